@@ -13,7 +13,7 @@ const kSayMs = 8000;
  */
 export function watchAddress(app, simulation, library, wake) {
   let timer = 0;
-  let written = null;
+  let known = location.hash;  // that was followed or written last; null while one is being opened
   let asked = 0;
 
   async function open(link) {
@@ -63,18 +63,22 @@ export function watchAddress(app, simulation, library, wake) {
   }
 
   /** `kept`: in place of what the address says. */
-  function follow(kept) {
+  async function follow(kept) {
     takeProgress();
-    return show(async () => kept ?? await decodeLink(location.hash) ?? plain(library.first));
+    const {hash} = location;
+    known = null;
+    await show(async () => kept ?? await decodeLink(hash) ?? plain(library.first));
+    if (hash === location.hash) known = hash;
   }
 
   async function write() {
     const exam = app.examId();
     if (app.playing() || (!exam && !simulation.position())) return;
     const hash = exam ? `#v1/${exam}` : app.teaching() ? lessonAddress(simulation.position()) : await simulation.permalink();
-    if (!hash || hash === written) return;
-    written = hash;
+    // An address that has come meanwhile is still to be followed: writing over it would lose it.
+    if (!hash || hash === known || location.hash !== known) return;
     history.replaceState(null, '', hash);
+    known = location.hash;
   }
 
   /** Names no moment, so that it opens the lesson; one of one's own keeps the address that it came with. */

@@ -131,6 +131,21 @@ test('the address follows the run, and opening it brings the run back', async ()
   });
 });
 
+test('an address that comes while the page writes its own is followed', async () => {
+  await withPage({}, async (page, {press, position}) => {
+    await page.evaluate(() => {
+      const {simulation} = window.paxoscope;
+      simulation.permalink = async () => {
+        delete simulation.permalink;
+        location.hash = '#v1/quorum-loss/omnipaxos?seed=3';
+        return '#v1/steady-replication/omnipaxos?at=1';
+      };
+    });
+    await press('Step forward');
+    await until(async () => (await position()).scenario === 'quorum-loss', 'the new address is followed');
+  });
+});
+
 test('a first visitor meets a lesson, which leads on by Space and to the lab by one button', async () => {
   await withPage({hash: ''}, async (page, {press, position, settled, button}) => {
     assert.equal((await position()).scenario, 'raft-one-entry');
