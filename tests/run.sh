@@ -27,11 +27,16 @@ counts=$logs/counts  # "passed failed skipped" per suite; several write at a tim
 : >"$counts"
 began=$(date +%s)
 
+# failures LOG: what Node, doctest, Ninja and our scripts say of a failure, wherever it stands; else the log's end.
+failures() {
+  grep -a -B 3 -A 20 -E '^ *not ok |ERROR: |^FAIL|^-- (exit|failed)' "$1" || tail -n 80 "$1"
+}
+
 # report NAME PASSED FAILED START LOG
 report() {
   echo "$2 $3 0" >>"$counts"
   printf '%-24s %6d passed %4d failed %5d s\n' "$1" "$2" "$3" $(($(date +%s) - $4))
-  [ "$3" = 0 ] || { echo "-- the end of $5:"; tail -n 80 "$5"; }
+  [ "$3" = 0 ] || { echo "-- from $5:"; failures "$5" | cut -c 1-400 | head -n 120; }
 }
 
 finish() {
