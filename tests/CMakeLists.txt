@@ -12,34 +12,19 @@ else()
 endif()
 set_source_files_properties(main.cpp PROPERTIES COMPILE_DEFINITIONS "${test_places}")
 
-# Each of these groups of tests is compiled as one file: what its tests include is read once, and the engine's templates are
-# made once. Whatever matches none stands alone. (CMake's own unity builds write absolute paths, which no cache can share.)
+# Each of these groups of tests is compiled as one file. Whatever matches none stands alone.
 set(test_groups "core/raft/" "core/register/" "core/(omnipaxos/)?test_(checks|clients|disk|migration|world)\\."
   "core/omnipaxos/test_(counterexamples|hard_cases|records|relays|shadow_log|snapshots|walks)\\."
+  "core/test_[a-h]" "core/test_[i-oq-s]" "native/test_serve_" "native/test_[a-r]"
   "scenarios/test_[a-k]" "scenarios/test_[l-z]" "ui/[b-f][a-z_]*_test" "ui/[g-q][a-z_]*_test" "ui/[r-z][a-z_]*_test" "ui/lesson/")
-
-# join_groups(VARIABLE), which holds sources: what belongs to a group is replaced by one file that includes it all.
-function(join_groups variable)
-  set(joined "${${variable}}")
-  set(number 0)
-  foreach(group ${test_groups})
-    set(members ${joined})
-    list(FILTER members INCLUDE REGEX "/tests/${group}")
-    list(FILTER joined EXCLUDE REGEX "/tests/${group}")
-    math(EXPR number "${number} + 1")
-    if(members)
-      list(TRANSFORM members REPLACE "^${PROJECT_SOURCE_DIR}/(.*)$" "#include \"\\1\"\n")
-      string(JOIN "" content ${members})
-      file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/joined/group_${number}.cpp CONTENT "${content}" @ONLY)
-      list(APPEND joined ${PROJECT_BINARY_DIR}/joined/group_${number}.cpp)
-    endif()
-  endforeach()
-  set(${variable} ${joined} PARENT_SCOPE)
-endfunction()
 
 function(paxoscope_tests area)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${area}/*.cpp)
-  join_groups(sources)
+  list(FILTER sources EXCLUDE REGEX "/ui/fixture/")
+  foreach(group ${test_groups})
+    list(FIND test_groups "${group}" number)
+    paxoscope_join(sources tests_${number} "/tests/${group}")
+  endforeach()
   if(NOT sources OR PAXOSCOPE_FUZZ)
     return()
   elseif(NOT DOCTEST_DIR)
@@ -61,21 +46,23 @@ if(TARGET test-scenarios)  # it also tries the command as a person would
   add_dependencies(test-scenarios paxoscope)
   target_link_libraries(test-scenarios PRIVATE ZLIB::ZLIB)  # it makes what unpacks to too much
 endif()
-paxoscope_tests(ui paxoscope_ui)
+file(GLOB fixture_sources CONFIGURE_DEPENDS ui/fixture/*.cpp)
+paxoscope_library(paxoscope_fixture ${fixture_sources})
+target_link_libraries(paxoscope_fixture PUBLIC paxoscope_ui)
+paxoscope_tests(ui paxoscope_fixture)
 if(TARGET paxoscope_native)
   paxoscope_tests(native paxoscope_native)
 endif()
 if(TARGET paxoscope_window)  # the desktop program with the fixed moments of the tests, for pictures.sh
-  file(GLOB picture_sources CONFIGURE_DEPENDS ui/fixture/*.cpp pictures/*.cpp)
+  file(GLOB picture_sources CONFIGURE_DEPENDS pictures/*.cpp)
   paxoscope_executable(paxoscope-pictures ${picture_sources})
-  target_link_libraries(paxoscope-pictures PRIVATE paxoscope_window)
+  target_link_libraries(paxoscope-pictures PRIVATE paxoscope_fixture paxoscope_window)
 endif()
 # A protocol that is only a folder and a row of the table.
 paxoscope_tests(toy paxoscope_ui paxoscope_link)
 if(TARGET test-toy)
-  file(GLOB command_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/command/*.cpp)
-  paxoscope_executable(paxoscope-toy ${command_sources} toy/protocols.cpp)
-  target_link_libraries(paxoscope-toy PRIVATE paxoscope_link)
+  paxoscope_executable(paxoscope-toy toy/protocols.cpp)
+  target_link_libraries(paxoscope-toy PRIVATE paxoscope_command)
   add_dependencies(test-toy paxoscope-toy)
 endif()
 if(TARGET test-native AND TARGET paxoscope_node)  # it starts servers

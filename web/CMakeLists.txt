@@ -14,6 +14,7 @@ endfunction()
 
 file(GLOB binding_sources CONFIGURE_DEPENDS *.cpp)
 file(GLOB app_sources CONFIGURE_DEPENDS app/*.cpp)
+paxoscope_join_folders(app_sources app)
 file(GLOB engine_sources CONFIGURE_DEPENDS engine/*.cpp)
 
 # Embind's thread-local variable is plain only without -mbulk-memory.

@@ -8,7 +8,6 @@ namespace paxoscope {
 
 namespace {
 
-bool is_digit(char c) { return c >= '0' && c <= '9'; }
 bool is_bare_key(char c) {
   const char small = static_cast<char>(c | 0x20);
   return (small >= 'a' && small <= 'z') || is_digit(c) || c == '_' || c == '-';

@@ -4,8 +4,6 @@ namespace paxoscope {
 
 namespace {
 
-bool is_digit(char c) { return c >= '0' && c <= '9'; }
-
 bool skip(std::string_view& rest, char c) {
   if (rest.empty() || rest.front() != c) return false;
   rest.remove_prefix(1);

@@ -12,6 +12,7 @@ enum class TomlWord : uint8_t { none, integer, too_large, fraction, boolean, dat
 /// by their shape: 31 February is one.
 TomlWord read_toml_word(std::string_view word, int64_t& number);
 
+inline bool is_digit(char c) { return c >= '0' && c <= '9'; }
 /// 0 to 15, more for what is no hexadecimal digit.
 unsigned hex_digit(char c);
 

@@ -3,6 +3,7 @@ set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(PAXOSCOPE_SANITIZE "" CACHE STRING "Sanitizers for -fsanitize=, e.g. address,undefined")
+option(PAXOSCOPE_JOIN "Compile the files of a folder as one; OFF suits tools that want a command per file" ON)
 option(PAXOSCOPE_FUZZ "Build the libFuzzer targets (clang only)" OFF)
 
 if(NOT CMAKE_BUILD_TYPE)
@@ -41,6 +42,36 @@ if(EMSCRIPTEN)
 endif()
 
 set(PAXOSCOPE_WARNINGS -Wall -Wextra)
+
+# paxoscope_join(VARIABLE NAME PATTERN): of the sources in VARIABLE, those that match are replaced by one file that includes them all.
+# Their headers are then read once and their templates made once, which is most of a compiler's work. In return, names that are
+# private to a file must differ among them. (CMake's own unity builds write absolute paths, which no cache can share.)
+function(paxoscope_join variable name pattern)
+  set(members ${${variable}})
+  set(others ${${variable}})
+  list(FILTER members INCLUDE REGEX "${pattern}")
+  list(FILTER others EXCLUDE REGEX "${pattern}")
+  if(NOT members OR NOT PAXOSCOPE_JOIN)
+    return()
+  endif()
+  set(content "")
+  foreach(member ${members})
+    file(RELATIVE_PATH member ${PROJECT_SOURCE_DIR} ${member})
+    string(APPEND content "#include \"${member}\"\n")
+  endforeach()
+  set(joined ${PROJECT_BINARY_DIR}/joined/${name}.cpp)
+  file(CONFIGURE OUTPUT ${joined} CONTENT "${content}" @ONLY)
+  set(${variable} ${joined} ${others} PARENT_SCOPE)
+endfunction()
+
+# paxoscope_join_folders(VARIABLE FOLDER…): the sources of each of these folders below the present one are joined.
+function(paxoscope_join_folders variable)
+  get_filename_component(room ${CMAKE_CURRENT_SOURCE_DIR} NAME)
+  foreach(folder ${ARGN})
+    paxoscope_join(${variable} ${room}_${folder} "/${room}/${folder}/[^/]+$")
+  endforeach()
+  set(${variable} ${${variable}} PARENT_SCOPE)
+endfunction()
 
 # A static library with our warnings. A room without sources yet becomes header-only in effect.
 function(paxoscope_library name)

@@ -15,7 +15,7 @@ namespace {
 
 constexpr uint64_t kStateEvery = 24u << 20;  ///< bytes of changes
 constexpr uint64_t kStaying = 8u << 20;      ///< of newer changes, whose entries slow followers may still need
-constexpr int64_t kPatienceMs = 2'000;       ///< for a part
+constexpr int64_t kFetchPatienceMs = 2'000;  ///< for a part
 
 /// "Part `number` of the state after entry `position`", which may be replaced by a newer one.
 struct PartRequest {
@@ -147,7 +147,7 @@ void Loop::ask_for_part() {
 /// A part that is late is asked for again: on a busy machine one always is, and a state that began anew each time would never come
 /// whole. Whoever is gone has to name its state anew.
 void Loop::look_at_fetched_state() {
-  if (!fetched_ || fetched_->asked_ms == 0 || now_ms() < fetched_->asked_ms + kPatienceMs) return;
+  if (!fetched_ || fetched_->asked_ms == 0 || now_ms() < fetched_->asked_ms + kFetchPatienceMs) return;
   if (peers_->connected(fetched_->message.from)) return ask_for_part();
   fetched_.reset();
   storage_->give_up_state();

@@ -10,7 +10,7 @@ namespace paxoscope::command {
 
 namespace {
 
-using Json = nlohmann::json;
+using InputJson = nlohmann::json;
 
 constexpr const char* kModels[] = {"register", "cas-register", "kv"};
 
@@ -54,7 +54,7 @@ class Reader {
     if (text.find_first_not_of(" \t\r") == std::string_view::npos) return true;
     if (text.size() > kMaxHistoryLine)
       return wrong("the line is longer than " + std::to_string(kMaxHistoryLine) + " bytes");
-    const Json json = Json::parse(text.begin(), text.end(), nullptr, /*allow_exceptions=*/false);
+    const InputJson json = InputJson::parse(text.begin(), text.end(), nullptr, /*allow_exceptions=*/false);
     if (!json.is_object()) return wrong(quote(text) + " is not a JSON object");
     ++event_;
     const auto process = json.find("process");
@@ -69,7 +69,7 @@ class Reader {
     return wrong("\"type\" is " + quote(what) + ", not invoke, ok, fail or info");
   }
 
-  bool invoke(int64_t process, const Json& json) {
+  bool invoke(int64_t process, const InputJson& json) {
     if (const auto open = open_.find(process); open != open_.end())
       return wrong("process " + std::to_string(process) + " has not finished what it began in line " +
                    std::to_string(history_.records[open->second].invoked_line));
@@ -98,7 +98,7 @@ class Reader {
   }
 
   /// What is written, or expected.
-  bool arguments(const Json& json, HistoryOperation& operation, RecordedOperation& record) {
+  bool arguments(const InputJson& json, HistoryOperation& operation, RecordedOperation& record) {
     if (operation.kind == HistoryKind::read || record.f == "delete") return true;
     const auto value = json.find("value");
     if (value == json.end()) return wrong("\"value\" is missing");
@@ -112,7 +112,7 @@ class Reader {
     return true;
   }
 
-  bool complete(int64_t process, const Json& json, const std::string& type) {
+  bool complete(int64_t process, const InputJson& json, const std::string& type) {
     const auto open = open_.find(process);
     if (open == open_.end()) return wrong("process " + std::to_string(process) + " has nothing to finish");
     HistoryOperation& operation = history_.operations[open->second];
@@ -128,7 +128,7 @@ class Reader {
     return true;
   }
 
-  bool result(const Json& json, HistoryOperation& operation, RecordedOperation& record) {
+  bool result(const InputJson& json, HistoryOperation& operation, RecordedOperation& record) {
     operation.returned = event_;
     record.returned_line = line_;
     if (operation.kind == HistoryKind::read) {
@@ -147,7 +147,7 @@ class Reader {
     return true;
   }
 
-  bool read_value(const Json& json, HistoryValue& value) {
+  bool read_value(const InputJson& json, HistoryValue& value) {
     if (model_ == HistoryModel::kv) {
       if (!json.is_string()) return wrong("\"value\" must be a string");
       value = HistoryValue::of(json.get_ref<const std::string&>());
@@ -161,7 +161,7 @@ class Reader {
     return true;
   }
 
-  static std::string text_of(const Json& json) { return json.dump(-1, ' ', false, Json::error_handler_t::replace); }
+  static std::string text_of(const InputJson& json) { return json.dump(-1, ' ', false, InputJson::error_handler_t::replace); }
 
   const Word* find_word(const std::string& f) const {
     for (const Word& word : kWords)

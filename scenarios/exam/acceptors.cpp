@@ -9,8 +9,6 @@ namespace paxoscope::exam {
 
 namespace {
 
-constexpr const char* kValues[] = {"tea", "milk"};
-
 const World::Flight* find(const World& world, uint64_t id) {
   for (const World::Flight* flight : world.flights())
     if (flight->info.id == id) return flight;

@@ -57,6 +57,9 @@ class Draft {
   std::vector<JournalEntry> journal_;
 };
 
+/// What the two proposers of a question about Paxos wish for.
+inline constexpr const char* kValues[] = {"tea", "milk"};
+
 /// A message on its way, as a person sees it.
 MessageView seen(const World& world, const World::Flight& flight);
 /// Which of so many kinds of answers this question is to have: the same in each draw, or what is drawn rarely would be asked rarely.

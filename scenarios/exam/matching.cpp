@@ -10,8 +10,8 @@ namespace paxoscope::exam {
 namespace {
 
 using Terms = std::vector<uint64_t>;
-constexpr uint32_t kServers = 5;
-constexpr size_t kLeast = 3, kMost = 7, kFalse = 3;
+constexpr uint32_t kLogs = 5;
+constexpr size_t kLeastEntries = 3, kMostEntries = 7, kFalse = 3;
 
 Terms terms_of(const World::Host& host) {
   ServerView view;
@@ -61,17 +61,17 @@ Terms changed(Rng& rng, Terms log, uint64_t last_term) {
 }  // namespace
 
 bool draw_log(Rng& rng, Question& question) {
-  Draft run = differing_logs(rng, {"Which log can it have?", "raft", kServers, "message_entries = 1\n"}, 3 + static_cast<uint32_t>(rng.below(3)));
+  Draft run = differing_logs(rng, {"Which log can it have?", "raft", kLogs, "message_entries = 1\n"}, 3 + static_cast<uint32_t>(rng.below(3)));
   restart_all(run, 0);
-  const ServerId leader = pick(rng, all_servers(kServers)), hidden = pick(rng, all_servers(kServers) & ~server_bit(leader));
+  const ServerId leader = pick(rng, all_servers(kLogs)), hidden = pick(rng, all_servers(kLogs) & ~server_bit(leader));
   if (!campaign(run, leader).won) return false;
   const Terms right = terms_of(run.host(hidden));
-  if (right.size() < kLeast || right.size() > kMost || right.front() == right.back()) return false;
+  if (right.size() < kLeastEntries || right.size() > kMostEntries || right.front() == right.back()) return false;
   // A log that stands there already tempts nobody to think.
   std::vector<Terms> logs;
   for (const World::Host& host : run.world().hosts()) logs.push_back(terms_of(host));
   if (std::count(logs.begin(), logs.end(), right) > 1) return false;
-  std::erase_if(logs, [](const Terms& log) { return log.size() < kLeast; });
+  std::erase_if(logs, [](const Terms& log) { return log.size() < kLeastEntries; });
 
   question.options.push_back({words_of(right), true});
   bool falls = false;
@@ -80,7 +80,7 @@ bool draw_log(Rng& rng, Question& question) {
     const std::string why = impossible(log, run, hidden), words = words_of(log);
     const bool known = std::any_of(question.options.begin(), question.options.end(), [&](const Option& one) { return one.words == words; });
     const bool falling = !std::is_sorted(log.begin(), log.end());
-    if (why.empty() || known || log.size() < kLeast || (falling && falls)) continue;
+    if (why.empty() || known || log.size() < kLeastEntries || (falling && falls)) continue;
     falls |= falling;
     question.options.push_back({words, false, 0, 0, why});
   }

@@ -10,9 +10,8 @@ namespace paxoscope::exam {
 
 namespace {
 
-constexpr uint32_t kServers = 5, kMajority = 3;
+constexpr uint32_t kAcceptors = 5, kMajority = 3;
 constexpr int kMostTries = 8;  ///< who is refused learns of higher ballots
-constexpr const char* kValues[] = {"tea", "milk"};
 
 std::string held_by(const World::Host& host) {
   const Command* value = host.storage().at(1);
@@ -73,7 +72,7 @@ struct Choice {
 
 /// A client asks one of `group` for something new, and only they hear each other.
 Choice next_choice(Draft run, ServerSet group) {
-  run.act(concat("partition ", letters(group), "|", letters(all_servers(kServers) & ~group)));
+  run.act(concat("partition ", letters(group), "|", letters(all_servers(kAcceptors) & ~group)));
   const std::string name = server_label(first_of(group));
   run.act(concat("propose ", name, " soup"));
   run.settle();
@@ -87,7 +86,7 @@ Choice next_choice(Draft run, ServerSet group) {
 /// All majorities are tried.
 std::vector<Choice> choices(const Draft& run) {
   std::vector<Choice> all;
-  for (ServerSet group = 1; group <= all_servers(kServers); ++group)
+  for (ServerSet group = 1; group <= all_servers(kAcceptors); ++group)
     if (count_of(group) == kMajority) all.push_back(next_choice(run, group));
   return all;
 }
@@ -105,8 +104,8 @@ bool repeats(const Draft& run, const std::string& value) {
 
 /// Two proposers with a wish each, and up to three ballots.
 Draft some_ballots(Rng& rng, uint64_t& late) {
-  Draft run({"Can it still be chosen?", "paxos", kServers}, 1);
-  const ServerSet all = all_servers(kServers);
+  Draft run({"Can it still be chosen?", "paxos", kAcceptors}, 1);
+  const ServerSet all = all_servers(kAcceptors);
   const ServerId first = pick(rng, all), second = pick(rng, all & ~server_bit(first));
   const uint64_t ballots = 2 + rng.below(2);
   for (uint64_t i = 0; i < ballots; ++i) {

@@ -1,6 +1,7 @@
 #include "scenarios/file/lesson_reader.h"
 
 #include "base/text.h"
+#include "scenarios/file/lesson_text.h"
 #include "scenarios/file/words.h"
 
 namespace paxoscope {
@@ -58,15 +59,10 @@ void read_move(StepReader& from, const TomlString& text, LessonTask& task) {
   task.solution.push_back(std::move(move));
 }
 
-size_t told_steps(const Scenario& scenario) {
-  return static_cast<size_t>(std::count_if(scenario.steps.begin(), scenario.steps.end(),
-                                           [](const ScenarioStep& step) { return !step.title.empty(); }));
-}
-
 /// Where it begins: at a step, or in a run of its own, whose servers then are those that the task speaks of.
 void read_beginning(StepReader& from, const TomlNode& table, LessonTask& task) {
   TomlReader& reader = from.reader();
-  reader.integer(table, "from", task.from, 1, static_cast<int64_t>(std::max<size_t>(1, told_steps(from.scenario()))));
+  reader.integer(table, "from", task.from, 1, static_cast<int64_t>(std::max<size_t>(1, told_steps(from.scenario()).size())));
   reader.integer(table, "servers", task.servers, 1, kMaxServers);
   if (task.servers != 0) {
     std::vector<ServerId>& servers = from.scenario().world.servers;

@@ -12,8 +12,7 @@ namespace paxoscope {
 const Run::Detail& Run::detail() const {
   const uint64_t here = event();
   if (detail_ && detail_->event == here) return *detail_;
-  Detail& fresh = detail_.emplace();
-  fresh.event = here;
+  Detail& fresh = detail_.emplace(Detail{here});
   if (here == 0) return fresh;
   fresh.before = previous_ && previous_->world.event() + 1 == here ? *previous_ : state_at(here - 1);
   State after = *fresh.before;

@@ -43,7 +43,7 @@ struct Store {
   }
 };
 
-std::vector<std::string> parts_of(Parts& parts) {
+std::vector<std::string> all_parts(Parts& parts) {
   std::vector<std::string> all;
   for (std::string part = parts.next(); !part.empty(); part = parts.next()) all.push_back(part);
   return all;
@@ -179,7 +179,7 @@ TEST_SUITE("key-values") {
       CHECK(other.write("ONCE " + session + " 1 INCR other") == ":1");
     }
     store.machine.snapshot()->next();  // given up
-    CHECK(parts_of(*store.machine.snapshot()).size() > 1);
+    CHECK(all_parts(*store.machine.snapshot()).size() > 1);
   }
 
   TEST_CASE("which session ends first is part of a snapshot") {
@@ -187,7 +187,7 @@ TEST_SUITE("key-values") {
     const std::string first = store.write("SESSION").substr(1), second = store.write("SESSION").substr(1);
     store.write("ONCE " + first + " 1 INCR x");
     Store other;
-    GivenParts parts(parts_of(*store.machine.snapshot()));
+    GivenParts parts(all_parts(*store.machine.snapshot()));
     REQUIRE(other.machine.restore(parts));
     CHECK(std::to_string(other.machine.state().sessions.oldest()) == second);
   }

@@ -10,7 +10,7 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kHead = 52, kGap = 8;
+constexpr float kHead = 52, kChoiceGap = 8;
 
 float chip_height() { return px(phone() ? 44 : 32); }
 float chip_width(const std::string& words) { return std::ceil(text_width(Font::semibold, 13, words)) + px(24); }
@@ -21,9 +21,9 @@ float lay_out_chips(float left, float right, float top, Place&& place) {
   float x = left;
   for (const std::string& id : known_protocols()) {
     const float width = chip_width(protocol_name(id));
-    if (x + width > right && x > left) x = left, top += chip_height() + px(kGap);
+    if (x + width > right && x > left) x = left, top += chip_height() + px(kChoiceGap);
     place(id, Rect{{x, top}, {x + width, top + chip_height()}});
-    x += width + px(kGap);
+    x += width + px(kChoiceGap);
   }
   return top + chip_height();
 }

@@ -10,13 +10,13 @@
 namespace paxoscope::ui {
 namespace {
 
-using Page = RunMenu::Page;
+using RunPage = RunMenu::Page;
 
 /// What a row does: a command, another page, or a change of where playing pauses.
 struct Row {
   MenuEntry entry;
   Command command = {Command::Kind::none};
-  Page next = Page::closed;
+  RunPage next = RunPage::closed;
   Stop pause = StepUnit::event;  ///< event: none
   std::string hides = {};        ///< this kind of message, or shows it again
 };
@@ -35,7 +35,7 @@ constexpr size_t kMostNames = 24;
 
 Row named(std::string label, std::string hint = {}) { return {.entry = {.label = std::move(label), .hint = std::move(hint)}}; }
 
-Row to_page(std::string label, Page next, std::string hint = {}, bool separated = false) {
+Row to_page(std::string label, RunPage next, std::string hint = {}, bool separated = false) {
   return {.entry = {.label = std::move(label), .hint = std::move(hint), .separator_above = separated}, .next = next};
 }
 
@@ -50,11 +50,11 @@ bool has(const std::vector<Stop>& pauses, const Stop& stop) {
 /// A row about this stop, on whatever page.
 Row about(const RunMenu& menu, const Stop& stop, std::string label) {
   Row row = named(std::move(label));
-  if (menu.page == Page::pauses || menu.page == Page::pause_message) {
+  if (menu.page == RunPage::pauses || menu.page == RunPage::pause_message) {
     row.pause = stop;
     row.entry.checked = has(menu.pauses, stop);
   } else {
-    row.command.kind = menu.page == Page::back ? Command::Kind::step_back : Command::Kind::step;
+    row.command.kind = menu.page == RunPage::back ? Command::Kind::step_back : Command::Kind::step;
     row.command.unit = stop.unit;
     row.command.text = stop.message;
   }
@@ -65,12 +65,12 @@ std::vector<Row> stop_rows(const RunMenu& menu, const ProtocolWords& words) {
   std::vector<Row> rows;
   for (const StopName& stop : kStops) rows.push_back(about(menu, stop.unit, words.say(stop.words)));
   const std::string count = menu.pauses.empty() ? "" : std::to_string(menu.pauses.size());
-  if (menu.page == Page::until) {
-    rows.push_back(to_page("A message is sent\xe2\x80\xa6", Page::until_message));
-    rows.push_back(to_page("Back to\xe2\x80\xa6", Page::back, {}, true));
-    rows.push_back(to_page("Pause at\xe2\x80\xa6", Page::pauses, count));
-  } else if (menu.page == Page::pauses) {
-    rows.push_back(to_page("A message is sent\xe2\x80\xa6", Page::pause_message));
+  if (menu.page == RunPage::until) {
+    rows.push_back(to_page("A message is sent\xe2\x80\xa6", RunPage::until_message));
+    rows.push_back(to_page("Back to\xe2\x80\xa6", RunPage::back, {}, true));
+    rows.push_back(to_page("Pause at\xe2\x80\xa6", RunPage::pauses, count));
+  } else if (menu.page == RunPage::pauses) {
+    rows.push_back(to_page("A message is sent\xe2\x80\xa6", RunPage::pause_message));
   }
   return rows;
 }
@@ -125,15 +125,15 @@ std::vector<Row> branch_rows(const RunMenu& menu, const Frame& frame, bool shows
   for (size_t i = 0; i < frame.run->branches().size() && !marked; ++i)
     if (i != frame.run->branch())
       rows.push_back(asking("Compare with " + frame.run->branches()[i].name, Command::Kind::mark_branch, i, "same time"));
-  rows.push_back(to_page("Name this branch\xe2\x80\xa6", Page::branch_name));
+  rows.push_back(to_page("Name this branch\xe2\x80\xa6", RunPage::branch_name));
   rows.push_back(asking("Delete this branch", Command::Kind::delete_branch, frame.run->branch()));
   rows.back().entry.enabled = frame.run->branch() != 0;
   rows.push_back(asking("Nobody knows: what is chosen", Command::Kind::show_chosen, 0, "U"));
   rows.back().entry.checked = shows_chosen;
   rows.back().entry.separator_above = true;
   const std::string off = menu.hidden.empty() ? "all" : concat(menu.hidden.size(), " off");
-  rows.push_back(to_page("Messages shown\xe2\x80\xa6", Page::shown, off));
-  rows.push_back(to_page("Servers\xe2\x80\xa6", Page::servers, std::to_string(frame.observation.servers.size())));
+  rows.push_back(to_page("Messages shown\xe2\x80\xa6", RunPage::shown, off));
+  rows.push_back(to_page("Servers\xe2\x80\xa6", RunPage::servers, std::to_string(frame.observation.servers.size())));
   rows.push_back(asking("Start over, without any action", Command::Kind::start_over));
   rows.back().entry.danger = true;
   return rows;
@@ -156,14 +156,14 @@ struct Titled {
 Titled page_of(const RunMenu& menu, const Context& context) {
   const Frame& frame = context.frame;
   switch (menu.page) {
-    case Page::until: return {"Run until", stop_rows(menu, frame.observation.words)};
-    case Page::back: return {"Back to where", stop_rows(menu, frame.observation.words)};
-    case Page::pauses: return {"Pause when", stop_rows(menu, frame.observation.words)};
-    case Page::until_message: return {"Run until sent", message_rows(menu, frame.timeline)};
-    case Page::pause_message: return {"Pause when sent", message_rows(menu, frame.timeline)};
-    case Page::branches: return {"Branches", branch_rows(menu, frame, context.selection.nobody_knows)};
-    case Page::shown: return {"Messages shown", shown_rows(menu, frame.timeline)};
-    case Page::servers: return {"Start over with", server_rows(frame)};
+    case RunPage::until: return {"Run until", stop_rows(menu, frame.observation.words)};
+    case RunPage::back: return {"Back to where", stop_rows(menu, frame.observation.words)};
+    case RunPage::pauses: return {"Pause when", stop_rows(menu, frame.observation.words)};
+    case RunPage::until_message: return {"Run until sent", message_rows(menu, frame.timeline)};
+    case RunPage::pause_message: return {"Pause when sent", message_rows(menu, frame.timeline)};
+    case RunPage::branches: return {"Branches", branch_rows(menu, frame, context.selection.nobody_knows)};
+    case RunPage::shown: return {"Messages shown", shown_rows(menu, frame.timeline)};
+    case RunPage::servers: return {"Start over with", server_rows(frame)};
     default: return {};
   }
 }
@@ -173,7 +173,7 @@ void draw_naming(Context& context, RunMenu& menu) {
                                menu.name, sizeof menu.name, menu.fresh);
   menu.fresh = false;
   if (answer == kMenuOpen) return;
-  menu.page = Page::closed;
+  menu.page = RunPage::closed;
   if (answer == kMenuClosed) return;
   context.commands.push_back({.kind = Command::Kind::name_branch, .text = menu.name});
 }
@@ -183,11 +183,11 @@ void toggle(std::vector<Value>& values, const Value& value) {
   if (std::erase(values, value) == 0) values.push_back(value);
 }
 
-void turn_page(Context& context, RunMenu& menu, Page next) {
+void turn_page(Context& context, RunMenu& menu, RunPage next) {
   menu.page = next;
   menu.fresh = true;
   context.animating = true;
-  if (next != Page::branch_name) return;
+  if (next != RunPage::branch_name) return;
   const std::string& name = context.frame.run->branches()[context.frame.run->branch()].name;
   menu.name[name.copy(menu.name, sizeof menu.name - 1)] = 0;
 }
@@ -196,7 +196,7 @@ void turn_page(Context& context, RunMenu& menu, Page next) {
 
 void draw_until_button(Context& context, const Rect& rect, RunMenu& menu) {
   if (button(context, "until", rect, ButtonStyle::outline, "Run until", "", icon::flag, true, !menu.pauses.empty()))
-    menu.open(Page::until, {rect.min.x, rect.min.y});
+    menu.open(RunPage::until, {rect.min.x, rect.min.y});
 }
 
 void draw_branch_button(Context& context, const Rect& rect, RunMenu& menu) {
@@ -217,12 +217,12 @@ void draw_branch_button(Context& context, const Rect& rect, RunMenu& menu) {
     text(canvas(), {rect.max.x - px(14), middle}, Align::centre, Font::icon, 11, ink.text2, icon::chevron_down);
   }
   if (hot_area(context, "branches", rect, "Branches", more.empty() ? name : concat(name, ", ", more)))
-    menu.open(Page::branches, {rect.min.x, rect.min.y});
+    menu.open(RunPage::branches, {rect.min.x, rect.min.y});
 }
 
 void draw_run_menu(Context& context, const Rect& whole, RunMenu& menu) {
-  if (menu.page == Page::closed) return;
-  if (menu.page == Page::branch_name) return draw_naming(context, menu);
+  if (menu.page == RunPage::closed) return;
+  if (menu.page == RunPage::branch_name) return draw_naming(context, menu);
   const auto [title, rows] = page_of(menu, context);
   std::vector<MenuEntry> entries;
   for (const Row& row : rows) entries.push_back(row.entry);
@@ -231,9 +231,9 @@ void draw_run_menu(Context& context, const Rect& whole, RunMenu& menu) {
   const bool fresh = std::exchange(menu.fresh, false);
   if (fresh) context.animating = true;
   if (chosen == kMenuOpen || fresh) return;
-  if (chosen == kMenuClosed) return void(menu.page = Page::closed);
+  if (chosen == kMenuClosed) return void(menu.page = RunPage::closed);
   const Row& row = rows[static_cast<size_t>(chosen)];
-  if (row.next != Page::closed) return turn_page(context, menu, row.next);
+  if (row.next != RunPage::closed) return turn_page(context, menu, row.next);
   if (row.pause.unit != StepUnit::event) {
     toggle(menu.pauses, row.pause);
     return ask(context, Command::Kind::set_pauses);
@@ -243,7 +243,7 @@ void draw_run_menu(Context& context, const Rect& whole, RunMenu& menu) {
     return void(context.animating = true);
   }
   context.commands.push_back(row.command);
-  menu.page = Page::closed;
+  menu.page = RunPage::closed;
 }
 
 }  // namespace paxoscope::ui

@@ -13,7 +13,7 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr int kWidth = 960, kHeight = 560, kLegend = 36;
+constexpr int kSvgWidth = 960, kSvgHeight = 560, kSvgLegend = 36;
 constexpr int kSmallWidth = 500, kSmallHeight = 340;  ///< beside words
 constexpr size_t kMostGroups = 200;  ///< of messages; of more the drawing says how many
 
@@ -32,7 +32,7 @@ class StageDrawing : private Svg {
  public:
   StageDrawing(const Frame& frame, bool beside_words)
       : frame_(frame), seen_(frame.observation), small_(beside_words),
-        width_(small_ ? kSmallWidth : kWidth), height_(small_ ? kSmallHeight : kHeight) {
+        width_(small_ ? kSmallWidth : kSvgWidth), height_(small_ ? kSmallHeight : kSvgHeight) {
     std::vector<ServerId> servers;
     for (const ServerView& server : seen_.servers) servers.push_back(server.id);
     const float top = small_ ? 12 - kStageTitle : 0;
@@ -42,7 +42,7 @@ class StageDrawing : private Svg {
 
   std::string draw() {
     const std::string title = seen_.event.title.empty() ? frame_.scenario.title : seen_.event.title;
-    begin(width_, height_ + (small_ ? 0 : kLegend), ink.bg0, title, description());
+    begin(width_, height_ + (small_ ? 0 : kSvgLegend), ink.bg0, title, description());
     if (!small_) {
       words(16, 26, ink.text, title, "font-size=\"16\" font-weight=\"600\"");
       words(16, 46, ink.text2, concat(frame_.scenario.title, ", ", seen_.protocol, ", ", time_label(frame_.shown_us)));
@@ -232,7 +232,7 @@ class StageDrawing : private Svg {
 
   void draw_legend() {
     int x = 16;
-    const int y = kHeight + kLegend / 2;
+    const int y = kSvgHeight + kSvgLegend / 2;
     const EpochColours& colours = ink.epochs[0];
     const auto entry = [&](int width, std::string_view label) {
       words(x + width + 8, y + 4, ink.text2, label);

@@ -7,7 +7,7 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr TimeUs kShortest = 50'000;  // what is folded is at least so long…
+constexpr TimeUs kShortestFolded = 50'000;  // what is folded is at least so long…
 constexpr TimeUs kMargin = 5'000;     // …and leaves this much on either side
 constexpr size_t kMost = 4;
 constexpr size_t kMostMessages = 20'000;  // a run with more is looked at closely, not as a whole
@@ -26,7 +26,7 @@ Folds quiet_stretches(const Timeline& timeline, const std::vector<TimeUs>& kept)
   TimeUs last_us = 0;
   for (const Quiet& one : busy) {
     const Quiet between{last_us + kMargin, one.from_us - kMargin};
-    if (between.length_us() >= kShortest) quiet.push_back(between);
+    if (between.length_us() >= kShortestFolded) quiet.push_back(between);
     last_us = std::max(last_us, one.to_us);
   }
   std::stable_sort(quiet.begin(), quiet.end(), [](const Quiet& a, const Quiet& b) { return a.length_us() > b.length_us(); });

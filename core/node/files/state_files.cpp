@@ -11,17 +11,17 @@ namespace paxoscope::native {
 
 namespace {
 
-constexpr const char* kEnding = ".state";
-constexpr std::string_view kVersion = "paxoscope state 1, seed ";  ///< in a record that anybody can read, so that the file may be renamed
+constexpr const char* kStateEnding = ".state";
+constexpr std::string_view kStateVersion = "paxoscope state 1, seed ";  ///< in a record that anybody can read, so that the file may be renamed
 constexpr uint64_t kUnsyncedBytes = 4u << 20;
 
 class FileParts final : public Parts {
  public:
   FileParts(std::shared_ptr<Folder> folder, std::string name) : folder_(std::move(folder)), name_(std::move(name)) {
     const std::string begins = next_record(RecordKind::begins);
-    const char* const seed = begins.data() + std::min(begins.size(), kVersion.size());
+    const char* const seed = begins.data() + std::min(begins.size(), kStateVersion.size());
     const auto read = std::from_chars(seed, begins.data() + begins.size(), seed_, 16);
-    broken_ = broken_ || begins.rfind(kVersion, 0) != 0 || read.ec != std::errc();
+    broken_ = broken_ || begins.rfind(kStateVersion, 0) != 0 || read.ec != std::errc();
   }
 
   std::string next() override { return next_record(RecordKind::part); }
@@ -58,7 +58,7 @@ class FileParts final : public Parts {
 /// All that are there of this entry, the newest last.
 std::vector<NumberedFile> states_of(Folder& folder, LogIndex position) {
   std::vector<NumberedFile> found;
-  if (const auto files = numbered_files(folder, kEnding))
+  if (const auto files = numbered_files(folder, kStateEnding))
     for (const NumberedFile& file : *files)
       if (file.number == position) found.push_back(file);
   return found;
@@ -84,11 +84,11 @@ Result<void, StorageError> StateFiles::write(LogIndex position, std::string_view
   if (file_ >= 0 && name_.number != position) drop_unfinished();
   if (file_ < 0) {
     name_ = {position, draw_seed()};
-    const auto file = folder_.create(name_.name(kEnding));
+    const auto file = folder_.create(name_.name(kStateEnding));
     if (!file) return tl::unexpected<StorageError>(file.error());
     file_ = *file;
     end_ = synced_ = records_ = 0;
-    if (auto begun = append(RecordKind::begins, std::string(kVersion) + hex16(name_.seed)); !begun) return begun;
+    if (auto begun = append(RecordKind::begins, std::string(kStateVersion) + hex16(name_.seed)); !begun) return begun;
   }
   if (!part.empty()) return append(RecordKind::part, part);
   if (auto ended = append(RecordKind::end, {}); !ended) return ended;
@@ -117,22 +117,22 @@ void StateFiles::drop_unfinished() {
   if (file_ < 0) return;
   folder_.close(file_);
   file_ = -1;
-  (void)folder_.remove(name_.name(kEnding));
+  (void)folder_.remove(name_.name(kStateEnding));
 }
 
 void StateFiles::drop_before(LogIndex position) {
-  if (const auto files = numbered_files(folder_, kEnding))
+  if (const auto files = numbered_files(folder_, kStateEnding))
     for (const NumberedFile& file : *files)
-      if (file.number < position) (void)folder_.remove(file.name(kEnding));
+      if (file.number < position) (void)folder_.remove(file.name(kStateEnding));
 }
 
 Result<std::unique_ptr<Parts>, StorageError> read_state_file(Folder& folder, LogIndex position) {
   const std::vector<NumberedFile> files = states_of(folder, position);
   for (auto file = files.rbegin(); file != files.rend(); ++file)
-    if (is_whole(shared(folder), file->name(kEnding))) return std::make_unique<FileParts>(shared(folder), file->name(kEnding));
+    if (is_whole(shared(folder), file->name(kStateEnding))) return std::make_unique<FileParts>(shared(folder), file->name(kStateEnding));
   return tl::unexpected<StorageError>(
       {files.empty() ? "the state of entry " + std::to_string(position) + " is missing in " + folder.path()
-                     : folder.path() + "/" + files.back().name(kEnding) + " is damaged", false});
+                     : folder.path() + "/" + files.back().name(kStateEnding) + " is damaged", false});
 }
 
 Result<std::unique_ptr<Parts>> open_saved_state(const std::string& path) {
@@ -148,7 +148,7 @@ Result<std::unique_ptr<Parts>> open_saved_state(const std::string& path) {
 
 std::string state_file_of(Folder& folder, LogIndex position) {
   const std::vector<NumberedFile> files = states_of(folder, position);
-  return files.empty() ? "" : files.back().name(kEnding);
+  return files.empty() ? "" : files.back().name(kStateEnding);
 }
 
 }  // namespace paxoscope::native
