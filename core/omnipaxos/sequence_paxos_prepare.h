@@ -224,9 +224,7 @@ void SequencePaxos<T, State>::adopt() {
   }
   leader_.base_length = storage_.log.length();
   leader_.chosen = values.decided;
-  if (on(Switch::P3_accepted)) {
-    values.accepted = leader_.ballot;
-  }
+  if (on(Switch::P3_accepted)) values.accepted = leader_.ballot;
   phase_ = Phase::accept;
   note(Rule::P3,
        leader_.base_ballot        ? "{s} adopts the log of {1} up to {2}: a quorum promised {0}"

@@ -108,17 +108,10 @@ void SequencePaxos<T, State>::learn_incarnations() {
   });
 }
 
-/// F2: a repeat is known by its counter. With F2.gap off counters come in any order, so only the log knows.
+/// F2: a repeat is known by its counter.
 template <class T, PaxosState State>
 bool SequencePaxos<T, State>::appended_before(const Stream& stream, const Attempt& attempt) const {
-  if (on(Switch::F2_gap)) return attempt.counter <= stream.last;
-  for (LogIndex i = storage_.log.trimmed_to() + 1; i <= storage_.log.length(); ++i) {
-    const Attempt there = storage_.attempts.at(i);
-    if (there.proposer == attempt.proposer && there.incarnation == attempt.incarnation &&
-        there.counter == attempt.counter && there.tag == attempt.tag)
-      return true;
-  }
-  return false;
+  return on(Switch::F2_gap) ? attempt.counter <= stream.last : stands_in_log(attempt);
 }
 
 /// F2. A tag of this ballot was appended by this leader or by nobody, so what it appended itself is all it need know.

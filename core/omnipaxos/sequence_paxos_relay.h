@@ -89,12 +89,9 @@ template <class T, PaxosState State>
 Report SequencePaxos<T, State>::report_for(const Guest& guest) const {
   Report report{guest.origin, guest.incarnation, guest.known, std::min(values().decided, storage_.log.length()), {}, {},
                 guest.trail};
-  bool in_line = phase_ == Phase::accept && sync_decided_;
-  if (!on(Switch::F9_certain)) {
-    report.decided = storage_.log.length();
-    in_line = phase_ == Phase::accept;
-  }
-  if (in_line) report.synced = values().promised;
+  if (phase_ == Phase::accept && sync_decided_) report.synced = values().promised;
+  if (!on(Switch::F9_certain)) report_accepted_as_decided(report);
+  const bool in_line = bool(report.synced);
   std::vector<AttemptRun> runs;
   const auto add = [&](const AttemptRun& run) {
     if (run.start.proposer != guest.origin || run.start.incarnation != guest.incarnation || run.end() <= guest.known + 1)

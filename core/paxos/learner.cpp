@@ -19,10 +19,7 @@ void Paxos::handle_accepted(ServerId from, const Accepted& accepted) {
     at = tallies_.insert(at, {accepted.ballot, accepted.value});
   }
   at->by |= server_bit(from);
-  ServerSet by = at->by;
-  if (!on(Switch::S5_across))
-    for (const Tally& tally : tallies_)
-      if (tally.value.identity() == accepted.value.identity()) by |= tally.by;
+  const ServerSet by = on(Switch::S5_across) ? at->by : acceptors_in_any_ballot(accepted.value);
   if (tallies_.size() > kMostBallots) tallies_.erase(tallies_.begin());
   if (count_of(by) < (on(Switch::S5_one) ? config_.accepts : 1)) return;
   note(Rule::S5, "{s} learns what is chosen: {1} servers have accepted it in ballot {0}",

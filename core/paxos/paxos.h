@@ -104,6 +104,9 @@ class Paxos {
   void decide(const Command& value);
   bool wonders() const;
 
+  // --- in place of rules that are switched off
+  ServerSet acceptors_in_any_ballot(const Command& value) const;
+
   void send(ServerId to, Body body) { outbox_.at_once.push_back({config_.id, to, std::move(body)}); }
   /// What it says rests on what is written by now; switched off, it does not wait for the disk.
   void send_durable(ServerId to, Body body, Switch waits);

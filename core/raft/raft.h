@@ -18,6 +18,7 @@
 #include "raft/progress.h"
 #include "raft/quorum.h"
 #include "raft/steps.h"
+#include "raft/switched_off.h"
 
 namespace paxoscope::raft {
 

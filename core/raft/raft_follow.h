@@ -27,9 +27,9 @@ void Raft<T>::handle_append(ServerId from, const AppendEntries<T>& m) {
     while (first >= begin && first < end && first <= length && marks.at(first).term == mark.term)
       first = std::min(marks.run_end(first) + 1, end);
   });
-  const bool conflict = first <= last_new && first <= length;
-  if (conflict || (!on(Switch::R3_conflict) && previous < length)) {
-    if (!on(Switch::R3_conflict)) first = previous + 1;
+  if (!on(Switch::R3_conflict)) first = previous + 1;
+  const bool conflict = first <= length && (first <= last_new || !on(Switch::R3_conflict));
+  if (conflict) {
     if (!fact(first > commit_index(), "a committed entry is never cut")) return;
     note(Rule::R3, "{s} cuts its log behind {0}: entry {1} is of another term than its leader's",
          {note_index("kept", first - 1), note_index("conflict", first)});

@@ -136,12 +136,8 @@ void Raft<T>::advance_commit_index() {
     const Progress<T>* p = find(id);
     return p == nullptr ? 0 : p->match;
   };
-  LogIndex reached = quorum_reached(*membership_, match_of);
-  if (!on(Switch::R7_members) && !membership_->voters.contains(config_.id)) {
-    Servers with_itself = membership_->voters;
-    with_itself.add(config_.id);
-    reached = reached_by(with_itself, majority(membership_->voters.size()), match_of);
-  }
+  const LogIndex reached =
+      on(Switch::R7_members) ? quorum_reached(*membership_, match_of) : reached_with_outsider(*membership_, config_.id, match_of);
   if (reached <= commit_index() || reached > log_length()) return;
   if (storage_.marks.at(reached).term != term() && on(Switch::R5_term)) return;
   edit().commit = reached;

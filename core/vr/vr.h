@@ -123,6 +123,11 @@ class Vr {
   void handle_get_state(ServerId from, const GetState& asked);
   void handle_new_state(const NewState& state);
 
+  // --- switched_off.cpp
+  bool still_serves(View view) const;
+  void forget_what_was_not_kept();
+  void enter_without_log(View view);
+
   uint32_t majority() const { return count_of(config_.members) / 2 + 1; }
   void wait_for_word() { silent_at_ = leads() || status_ == Status::recovering ? kNever : now_ + config_.silence_ticks; }
   void send(ServerId to, Body body, uint64_t write = 0);

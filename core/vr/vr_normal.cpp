@@ -58,9 +58,8 @@ bool Vr::take_request(const Request& request) {
 }
 
 void Vr::handle_prepare(ServerId from, const Prepare& prepare) {
-  const bool old_view = !on(Switch::V1_status) && status_ == Status::changing && prepare.view == values().last_normal;
   const bool here = prepare.view == values().view && status_ == Status::normal;
-  if (!here && !old_view) return hear(from, prepare.view, prepare.commit);
+  if (!here && !still_serves(prepare.view)) return hear(from, prepare.view, prepare.commit);
   if (prepare.number == log().length() + 1) {
     edit_log().operations.append(prepare.operation);
     note(Rule::V1, "{s} takes operation {0} of view {1}",

@@ -7,9 +7,7 @@ namespace paxoscope::vr {
 
 /// V6: in the view and the status that it had.
 void Vr::return_from_disk() {
-  if (!on(Switch::V5_write)) edit().last_normal = 1;
-  if (!on(Switch::V6_view)) edit().view = values().last_normal;
-  if (!on(Switch::V6_log)) edit_log().operations.truncate(std::max(values().commit, log().gone()));
+  forget_what_was_not_kept();
   if (values().view > values().last_normal) status_ = Status::changing;
   asked_by_ = server_bit(config_.id);
   if (status_ == Status::normal) send(primary_of(values().view), PrepareOk{values().view, log().length()}, 1);
@@ -58,10 +56,7 @@ void Vr::handle_recovery_answer(ServerId from, const RecoveryAnswer& answer) {
 /// V8. In a newer view what is not committed may have been replaced.
 void Vr::ask_for_state(ServerId from, View view) {
   const bool newer = view > values().last_normal;
-  if (newer && !on(Switch::V8_together)) {
-    edit().view = edit().last_normal = view;
-    status_ = Status::normal;
-  }
+  if (newer && !on(Switch::V8_together)) enter_without_log(view);
   if (now_ < ask_at_) return;
   ask_at_ = now_ + config_.resend_ticks;
   send(from, GetState{view, newer && on(Switch::V8_cut) ? values().commit : log().length()});

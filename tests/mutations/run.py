@@ -31,7 +31,7 @@ MISTAKES = {
         (PAXOS + "_prepare.h", "if (!has_best_ || better(m.accepted, m.length, best_.accepted, best_.length)) {",
          "if (!has_best_) {")], 5000, "default"),
     "decided-back": ("An AcceptSync sets the decided index, also to a lower one.", [
-        (PAXOS + "_accept.h", "if (!on(Switch::P5_decided)) values.decided = ", "values.decided = ")], 5000, "default"),
+        (PAXOS + "_accept.h", "if (!on(Switch::P5_decided)) take_decided_as_told", "take_decided_as_told")], 5000, "default"),
     "sync-past-log": ("The sync index is the leader's length, also past the follower's log.", [
         (PAXOS + "_accept.h", "if (follower.accepted_ballot == leader_.ballot) return follower.length;",
          "if (follower.accepted_ballot == leader_.ballot) return storage_.log.length();")], 5000, "default"),
