@@ -19,6 +19,7 @@ struct Epoch {
 
   auto operator<=>(const Epoch&) const = default;
   explicit operator bool() const { return number != 0 || owner != 0; }
+  void add_to(Hasher& hasher) const { hasher.add(configuration, number, priority, owner); }
 };
 
 /// Ballots are counted within a configuration.

@@ -67,6 +67,14 @@ class Hasher {
   bool timeless_ = false;
 };
 
+/// Of these values, as Hasher::add takes them.
+template <class... Values>
+uint64_t hash_of(const Values&... values) {
+  Hasher hasher;
+  hasher.add(values...);
+  return hasher.value();
+}
+
 /// 16 lower-case hex digits: the form in which hashes and seeds travel in JSON.
 inline std::string hex16(uint64_t value) {
   static constexpr char kDigits[] = "0123456789abcdef";

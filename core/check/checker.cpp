@@ -46,6 +46,19 @@ bool applies(CheckId id, const ProtocolTraits& traits) {
   }
 }
 
+void Checker::add_to(Hasher& hasher, const History& history, uint64_t since_event) const {
+  for (const Seen& seen : seen_) hasher.add(seen.promised, seen.decided, seen.compared, seen.snapshot, seen.applied, seen.leads, seen.left);
+  for (const auto& [ballot, led] : leaders_) hasher.add(ballot, led.server);
+  for (LogIndex index = chosen_.length(); index > 0 && chosen_.at(index).event > since_event; --index) {
+    const Chosen& chosen = chosen_.at(index);
+    hasher.add(chosen.identity, chosen.ballot);
+    if (protocol_->traits.reads_beside_log) history.add_to(hasher, chosen.event);  // reads among these must see the entry
+  }
+  history.add_to(hasher, since_event);
+  hasher.add(cancelled_sum_, registers_);
+  for (const Violation& violation : violations_) hasher.add(violation.check);
+}
+
 std::string entry_words(const Command& command) {
   return command.label().empty() ? "an entry without a command" : std::string(command.label());
 }

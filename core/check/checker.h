@@ -80,6 +80,9 @@ class Checker {
   const Command& chosen_command(LogIndex index) const { return chosen_.at(index).command; }
   uint32_t leader_changes() const { return leaders_.empty() ? 0 : static_cast<uint32_t>(leaders_.size()) - 1; }
   std::vector<CheckView> describe() const;
+  /// What the checker remembers, without times: of two that went different ways after `since_event` and add the same, both will
+  /// judge the same future alike. `history` is that of its world.
+  void add_to(Hasher& hasher, const History& history, uint64_t since_event) const;
 
  private:
   struct Chosen {
@@ -151,6 +154,7 @@ class Checker {
   SharedMap decided_;            ///< by Command::identity: index
   SharedMap decided_attempts_;   ///< by AttemptName::key: index
   SharedMap cancelled_attempts_; ///< by AttemptName::key: event
+  uint64_t cancelled_sum_ = 0;   ///< of the hashes of those keys
   SharedMap applied_;            ///< by operation_key: AppliedAt
   SharedMap failed_;             ///< by operation_key: event at which its client was told so
   uint64_t looked_at_ = 0;       ///< positions of the history up to here are in failed_

@@ -16,6 +16,7 @@ void Checker::check_told(const World& world) {
         report(CheckId::cancelled_never, concat(whose, " was cancelled, but it is decided at index ", *index),
                {chosen_.at(*index).event, world.event()});
       cancelled_attempts_.set(news.attempt.key(), world.event());
+      cancelled_sum_ += hash_of(news.attempt.key());
       continue;
     }
     if (news.fate == Fate::unknown) continue;

@@ -191,6 +191,11 @@ void ChosenLog::add_to(Hasher& hasher) const {
     hasher.add(round.ballot.configuration, round.ballot.number, round.ballot.owner);
     for (LogIndex accepted : round.accepted) hasher.add(accepted);
   }
+  for (const Entry& entry : ahead_) hasher.add(entry.identity);
+  uint64_t tallies = 0;  // in whichever order they began
+  for (const Tally& tally : tallies_) tallies += hash_of(tally.index, tally.ballot, tally.by);
+  for (const Register& one : registers_) hasher.add(one.held.key.view(), one.held.stamp);
+  hasher.add(tallies, changed_);
 }
 
 ChosenLog::Round* ChosenLog::round_of(const AcceptedLog& accepted) {

@@ -46,6 +46,7 @@ void RegisterChecks::look(size_t position, ServerId server, const std::vector<He
       continue;
     }
     ++writes_;
+    writers_sum_ += hash_of(name.value(), writer);
     writers_.set(name.value(), writer);
     applied.set(writer, applied_at(place_of(value.stamp), false));
   }

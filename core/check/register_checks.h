@@ -44,6 +44,11 @@ class RegisterChecks {
   std::vector<Problem> take() { return std::exchange(problems_, {}); }
   uint64_t writes() const { return writes_; }
   uint64_t ended() const { return ended_; }
+  /// What it remembers beyond what disks hold, without times.
+  void add_to(Hasher& hasher) const {
+    hasher.add(writers_sum_);
+    for (const Known& known : newest_) hasher.add(known.key.view(), known.stamp);
+  }
 
  private:
   struct Known {
@@ -55,6 +60,7 @@ class RegisterChecks {
 
   std::vector<std::vector<Known>> disks_;  ///< by server: its timestamps when they were last looked at
   SharedMap writers_;                      ///< by key and timestamp: client and number of the write
+  uint64_t writers_sum_ = 0;               ///< of the hashes of those
   std::vector<Known> newest_;              ///< of what has ended, each time that a key's grew
   uint64_t writes_ = 0;
   uint64_t ended_ = 0;

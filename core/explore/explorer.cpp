@@ -7,192 +7,148 @@ namespace paxoscope {
 
 namespace {
 
-uint64_t hash_of(std::initializer_list<uint64_t> words) {
-  Hasher hasher;
-  for (uint64_t word : words) hasher.add(word);
-  return hasher.value();
-}
-
-uint64_t hash_of(const ChosenLog& chosen) {
-  Hasher hasher;
-  chosen.add_to(hasher);
-  return hasher.value();
-}
-
-uint8_t position_of(const World& world, ServerId id) { return static_cast<uint8_t>(world.host(id) - world.hosts().data()); }
+constexpr size_t kPartPlaces = 64;  ///< their steps stay in a processor's own cache
+constexpr size_t kMostParts = 64;   ///< at a time, where they are spread
 
 }  // namespace
 
 Explorer::Explorer(Situation start, ExploreBounds bounds, ExploreGoal goal)
-    : bounds_(std::move(bounds)), goal_(std::move(goal)), walk_(std::move(start), bounds_.wishes) {
+    : bounds_(std::move(bounds)), goal_(std::move(goal)), walk_(std::move(start), bounds_.wishes), effects_(walk_.start(), bounds_.lost, goal_.of_checks) {
   const World& world = walk_.start();
   PAXO_ASSERT(world.config().disk.max_us == 0);
-  Place place;
-  place.sums.chosen = hash_of(walk_.go_to(0).chosen);
-  for (size_t i = 0; i < world.hosts().size(); ++i) place.servers.push_back(number_of(world, i));
-  for (const World::Flight* flight : world.flights())
-    if (arrives(world, *flight)) place.messages.push_back(number_of(world, *flight));
-  add_up(place);
-  known_.insert(place.sums.fingerprint());
-  store(place);
-}
-
-bool Explorer::go_on(uint64_t situations) {
-  const uint64_t until = result_.situations + std::min(bounds_.situations - result_.situations, situations);
-  for (; !over_ && result_.situations < until; ++number_) {
-    if (read_ == layer_.size()) {
-      layer_.clear();
-      std::swap(layer_, next_);
-      read_ = 0;
-    }
-    take(here_);
-    ++result_.situations;
-    const bool ask = !goal_.of_servers || asked_.insert({here_.sums.servers, here_.sums.chosen});
-    if (ask && goal_.holds(walk_.go_to(number_))) {
-      result_.end = ExploreEnd::found;
-      result_.path = walk_.way();
-      over_ = true;
-      break;
-    }
-    find_moves();
-    steps_.clear();
-    for (const Move& move : moves_) {
-      steps_.push_back(step_of(move));
-      known_.expect(steps_.back().print);
-    }
-    for (const Step& step : steps_) keep(step);
-    result_.steps += steps_.size();
-    over_ = number_ + 1 == walk_.size();
+  Sums sums;
+  sums.watch.past = effects_.past_of(walk_.go_to(0));
+  for (size_t i = 0; i < world.hosts().size(); ++i) {
+    next_.numbers.push_back(effects_.number_server(world, i));
+    sums.servers += effects_.server(next_.numbers.back()).situation;
+    sums.watch.sights += effects_.server(next_.numbers.back()).sight;
   }
-  if (!over_ && result_.situations == bounds_.situations) {
-    over_ = true;
-    result_.end = ExploreEnd::bounded;
+  sums.messages = effects_.number_messages(world, 0, next_.numbers);
+  known_.insert(sums.fingerprint());
+  next_.places.push_back({sums, 0, next_.numbers.size()});
+  ask_goal(sums);
+}
+
+bool Explorer::go_on(uint64_t situations, const Spread& spread) {
+  while (result_.end == ExploreEnd::open && situations > 0) {
+    if (done_ == layer_.places.size()) {
+      layer_begin_ += std::exchange(done_, 0);
+      layer_ = std::exchange(next_, {});
+      if (layer_.places.empty()) result_.end = ExploreEnd::none;
+    }
+    const auto count = static_cast<size_t>(std::min<uint64_t>({situations, layer_.places.size() - done_, kPartPlaces * (spread ? kMostParts : 1)}));
+    parts_.resize((count + kPartPlaces - 1) / kPartPlaces);
+    const auto job = [&](size_t i) { foresee(done_ + i * kPartPlaces, done_ + std::min(count, (i + 1) * kPartPlaces), parts_[i]); };
+    if (parts_.size() > 1) spread(parts_.size(), job);
+    if (parts_.size() == 1) job(0);
+    for (Part& part : parts_) take(part);
+    done_ += count;
+    situations -= count;
   }
-  return !over_;
-}
-
-uint32_t Explorer::number_of(const World& world, size_t position) {
-  const uint64_t situation = world.server_situation(position);
-  const auto [at, fresh] = server_numbers_.insert({situation, static_cast<uint32_t>(servers_.size())});
-  const World::Host& host = world.hosts()[position];
-  if (fresh) servers_.push_back({situation, host.status, host.storage().accepted(), host.server ? host.facts.decided : 0});
-  return at->second;
-}
-
-uint32_t Explorer::number_of(const World& world, const World::Flight& flight) {
-  const uint64_t content = content_of(world, flight);
-  const auto [at, fresh] = message_numbers_.insert({content, static_cast<uint32_t>(messages_.size())});
-  if (fresh) messages_.push_back({content, position_of(world, flight.info.to)});
-  return at->second;
-}
-
-bool Explorer::arrives(const World& world, const World::Flight& flight) const {
-  const std::string_view name = world.protocol().label(flight.message).name;
-  return std::find(bounds_.lost.begin(), bounds_.lost.end(), name) == bounds_.lost.end();
-}
-
-void Explorer::add_up(Place& place) const {
-  place.sums.servers = place.sums.messages = 0;
-  for (uint32_t server : place.servers) place.sums.servers += servers_[server].situation;
-  for (uint32_t message : place.messages) place.sums.messages += messages_[message].content;
+  return result_.end == ExploreEnd::open;
 }
 
 Fingerprint Explorer::Sums::fingerprint() const {
-  const uint64_t rest = hash_of({uint64_t{timers} << 32 | crashes, uint64_t{repeats} << 32 | wishes, chosen});
-  return {hash_of({rest, servers, messages}), hash_of({messages, rest, servers})};
+  const uint64_t rest = hash_of(uint64_t{timers} << 32 | crashes, uint64_t{repeats} << 32 | wishes, watch.past);
+  return {hash_of(rest, servers, messages), hash_of(messages, rest, servers)};
 }
 
-void Explorer::store(const Place& place) {
-  const Sums& sums = place.sums;
-  next_.insert(next_.end(), {sums.timers, sums.crashes, sums.repeats, sums.wishes, static_cast<uint32_t>(sums.chosen),
-                             static_cast<uint32_t>(sums.chosen >> 32), static_cast<uint32_t>(place.messages.size())});
-  next_.insert(next_.end(), place.servers.begin(), place.servers.end());
-  next_.insert(next_.end(), place.messages.begin(), place.messages.end());
+// --- what can be done side by side
+
+void Explorer::foresee(size_t from, size_t to, Part& part) const {
+  part.steps.clear();
+  for (size_t place = from; place < to; ++place) add_moves(static_cast<uint32_t>(place), part.steps);
+  part.tried = part.steps.size();
+  for (Step& step : part.steps)
+    if (look_up(step)) known_.expect(step.print);
+  std::erase_if(part.steps, [&](const Step& step) { return step.outcome && known_.contains(step.print); });
 }
 
-void Explorer::take(Place& place) {
-  const uint32_t* word = layer_.data() + read_;
-  for (uint32_t* count : {&place.sums.timers, &place.sums.crashes, &place.sums.repeats, &place.sums.wishes}) *count = *word++;
-  place.sums.chosen = word[0] | static_cast<uint64_t>(word[1]) << 32;
-  const uint32_t messages = word[2];
-  word += 3;
-  place.servers.assign(word, word + walk_.start().hosts().size());
-  word += place.servers.size();
-  place.messages.assign(word, word + messages);
-  read_ = static_cast<size_t>(word + messages - layer_.data());
-  add_up(place);
-}
-
-void Explorer::find_moves() {
-  moves_.clear();
-  const auto up = [&](uint8_t position) { return servers_[here_.servers[position]].status == ServerStatus::up; };
-  for (uint32_t message : here_.messages) {
-    const auto [content, to] = messages_[message];
-    if (!up(to)) continue;
-    moves_.push_back({MoveKind::deliver, to, message, content});
-    if (here_.sums.repeats < bounds_.repeats) moves_.push_back({MoveKind::repeat, to, message, content});
-  }
+void Explorer::add_moves(uint32_t place, std::vector<Step>& steps) const {
+  const Place& here = layer_.places[place];
   const World& world = walk_.start();
-  const auto timers = static_cast<uint32_t>(world.protocol().info().timers.size());
-  for (uint8_t at = 0; at < here_.servers.size(); ++at) {
-    if (servers_[here_.servers[at]].status == ServerStatus::down) moves_.push_back({MoveKind::restart, at});
-    if (!up(at)) continue;
-    for (uint32_t timer = 0; timer < timers && here_.sums.timers < bounds_.timers; ++timer) moves_.push_back({MoveKind::timer, at, timer});
-    if (here_.sums.crashes < bounds_.crashes) moves_.push_back({MoveKind::crash, at});
+  const auto status = [&](uint8_t position) { return effects_.server(layer_.numbers[here.begin + position]).status; };
+  const auto add = [&](const Move& move) { steps.push_back({place, move}); };
+  for (size_t i = here.begin + world.hosts().size(); i < here.end; ++i) {
+    const uint32_t message = layer_.numbers[i];
+    const auto [content, to] = effects_.message(message);
+    if (status(to) != ServerStatus::up) continue;
+    add({MoveKind::deliver, to, message, content});
+    if (here.sums.repeats < bounds_.repeats) add({MoveKind::repeat, to, message, content});
   }
-  if (here_.sums.wishes == bounds_.wishes.size()) return;
-  const ServerId asked = bounds_.wishes[here_.sums.wishes].a;
-  if (world.host(asked) != nullptr && up(position_of(world, asked))) moves_.push_back({MoveKind::wish, position_of(world, asked), here_.sums.wishes});
+  const size_t timers = here.sums.timers < bounds_.timers ? world.protocol().info().timers.size() : 0;
+  for (uint8_t at = 0; at < world.hosts().size(); ++at) {
+    if (status(at) == ServerStatus::down) add({MoveKind::restart, at});
+    if (status(at) != ServerStatus::up) continue;
+    for (uint32_t timer = 0; timer < timers; ++timer) add({MoveKind::timer, at, timer});
+    if (here.sums.crashes < bounds_.crashes) add({MoveKind::crash, at});
+  }
+  if (here.sums.wishes == bounds_.wishes.size() || world.host(bounds_.wishes[here.sums.wishes].a) == nullptr) return;
+  const uint8_t asked = position_in(world, bounds_.wishes[here.sums.wishes].a);
+  if (status(asked) == ServerStatus::up) add({MoveKind::wish, asked, here.sums.wishes});
 }
 
-Explorer::Step Explorer::step_of(const Move& move) {
-  const Effect effect = effect_of(move);
-  const ServerState &before = servers_[here_.servers[move.position]], &after = servers_[effect.server];
-  Sums sums = here_.sums;
-  sums.timers += move.kind == MoveKind::timer ? 1 : 0;
-  sums.crashes += move.kind == MoveKind::crash ? 1 : 0;
-  sums.repeats += move.kind == MoveKind::repeat ? 1 : 0;
-  sums.wishes += move.kind == MoveKind::wish ? 1 : 0;
-  sums.servers += after.situation - before.situation;
-  if (move.kind == MoveKind::deliver) sums.messages -= move.content;
-  for (uint32_t i = 0; i < effect.count; ++i) sums.messages += messages_[sent_[effect.first + i]].content;
-  sums.chosen = chosen_after(move, before, after, sums.servers);
-  return {move, effect, sums, sums.fingerprint()};
+bool Explorer::look_up(Step& step) const {
+  step.outcome = effects_.outcome(step.move, state_before(step), layer_.places[step.place].sums.watch);
+  if (step.outcome) step.print = sums_after(step).fingerprint();
+  return step.outcome.has_value();
+}
+
+Explorer::Sums Explorer::sums_after(const Step& step) const {
+  const MoveKind kind = step.move.kind;
+  const Effects::Effect& effect = *step.outcome->effect;
+  Sums sums = layer_.places[step.place].sums;
+  sums.timers += kind == MoveKind::timer ? 1 : 0;
+  sums.crashes += kind == MoveKind::crash ? 1 : 0;
+  sums.repeats += kind == MoveKind::repeat ? 1 : 0;
+  sums.wishes += kind == MoveKind::wish ? 1 : 0;
+  sums.servers += effects_.server(effect.server).situation - effects_.server(state_before(step)).situation;
+  sums.messages += effect.contents - (kind == MoveKind::deliver ? step.move.content : 0);
+  sums.watch = step.outcome->watch;
+  return sums;
+}
+
+// --- what is done in order
+
+void Explorer::take(Part& part) {
+  if (result_.end != ExploreEnd::open) return;
+  result_.steps += part.tried;
+  for (const Step& step : part.steps) known_.expect(step.print);
+  for (Step& step : part.steps) {
+    if (!step.outcome && !look_up(step)) {
+      const Situation& behind = walk_.look_behind(layer_begin_ + step.place, step.move);
+      step.outcome = effects_.learn(step.move, state_before(step), layer_.places[step.place].sums.watch, behind);
+      step.print = sums_after(step).fingerprint();
+    }
+    if (!known_.insert(step.print)) continue;
+    if (result_.situations >= bounds_.situations)
+      result_.end = ExploreEnd::bounded;
+    else
+      keep(step);
+    if (result_.end != ExploreEnd::open) return;
+  }
 }
 
 void Explorer::keep(const Step& step) {
-  if (!known_.insert(step.print)) return;
-  there_ = here_;
-  there_.sums = step.sums;
-  there_.servers[step.move.position] = step.effect.server;
-  std::vector<uint32_t>& messages = there_.messages;
-  if (step.move.kind == MoveKind::deliver) messages.erase(std::find(messages.begin(), messages.end(), step.move.which));
-  const auto sent = sent_.begin() + step.effect.first;
-  messages.insert(messages.end(), sent, sent + step.effect.count);
-  store(there_);
-  walk_.add(number_, step.move);
+  const Place& here = layer_.places[step.place];
+  std::vector<uint32_t>& numbers = next_.numbers;
+  const size_t begin = numbers.size();
+  const auto servers = numbers.insert(numbers.end(), layer_.numbers.data() + here.begin, layer_.numbers.data() + here.end);
+  servers[step.move.position] = step.outcome->effect->server;
+  const auto messages = servers + std::ssize(walk_.start().hosts());
+  if (step.move.kind == MoveKind::deliver) numbers.erase(std::find(messages, numbers.end(), step.move.which));
+  for (const uint32_t message : effects_.sent(*step.outcome->effect)) numbers.push_back(message);
+  next_.places.push_back({sums_after(step), begin, numbers.size()});
+  walk_.add(layer_begin_ + step.place, step.move);
+  ask_goal(next_.places.back().sums);
 }
 
-Explorer::Effect Explorer::effect_of(const Move& move) {
-  const uint64_t key = hash_of({uint64_t{move.which} << 16 | uint64_t{move.position} << 8 | static_cast<uint64_t>(move.kind),
-                                here_.servers[move.position]});
-  if (const auto known = effects_.find(key); known != effects_.end()) return known->second;
-  const World& world = walk_.look_behind(number_, move).world;
-  Effect effect{number_of(world, move.position), static_cast<uint32_t>(sent_.size()), 0};
-  for (const World::Flight* flight : world.flights())
-    if (flight->info.sent_event == world.event() && arrives(world, *flight)) sent_.push_back(number_of(world, *flight));
-  effect.count = static_cast<uint32_t>(sent_.size()) - effect.first;
-  effects_.insert({key, effect});
-  return effect;
-}
-
-uint64_t Explorer::chosen_after(const Move& move, const ServerState& before, const ServerState& after, uint64_t servers) {
-  const ProtocolTraits& traits = walk_.start().traits();
-  // Where a log grows at its end only, that is what choosing is about.
-  if (traits.has_log && !traits.has_gaps && before.accepted == after.accepted && after.decided <= before.decided) return here_.sums.chosen;
-  const auto [at, fresh] = chosen_.insert({hash_of({here_.sums.chosen, servers}), 0});
-  if (fresh) at->second = hash_of(walk_.look_behind(number_, move).chosen);
-  return at->second;
+void Explorer::ask_goal(const Sums& sums) {
+  ++result_.situations;
+  const bool fresh = goal_.of_messages || asked_.insert({sums.watch.past + (goal_.of_servers ? sums.servers : 0), sums.watch.past});
+  if (!fresh || !goal_.holds(walk_.go_to(walk_.size() - 1))) return;
+  result_.end = ExploreEnd::found;
+  result_.path = walk_.way();
 }
 
 }  // namespace paxoscope

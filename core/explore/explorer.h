@@ -2,18 +2,14 @@
 //
 // Time plays no part: messages arrive in any order or late for ever, and a timer ends whenever it likes. A message that is lost is one
 // that never arrives, so losing it is no move of its own.
-//
-// A server answers the same message in the same state the same way. So it is asked once; afterwards a situation is but the numbers of
-// its servers' states and of the messages on their way. A world is made again only where somebody has to look at it.
 #pragma once
 
 #include <cstdint>
 #include <functional>
 #include <string>
-#include <unordered_map>
 #include <vector>
 
-#include "explore/walk.h"
+#include "explore/effects.h"
 #include "history/fingerprint_set.h"
 
 namespace paxoscope {
@@ -29,109 +25,94 @@ struct ExploreBounds {
 };
 
 enum class ExploreEnd : uint8_t {
+  open,     ///< the search goes on
   found,
   none,     ///< within the bounds on what happens, no run leads there
   bounded,  ///< so many situations were looked at, and there are more
 };
 
 struct Exploration {
-  ExploreEnd end = ExploreEnd::none;
+  ExploreEnd end = ExploreEnd::open;
   std::vector<Action> path;  ///< found: what leads there; World::perform plays it
   uint64_t situations = 0;   ///< different ones that were looked at
   uint64_t steps = 0;        ///< moves that were tried
 };
 
-/// What a search looks for.
+/// What a search looks for, and what that depends on beside the chosen log. `holds` is asked once for each state of what it depends on,
+/// so less is faster.
 struct ExploreGoal {
   std::function<bool(const Situation&)> holds;
-  /// It depends on nothing but servers, disks and what is chosen. Then it is asked once for each set of these, whatever is on its way,
-  /// and a search is several times as fast.
-  bool of_servers = false;
+  bool of_servers = true;   ///< and of their disks
+  bool of_messages = true;  ///< that are on their way
+  bool of_checks = true;    ///< situations then also differ by what the checker remembers, such as the order of clients' answers
 };
+
+/// Calls `job` with each of 0..count-1, on any threads, and returns when all are done.
+using Spread = std::function<void(size_t count, const std::function<void(size_t)>& job)>;
 
 /// Writes at once only: `start.config().disk.max_us` must be 0.
 class Explorer {
  public:
   Explorer(Situation start, ExploreBounds bounds, ExploreGoal goal);
 
-  /// Looks at up to so many more situations. False: the search is over.
-  bool go_on(uint64_t situations);
-  /// As far as it has come; `end` counts once go_on() has said false.
+  /// Tries the moves of up to so many more situations. False: the search is over. `spread` changes no result.
+  bool go_on(uint64_t situations, const Spread& spread = {});
+  /// As far as the search has come.
   const Exploration& result() const { return result_; }
 
  private:
-  /// Servers' states and messages, each once, whenever they occur.
-  struct ServerState {
-    uint64_t situation;
-    ServerStatus status;
-    AcceptedLog accepted;
-    LogIndex decided;
-  };
-  struct Message {
-    uint64_t content;  ///< by content_of()
-    uint8_t to;        ///< a position
-  };
-  /// What a move does: the server's new state, and the messages that it sends.
-  struct Effect {
-    uint32_t server;
-    uint32_t first, count;  ///< in `sent_`
-  };
   /// What tells situations apart.
   struct Sums {
     uint32_t timers = 0, crashes = 0, repeats = 0, wishes = 0;
-    uint64_t chosen = 0;                 ///< a hash
     uint64_t servers = 0, messages = 0;  ///< of their hashes
+    Effects::Watch watch;
 
     Fingerprint fingerprint() const;
   };
   /// A situation in numbers.
   struct Place {
     Sums sums;
-    std::vector<uint32_t> servers;   ///< in `servers_`, by position
-    std::vector<uint32_t> messages;  ///< in `messages_`
+    size_t begin, end;  ///< in Layer::numbers: its servers by position, then its messages
   };
-  /// Where a move leads.
+  /// All situations that are equally many moves away.
+  struct Layer {
+    std::vector<Place> places;
+    std::vector<uint32_t> numbers;
+  };
   struct Step {
+    uint32_t place;  ///< in `layer_`
     Move move;
-    Effect effect;
-    Sums sums;
-    Fingerprint print;
+    std::optional<Effects::Outcome> outcome = {};  ///< nothing: the real code is still to be asked
+    Fingerprint print = {};                        ///< of where the move leads
   };
-  uint32_t number_of(const World& world, size_t position);
-  uint32_t number_of(const World& world, const World::Flight& flight);
-  bool arrives(const World& world, const World::Flight& flight) const;
-  void add_up(Place& place) const;
-  /// Adds a place to the next layer.
-  void store(const Place& place);
-  /// Reads the next place of this layer.
-  void take(Place& place);
-  void find_moves();
-  Step step_of(const Move& move);
-  /// Writes down where it leads, if that is new.
+  /// The steps of a few places that may lead to something new. Aligned, since neighbours are written by different threads.
+  struct alignas(64) Part {
+    std::vector<Step> steps;
+    size_t tried = 0;
+  };
+
+  void foresee(size_t from, size_t to, Part& part) const;
+  void add_moves(uint32_t place, std::vector<Step>& steps) const;
+  /// Fills in where the step leads. False: that is not known yet.
+  bool look_up(Step& step) const;
+  uint32_t state_before(const Step& step) const { return layer_.numbers[layer_.places[step.place].begin + step.move.position]; }
+  Sums sums_after(const Step& step) const;
+  void take(Part& part);
+  /// Adds the new situation behind a step to the next layer.
   void keep(const Step& step);
-  Effect effect_of(const Move& move);
-  /// Sums::chosen once the move has changed its server so that the servers add up to `servers`.
-  uint64_t chosen_after(const Move& move, const ServerState& before, const ServerState& after, uint64_t servers);
+  /// Of the newest situation.
+  void ask_goal(const Sums& sums);
 
   const ExploreBounds bounds_;
   const ExploreGoal goal_;
-  std::vector<ServerState> servers_;
-  std::vector<Message> messages_;
-  std::unordered_map<uint64_t, uint32_t> server_numbers_, message_numbers_;  ///< by what they say
-  std::unordered_map<uint64_t, Effect> effects_;                             ///< by the move and its server's state
-  std::vector<uint32_t> sent_;
-  std::unordered_map<uint64_t, uint64_t> chosen_;  ///< Sums::chosen, by what it was before and the servers
-
-  Place here_, there_;                      ///< whose moves are tried, and where one leads
-  uint32_t number_ = 0;                     ///< of `here_` in `walk_`
-  std::vector<Move> moves_;
-  std::vector<Step> steps_;
-  std::vector<uint32_t> layer_, next_;      ///< places as words: those of this length of path, and those one step further
-  size_t read_ = 0;                         ///< in `layer_`
+  Walk walk_;  ///< all situations, in the order in which they were found
+  Effects effects_;
+  Layer layer_, next_;
+  uint32_t layer_begin_ = 0;  ///< in `walk_`
+  uint32_t done_ = 0;         ///< so many places of `layer_` have had their moves tried
+  std::vector<Part> parts_;
   FingerprintSet known_, asked_;
-  Walk walk_;                               ///< all that is known, in the order in which it is looked at
   Exploration result_;
-  bool over_ = false;
 };
 
 }  // namespace paxoscope

@@ -11,6 +11,24 @@ uint64_t content_of(const World& world, const World::Flight& flight) {
   return hasher.value();
 }
 
+Walk::Walk(Situation start, std::vector<Action> wishes) : wishes_(std::move(wishes)) {
+  World& world = start.world;
+  bool loses = false, doubles = false;
+  for (const World::Host& from : world.hosts())
+    for (const World::Host& to : world.hosts()) {
+      if (from.id == to.id) continue;
+      loses |= world.link(from.id, to.id).loss_permille != 0;
+      doubles |= world.link(from.id, to.id).duplication_permille != 0;
+    }
+  if (loses) calming_.push_back({.kind = ActionKind::set_loss});
+  if (doubles) calming_.push_back({.kind = ActionKind::set_duplication});
+  for (const Action& action : calming_) {
+    const bool calmed = world.perform(action).has_value();
+    PAXO_ASSERT(calmed);
+  }
+  path_.push_back({std::move(start)});
+}
+
 const Situation& Walk::go_to(uint32_t place) {
   route_.clear();
   for (uint32_t at = place; at != 0; at = places_[at].before) route_.push_back(at);
@@ -72,7 +90,8 @@ Action Walk::action_of(const World& world, const Move& move) const {
 }
 
 std::vector<Action> Walk::way() const {
-  std::vector<Action> actions;
+  if (depth_ == 0) return {};
+  std::vector<Action> actions = calming_;
   for (size_t i = 1; i <= depth_; ++i) {
     actions.push_back(path_[i].action);
     if (!path_[i].twice) continue;

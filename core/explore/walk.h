@@ -19,10 +19,13 @@ struct Move {
 
 /// What a message says and where it goes, whenever it was sent.
 uint64_t content_of(const World& world, const World::Flight& flight);
+/// In World::hosts(); the server is one of them.
+inline uint8_t position_in(const World& world, ServerId id) { return static_cast<uint8_t>(world.host(id) - world.hosts().data()); }
 
 class Walk {
  public:
-  Walk(Situation start, std::vector<Action> wishes) : wishes_(std::move(wishes)) { path_.push_back({std::move(start)}); }
+  /// Where links lose or double messages by chance, each way begins with the actions that end this: moves alone say what arrives.
+  Walk(Situation start, std::vector<Action> wishes);
 
   const World& start() const { return path_.front().at.world; }
   uint32_t size() const { return static_cast<uint32_t>(places_.size()); }
@@ -51,6 +54,7 @@ class Walk {
   Action action_of(const World& world, const Move& move) const;
 
   const std::vector<Action> wishes_;
+  std::vector<Action> calming_;  ///< what has ended chance on the links
   std::vector<Place> places_{{0, {MoveKind::wish, 0}}};
   std::vector<Node> path_;  ///< from the start on; what lies behind `depth_` is memory to be used again
   size_t depth_ = 0;

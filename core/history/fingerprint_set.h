@@ -17,13 +17,17 @@ class FingerprintSet {
 
   /// True if it was not in the set. All zero stands for an empty slot; a fingerprint that is zero reads as one.
   bool insert(Fingerprint print) {
-    if (print == Fingerprint{}) print[0] = 1;
+    if (same(print, {})) print[0] = 1;
     if ((count_ + 1) * 3 > slots_.size() * 2) grow();
-    Fingerprint& slot = find(print);
+    Fingerprint& slot = slots_[find(print)];
     if (same(slot, print)) return false;
     slot = print;
     ++count_;
     return true;
+  }
+  bool contains(Fingerprint print) const {
+    if (same(print, {})) print[0] = 1;
+    return !slots_.empty() && same(slots_[find(print)], print);
   }
   /// Its memory will be asked for soon: a large set lies far from the processor.
   void expect(const Fingerprint& print) const {
@@ -34,17 +38,17 @@ class FingerprintSet {
  private:
   /// Word by word: the arrays' own comparison calls a function.
   static bool same(const Fingerprint& a, const Fingerprint& b) { return a[0] == b[0] && a[1] == b[1]; }
-  Fingerprint& find(const Fingerprint& print) {
+  size_t find(const Fingerprint& print) const {
     const size_t mask = slots_.size() - 1;
     size_t at = static_cast<size_t>(print[0]) & mask;
     while (!same(slots_[at], {}) && !same(slots_[at], print)) at = (at + 1) & mask;
-    return slots_[at];
+    return at;
   }
   void grow() {
     std::vector<Fingerprint> old(slots_.empty() ? kFirstSlots : slots_.size() * 2);
     old.swap(slots_);
     for (const Fingerprint& print : old)
-      if (print != Fingerprint{}) find(print) = print;
+      if (!same(print, {})) slots_[find(print)] = print;
   }
 
   std::vector<Fingerprint> slots_;

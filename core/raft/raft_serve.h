@@ -204,7 +204,7 @@ void Raft<T>::add_to(Hasher& hasher) const {
   for (uint64_t clock : {now_, quiet_until_, heard_at_, uint64_t{election_elapsed_}, uint64_t{election_timeout_},
                          uint64_t{heartbeat_elapsed_}})
     hasher.add_clock(clock);
-  if (hasher.is_timeless()) hasher.add(hears_leader() ? 1 : 0);
+  if (hasher.is_timeless()) hasher.add(hears_leader(), lease_holds());
   hasher.add(agreed_, reported_, round_, confirmed_round_);
   hasher.add_clock(lease_until_);
   hasher.add(transfer_to_, next_read_, proposed_, granted_, refused_, *membership_);

@@ -105,6 +105,7 @@ struct WriteStamp {
   uint32_t counter = 0;
 
   auto operator<=>(const WriteStamp&) const = default;
+  void add_to(Hasher& hasher) const { hasher.add(number, server, incarnation, counter); }
 };
 
 }  // namespace paxoscope

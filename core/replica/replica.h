@@ -19,8 +19,8 @@
 
 namespace paxoscope {
 
-struct HeldValue;    // sim/futures.h
-struct LogWindow;    // sim/observation.h
+struct HeldValue;    // view/futures.h
+struct LogWindow;    // view/observation.h
 struct MessageView;
 struct ServerView;
 enum class MessageFamily : uint8_t;

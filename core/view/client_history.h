@@ -45,6 +45,10 @@ class History {
   uint64_t length() const { return events_.length(); }
   const HistoryEvent& at(uint64_t position) const { return events_.at(position); }
   bool full() const { return full_; }
+  /// What clients asked and saw after the world's event `since_event`: its order, not its times.
+  void add_to(Hasher& hasher, uint64_t since_event) const {
+    for (uint64_t i = length(); i > 0 && at(i).event > since_event; --i) hasher.add(at(i).kind, at(i).command, at(i).text.view());
+  }
 
  private:
   MemorySequence<HistoryEvent> events_;

@@ -53,6 +53,7 @@ struct ExploreArguments {
   uint32_t timers = 3;
   uint32_t crashes = 1;
   uint32_t repeats = 0;
+  uint32_t threads = 0;             ///< 0: one for each processor
   bool json = false;
 };
 /// kHeld: there is such a run; kNotHeld: there is none; kBounded: none so far.

@@ -88,6 +88,7 @@ void describe_explore(CLI::App& command, ExploreArguments& to) {
   command.add_option("--timers", to.timers, "So many timers may end")->capture_default_str();
   command.add_option("--crashes", to.crashes, "So many servers may crash, and restart")->capture_default_str();
   command.add_option("--repeats", to.repeats, "So many messages may arrive once more")->capture_default_str();
+  command.add_option("--threads", to.threads, "So many threads; default: one for each processor")->check(CLI::Range(1, 256));
   command.add_option("--states", to.situations, "Different situations to look at, at most")
       ->check(CLI::Range(1, 50'000'000))->capture_default_str();
   command.add_flag("--json", to.json, "Print one JSON object");

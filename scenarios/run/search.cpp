@@ -22,11 +22,11 @@ bool two_lead(const Situation& situation) {
   return std::count_if(hosts.begin(), hosts.end(), [](const World::Host& host) { return host.status == ServerStatus::up && host.facts.leads; }) >= 2;
 }
 
-/// What is on its way has no say in whether it holds.
-bool of_servers(const Expectation& claim) {
-  if (claim.kind != Expectation::Kind::state) return false;
+bool is_of_state(const Expectation& claim) { return claim.kind == Expectation::Kind::state; }
+
+bool is_of_messages(const Expectation& claim) {
   const StateKind kind = claim.state.kind;
-  return kind != StateKind::in_flight && kind != StateKind::refused && kind != StateKind::can_choose;
+  return is_of_state(claim) && (kind == StateKind::in_flight || kind == StateKind::refused || kind == StateKind::can_choose);
 }
 
 }  // namespace
@@ -46,11 +46,14 @@ Result<ExploreGoal> parse_goal(const std::vector<std::string>& texts) {
       return fail(concat(quote(text), " cannot be seen at one moment; a search looks for 'violation', 'chosen x=1', 'nowhere x=1'…"));
     claims.push_back(*claim);
   }
-  const bool alone = std::all_of(claims.begin(), claims.end(), of_servers);
-  const auto holds = [claims = std::move(claims), leaders](const Situation& situation) {
+  ExploreGoal goal;
+  goal.of_servers = leaders || std::any_of(claims.begin(), claims.end(), is_of_state);
+  goal.of_messages = std::any_of(claims.begin(), claims.end(), is_of_messages);
+  goal.of_checks = !std::all_of(claims.begin(), claims.end(), is_of_state);
+  goal.holds = [claims = std::move(claims), leaders](const Situation& situation) {
     return (!leaders || two_lead(situation)) && std::all_of(claims.begin(), claims.end(), [&](const Expectation& claim) { return holds_at(claim, situation); });
   };
-  return ExploreGoal{holds, alone};
+  return goal;
 }
 
 }  // namespace paxoscope

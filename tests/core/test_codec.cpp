@@ -17,12 +17,12 @@ using namespace paxoscope;
 
 namespace {
 
-uint64_t hash_of(const Protocol<Command>& protocol, const Envelope& message) {
+uint64_t content_hash(const Protocol<Command>& protocol, const Envelope& message) {
   Hasher hasher;
   protocol.add_to(message, hasher);
   return hasher.value();
 }
-uint64_t hash_of(const Durable<Command>& disk) {
+uint64_t content_hash(const Durable<Command>& disk) {
   Hasher hasher;
   disk.add_to(hasher);
   return hasher.value();
@@ -38,7 +38,7 @@ struct Copyist final : Recorder {
     CHECK(again->from == message.from);
     CHECK(again->to == message.to);
     CHECK(again->kind == message.kind);
-    CHECK(hash_of(protocol, *again) == hash_of(protocol, message));
+    CHECK(content_hash(protocol, *again) == content_hash(protocol, message));
     kinds |= uint64_t{1} << message.kind;
     if (bytes.size() > longest.size()) longest = bytes;
   }
@@ -73,7 +73,7 @@ void play(const Protocol<Command>& protocol, Copyist& copyist, uint64_t seed, co
     for (const auto& host : world.hosts()) {
       const auto again = protocol.read(host.storage().bytes());
       REQUIRE(again.has_value());
-      REQUIRE(hash_of(**again) == hash_of(host.storage()));
+      REQUIRE(content_hash(**again) == content_hash(host.storage()));
       CHECK((*again)->facts().length == host.storage().facts().length);
     }
     // Now and then a disk hears only what has changed since.
@@ -119,7 +119,7 @@ TEST_SUITE("codec") {
         for (int64_t changes = rng.between(1, 4); changes > 0; --changes)
           other[rng.below(other.size())] = static_cast<char>(rng.below(256));
         const Result<Envelope> read = protocol->read_message(other);
-        if (read) (void)hash_of(*protocol, *read);
+        if (read) (void)content_hash(*protocol, *read);
         refused += read ? 0 : 1;
       }
       CHECK(refused > 100);
