@@ -21,6 +21,10 @@ export NODE_PATH=/usr/share/nodejs
 export RC_PARAMS="seed=20261121"  # property tests draw the same cases every time
 [ -z "$deep" ] || export PAXOSCOPE_DEEP=1
 jobs=${PAXOSCOPE_JOBS:-$(nproc)}
+# What only computes gives way to real servers, whose elections go by the clock.
+politely=nice
+longest_s=${deep:+14400}
+longest_s=${longest_s:-3600}
 logs=build/logs
 mkdir -p "$logs" build/passed
 counts=$logs/counts  # "passed failed skipped" per suite; several write at a time
@@ -52,7 +56,7 @@ build() {
   preset=$1 start=$(date +%s) log=$logs/build-$1.log
   shift
   if { [ -f "build/$preset/build.ninja" ] || cmake --preset "$preset"; } >"$log" 2>&1 &&
-    cmake --build --preset "$preset" -j "$jobs" --target "$@" >>"$log" 2>&1; then
+    $politely cmake --build --preset "$preset" -j "$jobs" --target "$@" >>"$log" 2>&1; then
     printf '%-24s built %27d s\n' "$preset" $(($(date +%s) - start))
   else
     report "build $preset" 0 1 "$start" "$log"
@@ -77,7 +81,7 @@ suite() {
   rm -f "build/passed/$name"
   "$@" >"$log" 2>&1 </dev/null
   [ "$failed" != 0 ] || printf '%s\n%s\n' "$state" "$passed" >"build/passed/$name"
-  sed -n 's/^# \(| .*\)/\1/p' "$log"  # figures that it measured
+  sed -n 's/^\(.*MESSAGE: \)\{0,1\}# \(| .*\)/\2/p' "$log"  # figures that it measured
   report "$name" "$passed" "$failed" "$start" "$log"
 }
 
@@ -88,7 +92,7 @@ take_counts() {
 }
 
 doctest() {
-  timeout 3600 "$@" --no-colors
+  $politely timeout "$longest_s" "$@" --no-colors --duration
   code=$?
   line=$(grep -a '^\[doctest\] test cases:' "$log" | tail -n 1)
   take_counts $code "$(echo "$line" | sed -n 's/.*| *\([0-9]*\) passed.*/\1/p')" "$(echo "$line" | sed -n 's/.*| *\([0-9]*\) failed.*/\1/p')"
@@ -96,7 +100,7 @@ doctest() {
 
 # A script whose last line is "N passed, N failed".
 script() {
-  timeout 7200 "$@"
+  $politely timeout "$longest_s" "$@"
   code=$?
   line=$(tail -n 1 "$log")
   take_counts $code "$(echo "$line" | sed -n 's/^\([0-9]*\) passed.*/\1/p')" "$(echo "$line" | sed -n 's/.* \([0-9]*\) failed$/\1/p')"
@@ -113,7 +117,7 @@ node_tests() {
 expect_exit() {
   wanted=$1
   shift
-  timeout 3600 "$@"
+  $politely timeout "$longest_s" "$@"
   code=$?
   if [ $code = "$wanted" ]; then
     passed=$((passed + 1))
@@ -134,7 +138,7 @@ swarm() {
   seeds=$1
   shift
   for protocol in "$@"; do
-    timeout 3600 build/native/paxoscope fuzz --protocol "$protocol" --seeds "$seeds" --keep-going --json --out "$logs"
+    $politely timeout "$longest_s" build/native/paxoscope fuzz --protocol "$protocol" --seeds "$seeds" --keep-going --json --out "$logs"
     ended=$(tail -n 1 "$log" | grep "^{\"seeds\":$seeds,")
     violations=$(echo "$ended" | sed -n 's/.*"violations":\([0-9]*\).*/\1/p')
     stalls=$(echo "$ended" | sed -n 's/.*"stalls":\([0-9]*\).*/\1/p')
@@ -172,10 +176,16 @@ fuzzing() {
 
 # --- what runs, and after which build
 
+# server_suite NAME BUILD ARGUMENT…
+server_suite() (
+  name=$1 folder=build/$2 politely=''
+  shift 2
+  suite "$name" "$folder/test-native $folder/paxoscope tests/native package-lock.json" doctest "$folder/test-native" "$@"
+)
+
 sanitized_suites() {
-  suite core-sanitized "build/asan/test-core scenarios tests/fuzz/corpus" doctest build/asan/test-core
+  server_suite native-sanitized asan
   suite scenarios-sanitized "build/asan/test-scenarios build/asan/paxoscope scenarios" doctest build/asan/test-scenarios
-  suite native-sanitized "build/asan/test-native build/asan/paxoscope" doctest build/asan/test-native
   suite inputs-sanitized "build/asan/sample-history build/asan/sample-link build/asan/sample-resp build/asan/sample-scenario build/asan/sample-servers tests/fuzz/corpus" input_samples
   [ -n "$deep" ] || return 0
   suite ui-sanitized build/asan/test-ui doctest build/asan/test-ui
@@ -190,13 +200,20 @@ native_suites() {
   suite desktop build/native/paxoscope-desktop desktop_window
   suite pictures "build/native/paxoscope-pictures tests/pictures.sh scenarios" \
     script xvfb-run -a -s "-screen 0 2600x1600x24" tests/pictures.sh "$every_picture"
-  suite swarm build/native/paxoscope swarm "$swarm_seeds" omnipaxos raft raft-prevote raft-checkquorum raft-both paxos register
+  suite swarm build/native/paxoscope swarm "$swarm_seeds" omnipaxos raft raft-prevote raft-checkquorum raft-both paxos register ${deep:+multipaxos vr}
   suite mutations "core tests/mutations" script tests/mutations/run.py $mutations
+  politely=''
   suite library "build/native/paxoscope core tests/library.sh" script tests/library.sh
-  [ -n "$deep" ] || return 0
-  suite core "build/native/test-core scenarios tests/fuzz/corpus" doctest build/native/test-core
-  suite scenarios "build/native/test-scenarios build/native/paxoscope scenarios" doctest build/native/test-scenarios
-  suite native "build/native/test-native build/native/paxoscope" doctest build/native/test-native
+}
+
+start_deep_suites() {
+  meanwhile suite core "build/native/test-core scenarios tests/fuzz/corpus" doctest build/native/test-core
+  meanwhile suite scenarios "build/native/test-scenarios build/native/paxoscope scenarios" doctest build/native/test-scenarios
+  meanwhile server_suite native native --test-suite-exclude='serve chaos'
+  # 2,500 faults each, most of which is waiting for elections.
+  for protocol in Raft OmniPaxos Multi-Paxos Registers; do
+    meanwhile server_suite "faults-$protocol" native --test-suite='serve chaos' --test-case=$protocol
+  done
 }
 
 # The site as it is installed, without the objects among which it is built.
@@ -206,7 +223,12 @@ page_suites() {
   export PAXOSCOPE_SITE="$PWD/build/site"
   suite module "build/site build/native/paxoscope build/native/replay build/asan/replay tests/node scenarios" \
     node_tests tests/node/*.test.mjs
-  suite browser "build/site tests/browser package-lock.json" node_tests tests/browser/*.test.mjs
+  timed="tests/browser/cost.test.mjs tests/browser/start.test.mjs"
+  # shellcheck disable=SC2046
+  suite browser "build/site tests/browser package-lock.json" node_tests --test-concurrency=2 \
+    $(for file in tests/browser/*.test.mjs; do case $timed in *$file*) ;; *) echo "$file" ;; esac; done)
+  # shellcheck disable=SC2086
+  suite browser-times "build/site tests/browser package-lock.json" node_tests --test-concurrency=1 $timed
   [ -n "$deep" ] || return 0
   screen="xvfb-run -a" suite engines "build/site tests/browser package-lock.json" node_tests tests/browser/engines/*.test.mjs
 }
@@ -215,7 +237,7 @@ page_suites() {
 install_packages $build_packages $web_packages $(missing_node) $(missing_npm) g++ gcc \
   libcpp-hocon-dev libleatherman-dev libboost-dev libboost-regex-dev libxxhash-dev libssl-dev \
   doctest-dev librapidcheck-dev libtomlplusplus-dev libcli11-dev nlohmann-json3-dev libglfw3-dev libgl1-mesa-dev \
-  zlib1g-dev xvfb xauth libgl1-mesa-dri chromium ${deep:+clang-14 libclang-rt-14-dev libbenchmark-dev firefox-esr webkit2gtk-driver} ||
+  redis-tools python3-redis curl zlib1g-dev xvfb xauth libgl1-mesa-dri libegl1 libegl-mesa0 libgles2 chromium ${deep:+clang-14 libclang-rt-14-dev libbenchmark-dev firefox-esr webkit2gtk-driver} ||
   { report packages 0 1 "$began" /dev/null; finish; }
 if ! cmp -s package-lock.json node_modules/.paxoscope-lock; then
   npm ci --no-audit --no-fund --ignore-scripts >"$logs/npm.log" 2>&1 && cp package-lock.json node_modules/.paxoscope-lock ||
@@ -236,12 +258,18 @@ every_picture=4  # only so many-th
 mutations=--check  # whether each can still be planted
 if [ -n "$deep" ]; then
   native_programs=all sanitized_programs=all swarm_seeds=20000 every_picture=1 mutations=''
-  build fuzz fuzzers replay && meanwhile suite fuzzing "build/fuzz tests/fuzz/corpus" fuzzing
 fi
 # shellcheck disable=SC2086
-build asan $sanitized_programs && meanwhile sanitized_suites
+if build asan $sanitized_programs; then
+  meanwhile suite core-sanitized "build/asan/test-core scenarios tests/fuzz/corpus" doctest build/asan/test-core
+  meanwhile sanitized_suites
+fi
 # shellcheck disable=SC2086
-build native $native_programs && meanwhile native_suites
+if build native $native_programs; then
+  meanwhile native_suites
+  [ -z "$deep" ] || start_deep_suites
+fi
+[ -z "$deep" ] || { build fuzz fuzzers replay && meanwhile suite fuzzing "build/fuzz tests/fuzz/corpus" fuzzing; }
 build web site
 site_built=$?
 for group in $groups; do wait "$group" || report "a group of suites" 0 1 "$began" /dev/null; done

@@ -113,7 +113,7 @@ def plant(root, edits):
 def build(copy, protocol):
     """Everything is compiled each time; ccache knows what did not change."""
     compiler = (["ccache"] if shutil.which("ccache") else []) + [os.environ.get("CXX", "g++")]
-    sources = [s for s in sorted((copy / "core").glob("**/*.cpp")) if not {"node", "examples"} & set(s.parts)] + [copy / "swarm.cpp"]
+    sources = [s for s in sorted((copy / "core").glob("**/*.cpp")) if not {"node", "examples", "server_protocols.cpp"} & set(s.parts)] + [copy / "swarm.cpp"]
     objects = []
     for source in sources:
         target = WORK / "objects" / (str(source.relative_to(copy)).replace("/", "_") + ".o")

@@ -6,6 +6,7 @@
 #include <poll.h>
 #include <signal.h>
 #include <spawn.h>
+#include <sys/mount.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -41,31 +42,57 @@ class Scratch {
   std::string path_;
 };
 
-inline int connected_to(int port) {
-  const int socket = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+/// A file system of its own, which can be filled. Only root can make one: for others it is an ordinary folder, and false.
+class SmallDisk {
+ public:
+  explicit SmallDisk(int mebibytes) : mounted_(::mount("tmpfs", file("").c_str(), "tmpfs", 0, size_option(mebibytes << 20).c_str()) == 0) {
+    if (!mounted_) MESSAGE("# | a full disk was not tried: only root can make a small one");
+  }
+  ~SmallDisk() { ::umount2(file("").c_str(), MNT_DETACH); }
+  explicit operator bool() const { return mounted_; }
+  std::string file(const std::string& name) const { return scratch_.file(name); }
+  /// From now on there is room for so much more than it holds.
+  void leave_room(int mebibytes) const {
+    const std::filesystem::space_info space = std::filesystem::space(file(""));
+    REQUIRE(::mount("tmpfs", file("").c_str(), "tmpfs", MS_REMOUNT, size_option(space.capacity - space.free + (mebibytes << 20)).c_str()) == 0);
+  }
+
+ private:
+  static std::string size_option(uint64_t bytes) { return "size=" + std::to_string(bytes); }
+  Scratch scratch_;
+  bool mounted_;
+};
+
+inline sockaddr_in loopback(int port) {
   sockaddr_in address{};
   address.sin_family = AF_INET;
   address.sin_port = htons(static_cast<uint16_t>(port));
   address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  return address;
+}
+
+inline int connected_to(int port) {
+  const int socket = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  const sockaddr_in address = loopback(port);
   REQUIRE(::connect(socket, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0);
   return socket;
 }
 
-/// So many ports that nobody listens on.
+/// So many ports that nobody listens on. They lie below those that the system gives to outgoing connections, which could take one while
+/// its server is down; and in a block of this process, so that suites can run side by side.
 inline std::vector<int> free_ports(size_t count) {
-  std::vector<int> sockets, ports;
-  for (size_t i = 0; i < count; ++i) {
+  constexpr int kFirst = 10'000, kBlock = 64, kBlocks = 300;
+  static int tried = 0;
+  std::vector<int> ports;
+  for (int i = 0; i < kBlock && ports.size() < count; ++i) {
+    const int port = kFirst + ::getpid() % kBlocks * kBlock + tried++ % kBlock, yes = 1;
     const int socket = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    sockaddr_in address{};
-    address.sin_family = AF_INET;
-    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-    socklen_t size = sizeof address;
-    REQUIRE(::bind(socket, reinterpret_cast<const sockaddr*>(&address), size) == 0);
-    REQUIRE(::getsockname(socket, reinterpret_cast<sockaddr*>(&address), &size) == 0);
-    sockets.push_back(socket);
-    ports.push_back(ntohs(address.sin_port));
+    ::setsockopt(socket, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes);
+    const sockaddr_in address = loopback(port);
+    if (::bind(socket, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0) ports.push_back(port);
+    ::close(socket);
   }
-  for (int socket : sockets) ::close(socket);
+  REQUIRE(ports.size() == count);
   return ports;
 }
 

@@ -17,10 +17,7 @@ class RedisClient {
  public:
   explicit RedisClient(int port, std::chrono::seconds patience_s = kBound) {
     socket_ = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    sockaddr_in address{};
-    address.sin_family = AF_INET;
-    address.sin_port = htons(static_cast<uint16_t>(port));
-    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+    const sockaddr_in address = loopback(port);
     const timeval patience{patience_s.count(), 0};
     ::setsockopt(socket_, SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience);
     if (::connect(socket_, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0) close();
@@ -112,7 +109,9 @@ inline std::string http(int port, const std::string& what, const std::string& bo
 /// Servers 1..count of one cluster, on the loopback, each with a folder, and with links that can be cut.
 class Cluster {
  public:
-  Cluster(size_t count, std::vector<std::string> options) : options_(std::move(options)), ports_(free_ports(3 * count)), processes_(count) {
+  /// `first_folder`: of server 1, where that is not to lie beside the others.
+  Cluster(size_t count, std::vector<std::string> options, std::string first_folder = {})
+      : first_folder_(std::move(first_folder)), options_(std::move(options)), ports_(free_ports(3 * count)), processes_(count) {
     for (size_t id = 1; id <= count; ++id) {
       std::string& peers = peers_.emplace_back();
       for (size_t to = 1; to <= count; ++to)
@@ -126,7 +125,7 @@ class Cluster {
   int page(size_t id) const { return ports_[2 * processes_.size() + id - 1]; }
   int port_for_servers(size_t id) const { return ports_[id - 1]; }
   Process& operator[](size_t id) { return *processes_[id - 1]; }
-  std::string folder(size_t id) const { return scratch_.file("d" + std::to_string(id)); }
+  std::string folder(size_t id) const { return id == 1 && !first_folder_.empty() ? first_folder_ : scratch_.file("d" + std::to_string(id)); }
   std::vector<std::string> arguments(size_t id) const {
     std::vector<std::string> all{"serve", "--id", std::to_string(id), "--peers", peers_[id - 1], "--data", folder(id),
                                  "--clients", std::to_string(port(id)), "--page", std::to_string(page(id))};
@@ -167,6 +166,7 @@ class Cluster {
 
  private:
   Scratch scratch_;
+  std::string first_folder_;
   std::vector<std::string> options_;
   std::vector<int> ports_;
   Links links_;

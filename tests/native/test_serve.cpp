@@ -1,8 +1,6 @@
 // `paxoscope serve` as real processes on the loopback, with their disks.
 #ifdef PAXOSCOPE_SERVERS
 
-#include <sys/mount.h>
-
 #include "serve_processes.h"
 
 using namespace paxoscope::test;
@@ -88,15 +86,10 @@ TEST_SUITE("serve") {
   }
 
   TEST_CASE("a full disk: no room is said, nothing is lost, and with room it goes on") {
-    const Scratch scratch;
-    const std::string folder = scratch.file("small");
-    std::filesystem::create_directory(folder);
-    if (::mount("tmpfs", folder.c_str(), "tmpfs", 0, "size=100m") != 0) {
-      MESSAGE("# a full disk was not tried: only root can make a small one");
-      return;
-    }
+    const SmallDisk disk(100);
+    if (!disk) return;
     const std::vector<int> ports = free_ports(2);
-    const std::vector<std::string> arguments{"serve", "--id", "1", "--peers", "1=" + std::to_string(ports[0]), "--data", folder + "/d",
+    const std::vector<std::string> arguments{"serve", "--id", "1", "--peers", "1=" + std::to_string(ports[0]), "--data", disk.file("d"),
                                              "--clients", std::to_string(ports[1]), "--page", "off"};
     auto server = std::make_unique<Process>(arguments);
     server->line();
@@ -109,7 +102,7 @@ TEST_SUITE("serve") {
       if (reply == "+OK") last = std::to_string(i);
     }
     CHECK(reply.rfind("-FULL", 0) == 0);
-    CHECK(::mount("tmpfs", folder.c_str(), "tmpfs", MS_REMOUNT, "size=600m") == 0);
+    disk.leave_room(500);
     while (client.ask({"SET", "x", "after"}) != "+OK") {
     }
     server->end(SIGKILL);
@@ -122,8 +115,6 @@ TEST_SUITE("serve") {
     };
     CHECK(get("x") == "after");
     CHECK((get("k" + std::to_string(std::stoi(last) % 40)) == value + last));
-    server.reset();
-    CHECK(::umount(folder.c_str()) == 0);
   }
 
   TEST_CASE("keys are there over HTTP, too, for who asks this server by its name") {

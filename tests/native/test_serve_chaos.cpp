@@ -1,12 +1,14 @@
-// Servers that are killed, stopped and cut off while clients write and read: nothing that was acknowledged is lost, and what the
+// Servers that are killed, stopped, cut off and out of disk while clients write and read: nothing that was acknowledged is lost, and what the
 // clients saw has an order that explains it.
 #ifdef PAXOSCOPE_SERVERS
 
 #include <atomic>
 #include <condition_variable>
+#include <cstdio>
 #include <fstream>
 #include <mutex>
 #include <random>
+#include <set>
 #include <thread>
 
 #include "serve_processes.h"
@@ -17,6 +19,7 @@ using namespace paxoscope::test;
 namespace {
 
 constexpr int kKeys = 20;
+constexpr std::chrono::seconds kFirstLength{15};  ///< a minute for the four protocols
 
 /// What clients asked and saw, in the order in which it happened, as Jepsen writes it down. Any thread.
 class Recorder {
@@ -96,20 +99,49 @@ class ChaosClient {
   int number_ = 0;
 };
 
-/// Six of them, until this ends.
+constexpr const char* kPrograms[] = {"redis-cli", "curl", "redis-py", "ioredis"};
+
+/// One request by one of kPrograms. Returns whether it was acknowledged.
+bool ask_by(const std::string& program, bool writes, const Cluster& servers, Recorder& recorder) {
+  const int process = recorder.process();
+  const size_t id = process % servers.size() + 1;
+  const std::string key = key_of(process), value = writes ? program + std::to_string(process) : "";
+  const std::string command = "timeout 10 sh '" + source_path("tests/native/client.sh") + "' " + program + " " + std::to_string(servers.port(id)) +
+                              " " + std::to_string(servers.page(id)) + " " + key + " " + value + " 2>/dev/null";
+  recorder.line(process, "invoke", writes, key, value);
+  std::FILE* out = ::popen(command.c_str(), "re");
+  const std::string said = read_from(::fileno(out), std::string(1, '\0'));
+  const bool done = ::pclose(out) == 0;
+  recorder.line(process, done ? "ok" : "info", writes, key, writes || !done ? value : said.substr(0, said.find('\n')));
+  return done;
+}
+
+/// Six of our own, and with `programs` those of kPrograms in turn, until this ends.
 class ChaosClients {
  public:
-  ChaosClients(const Cluster& servers, Recorder& recorder) {
+  ChaosClients(const Cluster& servers, Recorder& recorder, bool programs) {
     for (uint64_t seed = 1; seed <= 6; ++seed)
       threads_.emplace_back([&, seed] { ChaosClient(servers, recorder, seed).run(over_); });
+    if (programs) threads_.emplace_back([&] { run_programs(servers, recorder); });
   }
+  /// Each of kPrograms has had a write and a read acknowledged.
+  bool all_served() const { return all_served_; }
   ~ChaosClients() {
     over_ = true;
     for (std::thread& thread : threads_) thread.join();
   }
 
  private:
-  std::atomic<bool> over_ = false;
+  void run_programs(const Cluster& servers, Recorder& recorder) {
+    constexpr size_t kWays = 2 * std::size(kPrograms);
+    std::set<size_t> served;
+    for (size_t way = 0; !over_; way = (way + 1) % kWays) {
+      if (ask_by(kPrograms[way / 2], way % 2 == 0, servers, recorder)) served.insert(way);
+      all_served_ = served.size() == kWays;
+    }
+  }
+
+  std::atomic<bool> over_ = false, all_served_ = false;
   std::vector<std::thread> threads_;
 };
 
@@ -141,17 +173,38 @@ void strike(Cluster& servers, Recorder& recorder, std::mt19937_64& random) {
   }
 }
 
-void play(const std::string& protocol, uint64_t seed, uint64_t faults) {
-  Cluster servers(3, {"--protocol", protocol});
+/// Server 1 starts without room for its next log, and goes on once there is some.
+void fill_disk(Cluster& servers, Recorder& recorder, const SmallDisk& disk) {
+  const auto wait_until_said = [&](const char* words) {
+    for (std::string line; (line = servers[1].line()).find(words) == std::string::npos;) REQUIRE(!line.empty());
+  };
+  servers.kill(1);
+  disk.leave_room(1);
+  servers.launch(1);
+  wait_until_said("waits for room");
+  recorder.wait_for(20);
+  disk.leave_room(1'000);
+  wait_until_said("there is room");
+}
+
+/// At least so many faults. The first seed lasts kFirstLength at least, and has full disks and other people's clients.
+void play(const std::string& protocol, uint64_t seed, uint64_t least_faults) {
+  const bool first = seed == 1;
+  const SmallDisk disk(1'000);
+  Cluster servers(3, {"--protocol", protocol}, first ? disk.file("d1") : "");
   Recorder recorder;
+  uint64_t faults = 0;
   {
-    const ChaosClients clients(servers, recorder);
+    const ChaosClients clients(servers, recorder, first);
     std::mt19937_64 random(seed);
     recorder.wait_for(100);
-    for (uint64_t fault = 0; fault < faults; ++fault) {
-      strike(servers, recorder, random);
+    const auto lasted = [began = std::chrono::steady_clock::now()] { return std::chrono::steady_clock::now() - began; };
+    for (; faults < least_faults || (first && lasted() < kFirstLength); ++faults) {
+      first && disk && faults % 16 == 2 ? fill_disk(servers, recorder, disk) : strike(servers, recorder, random);
       recorder.wait_for(random() % 20);
     }
+    for (const auto end = lasted() + kBound; first && !clients.all_served() && lasted() < end;) recorder.wait_for(20);
+    CHECK(clients.all_served() == first);
   }
   for (size_t id = 1; id <= 3; ++id) servers.kill(id);
   for (size_t id = 1; id <= 3; ++id) servers.start(id);
@@ -163,7 +216,7 @@ void play(const std::string& protocol, uint64_t seed, uint64_t faults) {
       while (!reply || reply->front() == '-') reply = RedisClient(servers.port(id)).ask({"GET", key_of(key)});
       recorder.line(process, "ok", false, key_of(key), *reply == "(none)" ? "" : *reply);
     }
-  MESSAGE("# " << protocol << ": " << faults << " faults, " << recorder.done() << " operations were acknowledged");
+  MESSAGE(std::string(first ? "# | " : "# ") << protocol << ": " << faults << " faults, " << recorder.done() << " operations were acknowledged");
   CHECK(recorder.judge() == 0);
   // It would have seen a lost write.
   CHECK(recorder.judge("{\"process\":0,\"type\":\"invoke\",\"f\":\"get\",\"key\":\"k1\",\"value\":\"\"}\n"
