@@ -226,7 +226,7 @@ test('a second finger cancels the press', async () => {
   });
 });
 
-test('two fingers show stage and timeline from nearer and press nothing; so does the wheel with Ctrl', async () => {
+test('two fingers show stage and timeline from nearer and press nothing', async () => {
   await withPage({hash: kHash, hasTouch: true}, async (page, {middle, settled, position, press}) => {
     const finger = await touchscreen(page);
     const apart = async () => (await middle('Server B')).x - (await middle('Server E')).x;
@@ -256,7 +256,14 @@ test('two fingers show stage and timeline from nearer and press nothing; so does
     assert.ok(!wide.equals(await picture()), 'the timeline has another scale');
     assert.equal(await selected(page).textContent(), chosen);
     assert.deepEqual([(await position()).timeUs, (await position()).journal], [timeUs, '']);
+  });
+});
 
+test('the wheel with Ctrl shows the stage from nearer, and elsewhere is left to the browser', async () => {
+  await withPage({hash: kHash}, async (page, {middle, settled}) => {
+    const apart = async () => (await middle('Server B')).x - (await middle('Server E')).x;
+    const before = await apart();
+    const stage = {x: (await middle('Server A')).x, y: (await middle('Server B')).y + 40};
     await page.evaluate(() => {
       window.wheels = [];
       window.addEventListener('wheel', (event) => window.wheels.push(event.defaultPrevented));
@@ -267,7 +274,7 @@ test('two fingers show stage and timeline from nearer and press nothing; so does
     await page.keyboard.down('Control');
     await page.mouse.wheel(0, -100);
     await until(async () => await apart() > before * 1.2, 'the wheel zooms');
-    await page.mouse.move(lane.x, 10);
+    await page.mouse.move(60, 10);
     await settled();
     await page.mouse.wheel(0, -100);
     await until(async () => (await page.evaluate(() => window.wheels.length)) >= 2, 'the wheel is seen');

@@ -6,10 +6,13 @@ import {kSite} from '../node/native.mjs';
 
 const kBrowser = process.env.PAXOSCOPE_CHROMIUM ??
   ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome'].find((file) => existsSync(file));
-// Software GL, no services of the browser's own.
-const kArguments = ['--host-resolver-rules=MAP *.test 127.0.0.1', '--no-sandbox', '--disable-quic', '--no-first-run', '--disable-background-networking',
-  '--disable-component-update', '--disable-sync', '--use-gl=angle', '--use-angle=swiftshader',
-  '--enable-unsafe-swiftshader'];
+// Each new window would load the pop-ups of its address bar, which takes as long as our page. This list replaces Playwright's.
+const kFeaturesOff = ['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'WebUIOmniboxFullPopup', 'DestroyProfileOnBrowserClose', 'HttpsUpgrades',
+  'MediaRouter', 'PaintHolding', 'Translate'];
+// No services of the browser's own. GL is the system's: without a graphics card Mesa draws twice as fast as Chromium's SwiftShader.
+const kArguments = ['--host-resolver-rules=MAP *.test 127.0.0.1', '--disable-quic', '--no-first-run', '--disable-background-networking',
+  '--disable-component-update', '--disable-sync', `--disable-features=${kFeaturesOff}`, '--use-gl=angle', '--use-angle=gl-egl',
+  '--enable-gpu', '--ignore-gpu-blocklist'];
 
 let shared;
 /** Browser and server, started once per test file. */
