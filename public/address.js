@@ -29,7 +29,8 @@ export function watchAddress(app, simulation, library, wake) {
       name: chosen.id, protocol: link.protocol, seed: link.seed, off: link.off, servers: link.servers,
       journal: link.journal, right: link.right, rightSeed: link.rightSeed, rightOff: link.rightOff,
     });
-    if (link.step) app.goToStep(link.step);
+    // A moment is one of the lesson's own run, not of the scene with which the lesson opens.
+    if (link.step || link.at) app.goToStep(link.step || 1);
     await goTo(link.at, mine);
   }
 

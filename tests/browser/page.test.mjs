@@ -146,6 +146,17 @@ test('an address that comes while the page writes its own is followed', async ()
   });
 });
 
+test('a link to a moment of a lesson shows the run of the lesson, not its opening scene', async () => {
+  await withPage({hash: '#v1/raft-one-entry/raft?at=30'}, async (page, {position}) => {
+    const wanted = await page.evaluate(() => {
+      const run = window.paxoscope.Simulation.fromBuiltin('raft-one-entry');
+      run.seek(30);
+      return run.stateHash();
+    });
+    assert.equal((await position()).stateHash, wanted);
+  });
+});
+
 test('a first visitor meets a lesson, which leads on by Space and to the lab by one button', async () => {
   await withPage({hash: ''}, async (page, {press, position, settled, button}) => {
     assert.equal((await position()).scenario, 'raft-one-entry');
