@@ -63,6 +63,7 @@ struct ExamArguments {
   uint32_t kind = 0;  ///< 0: all in turn
   uint64_t seed = 1;  ///< of the first question
   uint64_t count = 10;
+  std::string level = "medium";
   bool json = false;
   std::string sheet;   ///< write them to this file, to be printed
   uint32_t copies = 1; ///< of the sheet, each with other questions

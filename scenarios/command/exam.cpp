@@ -65,9 +65,9 @@ void print_text(const exam::Question& question) {
   std::printf("%s %s\n%s\n\n", question.answer.c_str(), question.rule.c_str(), link_of(question.at).c_str());
 }
 
-int write_sheets(const ExamArguments& arguments, const std::vector<uint32_t>& kinds) {
+int write_sheets(const ExamArguments& arguments, const std::vector<uint32_t>& kinds, exam::Level level) {
   if (arguments.count > exam::kMostQuestions) return bad_input(concat("a sheet has at most ", exam::kMostQuestions, " questions"));
-  const std::string html = exam::write_sheets({kinds, arguments.seed, static_cast<uint32_t>(arguments.count), false}, arguments.copies);
+  const std::string html = exam::write_sheets({kinds, arguments.seed, static_cast<uint32_t>(arguments.count), false, level}, arguments.copies);
   std::FILE* file = std::fopen(arguments.sheet.c_str(), "wb");
   const bool written = file != nullptr && std::fwrite(html.data(), 1, html.size(), file) == html.size();
   if (file == nullptr || std::fclose(file) != 0 || !written) return bad_input("cannot write " + arguments.sheet);
@@ -98,9 +98,11 @@ int exam(const ExamArguments& arguments) {
     for (const exam::Kind& kind : exam::kinds()) known += concat(known.empty() ? "" : ", ", kind.number, " (", kind.name, ")");
     return bad_input(concat("there are no questions of kind ", arguments.kind, "; there are ", known));
   }
-  if (!arguments.sheet.empty()) return write_sheets(arguments, kinds);
+  const auto* level = std::find_if(std::begin(exam::kLevels), std::end(exam::kLevels), [&](exam::Level one) { return arguments.level == level_id(one); });
+  if (level == std::end(exam::kLevels)) return bad_input(concat("there is no level ", quote(arguments.level), "; there are easy, medium and hard"));
+  if (!arguments.sheet.empty()) return write_sheets(arguments, kinds, *level);
   for (uint64_t i = 0; i < arguments.count; ++i) {
-    const exam::Question question = exam::make_question(kinds[i % kinds.size()], arguments.seed + i / kinds.size());
+    const exam::Question question = exam::make_question(kinds[i % kinds.size()], arguments.seed + i / kinds.size(), *level);
     arguments.json ? print_json(question) : print_text(question);
   }
   return kHeld;

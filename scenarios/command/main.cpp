@@ -97,6 +97,7 @@ void describe_explore(CLI::App& command, ExploreArguments& to) {
 void describe_exam(CLI::App& command, ExamArguments& to) {
   command.add_option("--kind", to.kind, "Only this kind, like 1: who can win an election? Default: all in turn");
   command.add_option("--seed", to.seed, "Number of the first question: the same one everywhere")->capture_default_str();
+  command.add_option("--level", to.level, "easy, medium or hard")->capture_default_str();
   command.add_option("--count", to.count, "How many")->check(CLI::Range(1, 1'000'000))->capture_default_str();
   command.add_flag("--json", to.json, "Print a JSON line per question");
   command.add_option("--sheet", to.sheet, "Write them to this HTML file, to be printed, with the answers behind them");

@@ -38,10 +38,10 @@ Draft two_proposers(Rng& rng, uint32_t servers) {
 
 }  // namespace
 
-bool draw_acceptor(Rng& rng, Question& question) {
+bool draw_acceptor(Rng& rng, Level level, Question& question) {
   const uint64_t way = wanted(question, 6) % 3;  // refused, or one of the two ways to take part
   const bool wants_accept = wanted(question, 6) >= 3;
-  Draft run = two_proposers(rng, rng.below(2) == 0 ? 3 : 5);
+  Draft run = two_proposers(rng, by_level(level, 3, rng.below(2) == 0 ? 3 : 5, 5));
   if (run.chosen().length() > 0) return false;
   std::vector<const World::Flight*> requests;
   for (const World::Flight* flight : run.world().flights())

@@ -43,11 +43,11 @@ std::string match_in(const World& world, const World::Flight& flight) {
 
 }  // namespace
 
-bool draw_commit(Rng& rng, Question& question) {
+bool draw_commit(Rng& rng, Level level, Question& question) {
   constexpr uint32_t kServers = 5;
   const bool own_entry = wanted(question, 2) == 0;
   Draft run = differing_logs(rng, {"How far does it commit?", "raft", kServers, "message_entries = 1\n", "without = [\"R5.noop\"]\n"},
-                             2 + static_cast<uint32_t>(rng.below(2)));
+                             by_level(level, 2, 2 + rng.below(2), 4));
   const ServerSet all = all_servers(kServers);
   restart_all(run, 0);
   const ServerId leader = pick(rng, all);

@@ -64,6 +64,9 @@ inline constexpr const char* kValues[] = {"tea", "milk"};
 MessageView seen(const World& world, const World::Flight& flight);
 /// Which of so many kinds of answers this question is to have: the same in each draw, or what is drawn rarely would be asked rarely.
 uint64_t wanted(const Question& question, uint64_t ways);
+inline uint32_t by_level(Level level, uint64_t easy, uint64_t medium, uint64_t hard) {
+  return static_cast<uint32_t>(level == Level::easy ? easy : level == Level::medium ? medium : hard);
+}
 /// "A,C"
 std::string letters(ServerSet servers);
 /// "A, C and D"

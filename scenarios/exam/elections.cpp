@@ -55,9 +55,9 @@ ServerSet try_all(const Draft& run, std::vector<Proof>& proofs, std::vector<Draf
 
 }  // namespace
 
-bool draw_election(Rng& rng, Question& question) {
-  const uint32_t servers = rng.below(4) == 0 ? 7 : 5;
-  Draft run = differing_logs(rng, {"Who can win?", "raft", servers}, 3 + static_cast<uint32_t>(rng.below(3)));
+bool draw_election(Rng& rng, Level level, Question& question) {
+  const uint32_t servers = by_level(level, 3, rng.below(4) == 0 ? 7 : 5, 7);
+  Draft run = differing_logs(rng, {"Who can win?", "raft", servers}, by_level(level, 3, 3 + rng.below(3), 5));
   const ServerSet all = all_servers(servers);
   restart_all(run, pick_set(rng, all, static_cast<uint32_t>(rng.below(servers / 2))));
   const ServerSet right = try_all(run, question.proofs);
@@ -76,10 +76,10 @@ bool draw_election(Rng& rng, Question& question) {
   return true;
 }
 
-bool draw_lost_entry(Rng& rng, Question& question) {
+bool draw_lost_entry(Rng& rng, Level level, Question& question) {
   const bool lost = wanted(question, 2) == 0;
-  constexpr uint32_t servers = 5;
-  Draft run = differing_logs(rng, {"Can it still be lost?", "raft", servers, "message_entries = 1\n"}, 2 + static_cast<uint32_t>(rng.below(3)));
+  const uint32_t servers = by_level(level, 3, 5, 5);
+  Draft run = differing_logs(rng, {"Can it still be lost?", "raft", servers, "message_entries = 1\n"}, by_level(level, 4, 2 + rng.below(3), 5));
   restart_all(run, 0);
   const auto& hosts = run.world().hosts();
   const Durable<Command>& disk = hosts[rng.below(hosts.size())].storage();

@@ -23,7 +23,7 @@ constexpr Kind kKinds[] = {
     {10, "Partitions", "Who can commit?", "Raft", draw_partition},
 };
 
-constexpr uint32_t kMostDraws = 20'000;
+constexpr uint32_t kMostDraws = 200'000;
 
 bool same(const Question& a, const Question& b) {
   return a.kind == b.kind && a.text == b.text && a.detail == b.detail && a.at.source == b.at.source && a.at.journal == b.at.journal;
@@ -40,22 +40,13 @@ const Kind* find_kind(uint32_t number) {
   return found == std::end(kKinds) ? nullptr : found;
 }
 
-Question make_question(uint32_t kind, uint64_t seed) {
-  const Kind* of = find_kind(kind);
-  PAXO_ASSERT(of != nullptr);
-  Rng rng(seed * 64 + kind);
-  for (uint32_t draws = 1;; ++draws) {
-    PAXO_ASSERT(draws <= kMostDraws);
-    Question question;
-    question.kind = kind;
-    question.seed = seed;
-    question.draws = draws;
-    if (of->draw(rng, question)) return question;
-  }
-}
+const char* level_id(Level level) { return level == Level::easy ? "easy" : level == Level::medium ? "medium" : "hard"; }
+
+Question make_question(uint32_t kind, uint64_t seed, Level level) { return next_question({.kinds = {kind}, .seed = seed, .level = level}, {}); }
 
 std::string plan_id(const Plan& plan) {
   std::string text(plan.practice ? kPractice : kExam);
+  if (plan.level != Level::medium) text += concat(level_id(plan.level), "-");
   for (uint32_t kind : plan.kinds) text += concat(kind == plan.kinds.front() ? "" : ".", kind);
   return text + concat("-", plan.seed, "-", plan.count);
 }
@@ -75,6 +66,11 @@ Result<Plan> read_plan(std::string_view id) {
     return one;
   };
   std::string_view list = part('-');
+  const Level* level = std::find_if(std::begin(kLevels), std::end(kLevels), [&](Level one) { return list == level_id(one); });
+  if (level != std::end(kLevels)) {
+    plan.level = *level;
+    list = part('-');
+  }
   while (!list.empty()) {
     const size_t length = std::min(list.find('.'), list.size());
     const auto kind = read_number(list.substr(0, length), 99);
@@ -90,15 +86,41 @@ Result<Plan> read_plan(std::string_view id) {
   return plan;
 }
 
-Question next_question(const Plan& plan, const std::vector<Question>& asked) {
-  const uint32_t kind = plan.kinds[asked.size() % plan.kinds.size()];
-  uint64_t seed = plan.seed;
-  for (const Question& before : asked)
-    if (before.kind == kind) seed = before.seed + 1;
-  while (true) {
-    Question question = make_question(kind, seed++);
-    if (std::none_of(asked.begin(), asked.end(), [&](const Question& before) { return same(before, question); })) return question;
+Drawer::Drawer(Plan plan, std::vector<Question> asked) : plan_(std::move(plan)), asked_(std::move(asked)) { begin_next(); }
+
+void Drawer::begin_next() {
+  kind_ = find_kind(plan_.kinds[asked_.size() % plan_.kinds.size()]);
+  PAXO_ASSERT(kind_ != nullptr);
+  const auto last = std::find_if(asked_.rbegin(), asked_.rend(), [&](const Question& one) { return one.kind == kind_->number; });
+  begin(last == asked_.rend() ? plan_.seed : last->seed + 1);
+}
+
+void Drawer::begin(uint64_t seed) {
+  seed_ = seed;
+  draws_ = 0;
+  rng_ = Rng(seed * 64 + kind_->number);
+}
+
+bool Drawer::draw() {
+  Question question;
+  question.kind = kind_->number;
+  question.seed = seed_;
+  question.draws = ++draws_;
+  PAXO_ASSERT(draws_ <= kMostDraws);
+  if (!kind_->draw(rng_, plan_.level, question)) return false;
+  if (std::any_of(asked_.begin(), asked_.end(), [&](const Question& before) { return same(before, question); })) {
+    begin(seed_ + 1);
+    return false;
   }
+  asked_.push_back(std::move(question));
+  begin_next();
+  return true;
+}
+
+Question next_question(const Plan& plan, const std::vector<Question>& asked) {
+  Drawer drawer(plan, asked);
+  while (!drawer.draw()) continue;
+  return drawer.asked().back();
 }
 
 }  // namespace paxoscope::exam

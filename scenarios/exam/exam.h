@@ -38,6 +38,12 @@ struct Option {
   std::string because = {};  ///< why it is wrong, where that is not the same for all
 };
 
+/// Harder questions have more servers, longer pasts, or wrong options that are less plainly so.
+enum class Level : uint8_t { easy, medium, hard };
+inline constexpr Level kLevels[] = {Level::easy, Level::medium, Level::hard};
+/// "easy"
+const char* level_id(Level level);
+
 struct Question {
   uint32_t kind = 0;
   uint64_t seed = 0;
@@ -66,7 +72,7 @@ struct Kind {
   const char* asks;       ///< "Who can win?"
   const char* protocol;   ///< "Raft"
   /// One draw; nothing: the run makes no good question.
-  bool (*draw)(Rng& rng, Question& question);
+  bool (*draw)(Rng& rng, Level level, Question& question);
 };
 
 /// Ascending by number.
@@ -74,7 +80,7 @@ std::span<const Kind> kinds();
 const Kind* find_kind(uint32_t number);
 
 /// `kind` is one of kinds().
-Question make_question(uint32_t kind, uint64_t seed);
+Question make_question(uint32_t kind, uint64_t seed, Level level = Level::medium);
 
 /// A person or a lecturer asks for these questions: kinds in turn, one number after the other, none twice.
 struct Plan {
@@ -82,16 +88,38 @@ struct Plan {
   uint64_t seed = 1;
   uint32_t count = 10;     ///< 1 to kMostQuestions
   bool practice = false;   ///< each is explained at once, else all at the end
+  Level level = Level::medium;
 
   bool operator==(const Plan&) const = default;
 };
 inline constexpr uint32_t kMostQuestions = 50;
-/// "exam-1.9-7-10", "practice-4-1-10": kinds, first number, count. Part of an address.
+/// "exam-1.9-7-10", "practice-hard-4-1-10": the level unless it is medium, kinds, first number, count. Part of an address.
 std::string plan_id(const Plan& plan);
 /// Fails with a sentence for anything else.
 Result<Plan> read_plan(std::string_view id);
 /// Whether a link means an exam, good or not.
 bool names_plan(std::string_view id);
+
+/// Draws the questions of a plan in steps of a few milliseconds, so that it can be given up at any time.
+class Drawer {
+ public:
+  /// Goes on behind `asked`, the plan's first questions.
+  explicit Drawer(Plan plan, std::vector<Question> asked = {});
+  /// Draws one run. True: it has made a question, the last of asked().
+  bool draw();
+  const std::vector<Question>& asked() const { return asked_; }
+
+ private:
+  void begin_next();
+  void begin(uint64_t seed);
+
+  Plan plan_;
+  std::vector<Question> asked_;
+  const Kind* kind_ = nullptr;
+  uint64_t seed_ = 0;
+  uint32_t draws_ = 0;
+  Rng rng_{0};
+};
 
 /// The next question of a plan after those that were asked.
 Question next_question(const Plan& plan, const std::vector<Question>& asked);

@@ -87,9 +87,9 @@ bool has_order(const std::vector<HistoryOperation>& operations) {
 
 }  // namespace
 
-bool draw_history(Rng& rng, Question& question) {
+bool draw_history(Rng& rng, Level level, Question& question) {
   const bool broken = wanted(question, 2) == 0;
-  const auto count = static_cast<uint32_t>(rng.between(4, 5));
+  const uint32_t count = by_level(level, 4, rng.between(4, 5), 6);
   const Draft run = clients(rng, !broken && rng.below(2) == 0, count);
   const std::vector<Seen> seen = operations(run.world().history());
   const std::vector<HistoryOperation> history = whole_history(run.world().history()).operations;

@@ -5,15 +5,15 @@
 
 namespace paxoscope::exam {
 
-bool draw_election(Rng& rng, Question& question);      // 1
-bool draw_lost_entry(Rng& rng, Question& question);    // 2
-bool draw_read(Rng& rng, Question& question);          // 3
-bool draw_acceptor(Rng& rng, Question& question);      // 4
-bool draw_old_request(Rng& rng, Question& question);   // 5
-bool draw_history(Rng& rng, Question& question);       // 6
-bool draw_log(Rng& rng, Question& question);           // 7
-bool draw_commit(Rng& rng, Question& question);        // 8
-bool draw_quorums(Rng& rng, Question& question);       // 9
-bool draw_partition(Rng& rng, Question& question);     // 10
+bool draw_election(Rng& rng, Level level, Question& question);      // 1
+bool draw_lost_entry(Rng& rng, Level level, Question& question);    // 2
+bool draw_read(Rng& rng, Level level, Question& question);          // 3
+bool draw_acceptor(Rng& rng, Level level, Question& question);      // 4
+bool draw_old_request(Rng& rng, Level level, Question& question);   // 5
+bool draw_history(Rng& rng, Level level, Question& question);       // 6
+bool draw_log(Rng& rng, Level level, Question& question);           // 7
+bool draw_commit(Rng& rng, Level level, Question& question);        // 8
+bool draw_quorums(Rng& rng, Level level, Question& question);       // 9
+bool draw_partition(Rng& rng, Level level, Question& question);     // 10
 
 }  // namespace paxoscope::exam

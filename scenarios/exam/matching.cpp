@@ -60,8 +60,8 @@ Terms changed(Rng& rng, Terms log, uint64_t last_term) {
 
 }  // namespace
 
-bool draw_log(Rng& rng, Question& question) {
-  Draft run = differing_logs(rng, {"Which log can it have?", "raft", kLogs, "message_entries = 1\n"}, 3 + static_cast<uint32_t>(rng.below(3)));
+bool draw_log(Rng& rng, Level level, Question& question) {
+  Draft run = differing_logs(rng, {"Which log can it have?", "raft", kLogs, "message_entries = 1\n"}, by_level(level, 3, 3 + rng.below(3), 5));
   restart_all(run, 0);
   const ServerId leader = pick(rng, all_servers(kLogs)), hidden = pick(rng, all_servers(kLogs) & ~server_bit(leader));
   if (!campaign(run, leader).won) return false;
@@ -74,7 +74,7 @@ bool draw_log(Rng& rng, Question& question) {
   std::erase_if(logs, [](const Terms& log) { return log.size() < kLeastEntries; });
 
   question.options.push_back({words_of(right), true});
-  bool falls = false;
+  bool falls = level == Level::hard;  // no further option may have terms that go down: that is seen at a glance
   for (int tries = 0; tries < 200 && question.options.size() <= kFalse; ++tries) {
     const Terms log = changed(rng, logs[rng.below(logs.size())], run.host(leader).facts.promised.number - 1);
     const std::string why = impossible(log, run, hidden), words = words_of(log);

@@ -19,11 +19,18 @@ bool commits(Draft& run, ServerId server) {
   return run.host(server).facts.decided > before;
 }
 
+/// Returns what a student is told of it.
+std::string join_one_way(Draft& run, ServerSet senders, ServerSet receivers) {
+  for (ServerId from : servers_in(senders))
+    for (ServerId to : servers_in(receivers)) run.act(concat("heal ", server_label(from), ">", server_label(to)));
+  return concat("Messages from ", listed(senders), " reach ", listed(receivers), ", but none come back.");
+}
+
 }  // namespace
 
-bool draw_partition(Rng& rng, Question& question) {
+bool draw_partition(Rng& rng, Level level, Question& question) {
   const bool somebody = wanted(question, 2) == 0;
-  const auto servers = static_cast<uint32_t>(rng.between(5, 9));
+  const uint32_t servers = by_level(level, 5, rng.between(5, 9), 7);
   const ServerSet all = all_servers(servers);
   Draft run({"Who can commit?", "raft", servers}, 1 + rng.below(1000));
   const ServerId leader = pick(rng, all);
@@ -42,6 +49,7 @@ bool draw_partition(Rng& rng, Question& question) {
   for (ServerId id = 1; id <= servers; ++id)
     if (contains(down, id)) run.act("crash " + server_label(id));
   run.act(action);
+  const std::string links = level == Level::hard ? join_one_way(run, groups[0] & ~down, groups[1] & ~down) : "Only the links that are drawn work.";
 
   size_t right = groups.size();
   for (size_t i = 0; i < groups.size(); ++i) {
@@ -72,12 +80,12 @@ bool draw_partition(Rng& rng, Question& question) {
   if (right != groups.size()) question.options[right].right = true, question.options.back().proof = right;
   question.text = "Who can commit a new entry?";
   question.detail = concat(server_label(leader), " has led all ", in_words(servers), ". ",
-                           down == 0 ? "" : concat(listed(down), count_of(down) == 1 ? " is" : " are", " down. "),
-                           "Only the links that are drawn work.");
+                           down == 0 ? "" : concat(listed(down), count_of(down) == 1 ? " is" : " are", " down. "), links);
   const std::string needed = in_words(servers / 2 + 1);
   question.answer = right == groups.size() ? concat("Nobody: no group has ", needed, " servers that run.")
                                            : concat(listed(groups[right] & ~down), ": they are ", in_words(size(groups[right])), " of ", in_words(servers), ".");
   question.rule = "A majority counts all members, also those that are down or cut off.";
+  if (level == Level::hard) question.rule += " Votes and copies count only if the answer comes back.";
   question.at = run.moment();
   return true;
 }

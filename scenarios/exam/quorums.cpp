@@ -9,8 +9,6 @@ namespace paxoscope::exam {
 
 namespace {
 
-constexpr uint32_t kLeast = 3, kMost = 7;
-
 /// Two sets of these sizes without a common server; nothing: there are none.
 bool find_apart(uint32_t servers, uint32_t asked, uint32_t stored, ServerSet& readers, ServerSet& writers) {
   for (readers = 1; readers <= all_servers(servers); ++readers)
@@ -73,12 +71,14 @@ Proof with_down(const Draft& start, uint32_t down) {
 
 }  // namespace
 
-bool draw_quorums(Rng&, Question& question) {
+bool draw_quorums(Rng&, Level level, Question& question) {
   // All pairs in turn, in an order that jumps about.
+  const uint32_t least = by_level(level, 3, 3, 6), most = by_level(level, 5, 7, 7);
   uint32_t all = 0;
-  for (uint32_t servers = kLeast; servers <= kMost; ++servers) all += servers * servers;
+  for (uint32_t servers = least; servers <= most; ++servers) all += servers * servers;
+  PAXO_ASSERT(all >= kMostQuestions);
   auto which = static_cast<uint32_t>(question.seed % all * 37 % all);
-  uint32_t servers = kLeast;
+  uint32_t servers = least;
   for (; which >= servers * servers; ++servers) which -= servers * servers;
   const uint32_t asked = which / servers + 1, stored = which % servers + 1;
 

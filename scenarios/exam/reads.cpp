@@ -48,10 +48,10 @@ std::optional<Draft> other_run(const Draft& heard, ServerId leader, TimeUs until
 
 }  // namespace
 
-bool draw_read(Rng& rng, Question& question) {
-  const uint64_t way = wanted(question, 4);  // no lease; one that has run out; one that lasts
+bool draw_read(Rng& rng, Level level, Question& question) {
+  const uint64_t way = by_level(level, 2 * wanted(question, 2), wanted(question, 4), 1 + wanted(question, 2));  // no lease; one that has run out; one that lasts
   const bool lease = way != 0, lasts = way > 1;
-  const uint32_t servers = rng.below(2) == 0 ? 3 : 5;
+  const uint32_t servers = by_level(level, 3, rng.below(2) == 0 ? 3 : 5, 5);
   Draft run({"May it answer at once?", lease ? "raft-checkquorum" : "raft", servers, "", lease ? "[options]\nreads = \"lease\"\n" : "", "400ms"},
             1 + rng.below(1000));
   const ServerId leader = pick(rng, all_servers(servers));

@@ -103,11 +103,11 @@ bool repeats(const Draft& run, const std::string& value) {
 }
 
 /// Two proposers with a wish each, and up to three ballots.
-Draft some_ballots(Rng& rng, uint64_t& late) {
+Draft some_ballots(Rng& rng, Level level, uint64_t& late) {
   Draft run({"Can it still be chosen?", "paxos", kAcceptors}, 1);
   const ServerSet all = all_servers(kAcceptors);
   const ServerId first = pick(rng, all), second = pick(rng, all & ~server_bit(first));
-  const uint64_t ballots = 2 + rng.below(2);
+  const uint64_t ballots = by_level(level, 2, 2 + rng.below(2), 3);
   for (uint64_t i = 0; i < ballots; ++i) {
     const ServerId proposer = i % 2 == 0 ? first : second;
     const ServerSet own = server_bit(proposer), others = all & ~own;
@@ -121,10 +121,10 @@ Draft some_ballots(Rng& rng, uint64_t& late) {
 
 }  // namespace
 
-bool draw_old_request(Rng& rng, Question& question) {
-  const uint64_t way = wanted(question, 3);  // neither; accepted at most; chosen, too
+bool draw_old_request(Rng& rng, Level level, Question& question) {
+  const uint64_t way = wanted(question, by_level(level, 2, 3, 3));  // neither; accepted at most; chosen, too
   uint64_t late = 0;
-  Draft run = some_ballots(rng, late);
+  Draft run = some_ballots(rng, level, late);
   const bool first = count_of(holders(run, kValues[0])) == kMajority;
   const std::string held = kValues[first ? 0 : 1], other = kValues[first ? 1 : 0];
   if (count_of(holders(run, held)) != kMajority) return false;

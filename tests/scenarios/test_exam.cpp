@@ -220,8 +220,10 @@ Right partitions(const Question& question, const Run& run) {
   for (const ServerView& server : seen.servers) {
     if (server.status != ServerStatus::up) continue;
     size_t reached = 1;
+    std::map<ServerId, int> directions;
     for (const LinkView& link : seen.links)
-      reached += link.from == server.id && link.up && seen.servers[link.to - 1].status == ServerStatus::up ? 1 : 0;
+      if (link.up && (link.from == server.id || link.to == server.id)) ++directions[link.from == server.id ? link.to : link.from];
+    for (const ServerView& other : seen.servers) reached += directions[other.id] == 2 && other.status == ServerStatus::up ? 1 : 0;
     if (reached * 2 <= seen.servers.size()) continue;
     for (const Option& option : question.options)
       if (option.words != "Nobody" && option.words.find(server_label(server.id)) != std::string::npos) right.insert(option.words);
@@ -274,6 +276,28 @@ TEST_SUITE("exam") {
       for (const auto& [words, times] : answers) often += concat(", ", times, " \"", words, "\"");
       MESSAGE(std::string(kind.name), ": ", count, " questions of ", draws, " draws", often.substr(0, 400));
     }
+  }
+
+  TEST_CASE("easy and hard questions have the papers' answers too, and the hard ones are larger") {
+    for (const Kind& kind : kinds()) {
+      CAPTURE(kind.number);
+      std::map<Level, uint64_t> sizes;
+      for (const Level level : {Level::easy, Level::hard}) {
+        CAPTURE(level);
+        Drawer drawer({.kinds = {kind.number}, .level = level});
+        while (drawer.asked().size() < effort(kMostQuestions, 10, 3)) drawer.draw();
+        for (const Question& question : drawer.asked()) {
+          CAPTURE(question.seed);
+          const std::unique_ptr<Run> run = open(question.at);
+          sizes[level] += run->event() + run->scenario().world.servers.size();
+          CHECK(second_way(question, *run) == right_of(question));
+        }
+      }
+      CHECK(sizes[Level::easy] < sizes[Level::hard]);
+    }
+    CHECK(read_plan("exam-hard-9.1-7-12").value() == Plan{{9, 1}, 7, 12, false, Level::hard});
+    CHECK(plan_id({{4}, 1, 10, true, Level::easy}) == "practice-easy-4-1-10");
+    CHECK(!read_plan("exam-easy-hard-1-1-10"));
   }
 
   TEST_CASE("quorums that do not meet let a read miss a write, and one failure too many stops everybody") {

@@ -18,6 +18,18 @@ void open_plan(Context& context, exam::Plan plan) {
   context.commands.push_back({.kind = Command::Kind::load_scenario, .text = exam::plan_id(plan)});
 }
 
+/// One button for each level, side by side in `row`.
+void draw_levels(Context& context, const Rect& row, exam::Level& chosen) {
+  const float gap = px(4), width = (row.width() - 2 * gap) / 3;
+  float x = row.min.x;
+  for (const exam::Level level : exam::kLevels) {
+    const std::string name = exam::level_id(level);
+    if (button(context, "level " + name, {{x, row.min.y}, {x + width, row.max.y}}, ButtonStyle::plain, "Level: " + name, name, nullptr, true, level == chosen))
+      chosen = level;
+    x += width + gap;
+  }
+}
+
 }  // namespace
 
 float draw_due(Context& context, ImVec2 top_left, float width, const Rect& sight, const std::vector<uint32_t>& kinds) {
@@ -43,8 +55,10 @@ float draw_exam_offers(Context& context, ImVec2 top_left, float width, const Rec
   const float height = px(phone() ? 44 : 32), gap = px(8), left = top_left.x + px(16), right = top_left.x + width - px(16);
   // Where the chips go is known first: the card lies under them.
   std::vector<Rect> places;
-  float x = left, y = top_left.y + px(56);
-  exam::Plan all;
+  const bool narrow = width < px(640);  // the levels have a row of their own
+  float x = left, y = top_left.y + px(56) + (narrow ? height + 2 * gap : 0);
+  exam::Level& level = context.memory.of<exam::Plan>("exam offers").level;
+  exam::Plan all{.level = level};
   for (const exam::Kind& kind : exam::kinds()) {
     all.kinds.push_back(kind.number);
     const float wide = text_width(Font::semibold, 13, kind.asks) + px(28);
@@ -56,18 +70,21 @@ float draw_exam_offers(Context& context, ImVec2 top_left, float width, const Rec
   rounded_rect(canvas(), top_left, {top_left.x + width, bottom}, px(8), ink.bg1, ink.line, px(1));
   const Rect begin{{right - px(132), top_left.y + px(10)}, {right, top_left.y + px(10) + height}};
   const float words = text(canvas(), {left, top_left.y + px(27)}, Align::left, Font::semibold, 16, ink.text, "Questions without end");
-  const float room = begin.min.x - left - words - px(28);
+  const Rect levels = narrow ? Rect{{left, begin.max.y + gap}, {right, begin.max.y + gap + height}}
+                             : Rect{{begin.min.x - px(248), begin.min.y}, {begin.min.x - px(16), begin.max.y}};
+  const float room = levels.min.x - left - words - px(28);
   if (room > px(160))
     text(canvas(), {left + words + px(12), top_left.y + px(27)}, Align::left, Font::regular, 13, ink.text2,
          "made from real runs, answered by the real code", room);
   const auto seen = [&](const Rect& rect) { return rect.min.y >= sight.min.y && rect.max.y <= sight.max.y; };
+  if (seen(levels)) draw_levels(context, levels, level);
   if (seen(begin) && button(context, "exam all", begin, ButtonStyle::primary, "Exam: ten questions of all kinds", "Exam of ten", nullptr))
     open_plan(context, all);
   for (size_t i = 0; i < places.size(); ++i) {
     const exam::Kind& kind = exam::kinds()[i];
     if (seen(places[i]) && button(context, concat("practice ", kind.number), places[i], ButtonStyle::outline,
                                   concat("Practise: ", kind.name, ", ", kind.protocol), kind.asks, nullptr))
-      open_plan(context, {{kind.number}, 1, 10, true});
+      open_plan(context, {{kind.number}, 1, 10, true, level});
   }
   return bottom - top_left.y;
 }

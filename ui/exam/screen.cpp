@@ -17,6 +17,12 @@ constexpr uint32_t kHistories = 6;
 
 bool is_about_sets(const exam::Question& question) { return question.kind == 9 || question.kind == 10; }
 
+/// "Elections", "all kinds, hard"
+std::string subject_of(const exam::Plan& plan) {
+  const std::string kinds = plan.kinds.size() == 1 ? exam::find_kind(plan.kinds.front())->name : "all kinds";
+  return plan.level == exam::Level::medium ? kinds : concat(kinds, ", ", exam::level_id(plan.level));
+}
+
 }  // namespace
 
 bool ExamScreen::Given::right() const {
@@ -39,7 +45,7 @@ void ExamScreen::start(const exam::Plan& plan) {
 }
 
 std::string ExamScreen::name() const {
-  return concat(plan_.practice ? "Practice: " : "Exam: ", plan_.kinds.size() == 1 ? exam::find_kind(plan_.kinds.front())->name : "all kinds");
+  return concat(plan_.practice ? "Practice: " : "Exam: ", subject_of(plan_));
 }
 
 void ExamScreen::take_question(size_t at, exam::Question question) {
@@ -384,10 +390,9 @@ ExamScreen::Wish ExamScreen::draw_bar(Context& context, const Rect& area, TopBar
   const BigButton end{"exam end", small ? "End" : plan_.practice ? "End the practice" : "End the exam", nullptr, 13};
   if (big_button(context, place(width_of(end, 16)), end)) wish = Wish::end;
   const std::string name = plan_.practice ? "Practice" : "Exam";
-  const std::string about = plan_.kinds.size() == 1 ? exam::find_kind(plan_.kinds.front())->name : "all kinds";
   const float left = area.min.x + px(52);
   const float used = text(canvas(), {left, middle}, Align::left, Font::semibold, 16, ink.text, name);
-  text(canvas(), {left + used + px(12), middle}, Align::left, Font::regular, 14, ink.text2, about, right - left - used - px(24));
+  text(canvas(), {left + used + px(12), middle}, Align::left, Font::regular, 14, ink.text2, subject_of(plan_), right - left - used - px(24));
   return wish;
 }
 

@@ -31,6 +31,18 @@ TEST_CASE("every kind of question is asked, answered and explained by a run, on 
     }
 }
 
+TEST_CASE("the level that is chosen on the map is that of the questions") {
+  Shown shown("quorum-loss", 0, 1440);
+  shown.start(1440, 4000);  // all of the map is in sight
+  REQUIRE(shown.app.open_exam("practice-9-1-1"));
+  shown.settle();
+  shown.press("End the practice");
+  shown.press("Level: hard");
+  shown.press("Practise: Elections, Raft");
+  CHECK(shown.app.exam_screen().id().starts_with("practice-hard-1-"));
+  CHECK(shown.app.exam_screen().seen().servers.size() == 7);
+}
+
 TEST_CASE("an exam explains nothing before its end, and then everything") {
   Shown shown("quorum-loss", 0, 1440);
   REQUIRE(shown.app.open_exam("exam-9-1-2"));
