@@ -5,7 +5,6 @@ import {simulationClass} from './simulation.js';
 import {watchAddress} from './address.js';
 import {watchCanvasSize} from './canvas.js';
 import {say, showFailure, showProgress, startScreen} from './cards.js';
-import {createAhead} from './ahead.js';
 import {answerParent} from './embed.js';
 import {createFrames} from './frames.js';
 import {keepWhenUnloaded} from './keep.js';
@@ -21,6 +20,7 @@ import {createShare} from './share.js';
 import {createTextField} from './textfield.js';
 import {createTextView} from './textview.js';
 import {watchTheme} from './theme.js';
+import {createAhead, startSearch} from './workers.js';
 
 const screen = document.getElementById('screen');
 const canvas = document.getElementById('stage');
@@ -39,7 +39,7 @@ async function start() {
   canvas.getContext('webgl2', {alpha: false, antialias: false, depth: false, stencil: false});
   const app = await loadModule(createApp, new URL('./app.wasm', import.meta.url), {
     onProgress: showProgress, onCopy: copyToClipboard, onScenario: (id) => address.openScenario(id),
-    onExam: (exam) => drawAhead(exam),
+    onExam: (exam) => drawAhead(exam), onSearch: (order) => startSearch(order, () => frames.wake()),
     onShare: (kind, words) => ({text: text.toggle, code: lecture.toggleCode}[kind] ?? share.share)(kind, words),
   });
   const drawable = app._ui_open() !== 0;

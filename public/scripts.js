@@ -1,6 +1,6 @@
 // The only addresses from which the page starts scripts of their own.
 
-const kNames = ['service-worker.js', 'question-worker.js'];
+const kNames = ['service-worker.js', 'worker.js'];
 
 const policy = globalThis.trustedTypes?.createPolicy('paxoscope', {
   createScriptURL(name) {

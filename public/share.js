@@ -1,5 +1,5 @@
 // What a person takes along: a link, a report, pictures and texts for other tools; and a scenario file they bring.
-import {writeSheets} from './ahead.js';
+import {writeSheets} from './workers.js';
 import {say} from './cards.js';
 import {encodeLink} from './link.js';
 

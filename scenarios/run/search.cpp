@@ -56,4 +56,19 @@ Result<ExploreGoal> parse_goal(const std::vector<std::string>& texts) {
   return goal;
 }
 
+Result<std::unique_ptr<Explorer>> search_from(const Run& run, const std::string& claim) {
+  if (run.scenario().world.disk.max_us != 0) return fail("Here writes take time, and a search needs writes that are durable at once.");
+  const auto goal = parse_goal({claim});
+  if (!goal) return tl::unexpected<Error>(goal.error());
+  Situation start = run.situation();
+  ExploreBounds bounds;
+  // A situation holds a number for each message on its way.
+  bounds.situations = std::min<uint64_t>(500'000, 10'000'000 / (1 + start.world.flight_count()));
+  bounds.timers = 2;
+  for (const World::Host& host : start.world.hosts())
+    if (host.status == ServerStatus::up && bounds.wishes.size() < 2)
+      bounds.wishes.push_back({.kind = ActionKind::propose, .a = host.id, .text = concat("x=", 8 + bounds.wishes.size())});
+  return std::make_unique<Explorer>(std::move(start), std::move(bounds), *goal);
+}
+
 }  // namespace paxoscope

@@ -46,24 +46,82 @@ test('what was answered wrongly comes again the next day', async () => {
   });
 });
 
+/** While one Worker searches: draws frames, then gives the search up by this button. Prints how long both took. */
+async function drawAndGiveUp(t, page, what, button) {
+  await until(() => page.workers().length === 1, 'a Worker searches');
+  const longest = await page.evaluate(async () => {
+    let gap = 0, before = performance.now();
+    for (let i = 0; i < 15; ++i) {
+      window.paxoscope.wake();
+      const now = await new Promise(requestAnimationFrame);
+      gap = Math.max(gap, now - before);
+      before = now;
+    }
+    return gap;
+  });
+  assert.equal(page.workers().length, 1, 'all of these frames were drawn during the search');
+  const ended = new Promise((resolve) => page.workers()[0].once('close', () => resolve(Date.now())));
+  const pressed = await button.evaluate((element) => (element.click(), Date.now()));
+  await until(() => page.workers().length === 0, 'the search has ended');
+  t.diagnostic(`| ${what}: at most ${longest.toFixed(0)} ms between two frames; given up, it ends after ${await ended - pressed} ms`);
+}
+
+/** The Worker does its work over and over, so that only the page can end it, however quick the machine is. */
+const endless = (page) => page.context().route('**/worker.js', async (route) => {
+  const response = await route.fetch();
+  const body = (await response.text()).replace('if (!step()) return;', 'step();').replace('report?.();', '{}');
+  await route.fulfill({body, contentType: 'text/javascript'});
+});
+
 test('the page goes on while questions are searched for, and who gives up ends the search', async (t) => {
-  await withPage({}, async (page, {press}) => {
+  await withPage({before: endless, serviceWorkers: 'block', faults: true}, async (page, {button}) => {
     await page.evaluate(() => { location.hash = '#v1/practice-2-1-50'; });
-    await until(() => page.workers().length === 1, 'questions are drawn ahead');
-    const longest = await page.evaluate(async () => {
-      let gap = 0, before = performance.now();
-      for (let i = 0; i < 60; ++i) {
-        window.paxoscope.wake();
-        const now = await new Promise(requestAnimationFrame);
-        gap = Math.max(gap, now - before);
-        before = now;
-      }
-      return gap;
-    });
-    assert.equal(page.workers().length, 1, 'all of these frames were drawn during the search');
-    t.diagnostic(`| longest time between two frames during a search: ${longest.toFixed(0)} ms`);
-    await press('End the practice');
-    await until(() => page.workers().length === 0, 'the search has ended');
+    await drawAndGiveUp(t, page, 'drawing questions', button('End the practice'));
+  });
+});
+
+test('the page goes on while the lab searches, and who gives up ends the search', async (t) => {
+  await withPage({before: endless, serviceWorkers: 'block', faults: true}, async (page, {press, button}) => {
+    await press('Find');
+    await press('Find a run in which a check breaks');
+    await drawAndGiveUp(t, page, 'a search of the lab', button('Give the search up'));
+  });
+});
+
+/** Notes what Workers tell the page, and when, in `reports`. */
+const listening = (page) => page.addInitScript(() => {
+  globalThis.reports = [];
+  globalThis.Worker = class extends Worker {
+    constructor(...all) {
+      super(...all);
+      const began = performance.now();
+      this.addEventListener('message', ({data}) => globalThis.reports.push({...data, ms: performance.now() - began}));
+    }
+  };
+});
+
+test('a run that a Worker has found opens as a branch', async (t) => {
+  await withPage({hash: '#v1/raft-one-entry/raft?at=30', before: listening}, async (page, {press, button, observe}) => {
+    const report = () => page.evaluate(() => globalThis.reports.at(-1));
+    await press('Find');
+    await press('Find a run in which two servers lead');
+    await press('Show it as a branch');
+    assert.match((await report()).path, /fire . election/);
+    assert.equal((await observe()).servers.filter(({role}) => role === 'leader').length, 2);
+    await button('Find a run in which a check breaks').click();
+    await until(async () => /among the nearest 500000/.test(await page.locator('#mirror').textContent()), 'the search ends at its bound', 60_000);
+    const {situations, ms} = await report();
+    t.diagnostic(`| a search for a violation in Raft: ${(situations / ms).toFixed(0)} situations a millisecond, the Worker's start included`);
+  });
+});
+
+test('without its Worker the lab searches by itself', async () => {
+  const before = (page) => page.context().route('**/worker.js', (route) => route.abort());
+  await withPage({hash: '#v1/raft-one-entry/raft?at=30', before, serviceWorkers: 'block', faults: true}, async (page, {press, observe}) => {
+    await press('Find');
+    await press('Find a run in which two servers lead');
+    await press('Show it as a branch');
+    assert.equal((await observe()).servers.filter(({role}) => role === 'leader').length, 2);
   });
 });
 

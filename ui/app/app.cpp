@@ -260,7 +260,8 @@ Frame App::make_frame(double now_s) const {
                              .hidden = &run_menu_.hidden,
                              .answers = fixed_ ? &fixed_->answers : run() ? &answers_ : nullptr,
                              .marked = marked_ ? &*marked_ : nullptr,
-                             .compared = marked_ ? &compared_ : nullptr};
+                             .compared = marked_ ? &compared_ : nullptr,
+                             .start_search = start_search};
   return {setting, fixed_ ? fixed_->observation : run() ? observation_ : kNoObservation, timeline()};
 }
 

@@ -2,6 +2,7 @@
 // it holds no simulation state. Hover and selection are shared: the same item lights up everywhere.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -11,6 +12,10 @@
 #include "ui/kit/semantics.h"
 #include "ui/kit/theme.h"
 #include "view/timeline.h"
+
+namespace paxoscope {
+struct Exploration;  // explore/explorer.h
+}
 
 namespace paxoscope::ui {
 
@@ -104,6 +109,12 @@ struct Marked {
   std::string branch;
 };
 
+/// A search that the platform runs beside the screen, and ends when the last copy of this is gone. A call fills in how far the search has
+/// come; false: the platform could not run it. The platform wakes the App when there is news.
+using SearchApart = std::function<bool(Exploration& so_far)>;
+/// Has the platform do what search_from() does.
+using StartSearch = SearchApart (*)(const Run& run, const std::string& claim);
+
 /// All of a frame but the moment: whoever shows another moment, or what one server knows of it, hands this on as it is.
 struct FrameSetting {
   const Scenario& scenario;
@@ -120,6 +131,7 @@ struct FrameSetting {
   const std::vector<GivenAnswer>* answers = nullptr;             ///< null: none can be given
   const Marked* marked = nullptr;        ///< null: nothing is compared
   const Observation* compared = nullptr; ///< with it: the present moment, of the same part of the logs
+  StartSearch start_search = nullptr;    ///< null: a search gets a part of each frame
 };
 
 /// Everything that a frame is drawn from. `shown_us` may lie between events while playing: messages move with it.

@@ -13,7 +13,7 @@ namespace paxoscope::ui {
 namespace {
 
 constexpr auto kPerFrame = std::chrono::milliseconds(10);
-constexpr uint64_t kStride = 50, kMostSituations = 10'000;  ///< some 20 KB each
+constexpr uint64_t kStride = 16;
 constexpr size_t kMostEntries = 3;
 
 struct Sought {
@@ -23,9 +23,11 @@ struct Sought {
 
 struct Search {
   Sought aim;
-  std::shared_ptr<Explorer> explorer;  ///< null: nothing was asked yet
-  bool over = false;
-  uint64_t event = 0;                  ///< it goes on from there
+  std::shared_ptr<Explorer> explorer;  ///< null: no search runs
+  SearchApart apart;                   ///< in its place, where the platform can
+  Exploration result;
+  uint64_t event = 0;                  ///< it goes on from there…
+  std::vector<JournalEntry> past;      ///< …in the branch with these actions
   std::string refusal;
 };
 
@@ -45,89 +47,93 @@ std::vector<Sought> sought_in(const Observation& seen) {
   return aims;
 }
 
-/// Two clients may ask for something, at any time.
-std::vector<Action> wishes(const Observation& seen) {
-  std::vector<Action> wishes;
-  for (const ServerView& server : seen.servers)
-    if (server.status == ServerStatus::up && wishes.size() < 2)
-      wishes.push_back({.kind = ActionKind::propose, .a = server.id, .text = concat("x=", 8 + wishes.size())});
-  return wishes;
+std::vector<JournalEntry> actions_before(const Run& run, uint64_t event) {
+  std::vector<JournalEntry> actions = run.journal();
+  std::erase_if(actions, [&](const JournalEntry& entry) { return entry.after_event >= event; });
+  return actions;
 }
 
-void begin(Search& search, const Sought& aim, const Run& run, const Observation& seen) {
+void begin(Search& search, const Sought& aim, const Frame& frame) {
   search = {};
   search.aim = aim;
-  search.event = run.event();
-  const auto goal = parse_goal({aim.claim});
-  if (run.scenario().world.disk.max_us != 0) search.refusal = "Here writes take time, and a search needs writes that are durable at once.";
-  else if (!goal) search.refusal = goal.error().text;
-  if (!search.refusal.empty()) return;
-  ExploreBounds bounds;
-  bounds.situations = kMostSituations;
-  bounds.timers = 2;
-  bounds.wishes = wishes(seen);
-  search.explorer = std::make_shared<Explorer>(run.situation(), std::move(bounds), *goal);
+  search.event = frame.run->event();
+  search.past = actions_before(*frame.run, search.event);
+  auto explorer = search_from(*frame.run, aim.claim);
+  if (!explorer) {
+    search.refusal = explorer.error().text;
+    return;
+  }
+  search.explorer = std::move(*explorer);
+  if (frame.start_search != nullptr) search.apart = frame.start_search(*frame.run, aim.claim);
 }
 
-/// For a part of a frame, so that everything else goes on.
-void go_on(Search& search) {
-  const auto end = std::chrono::steady_clock::now() + kPerFrame;
-  while (!search.over && std::chrono::steady_clock::now() < end) search.over = !search.explorer->go_on(kStride);
+/// Asks the platform, or searches for a part of a frame, so that everything else goes on.
+void go_on(Context& context, Search& search) {
+  if (!search.apart || !search.apart(search.result)) {
+    const auto end = std::chrono::steady_clock::now() + kPerFrame;
+    while (search.explorer->go_on(kStride) && std::chrono::steady_clock::now() < end) continue;
+    search.result = search.explorer->result();
+    context.animating = true;
+  }
+  if (search.result.end == ExploreEnd::open) return;
+  search.explorer = nullptr;
+  search.apart = nullptr;
 }
 
 std::string result_of(const Search& search) {
+  if (search.aim.claim.empty()) return "From this moment on: messages in any order, timers, a crash. The shortest run opens as a branch.";
   if (!search.refusal.empty()) return search.refusal;
-  const Exploration& result = search.explorer->result();
-  if (!search.over) return concat("Looking for a run in which ", search.aim.words, ": ", result.situations, " situations so far");
-  if (result.end != ExploreEnd::found)
-    return concat(result.end == ExploreEnd::none ? "There is no run in which " : "No run was found in which ", search.aim.words, ", among ", result.situations,
-                  " situations with two timers, a crash and two requests.");
+  const Exploration& result = search.result;
+  const std::string run = "run in which " + search.aim.words;
+  switch (result.end) {
+    case ExploreEnd::open: return concat("Looking for a ", run, ": ", result.situations, " situations so far");
+    case ExploreEnd::none: return concat("With two timers, a crash and two requests there is no ", run, ": all ", result.situations, " situations were tried.");
+    case ExploreEnd::bounded: return concat("No ", run, " is among the nearest ", result.situations, " situations. A longer one may exist.");
+    case ExploreEnd::found: break;
+  }
   if (result.path.empty()) return concat("It is so now: ", search.aim.words, ".");
-  return concat("A shortest run in which ", search.aim.words, " has ", result.path.size(), result.path.size() == 1 ? " step." : " steps.");
+  return concat("A shortest ", run, " has ", result.path.size(), result.path.size() == 1 ? " step." : " steps.");
 }
 
 void show_found(Context& context, const Search& search) {
   ask(context, Command::Kind::seek_event, search.event);
-  for (const Action& action : search.explorer->result().path) perform(context, action);
+  for (const Action& action : search.result.path) perform(context, action);
+}
+
+/// The button stands before the words, so that a low panel has room for both.
+void draw_outcome(Context& context, Search& search, const Rect& row) {
+  const bool found = !search.result.path.empty();
+  const Rect press{row.min, {row.min.x + px(88), row.max.y}};
+  const std::string words = result_of(search);
+  const float left = found || search.explorer ? press.max.x + px(12) : row.min.x, width = row.max.x - left;
+  const float height = paragraph(nullptr, {}, width, 14, 20, 0, words), top = row.min.y + std::max(0.0f, (row.height() - height) / 2);
+  paragraph(&canvas(), {left, top}, width, 14, 20, search.aim.claim.empty() ? ink.text2 : ink.text, words);
+  context.semantics.add("search result", SemanticRole::text, words, "", {left, top}, {row.max.x, top + height});
+  if (found && button(context, "search show", press, ButtonStyle::primary, "Show it as a branch", "Show it", nullptr)) show_found(context, search);
+  if (search.explorer && button(context, "search stop", press, ButtonStyle::outline, "Give the search up", "Stop", nullptr)) search = {};
 }
 
 }  // namespace
 
 void draw_search(Context& context, const Rect& area) {
   if (context.frame.run == nullptr) return;
-  const Run& run = *context.frame.run;
   Search& search = context.memory.of<Search>("search");
+  if (actions_before(*context.frame.run, search.event) != search.past) search = {};  // its moment lies in another branch
   const float height = px(phone() ? 44 : 32), left = area.min.x + px(16), right = area.max.x - px(16);
-  float x = left, y = area.min.y + px(16);
-  text({x, y}, Font::semibold, 14, ink.text, "Find a run in which\u2026");
-  y += px(20);
+  float y = area.min.y + px(8);
+  const float heading = text({left, y + height / 2}, Font::semibold, 14, ink.text, "Find a run in which\u2026");
+  float x = left + heading + px(12);
   for (const Sought& aim : sought_in(context.frame.observation)) {
     const float width = text_width(Font::semibold, 13, aim.words) + px(24);
     if (x + width > right && x > left) x = left, y += height + px(8);
     if (button(context, "search " + aim.claim, {{x, y}, {x + width, y + height}}, ButtonStyle::outline, "Find a run in which " + aim.words, aim.words,
                nullptr, true, search.aim.claim == aim.claim))
-      begin(search, aim, run, context.frame.observation);
+      begin(search, aim, context.frame);
     x += width + px(8);
   }
-  y += height + px(24);
-  if (search.aim.claim.empty()) {
-    text({left, y}, Font::regular, 13, ink.text2, "From this moment on: messages in any order, timers, a crash. The shortest run opens as a branch.",
-         right - left);
-    return;
-  }
-  if (search.explorer && !search.over) {
-    go_on(search);
-    context.animating = true;
-  }
-  const std::string words = result_of(search);
-  const float used = text({left, y}, Font::regular, 14, ink.text, words, right - left);
-  context.semantics.add("search result", SemanticRole::text, words, "", {left, y - px(10)}, {left + used, y + px(10)});
-  y += px(20);
-  const bool found = search.over && search.explorer && !search.explorer->result().path.empty();
-  if (found && button(context, "search show", {{left, y}, {left + px(120), y + height}}, ButtonStyle::primary, "Show it as a branch", "Show it", nullptr))
-    show_found(context, search);
-  if (search.explorer && !search.over && button(context, "search stop", {{left, y}, {left + px(120), y + height}}, ButtonStyle::outline, "Give the search up", "Stop", nullptr))
-    search = {};
+  if (search.explorer) go_on(context, search);
+  y += height + px(8);
+  draw_outcome(context, search, {{left, y}, {right, y + height}});
 }
 
 }  // namespace paxoscope::ui

@@ -1,8 +1,6 @@
 // What the app module adds: an Engine over the run that is on screen, and the App's error card.
 #include <emscripten/bind.h>
 
-#include "scenarios/exam/question_text.h"
-#include "scenarios/exam/sheets.h"
 #include "web/app/screen.h"
 #include "web/engine.h"
 
@@ -51,21 +49,6 @@ std::string open_exam(const std::string& id) {
   const auto opened = Screen::instance().app().open_exam(id);
   return opened ? "" : opened.error().text;
 }
-/// For a Worker: the question at this position of an exam, as text. Those before it are drawn once.
-std::string draw_question(const std::string& id, unsigned at) {
-  static std::string drawn;
-  static std::vector<exam::Question> asked;
-  const auto plan = exam::read_plan(id);
-  if (!plan) return "";
-  if (std::exchange(drawn, id) != id) asked.clear();
-  while (asked.size() <= at) asked.push_back(exam::next_question(*plan, asked));
-  return exam::write_question(asked[at]);
-}
-/// For a Worker, too: an HTML document to print. The first sheet has the questions of this exam.
-std::string exam_sheets(const std::string& id, unsigned copies) {
-  const auto plan = exam::read_plan(id);
-  return plan ? exam::write_sheets(*plan, copies) : "";
-}
 void take_question(unsigned at, const std::string& text) { Screen::instance().app().take_question(at, text); }
 /// Empty: none is in front.
 std::string exam_id() {
@@ -87,9 +70,7 @@ EMSCRIPTEN_BINDINGS(paxoscope_app) {
   emscripten::function("playing", &playing);
   emscripten::function("openExam", &open_exam);
   emscripten::function("examId", &exam_id);
-  emscripten::function("drawQuestion", &draw_question);
   emscripten::function("takeQuestion", &take_question);
-  emscripten::function("examSheets", &exam_sheets);
   emscripten::function("teaching", &teaching);
   emscripten::function("lessonStep", &lesson_step);
   emscripten::function("goToStep", &go_to_step);

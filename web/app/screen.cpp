@@ -10,6 +10,7 @@
 #include "imgui_internal.h"
 #include "ui/kit/fonts.h"
 #include "ui/kit/theme.h"
+#include "web/app/work.h"
 
 // Implemented by the page (Module.onCopy); without it the text stays inside.
 EM_JS(void, paxoscope_copy, (const char* text), {
@@ -75,6 +76,7 @@ Screen::ImGuiOwner::ImGuiOwner() {
 Screen::Screen() {
   app_.on_load_scenario = [](const std::string& id) { return paxoscope_open_scenario(id.c_str()) != 0; };
   app_.on_exam = [](const std::string& id) { paxoscope_exam(id.c_str()); };
+  app_.start_search = search_in_worker;
   app_.on_share = [](const std::string& kind, const std::string& text) { paxoscope_share(kind.c_str(), text.c_str()); };
 }
 

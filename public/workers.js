@@ -1,7 +1,19 @@
-// The questions of an exam are drawn ahead in a Worker: some need a long search, and the page goes on meanwhile.
+// Searches, and the questions of an exam, are the work of Workers (worker.js): the page goes on meanwhile.
 import {scriptAddress} from './scripts.js';
 
-const startWorker = () => new Worker(scriptAddress('question-worker.js'), {type: 'module'});
+const startWorker = () => new Worker(scriptAddress('worker.js'), {type: 'module'});
+
+/** For web/app/work.cpp: {report, stop()}. `report` is the Worker's newest one, null if the Worker has failed. */
+export function startSearch(order, wake) {
+  const worker = startWorker();
+  const search = {stop: () => worker.terminate()};
+  worker.onmessage = worker.onerror = ({data = null}) => {
+    search.report = data;
+    wake();
+  };
+  worker.postMessage({order});
+  return search;
+}
 
 /** An HTML document with so many different exams, and their answers apart. */
 export function writeSheets(exam, sheets) {

@@ -1,0 +1,99 @@
+#include "web/app/work.h"
+
+#include <emscripten/bind.h>
+
+#include "scenarios/exam/question_text.h"
+#include "scenarios/exam/sheets.h"
+#include "scenarios/file/writer.h"
+#include "scenarios/run/journal_text.h"
+#include "scenarios/run/run_inputs.h"
+#include "scenarios/run/search.h"
+
+namespace paxoscope::web {
+namespace {
+
+using emscripten::val;
+
+// --- in the Worker, which has one piece of work in its life
+
+std::optional<exam::Drawer> drawer;
+std::unique_ptr<Explorer> explorer;
+
+/// One more draw for the exam of this name: its next question as text, or nothing yet.
+std::string draw_question(const std::string& id) {
+  if (!drawer) drawer.emplace(exam::read_plan(id).value());
+  return drawer->draw() ? exam::write_question(drawer->asked().back()) : "";
+}
+
+/// An HTML document to print. The first sheet has the questions of this exam.
+std::string exam_sheets(const std::string& id, unsigned copies) { return exam::write_sheets(exam::read_plan(id).value(), copies); }
+
+/// `order` is from search_in_worker(). False: it does not lead to the page's moment.
+bool begin_search(const val& order) {
+  const auto text = [&](const char* key) { return order[key].as<std::string>(); };
+  RunInputs inputs;
+  inputs.protocol = text("protocol");
+  inputs.seed = text("seed");
+  inputs.off = text("off");
+  inputs.journal = text("journal");
+  const auto run = start_run(text("toml"), inputs);
+  if (!run) return false;
+  (*run)->seek(order["event"].as<unsigned>());
+  if (hex16((*run)->state_hash()) == text("stateHash")) explorer = search_from(**run, text("claim")).value_or(nullptr);
+  return explorer != nullptr;
+}
+
+/// Goes on for a few situations. False: the search is over.
+bool search_on() { return explorer->go_on(16); }
+
+val search_report() {
+  const Exploration& result = explorer->result();
+  std::vector<JournalEntry> path;
+  for (const Action& action : result.path) path.push_back({path.size(), action});
+  val report = val::object();
+  report.set("end", static_cast<unsigned>(result.end));
+  report.set("situations", static_cast<unsigned>(result.situations));
+  report.set("path", format_journal(path));
+  return report;
+}
+
+// --- on the page
+
+/// Undefined: there is none yet. Null: the Worker has failed.
+bool read_report(const val& report, Exploration& result) {
+  if (report.isUndefined() || report.isNull()) return report.isUndefined();
+  const auto path = parse_journal(report["path"].as<std::string>());
+  if (!path) return false;
+  result = {static_cast<ExploreEnd>(report["end"].as<unsigned>()), {}, report["situations"].as<unsigned>()};
+  for (const JournalEntry& entry : *path) result.path.push_back(entry.action);
+  return true;
+}
+
+}  // namespace
+
+ui::SearchApart search_in_worker(const Run& run, const std::string& claim) {
+  val order = val::object();
+  order.set("toml", write_scenario(run.scenario()).value_or(""));
+  order.set("protocol", run.options().protocol);
+  order.set("seed", std::to_string(run.options().seed));
+  order.set("off", switches_text(run.options().switches_off));
+  order.set("journal", format_journal(run.journal()));
+  order.set("event", static_cast<unsigned>(run.event()));
+  order.set("stateHash", hex16(run.state_hash()));
+  order.set("claim", claim);
+  const std::shared_ptr<val> search(new val(val::module_property("onSearch")(order)), [](val* ended) {
+    (*ended)["stop"]();
+    delete ended;
+  });
+  return [search](Exploration& so_far) { return read_report((*search)["report"], so_far); };
+}
+
+EMSCRIPTEN_BINDINGS(paxoscope_work) {
+  emscripten::function("drawQuestion", &draw_question);
+  emscripten::function("examSheets", &exam_sheets);
+  emscripten::function("beginSearch", &begin_search);
+  emscripten::function("searchOn", &search_on);
+  emscripten::function("searchReport", &search_report);
+}
+
+}  // namespace paxoscope::web
