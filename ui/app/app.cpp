@@ -192,6 +192,7 @@ bool App::wants_zoom() const {
 }
 
 bool App::wants_wheel() const {
+  if (top_bar_.menu == TopMenu::scenarios) return true;
   if (lesson_screen_.in_front() || exam_screen_.in_front()) return top_bar_.help_open;
   const Layout layout = layout_here();
   const ImVec2 pointer = ImGui::GetIO().MousePos;

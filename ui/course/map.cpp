@@ -13,8 +13,9 @@ namespace {
 
 constexpr float kCardHead = 60, kCardFoot = 12, kGap = 16;
 constexpr size_t kFewRows = 5;  ///< of a topic's experiments, before somebody wants all
-constexpr const char* kFilters[] = {"All", "Raft", "Paxos", "OmniPaxos", "Register", "Not done"};
-constexpr size_t kNotDone = std::size(kFilters) - 1;
+constexpr const char* kFilters[] = {"All", "Raft", "Paxos", "OmniPaxos", "Register", "Practice", "Not done"};
+constexpr size_t kNotDone = std::size(kFilters) - 1, kPractice = kNotDone - 1;
+constexpr char kPracticeWords[] = "practice practise exams quiz questions without end tests exercises";  ///< what people search for
 
 float row_height() { return px(phone() ? 44 : 28); }
 
@@ -84,12 +85,13 @@ bool CourseMap::draw(Context& context, const Rect& view, Progress& progress, uin
   const size_t many = view.width() >= px(1200) ? 4 : view.width() >= px(720) ? 2 : 1;
   const std::vector<Card> lessons = cards(true, progress), experiments = cards(false, progress);
   y = draw_cards(context, {left, width, px(kGap), many}, y, lessons, progress);
-  if (search_[0] == 0) {
+  if (search_[0] == 0 && filter_ != kPractice) {
     const float height = empty_lab_.height(width);
     empty_lab_.draw(context, {{left, y}, {left + width, y + height}}, scroll_);
     y += height + px(kGap);
   }
-  if (!lessons.empty()) y += draw_exam_offers(context, {left, y}, width, {{view.min.x, bar.max.y}, view.max}) + px(kGap);
+  const bool practice = filter_ == kPractice || contains_words(kPracticeWords, search_.data());
+  if (practice) y += draw_exam_offers(context, {left, y}, width, {{view.min.x, bar.max.y}, view.max}) + px(kGap);
   if (!experiments.empty()) {
     size_t runs = 0;
     for (const Card& card : experiments) runs += card.entries.size();
@@ -98,9 +100,10 @@ bool CourseMap::draw(Context& context, const Rect& view, Progress& progress, uin
          concat(runs, runs == 1 ? " run" : " runs", " to change and break in the lab"), width - words - px(12));
     y = draw_cards(context, {left, width, px(kGap), many == 4 ? 3 : many}, y + px(36), experiments, progress);
   }
-  if (lessons.empty() && experiments.empty())
+  if (lessons.empty() && experiments.empty() && !practice)
     text({left, y + px(20)}, Font::regular, 14, ink.text2, "Nothing here speaks of that.");
   scroll_.end(y - top);
+  scroll_.take_page_keys(context);
   return draw_bar(context, bar, progress) || key_pressed(ImGuiKey_Escape);
 }
 
@@ -139,7 +142,7 @@ bool CourseMap::draw_bar(Context& context, const Rect& bar, Progress& progress) 
 /// Where a person was, beside the search; below it where there is no room. Returns the height.
 float CourseMap::draw_head(Context& context, const Rect& row, const Progress& progress) {
   const bool beside = row.width() >= px(960);
-  const float side = beside ? px(456) : row.width(), card = px(88);
+  const float side = beside ? px(536) : row.width(), card = px(88);
   const Rect onward{row.min, {beside ? row.max.x - side - px(kGap) : row.max.x, row.min.y + card}};
   draw_onward(context, onward, progress);
   const ImVec2 at{row.max.x - side, beside ? row.min.y : onward.max.y + px(kGap)};

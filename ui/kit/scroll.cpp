@@ -36,6 +36,12 @@ void Scroll::reveal(Context& context, float from_y, float to_y) {
   context.animating = true;
 }
 
+void Scroll::take_page_keys(Context& context) {
+  const float page = 0.8f * area_.height();
+  if (key_pressed(ImGuiKey_PageDown, true)) reveal(context, area_.min.y + page, area_.max.y + page);
+  if (key_pressed(ImGuiKey_PageUp, true)) reveal(context, area_.min.y - page, area_.max.y - page);
+}
+
 void Scroll::end(float content_height) {
   height_ = content_height;
   if (height_ > area_.height() + 1) {

@@ -20,6 +20,8 @@ class Scroll {
   Rect clipped(const Rect& rect) const;
   /// Draws the bar when there is more than fits.
   void end(float content_height);
+  /// For what fills the view: Page Down and Page Up move it, in the next frame.
+  void take_page_keys(Context& context);
   void to_top() { offset_ = 0; }
   /// Moves as little as needed to show the part of the content between these heights (screen coordinates of
   /// this frame) in the next frame.
