@@ -49,6 +49,7 @@ EMSCRIPTEN_BINDINGS(paxoscope) {
       .function("violations", &Engine::violations)
       .function("lesson", &Engine::lesson)
       .function("summary", &Engine::summary)
+      .function("madeSource", &Engine::made_source)
       .function("position", &Engine::position);
   emscripten::function("builtinScenarios", &builtin);
   emscripten::function("protocols", &protocol_ids);

@@ -5,6 +5,7 @@
 
 #include "base/hash.h"
 #include "base/text.h"
+#include "scenarios/file/writer.h"
 #include "scenarios/run/journal_text.h"
 #include "scenarios/run/run_inputs.h"
 #include "web/values.h"
@@ -29,6 +30,14 @@ class OwnRun : public RunPlace {
 std::string text_of(const val& options, const char* name) {
   const val value = options[name];
   return value.isString() ? value.as<std::string>() : std::string();
+}
+
+/// Of what no option of a run changes.
+uint64_t script_of(const Scenario& scenario) {
+  Hasher hasher;
+  hasher.add(scenario.id, scenario.title);
+  for (const ScenarioStep& step : scenario.steps) hasher.add(step.title);
+  return hasher.value();
 }
 
 bool is_whole(double number) { return number >= 0 && number <= kLargestWhole && std::floor(number) == number; }
@@ -59,6 +68,7 @@ Engine::Engine() : place_(std::make_unique<OwnRun>()) {}
 val Engine::load(const std::string& toml, const val& options) {
   auto run = start(toml, options);
   if (!run) return error_value(run.error().text);
+  loaded_script_ = script_of((*run)->scenario());
   place_->put(std::move(*run));
   return moved(true);
 }
@@ -127,6 +137,13 @@ val Engine::pending() { return run() ? to_value(run()->pending()) : val::undefin
 val Engine::violations() { return run() ? to_value(run()->violations()) : val::undefined(); }
 val Engine::lesson() { return run() ? to_value(run()->lesson()) : val::undefined(); }
 val Engine::summary() { return run() ? to_value(run()->summary()) : val::undefined(); }
+
+std::string Engine::made_source() {
+  if (!run() || place_->teaches() || script_of(run()->scenario()) == loaded_script_) return "";
+  Scenario made = run()->scenario();
+  made.lesson.reset();
+  return write_scenario(made).value_or("");
+}
 
 val Engine::position() {
   if (!run()) return val::undefined();

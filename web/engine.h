@@ -19,6 +19,8 @@ class RunPlace {
   virtual void put(std::unique_ptr<Run> run) = 0;
   /// After the run moved or was acted upon.
   virtual void changed() {}
+  /// A lesson is in front, whichever of its runs it shows.
+  virtual bool teaches() const { return false; }
 };
 
 class Engine {
@@ -47,12 +49,15 @@ class Engine {
   emscripten::val summary();
   /// {scenario, protocol, seed, off, event, timeUs, journal, right, rightSeed, rightOff, stateHash}: what a permalink and the page need.
   emscripten::val position();
+  /// The text of the run's scenario where the App has made that itself, for a question or a scene of a lesson. Otherwise empty.
+  std::string made_source();
 
  private:
   Run* run() { return place_->run(); }
   emscripten::val moved(bool moved);
 
   std::unique_ptr<RunPlace> place_;
+  uint64_t loaded_script_ = 0;  ///< a hash of the scenario that load() read last
 };
 
 }  // namespace paxoscope::web

@@ -115,13 +115,13 @@ export function simulationClass(module) {
 
     /** The text that the run was loaded from. */
     toml() {
-      return this.#toml;
+      return this.#alive.madeSource() || this.#toml;
     }
 
     /** What brings the run back to this very moment, as encodeLink() takes it; nothing without a scenario. */
     place() {
       const position = this.#alive.position();
-      return position && {...position, at: position.event, source: this.#own ? this.#toml : null};
+      return position && {...position, at: position.event, source: this.#alive.madeSource() || (this.#own ? this.#toml : null)};
     }
     /** The URL hash that brings another person there: `#v1/…`. */
     async permalink() {

@@ -12,6 +12,7 @@ class ShownRun : public RunPlace {
   Run* run() override { return Screen::instance().app().run(); }
   void put(std::unique_ptr<Run> run) override { Screen::instance().app().open(std::move(run)); }
   void changed() override { Screen::instance().app().run_changed(); }
+  bool teaches() const override { return Screen::instance().app().lesson_screen().in_front(); }
 };
 
 Engine* shown_engine() { return new Engine(std::make_unique<ShownRun>()); }
