@@ -22,6 +22,36 @@ test('a link fixes an exam: its questions are asked, answered and explained by a
   });
 });
 
+for (const [what, hash, presses] of [
+  ['a question', '#v1/practice-3-1-1', ['Answer: Yes, it leads', 'Check']],
+  ['the opening scene of a lesson', '#v1/raft-one-entry/raft', []],
+]) {
+  test(`the address of ${what} in the lab brings that run back`, async () => {
+    await withPage({hash}, async (page, {press, position, ready}) => {
+      for (const name of [...presses, 'Open the lab']) await press(name);
+      const {stateHash} = await position();
+      await until(() => page.url().includes('at='), 'the address names the moment');
+      await page.reload();
+      await ready();
+      assert.equal((await position()).stateHash, stateHash);
+    });
+  });
+}
+
+test('from the first lesson, the questions on the map are reached by wheel, keys and search', async () => {
+  await withPage({hash: '', size: [1280, 720]}, async (page, {settled, button, search}) => {
+    const inSight = async () => (await settled(), await button('Level: hard').count() === 1);
+    await page.keyboard.press('/');
+    await page.mouse.move(640, 400);
+    assert.ok(!await inSight());
+    await until(async () => (await page.mouse.wheel(0, 500), inSight()), 'the wheel leads there');
+    for (let i = 0; i < 3; ++i) await page.keyboard.press('PageUp');
+    assert.ok(!await inSight());
+    await search('quiz');
+    assert.ok(await inSight());
+  });
+});
+
 test('an exam that does not exist is explained, and the page can be used', async () => {
   await withPage({hash: '#v1/exam-99-1-10'}, async (page) => {
     await until(async () => /There is no exam/.test(await page.locator('body').textContent()), 'the reason is told');
@@ -84,7 +114,7 @@ test('the page goes on while the lab searches, and who gives up ends the search'
   await withPage({before: endless, serviceWorkers: 'block', faults: true}, async (page, {press, button}) => {
     await press('Find');
     await press('Find a run in which a check breaks');
-    await drawAndGiveUp(t, page, 'a search of the lab', button('Give the search up'));
+    await drawAndGiveUp(t, page, 'a search of the lab', button('Stop the search'));
   });
 });
 
@@ -107,9 +137,9 @@ test('a run that a Worker has found opens as a branch', async (t) => {
     await press('Find a run in which two servers lead');
     await press('Show it as a branch');
     assert.match((await report()).path, /fire . election/);
-    assert.equal((await observe()).servers.filter(({role}) => role === 'leader').length, 2);
+    assert.equal((await observe()).servers.filter(({role}) => /leader/i.test(role)).length, 2);
     await button('Find a run in which a check breaks').click();
-    await until(async () => /among the nearest 500000/.test(await page.locator('#mirror').textContent()), 'the search ends at its bound', 60_000);
+    await until(async () => /500000 situations were tried/.test(await page.locator('#mirror').textContent()), 'the search ends at its bound', 60_000);
     const {situations, ms} = await report();
     t.diagnostic(`| a search for a violation in Raft: ${(situations / ms).toFixed(0)} situations a millisecond, the Worker's start included`);
   });
@@ -121,7 +151,7 @@ test('without its Worker the lab searches by itself', async () => {
     await press('Find');
     await press('Find a run in which two servers lead');
     await press('Show it as a branch');
-    assert.equal((await observe()).servers.filter(({role}) => role === 'leader').length, 2);
+    assert.equal((await observe()).servers.filter(({role}) => /leader/i.test(role)).length, 2);
   });
 });
 

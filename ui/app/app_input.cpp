@@ -240,6 +240,7 @@ void App::apply(const Command& command) {
       return;
     case Command::Kind::share: return share(command.text);
     case Command::Kind::make_lesson: return run() ? make_lesson() : void();
+    case Command::Kind::show_stage: phone_.page = PhonePage::stage; return;
     case Command::Kind::show_panel:
       panel_ = command.number;
       phone_.page = panels()[panel_].page;

@@ -89,6 +89,7 @@ struct Command {
     mark_moment,         ///< to compare other moments with it; the present branch's
     mark_branch,         ///< number: what that branch looks like at the present time
     unmark,
+    show_stage,          ///< on a phone, where other pages hide it
     show_chosen,         ///< or hide it
     return_to_lesson,    ///< from the lab
     make_lesson,         ///< of the run

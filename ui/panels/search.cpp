@@ -80,37 +80,48 @@ void go_on(Context& context, Search& search) {
   search.apart = nullptr;
 }
 
-std::string result_of(const Search& search) {
+/// Why what was found can happen.
+std::string reason_of(const Search& search, const Frame& frame) {
+  std::string off;
+  for (const auto* names : {&frame.scenario.switches_off, &frame.run->options().switches_off})
+    for (const std::string& name : *names) off += (off.empty() ? "" : ", ") + name;
+  if (!off.empty()) return concat(" A rule is switched off here: ", off, ".");
+  return search.aim.claim == "two leaders" ? concat(" That is allowed: each leads its own ", frame.observation.words.epoch, ".") : "";
+}
+
+std::string result_of(const Search& search, const Frame& frame) {
   if (search.aim.claim.empty()) return "From this moment on: messages in any order, timers, a crash. The shortest run opens as a branch.";
   if (!search.refusal.empty()) return search.refusal;
   const Exploration& result = search.result;
   const std::string run = "run in which " + search.aim.words;
   switch (result.end) {
     case ExploreEnd::open: return concat("Looking for a ", run, ": ", result.situations, " situations so far");
-    case ExploreEnd::none: return concat("With two timers, a crash and two requests there is no ", run, ": all ", result.situations, " situations were tried.");
-    case ExploreEnd::bounded: return concat("No ", run, " is among the nearest ", result.situations, " situations. A longer one may exist.");
+    case ExploreEnd::none: return concat("There is no ", run, " if at most two timers end, one server crashes and two requests come.");
+    case ExploreEnd::bounded: return concat("There is no short ", run, ": ", result.situations, " situations were tried. A longer one may exist.");
     case ExploreEnd::found: break;
   }
-  if (result.path.empty()) return concat("It is so now: ", search.aim.words, ".");
-  return concat("A shortest ", run, " has ", result.path.size(), result.path.size() == 1 ? " step." : " steps.");
+  if (result.path.empty()) return concat("It is so now: ", search.aim.words, ". Go back to search from earlier on.", reason_of(search, frame));
+  return concat("A shortest ", run, " has ", result.path.size(), result.path.size() == 1 ? " step." : " steps.", reason_of(search, frame));
 }
 
 void show_found(Context& context, const Search& search) {
+  ask(context, Command::Kind::seek_event, search.event + 1);  // only an action in the past starts a branch
   ask(context, Command::Kind::seek_event, search.event);
   for (const Action& action : search.result.path) perform(context, action);
+  ask(context, Command::Kind::show_stage);
 }
 
 /// The button stands before the words, so that a low panel has room for both.
 void draw_outcome(Context& context, Search& search, const Rect& row) {
   const bool found = !search.result.path.empty();
   const Rect press{row.min, {row.min.x + px(88), row.max.y}};
-  const std::string words = result_of(search);
+  const std::string words = result_of(search, context.frame);
   const float left = found || search.explorer ? press.max.x + px(12) : row.min.x, width = row.max.x - left;
   const float height = paragraph(nullptr, {}, width, 14, 20, 0, words), top = row.min.y + std::max(0.0f, (row.height() - height) / 2);
   paragraph(&canvas(), {left, top}, width, 14, 20, search.aim.claim.empty() ? ink.text2 : ink.text, words);
   context.semantics.add("search result", SemanticRole::text, words, "", {left, top}, {row.max.x, top + height});
   if (found && button(context, "search show", press, ButtonStyle::primary, "Show it as a branch", "Show it", nullptr)) show_found(context, search);
-  if (search.explorer && button(context, "search stop", press, ButtonStyle::outline, "Give the search up", "Stop", nullptr)) search = {};
+  if (search.explorer && button(context, "search stop", press, ButtonStyle::outline, "Stop the search", "Stop", nullptr)) search = {};
 }
 
 }  // namespace

@@ -162,4 +162,5 @@ TEST_CASE("the lab finds a run in which two servers lead, and opens it as a bran
   int leaders = 0;
   for (const ServerView& server : shown.app.run()->observe({1, 1}).servers) leaders += server.leads ? 1 : 0;
   CHECK(leaders == 2);
+  CHECK(shown.app.run()->branches().size() == 2);
 }
