@@ -72,7 +72,7 @@ bool draw_acceptor(Rng& rng, Level level, Question& question) {
   const std::string from = server_label(message.from), to = server_label(message.to), ballot = epoch_label(asked.epoch);
   question.text = accepts ? concat(from, " asks ", to, " to accept ", asked.value, " in ballot ", ballot, ". What happens?")
                           : concat(from, " asks ", to, " for a promise in ballot ", ballot, ". What does ", to, " answer?");
-  question.detail = "The table shows what each acceptor has promised and accepted. Other messages are lost.";
+  question.detail = "Paxos: ballots compare by number, then by letter. All other messages are lost.";
   if (accepts) {
     question.options = {{concat(to, " accepts; ", asked.value, " is chosen"), !refused && chosen},
                         {concat(to, " accepts; nothing is chosen yet"), !refused && !chosen},

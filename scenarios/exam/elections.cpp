@@ -111,9 +111,9 @@ bool draw_lost_entry(Rng& rng, Level level, Question& question) {
   const std::string name = server_label(who);
   question.proofs.push_back({lost ? concat(name, " wins") : concat(name, " asks"), shown.moment(), proofs[who - 1].votes});
   question.text = concat("`", label, "` is on ", in_words(count_of(holders)), " of ", in_words(servers), " servers. Can it still be lost?");
-  question.detail = "All have restarted with what is on their disks, and nobody leads.";
+  question.detail = concat("It is entry ", index, " of ", listed(holders), ". All have restarted with what is on their disks, and nobody leads.");
   question.options = {{"Yes", lost}, {"No", !lost}};
-  question.answer = lost ? concat("Yes: **", name, "** lacks it and can win.") : "No: nobody who lacks it can win.";
+  question.answer = lost ? concat("It can be lost: **", name, "** lacks it and can win.") : "It is safe: nobody who lacks it can win.";
   question.rule = lost ? "Its last entry is ahead of those of a majority. As leader it replaces what differs from its own log."
                        : "A majority has a log that is ahead of every log without it, and does not vote for those.";
   question.at = run.moment();

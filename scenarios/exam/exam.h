@@ -54,6 +54,7 @@ struct Question {
   ServerId hidden = 0;    ///< its log is not shown before the answer; 0: all are
   std::string answer;     ///< what is right, in a sentence…
   std::string rule;       ///< …and why
+  std::string order;      ///< the letters of a history's operations in an order that explains them, "bac"; empty: there is none
   Moment at;
   std::vector<Proof> proofs;
   uint32_t draws = 1;     ///< so many runs were drawn for it, the others thrown away
@@ -65,6 +66,9 @@ inline void hide_log(Observation& seen, ServerId hidden) {
   seen.servers[hidden - 1].cells.clear();
   seen.servers[hidden - 1].log_length = 0;
 }
+
+/// "a" for the operation of a history that began first: numbers are its values, capitals its servers.
+inline std::string operation_letter(size_t position) { return std::string(1, static_cast<char>('a' + position)); }
 
 struct Kind {
   uint32_t number;        ///< that links name it by

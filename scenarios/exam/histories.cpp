@@ -13,6 +13,8 @@ namespace {
 
 constexpr uint32_t kServers = 3;
 
+std::string operation_mark(size_t position) { return "(" + operation_letter(position) + ")"; }
+
 struct Seen {
   ServerId server;
   std::string words;  ///< "B reads 1"
@@ -85,6 +87,19 @@ bool has_order(const std::vector<HistoryOperation>& operations) {
   return check_linearizable(operations, initial_state(HistoryModel::kv)).verdict == Linearizable::yes;
 }
 
+/// As Question::order; there is one.
+std::string fitting_order(const std::vector<HistoryOperation>& operations) {
+  std::vector<uint32_t> order(operations.size());
+  std::iota(order.begin(), order.end(), 0u);
+  while (!order_explains(operations, order, initial_state(HistoryModel::kv))) {
+    const bool more = std::next_permutation(order.begin(), order.end());
+    PAXO_ASSERT(more);
+  }
+  std::string words;
+  for (const uint32_t position : order) words += operation_letter(position);
+  return words;
+}
+
 }  // namespace
 
 bool draw_history(Rng& rng, Level level, Question& question) {
@@ -108,12 +123,16 @@ bool draw_history(Rng& rng, Level level, Question& question) {
     rest.erase(rest.begin() + static_cast<std::ptrdiff_t>(i));
     const bool right = broken && has_order(rest);
     if (right) ++culprits, culprit = i;
-    question.options.push_back({concat("Only without ", i + 1, ": ", seen[i].words), right});
+    question.options.push_back({concat("Only without ", operation_mark(i), " ", seen[i].words), right});
   }
   if (broken && culprits != 1) return false;
+  if (!broken) question.order = fitting_order(history);
+  std::string in_order;
+  for (const char letter : question.order) in_order += (in_order.empty() ? "" : ", ") + std::string(1, letter);
   question.text = "Is there an order that explains these answers?";
-  question.detail = "Each operation takes effect at one moment between its request and its answer.";
-  question.answer = broken ? concat("Only without ", culprit + 1, ": ", seen[culprit].words, ".") : "Yes: each has a moment at which it fits.";
+  question.detail = "Time runs to the right. Each operation takes effect at one moment between its request and its answer.";
+  question.answer = broken ? concat("Only without ", operation_mark(culprit), " ", seen[culprit].words, ".")
+                           : concat("This order fits: ", in_order, ".");
   question.rule = broken ? "Wherever it is placed, it contradicts an answer that came before it or one that was asked for after it."
                          : "Operations that overlap may take effect in either order, whichever began first.";
   question.at = run.moment();

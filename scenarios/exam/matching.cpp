@@ -39,7 +39,7 @@ std::string clash(const Terms& log, const Terms& other, ServerId holder) {
 
 std::string impossible(const Terms& log, const Draft& run, ServerId hidden) {
   for (size_t i = 1; i < log.size(); ++i)
-    if (log[i] < log[i - 1]) return concat("Terms never go down along a log, and here ", log[i], " follows ", log[i - 1], ".");
+    if (log[i] < log[i - 1]) return concat("terms never go down along a log, and here ", log[i], " follows ", log[i - 1], ".");
   for (const World::Host& host : run.world().hosts()) {
     if (host.id == hidden) continue;
     if (std::string why = clash(log, terms_of(host), host.id); !why.empty()) return why;
@@ -82,7 +82,7 @@ bool draw_log(Rng& rng, Level level, Question& question) {
     const bool falling = !std::is_sorted(log.begin(), log.end());
     if (why.empty() || known || log.size() < kLeastEntries || (falling && falls)) continue;
     falls |= falling;
-    question.options.push_back({words, false, 0, 0, why});
+    question.options.push_back({words, false, 0, 0, concat("Not ", words, ": ", why)});
   }
   if (question.options.size() <= kFalse) return false;
   std::swap(question.options.front(), question.options[rng.below(question.options.size())]);

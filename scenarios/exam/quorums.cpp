@@ -89,7 +89,7 @@ bool draw_quorums(Rng&, Level level, Question& question) {
   if (!safe) question.proofs.push_back(old_value(start, readers, writers));
   if (safe) question.proofs = {with_down(start, fail), with_down(start, std::min(fail + 1, servers - 1))};
   question.text = concat("Reads ask ", asked, " of ", servers, " servers, writes are stored on ", stored, ". How many may fail?");
-  question.detail = "Every read must see the newest value that was written, and both must go on.";
+  question.detail = "Every read must see the newest value that was written, and reads and writes must still be answered.";
   question.options.push_back({"It is not safe", !safe, 0, 0});
   // One too many, and what comes of exchanging the two or of asking for majorities.
   std::vector<uint32_t> counts = {fail, fail + 1, servers - std::min(asked, stored), (servers - 1) / 2};

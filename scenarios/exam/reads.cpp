@@ -61,10 +61,10 @@ bool draw_read(Rng& rng, Level level, Question& question) {
   run.settle();
   Draft heard = pass(run, leader, static_cast<TimeUs>(rng.between(100'000, 500'000)));
   const bool over = lease && !lasts;
-  if (over || rng.below(2) == 0) {
+  if (over || level == Level::hard || rng.below(2) == 0) {
     run = heard;
     run.act("isolate " + name);
-    run.pass(static_cast<TimeUs>(over ? rng.between(430, 780) : rng.between(60, 330)) * 1'000);
+    run.pass(static_cast<TimeUs>(over ? rng.between(430, 780) : rng.between(level == Level::hard ? 200 : 60, 330)) * 1'000);
   }
   const TimeUs now_us = run.world().now_us(), silent_us = now_us - heard.world().now_us();
   for (const World::Host& host : run.world().hosts())
@@ -75,11 +75,11 @@ bool draw_read(Rng& rng, Level level, Question& question) {
 
   question.text = concat("**", name, "** leads and is asked for `x`. May it answer at once?");
   question.detail = concat("A majority last answered its heartbeats ", silent_us / 1000, " ms ago. ",
-                           lease ? "Who has heard a leader votes for nobody else for 400 ms; clocks differ by 5 % at most."
+                           lease ? "Each answer is a lease: no vote for anybody else for 400 ms. Clocks differ by 5 % at most."
                                  : "Servers may vote for somebody else at any time.");
-  question.options = {{"Yes, it leads", false}, {"Yes, it was answered lately enough", lasts}, {"No, it must ask a majority first", !lasts}};
-  question.answer = lasts ? "Yes: until its lease ends nobody else can lead." : "No: somebody else may lead by now, and have changed `x`.";
-  question.rule = lasts ? "A lease counts from the heartbeat that a majority answered, and ends a little early, as clocks differ."
+  question.options = {{"Yes, it leads", false}, {"Yes, its lease still lasts", lasts}, {"No, it must ask a majority first", !lasts}};
+  question.answer = lasts ? "It may answer: until its lease ends nobody else can lead." : "It must ask: somebody else may lead by now, and have changed `x`.";
+  question.rule = lasts ? concat("Only ", silent_us / 1000, " of 400 ms have passed. A lease counts from the heartbeat that a majority answered, and ends a little early, as clocks differ.")
                         : concat("In another run **", name, "** has received just the same, and `x` is 2.");
   question.at = run.moment();
   if (other) question.proofs.push_back({"What may have happened", other->moment(), 0, heard.world().event()});

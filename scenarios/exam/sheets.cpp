@@ -71,22 +71,25 @@ std::string history(const Observation& seen) {
     const uint32_t top = kLane * (one.server - 1) + 18;
     const bool reads = one.command.starts_with("get");
     svg += concat("<rect x=\"", left, "\" y=\"", top, "\" width=\"", width, "\" height=\"20\" fill=\"", reads ? "#fff" : "#d5e4f3", "\" stroke=\"#333\"/><text x=\"", left + 4,
-                  "\" y=\"", top + 14, "\">", i + 1, "</text><text x=\"", left, "\" y=\"", i % 2 == 0 ? top - 4 : top + 32, "\">",
+                  "\" y=\"", top + 14, "\">", operation_letter(i), "</text><text x=\"", left, "\" y=\"", i % 2 == 0 ? top - 4 : top + 32, "\">",
                   reads ? concat("reads ", one.result.empty() ? "nothing" : one.result) : "writes " + one.command.substr(2), "</text>");
   }
   return svg + "</svg>";
 }
 
-/// Servers in a ring, and the links that work.
+/// Servers in a ring, and the links that work both ways.
 std::string links(const Observation& seen) {
   constexpr double kMiddle = 110, kRadius = 85;
   const auto place = [&](ServerId id, bool x) {
     const double turn = 6.28318530718 * (id - 1) / static_cast<double>(seen.servers.size());
     return static_cast<int>(std::lround(kMiddle + kRadius * (x ? std::sin(turn) : -std::cos(turn))));
   };
+  const auto back_is_up = [&](const LinkView& link) {
+    return std::any_of(seen.links.begin(), seen.links.end(), [&](const LinkView& back) { return back.up && back.from == link.to && back.to == link.from; });
+  };
   std::string svg = "<svg width=\"220\" height=\"220\" font-size=\"13\" text-anchor=\"middle\">";
   for (const LinkView& link : seen.links)
-    if (link.up && link.from < link.to && seen.servers[link.from - 1].status == ServerStatus::up && seen.servers[link.to - 1].status == ServerStatus::up)
+    if (link.up && link.from < link.to && back_is_up(link) && seen.servers[link.from - 1].status == ServerStatus::up && seen.servers[link.to - 1].status == ServerStatus::up)
       svg += concat("<line x1=\"", place(link.from, true), "\" y1=\"", place(link.from, false), "\" x2=\"", place(link.to, true), "\" y2=\"", place(link.to, false), "\" stroke=\"#666\"/>");
   for (const ServerView& server : seen.servers)
     svg += concat("<circle cx=\"", place(server.id, true), "\" cy=\"", place(server.id, false), "\" r=\"14\" fill=\"#fff\" stroke=\"#333\"",

@@ -77,7 +77,7 @@ Right reads(const Question& question, Run& run) {
   REQUIRE(run.perform(*parse_action(concat("propose ", question.text.substr(2, 1), " get x"))));
   const OperationView read = run.observe({1, 1}).operations.back();
   REQUIRE(read.command == "get x");
-  return {read.end == OperationEnd::ok ? "Yes, it was answered lately enough" : "No, it must ask a majority first"};
+  return {read.end == OperationEnd::ok ? "Yes, its lease still lasts" : "No, it must ask a majority first"};
 }
 
 /// Synod protocol: of a majority's reports the one with the highest ballot counts, before or after the request on its way arrives.

@@ -15,9 +15,22 @@ std::string words_of(const OperationView& operation) {
   return operation.result.empty() ? "reads nothing" : "reads " + operation.result;
 }
 
+/// A point on each bar, from left to right in this order; apart as far as the bars allow.
+void draw_order(const std::vector<Rect>& bars, const std::string& order) {
+  const auto bar = [&](size_t rank) { return bars[static_cast<size_t>(order[rank] - 'a')]; };
+  float x = 0;
+  for (size_t rank = 0; rank < order.size(); ++rank) {
+    const float earliest = std::max(x, bar(rank).min.x);
+    float step = px(30);  // beyond the bar's letter
+    for (size_t later = rank; later < order.size(); ++later) step = std::min(step, (bar(later).max.x - earliest) / static_cast<float>(later - rank + 1));
+    x = earliest + step;
+    canvas().AddCircleFilled({x, bar(rank).middle().y}, px(5), ink.ok, 24);
+  }
+}
+
 }  // namespace
 
-void draw_exam_history(Context& context, const Rect& area, const LessonLook& look, TimeUs from_us, TimeUs until_us, bool open) {
+void draw_exam_history(Context& context, const Rect& area, const LessonLook& look, TimeUs from_us, TimeUs until_us, const Sheet& sheet) {
   const bool phone = look.form == LessonForm::phone;
   const float lane = std::min(px(132), area.height() / static_cast<float>(std::max<size_t>(look.seen.servers.size(), 1)));
   const float left = area.min.x + px(phone ? 44 : 72), css = phone ? 13 : 17, half = std::min(px(20), lane * 0.2f);
@@ -32,22 +45,24 @@ void draw_exam_history(Context& context, const Rect& area, const LessonLook& loo
     text(canvas(), {area.min.x + px(24), middle}, Align::centre, Font::semibold, phone ? 14 : 18, ink.text, server_label(look.seen.servers[i].id));
     hairline(canvas(), {left, middle}, {area.max.x, middle}, ink.line);
   }
+  std::vector<Rect> bars;
   for (size_t i = 0; i < look.seen.operations.size(); ++i) {
     const OperationView& operation = look.seen.operations[i];
     const float middle = top + lane * (static_cast<float>(operation.server) - 0.5f);
     const float begin = x_of(operation.invoked_us), end = std::max(x_of(operation.returned_us < 0 ? look.shown_us : operation.returned_us), begin + px(26));
-    const bool clash = !open && operation.cannot_be_ordered, writes = !operation.command.starts_with("get");
+    const bool clash = !sheet.open && operation.cannot_be_ordered, writes = !operation.command.starts_with("get");
     const ImU32 edge = clash ? ink.danger : writes ? ink.accent : ink.text2;
-    rounded_rect(canvas(), {begin, middle - half}, {end, middle + half}, px(6), mix(ink.bg0, edge, writes ? 0.3f : 0.12f), edge, line_width(2));
-    text(canvas(), {begin + px(13), middle}, Align::centre, Font::semibold, css, ink.text, concat(i + 1));
+    bars.push_back({{begin, middle - half}, {end, middle + half}});
+    rounded_rect(canvas(), bars.back(), px(6), mix(ink.bg0, edge, writes ? 0.3f : 0.12f), edge, line_width(2));
+    text(canvas(), {begin + px(13), middle}, Align::centre, Font::semibold, css, ink.text, exam::operation_letter(i));
     // Neighbours say it above and below in turn, so that short ones have room, too.
     const float line = middle + (i % 2 == 0 ? -1 : 1) * (half + px(css * 0.85f));
     text(canvas(), {begin, line}, Align::left, Font::semibold, css, clash ? ink.danger : ink.text, words_of(operation));
-    if (!open && operation.point_us >= 0) canvas().AddCircleFilled({x_of(operation.point_us), middle}, px(6), ink.ok, 24);
-    context.semantics.add(concat("operation ", i + 1), SemanticRole::text, concat(i + 1, ": ", server_label(operation.server), " ", words_of(operation)),
+    context.semantics.add(concat("operation ", i + 1), SemanticRole::text, concat(exam::operation_letter(i), ": ", server_label(operation.server), " ", words_of(operation)),
                           concat("from ", time_label(operation.invoked_us), " to ", operation.returned_us < 0 ? "later" : time_label(operation.returned_us)),
-                          {begin, middle - half}, {end, middle + half});
+                          bars.back());
   }
+  if (!sheet.open && bars.size() == sheet.question.order.size()) draw_order(bars, sheet.question.order);
 }
 
 }  // namespace paxoscope::ui

@@ -133,7 +133,8 @@ std::optional<size_t> draw_exam_logs(Context& context, const Rect& area, LessonL
     text(canvas(), {grid.badge, middle}, Align::centre, Font::semibold, wide ? 17 : 14, down ? ink.text3 : ink.text, server_label(server.id));
     std::string spoken;
     size_t next = 0;
-    for (LogIndex index = 1; index <= grid.columns; ++index) {
+    if (hidden) text({grid.left, middle}, Font::regular, 14, ink.text2, "not known, nor how long");
+    for (LogIndex index = 1; index <= grid.columns && !hidden; ++index) {
       const ImVec2 min{grid.left + grid.pitch.x * static_cast<float>(index - 1), top};
       const Rect rect{min, {min.x + grid.cell.x, min.y + grid.cell.y}};
       if (next < server.cells.size() && server.cells[next].index == index) {
@@ -142,7 +143,6 @@ std::optional<size_t> draw_exam_logs(Context& context, const Rect& area, LessonL
         spoken += concat(spoken.empty() ? "" : ", ", "term ", epoch_label(cell.epoch), " ", cell.label, index <= server.decided_index ? " committed" : "");
       } else {
         rounded_rect(canvas(), rect.min, rect.max, px(6), 0, ink.line, px(1));
-        if (hidden) text(canvas(), {(rect.min.x + rect.max.x) / 2, middle}, Align::centre, Font::mono, 16, ink.text3, "?");
       }
     }
     context.semantics.add(concat("log ", server.id), SemanticRole::text, "Log of " + server_label(server.id), hidden ? "not known" : spoken.empty() ? "empty" : spoken,

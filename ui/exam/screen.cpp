@@ -13,7 +13,7 @@ namespace {
 
 constexpr LogWindow kWindow{1, 24};
 constexpr double kPlayedPerSecondUs = 12'500, kLeastSeconds = 1, kMostSeconds = 7;
-constexpr uint32_t kHistories = 6;
+constexpr uint32_t kElections = 1, kReads = 3, kHistories = 6, kLogs = 7;
 
 bool is_about_sets(const exam::Question& question) { return question.kind == 9 || question.kind == 10; }
 
@@ -75,7 +75,14 @@ void ExamScreen::show(size_t question, Place place) {
   proof_ = SIZE_MAX;
   played_ = false;
   movement_ = {};
+  calm_picture();
   say_question();
+}
+
+/// What a new leader sends at once is no part of these questions, and would cover the picture in which they rest.
+void ExamScreen::calm_picture() {
+  const uint32_t kind = now().question.kind;
+  if (movement_.length_s <= 0 && (kind == kElections || kind == kLogs)) seen_.messages.clear();
 }
 
 void ExamScreen::say_question() {
@@ -176,6 +183,7 @@ bool ExamScreen::advance(double now_s, bool still) {
     run_->seek_time(shown_us_);
   }
   seen_ = run_->observe(kWindow);
+  calm_picture();
   return true;
 }
 
@@ -235,7 +243,7 @@ void ExamScreen::draw_question(Context& context, const Rect& view, LessonForm fo
   LessonLook look{seen_, run_->timeline(), shown_us_, movement_.length_s <= 0, wide ? LessonForm::low : form, sizes, {}};
   look.links = true;
   look.hides = open;
-  look.clients = !open && !seen_.has_log;
+  look.clients = !open && (!seen_.has_log || question.kind == kReads);
 
   const Rect head = head_of(form, view, true);
   const Align align = phone ? Align::left : Align::centre;
@@ -257,18 +265,18 @@ void ExamScreen::draw_question(Context& context, const Rect& view, LessonForm fo
   Rect side{{split + px(24), y + px(16)}, {view.max.x - margin, bottom}};
   const bool table = !history && !about_sets;
   if (!wide) {
-    const float share = rows ? (open ? 0.0f : 0.42f) : open && table ? 0.0f : 0.45f;
+    const float share = rows ? (open ? 0.0f : 0.42f) : !table ? 0.45f : open ? 0.0f : 0.34f;
     const float middle = y + px(8) + (bottom - proofs - y) * share;
     picture = {{view.min.x + (history ? margin : 0), y + px(8)}, {view.max.x - (history ? margin : 0), middle}};
     side = {{view.min.x + margin, middle + proofs + px(8)}, {view.max.x - margin, bottom}};
   }
+  const Sheet sheet{question, now().ticked, open};
   if (history) {
-    draw_exam_history(context, picture, look, asked_of_.operations.front().invoked_us, asked_of_.time_us, open);
+    draw_exam_history(context, picture, look, asked_of_.operations.front().invoked_us, asked_of_.time_us, sheet);
   } else if (picture.height() > px(90)) {
     draw_lesson_stage(context, picture, look);
   }
   if (proofs > 0) draw_proofs(context, {{picture.min.x + px(16), picture.max.y}, {picture.max.x - px(16), picture.max.y + proofs}});
-  const Sheet sheet{question, now().ticked, open};
   std::optional<size_t> pressed;
   if (table) {
     // Votes are about the logs as they were; other runs change them.
@@ -278,7 +286,7 @@ void ExamScreen::draw_question(Context& context, const Rect& view, LessonForm fo
     held.hides = open;
     Rect area = side;
     if (rows && wide) area.min.y += std::max(0.0f, (area.height() - px(36) - px(92) * static_cast<float>(seen_.servers.size())) / 2);
-    if (!rows) area.max.y = side.min.y + side.height() * (wide ? 0.56f : 0.5f);
+    if (!rows) area.max.y = side.min.y + side.height() * (wide || !open ? 0.56f : 0.5f);
     if (one_value(seen_)) draw_acceptors(context, area, held);
     else pressed = draw_exam_logs(context, area, held, sheet);
     side.min.y = area.max.y + px(12);
@@ -310,13 +318,15 @@ void ExamScreen::draw_proofs(Context& context, const Rect& row) {
   const float gap = px(8), middle = (row.min.y + row.max.y) / 2, half = px(phone() ? 20 : 16);
   float total = -gap;
   for (const exam::Proof& proof : question.proofs) total += text_width(Font::semibold, 13, proof.words) + px(24) + gap;
+  const bool tight = total > row.width();  // then all share the row, candidates by their letters
+  const float share = (row.width() + gap) / static_cast<float>(question.proofs.size()) - gap;
   float x = std::max(row.min.x, (row.min.x + row.max.x - total) / 2);
   std::optional<size_t> pressed;
   for (size_t i = 0; i < question.proofs.size(); ++i) {
     const std::string& words = question.proofs[i].words;
-    const float width = text_width(Font::semibold, 13, words) + px(24);
-    if (x + width > row.max.x + 1) break;
-    if (button(context, concat("proof ", i), {{x, middle - half}, {x + width, middle + half}}, ButtonStyle::outline, "See it: " + words, words,
+    const float width = tight ? share : text_width(Font::semibold, 13, words) + px(24);
+    const std::string shown = tight && question.several ? words.substr(0, words.find(' ')) : words;
+    if (button(context, concat("proof ", i), {{x, middle - half}, {x + width, middle + half}}, ButtonStyle::outline, "See it: " + words, shown,
                nullptr, true, proof_ == i))
       pressed = i;
     x += width + gap;

@@ -78,6 +78,7 @@ class ExamScreen {
   /// What the filled button does.
   void go_on();
   void play_proof(size_t proof);
+  void calm_picture();
   void say_question();
   /// Why the answer is right, and what is wrong with the one that was given.
   std::string reason() const;

@@ -268,14 +268,16 @@ void draw_client(Context& context, const OperationView& operation, const ServerP
                  std::vector<Rect>& taken, const LessonLook& look) {
   const LessonSizes& s = look.sizes;
   const bool done = operation.end == OperationEnd::ok, open = operation.end == OperationEnd::open;
+  const bool reads = operation.command.starts_with("get ");
   // While a question is open it is not said what became of a request.
   const std::string words = done && !operation.result.empty()       ? concat("hears ", operation.result)
+                            : done && reads                         ? "hears nothing"
                             : done                                  ? "done"
                             : open                                  ? look.waits && !look.hides ? "waits" : "asks"
                             : operation.end == OperationEnd::failed ? "failed"
                                                                     : "no answer";
   // On a phone a read says only what it hears.
-  const std::string command = look.form == LessonForm::phone && operation.command.starts_with("get ") ? "" : operation.command;
+  const std::string command = look.form == LessonForm::phone && reads ? "" : operation.command;
   const float unit = px(s.held.y), cell = command.empty() ? -unit * 0.35f : text_width(Font::mono, s.cell_words, command) + unit * 0.6f;
   const float width = std::round(unit * 1.25f + cell + unit * 0.35f + text_width(Font::semibold, s.words, words) +
                                  unit * (done ? 1.15f : 0.5f));

@@ -209,7 +209,7 @@ std::string off_script(const Frame& frame) {
 std::string lesson_caption(const Frame& frame) {
   const int present = present_step(frame.lesson);
   const size_t count = frame.lesson.size();
-  if (present < 0) return concat("Scenario, ", count, " steps");
+  if (present < 0) return concat("Scenario, ", count, count == 1 ? " step" : " steps");
   return concat("Step ", present + 1, " of ", count, off_script(frame).empty() ? "" : ", off script");
 }
 
