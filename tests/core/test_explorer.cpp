@@ -111,7 +111,7 @@ TEST_SUITE("explorer") {
 
   // Stateright counts 16,668 for its Paxos of this size. There proposers alone hear what is accepted and tell the others what is decided,
   // clients read afterwards, and what they saw is part of a state; here nobody learns of the end. With all messages there are
-  // 2,521,297 situations.
+  // 16,875,252 situations.
   TEST_CASE("two proposers of Paxos among three servers, as far as acceptors answer them") {
     ExploreBounds limits = bounds(100'000);
     limits.lost = {"Accepted"};
