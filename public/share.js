@@ -52,8 +52,8 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
     say('The file is being made…', 10 * kSayMs);
     try {
       const {makeScormFile} = await import('./scorm-file.js');
-      const {scenario, protocol, source} = linkToExam() ? {} : simulation.place();
-      const opens = linkToExam() || await encodeLink({scenario, protocol, source});
+      const {scenario, protocol} = linkToExam() ? {} : simulation.position();
+      const opens = linkToExam() || await encodeLink({scenario, protocol, source: simulation.ownSource()});
       save(`${app.examId() || scenario || 'lesson'}.zip`, await makeScormFile({title, opens, exam: linkToExam() !== ''}));
     } catch (error) {
       say(error.message, 2 * kSayMs);

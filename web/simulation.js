@@ -113,15 +113,20 @@ export function simulationClass(module) {
       return this.#alive.position()?.stateHash;
     }
 
-    /** The text that the run was loaded from. */
+    /** The text of the run's scenario. */
     toml() {
       return this.#alive.madeSource() || this.#toml;
+    }
+
+    /** The text that was loaded, whichever of its scenes is shown; null where that is a built-in scenario. */
+    ownSource() {
+      return this.#own ? this.#toml : null;
     }
 
     /** What brings the run back to this very moment, as encodeLink() takes it; nothing without a scenario. */
     place() {
       const position = this.#alive.position();
-      return position && {...position, at: position.event, source: this.#alive.madeSource() || (this.#own ? this.#toml : null)};
+      return position && {...position, at: position.event, source: this.#alive.madeSource() || this.ownSource()};
     }
     /** The URL hash that brings another person there: `#v1/…`. */
     async permalink() {
