@@ -135,7 +135,7 @@ TEST_SUITE("lessons") {
     const Folder folder;
     std::string files;
     for (const std::string& id : kLessons) files += " '" + source_path("scenarios/" + id + ".toml") + "'";
-    const Outcome good = call(folder, "lesson" + files);
+    const Outcome good = call(folder, "lesson --seeds " + std::to_string(effort(20, 20, 1)) + files);
     CHECK_MESSAGE(good.exit == 0, good.out);
     CHECK(lines(good.out) == kLessons.size());
     const std::string bad = folder.write(
