@@ -347,6 +347,8 @@ export declare class Simulation {
   stateHash(): string;
   /** The TOML text of the scenario. */
   toml(): string;
+  /** The text that was loaded; null where that is a built-in scenario. */
+  ownSource(): string | null;
   /** What brings the run back to this moment; nothing where no scenario is loaded. */
   place(): Partial<Permalink> | undefined;
   /** The URL hash that brings another person to this moment. */
