@@ -71,7 +71,7 @@ MISTAKES = {
         ("core/world/world_clients.cpp", "  waiting.asked = propose_at(host, waiting.command);\n",
          "  if (parse_operation(waiting.command.label()).kind == OperationKind::get) {\n"
          "    KeyValues copy = *host.store;\n"
-         "    return answer(host, waiting.command, apply_command(copy, 1, waiting.command).result);\n  }\n"
+         "    return void(answer(host, waiting.command, apply_command(copy, 1, waiting.command).result));\n  }\n"
          "  waiting.asked = propose_at(host, waiting.command);\n")], 5000, "default"),
     "undurable-accept": ("A follower reports what it has accepted before that is durable.", [
         (PAXOS + "_send.h", "values().promised, session_, durable_length_, values().decided,",
