@@ -89,7 +89,10 @@ void SwarmPlay::step() {
     spring_traps();
   }
   after_event();
-  if (world_.event() >= kMaxEvents) fail(kStallRunaway, std::to_string(kMaxEvents) + " events: " + describe_servers());
+  if (world_.event() < kMaxEvents) return;
+  uint64_t allowed = kMaxEvents;
+  for (const auto& client : world_.clients()) allowed += kEventsPerOperation * client.completed;
+  if (world_.event() >= allowed) fail(kStallRunaway, std::to_string(world_.event()) + " events: " + describe_servers());
 }
 
 void SwarmPlay::after_event() {

@@ -38,7 +38,8 @@ class TrapRecorder final : public Recorder {
 
 class SwarmPlay {
  public:
-  static constexpr uint64_t kMaxEvents = 400'000;
+  /// A case has run away after so many events, and so many more for each operation that a client has completed.
+  static constexpr uint64_t kMaxEvents = 400'000, kEventsPerOperation = 100;
 
   /// `explain`: as in World.
   SwarmPlay(const Protocol<Command>& protocol, const SwarmCase& drawn, const SwitchSet& switches, bool explain = false);

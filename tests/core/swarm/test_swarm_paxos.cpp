@@ -23,8 +23,18 @@ TEST_SUITE("swarm: Paxos, Multi-Paxos, Viewstamped Replication") {
         for (uint64_t seed = 1; profile.sound && seed <= seeds; ++seed) {
           const SwarmResult result = play(*find_protocol(id), seed, profile.id);
           const std::string text = result.failure ? result.failure->check + ": " + result.failure->text : "";
-          CHECK_MESSAGE(!result.failure, id, ", ", profile.id, ", seed ", seed, ": ", text);
+          CHECK_MESSAGE(!result.failure, std::string(id), ", ", std::string(profile.id), ", seed ", seed, ": ", text);
         }
+  }
+  TEST_CASE("many events are a runaway only if clients get nothing for them") {
+    const Protocol<Command>& protocol = *find_protocol("multipaxos-quiet");
+    SwarmCase drawn = *draw_case(2245, "slow-disk", draw_options(protocol.info().traits));
+    const SwarmResult busy = play_case(protocol, drawn, {});
+    CHECK(busy.events > 400'000);
+    CHECK(!busy.failure);
+    drawn.world.clients.clear();
+    drawn.faults_end_us *= 1000;
+    CHECK(play_case(protocol, drawn, {}).failure.value().check == kStallRunaway);
   }
   TEST_CASE("a share of the seeds has the roles of Paxos apart, and no other protocol's") {
     for (const char* id : {"paxos", "multipaxos"}) {
@@ -54,7 +64,7 @@ TEST_SUITE("swarm: Paxos, Multi-Paxos, Viewstamped Replication") {
       REQUIRE(protocol.info().turn_off(off.rule, without));
       uint64_t seed = 1;
       while (seed <= 2000 && !play(protocol, seed, off.profile, without).failure) ++seed;
-      CHECK_MESSAGE(seed <= 2000, off.rule);
+      CHECK_MESSAGE(seed <= 2000, std::string(off.rule));
     }
   }
 }
