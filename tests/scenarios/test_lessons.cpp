@@ -99,7 +99,7 @@ TEST_SUITE("lessons") {
     for (const std::string& id : kLessons) {
       const Scenario lesson = load_file(id);
       REQUIRE_MESSAGE(lesson.lesson, id);
-      CHECK_MESSAGE(all_of(check_lesson(lesson, effort(20, 20, 3))) == "", id);
+      CHECK_MESSAGE(all_of(check_lesson(lesson, effort(20, 20, 2))) == "", id);
       CHECK_MESSAGE(check_new_tools(lesson, tools) == "", id);
     }
   }
@@ -134,10 +134,11 @@ TEST_SUITE("lessons") {
   TEST_CASE("the command says yes, no, or what is wrong with the file") {
     const Folder folder;
     std::string files;
-    for (const std::string& id : kLessons) files += " '" + source_path("scenarios/" + id + ".toml") + "'";
+    const auto ids = some_of<std::string>(kLessons);
+    for (const std::string& id : ids) files += " '" + source_path("scenarios/" + id + ".toml") + "'";
     const Outcome good = call(folder, "lesson --seeds " + std::to_string(effort(20, 20, 1)) + files);
     CHECK_MESSAGE(good.exit == 0, good.out);
-    CHECK(lines(good.out) == kLessons.size());
+    CHECK(lines(good.out) == ids.size());
     const std::string bad = folder.write(
         "bad.toml", altered("raft-one-entry", "**A** and **B** are two of three", "**A** and **E** are two of three"));
     const Outcome refused = call(folder, "lesson --seeds 2 '" + bad + "'");

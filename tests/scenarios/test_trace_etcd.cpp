@@ -171,7 +171,7 @@ TEST_SUITE("traces in etcd's words") {
   TEST_CASE("a line that is altered is noticed") {
     const auto lines = trace(load_file("leader-crash"), "raft");
     REQUIRE(judge(lines).empty());
-    for (size_t at = 0; at < std::min<size_t>(lines.size(), 120); ++at) {
+    for (size_t at = 0; at < std::min<size_t>(lines.size(), 120); at += effort(1, 1, 5)) {
       const auto line = nlohmann::json::parse(lines[at]);
       std::vector<nlohmann::json> altered;
       for (const char* field : {"term", "commit"}) {

@@ -4,6 +4,7 @@
 #include "omnipaxos/rules.h"
 #include "protocols.h"
 #include "swarm/shrink.h"
+#include "tests/effort.h"
 
 using namespace paxoscope;
 
@@ -34,7 +35,7 @@ Found first_violation(const PlayCase& play) {
 
 TEST_SUITE("shrinking") {
   TEST_CASE("a violation becomes small and stays the same violation") {
-    for (const char* off : {"P3.order", "P5.session", "F1.tag"}) {
+    for (const char* off : some_of<const char*>({"P3.order", "P5.session", "F1.tag"})) {
       INFO(off);
       const PlayCase play = player(off);
       const Found found = first_violation(play);
