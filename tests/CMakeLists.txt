@@ -10,11 +10,14 @@ if(TARGET paxoscope)
 else()
   list(APPEND test_places PAXOSCOPE_COMMAND="")
 endif()
-set_source_files_properties(main.cpp PROPERTIES COMPILE_DEFINITIONS "${test_places}")
+add_library(test-main OBJECT EXCLUDE_FROM_ALL main.cpp)
+target_compile_definitions(test-main PRIVATE ${test_places})
+target_include_directories(test-main PRIVATE ${PROJECT_SOURCE_DIR})
 
 # Each of these groups of tests is compiled as one file. Whatever matches none stands alone.
 set(test_groups "core/raft/" "core/register/" "core/(omnipaxos/)?test_(checks|clients|disk|migration|world)\\."
   "core/omnipaxos/test_(counterexamples|hard_cases|records|relays|shadow_log|snapshots|walks)\\."
+  "core/omnipaxos/test_(async|graphs)\\."
   "core/test_[a-h]" "core/test_[i-oq-s]" "native/test_serve_" "native/test_[a-r]"
   "scenarios/test_[a-k]" "scenarios/test_[l-z]" "ui/[b-f][a-z_]*_test" "ui/[g-q][a-z_]*_test" "ui/[r-z][a-z_]*_test" "ui/lesson/")
 
@@ -31,8 +34,8 @@ function(paxoscope_tests area)
     message(STATUS "test-${area} is left out: doctest was not found (apt-get install doctest-dev)")
     return()
   endif()
-  paxoscope_executable(test-${area} ${sources} main.cpp)
-  target_link_libraries(test-${area} PRIVATE ${ARGN})
+  paxoscope_executable(test-${area} ${sources})
+  target_link_libraries(test-${area} PRIVATE test-main ${ARGN})
   if(RAPIDCHECK_LIBRARY)
     target_link_libraries(test-${area} PRIVATE ${RAPIDCHECK_LIBRARY})
   endif()
@@ -70,6 +73,12 @@ if(TARGET test-native AND TARGET paxoscope_node)  # it starts servers
   target_link_libraries(test-native PRIVATE paxoscope_node)
   target_compile_definitions(test-native PRIVATE PAXOSCOPE_SERVERS)
 endif()
+# These are compiled for longer than they run.
+foreach(target test-ui test-toy paxoscope-toy paxoscope_fixture paxoscope-pictures)
+  if(TARGET ${target})
+    target_compile_options(${target} PRIVATE -Og)
+  endif()
+endforeach()
 
 file(GLOB bench_sources CONFIGURE_DEPENDS bench/*.cpp)
 list(FILTER bench_sources EXCLUDE REGEX "/frames\\.cpp$")

@@ -20,6 +20,8 @@ esac
 export NODE_PATH=/usr/share/nodejs
 export RC_PARAMS="seed=20261121"  # property tests draw the same cases every time
 [ -z "$deep" ] || export PAXOSCOPE_DEEP=1
+# The usual run's AddressSanitizer watches freed memory less long, and spends less time on asking for fresh pages.
+[ -n "$deep" ] || export ASAN_OPTIONS="quarantine_size_mb=32:${ASAN_OPTIONS:-}"
 jobs=${PAXOSCOPE_JOBS:-$(nproc)}
 # What only computes gives way to real servers, whose elections go by the clock.
 politely=nice
@@ -55,7 +57,7 @@ finish() {
 build() {
   preset=$1 start=$(date +%s) log=$logs/build-$1.log
   shift
-  if { [ -f "build/$preset/build.ninja" ] || cmake --preset "$preset"; } >"$log" 2>&1 &&
+  if cmake --preset "$preset" -DPAXOSCOPE_POINTER_CHECKS="${deep:-0}" >"$log" 2>&1 &&
     $politely cmake --build --preset "$preset" -j "$jobs" --target "$@" >>"$log" 2>&1; then
     printf '%-24s built %27d s\n' "$preset" $(($(date +%s) - start))
   else

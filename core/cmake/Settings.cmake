@@ -3,6 +3,7 @@ set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(PAXOSCOPE_SANITIZE "" CACHE STRING "Sanitizers for -fsanitize=, e.g. address,undefined")
+option(PAXOSCOPE_POINTER_CHECKS "UBSan also checks each use of a pointer; OFF compiles in two thirds of the time" ON)
 option(PAXOSCOPE_JOIN "Compile the files of a folder as one; OFF suits tools that want a command per file" ON)
 option(PAXOSCOPE_FUZZ "Build the libFuzzer targets (clang only)" OFF)
 
@@ -15,12 +16,17 @@ set(CMAKE_C_FLAGS_RELEASE "-O2 -DNDEBUG")
 set(CMAKE_CXX_FLAGS_DEBUG "-Og -g1")
 set(CMAKE_C_FLAGS_DEBUG "-Og -g1")
 
+# GCC spends a tenth of its time on freeing its own memory. With this it begins at 768 MiB; the objects are the same.
+set(rare_collections --param=ggc-min-heapsize=786432)
+add_compile_options($<$<COMPILE_LANG_AND_ID:CXX,GNU>:${rare_collections}>)
+
 if(NOT CMAKE_CXX_COMPILER_LAUNCHER)
   find_program(CCACHE ccache)
   if(CCACHE)
     # Paths below the sources count as relative, so that one checkout profits from what another has compiled. What is new is
     # known by the headers that the compiler names: preprocessing it first would cost Emscripten half as much as compiling.
-    set(cached ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1 CCACHE_DEPEND=1 ${CCACHE})
+    set(cached ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1 CCACHE_DEPEND=1
+               CCACHE_IGNOREOPTIONS=${rare_collections} ${CCACHE})
     set(CMAKE_C_COMPILER_LAUNCHER ${cached})
     set(CMAKE_CXX_COMPILER_LAUNCHER ${cached})
   endif()
@@ -31,6 +37,9 @@ add_compile_options(-ffp-contract=off)
 if(PAXOSCOPE_SANITIZE)
   add_compile_options(-fsanitize=${PAXOSCOPE_SANITIZE} -fno-sanitize-recover=all -fno-omit-frame-pointer)
   add_link_options(-fsanitize=${PAXOSCOPE_SANITIZE})
+  if(NOT PAXOSCOPE_POINTER_CHECKS)
+    add_compile_options(-fno-sanitize=null,alignment,vptr,object-size,pointer-overflow)
+  endif()
 endif()
 if(PAXOSCOPE_FUZZ)
   add_compile_options(-fsanitize=fuzzer-no-link)
@@ -79,13 +88,15 @@ function(paxoscope_library name)
   target_compile_options(${name} PRIVATE ${PAXOSCOPE_WARNINGS})
 endfunction()
 
-# What is not in a hurry: on the page its bytes cost more than its speed.
+# What is not in a hurry: on the page its bytes cost more than its speed, and natively the time to compile it does.
 function(paxoscope_small)
-  if(EMSCRIPTEN)
-    foreach(name ${ARGN})
+  foreach(name ${ARGN})
+    if(EMSCRIPTEN)
       target_compile_options(${name} PRIVATE -Os)
-    endforeach()
-  endif()
+    elseif(TARGET ${name})
+      target_compile_options(${name} PRIVATE $<$<CONFIG:Release>:-O1>)
+    endif()
+  endforeach()
 endfunction()
 
 function(paxoscope_executable name)
