@@ -48,6 +48,20 @@ TEST_CASE("every line of the help has its room, and what does not fit can be scr
   }
 }
 
+TEST_CASE("a scroll bar that is dragged down moves the map up") {
+  Shown shown("quorum-loss", 0, 1440);
+  shown.press("Scenario");
+  const auto first_lesson = [&] { return shown.find(shown.beginning("One entry, three logs")); };
+  REQUIRE(first_lesson() != nullptr);
+  const int before = first_lesson()->y;
+  shown.point({1436, 200});
+  ImGui::GetIO().MouseDown[0] = true;
+  shown.point({1436, 200});
+  shown.point({1400, 210});
+  REQUIRE(first_lesson() != nullptr);
+  CHECK(first_lesson()->y < before - 10);
+}
+
 TEST_CASE("every mark of the legend can be scrolled to") {
   for (const Size& size : kSizes) {
     CAPTURE(size.width);

@@ -14,8 +14,11 @@ void Scroll::begin(Context& context, const Rect& area, float content_height, boo
   if (follow_end && at_end_) offset_ = most;
   const ImGuiIO& io = ImGui::GetIO();
   const bool dragged = io.MouseDown[0] && !io.MouseClicked[0] && area.contains(io.MouseClickedPos[0]);
-  const float way = io.MouseWheel * px(40) + (dragged ? io.MouseDelta.y : 0);
-  if (way != 0 && most > 0 && hovered(area)) {
+  // On a phone a thumb at the edge means the content.
+  const Rect bar{{area.max.x - px(10), area.min.y}, area.max};
+  bar_held_ = io.MouseDown[0] && most > 0 && !phone() && (bar_held_ || pressed(bar));
+  const float way = io.MouseWheel * px(40) + (dragged ? io.MouseDelta.y : 0) * (bar_held_ ? -height_ / area.height() : 1);
+  if (way != 0 && most > 0 && (bar_held_ || hovered(area))) {
     offset_ -= way;
     context.animating = true;
   }
@@ -49,7 +52,7 @@ void Scroll::end(float content_height) {
     const float from = area_.min.y + offset_ * share;
     const float x = area_.max.x - px(6);
     canvas().AddRectFilled({x, from + px(2)}, {x + px(3), from + area_.height() * share - px(2)},
-                           ink.line2, px(2));
+                           bar_held_ ? ink.text2 : ink.line2, px(2));
   }
   canvas().PopClipRect();
 }
