@@ -137,7 +137,7 @@ TEST_SUITE("codec") {
       change.mark.membership = members;
       for (const RaftMessage& message : {RaftMessage{id, 1, 1, raft::Heartbeat()}, RaftMessage{1, id, 1, raft::Heartbeat()},
                                          RaftMessage{1, 2, 1, raft::Forward<Command>{{}, origin, 0}}, RaftMessage{1, 2, 1, entries},
-                                         RaftMessage{1, 2, 1, change}, RaftMessage{1, 2, 1, raft::InstallSnapshot<Command>{1, 1, members}}})
+                                         RaftMessage{1, 2, 1, change}, RaftMessage{1, 2, 1, raft::InstallSnapshot<Command>{1, 1, members, {}}}})
         CHECK(can_read("raft", message) == can_be);
 
       using Message = omnipaxos::Message<Command>;
@@ -156,9 +156,9 @@ TEST_SUITE("codec") {
     for (const ServerSet members : {server_bit(kMaxServers + 1) - 1, server_bit(kMaxServers + 2) - 1}) {
       const bool can_be = count_of(members) == kMaxServers;
       omnipaxos::Forward<Command> forward;
-      forward.stop = std::make_shared<StopSign>(StopSign{.members = members});
+      forward.stop = std::make_shared<StopSign>(StopSign{.members = members, .named = {}, .metadata = {}});
       CHECK(can_read("omnipaxos", omnipaxos::Message<Command>{1, 2, 1, forward}) == can_be);
-      CHECK(can_read("omnipaxos", omnipaxos::Message<Command>{1, 2, 1, omnipaxos::NewConfiguration{.members = members}}) == can_be);
+      CHECK(can_read("omnipaxos", omnipaxos::Message<Command>{1, 2, 1, omnipaxos::NewConfiguration{.members = members, .named = {}, .sealed = {}}}) == can_be);
     }
   }
 }
