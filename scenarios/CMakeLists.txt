@@ -55,6 +55,8 @@ paxoscope_small(paxoscope_scenarios)
 if(EMSCRIPTEN)
   return()
 endif()
+find_package(Threads REQUIRED)
+target_link_libraries(paxoscope_scenarios PUBLIC Threads::Threads)
 
 # Permalinks, which the page reads and writes in JavaScript.
 find_package(ZLIB QUIET)
@@ -77,8 +79,7 @@ file(GLOB command_sources CONFIGURE_DEPENDS command/*.cpp)
 paxoscope_join_folders(command_sources command)
 # A library, main() included: the tests link it with a table of protocols of their own.
 paxoscope_library(paxoscope_command ${command_sources})
-find_package(Threads REQUIRED)
-target_link_libraries(paxoscope_command PUBLIC paxoscope_link Threads::Threads)
+target_link_libraries(paxoscope_command PUBLIC paxoscope_link)
 if(TARGET paxoscope_node)
   target_link_libraries(paxoscope_command PUBLIC paxoscope_node)
   target_compile_definitions(paxoscope_command PRIVATE PAXOSCOPE_SERVERS)

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "explore/effects.h"
+#include "explore/spread.h"
 #include "history/fingerprint_set.h"
 
 namespace paxoscope {
@@ -46,9 +47,6 @@ struct ExploreGoal {
   bool of_messages = true;  ///< that are on their way
   bool of_checks = true;    ///< situations then also differ by what the checker remembers, such as the order of clients' answers
 };
-
-/// Calls `job` with each of 0..count-1, on any threads, and returns when all are done.
-using Spread = std::function<void(size_t count, const std::function<void(size_t)>& job)>;
 
 /// Writes at once only: `start.config().disk.max_us` must be 0.
 class Explorer {

@@ -1,7 +1,4 @@
 // paxoscope explore
-#include <atomic>
-#include <thread>
-
 #include <nlohmann/json.hpp>
 
 #include "base/text.h"
@@ -28,20 +25,6 @@ Result<ExploreBounds> bounds_of(const ExploreArguments& arguments) {
     bounds.wishes.push_back(*action);
   }
   return bounds;
-}
-
-/// Over so many threads, the calling one included.
-Spread spread_over(uint32_t threads) {
-  if (threads < 2) return {};
-  return [threads](size_t count, const std::function<void(size_t)>& job) {
-    std::atomic<size_t> next = 0;
-    const auto work = [&] {
-      for (size_t i = next++; i < count; i = next++) job(i);
-    };
-    std::vector<std::jthread> others;
-    while (others.size() + 1 < std::min<size_t>(threads, count)) others.emplace_back(work);
-    work();
-  };
 }
 
 const char* id_of(ExploreEnd end) {
@@ -85,7 +68,7 @@ int explore(const ExploreArguments& arguments) {
   if (run.scenario().world.disk.max_us != 0) return bad_input("a search needs writes that are durable at once, and this scenario's take time");
 
   Explorer explorer(run.situation(), *bounds, *goal);
-  explorer.go_on(UINT64_MAX, spread_over(arguments.threads != 0 ? arguments.threads : std::thread::hardware_concurrency()));
+  explorer.go_on(UINT64_MAX, spread_over(arguments.threads));
   const Exploration& result = explorer.result();
   std::vector<std::string> steps;
   std::string link;

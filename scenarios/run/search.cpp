@@ -1,6 +1,8 @@
 #include "scenarios/run/search.h"
 
 #include <algorithm>
+#include <atomic>
+#include <thread>
 
 #include "base/text.h"
 #include "scenarios/run/progress.h"
@@ -70,5 +72,21 @@ Result<std::unique_ptr<Explorer>> search_from(const Run& run, const std::string&
       bounds.wishes.push_back({.kind = ActionKind::propose, .a = host.id, .text = concat("x=", 8 + bounds.wishes.size())});
   return std::make_unique<Explorer>(std::move(start), std::move(bounds), *goal);
 }
+
+#ifndef __EMSCRIPTEN__
+Spread spread_over(uint32_t threads) {
+  if (threads == 0) threads = std::thread::hardware_concurrency();
+  if (threads < 2) return {};
+  return [threads](size_t count, const std::function<void(size_t)>& job) {
+    std::atomic<size_t> next = 0;
+    const auto work = [&] {
+      for (size_t i = next++; i < count; i = next++) job(i);
+    };
+    std::vector<std::jthread> others;
+    while (others.size() + 1 < std::min<size_t>(threads, count)) others.emplace_back(work);
+    work();
+  };
+}
+#endif
 
 }  // namespace paxoscope

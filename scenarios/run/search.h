@@ -18,4 +18,7 @@ Result<ExploreGoal> parse_goal(const std::vector<std::string>& claims);
 /// It takes some 200 MB at most. Fails with a sentence where writes take time.
 Result<std::unique_ptr<Explorer>> search_from(const Run& run, const std::string& claim);
 
+/// Over so many threads, the calling one included; 0: one for each processor. Not on the page.
+Spread spread_over(uint32_t threads);
+
 }  // namespace paxoscope

@@ -262,7 +262,8 @@ Frame App::make_frame(double now_s) const {
                              .answers = fixed_ ? &fixed_->answers : run() ? &answers_ : nullptr,
                              .marked = marked_ ? &*marked_ : nullptr,
                              .compared = marked_ ? &compared_ : nullptr,
-                             .start_search = start_search};
+                             .start_search = start_search,
+                             .spread = spread};
   return {setting, fixed_ ? fixed_->observation : run() ? observation_ : kNoObservation, timeline()};
 }
 

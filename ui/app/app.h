@@ -59,6 +59,8 @@ class App {
   void take_question(size_t at, std::string_view text);
   /// Set by a platform that can search beside the screen.
   StartSearch start_search = nullptr;
+  /// Set by a platform that has threads to lend to a search within frames.
+  Spread spread;
   /// How far somebody is in the lesson or exam that fills the view, for whoever keeps that (a course system, a frame that is unloaded).
   struct Standing {
     std::string id;    ///< a lesson's, or an exam's as addresses name it; empty: a lesson of one's own

@@ -24,10 +24,12 @@ void draw_picker(Context& context, const Rect& rect, TopBarView& view) {
   const float middle = rect.middle().y;
   text(canvas(), {rect.min.x + px(18), middle}, Align::centre, Font::icon, 13, ink.text2, icon::map);
   const std::string& title = context.frame.scenario.title;
-  text({rect.min.x + px(34), middle}, Font::semibold, 13, ink.text,
-       title.empty() ? "Choose a scenario" : title, rect.width() - px(66));
+  const std::string off = rules_off(context.frame);
+  const float left = rect.min.x + px(34), room = rect.width() - px(66);
+  text({left, middle - px(off.empty() ? 0 : 7)}, Font::semibold, 13, ink.text, title.empty() ? "Choose a scenario" : title, room);
+  if (!off.empty()) text({left, middle + px(7)}, Font::regular, 12, ink.danger, "without rule " + off, room);
   text(canvas(), {rect.max.x - px(16), middle}, Align::centre, Font::icon, 11, ink.text2, icon::chevron_down);
-  if (hot_area(context, "scenario picker", rect, "Scenario", title, SemanticRole::button, open))
+  if (hot_area(context, "scenario picker", rect, "Scenario", off.empty() ? title : title + ", without rule " + off, SemanticRole::button, open))
     view.toggle(TopMenu::scenarios);
 }
 

@@ -15,6 +15,7 @@
 #include "imgui.h"
 #include "imgui_impl_glfw.h"
 #include "imgui_impl_opengl3.h"
+#include "scenarios/run/search.h"
 #include "ui/app/app.h"
 #include "ui/desktop/files.h"
 #include "ui/desktop/options.h"
@@ -303,6 +304,7 @@ int run(DesktopOptions options, const Fixtures& fixtures) {
     Sharing sharing(app);
     app.on_load_scenario = [&](const std::string& id) { return sharing.show(id), true; };
     app.on_share = [&](const std::string& kind, const std::string& text) { sharing.share(kind, text); };
+    app.spread = spread_over(0);
     app.use(kept);
     const Surface surface = surface_of(window, options);
     app.set_size(surface.width, surface.height, surface.scale);

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "explore/spread.h"
 #include "scenarios/run/run_types.h"
 #include "ui/kit/memory.h"
 #include "ui/kit/semantics.h"
@@ -132,7 +133,8 @@ struct FrameSetting {
   const std::vector<GivenAnswer>* answers = nullptr;             ///< null: none can be given
   const Marked* marked = nullptr;        ///< null: nothing is compared
   const Observation* compared = nullptr; ///< with it: the present moment, of the same part of the logs
-  StartSearch start_search = nullptr;    ///< null: a search gets a part of each frame
+  StartSearch start_search = nullptr;    ///< null: a search gets a part of each frame…
+  Spread spread = {};                    ///< …on these threads
 };
 
 /// Everything that a frame is drawn from. `shown_us` may lie between events while playing: messages move with it.
@@ -142,6 +144,9 @@ struct Frame : FrameSetting {
   /// The same but for the moment, or what is known of it.
   Frame with(const Observation& seen, const Timeline& of_it) const { return {*this, seen, of_it}; }
 };
+
+/// The rules that the scenario or a person has switched off, as "R1.once, R5.term".
+std::string rules_off(const Frame& frame);
 
 inline constexpr char kHeartbeats[] = "Heartbeats";
 /// A person does not want to see messages of this kind.

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <chrono>
 #include <memory>
+#include <utility>
 
 #include "base/text.h"
 #include "scenarios/run/run.h"
@@ -13,7 +14,7 @@ namespace paxoscope::ui {
 namespace {
 
 constexpr auto kPerFrame = std::chrono::milliseconds(10);
-constexpr uint64_t kStride = 16;
+constexpr uint64_t kLeastStride = 16;
 constexpr size_t kMostEntries = 3;
 
 struct Sought {
@@ -25,6 +26,7 @@ struct Search {
   Sought aim;
   std::shared_ptr<Explorer> explorer;  ///< null: no search runs
   SearchApart apart;                   ///< in its place, where the platform can
+  uint64_t stride = kLeastStride;      ///< situations between two looks at the clock
   Exploration result;
   uint64_t event = 0;                  ///< it goes on from there…
   std::vector<JournalEntry> past;      ///< …in the branch with these actions
@@ -67,12 +69,20 @@ void begin(Search& search, const Sought& aim, const Frame& frame) {
   if (frame.start_search != nullptr) search.apart = frame.start_search(*frame.run, aim.claim);
 }
 
+/// Threads pay only with long strides, and situations get cheaper as the search learns what moves do.
+void search_for_a_frame(Search& search, const Spread& spread) {
+  auto now = std::chrono::steady_clock::now();
+  for (const auto end = now + kPerFrame; now < end && search.explorer->go_on(search.stride, spread);) {
+    const auto before = std::exchange(now, std::chrono::steady_clock::now());
+    search.stride = now - before < kPerFrame / 3 ? search.stride * 2 : std::max(kLeastStride, search.stride / 2);
+  }
+  search.result = search.explorer->result();
+}
+
 /// Asks the platform, or searches for a part of a frame, so that everything else goes on.
 void go_on(Context& context, Search& search) {
   if (!search.apart || !search.apart(search.result)) {
-    const auto end = std::chrono::steady_clock::now() + kPerFrame;
-    while (search.explorer->go_on(kStride) && std::chrono::steady_clock::now() < end) continue;
-    search.result = search.explorer->result();
+    search_for_a_frame(search, context.frame.spread);
     context.animating = true;
   }
   if (search.result.end == ExploreEnd::open) return;
@@ -82,9 +92,7 @@ void go_on(Context& context, Search& search) {
 
 /// Why what was found can happen.
 std::string reason_of(const Search& search, const Frame& frame) {
-  std::string off;
-  for (const auto* names : {&frame.scenario.switches_off, &frame.run->options().switches_off})
-    for (const std::string& name : *names) off += (off.empty() ? "" : ", ") + name;
+  const std::string off = rules_off(frame);
   if (!off.empty()) return concat(" A rule is switched off here: ", off, ".");
   return search.aim.claim == "two leaders" ? concat(" That is allowed: each leads its own ", frame.observation.words.epoch, ".") : "";
 }

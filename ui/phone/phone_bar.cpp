@@ -71,9 +71,10 @@ void draw_phone_bar(Context& context, const Rect& area, TopBarView& view) {
   const bool fits = text_width(Font::semibold, 16, words) <= room;
   const float used = text({x, middle - px(8)}, Font::semibold, fits ? 16 : 13, ink.text, words, room);
   text(canvas(), {x + used + px(16), middle - px(8)}, Align::centre, Font::icon, 11, ink.text2, icon::chevron_down);
-  text({x, middle + px(13)}, Font::regular, 12, ink.text2, protocol_name(context.frame.observation.protocol));
+  const std::string off = rules_off(context.frame), protocol = protocol_name(context.frame.observation.protocol);
+  text({x, middle + px(13)}, Font::regular, 12, off.empty() ? ink.text2 : ink.danger, off.empty() ? protocol : protocol + " without " + off, share.min.x - x);
   const Rect spot{{area.min.x + px(4), middle - px(22)}, {share.min.x - px(4), middle + px(22)}};
-  if (hot_area(context, "scenario picker", spot, "Scenario", title, SemanticRole::button, view.menu == TopMenu::scenarios))
+  if (hot_area(context, "scenario picker", spot, "Scenario", off.empty() ? title : title + ", without rule " + off, SemanticRole::button, view.menu == TopMenu::scenarios))
     view.toggle(TopMenu::scenarios);
 }
 
