@@ -69,6 +69,9 @@ inline void hide_log(Observation& seen, ServerId hidden) {
 
 /// "a" for the operation of a history that began first: numbers are its values, capitals its servers.
 inline std::string operation_letter(size_t position) { return std::string(1, static_cast<char>('a' + position)); }
+/// Where an event stands in the picture of these operations, which have all ended: 0 at the first request, 1000 at the last answer.
+/// Requests and answers stand at equal distances, since by the clock they often follow too closely to see which came first.
+int place_permille(uint64_t event, const std::vector<OperationView>& whole);
 
 struct Kind {
   uint32_t number;        ///< that links name it by

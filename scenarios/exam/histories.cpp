@@ -102,6 +102,12 @@ std::string fitting_order(const std::vector<HistoryOperation>& operations) {
 
 }  // namespace
 
+int place_permille(uint64_t event, const std::vector<OperationView>& whole) {
+  int passed = 0;
+  for (const OperationView& operation : whole) passed += (operation.invoked_event <= event) + (operation.returned_event <= event);
+  return 1000 * (passed - 1) / (2 * static_cast<int>(whole.size()) - 1);
+}
+
 bool draw_history(Rng& rng, Level level, Question& question) {
   const bool broken = wanted(question, 2) == 0;
   const uint32_t count = by_level(level, 4, rng.between(4, 5), 6);

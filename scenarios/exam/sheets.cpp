@@ -60,18 +60,17 @@ std::string acceptors(const Observation& seen) {
 
 std::string history(const Observation& seen) {
   constexpr int kWidth = 620, kLane = 56;
-  const TimeUs from = seen.operations.front().invoked_us, length = std::max<TimeUs>(seen.time_us - from, 1);
-  const auto x_of = [&](TimeUs at) { return 30 + (kWidth - 40) * (at - from) / length; };
+  const auto x_of = [&](uint64_t event) { return 30 + (kWidth - 60) * place_permille(event, seen.operations) / 1000; };
   std::string svg = concat("<svg width=\"", kWidth, "\" height=\"", kLane * seen.servers.size(), "\" font-size=\"11\">");
   for (const ServerView& server : seen.servers)
     svg += concat("<text x=\"4\" y=\"", kLane * (server.id - 1) + 32, "\" font-weight=\"bold\">", server_label(server.id), "</text>");
   for (size_t i = 0; i < seen.operations.size(); ++i) {
     const OperationView& one = seen.operations[i];
-    const auto left = x_of(one.invoked_us), width = std::max<TimeUs>(x_of(one.returned_us) - left, 14);
+    const int left = x_of(one.invoked_event), width = x_of(one.returned_event) - left;
     const uint32_t top = kLane * (one.server - 1) + 18;
     const bool reads = one.command.starts_with("get");
     svg += concat("<rect x=\"", left, "\" y=\"", top, "\" width=\"", width, "\" height=\"20\" fill=\"", reads ? "#fff" : "#d5e4f3", "\" stroke=\"#333\"/><text x=\"", left + 4,
-                  "\" y=\"", top + 14, "\">", operation_letter(i), "</text><text x=\"", left, "\" y=\"", i % 2 == 0 ? top - 4 : top + 32, "\">",
+                  "\" y=\"", top + 14, "\">", operation_letter(i), "</text><text x=\"", left, "\" y=\"", top - 4, "\">",
                   reads ? concat("reads ", one.result.empty() ? "nothing" : one.result) : "writes " + one.command.substr(2), "</text>");
   }
   return svg + "</svg>";

@@ -15,29 +15,26 @@ std::string words_of(const OperationView& operation) {
   return operation.result.empty() ? "reads nothing" : "reads " + operation.result;
 }
 
-/// A point on each bar, from left to right in this order; apart as far as the bars allow.
+/// A point on each bar's lower edge, from left to right in this order; apart as far as the bars allow.
 void draw_order(const std::vector<Rect>& bars, const std::string& order) {
   const auto bar = [&](size_t rank) { return bars[static_cast<size_t>(order[rank] - 'a')]; };
   float x = 0;
   for (size_t rank = 0; rank < order.size(); ++rank) {
     const float earliest = std::max(x, bar(rank).min.x);
-    float step = px(30);  // beyond the bar's letter
-    for (size_t later = rank; later < order.size(); ++later) step = std::min(step, (bar(later).max.x - earliest) / static_cast<float>(later - rank + 1));
+    float step = px(30);
+    for (size_t later = rank; later < order.size(); ++later) step = std::min(step, (bar(later).max.x - earliest) / static_cast<float>(later - rank + 2));
     x = earliest + step;
-    canvas().AddCircleFilled({x, bar(rank).middle().y}, px(5), ink.ok, 24);
+    canvas().AddCircleFilled({x, bar(rank).max.y - px(2)}, px(5), ink.ok, 24);
   }
 }
 
 }  // namespace
 
-void draw_exam_history(Context& context, const Rect& area, const LessonLook& look, TimeUs from_us, TimeUs until_us, const Sheet& sheet) {
+void draw_exam_history(Context& context, const Rect& area, const LessonLook& look, const std::vector<OperationView>& whole, const Sheet& sheet) {
   const bool phone = look.form == LessonForm::phone;
   const float lane = std::min(px(132), area.height() / static_cast<float>(std::max<size_t>(look.seen.servers.size(), 1)));
   const float left = area.min.x + px(phone ? 44 : 72), css = phone ? 13 : 17, half = std::min(px(20), lane * 0.2f);
-  const auto length = static_cast<double>(std::max<TimeUs>(until_us - from_us, 1));
-  const auto x_of = [&](TimeUs at_us) {
-    return left + (area.max.x - left) * static_cast<float>(std::clamp(static_cast<double>(at_us - from_us) / length, 0.0, 1.0));
-  };
+  const auto x_of = [&](uint64_t event) { return left + (area.max.x - left) * static_cast<float>(exam::place_permille(event, whole)) / 1000; };
   const float top = area.min.y + std::max(0.0f, (area.height() - lane * static_cast<float>(look.seen.servers.size())) / 2);
   for (size_t i = 0; i < look.seen.servers.size(); ++i) {
     const float middle = top + lane * (static_cast<float>(i) + 0.5f);
@@ -49,15 +46,18 @@ void draw_exam_history(Context& context, const Rect& area, const LessonLook& loo
   for (size_t i = 0; i < look.seen.operations.size(); ++i) {
     const OperationView& operation = look.seen.operations[i];
     const float middle = top + lane * (static_cast<float>(operation.server) - 0.5f);
-    const float begin = x_of(operation.invoked_us), end = std::max(x_of(operation.returned_us < 0 ? look.shown_us : operation.returned_us), begin + px(26));
+    const float begin = x_of(operation.invoked_event);
+    const float end = std::max(x_of(operation.returned_us < 0 ? look.seen.event.number : operation.returned_event), begin + px(20));
     const bool clash = !sheet.open && operation.cannot_be_ordered, writes = !operation.command.starts_with("get");
     const ImU32 edge = clash ? ink.danger : writes ? ink.accent : ink.text2;
     bars.push_back({{begin, middle - half}, {end, middle + half}});
     rounded_rect(canvas(), bars.back(), px(6), mix(ink.bg0, edge, writes ? 0.3f : 0.12f), edge, line_width(2));
-    text(canvas(), {begin + px(13), middle}, Align::centre, Font::semibold, css, ink.text, exam::operation_letter(i));
+    text(canvas(), {begin + px(11), middle}, Align::centre, Font::semibold, css, ink.text, exam::operation_letter(i));
     // Neighbours say it above and below in turn, so that short ones have room, too.
-    const float line = middle + (i % 2 == 0 ? -1 : 1) * (half + px(css * 0.85f));
-    text(canvas(), {begin, line}, Align::left, Font::semibold, css, clash ? ink.danger : ink.text, words_of(operation));
+    const auto before = std::count_if(look.seen.operations.data(), &operation, [&](const OperationView& one) { return one.server == operation.server; });
+    const float line = middle + (before % 2 == 0 ? -1 : 1) * (half + px(css * 0.85f));
+    const float inside = std::min(begin, area.max.x - text_width(Font::semibold, css, words_of(operation)));
+    text({inside, line}, Font::semibold, css, clash ? ink.danger : ink.text, words_of(operation));
     context.semantics.add(concat("operation ", i + 1), SemanticRole::text, concat(exam::operation_letter(i), ": ", server_label(operation.server), " ", words_of(operation)),
                           concat("from ", time_label(operation.invoked_us), " to ", operation.returned_us < 0 ? "later" : time_label(operation.returned_us)),
                           bars.back());

@@ -84,10 +84,11 @@ void draw_votes(Context& context, const Grid& grid, float middle, float right, s
   const float half = px(wide ? 15 : 11);
   float x = grid.options + half;
   draw_tick(around({x, middle}, half, half), on);
-  x += half + px(wide ? 18 : 14);
-  canvas().AddCircleFilled({x, middle}, px(10), with_alpha(good ? ink.ok : ink.danger, 0.28f), 24);
-  good ? tick(canvas(), {x, middle}, ink.ok) : cross(canvas(), {x, middle}, px(3.5f), ink.danger, px(1.8f));
-  x += px(wide ? 30 : 20);
+  // On the box's corner: the mark judges the tick, not the server.
+  const ImVec2 corner{x + half, middle - half + px(3)};
+  canvas().AddCircleFilled(corner, px(9), mix(ink.bg0, good ? ink.ok : ink.danger, 0.28f), 24);
+  good ? tick(canvas(), corner, ink.ok) : cross(canvas(), corner, px(3.5f), ink.danger, px(1.8f));
+  x += half + px(wide ? 48 : 34);
   const EpochColours colours = ink.epochs[0];
   for (const ServerView& server : look.seen.servers) {
     if (!wide || server.status != ServerStatus::up) continue;

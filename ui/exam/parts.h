@@ -19,8 +19,8 @@ struct Sheet {
 
 /// All logs with the terms of their entries. Where servers are the answer, their rows are the options: returns the one that was pressed.
 std::optional<size_t> draw_exam_logs(Context& context, const Rect& area, LessonLook& look, const Sheet& sheet);
-/// Operations as bars from request to answer, lettered as they began. `until_us`: when the picture ends.
-void draw_exam_history(Context& context, const Rect& area, const LessonLook& look, TimeUs from_us, TimeUs until_us, const Sheet& sheet);
+/// Operations as bars from request to answer, lettered as they began. `whole`: all of them as they will have ended.
+void draw_exam_history(Context& context, const Rect& area, const LessonLook& look, const std::vector<OperationView>& whole, const Sheet& sheet);
 
 /// One mark for each question of the exam, and the buttons below.
 enum class ExamMark : uint8_t { to_come, here, given, right, wrong };

@@ -236,6 +236,25 @@ ExamScreen::Wish ExamScreen::draw(Context& context, const Rect& view, TopBarView
   return wish;
 }
 
+/// The question; once it is answered, small above the answer. Returns where the words end.
+float ExamScreen::draw_head(Context& context, const Rect& head, LessonForm form) const {
+  const exam::Question& question = now().question;
+  const bool open = place_ == Place::asked, phone = form == LessonForm::phone;
+  const Align align = phone ? Align::left : Align::centre;
+  float y = head.min.y - px(open ? 0 : 8);
+  const auto say = [&](const char* key, SemanticRole role, const SentenceStyle& style, const std::string& words) {
+    const float top = y;
+    y += sentence(&canvas(), {head.min.x, y}, head.width(), style, words);
+    context.semantics.add(key, role, spoken(words), "", {head.min.x, top}, {head.max.x, y});
+  };
+  const float asked = phone ? 13 : 16, title = phone ? 22 : form == LessonForm::wide ? 34 : 24;
+  if (!open) say("exam question", SemanticRole::text, {asked, asked * 1.35f, ink.text2, false, 0, align}, spoken(question.text));
+  say("exam title", SemanticRole::heading, {title, title * 1.25f, ink.text, true, ink.accent, align}, open ? question.text : question.answer);
+  y += px(4);
+  say("exam text", SemanticRole::text, {sizes_of(form).text, sizes_of(form).text_line, ink.text2, false, 0, align}, open ? question.detail : reason());
+  return y;
+}
+
 void ExamScreen::draw_question(Context& context, const Rect& view, LessonForm form, const Rect& foot) {
   const exam::Question& question = now().question;
   const bool open = place_ == Place::asked, wide = form == LessonForm::wide || form == LessonForm::low, phone = form == LessonForm::phone;
@@ -244,26 +263,15 @@ void ExamScreen::draw_question(Context& context, const Rect& view, LessonForm fo
   look.links = true;
   look.hides = open;
   look.clients = !open && (!seen_.has_log || question.kind == kReads);
-
-  const Rect head = head_of(form, view, true);
-  const Align align = phone ? Align::left : Align::centre;
-  const float title_size = phone ? 22 : wide ? 34 : 24;
-  const SentenceStyle title{title_size, title_size * 1.25f, ink.text, true, ink.accent, align};
-  const SentenceStyle body{sizes.text, sizes.text_line, ink.text2, false, 0, align};
-  float y = head.min.y;
-  y += sentence(&canvas(), {head.min.x, y}, head.width(), title, open ? question.text : question.answer);
-  context.semantics.add("exam title", SemanticRole::heading, spoken(open ? question.text : question.answer), "", head.min, {head.max.x, y});
-  const float text_top = y += px(4);
-  y += sentence(&canvas(), {head.min.x, y}, head.width(), body, open ? question.detail : reason());
-  context.semantics.add("exam text", SemanticRole::text, spoken(open ? question.detail : reason()), "", {head.min.x, text_top}, {head.max.x, y});
+  const float y = draw_head(context, head_of(form, view, true), wide ? LessonForm::wide : form);
 
   // Left what happens, right what servers hold and what can be answered; on a narrow screen below each other.
-  const float margin = px(phone ? 12 : 40), bottom = foot.min.y - px(wide ? 40 : 8), split = std::round(view.min.x + view.width() * 0.45f);
-  const float proofs = open || question.proofs.size() < 2 ? 0 : px(44);
   const bool about_sets = is_about_sets(question), history = question.kind == kHistories, rows = question.several;
+  const bool table = !history && !about_sets, legend = wide || (table && open);
+  const float margin = px(phone ? 12 : 40), bottom = foot.min.y - px(legend ? 40 : 8), split = std::round(view.min.x + view.width() * 0.45f);
+  const float proofs = open || question.proofs.size() < 2 ? 0 : px(44);
   Rect picture{{view.min.x + (history ? margin : 0), y + px(12)}, {split, bottom - proofs}};
   Rect side{{split + px(24), y + px(16)}, {view.max.x - margin, bottom}};
-  const bool table = !history && !about_sets;
   if (!wide) {
     const float share = rows ? (open ? 0.0f : 0.42f) : !table ? 0.45f : open ? 0.0f : 0.34f;
     const float middle = y + px(8) + (bottom - proofs - y) * share;
@@ -272,7 +280,7 @@ void ExamScreen::draw_question(Context& context, const Rect& view, LessonForm fo
   }
   const Sheet sheet{question, now().ticked, open};
   if (history) {
-    draw_exam_history(context, picture, look, asked_of_.operations.front().invoked_us, asked_of_.time_us, sheet);
+    draw_exam_history(context, picture, look, asked_of_.operations, sheet);
   } else if (picture.height() > px(90)) {
     draw_lesson_stage(context, picture, look);
   }
@@ -293,7 +301,7 @@ void ExamScreen::draw_question(Context& context, const Rect& view, LessonForm fo
     look.drawn.final = std::any_of(held.seen.servers.begin(), held.seen.servers.end(), [](const ServerView& server) { return server.decided_index > 0; });
     look.drawn.stored = look.drawn.term = !one_value(seen_);
   }
-  if (wide) draw_lesson_legend({{view.min.x, foot.min.y - px(40)}, {view.max.x, foot.min.y}}, look);
+  if (legend) draw_lesson_legend({{view.min.x, foot.min.y - px(40)}, {view.max.x, foot.min.y}}, look);
   if (!rows) {
     Asked asked;
     asked.open = open;
@@ -401,8 +409,9 @@ ExamScreen::Wish ExamScreen::draw_bar(Context& context, const Rect& area, TopBar
   if (big_button(context, place(width_of(end, 16)), end)) wish = Wish::end;
   const std::string name = plan_.practice ? "Practice" : "Exam";
   const float left = area.min.x + px(52);
-  const float used = text(canvas(), {left, middle}, Align::left, Font::semibold, 16, ink.text, name);
-  text(canvas(), {left + used + px(12), middle}, Align::left, Font::regular, 14, ink.text2, subject_of(plan_), right - left - used - px(24));
+  const float used = text({left, middle - px(small ? 9 : 0)}, Font::semibold, 16, ink.text, name);
+  const ImVec2 subject = small ? ImVec2{left, middle + px(11)} : ImVec2{left + used + px(12), middle};
+  text(subject, Font::regular, small ? 12 : 14, ink.text2, subject_of(plan_), right - subject.x);
   return wish;
 }
 

@@ -84,6 +84,7 @@ class ExamScreen {
   std::string reason() const;
   FootWords foot() const;
 
+  float draw_head(Context& context, const Rect& head, LessonForm form) const;
   void draw_question(Context& context, const Rect& view, LessonForm form, const Rect& foot);
   void draw_result(Context& context, const Rect& area, const std::vector<uint32_t>& due);
   void draw_code(Context& context, const Rect& row);

@@ -72,7 +72,7 @@ std::vector<Sign> signs_of(const LessonLook& look) {
   const float chip = 0.6f * static_cast<float>(epochs.empty() ? 1 : epoch_label(epochs.back()).size()) + 0.5f;
   const auto alike = [](const Epoch& a, const Epoch& b) { return epoch_label(a) == epoch_label(b); };
   const bool shared = std::adjacent_find(epochs.begin(), epochs.end(), alike) != epochs.end();  // by two candidates
-  sign(drawn.term && !brief && epochs.size() < 9, concat(words.epoch, shared ? ", and whose it is" : ""), (chip + 0.3f) * static_cast<float>(epochs.size()) - 0.3f,
+  sign(drawn.term && (!brief || signs.size() < 3) && epochs.size() < 9, concat(words.epoch, shared ? ", and whose it is" : ""), (chip + 0.3f) * static_cast<float>(epochs.size()) - 0.3f,
        [&, epochs, chip](const Rect& r) {
          const float size = look.sizes.legend, wide = px(size * chip), middle = r.middle().y;
          float x = r.min.x;

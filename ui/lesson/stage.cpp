@@ -271,7 +271,7 @@ void draw_client(Context& context, const OperationView& operation, const ServerP
   const bool reads = operation.command.starts_with("get ");
   // While a question is open it is not said what became of a request.
   const std::string words = done && !operation.result.empty()       ? concat("hears ", operation.result)
-                            : done && reads                         ? "hears nothing"
+                            : done && reads                         ? look.form == LessonForm::phone ? "nothing" : "hears nothing"
                             : done                                  ? "done"
                             : open                                  ? look.waits && !look.hides ? "waits" : "asks"
                             : operation.end == OperationEnd::failed ? "failed"

@@ -24,11 +24,33 @@ TEST_CASE("every kind of question is asked, answered and explained by a run, on 
       shown.press("Check");
       const auto right = std::count_if(question.options.begin(), question.options.end(), [](const auto& one) { return one.right; });
       CHECK(shown.find(question.options.front().right && right == 1 ? "1 of 1 right" : "0 of 1 right") != nullptr);
+      CHECK(shown.find(spoken(question.text)) != nullptr);
       shown.press("See it happen");
       CHECK(shown.app.exam_screen().seen().event.number == shown.app.exam_screen().moment().event);
       shown.press("Next question");
       CHECK(shown.find("Question 2 of 2") != nullptr);
     }
+}
+
+TEST_CASE("on a phone two bars of a history overlap only if their operations do, and gaps can be seen") {
+  Shown shown("quorum-loss", 0, 390);
+  for (uint64_t seed = 1; seed <= 20; ++seed) {
+    CAPTURE(seed);
+    REQUIRE(shown.app.open_exam(exam::plan_id({{6}, seed, 1, true, exam::Level::hard})));
+    shown.settle();
+    const auto& operations = shown.app.exam_screen().seen().operations;
+    const auto bar = [&](size_t i) { return *shown.find(shown.beginning(exam::operation_letter(i) + ": ")); };
+    for (size_t later = 1; later < operations.size(); ++later)
+      for (size_t i = 0; i < later; ++i) {
+        const int gap = bar(later).x - bar(i).x - bar(i).width;
+        CHECK((operations[i].returned_event < operations[later].invoked_event ? gap : -gap) >= 12);
+      }
+  }
+}
+
+TEST_CASE("the lab's header names a rule that is off") {
+  Shown shown("title = \"t\"\nduration = \"1s\"\nprotocols = [\"raft\"]\nwithout = [\"R5.term\"]\n");
+  CHECK(shown.value("Scenario") == "t, without rule R5.term");
 }
 
 TEST_CASE("the level that is chosen on the map is that of the questions") {
