@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import {deflateSync} from 'node:zlib';
 import {after, test} from 'node:test';
-import {start, stop, withPage} from './page.mjs';
+import {effort, start, stop, withPage} from './page.mjs';
 
 await start();
 after(stop);
@@ -30,7 +30,7 @@ latency = "1ms"
 ${'[[client]]\nserver = "A"\nloop = "open"\nevery = "1ms"\noutstanding = 64\n'.repeat(4)}`;
 
 /** Processor time of frames, ms: laying out, describing and listing what is to be drawn. The graphics are software here. */
-async function frameCost(page, frames) {
+async function frameCost(page) {
   return page.evaluate(async (wanted) => {
     const {paxoscope} = window;
     const costs = [];
@@ -40,7 +40,7 @@ async function frameCost(page, frames) {
       if (i >= 5) costs.push(cost);
     }
     return costs;
-  }, frames);
+  }, effort(100, 20));
 }
 
 function told(t, what, costs, aim) {
@@ -81,7 +81,7 @@ test('the main thread while a run plays', async (t) => {
   await withPage({reducedMotion: 'no-preference'}, async (page, {button, settled, position}) => {
     await settled();
     await button('Play').click();
-    const costs = await busyWhilePlaying(page, 20);
+    const costs = await busyWhilePlaying(page, effort(20, 7));
     assert.ok(await button('Pause').count(), 'it still plays');
     assert.ok((await position()).timeUs > 0);
     told(t, 'main thread per frame while playing', costs.map(({processor}) => processor), 5);
@@ -93,7 +93,7 @@ test('a frame of five servers', async (t) => {
   await withPage({hash: '#v1/quorum-loss/omnipaxos?seed=1&at=936'}, async (page, {settled, observe}) => {
     await settled();
     assert.equal((await observe()).servers.length, 5);
-    told(t, 'frame, 5 servers', await frameCost(page, 100), 2);
+    told(t, 'frame, 5 servers', await frameCost(page), 2);
   });
 });
 
@@ -105,7 +105,7 @@ for (const [clients, every, wanted] of [[4, '3ms', 1000], [8, '2ms', 2000]]) {
       const {messages, servers} = await observe();
       assert.equal(servers.length, 9);
       assert.ok(messages.length >= wanted, `${messages.length} messages`);
-      told(t, `frame, 9 servers, ${messages.length} messages`, await frameCost(page, 100), 4);
+      told(t, `frame, 9 servers, ${messages.length} messages`, await frameCost(page), 4);
     });
   });
 }
@@ -120,7 +120,7 @@ test('a frame with ten thousand log entries, and jumps in a run of a hundred tho
       await settled();
       const {servers} = await observe();
       assert.ok(servers.every((server) => server.logLength >= entries), JSON.stringify(servers.map((s) => s.logLength)));
-      told(t, `frame, ${servers[0].logLength} entries`, await frameCost(page, 100), 4);
+      told(t, `frame, ${servers[0].logLength} entries`, await frameCost(page), 4);
     };
     await toldAt(70_000, 10_000);
     await toldAt(101_000, 14_000);

@@ -1,7 +1,7 @@
 // Mouse, wheel, keys and touch at device pixel ratios 1, 1.5 and 2.
 import assert from 'node:assert/strict';
 import {after, test} from 'node:test';
-import {stop, until, withPage} from './page.mjs';
+import {effort, stop, until, withPage} from './page.mjs';
 
 after(stop);
 
@@ -23,7 +23,9 @@ async function touchscreen(page) {
 }
 
 // Software GL draws the larger ratios slowly, so their windows are smaller.
-for (const [ratio, size] of [[1, [1440, 900]], [1.5, [1200, 760]], [2, [1200, 700]]]) {
+// Of these a ratio that is no whole number goes wrong first.
+const kScreens = [[1.5, [1200, 760]], [1, [1440, 900]], [2, [1200, 700]]];
+for (const [ratio, size] of kScreens.slice(0, effort(3, 1))) {
   const open = (body, settings = {}) => withPage({hash: kHash, ratio, size, ...settings}, body);
 
   test(`ratio ${ratio}: one canvas pixel per device pixel, at every size`, async () => {
@@ -145,7 +147,7 @@ for (const [ratio, size] of [[1, [1440, 900]], [1.5, [1200, 760]], [2, [1200, 70
       assert.equal(await page.evaluate(() => document.activeElement.closest('#mirror') !== null), true);
       let pressed = false;
       // The whole way once; at the other ratios from close by.
-      if (ratio !== 1) await button('To start').focus();
+      if (ratio !== 1.5) await button('To start').focus();
       for (let i = 0; i < 90 && !pressed; ++i) {
         const label = await page.evaluate(() => document.activeElement.getAttribute('aria-label'));
         if (label === 'Step forward') {

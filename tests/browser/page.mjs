@@ -14,6 +14,9 @@ const kArguments = ['--host-resolver-rules=MAP *.test 127.0.0.1', '--disable-qui
   '--disable-component-update', '--disable-sync', `--disable-features=${kFeaturesOff}`, '--use-gl=angle', '--use-angle=gl-egl',
   '--enable-gpu', '--ignore-gpu-blocklist'];
 
+/** `tests/run.sh --deep` does everything, the usual run a sample. */
+export const effort = (deep, usual) => (process.env.PAXOSCOPE_DEEP ? deep : usual);
+
 let shared;
 /** Browser and server, started once per test file. */
 export async function start() {
