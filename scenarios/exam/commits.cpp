@@ -96,7 +96,11 @@ bool draw_commit(Rng& rng, Level level, Question& question) {
   question.rule = "A leader counts copies only of entries of its own term. With such an entry all before it are committed.";
   question.at = now.moment();
   Draft shown = now;
-  while (shown.world().touched() != leader && shown.step()) continue;
+  const auto on_its_way = [&] {
+    const auto flights = shown.world().flights();
+    return std::any_of(flights.begin(), flights.end(), [&](const World::Flight* flight) { return flight->info.id == id; });
+  };
+  while (on_its_way() && shown.step()) continue;
   question.proofs = {{concat(name, " hears it"), shown.moment()}};
   return true;
 }

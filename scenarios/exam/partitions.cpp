@@ -78,7 +78,7 @@ bool draw_partition(Rng& rng, Level level, Question& question) {
 
   question.options.push_back({"Nobody", right == groups.size(), 0, largest});
   if (right != groups.size()) question.options[right].right = true, question.options.back().proof = right;
-  question.text = "Who can commit a new entry?";
+  question.text = "Who can lead and commit a new entry?";  // over a one-way link others learn of the commit, too
   question.detail = concat(server_label(leader), " has led all ", in_words(servers), ". ",
                            down == 0 ? "" : concat(listed(down), count_of(down) == 1 ? " is" : " are", " down. "), links);
   const std::string needed = in_words(servers / 2 + 1);

@@ -91,8 +91,9 @@ std::vector<Choice> choices(const Draft& run) {
   return all;
 }
 
-/// Whether somebody asks for `value` again, so that one more server accepts it.
-bool repeats(const Draft& run, const std::string& value) {
+/// Whether somebody asks for `value` again, so that one more server accepts it. The request `late` may come too late to prevent that.
+bool repeats(Draft run, const std::string& value, uint64_t late) {
+  if (late != 0) run.act(concat("drop ", late));
   for (const World::Host& host : run.world().hosts()) {
     Draft again = run;
     again.act(concat("fire ", server_label(host.id), " resend"));
@@ -138,7 +139,7 @@ bool draw_old_request(Rng& rng, Level level, Question& question) {
   for (Choice& end : choices(after)) ends.push_back(std::move(end));
   const auto other_wins = std::find_if(ends.begin(), ends.end(), [&](const Choice& end) { return end.value == other; });
   const uint64_t right = other_wins != ends.end() ? 2 : accepted ? 1 : 0;
-  if (right != way || (way == 0 && repeats(run, other))) return false;
+  if (right != way || (way == 0 && repeats(run, other, late))) return false;
 
   question.text = concat("Three of five have accepted ", held, ". Can ", other, " still be accepted, or even chosen?");
   question.detail = "No request is on its way. Clients may ask any server for something new.";
@@ -150,7 +151,7 @@ bool draw_old_request(Rng& rng, Level level, Question& question) {
                              epoch_label(request.epoch), ". Clients may ask for something new.");
   }
   question.options = {{"Nobody else can accept it", way == 0}, {"Accepted, but not chosen", way == 1}, {"Even chosen", way == 2}};
-  question.answer = way == 0   ? concat("Neither: nobody else will be asked to accept ", other, ".")
+  question.answer = way == 0   ? concat("Neither: nobody else will accept ", other, ".")
                     : way == 1 ? concat("**", to, "** can accept ", other, ", but only ", held, " can be chosen.")
                                : concat("Even chosen: the three accepted ", held, " in different ballots.");
   question.rule = way == 2 ? "A proposer takes the value of the highest ballot that it hears of, and a majority need not hold the newest one."

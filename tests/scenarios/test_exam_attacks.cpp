@@ -152,7 +152,8 @@ Attack partition(const Question& question, const World& now) {
     if (option.words != "Nobody")
       attack.claims.push_back({option.words, option.right, [&](const World& world) {
         const Host* host = world.host(world.touched());
-        return host != nullptr && has_committed(*host, "x=2") && option.words.find(server_label(host->id)) != std::string::npos;
+        return host != nullptr && host->facts.leads && has_committed(*host, "x=2") &&
+               option.words.find(server_label(host->id)) != std::string::npos;
       }});
   return attack;
 }
@@ -219,10 +220,9 @@ std::vector<Claim> never_met(const Attack& attack, uint64_t continuations, Rng& 
   return open;
 }
 
-void attack_kind(uint32_t kind) {
-  const uint64_t questions = effort(300, 12, 3), continuations = effort(10'000, 500, 150);
+void attack_seeds(uint32_t kind, uint64_t first, uint64_t last, uint64_t continuations) {
   uint64_t possible = 0, met = 0, impossible = 0;
-  for (uint64_t seed = 1; seed <= questions; ++seed) {
+  for (uint64_t seed = first; seed <= last; ++seed) {
     CAPTURE(seed);
     const Question question = make_question(kind, seed, kLevels[seed % 3]);
     const Attack attack = attack_on(question);
@@ -241,6 +241,8 @@ void attack_kind(uint32_t kind) {
   MESSAGE("kind ", kind, ": ", impossible, " times no, tried ", continuations, " times each; ", possible, " times yes, of which chance finds ", met);
 }
 
+void attack_kind(uint32_t kind) { attack_seeds(kind, 1, effort(300, 12, 3), effort(10'000, 500, 150)); }
+
 }  // namespace
 
 TEST_SUITE("exam attacks") {
@@ -251,6 +253,8 @@ TEST_SUITE("exam attacks") {
   TEST_CASE("a log that a server cannot have never comes about") { attack_kind(7); }
   TEST_CASE("a leader never commits to another index") { attack_kind(8); }
   TEST_CASE("a group that cannot commit never does") { attack_kind(10); }
+  TEST_CASE("a request that is sent again may overtake the one that is on its way") { attack_seeds(5, 175, 175, 1000); }
+  TEST_CASE("the run that is shown goes on until the leader has the answer") { attack_seeds(8, 245, 245, 100); }
 }
 
 }  // namespace paxoscope::exam::attacks
