@@ -5,7 +5,7 @@
 #   tests/run.sh          passes over a suite, and says so, if nothing that it reads has changed since it passed here
 #   tests/run.sh --all    passes over none
 #   tests/run.sh --deep   everything in full, for an hour or more: every graph, long swarms, planted mistakes, fuzzing, all
-#                         suites with and without sanitizers. The usual run has a sample of each.
+#                         suites with and without sanitizers, and UBSan on each pointer. The usual run has a sample of each.
 set -u
 cd "$(dirname "$0")/.."
 . core/cmake/install-packages.sh
@@ -223,12 +223,13 @@ page_suites() {
   rm -rf build/site
   cmake --install build/web --prefix build/site >"$logs/install-site.log"
   export PAXOSCOPE_SITE="$PWD/build/site"
-  suite module "build/site build/native/paxoscope build/native/replay build/asan/replay tests/node scenarios" \
+  meanwhile suite module "build/site build/native/paxoscope build/native/replay build/asan/replay tests/node scenarios" \
     node_tests tests/node/*.test.mjs
   timed="tests/browser/cost.test.mjs tests/browser/start.test.mjs"
   # shellcheck disable=SC2046
   suite browser "build/site tests/browser package-lock.json" node_tests --test-concurrency=2 \
     $(for file in tests/browser/*.test.mjs; do case $timed in *$file*) ;; *) echo "$file" ;; esac; done)
+  wait_for_groups
   # shellcheck disable=SC2086
   suite browser-times "build/site tests/browser package-lock.json" node_tests --test-concurrency=1 $timed
   [ -n "$deep" ] || return 0
@@ -253,6 +254,10 @@ meanwhile() {
   "$@" &
   groups="$groups $!"
 }
+wait_for_groups() {
+  for group in $groups; do wait "$group" || report "a group of suites" 0 1 "$began" /dev/null; done
+  groups=''
+}
 native_programs="paxoscope paxoscope-desktop paxoscope-pictures test-ui test-toy replay"
 sanitized_programs="paxoscope test-core test-scenarios test-native samples replay"
 swarm_seeds=500
@@ -274,7 +279,7 @@ fi
 [ -z "$deep" ] || { build fuzz fuzzers replay && meanwhile suite fuzzing "build/fuzz tests/fuzz/corpus" fuzzing; }
 build web site
 site_built=$?
-for group in $groups; do wait "$group" || report "a group of suites" 0 1 "$began" /dev/null; done
+wait_for_groups
 # Alone: the browser draws by software, on all processors.
 [ $site_built != 0 ] || page_suites
 finish
