@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "scenarios/exam/question_text.h"
+#include "scenarios/run/search.h"
 #include "tests/ui/shown.h"
 
 using namespace paxoscope;
@@ -177,6 +178,8 @@ TEST_CASE("the map and the end of an exam say what comes again, and start it") {
 
 TEST_CASE("the lab finds a run in which two servers lead, and opens it as a branch") {
   Shown shown("raft-one-entry", 0, 1440);
+  SUBCASE("on one thread") {}
+  SUBCASE("on three") { shown.app.spread = spread_over(3); }
   shown.press("Find");
   shown.press("Find a run in which two servers lead");
   for (int i = 0; i < 1000 && shown.find("Show it as a branch") == nullptr; ++i) shown.settle();
