@@ -247,7 +247,7 @@ float ExamScreen::draw_head(Context& context, const Rect& head, LessonForm form)
     y += sentence(&canvas(), {head.min.x, y}, head.width(), style, words);
     context.semantics.add(key, role, spoken(words), "", {head.min.x, top}, {head.max.x, y});
   };
-  const float asked = phone ? 13 : 16, title = phone ? 22 : form == LessonForm::wide ? 34 : 24;
+  const float asked = phone ? 13 : 16, title = phone ? (open ? 22 : 18) : form == LessonForm::wide ? 34 : 24;
   if (!open) say("exam question", SemanticRole::text, {asked, asked * 1.35f, ink.text2, false, 0, align}, spoken(question.text));
   say("exam title", SemanticRole::heading, {title, title * 1.25f, ink.text, true, ink.accent, align}, open ? question.text : question.answer);
   y += px(4);

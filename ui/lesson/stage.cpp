@@ -247,7 +247,7 @@ Rect place_client(ImVec2 size, const ServerPlace& place, const StagePlaces& stag
                            {c.x, c.y + r * 1.2f + size.y / 2},
                            {c.x - place.side * away, c.y}};
   const Rect& area = stage.area;
-  const size_t wanted = c.y < area.min.y + area.height() / 3 ? 0 : 1;
+  const size_t wanted = c.y < area.min.y + area.height() / 3 || places[1].y < area.min.y ? 0 : 1;
   Rect best{};
   float least = std::numeric_limits<float>::max();
   for (size_t i = wanted; i < std::size(places); ++i) {
