@@ -40,7 +40,7 @@ async function frameCost(page) {
       if (i >= 5) costs.push(cost);
     }
     return costs;
-  }, effort(100, 20));
+  }, 100);  // fewer would measure code that the browser has not yet optimised
 }
 
 function told(t, what, costs, aim) {
