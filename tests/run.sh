@@ -5,7 +5,7 @@
 #   tests/run.sh          passes over a suite, and says so, if nothing that it reads has changed since it passed here
 #   tests/run.sh --all    passes over none
 #   tests/run.sh --deep   everything in full, for an hour or more: every graph, long swarms, planted mistakes, fuzzing, all
-#                         suites with and without sanitizers, and UBSan on each pointer. The usual run has a sample of each.
+#                         suites with and without sanitizers. The usual run has a sample of each, and none of UBSan's pointer checks.
 set -u
 cd "$(dirname "$0")/.."
 . core/cmake/install-packages.sh
@@ -280,6 +280,6 @@ fi
 build web site
 site_built=$?
 wait_for_groups
-# Alone: the browser draws by software, on all processors.
+# Last: the browser draws by software, on all processors.
 [ $site_built != 0 ] || page_suites
 finish

@@ -23,7 +23,7 @@ async function touchscreen(page) {
 }
 
 // Software GL draws the larger ratios slowly, so their windows are smaller.
-// Of these a ratio that is no whole number goes wrong first.
+// The usual run takes the first: a ratio that is no whole number also shows mistakes of rounding.
 const kScreens = [[1.5, [1200, 760]], [1, [1440, 900]], [2, [1200, 700]]];
 for (const [ratio, size] of kScreens.slice(0, effort(3, 1))) {
   const open = (body, settings = {}) => withPage({hash: kHash, ratio, size, ...settings}, body);
