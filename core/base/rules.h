@@ -80,13 +80,7 @@ class Notes {
   static constexpr bool enabled = true;
   static constexpr size_t kMaxNotes = 64;
 
-  void add(uint8_t rule, ServerId server, const char* sentence, std::initializer_list<NoteValue> values) {
-    if (notes_.size() >= kMaxNotes) return;
-    PAXO_ASSERT(values.size() <= Note::kMaxValues);
-    Note note{rule, server, sentence, 0, {}};
-    for (const NoteValue& value : values) note.values[note.value_count++] = value;
-    notes_.push_back(note);
-  }
+  void add(uint8_t rule, ServerId server, const char* sentence, std::initializer_list<NoteValue> values);
   void add(const Note& note) {
     if (notes_.size() < kMaxNotes) notes_.push_back(note);
   }

@@ -13,8 +13,9 @@ uint64_t SequencePaxos<T, State>::propose(const T& entry) {
   append_entry(entry, {config_.pid, proposer_.incarnation(), offered_to_, leader_.ballot, mark()}, nullptr);
   const uint64_t future = proposer_.add(entry, leader_.ballot, index);
   offered_to_ = proposer_.end_counter();
-  note(Rule::F1, "{s} appends its own entry at {0} in ballot {1}",
-       {note_index("index", index), note_ballot("ballot", leader_.ballot)});
+  if (config_.explain)
+    note(Rule::F1, "{s} appends its own entry at {0} in ballot {1}",
+         {note_index("index", index), note_ballot("ballot", leader_.ballot)});
   commit_log();
   return future;
 }

@@ -55,8 +55,7 @@ class MemorySequence {
   }
 
   void append(const T& value) {
-    const auto offset = static_cast<uint32_t>((length_ - base_) % kBlockEntries);
-    if (tail_ == nullptr || offset == 0 || tail_->used != offset) tail_ = writable_tail();
+    if (!tail_has_room()) tail_ = writable_tail();
     tail_->push(value);
     ++length_;
   }
@@ -64,7 +63,7 @@ class MemorySequence {
   /// The same without the first `skipped` entries.
   void append(const Entries<T>& entries, uint32_t skipped) {
     while (skipped < entries.size()) {
-      tail_ = writable_tail();
+      if (!tail_has_room()) tail_ = writable_tail();
       const uint32_t room = kBlockEntries - tail_->used;
       const uint32_t part = entries.size() - skipped < room ? entries.size() - skipped : room;
       tail_->push(entries.begin() + skipped, part);
@@ -106,7 +105,7 @@ class MemorySequence {
   };
 
   /// The entries at positions first to last, from several blocks.
-  Entries<T> copied(uint64_t first, uint64_t last) const {
+  [[gnu::noinline]] Entries<T> copied(uint64_t first, uint64_t last) const {
     const auto count = static_cast<uint32_t>(last + 1 - first);
     detail::BlockRef<T> block(detail::Block<T>::make(count));
     for (uint64_t position = first; position <= last;) {
@@ -124,8 +123,14 @@ class MemorySequence {
     if (spine_.shared()) spine_ = CountedRef<Spine>(new Spine{0, spine_->blocks});
   }
 
+  /// The next free slot of `tail_` is index length + 1.
+  bool tail_has_room() const {
+    const auto offset = static_cast<uint32_t>((length_ - base_) % kBlockEntries);
+    return tail_ != nullptr && offset != 0 && tail_->used == offset;
+  }
+
   /// The block whose next free slot is index length + 1; copies what others have written behind our length.
-  detail::Block<T>* writable_tail() {
+  [[gnu::noinline]] detail::Block<T>* writable_tail() {
     const uint64_t position = length_ - base_;
     const uint64_t number = position / kBlockEntries;
     const auto offset = static_cast<uint32_t>(position % kBlockEntries);
