@@ -28,9 +28,11 @@ class Copied {
     std::unique_ptr<T> object;
   };
   T& own() {
-    if (node_.shared()) node_ = CountedRef<Node>(new Node{0, node_->object->copy()});
+    if (node_.shared()) unshare();
     return *node_->object;
   }
+  [[gnu::noinline]] void unshare() { node_ = CountedRef<Node>(new Node{0, node_->object->copy()}); }
+
   CountedRef<Node> node_;
 };
 

@@ -22,11 +22,7 @@ class CountedRef {
     return *this;
   }
   ~CountedRef() {
-    if (node_ == nullptr || --node_->holders != 0) return;
-    if constexpr (requires { Node::destroy(node_); })
-      Node::destroy(node_);
-    else
-      delete node_;
+    if (node_ != nullptr && --node_->holders == 0) destroy(node_);
   }
 
   Node* get() const { return node_; }
@@ -36,6 +32,14 @@ class CountedRef {
   bool shared() const { return node_ != nullptr && node_->holders > 1; }
 
  private:
+  // Out of line, so that what is left of the destructor is small enough to be inlined.
+  [[gnu::noinline]] static void destroy(Node* node) {
+    if constexpr (requires { Node::destroy(node); })
+      Node::destroy(node);
+    else
+      delete node;
+  }
+
   Node* node_ = nullptr;
 };
 

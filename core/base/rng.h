@@ -36,9 +36,9 @@ class Rng {
   /// A number in [0, bound), bound ≥ 1, without bias (rejection).
   uint64_t below(uint64_t bound) {
     PAXO_ASSERT(bound >= 1);
-    const uint64_t limit = UINT64_MAX - UINT64_MAX % bound;
     uint64_t draw = next();
-    while (draw >= limit) draw = next();
+    // The first comparison nearly always spares the division of the second.
+    while (draw > UINT64_MAX - bound && draw >= UINT64_MAX - UINT64_MAX % bound) draw = next();
     return draw % bound;
   }
 

@@ -126,8 +126,7 @@ class Checker {
   void check_store(const World& world, const World::Host& host, Seen& seen);
   void check_leader(const World& world, const World::Host& host, const Epoch& ballot);
   void check_leaving(const World& world, const World::Host& host, Seen& seen);
-  void check_kept(const World& world, const World::Host& host, ServerSet members, LogIndex index,
-                  uint64_t identity, const std::string& what);
+  void check_kept(const World& world, const World::Host& host, ServerSet members, LogIndex index, uint64_t identity);
   uint32_t durable_holders(const World& world, ServerSet members, LogIndex index, uint64_t identity) const;
   void check_reads(const World& world);
   void check_registers(const World& world, const World::Host& host);

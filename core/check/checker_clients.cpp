@@ -7,13 +7,13 @@ namespace paxoscope {
 void Checker::check_told(const World& world) {
   for (const auto& [server, news] : world.told()) {
     const uint64_t* index = decided_attempts_.find(news.attempt.key());
-    const std::string whose = "a proposal of " + server_label(server);
     if (news.fate == Fate::never) {
       if (news.attempt.counter == 0) continue;
       // A start that is not durable lets no proposal out, and after a crash the next one may use its names again.
       if (news.attempt.incarnation > world.disk_of(*world.host(server)).facts().incarnation) continue;
       if (index != nullptr)
-        report(CheckId::cancelled_never, concat(whose, " was cancelled, but it is decided at index ", *index),
+        report(CheckId::cancelled_never,
+               concat("a proposal of ", server_label(server), " was cancelled, but it is decided at index ", *index),
                {chosen_.at(*index).event, world.event()});
       cancelled_attempts_.set(news.attempt.key(), world.event());
       cancelled_sum_ += hash_of(news.attempt.key());
@@ -24,7 +24,7 @@ void Checker::check_told(const World& world) {
     if (news.attempt.proposer == 0) continue;  // a read, which is in no log
     if (index != nullptr && *index == news.index) continue;
     report(CheckId::resolved_decided,
-           concat(whose, " is said to be decided at index ", news.index,
+           concat("a proposal of ", server_label(server), " is said to be decided at index ", news.index,
                   index == nullptr ? ", but it is not decided" : ", but it is decided at index " + std::to_string(*index)),
            {world.event()});
   }
@@ -33,10 +33,10 @@ void Checker::check_told(const World& world) {
 /// A new entry of the decided log: which attempt it came from, and what it does.
 void Checker::check_chosen(const World& world, const World::Host& host,
                                      LogIndex index, const Command& command) {
-  const std::string what = entry_words(command) + " at index " + std::to_string(index);
+  const auto what = [&] { return concat(entry_words(command), " at index ", index); };
   if (protocol_->traits.decides_once) {
     if (const uint64_t* before = decided_.find(command.identity()))
-      report(CheckId::decided_once, what + " was decided at index " + std::to_string(*before) + " already",
+      report(CheckId::decided_once, concat(what(), " was decided at index ", *before, " already"),
              {chosen_.at(*before).event, world.event()});
     decided_.set(command.identity(), index);
   }
@@ -44,15 +44,15 @@ void Checker::check_chosen(const World& world, const World::Host& host,
   if (attempt.proposer != 0) {
     if (const uint64_t* cancelled = cancelled_attempts_.find(attempt.key()))
       report(CheckId::cancelled_never,
-             concat(what, " is decided, but ", server_label(attempt.proposer), " had cancelled that very proposal"),
+             concat(what(), " is decided, but ", server_label(attempt.proposer), " had cancelled that very proposal"),
              {*cancelled, world.event()});
     decided_attempts_.set(attempt.key(), index);
   }
   const Effect effect = apply_command(state_, index, command);
   if (!effect.fresh || refused(command, effect.result)) return;
   const uint64_t operation = operation_key(command.client, command.number);
-  const bool acts = parse_operation(command.label()).kind != OperationKind::none;
-  if (const uint64_t* before = applied_.find(operation); before != nullptr && acts)
+  const uint64_t* before = applied_.find(operation);
+  if (before != nullptr && parse_operation(command.label()).kind != OperationKind::none)
     report(CheckId::applied_once,
            operation_id(command.client, command.number) + " (" + std::string(command.label()) + ") is applied at index " +
                std::to_string(index) + ", and was at index " + std::to_string(applied_index(*before)),
@@ -90,8 +90,9 @@ void Checker::check_reads(const World& world) {
 void Checker::check_registers(const World& world, const World::Host& host) {
   std::vector<HeldValue> memory, disk;
   host.storage().registers(memory);
-  world.disk_of(host).registers(disk);
-  registers_.look(static_cast<size_t>(&host - world.hosts().data()), host.id, memory, disk, world.event(), applied_);
+  const bool same = &world.disk_of(host) == &host.storage();
+  if (!same) world.disk_of(host).registers(disk);
+  registers_.look(static_cast<size_t>(&host - world.hosts().data()), host.id, memory, same ? memory : disk, world.event(), applied_);
   report_registers();
   if (host.server) check_facts(world, host);
 }

@@ -5,6 +5,11 @@
 
 namespace paxoscope {
 
+/// How a sentence about an entry that `host` holds begins.
+static std::string decided_at(const World::Host& host, LogIndex index) {
+  return concat(entry_words(*host.storage().at(index)), " at index ", index, " is decided at ", server_label(host.id));
+}
+
 Checker::Checker(const World& world, bool live)
     : seen_(world.hosts().size()), registers_(world.hosts().size()), protocol_(&world.protocol().info()), live_(live) {
   // A server alone has decided before anything happened.
@@ -14,9 +19,8 @@ Checker::Checker(const World& world, bool live)
 void Checker::after_event(const World& world) {
   const ServerId touched = world.touched();
   if (touched == 0) return;
-  for (size_t i = 0; i < seen_.size(); ++i)
-    if (world.hosts()[i].id == touched) check_server(world, world.hosts()[i], seen_[i]);
-  check_told(world);
+  if (const World::Host* host = world.host(touched)) check_server(world, *host, seen_[static_cast<size_t>(host - world.hosts().data())]);
+  if (!world.told().empty()) check_told(world);
   if (protocol_->traits.has_log) check_failed(world);
   if (protocol_->traits.reads_beside_log) check_reads(world);
   if (!protocol_->traits.has_log) check_ends(world);
@@ -30,18 +34,18 @@ void Checker::check_server(const World& world, const World::Host& host,
     registers_.forget(static_cast<size_t>(&seen - seen_.data()));
     return;
   }
-  const std::string name = server_label(host.id);
   if (!protocol_->traits.has_log) return check_registers(world, host);
   const DiskFacts durable = world.disk_of(host).facts();
   if (durable.promised.configuration != 0 && durable.promised < seen.promised) {
-    report(CheckId::promises_grow, name + " went back on a promise it had given", {seen.promised_event, world.event()});
+    report(CheckId::promises_grow, server_label(host.id) + " went back on a promise it had given",
+           {seen.promised_event, world.event()});
   } else if (seen.promised < durable.promised) {
     seen.promised_event = world.event();
     seen.promised = durable.promised;
   }
   if (durable.decided < seen.decided)
     report(CheckId::decided_grow,
-           concat("the decided index of ", name, " went back from ", seen.decided, " to ", durable.decided),
+           concat("the decided index of ", server_label(host.id), " went back from ", seen.decided, " to ", durable.decided),
            {seen.decided_event, world.event()});
   if (durable.decided > seen.decided) seen.decided_event = world.event();
   seen.decided = durable.decided;
@@ -50,7 +54,7 @@ void Checker::check_server(const World& world, const World::Host& host,
     return;
   }
   check_facts(world, host);
-  check_decided(world, host, host.facts.decided, seen);
+  if (host.facts.decided != seen.compared) check_decided(world, host, host.facts.decided, seen);
   check_snapshot(world, host, seen);
   check_store(world, host, seen);
   if (const Epoch& leads = host.facts.leads; leads != seen.leads) {
@@ -85,13 +89,11 @@ void Checker::check_decided(const World& world, const World::Host& host,
       choose(world, host, index);
       continue;
     }
-    const Command* command = log.at(index);
-    if (command == nullptr) continue;  // trimmed: compared when it was decided here
+    if (log.at(index) == nullptr) continue;  // trimmed: compared when it was decided here
     const Chosen& chosen = chosen_.at(index);
     if (log.identity(index) != chosen.identity)
       report(CheckId::decided_agree,
-             concat(entry_words(*command), " at index ", index, " is decided at ", server_label(host.id),
-                    ", where another command was decided before"),
+             concat(decided_at(host, index), ", where another command was decided before"),
              {chosen.event, world.event()});
   }
 }
@@ -133,28 +135,27 @@ void Checker::choose(const World& world, const World::Host& host,
     chosen_.append({{}, 0, world.event(), state_.digest, seen_ballot});
     return;
   }
-  const std::string what = entry_words(*command) + " at index " + std::to_string(index);
   const bool proposed = command->client == 0 ? true
                                              : command->client <= world.clients().size() &&
                                                    command->number <= world.clients()[command->client - 1].number;
   if (!proposed)
-    report(CheckId::decided_proposed, concat(what, " is decided at ", server_label(host.id), ", and nobody has proposed it"),
+    report(CheckId::decided_proposed, concat(decided_at(host, index), ", and nobody has proposed it"),
            {world.event()});
   check_chosen(world, host, index, *command);
   const uint64_t identity = log.identity(index);
   for (const auto& [members, count] : {std::pair(quorum.members, quorum.count), std::pair(quorum.outgoing, quorum.outgoing_count)})
     if (const uint32_t holders = durable_holders(world, members, index, identity); holders < count && protocol_->traits.keeps_disks)
       report(CheckId::decided_durable,
-             concat(what, " is decided at ", server_label(host.id), ", but only ", holders, " of the ", count,
+             concat(decided_at(host, index), ", but only ", holders, " of the ", count,
                     " servers needed hold it durably"),
              {world.event()});
-  if (protocol_->traits.leader_per_number && quorum.outgoing == 0) check_kept(world, host, quorum.members, index, identity, what);
+  if (protocol_->traits.leader_per_number && quorum.outgoing == 0) check_kept(world, host, quorum.members, index, identity);
   chosen_.append({*command, identity, world.event(), state_.digest, seen_ballot});
 }
 
 /// Votes go by logs: of the same members nobody who lacks a decided entry could win, were it to campaign now.
 void Checker::check_kept(const World& world, const World::Host& host, ServerSet members,
-                                   LogIndex index, uint64_t identity, const std::string& what) {
+                                   LogIndex index, uint64_t identity) {
   for (const auto& candidate : world.hosts()) {
     if (!contains(members, candidate.id) || candidate.storage().identity(index) == identity) continue;
     const DiskFacts own = candidate.storage().facts();
@@ -167,7 +168,7 @@ void Checker::check_kept(const World& world, const World::Host& host, ServerSet 
     }
     if (votes <= count_of(members) / 2) continue;
     report(CheckId::leader_complete,
-           concat(what, " is decided at ", server_label(host.id), ", but ", server_label(candidate.id),
+           concat(decided_at(host, index), ", but ", server_label(candidate.id),
                   " lacks it and could be elected"),
            {world.event()});
     return;

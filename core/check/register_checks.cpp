@@ -69,11 +69,12 @@ void RegisterChecks::look_at_end(ServerId server, const Ended& ended, uint64_t e
   ++ended_;
   const Operation operation = parse_operation(ended.command.label());
   const ShortText key(operation.key);
-  const std::string what =
-      concat(server_label(server), " ended ", ended.command.label(), " with timestamp ", stamp_label(ended.stamp), ", but ");
+  const auto what = [&] {
+    return concat(server_label(server), " ended ", ended.command.label(), " with timestamp ", stamp_label(ended.stamp), ", but ");
+  };
   if (operation.kind == OperationKind::put && ended.holders < ended.needed)
     problems_.push_back({RegisterCheck::acknowledged_held,
-                         concat(what, "only ", ended.holders, " of the ", ended.needed,
+                         concat(what(), "only ", ended.holders, " of the ", ended.needed,
                                 " servers needed hold that or a newer one durably"),
                          {event}});
   if (operation.kind == OperationKind::get)
@@ -87,7 +88,7 @@ void RegisterChecks::look_at_end(ServerId server, const Ended& ended, uint64_t e
   }
   if (earlier != nullptr && ended.stamp < earlier->stamp)
     problems_.push_back({RegisterCheck::stamps_ordered,
-                         concat(what, "an operation with ", stamp_label(earlier->stamp), " had ended before it was asked"),
+                         concat(what(), "an operation with ", stamp_label(earlier->stamp), " had ended before it was asked"),
                          {earlier->event, ended.asked_event, event}});
   if (last != nullptr && ended.stamp <= last->stamp) return;
   if (newest_.size() >= kKept) newest_.erase(newest_.begin());

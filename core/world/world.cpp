@@ -2,6 +2,7 @@
 #include "world/world.h"
 
 #include <algorithm>
+#include <new>
 
 namespace paxoscope {
 
@@ -85,7 +86,7 @@ void World::push(TimeUs time_us, KeyKind kind, uint32_t where, uint64_t generati
   std::push_heap(queue_.begin(), queue_.end(), std::greater<>{});
 }
 
-bool World::stale(const Key& key) const {
+inline bool World::stale(const Key& key) const {
   switch (key.kind) {
     case KeyKind::flight:
       return !slots_[key.where] || slots_[key.where]->info.id != key.generation ||
@@ -125,13 +126,6 @@ TimeUs World::next_event_us() {
   return queue_.empty() ? -1 : queue_.front().time_us;
 }
 
-void World::begin(const EventInfo& info, Recorder* recorder) {
-  touched_ = info.server;
-  told_.clear();
-  reads_.clear();
-  if (recorder != nullptr) recorder->event_begins(info);
-}
-
 bool World::step(Recorder* recorder) {
   drop_stale();
   if (queue_.empty()) return false;
@@ -140,23 +134,12 @@ bool World::step(Recorder* recorder) {
   queue_.pop_back();
   PAXO_ASSERT(key.time_us >= now_us_);
   now_us_ = key.time_us;
+  ++event_;
   switch (key.kind) {
-    case KeyKind::flight:
-      ++event_;
-      deliver(key.where, recorder);
-      break;
-    case KeyKind::timer:
-      ++event_;
-      fire_timer(key.where, recorder);
-      break;
-    case KeyKind::client:
-      ++event_;
-      client_acts(key.where, recorder);
-      break;
-    case KeyKind::disk:
-      ++event_;
-      disk_done(key.where, recorder);
-      break;
+    case KeyKind::flight: deliver(key.where, recorder); break;
+    case KeyKind::timer: fire_timer(key.where, recorder); break;
+    case KeyKind::client: client_acts(key.where, recorder); break;
+    case KeyKind::disk: disk_done(key.where, recorder); break;
   }
   return true;
 }
@@ -165,7 +148,10 @@ void World::deliver(uint32_t slot, Recorder* recorder) {
   const FlightInfo info = slots_[slot]->info;
   const auto position = static_cast<uint32_t>(position_of(info.to));
   Host& host = hosts_[position];
-  begin({event_, now_us_, EventKind::delivery, info.to, info.id, info.sent_event, {}, {}}, recorder);
+  begin(EventKind::delivery, info.to, recorder, [&](EventInfo& event) {
+    event.message_id = info.id;
+    event.cause_event = info.sent_event;
+  });
   const Envelope message = std::move(slots_[slot]->message);
   free_slot(slot);
   if (host.status != ServerStatus::up) {
@@ -214,9 +200,7 @@ void World::schedule_timer(Host& host, uint32_t position) {
 
 void World::fire_timer(uint32_t position, Recorder* recorder) {
   Host& host = hosts_[position];
-  EventInfo info{event_, now_us_, EventKind::timer, host.id, 0, 0, {}, {}};
-  if (recorder != nullptr) info.timer = host.server->aims().timer;
-  begin(info, recorder);
+  begin(EventKind::timer, host.id, recorder, [&](EventInfo& event) { event.timer = host.server->aims().timer; });
   host.server->tick(host.facts.timer_ticks);
   host.tick_base_us = now_us_;
   host.timer_due_us = -1;
@@ -228,11 +212,12 @@ void World::pump(uint32_t position, Recorder* recorder) {
   if (!host.server) return;
   output_.clear();
   host.server->take(output_);
-  const Facts before = std::exchange(host.facts, host.server->facts());
+  const std::pair before(host.facts.runs, host.facts.joins);
+  new (&host.facts) Facts(host.server->facts());  // in place: copying what was just written field by field stalls the processor
   if (recorder != nullptr) recorder->noted(output_.notes);
   for (Envelope& message : output_.messages) send(std::move(message), recorder);
   if (config_.disk.max_us > 0) start_writes(host, position, output_.write);
-  const bool moved = before.runs != host.facts.runs || before.joins != host.facts.joins;
+  const bool moved = before != std::pair(host.facts.runs, host.facts.joins);
   if (moved && !traits().timers_restart) host.tick_base_us = now_us_;  // timers that have just started count from here
   schedule_timer(host, position);
   for (const News<Command>& news : output_.news)
@@ -269,7 +254,7 @@ void World::send(Envelope&& message, Recorder* recorder) {
   }
 }
 
-void World::launch(Envelope message, TimeUs deliver_us) {
+void World::launch(Envelope&& message, TimeUs deliver_us) {
   uint32_t slot;
   if (free_slots_.empty()) {
     slot = static_cast<uint32_t>(slots_.size());
@@ -344,15 +329,12 @@ void World::resume_writes(Host& host, uint32_t position) {
 
 void World::disk_done(uint32_t position, Recorder* recorder) {
   Host& host = hosts_[position];
-  begin({event_, now_us_, EventKind::disk, host.id, 0, host.disk.next()->event, {}, {}, host.disk.state() == DiskState::lies},
-        recorder);
+  begin(EventKind::disk, host.id, recorder, [&](EventInfo& event) {
+    event.cause_event = host.disk.next()->event;
+    event.lied = host.disk.state() == DiskState::lies;
+  });
   host.server->completed(host.disk.complete(config_.disk.values_first));
   pump(position, recorder);
-}
-
-const World::Host* World::host(ServerId id) const {
-  const int position = position_of(id);
-  return position < 0 ? nullptr : &hosts_[static_cast<size_t>(position)];
 }
 
 uint64_t World::state_hash() const {

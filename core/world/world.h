@@ -133,7 +133,8 @@ class World {
   const WorldConfig& config() const { return config_; }
   const SwitchSet& switches() const { return switches_; }
   const std::vector<Host>& hosts() const { return hosts_; }
-  const Host* host(ServerId id) const;
+  /// Null: there is no such server.
+  const Host* host(ServerId id) const { return position_of(id) < 0 ? nullptr : &hosts_[static_cast<size_t>(position_of(id))]; }
   /// What a crash of this server now would leave.
   const Durable<Command>& disk_of(const Host& host) const {
     return config_.disk.max_us == 0 ? host.storage() : host.disk.content();
@@ -163,9 +164,8 @@ class World {
     KeyKind kind;
     uint32_t where;       ///< flight slot, host or client position
     uint64_t generation;  ///< flight id, timer or client generation, disk write
-    bool operator>(const Key& other) const {
-      return time_us != other.time_us ? time_us > other.time_us : order > other.order;
-    }
+    /// By time, then by order; without a branch, which a heap would mispredict.
+    bool operator>(const Key& other) const { return time_us + (order > other.order ? 1 : 0) > other.time_us; }
   };
 
   /// Both are servers of this world.
@@ -182,11 +182,24 @@ class World {
   void fire_timer(uint32_t position, Recorder* recorder);
   void client_acts(uint32_t position, Recorder* recorder);
   void disk_done(uint32_t position, Recorder* recorder);
-  void begin(const EventInfo& info, Recorder* recorder);
+  /// An event begins at `server`. `fill` adds what else an EventInfo says, and is only called where somebody watches.
+  template <class Fill>
+  void begin(EventKind kind, ServerId server, Recorder* recorder, Fill&& fill) {
+    touched_ = server;
+    told_.clear();
+    reads_.clear();
+    if (recorder == nullptr) return;
+    EventInfo info{event_, now_us_, kind, server, 0, 0, {}, {}};
+    fill(info);
+    recorder->event_begins(info);
+  }
+  void begin(EventKind kind, ServerId server, Recorder* recorder) {
+    begin(kind, server, recorder, [](EventInfo&) {});
+  }
   /// After anything happened at a server: its messages leave, writes start, timers are set, clients are answered.
   void pump(uint32_t position, Recorder* recorder);
   void send(Envelope&& message, Recorder* recorder);
-  void launch(Envelope message, TimeUs deliver_us);
+  void launch(Envelope&& message, TimeUs deliver_us);
   void remove_flight(uint32_t slot, bool by_person, Recorder* recorder);
   void free_slot(uint32_t slot);
   int slot_of(uint64_t message_id) const;

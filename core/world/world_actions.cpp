@@ -119,9 +119,10 @@ Result<void> World::perform(const Action& action, EventKind kind, Recorder* reco
   const Result<uint64_t> taken = ask_server(action);
   if (!taken) return tl::unexpected<Error>(taken.error());
   ++event_;
-  EventInfo info{event_, now_us_, kind, action.a, action.message_id, 0, {}, {}};
-  if (recorder != nullptr) info.action = action;
-  begin(info, recorder);
+  begin(kind, action.a, recorder, [&](EventInfo& event) {
+    event.message_id = action.message_id;
+    event.action = action;
+  });
   switch (action.kind) {
     case ActionKind::cut:
     case ActionKind::heal:
@@ -296,11 +297,11 @@ Result<void> World::act_on_message(const Action& action, Recorder* recorder) {
       remove_flight(slot, true, recorder);
       return {};
     case ActionKind::duplicate: {
-      const Envelope copy = flight.message;
+      Envelope copy = flight.message;
       const TimeUs due = flight.info.due_us() < now_us_ ? now_us_ : flight.info.due_us();
       if (recorder != nullptr)
         recorder->sent({next_message_, copy.from, copy.to, now_us_, due, event_}, copy);
-      launch(copy, due);
+      launch(std::move(copy), due);
       return {};
     }
     default: {  // delay

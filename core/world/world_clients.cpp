@@ -299,7 +299,7 @@ void World::client_acts(uint32_t position, Recorder* recorder) {
   if (may_try(client, late)) {
     late.at = client.at;
     ++late.command.attempt;
-    begin({event_, now_us_, EventKind::client, late.at, 0, 0, {}, {}}, recorder);
+    begin(EventKind::client, late.at, recorder);
     record(HistoryEventKind::asked, late.at, late.command);
     return ask(position, which, recorder);
   }
@@ -308,12 +308,12 @@ void World::client_acts(uint32_t position, Recorder* recorder) {
     client.next_us = now_us_;
     return ask_next(position, recorder);
   }
-  begin({event_, now_us_, EventKind::client, client.at, 0, 0, {}, {}}, recorder);
+  begin(EventKind::client, client.at, recorder);
 }
 
 void World::ask_next(uint32_t position, Recorder* recorder) {
   Client& client = clients_[position];
-  begin({event_, now_us_, EventKind::client, client.at, 0, 0, {}, {}}, recorder);
+  begin(EventKind::client, client.at, recorder);
   const bool done = client.config.operations != 0 && client.number >= client.config.operations;
   client.next_us = done || client.config.every_us == 0 ? -1 : now_us_ + client.config.every_us;
   const uint32_t oldest = client.open.empty() ? client.number + 1 : client.open.front().command.number;
