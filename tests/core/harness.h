@@ -11,7 +11,7 @@
 #include <type_traits>
 #include <vector>
 
-#include "witness.h"
+#include "tests/core/omnipaxos/witness.h"
 
 namespace paxoscope::bench {
 

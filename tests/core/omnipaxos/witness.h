@@ -9,7 +9,7 @@
 #include <tuple>
 #include <vector>
 
-#include "char_state.h"
+#include "tests/core/char_state.h"
 #include "omnipaxos/omnipaxos.h"
 
 namespace paxoscope::bench {
