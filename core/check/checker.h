@@ -125,7 +125,7 @@ class Checker {
                     const Command& command);
   void check_store(const World& world, const World::Host& host, Seen& seen);
   void check_leader(const World& world, const World::Host& host, const Epoch& ballot);
-  void check_leaving(const World& world, const World::Host& host, Seen& seen);
+  void check_leaving(const World& world, const World::Host& host);
   void check_kept(const World& world, const World::Host& host, ServerSet members, LogIndex index, uint64_t identity);
   uint32_t durable_holders(const World& world, ServerSet members, LogIndex index, uint64_t identity) const;
   void check_reads(const World& world);

@@ -21,7 +21,7 @@ void Checker::after_event(const World& world) {
   if (touched == 0) return;
   if (const World::Host* host = world.host(touched)) check_server(world, *host, seen_[static_cast<size_t>(host - world.hosts().data())]);
   if (!world.told().empty()) check_told(world);
-  if (protocol_->traits.has_log) check_failed(world);
+  if (protocol_->traits.has_log && looked_at_ < world.history().length()) check_failed(world);
   if (protocol_->traits.reads_beside_log) check_reads(world);
   if (!protocol_->traits.has_log) check_ends(world);
   if (live_ && history_.look(world.history())) report(CheckId::linearizable, history_.text(), history_.events());
@@ -36,10 +36,11 @@ void Checker::check_server(const World& world, const World::Host& host,
   }
   if (!protocol_->traits.has_log) return check_registers(world, host);
   const DiskFacts durable = world.disk_of(host).facts();
-  if (durable.promised.configuration != 0 && durable.promised < seen.promised) {
+  const auto promise = durable.promised <=> seen.promised;
+  if (durable.promised.configuration != 0 && promise < 0) {
     report(CheckId::promises_grow, server_label(host.id) + " went back on a promise it had given",
            {seen.promised_event, world.event()});
-  } else if (seen.promised < durable.promised) {
+  } else if (promise > 0) {
     seen.promised_event = world.event();
     seen.promised = durable.promised;
   }
@@ -61,13 +62,12 @@ void Checker::check_server(const World& world, const World::Host& host,
     seen.leads = leads;
     if (leads) check_leader(world, host, leads);
   }
-  check_leaving(world, host, seen);
+  if (std::exchange(seen.left, host.facts.left) != host.facts.left && host.facts.left != 0) check_leaving(world, host);
 }
 
 /// The log outlives the servers that leave (C5, R7): a quorum of those who follow holds all that came before them.
-void Checker::check_leaving(const World& world, const World::Host& host, Seen& seen) {
+void Checker::check_leaving(const World& world, const World::Host& host) {
   const ConfigurationId left = host.facts.left;
-  if (std::exchange(seen.left, left) == left || left == 0) return;
   const Quorum next = host.server->quorum(host.facts.length + 1);
   uint32_t holders = 0;
   for (const auto& other : world.hosts())

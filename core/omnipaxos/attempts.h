@@ -156,6 +156,9 @@ class AttemptLog {
     if (index >= open_.first) return open_;
     uint64_t low = closed_.trimmed_to() + 1;
     uint64_t high = closed_.length();
+    // What is being sent or decided lies among the newest runs, however long the log is.
+    constexpr uint64_t kNewest = 8;
+    if (high > low + kNewest && closed_.at(high - kNewest).first <= index) low = high - kNewest;
     while (low < high) {
       const uint64_t middle = low + (high - low + 1) / 2;
       if (closed_.at(middle).first <= index)

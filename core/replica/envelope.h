@@ -89,7 +89,7 @@ class Letters {
     }
   };
 
-  std::unique_ptr<Own> next_block() {
+  [[gnu::noinline]] std::unique_ptr<Own> next_block() {
     if (spares_ && spares_->count > 0) return std::move(spares_->blocks[--spares_->count]);
     auto block = std::make_unique<Own>();
     block->messages.reserve(kUsual);

@@ -22,6 +22,7 @@ class TrapRecorder final : public Recorder {
   };
 
   TrapRecorder(std::vector<Trap>& traps, std::vector<Caught>& caught) : traps_(traps), caught_(caught) {}
+  bool wants_events() const override { return false; }
   void sent(const FlightInfo& info, const Envelope& message) override {
     for (size_t i = 0; i < traps_.size(); ++i) {
       if (traps_[i].message_kind != message.kind) continue;

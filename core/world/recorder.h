@@ -41,6 +41,8 @@ struct FlightInfo {
 class Recorder {
  public:
   virtual ~Recorder() = default;
+  /// False: event_begins is not called, and the world is spared making an EventInfo.
+  virtual bool wants_events() const { return true; }
   virtual void event_begins(const EventInfo&) {}
   virtual void sent(const FlightInfo&, const Envelope&) {}
   virtual void delivered(const FlightInfo&) {}

@@ -214,7 +214,7 @@ void World::pump(uint32_t position, Recorder* recorder) {
   host.server->take(output_);
   const std::pair before(host.facts.runs, host.facts.joins);
   new (&host.facts) Facts(host.server->facts());  // in place: copying what was just written field by field stalls the processor
-  if (recorder != nullptr) recorder->noted(output_.notes);
+  if (recorder != nullptr && !output_.notes.empty()) recorder->noted(output_.notes);
   for (Envelope& message : output_.messages) send(std::move(message), recorder);
   if (config_.disk.max_us > 0) start_writes(host, position, output_.write);
   const bool moved = before != std::pair(host.facts.runs, host.facts.joins);
@@ -222,7 +222,7 @@ void World::pump(uint32_t position, Recorder* recorder) {
   schedule_timer(host, position);
   for (const News<Command>& news : output_.news)
     if (news.fate == Fate::placed) note_placed(host, news);
-  apply_decided(host);
+  if (host.applied < host.facts.decided) apply_decided(host);
   for (const News<Command>& news : output_.news)
     if (news.fate == Fate::readable || (news.fate == Fate::decided && !traits().has_log)) answer_beside_log(host, news);
   for (const News<Command>& news : output_.news)

@@ -188,7 +188,7 @@ class World {
     touched_ = server;
     told_.clear();
     reads_.clear();
-    if (recorder == nullptr) return;
+    if (recorder == nullptr || !recorder->wants_events()) return;
     EventInfo info{event_, now_us_, kind, server, 0, 0, {}, {}};
     fill(info);
     recorder->event_begins(info);
