@@ -1,30 +1,29 @@
 #include "protocols.h"
 
-#include "multipaxos/multipaxos_replica.h"
-#include "omnipaxos/omnipaxos_replica.h"
-#include "paxos/paxos_replica.h"
-#include "quorum_register/register_replica.h"
-#include "raft/raft_replica.h"
-#include "vr/vr_replica.h"
+#include "multipaxos/factory.h"
+#include "omnipaxos/factory.h"
+#include "paxos/factory.h"
+#include "quorum_register/factory.h"
+#include "raft/factory.h"
+#include "vr/factory.h"
 
 namespace paxoscope {
 
 std::span<const Protocol<Command>* const> protocols() {
-  static const OmniPaxosProtocol kOmniPaxos;
-  static const RaftProtocol kRaft("raft", "Raft", false, false);
-  static const RaftProtocol kRaftPreVote("raft-prevote", "Raft + PreVote", true, false);
-  static const RaftProtocol kRaftCheckQuorum("raft-checkquorum", "Raft + CheckQuorum", false, true);
-  static const RaftProtocol kRaftBoth("raft-both", "Raft + both", true, true);
-  static const PaxosProtocol kPaxos;
-  static const MultiPaxosProtocol kMultiPaxos("multipaxos", "Multi-Paxos", true);
-  static const MultiPaxosProtocol kMultiPaxosQuiet("multipaxos-quiet", "Multi-Paxos, quiet candidates", false);
-  static const VrProtocol kVr("vr", "Viewstamped Replication", true);
-  static const VrProtocol kVrDiskless("vr-diskless", "VR without disks", false);
-  static const RegisterProtocol kRegister("register", "Register", false);
-  static const RegisterProtocol kRegisterLocal("register-local", "Register + local reads", true);
-  static const Protocol<Command>* const kAll[] = {&kOmniPaxos, &kRaft,       &kRaftPreVote,     &kRaftCheckQuorum, &kRaftBoth,
-                                                  &kPaxos,     &kMultiPaxos, &kMultiPaxosQuiet, &kVr,              &kVrDiskless,
-                                                  &kRegister,  &kRegisterLocal};
+  static const Protocol<Command>* const kAll[] = {
+      new_omnipaxos<Command>(),
+      new_raft<Command>("raft", "Raft", false, false),
+      new_raft<Command>("raft-prevote", "Raft + PreVote", true, false),
+      new_raft<Command>("raft-checkquorum", "Raft + CheckQuorum", false, true),
+      new_raft<Command>("raft-both", "Raft + both", true, true),
+      new_paxos(),
+      new_multipaxos<Command>("multipaxos", "Multi-Paxos", true),
+      new_multipaxos<Command>("multipaxos-quiet", "Multi-Paxos, quiet candidates", false),
+      new_vr("vr", "Viewstamped Replication", true),
+      new_vr("vr-diskless", "VR without disks", false),
+      new_register("register", "Register", false),
+      new_register("register-local", "Register + local reads", true),
+  };
   return kAll;
 }
 

@@ -1,22 +1,23 @@
 #ifndef __EMSCRIPTEN__  // the page has no servers
 
-#include "multipaxos/multipaxos_replica.h"
-#include "omnipaxos/omnipaxos_replica.h"
+#include "multipaxos/factory.h"
+#include "omnipaxos/factory.h"
 #include "protocols.h"
 #include "quorum_register/payload_register.h"
-#include "raft/raft_replica.h"
+#include "raft/factory.h"
 
 namespace paxoscope {
 
 std::span<const Protocol<Payload>* const> server_protocols() {
-  static const BasicRaftProtocol<Payload> kRaft("raft", "Raft", false, false);
-  static const BasicRaftProtocol<Payload> kRaftPreVote("raft-prevote", "Raft + PreVote", true, false);
-  static const BasicRaftProtocol<Payload> kRaftCheckQuorum("raft-checkquorum", "Raft + CheckQuorum", false, true);
-  static const BasicRaftProtocol<Payload> kRaftBoth("raft-both", "Raft + both", true, true);
-  static const BasicOmniPaxosProtocol<Payload> kOmniPaxos;
-  static const BasicMultiPaxosProtocol<Payload> kMultiPaxos("multipaxos", "Multi-Paxos", true);
-  static const PayloadRegisterProtocol kRegister;
-  static const Protocol<Payload>* const kAll[] = {&kRaftBoth, &kRaft, &kRaftPreVote, &kRaftCheckQuorum, &kOmniPaxos, &kMultiPaxos, &kRegister};
+  static const Protocol<Payload>* const kAll[] = {
+      new_raft<Payload>("raft-both", "Raft + both", true, true),
+      new_raft<Payload>("raft", "Raft", false, false),
+      new_raft<Payload>("raft-prevote", "Raft + PreVote", true, false),
+      new_raft<Payload>("raft-checkquorum", "Raft + CheckQuorum", false, true),
+      new_omnipaxos<Payload>(),
+      new_multipaxos<Payload>("multipaxos", "Multi-Paxos", true),
+      new PayloadRegisterProtocol,
+  };
   return kAll;
 }
 

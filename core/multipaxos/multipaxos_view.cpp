@@ -1,5 +1,6 @@
 // What a person sees of Multi-Paxos: its messages and its servers.
 #include "base/text.h"
+#include "multipaxos/factory.h"
 #include "multipaxos/multipaxos_replica.h"
 #include "view/observation.h"
 #include "view/shown_fields.h"
@@ -174,13 +175,20 @@ void BasicMultiPaxosReplica<T>::describe(const LogWindow& window, ServerView& vi
     view.timers.push_back({"heartbeat", TimerKind::heartbeat, us(server_.ticks_to_heartbeat()), us(server_.heartbeat_ticks())});
 }
 
+template <class T>
+const Protocol<T>* new_multipaxos(const char* id, const char* name, bool candidates_beat) {
+  return new BasicMultiPaxosProtocol<T>(id, name, candidates_beat);
+}
+
 template class BasicMultiPaxosDurable<Command>;
 template class BasicMultiPaxosReplica<Command>;
 template class BasicMultiPaxosProtocol<Command>;
+template const Protocol<Command>* new_multipaxos(const char*, const char*, bool);
 #ifndef __EMSCRIPTEN__
 template class BasicMultiPaxosDurable<Payload>;
 template class BasicMultiPaxosReplica<Payload>;
 template class BasicMultiPaxosProtocol<Payload>;
+template const Protocol<Payload>* new_multipaxos(const char*, const char*, bool);
 #endif
 
 }  // namespace paxoscope

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "omnipaxos/factory.h"
 #include "omnipaxos/omnipaxos_replica.h"
 #include "view/describe_text.h"
 #include "view/observation.h"
@@ -198,13 +199,20 @@ void BasicOmniPaxosReplica<T>::describe_timers(ServerView& view) const {
                  {"resend", TimerKind::resend, us(config.resend_ticks - running.resend_elapsed_ticks()), us(config.resend_ticks)}};
 }
 
+template <class T>
+const Protocol<T>* new_omnipaxos() {
+  return new BasicOmniPaxosProtocol<T>();
+}
+
 template class BasicOmniPaxosDurable<Command>;
 template class BasicOmniPaxosReplica<Command>;
 template class BasicOmniPaxosProtocol<Command>;
+template const Protocol<Command>* new_omnipaxos();
 #ifndef __EMSCRIPTEN__
 template class BasicOmniPaxosDurable<Payload>;
 template class BasicOmniPaxosReplica<Payload>;
 template class BasicOmniPaxosProtocol<Payload>;
+template const Protocol<Payload>* new_omnipaxos();
 #endif
 
 }  // namespace paxoscope

@@ -1,5 +1,6 @@
 // What a person sees of Paxos: its messages and its servers.
 #include "base/text.h"
+#include "paxos/factory.h"
 #include "paxos/paxos_replica.h"
 #include "view/describe_text.h"
 #include "view/observation.h"
@@ -136,6 +137,10 @@ void PaxosReplica::describe(const LogWindow& window, ServerView& view) const {
   if (window.first > 1) view.cells.clear();
   if (const uint32_t ticks = server_.ticks_to_next_timer(); ticks != UINT32_MAX)
     view.timers.push_back({"resend", TimerKind::resend, ticks * tick_us_, config.resend_ticks * tick_us_});
+}
+
+const Protocol<Command>* new_paxos() {
+  return new PaxosProtocol();
 }
 
 }  // namespace paxoscope

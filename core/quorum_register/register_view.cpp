@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "quorum_register/factory.h"
 #include "quorum_register/register_replica.h"
 #include "view/client_history.h"
 #include "view/describe_text.h"
@@ -122,6 +123,10 @@ void RegisterDurable::describe(const LogWindow&, ServerView& view) const {
   view.activity = view.state_lost ? "Down, its disk is lost" : "Down; its disk keeps what was durable";
   view.show("Role", text_value("Down"));
   describe_values(storage().values(), view);
+}
+
+const Protocol<Command>* new_register(const char* id, const char* name, bool local_reads) {
+  return new RegisterProtocol(id, name, local_reads);
 }
 
 }  // namespace paxoscope

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "raft/factory.h"
 #include "raft/raft_replica.h"
 #include "view/describe_text.h"
 #include "view/observation.h"
@@ -189,13 +190,20 @@ void BasicRaftReplica<T>::describe_timers(ServerView& view) const {
   view.timers.push_back({"election", TimerKind::election, us(left), us(timeout)});
 }
 
+template <class T>
+const Protocol<T>* new_raft(const char* id, const char* name, bool pre_vote, bool check_quorum) {
+  return new BasicRaftProtocol<T>(id, name, pre_vote, check_quorum);
+}
+
 template class BasicRaftDurable<Command>;
 template class BasicRaftReplica<Command>;
 template class BasicRaftProtocol<Command>;
+template const Protocol<Command>* new_raft(const char*, const char*, bool, bool);
 #ifndef __EMSCRIPTEN__
 template class BasicRaftDurable<Payload>;
 template class BasicRaftReplica<Payload>;
 template class BasicRaftProtocol<Payload>;
+template const Protocol<Payload>* new_raft(const char*, const char*, bool, bool);
 #endif
 
 }  // namespace paxoscope

@@ -2,6 +2,7 @@
 #include "base/text.h"
 #include "view/observation.h"
 #include "view/shown_fields.h"
+#include "vr/factory.h"
 #include "vr/vr_replica.h"
 
 namespace paxoscope {
@@ -168,6 +169,10 @@ void VrReplica::describe(const LogWindow& window, ServerView& view) const {
     view.timers.push_back({"election", TimerKind::election, us(server_.ticks_to_silence()), us(config.silence_ticks)});
   if (server_.ticks_to_heartbeat() != UINT32_MAX)
     view.timers.push_back({"heartbeat", TimerKind::heartbeat, us(server_.ticks_to_heartbeat()), us(server_.heartbeat_ticks())});
+}
+
+const Protocol<Command>* new_vr(const char* id, const char* name, bool disks) {
+  return new VrProtocol(id, name, disks);
 }
 
 }  // namespace paxoscope
