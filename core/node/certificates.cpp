@@ -45,7 +45,7 @@ struct Holder {
   Certificate certificate;
 };
 
-tl::unexpected<Error> failed(const std::string& what) { return fail(what + ": OpenSSL refused"); }
+tl::unexpected<Error> openssl_failed(const std::string& what) { return fail(what + ": OpenSSL refused"); }
 
 bool extend(X509* certificate, X509* issuer, int kind, const std::string& value) {
   X509V3_CTX context;
@@ -75,7 +75,7 @@ Result<Holder> make(const std::string& name, const std::string& alternatives, co
   X509* certificate = made.certificate.get();
   uint64_t serial = 0;
   if (!made.key || certificate == nullptr || RAND_bytes(reinterpret_cast<unsigned char*>(&serial), sizeof serial) != 1)
-    return failed("no key was made");
+    return openssl_failed("no key was made");
   X509* issuer = authority != nullptr ? authority->certificate.get() : certificate;
   const auto* text = reinterpret_cast<const unsigned char*>(name.c_str());
   const bool good =
@@ -87,7 +87,7 @@ Result<Holder> make(const std::string& name, const std::string& alternatives, co
       extend(certificate, issuer, NID_basic_constraints, authority != nullptr ? "critical,CA:FALSE" : "critical,CA:TRUE") &&
       (authority == nullptr || extend(certificate, issuer, NID_subject_alt_name, alternatives)) &&
       X509_sign(certificate, authority != nullptr ? authority->key.get() : made.key.get(), nullptr) != 0;
-  if (!good) return failed("no certificate was made for " + name);
+  if (!good) return openssl_failed("no certificate was made for " + name);
   return made;
 }
 
@@ -104,12 +104,12 @@ Result<void> write_file(const std::string& path, const Bytes& bytes, int mode) {
 }
 Result<void> write_certificate(const std::string& path, const Certificate& certificate) {
   const Bytes bytes(BIO_new(BIO_s_mem()));
-  if (PEM_write_bio_X509(bytes.get(), certificate.get()) != 1) return failed(path);
+  if (PEM_write_bio_X509(bytes.get(), certificate.get()) != 1) return openssl_failed(path);
   return write_file(path, bytes, 0644);
 }
 Result<void> write_key(const std::string& path, const Key& key) {
   const Bytes bytes(BIO_new(BIO_s_mem()));
-  if (PEM_write_bio_PrivateKey(bytes.get(), key.get(), nullptr, nullptr, 0, nullptr, nullptr) != 1) return failed(path);
+  if (PEM_write_bio_PrivateKey(bytes.get(), key.get(), nullptr, nullptr, 0, nullptr, nullptr) != 1) return openssl_failed(path);
   return write_file(path, bytes, 0600);
 }
 

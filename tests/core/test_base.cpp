@@ -12,6 +12,8 @@
 #include "base/rng.h"
 #include "base/text.h"
 
+namespace test_base {
+
 using namespace paxoscope;
 
 TEST_SUITE("base") {
@@ -97,3 +99,5 @@ TEST_SUITE("base") {
     CHECK(quote("x" + umlauts).size() == 1 + 1 + 38 + 3 + 1);
   }
 }
+
+}  // namespace test_base

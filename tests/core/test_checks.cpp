@@ -3,6 +3,8 @@
 #include "chaos.h"
 #include "odd_servers.h"
 
+namespace test_checks {
+
 using namespace paxoscope;
 using namespace paxoscope::bench;
 using omnipaxos::Switch;
@@ -121,3 +123,5 @@ TEST_SUITE("checks") {
     CHECK(decided > 5'000);
   }
 }
+
+}  // namespace test_checks

@@ -9,6 +9,8 @@
 #include "swarm/swarm.h"
 #include "tests/effort.h"
 
+namespace test_chosen {
+
 using namespace paxoscope;
 
 namespace {
@@ -202,3 +204,5 @@ TEST_SUITE("chosen") {
     MESSAGE(ended, " operations");
   }
 }
+
+}  // namespace test_chosen

@@ -5,6 +5,8 @@
 #include "odd_servers.h"
 #include "world/describe.h"
 
+namespace test_clients {
+
 using namespace paxoscope;
 using namespace paxoscope::bench;
 using omnipaxos::Switch;
@@ -375,3 +377,5 @@ TEST_SUITE("checks on clients") {
                     told(Kind::ok, 1, 2, "get x", "")}));
   }
 }
+
+}  // namespace test_clients

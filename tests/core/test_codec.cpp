@@ -13,6 +13,8 @@
 #include "tests/effort.h"
 #include "world/world.h"
 
+namespace test_codec {
+
 using namespace paxoscope;
 
 namespace {
@@ -137,7 +139,7 @@ TEST_SUITE("codec") {
       change.mark.membership = members;
       for (const RaftMessage& message : {RaftMessage{id, 1, 1, raft::Heartbeat()}, RaftMessage{1, id, 1, raft::Heartbeat()},
                                          RaftMessage{1, 2, 1, raft::Forward<Command>{{}, origin, 0}}, RaftMessage{1, 2, 1, entries},
-                                         RaftMessage{1, 2, 1, change}, RaftMessage{1, 2, 1, raft::InstallSnapshot<Command>{1, 1, members, {}}}})
+                                         RaftMessage{1, 2, 1, change}, RaftMessage{1, 2, 1, raft::InstallSnapshot<Command>{1, 1, members, 0, 0, 1, {}}}})
         CHECK(can_read("raft", message) == can_be);
 
       using Message = omnipaxos::Message<Command>;
@@ -162,3 +164,5 @@ TEST_SUITE("codec") {
     }
   }
 }
+
+}  // namespace test_codec

@@ -7,6 +7,8 @@
 
 #include "tests/core/omnipaxos/graph_host.h"
 
+namespace test_config {
+
 using namespace paxoscope;
 using namespace paxoscope::omnipaxos;
 
@@ -247,3 +249,5 @@ TEST_SUITE("calm take-over") {
     CHECK(cluster.at(1).is_leader());
   }
 }
+
+}  // namespace test_config

@@ -5,6 +5,8 @@
 #include "chaos.h"
 #include "world/describe.h"
 
+namespace test_disk {
+
 using namespace paxoscope;
 using namespace paxoscope::bench;
 
@@ -338,3 +340,5 @@ TEST_SUITE("disk") {
     CHECK(broken(switched_off({omnipaxos::Switch::P7_clip})));
   }
 }
+
+}  // namespace test_disk

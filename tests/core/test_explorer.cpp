@@ -10,7 +10,7 @@
 #include "protocols.h"
 #include "tests/effort.h"
 
-namespace paxoscope {
+namespace paxoscope::test_explorer {
 
 namespace {
 
@@ -245,4 +245,4 @@ TEST_SUITE("explorer") {
   }
 }
 
-}  // namespace paxoscope
+}  // namespace paxoscope::test_explorer

@@ -5,6 +5,8 @@
 #include "histories.h"
 #include "history/history_monitor.h"
 
+namespace test_history_monitor {
+
 using namespace paxoscope;
 using namespace paxoscope::test;
 
@@ -185,3 +187,5 @@ TEST_SUITE("history monitor") {
     }
   }
 }
+
+}  // namespace test_history_monitor

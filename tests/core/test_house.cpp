@@ -10,6 +10,8 @@
 
 #include "tests/places.h"
 
+namespace test_house {
+
 namespace {
 
 namespace fs = std::filesystem;
@@ -87,3 +89,5 @@ TEST_CASE("the map for newcomers leads to what it names") {
   }
   CHECK(rows >= 9);
 }
+
+}  // namespace test_house

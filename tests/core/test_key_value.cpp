@@ -9,6 +9,8 @@
 #include "base/shared_map.h"
 #include "replica/key_value.h"
 
+namespace test_key_value {
+
 using namespace paxoscope;
 
 namespace {
@@ -160,3 +162,5 @@ TEST_SUITE("shared map") {
     }));
   }
 }
+
+}  // namespace test_key_value

@@ -7,6 +7,8 @@
 #include "history/register_zones.h"
 #include "tests/effort.h"
 
+namespace test_linearizability {
+
 using namespace paxoscope;
 using namespace paxoscope::test;
 
@@ -354,3 +356,5 @@ TEST_SUITE("linearizability") {
     CHECK(result.keys[1].verdict == Linearizable::no);
   }
 }
+
+}  // namespace test_linearizability

@@ -4,6 +4,8 @@
 #include "multipaxos/multipaxos.h"
 #include "tests/core/told_run.h"
 
+namespace test_multipaxos {
+
 using namespace paxoscope;
 
 TEST_CASE("Multi-Paxos: each safety rule prevents a run in which servers disagree") {
@@ -118,3 +120,5 @@ TEST_CASE("Multi-Paxos: who is next in line campaigns first, and the last hears 
     CHECK(before < config.election_ticks * 3 / 2);
   }
 }
+
+}  // namespace test_multipaxos

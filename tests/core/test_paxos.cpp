@@ -13,6 +13,8 @@
 
 #include "paxos/paxos.h"
 
+namespace test_paxos {
+
 namespace {
 
 using namespace paxoscope;
@@ -279,3 +281,5 @@ TEST_CASE("Paxos, roles apart: a learner asks until it knows, and nobody else do
     CHECK(heard_by(server) == (id == 6 ? 0b11111 : 0));
   }
 }
+
+}  // namespace test_paxos

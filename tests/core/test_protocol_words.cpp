@@ -3,7 +3,7 @@
 
 #include "replica/protocol_words.h"
 
-namespace paxoscope {
+namespace paxoscope::test_protocol_words {
 
 TEST_CASE("a protocol's words stand in the place of the written ones, whole and once") {
   ProtocolWords raft;
@@ -15,4 +15,4 @@ TEST_CASE("a protocol's words stand in the place of the written ones, whole and 
   CHECK(ProtocolWords().say(own) == own);
 }
 
-}  // namespace paxoscope
+}  // namespace paxoscope::test_protocol_words

@@ -9,6 +9,8 @@
 #include "swarm/swarm.h"
 #include "world/world.h"
 
+namespace test_refused_actions {
+
 using namespace paxoscope;
 
 namespace {
@@ -100,3 +102,5 @@ TEST_SUITE("refused actions") {
   TEST_CASE("they change neither the state nor what comes after it: Raft with leases") { play_many("raft-checkquorum"); }
   TEST_CASE("they change neither the state nor what comes after it: a register") { play_many("register"); }
 }
+
+}  // namespace test_refused_actions

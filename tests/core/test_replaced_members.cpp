@@ -7,6 +7,8 @@
 
 #include "protocols.h"
 
+namespace test_replaced_members {
+
 using namespace paxoscope;
 
 namespace {
@@ -96,7 +98,7 @@ TEST_SUITE("replaced members") {
   TEST_CASE("ids go up to 64, though at most 16 servers run at a time") {
     for (const char* protocol : {"raft-both", "omnipaxos"}) {
       CAPTURE(std::string(protocol));
-      ServerSet members = set_of({1, 2, 3});
+      ServerSet members = set_of(std::vector<ServerId>{1, 2, 3});
       Cluster cluster(*find_protocol(protocol), members);
       for (ServerId next = 4;; ++next) {
         CAPTURE(next);
@@ -115,9 +117,11 @@ TEST_SUITE("replaced members") {
         });
         cluster.stop(oldest);
       }
-      CHECK(members == set_of({62, 63, 64}));
+      CHECK(members == set_of(std::vector<ServerId>{62, 63, 64}));
 
       CHECK_FALSE(cluster.reconfigure(server_bit(kMaxServers + 2) - 1));
     }
   }
 }
+
+}  // namespace test_replaced_members

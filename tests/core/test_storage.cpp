@@ -9,6 +9,8 @@
 #include "omnipaxos/attempts.h"
 #include "storage/storage.h"
 
+namespace test_storage {
+
 using namespace paxoscope;
 using namespace paxoscope::omnipaxos;
 
@@ -255,3 +257,5 @@ TEST_SUITE("storage") {
     CHECK(later.values().decided == 3);
   }
 }
+
+}  // namespace test_storage

@@ -6,6 +6,8 @@
 #include "base/text.h"
 #include "base/toml_document.h"
 
+namespace test_toml {
+
 using namespace paxoscope;
 
 namespace {
@@ -306,3 +308,5 @@ TEST_SUITE("toml") {
     CHECK(document.parse("a = 12", 5)->text == "the file has 6 bytes; at most 5 are read");
   }
 }
+
+}  // namespace test_toml

@@ -25,6 +25,8 @@
 #include "base/toml_document.h"
 #include "tests/places.h"
 
+namespace test_toml_twin {
+
 using namespace paxoscope;
 
 namespace {
@@ -182,4 +184,6 @@ TEST_SUITE("toml against toml++") {
     CHECK(sound > 100);
   }
 }
+
+}  // namespace test_toml_twin
 #endif

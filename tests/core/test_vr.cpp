@@ -3,6 +3,8 @@
 
 #include "tests/core/told_run.h"
 
+namespace test_vr {
+
 using namespace paxoscope;
 
 namespace {
@@ -109,3 +111,5 @@ TEST_CASE("Viewstamped Replication: all that restart go on with disks, and are s
   CHECK(play_told("vr", script).left_out == "");
   CHECK(play_told("vr-diskless", script).left_out == "StartViewChange B>C: no StartViewChange is on its way from B to C");
 }
+
+}  // namespace test_vr

@@ -3,6 +3,8 @@
 
 #include "chaos.h"
 
+namespace test_world {
+
 using namespace paxoscope;
 using namespace paxoscope::bench;
 
@@ -259,3 +261,5 @@ TEST_SUITE("world") {
     }));
   }
 }
+
+}  // namespace test_world

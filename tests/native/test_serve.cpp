@@ -10,7 +10,7 @@ namespace {
 /// A request waits so long for a leader, so that no test has to.
 const std::vector<std::string> kPatient{"--timeout-ms", "50000"};
 
-std::string ask(const Cluster& servers, size_t id, const std::vector<std::string_view>& words) {
+std::string ask_server(const Cluster& servers, size_t id, const std::vector<std::string_view>& words) {
   return paxoscope::test::ask(servers.port(id), words);
 }
 
@@ -19,18 +19,18 @@ std::string ask(const Cluster& servers, size_t id, const std::vector<std::string
 TEST_SUITE("serve") {
   TEST_CASE("what is written stays when the leader is killed, and when all are") {
     Cluster servers(3, kPatient);
-    CHECK(ask(servers, 1, {"SET", "x", "1"}) == "+OK");
-    CHECK(ask(servers, 2, {"INCR", "x"}) == ":2");
+    CHECK(ask_server(servers, 1, {"SET", "x", "1"}) == "+OK");
+    CHECK(ask_server(servers, 2, {"INCR", "x"}) == ":2");
     const size_t leader = servers.leader(1), other = leader % 3 + 1;
     REQUIRE(leader != 0);
     servers.kill(leader);
-    CHECK(ask(servers, other, {"GET", "x"}) == "2");
-    CHECK(ask(servers, other, {"SET", "y", "after"}) == "+OK");
+    CHECK(ask_server(servers, other, {"GET", "x"}) == "2");
+    CHECK(ask_server(servers, other, {"SET", "y", "after"}) == "+OK");
     servers.start(leader);
-    CHECK(ask(servers, leader, {"MGET", "x", "y", "z"}) == "2 after (none)");
+    CHECK(ask_server(servers, leader, {"MGET", "x", "y", "z"}) == "2 after (none)");
     for (size_t id = 1; id <= 3; ++id) servers.kill(id);
     for (size_t id = 1; id <= 3; ++id) servers.start(id);
-    CHECK(ask(servers, 3, {"MGET", "x", "y"}) == "2 after");
+    CHECK(ask_server(servers, 3, {"MGET", "x", "y"}) == "2 after");
   }
 
   TEST_CASE("a client that does not wait for answers gets them in order, and reads what it wrote") {
@@ -51,11 +51,11 @@ TEST_SUITE("serve") {
 
   TEST_CASE("without a quorum a request ends with an error, and with one it is done again") {
     Cluster servers(3, {"--timeout-ms", "300"});
-    while (ask(servers, 1, {"SET", "x", "1"}) != "+OK") {
+    while (ask_server(servers, 1, {"SET", "x", "1"}) != "+OK") {
     }
     servers.kill(2);
     servers.kill(3);
-    const std::string write = ask(servers, 1, {"SET", "x", "2"}), read = ask(servers, 1, {"GET", "x"});
+    const std::string write = ask_server(servers, 1, {"SET", "x", "2"}), read = ask_server(servers, 1, {"GET", "x"});
     CAPTURE(write);
     CHECK((write.rfind("-UNKNOWN", 0) == 0 || write.rfind("-TRYAGAIN", 0) == 0));
     CHECK(read.rfind("-TRYAGAIN", 0) == 0);
@@ -63,7 +63,7 @@ TEST_SUITE("serve") {
     CHECK(here.ask({"READONLY"}) == "+OK");
     CHECK(here.ask({"GET", "x"}) == "1");
     servers.start(2);
-    while (ask(servers, 1, {"SET", "x", "3"}) != "+OK") {  // at first nobody leads
+    while (ask_server(servers, 1, {"SET", "x", "3"}) != "+OK") {  // at first nobody leads
     }
   }
 
@@ -71,13 +71,13 @@ TEST_SUITE("serve") {
     Cluster servers(3, {"--timeout-ms", "50000", "--reads", "lease"});
     for (int i = 1; i <= 3; ++i) {
       const std::string value = std::to_string(i);
-      CHECK(ask(servers, 1, {"SET", "x", "old"}) == "+OK");
+      CHECK(ask_server(servers, 1, {"SET", "x", "old"}) == "+OK");
       const size_t leader = servers.leader(1), other = leader % 3 + 1;
       REQUIRE(leader != 0);
       RedisClient client(servers.port(leader));
       CHECK(client.ask({"GET", "x"}) == "old");
       servers[leader].signal(SIGSTOP);
-      while (ask(servers, other, {"SET", "x", value}) != "+OK") {  // at first it may be passed on to the old leader, and lost
+      while (ask_server(servers, other, {"SET", "x", value}) != "+OK") {  // at first it may be passed on to the old leader, and lost
       }
       client.send(paxoscope::resp::command(std::vector<std::string_view>{"GET", "x"}));
       servers[leader].signal(SIGCONT);
@@ -158,7 +158,7 @@ TEST_SUITE("serve") {
 
   TEST_CASE("a signal ends a server, and who talks something else is told so") {
     Cluster servers(1, kPatient);
-    CHECK(ask(servers, 1, {"SET", "x", "1"}) == "+OK");
+    CHECK(ask_server(servers, 1, {"SET", "x", "1"}) == "+OK");
     RedisClient browser(servers.port(1));
     browser.send("GET / HTTP/1.1\r\n\r\n");
     CHECK(browser.reply() == "-ERR a command begins with * and the number of its words");

@@ -16,7 +16,7 @@
 
 using namespace paxoscope;
 using File = native::StorageFile<char>;
-using Server = omnipaxos::OmniPaxos<char>;
+using FileServer = omnipaxos::OmniPaxos<char>;
 
 namespace {
 
@@ -52,10 +52,10 @@ class FullDisk {
 };
 
 /// A file that is gone afterwards.
-struct Scratch {
+struct ScratchFile {
   std::string path = (std::filesystem::temp_directory_path() / ("paxoscope-storage-" + std::to_string(::getpid()))).string();
-  Scratch() { std::filesystem::remove(path); }
-  ~Scratch() { std::filesystem::remove(path); }
+  ScratchFile() { std::filesystem::remove(path); }
+  ~ScratchFile() { std::filesystem::remove(path); }
 };
 
 /// The only server of its cluster, and its file.
@@ -65,7 +65,7 @@ struct Alone {
     config.pid = 1;
     File::StorageType storage{file.storage().log, file.storage().attempts, MemoryState(false), {}};
     storage.state.edit() = file.storage().state.values();
-    server.emplace(*Server::with(config, std::move(storage), {.elect = false}));
+    server.emplace(*FileServer::with(config, std::move(storage), {.elect = false}));
     save();
   }
   void save() {
@@ -90,7 +90,7 @@ struct Alone {
   }
 
   File file;
-  std::optional<Server> server;
+  std::optional<FileServer> server;
 };
 
 std::string bytes_of(const std::string& path) {
@@ -104,7 +104,7 @@ void write_bytes(const std::string& path, const std::string& bytes) {
 }  // namespace
 
 TEST_CASE("a server goes on from its file: log, attempts, promise, decided index and incarnation") {
-  Scratch scratch;
+  ScratchFile scratch;
   {
     Alone first(scratch.path);
     first.decide(1, "abc");
@@ -120,7 +120,7 @@ TEST_CASE("a server goes on from its file: log, attempts, promise, decided index
 }
 
 TEST_CASE("a record that is torn at any byte is left out, and the one before it stands") {
-  Scratch scratch;
+  ScratchFile scratch;
   size_t whole = 0;
   {
     Alone server(scratch.path);
@@ -142,7 +142,7 @@ TEST_CASE("a record that is torn at any byte is left out, and the one before it 
 }
 
 TEST_CASE("a byte that changed ends what is read; a file of something else is refused and left as it is") {
-  Scratch scratch;
+  ScratchFile scratch;
   {
     Alone server(scratch.path);
     server.decide(1, "abc");
@@ -160,7 +160,7 @@ TEST_CASE("a byte that changed ends what is read; a file of something else is re
 }
 
 TEST_CASE("after a failed write every later one is refused, and the file keeps what was written before") {
-  Scratch scratch;
+  ScratchFile scratch;
   {
     Alone server(scratch.path);
     server.decide(1, "ab");
@@ -178,7 +178,7 @@ TEST_CASE("after a failed write every later one is refused, and the file keeps w
 }
 
 TEST_CASE("the name of a new file is on the disk before anything is promised") {
-  Scratch scratch;
+  ScratchFile scratch;
   const uint32_t before = folders_synced;
   const auto file = File::open(scratch.path);
   REQUIRE(file.has_value());

@@ -12,7 +12,7 @@ using namespace paxoscope;
 
 namespace {
 
-std::string error_of(const std::string& text) {
+std::string parse_error_of(const std::string& text) {
   const auto action = parse_action(text);
   return action ? "" : action.error().text;
 }
@@ -157,43 +157,43 @@ TEST_SUITE("actions") {
   }
 
   TEST_CASE("what cannot be read is named") {
-    CHECK(error_of("") == "the action is empty");
-    CHECK(error_of("cute A-B") == "unknown action 'cute'");
-    CHECK(error_of("cut") == "'cut' needs more, like: cut A-B");
-    CHECK(error_of("cut A-A") == "a link needs two different servers, not 'A-A'");
-    CHECK(error_of("cut A-Q") == "'Q' is not a server (A to P)");
-    CHECK(error_of("cut AB") == "'AB' is not a link like A-B (both ways) or A>B (one way)");
-    CHECK(error_of("cut A-B C") == "nothing may follow after 'cut A-B': 'C'");
-    CHECK(error_of("partition A,B") == "a partition needs at least two groups, like A,B|C,D,E");
-    CHECK(error_of("partition A,B|B,C") == "a server is in two groups of the partition");
-    CHECK(error_of("partition A,A|B") == "server 'A' is named twice");
-    CHECK(error_of("deliver x") == "a message is named by its number, or like: Accept A>C");
-    CHECK(error_of("deliver 99999999999999999999") == "'99999999999999999999' is not a message's number");
-    CHECK(error_of("loss A-B 101%") == "'101%' is not a share like 30% (0% to 100%, steps of 0.1%)");
-    CHECK(error_of("latency A-B 61min") == "'61min' is longer than one hour");
-    CHECK(error_of("delay 4 in 20ms") == "delay reads like: delay 42 by 20ms");
-    CHECK(error_of("delay Accept A>C 20ms") == "delay reads like: delay 42 by 20ms");
-    CHECK(error_of("lose Accept") == "a message is named by its number, or like: Accept A>C");
-    CHECK(error_of("lose A>C") == "a message is named by its number, or like: Accept A>C");
-    CHECK(error_of("delay Acc3pt 20ms") == "'Acc3pt' is not a message's name, like Accept");
-    CHECK(error_of("propose A " + std::string(24, 'x')) == "the command is longer than 23 bytes");
-    CHECK(error_of("fire A Election!") == "'Election!' is not a timer's name, like election");
-    CHECK(error_of("reconfigure A,B lead C") == "the named leader must be one of the members");
-    CHECK(error_of("disk A broken") == "'broken' is not a state of a disk: full, lies or ok");
-    CHECK(error_of("cut A-B,B-A") == "link 'B-A' is named twice");
-    CHECK(error_of("cut A-B,B>A") == "link 'B>A' is named twice");
-    CHECK(error_of("cut all") == "'all' is not a link like A-B (both ways) or A>B (one way)");
-    CHECK(error_of("client keep A") == "'keep' is nothing that is done with a client: add or remove");
-    CHECK(error_of("client add A often") == "'often' is not the loop of a client: closed (each operation waits for the one before) or open");
-    CHECK(error_of("client add A open 99us") == "a client's operations are at least 100us apart");
-    CHECK(error_of("client add A closed 1s dig") ==
+    CHECK(parse_error_of("") == "the action is empty");
+    CHECK(parse_error_of("cute A-B") == "unknown action 'cute'");
+    CHECK(parse_error_of("cut") == "'cut' needs more, like: cut A-B");
+    CHECK(parse_error_of("cut A-A") == "a link needs two different servers, not 'A-A'");
+    CHECK(parse_error_of("cut A-Q") == "'Q' is not a server (A to P)");
+    CHECK(parse_error_of("cut AB") == "'AB' is not a link like A-B (both ways) or A>B (one way)");
+    CHECK(parse_error_of("cut A-B C") == "nothing may follow after 'cut A-B': 'C'");
+    CHECK(parse_error_of("partition A,B") == "a partition needs at least two groups, like A,B|C,D,E");
+    CHECK(parse_error_of("partition A,B|B,C") == "a server is in two groups of the partition");
+    CHECK(parse_error_of("partition A,A|B") == "server 'A' is named twice");
+    CHECK(parse_error_of("deliver x") == "a message is named by its number, or like: Accept A>C");
+    CHECK(parse_error_of("deliver 99999999999999999999") == "'99999999999999999999' is not a message's number");
+    CHECK(parse_error_of("loss A-B 101%") == "'101%' is not a share like 30% (0% to 100%, steps of 0.1%)");
+    CHECK(parse_error_of("latency A-B 61min") == "'61min' is longer than one hour");
+    CHECK(parse_error_of("delay 4 in 20ms") == "delay reads like: delay 42 by 20ms");
+    CHECK(parse_error_of("delay Accept A>C 20ms") == "delay reads like: delay 42 by 20ms");
+    CHECK(parse_error_of("lose Accept") == "a message is named by its number, or like: Accept A>C");
+    CHECK(parse_error_of("lose A>C") == "a message is named by its number, or like: Accept A>C");
+    CHECK(parse_error_of("delay Acc3pt 20ms") == "'Acc3pt' is not a message's name, like Accept");
+    CHECK(parse_error_of("propose A " + std::string(24, 'x')) == "the command is longer than 23 bytes");
+    CHECK(parse_error_of("fire A Election!") == "'Election!' is not a timer's name, like election");
+    CHECK(parse_error_of("reconfigure A,B lead C") == "the named leader must be one of the members");
+    CHECK(parse_error_of("disk A broken") == "'broken' is not a state of a disk: full, lies or ok");
+    CHECK(parse_error_of("cut A-B,B-A") == "link 'B-A' is named twice");
+    CHECK(parse_error_of("cut A-B,B>A") == "link 'B>A' is named twice");
+    CHECK(parse_error_of("cut all") == "'all' is not a link like A-B (both ways) or A>B (one way)");
+    CHECK(parse_error_of("client keep A") == "'keep' is nothing that is done with a client: add or remove");
+    CHECK(parse_error_of("client add A often") == "'often' is not the loop of a client: closed (each operation waits for the one before) or open");
+    CHECK(parse_error_of("client add A open 99us") == "a client's operations are at least 100us apart");
+    CHECK(parse_error_of("client add A closed 1s dig") ==
           "'dig' is no kind of operation; a mix reads like: put 5, get 4, del 1, append 1, cas 1");
     for (const char* who : {"2", "k0", "k33", "k02", "k"})
-      CHECK(error_of(std::string("client remove ") + who) == "'" + std::string(who) + "' is not a client (k1 to k32)");
-    CHECK(error_of("client remove k2 k3") == "nothing may follow after 'client add A closed 50ms put 1': 'k3'");
-    CHECK(error_of("snapshot A 0") == "'0' is not a log index");
-    CHECK(error_of("cut " + std::string(600, 'A')) == "the action is longer than 512 bytes");
-    CHECK(error_of("x\x01y") == "unknown action 'x?y'");
+      CHECK(parse_error_of(std::string("client remove ") + who) == "'" + std::string(who) + "' is not a client (k1 to k32)");
+    CHECK(parse_error_of("client remove k2 k3") == "nothing may follow after 'client add A closed 50ms put 1': 'k3'");
+    CHECK(parse_error_of("snapshot A 0") == "'0' is not a log index");
+    CHECK(parse_error_of("cut " + std::string(600, 'A')) == "the action is longer than 512 bytes");
+    CHECK(parse_error_of("x\x01y") == "unknown action 'x?y'");
   }
 
   TEST_CASE("durations are exact or refused") {

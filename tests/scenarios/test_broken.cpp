@@ -57,7 +57,7 @@ std::vector<File> broken_scenarios(SwitchKind kind) {
   return files;
 }
 
-std::unique_ptr<Run> played(const Scenario& scenario, const std::string& protocol, uint64_t seed = 1) {
+std::unique_ptr<Run> played_through(const Scenario& scenario, const std::string& protocol, uint64_t seed = 1) {
   RunOptions options;
   options.protocol = protocol;
   options.seed = seed;
@@ -99,10 +99,10 @@ TEST_SUITE("broken rules") {
       REQUIRE_FALSE(scenario->protocols.empty());
       for (const std::string& protocol : scenario->protocols) {
         INFO(protocol);
-        const auto off = played(*scenario, protocol);
+        const auto off = played_through(*scenario, protocol);
         CHECK(off->violated());
         CHECK(off->expectations()[0].held);
-        CHECK_FALSE(played(all_on, protocol)->violated());
+        CHECK_FALSE(played_through(all_on, protocol)->violated());
       }
     }
   }
@@ -120,12 +120,12 @@ TEST_SUITE("broken rules") {
       for (const std::string& protocol : scenario->protocols)
         for (uint64_t seed = 1; seed <= effort(10, 10, 2); ++seed) {  // it is the script, not the seed, that stalls
           INFO(protocol, " seed ", seed);
-          const auto off = played(*scenario, protocol, seed);
+          const auto off = played_through(*scenario, protocol, seed);
           CHECK_FALSE(off->violated());
           CHECK(missed(*off) != "");
           CHECK(untold(*off) == "");
 
-          const auto on = played(all_on, protocol, seed);
+          const auto on = played_through(all_on, protocol, seed);
           CHECK_FALSE(on->violated());
           CHECK(missed(*on) == "");
           CHECK(untold(*on) == "");

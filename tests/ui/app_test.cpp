@@ -1,3 +1,4 @@
+#include "tests/ui/shown.h"
 #include "ui/app/app.h"
 
 #include <doctest/doctest.h>
@@ -9,10 +10,6 @@
 
 namespace paxoscope::ui {
 namespace {
-
-std::string label_of(const Semantics& semantics, const SemanticItem& item) {
-  return semantics.text().substr(item.label_at, item.label_length);
-}
 
 const SemanticItem* find(const Semantics& semantics, std::string_view label) {
   for (const SemanticItem& item : semantics.items()) {

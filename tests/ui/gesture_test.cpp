@@ -9,11 +9,11 @@ namespace {
 constexpr std::string_view kDash = "\xe2\x80\x93", kArrow = "\xe2\x86\x92", kMore = "\xe2\x80\xa6";
 
 /// Five servers, A at the top, and what is cut between them.
-struct Field {
+struct Playground {
   StageLayout layout;
   std::vector<LinkPair> pairs;
 
-  Field() {
+  Playground() {
     set_scale(1);
     layout = lay_out_stage({{0, 0}, {800, 560}}, {1, 2, 3, 4, 5}, 1);
     for (ServerId a = 1; a <= 5; ++a)
@@ -84,7 +84,7 @@ TEST_CASE("a message let go at its receiver is delivered, before that it is held
 }
 
 TEST_CASE("a line cuts the links that it crosses, and heals them once all are cut") {
-  Field field;
+  Playground field;
   StrokeMeaning one = read_stroke(field.across(1, 2), field.layout, field.pairs, false);
   CHECK(words_of(one) == "Cut A" + std::string(kDash) + "B");
   CHECK(format_action(action_of(one)) == "cut A-B");
@@ -106,7 +106,7 @@ TEST_CASE("a line cuts the links that it crosses, and heals them once all are cu
 }
 
 TEST_CASE("in one direction a line cuts what goes from its left to its right") {
-  Field field;
+  Playground field;
   for (const auto& [a, b] : {std::pair<ServerId, ServerId>{1, 2}, {2, 3}, {3, 4}, {1, 5}}) {
     const StrokeMeaning forth = read_stroke(field.across(a, b), field.layout, {field.pair(a, b)}, true);
     REQUIRE(forth.links.size() == 1);
@@ -123,7 +123,7 @@ TEST_CASE("in one direction a line cuts what goes from its left to its right") {
 }
 
 TEST_CASE("a loop around some servers parts them from the others, and around parted ones rejoins them") {
-  Field field;
+  Playground field;
   const StrokeMeaning two = read_stroke(field.loop({3, 4}), field.layout, field.pairs, false);
   CHECK(two.kind == Stroke::partition);
   CHECK(two.inside == set({3, 4}));

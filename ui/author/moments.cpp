@@ -9,7 +9,7 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kCard = 186, kGap = 14;
+constexpr float kCard = 186, kMomentGap = 14;
 constexpr TimeUs kAfterLast = 5'000;  ///< room behind the last event
 
 struct Kept {
@@ -40,14 +40,14 @@ void draw_diamond(ImVec2 at, ImU32 colour) {
 }  // namespace
 
 CardRow::CardRow(const Rect& where, size_t count, std::optional<size_t> present) : row(where) {
-  const auto fit = static_cast<size_t>(std::max(2.0f, (row.width() + px(kGap)) / px(kCard + kGap)));
+  const auto fit = static_cast<size_t>(std::max(2.0f, (row.width() + px(kMomentGap)) / px(kCard + kMomentGap)));
   first = count + 1 > fit ? count + 1 - fit : 0;
   if (present) first = std::min(first, *present);
   last = std::min(count, first + fit - 1);
 }
 
 Rect CardRow::place(size_t card) const {
-  const float x = row.min.x + static_cast<float>(card - first) * px(kCard + kGap);
+  const float x = row.min.x + static_cast<float>(card - first) * px(kCard + kMomentGap);
   return {{x, row.min.y}, {x + px(kCard), row.max.y}};
 }
 

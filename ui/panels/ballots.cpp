@@ -12,7 +12,7 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kTable = 196, kLegend = 26;
+constexpr float kTable = 196, kBallotsLegend = 26;
 constexpr size_t kMostItems = 200;
 
 /// The strips of one lane from top to bottom; a strip of height 0 is not drawn.
@@ -252,7 +252,7 @@ void draw_legend(Context& context, const Rect& row) {
 void draw_ballots(Context& context, const Rect& area) {
   const bool wide = area.width() >= px(kNarrowPanel);
   const Rect diagram{area.min,
-                     {area.max.x - (wide ? px(kTable) : 0), area.max.y - px(kLegend)}};
+                     {area.max.x - (wide ? px(kTable) : 0), area.max.y - px(kBallotsLegend)}};
   const Lanes lanes(context.frame, diagram, context.timeline_view);
   const Rect ground{{lanes.left, lanes.area.min.y}, {lanes.right, lanes.bottom}};
   canvas().PushClipRect({lanes.left - px(1), diagram.min.y}, {lanes.right + px(1), diagram.max.y}, true);
@@ -270,7 +270,7 @@ void draw_ballots(Context& context, const Rect& area) {
   draw_heads(context, lanes);
   if (wide)
     draw_table(context, {{diagram.max.x + px(8), diagram.min.y}, {area.max.x - px(16), lanes.bottom}}, lanes);
-  draw_legend(context, {{area.min.x + px(16), area.max.y - px(kLegend)}, {area.max.x - px(16), area.max.y}});
+  draw_legend(context, {{area.min.x + px(16), area.max.y - px(kBallotsLegend)}, {area.max.x - px(16), area.max.y}});
   if (hovered(ground)) hand_cursor();
   if (clicked(ground)) ask_time(context, std::max<TimeUs>(lanes.time_at(ImGui::GetIO().MousePos.x), 0));
 }

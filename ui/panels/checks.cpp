@@ -10,9 +10,9 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kHead = 34, kRow = 28, kLine = 18;  ///< kRow: of one line
+constexpr float kChecksHead = 34, kChecksRow = 28, kLine = 18;  ///< kRow: of one line
 
-Scroll& scroll(const Context& context) { return context.memory.of<Scroll>("checks"); }
+Scroll& checks_scroll(const Context& context) { return context.memory.of<Scroll>("checks"); }
 
 void draw_state_mark(ImVec2 c, bool holds) {
   const ImU32 colour = holds ? ink.ok : ink.danger;
@@ -33,7 +33,7 @@ float draw_events(Context* context, const Rect& area, float top, const std::stri
     x += width + px(8);
     if (context == nullptr) continue;
     const std::string key = concat("violation ", check, " ", word);
-    const Rect seen = scroll(*context).clipped(box);
+    const Rect seen = checks_scroll(*context).clipped(box);
     const bool shown = seen.height() > px(8);
     if (shown ? button(*context, key, box, ButtonStyle::outline, word, word, nullptr)
               : context->semantics.add(key, SemanticRole::button, word, "", seen)) {
@@ -69,12 +69,12 @@ float draw_check(Context& context, const Rect& area, float top, const CheckView&
   // A long name takes more lines.
   const float room = area.width() - px(42 + 16 + 8) - text_width(Font::mono, 12, check.detail);
   const std::string name = check.holds ? check.name : concat("**", check.name, "**");
-  const float row = px(kRow - kLine) + paragraph(nullptr, {0, 0}, room, 13, kLine, 0, name);
+  const float row = px(kChecksRow - kLine) + paragraph(nullptr, {0, 0}, room, 13, kLine, 0, name);
   const float below = check.holds ? 0 : draw_violation(context, area, top, row, check);
   draw_state_mark({area.min.x + px(24), middle}, check.holds);
   text(canvas(), {area.max.x - px(16), middle}, Align::right, Font::mono, 12, ink.text2, check.detail);
-  paragraph(&canvas(), {area.min.x + px(42), top + px((kRow - kLine) / 2)}, room, 13, kLine, check.holds ? ink.text : ink.danger, name);
-  const Rect seen = scroll(context).clipped({{area.min.x, top}, {area.max.x, top + row}});
+  paragraph(&canvas(), {area.min.x + px(42), top + px((kChecksRow - kLine) / 2)}, room, 13, kLine, check.holds ? ink.text : ink.danger, name);
+  const Rect seen = checks_scroll(context).clipped({{area.min.x, top}, {area.max.x, top + row}});
   context.semantics.add("check " + check.id, SemanticRole::text, check.name,
                         check.holds ? "holds, " + check.detail : "violated: " + check.text, seen);
   return row + below;
@@ -94,9 +94,9 @@ void draw_checks(Context& context, const Rect& area) {
   text(canvas(), {area.max.x - px(16), middle}, Align::right, Font::regular, 12,
        hold == checks.size() ? ink.text2 : ink.danger, count);
   context.semantics.add("checks", SemanticRole::heading, "Checks", count, area.min,
-                        {area.max.x, area.min.y + px(kHead)});
-  Scroll& rows = scroll(context);
-  rows.begin(context, {{area.min.x, area.min.y + px(kHead)}, area.max});
+                        {area.max.x, area.min.y + px(kChecksHead)});
+  Scroll& rows = checks_scroll(context);
+  rows.begin(context, {{area.min.x, area.min.y + px(kChecksHead)}, area.max});
   float y = rows.top();
   // What is wrong comes first.
   for (const bool holds : {false, true})

@@ -14,9 +14,9 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kHead = 36, kRow = 24, kLetter = 44, kCellPitch = 52, kStop = 124;
+constexpr float kCompareHead = 36, kCompareRow = 24, kLetter = 44, kCellPitch = 52, kStop = 124;
 
-Scroll& scroll(const Context& context) { return context.memory.of<Scroll>("compare"); }
+Scroll& compare_scroll(const Context& context) { return context.memory.of<Scroll>("compare"); }
 
 /// Where the columns stand: names, the marked moment, the present one.
 struct Columns {
@@ -40,27 +40,27 @@ std::string present_words(const Frame& frame) {
 
 void draw_head(Context& context, const Rect& body, const Columns& columns) {
   const Frame& frame = context.frame;
-  const float middle = body.min.y + px(kHead / 2);
+  const float middle = body.min.y + px(kCompareHead / 2);
   const std::string then = moment_words(frame.marked->branch, frame.marked->seen), now = present_words(frame);
   const Rect stop{{columns.end - px(kStop), middle - px(13)}, {columns.end, middle + px(13)}};
   text({columns.then, middle}, Font::semibold, 12, ink.text2, then, columns.now - columns.then - px(12));
   text({columns.now, middle}, Font::semibold, 12, ink.text, now, stop.min.x - columns.now - px(8));
   context.semantics.add("compared moments", SemanticRole::heading, "Compared: " + then, "with " + now, body.min,
-                        {stop.min.x, body.min.y + px(kHead)});
+                        {stop.min.x, body.min.y + px(kCompareHead)});
   if (button(context, "stop comparing", stop, ButtonStyle::outline, "Stop comparing", "Stop comparing", nullptr))
     ask(context, Command::Kind::unmark);
-  hairline(canvas(), {body.min.x, body.min.y + px(kHead)}, {body.max.x, body.min.y + px(kHead)}, ink.line);
+  hairline(canvas(), {body.min.x, body.min.y + px(kCompareHead)}, {body.max.x, body.min.y + px(kCompareHead)}, ink.line);
 }
 
 void draw_row(Context& context, const Columns& columns, float top, const Difference& one, bool first_of_server) {
-  const float middle = top + px(kRow / 2);
+  const float middle = top + px(kCompareRow / 2);
   if (first_of_server && one.server != 0) server_badge(&canvas(), columns.name - px(28), middle, one.server);
   text({columns.name, middle}, Font::regular, 13, ink.text2, one.name, columns.then - columns.name - px(12));
   text({columns.then, middle}, Font::mono, 12, ink.text2, one.then, columns.now - columns.then - px(12));
-  canvas().AddRectFilled({columns.now - px(8), top + px(4)}, {columns.now - px(6), top + px(kRow - 4)}, ink.accent);
+  canvas().AddRectFilled({columns.now - px(8), top + px(4)}, {columns.now - px(6), top + px(kCompareRow - 4)}, ink.accent);
   text({columns.now, middle}, Font::mono, 12, ink.text, one.now, columns.end - columns.now);
   const std::string whose = one.server == 0 ? one.name : concat(one.name, " of ", server_label(one.server));
-  const Rect seen = scroll(context).clipped({{columns.name, top}, {columns.end, top + px(kRow)}});
+  const Rect seen = compare_scroll(context).clipped({{columns.name, top}, {columns.end, top + px(kCompareRow)}});
   context.semantics.add("differs " + whose, SemanticRole::text, whose, concat(one.then, ", now ", one.now), seen);
 }
 
@@ -95,7 +95,7 @@ float draw_log_rows(Context& context, const Columns& columns, float top, const S
     text({columns.name, top + px(30) + pitch * static_cast<float>(side)}, Font::regular, 13,
          side == 0 ? ink.text2 : ink.text, side == 0 ? "Log, marked" : "Log, now");
   if (last < range.last) spoken += concat(", and up to ", range.last);
-  const Rect seen = scroll(context).clipped({{columns.name, top}, {columns.end, top + px(18) + 2 * pitch}});
+  const Rect seen = compare_scroll(context).clipped({{columns.name, top}, {columns.end, top + px(18) + 2 * pitch}});
   const std::string whose = "Log of " + server_label(now.id);
   context.semantics.add("differs " + whose, SemanticRole::text, whose, "differs at " + spoken, seen);
   return px(18) + 2 * pitch + px(4);
@@ -107,7 +107,7 @@ float draw_server(Context& context, const Columns& columns, float top, const std
   for (const Difference& one : all) {
     if (one.server != id) continue;
     draw_row(context, columns, y, one, y == top);
-    y += px(kRow);
+    y += px(kCompareRow);
   }
   const ServerView* then = server_of(frame.marked->seen, id);
   const ServerView* now = server_of(*frame.compared, id);
@@ -129,8 +129,8 @@ void draw_compare(Context& context, const Rect& area) {
   const Columns columns(area);
   draw_head(context, area, columns);
   const std::vector<Difference> all = differences(frame.marked->seen, *frame.compared);
-  Scroll& rows = scroll(context);
-  rows.begin(context, {{area.min.x, area.min.y + px(kHead + 1)}, area.max});
+  Scroll& rows = compare_scroll(context);
+  rows.begin(context, {{area.min.x, area.min.y + px(kCompareHead + 1)}, area.max});
   const float start = rows.top() + px(4);
   float y = start;
   for (const ServerView& server : frame.compared->servers) y += draw_server(context, columns, y, all, server.id);

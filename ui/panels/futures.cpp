@@ -15,11 +15,11 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kHead = 26, kRow = 28, kTallRow = 52;
+constexpr float kFuturesHead = 26, kFuturesRow = 28, kTallRow = 52;
 /// Where columns begin, CSS pixels from the left edge; the age is counted from the right edge.
 constexpr float kCommandAt = 80, kServerAt = 199, kBallotAt = 232, kStateAt = 306, kAgeAt = 160, kAgeBar = 84;
 
-Scroll& scroll(const Context& context) { return context.memory.of<Scroll>("futures"); }
+Scroll& futures_scroll(const Context& context) { return context.memory.of<Scroll>("futures"); }
 
 /// "at 24: stop-sign ends config 1": what else there is to say of a state.
 std::string outcome(const FutureView& future) {
@@ -58,7 +58,7 @@ class FuturesView {
  public:
   FuturesView(Context& context, const Rect& area, bool wide) : context_(context), area_(area), wide_(wide) {}
 
-  float pitch() const { return px(wide_ ? kRow : kTallRow); }
+  float pitch() const { return px(wide_ ? kFuturesRow : kTallRow); }
 
   void draw_head(float middle) {
     const std::string epoch = capital(context_.frame.observation.words.epoch);
@@ -82,7 +82,7 @@ class FuturesView {
   void draw(const FutureView& future, const Rect& row) {
     const Item self = proposal_item(future.attempt_id, future.made_event);
     const std::string why = outcome(future), age = age_text(future.age_us);
-    const Rect seen = scroll(context_).clipped(row);
+    const Rect seen = futures_scroll(context_).clipped(row);
     const std::string key = concat("future ", future.id, " ", future.made_event);
     const bool lit = offer_proposal(
         context_, key, seen, concat("Future ", future.id, " ", future.command),
@@ -90,7 +90,7 @@ class FuturesView {
                 ", ", context_.frame.observation.words.epoch, " ", epoch_label(future.epoch), ", ", age),
         self, future.made_event, future.settled_event);
     if (context_.semantics.focused(key) && seen.height() < row.height())
-      scroll(context_).reveal(context_, row.min.y, row.max.y);
+      futures_scroll(context_).reveal(context_, row.min.y, row.max.y);
     if (lit) canvas().AddRectFilled(row.min, row.max, mix(ink.bg0, ink.accent, 0.12f), px(6));
     const ImU32 ballot = colours_of(future.epoch, context_.frame.timeline).stroke;
     if (wide_)
@@ -172,10 +172,10 @@ void draw_futures(Context& context, const Rect& area) {
   FuturesView view(context, area, wide);
   if (wide) {
     view.draw_head(list.min.y + px(13));
-    list.min.y += px(kHead);
+    list.min.y += px(kFuturesHead);
   }
   const float pitch = view.pitch(), height = pitch * static_cast<float>(futures.size()) + px(2);
-  Scroll& rows = scroll(context);
+  Scroll& rows = futures_scroll(context);
   rows.begin(context, list, height, true);
   // A row more on each side: the keyboard reaches what is not in sight.
   const auto row_at = [&](float y) { return static_cast<size_t>(std::max(0.0f, std::floor((y - rows.top()) / pitch))); };

@@ -14,12 +14,12 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kPitch = 24, kBar = 18, kGap = 6, kLegend = 26, kLanesLeast = 90;
+constexpr float kHistoryPitch = 24, kBar = 18, kGap = 6, kHistoryLegend = 26, kLanesLeast = 90;
 constexpr size_t kMostRows = 6;      ///< operations of one client that overlap stand below each other
-constexpr size_t kMostItems = 300;   ///< bars offered to the keyboard at a time
+constexpr size_t kMostHistoryItems = 300;   ///< bars offered to the keyboard at a time
 constexpr float kFade = 28;
 
-Scroll& scroll(const Context& context) { return context.memory.of<Scroll>("history"); }
+Scroll& history_scroll(const Context& context) { return context.memory.of<Scroll>("history"); }
 
 /// The rows of one client: until when each is taken.
 struct ClientLane {
@@ -60,7 +60,7 @@ Arrangement arrange(const Observation& observation) {
   out.height = px(kGap);
   for (ClientLane& lane : out.lanes) {
     lane.top = out.height;
-    out.height += px(kPitch) * static_cast<float>(lane.taken_until.size()) + px(kGap);
+    out.height += px(kHistoryPitch) * static_cast<float>(lane.taken_until.size()) + px(kGap);
   }
   return out;
 }
@@ -132,18 +132,18 @@ class HistoryView {
 
   void draw_clients() {
     for (const ClientLane& lane : rows_.lanes) {
-      const float top = scroll(context_).top() + lane.top;
-      const float bottom = top + px(kPitch) * static_cast<float>(lane.taken_until.size());
-      if (!scroll(context_).visible(top, bottom)) continue;
+      const float top = history_scroll(context_).top() + lane.top;
+      const float bottom = top + px(kHistoryPitch) * static_cast<float>(lane.taken_until.size());
+      if (!history_scroll(context_).visible(top, bottom)) continue;
       const std::string name = lane.client == 0 ? "op" : concat("k", lane.client);
       const ClientView* client = find_client(lane.client);
       const bool gone = client != nullptr && client->gone;
-      text(canvas(), {times_.left - px(12), top + px(kPitch) / 2}, Align::right, Font::semibold, 13,
+      text(canvas(), {times_.left - px(12), top + px(kHistoryPitch) / 2}, Align::right, Font::semibold, 13,
            gone ? ink.text3 : ink.text2, name);
-      if (gone) cross(canvas(), {times_.left - px(20) - text_width(Font::semibold, 13, name), top + px(kPitch) / 2}, px(3), ink.text3, 1.5f * scale());
+      if (gone) cross(canvas(), {times_.left - px(20) - text_width(Font::semibold, 13, name), top + px(kHistoryPitch) / 2}, px(3), ink.text3, 1.5f * scale());
       hairline(canvas(), {times_.area.min.x + px(8), bottom + px(2)}, {times_.right, bottom + px(2)},
                with_alpha(ink.line, 0.6f));
-      const Rect seen = scroll(context_).clipped({{times_.area.min.x, top}, {times_.left, bottom}});
+      const Rect seen = history_scroll(context_).clipped({{times_.area.min.x, top}, {times_.left, bottom}});
       const std::string words = client == nullptr ? "" : words_of(*client);
       if (client == nullptr) {
         context_.semantics.add(concat("client ", name), SemanticRole::text, concat("Client ", name), "", seen);
@@ -157,7 +157,7 @@ class HistoryView {
 
   void draw(const OperationView& operation, size_t which) {
     const auto [lane, row] = rows_.places[which];
-    const float top = scroll(context_).top() + rows_.lanes[lane].top + px(kPitch) * static_cast<float>(row) + px(3);
+    const float top = history_scroll(context_).top() + rows_.lanes[lane].top + px(kHistoryPitch) * static_cast<float>(row) + px(3);
     const TimeUs now_us = context_.frame.shown_us;
     const bool open = operation.end == OperationEnd::open || operation.returned_us < 0;
     const TimeUs end_us = open ? std::max(now_us, operation.invoked_us) : operation.returned_us;
@@ -165,7 +165,7 @@ class HistoryView {
     if (!times_.overlaps(operation.invoked_us, pending_effect ? now_us : end_us)) return;
     any_ = true;
     // A row more on each side: the keyboard reaches what is not in sight.
-    if (!scroll(context_).visible(top - px(kPitch), top + px(kBar + kPitch))) return;
+    if (!history_scroll(context_).visible(top - px(kHistoryPitch), top + px(kBar + kHistoryPitch))) return;
     Rect bar{{std::round(std::max(times_.x_of(operation.invoked_us), times_.left - px(16))), top}, {0, top + px(kBar)}};
     bar.max.x = std::round(std::min(times_.x_of(end_us), times_.right + px(16)));
     bar.max.x = std::max(bar.max.x, bar.min.x + px(3));
@@ -180,15 +180,15 @@ class HistoryView {
     write({bar.min, {bar.max.x + (open ? px(kFade) : 0), bar.max.y}}, words, operation.end == OperationEnd::failed);
     if (operation.point_us >= 0 && times_.overlaps(operation.point_us, operation.point_us))
       draw_point({times_.x_of(operation.point_us), bar.min.y});
-    if (++items_ > kMostItems) return;
-    const Rect seen = scroll(context_).clipped({{std::max(bar.min.x, times_.left), bar.min.y},
+    if (++items_ > kMostHistoryItems) return;
+    const Rect seen = history_scroll(context_).clipped({{std::max(bar.min.x, times_.left), bar.min.y},
                                         {std::min(std::max(bar.max.x, bar.min.x + px(8)), times_.right), bar.max.y}});
     const std::string value = spoken(operation);
     const std::string key = concat("operation ", operation.id);
     offer_proposal(context_, key, seen, concat(operation.id, " ", words), value, self, operation.invoked_event,
                    operation.returned_event);
     if (seen.height() < px(kBar) && context_.semantics.focused(key))
-      scroll(context_).reveal(context_, bar.min.y - px(3), bar.max.y + px(kGap));
+      history_scroll(context_).reveal(context_, bar.min.y - px(3), bar.max.y + px(kGap));
     if (hovered(seen)) tooltip(concat(operation.id, " ", words, ": ", value));
   }
   bool any() const { return any_; }
@@ -230,16 +230,16 @@ class ZonesView {
 
   static float height(const std::vector<ZoneView>& zones) {
     float rows = 0;
-    for (size_t i = 0; i < zones.size(); ++i) rows += i == 0 || zones[i].key != zones[i - 1].key ? px(kPitch) : 0;
+    for (size_t i = 0; i < zones.size(); ++i) rows += i == 0 || zones[i].key != zones[i - 1].key ? px(kHistoryPitch) : 0;
     return rows == 0 ? 0 : rows + px(kGap);
   }
   void draw() {
     const auto& zones = context_.frame.observation.zones;
     for (size_t i = 0; i < zones.size(); ++i) {
       const bool first = i == 0 || zones[i].key != zones[i - 1].key;
-      if (first && i != 0) top_ += px(kPitch);
+      if (first && i != 0) top_ += px(kHistoryPitch);
       if (first)
-        text(canvas(), {times_.left - px(12), top_ + px(kPitch) / 2}, Align::right, Font::mono, 13, ink.text2, zones[i].key);
+        text(canvas(), {times_.left - px(12), top_ + px(kHistoryPitch) / 2}, Align::right, Font::mono, 13, ink.text2, zones[i].key);
       draw(zones[i]);
     }
   }
@@ -285,7 +285,7 @@ std::string problem_of(const std::vector<OperationView>& operations) {
                  names, ".");
 }
 
-void draw_legend(Context& context, const Rect& row) {
+void draw_history_legend(Context& context, const Rect& row) {
   static constexpr std::pair<OperationEnd, const char*> kSamples[] = {{OperationEnd::ok, "answered"},
                                                                      {OperationEnd::open, "no answer yet"},
                                                                      {OperationEnd::unknown, "unknown"},
@@ -345,21 +345,21 @@ void draw_history(Context& context, const Rect& area) {
   const float said = problem.empty() ? 0 : std::min(paragraph(nullptr, {}, area.width() - px(72), 12, 18, 0, problem), px(54));
   const float sentence = problem.empty() ? 0 : said + px(12);
   // A low view needs its height for the lanes.
-  const float legend = px(area.height() - sentence < px(kLegend + kLanesLeast) ? 6 : kLegend), below = legend + sentence;
+  const float legend = px(area.height() - sentence < px(kHistoryLegend + kLanesLeast) ? 6 : kHistoryLegend), below = legend + sentence;
   const Lanes times(context.frame, {area.min, {area.max.x, area.max.y - below}}, context.timeline_view);
   const Rect ground{{times.left, times.top}, {times.right, times.bottom}};
   canvas().PushClipRect({times.left - px(1), area.min.y}, {times.right + px(1), times.area.max.y}, true);
   draw_grid(times);
   canvas().PopClipRect();
 
-  scroll(context).begin(context, {{times.area.min.x, times.top}, {times.area.max.x, times.bottom}}, rows.height);
+  history_scroll(context).begin(context, {{times.area.min.x, times.top}, {times.area.max.x, times.bottom}}, rows.height);
   HistoryView drawn(context, times, rows);
   drawn.draw_clients();
-  ZonesView(context, times, scroll(context).top() + px(kGap)).draw();
+  ZonesView(context, times, history_scroll(context).top() + px(kGap)).draw();
   canvas().PushClipRect({times.left - px(1), times.top}, {times.right + px(1), times.bottom}, true);
   for (size_t i = 0; i < operations.size(); ++i) drawn.draw(operations[i], i);
   canvas().PopClipRect();
-  scroll(context).end(rows.height);
+  history_scroll(context).end(rows.height);
   if (!drawn.any())
     text(canvas(), {(times.left + times.right) / 2, times.bottom - px(18)}, Align::centre, Font::regular, 12,
          ink.text2, "No operation in this stretch of time", times.right - times.left);
@@ -369,7 +369,7 @@ void draw_history(Context& context, const Rect& area) {
   draw_ticks(times, places);
   draw_playhead(context, times);
   const float left = area.min.x + px(16), right = area.max.x - px(16), foot = area.max.y - legend;
-  if (legend > px(6)) draw_legend(context, {{left, foot}, {right, area.max.y}});
+  if (legend > px(6)) draw_history_legend(context, {{left, foot}, {right, area.max.y}});
   if (!problem.empty()) draw_problem(context, {{left, area.max.y - below}, {right, foot - px(4)}}, problem);
   if (context.selection.hovering.kind != Item::Kind::none || !hovered(ground)) return;
   hand_cursor();

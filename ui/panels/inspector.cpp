@@ -15,10 +15,10 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kHeader = 57, kRow = 28, kValueAt = 168;
+constexpr float kHeader = 57, kInspectorRow = 28, kValueAt = 168;
 constexpr float kFingers = 52;  ///< the letters of a phone stand in a row of their own
 
-Scroll& scroll(const Context& context) { return context.memory.of<Scroll>("inspector"); }
+Scroll& inspector_scroll(const Context& context) { return context.memory.of<Scroll>("inspector"); }
 
 /// The hovered message, else the chosen one; heartbeats only when chosen.
 const MessageView* shown_message(const Context& context) {
@@ -121,7 +121,7 @@ void draw_row(Context& context, const Rect& area, float middle, const Field& fie
   if (changed) x = draw_old(context, x, row.min.x + px(12) + name + px(12), right, middle, field, size);
   x += draw_value(&canvas(), context, x, middle, field.value, ink.text, size, std::max(right - x, px(24)));
   if (field.on_disk) draw_on_disk(context, x, right, middle, *field.on_disk);
-  if (!hovered(scroll(context).clipped(row)) || !field.durable) return;
+  if (!hovered(inspector_scroll(context).clipped(row)) || !field.durable) return;
   if (field.on_disk)
     tooltip("Not on disk yet: a crash now would bring back " + field.on_disk->text);
   else
@@ -129,16 +129,16 @@ void draw_row(Context& context, const Rect& area, float middle, const Field& fie
 }
 
 void draw_fields(Context& context, const Rect& area, const std::vector<Field>& fields) {
-  Scroll& rows = scroll(context);
+  Scroll& rows = inspector_scroll(context);
   rows.begin(context, {{area.min.x, area.min.y + px(kHeader) + (phone() ? px(kFingers) : 0)}, area.max});
   float middle = rows.top() + px(17);
-  for (size_t i = 0; i < fields.size(); ++i, middle += px(kRow)) {
+  for (size_t i = 0; i < fields.size(); ++i, middle += px(kInspectorRow)) {
     if (rows.visible(middle - px(13), middle + px(13))) draw_row(context, area, middle, fields[i]);
     const std::string key = concat("field ", i);
     const Rect seen = rows.clipped({{area.min.x, middle - px(13)}, {area.max.x, middle + px(13)}});
     context.semantics.add(key, SemanticRole::text, fields[i].name, spoken_value(fields[i]), seen);
   }
-  rows.end(px(kRow) * static_cast<float>(fields.size()) + px(6));
+  rows.end(px(kInspectorRow) * static_cast<float>(fields.size()) + px(6));
 }
 
 void draw_server(Context& context, const Rect& area, const ServerView& server) {

@@ -18,7 +18,7 @@ namespace {
 constexpr float kIndexRow = 25, kCellsAt = 104, kNumbers = 136, kPitch = 52, kCell = 48;
 constexpr float kWiderChips = 20;  ///< "c2 1·A" instead of "1·A"
 constexpr float kDivider = 72;     ///< between two configurations: a dotted line and the new one's name
-constexpr float kLegend = 36;
+constexpr float kLogsLegend = 36;
 constexpr double kFillSeconds = 0.16;
 
 /// Where everything stands in this frame.
@@ -109,8 +109,8 @@ Grid make_grid(const Context& context, const Rect& area) {
   grid.runs_at = area.min.x + px(kCellsAt) + (wide || !grid.ends.empty() ? px(kWiderChips) : 0);
   const auto rows = static_cast<float>(std::max<size_t>(observation.servers.size(), 1) + (context.selection.nobody_knows ? 1 : 0));
   const float room = area.height() - px(kIndexRow);
-  grid.legend = room - px(kLegend) >= rows * px(24);
-  grid.row_height = std::min(px(phone() ? 44 : 32), std::floor((room - (grid.legend ? px(kLegend) : px(4))) / rows));
+  grid.legend = room - px(kLogsLegend) >= rows * px(24);
+  grid.row_height = std::min(px(phone() ? 44 : 32), std::floor((room - (grid.legend ? px(kLogsLegend) : px(4))) / rows));
   grid.row_height = std::max(grid.row_height, px(16));
   grid.cell_height = std::min(px(24), grid.row_height - px(grid.row_height < px(24) ? 3 : 6));
   grid.rows_top = area.min.y + px(kIndexRow) + (context.selection.nobody_knows ? grid.row_height : 0);
@@ -419,7 +419,7 @@ void draw_logs(Context& context, const Rect& area) {
   draw_decided_line(context, grid);
   if (grid.legend)
     draw_log_legend(context,
-                    {{area.min.x + px(16), area.max.y - px(kLegend)}, {area.max.x - px(16), area.max.y}},
+                    {{area.min.x + px(16), area.max.y - px(kLogsLegend)}, {area.max.x - px(16), area.max.y}},
                     legend_sample(observation, context.frame.timeline));
   canvas().PopClipRect();
   scroll_sideways(context, grid);

@@ -12,12 +12,12 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kRow = 32, kHead = 28, kDue = 92, kDo = 84;
+constexpr float kNextRow = 32, kNextHead = 28, kDue = 92, kDo = 84;
 constexpr size_t kMostUnseen = 60;  ///< rows offered to screen readers also where they are not in sight
 
-Scroll& scroll(const Context& context) { return context.memory.of<Scroll>("next"); }
+Scroll& next_scroll(const Context& context) { return context.memory.of<Scroll>("next"); }
 
-float row_height() { return px(phone() ? 46 : kRow); }
+float row_height() { return px(phone() ? 46 : kNextRow); }
 
 /// "in 4.2 ms"; "now" for what is due; a dash for what is not.
 std::string due_words(TimeUs due_us, TimeUs now_us) {
@@ -38,7 +38,7 @@ Item item_of(const PendingItem& item) {
 
 /// For readers also where the list is scrolled away; pressed there it happens as well.
 void offer_unseen(Context& context, const Rect& row, const PendingItem& item) {
-  const Rect seen = scroll(context).clipped(row);
+  const Rect seen = next_scroll(context).clipped(row);
   if (!item.possible)
     context.semantics.add("next " + item.id, SemanticRole::text, item.text, item.reason, seen);
   else if (context.semantics.add("next " + item.id, SemanticRole::button, concat(verb(item), ": ", item.text), item.reason, seen))
@@ -57,7 +57,7 @@ void draw_words(const Context& context, const Rect& row, const PendingItem& item
 }
 
 void draw_row(Context& context, const Rect& row, const PendingItem& item) {
-  const Rect seen = scroll(context).clipped(row);
+  const Rect seen = next_scroll(context).clipped(row);
   const Item self = item_of(item);
   const bool over = hovered(seen), known = self.kind != Item::Kind::none;
   if (over || (known && context.selection.lit(self)))
@@ -81,13 +81,13 @@ void draw_row(Context& context, const Rect& row, const PendingItem& item) {
 void draw_next(Context& context, const Rect& area) {
   if (context.frame.run == nullptr) return;
   const std::vector<PendingItem> items = context.frame.run->pending();
-  const float middle = area.min.y + px(kHead / 2);
+  const float middle = area.min.y + px(kNextHead / 2);
   text({area.min.x + px(16), middle}, Font::regular, 11, ink.text2, "due");
   text({area.min.x + px(16 + kDue), middle}, Font::regular, 11, ink.text2,
        items.empty() ? "Nothing can happen any more." : "what can happen next; make any of it happen now",
        area.width() - px(32 + kDue));
-  Scroll& rows = scroll(context);
-  rows.begin(context, {{area.min.x, area.min.y + px(kHead)}, area.max});
+  Scroll& rows = next_scroll(context);
+  rows.begin(context, {{area.min.x, area.min.y + px(kNextHead)}, area.max});
   float y = rows.top();
   size_t unseen = 0;
   for (const PendingItem& item : items) {

@@ -15,7 +15,7 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kHead = 26, kLegend = 36, kCellsAt = 56, kCell = 52, kColumn = 120, kNarrowColumn = 62, kSlot = 20;
+constexpr float kRegisterHead = 26, kRegisterLegend = 36, kRegisterCellsAt = 56, kRegisterCell = 52, kColumn = 120, kNarrowColumn = 62, kSlot = 20;
 constexpr float kCommand = 76, kPhase = 80, kChip = 46, kCount = 54;
 constexpr float kLeastRounds = 250;  ///< what operations keep of the width, where registers are many
 
@@ -43,26 +43,26 @@ class RegistersView {
       for (const RegisterCell& cell : server.registers)
         if (std::find(keys_.begin(), keys_.end(), cell.key) == keys_.end()) keys_.push_back(cell.key);
     std::sort(keys_.begin(), keys_.end());
-    const float room = area.width() - px(kCellsAt + (wide_ ? kLeastRounds : 120));
+    const float room = area.width() - px(kRegisterCellsAt + (wide_ ? kLeastRounds : 120));
     chips_ = wide_ && px(kColumn) * static_cast<float>(keys_.size()) <= room;
     column_ = px(chips_ ? kColumn : kNarrowColumn);
     const auto fit = static_cast<size_t>(std::max(room / column_, 1.0f));
     hidden_ = keys_.size() > fit ? keys_.size() - fit : 0;
     keys_.resize(keys_.size() - hidden_);
-    const float content = area.height() - px(kHead), servers = static_cast<float>(std::max<size_t>(seen_.servers.size(), 1) + (context.selection.nobody_knows ? 1 : 0));
-    legend_ = content - px(kLegend) >= servers * px(22);
-    row_ = std::min((content - px(legend_ ? kLegend : 0)) / servers, px(44));
-    rounds_at_ = area.min.x + px(kCellsAt) + column_ * static_cast<float>(std::max<size_t>(keys_.size(), 1)) + px(12);
+    const float content = area.height() - px(kRegisterHead), servers = static_cast<float>(std::max<size_t>(seen_.servers.size(), 1) + (context.selection.nobody_knows ? 1 : 0));
+    legend_ = content - px(kRegisterLegend) >= servers * px(22);
+    row_ = std::min((content - px(legend_ ? kRegisterLegend : 0)) / servers, px(44));
+    rounds_at_ = area.min.x + px(kRegisterCellsAt) + column_ * static_cast<float>(std::max<size_t>(keys_.size(), 1)) + px(12);
   }
 
   void draw() {
-    const float head = area_.min.y + px(kHead / 2);
+    const float head = area_.min.y + px(kRegisterHead / 2);
     for (size_t i = 0; i < keys_.size(); ++i)
-      text(canvas(), {column(i) + px(kCell / 2), head}, Align::centre, Font::mono, 12, ink.text2, keys_[i]);
+      text(canvas(), {column(i) + px(kRegisterCell / 2), head}, Align::centre, Font::mono, 12, ink.text2, keys_[i]);
     text({rounds_at_, head}, Font::regular, 12, ink.text2,
          hidden_ != 0 ? concat("+", hidden_, " registers") : wide_ ? "Operations it coordinates" : "Operations",
          area_.max.x - px(8) - rounds_at_);
-    float y = area_.min.y + px(kHead);
+    float y = area_.min.y + px(kRegisterHead);
     const auto next_row = [&] {
       const float top = std::round(y);
       y += row_;
@@ -70,11 +70,11 @@ class RegistersView {
     };
     if (context_.selection.nobody_knows) draw_chosen(next_row());
     for (const ServerView& server : seen_.servers) draw_server(server, next_row());
-    if (legend_) draw_legend({{area_.min.x + px(16), area_.max.y - px(kLegend)}, {area_.max.x - px(16), area_.max.y}});
+    if (legend_) draw_legend({{area_.min.x + px(16), area_.max.y - px(kRegisterLegend)}, {area_.max.x - px(16), area_.max.y}});
   }
 
  private:
-  float column(size_t i) const { return area_.min.x + px(kCellsAt) + column_ * static_cast<float>(i); }
+  float column(size_t i) const { return area_.min.x + px(kRegisterCellsAt) + column_ * static_cast<float>(i); }
 
   void draw_chosen(const Rect& row) {
     const float middle = std::round(row.middle().y);
@@ -82,7 +82,7 @@ class RegistersView {
     for (size_t i = 0; i < keys_.size(); ++i)
       for (const ChosenView& chosen : seen_.chosen) {
         if (chosen.key != keys_[i]) continue;
-        const Rect box{{column(i), middle - px(12)}, {column(i) + px(kCell), middle + px(12)}};
+        const Rect box{{column(i), middle - px(12)}, {column(i) + px(kRegisterCell), middle + px(12)}};
         draw_chosen_cell(context_, box, chosen);
         if (chips_) epoch_chip(&canvas(), box.max.x + px(6), middle, chosen.epoch, context_.frame.timeline);
       }
@@ -96,7 +96,7 @@ class RegistersView {
       canvas().AddRectFilled(row.min, row.max, mix(ink.bg0, ink.accent, 0.08f), px(6));
     const float middle = std::round(row.middle().y);
     server_badge(&canvas(), area_.min.x + px(16), middle, server.id);
-    const Rect head{row.min, {area_.min.x + px(kCellsAt - 8), row.max.y}};
+    const Rect head{row.min, {area_.min.x + px(kRegisterCellsAt - 8), row.max.y}};
     if (hovered(head)) context_.selection.hovering = self;
     if (hot_area(context_, concat("registers ", name), head, concat("Registers of server ", name),
                  down ? "down: what its disk holds" : server.activity))
@@ -123,7 +123,7 @@ class RegistersView {
   void draw_cell(const ServerView& server, const std::string& key, float x, float middle, bool down) {
     const auto found = std::find_if(server.registers.begin(), server.registers.end(),
                                     [&](const RegisterCell& cell) { return cell.key == key; });
-    const Rect box{{x, middle - px(12)}, {x + px(kCell), middle + px(12)}};
+    const Rect box{{x, middle - px(12)}, {x + px(kRegisterCell), middle + px(12)}};
     const std::string name = concat(key, " at ", server_label(server.id));
     std::string words = "nothing";
     if (found == server.registers.end()) {

@@ -14,11 +14,11 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kHead = 32, kRow = 28, kKey = 96, kNarrowKey = 60, kColumn = 116, kNarrowColumn = 58;
+constexpr float kStoreHead = 32, kStoreRow = 28, kKey = 96, kNarrowKey = 60, kStoreColumn = 116, kStoreNarrowColumn = 58;
 
 constexpr size_t kMostSpoken = 40;  ///< keys offered to screen readers also where they are not in sight
 
-Scroll& scroll(const Context& context) { return context.memory.of<Scroll>("stores"); }
+Scroll& stores_scroll(const Context& context) { return context.memory.of<Scroll>("stores"); }
 
 const StoreView* store_of(const Observation& observation, ServerId id) {
   for (const StoreView& store : observation.stores)
@@ -70,7 +70,7 @@ class StoresView {
     key_width_ = px(wide_ ? kKey : kNarrowKey);
     const float room = area.width() - px(32) - key_width_;
     const auto servers = static_cast<float>(std::max<size_t>(observation_.servers.size(), 1));
-    const float fit = std::floor(room / px(wide_ ? kColumn : kNarrowColumn)), groups = std::ceil(servers / std::max(fit, 1.0f));
+    const float fit = std::floor(room / px(wide_ ? kStoreColumn : kStoreNarrowColumn)), groups = std::ceil(servers / std::max(fit, 1.0f));
     per_group_ = static_cast<size_t>(std::ceil(servers / groups));
     pitch_ = std::floor(room / static_cast<float>(per_group_));
     for (const StoreView& store : observation_.stores) newest_ = std::max(newest_, store.applied);
@@ -83,10 +83,10 @@ class StoresView {
     for (size_t first = 0; first < observation_.servers.size(); first += per_group_) {
       const size_t last = std::min(first + per_group_, observation_.servers.size());
       for (size_t i = first; i < last; ++i) draw_head(observation_.servers[i], column(i - first), y);
-      y += px(kHead);
+      y += px(kStoreHead);
       for (std::string_view key : keys_) {
-        if (keys_.size() <= kMostSpoken || scroll(context_).visible(y, y + px(kRow))) draw_row(key, first, last, y);
-        y += px(kRow);
+        if (keys_.size() <= kMostSpoken || stores_scroll(context_).visible(y, y + px(kStoreRow))) draw_row(key, first, last, y);
+        y += px(kStoreRow);
       }
       y += px(12);
     }
@@ -112,7 +112,7 @@ class StoresView {
     if (!behind.empty())
       text({at + width + px(6), middle}, Font::mono, 11, ink.text3,
            concat("\xe2\x88\x92", newest_ - store->applied), room - width);
-    const Rect spot = scroll(context_).clipped({{x - px(4), y}, {x + pitch_ - px(6), y + px(kHead)}});
+    const Rect spot = stores_scroll(context_).clipped({{x - px(4), y}, {x + pitch_ - px(6), y + px(kStoreHead)}});
     const std::string name = server_label(server.id);
     const Item self{Item::Kind::server, server.id, 0, 0};
     if (spot.height() > 0 && hovered(spot)) {
@@ -128,11 +128,11 @@ class StoresView {
 
   void draw_row(std::string_view key, size_t first, size_t last, float y) {
     hairline(canvas(), {area_.min.x + px(16), y}, {area_.max.x - px(16), y}, with_alpha(ink.line, 0.6f));
-    text({area_.min.x + px(16), y + px(kRow / 2)}, Font::mono, 13, ink.text2, key, key_width_ - px(8));
+    text({area_.min.x + px(16), y + px(kStoreRow / 2)}, Font::mono, 13, ink.text2, key, key_width_ - px(8));
     for (size_t i = first; i < last; ++i) {
       const StoreView* store = store_of(observation_, observation_.servers[i].id);
       const float x = column(i - first);
-      draw_cell(store, key, observation_.servers[i].id, {{x - px(4), y + px(2)}, {x + pitch_ - px(6), y + px(kRow - 1)}});
+      draw_cell(store, key, observation_.servers[i].id, {{x - px(4), y + px(2)}, {x + pitch_ - px(6), y + px(kStoreRow - 1)}});
     }
   }
 
@@ -160,7 +160,7 @@ class StoresView {
       if (x + text_width(Font::regular, 11, index) < right)
         text({x, middle}, Font::regular, 11, ink.text3, index);
     }
-    speak(store, row, key, id, how, scroll(context_).clipped(box));
+    speak(store, row, key, id, how, stores_scroll(context_).clipped(box));
   }
 
   void speak(const StoreView* store, const StoreView::Row* row, std::string_view key, ServerId id, Agreement how,
@@ -197,9 +197,9 @@ void draw_stores(Context& context, const Rect& area) {
                             context.frame.observation.words.say(
                                 "Each server applies the decided entries of its log to a key-value store, in order. A key stands "
                                 "here from the first entry that writes it."));
-  scroll(context).begin(context, area);
-  const float top = scroll(context).top();
-  scroll(context).end(view.draw(top) - top);
+  stores_scroll(context).begin(context, area);
+  const float top = stores_scroll(context).top();
+  stores_scroll(context).end(view.draw(top) - top);
 }
 
 }  // namespace paxoscope::ui

@@ -11,7 +11,7 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kHead = 46;
+constexpr float kWhyHead = 46;
 
 struct WhyMemory {
   Scroll scroll;
@@ -19,7 +19,7 @@ struct WhyMemory {
   uint64_t unfolded = UINT64_MAX;  ///< the event whose causes are all shown
 };
 
-WhyMemory& memory(const Context& context) { return context.memory.of<WhyMemory>("why"); }
+WhyMemory& why_memory(const Context& context) { return context.memory.of<WhyMemory>("why"); }
 
 void draw_head(Context& context, const Rect& area) {
   const float middle = area.min.y + px(24);
@@ -29,7 +29,7 @@ void draw_head(Context& context, const Rect& area) {
   const std::string event = concat("event ", context.frame.observation.event.number);
   text(canvas(), {area.max.x - px(16), middle}, Align::right, Font::regular, 12, ink.text2, event);
   context.semantics.add("why", SemanticRole::heading, "Why", event, area.min,
-                        {area.max.x, area.min.y + px(kHead)});
+                        {area.max.x, area.min.y + px(kWhyHead)});
 }
 
 /// The rule's name in a box and where it comes from.
@@ -41,7 +41,7 @@ void draw_rule(Context& context, const Rect& area, float middle, const NoteView&
   text(canvas(), {x + width / 2, middle}, Align::centre, Font::mono, 12, ink.text, note.rule);
   text({x + width + px(10), middle}, Font::regular, 12, ink.text2, note.source, area.max.x - px(16) - x - width - px(10));
   const std::string key = concat("rule ", number);
-  const Rect seen = memory(context).scroll.clipped({{x, middle - px(10)}, {area.max.x - px(16), middle + px(10)}});
+  const Rect seen = why_memory(context).scroll.clipped({{x, middle - px(10)}, {area.max.x - px(16), middle + px(10)}});
   context.semantics.add(key, SemanticRole::text, "Rule " + note.rule, note.sentence, seen);
 }
 
@@ -72,7 +72,7 @@ float draw_note(Context& context, const Rect& area, float top, const NoteView& n
 /// A row that goes to an event of the chain of causes, and names it if asked to. Returns whether the pointer is on it.
 bool draw_cause_row(Context& context, const Rect& row, std::string_view key, std::string_view label, const char* sign,
                     uint64_t event, std::string_view words, bool named) {
-  const Rect seen = memory(context).scroll.clipped(row);
+  const Rect seen = why_memory(context).scroll.clipped(row);
   const bool over = hovered(seen);
   rounded_rect(canvas(), row, px(6), over ? ink.bg3 : ink.bg2, ink.line, px(1));
   const float middle = row.middle().y;
@@ -109,16 +109,16 @@ float draw_causes(Context& context, const Rect& area, const float top) {
     draw_cause_row(context, row, "cause", "Cause", icon::reply, event.cause_event, event.cause_text, true);
     return pitch + px(4);
   }
-  const bool folded = steps.size() > kUnfolded && memory(context).unfolded != event.number;
+  const bool folded = steps.size() > kUnfolded && why_memory(context).unfolded != event.number;
   const size_t hidden = folded ? steps.size() - kAtStart - 1 : 0;
   size_t lit = 0;  // so many steps are on the path under the pointer
   for (size_t i = 0; i < steps.size(); ++i) {
     if (folded && i == kAtStart) {
-      const Rect seen = memory(context).scroll.clipped(row);
+      const Rect seen = why_memory(context).scroll.clipped(row);
       const std::string more = concat(hidden, " more");
       text(canvas(), {left + px(16), row.middle().y}, Align::centre, Font::icon, 12, ink.text2, icon::ellipsis);
       text({left + px(30), row.middle().y}, Font::regular, 12, ink.text2, more);
-      if (hot_area(context, "more causes", seen, concat(more, " causes"), "")) memory(context).unfolded = event.number;
+      if (hot_area(context, "more causes", seen, concat(more, " causes"), "")) why_memory(context).unfolded = event.number;
       if (hovered(seen)) lit = kAtStart + hidden;
       i += hidden;
       next_row();
@@ -146,10 +146,10 @@ void draw_why(Context& context, const Rect& area) {
   canvas().AddRectFilled(area.min, area.max, ink.bg1);
   draw_head(context, area);
   const EventView& event = context.frame.observation.event;
-  WhyMemory& kept = memory(context);
+  WhyMemory& kept = why_memory(context);
   if (kept.event != event.number) kept.scroll.to_top();
   kept.event = event.number;
-  kept.scroll.begin(context, {{area.min.x, area.min.y + px(kHead)}, area.max});
+  kept.scroll.begin(context, {{area.min.x, area.min.y + px(kWhyHead)}, area.max});
   float y = kept.scroll.top();
   if (event.notes.empty()) {
     const std::string_view words =

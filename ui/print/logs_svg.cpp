@@ -8,7 +8,7 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr int kLeft = 72, kTop = 84, kTopBesideWords = 32, kPitch = 92, kCell = 84, kRow = 42, kHeight = 32, kLegend = 40;
+constexpr int kLeft = 72, kTop = 84, kTopBesideWords = 32, kPitch = 92, kCell = 84, kRow = 42, kHeight = 32, kLegendHeight = 40;
 constexpr LogIndex kMostColumns = 12;
 
 class LogsDrawing : private Svg {
@@ -22,7 +22,7 @@ class LogsDrawing : private Svg {
   std::string draw() {
     const int rows = static_cast<int>(seen_.servers.size()) * kRow;
     const std::string title = concat("Logs at ", time_label(frame_.shown_us));
-    begin(kLeft + kPitch * std::max(columns(), 4) + 8, top_ + rows + (small_ ? 0 : kLegend), ink.bg0, title, frame_.scenario.title);
+    begin(kLeft + kPitch * std::max(columns(), 4) + 8, top_ + rows + (small_ ? 0 : kLegendHeight), ink.bg0, title, frame_.scenario.title);
     if (!small_) {
       words(16, 26, ink.text, title, "font-size=\"16\" font-weight=\"600\"");
       words(16, 46, ink.text2, concat(frame_.scenario.title, ", ", seen_.protocol));

@@ -20,7 +20,7 @@ inline constexpr uint32_t kElectionTicks = 10;
 inline constexpr uint32_t kResendTicks = 25;  // as in Config and WorldConfig: two and a half election timeouts
 
 /// What became of the owner of a stray promise.
-enum class Fate : uint8_t { none, dead, restarted, alive };
+enum class OwnerFate : uint8_t { none, dead, restarted, alive };
 
 /// Servers 1..n and the mail of one tick. A copy is another run from the same moment.
 class Cluster {

@@ -11,6 +11,8 @@
 #include "omnipaxos/service.h"
 #include "tests/core/char_state.h"
 
+namespace test_async {
+
 using namespace paxoscope;
 using namespace paxoscope::omnipaxos;
 
@@ -334,3 +336,5 @@ TEST_SUITE("asynchronous interface") {
     CHECK(net[A].until_timer_us() == 8'500);
   }
 }
+
+}  // namespace test_async

@@ -2,6 +2,8 @@
 // nothing does.
 #include "tests/core/harness.h"
 
+namespace test_counterexamples {
+
 using namespace paxoscope;
 using namespace paxoscope::bench;
 
@@ -250,3 +252,5 @@ TEST_SUITE("counterexamples: accept, decide, durability") {
     CHECK(on.cancelled('x'));
   }
 }
+
+}  // namespace test_counterexamples

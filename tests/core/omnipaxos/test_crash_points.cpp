@@ -5,6 +5,8 @@
 #include "base/rng.h"
 #include "crash_points.h"
 
+namespace test_crash_points {
+
 using namespace paxoscope;
 using namespace paxoscope::crash_points;
 
@@ -216,3 +218,5 @@ TEST_SUITE("crash points") {
     }
   }
 }
+
+}  // namespace test_crash_points

@@ -5,6 +5,8 @@
 #include "graph_host.h"
 #include "tests/core/world_bench.h"
 
+namespace test_election {
+
 using namespace paxoscope;
 using namespace paxoscope::bench;
 using namespace paxoscope::omnipaxos;
@@ -252,3 +254,5 @@ TEST_SUITE("election: what a liveness switch costs") {
     CHECK_FALSE(star_decides(A, 4, {4, 5}, switched_off({Switch::P9_refusal})));
   }
 }
+
+}  // namespace test_election

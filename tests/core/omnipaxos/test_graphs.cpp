@@ -9,6 +9,8 @@
 #include "graph_host.h"
 #include "tests/effort.h"
 
+namespace test_graphs {
+
 using namespace paxoscope;
 using namespace paxoscope::graphs;
 
@@ -21,7 +23,7 @@ constexpr uint32_t kStayTicks = 10 * kElectionTicks;
 /// The deep run tries every graph, the usual one all of three servers and of more only every so many-th.
 uint32_t stride(uint32_t servers) { return servers == 3 ? 1 : static_cast<uint32_t>(effort(1, 50, 500)); }
 
-const char* name(Fate fate) {
+const char* name(OwnerFate fate) {
   static constexpr const char* kNames[] = {"no stray", "dead", "restarted", "alive"};
   return kNames[static_cast<int>(fate)];
 }
@@ -38,7 +40,7 @@ struct Survey {
 
 /// Is every gap after the first six election timeouts short, and the deciding ballot the same?
 void judge(const Course& course, uint32_t servers, uint32_t mask, ServerId first, ServerId owner,
-           ServerId reached, Fate fate, Survey& survey) {
+           ServerId reached, OwnerFate fate, Survey& survey) {
   ++survey.run;
   survey.worst_again = std::max(survey.worst_again, course.decided_again);
   survey.worst_gap = std::max(survey.worst_gap, course.longest_gap);
@@ -55,10 +57,10 @@ void judge(const Course& course, uint32_t servers, uint32_t mask, ServerId first
 }
 
 void run_masks(const Cluster& start, uint32_t servers, ServerId first, ServerId owner, ServerId reached,
-               Fate fate, uint32_t every, uint32_t& number, Survey& survey) {
+               OwnerFate fate, uint32_t every, uint32_t& number, Survey& survey) {
   const auto pairs = pairs_of(servers);
   ServerSet live = (1u << servers) - 1;
-  if (fate == Fate::dead) live &= ~server_bit(owner);
+  if (fate == OwnerFate::dead) live &= ~server_bit(owner);
   Cluster probe = start;
   for (uint32_t mask = 0; mask < 1u << pairs.size(); ++mask) {
     if (!apply_mask(probe, mask, live, pairs)) continue;
@@ -70,7 +72,7 @@ void run_masks(const Cluster& start, uint32_t servers, ServerId first, ServerId 
   }
 }
 
-Survey survey(uint32_t servers, Fate fate, bool lowest_first, uint32_t every,
+Survey survey(uint32_t servers, OwnerFate fate, bool lowest_first, uint32_t every,
               const SwitchSet& switches = {}, bool calm_takeover = false) {
   Survey survey;
   if (switches.bits() != 0) survey.shown = 0;
@@ -81,7 +83,7 @@ Survey survey(uint32_t servers, Fate fate, bool lowest_first, uint32_t every,
     for (uint32_t i = 0; i < 4 * kElectionTicks; ++i) calm.tick();
     REQUIRE(calm.at(first).is_leader());
     REQUIRE(calm.decided() > 0);
-    if (fate == Fate::none) {
+    if (fate == OwnerFate::none) {
       run_masks(calm, servers, first, 0, 0, fate, every, number, survey);
       continue;
     }
@@ -90,8 +92,8 @@ Survey survey(uint32_t servers, Fate fate, bool lowest_first, uint32_t every,
         if (owner == first || reached == owner) continue;
         Cluster start = calm;
         REQUIRE(start.stray_promise(owner, reached));
-        if (fate != Fate::alive) start.crash(owner);
-        if (fate == Fate::restarted) start.restart(owner);
+        if (fate != OwnerFate::alive) start.crash(owner);
+        if (fate == OwnerFate::restarted) start.restart(owner);
         run_masks(start, servers, first, owner, reached, fate, every, number, survey);
       }
   }
@@ -111,7 +113,7 @@ TEST_SUITE("graphs") {
   TEST_CASE("every graph of 3, 4 and 5 servers with a stray promise recovers and settles") {
     uint32_t all = 0;
     for (const bool lowest_first : {false, true})
-      for (const Fate fate : {Fate::none, Fate::dead, Fate::restarted, Fate::alive})
+      for (const OwnerFate fate : {OwnerFate::none, OwnerFate::dead, OwnerFate::restarted, OwnerFate::alive})
         for (const uint32_t servers : {3u, 4u, 5u}) {
           INFO(servers, " servers, fate ", static_cast<int>(fate), ", lowest first: ", lowest_first);
           const Survey result = survey(servers, fate, lowest_first, stride(servers));
@@ -125,7 +127,7 @@ TEST_SUITE("graphs") {
     std::printf("%u cases in all\n", all);
   }
   TEST_CASE("with calm take-overs the same graphs recover within eight election timeouts, and settle") {
-    for (const Fate fate : {Fate::none, Fate::dead, Fate::restarted, Fate::alive})
+    for (const OwnerFate fate : {OwnerFate::none, OwnerFate::dead, OwnerFate::restarted, OwnerFate::alive})
       for (const uint32_t servers : {3u, 4u, 5u}) {
         INFO(servers, " servers, fate ", static_cast<int>(fate));
         const Survey result = survey(servers, fate, false, (servers == 5 ? 5 : 1) * stride(servers), {}, true);
@@ -135,14 +137,16 @@ TEST_SUITE("graphs") {
       }
   }
   TEST_CASE("the survey finds stalls where a rule is off") {
-    const auto stalls = [](Switch off, Fate fate) {
+    const auto stalls = [](Switch off, OwnerFate fate) {
       SwitchSet switches;
       switches.turn_off(static_cast<uint8_t>(off));
       return survey(5, fate, false, 97, switches).stuck;
     };
-    CHECK(stalls(Switch::P9_promise, Fate::dead) > 0);
-    CHECK(stalls(Switch::P9_refusal, Fate::dead) > 0);
-    CHECK(stalls(Switch::B3_raise, Fate::none) > 0);
-    CHECK(stalls(Switch::B1_quorum, Fate::none) > 0);
+    CHECK(stalls(Switch::P9_promise, OwnerFate::dead) > 0);
+    CHECK(stalls(Switch::P9_refusal, OwnerFate::dead) > 0);
+    CHECK(stalls(Switch::B3_raise, OwnerFate::none) > 0);
+    CHECK(stalls(Switch::B1_quorum, OwnerFate::none) > 0);
   }
 }
+
+}  // namespace test_graphs

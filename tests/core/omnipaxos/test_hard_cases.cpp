@@ -2,6 +2,8 @@
 // crash.
 #include "tests/core/harness.h"
 
+namespace test_hard_cases {
+
 using namespace paxoscope;
 using namespace paxoscope::bench;
 
@@ -261,3 +263,5 @@ TEST_SUITE("hard cases") {
       }
   }
 }
+
+}  // namespace test_hard_cases

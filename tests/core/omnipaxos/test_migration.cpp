@@ -13,6 +13,8 @@
 #include "omnipaxos/omnipaxos_replica.h"
 #include "protocols.h"
 
+namespace test_migration {
+
 using namespace paxoscope;
 
 namespace {
@@ -402,3 +404,5 @@ TEST_SUITE("away at the wrong moment") {
     CHECK(cluster.server(C).proposer().unsettled() == 0);
   }
 }
+
+}  // namespace test_migration

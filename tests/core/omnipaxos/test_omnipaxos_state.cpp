@@ -6,6 +6,8 @@
 #include "omnipaxos/omnipaxos.h"
 #include "replica/key_value.h"
 
+namespace test_omnipaxos_state {
+
 using namespace paxoscope;
 using namespace paxoscope::omnipaxos;
 
@@ -45,16 +47,16 @@ struct Told {
   }
   /// In line with A's first ballot: "x" and "y" are decided, and all is written.
   void follow() {
-    hear(A, Prepare{kFirst});
+    hear(A, Prepare{kFirst, {}});
     write();
     const Entries<Command> log = entries("x", "y");
-    hear(A, AcceptSync<Command>{kFirst, server.paxos().session(), 0, log, runs(1, log)});
+    hear(A, AcceptSync<Command>{kFirst, server.paxos().session(), 0, log, runs(1, log), 0, false, {}, {}});
     write();
     hear(A, Decide{kFirst, 2, true});
     write();
   }
   /// One entry each time, as A's first ballot has it.
-  void accept(LogIndex from, const Entries<Command>& run) { hear(A, Accept<Command>{kFirst, from, run, runs(from, run)}); }
+  void accept(LogIndex from, const Entries<Command>& run) { hear(A, Accept<Command>{kFirst, from, run, runs(from, run), 0, false, {}}); }
   uint64_t hash() const {
     Hasher hasher;
     server.add_to(hasher);
@@ -103,21 +105,21 @@ TEST_SUITE("the state of an OmniPaxos server") {
     const auto lead_and_hear = [](const char* text) {
       return [text](Told& b) {
         b.server.handle_leader({3, 0, B});
-        b.hear(C, Forward<Command>{{3, 0, B}, C, 1, 1, 0, entries(text)});
+        b.hear(C, Forward<Command>{{3, 0, B}, C, 1, 1, 0, entries(text), {}});
       };
     };
     CHECK(differ(lead_and_hear("p"), lead_and_hear("q")));
   }
   TEST_CASE("F5 is named when what waited for an older ballot is proposed anew") {
     Told b;
-    b.hear(A, Prepare{kFirst});
+    b.hear(A, Prepare{kFirst, {}});
     b.write();
     REQUIRE(b.server.propose_normal(command("x")));
     b.write();  // sent with the first ballot's tag
-    b.hear(A, Prepare{kSecond});
+    b.hear(A, Prepare{kSecond, {}});
     b.write();
     b.server.paxos().notes().take();
-    b.hear(A, AcceptSync<Command>{kSecond, b.server.paxos().session()});
+    b.hear(A, AcceptSync<Command>{kSecond, b.server.paxos().session(), 0, {}, {}, 0, false, {}, {}});
     b.write();
     b.hear(A, Decide{kSecond, 0, true});
     bool named = false;
@@ -126,3 +128,5 @@ TEST_SUITE("the state of an OmniPaxos server") {
     CHECK(b.server.proposer().unsettled() == 1);
   }
 }
+
+}  // namespace test_omnipaxos_state

@@ -8,6 +8,8 @@
 #include "omnipaxos/rules.h"
 #include "protocols.h"
 
+namespace test_reconfiguration {
+
 using namespace paxoscope;
 
 namespace {
@@ -347,3 +349,5 @@ TEST_SUITE("reconfiguration") {
     }
   }
 }
+
+}  // namespace test_reconfiguration

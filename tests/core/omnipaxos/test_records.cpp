@@ -1,6 +1,8 @@
 // What a snapshot keeps of the attempts in it (F8): without each part of it a proposal is cancelled that was decided.
 #include "tests/core/harness.h"
 
+namespace test_records {
+
 using namespace paxoscope;
 using namespace paxoscope::bench;
 
@@ -99,3 +101,5 @@ TEST_SUITE("records of attempts in snapshots") {
     });
   }
 }
+
+}  // namespace test_records

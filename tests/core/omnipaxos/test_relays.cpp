@@ -2,6 +2,8 @@
 #include "graph_host.h"
 #include "tests/core/harness.h"
 
+namespace test_relays {
+
 using namespace paxoscope;
 using namespace paxoscope::bench;
 
@@ -250,3 +252,5 @@ TEST_SUITE("relays") {
     CHECK(cases > 100);
   }
 }
+
+}  // namespace test_relays

@@ -2,6 +2,8 @@
 // F5).
 #include "tests/core/harness.h"
 
+namespace test_shadow_log {
+
 using namespace paxoscope;
 using namespace paxoscope::bench;
 
@@ -230,3 +232,5 @@ TEST_SUITE("counterexamples: the shadow log") {
     CHECK(b.wrongs() == 0);
   }
 }
+
+}  // namespace test_shadow_log

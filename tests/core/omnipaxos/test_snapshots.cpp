@@ -1,6 +1,8 @@
 // Trimming and snapshots: what may go, what stands for it, and how a server that lacks it catches up.
 #include "tests/core/harness.h"
 
+namespace test_snapshots {
+
 using namespace paxoscope;
 using namespace paxoscope::bench;
 
@@ -251,3 +253,5 @@ TEST_SUITE("batches") {
     nothing_wrong(b);
   }
 }
+
+}  // namespace test_snapshots

@@ -4,6 +4,8 @@
 #include "base/rng.h"
 #include "tests/core/harness.h"
 
+namespace test_walks {
+
 using namespace paxoscope;
 using namespace paxoscope::bench;
 
@@ -86,3 +88,5 @@ TEST_SUITE("walks") {
     CHECK(walks_until_wrong({Switch::P7_own}, 3, true, 20'000) != 0);
   }
 }
+
+}  // namespace test_walks

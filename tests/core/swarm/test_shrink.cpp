@@ -6,6 +6,8 @@
 #include "swarm/shrink.h"
 #include "tests/effort.h"
 
+namespace test_shrink {
+
 using namespace paxoscope;
 
 namespace {
@@ -68,3 +70,5 @@ TEST_SUITE("shrinking") {
     CHECK(shrunk.result.failure->check == found.result.failure->check);
   }
 }
+
+}  // namespace test_shrink

@@ -9,6 +9,8 @@
 #include "swarm/swarm_play.h"
 #include "tests/effort.h"
 
+namespace test_swarm {
+
 using namespace paxoscope;
 
 namespace {
@@ -168,3 +170,5 @@ TEST_SUITE("swarm") {
     CHECK(drawn.error().text.find("unknown profile 'calm'; known: default") == 0);
   }
 }
+
+}  // namespace test_swarm

@@ -5,6 +5,8 @@
 #include "swarm/swarm.h"
 #include "tests/effort.h"
 
+namespace test_swarm_paxos {
+
 using namespace paxoscope;
 
 namespace {
@@ -68,3 +70,5 @@ TEST_SUITE("swarm: Paxos, Multi-Paxos, Viewstamped Replication") {
     }
   }
 }
+
+}  // namespace test_swarm_paxos

@@ -8,6 +8,8 @@
 #include "swarm/swarm_play.h"
 #include "tests/effort.h"
 
+namespace test_swarm_raft {
+
 using namespace paxoscope;
 
 namespace {
@@ -116,3 +118,5 @@ TEST_SUITE("swarm, raft") {
     }
   }
 }
+
+}  // namespace test_swarm_raft

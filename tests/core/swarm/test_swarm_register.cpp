@@ -12,6 +12,8 @@
 #include "swarm/swarm_play.h"
 #include "tests/effort.h"
 
+namespace test_swarm_register {
+
 using namespace paxoscope;
 
 namespace {
@@ -156,3 +158,5 @@ TEST_SUITE("swarm, register") {
     }
   }
 }
+
+}  // namespace test_swarm_register
