@@ -48,11 +48,13 @@ file(GLOB sources CONFIGURE_DEPENDS file/*.cpp run/*.cpp lesson/*.cpp measure/*.
 if(EMSCRIPTEN)  # only the command writes it
   list(FILTER sources EXCLUDE REGEX "/etcd_[a-z]+\\.cpp$")
 endif()
-paxoscope_join_folders(sources file run lesson measure export exam)
+paxoscope_join_folders(sources run+export file+lesson measure exam)
 paxoscope_library(paxoscope_scenarios ${sources} ${generated}/builtin.cpp ${generated}/builtin.h)
+paxoscope_without_exceptions(paxoscope_scenarios)
 target_link_libraries(paxoscope_scenarios PUBLIC paxoscope_core)
 if(EMSCRIPTEN)
   paxoscope_small(paxoscope_scenarios)  # not natively, where `paxoscope bench` would lose a tenth
+  set_source_files_properties(${PROJECT_BINARY_DIR}/joined/scenarios_measure.cpp PROPERTIES COMPILE_OPTIONS -O2)
   return()
 endif()
 find_package(Threads REQUIRED)
@@ -79,6 +81,7 @@ file(GLOB command_sources CONFIGURE_DEPENDS command/*.cpp)
 paxoscope_join_folders(command_sources command)
 # A library, main() included: the tests link it with a table of protocols of their own.
 paxoscope_library(paxoscope_command ${command_sources})
+paxoscope_small(paxoscope_command)
 target_link_libraries(paxoscope_command PUBLIC paxoscope_link)
 if(TARGET paxoscope_node)
   target_link_libraries(paxoscope_command PUBLIC paxoscope_node)

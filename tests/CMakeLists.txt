@@ -3,6 +3,9 @@ find_path(DOCTEST_DIR doctest/doctest.h)
 find_path(RAPIDCHECK_DIR rapidcheck.h)
 find_library(RAPIDCHECK_LIBRARY rapidcheck)
 
+# An assertion is one call; an exception within it ends the test case, which has then failed.
+add_compile_definitions(DOCTEST_CONFIG_SUPER_FAST_ASSERTS)
+
 # Only main.cpp knows the folders, so that all other objects can come from a compiler cache that other folders filled.
 set(test_places PAXOSCOPE_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 if(TARGET paxoscope)
@@ -14,12 +17,8 @@ add_library(test-main OBJECT EXCLUDE_FROM_ALL main.cpp)
 target_compile_definitions(test-main PRIVATE ${test_places})
 target_include_directories(test-main PRIVATE ${PROJECT_SOURCE_DIR})
 
-# Each of these groups of tests is compiled as one file. Whatever matches none stands alone.
-set(test_groups "core/raft/" "core/register/" "core/(omnipaxos/)?test_(checks|clients|disk|migration|world)\\."
-  "core/omnipaxos/test_(counterexamples|hard_cases|records|relays|shadow_log|snapshots|walks)\\."
-  "core/omnipaxos/test_(async|graphs)\\."
-  "core/test_[a-h]" "core/test_[i-oq-s]" "native/test_serve_" "native/test_[a-r]"
-  "scenarios/test_[a-k]" "scenarios/test_[l-z]" "ui/[b-f][a-z_]*_test" "ui/[g-q][a-z_]*_test" "ui/[r-z][a-z_]*_test" "ui/lesson/")
+# Each of these groups of tests is compiled as one file. A file whose names would meet another's has a namespace of its own.
+set(test_groups "core/raft/" "core/register/" "core/omnipaxos/" "core/" "native/" "scenarios/" "ui/")
 
 function(paxoscope_tests area)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${area}/*.cpp)
@@ -74,7 +73,11 @@ if(TARGET test-native AND TARGET paxoscope_node)  # it starts servers
   target_compile_definitions(test-native PRIVATE PAXOSCOPE_SERVERS)
 endif()
 # These are compiled for longer than they run.
-foreach(target test-ui test-toy paxoscope-toy paxoscope_fixture paxoscope-pictures)
+set(hardly_optimised test-main test-ui test-toy test-native paxoscope-toy paxoscope_fixture paxoscope-pictures)
+if(NOT PAXOSCOPE_OPTIMISE_TESTS)
+  list(APPEND hardly_optimised test-core test-scenarios)
+endif()
+foreach(target ${hardly_optimised})
   if(TARGET ${target})
     target_compile_options(${target} PRIVATE -Og)
   endif()

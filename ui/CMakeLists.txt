@@ -5,11 +5,13 @@ include(Fonts)
 file(GLOB sources CONFIGURE_DEPENDS */*.cpp)
 list(FILTER sources EXCLUDE REGEX "/ui/(desktop|cmake)/")
 set(imgui_dir ${imgui_dir} PARENT_SCOPE)  # whose terms the page ships
-# Panels stay apart: each has private names of its own, and a program can bring another table of them.
-paxoscope_join_folders(sources app author beside course exam kit lesson menus phone print stage timeline)
-paxoscope_library(paxoscope_ui ${sources} ${PAXOSCOPE_FONT_SOURCES})
+# The table of panels stays apart: a program can bring another one.
+list(FILTER sources EXCLUDE REGEX "/panels/panels\\.cpp$")
+paxoscope_join_folders(sources app+beside+phone author+lesson course+exam+menus kit+timeline print+stage panels)
+paxoscope_library(paxoscope_ui ${sources} panels/panels.cpp ${PAXOSCOPE_FONT_SOURCES})
 target_link_libraries(paxoscope_ui PUBLIC paxoscope_scenarios imgui)
 paxoscope_small(paxoscope_ui imgui)
+paxoscope_without_exceptions(paxoscope_ui imgui)
 if(EMSCRIPTEN OR PAXOSCOPE_FUZZ)
   return()
 endif()

@@ -4,6 +4,7 @@ set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(PAXOSCOPE_SANITIZE "" CACHE STRING "Sanitizers for -fsanitize=, e.g. address,undefined")
 option(PAXOSCOPE_POINTER_CHECKS "UBSan also checks each use of a pointer; OFF compiles in two thirds of the time" ON)
+option(PAXOSCOPE_OPTIMISE_TESTS "Tests are optimised like what they test, which pays only in the deep run" OFF)
 option(PAXOSCOPE_JOIN "Compile the files of a folder as one; OFF suits tools that want a command per file" ON)
 option(PAXOSCOPE_FUZZ "Build the libFuzzer targets (clang only)" OFF)
 
@@ -30,6 +31,12 @@ if(NOT CMAKE_CXX_COMPILER_LAUNCHER)
     set(CMAKE_C_COMPILER_LAUNCHER ${cached})
     set(CMAKE_CXX_COMPILER_LAUNCHER ${cached})
   endif()
+endif()
+
+# LLVM's linker takes a fraction of the time of GNU's.
+find_program(PAXOSCOPE_LLD ld.lld)
+if(PAXOSCOPE_LLD AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
+  add_link_options(-fuse-ld=lld)
 endif()
 
 # The same numbers with every compiler: no fused multiply-add behind our back.
@@ -74,10 +81,13 @@ function(paxoscope_join variable name pattern)
 endfunction()
 
 # paxoscope_join_folders(VARIABLE FOLDER…): the sources of each of these folders below the present one are joined.
+# Small ones that read the same headers go together: "history+check".
 function(paxoscope_join_folders variable)
   get_filename_component(room ${CMAKE_CURRENT_SOURCE_DIR} NAME)
   foreach(folder ${ARGN})
-    paxoscope_join(${variable} ${room}_${folder} "/${room}/${folder}/[^/]+$")
+    string(REPLACE "+" "|" any ${folder})
+    string(REPLACE "+" "_" name ${folder})
+    paxoscope_join(${variable} ${room}_${name} "/${room}/(${any})/[^/]+$")
   endforeach()
   set(${variable} ${${variable}} PARENT_SCOPE)
 endfunction()
@@ -92,10 +102,18 @@ endfunction()
 function(paxoscope_small)
   foreach(name ${ARGN})
     if(EMSCRIPTEN)
-      target_compile_options(${name} PRIVATE -Os)
+      # em++ takes -Oz to mean -fno-inline-functions as well, under which even a getter is a call.
+      target_compile_options(${name} PRIVATE -Oz -finline-functions)
     elseif(TARGET ${name})
       target_compile_options(${name} PRIVATE $<$<CONFIG:Release>:-O1>)
     endif()
+  endforeach()
+endfunction()
+
+# What runs on the page neither throws nor catches; without the code that cleans up after an exception it compiles sooner.
+function(paxoscope_without_exceptions)
+  foreach(name ${ARGN})
+    target_compile_options(${name} PRIVATE -fno-exceptions)
   endforeach()
 endfunction()
 
