@@ -20,8 +20,8 @@ esac
 export NODE_PATH=/usr/share/nodejs
 export RC_PARAMS="seed=20261121"  # property tests draw the same cases every time
 [ -z "$deep" ] || export PAXOSCOPE_DEEP=1
-# The usual run's AddressSanitizer watches freed memory less long, and spends less time on asking for fresh pages.
-[ -n "$deep" ] || export ASAN_OPTIONS="quarantine_size_mb=32:${ASAN_OPTIONS:-}"
+# The usual run's AddressSanitizer watches freed memory less long, and remembers fewer callers of each allocation.
+[ -n "$deep" ] || export ASAN_OPTIONS="quarantine_size_mb=32:malloc_context_size=6:${ASAN_OPTIONS:-}"
 jobs=${PAXOSCOPE_JOBS:-$(nproc)}
 # What only computes gives way to real servers, whose elections go by the clock.
 politely=nice
@@ -57,7 +57,7 @@ finish() {
 build() {
   preset=$1 start=$(date +%s) log=$logs/build-$1.log
   shift
-  if cmake --preset "$preset" -DPAXOSCOPE_POINTER_CHECKS="${deep:-0}" >"$log" 2>&1 &&
+  if cmake --preset "$preset" -DPAXOSCOPE_POINTER_CHECKS="${deep:-0}" -DPAXOSCOPE_OPTIMISE_TESTS="${deep:-0}" >"$log" 2>&1 &&
     $politely cmake --build --preset "$preset" -j "$jobs" --target "$@" >>"$log" 2>&1; then
     printf '%-24s built %27d s\n' "$preset" $(($(date +%s) - start))
   else
@@ -186,7 +186,6 @@ server_suite() (
 )
 
 sanitized_suites() {
-  server_suite native-sanitized asan
   suite scenarios-sanitized "build/asan/test-scenarios build/asan/paxoscope scenarios" doctest build/asan/test-scenarios
   suite inputs-sanitized "build/asan/sample-history build/asan/sample-link build/asan/sample-resp build/asan/sample-scenario build/asan/sample-servers tests/fuzz/corpus" input_samples
   [ -n "$deep" ] || return 0
@@ -227,7 +226,7 @@ page_suites() {
     node_tests tests/node/*.test.mjs
   timed="tests/browser/cost.test.mjs tests/browser/start.test.mjs"
   # shellcheck disable=SC2046
-  suite browser "build/site tests/browser package-lock.json" node_tests --test-concurrency=2 \
+  suite browser "build/site tests/browser package-lock.json" node_tests --test-concurrency="$browsers" \
     $(for file in tests/browser/*.test.mjs; do case $timed in *$file*) ;; *) echo "$file" ;; esac; done)
   wait_for_groups
   # shellcheck disable=SC2086
@@ -237,10 +236,11 @@ page_suites() {
 }
 
 # shellcheck disable=SC2046,SC2086
-install_packages $build_packages $web_packages $(missing_node) $(missing_npm) g++ gcc \
+install_packages $build_packages $web_packages $(missing_node) $(missing_npm) g++ gcc lld \
   libcpp-hocon-dev libleatherman-dev libboost-dev libboost-regex-dev libxxhash-dev libssl-dev \
   doctest-dev librapidcheck-dev libtomlplusplus-dev libcli11-dev nlohmann-json3-dev libglfw3-dev libgl1-mesa-dev \
-  redis-tools python3-redis curl zlib1g-dev xvfb xauth libgl1-mesa-dri libegl1 libegl-mesa0 libgles2 chromium ${deep:+clang-14 libclang-rt-14-dev libbenchmark-dev firefox-esr webkit2gtk-driver} ||
+  redis-tools python3-redis curl zlib1g-dev xvfb xauth libgl1-mesa-dri libegl1 libegl-mesa0 libgles2 chromium chromium-headless-shell \
+  ${deep:+clang-14 libclang-rt-14-dev libbenchmark-dev firefox-esr webkit2gtk-driver} ||
   { report packages 0 1 "$began" /dev/null; finish; }
 if ! cmp -s package-lock.json node_modules/.paxoscope-lock; then
   npm ci --no-audit --no-fund --ignore-scripts >"$logs/npm.log" 2>&1 && cp package-lock.json node_modules/.paxoscope-lock ||
@@ -261,14 +261,16 @@ wait_for_groups() {
 native_programs="paxoscope paxoscope-desktop paxoscope-pictures test-ui test-toy replay"
 sanitized_programs="paxoscope test-core test-scenarios test-native samples replay"
 swarm_seeds=500
+browsers=4  # at a time: one that does not paint waits half of its time
 every_picture=4  # only so many-th
 mutations=--check  # whether each can still be planted
 if [ -n "$deep" ]; then
-  native_programs=all sanitized_programs=all swarm_seeds=20000 every_picture=1 mutations=''
+  native_programs=all sanitized_programs=all swarm_seeds=20000 browsers=2 every_picture=1 mutations=''
 fi
 # shellcheck disable=SC2086
 if build asan $sanitized_programs; then
   meanwhile suite core-sanitized "build/asan/test-core scenarios tests/fuzz/corpus" doctest build/asan/test-core
+  meanwhile server_suite native-sanitized asan
   meanwhile sanitized_suites
 fi
 # shellcheck disable=SC2086

@@ -78,7 +78,7 @@ async function busyWhilePlaying(page, samples) {
 }
 
 test('the main thread while a run plays', async (t) => {
-  await withPage({reducedMotion: 'no-preference'}, async (page, {button, settled, position}) => {
+  await withPage({reducedMotion: 'no-preference', pixels: true}, async (page, {button, settled, position}) => {
     await settled();
     await button('Play').click();
     const costs = await busyWhilePlaying(page, effort(20, 7));

@@ -86,7 +86,7 @@ for (const [label, name, start] of [
   ['This scenario', 'quorum-loss.toml', readFileSync(path.join(kRoot, 'scenarios/quorum-loss.toml'), 'latin1')],
 ]) {
   test(`${name} is saved`, async () => {
-    await withPage({hash: '#v1/quorum-loss/omnipaxos?at=600'}, async (page, {press, settled}) => {
+    await withPage({hash: '#v1/quorum-loss/omnipaxos?at=600', pixels: name.endsWith('.png')}, async (page, {press, settled}) => {
       await settled();
       await press('Share');
       const [download] = await Promise.all([page.waitForEvent('download'), press(label)]);

@@ -112,7 +112,7 @@ for (const [ratio, size] of kScreens.slice(0, effort(3, 1))) {
       await page.mouse.wheel(0, 300);
       await until(async () => (await page.evaluate(() => window.wheels.length)) >= 2, 'the wheel is seen');
       assert.deepEqual(await page.evaluate(() => window.wheels), [true, false]);
-    });
+    }, {pixels: true});
   });
 
   test(`ratio ${ratio}: keys step, play and select; quick taps are not lost`, async () => {
@@ -229,7 +229,7 @@ test('a second finger cancels the press', async () => {
 });
 
 test('two fingers show stage and timeline from nearer and press nothing', async () => {
-  await withPage({hash: kHash, hasTouch: true}, async (page, {middle, settled, position, press}) => {
+  await withPage({hash: kHash, hasTouch: true, pixels: true}, async (page, {middle, settled, position, press}) => {
     const finger = await touchscreen(page);
     const apart = async () => (await middle('Server B')).x - (await middle('Server E')).x;
     const spread = async ({x, y}, from, to) => {

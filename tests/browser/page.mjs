@@ -17,15 +17,27 @@ const kArguments = ['--host-resolver-rules=MAP *.test 127.0.0.1', '--disable-qui
 /** `tests/run.sh --deep` does everything, the usual run a sample. */
 export const effort = (deep, usual) => (process.env.PAXOSCOPE_DEEP ? deep : usual);
 
-let shared;
-/** Browser and server, started once per test file. */
-export async function start() {
-  shared ??= {server: await serve(kSite), browser: await chromium.launch({executablePath: kBrowser, args: kArguments})};
-  return shared;
+// Without a graphics card, pixels are half of a test's work. So where a test looks at none, the usual run takes a browser that
+// skips GL's drawing, and has no windows either if there is such a one.
+const kShell = '/usr/bin/chromium-headless-shell';
+const kPainting = {executablePath: kBrowser, args: kArguments};
+const kNotPainting = {
+  executablePath: process.env.PAXOSCOPE_CHROMIUM ?? (existsSync(kShell) ? kShell : kBrowser),
+  args: [...kArguments, '--disable-gl-drawing-for-tests'],
+};
+
+let server;
+const browsers = new Map();
+/** Browser and server, started once per test file. `pixels`: the test looks at what is drawn, or times the drawing. */
+export async function start({pixels = false} = {}) {
+  const kind = effort(true, pixels) ? kPainting : kNotPainting;
+  server ??= await serve(kSite);
+  if (!browsers.has(kind)) browsers.set(kind, await chromium.launch(kind));
+  return {server, browser: browsers.get(kind)};
 }
 export async function stop() {
-  await shared?.browser.close();
-  await shared?.server.close();
+  for (const browser of browsers.values()) await browser.close();
+  await server?.close();
 }
 
 /** Polls until `condition()` gives something true; the page's policy forbids Playwright's own waitForFunction. */
@@ -44,8 +56,8 @@ export async function until(condition, what, timeoutMs = 20_000) {
  * errors, policy violations and requests to other hosts fail the test. `host`: a name in .test stands for a server in the network.
  */
 export async function withPage({hash = '#v1/steady-replication/omnipaxos', faults = false, ready = true, before, size = [1440, 900], ratio = 1, host,
-  ...settings}, body) {
-  const {server, browser} = await start();
+  pixels = false, ...settings}, body) {
+  const {server, browser} = await start({pixels});
   const address = host ? server.address.replace('127.0.0.1', host) : server.address;
   const context = await browser.newContext({
     viewport: {width: size[0], height: size[1]}, deviceScaleFactor: ratio, colorScheme: 'dark',
@@ -54,6 +66,7 @@ export async function withPage({hash = '#v1/steady-replication/omnipaxos', fault
   const problems = [];
   try {
     const page = await context.newPage();
+    if (!pixels) page.screenshot = () => Promise.reject(new Error('A picture needs withPage({pixels: true}).'));
     page.on('console', (message) => {
       if (['error', 'warning'].includes(message.type())) problems.push(`console: ${message.text()}`);
     });

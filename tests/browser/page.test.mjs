@@ -288,11 +288,11 @@ for (const [name, harm] of [
 }
 
 test('a lost GL context comes back with the same picture', async () => {
-  await withPage({}, async (page, {press, settled}) => {
+  await withPage({pixels: true}, async (page, {press, settled}) => {
     await press('Step forward');
     await page.mouse.move(700, 870);
     await settled();
-    const before = await page.locator('#stage').screenshot();
+    const before = await page.screenshot();
     await page.evaluate(() => {
       const gl = document.getElementById('stage').getContext('webgl2');
       window.lose = gl.getExtension('WEBGL_lose_context');
@@ -302,7 +302,7 @@ test('a lost GL context comes back with the same picture', async () => {
     await page.evaluate(() => window.lose.restoreContext());
     await new Promise((resolve) => setTimeout(resolve, 200));
     await settled();
-    assert.ok(before.equals(await page.locator('#stage').screenshot()));
+    assert.ok(before.equals(await page.screenshot()));
   });
 });
 

@@ -15,7 +15,7 @@ const kMegabit = 1e6 / 8;
  * is the processor time of the main thread, which other programs on the machine hardly change.
  */
 async function startCost(address, {megabits, slower}) {
-  const {browser} = await start();
+  const {browser} = await start({pixels: true});
   const context = await browser.newContext({viewport: {width: 1440, height: 900}, colorScheme: 'dark'});
   try {
     const page = await context.newPage();
@@ -55,7 +55,7 @@ for (const [what, aimMs, conditions] of [
   ['10 Mbit/s, a processor 4 times slower', 2200, {megabits: 10, slower: 4}],
 ]) {
   test(`a first visit at ${what}`, async (t) => {
-    const pages = [['this page', (await start()).server.address]];
+    const pages = [['this page', (await start({pixels: true})).server.address]];
     if (process.env.PAXOSCOPE_COMPARE) pages.push(['the other page', process.env.PAXOSCOPE_COMPARE]);
     const costs = pages.map(() => []);
     for (let visit = 0; visit < kVisits; ++visit) {
