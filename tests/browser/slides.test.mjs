@@ -63,7 +63,8 @@ async function withSlides(body) {
             await page.keyboard.press(key);
             // The key may have turned the slide: then the frame is gone.
             await frame.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))).catch(() => {});
-            if (await slide() === number + 1) await rest();
+            await until(async () => await slide() !== number + 1 || frame.evaluate(() => window.paxoscope.idle()).catch(() => false),
+              'the lesson rests, or the slide turns');
           },
         };
       },
