@@ -262,7 +262,7 @@ native_programs="paxoscope paxoscope-desktop paxoscope-pictures test-ui test-toy
 sanitized_programs="paxoscope test-core test-scenarios test-native samples replay"
 swarm_seeds=500
 browsers=4  # at a time: one that does not paint waits half of its time
-every_picture=4  # only so many-th
+every_picture=8  # only so many-th
 mutations=--check  # whether each can still be planted
 if [ -n "$deep" ]; then
   native_programs=all sanitized_programs=all swarm_seeds=20000 browsers=2 every_picture=1 mutations=''

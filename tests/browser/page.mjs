@@ -2,7 +2,7 @@
 import {existsSync} from 'node:fs';
 import {chromium} from 'playwright-core';
 import {serve} from '../../web/serve.mjs';
-import {kSite} from '../node/native.mjs';
+import {effort, kSite} from '../node/native.mjs';
 
 const kBrowser = process.env.PAXOSCOPE_CHROMIUM ??
   ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome'].find((file) => existsSync(file));
@@ -14,8 +14,7 @@ const kArguments = ['--host-resolver-rules=MAP *.test 127.0.0.1', '--disable-qui
   '--disable-component-update', '--disable-sync', `--disable-features=${kFeaturesOff}`, '--use-gl=angle', '--use-angle=gl-egl',
   '--enable-gpu', '--ignore-gpu-blocklist'];
 
-/** `tests/run.sh --deep` does everything, the usual run a sample. */
-export const effort = (deep, usual) => (process.env.PAXOSCOPE_DEEP ? deep : usual);
+export {effort};
 
 // Without a graphics card, pixels are half of a test's work. So where a test looks at none, the usual run takes a browser that
 // skips GL's drawing, and has no windows either if there is such a one.
@@ -82,6 +81,8 @@ export async function withPage({hash = '#v1/steady-replication/omnipaxos', fault
         globalThis.violations.push(`${event.violatedDirective} ${event.blockedURI}`);
       });
     });
+    // A service worker would fetch and keep the whole page for a visit that never comes; offline.test.mjs always has one.
+    if (effort(false, true)) await page.addInitScript(() => { delete Navigator.prototype.serviceWorker; });
     await before?.(page);
     await page.goto(address + hash);
     const tools = pageTools(page, address);

@@ -7,7 +7,7 @@ import {after, test} from 'node:test';
 import {pathToFileURL} from 'node:url';
 import {deflateSync} from 'node:zlib';
 import {kRoot, kSite, replay, runCommand} from '../node/native.mjs';
-import {start, stop, until, withPage} from './page.mjs';
+import {effort, start, stop, until, withPage} from './page.mjs';
 
 after(stop);
 
@@ -233,7 +233,7 @@ for (const [name, hash, expected] of [
   ['a bomb', pack(' '.repeat(50_000_000)), /longer than 262144 bytes/],
   ['a journal that is impossible', `#v1/chained/omnipaxos?at=9&d=${base64url('5 deliver 999999\n')}`, /does not fit/],
   ['a journal beyond the end', `#v1/chained/omnipaxos?at=9&d=${base64url('499999 crash A\n')}`, /the run ends before/],
-]) {
+].filter((_, i) => i % effort(1, 3) === 0)) {
   test(`${name} gives an error card, and the page goes on`, async () => {
     await withPage({hash}, async (page, {settled, press, position}) => {
       await settled();

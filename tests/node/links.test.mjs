@@ -4,12 +4,12 @@ import {execFileSync, spawnSync} from 'node:child_process';
 import path from 'node:path';
 import {test} from 'node:test';
 import {pathToFileURL} from 'node:url';
-import {kRoot, kSite} from './native.mjs';
+import {effort, kRoot, kSite} from './native.mjs';
 
 const {default: createPaxoscope, decodeLink} = await import(pathToFileURL(path.join(kSite, 'paxoscope.js')).href);
 const {Simulation} = await createPaxoscope();
 const kCommand = path.join(kRoot, 'build/native/paxoscope');
-const kRuns = 1000;
+const kRuns = effort(1000, 200);
 
 /** The same numbers every time (xorshift). */
 function createRandom(seed) {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import path from 'node:path';
 import {test} from 'node:test';
 import {pathToFileURL} from 'node:url';
-import {kSite, nativeBuilds, replay, runCommand} from './native.mjs';
+import {effort, kSite, nativeBuilds, replay, runCommand} from './native.mjs';
 
 const {default: createPaxoscope, decodeLink, encodeLink} =
   await import(pathToFileURL(path.join(kSite, 'paxoscope.js')).href);
@@ -43,7 +43,7 @@ test('same state hash in every native build and in WebAssembly, with a journal',
   const builds = nativeBuilds();
   assert.ok(builds.includes('native'), 'build/native/replay was not built');
   t.diagnostic(`compared with ${builds.join(', ')}`);
-  for (const id of kScenarios) {
+  for (const id of kScenarios.filter((_, i) => i % effort(1, 4) === 0)) {
     withRun(id, {seed: '18446744073709551615'}, (run) => {
       // Scenarios crash servers of their own: act on those that are as the action needs them.
       const are = (status) =>

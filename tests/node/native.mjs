@@ -33,3 +33,6 @@ export function runCommand(scenario, ...options) {
   return JSON.parse(execFileSync(path.join(kRoot, 'build/native/paxoscope'), ['run', file, '--json', ...options],
     {encoding: 'utf8'}));
 }
+
+/** `tests/run.sh --deep` does everything, the usual run a sample. */
+export const effort = (deep, usual) => (process.env.PAXOSCOPE_DEEP ? deep : usual);

@@ -15,7 +15,7 @@
 namespace paxoscope::test {
 
 /// With how many seeds each scenario is played.
-inline const uint64_t kSeeds = effort(200, 50, 10);
+inline const uint64_t kSeeds = effort(200, 50, 4);
 
 inline Scenario load(const std::string& text, const std::string& name = "test.toml") {
   const auto scenario = load_scenario(text, name);

@@ -241,7 +241,7 @@ void attack_seeds(uint32_t kind, uint64_t first, uint64_t last, uint64_t continu
   MESSAGE("kind ", kind, ": ", impossible, " times no, tried ", continuations, " times each; ", possible, " times yes, of which chance finds ", met);
 }
 
-void attack_kind(uint32_t kind) { attack_seeds(kind, 1, effort(300, 12, 3), effort(10'000, 500, 150)); }
+void attack_kind(uint32_t kind) { attack_seeds(kind, 1, effort(300, 12, 3), effort(10'000, 500, 40)); }
 
 }  // namespace
 

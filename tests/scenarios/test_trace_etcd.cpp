@@ -106,7 +106,8 @@ TEST_SUITE("traces in etcd's words") {
       if (entry.path().extension() == ".toml") ids.insert(entry.path().stem());
     for (const std::string& id : some_of<std::string>(ids)) {
       const Scenario scenario = load_file(id);
-      for (const std::string& protocol : rafts()) {
+      for (uint64_t kind = 0; kind < effort(rafts().size(), rafts().size(), 1); ++kind) {
+        const std::string protocol = rafts()[traces % rafts().size()];
         const auto written = trace(scenario, protocol);
         const std::string wrong = judge(written, may_forget(scenario));
         CHECK_MESSAGE(wrong.empty(), id << ", " << protocol << ": " << wrong);
@@ -117,13 +118,13 @@ TEST_SUITE("traces in etcd's words") {
         CHECK_MESSAGE((differs.empty() || leaves_specification(scenario, differs)), id << ", " << protocol << ": " << differs);
       }
     }
-    CHECK(traces >= effort(100, 100, 40));
+    CHECK(traces >= effort(100, 100, 20));
     MESSAGE(traces << " traces, " << lines << " lines; as the published specification says: " << published);
   }
 
   TEST_CASE("seeds with crashes, cuts, losses and copies, on disks that write at once and on slow ones") {
     std::map<std::string, uint64_t> names;
-    for (uint64_t seed = 1; seed <= kSeeds; ++seed) {
+    for (uint64_t seed = 1; seed <= effort(200, 50, 10); ++seed) {
       const bool slow = seed % 2 == 0;
       const Scenario scenario = load(rough(slow ? "[disk]\nlatency = [\"1ms\", \"8ms\"]\ntorn = true\n" : ""));
       const std::string protocol = rafts()[seed / 2 % 4];
@@ -155,11 +156,13 @@ TEST_SUITE("traces in etcd's words") {
     REQUIRE(judge(lines).empty());
     std::map<std::string, uint64_t> noticed;
     for (size_t at = 0; at < std::min<size_t>(lines.size(), 250); ++at) {
+      const std::string name = nlohmann::json::parse(lines[at])["event"]["name"];
+      if (noticed[name] >= effort(250, 250, 2)) continue;
       auto cut = lines;
       cut.erase(cut.begin() + static_cast<std::ptrdiff_t>(at));
       CHECK_FALSE(judge(cut).empty());  // the lines are numbered…
       if (!judge(without_line(lines, at)).empty())  // …and this is seen even if somebody numbers them again
-        ++noticed[nlohmann::json::parse(lines[at])["event"]["name"]];
+        ++noticed[name];
     }
     for (const char* name : {"InitState", "BecomeCandidate", "BecomeLeader", "BecomeFollower", "Commit", "Replicate",
                              "Ready", "SendAppendEntriesRequest", "SendAppendEntriesResponse", "SendRequestVoteRequest",

@@ -4,6 +4,7 @@
 
 #include "base/rng.h"
 #include "crash_points.h"
+#include "tests/effort.h"
 
 namespace test_crash_points {
 
@@ -193,18 +194,19 @@ TEST_SUITE("crash points") {
 
   TEST_CASE("anything in any order") {
     Explorer explorer;
-    for (uint64_t seed = 1; seed <= 100; ++seed) {
+    const uint64_t seeds = effort(100, 100, 15);
+    for (uint64_t seed = 1; seed <= seeds; ++seed) {
       Cluster cluster(5, 3, &explorer);
       Rng rng(seed);
       wander(cluster, rng, 5, 120);
       INFO("seed ", seed);
       REQUIRE_MESSAGE(cluster.wrong().empty(), cluster.wrong());
     }
-    expect_tried(explorer, 77, 16'000);
+    expect_tried(explorer, effort(77, 77, 57), static_cast<uint32_t>(effort(16'000, 16'000, 2000)));
   }
 
   TEST_CASE("this look can fail: with these rules off it does") {
-    for (const Switch which : {Switch::C6_once, Switch::P2_incarnation, Switch::P1_order}) {
+    for (const Switch which : some_of<Switch>({Switch::P1_order, Switch::C6_once, Switch::P2_incarnation})) {
       Explorer explorer;
       SwitchSet switches;
       switches.turn_off(static_cast<uint8_t>(which));

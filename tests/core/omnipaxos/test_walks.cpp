@@ -3,6 +3,7 @@
 // one off it is found.
 #include "base/rng.h"
 #include "tests/core/harness.h"
+#include "tests/effort.h"
 
 namespace test_walks {
 
@@ -12,7 +13,7 @@ using namespace paxoscope::bench;
 namespace {
 
 constexpr uint32_t kSteps = 120;
-constexpr uint32_t kWalks = 3'000;
+const uint64_t kWalks = effort(3000, 3000, 500);
 
 /// Plays one walk and returns what went wrong.
 uint32_t walk(Bench& bench, Rng& rng, bool crashes) {

@@ -4,13 +4,14 @@
 #include <algorithm>
 
 #include "raft_cluster.h"
+#include "tests/effort.h"
 
 using namespace paxoscope;
 using namespace paxoscope::raft;
 
 namespace {
 
-constexpr uint64_t kSeeds = 20;
+const uint64_t kSeeds = effort(20, 20, 4);
 constexpr uint32_t kEt = 10;
 constexpr uint32_t kFaultTicks = 2000;
 

@@ -7,6 +7,7 @@
 #include "history/linearizability.h"
 #include "history/order_search.h"
 #include "history/register_zones.h"
+#include "tests/effort.h"
 
 namespace paxoscope::quorum_register {
 
@@ -269,7 +270,8 @@ TEST_SUITE("register walks") {
   TEST_CASE("with the rules on every history is linearizable, and both checks say so") {
     WalkCounts counts;
     std::string broken;
-    for (uint64_t seed = 1; seed <= 6000 && broken.empty(); ++seed) {
+    const uint64_t seeds = effort(6000, 6000, 1000);
+    for (uint64_t seed = 1; seed <= seeds && broken.empty(); ++seed) {
       Walk w;
       w.servers = 2 + seed % 4;
       w.slow_disk = seed % 3 != 0;
@@ -282,13 +284,13 @@ TEST_SUITE("register walks") {
       broken = walk(w, seed, &counts);
       CHECK(broken == "");
     }
-    CHECK(counts.ended > 60'000);
+    CHECK(counts.ended > 10 * seeds);
     CHECK(counts.open > 5'000);
-    CHECK(counts.crashes > 8'000);
+    CHECK(counts.crashes > seeds * 4 / 3);
   }
 
   TEST_CASE("each safety rule off: walks find a history that is not linearizable") {
-    for (size_t i = 0; i < switches().size(); ++i) {
+    for (size_t i = 0; i < switches().size(); i += effort(1, 1, 5)) {
       if (switches()[i].kind != SwitchKind::safety) continue;
       CAPTURE(std::string(switches()[i].id));
       std::string broken;

@@ -33,7 +33,7 @@ uint64_t first_violation(const SwitchSet& switches, uint64_t seeds, const std::s
   return 0;
 }
 
-const uint64_t kSeeds = effort(3000, 200, 40);
+const uint64_t kSeeds = effort(3000, 200, 12);
 
 }  // namespace
 

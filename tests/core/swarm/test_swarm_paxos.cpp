@@ -19,7 +19,7 @@ SwarmResult play(const Protocol<Command>& protocol, uint64_t seed, const char* p
 
 TEST_SUITE("swarm: Paxos, Multi-Paxos, Viewstamped Replication") {
   TEST_CASE("with all rules on no seed fails, in any profile") {
-    const uint64_t seeds = effort(3000, 25, 4);
+    const uint64_t seeds = effort(3000, 25, 2);
     for (const char* id : {"paxos", "multipaxos", "multipaxos-quiet", "vr", "vr-diskless"})
       for (const SwarmProfile& profile : swarm_profiles())
         for (uint64_t seed = 1; profile.sound && seed <= seeds; ++seed) {

@@ -36,7 +36,7 @@ uint64_t first_violation(const char* kind, const char* id, uint64_t seeds, uint6
   return 0;
 }
 
-const uint64_t kSeeds = effort(2000, 100, 20);  ///< of each kind
+const uint64_t kSeeds = effort(2000, 100, 10);  ///< of each kind
 
 }  // namespace
 

@@ -86,7 +86,7 @@ TEST_SUITE("swarm, register") {
   TEST_CASE("with all rules on no seed fails, in any profile") {
     for (const SwarmProfile& info : swarm_profiles()) {
       if (!info.sound) continue;
-      for (uint64_t seed = 1; seed <= effort(4000, 400, 60) / (std::string_view(info.id) == "default" ? 1 : 5); ++seed) {
+      for (uint64_t seed = 1; seed <= effort(4000, 400, 25) / (std::string_view(info.id) == "default" ? 1 : 5); ++seed) {
         const SwarmResult result = play_case(atomic_register(), drawn_for(seed, info.id), {});
         const std::string text = result.failure ? result.failure->check + ": " + result.failure->text : "";
         CHECK_MESSAGE(!result.failure, info.id, " seed ", seed, ": ", text);
