@@ -57,7 +57,8 @@ export function listenToKeys(app, screen, canvas, wake) {
   }
 
   function handle(event, down) {
-    if (!isOurs(event) || leavesFrame(event)) return;
+    // The app hears every release: the key that led to the last step would stay down otherwise.
+    if (!isOurs(event) || (down && leavesFrame(event))) return;
     const command = event.ctrlKey || event.altKey || event.metaKey;
     const character = down && !command && [...event.key].length === 1 && !kBrowserCharacters.has(event.key);
     app._ui_key(keyNumber(event), down, modifiers(event));

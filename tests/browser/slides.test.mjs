@@ -59,8 +59,8 @@ async function withSlides(body) {
         return {
           frame, rest,
           read: () => frame.locator('#mirror').textContent(),
-          step: async (key) => {
-            await page.keyboard.press(key);
+          step: async (key, heldMs = 0) => {
+            await page.keyboard.press(key, {delay: heldMs});
             // The key may have turned the slide: then the frame is gone.
             await frame.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))).catch(() => {});
             await until(async () => await slide() !== number + 1 || frame.evaluate(() => window.paxoscope.idle()).catch(() => false),
@@ -109,7 +109,8 @@ test('after a click into it a lesson has the keys until it ends; then the slides
     await first.frame.locator('#stage').click({position: {x: 12, y: 300}});
     await answer(first, 'ArrowRight');
     assert.equal(await slide(), 1);
-    for (let i = 0; i < 30 && await slide() === 1; ++i) await first.step('ArrowRight');
+    // Held as a finger holds it, the key is let go when the last step is already shown.
+    for (let i = 0; i < 30 && await slide() === 1; ++i) await first.step('ArrowRight', 100);
     assert.equal(await slide(), 2, 'at the end the key turns the slide');
   });
 });
