@@ -235,18 +235,27 @@ page_suites() {
   screen="xvfb-run -a" suite engines "build/site tests/browser package-lock.json" node_tests tests/browser/engines/*.test.mjs
 }
 
+# shellcheck disable=SC2086
+packages_to_compile() {
+  install_packages $build_packages g++ gcc lld libcpp-hocon-dev libleatherman-dev libboost-dev libboost-regex-dev libxxhash-dev \
+    libssl-dev zlib1g-dev doctest-dev librapidcheck-dev libtomlplusplus-dev libcli11-dev nlohmann-json3-dev libglfw3-dev \
+    libgl1-mesa-dev ${deep:+libbenchmark-dev}
+}
+
 # shellcheck disable=SC2046,SC2086
-install_packages $build_packages $web_packages $(missing_node) $(missing_npm) g++ gcc lld \
-  libcpp-hocon-dev libleatherman-dev libboost-dev libboost-regex-dev libxxhash-dev libssl-dev \
-  doctest-dev librapidcheck-dev libtomlplusplus-dev libcli11-dev nlohmann-json3-dev libglfw3-dev libgl1-mesa-dev \
-  redis-tools python3-redis curl zlib1g-dev xvfb xauth libgl1-mesa-dri libegl1 libegl-mesa0 libgles2 chromium chromium-headless-shell \
-  ${deep:+clang-14 libclang-rt-14-dev libbenchmark-dev firefox-esr webkit2gtk-driver} ||
-  { report packages 0 1 "$began" /dev/null; finish; }
-if ! cmp -s package-lock.json node_modules/.paxoscope-lock; then
-  npm ci --no-audit --no-fund --ignore-scripts >"$logs/npm.log" 2>&1 && cp package-lock.json node_modules/.paxoscope-lock ||
-    report "npm ci" 0 1 "$began" "$logs/npm.log"
-fi
-printf '%-24s there %27d s\n' packages $(($(date +%s) - began))
+other_packages() {
+  install_packages $web_packages $(missing_node) $(missing_npm) redis-tools python3-redis curl xvfb xauth libgl1-mesa-dri libegl1 \
+    libegl-mesa0 libgles2 chromium chromium-headless-shell ${deep:+clang-14 libclang-rt-14-dev firefox-esr webkit2gtk-driver} || return
+  cmp -s package-lock.json node_modules/.paxoscope-lock ||
+    { npm ci --no-audit --no-fund --ignore-scripts --loglevel=error && cp package-lock.json node_modules/.paxoscope-lock; }
+}
+
+# provide NAME COMMAND: packages that cannot be installed are a failed test.
+provide() {
+  start=$(date +%s)
+  "$2" || { report "$1" 0 1 "$start" /dev/null; return 1; }
+  printf '%-24s there %27d s\n' "$1" $(($(date +%s) - start))
+}
 
 # Each build's suites run while the next one is built. A group that ends before its time has failed.
 groups=''
@@ -267,8 +276,14 @@ mutations=--check  # whether each can still be planted
 if [ -n "$deep" ]; then
   native_programs=all sanitized_programs=all swarm_seeds=20000 browsers=2 every_picture=1 mutations=''
 fi
+provide "packages to compile" packages_to_compile || finish
+# Installing waits for the disk most of its time, so the first build runs beside it. The build is the one in the background,
+# because sudo may ask for a password.
 # shellcheck disable=SC2086
-if build asan $sanitized_programs; then
+build asan $sanitized_programs &
+sanitized_build=$!
+provide "other packages" other_packages || { wait; finish; }
+if wait $sanitized_build; then
   meanwhile suite core-sanitized "build/asan/test-core scenarios tests/fuzz/corpus" doctest build/asan/test-core
   meanwhile server_suite native-sanitized asan
   meanwhile sanitized_suites
