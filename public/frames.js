@@ -6,7 +6,7 @@
  */
 export function createFrames(app, canvas, {afterFrame, onIdle, onFailure}) {
   let pending = 0;
-  let broken = false;
+  let running = false;  // from start() until a failure
   const beforeFrame = [];
 
   function finish(more) {
@@ -24,7 +24,7 @@ export function createFrames(app, canvas, {afterFrame, onIdle, onFailure}) {
       finish(more);
       return more;
     } catch (error) {
-      broken = true;
+      running = false;
       onFailure(error);
       return false;
     }
@@ -35,18 +35,23 @@ export function createFrames(app, canvas, {afterFrame, onIdle, onFailure}) {
     for (const task of beforeFrame) task();
     if (draw(now)) {
       frames.wake();
-    } else if (!broken) {
+    } else if (running) {
       onIdle();
     }
   }
 
   const frames = {
+    /** Nothing is drawn before: until there is a run to show, a frame would be of an empty lab that nobody sees. */
+    start() {
+      running = true;
+      frames.wake();
+    },
     wake() {
-      if (!pending && !document.hidden && !broken) pending = requestAnimationFrame(tick);
+      if (!pending && !document.hidden && running) pending = requestAnimationFrame(tick);
     },
     /** Draws at once: a canvas that changed its size is empty until then. */
     drawNow() {
-      if (!broken && draw(performance.now())) frames.wake();
+      if (running && draw(performance.now())) frames.wake();
     },
     idle: () => pending === 0,
     beforeEach(task) {

@@ -88,7 +88,7 @@ async function start() {
   if (!drawable) {
     say('This browser has no WebGL 2, or it is switched off: here is everything as text.', 20_000);
   }
-  frames.wake();
+  frames.start();
   if (!course) keepForNextVisit(library);
 
   // For the console and for tests.
