@@ -1,5 +1,5 @@
 // What a frame and a jump cost the processor, printed. Machines differ, so nothing here is asserted as a time; what is
-// asserted is that the work was there.
+// asserted is that the work was there. PAXOSCOPE_COMPARE=http://127.0.0.1:8081/ also lets another built page play, for a pair.
 import assert from 'node:assert/strict';
 import {deflateSync} from 'node:zlib';
 import {after, test} from 'node:test';
@@ -78,15 +78,18 @@ async function busyWhilePlaying(page, samples) {
 }
 
 test('the main thread while a run plays', async (t) => {
-  await withPage({reducedMotion: 'no-preference', pixels: true}, async (page, {button, settled, position}) => {
-    await settled();
-    await button('Play').click();
-    const costs = await busyWhilePlaying(page, effort(20, 7));
-    assert.ok(await button('Pause').count(), 'it still plays');
-    assert.ok((await position()).timeUs > 0);
-    told(t, 'main thread per frame while playing', costs.map(({processor}) => processor), 5);
-    told(t, 'the same with its waiting for graphics', costs.map(({all}) => all), 5);
-  });
+  const other = process.env.PAXOSCOPE_COMPARE;
+  for (const elsewhere of other ? [undefined, other] : [undefined]) {
+    await withPage({elsewhere, reducedMotion: 'no-preference', pixels: true}, async (page, {button, settled, position}) => {
+      await settled();
+      await button('Play').click();
+      const costs = await busyWhilePlaying(page, effort(20, 7));
+      assert.ok(await button('Pause').count(), 'it still plays');
+      assert.ok((await position()).timeUs > 0);
+      told(t, `${elsewhere ? 'the other page' : 'main thread'} per frame while playing`, costs.map(({processor}) => processor), 5);
+      told(t, 'the same with its waiting for graphics', costs.map(({all}) => all), 5);
+    });
+  }
 });
 
 test('a frame of five servers', async (t) => {

@@ -53,11 +53,12 @@ export async function until(condition, what, timeoutMs = 20_000) {
 /**
  * Opens the page with a hash, without one in the lab (the bare address, '', begins with a lesson). `body(page, tools)` runs, then everything is closed. Unless `faults` is true, console
  * errors, policy violations and requests to other hosts fail the test. `host`: a name in .test stands for a server in the network.
+ * `elsewhere`: the address of another built page, in place of this one.
  */
 export async function withPage({hash = '#v1/steady-replication/omnipaxos', faults = false, ready = true, before, size = [1440, 900], ratio = 1, host,
-  pixels = false, ...settings}, body) {
+  elsewhere, pixels = false, ...settings}, body) {
   const {server, browser} = await start({pixels});
-  const address = host ? server.address.replace('127.0.0.1', host) : server.address;
+  const address = elsewhere ?? (host ? server.address.replace('127.0.0.1', host) : server.address);
   const context = await browser.newContext({
     viewport: {width: size[0], height: size[1]}, deviceScaleFactor: ratio, colorScheme: 'dark',
     reducedMotion: 'reduce', ...settings,

@@ -14,7 +14,7 @@ const kMegabit = 1e6 / 8;
  * From the navigation to the first frame that shows a run, after which the main thread is free: {time, work} in ms. `work`
  * is the processor time of the main thread, which other programs on the machine hardly change.
  */
-async function startCost(address, {megabits, slower}) {
+async function startCost(address, {megabits, slower, hash = ''}) {
   const {browser} = await start({pixels: true});
   const context = await browser.newContext({viewport: {width: 1440, height: 900}, colorScheme: 'dark'});
   try {
@@ -38,7 +38,7 @@ async function startCost(address, {megabits, slower}) {
       });
     });
     const started = new Promise((resolve) => { page.exposeFunction('canPlay', resolve); });
-    await page.goto(address, {waitUntil: 'commit'});
+    await page.goto(address + hash, {waitUntil: 'commit'});
     const time = await started;
     const {metrics} = await devtools.send('Performance.getMetrics');
     assert.ok(await page.evaluate(() => window.paxoscope.simulation.position()), 'a run is shown');
@@ -53,6 +53,7 @@ const median = (costs) => costs.sort((a, b) => a - b)[costs.length >> 1].toFixed
 for (const [what, aimMs, conditions] of [
   ['10 Mbit/s', 1200, {megabits: 10, slower: 1}],
   ['10 Mbit/s, a processor 4 times slower', 2200, {megabits: 10, slower: 4}],
+  ['10 Mbit/s, by a link into the lab', 1200, {megabits: 10, slower: 1, hash: '#v1/steady-replication/omnipaxos'}],
 ]) {
   test(`a first visit at ${what}`, async (t) => {
     const pages = [['this page', (await start({pixels: true})).server.address]];
