@@ -1,6 +1,4 @@
 // Starts the page: downloads the app, opens the canvas, joins listeners, frames, mirror and address.
-import createApp from './app.js';
-import {loadModule} from './loader.js';
 import {simulationClass} from './simulation.js';
 import {watchAddress} from './address.js';
 import {watchCanvasSize} from './canvas.js';
@@ -13,6 +11,7 @@ import {createLecture} from './lecture.js';
 import {createLibrary} from './library.js';
 import {createMirror} from './mirror.js';
 import {keepForNextVisit} from './offline.js';
+import {loadApp} from './parts.js';
 import {listenToPointer} from './pointer.js';
 import {joinCourse} from './scorm.js';
 import {rememberSettings} from './settings.js';
@@ -33,12 +32,24 @@ function copyToClipboard(text) {
 /** Days since 1970 by the clock on the wall. */
 const today = () => Math.floor((Date.now() - new Date().getTimezoneOffset() * 60_000) / 86_400_000);
 
+const showStop = (error) => showFailure('The simulator stopped', `${error.message} Reload the page to go on.`);
+
+/** Whether the first part of the app is enough for what the address asks. What the service worker has kept is all there at once. */
+function startsEarly() {
+  const {opens, earlyLessons} = document.documentElement.dataset;
+  const hash = opens ?? location.hash;
+  const lesson = /^#v1\/([\w-]+)(\/raft)?(\?step=\d+)?$/.exec(hash)?.[1];
+  return !navigator.serviceWorker?.controller && (hash === '' || earlyLessons.split(' ').includes(lesson));
+}
+
 async function start() {
   // While the app is on its way: a browser may take a tenth of a second for it. ImGui smooths its own edges and needs neither
   // depth nor stencil.
   canvas.getContext('webgl2', {alpha: false, antialias: false, depth: false, stencil: false});
-  const app = await loadModule(createApp, new URL('./app.wasm', import.meta.url), {
-    onProgress: showProgress, onCopy: copyToClipboard, onScenario: (id) => address.openScenario(id),
+  const early = startsEarly();
+  const {app, fetchRest} = await loadApp({
+    early, onProgress: (bytes) => showProgress(bytes, early), onFailure: showStop,
+    onCopy: copyToClipboard, onScenario: (id) => address.openScenario(id),
     onExam: (exam) => drawAhead(exam), onSearch: (order) => startSearch(order, () => frames.wake()),
     onShare: (kind, words) => ({text: text.toggle, code: lecture.toggleCode}[kind] ?? share.share)(kind, words),
   });
@@ -67,9 +78,7 @@ async function start() {
       settings.update();
       course?.update();
     },
-    onFailure(error) {
-      showFailure('The simulator stopped', `${error.message} Reload the page to go on.`);
-    },
+    onFailure: showStop,
   });
   frames.beforeEach(() => app._ui_today(today()));
   listenToKeys(app, screen, canvas, () => frames.wake());
@@ -89,7 +98,8 @@ async function start() {
     say('This browser has no WebGL 2, or it is switched off: here is everything as text.', 20_000);
   }
   frames.start();
-  if (!course) keepForNextVisit(library);
+  // One after the other: the service worker would download the rest a second time beside the page.
+  fetchRest().then(() => course || keepForNextVisit(library));
 
   // For the console and for tests.
   window.paxoscope = {

@@ -1,6 +1,5 @@
 // Does one piece of long work for the page (workers.js): a search, the questions of an exam, or sheets with such questions.
-import createApp from './app.js';
-import {loadModule} from './loader.js';
+import {loadApp} from './parts.js';
 
 const kSliceMs = 50;
 const kSlicesPerReport = 5;
@@ -35,7 +34,7 @@ function drawQuestions(app, exam) {
 
 addEventListener('message', async ({data: {order, exam, sheets}}) => {
   try {
-    const app = await loadModule(createApp, new URL('./app.wasm', import.meta.url));
+    const {app} = await loadApp();
     if (order) await search(app, order);
     else if (sheets) postMessage(app.examSheets(exam, sheets));
     else await drawQuestions(app, exam);

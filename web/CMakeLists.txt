@@ -2,9 +2,10 @@
 # lies in the build folder, among the objects; `cmake --install` copies the site alone.
 set(web_link_options -sMODULARIZE -sEXPORT_ES6 -sENVIRONMENT=web,worker -sDYNAMIC_EXECUTION=0 -sFILESYSTEM=0
   -sALLOW_MEMORY_GROWTH -sEXPORTED_FUNCTIONS=_main,_malloc,_free --bind
+  -sINCOMING_MODULE_JS_API=instantiateWasm -sTEXTDECODER=2  # no glue for settings that nobody passes, or for browsers of 2016
   -fno-exceptions -fno-rtti  # also picks the matching build of the Embind library
   # Browsers compile a function when it is first called: one that has swallowed all that only it calls costs a start the most.
-  -sBINARYEN_EXTRA_PASSES=--one-caller-inline-max-function-size=40)
+  -sBINARYEN_EXTRA_PASSES=--one-caller-inline-max-function-size=40,--shrink-level=1)
 
 function(paxoscope_module name)
   paxoscope_executable(${name} ${ARGN})
@@ -29,12 +30,28 @@ target_link_libraries(engine PRIVATE paxoscope_bindings)
 # Its own table of scenarios, without most texts: the linker takes none from the library once it has one.
 paxoscope_module(app ${app_sources} ${PAXOSCOPE_PAGE_BUILTIN_SOURCE})
 target_link_libraries(app PRIVATE paxoscope_bindings paxoscope_ui imgui_gl)
-set_target_properties(app PROPERTIES SUFFIX ".js")  # servers of course systems do not know .mjs
+set_target_properties(app PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/whole)
 # No glue for what the screen does not ask of GL.
 target_link_options(app PRIVATE -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2 -sGL_TRACK_ERRORS=0
   -sGL_SUPPORT_AUTOMATIC_ENABLE_EXTENSIONS=0 -sGL_EXTENSIONS_IN_PREFIXED_FORMAT=0)
-set(modules ${PROJECT_BINARY_DIR}/app.wasm ${PROJECT_BINARY_DIR}/app.js
-            ${PROJECT_BINARY_DIR}/engine.wasm ${PROJECT_BINARY_DIR}/engine.mjs)
+set(engine_files ${PROJECT_BINARY_DIR}/engine.wasm ${PROJECT_BINARY_DIR}/engine.mjs)
+
+# --- the app in two parts, of which the first is enough for the lessons about Raft
+set(early_count 12)
+list(SUBLIST PAXOSCOPE_SCENARIO_FILES 0 ${early_count} early_lessons)
+find_program(PAXOSCOPE_WASM_SPLIT wasm-split HINTS ${EMSCRIPTEN_ROOT_PATH}/../bin NO_CMAKE_FIND_ROOT_PATH)
+if(NOT PAXOSCOPE_WASM_SPLIT)
+  message(FATAL_ERROR "wasm-split was not found (apt-get install binaryen)")
+endif()
+set(parts ${PROJECT_BINARY_DIR}/app.wasm ${PROJECT_BINARY_DIR}/rest.wasm)
+set(app_files ${parts} ${PROJECT_BINARY_DIR}/app.js)  # servers of course systems do not know .mjs
+add_custom_command(
+  OUTPUT ${app_files}
+  COMMAND ${CMAKE_CROSSCOMPILING_EMULATOR} ${CMAKE_CURRENT_LIST_DIR}/cmake/split.mjs ${PAXOSCOPE_WASM_SPLIT}
+          ${PROJECT_BINARY_DIR}/whole/app ${PROJECT_BINARY_DIR} ${early_lessons}
+  COMMAND ${CMAKE_COMMAND} -E copy $<TARGET_FILE:app> ${PROJECT_BINARY_DIR}/app.js
+  DEPENDS app cmake/split.mjs cmake/rehearse.mjs loader.js simulation.js ${early_lessons}
+  COMMENT "Cutting the app in two" VERBATIM)
 
 # --- files that are copied
 file(GLOB page_files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/public/*)
@@ -58,14 +75,14 @@ set(qrcode ${PROJECT_BINARY_DIR}/qrcode.js)
 file(READ ${PAXOSCOPE_QRCODE} qrcode_source)
 file(CONFIGURE OUTPUT ${qrcode} CONTENT "@qrcode_source@\nexport default qrcode;\n" @ONLY)
 
-# --- the page itself: knows the size of app.wasm and names the scenarios before any WebAssembly arrives
+# --- the page itself: knows the sizes of the parts and names the scenarios before any WebAssembly arrives
 set(page ${PROJECT_BINARY_DIR}/index.html)
 add_custom_command(
   OUTPUT ${page}
   COMMAND ${PAXOSCOPE_PYTHON} ${CMAKE_CURRENT_LIST_DIR}/cmake/write_page.py ${PROJECT_SOURCE_DIR}/public/index.html ${page}
-          ${PROJECT_BINARY_DIR}/app.wasm ${PAXOSCOPE_SCENARIO_FILES}
-  DEPENDS app ${CMAKE_CURRENT_LIST_DIR}/cmake/write_page.py ${PROJECT_SOURCE_DIR}/public/index.html
-          ${PROJECT_SOURCE_DIR}/public/main.js ${PAXOSCOPE_SCENARIO_FILES}
+          ${parts} ${early_count} ${PAXOSCOPE_SCENARIO_FILES}
+  DEPENDS ${parts} ${CMAKE_CURRENT_LIST_DIR}/cmake/write_page.py ${PROJECT_SOURCE_DIR}/public/index.html
+          ${PROJECT_SOURCE_DIR}/public/main.js ${PROJECT_SOURCE_DIR}/public/parts.js ${PAXOSCOPE_SCENARIO_FILES}
   COMMENT "Writing index.html" VERBATIM)
 
 # --- what the page ships of others, with their terms
@@ -78,7 +95,7 @@ add_custom_command(
   COMMENT "Writing notices.txt" VERBATIM)
 
 # --- the service worker knows every file of the page by its content
-set(first_files ${page} ${PROJECT_BINARY_DIR}/app.wasm ${PROJECT_BINARY_DIR}/app.js)
+set(first_files ${page} ${app_files})
 set(later_files ${PROJECT_BINARY_DIR}/scenarios.json ${notices} ${qrcode})
 foreach(file ${page_files} loader.js simulation.js link.js)
   get_filename_component(name ${file} NAME)
@@ -105,17 +122,17 @@ add_custom_command(
   COMMAND ${PAXOSCOPE_PYTHON} ${CMAKE_CURRENT_LIST_DIR}/cmake/write_service_worker.py
           ${CMAKE_CURRENT_LIST_DIR}/service-worker.js ${service_worker} ${first_files}
           --later ${later_files}
-  DEPENDS app ${copies} ${page} ${notices} ${CMAKE_CURRENT_LIST_DIR}/cmake/write_service_worker.py
+  DEPENDS ${app_files} ${copies} ${page} ${notices} ${CMAKE_CURRENT_LIST_DIR}/cmake/write_service_worker.py
           ${CMAKE_CURRENT_LIST_DIR}/service-worker.js
   COMMENT "Writing service-worker.js" VERBATIM)
 
 # --- every file once more as it travels
-set(site_files ${modules} ${copies} ${page} ${notices} ${qrcode} ${names} ${service_worker})
+set(site_files ${app_files} ${engine_files} ${copies} ${page} ${notices} ${qrcode} ${names} ${service_worker})
 set(compressed "")
 foreach(file ${site_files})
   set(made_by ${file})
-  if(file IN_LIST modules)
-    get_filename_component(made_by ${file} NAME_WE)  # the target writes both of its files
+  if(file IN_LIST engine_files)
+    set(made_by engine)  # the target writes both of its files
   endif()
   add_custom_command(
     OUTPUT ${file}.gz ${file}.br

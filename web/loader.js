@@ -1,14 +1,18 @@
 // Loads one of the WebAssembly modules in a page, a Worker or Node. The Emscripten glue is not told about Node, so it is
-// handed the compiled module here; the same hook counts the bytes for a progress bar.
+// handed its instance here; the download counts its bytes for a progress bar.
 
 const inNode = typeof process === 'object' && Boolean(process.versions?.node);
 
-async function compile(url, imports, onProgress) {
+/**
+ * The WebAssembly file at `url`, compiled. `onProgress(bytes)` hears how much has arrived, counted as the file is long, however
+ * it travels. `signal` gives the download up.
+ */
+export async function compile(url, {onProgress, signal} = {}) {
   if (inNode) {
     const {readFile} = await import('node:fs/promises');
-    return WebAssembly.instantiate(await readFile(url), imports);
+    return WebAssembly.compile(await readFile(url));
   }
-  const response = await fetch(url, {credentials: 'same-origin'});
+  const response = await fetch(url, {credentials: 'same-origin', signal});
   if (!response.ok) throw new Error(`${url.pathname}: ${response.status} ${response.statusText}`.trim());
   let received = 0;
   const counter = new TransformStream({
@@ -20,19 +24,16 @@ async function compile(url, imports, onProgress) {
   });
   // Typed here, it is compiled while it arrives even where the server does not know WebAssembly.
   const typed = new Response(response.body.pipeThrough(counter), {headers: {'content-type': 'application/wasm'}});
-  return WebAssembly.instantiateStreaming(typed, imports).catch((cause) => {
+  return WebAssembly.compileStreaming(typed).catch((cause) => {
     throw new Error(`The download is damaged or ended too early. Reloading the page tries again. (${cause.message})`, {cause});
   });
 }
 
-/**
- * Runs an Emscripten factory with the WebAssembly file at `url`. `onProgress(bytes)` hears how much has arrived, counted as
- * the file is long, however it travels. Rejects where Emscripten alone would hang.
- */
-export function loadModule(factory, url, {onProgress, ...settings} = {}) {
+/** Runs an Emscripten factory with the instance that `instantiate(imports)` resolves to. Rejects where Emscripten alone would hang. */
+export function startModule(factory, instantiate, settings = {}) {
   return new Promise((resolve, reject) => {
     const instantiateWasm = (imports, done) => {
-      compile(url, imports, onProgress).then(({instance, module}) => done(instance, module), reject);
+      instantiate(imports).then(done).catch(reject);
       return {};
     };
     factory({...settings, instantiateWasm}).then(resolve, reject);

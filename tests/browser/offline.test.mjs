@@ -70,6 +70,7 @@ test('the second visit needs no network, nor does another scenario', async () =>
     const first = await visit();
     await installed(first);
     assert.equal(await kept(first, '/app.wasm'), true);
+    assert.equal(await kept(first, '/rest.wasm'), true);
     assert.equal(await kept(first, '/scenarios.json'), false);
     await first.keyboard.press('Shift');
     await until(() => kept(first, '/scenarios.json'), 'the texts are kept once somebody uses the page');

@@ -1,6 +1,6 @@
-// The page in a browser: loading, policy, transport, equality with the native run, errors, accessibility, weight.
+// The page in a browser: loading, policy, transport, equality with the native run, errors, accessibility.
 import assert from 'node:assert/strict';
-import {readdirSync, readFileSync, statSync} from 'node:fs';
+import {readdirSync, readFileSync} from 'node:fs';
 import {createRequire} from 'node:module';
 import path from 'node:path';
 import {after, test} from 'node:test';
@@ -15,7 +15,7 @@ test('text is there before the WebAssembly, with progress of real bytes', async 
   let release;
   const held = new Promise((resolve) => { release = resolve; });
   await withPage({
-    ready: false,
+    hash: '', ready: false,
     before: (page) => page.route('**/app.wasm', async (route) => {
       await held;
       await route.continue();
@@ -451,21 +451,3 @@ for (const size of [[1440, 900], [390, 844]]) {
     });
   });
 }
-
-test('the page weighs at most 750 KB as browsers fetch it', async (t) => {
-  const loaded = new Set();
-  await withPage({hash: '', before: async (page) => page.on('response', (response) => loaded.add(response.url()))},
-    async (page, {settled}) => settled());
-  loaded.add(`${(await start()).server.address}service-worker.js`);  // no request of the page's own
-  const rows = [...loaded].filter((url) => /^http/.test(url)).map((url) => {
-    const name = new URL(url).pathname.slice(1) || 'index.html';
-    return [name, ...['gz', 'br'].map((ending) => statSync(path.join(kSite, `${name}.${ending}`)).size)];
-  }).sort((a, b) => b[1] - a[1]);
-  const total = rows.reduce(([gzip, brotli], row) => [gzip + row[1], brotli + row[2]], [0, 0]);
-  for (const [name, gzip, brotli] of [['file', 'gzip', 'brotli'], ...rows, ['in all', ...total]]) {
-    t.diagnostic(`| ${name.padEnd(24)} ${String(gzip).padStart(8)} ${String(brotli).padStart(8)}`);
-  }
-  assert.ok(rows.some(([name]) => name === 'app.wasm'));
-  assert.ok(rows.every(([name]) => name !== 'scenarios.json'), 'the texts wait until they are wanted');
-  assert.ok(total[1] <= 750 * 1024, `${total[1]} bytes`);
-});

@@ -1,6 +1,7 @@
-"""write_page.py TEMPLATE OUTPUT APP SCENARIO…: index.html with the size of the app's WebAssembly, the scripts that main.js
-imports, so that the browser need not read it before it asks for them, the titles of all scenarios, and the first of them in
-words: the rest would weigh more on a first visit than it tells."""
+"""write_page.py TEMPLATE OUTPUT APP REST EARLY SCENARIO…: index.html with the sizes of the app's two parts, the names of the
+first EARLY scenarios, which need only the first part, the scripts that main.js imports, so that the browser need not read it
+before it asks for them, the titles of all scenarios, and the first of them in words: the others would weigh more on a first visit
+than they tell."""
 
 import html
 import os
@@ -12,10 +13,14 @@ import tomllib
 TOLD = 6
 
 
+def name_of(path):
+    return os.path.splitext(os.path.basename(path))[0]
+
+
 def entry(path, told):
     with open(path, "rb") as file:
         scenario = tomllib.load(file)
-    name = os.path.splitext(os.path.basename(path))[0]
+    name = name_of(path)
     scenario = scenario.get("scenario", scenario)
     protocols = scenario.get("protocols") or [scenario.get("protocol", "omnipaxos")]
     title = html.escape(scenario.get("title", name))
@@ -26,11 +31,15 @@ def entry(path, told):
     return text
 
 
-def main(template, output, app, *scenarios):
+def main(template, output, app, rest, early, *scenarios):
     page = open(template, encoding="utf-8").read()
     page = page.replace("@APP_BYTES@", str(os.path.getsize(app)))
-    with open(os.path.join(os.path.dirname(template), "main.js"), encoding="utf-8") as script:
-        modules = re.findall(r"from '\./([\w-]+\.m?js)'", script.read())
+    page = page.replace("@REST_BYTES@", str(os.path.getsize(rest)))
+    page = page.replace("@EARLY_LESSONS@", " ".join(map(name_of, scenarios[: int(early)])))
+    modules = []
+    for importer in ("parts.js", "main.js"):
+        with open(os.path.join(os.path.dirname(template), importer), encoding="utf-8") as script:
+            modules += re.findall(r"from '\./([\w-]+\.m?js)'", script.read())
     page = page.replace("@MODULES@", "\n".join(f'<link rel="modulepreload" href="{module}">' for module in modules))
     page = page.replace("@SCENARIOS@\n", "".join(entry(path, i < TOLD) for i, path in enumerate(scenarios)))
     with open(output, "w", encoding="utf-8") as file:
