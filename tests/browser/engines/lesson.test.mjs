@@ -1,6 +1,8 @@
-// The first lesson in the engines of other browsers: Firefox, and WebKitGTK for Safari. Both need a screen (xvfb-run).
+// The first lesson, and the way from there to the lab, in the engines of other browsers: Firefox, and WebKitGTK for Safari.
+// Both need a screen (xvfb-run).
 import assert from 'node:assert/strict';
 import {readdirSync} from 'node:fs';
+import http from 'node:http';
 import {createRequire} from 'node:module';
 import {after, test} from 'node:test';
 import {serve} from '../../../web/serve.mjs';
@@ -34,6 +36,18 @@ async function startWebKit() {
   return {...browser, press: () => browser.press(' ')};
 }
 
+/** The same site, but the first request for the app's second part is never answered. Resolves to {address, asked(), close()}. */
+async function withSlowRest() {
+  let asked = 0;
+  const proxy = http.createServer((request, response) => {
+    if (request.url === '/rest.wasm' && ++asked === 1) return;
+    http.get(new URL(request.url, server.address), {headers: request.headers},
+      (answer) => answer.pipe(response.writeHead(answer.statusCode, answer.headers))).on('error', () => response.destroy());
+  });
+  await new Promise((resolve) => proxy.listen(0, '127.0.0.1', resolve));
+  return {address: `http://127.0.0.1:${proxy.address().port}/`, asked: () => asked, close: () => proxy.close().closeAllConnections()};
+}
+
 for (const [name, launch] of [['Firefox', startFirefox], ['WebKit', startWebKit]]) {
   test(`the first lesson in ${name}, by Space alone`, async () => {
     const browser = await launch();
@@ -52,6 +66,22 @@ for (const [name, launch] of [['Firefox', startFirefox], ['WebKit', startWebKit]
       assert.ok(await over(), await words());
     } finally {
       await browser.close();
+    }
+  });
+
+  test(`the lab in ${name}, for somebody who is quicker than the app's second part`, async () => {
+    const site = await withSlowRest();
+    const browser = await launch();
+    try {
+      await browser.open(site.address);
+      const has = (label) => browser.evaluate(`return document.querySelector('[aria-label="${label}"]') !== null`);
+      await until(async () => site.asked() === 1 && await has('Open the lab'), 'the lesson begins', 60_000);
+      await browser.evaluate('document.querySelector(\'[aria-label="Open the lab"]\').click()');
+      await until(() => has('Step forward'), 'the lab is there', 60_000);
+      assert.ok(site.asked() > 1);
+    } finally {
+      await browser.close();
+      site.close();
     }
   });
 }
