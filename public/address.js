@@ -1,11 +1,12 @@
 // The address says which run is shown and where it stands; opening an address shows that run.
 import {say} from './cards.js';
-import {decodeLink} from './link.js';
+import {decodeLink, kLinkStart, kLinkVersion} from './link.js';
 
 const kSettleMs = 300;
 const kStride = 20_000;
 const kProgress = '#progress/';
 const kSayMs = 8000;
+const kOlderLink = 'This link was made by an older Paxoscope: the run may differ, and has its actions only as far as they still apply.';
 
 /**
  * Follows the hash, and writes it while the page rests (browsers limit how often it may change). `library` has the
@@ -18,17 +19,21 @@ export function watchAddress(app, simulation, library, wake) {
 
   async function open(link) {
     const mine = ++asked;
+    const older = link.version < kLinkVersion;
     if (/^(exam|practice)-/.test(link.scenario ?? '')) {
       const reason = app.openExam(link.scenario);
       if (reason) throw new Error(reason);
+      if (older) say('This link was made by an older Paxoscope: the questions may differ.', kSayMs);
       return;
     }
     const chosen = link.source !== null ? {id: '', toml: link.source} : await library.find(link.scenario);
     if (mine !== asked) return;  // something else was asked for meanwhile
     simulation.load(chosen.toml, {
       name: chosen.id, protocol: link.protocol, seed: link.seed, off: link.off, servers: link.servers,
-      journal: link.journal, right: link.right, rightSeed: link.rightSeed, rightOff: link.rightOff,
+      journal: link.journal, right: link.right, rightSeed: link.rightSeed, rightOff: link.rightOff, version: link.version,
     });
+    // A lesson tells its own run, whichever that is by now.
+    if (older && (link.at || !app.teaching())) say(kOlderLink, kSayMs);
     // A moment is one of the lesson's own run, not of the scene with which the lesson opens.
     if (link.step || link.at) app.goToStep(link.step || 1);
     await goTo(link.at, mine);
@@ -75,7 +80,7 @@ export function watchAddress(app, simulation, library, wake) {
   async function write() {
     const exam = app.examId();
     if (app.playing() || (!exam && !simulation.position())) return;
-    const hash = exam ? `#v1/${exam}` : app.teaching() ? lessonAddress(simulation.position()) : await simulation.permalink();
+    const hash = exam ? kLinkStart + exam : app.teaching() ? lessonAddress(simulation.position()) : await simulation.permalink();
     // An address that has come meanwhile is still to be followed: writing over it would lose it.
     if (!hash || hash === known || location.hash !== known) return;
     history.replaceState(null, '', hash);
@@ -83,7 +88,7 @@ export function watchAddress(app, simulation, library, wake) {
   }
 
   /** Names no moment, so that it opens the lesson; one of one's own keeps the address that it came with. */
-  const lessonAddress = ({scenario, protocol}) => scenario && `#v1/${scenario}/${protocol}`;
+  const lessonAddress = ({scenario, protocol}) => scenario && `${kLinkStart}${scenario}/${protocol}`;
 
   window.addEventListener('hashchange', () => follow());
   return {
@@ -91,7 +96,7 @@ export function watchAddress(app, simulation, library, wake) {
     /** Shows what a link's hash says, or throws an Error with the reason. */
     async openLink(hash) {
       const link = await decodeLink(hash);
-      if (!link) throw new Error('A link begins with #v1/: this one is empty.');
+      if (!link) throw new Error(`A link begins with ${kLinkStart}: this one is empty.`);
       await open(link);
       wake();
     },

@@ -38,7 +38,7 @@ const showStop = (error) => showFailure('The simulator stopped', `${error.messag
 function startsEarly() {
   const {opens, earlyLessons} = document.documentElement.dataset;
   const hash = opens ?? location.hash;
-  const lesson = /^#v1\/([\w-]+)(\/raft)?(\?step=\d+)?$/.exec(hash)?.[1];
+  const lesson = /^#v\d+\/([\w-]+)(\/raft)?(\?step=\d+)?$/.exec(hash)?.[1];
   return !navigator.serviceWorker?.controller && (hash === '' || earlyLessons.split(' ').includes(lesson));
 }
 

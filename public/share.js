@@ -1,7 +1,7 @@
 // What a person takes along: a link, a report, pictures and texts for other tools; and a scenario file they bring.
 import {writeSheets} from './workers.js';
 import {say} from './cards.js';
-import {encodeLink} from './link.js';
+import {encodeLink, kLinkStart} from './link.js';
 
 const kTypes = {
   svg: ['svg', 'image/svg+xml'],
@@ -42,7 +42,7 @@ async function copy(text, what) {
 export function createShare(app, simulation, canvas, {wake, openText, textual}) {
   let picture = 0;
   const name = (ending) => `${simulation.position()?.scenario || 'paxoscope'}.${ending}`;
-  const linkToExam = () => app.examId() && `#v1/${app.examId()}`;
+  const linkToExam = () => app.examId() && kLinkStart + app.examId();
   const link = async () => location.href.replace(/#.*/s, '') + (linkToExam() || await simulation.permalink());
 
   const linkTo = async (source) => location.href.replace(/#.*/s, '') + await encodeLink({protocol: '', seed: simulation.position().seed, source});

@@ -58,6 +58,12 @@ Result<std::unique_ptr<Run>> start(const std::string& toml, const val& options) 
     if (!is_whole(count) || count > kMaxServers) return fail(concat("A run has at most ", kMaxServers, " servers."));
     inputs.servers = static_cast<uint32_t>(count);
   }
+  const val version = options["version"];
+  if (version.isNumber()) {
+    const double number = version.as<double>();
+    if (!is_whole(number) || number > kLinkVersion) return fail(concat("A link's version is at most ", kLinkVersion, "."));
+    inputs.version = static_cast<uint32_t>(number);
+  }
   return start_run(toml, inputs);
 }
 

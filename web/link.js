@@ -4,6 +4,9 @@
 
 /** Own scenarios may be this long (bytes), before and after inflating. */
 export const kMaxSourceBytes = 256 * 1024;
+/** The number in `#v1/`. Whatever changes a run raises it, here and in scenarios/run/run_inputs.h. */
+export const kLinkVersion = 1;
+export const kLinkStart = `#v${kLinkVersion}/`;
 const kOwn = '~';
 
 function toBase64Url(bytes) {
@@ -41,8 +44,9 @@ async function* readAll(stream) {
   }
 }
 
-/** The hash (with `#`) for {scenario, protocol, seed, at, step, off, servers, right, rightSeed, rightOff, journal, source}. */
-export async function encodeLink({scenario, protocol, seed, at, step, off, servers, right, rightSeed, rightOff, journal, source}) {
+/** The hash (with `#`) for {scenario, protocol, seed, at, step, off, servers, right, rightSeed, rightOff, journal, source, version}. */
+export async function encodeLink({scenario, protocol, seed, at, step, off, servers, right, rightSeed, rightOff, journal, source,
+  version = kLinkVersion}) {
   const query = new URLSearchParams();
   if (seed !== undefined && seed !== '') query.set('seed', seed);
   if (at) query.set('at', at);
@@ -59,7 +63,7 @@ export async function encodeLink({scenario, protocol, seed, at, step, off, serve
   }
   const name = source === null || source === undefined ? encodeURIComponent(scenario) : kOwn;
   const text = query.toString().replaceAll('%2C', ',');
-  return `#v1/${name}/${encodeURIComponent(protocol)}${text ? `?${text}` : ''}`;
+  return `#v${version}/${name}/${encodeURIComponent(protocol)}${text ? `?${text}` : ''}`;
 }
 
 function wholeNumber(text, name) {
@@ -79,11 +83,15 @@ function decoded(text) {
 export async function decodeLink(hash) {
   const text = hash.replace(/^#/, '');
   if (!text) return null;
-  const match = /^v1\/([^/?]+)(?:\/([^/?]*))?(?:\?(.*))?$/s.exec(text);
-  if (!match) throw new Error('This link was not understood. It should look like #v1/quorum-loss/omnipaxos?seed=1');
+  const version = Number(/^v(\d{1,4})\//.exec(text)?.[1]);
+  // The service worker may still show the build before; the next visit has the new one.
+  if (version > kLinkVersion) throw new Error('This link was made by a newer Paxoscope than this one. Reloading the page may bring it.');
+  const match = /^v\d{1,4}\/([^/?]+)(?:\/([^/?]*))?(?:\?(.*))?$/s.exec(text);
+  if (!match) throw new Error(`This link was not understood. It should look like ${kLinkStart}quorum-loss/omnipaxos?seed=1`);
   const query = new URLSearchParams(match[3] ?? '');
   const own = match[1] === kOwn;
   const link = {
+    version,
     scenario: own ? null : decoded(match[1]),
     protocol: decoded(match[2] ?? ''),
     seed: query.get('seed') ?? '',

@@ -26,6 +26,8 @@ export interface RunOptions {
   rightSeed?: number | bigint | string;
   /** Rule switches that are off on that side. */
   rightOff?: string | string[];
+  /** Of the link that these come from. Below kLinkVersion the journal ends before the first action that no longer applies. */
+  version?: number;
 }
 
 export interface Field {
@@ -368,7 +370,12 @@ export interface Paxoscope {
   };
 }
 
+/** The number in `#v1/`. It rises whenever a run changes. */
+export declare const kLinkVersion: number;
+
 export interface Permalink {
+  /** Below kLinkVersion: the run may differ from the one that the link's maker saw. */
+  version: number;
   scenario: string | null;
   protocol: string;
   seed: string;

@@ -7,7 +7,7 @@ import createEngine from './engine.mjs';
 import {compile, startModule} from './loader.js';
 import {simulationClass} from './simulation.js';
 
-export {decodeLink, encodeLink} from './link.js';
+export {decodeLink, encodeLink, kLinkVersion} from './link.js';
 
 /** Loads the engine once more; instances share nothing. `onProgress(bytes)` hears the download. */
 export default async function createPaxoscope({onProgress} = {}) {

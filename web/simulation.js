@@ -53,11 +53,11 @@ export function simulationClass(module) {
     }
 
     /** Replaces the run by another scenario. */
-    load(text, {name = '', protocol = '', seed, off = [], servers = 0, journal = '', right = '', rightSeed, rightOff = []} = {}) {
+    load(text, {name = '', protocol = '', seed, off = [], servers = 0, journal = '', right = '', rightSeed, rightOff = [], version} = {}) {
       const list = (switches) => (typeof switches === 'string' ? switches : switches.join(','));
       unwrap(this.#alive.load(text, {
         name, protocol, seed: seedText(seed), off: list(off), servers, journal,
-        right, rightSeed: seedText(rightSeed), rightOff: list(rightOff),
+        right, rightSeed: seedText(rightSeed), rightOff: list(rightOff), version,
       }));
       this.#own = !module.builtinScenarios().some((scenario) => scenario.id === name && scenario.toml === text);
       this.#toml = text;

@@ -1,6 +1,7 @@
 #include "scenarios/command/open_run.h"
 
 #include <algorithm>
+#include <cstdio>
 #include <fstream>
 
 #include "base/text.h"
@@ -52,6 +53,7 @@ Result<Opened> open_linked(std::string_view text) {
   if (!link) return tl::unexpected<Error>(link.error());
   auto run = open_link(*link);
   if (!run) return tl::unexpected<Error>(run.error());
+  if (link->version < kLinkVersion) std::fprintf(stderr, "%s\n", kOlderLink);
   Opened opened;
   opened.run = std::move(*run);
   opened.source = link->source ? *link->source : std::string(builtin_text(link->name));

@@ -26,6 +26,7 @@ struct AskedRun {
   std::vector<std::string> without;
 };
 Result<Opened> open_file(const AskedRun& asked);
+/// Says on standard error if the link is of an older version.
 Result<Opened> open_linked(std::string_view link);
 /// To where it is to be looked at. A time is not passed by a violation; a link's event may lie behind one.
 void play(Opened& opened);

@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "base/text.h"
+#include "scenarios/run/run_inputs.h"
 
 namespace paxoscope::exam {
 
@@ -119,7 +120,7 @@ std::string write_sheets(const Plan& plan, uint32_t copies) {
     std::vector<Question> asked;
     uint64_t last = own.seed;
     sheets += concat("<section><h1>Sheet ", copy, "</h1><p>Name: ______________________________</p>");
-    answers += concat("<article><h2>Sheet ", copy, "</h2><p>#v1/", plan_id(own), "</p><ol>");
+    answers += concat("<article><h2>Sheet ", copy, "</h2><p>", link_start(), plan_id(own), "</p><ol>");
     while (asked.size() < own.count) {
       asked.push_back(next_question(own, asked));
       const Question& question = asked.back();

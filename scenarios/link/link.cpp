@@ -12,12 +12,11 @@
 namespace paxoscope {
 namespace {
 
-constexpr std::string_view kVersion = "v1/";
 constexpr std::string_view kOwn = "~";
-constexpr size_t kMaxDigits = 15;
+constexpr size_t kMaxDigits = 15, kMaxVersionDigits = 4;
 
 tl::unexpected<Error> not_understood() {
-  return fail("This link was not understood. It should look like #v1/quorum-loss/omnipaxos?seed=1");
+  return fail(concat("This link was not understood. It should look like ", link_start(), "quorum-loss/omnipaxos?seed=1"));
 }
 
 /// A whole number of the query into `number`, if it is there.
@@ -40,6 +39,16 @@ Result<std::string> read_part(std::string_view text) {
   auto part = percent_decoded(text);
   if (!part) return fail("The link is damaged: it has a stray %.");
   return std::move(*part);
+}
+
+/// Reads "v1/" and moves `text` behind it.
+Result<uint32_t> take_version(std::string_view& text) {
+  const size_t end = text.find_first_not_of("0123456789", 1);
+  if (!text.starts_with('v') || end < 2 || end > kMaxVersionDigits + 1 || text[end] != '/') return not_understood();
+  const auto version = read_number(text.substr(1, end - 1), kLinkVersion);
+  if (!version) return fail("This link was made by a newer Paxoscope than this one.");
+  text.remove_prefix(end + 1);
+  return static_cast<uint32_t>(*version);
 }
 
 Result<Link> read_query(Link link, bool own, std::string_view query) {
@@ -71,8 +80,8 @@ Result<Link> decode_link(std::string_view text) {
   if (text.size() > kMaxLinkBytes) return fail(concat("The link is longer than ", kMaxLinkBytes, " bytes."));
   const size_t hash = text.find('#');
   if (hash != std::string_view::npos) text.remove_prefix(hash + 1);
-  if (!text.starts_with(kVersion)) return not_understood();
-  text.remove_prefix(kVersion.size());
+  const auto version = take_version(text);
+  if (!version) return tl::unexpected<Error>(version.error());
   const size_t question = std::min(text.find('?'), text.size());
   const std::string_view path = text.substr(0, question), query = text.substr(std::min(question + 1, text.size()));
   const size_t slash = std::min(path.find('/'), path.size());
@@ -82,6 +91,7 @@ Result<Link> decode_link(std::string_view text) {
   if (!scenario_id) return tl::unexpected<Error>(scenario_id.error());
   if (!protocol_id) return tl::unexpected<Error>(protocol_id.error());
   Link link;
+  link.version = *version;
   const bool own = name == kOwn;
   if (!own) link.name = *scenario_id;
   link.protocol = *protocol_id;
@@ -108,7 +118,7 @@ std::string encode_link(const Link& link) {
   add_switches("roff", link.right_off);
   add("d", to_base64url(link.journal));
   if (link.source) add("s", to_base64url(deflate_text(*link.source)));
-  return concat("#", kVersion, link.source ? std::string(kOwn) : percent_encoded(link.name), "/",
+  return concat(link_start(link.version), link.source ? std::string(kOwn) : percent_encoded(link.name), "/",
                 percent_encoded(link.protocol), query);
 }
 

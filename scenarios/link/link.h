@@ -15,6 +15,10 @@ namespace paxoscope {
 /// A link may be this long (bytes): a scenario and a journal at their bounds fit.
 inline constexpr size_t kMaxLinkBytes = 640 * 1024;
 
+/// For whoever opens a link whose version is below kLinkVersion.
+inline constexpr char kOlderLink[] =
+    "This link was made by an older Paxoscope: the run may differ, and has its actions only as far as they still apply.";
+
 /// What makes the run, of a scenario that comes with the program and is called `name`, or of one's own.
 struct Link : RunInputs {
   std::optional<std::string> source = {}; ///< TOML text of a scenario of one's own
@@ -22,7 +26,7 @@ struct Link : RunInputs {
   bool operator==(const Link&) const = default;
 };
 
-/// Reads a whole address or its part from `#` on, with or without the `#`. Errors are one sentence.
+/// Reads a whole address or its part from `#` on, with or without the `#`. Errors are one sentence; a newer version is one.
 Result<Link> decode_link(std::string_view text);
 /// The part of an address from `#` on.
 std::string encode_link(const Link& link);

@@ -75,8 +75,10 @@ class Run {
   /// Cut to kMaxBranchName; an empty name changes nothing.
   void name_branch(size_t branch, std::string_view name);
   const std::vector<JournalEntry>& journal() const { return journal_; }
-  /// Replaces the journal and starts again at event 0 (permalinks).
-  Result<void> load_journal(std::vector<JournalEntry> journal);
+  /// What becomes of an action that cannot be done where it stands.
+  enum class Misfit : uint8_t { is_error, ends_journal };
+  /// Replaces the journal and starts again at event 0 (permalinks). An error changes nothing.
+  Result<void> load_journal(std::vector<JournalEntry> journal, Misfit misfit = Misfit::is_error);
 
   // --- looking
   Observation observe(const LogWindow& window) const;

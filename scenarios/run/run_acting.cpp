@@ -153,7 +153,7 @@ void Run::name_branch(size_t branch, std::string_view name) {
   if (branch < branches_.size() && !name.empty()) branches_[branch].name = cut_name(name);
 }
 
-Result<void> Run::load_journal(std::vector<JournalEntry> journal) {
+Result<void> Run::load_journal(std::vector<JournalEntry> journal, Misfit misfit) {
   if (journal.size() > kMaxJournalEntries) return fail("the journal has too many actions");
   for (size_t i = 0; i < journal.size(); ++i) {
     if (i > 0 && journal[i].after_event <= journal[i - 1].after_event)
@@ -171,8 +171,9 @@ Result<void> Run::load_journal(std::vector<JournalEntry> journal) {
       error = concat("the run ends before event ", entry.after_event);
     else if (const auto done = try_action(state, entry); !done)
       error = done.error().text;
+    if (!error.empty() && misfit == Misfit::ends_journal) journal_.resize(i);
   }
-  if (!error.empty()) {
+  if (!error.empty() && misfit == Misfit::is_error) {
     std::swap(journal_, journal);
     return fail("the journal does not fit this scenario: " + error);
   }

@@ -31,6 +31,8 @@ Result<uint64_t> parse_seed(const std::string& text) {
 
 }  // namespace
 
+std::string link_start(uint32_t version) { return concat("#v", version, "/"); }
+
 Result<std::unique_ptr<Run>> start_run(std::string_view toml, const RunInputs& inputs) {
   auto scenario = load_scenario(toml, inputs.name.empty() ? "scenario" : inputs.name);
   if (!scenario) return tl::unexpected<Error>(scenario.error());
@@ -52,7 +54,8 @@ Result<std::unique_ptr<Run>> start_run(std::string_view toml, const RunInputs& i
   auto journal = parse_journal(inputs.journal);
   if (!journal) return tl::unexpected<Error>(journal.error());
   if (journal->empty()) return run;
-  const auto loaded = (*run)->load_journal(std::move(*journal));
+  const auto misfit = inputs.version < kLinkVersion ? Run::Misfit::ends_journal : Run::Misfit::is_error;
+  const auto loaded = (*run)->load_journal(std::move(*journal), misfit);
   if (!loaded) return tl::unexpected<Error>(loaded.error());
   return run;
 }

@@ -9,6 +9,11 @@
 
 namespace paxoscope {
 
+/// The number in "#v1/". Whatever changes a run raises it, here and in web/link.js; tests/node/runs.txt notices such a change.
+inline constexpr uint32_t kLinkVersion = 1;
+/// What every link of a version begins with: "#v1/".
+std::string link_start(uint32_t version = kLinkVersion);
+
 struct RunInputs {
   std::string name;      ///< of the scenario, in errors and as its id; empty: "scenario"
   std::string protocol;  ///< empty: the scenario's first
@@ -18,6 +23,8 @@ struct RunInputs {
   std::string right;     ///< the protocol that stands beside it, or kNobody; empty: as the scenario says
   std::string right_seed, right_off;  ///< of that side, as above; no seed: the same
   std::string journal;   ///< as `format_journal` writes it
+  /// Of the link that they come from. Under an older one the journal ends before the first action that no longer applies.
+  uint32_t version = kLinkVersion;
   bool operator==(const RunInputs&) const = default;
 };
 

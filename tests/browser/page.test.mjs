@@ -226,7 +226,7 @@ for (const [name, hash, expected] of [
   ['a damaged link', '#v1/chained/omnipaxos?at=-3', /damaged/],
   ['a bad own scenario', pack('title = 5\n'), /scenario:1:\d+/],
   ['a strange hash', '#hello', /not understood/],
-  ['a link of another version', '#v2/chained/omnipaxos?seed=1', /not understood/],
+  ['a link of a newer version', '#v9999/chained/omnipaxos?seed=1', /newer Paxoscope/],
   ['a truncated link', pack(kOwnScenario).slice(0, -20), /cannot be unpacked/],
   ['8 KiB of noise', `#v1/~/omnipaxos?s=${noise(6144)}`, /cannot be unpacked/],
   ['8 KiB of noise as actions', `#v1/chained/omnipaxos?d=${noise(6144)}`, /Journal line 1/],
@@ -248,6 +248,18 @@ for (const [name, hash, expected] of [
     });
   });
 }
+
+test('an older link opens as far as its actions apply and says that the run may differ; that of a lesson just opens it', async () => {
+  await withPage({hash: '#v0/raft-one-entry/raft'}, async (page, {settled, button, position}) => {
+    await settled();
+    assert.equal(await button('Open the lab').count(), 1);
+    assert.equal(await page.locator('#note').isVisible(), false);
+    await page.evaluate((hash) => { location.hash = hash; }, `#v0/chained/omnipaxos?at=50&d=${base64url('5 crash A\n9 deliver 999999\n')}`);
+    await page.getByRole('status').getByText(/older Paxoscope: the run may differ/).waitFor();
+    await until(async () => (await position()).event === 50, 'the moment is shown');
+    assert.match((await position()).journal, /^5\S* crash A\n$/);
+  });
+});
 
 test('a scenario at its bounds with a moment beyond any run opens, and the page goes on', async () => {
   const clients = '[[client]]\nserver = "A"\nthink = "1ms"\n'.repeat(32);

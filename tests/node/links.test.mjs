@@ -1,12 +1,14 @@
-// Links between the module and the native command: random journals give the same states both ways.
+// Links between the module and the native command: random journals give the same states both ways. And links over time: no run
+// changes under one version.
 import assert from 'node:assert/strict';
 import {execFileSync, spawnSync} from 'node:child_process';
+import {readFileSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
 import {test} from 'node:test';
 import {pathToFileURL} from 'node:url';
 import {effort, kRoot, kSite} from './native.mjs';
 
-const {default: createPaxoscope, decodeLink} = await import(pathToFileURL(path.join(kSite, 'paxoscope.js')).href);
+const {default: createPaxoscope, decodeLink, kLinkVersion} = await import(pathToFileURL(path.join(kSite, 'paxoscope.js')).href);
 const {Simulation} = await createPaxoscope();
 const kCommand = path.join(kRoot, 'build/native/paxoscope');
 const kRuns = effort(1000, 200);
@@ -124,4 +126,31 @@ test(`${kRuns} random journals: the native command is in the same state, and its
   assert.ok(count(({actions}) => actions > 0) > kRuns / 2);
   t.diagnostic(`| ${count(({actions}) => actions > 0)} with actions, ${made.reduce((n, {actions}) => n + actions, 0)} in all, ` +
     `${count(({own}) => own)} own scenarios, ${new Set(made.map(({stateHash}) => stateHash)).size} different states`);
+});
+
+/** "scenario/protocol" → how its run ends: of every scenario, and of one with every protocol. No hashes: they also change with no run. */
+function outcomes() {
+  const runs = [...kFirstProtocol, ...Simulation.protocols().map((protocol) => ['leader-crash', protocol])];
+  return new Map(runs.map(([id, protocol]) => {
+    const run = Simulation.fromBuiltin(id, {protocol});
+    run.runToEnd();
+    const {events, servers, leader_changes: changes, longest_stall_us: stallUs} = run.summary();
+    run.delete();
+    const decided = servers.map((server) => server.held ?? server.decided).join(' ');
+    return [`${id}/${protocol}`, `${events} events, decided ${decided}, ${changes} leader changes, stall ${stallUs} us`];
+  }));
+}
+
+test('no run changes unless the version of links rises', () => {
+  const file = new URL('runs.txt', import.meta.url);
+  const [head, ...rows] = readFileSync(file, 'utf8').trim().split('\n');
+  const now = outcomes();
+  if (head === `version ${kLinkVersion}`) {
+    const changed = rows.map((row) => row.split(': ')).filter(([run, before]) => now.has(run) && now.get(run) !== before);
+    assert.deepEqual(changed.map(([run, before]) => `${run}: was ${before}; is ${now.get(run)}`), [],
+      `Links to these runs mean something else now, so kLinkVersion must rise: ${changed.map(([run]) => run).join(', ')}`);
+  }
+  const text = [`version ${kLinkVersion}`, ...[...now].map((row) => row.join(': ')).sort(), ''].join('\n');
+  if (process.env.PAXOSCOPE_UPDATE_GOLDEN) writeFileSync(file, text);
+  assert.ok(text === readFileSync(file, 'utf8'), 'A new scenario or version: PAXOSCOPE_UPDATE_GOLDEN=1 writes runs.txt anew.');
 });

@@ -205,7 +205,7 @@ test('a permalink carries an own scenario', async () => {
 });
 
 test('bad links give one sentence', async () => {
-  for (const hash of ['#v2/x', '#nonsense', '#v1/a/b?at=-1', '#v1/a/b?at=1e9', '#v1/a/b?d=%%%', '#v1/%/b',
+  for (const hash of ['#v9999/x', '#nonsense', '#v1/a/b?at=-1', '#v1/a/b?at=1e9', '#v1/a/b?d=%%%', '#v1/%/b',
     '#v1/~/b?s=AAAA', '#v1/a/b?d=a']) {
     await assert.rejects(decodeLink(hash), (error) => error.message.length > 10 && !error.message.includes('\n'), hash);
   }

@@ -132,7 +132,11 @@ TEST_SUITE("link") {
     const std::string packed = deflate_text(builtin_text("chained"));
     const auto with_journal = [](const std::string& journal) { return "#v1/chained/omnipaxos?at=9&d=" + to_base64url(journal); };
     const std::pair<std::string, std::string> links[] = {
-        {"#v2/chained/omnipaxos?seed=1", "not understood"},
+        {link_start(kLinkVersion + 1) + "chained/omnipaxos?seed=1", "newer Paxoscope"},
+        {"#v/chained/omnipaxos", "not understood"},
+        {"#v1", "not understood"},
+        {"#v1x/chained/omnipaxos", "not understood"},
+        {"#v00001/chained/omnipaxos", "not understood"},
         {"", "either a FILE or --link"},
         {"#", "not understood"},
         {"#v1/", "not understood"},
@@ -216,6 +220,23 @@ TEST_SUITE("link") {
     CHECK(mine["link"].get<std::string>().starts_with("#v1/~/omnipaxos?seed=1&at="));
     CHECK(Json::parse(call(folder, "run --json --link '" + mine["link"].get<std::string>() + "'").out)["state_hash"] ==
           mine["state_hash"]);
+  }
+
+  TEST_CASE("an older link opens as far as its actions apply, and says that the run may differ") {
+    const Folder folder;
+    const auto play = [&](uint32_t version, const std::string& journal) {
+      return call(folder, "run --json --link '" + link_start(version) + "chained/omnipaxos?at=50&d=" + to_base64url(journal) + "'");
+    };
+    const std::string applies = "5 crash A\n";
+    const Outcome present = play(kLinkVersion, applies);
+    CHECK(present.err.empty());
+    CHECK(present.out != play(kLinkVersion, "").out);
+    for (const char* more : {"", "9 deliver 999999\n12 crash B\n", "499999 crash B\n"}) {
+      CAPTURE(more);
+      const Outcome older = play(kLinkVersion - 1, applies + more);
+      CHECK(older.out == present.out);
+      CHECK(older.err.find("the run may differ") != std::string::npos);
+    }
   }
 
   TEST_CASE("run --trace-format shiviz writes the log for ShiViz") {

@@ -3,7 +3,7 @@
 #include <cmath>
 
 #include "base/text.h"
-#include "scenarios/run/run.h"
+#include "scenarios/run/run_inputs.h"
 #include "ui/app/topbar.h"
 #include "ui/kit/widgets.h"
 
@@ -63,7 +63,7 @@ void EmptyLabCard::draw(Context& context, const Rect& card, const Scroll& scroll
   if (press("more servers", more, ButtonStyle::outline, "One server more", "", icon::plus, servers_ < kMaxServers)) ++servers_;
   if (!press("open empty lab", {{right - px(phone() ? 108 : 132), y}, {right, y + height}}, ButtonStyle::primary, "Open the empty lab", "Open", icon::flask)) return;
   Command command{Command::Kind::load_scenario};
-  command.text = concat("#v1/", kEmptyLab, "/", protocol_, "?n=", servers_);
+  command.text = concat(link_start(), kEmptyLab, "/", protocol_, "?n=", servers_);
   context.commands.push_back(std::move(command));
 }
 

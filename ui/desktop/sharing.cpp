@@ -53,6 +53,7 @@ void Sharing::load(std::unique_ptr<Run> run, std::string source) {
 Result<void> Sharing::open_link_text(const std::string& text) {
   const auto link = decode_link(text);
   if (!link) return tl::unexpected<Error>(link.error());
+  if (link->version < kLinkVersion) tell(kOlderLink);
   auto run = open_link(*link);
   if (!run) return tl::unexpected<Error>(run.error());
   // Without a moment it starts at the beginning, as in the page.
@@ -69,7 +70,7 @@ Result<void> Sharing::open(const std::string& what, uint64_t seed) {
   if (exam::names_plan(what)) return app_.open_exam(what);
   std::string source(builtin_text(what));
   if (source.empty() && !read_file(what, source)) {
-    if (what.find('#') != std::string::npos || what.starts_with("v1/")) return open_link_text(what);
+    if (what.find('#') != std::string::npos || decode_link(what)) return open_link_text(what);
     return fail("There is no file and no scenario named " + quote(what) + ".");
   }
   RunInputs inputs;
@@ -105,7 +106,7 @@ void Sharing::share(const std::string& kind, const std::string& text) {
   if (kind == "scorm") return app_.show_error("The page makes files for course systems. web/run.sh serves it.");
   if (kind == "sheets") return app_.show_error("Sheets are written by: paxoscope exam --sheet exam.html --copies 30");
   if (kind == "link" && app_.exam_screen().in_front()) {
-    copy_ = "#v1/" + app_.exam_screen().id();
+    copy_ = link_start() + app_.exam_screen().id();
     return tell("link copied");
   }
   if (app_.run() == nullptr) return;

@@ -11,6 +11,8 @@ import tomllib
 
 
 TOLD = 6
+with open(os.path.join(os.path.dirname(__file__), "../link.js"), encoding="utf-8") as links:
+    LINK_VERSION = re.search(r"kLinkVersion = (\d+)", links.read())[1]
 
 
 def name_of(path):
@@ -24,7 +26,7 @@ def entry(path, told):
     scenario = scenario.get("scenario", scenario)
     protocols = scenario.get("protocols") or [scenario.get("protocol", "omnipaxos")]
     title = html.escape(scenario.get("title", name))
-    text = f'      <dt><a href="#v1/{name}/{protocols[0]}">{title}</a></dt>\n'
+    text = f'      <dt><a href="#v{LINK_VERSION}/{name}/{protocols[0]}">{title}</a></dt>\n'
     if told:
         summary = html.escape(" ".join(scenario.get("summary", "").split()))
         text += f"      <dd>{summary}</dd>\n"
