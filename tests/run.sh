@@ -157,6 +157,8 @@ desktop_window() {
   rm -f "$picture"
   expect_exit 0 xvfb-run -a -s "-screen 0 1600x1000x24" build/native/paxoscope-desktop --screenshot "$picture"
   expect_exit 0 test "$(stat -c %s "$picture" 2>/dev/null || echo 0)" -gt 20000
+  # What Share copies of an exam opens it again.
+  expect_exit 0 xvfb-run -a -s "-screen 0 1600x1000x24" build/native/paxoscope-desktop --screenshot "$picture" '#v1/exam-1-7-3'
 }
 
 # Every fuzz target's corpus and damaged copies of it.

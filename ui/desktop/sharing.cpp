@@ -54,6 +54,7 @@ Result<void> Sharing::open_link_text(const std::string& text) {
   const auto link = decode_link(text);
   if (!link) return tl::unexpected<Error>(link.error());
   if (link->version < kLinkVersion) tell(kOlderLink);
+  if (exam::names_plan(link->name)) return app_.open_exam(link->name);
   auto run = open_link(*link);
   if (!run) return tl::unexpected<Error>(run.error());
   // Without a moment it starts at the beginning, as in the page.
