@@ -15,6 +15,7 @@ namespace paxoscope::omnipaxos {
 template <class T, PaxosState State = MemoryState>
 class Service {
  public:
+  static constexpr bool kTalksToItself = false;
   using Entry = T;
   using Instance = OmniPaxos<T, State>;
   using StorageType = typename Instance::StorageType;

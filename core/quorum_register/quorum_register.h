@@ -20,6 +20,7 @@ namespace paxoscope::quorum_register {
 template <class V, class K>
 class QuorumRegister {
  public:
+  static constexpr bool kTalksToItself = false;
   using State = MemoryValues<RegisterValues<V, K>>;
   using RequestType = Request<V, K>;
   using OperationType = Operation<V, K>;

@@ -17,6 +17,7 @@ template <class T>
 class Service {
  public:
   using Server = Raft<T>;
+  static constexpr bool kTalksToItself = false;
   static constexpr uint32_t kPatience = 4;  ///< election timeouts until a forwarded proposal counts as lost or unknown
 
   static Result<Service> with(const Config& config, Storage<T> storage) {

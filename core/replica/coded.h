@@ -79,6 +79,7 @@ class CodedDurable : public Durable<T> {
 };
 
 /// A running server inside its replica `Own`. M: its messages; D: its disk, a CodedDurable.
+/// `Server::kTalksToItself` says whether it sends messages to itself, which are then handled at once.
 template <class T, class Own, class Server, class M, class D>
 class CodedReplica : public Replica<T> {
  public:
@@ -93,7 +94,7 @@ class CodedReplica : public Replica<T> {
   /// All but the news.
   void take(Output<T>& out) override {
     const auto take = [&](std::vector<M>& said) { server_.take_outgoing(said); };
-    if constexpr (requires { Server::kTalksToItself; })
+    if constexpr (Server::kTalksToItself)
       take_for_others(server_.config().id, letters_.open(), take, [&](const M& message) { server_.handle(message); });
     else
       take(letters_.open());
