@@ -14,6 +14,7 @@
 #include <boost/asio/signal_set.hpp>
 #include <boost/asio/steady_timer.hpp>
 
+#include <algorithm>
 #include <chrono>
 #include <csignal>
 
@@ -141,7 +142,9 @@ int serve(const ServeArguments& arguments) {
   native::Requests requests(**node, machine);
   native::RegisterRequests registers((*node)->core());
   const native::RegisterPage register_page((*node)->core(), registers);
-  const bool has_log = status.protocol != "register";
+  const bool has_log = std::ranges::any_of(server_protocols(), [&](const Protocol<Payload>* protocol) {
+    return status.protocol == protocol->info().id && protocol->info().traits.has_log;
+  });
   native::Commands& commands = has_log ? static_cast<native::Commands&>(requests) : registers;
   native::Clients clients((*node)->context(), commands, tls);
   native::Page page((*node)->context(), commands, has_log ? nullptr : &register_page);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "protocols.h"
 #include "scenarios/file/words.h"
 #include "scenarios/run/played.h"
 
@@ -162,10 +163,10 @@ std::vector<Meaning> Draft::meanings(size_t card) const {
   const Observation& now = cards[card].seen;
   const Observation& then = card + 1 < cards.size() ? cards[card + 1].seen : now;
   std::vector<Meaning> all;
-  const std::string final = now.protocol.starts_with("raft") ? "committed" : "decided";
+  const ProtocolInfo& protocol = find_protocol(now.protocol)->info();
   for (const std::string& value : values_in(then)) {
     if (now.decides_one_value) all.push_back({value + " is chosen", "chosen " + value});
-    else if (now.has_log) all.push_back({concat(value, " is ", final), "committed " + value});
+    else if (now.has_log) all.push_back({concat(value, " is ", protocol.words.final), "committed " + value});
     if (now.has_log) all.push_back({"nobody has " + value, "nowhere " + value});
     for (const ServerView& server : now.servers)
       if (now.servers.size() <= 5) all.push_back({concat(server_label(server.id), " has ", value), concat("holds ", server_label(server.id), " ", value)});
@@ -176,7 +177,7 @@ std::vector<Meaning> Draft::meanings(size_t card) const {
   for (const ServerView& server : now.servers) {
     const std::string name = server_label(server.id);
     if (is_log(now)) all.push_back({name + " leads", concat("role ", name, " leader")});
-    if (now.protocol.starts_with("raft")) all.push_back({concat("only ", name, " can win an election"), "can lead " + name});
+    if (protocol.traits.leader_per_number) all.push_back({concat("only ", name, " can win an election"), "can lead " + name});
   }
   all.push_back({"none of the others", ""});
   return all;

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/lesson/draft.h"
 #include "scenarios/lesson/play.h"
 
 using namespace paxoscope;
@@ -252,4 +253,18 @@ TEST_SUITE("tasks of lessons") {
     }
     CHECK_FALSE(play("raft-one-entry")->without_rule());
   }
+}
+
+TEST_CASE("an author is offered answers in the protocol's own words, and about elections only where votes go by logs") {
+  const auto offered = [](const std::string& protocol) {
+    const auto run = start(load_file("leader-crash"), 1, {}, protocol);
+    run->run_until(300'000);
+    Draft draft;
+    std::string all;
+    for (const Meaning& meaning : draft.meanings(draft.capture(*run))) all += meaning.words + "\n";
+    return std::pair(all.find(" is committed\n") != std::string::npos, all.find("can win an election") != std::string::npos);
+  };
+  CHECK(offered("raft-both") == std::pair(true, true));
+  CHECK(offered("vr") == std::pair(true, false));
+  CHECK(offered("omnipaxos") == std::pair(false, false));
 }
