@@ -6,6 +6,7 @@ set(PAXOSCOPE_SANITIZE "" CACHE STRING "Sanitizers for -fsanitize=, e.g. address
 option(PAXOSCOPE_POINTER_CHECKS "UBSan also checks each use of a pointer; OFF compiles in two thirds of the time" ON)
 option(PAXOSCOPE_OPTIMISE_TESTS "Tests are optimised like what they test, which pays only in the deep run" OFF)
 option(PAXOSCOPE_JOIN "Compile the files of a folder as one; OFF suits tools that want a command per file" ON)
+option(PAXOSCOPE_WERROR "Treat compiler warnings as errors, as tests/run.sh does" OFF)
 option(PAXOSCOPE_FUZZ "Build the libFuzzer targets (clang only)" OFF)
 
 if(NOT CMAKE_BUILD_TYPE)
@@ -58,6 +59,9 @@ if(EMSCRIPTEN)
 endif()
 
 set(PAXOSCOPE_WARNINGS -Wall -Wextra)
+if(PAXOSCOPE_WERROR)
+  list(APPEND PAXOSCOPE_WARNINGS -Werror)
+endif()
 
 # paxoscope_join(VARIABLE NAME PATTERN): of the sources in VARIABLE, those that match are replaced by one file that includes them all.
 # Their headers are then read once and their templates made once, which is most of a compiler's work. In return, names that are
