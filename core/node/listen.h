@@ -16,7 +16,7 @@ inline Result<void> listen(boost::asio::ip::tcp::acceptor& acceptor, const Serve
   tcp::endpoint endpoint(boost::asio::ip::make_address(at.host, error), at.port);
   if (error) {
     const auto found = tcp::resolver(acceptor.get_executor()).resolve(at.host, std::to_string(at.port), error);
-    if (error || found.empty()) return fail("there is no host " + at.host);
+    if (error || found.empty()) return fail("cannot listen on " + text_of(at) + ": the host name does not resolve");
     endpoint = *found.begin();
   }
   acceptor.open(endpoint.protocol(), error);
