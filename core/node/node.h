@@ -41,6 +41,12 @@ class StateMachine {
   virtual std::unique_ptr<Parts> snapshot() = 0;
   /// The state becomes what snapshot() gave, here or at another server. Fails where the parts are not of this kind.
   virtual Result<void> restore(Parts& parts) = 0;
+
+  /// Returns false for an entry that try_apply() would reject. The node refuses such a proposal before it reaches the log.
+  virtual bool is_well_formed(const T&) const { return true; }
+  /// Applies a committed entry, or fails without changing the state. A failure stops the node, because skipping an entry that
+  /// other servers applied would let their states diverge.
+  virtual Result<std::string> try_apply(LogIndex position, const T& entry) { return apply(position, entry); }
 };
 
 /// How a proposal or a read ended.
@@ -71,6 +77,14 @@ struct NodeOptions {
   uint32_t patience_ms = 2'000;        ///< every proposal and every read ends within this time
   ReadPath reads = ReadPath::read_index;
   std::function<void(const std::string&)> tell = [](const std::string&) {};  ///< a line for a person
+  /// Receives warnings at startup, for example about options that have no effect.
+  std::function<void(const std::string&)> warn = [](const std::string&) {};
+  /// Without `tls`, refuse to start if any server's address is not a loopback address, or if the last start used TLS.
+  bool require_tls = false;
+  /// With `require_tls`, allow a data directory that was last used with TLS to start without it.
+  bool allow_tls_downgrade = false;
+  /// Offer to number the writes in the log (write_order.h). One server that does not keeps a new cluster from numbering them.
+  bool number_writes = true;
 };
 
 struct NodeStatus {
@@ -88,8 +102,11 @@ struct NodeStatus {
   struct Member {
     ServerAddress address;
     bool connected = false;  ///< this server can send to it
+    std::string problem = {};  ///< Why one of the two servers refuses the other; empty if neither does.
   };
   std::vector<Member> members;  ///< ascending by id, this one included
+  /// False while a member may still run a release that cannot apply the log entries introduced with data format 2.
+  bool all_upgraded = true;
 };
 
 /// Why a server cannot start or go on.
@@ -120,6 +137,9 @@ class NodeCore {
   virtual void save_state(Done done) = 0;
   virtual void bring_state(std::shared_ptr<Parts> parts, Done done) = 0;
   virtual NodeStatus status() const = 0;
+  /// Like propose(), but proposals with the same `stream` take effect in the order of the calls even if the protocol has no log.
+  /// There, each one starts when the previous one has finished, and its timeout starts then.
+  virtual void propose_in_order(uint64_t /*stream*/, std::string_view entry, Done done) { propose(entry, std::move(done)); }
 };
 
 /// A server whose log has entries of type T.
@@ -151,7 +171,7 @@ class Node {
   void post(std::function<void()> job) { core_->post(std::move(job)); }
 
   /// `done` is called once, within NodeOptions::patience_ms, and never before this returns. What ended without effect is
-  /// proposed again until that time is up.
+  /// proposed again until that time is up. The proposals of one node that take effect do so in the order of the calls.
   void propose(const T& entry, Done done) {
     ByteWriter bytes;
     bytes.value(entry);
@@ -165,7 +185,7 @@ class Node {
   void hand_over(ServerId to, Done done) { core_->hand_over(to, std::move(done)); }
   /// Done: the state is in a file, whose path is the text. It stays there until a newer one takes its place.
   void save_state(Done done) { core_->save_state(std::move(done)); }
-  /// All servers begin with a state that others have saved (open_saved_state in state_files.h). Done, with a text: that is why not.
+  /// All servers begin with a state that others have saved (open_saved_state in state_files.h). Ends as `refused` if they reject it.
   void bring_state(std::shared_ptr<Parts> parts, Done done) { core_->bring_state(std::move(parts), std::move(done)); }
   NodeStatus status() const { return core_->status(); }
 
@@ -174,16 +194,26 @@ class Node {
   class Machine final : public NodeCore::Machine {
    public:
     explicit Machine(StateMachine<T>& machine) : machine_(machine) {}
-    std::string apply(LogIndex position, const std::string_view& bytes) override {
+    std::string apply(LogIndex position, const std::string_view& bytes) override { return try_apply(position, bytes).value_or(""); }
+    bool is_well_formed(const std::string_view& bytes) const override {
       T entry{};
-      Reader in(bytes);
-      in.value(entry);
-      return machine_.apply(position, entry);
+      return decode(bytes, entry) && machine_.is_well_formed(entry);
+    }
+    Result<std::string> try_apply(LogIndex position, const std::string_view& bytes) override {
+      T entry{};
+      if (!decode(bytes, entry)) return fail("it cannot be decoded as this program's entry type");
+      return machine_.try_apply(position, entry);
     }
     std::unique_ptr<Parts> snapshot() override { return machine_.snapshot(); }
     Result<void> restore(Parts& parts) override { return machine_.restore(parts); }
 
    private:
+    static bool decode(std::string_view bytes, T& entry) {
+      Reader in(bytes);
+      in.value(entry);
+      return in.done();
+    }
+
     StateMachine<T>& machine_;
   };
 
