@@ -121,7 +121,7 @@ struct ServeArguments {
   std::string page;        ///< likewise, 2000 above
   std::string trace;       ///< a file for what the server does; empty: none
   std::string tls;         ///< a folder with certificates; empty: only the loopback is served
-  std::string reads = "quorum";
+  std::string reads;       ///< Empty if --reads is not given, which means "quorum".
   uint32_t election_ms = 300;
   uint32_t timeout_ms = 2000;
 };
@@ -131,6 +131,7 @@ int serve(const ServeArguments& arguments);
 struct CertificatesArguments {
   std::string folder;
   std::vector<std::string> hosts;
+  std::vector<std::string> clients;  ///< Names for client certificates, which cannot act as servers.
 };
 int certificates(const CertificatesArguments& arguments);
 

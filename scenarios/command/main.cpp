@@ -147,7 +147,7 @@ void describe_serve(CLI::App& command, ServeArguments& to) {
   command.add_option("--protocol", to.protocol, "Protocol id; default: raft-both");
   command.add_option("--reads", to.reads,
                      "quorum: each read asks a majority; lease: none, but trusts clocks to 5 %; log: reads are entries")
-      ->check(CLI::IsMember({"quorum", "lease", "log"}))->capture_default_str();
+      ->check(CLI::IsMember({"quorum", "lease", "log"}))->default_str("quorum");
   command.add_option("--election-ms", to.election_ms, "A leader that is silent for so long is replaced")
       ->check(CLI::Range(50, 60'000))->capture_default_str();
 }
@@ -159,8 +159,9 @@ void describe_serve_register(CLI::App& command, ServeArguments& to) {
 
 void describe_certificates(CLI::App& command, CertificatesArguments& to) {
   command.add_option("FOLDER", to.folder, "Where the authority is kept; made if it is not there")->required();
-  command.add_option("HOST", to.hosts, "one.example, 10.0.0.1, or both with a comma between: each gets a folder for --tls")
-      ->required();
+  command.add_option("HOST", to.hosts, "one.example, 10.0.0.1, or both with a comma between: each gets a folder for --tls");
+  command.add_option("--client", to.clients, "Also create a client certificate with this name; it cannot act as a server. May be repeated.")
+      ->allow_extra_args(false);
 }
 
 /// Without a folder for its data it gets one named after it.
