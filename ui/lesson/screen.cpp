@@ -41,6 +41,11 @@ void LessonScreen::start(std::unique_ptr<LessonPlay> play) {
   play_ = std::move(play);
   in_lab_ = black_ = false;
   counted_ = nullptr;
+  asked_ = {};
+  tools_ = {};
+  refusal_.clear();
+  lacked_.clear();
+  hints_ = 0;
   arrive();
 }
 

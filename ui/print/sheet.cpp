@@ -30,7 +30,10 @@ std::string marked(std::string_view text) {
       html += code ? "</code>" : "<code>";
       code = !code;
     } else {
-      html += svg_escaped(text.substr(i, 1));
+      // Up to the next mark in one piece: the escaping checks whole UTF-8 sequences.
+      const size_t length = text.substr(i + 1).substr(0, text.substr(i + 1).find_first_of("*`")).size() + 1;
+      html += svg_escaped(text.substr(i, length));
+      i += length - 1;
     }
   }
   return html;
