@@ -1,5 +1,7 @@
 #include "scenarios/file/lesson_reader.h"
 
+#include <algorithm>
+
 #include "base/text.h"
 #include "scenarios/file/lesson_text.h"
 #include "scenarios/file/words.h"
@@ -10,6 +12,9 @@ namespace {
 
 constexpr TimeUs kMaxWithinUs = 60'000'000;
 constexpr uint32_t kMaxUses = 20;
+constexpr size_t kMaxSummaryLines = 3, kMaxSummaryLineBytes = 300;
+/// A concept question has no picture, so it needs room to describe its own situation.
+constexpr size_t kMaxConceptQuestionBytes = 240;
 
 LessonHook read_hook(StepReader& from, const TomlNode& table) {
   TomlReader& reader = from.reader();
@@ -20,7 +25,7 @@ LessonHook read_hook(StepReader& from, const TomlNode& table) {
   reader.text(table, "answer", hook.answer, kMaxTextBytes);
   hook.switches_off = from.read_switches(table, "without");
   for (const TomlNode* step : reader.tables(table, "step", kMaxScenarioSteps)) hook.steps.push_back(from.read_step(*step));
-  if (hook.steps.empty()) reader.report(table, "a hook needs a script: [[lesson.hook.step]]");
+  if (hook.steps.empty()) reader.report(table, "[lesson.hook] needs at least one [[lesson.hook.step]]");
   return hook;
 }
 
@@ -37,7 +42,7 @@ void read_tool(StepReader& from, const TomlString& text, LessonTask& task) {
   if (known == std::end(kToolNames)) {
     std::string names;
     for (std::string_view one : kToolNames) names.append(names.empty() ? "" : ", ").append(one);
-    return from.reader().report(*text.node, concat("there is no tool ", quote(name), "; known: ", names));
+    return from.reader().report(*text.node, concat("unknown tool ", quote(name), "; the tools are: ", names));
   }
   tool.kind = static_cast<ToolKind>(known - std::begin(kToolNames));
   task.tools.push_back(tool);
@@ -71,12 +76,12 @@ void read_beginning(StepReader& from, const TomlNode& table, LessonTask& task) {
   }
   if (auto server = from.read_server(table, "client")) task.client = *server;
   if (table.contains("from") && table.contains("servers"))
-    reader.report(*table.get("servers"), "'servers' is for a run of its own: leave 'from' out");
+    reader.report(*table.get("servers"), "'servers' starts a new run, so it cannot be combined with 'from'");
 }
 
 LessonTask read_task(StepReader& from, const TomlNode& table) {
   TomlReader& reader = from.reader();
-  reader.check_keys(table, "in [[task]]", {"say", "from", "side", "servers", "client", "tools", "budget", "goal", "stations", "missed", "within", "solution", "hints"});
+  reader.check_keys(table, "in [[task]]", {"say", "from", "side", "servers", "client", "tools", "budget", "goal", "stations", "missed", "solved", "within", "solution", "hints"});
   for (const char* key : {"say", "tools", "budget", "goal", "within", "solution"}) reader.require(table, "in [[task]]", key);
   LessonTask task;
   const std::vector<ServerId> servers = from.scenario().world.servers;
@@ -89,16 +94,17 @@ LessonTask read_task(StepReader& from, const TomlNode& table) {
     if (tool.uses == 0) tool.uses = task.budget;
   task.goal = from.read_expectations(table, "goal");
   for (const Expectation& claim : task.goal)
-    if (claim.side != Side::both) reader.report(*table.get("goal"), "a task goes on on one side alone, which 'side' names");
+    if (claim.side != Side::both) reader.report(*table.get("goal"), "'goal' cannot name a side; a task runs on one side only, chosen with 'side'");
   for (const TomlString& text : reader.strings(table, "stations", 3)) {
     auto station = from.read_answer(text);
     if (!station) break;
-    if (!station->when) reader.report(*text.node, "a station says what holds there, as in \"A leads | role A leader\"");
+    if (!station->when) reader.report(*text.node, "a station needs a claim after its label, as in \"A leads | role A leader\"");
     task.stations.push_back(std::move(*station));
   }
   for (const TomlString& text : reader.strings(table, "missed", task.goal.size())) task.missed.emplace_back(text.text);
   if (table.contains("missed") && task.missed.size() != task.goal.size())
-    reader.report(*table.get("missed"), "'missed' has a sentence for each part of 'goal'");
+    reader.report(*table.get("missed"), "'missed' needs one message for each claim in 'goal'");
+  reader.text(table, "solved", task.solved, kMaxTextBytes);
   reader.duration(table, "within", task.within_us, 1000, kMaxWithinUs);
   for (const TomlString& text : reader.strings(table, "solution", 64)) read_move(from, text, task);
   for (const TomlString& text : reader.strings(table, "hints", 3)) task.hints.emplace_back(text.text);
@@ -110,22 +116,43 @@ Question read_concept(StepReader& from, const TomlNode& table) {
   TomlReader& reader = from.reader();
   reader.check_keys(table, "in [[concept]]", {"ask", "answers"});
   for (const char* key : {"ask", "answers"}) reader.require(table, "in [[concept]]", key);
-  const Question question = from.read_question(table);
+  Question question;
+  reader.text(table, "ask", question.words, kMaxConceptQuestionBytes);
+  for (const TomlString& text : reader.strings(table, "answers", kMaxAnswers)) {
+    auto answer = from.read_answer(text);
+    if (!answer) return question;
+    question.answers.push_back(std::move(*answer));
+  }
+  if (table.contains("answers") && question.answers.size() < 2)
+    reader.report(*table.get("answers"), concat("'answers' needs 2 to ", kMaxAnswers, " entries"));
   size_t right = 0;
   for (const Answer& answer : question.answers) {
     right += answer.right ? 1 : 0;
     if (answer.when)
-      reader.report(*table.get("answers"), "no run answers a [[concept]]: mark the right one, as in \"2 | right\"");
+      reader.report(*table.get("answers"), "a [[concept]] answer cannot contain a claim; mark the correct answer instead, as in \"2 | right\"");
   }
-  if (table.contains("answers") && right != 1) reader.report(*table.get("answers"), "one answer of a [[concept]] is right");
+  if (table.contains("answers") && right != 1) reader.report(*table.get("answers"), "exactly one answer of a [[concept]] must be marked 'right'");
   return question;
+}
+
+std::vector<std::string> read_lesson_summary(TomlReader& reader, const TomlNode& table) {
+  const auto is_control = [](unsigned char byte) { return byte < 0x20 || byte == 0x7f; };
+  std::vector<std::string> lines;
+  for (const TomlString& line : reader.strings(table, "summary", kMaxSummaryLines)) {
+    if (line.text.empty() || line.text.size() > kMaxSummaryLineBytes)
+      reader.report(*line.node, concat("each line of 'summary' must be 1 to ", kMaxSummaryLineBytes, " bytes long"));
+    if (std::any_of(line.text.begin(), line.text.end(), is_control))
+      reader.report(*line.node, "'summary' contains a control character");
+    lines.emplace_back(line.text);
+  }
+  return lines;
 }
 
 }  // namespace
 
 void read_lesson(StepReader& from, const TomlNode& table) {
   TomlReader& reader = from.reader();
-  reader.check_keys(table, "in [lesson]", {"track", "minutes", "needs", "learnt", "answer", "switch", "ends", "consequence", "hook"});
+  reader.check_keys(table, "in [lesson]", {"track", "minutes", "needs", "learnt", "answer", "summary", "switch", "ends", "consequence", "hook"});
   for (const char* key : {"track", "minutes", "learnt", "answer"}) reader.require(table, "in [lesson]", key);
   for (const auto& [key, other] : {std::pair{"switch", "ends"}, std::pair{"ends", "switch"}, std::pair{"consequence", "switch"}})
     if (table.contains(key) && !table.contains(other)) reader.report(*table.get(key), concat("'", key, "' needs '", other, "'"));
@@ -135,16 +162,17 @@ void read_lesson(StepReader& from, const TomlNode& table) {
   for (const TomlString& id : reader.strings(table, "needs", 8)) lesson.needs.emplace_back(id.text);
   reader.text(table, "learnt", lesson.learnt, kMaxTitleBytes);
   reader.text(table, "answer", lesson.answer, kMaxTextBytes);
+  lesson.summary = read_lesson_summary(reader, table);
   reader.text(table, "consequence", lesson.consequence, kMaxTextBytes);
   const std::vector<std::string> switches = from.read_switches(table, "switch");
-  if (switches.size() > 1) reader.report(*table.get("switch"), "'switch' names one rule");
+  if (switches.size() > 1) reader.report(*table.get("switch"), "'switch' must name exactly one rule");
   if (!switches.empty()) lesson.rule_switch = switches.front();
   const std::vector<Expectation> ends = from.read_expectations(table, "ends");
   if (!ends.empty()) lesson.ends = ends.front();
   const bool nothing = lesson.ends.kind == Expectation::Kind::no_violation ||
                        (lesson.ends.kind == Expectation::Kind::violated && lesson.ends.name.empty());
   if (table.contains("ends") && (ends.size() != 1 || nothing))
-    reader.report(*table.get("ends"), "'ends' is what comes without the rule, like \"violation decided-agree\" or \"role A follower\"");
+    reader.report(*table.get("ends"), "'ends' must be one claim that holds with the rule disabled, such as \"violation decided-agree\" or \"role A follower\"");
   if (const TomlNode* hook = reader.table(table, "hook")) lesson.hook = read_hook(from, *hook);
 }
 

@@ -10,8 +10,7 @@ namespace paxoscope {
 
 namespace {
 
-constexpr size_t kMaxTextWords = 35, kMaxTitleWords = 5, kMaxQuestionWords = 15;
-constexpr size_t kMaxLastQuestionWords = 20;  ///< it has no picture, and tells its situation itself
+constexpr size_t kMaxLastQuestionWords = 40;  ///< it has no picture, and tells its situation itself
 constexpr size_t kMaxSteps = 10, kMaxQuestions = 2, kMaxLessonServers = 7;
 
 bool is_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
@@ -38,14 +37,11 @@ struct Vocabulary {
 
 const std::vector<Vocabulary>& vocabularies() {
   static const std::vector<Vocabulary> kAll = {
-      {"raft", {"term", "terms", "vote", "votes", "voted", "append", "appended", "commit", "commits", "committed"}},
-      {"omnipaxos",
-       {"ballot", "ballots", "promise", "promises", "promised", "accept", "accepts", "accepted", "decide", "decides", "decided",
-        "chosen"}},
-      {"paxos", {"ballot", "ballots", "promise", "promises", "promised", "accept", "accepts", "accepted", "chosen"}},
-      {"multipaxos", {"ballot", "ballots", "promise", "promises", "promised", "accept", "accepts", "accepted", "chosen"}},
-      {"vr", {"prepared", "commit", "commits", "committed"}},
-      {"register", {"timestamp", "timestamps"}},
+      {"raft", {"term", "terms", "commit", "commits", "committed"}},
+      {"omnipaxos", {"ballot", "ballots", "decided"}},
+      {"paxos", {"ballot", "ballots"}},
+      {"multipaxos", {"ballot", "ballots"}},
+      {"vr", {"commit", "commits", "committed"}},
   };
   return kAll;
 }
@@ -64,6 +60,9 @@ std::set<std::string> foreign_words(const Scenario& scenario) {
       for (std::string_view word : one.words) foreign.erase(std::string(word));
   return foreign;
 }
+
+/// A text that names a protocol may use that protocol's terms, as in "Raft calls this a term".
+bool names_a_protocol(const std::string& text) { return !phrase_in(text, {"Raft", "Paxos", "Viewstamped"}).empty(); }
 
 /// "R5", "R5.term"
 bool is_rule_name(const std::string& word) {
@@ -116,6 +115,15 @@ struct Covered {
   }
 };
 
+/// Durations ("400 ms") and references to a paper ("Figure 8") are numbers that no claim can express.
+bool is_duration_or_figure(std::string_view before, std::string_view after) {
+  if (before.ends_with("Figure ") || before.ends_with("figure ")) return true;
+  const auto is_unit = [&](std::string_view unit) {
+    return after.starts_with(unit) && (after.size() == unit.size() || !is_letter(after[unit.size()]));
+  };
+  return is_unit(" ms") || is_unit(" s");
+}
+
 /// Names (**A**), values (`x=1`) and numbers of a text.
 std::vector<std::string> things_in(const std::string& text) {
   std::vector<std::string> things;
@@ -131,7 +139,7 @@ std::vector<std::string> things_in(const std::string& text) {
       i += std::min(end, rest.size() - 1);
     } else if (is_digit(rest[0]) && (i == 0 || !is_letter(text[i - 1]))) {
       const size_t end = std::min(rest.find_first_not_of("0123456789"), rest.size());
-      things.emplace_back(rest.substr(0, end));
+      if (!is_duration_or_figure(std::string_view(text).substr(0, i), rest.substr(end))) things.emplace_back(rest.substr(0, end));
       i += end - 1;
     }
   }
@@ -140,21 +148,23 @@ std::vector<std::string> things_in(const std::string& text) {
 
 class Wording {
  public:
-  explicit Wording(const Scenario& scenario)
-      : scenario_(scenario), foreign_(foreign_words(scenario)), told_(paxoscope::told_steps(scenario)) {}
+  Wording(const Scenario& scenario, const std::vector<std::set<std::string>>& on_screen)
+      : scenario_(scenario), on_screen_(on_screen), foreign_(foreign_words(scenario)), told_(paxoscope::told_steps(scenario)) {}
 
   std::vector<std::string> check() {
     const Lesson& lesson = *scenario_.lesson;
-    read("the title", scenario_.title, kMaxTitleWords);
+    read("the title", scenario_.title, kMaxLessonTitleWords);
     read("the summary", scenario_.summary, SIZE_MAX);
     read("'learnt'", lesson.learnt, SIZE_MAX);
-    read("'answer'", lesson.answer, kMaxTextWords);
-    read("'consequence'", lesson.consequence, kMaxTextWords);
+    read("'answer'", lesson.answer, kMaxLessonTextWords);
+    read("'consequence'", lesson.consequence, kMaxLessonTextWords);
+    for (const std::string& line : lesson.summary) read("a line of the lesson's 'summary'", line, kMaxLessonTextWords);
     check_sizes();
     for (size_t i = 0; i < told_.size(); ++i) check_step(i);
     if (lesson.hook) check_hook(*lesson.hook);
-    if (lesson.task) read("the task", lesson.task->words, kMaxTextWords);
-    if (lesson.concept_question) check_question("the last question", *lesson.concept_question, kMaxLastQuestionWords);
+    if (lesson.task) read("the task", lesson.task->words, kMaxLessonTextWords);
+    if (lesson.task) read("'solved'", lesson.task->solved, kMaxLessonTextWords);
+    if (lesson.concept_question) check_question("the concept question", *lesson.concept_question, kMaxLastQuestionWords);
     return std::move(faults_);
   }
 
@@ -164,19 +174,20 @@ class Wording {
   void check_sizes() {
     const auto asked =
         std::count_if(told_.begin(), told_.end(), [&](size_t i) { return !scenario_.steps[i].question.words.empty(); });
-    if (told_.size() > kMaxSteps) say(concat("it has ", told_.size(), " steps, and a lesson has at most ", kMaxSteps));
+    if (told_.size() > kMaxSteps) say(concat("the lesson has ", told_.size(), " steps; the limit is ", kMaxSteps));
     if (asked > static_cast<std::ptrdiff_t>(kMaxQuestions))
-      say(concat("it asks ", asked, " questions, and a lesson at most ", kMaxQuestions));
+      say(concat("the lesson asks ", asked, " questions; the limit is ", kMaxQuestions));
     if (scenario_.world.servers.size() > kMaxLessonServers)
-      say(concat("it has ", scenario_.world.servers.size(), " servers, and at most ", kMaxLessonServers, " can be followed"));
+      say(concat("the lesson has ", scenario_.world.servers.size(), " servers; the limit is ", kMaxLessonServers));
   }
 
   void read(const std::string& where, const std::string& text, size_t most) {
     const size_t words = count_words(text);
-    if (words > most) say(concat(where, " has ", words, " words, ", words - most, " too many"));
+    if (words > most) say(concat(where, " has ", words, " words; the limit is ", most));
     for (const std::string& word : plain_words(text)) {
-      if (is_rule_name(word)) say(concat(where, " names the rule ", quote(word), ": students know rules by what they say"));
-      if (foreign_.count(lowered(word)) != 0) say(concat(where, " says ", quote(word), ", a word of another protocol"));
+      if (is_rule_name(word)) say(concat(where, " uses the rule code ", quote(word), "; describe the rule instead"));
+      if (foreign_.count(lowered(word)) != 0 && !names_a_protocol(text))
+        say(concat(where, " uses ", quote(word), ", a term from another protocol; use this protocol's term or name the other one"));
     }
   }
 
@@ -184,21 +195,21 @@ class Wording {
     std::set<std::string> told;
     for (const std::string& thing : things_in(text))
       if (!covered.has(thing) && told.insert(thing).second)
-        say(concat(where, " speaks of ", quote(thing), ", and nothing that it 'shows' does"));
+        say(concat(where, " mentions ", quote(thing), ", which has not appeared on screen or in a 'shows' claim"));
   }
 
   void check_step(size_t told) {
     const ScenarioStep& step = scenario_.steps[told_[told]];
     const std::string where = step_name(scenario_, told);
-    read("the title of " + where, step.title, kMaxTitleWords);
-    read(where, step.text, kMaxTextWords);
-    if (step.shows.empty()) say(where + " claims nothing: say in 'shows' what can be seen then");
-    Covered covered;
-    for (size_t i = told == 0 ? 0 : told_[told - 1] + 1; i <= told_[told]; ++i) covered.add(scenario_.steps[i]);
-    cover(where, step.text, covered);
+    read("the title of " + where, step.title, kMaxLessonTitleWords);
+    read(where, step.text, kMaxLessonTextWords);
+    if (step.shows.empty()) say(where + " has no 'shows'; add at least one claim about what is on screen");
+    for (size_t i = told == 0 ? 0 : told_[told - 1] + 1; i <= told_[told]; ++i) so_far_.add(scenario_.steps[i]);
+    if (told < on_screen_.size()) so_far_.words.insert(on_screen_[told].begin(), on_screen_[told].end());
+    cover(where, step.text, so_far_);
     if (step.question.words.empty()) return;
-    check_question("the question of " + where, step.question, kMaxQuestionWords);
-    if (step.question.tells.empty()) say(concat("the question of ", where, " needs 'tells', the phrases that would answer it"));
+    check_question("the question of " + where, step.question, kMaxLessonQuestionWords);
+    if (step.question.tells.empty()) say(concat("the question of ", where, " needs 'tells', the phrases that would give away the answer"));
     check_secrets(told);
   }
 
@@ -206,19 +217,18 @@ class Wording {
     read(where, question.words, most);
     for (const Answer& answer : question.answers) {
       read(concat("the answer ", quote(answer.words)), answer.words + " " + answer.because, SIZE_MAX);
-      if (answer.because.empty()) say(concat("the answer ", quote(answer.words), " gives no reason"));
+      if (answer.because.empty()) say(concat("the answer ", quote(answer.words), " has no feedback; add it after a second '|'"));
     }
   }
 
-  /// Whatever can be read before the question is answered.
+  /// Whatever can be read before the question is answered. The lesson's title is exempt, because it has to name the topic.
   void check_secrets(size_t asked) {
     const Question& question = scenario_.steps[told_[asked]].question;
     const auto look = [&](const std::string& where, const std::string& text) {
       const std::string phrase = phrase_in(text, question.tells);
       if (!phrase.empty())
-        say(concat(where, " says ", quote(phrase), ", which answers the question of ", step_name(scenario_, asked)));
+        say(concat(where, " contains ", quote(phrase), ", which gives away the answer to the question of ", step_name(scenario_, asked)));
     };
-    look("the title", scenario_.title);
     look("the summary", scenario_.summary);
     look("the question itself", question.words);
     if (scenario_.lesson->hook) look("the hook", scenario_.lesson->hook->text);
@@ -233,14 +243,16 @@ class Wording {
     Covered covered;
     for (const ScenarioStep& step : hook.steps) covered.add(step);
     for (const auto& [where, text] : {std::pair{"the hook", &hook.text}, std::pair{"the hook's answer", &hook.answer}}) {
-      read(where, *text, kMaxTextWords);
+      read(where, *text, kMaxLessonTextWords);
       cover(where, *text, covered);
     }
   }
 
   const Scenario& scenario_;
+  const std::vector<std::set<std::string>>& on_screen_;
   const std::set<std::string> foreign_;
   const std::vector<size_t> told_;
+  Covered so_far_;  ///< What the steps checked so far have claimed or shown; later steps may refer back to it.
   std::vector<std::string> faults_;
 };
 
@@ -264,6 +276,10 @@ std::string phrase_in(const std::string& text, const std::vector<std::string>& p
   return {};
 }
 
-std::vector<std::string> check_wording(const Scenario& scenario) { return Wording(scenario).check(); }
+std::vector<std::string> check_wording(const Scenario& scenario) { return check_wording(scenario, {}); }
+
+std::vector<std::string> check_wording(const Scenario& scenario, const std::vector<std::set<std::string>>& on_screen) {
+  return Wording(scenario, on_screen).check();
+}
 
 }  // namespace paxoscope

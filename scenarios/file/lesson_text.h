@@ -2,6 +2,7 @@
 // phrases that answer a question before it is asked.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -9,8 +10,13 @@
 
 namespace paxoscope {
 
+/// The most words that a step's text, a title and a question may have.
+inline constexpr size_t kMaxLessonTextWords = 55, kMaxLessonTitleWords = 8, kMaxLessonQuestionWords = 30;
+
 /// A sentence for each thing that is wrong.
 std::vector<std::string> check_wording(const Scenario& scenario);
+/// As above, but narrated step i may also mention the names, values and numbers in `on_screen[i]` without claiming them.
+std::vector<std::string> check_wording(const Scenario& scenario, const std::vector<std::set<std::string>>& on_screen);
 
 /// "step 4 (Done)": a told step, counted from 0.
 std::string step_name(const Scenario& scenario, size_t told);

@@ -1,4 +1,4 @@
-// A scenario as a value: what the TOML file says, checked and bounded. scenarios/README.md documents every key.
+// A scenario as a value: what the TOML file says, checked and bounded. web/docs/scenarios.md documents every key.
 #pragma once
 
 #include <optional>
@@ -148,6 +148,7 @@ struct LessonTask {
   TimeUs within_us = 0;    ///< virtual time from its beginning
   std::vector<TaskMove> solution;
   std::vector<std::string> hints = {};  ///< told one by one, when somebody asks
+  std::string solved = {};  ///< Shown once the goal is reached: why any solution works. May be empty.
 };
 
 /// What a lesson opens with: a short run without a rule, told by one sentence where it ends. Nobody leads at first.
@@ -170,6 +171,7 @@ struct Lesson {
   std::optional<LessonHook> hook;
   std::optional<LessonTask> task;
   std::optional<Question> concept_question;
+  std::vector<std::string> summary = {};  ///< The main points, shown when the lesson ends: at most three lines. May be empty.
 };
 
 struct Scenario {

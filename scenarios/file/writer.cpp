@@ -175,6 +175,7 @@ class Writer {
     list("needs", lesson.needs);
     text("learnt", lesson.learnt);
     text("answer", lesson.answer);
+    list("summary", lesson.summary);
     if (!lesson.rule_switch.empty()) {
       text("switch", lesson.rule_switch);
       text("ends", lesson.ends.text);
@@ -205,6 +206,7 @@ class Writer {
     claims("goal", task.goal);
     list_answers("stations", task.stations);
     list("missed", task.missed);
+    if (!task.solved.empty()) text("solved", task.solved);
     duration("within", task.within_us);
     list("hints", task.hints);
     list("solution", moves);
@@ -260,7 +262,7 @@ void expect(Scenario& scenario, const std::string& text) {
 /// The failure's sentence, short enough for a summary.
 std::string summary_of(const SwarmCase& played, const SwarmFailure& failure) {
   constexpr size_t kMost = 1500;
-  std::string text = "Found by the swarm with seed " + std::to_string(played.seed) + ": " + failure.text;
+  std::string text = "Found by randomized fault testing with seed " + std::to_string(played.seed) + ": " + failure.text;
   if (text.size() > kMost) {
     text.resize(kMost);
     while (!text.empty() && (static_cast<unsigned char>(text.back()) & 0xc0) == 0x80) text.pop_back();
@@ -274,10 +276,10 @@ std::string summary_of(const SwarmCase& played, const SwarmFailure& failure) {
 
 Result<std::string> write_scenario(const Scenario& scenario) {
   if (scenario.steps.size() > kMaxScenarioSteps)
-    return fail("the scenario has " + std::to_string(scenario.steps.size()) + " steps; at most " +
-                std::to_string(kMaxScenarioSteps) + " are read");
+    return fail("the scenario has " + std::to_string(scenario.steps.size()) + " steps, but a scenario file can hold at most " +
+                std::to_string(kMaxScenarioSteps));
   std::string text = Writer(scenario).write();
-  if (text.size() > kMaxScenarioBytes) return fail("the scenario is too long for the loader");
+  if (text.size() > kMaxScenarioBytes) return fail(concat("the scenario exceeds the file size limit of ", kMaxScenarioBytes / 1024, " KB"));
   return text;
 }
 

@@ -30,10 +30,44 @@ std::string picture_of(const Observation& seen) {
   return picture;
 }
 
+/// The server names, epochs, log indexes and entries that a student can read off the picture.
+void add_visible_names(const Observation& seen, std::set<std::string>& names) {
+  const auto add_epoch = [&](const Epoch& epoch) {
+    names.insert(std::to_string(epoch.number));
+    if (epoch.owner != 0 && !epoch.is_term) names.insert(concat(epoch.number, "\xc2\xb7", server_label(epoch.owner)));
+  };
+  for (const ServerView& server : seen.servers) {
+    names.insert(server_label(server.id));
+    add_epoch(server.epoch);
+    for (LogIndex index = 1; index <= std::min(server.log_length, kMostEntries); ++index) names.insert(std::to_string(index));
+    for (const LogCell& cell : server.cells) {
+      names.insert(cell.label);
+      add_epoch(cell.epoch);
+    }
+  }
+}
+
+/// What is on screen at each narrated step that the run with seed 1 reaches.
+std::vector<std::set<std::string>> names_on_screen(const Scenario& scenario) {
+  std::vector<std::set<std::string>> steps;
+  RunOptions options;
+  options.seed = 1;
+  const auto run = Run::create(scenario, options);
+  if (!run) return steps;
+  play_past(**run, scenario.duration_us);
+  for (const LessonStep& step : (*run)->lesson()) {
+    if (!step.reached) break;
+    (*run)->seek(step.event);
+    std::set<std::string>& names = steps.emplace_back();
+    for (const Run* side : sides_of(**run)) add_visible_names(side->observe({1, kMostEntries}), names);
+  }
+  return steps;
+}
+
 class LessonChecker {
  public:
   LessonChecker(const Scenario& scenario, uint64_t seeds)
-      : scenario_(scenario), seeds_(seeds), told_(told_steps(scenario)), faults_(check_wording(scenario)) {}
+      : scenario_(scenario), seeds_(seeds), told_(told_steps(scenario)), faults_(check_wording(scenario, names_on_screen(scenario))) {}
 
   std::vector<std::string> check() {
     for (seed_ = 1; seed_ <= seeds_; ++seed_) {
@@ -51,7 +85,7 @@ class LessonChecker {
       check_hook(**play);
       if (scenario_.lesson->task && scenario_.lesson->task->from <= steps) check_task(**play);
       if (!(*play)->rule_switch().empty() && steps == told_.size() && !(*play)->without_rule())
-        say("", concat("without ", (*play)->rule_switch(), " the script does not end in ", quote(scenario_.lesson->ends.text)));
+        say("", concat("with ", (*play)->rule_switch(), " disabled, the script does not lead to ", quote(scenario_.lesson->ends.text)));
     }
     return std::move(faults_);
   }
@@ -80,19 +114,19 @@ class LessonChecker {
     for (size_t i = 0; i < steps; ++i) {
       const std::string where = step_name(scenario_, i);
       if (!lesson[i].reached) {
-        say(where, "the run never reaches it");
+        say(where, "the run never reaches this step");
         return false;
       }
       run.seek(lesson[i].event);
-      if (run.now_us() == before_us) say(where, "it comes at the same moment as the step before, so nobody can read that one");
+      if (run.now_us() == before_us) say(where, "it happens at the same time as the previous step; separate them with 'after' or 'then'");
       if (const Run* right = run.beside(); right != nullptr && !stands_at(*right, i, run.now_us())) {
-        say(where, "the right side does not reach it at the same time");
+        say(where, "the right side does not reach this step at the same time as the left");
         return false;
       }
       check_claims(run, where, scenario_.steps[told_[i]].shows);
       std::string picture;
       for (const Run* side : sides_of(run)) picture += picture_of(side->observe({1, kMostEntries}));
-      if (picture == before && lesson[i - 1].question == nullptr) say(where, "nothing changes in the picture");
+      if (picture == before && lesson[i - 1].question == nullptr) say(where, "nothing on screen has changed since the previous step");
       if (lesson[i].question != nullptr) check_question(run, i);
       check_length(run, where);
       before = picture;
@@ -112,31 +146,31 @@ class LessonChecker {
       std::string logs;
       for (const Run* side : sides_of(run))
         for (ServerId id : servers_in(claim.state.kind == StateKind::log ? claim.state.servers : 0))
-            logs += concat(logs.empty() ? "; the run has " : ", ", server_label(id), " ", side->log_text(id));
-      say(where, concat("'", claim.text, "' does not hold then", logs));
+            logs += concat(logs.empty() ? "; the actual logs are " : ", ", server_label(id), " ", side->log_text(id));
+      say(where, concat("'", claim.text, "' does not hold at this step", logs));
     }
   }
 
   void check_question(const Run& run, size_t step) {
     const std::vector<size_t> right = run.right_answers(step);
     const std::string where = "the question of " + step_name(scenario_, step);
-    if (right.empty()) say(where, "no answer is right");
+    if (right.empty()) say(where, "none of the answers is correct in this run");
     if (right.size() > 1)
-      say(where, concat(right.size(), " answers are right, among them ",
+      say(where, concat(right.size(), " answers are correct, including ",
                         quote(scenario_.steps[told_[step]].question.answers[right[1]].words)));
   }
 
   void check_length(const Run& run, const std::string& where) {
     for (const Run* side : sides_of(run))
       for (const ServerView& server : side->observe({1, 1}).servers)
-        if (server.log_length > kMostEntries) say(where, concat("the log of ", server_label(server.id), " has ", server.log_length,
-                                                                 " entries, and at most ", kMostEntries, " can be compared"));
+        if (server.log_length > kMostEntries) say(where, concat(server_label(server.id), "'s log has ", server.log_length,
+                                                                 " entries; the limit in a lesson is ", kMostEntries));
   }
 
   void check_end(const Run& run) {
-    for (const Violation& violation : run.violations()) say("", concat("a check fails: ", violation.text));
+    for (const Violation& violation : run.violations()) say("", concat("an invariant is violated: ", violation.text));
     for (const ExpectationResult& result : run.expectations())
-      if (result.known && !result.held) say("", concat("it expects ", quote(result.text), ", which does not hold"));
+      if (result.known && !result.held) say("", concat("the expectation ", quote(result.text), " does not hold"));
   }
 
   /// What the screen itself says, up to each question.
@@ -155,14 +189,14 @@ class LessonChecker {
         }
         const std::string phrase = phrase_in(labels, lesson[i].question->tells);
         if (!phrase.empty())
-          say("the question of " + step_name(scenario_, i), concat("the screen says ", quote(phrase), " at event ", event));
+          say("the question of " + step_name(scenario_, i), concat("the screen gives away the answer by showing ", quote(phrase), " at event ", event));
       }
     }
   }
 
   void check_hook(const LessonPlay& play) {
     if (!scenario_.lesson->hook) return;
-    if (play.place() != LessonPlace::hook || !play.run().lesson().back().reached) return say("the hook", "its script never ends");
+    if (play.place() != LessonPlace::hook || !play.run().lesson().back().reached) return say("the hook", "the run never reaches its last step");
     check_claims(play.run(), "the hook", scenario_.lesson->hook->steps.back().shows);
   }
 
@@ -174,8 +208,8 @@ class LessonChecker {
       play.play_moves(moves);
       return play.judged() == LessonPlay::Judged::reached;
     };
-    if (reaches({})) say("the task", "its goal is reached when nobody does anything");
-    if (!reaches(task.solution)) say("the task", "its stored solution does not reach the goal within the budget and the time");
+    if (reaches({})) say("the task", "the goal is reached without any action");
+    if (!reaches(task.solution)) say("the task", "'solution' does not reach the goal within the budget and the time limit");
     else if (seed_ == 1) check_shorter(task, reaches);
     play.leave_task();
   }
@@ -187,11 +221,11 @@ class LessonChecker {
       if (!task.solution[i].action || !tool_of(*task.solution[i].action)) continue;
       std::vector<TaskMove> fewer = task.solution;
       fewer[i].action.reset();
-      if (reaches(fewer)) say("the task", concat("its solution does not need ", quote(format_action(*task.solution[i].action))));
+      if (reaches(fewer)) say("the task", concat("'solution' also works without ", quote(format_action(*task.solution[i].action))));
     }
     if (task.budget == 1) return;
     for (const Action& action : first_actions(task))
-      if (reaches({TaskMove{0, action}})) say("the task", concat(quote(format_action(action)), " alone is enough"));
+      if (reaches({TaskMove{0, action}})) say("the task", concat(quote(format_action(action)), " alone reaches the goal; make the goal harder or set 'budget' to 1"));
   }
 
   std::vector<Action> first_actions(const LessonTask& task) const {
@@ -233,7 +267,7 @@ std::string check_new_tools(const Scenario& scenario, std::set<ToolKind>& known)
     for (const TaskTool& tool : scenario.lesson->task->tools)
       if (known.insert(tool.kind).second)
         fresh.append(count++ == 0 ? "" : " and ").append(kToolNames[static_cast<size_t>(tool.kind)]);
-  return count > 1 ? concat("the task: ", fresh, " are new here, and one new tool at a time is enough") : "";
+  return count > 1 ? concat("the task introduces the tools ", fresh, "; introduce at most one new tool per lesson") : "";
 }
 
 }  // namespace paxoscope

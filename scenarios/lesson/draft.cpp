@@ -13,7 +13,7 @@ namespace {
 
 constexpr LogWindow kWindow{1, 24};
 constexpr size_t kMostValues = 2;  ///< of which answers speak: the newest
-constexpr char kTrack[] = "A lesson by hand";
+constexpr char kTrack[] = "Custom lessons";
 
 std::string without_marks(std::string text) {
   std::erase_if(text, [](char c) { return c == '*' || c == '`'; });
@@ -139,6 +139,15 @@ Draft Draft::of(Run& run) {
     }
   }
   run.seek(event);
+  if (const std::optional<Lesson>& lesson = run.scenario().lesson) {
+    draft.summary = lesson->summary;
+    const std::vector<LessonStep> steps = run.lesson();
+    const size_t from = lesson->task ? lesson->task->from : 0;
+    if (from == 0 || (from <= steps.size() && steps[from - 1].reached)) {
+      draft.task = lesson->task;
+      draft.task_event = from == 0 ? 0 : steps[from - 1].event;
+    }
+  }
   return draft;
 }
 
@@ -167,16 +176,16 @@ std::vector<Meaning> Draft::meanings(size_t card) const {
   for (const std::string& value : values_in(then)) {
     if (now.decides_one_value) all.push_back({value + " is chosen", "chosen " + value});
     else if (now.has_log) all.push_back({concat(value, " is ", protocol.words.final), "committed " + value});
-    if (now.has_log) all.push_back({"nobody has " + value, "nowhere " + value});
+    if (now.has_log) all.push_back({"no server has " + value, "nowhere " + value});
     for (const ServerView& server : now.servers)
       if (now.servers.size() <= 5) all.push_back({concat(server_label(server.id), " has ", value), concat("holds ", server_label(server.id), " ", value)});
   }
   for (const OperationView& operation : then.operations)
     if (operation.end == OperationEnd::open || operation.returned_us >= now.time_us)
-      all.push_back({concat("the client of ", operation.command, " has its answer"), concat("operation ", operation.id, " ok")});
+      all.push_back({concat(operation.command, " has completed"), concat("operation ", operation.id, " ok")});
   for (const ServerView& server : now.servers) {
     const std::string name = server_label(server.id);
-    if (is_log(now)) all.push_back({name + " leads", concat("role ", name, " leader")});
+    if (is_log(now)) all.push_back({name + " is the leader", concat("role ", name, " leader")});
     if (protocol.traits.leader_per_number) all.push_back({concat("only ", name, " can win an election"), "can lead " + name});
   }
   all.push_back({"none of the others", ""});
@@ -201,7 +210,7 @@ Result<Scenario> Draft::lesson(const Run& run) const {
   std::vector<ToldMoment> told;
   for (const DraftCard& card : cards)
     if (!card.title.empty() && comes(card, run)) told.push_back(told_of(card, run));
-  if (told.empty()) return fail("no moment has a title yet");
+  if (told.empty()) return fail("give at least one step a title first");
   Scenario scenario = scenario_as_played(run, told);
   scenario.id.clear();
   scenario.title = title;
@@ -210,6 +219,14 @@ Result<Scenario> Draft::lesson(const Run& run) const {
   lesson.track = kTrack;
   lesson.minutes = static_cast<uint32_t>((told.size() * 3 + 3) / 4);
   lesson.learnt = title;
+  lesson.summary = summary;
+  lesson.task = task;
+  if (task && task->from != 0) {
+    // Cards may have been added or removed, so the task's step is found again by its event.
+    const auto start = std::find_if(told.begin(), told.end(), [&](const ToldMoment& moment) { return moment.event == task_event; });
+    if (start == told.end()) lesson.task.reset();
+    else lesson.task->from = static_cast<uint32_t>(start - told.begin()) + 1;
+  }
   for (const ToldMoment& moment : told)
     if (!moment.words.question.words.empty()) lesson.learnt = moment.words.question.words;
   return scenario;

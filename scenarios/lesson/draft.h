@@ -5,11 +5,13 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/file/lesson_text.h"
 #include "scenarios/run/run.h"
 
 namespace paxoscope {
 
-inline constexpr size_t kMostDraftWords = 35, kMostDraftTitleWords = 5, kMostDraftQuestionWords = 15;
+inline constexpr size_t kMostDraftWords = kMaxLessonTextWords, kMostDraftTitleWords = kMaxLessonTitleWords,
+                        kMostDraftQuestionWords = kMaxLessonQuestionWords;
 
 /// What an answer may claim: "x=1 is committed", and the same as an expectation.
 struct Meaning {
@@ -36,6 +38,9 @@ class Draft {
  public:
   std::string title;
   std::vector<DraftCard> cards;  ///< by event
+  std::vector<std::string> summary = {};  ///< Of the lesson that the draft was opened from; saved unchanged.
+  std::optional<LessonTask> task = {};    ///< That lesson's task. It is saved only while the step it starts from is still a card.
+  uint64_t task_event = 0;                ///< The event of that step. Unused if the task starts a new run.
 
   /// What the run tells already becomes cards. It is left where it stands.
   static Draft of(Run& run);

@@ -47,11 +47,11 @@ LessonPlay::LessonPlay(const Scenario& scenario, const RunOptions& options, std:
 }
 
 Result<std::unique_ptr<LessonPlay>> LessonPlay::create(const Scenario& scenario, const RunOptions& options) {
-  if (!scenario.lesson) return fail(concat(quote(scenario.title), " is no lesson: it has no [lesson]"));
+  if (!scenario.lesson) return fail(concat(quote(scenario.title), " is not a lesson: it has no [lesson] table"));
   auto run = Run::create(scenario, options);
   if (!run) return tl::unexpected<Error>(run.error());
   std::unique_ptr<LessonPlay> play(new LessonPlay(scenario, options, std::move(*run)));
-  if (play->told_.empty()) return fail(concat(quote(scenario.title), " tells no step"));
+  if (play->told_.empty()) return fail(concat(quote(scenario.title), " has no narrated step; give at least one [[step]] a title with 'say'"));
   if (!play->begin_hook(LessonPlace::hook) && !play->go_to(0)) return fail(concat(quote(scenario.title), " never reaches its first step"));
   return play;
 }
@@ -110,12 +110,12 @@ std::string LessonPlay::title() const {
     case LessonPlace::step:
     case LessonPlace::question: return told(step_).title;
     case LessonPlace::task: return "Your turn";
-    case LessonPlace::rule_off: return "Without this rule";
+    case LessonPlace::rule_off: return "With the rule disabled";
     case LessonPlace::last_question: return lesson().concept_question->words;
     case LessonPlace::recall:
     case LessonPlace::end: return lesson().learnt;
     case LessonPlace::hook: return scenario_.title;
-    case LessonPlace::hook_again: return "Back to the beginning";
+    case LessonPlace::hook_again: return "Back to the opening example";
   }
   return {};
 }
@@ -130,7 +130,7 @@ std::string LessonPlay::text() const {
       return !lesson().consequence.empty() || violations.empty() ? lesson().consequence : violations.back().text;
     }
     case LessonPlace::last_question: return {};
-    case LessonPlace::recall: return "Answer it in your own words first.";
+    case LessonPlace::recall: return "Answer in your own words before you continue.";
     case LessonPlace::end: return lesson().answer;
     case LessonPlace::hook: return lesson().hook->text;
     case LessonPlace::hook_again: return lesson().hook->answer;

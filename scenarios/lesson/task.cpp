@@ -76,13 +76,13 @@ std::vector<LessonPlay::ToolLeft> LessonPlay::tools() const {
 }
 
 Result<void> LessonPlay::use(const Action& action) {
-  if (place_ != LessonPlace::task) return fail("no task was begun");
+  if (place_ != LessonPlace::task) return fail("no task is in progress");
   if (!costs_nothing(action)) {
     const std::optional<ToolKind> kind = tool_of(action);
     const std::vector<ToolLeft> known = tools();
     const auto tool = std::find_if(known.begin(), known.end(), [&](const ToolLeft& one) { return kind == one.kind; });
-    if (tool == known.end()) return fail("this task has no such tool");
-    if (tool->left == 0) return fail("this tool is used up");
+    if (tool == known.end()) return fail("this action is not available in this task");
+    if (tool->left == 0) return fail("no uses of this action are left; undo a move or restart the task");
   }
   const uint64_t before = moment();
   side_->seek(before);
