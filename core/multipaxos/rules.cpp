@@ -5,33 +5,45 @@ namespace paxoscope::multipaxos {
 namespace {
 
 constexpr RuleInfo kRules[] = {
-    {"S1", "A ballot is a number and its owner's name; no two attempts to lead ever share one.", "Paxos Made Simple §2.5"},
-    {"S2", "An acceptor promises a ballot that is not below any it has promised: one promise serves all slots.",
+    {"S1", "A ballot is a pair of a round number and a server ID, so every attempt to become leader uses a unique ballot.",
+     "Paxos Made Simple §2.5"},
+    {"S2", "An acceptor promises a ballot unless it has already promised a higher one. One promise covers all slots.",
      "Paxos Made Simple §2.2, §3"},
-    {"S3", "In each slot a new leader must propose the value of the highest accepted ballot that promises tell of.",
+    {"S3", "In each slot, a new leader must propose the value with the highest accepted ballot reported in the promises.",
      "Paxos Made Simple §2.2, P2c"},
-    {"S4", "An acceptor accepts unless it has promised a higher ballot, and keeps what it accepts.", "Paxos Made Simple §2.2"},
-    {"S5", "An entry is chosen once a quorum has accepted it in one ballot, whether or not anybody knows.",
+    {"S4", "An acceptor accepts a proposal unless it has promised a higher ballot, and it persists what it accepts.",
+     "Paxos Made Simple §2.2"},
+    {"S5", "An entry is chosen as soon as a quorum has accepted it in the same ballot, even if no server knows that yet.",
      "Paxos Made Simple §2.1"},
-    {"M1", "A promise tells all that was accepted from the candidate's first undecided slot on; dropped slots come as a snapshot.",
+    {"M1",
+     "A Promise reports every accepted entry from the candidate's first undecided slot onward. Compacted slots are sent as a "
+     "snapshot.",
      "Paxos Made Simple §3"},
-    {"M2", "A new leader proposes again what promises tell of, and closes the gaps between with empty entries.",
+    {"M2", "A new leader re-proposes the entries reported in the promises and fills the gaps between them with no-ops.",
      "Paxos Made Simple §3"},
-    {"M3", "Slots are chosen in any order and applied in order.", "Paxos Made Simple §3"},
-    {"M4", "A follower believes that a slot is decided only if it has accepted it in that leader's ballot; others it fetches.",
+    {"M3", "Slots can be chosen in any order, but they are applied in slot order.", "Paxos Made Simple §3"},
+    {"M4",
+     "A follower marks a slot as decided only if it accepted that slot in the leader's ballot. Otherwise it fetches the decided "
+     "entry.",
      "Paxos Made Simple §3"},
-    {"M5", "Who leads or campaigns is heard; after silence servers campaign, the next in line first; who is refused follows.",
-     "Omni-Paxos §7 (its Multi-Paxos)"},
-    {"M6", "A snapshot stands for decided slots and never replaces a longer decided log.", "Paxos Made Live §5.5"},
-    {"M7", "A leader answers reads once all that it took over is decided and a quorum still follows it.", "Raft dissertation §6.4"},
+    {"M5",
+     "Leaders and, by default, candidates send heartbeats. Followers time out in rank order and run for leader; a rejected "
+     "server steps down.",
+     "Omni-Paxos §7 (Multi-Paxos baseline)"},
+    {"M6", "A snapshot replaces a prefix of decided slots. It never replaces a longer decided log.", "Paxos Made Live §5.5"},
+    {"M7",
+     "A leader serves a read only after every slot it inherited is decided and a quorum has confirmed that it is still the "
+     "leader.",
+     "Raft dissertation §6.4"},
 };
 static_assert(sizeof(kRules) / sizeof(kRules[0]) == static_cast<size_t>(Rule::count));
 
 constexpr SwitchInfo kSwitches[] = {
-    {"M1.dropped", SwitchKind::safety, "Slots that an acceptor has dropped count as never accepted."},
-    {"M2.gaps", SwitchKind::liveness, "A new leader leaves slots empty that nobody reports."},
-    {"M4.ballot", SwitchKind::safety, "A follower believes in whatever it has accepted in a decided slot."},
-    {"M7.read", SwitchKind::safety, "A new leader answers reads before it knows what was decided."},
+    {"M1.dropped", SwitchKind::safety, "A Promise reports compacted slots as if nothing had been accepted in them."},
+    {"M2.gaps", SwitchKind::liveness, "A new leader leaves a gap in every slot that no Promise reports."},
+    {"M4.ballot", SwitchKind::safety,
+     "A follower treats whatever it accepted in a decided slot as the decided value, even from an older ballot."},
+    {"M7.read", SwitchKind::safety, "A new leader serves reads before it has learned what earlier leaders decided."},
 };
 static_assert(sizeof(kSwitches) / sizeof(kSwitches[0]) == static_cast<size_t>(Switch::count));
 

@@ -5,17 +5,23 @@ namespace paxoscope::paxos {
 namespace {
 
 constexpr RuleInfo kRules[] = {
-    {"S1", "A ballot is a number and its proposer's name; no two attempts ever share one.", "Paxos Made Simple §2.2, §2.5"},
-    {"S2", "An acceptor promises a ballot that is not below any it has promised, and tells what it has accepted.",
+    {"S1", "A ballot is a pair of a round number and the proposer's ID, so every proposal uses a unique ballot.",
+     "Paxos Made Simple §2.2, §2.5"},
+    {"S2",
+     "Phase 1: an acceptor promises a ballot unless it has promised a higher one, and reports the last proposal it accepted.",
      "Paxos Made Simple §2.2"},
-    {"S3", "With promises from a quorum the value is bound: that of the highest accepted ballot told, or else the proposer's own.",
+    {"S3",
+     "Once a quorum has promised, the proposer must use the reported value with the highest ballot. It may use its own only if "
+     "none was reported.",
      "Paxos Made Simple §2.2, P2c"},
-    {"S4", "An acceptor accepts unless it has promised a higher ballot, and keeps what it accepts.", "Paxos Made Simple §2.2"},
-    {"S5", "A value is chosen once a quorum has accepted it in one ballot, whether or not anybody knows.",
+    {"S4", "Phase 2: an acceptor accepts a proposal unless it has promised a higher ballot, and it persists what it accepts.",
+     "Paxos Made Simple §2.2"},
+    {"S5", "A value is chosen as soon as a quorum has accepted it in the same ballot, even if no server knows that yet.",
      "Paxos Made Simple §2.1, §2.3"},
-    {"S6", "What may be lost is sent again; a refused proposer waits for a random time and tries a higher ballot.",
+    {"S6",
+     "Unanswered messages are retransmitted. A rejected proposer backs off for a random time and retries with a higher ballot.",
      "Paxos Made Simple §2.4"},
-    {"S7", "Whoever proposes is told the chosen value; what a read finds counts once a quorum has accepted it again.",
+    {"S7", "Every proposer learns the chosen value. A read returns a value only after a quorum has accepted it again.",
      "Paxos Made Simple §2.3"},
 };
 static_assert(sizeof(kRules) / sizeof(kRules[0]) == static_cast<size_t>(Rule::count));
@@ -24,24 +30,24 @@ constexpr auto kSafety = SwitchKind::safety;
 constexpr auto kLiveness = SwitchKind::liveness;
 
 constexpr SwitchInfo kSwitches[] = {
-    {"S1.server", kSafety, "Ballots are plain numbers, which two proposers may both use."},
-    {"S1.restart", kSafety, "A proposer that restarts begins with ballot 1 again."},
-    {"S2.lower", kSafety, "An acceptor promises any ballot, also a lower one."},
-    {"S2.durable", kSafety, "Promises leave before they are durable."},
-    {"S3.quorum", kSafety, "One promise is enough."},
-    {"S3.own", kSafety, "A proposer proposes its own value, whatever acceptors tell."},
-    {"S3.highest", kSafety, "A proposer takes the value that it was told first."},
-    {"S3.two", kSafety, "An acceptor keeps one ballot for both, and names the one that it has promised."},
-    {"S4.lower", kSafety, "An acceptor accepts below its promise."},
-    {"S4.equal", kLiveness, "An acceptor accepts only above its promise."},
-    {"S4.raise", kSafety, "Accepting a ballot promises nothing."},
-    {"S4.durable", kSafety, "Acceptors answer before what they have accepted is durable."},
-    {"S5.one", kSafety, "One acceptor is enough to call a value chosen."},
-    {"S5.across", kSafety, "Acceptors of the same value are counted across ballots."},
-    {"S5.intersect", kSafety, "The quorums of the two phases may miss each other."},
-    {"S6.resend", kLiveness, "Nothing is sent again."},
-    {"S6.backoff", kLiveness, "A refused proposer tries again at once."},
-    {"S7.read", kSafety, "A read answers with what acceptors have told."},
+    {"S1.server", kSafety, "Ballots are plain numbers, so two proposers can use the same one."},
+    {"S1.restart", kSafety, "A proposer starts again from ballot 1 after a restart."},
+    {"S2.lower", kSafety, "An acceptor promises any ballot, even one lower than its current promise."},
+    {"S2.durable", kSafety, "An acceptor sends its Promise before persisting it."},
+    {"S3.quorum", kSafety, "A proposer starts phase 2 after a single Promise."},
+    {"S3.own", kSafety, "A proposer always proposes its own value, ignoring what the acceptors report."},
+    {"S3.highest", kSafety, "A proposer uses the first reported value instead of the one with the highest ballot."},
+    {"S3.two", kSafety, "An acceptor stores only one ballot, and reports its promised ballot as its accepted ballot."},
+    {"S4.lower", kSafety, "An acceptor accepts ballots lower than the one it promised."},
+    {"S4.equal", kLiveness, "An acceptor accepts only ballots strictly higher than the one it promised."},
+    {"S4.raise", kSafety, "Accepting a proposal does not raise the acceptor's promised ballot."},
+    {"S4.durable", kSafety, "An acceptor sends Accepted before persisting the value."},
+    {"S5.one", kSafety, "A value counts as chosen once a single acceptor has accepted it."},
+    {"S5.across", kSafety, "Acceptances of the same value in different ballots count toward one quorum."},
+    {"S5.intersect", kSafety, "Phase 1 quorums and phase 2 quorums need not intersect."},
+    {"S6.resend", kLiveness, "Lost messages are never retransmitted."},
+    {"S6.backoff", kLiveness, "A rejected proposer retries immediately, with no backoff."},
+    {"S7.read", kSafety, "A read returns the value that the acceptors report, without running phase 2."},
 };
 static_assert(sizeof(kSwitches) / sizeof(kSwitches[0]) == static_cast<size_t>(Switch::count));
 

@@ -8,13 +8,17 @@ constexpr const char* kAbd = "Attiya, Bar-Noy, Dolev 1995";
 constexpr const char* kManyWriters = "Lynch, Shvartsman 1997";
 
 constexpr RuleInfo kRules[] = {
-    {"A1", "A read asks a quorum, takes the value with the highest timestamp, and stores it on a quorum before it returns it.",
+    {"A1",
+     "A read queries a quorum, picks the value with the highest timestamp, and writes it back to a quorum before returning it.",
      kAbd},
-    {"A2", "A write asks a quorum for the highest timestamp and stores its value with the next one, which no other write has.",
+    {"A2",
+     "A write queries a quorum for the highest timestamp, then stores its value on a quorum with a higher, unique timestamp.",
      kManyWriters},
-    {"A3", "Stores are ordered by timestamp, so repeats change nothing; an answer counts once, for the request it names.",
+    {"A3",
+     "A server keeps the value with the highest timestamp, so duplicates are harmless. Each reply counts once, and only for its "
+     "own request.",
      kAbd},
-    {"A4", "The quorum that is asked and the quorum that stores have a server in common.", kAbd},
+    {"A4", "Every read quorum intersects every write quorum.", kAbd},
 };
 static_assert(sizeof(kRules) / sizeof(kRules[0]) == static_cast<size_t>(Rule::count));
 
@@ -22,20 +26,21 @@ constexpr auto kSafety = SwitchKind::safety;
 constexpr auto kLiveness = SwitchKind::liveness;
 
 constexpr SwitchInfo kSwitches[] = {
-    {"A1.highest", kSafety, "A read takes the value that it heard of last."},
-    {"A1.write_back", kSafety, "A read returns what it found without storing it on a quorum."},
-    {"A2.highest", kSafety, "A write asks nobody; it counts on from the timestamp that its own server holds."},
-    {"A2.majority", kSafety, "A write is acknowledged once one server holds it."},
-    {"A2.server", kSafety, "Timestamps do not name the server."},
-    {"A2.incarnation", kSafety, "Timestamps do not name the start of the server."},
-    {"A2.counter", kSafety, "Writes at the same start of a server are not told apart."},
-    {"A2.start", kSafety, "A server asks and stores before its start is durable, so the next start may have the same name."},
-    {"A2.durable", kSafety, "Stores are acknowledged before they are durable."},
-    {"A3.order", kSafety, "The last store that arrives wins, whatever its timestamp."},
-    {"A3.operation", kSafety, "An answer counts for whichever request waits for one of its kind."},
-    {"A3.once", kSafety, "Each copy of an answer counts."},
-    {"A3.resend", kLiveness, "What was lost is not sent again."},
-    {"A4.intersect", kSafety, "Quorums of any sizes are taken, and half of the servers, rounded down, are a majority."},
+    {"A1.highest", kSafety, "A read picks the value from the last reply instead of the one with the highest timestamp."},
+    {"A1.write_back", kSafety, "A read returns its value without writing it back to a quorum."},
+    {"A2.highest", kSafety, "A write skips the query phase and increments the coordinator's local timestamp."},
+    {"A2.majority", kSafety, "A write is acknowledged as soon as one server has stored it."},
+    {"A2.server", kSafety, "Timestamps do not include the writer's server ID."},
+    {"A2.incarnation", kSafety, "Timestamps do not include the writer's incarnation, so they can repeat after a restart."},
+    {"A2.counter", kSafety, "Timestamps do not distinguish between writes from the same incarnation of a server."},
+    {"A2.start", kSafety,
+     "A server coordinates requests before its incarnation number is durable, so a restart can reuse that number."},
+    {"A2.durable", kSafety, "A server acknowledges a Store before persisting it."},
+    {"A3.order", kSafety, "The last Store to arrive wins, regardless of its timestamp."},
+    {"A3.operation", kSafety, "A reply counts toward any request that is waiting for that type of reply."},
+    {"A3.once", kSafety, "A duplicate reply counts toward the quorum again."},
+    {"A3.resend", kLiveness, "Lost messages are never retransmitted."},
+    {"A4.intersect", kSafety, "Any quorum sizes are allowed, and half of the servers, rounded down, count as a majority."},
 };
 static_assert(sizeof(kSwitches) / sizeof(kSwitches[0]) == static_cast<size_t>(Switch::count));
 static_assert(static_cast<size_t>(Switch::count) <= 64);

@@ -5,39 +5,54 @@ namespace paxoscope::vr {
 namespace {
 
 constexpr RuleInfo kRules[] = {
-    {"V1", "A backup takes a request only from the primary of its view, as the next one, and not while the view changes.", "VRR §4.1"},
-    {"V2", "An operation is committed, with all before it, once a majority has it in the same view.", "VRR §4.1"},
-    {"V3", "Who hears nothing from the primary, or of a higher view, joins the change to it and takes part in no lower one.",
-     "VRR §4.2"},
-    {"V4", "The new primary takes the log of the latest normal view, the longest of them, from a majority.", "VRR §4.2"},
-    {"V5", "A backup takes the new view's log once, whole, in one write with the view.", "VRR §4.2"},
-    {"V6", "With a disk a server returns in the view that it had, with its log.", "TigerBeetle"},
-    {"V7", "Without a disk a server that returns is silent until a majority, the primary among it, has told it the state.", "VRR §4.3"},
-    {"V8", "Who has missed something asks for it; for a newer view it first drops what it does not know to be committed.", "VRR §5.2"},
-    {"V9", "A request that is in the log is not taken again, committed or not.", "VRR §4.1"},
+    {"V1",
+     "A backup accepts a Prepare only from the primary of its current view, only in op-number order, and never during a view "
+     "change.",
+     "VR Revisited §4.1"},
+    {"V2", "An operation commits, along with all earlier ones, once a majority has prepared it in the same view.", "VR Revisited §4.1"},
+    {"V3",
+     "A replica joins a view change when the primary times out or it learns of a higher view. From then on it ignores lower "
+     "views.",
+     "VR Revisited §4.2"},
+    {"V4",
+     "The new primary collects logs from a majority and adopts the one with the latest normal view. Among those, the longest "
+     "log wins.",
+     "VR Revisited §4.2"},
+    {"V5", "A backup installs the log from StartView only once, in a single atomic write together with the view-number.",
+     "VR Revisited §4.2"},
+    {"V6", "A replica with a disk restarts with the view-number and the log that it had before the crash.", "TigerBeetle"},
+    {"V7",
+     "Recovery: a replica without a disk stays out of the protocol after a restart until a majority, including the primary, has "
+     "answered it.",
+     "VR Revisited §4.3"},
+    {"V8",
+     "State transfer: a lagging replica fetches the operations it missed. For a newer view, it first discards those not known "
+     "to be committed.",
+     "VR Revisited §5.2"},
+    {"V9", "The primary ignores a duplicate of any request that is already in its log, committed or not.", "VR Revisited §4.1"},
 };
 static_assert(sizeof(kRules) / sizeof(kRules[0]) == static_cast<size_t>(Rule::count));
 
 constexpr auto kSafety = SwitchKind::safety;
 
 constexpr SwitchInfo kSwitches[] = {
-    {"V1.status", kSafety, "A backup takes requests of its old view while the view changes."},
-    {"V3.normal", kSafety, "Who joins a view change forgets which view its log is from."},
-    {"V3.wait", kSafety, "A server sends its log to the new primary before others want the change, too."},
-    {"V4.order", kSafety, "The new primary takes the longest log."},
-    {"V5.late", kSafety, "A backup takes the log of its view again whenever it is sent."},
-    {"V5.write", kSafety, "A crash loses which view a log is from."},
-    {"V6.view", kSafety, "A crash loses which view a server was changing to."},
-    {"V6.log", kSafety, "A crash loses what is not known to be committed."},
-    {"V7.nonce", kSafety, "Answers to an earlier recovery count again."},
-    {"V7.silent", kSafety, "A server that recovers takes part in view changes."},
-    {"V7.quorum", kSafety, "One answer is enough to recover."},
-    {"V7.primary", kSafety, "A server that recovers takes anybody's log."},
-    {"V7.highest", kSafety, "A server that recovers takes a primary's log though it was told of a higher view."},
-    {"V7.starts", kSafety, "Messages from before a restart count, as in the published protocol."},
-    {"V8.cut", kSafety, "Who goes on to a newer view keeps all of its log."},
-    {"V8.together", kSafety, "A server enters a newer view before it has its log."},
-    {"V9.prepared", kSafety, "Only committed requests are known again."},
+    {"V1.status", kSafety, "A backup keeps accepting Prepares from its old view during a view change."},
+    {"V3.normal", kSafety, "A replica forgets its last normal view when it joins a view change."},
+    {"V3.wait", kSafety, "A replica sends DoViewChange without waiting for StartViewChange from a majority."},
+    {"V4.order", kSafety, "The new primary adopts the longest log, regardless of its view."},
+    {"V5.late", kSafety, "A backup reinstalls the log every time a duplicate StartView arrives."},
+    {"V5.write", kSafety, "The last normal view is not persisted, so a crash loses it."},
+    {"V6.view", kSafety, "A crash makes a replica forget the view that it was changing to."},
+    {"V6.log", kSafety, "A crash loses every operation that is not known to be committed."},
+    {"V7.nonce", kSafety, "A recovering replica also counts replies to an earlier recovery."},
+    {"V7.silent", kSafety, "A recovering replica takes part in view changes."},
+    {"V7.quorum", kSafety, "A replica finishes recovery after a single reply."},
+    {"V7.primary", kSafety, "A recovering replica adopts any replica's log, not just the primary's."},
+    {"V7.highest", kSafety, "A recovering replica adopts a primary's log even though another reply named a higher view."},
+    {"V7.starts", kSafety, "Messages that a replica sent before it restarted still count, as in the published protocol."},
+    {"V8.cut", kSafety, "A replica keeps its uncommitted operations when it moves to a newer view."},
+    {"V8.together", kSafety, "A replica enters a newer view before it has that view's log."},
+    {"V9.prepared", kSafety, "The primary detects duplicates only among committed requests."},
 };
 static_assert(sizeof(kSwitches) / sizeof(kSwitches[0]) == static_cast<size_t>(Switch::count));
 
