@@ -85,9 +85,9 @@ class TomlParser {
   }
   bool expected(const char* wanted) {
     if (static_cast<unsigned char>(peek()) >= 0x80)
-      return fail(place_, "a letter beyond ASCII outside of quotes and comments");
+      return fail(place_, "non-ASCII characters are allowed only in quoted strings and comments");
     const char* what = at_end() ? "the end of the file" : "the end of the line";
-    return fail(place_, concat("expected ", wanted, ", not ", at_line_end() ? what : quote(from(at_, at_ + 1))));
+    return fail(place_, concat("expected ", wanted, ", but found ", at_line_end() ? what : quote(from(at_, at_ + 1))));
   }
 
   /// What TOML allows nowhere, so that the rest need not ask.
@@ -95,10 +95,10 @@ class TomlParser {
     while (!at_end()) {
       uint32_t code = 0;
       const size_t bytes = decode_utf8(std::string_view(text_).substr(at_), code);
-      if (bytes == 0) return fail(place_, "a byte that is no UTF-8: save the file in this encoding");
+      if (bytes == 0) return fail(place_, "invalid UTF-8; save the file with UTF-8 encoding");
       const bool line_end = code == '\n' || (code == '\r' && text_[at_ + 1] == '\n');
       if ((code < 0x20 && code != '\t' && !line_end) || code == 0x7f)
-        return fail(place_, concat("the control character ", code, ": only an escape in quotes may stand for it"));
+        return fail(place_, concat("control character ", code, " is not allowed; use an escape in a quoted string"));
       for (size_t i = 0; i < bytes; ++i) next();
     }
     return true;
@@ -117,9 +117,9 @@ class TomlParser {
   /// Adds a value to a table or an array; 0 if that is one too many.
   uint32_t add(uint32_t parent, const Key& key, TomlType type, Origin origin, TomlPlace place) {
     const auto index = static_cast<uint32_t>(nodes_.size());
-    if (index == TomlDocument::kMaxNodes) return fail(place, concat("more than ", index, " values"));
+    if (index == TomlDocument::kMaxNodes) return fail(place, concat("too many values; the limit is ", index));
     if (node(parent).is(TomlType::table) && node(parent).size_ == TomlDocument::kMaxKeys)
-      return fail(place, concat("more than ", TomlDocument::kMaxKeys, " keys in one table"));
+      return fail(place, concat("too many keys in one table; the limit is ", TomlDocument::kMaxKeys));
     TomlNode& item = nodes_.emplace_back();
     item.type = type;
     item.place = place;
@@ -138,7 +138,7 @@ class TomlParser {
   }
 
   bool taken(const Key& key, uint32_t other) {
-    return fail(key.place, concat(quote(key.text), " is there already, since line ", node(other).key_place.line));
+    return fail(key.place, concat(quote(key.text), " is already defined on line ", node(other).key_place.line));
   }
 
   /// From a table to one of its tables, which is made if there is none.
@@ -157,7 +157,7 @@ class TomlParser {
 
   bool deeper(TomlPlace place) {
     return ++depth_ <= TomlDocument::kMaxDepth ||
-           fail(place, concat("nested deeper than ", TomlDocument::kMaxDepth, " levels"));
+           fail(place, concat("nested too deeply; the limit is ", TomlDocument::kMaxDepth, " levels"));
   }
 
   // --- keys
@@ -213,7 +213,7 @@ class TomlParser {
     Key key;
     if (!path(table, Origin::dotted, key)) return false;
     if (const uint32_t found = find(table, key.text)) return taken(key, found);
-    if (!skip('=')) return expected("'=' behind the key");
+    if (!skip('=')) return expected("'=' after the key");
     skip_blanks();
     if (!value(table, key)) return false;
     depth_ = depth;
@@ -277,9 +277,9 @@ class TomlParser {
       case TomlWord::boolean: type = TomlType::boolean; break;
       case TomlWord::fraction: type = TomlType::fraction; break;
       case TomlWord::date: type = TomlType::date; break;
-      case TomlWord::too_large: return fail(place, concat(quote(from(start, at_)), " does not fit into 64 bits"));
+      case TomlWord::too_large: return fail(place, concat(quote(from(start, at_)), " does not fit in a 64-bit integer"));
       case TomlWord::none:
-        return fail(place, concat(quote(from(start, at_)), " is no value: text needs quotes, a number no leading zeros"));
+        return fail(place, concat(quote(from(start, at_)), " is not a valid value; quote strings, and omit leading zeros"));
     }
     const uint32_t index = add(parent, key, type, Origin::value, place);
     if (index != 0) node(index).number = number;
@@ -302,7 +302,7 @@ class TomlParser {
     }
     size_t end = start;
     for (size_t marks = 0;;) {
-      if (many_lines ? at_end() : at_line_end()) return fail(place, "a text without closing quotes");
+      if (many_lines ? at_end() : at_line_end()) return fail(place, "unterminated string; add the closing quote");
       if (peek() == '\\' && mark == '"') {
         if (!escape(end, many_lines)) return false;
         continue;
@@ -338,11 +338,11 @@ class TomlParser {
       uint32_t code = 0;
       for (int left = c == 'u' ? 4 : 8; left > 0; --left) {
         const unsigned digit = hex_digit(peek());
-        if (digit > 15) return fail(place, "\\u needs 4 hexadecimal digits, \\U needs 8");
+        if (digit > 15) return fail(place, "\\u needs 4 hexadecimal digits, and \\U needs 8");
         code = code << 4 | digit;
         next();
       }
-      if (!is_code_point(code)) return fail(place, "the escape stands for no letter of Unicode");
+      if (!is_code_point(code)) return fail(place, "this escape is not a valid Unicode code point");
       end += encode_utf8(code, &text_[end]);
       return true;
     }
@@ -353,7 +353,7 @@ class TomlParser {
         return true;
       }
     }
-    return fail(place, "an unknown escape; a backslash is written \\\\ or between single quotes");
+    return fail(place, "unknown escape sequence; for a backslash, write \\\\ or use single quotes");
   }
 
   std::string& text_;
@@ -373,7 +373,7 @@ const TomlNode* TomlNode::get(std::string_view wanted) const {
 
 std::optional<TomlError> TomlDocument::parse(std::string_view text, size_t max_bytes) {
   if (text.size() > max_bytes)
-    return TomlError{{}, concat("the file has ", text.size(), " bytes; at most ", max_bytes, " are read")};
+    return TomlError{{}, concat("the file is too large: ", text.size(), " bytes; the limit is ", max_bytes)};
   text_ = text;
   nodes_.assign(1, {});
   return TomlParser(text_, nodes_).parse();

@@ -4,28 +4,28 @@ namespace paxoscope {
 
 const CheckInfo& check_info(CheckId id) {
   static constexpr CheckInfo kChecks[] = {
-      {"decided-agree", "Decided logs agree"},
-      {"decided-grow", "Decided indexes never go back"},
-      {"decided-once", "No proposal is decided twice"},
-      {"decided-proposed", "What is decided was proposed"},
-      {"decided-durable", "Decided entries are durable"},
-      {"one-leader", "One leader per ballot"},
-      {"leader-complete", "A leader's log holds all that is decided"},
-      {"promises-grow", "Promises never go back"},
-      {"facts-hold", "Steps find what rules guarantee"},
-      {"sealed-kept", "Servers leave only when a quorum of the next ones has the log"},
-      {"snapshots-agree", "Snapshots are what the log adds up to"},
-      {"resolved-decided", "What a future says is decided is decided there"},
-      {"cancelled-never", "What was cancelled is never decided"},
-      {"applied-once", "No operation takes effect twice"},
-      {"failed-never", "What clients are told has failed never takes effect"},
-      {"stores-agree", "State machines are what the log adds up to"},
-      {"reads-fresh", "A read sees all that was decided when it was asked"},
-      {"stamps-unique", "No two writes share a timestamp"},
-      {"stamps-grow", "Timestamps never go back"},
-      {"acknowledged-held", "Writes are on a quorum's disks"},
-      {"stamps-ordered", "Nothing older is seen later"},
-      {"linearizable", "One order explains what clients saw"},
+      {"decided-agree", "Uniform Agreement: decided logs agree"},
+      {"decided-grow", "Integrity: the decided index never decreases"},
+      {"decided-once", "No Duplication: each proposal is decided at most once"},
+      {"decided-proposed", "Validity: only proposed values are decided"},
+      {"decided-durable", "Durability: decided entries are on a quorum's disks"},
+      {"one-leader", "Election Safety: at most one leader per ballot"},
+      {"leader-complete", "Leader Completeness: leaders have all decided entries"},
+      {"promises-grow", "Monotonic Ballots: no promise is ever retracted"},
+      {"facts-hold", "Assertions: the protocol's internal checks pass"},
+      {"sealed-kept", "Safe Reconfiguration: the log outlives removed servers"},
+      {"snapshots-agree", "Snapshot Consistency: snapshots match the log"},
+      {"resolved-decided", "Safe Resolution: a resolved future's entry is decided"},
+      {"cancelled-never", "Safe Cancellation: a cancelled entry is never decided"},
+      {"applied-once", "At-Most-Once: no operation is applied twice"},
+      {"failed-never", "Definite Failure: a failed operation is never applied"},
+      {"stores-agree", "State Consistency: state machines match the log"},
+      {"reads-fresh", "No Stale Reads: reads see all decided writes"},
+      {"stamps-unique", "Unique Timestamps: no two writes share one"},
+      {"stamps-grow", "Monotonic Timestamps: they never decrease"},
+      {"acknowledged-held", "Durability: completed writes are on a quorum's disks"},
+      {"stamps-ordered", "Real-Time Order: later operations never see older values"},
+      {"linearizable", "Linearizability: one order explains all results"},
   };
   static_assert(sizeof(kChecks) / sizeof(kChecks[0]) == kCheckCount);
   return kChecks[static_cast<size_t>(id)];
@@ -60,7 +60,7 @@ void Checker::add_to(Hasher& hasher, const History& history, uint64_t since_even
 }
 
 std::string entry_words(const Command& command) {
-  return command.label().empty() ? "an entry without a command" : std::string(command.label());
+  return command.label().empty() ? "the no-op or configuration entry" : std::string(command.label());
 }
 
 }  // namespace paxoscope

@@ -133,7 +133,7 @@ class Checker {
   void check_ends(const World& world);
   void check_facts(const World& world, const World::Host& host) {
     if (const char* broken = host.facts.broken)
-      report(CheckId::facts_hold, concat("at ", server_label(host.id), " this no longer holds: ", broken), {world.event()});
+      report(CheckId::facts_hold, concat("an assertion failed at ", server_label(host.id), ": ", broken), {world.event()});
   }
   void report_registers() {
     for (RegisterChecks::Problem& problem : registers_.take())

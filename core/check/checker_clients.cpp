@@ -13,7 +13,7 @@ void Checker::check_told(const World& world) {
       if (news.attempt.incarnation > world.disk_of(*world.host(server)).facts().incarnation) continue;
       if (index != nullptr)
         report(CheckId::cancelled_never,
-               concat("a proposal of ", server_label(server), " was cancelled, but it is decided at index ", *index),
+               concat(server_label(server), " cancelled a future whose entry is decided at index ", *index),
                {chosen_.at(*index).event, world.event()});
       cancelled_attempts_.set(news.attempt.key(), world.event());
       cancelled_sum_ += hash_of(news.attempt.key());
@@ -24,8 +24,8 @@ void Checker::check_told(const World& world) {
     if (news.attempt.proposer == 0) continue;  // a read, which is in no log
     if (index != nullptr && *index == news.index) continue;
     report(CheckId::resolved_decided,
-           concat("a proposal of ", server_label(server), " is said to be decided at index ", news.index,
-                  index == nullptr ? ", but it is not decided" : ", but it is decided at index " + std::to_string(*index)),
+           concat(server_label(server), " resolved a future at index ", news.index,
+                  index == nullptr ? ", but its entry is not decided" : ", but its entry is decided at index " + std::to_string(*index)),
            {world.event()});
   }
 }
@@ -36,7 +36,7 @@ void Checker::check_chosen(const World& world, const World::Host& host,
   const auto what = [&] { return concat(entry_words(command), " at index ", index); };
   if (protocol_->traits.decides_once) {
     if (const uint64_t* before = decided_.find(command.identity()))
-      report(CheckId::decided_once, concat(what(), " was decided at index ", *before, " already"),
+      report(CheckId::decided_once, concat(what(), " was already decided at index ", *before),
              {chosen_.at(*before).event, world.event()});
     decided_.set(command.identity(), index);
   }
@@ -44,7 +44,7 @@ void Checker::check_chosen(const World& world, const World::Host& host,
   if (attempt.proposer != 0) {
     if (const uint64_t* cancelled = cancelled_attempts_.find(attempt.key()))
       report(CheckId::cancelled_never,
-             concat(what(), " is decided, but ", server_label(attempt.proposer), " had cancelled that very proposal"),
+             concat(what(), " is decided, but ", server_label(attempt.proposer), " had already cancelled its future"),
              {*cancelled, world.event()});
     decided_attempts_.set(attempt.key(), index);
   }
@@ -54,8 +54,8 @@ void Checker::check_chosen(const World& world, const World::Host& host,
   const uint64_t* before = applied_.find(operation);
   if (before != nullptr && parse_operation(command.label()).kind != OperationKind::none)
     report(CheckId::applied_once,
-           operation_id(command.client, command.number) + " (" + std::string(command.label()) + ") is applied at index " +
-               std::to_string(index) + ", and was at index " + std::to_string(applied_index(*before)),
+           operation_id(command.client, command.number) + " (" + std::string(command.label()) + ") was applied twice: at index " +
+               std::to_string(index) + " and earlier at index " + std::to_string(applied_index(*before)),
            {chosen_.at(applied_index(*before)).event, world.event()});
   if (const uint64_t* failed = failed_.find(operation)) report_failed(command, index, *failed, world.event());
   applied_.set(operation, applied_at(index, false));
@@ -79,8 +79,8 @@ void Checker::check_reads(const World& world) {
   for (const auto& read : world.reads()) {
     if (read.index < chosen_.length() && chosen_.at(read.index + 1).event < read.asked_event)
       report(CheckId::reads_fresh,
-             std::string(read.command.label()) + " was answered from the state after index " + std::to_string(read.index) +
-                 ", but index " + std::to_string(read.index + 1) + " was decided before it was asked",
+             std::string(read.command.label()) + " read the state as of index " + std::to_string(read.index) +
+                 ", but index " + std::to_string(read.index + 1) + " was decided before the read started",
              {chosen_.at(read.index + 1).event, read.asked_event, world.event()});
     applied_.set(operation_key(read.command.client, read.command.number), applied_at(read.index, true));
   }
@@ -122,8 +122,8 @@ void Checker::check_store(const World& world, const World::Host& host, Seen& see
   const Chosen& last = chosen_.at(host.applied);
   if (host.store->digest == last.digest) return;
   report(CheckId::stores_agree,
-         concat("the store of ", server_label(host.id), " up to index ", host.applied,
-                 " is not what the decided commands add up to"),
+         concat(server_label(host.id), "'s state machine at index ", host.applied,
+                 " does not match the decided log"),
          {last.event, world.event()});
 }
 

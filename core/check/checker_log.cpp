@@ -2,12 +2,13 @@
 #include <algorithm>
 
 #include "check/checker.h"
+#include "check/invariant_text.h"
 
 namespace paxoscope {
 
 /// How a sentence about an entry that `host` holds begins.
 static std::string decided_at(const World::Host& host, LogIndex index) {
-  return concat(entry_words(*host.storage().at(index)), " at index ", index, " is decided at ", server_label(host.id));
+  return concat(entry_words(*host.storage().at(index)), " at index ", index, " is decided on ", server_label(host.id));
 }
 
 Checker::Checker(const World& world, bool live)
@@ -38,7 +39,7 @@ void Checker::check_server(const World& world, const World::Host& host,
   const DiskFacts durable = world.disk_of(host).facts();
   const auto promise = durable.promised <=> seen.promised;
   if (durable.promised.configuration != 0 && promise < 0) {
-    report(CheckId::promises_grow, server_label(host.id) + " went back on a promise it had given",
+    report(CheckId::promises_grow, server_label(host.id) + " went back to an older ballot or retracted its promise",
            {seen.promised_event, world.event()});
   } else if (promise > 0) {
     seen.promised_event = world.event();
@@ -46,7 +47,7 @@ void Checker::check_server(const World& world, const World::Host& host,
   }
   if (durable.decided < seen.decided)
     report(CheckId::decided_grow,
-           concat("the decided index of ", server_label(host.id), " went back from ", seen.decided, " to ", durable.decided),
+           concat(server_label(host.id), "'s decided index decreased from ", seen.decided, " to ", durable.decided),
            {seen.decided_event, world.event()});
   if (durable.decided > seen.decided) seen.decided_event = world.event();
   seen.decided = durable.decided;
@@ -74,8 +75,8 @@ void Checker::check_leaving(const World& world, const World::Host& host) {
     holders += contains(next.members, other.id) && world.disk_of(other).facts().holds >= left ? 1 : 0;
   if (holders < next.count)
     report(CheckId::sealed_kept,
-           concat(server_label(host.id), " may stop, but only ", holders, " of the ", next.count,
-                  " members needed hold the log of configuration ", left),
+           concat(server_label(host.id), " considers it safe to shut down, but too few members have the log of configuration ", left,
+                  " (", holders, " of ", next.count, " required)"),
            {world.event()});
 }
 
@@ -93,7 +94,7 @@ void Checker::check_decided(const World& world, const World::Host& host,
     const Chosen& chosen = chosen_.at(index);
     if (log.identity(index) != chosen.identity)
       report(CheckId::decided_agree,
-             concat(decided_at(host, index), ", where another command was decided before"),
+             concat(decided_at(host, index), ", but a different entry was already decided at that index"),
              {chosen.event, world.event()});
   }
 }
@@ -105,15 +106,14 @@ void Checker::check_snapshot(const World& world, const World::Host& host,
   if (found.index == seen.snapshot || found.state == nullptr) return;
   seen.snapshot = found.index;
   if (found.index > chosen_.length()) {
-    report(CheckId::snapshots_agree, concat("the snapshot of ", server_label(host.id),
-                                             " reaches past what was decided"),
+    report(CheckId::snapshots_agree, concat(server_label(host.id), "'s snapshot extends past the end of the decided log"),
            {world.event()});
     return;
   }
   if (found.state->digest == chosen_.at(found.index).digest) return;
   report(CheckId::snapshots_agree,
-         concat("the snapshot of ", server_label(host.id), " up to ", found.index,
-                 " is not what the decided commands add up to"),
+         concat(server_label(host.id), "'s snapshot at index ", found.index,
+                 " does not match the decided log"),
          {chosen_.at(found.index).event, world.event()});
 }
 
@@ -130,7 +130,7 @@ void Checker::choose(const World& world, const World::Host& host,
                                 : Epoch{quorum.configuration, UINT64_MAX, UINT32_MAX, UINT32_MAX};
   if (command == nullptr) {
     report(CheckId::decided_agree,
-           concat(server_label(host.id), " calls index ", index, " decided but holds no entry there"),
+           concat(server_label(host.id), " considers index ", index, " decided but has no entry there"),
            {world.event()});
     chosen_.append({{}, 0, world.event(), state_.digest, seen_ballot});
     return;
@@ -139,15 +139,15 @@ void Checker::choose(const World& world, const World::Host& host,
                                              : command->client <= world.clients().size() &&
                                                    command->number <= world.clients()[command->client - 1].number;
   if (!proposed)
-    report(CheckId::decided_proposed, concat(decided_at(host, index), ", and nobody has proposed it"),
+    report(CheckId::decided_proposed, concat(decided_at(host, index), ", but no client proposed it"),
            {world.event()});
   check_chosen(world, host, index, *command);
   const uint64_t identity = log.identity(index);
   for (const auto& [members, count] : {std::pair(quorum.members, quorum.count), std::pair(quorum.outgoing, quorum.outgoing_count)})
     if (const uint32_t holders = durable_holders(world, members, index, identity); holders < count && protocol_->traits.keeps_disks)
       report(CheckId::decided_durable,
-             concat(decided_at(host, index), ", but only ", holders, " of the ", count,
-                    " servers needed hold it durably"),
+             concat(decided_at(host, index), ", but too few servers have it on disk (", holders, " of ", count,
+                    " required)"),
              {world.event()});
   if (protocol_->traits.leader_per_number && quorum.outgoing == 0) check_kept(world, host, quorum.members, index, identity);
   chosen_.append({*command, identity, world.event(), state_.digest, seen_ballot});
@@ -169,7 +169,7 @@ void Checker::check_kept(const World& world, const World::Host& host, ServerSet 
     if (votes <= count_of(members) / 2) continue;
     report(CheckId::leader_complete,
            concat(decided_at(host, index), ", but ", server_label(candidate.id),
-                  " lacks it and could be elected"),
+                  " is missing it and could still be elected"),
            {world.event()});
     return;
   }
@@ -195,7 +195,7 @@ void Checker::check_leader(const World& world, const World::Host& host,
   const bool goes_on = ballot.is_term && !protocol_->traits.leader_per_number && led->second.server == host.id;
   if (!fresh && !goes_on)
     report(CheckId::one_leader,
-           server_label(host.id) + " leads with a ballot that " + server_label(led->second.server) + " has led with",
+           server_label(host.id) + " became leader in a ballot that " + server_label(led->second.server) + " had already led",
            {led->second.event, world.event()});
   const Durable<Command>& log = host.storage();
   const LogIndex gone = log.facts().gone;
@@ -204,7 +204,7 @@ void Checker::check_leader(const World& world, const World::Host& host,
     if (chosen_.at(index).ballot >= ballot) continue;
     if (log.identity(index) == chosen_.at(index).identity) continue;
     report(CheckId::leader_complete,
-           concat("the log of the new leader ", server_label(host.id), " lacks the decided entry at index ", index),
+           concat("the new leader ", server_label(host.id), " is missing the decided entry at index ", index),
            {chosen_.at(index).event, world.event()});
     return;
   }
@@ -215,7 +215,7 @@ std::vector<CheckView> Checker::describe() const {
   for (size_t i = 0; i < kCheckCount; ++i) {
     const CheckInfo& info = check_info(static_cast<CheckId>(i));
     if (!applies(static_cast<CheckId>(i), protocol_->traits)) continue;
-    CheckView view{info.id, protocol_->words.say(info.name), {}, true, {}};
+    CheckView view{info.id, invariant_text(static_cast<CheckId>(i), *protocol_).label, {}, true, {}};
     switch (static_cast<CheckId>(i)) {
       case CheckId::decided_agree:
       case CheckId::decided_grow:
@@ -230,7 +230,7 @@ std::vector<CheckView> Checker::describe() const {
         break;
       case CheckId::linearizable:
         view.detail = concat(history_.operations(), history_.operations() == 1 ? " operation" : " operations");
-        if (history_.verdict() == Linearizable::undecided) view.detail += ", some undecided";
+        if (history_.verdict() == Linearizable::undecided) view.detail += ", some unchecked";
         break;
       case CheckId::stamps_unique:
         view.detail = concat(registers_.writes(), registers_.writes() == 1 ? " write" : " writes");

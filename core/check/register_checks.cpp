@@ -55,7 +55,7 @@ void RegisterChecks::look(size_t position, ServerId server, const std::vector<He
     const WriteStamp now = stamp_in(disk, known.key);
     if (now < known.stamp)
       problems_.push_back({RegisterCheck::stamps_grow,
-                           concat("the timestamp of ", known.key.view(), " at ", server_label(server), " went back from ",
+                           concat("the timestamp of ", known.key.view(), " at ", server_label(server), " decreased from ",
                                   stamp_label(known.stamp), " to ", stamp_label(now)),
                            {known.event, event}});
     if (now != known.stamp) known = {known.key, now, event};
@@ -70,12 +70,12 @@ void RegisterChecks::look_at_end(ServerId server, const Ended& ended, uint64_t e
   const Operation operation = parse_operation(ended.command.label());
   const ShortText key(operation.key);
   const auto what = [&] {
-    return concat(server_label(server), " ended ", ended.command.label(), " with timestamp ", stamp_label(ended.stamp), ", but ");
+    return concat(server_label(server), " completed ", ended.command.label(), " with timestamp ", stamp_label(ended.stamp), ", but ");
   };
   if (operation.kind == OperationKind::put && ended.holders < ended.needed)
     problems_.push_back({RegisterCheck::acknowledged_held,
-                         concat(what(), "only ", ended.holders, " of the ", ended.needed,
-                                " servers needed hold that or a newer one durably"),
+                         concat(what(), "too few servers have that or a newer one on disk (", ended.holders, " of ",
+                                ended.needed, " required)"),
                          {event}});
   if (operation.kind == OperationKind::get)
     applied.set(operation_key(ended.command.client, ended.command.number), applied_at(place_of(ended.stamp), true));
@@ -88,7 +88,7 @@ void RegisterChecks::look_at_end(ServerId server, const Ended& ended, uint64_t e
   }
   if (earlier != nullptr && ended.stamp < earlier->stamp)
     problems_.push_back({RegisterCheck::stamps_ordered,
-                         concat(what(), "an operation with ", stamp_label(earlier->stamp), " had ended before it was asked"),
+                         concat(what(), "an operation with timestamp ", stamp_label(earlier->stamp), " had completed before it started"),
                          {earlier->event, ended.asked_event, event}});
   if (last != nullptr && ended.stamp <= last->stamp) return;
   if (newest_.size() >= kKept) newest_.erase(newest_.begin());

@@ -108,7 +108,7 @@ void describe_disk(const Storage<T>& storage, const LogWindow& window, ServerVie
   view.show("Promised ballot", epoch_value(epoch_of(values.promised)), true);
   view.show("Decided index", index_value(storage.decided.length()), true);
   view.show("Last accepted slot", index_value(storage.length()), true);
-  view.show("Its newest ballot number", count_value(values.number), true);
+  view.show("Last ballot number used", count_value(values.number), true);
   view.show("Incarnation", count_value(values.incarnation), true);
   view.epoch = epoch_of(values.promised);
   describe_log(storage, window, view);
@@ -133,7 +133,7 @@ void BasicMultiPaxosProtocol<T>::describe(const Envelope& envelope, MessageView&
 template <class T>
 void BasicMultiPaxosDurable<T>::describe(const LogWindow& window, ServerView& view) const {
   view.role_text = "Down";
-  view.activity = view.state_lost ? "Down, its disk is lost" : "Down; its disk keeps what was durable";
+  view.activity = view.state_lost ? "Down, disk lost" : "Down; persistent state is on disk";
   view.show("Role", text_value("Down"));
   describe_disk(storage(), window, view);
 }
@@ -149,22 +149,22 @@ void BasicMultiPaxosReplica<T>::describe(const LogWindow& window, ServerView& vi
       view.role = paxoscope::Role::leader;
       view.role_text = "Leader";
       view.leads = epoch_of(server_.ballot());
-      view.activity = concat("Leader with ", ballot);
+      view.activity = concat("Leader in ballot ", ballot);
       break;
     case multipaxos::Role::candidate:
       view.role = paxoscope::Role::candidate;
       view.role_text = "Candidate";
       view.support = concat(count_of(server_.promised_by()), " of ", config.promises, " promises");
-      view.activity = concat("Asks for ", ballot, ": ", view.support);
+      view.activity = concat("Phase 1 of ", ballot, ": ", view.support);
       break;
     case multipaxos::Role::follower:
       view.role_text = "Follower";
-      view.activity = server_.follows() ? "Follower of " + server_label(server_.follows().server) : "Follower, knows no leader";
+      view.activity = server_.follows() ? "Follower of " + server_label(server_.follows().server) : "Follower, no known leader";
       break;
   }
   view.show("Role", text_value(view.role_text));
-  view.show("Follows", epoch_value(epoch_of(server_.follows())));
-  view.show("Proposals and reads waiting", count_value(static_cast<int64_t>(server_.requests().size())));
+  view.show("Leader's ballot", epoch_value(epoch_of(server_.follows())));
+  view.show("Pending requests", count_value(static_cast<int64_t>(server_.requests().size())));
   describe_disk(server_.storage(), window, view);
   if (server_.role() == multipaxos::Role::leader)
     for (LogIndex slot = server_.decided() + 1; slot <= server_.storage().length() && slot <= server_.decided() + 8; ++slot)

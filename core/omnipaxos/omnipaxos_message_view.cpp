@@ -69,7 +69,7 @@ struct OmniPaxosFields final : ShownFields<OmniPaxosFields<T>> {
   }
   OmniPaxosFields& snapshot(const SnapshotRef<T>& part) {
     if (!part) return *this;
-    return add("Snapshot", text_value(snapshot_text(*part))).add("Its state", text_value(text_of(part->state)));
+    return add("Snapshot", text_value(snapshot_text(*part))).add("Snapshot data", text_value(text_of(part->state)));
   }
 };
 

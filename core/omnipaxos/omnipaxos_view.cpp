@@ -87,13 +87,13 @@ void BasicOmniPaxosReplica<T>::describe_idle(const LogWindow& window, ServerView
     const uint64_t needed = joining->migration.end() - joining->migration.first();
     view.activity = concat("Joining configuration ", joining->next.configuration);
     view.show("Configuration", text_value(concat("c", joining->next.configuration, ", joining")));
-    view.show("Needs entries", text_value(range_text(joining->migration.first(), needed)));
-    view.show("Fetched in all", count_value(static_cast<int64_t>(fetched)));
-    view.show("Reads from", servers_value(donors));
+    view.show("Entries to fetch", text_value(range_text(joining->migration.first(), needed)));
+    view.show("Entries fetched", count_value(static_cast<int64_t>(fetched)));
+    view.show("Donors", servers_value(donors));
   } else {
-    view.activity = !retired            ? "Spare, in no configuration yet"
-                    : server.may_stop() ? "Retired; it may stop"
-                                        : "Retired; it still gives its log to the new members";
+    view.activity = !retired            ? "Spare, not yet a member"
+                    : server.may_stop() ? "Retired, safe to shut down"
+                                        : "Retired, serving its log to the new members";
     view.show("Configuration", text_value(retired ? "none, retired" : "none, spare"));
   }
   view.show("Decided index", index_value(values.decided), true);
@@ -127,14 +127,14 @@ void BasicOmniPaxosReplica<T>::describe(const LogWindow& window, ServerView& vie
                    : view.role == Role::old_leader  ? "Old leader"
                    : view.role == Role::recovering  ? "Recovering"
                                                     : "Follower";
-  view.activity = preparing                        ? "Leader, gathering promises"
+  view.activity = preparing                        ? "Leader, collecting promises"
                   : view.role == Role::leader      ? (election.quorum_connected() ? "Leader, replicating its log"
-                                                                                  : "Leader, heard no quorum in its last round")
-                  : view.role == Role::old_leader  ? "Overtaken by a higher ballot"
-                  : view.role == Role::recovering  ? "Recovering, asks for a Prepare"
-                  : paxos.phase() == Phase::prepare ? "Follower, has promised and waits for the log"
+                                                                                  : "Leader, not quorum-connected")
+                  : view.role == Role::old_leader  ? "Preempted by a higher ballot"
+                  : view.role == Role::recovering  ? "Recovering, waiting for Prepare"
+                  : paxos.phase() == Phase::prepare ? "Follower, waiting for AcceptSync"
                   : paxos.phase() == Phase::accept
-                      ? concat("Follower, accepts entries in ballot ", epoch_label(view.epoch))
+                      ? concat("Follower, accepting entries in ballot ", epoch_label(view.epoch))
                       : "No leader yet";
   // Before its first round has ended it has counted nobody, and only takes itself for quorum-connected.
   view.has_quorum_mark = election.round() > 0;
@@ -156,15 +156,15 @@ void BasicOmniPaxosReplica<T>::describe(const LogWindow& window, ServerView& vie
   view.show("Decided index", index_value(values.decided), true);
   view.show("Log length", index_value(paxos.storage().log.length()), true);
   view.show("Quorum-connected",
-            view.has_quorum_mark ? boolean_value(election.quorum_connected()) : text_value("not known yet"));
+            view.has_quorum_mark ? boolean_value(election.quorum_connected()) : text_value("not yet known"));
   std::vector<ServerId> heard;
   for (size_t i = 0; i < config.peers.size(); ++i)
     if (election.last_round()[i].replied) heard.push_back(config.peers[i]);
-  view.show("Peers heard", servers_value(heard));
+  view.show("Heard from", servers_value(heard));
   view.show("Own ballot", epoch_value(epoch(election.ballot())));
   view.show("Phase", text_value(phase_text(paxos.phase())));
   view.show("Sync decided", boolean_value(paxos.sync_decided()));
-  view.show("Proposals waiting", count_value(static_cast<int64_t>(paxos.proposer().unsettled())));
+  view.show("Pending proposals", count_value(static_cast<int64_t>(paxos.proposer().unsettled())));
   view.show("Session", text_value(concat(paxos.session().incarnation, ".", paxos.session().counter)));
   view.show("Incarnation", count_value(values.incarnation), true);
   view.show("Configuration", text_value(concat("c", configuration)), true);
@@ -178,7 +178,7 @@ void BasicOmniPaxosDurable<T>::describe(const LogWindow& window, ServerView& vie
   view.epoch = values.promised ? epoch_of(values.promised, configuration) : Epoch{};
   view.role = Role::follower;
   view.role_text = "Down";
-  view.activity = view.state_lost ? "Down, its disk is lost" : "Down; its disk keeps what was durable";
+  view.activity = view.state_lost ? "Down, disk lost" : "Down; persistent state is on disk";
   describe_log(durable, window, view);
   view.show("Role", text_value("down"));
   view.show("Promised ballot", epoch_value(view.epoch), true);

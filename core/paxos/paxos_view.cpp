@@ -66,7 +66,7 @@ void describe_disk(const Values& values, ServerView& view) {
     view.show("Accepted value", text_value(values.accepted ? std::string(values.value.label()) : "none"), true);
     view.epoch = epoch_of(values.promised);
   }
-  if (view.learns) view.show("Knows to be chosen", text_value(values.decided ? std::string(values.decision.label()) : "nothing"), true);
+  if (view.learns) view.show("Learned value", text_value(values.decided ? std::string(values.decision.label()) : "none"), true);
   view.decided_index = values.decided ? 1 : 0;
   view.log_length = values.decided || values.accepted ? 1 : 0;
   if (view.log_length == 0) return;
@@ -100,7 +100,7 @@ void PaxosProtocol::describe(const Envelope& envelope, MessageView& view) const 
 
 void PaxosDurable::describe(const LogWindow& window, ServerView& view) const {
   view.role_text = "Down";
-  view.activity = view.state_lost ? "Down, its disk is lost" : "Down; its disk keeps what was durable";
+  view.activity = view.state_lost ? "Down, disk lost" : "Down; persistent state is on disk";
   view.show("Role", text_value("Down"));
   describe_disk(values(), view);
   if (window.first > 1) view.cells.clear();
@@ -121,16 +121,16 @@ void PaxosReplica::describe(const LogWindow& window, ServerView& view) const {
   if (phase == Phase::accepting) view.support = concat(answers, " of ", config.accepts, " accepted");
   view.activity = phase == Phase::preparing   ? concat("Phase 1 of ", ballot, ": ", view.support)
                   : phase == Phase::accepting ? concat("Phase 2 of ", ballot, ": ", view.support)
-                  : phase == Phase::refused   ? "Was refused, waits for a new try"
-                  : knows                     ? "Knows the chosen value"
-                  : accepts                   ? "Waits for proposers"
-                  : proposes                  ? "Waits for a request"
-                                              : "Waits to hear what is chosen";
+                  : phase == Phase::refused   ? "Rejected, backing off"
+                  : knows                     ? "Has learned the chosen value"
+                  : accepts                   ? "Waiting for a proposer"
+                  : proposes                  ? "Waiting for a request"
+                                              : "Waiting to learn the value";
   view.show("Role", text_value(view.role_text));
   if (proposes) {
     view.show("Own ballot", epoch_value(epoch_of(server_.ballot())));
-    view.show("Answered by", text_value(server_names(server_.answered())));
-    view.show("Proposals waiting", count_value(static_cast<int64_t>(server_.requests().size())));
+    view.show("Replies from", text_value(server_names(server_.answered())));
+    view.show("Pending proposals", count_value(static_cast<int64_t>(server_.requests().size())));
   }
   view.epoch = epoch_of(server_.ballot());
   describe_disk(server_.values(), view);  // an acceptor's colour is that of its promise

@@ -40,7 +40,7 @@ void describe_values(const Values& values, ServerView& view) {
   view.show("Incarnation", count_value(values.incarnation), true);
 }
 
-const char* const kDoing[] = {"Has requests that wait", "Asks a quorum for ", "Stores ", "Writes back "};
+const char* const kDoing[] = {"Requests are queued", "Querying ", "Storing ", "Writing back "};
 
 }  // namespace
 
@@ -67,7 +67,7 @@ void RegisterReplica::describe_rounds(ServerView& view) const {
     round.stamp = stamp_epoch(operation.written.stamp);
     if (view.activity.empty() && round.phase != RoundPhase::waiting)
       view.activity = concat(kDoing[static_cast<size_t>(round.phase)], text_of(operation.request.key.text), ", ", round.answers,
-                             " of ", round.needed, " answered");
+                             " of ", round.needed, " replies");
   }
 }
 
@@ -94,11 +94,11 @@ void RegisterProtocol::describe(const Envelope& envelope, MessageView& view) con
     view.value = view.epoch ? epoch_label(view.epoch) : "nothing";
     view.fields.push_back({"Value", text_value(value.empty() ? "none" : value)});
     view.fields.push_back({"Timestamp", epoch_value(view.epoch)});
-    view.fields.push_back({"Its writer", server_value(kept->stamp.writer.server)});
-    view.fields.push_back({"Start, request", text_value(concat(kept->stamp.writer.incarnation, ", ", kept->stamp.writer.counter))});
+    view.fields.push_back({"Writer", server_value(kept->stamp.writer.server)});
+    view.fields.push_back({"Incarnation, counter", text_value(concat(kept->stamp.writer.incarnation, ", ", kept->stamp.writer.counter))});
   }
   if (const auto* answer = std::get_if<QueryAnswer<RegisterValue>>(&message.body); answer != nullptr && answer->repeated)
-    view.fields.push_back({"Stored before", boolean_value(true)});
+    view.fields.push_back({"Duplicate write", boolean_value(true)});
   view.fields.push_back({"Operation", text_value(concat(message.operation >> 32, ", ", message.operation & UINT32_MAX))});
 }
 
@@ -106,7 +106,7 @@ void RegisterReplica::describe(const LogWindow&, ServerView& view) const {
   const Config& config = server_.config();
   describe_rounds(view);
   view.role_text = view.rounds.empty() ? "Server" : "Coordinator";
-  if (view.activity.empty()) view.activity = view.rounds.empty() ? "Answers the others" : "Has requests that wait";
+  if (view.activity.empty()) view.activity = view.rounds.empty() ? "Serving queries and stores" : "Requests are queued";
   view.members = count_of(config.members);
   view.show("Role", text_value(view.role_text));
   view.show("Requests", count_value(static_cast<int64_t>(view.rounds.size())));
@@ -120,7 +120,7 @@ void RegisterReplica::describe(const LogWindow&, ServerView& view) const {
 
 void RegisterDurable::describe(const LogWindow&, ServerView& view) const {
   view.role_text = "Down";
-  view.activity = view.state_lost ? "Down, its disk is lost" : "Down; its disk keeps what was durable";
+  view.activity = view.state_lost ? "Down, disk lost" : "Down; persistent state is on disk";
   view.show("Role", text_value("Down"));
   describe_values(storage().values(), view);
 }

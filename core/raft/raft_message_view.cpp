@@ -74,7 +74,7 @@ struct BodySummary {
     });
     if (size > 8) labels += ", …";
     text("Entries", size == 0 ? "none" : range_text(from, size) + ": " + labels);
-    if (size != 0) text("Their term", terms);
+    if (size != 0) text("Entry terms", terms);
     m.for_each_run([&](const Mark& mark, LogIndex, LogIndex) {
       if (mark.membership) text("Membership", membership_label(*mark.membership));
     });
@@ -82,7 +82,7 @@ struct BodySummary {
   void operator()(const PreVoteRequest&) const { view.value = std::to_string(message.term); }
   void operator()(const VoteRequest& m) const {
     view.value = std::to_string(message.term);
-    if (m.transfer) view.fields.push_back({"The leader asked for it", boolean_value(true)});
+    if (m.transfer) view.fields.push_back({"Leadership transfer", boolean_value(true)});
   }
   void operator()(const PreVoteAnswer& m) const { view.value = m.granted ? "yes" : "no"; }
   void operator()(const VoteAnswer& m) const { view.value = m.granted ? "yes" : "no"; }
@@ -97,15 +97,15 @@ struct BodySummary {
     view.value = std::string(m.entries[0].label());
     if (m.entries.size() > 1) view.value += " +" + std::to_string(m.entries.size() - 1);
   }
-  void operator()(const ReadRequest& m) const { text("Read", std::to_string(m.ticket & UINT32_MAX)); }
+  void operator()(const ReadRequest& m) const { text("Read ID", std::to_string(m.ticket & UINT32_MAX)); }
   void operator()(const ReadAnswer& m) const {
-    text("Read", std::to_string(m.ticket & UINT32_MAX));
+    text("Read ID", std::to_string(m.ticket & UINT32_MAX));
     view.value = std::to_string(m.index);
   }
   void operator()(const InstallSnapshot<T>& m) const {
-    text("Part", std::to_string(m.part + 1) + " of " + std::to_string(m.parts));
+    text("Chunk", std::to_string(m.part + 1) + " of " + std::to_string(m.parts));
     text("Membership", membership_label(*m.membership));
-    text("Its state", text_of(*m.state));
+    text("Snapshot data", text_of(*m.state));
     view.value = "up to " + std::to_string(m.index);
   }
   template <class Other>

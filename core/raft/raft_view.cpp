@@ -41,7 +41,7 @@ std::string servers_text(const raft::Servers& servers) {
   return servers.empty() ? "none" : labels_of(servers, " ");
 }
 
-const char* const kModes[] = {"probing", "in step", "snapshot"};
+const char* const kModes[] = {"probing", "replicating", "snapshot"};
 
 void describe_membership(const RaftMembership& membership, ServerView& view) {
   view.show("Configuration", text_value("c" + std::to_string(membership.number)), true);
@@ -63,9 +63,9 @@ void BasicRaftReplica<T>::describe_role(ServerView& view) const {
       view.role = Role::leader;
       view.role_text = "Leader";
       view.leads = view.epoch;
-      view.activity = raft.handing_over_to() != 0 ? "Leader, hands over to " + server_label(raft.handing_over_to())
+      view.activity = raft.handing_over_to() != 0 ? "Leader, transferring to " + server_label(raft.handing_over_to())
                       : now.joint()               ? "Leader, in joint consensus"
-                      : !now.votes(self)          ? "Leader, about to leave"
+                      : !now.votes(self)          ? "Leader, being removed"
                                                   : "Leader, replicating its log";
       return;
     case raft::Role::candidate:
@@ -78,7 +78,7 @@ void BasicRaftReplica<T>::describe_role(ServerView& view) const {
     case raft::Role::pre_candidate:
       view.role = Role::candidate;
       view.role_text = "Pre-candidate";
-      view.activity = "Asks whether it could win term " + std::to_string(raft.term() + 1);
+      view.activity = "Running PreVote for term " + std::to_string(raft.term() + 1);
       return;
     case raft::Role::follower:
       break;
@@ -86,19 +86,19 @@ void BasicRaftReplica<T>::describe_role(ServerView& view) const {
   view.role = Role::follower;
   view.role_text = "Follower";
   if (takes_part()) {
-    view.activity = raft.leader() != 0 ? "Follower of " + server_label(raft.leader()) : "Follower, knows no leader";
+    view.activity = raft.leader() != 0 ? "Follower of " + server_label(raft.leader()) : "Follower, no known leader";
   } else if (now.listens(self)) {
     view.role = Role::learner;
     view.role_text = "Learner";
-    view.activity = "Learner, receives the log and has no vote";
+    view.activity = "Learner, receiving the log without a vote";
   } else if (now.voters.empty()) {
     view.role = Role::learner;
     view.role_text = "Spare";
-    view.activity = "Spare, waits for a leader that adds it";
+    view.activity = "Spare, waiting to be added";
   } else {
     view.role = Role::retired;
     view.role_text = "Removed";
-    view.activity = "Removed; the others go on without it";
+    view.activity = "Removed from the cluster";
   }
 }
 
@@ -107,10 +107,10 @@ template <class T>
 void BasicRaftReplica<T>::describe_leader(ServerView& view) const {
   const Raft& raft = server_.server();
   for (const Progress<T>& p : raft.progress())
-    view.show("Match, next of " + server_label(p.id),
+    view.show("matchIndex, nextIndex " + server_label(p.id),
               text_value(std::to_string(p.match) + ", " + std::to_string(p.next) + "  " + kModes[static_cast<size_t>(p.mode)] +
-                         (p.paused ? ", waits" : "")));
-  view.show("Read round",
+                         (p.paused ? ", paused" : "")));
+  view.show("ReadIndex round",
             text_value(std::to_string(raft.confirmed_round()) + " of " + std::to_string(raft.round()) + " confirmed"));
   if (raft.config().reads == ReadPath::lease)
     view.show("Lease", raft.lease_holds()
@@ -135,24 +135,24 @@ void BasicRaftReplica<T>::describe(const LogWindow& window, ServerView& view) co
   describe_timers(view);
   describe_log(raft.storage(), raft.commit_index(), window, view);
   view.show("Role", text_value(view.role_text));
-  view.show("Term", count_value(raft.term()), true);
-  view.show("Voted for", server_value(raft.values().vote), true);
+  view.show("currentTerm", count_value(raft.term()), true);
+  view.show("votedFor", server_value(raft.values().vote), true);
   view.show("Leader", server_value(raft.leader()));
   view.show("Votes", view.role != Role::candidate
                           ? text_value("–")
-                          : text_value(servers_text(raft.granted()) + (raft.refused().empty() ? "" : "; refused " +
+                          : text_value(servers_text(raft.granted()) + (raft.refused().empty() ? "" : "; denied by " +
                                                                            servers_text(raft.refused()))));
-  view.show("Commit index", index_value(raft.commit_index()), true);
+  view.show("commitIndex", index_value(raft.commit_index()), true);
   view.show("Log length", index_value(raft.log_length()), true);
-  view.show("Last term", count_value(raft.storage().marks.last_term()), true);
+  view.show("lastLogTerm", count_value(raft.storage().marks.last_term()), true);
   describe_membership(now, view);
   if (raft.is_leader())
     describe_leader(view);
   else
-    view.show("Agrees with its leader to", index_value(raft.agreed()));
+    view.show("Matches leader up to", index_value(raft.agreed()));
   const size_t proposals = server_.proposals_waiting();
-  view.show("Proposals waiting", count_value(static_cast<int64_t>(proposals)));
-  view.show("Reads waiting", count_value(static_cast<int64_t>(server_.unsettled() - proposals)));
+  view.show("Pending proposals", count_value(static_cast<int64_t>(proposals)));
+  view.show("Pending reads", count_value(static_cast<int64_t>(server_.unsettled() - proposals)));
   view.show("Incarnation", count_value(raft.values().incarnation), true);
 }
 
@@ -163,15 +163,15 @@ void BasicRaftDurable<T>::describe(const LogWindow& window, ServerView& view) co
   view.epoch = term_epoch(values.term, values.vote);
   view.role = Role::follower;
   view.role_text = "Down";
-  view.activity = view.state_lost ? "Down, its disk is lost" : "Down; its disk keeps what was durable";
+  view.activity = view.state_lost ? "Down, disk lost" : "Down; persistent state is on disk";
   const LogIndex commit = std::max(values.commit, durable.log.trimmed_to());
   describe_log(durable, commit, window, view);
   view.show("Role", text_value("Down"));
-  view.show("Term", count_value(values.term), true);
-  view.show("Voted for", server_value(values.vote), true);
-  view.show("Commit index", index_value(commit), true);
+  view.show("currentTerm", count_value(values.term), true);
+  view.show("votedFor", server_value(values.vote), true);
+  view.show("commitIndex", index_value(commit), true);
   view.show("Log length", index_value(durable.log.length()), true);
-  view.show("Last term", count_value(durable.marks.last_term()), true);
+  view.show("lastLogTerm", count_value(durable.marks.last_term()), true);
   if (const RaftMembership* newest = newest_membership(durable)) describe_membership(*newest, view);
   view.show("Incarnation", count_value(values.incarnation), true);
 }

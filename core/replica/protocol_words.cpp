@@ -12,7 +12,10 @@ bool is_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z')
 
 std::string ProtocolWords::say(std::string_view sentence) const {
   constexpr ProtocolWords kWritten;
+  // The papers say "commit index", but "decided index".
+  const std::string index = std::string(std::string_view(final) == "committed" ? decide : final) + " index";
   const std::pair<std::string_view, std::string_view> words[] = {
+      {"decided index", index},
       {kWritten.epoch, epoch}, {kWritten.final, final}, {kWritten.decide, decide}, {kWritten.stored, stored}, {kWritten.promise, promise}};
   std::string said;
   for (size_t i = 0; i < sentence.size();) {

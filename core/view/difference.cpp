@@ -49,7 +49,7 @@ std::string link_text(const LinkView& link) {
   if (!link.up) return "cut";
   std::string text = "up";
   if (link.slow) text += concat(", ", link.latency_us / 1000, " ms");
-  if (link.loss_permille > 0) text += concat(", loses ", link.loss_permille / 10, " %");
+  if (link.loss_permille > 0) text += concat(", ", link.loss_permille / 10, "% loss");
   return text;
 }
 

@@ -8,7 +8,7 @@ namespace paxoscope {
 namespace {
 
 std::string leader_words(const Epoch& epoch) {
-  return epoch.owner == 0 ? "nobody" : concat(server_label(epoch.owner), " with ", epoch_label(epoch));
+  return epoch.owner == 0 ? "none" : concat(server_label(epoch.owner), " (", epoch_label(epoch), ")");
 }
 
 /// The one who leads with the highest ballot.
@@ -56,10 +56,10 @@ Observation as_seen_by(const Observation& seen, const Timeline& timeline, Server
     blank.id = other.id;
     blank.configuration = other.configuration;
     blank.role = Role::learner;
-    blank.role_text = "not known";
+    blank.role_text = "unknown";
     if (other.id == leader.owner) {
       blank.role = Role::leader;
-      blank.role_text = "taken for the leader";
+      blank.role_text = "presumed leader";
       blank.epoch = blank.leads = leader;
     }
     other = std::move(blank);

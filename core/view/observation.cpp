@@ -122,7 +122,7 @@ void name_learners(Observation& seen) {
     for (ServerView& server : seen.servers)
       if (server.id == id && server.role == Role::learner && server.configuration == 0 && server.log_length == 0) {
         server.role_text = "Learner";
-        server.activity = "Learner, has not heard of it yet";
+        server.activity = "Learner, not yet notified";
       }
 }
 

@@ -68,7 +68,7 @@ enum class FutureState : uint8_t { pending, accepted, resolved, cancelled, unkno
 enum class CellState : uint8_t { accepted, decided, trimmed, snapshot, stop_sign };
 
 /// The label of an entry without a command: it opens a term, or closes a hole.
-inline constexpr const char* kEmptyEntry = "empty";
+inline constexpr const char* kEmptyEntry = "no-op";
 
 /// One entry in a server's log. `epoch` is the ballot under which it was appended.
 struct LogCell {

@@ -92,11 +92,11 @@ void describe_log(const Storage& storage, const LogWindow& window, ServerView& v
 
 void describe_state(const Storage& storage, bool on_disk, const LogWindow& window, ServerView& view) {
   const Values& values = storage.state.values();
-  view.show("View", count_value(values.view), on_disk);
+  view.show("view-number", count_value(values.view), on_disk);
   view.show("Last normal view", count_value(values.last_normal), on_disk);
-  view.show("Op number", index_value(storage.log.length()), on_disk);
-  view.show("Commit number", index_value(values.commit), on_disk);
-  view.show("Starts", count_value(values.starts), true);
+  view.show("op-number", index_value(storage.log.length()), on_disk);
+  view.show("commit-number", index_value(values.commit), on_disk);
+  view.show("Incarnation", count_value(values.starts), true);
   view.epoch = epoch_of(values.view, values.members);
   describe_log(storage, window, view);
 }
@@ -126,7 +126,7 @@ void VrProtocol::describe(const Envelope& envelope, MessageView& view) const {
 
 void VrDurable::describe(const LogWindow& window, ServerView& view) const {
   view.role_text = "Down";
-  view.activity = view.state_lost ? "Down, all that it knew is lost" : "Down; its disk keeps what was durable";
+  view.activity = view.state_lost ? "Down, all state lost" : "Down; persistent state is on disk";
   view.show("Role", text_value("Down"));
   describe_state(storage(), !view.state_lost, window, view);
 }
@@ -149,22 +149,22 @@ void VrReplica::describe(const LogWindow& window, ServerView& view) const {
       view.role = primary == config.id ? Role::candidate : Role::follower;
       view.role_text = primary == config.id ? "Next primary" : "Backup";
       view.support = primary == config.id && server_.told_by() != 0 ? concat(count_of(server_.told_by()), " of ", majority, " logs")
-                                                                    : concat(count_of(server_.asked_by()), " of ", majority, " want it");
-      view.activity = concat("Changes to view ", values.view, ": ", view.support);
+                                                                    : concat(count_of(server_.asked_by()), " of ", majority, " agree");
+      view.activity = concat("Changing to view ", values.view, ": ", view.support);
       break;
     case Status::recovering:
       view.role = Role::recovering;
       view.role_text = "Recovering";
-      view.activity = "Asks the others for all that it has lost";
+      view.activity = "Recovering its state from the others";
       break;
   }
   view.show("Role", text_value(view.role_text));
   view.show("Primary", server_value(primary));
   describe_state(server_.storage(), config.disks, window, view);
-  view.show("Proposals waiting", count_value(static_cast<int64_t>(server_.waiting().size())));
+  view.show("Pending proposals", count_value(static_cast<int64_t>(server_.waiting().size())));
   if (server_.leads())
     for (ServerId id : servers_in(config.members))
-      view.show("Acknowledged by " + server_label(id), index_value(server_.acknowledged(id)));
+      view.show("PrepareOk from " + server_label(id), index_value(server_.acknowledged(id)));
   if (server_.ticks_to_silence() != UINT32_MAX)
     view.timers.push_back({"election", TimerKind::election, us(server_.ticks_to_silence()), us(config.silence_ticks)});
   if (server_.ticks_to_heartbeat() != UINT32_MAX)

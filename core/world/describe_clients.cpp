@@ -18,20 +18,20 @@ std::string with_ballot(std::string_view text, const Epoch& ballot) {
 /// What the state, the ballot and the index do not say already.
 std::string reason_of(const FutureRecord& record, const ProtocolTraits& traits) {
   std::string before =
-      record.again == 0 ? "" : concat("proposed again ", record.again, record.again == 1 ? " time" : " times");
+      record.again == 0 ? "" : concat("after ", record.again, record.again == 1 ? " retry" : " retries");
   if (record.state == FutureState::resolved) return before;
-  if (!before.empty()) before.insert(0, "; ");
+  if (!before.empty()) before.insert(0, ", ");
   switch (record.state) {
     case FutureState::unknown: return (*record.reason != '\0' ? record.reason : "its server crashed") + before;
     case FutureState::cancelled: return with_ballot(record.reason, record.ballot);
     default: break;
   }
-  if (!traits.has_log) return "its quorum is not complete";
+  if (!traits.has_log) return "waiting for a quorum";
   if (record.index != 0) return "not decided yet" + before;
-  if (record.epoch) return "proposed, in no log here" + before;
+  if (record.epoch) return "proposed, not yet in this server's log" + before;
   if (traits.reads_beside_log && parse_operation(record.command.label()).kind == OperationKind::get)
-    return "a read, not confirmed yet" + before;
-  return (traits.tells_outcome ? "waits for a leader" : "on its way to a leader") + before;
+    return "read waiting for the leader's confirmation" + before;
+  return (traits.tells_outcome ? "waiting for a leader" : "on its way to the leader") + before;
 }
 
 OperationEnd end_of(HistoryEventKind kind) {

@@ -48,7 +48,7 @@ Result<Claim> parse_claim(bool of_future, WordReader& words) {
   Claim claim;
   claim.of_future = of_future;
   const std::string_view id = words.take();
-  if (!read_id(id, claim)) return fail(quote(id) + " names no operation; names are like k1#3 and op#1");
+  if (!read_id(id, claim)) return fail(quote(id) + " is not an operation ID; write one like k1#3 or op#1");
   std::string state(words.take());
   if (state == "asked" && !words.done()) state.append(" ").append(words.take());
   std::string known;
@@ -57,8 +57,8 @@ Result<Claim> parse_claim(bool of_future, WordReader& words) {
     if (row.word == state) claim.states = row.states;
     known.append(known.empty() ? "" : ", ").append(row.word);
   }
-  if (claim.states == 0) return fail(concat(quote(state), " says nothing about ",
-                                             of_future ? "a future" : "an operation", "; known: ", known));
+  if (claim.states == 0) return fail(concat(quote(state), " is not a state of ",
+                                             of_future ? "a future" : "an operation", "; use one of: ", known));
   return claim;
 }
 

@@ -11,8 +11,8 @@ namespace {
 constexpr uint64_t kMaxCount = 1'000'000'000;
 
 tl::unexpected<Error> unreadable(std::string_view text) {
-  return fail(concat("cannot read the condition ", quote(text),
-                      "; it reads like: leader A, decided A 3, decided 2 more, not quorum-connected C, promised B to A, " "message Prepare from A to B, rule B3 at A, sealed 1 at A, configuration 2 at D, future op#1 cancelled, " "operation k1#3 ends, log A 112|2, holds A,B x=1, committed x=1, in flight RequestVote A>C"));
+  return fail(concat("cannot parse the condition ", quote(text),
+                      "; examples: leader A, decided A 3, decided 2 more, not quorum-connected C, promised B to A, " "message Prepare from A to B, rule B3 at A, sealed 1 at A, configuration 2 at D, future op#1 cancelled, " "operation k1#3 ends, log A 112|2, holds A,B x=1, committed x=1, in flight RequestVote A>C"));
 }
 
 bool is_name(std::string_view word) {
@@ -32,7 +32,7 @@ Result<void> read_server(WordReader& words, ServerId& server) {
 /// "at A", where it may stand.
 Result<void> read_server_after(WordReader& words, std::string_view keyword, ServerId& server) {
   if (!words.take(keyword)) return {};
-  if (words.done()) return fail(concat("a server must follow after '", keyword, "'"));
+  if (words.done()) return fail(concat("expected a server after '", keyword, "'"));
   return read_server(words, server);
 }
 
@@ -41,14 +41,14 @@ Result<void> read_decided(WordReader& words, Condition& condition) {
     if (const auto done = read_server(words, condition.server); !done) return done;
   const std::string_view word = words.take();
   const auto count = read_number(word, kMaxCount);
-  if (!count || *count == 0) return fail(quote(word) + " is not a number of entries");
+  if (!count || *count == 0) return fail(quote(word) + " is not a valid entry count; use a positive integer");
   condition.value = *count;
   if (condition.server == 0 && words.take("more")) condition.kind = ConditionKind::decided_more;
   return {};
 }
 
 Result<void> read_name(WordReader& words, Condition& condition) {
-  if (!is_name(words.peek())) return fail(concat("a name must follow after '", words.last(), "'"));
+  if (!is_name(words.peek())) return fail(concat("expected a name after '", words.last(), "'"));
   condition.text = words.take();
   return {};
 }
@@ -58,7 +58,7 @@ Result<void> read_message_name(WordReader& words, Condition& condition) {
   Result<void> done = read_name(words, condition);
   while (done && !words.done() && words.peek() != "from" && words.peek() != "to") {
     const std::string_view word = words.take();
-    if (!is_name(word)) return fail(quote(word) + " is no part of a message's name");
+    if (!is_name(word)) return fail(quote(word) + " is not valid in a message name");
     condition.text.append(" ").append(word);
   }
   return done;
@@ -67,7 +67,7 @@ Result<void> read_message_name(WordReader& words, Condition& condition) {
 Result<void> read_configuration(WordReader& words, Condition& condition) {
   const std::string_view word = words.take();
   const auto number = read_number(word, kMaxCount);
-  if (!number || *number == 0) return fail(quote(word) + " is not the number of a configuration");
+  if (!number || *number == 0) return fail(quote(word) + " is not a configuration number; use a positive integer");
   condition.value = *number;
   return read_server_after(words, "at", condition.server);
 }
@@ -101,7 +101,7 @@ Result<void> read_words(WordReader& words, Condition& condition) {
   }
   if (is("event", ConditionKind::event)) {
     const auto number = read_number(words.take(), kMaxCount);
-    if (!number) return fail("the number of an event must follow after 'event'");
+    if (!number) return fail("expected an event number after 'event'");
     condition.value = *number;
     return {};
   }

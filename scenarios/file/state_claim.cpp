@@ -49,21 +49,22 @@ Result<ServerSet> read_servers(std::string_view text) {
 /// "112|2": a digit for each entry, a point for an empty place, and a bar behind the last one that is committed.
 Result<void> read_log(std::string_view text, StateClaim& claim) {
   const size_t bar = text.find('|');
-  if (bar == std::string_view::npos) return fail(quote(text) + " has no bar: 112|2 is a log of four entries, three committed");
+  if (bar == std::string_view::npos)
+    return fail(quote(text) + " needs a '|' after the committed entries, as in 112|2 (three of four committed)");
   claim.committed = bar;
   for (size_t i = 0; i < text.size(); ++i) {
     if (i == bar) continue;
     if ((text[i] < '1' || text[i] > '9') && text[i] != kGap)
-      return fail(quote(text) + " is no log: it has the term of each entry, 1 to 9, and one bar");
+      return fail(quote(text) + " is not a valid log; write each entry's term (1 to 9) and one '|', as in 112|2");
     claim.terms.push_back(text[i] == kGap ? 0 : static_cast<uint64_t>(text[i] - '0'));
   }
-  if (claim.terms.size() > kMostCells) return fail(concat("a log has at most ", kMostCells, " entries here"));
+  if (claim.terms.size() > kMostCells) return fail(concat("a log in a condition can have at most ", kMostCells, " entries"));
   return {};
 }
 
 /// "B to A"
 Result<void> read_pair(WordReader& words, StateClaim& claim) {
-  if (words.peek(2).empty() || words.peek(1) != "to") return fail("two servers are named, like 'B to A'");
+  if (words.peek(2).empty() || words.peek(1) != "to") return fail("expected two servers, as in 'B to A'");
   const auto from = put(parse_server(words.take()), claim.from);
   words.take("to");
   return from ? put(parse_server(words.take()), claim.to) : from;
@@ -83,7 +84,7 @@ Result<void> read_flight(WordReader& words, StateClaim& claim) {
     if (done) done = put(parse_server(word.substr(arrow + 1)), claim.to);
     if (!done) return done;
   }
-  if (claim.text.empty()) return fail("a message's name must follow after 'in flight', or 'nothing'");
+  if (claim.text.empty()) return fail("expected a message name or 'nothing' after 'in flight'");
   if (claim.text == "nothing") claim.text.clear();
   return {};
 }
@@ -102,7 +103,7 @@ constexpr std::string_view kRoles[] = {"follower", "leader", "candidate", "down"
 
 Result<void> read_number_of(std::string_view word, uint64_t max, StateClaim& claim) {
   const auto number = read_number(word, max);
-  if (!number || *number == 0) return fail(quote(word) + " is not the number of a term");
+  if (!number || *number == 0) return fail(quote(word) + " is not a term; use a positive integer");
   claim.number = *number;
   return {};
 }
@@ -114,7 +115,7 @@ Result<void> read_ballot(std::string_view text, StateClaim& claim) {
   const size_t dot = std::min(text.find(kDot), text.size());
   const auto number = read_number(text.substr(0, dot), 1'000'000);
   const auto owner = parse_server(text.substr(std::min(dot + kDot.size(), text.size())));
-  if (!number || !owner) return fail(quote(text) + " is no ballot, like 2·A");
+  if (!number || !owner) return fail(quote(text) + " is not a ballot; write one like 2·A");
   claim.number = *number;
   claim.to = *owner;
   return {};
@@ -124,7 +125,7 @@ Result<void> read_rest(WordReader& words, StateClaim& claim) {
   const auto servers = [&] { return put(read_servers(words.take()), claim.servers); };
   const auto value = [&]() -> Result<void> {
     claim.text = words.take();
-    return claim.text.empty() ? Result<void>(fail("an entry must be named, like x=1")) : Result<void>();
+    return claim.text.empty() ? Result<void>(fail("expected an entry, such as x=1")) : Result<void>();
   };
   Result<void> done;
   switch (claim.kind) {
@@ -149,7 +150,7 @@ Result<void> read_rest(WordReader& words, StateClaim& claim) {
         return done ? read_ballot(what, claim) : done;
       claim.kind = StateKind::holds;  // "accepted B tea"
       claim.text = what;
-      return what.empty() ? Result<void>(fail("a value or a ballot must be named, like tea or 2·A")) : Result<void>();
+      return what.empty() ? Result<void>(fail("expected a value or a ballot, such as tea or 2·A")) : Result<void>();
     }
     case StateKind::term:
       done = servers();
@@ -158,7 +159,7 @@ Result<void> read_rest(WordReader& words, StateClaim& claim) {
       done = servers();
       claim.text = words.take();
       if (done && std::find(std::begin(kRoles), std::end(kRoles), claim.text) == std::end(kRoles))
-        return fail(quote(claim.text) + " is no role: follower, leader, candidate, down or paused");
+        return fail(quote(claim.text) + " is not a role; use follower, leader, candidate, down or paused");
       return done;
     case StateKind::in_flight: return read_flight(words, claim);
     case StateKind::promised:
@@ -181,9 +182,14 @@ ServerView view_of(const World::Host& host) {
   return view;
 }
 
+/// Whether `name`, as written in a scenario file, refers to this entry. A no-op may also be written "empty".
+bool names_entry(const std::string& name, const LogCell& cell) {
+  return cell.label == name || (name == "empty" && cell.label == kEmptyEntry);
+}
+
 const LogCell* entry_of(const ServerView& view, const std::string& label) {
   for (const LogCell& cell : view.cells)
-    if (cell.label == label) return &cell;
+    if (names_entry(label, cell)) return &cell;
   return nullptr;
 }
 
@@ -304,10 +310,10 @@ Result<StateClaim> parse_state_claim(WordReader& words) {
   StateClaim claim;
   claim.written = words.rest();
   const Verb* verb = take_verb(words);
-  if (verb == nullptr) return fail("this says nothing about a moment");
+  if (verb == nullptr) return fail("expected a condition on the state, such as 'holds A x=1' or 'role A leader'");
   claim.kind = verb->kind;
   if (const auto done = read_rest(words, claim); !done) return tl::unexpected<Error>(done.error());
-  if (!words.done()) return fail(concat("nothing can follow after ", quote(words.last())));
+  if (!words.done()) return fail(concat("unexpected text after ", quote(words.last())));
   return claim;
 }
 

@@ -6,6 +6,8 @@
 
 namespace paxoscope {
 
+constexpr size_t kMaxQuestionBytes = 240;
+
 // --- servers and switches
 
 void StepReader::check_server(ServerId id, const TomlNode& node) {
@@ -13,7 +15,7 @@ void StepReader::check_server(ServerId id, const TomlNode& node) {
   if (id == 0 || exists(id)) return;
   std::string names;
   for (ServerId server : scenario_.world.servers) names += (names.empty() ? "" : ", ") + name(server);
-  reader_.report(node, concat("there is no server ", name(id), " in this scenario (only ", names, ")"));
+  reader_.report(node, concat("there is no server ", name(id), " in this scenario (its servers are ", names, ")"));
 }
 
 void StepReader::check_servers(ServerSet set, const TomlNode& node) {
@@ -32,7 +34,7 @@ std::vector<std::string> StepReader::read_switches(const TomlNode& table, std::s
   std::vector<std::string> switches;
   for (const TomlString& id : reader_.strings(table, key, 64)) {
     if (!any_protocol([&](const ProtocolInfo& protocol) { return protocol.has_switch(id.text); }))
-      reader_.report(*id.node, concat("unknown switch ", quote(id.text), "; `paxoscope rules` lists them"));
+      reader_.report(*id.node, concat("unknown switch ", quote(id.text), "; run `paxoscope rules` for a list"));
     switches.emplace_back(id.text);
   }
   return switches;
@@ -44,7 +46,7 @@ bool StepReader::asks_for_more(const OperationMix& mix) {
 
 void StepReader::check_registers(const TomlNode& node, const char* what) {
   if (any_protocol([](const ProtocolInfo& p) { return !p.traits.has_log; }))
-    reader_.report(node, concat("a register takes only puts (x=1) and gets (get x), and here ", what));
+    reader_.report(node, concat("a register supports only writes (x=1) and reads (get x), but ", what));
 }
 
 // --- steps
@@ -58,9 +60,9 @@ ScenarioStep StepReader::read_step(const TomlNode& table) {
   reader_.duration(table, "after", step.after_us, 0, kMaxScenarioDurationUs);
   reader_.duration(table, "then", step.then_us, 0, kMaxScenarioDurationUs);
   if (step.at_us >= 0 && step.after_us >= 0)
-    reader_.report(*table.get("after"), "a step has 'at' or 'after', not both");
+    reader_.report(*table.get("after"), "a step can have 'at' or 'after', but not both");
   if (step.at_us >= 0 && scenario_.duration_us > 0 && step.at_us > scenario_.duration_us)
-    reader_.report(*table.get("at"), "the step lies after the end of the scenario");
+    reader_.report(*table.get("at"), "'at' is after the end of the scenario; lower it or raise 'duration'");
   if (auto text = reader_.string(table, "when")) read_condition(*text, step.when);
   for (const TomlString& text : reader_.strings(table, "do", kMaxStepActions)) read_action(text, step.actions);
   step.side = read_side(table).value_or(Side::both);
@@ -70,35 +72,35 @@ ScenarioStep StepReader::read_step(const TomlNode& table) {
   if (!table.contains("at") && !table.contains("after") && !table.contains("when"))
     reader_.report(table, "a step needs 'at', 'after' or 'when'");
   if (table.contains("do") && !table.contains("say") && step.actions.empty())
-    reader_.report(*table.get("do"), "'do' names no action");
-  if (!table.contains("say") && table.contains("text")) reader_.report(*table.get("text"), "'text' needs a 'say'");
+    reader_.report(*table.get("do"), "'do' is empty; list at least one action");
+  if (!table.contains("say") && table.contains("text")) reader_.report(*table.get("text"), "'text' requires 'say'");
   for (const auto& [key, other] : {std::pair{"then", "when"}, std::pair{"side", "do"}, std::pair{"shows", "say"}, std::pair{"ask", "say"},
                                    std::pair{"ask", "answers"}, std::pair{"answers", "ask"}, std::pair{"judged", "ask"},
                                    std::pair{"tells", "ask"}})
     if (table.contains(key) && !table.contains(other))
-      reader_.report(*table.get(key), concat("'", key, "' needs '", other, "'"));
+      reader_.report(*table.get(key), concat("'", key, "' requires '", other, "'"));
   step.shows = read_expectations(table, "shows");
   step.question = read_question(table);
   for (const Answer& answer : step.question.answers)
-    if (answer.right) reader_.report(*table.get("answers"), "the run finds out which answer is right: name what holds then");
+    if (answer.right) reader_.report(*table.get("answers"), "do not mark the correct answer; give a condition that holds if it is correct");
   return step;
 }
 
 std::optional<Side> StepReader::read_side(const TomlNode& table) {
   const auto side = reader_.string(table, "side");
   if (!side) return std::nullopt;
-  if (side->text != "left" && side->text != "right") reader_.report(*side->node, "'side' is \"left\" or \"right\"");
+  if (side->text != "left" && side->text != "right") reader_.report(*side->node, "'side' must be \"left\" or \"right\"");
   check_side(*side->node);
   return side->text == "left" ? Side::left : Side::right;
 }
 
 void StepReader::check_side(const TomlNode& node) {
-  if (!scenario_.right) reader_.report(node, "there is only one side: [right] says what stands beside it");
+  if (!scenario_.right) reader_.report(node, "this scenario has only one side; add a [right] table to compare two runs");
 }
 
 Question StepReader::read_question(const TomlNode& table) {
   Question question;
-  reader_.text(table, "ask", question.words, kMaxTitleBytes);
+  reader_.text(table, "ask", question.words, kMaxQuestionBytes);
   if (scenario_.lesson) question.judged = 1;
   reader_.integer(table, "judged", question.judged, 0, kMaxScenarioSteps);
   question.judged_here = table.contains("judged") && question.judged == 0;
@@ -108,7 +110,7 @@ Question StepReader::read_question(const TomlNode& table) {
     question.answers.push_back(std::move(*answer));
   }
   if (table.contains("answers") && question.answers.size() < 2)
-    reader_.report(*table.get("answers"), concat("'answers' has 2 to ", kMaxAnswers, " of them"));
+    reader_.report(*table.get("answers"), concat("'answers' must list 2 to ", kMaxAnswers, " answers"));
   for (const TomlString& phrase : reader_.strings(table, "tells", 16)) question.tells.emplace_back(phrase.text);
   return question;
 }
@@ -128,7 +130,7 @@ void StepReader::read_condition(const TomlString& text, Condition& target) {
   check_state(condition->state, *text.node);
   const bool is_rule = condition->kind == ConditionKind::event_rule;
   if (is_rule && !any_protocol([&](const ProtocolInfo& p) { return p.has_rule(condition->text); }))
-    reader_.report(*text.node, concat("unknown rule ", quote(condition->text), "; `paxoscope rules` lists them"));
+    reader_.report(*text.node, concat("unknown rule ", quote(condition->text), "; run `paxoscope rules` for a list"));
   target = *condition;
 }
 
@@ -141,11 +143,11 @@ void StepReader::read_action(const TomlString& text, std::vector<Action>& action
   for (const LinkEnds& link : action->more) check_servers(server_bit(link.a) | server_bit(link.b), *text.node);
   if (action->kind == ActionKind::add_client) {
     ++added_clients_;
-    if (asks_for_more(action->mix)) check_registers(*text.node, "a client asks for other things");
+    if (asks_for_more(action->mix)) check_registers(*text.node, "this client's mix includes other operations");
   }
   const OperationKind asked = parse_operation(action->text).kind;
   if (action->kind == ActionKind::propose && asked != OperationKind::put && asked != OperationKind::get)
-    check_registers(*text.node, "something else is proposed");
+    check_registers(*text.node, "this step proposes another operation");
   actions.push_back(*action);
 }
 
@@ -165,8 +167,8 @@ void StepReader::check_state(const StateClaim& claim, const TomlNode& node) {
   const auto has = [&](const ProtocolInfo& p) { return leads ? p.traits.leader_per_number : p.traits.decides_one_value; };
   const std::string name = quote(leads ? "can lead" : "can choose");
   if (!any_protocol(has))
-    reader_.report(node, name + (leads ? " is for Raft, where votes go by logs" : " is for Paxos, where one value is chosen"));
-  if (scenario_.world.disk.max_us > 0) reader_.report(node, name + " needs writes that are durable at once");
+    reader_.report(node, name + (leads ? " applies only to Raft" : " applies only to single-decree Paxos"));
+  if (scenario_.world.disk.max_us > 0) reader_.report(node, name + " requires instant disk writes; remove 'latency' from [disk]");
 }
 
 std::vector<Expectation> StepReader::read_expectations(const TomlNode& table, std::string_view key) {

@@ -12,7 +12,7 @@ namespace paxoscope {
 namespace {
 
 const char* type_name(const TomlNode& node) {
-  constexpr const char* kNames[] = {"a table",   "an array", "a string", "a whole number", "a number with a point",
+  constexpr const char* kNames[] = {"a table",   "an array", "a string", "an integer", "a decimal number",
                                     "true or false", "a date or time"};
   return kNames[static_cast<size_t>(node.type)];
 }
@@ -65,7 +65,7 @@ std::vector<const TomlNode*> TomlReader::tables(const TomlNode& parent, std::str
     if (!item.is(TomlType::table)) {
       wrong_type(item, key, wanted.c_str());
     } else if (found.size() == max) {
-      report(item, concat("more than ", max, " [[", key, "]]"));
+      report(item, concat("too many [[", key, "]] tables; the limit is ", max));
     } else {
       found.push_back(&item);
       continue;
@@ -121,11 +121,11 @@ void TomlReader::text(const TomlNode& table, std::string_view key, std::string& 
 
 std::optional<int64_t> TomlReader::integer_of(const TomlNode& node, std::string_view key, int64_t min, int64_t max) {
   if (!node.is(TomlType::integer)) {
-    wrong_type(node, key, "a whole number");
+    wrong_type(node, key, "an integer");
     return std::nullopt;
   }
   if (node.number >= min && node.number <= max) return node.number;
-  report(node, concat("'", key, "' must be from ", min, " to ", max, ", not ", node.number));
+  report(node, concat("'", key, "' must be between ", min, " and ", max, ", not ", node.number));
   return std::nullopt;
 }
 
@@ -144,7 +144,7 @@ void TomlReader::boolean(const TomlNode& table, std::string_view key, bool& plac
 std::optional<TimeUs> TomlReader::duration(const TomlString& value, TimeUs min_us, TimeUs max_us) {
   const auto us = take(parse_duration(value.text), *value.node);
   if (!us || (*us >= min_us && *us <= max_us)) return us;
-  report(*value.node, concat(quote(value.text), " must be from ", action_text::duration_text(min_us), " to ",
+  report(*value.node, concat(quote(value.text), " must be between ", action_text::duration_text(min_us), " and ",
                               action_text::duration_text(max_us)));
   return std::nullopt;
 }

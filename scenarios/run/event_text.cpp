@@ -13,6 +13,19 @@ std::string with_value(const MessageView& message) {
   return message.value.empty() ? message.name : concat(message.name, " ", message.value);
 }
 
+/// Names a message together with its term or ballot: "Prepare 5·A", "RequestVote (term 2)", "Accept 8 (ballot 5·A)".
+std::string message_caption(const MessageView& message, const ProtocolWords& words) {
+  if (!message.epoch) return with_value(message);
+  const std::string epoch = epoch_label(message.epoch);
+  const std::string suffix = concat(" (", words.epoch, " ", epoch, ")");
+  if (message.value != epoch) return with_value(message) + suffix;
+  if (!message.epoch.is_term) return with_value(message);
+  // A bare number is the term only in these messages. In the others it is an index that happens to equal the term.
+  const bool value_is_term =
+      message.name == "RequestVote" || message.name == "PreVote" || message.name == "Refused" || message.name == "StartViewChange";
+  return (value_is_term ? message.name : with_value(message)) + suffix;
+}
+
 /// "Prepare", "Accept and Decide": what left that is no heartbeat.
 std::string sent_names(const std::vector<MessageView>& sent) {
   std::vector<std::string> names;
@@ -41,31 +54,31 @@ std::string headline(const std::string& sentence) {
   return sentence.substr(0, end);
 }
 
-std::string plain_title(const EventParts& parts) {
+std::string plain_title(const EventParts& parts, const ProtocolWords& words) {
   const EventInfo& info = parts.info;
   if (parts.moment) return kMomentWords;
   const std::string server = server_label(info.server);
   switch (info.kind) {
-    case EventKind::initial: return "The run begins";
+    case EventKind::initial: return "The run starts";
     case EventKind::action:
     case EventKind::script: return capital(describe_action(info.action));
     case EventKind::timer: return concat(server, "'s ", info.timer, " timer fires");
     case EventKind::disk:
-      if (info.lied) return server + "'s disk says that a write is durable, and lies";
-      return concat("A write of ", server, " is durable");
+      if (info.lied) return server + "'s disk falsely reports a write as durable";
+      return server + "'s disk write completes";
     case EventKind::client: {
       for (const HistoryEvent& one : parts.clients) {
         if (one.ends()) continue;
-        const std::string again = one.kind == HistoryEventKind::asked ? " once more" : "";
-        return concat("Client k", one.command.client, " asks ", server, again, " for ", one.command.label());
+        const char* verb = one.kind == HistoryEventKind::asked ? " resends " : " sends ";
+        return concat("Client k", one.command.client, verb, one.command.label(), " to ", server);
       }
-      return "A client looks at its clock";
+      return "A client's timer fires";
     }
     case EventKind::delivery:
       if (!parts.arrived) return "A message reaches " + server;
-      if (parts.arrived_lost) return concat(with_value(*parts.arrived), " from ", server_label(parts.arrived->from),
-                                             " finds ", server, " down");
-      return concat(server, " receives ", with_value(*parts.arrived), " from ", server_label(parts.arrived->from));
+      if (parts.arrived_lost) return concat(message_caption(*parts.arrived, words), " from ", server_label(parts.arrived->from),
+                                             " is lost because ", server, " is down");
+      return concat(server, " receives ", message_caption(*parts.arrived, words), " from ", server_label(parts.arrived->from));
   }
   return {};
 }
@@ -79,35 +92,36 @@ std::string ends_text(const EventParts& parts) {
     const std::string client = concat("k", one.command.client);
     const std::string id = operation_id(one.command.client, one.command.number);
     switch (one.kind) {
-      case HistoryEventKind::ok: text += concat("; ", client, " gets ",
-                                                 result.empty() ? "its answer" : result); break;
+      case HistoryEventKind::ok: text += concat("; ", client, " receives ",
+                                                 result.empty() ? "its reply" : result); break;
       case HistoryEventKind::failed: text += concat("; ", id, " fails: ", result); break;
-      default: text += concat("; ", client, " gives up ", id);
+      default: text += concat("; ", client, " gives up on ", id);
     }
   }
   for (const FutureRecord& one : parts.settled) {
     const std::string id = operation_id(one.command.client, one.command.number);
-    if (one.state == FutureState::cancelled) text += concat("; the future of ", id, " is cancelled");
-    if (one.state == FutureState::unknown) text += concat("; the future of ", id, " is lost");
+    if (one.state == FutureState::cancelled) text += concat("; future ", id, " is cancelled");
+    if (one.state == FutureState::unknown) text += concat("; future ", id, " is lost");
     if (one.state == FutureState::resolved && one.command.client == 0)
-      text += one.index == 0 ? concat("; ", id, " has ended") : concat("; the future of ", id, " is resolved at ", one.index);
+      text += one.index == 0 ? concat("; ", id, " completes") : concat("; future ", id, " resolves at index ", one.index);
   }
   return text;
 }
 
-std::string title_of(const EventParts& parts) {
+std::string title_of(const EventParts& parts, const ProtocolWords& words) {
   if (parts.info.kind == EventKind::action && parts.info.action.kind == ActionKind::deliver && parts.arrived) {
     EventParts delivery = parts;  // what the message does says more than its number
     delivery.info.kind = EventKind::delivery;
     delivery.info.server = parts.arrived->to;
-    return title_of(delivery);
+    return title_of(delivery, words);
   }
   const bool by_hand = parts.info.kind == EventKind::action || parts.info.kind == EventKind::script;
   const bool explained = !parts.notes.empty() && !by_hand && parts.info.kind != EventKind::client;
-  std::string title = plain_title(parts);
+  std::string title = plain_title(parts, words);
   if (explained) title = headline(main_note(parts.notes).sentence);
   const std::string names = sent_names(parts.sent);
-  if (!names.empty() && !by_hand && title.find(" sends ") == std::string::npos) {
+  const bool names_them = explained && title.find(" sends ") != std::string::npos;
+  if (!names.empty() && !by_hand && !names_them) {
     const bool server_is_subject = explained || parts.info.kind == EventKind::delivery;
     title += concat(server_is_subject ? " and" : "; " + server_label(parts.info.server), " sends ", names);
   }
@@ -158,7 +172,7 @@ std::string links_sentence(const Observation& seen) {
   if (count.cut == 0) return count.up == 1 ? "The only link is up" : concat("All ", links(count.up), " are up");
   std::string text = concat(links(count.up), " up, ", count.cut, " cut");
   if (count.full.size() == 1 && seen.servers.size() > 2)
-    text = concat("Only ", server_label(count.full[0]), " reaches every server: ", text);
+    text = concat("Only ", server_label(count.full[0]), " can reach every server: ", text);
   return text;
 }
 
@@ -173,10 +187,10 @@ EventView describe_event(const EventParts& parts, const Observation& after) {
   view.notes = parts.notes;
   view.cause_event = parts.info.cause_event;
   if (parts.arrived && parts.info.cause_event != 0)
-    view.cause_text = concat(with_value(*parts.arrived), " from ", server_label(parts.arrived->from));
+    view.cause_text = concat(message_caption(*parts.arrived, after.words), " from ", server_label(parts.arrived->from));
   if (parts.info.kind == EventKind::disk && parts.info.cause_event != 0)
-    view.cause_text = "the write of " + server_label(parts.info.server);
-  view.title = title_of(parts) + ends_text(parts);
+    view.cause_text = server_label(parts.info.server) + "'s disk write";
+  view.title = title_of(parts, after.words) + ends_text(parts);
   view.subtitle = subtitle_of(after);
   return view;
 }

@@ -49,7 +49,7 @@ Result<std::vector<JournalEntry>> parse_journal(std::string_view text) {
     auto entry = parse_line(line);
     if (!entry) return fail(concat("Journal line ", number, ": ", entry.error().text, " in ", quote(line)));
     if (!journal.empty() && entry->after_event < journal.back().after_event)
-      return fail(concat("Journal line ", number, ": its event lies before the line above."));
+      return fail(concat("Journal line ", number, ": event numbers must not decrease from one line to the next."));
     journal.push_back(std::move(*entry));
   }
   return journal;

@@ -1,7 +1,9 @@
 // Every check can fail: a rule is switched off in a rough world until the check says so. With all rules on
 // the same worlds hold.
 #include "chaos.h"
+#include "check/invariant_text.h"
 #include "odd_servers.h"
+#include "protocols.h"
 
 namespace test_checks {
 
@@ -121,6 +123,19 @@ TEST_SUITE("checks") {
       decided += run.checker.chosen_length();
     }
     CHECK(decided > 5'000);
+  }
+
+  TEST_CASE("invariants carry the names that each protocol's literature uses") {
+    const ProtocolInfo& omni = protocols()[0]->info();
+    const ProtocolInfo& raft = protocols()[1]->info();
+    CHECK(invariant_text(CheckId::decided_agree, omni).title == "Uniform Agreement");
+    CHECK(invariant_text(CheckId::decided_agree, raft).label == "State Machine Safety: committed logs agree");
+    CHECK(invariant_text(CheckId::one_leader, raft).label == "Election Safety: at most one leader per term");
+    for (size_t i = 0; i < kCheckCount; ++i) {
+      const InvariantText text = invariant_text(static_cast<CheckId>(i), raft);
+      CHECK_MESSAGE(text.label.starts_with(text.title + ": "), text.label);
+      CHECK_MESSAGE(text.description.find("ballot") == std::string::npos, text.description);
+    }
   }
 }
 

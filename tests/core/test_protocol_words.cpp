@@ -11,7 +11,8 @@ TEST_CASE("a protocol's words stand in the place of the written ones, whole and 
   CHECK(raft.say("Decided logs agree; undecided entries may go") == "Committed logs agree; undecided entries may go");
   CHECK(raft.say("accepted in this ballot, to be decided") == "appended in this term, to be committed");
   CHECK(raft.say("Servers decide, with promises") == "Servers commit, with votes");
-  const std::string_view own = "Decided entries, decide, promised, accepted in a ballot";
+  CHECK(raft.say("Decided index 3 is the decided index") == "Commit index 3 is the commit index");
+  const std::string_view own = "Decided entries, decided index, decide, promised, accepted in a ballot";
   CHECK(ProtocolWords().say(own) == own);
 }
 

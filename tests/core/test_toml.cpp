@@ -71,23 +71,23 @@ TEST_SUITE("toml") {
         {"\n \t\n# only a comment", "{}"},
         {"# one\r\na = 1 # two \xc3\xa4 # three\r\n\r\nb = \"# none\"", "{a:1 b:'# none'}"},
         {"\xef\xbb\xbf" "a = 1", "{a:1}"},
-        {"a = 1 b = 2", "1:7: expected the end of the line, not 'b'"},
-        {"a = 1\rb = 2", "1:6: the control character 13: only an escape in quotes may stand for it"},
-        {"# \x01", "1:3: the control character 1: only an escape in quotes may stand for it"},
-        {"a = 'b\x7f'", "1:7: the control character 127: only an escape in quotes may stand for it"},
-        {"a = 1 # \xff", "1:9: a byte that is no UTF-8: save the file in this encoding"},
-        {"a = \"\xed\xa0\x80\"", "1:6: a byte that is no UTF-8: save the file in this encoding"},
-        {"a = \"\xc0\xaf\"", "1:6: a byte that is no UTF-8: save the file in this encoding"},
-        {"a = \"\xe0\x9f\xbf\"", "1:6: a byte that is no UTF-8: save the file in this encoding"},
-        {"a = \"\xf4\x90\x80\x80\"", "1:6: a byte that is no UTF-8: save the file in this encoding"},
+        {"a = 1 b = 2", "1:7: expected the end of the line, but found 'b'"},
+        {"a = 1\rb = 2", "1:6: control character 13 is not allowed; use an escape in a quoted string"},
+        {"# \x01", "1:3: control character 1 is not allowed; use an escape in a quoted string"},
+        {"a = 'b\x7f'", "1:7: control character 127 is not allowed; use an escape in a quoted string"},
+        {"a = 1 # \xff", "1:9: invalid UTF-8; save the file with UTF-8 encoding"},
+        {"a = \"\xed\xa0\x80\"", "1:6: invalid UTF-8; save the file with UTF-8 encoding"},
+        {"a = \"\xc0\xaf\"", "1:6: invalid UTF-8; save the file with UTF-8 encoding"},
+        {"a = \"\xe0\x9f\xbf\"", "1:6: invalid UTF-8; save the file with UTF-8 encoding"},
+        {"a = \"\xf4\x90\x80\x80\"", "1:6: invalid UTF-8; save the file with UTF-8 encoding"},
         {"a = \"\xf0\x9f\x98\x80\"", "{a:'\xf0\x9f\x98\x80'}"},
-        {"a = \"\xe2\x82", "1:6: a byte that is no UTF-8: save the file in this encoding"},
-        {"\xc2\xb7 = 1", "1:1: a letter beyond ASCII outside of quotes and comments"},
-        {"a\xc2\xb7 = 1", "1:2: a letter beyond ASCII outside of quotes and comments"},
-        {"a = \xc2\xa0" "1", "1:5: a letter beyond ASCII outside of quotes and comments"},
+        {"a = \"\xe2\x82", "1:6: invalid UTF-8; save the file with UTF-8 encoding"},
+        {"\xc2\xb7 = 1", "1:1: non-ASCII characters are allowed only in quoted strings and comments"},
+        {"a\xc2\xb7 = 1", "1:2: non-ASCII characters are allowed only in quoted strings and comments"},
+        {"a = \xc2\xa0" "1", "1:5: non-ASCII characters are allowed only in quoted strings and comments"},
     });
     CHECK(read(std::string_view("a = \"b\0\"", 8)) ==
-          "1:7: the control character 0: only an escape in quotes may stand for it");
+          "1:7: control character 0 is not allowed; use an escape in a quoted string");
   }
 
   TEST_CASE("keys") {
@@ -96,20 +96,20 @@ TEST_SUITE("toml") {
         {"\"127.0.0.1\" = 1\n'quoted \"value\"' = 2\n\"\" = 3\n\"\\u00e4\" = 4", "{127.0.0.1:1 quoted \"value\":2 :3 \xc3\xa4:4}"},
         {"a.b.c = 1\na.b . d = 2\na.\"x.y\" = 3\n3.14 = 4", "{a:{b:{c:1 d:2} x.y:3} 3:{14:4}}"},
         {"a.b = 1\nc = 2\na.d = 3", "{a:{b:1 d:3} c:2}"},
-        {"= 1", "1:1: expected a key, not '='"},
-        {"a.", "1:3: expected a key, not the end of the file"},
-        {"a..b = 1", "1:3: expected a key, not '.'"},
-        {"a\n= 1", "1:2: expected '=' behind the key, not the end of the line"},
-        {"a b = 1", "1:3: expected '=' behind the key, not 'b'"},
-        {"a =", "1:4: expected a value, not the end of the file"},
-        {"a = # none", "1:5: expected a value, not '#'"},
-        {"\"\"\"a\"\"\" = 1", "1:3: expected '=' behind the key, not '\"'"},
-        {"'a\n' = 1", "1:1: a text without closing quotes"},
-        {"% = 1", "1:1: expected a key, not '%'"},
-        {"a = 1\n'a' = 2", "2:1: 'a' is there already, since line 1"},
-        {"a = 1\na.b = 2", "2:1: 'a' is there already, since line 1"},
-        {"a.b = 1\na = 2", "2:1: 'a' is there already, since line 1"},
-        {"a.b.c = 1\na.b = 2", "2:3: 'b' is there already, since line 1"},
+        {"= 1", "1:1: expected a key, but found '='"},
+        {"a.", "1:3: expected a key, but found the end of the file"},
+        {"a..b = 1", "1:3: expected a key, but found '.'"},
+        {"a\n= 1", "1:2: expected '=' after the key, but found the end of the line"},
+        {"a b = 1", "1:3: expected '=' after the key, but found 'b'"},
+        {"a =", "1:4: expected a value, but found the end of the file"},
+        {"a = # none", "1:5: expected a value, but found '#'"},
+        {"\"\"\"a\"\"\" = 1", "1:3: expected '=' after the key, but found '\"'"},
+        {"'a\n' = 1", "1:1: unterminated string; add the closing quote"},
+        {"% = 1", "1:1: expected a key, but found '%'"},
+        {"a = 1\n'a' = 2", "2:1: 'a' is already defined on line 1"},
+        {"a = 1\na.b = 2", "2:1: 'a' is already defined on line 1"},
+        {"a.b = 1\na = 2", "2:1: 'a' is already defined on line 1"},
+        {"a.b.c = 1\na.b = 2", "2:3: 'b' is already defined on line 1"},
     });
   }
 
@@ -125,20 +125,20 @@ TEST_SUITE("toml") {
         {"a = \"\"\"\"\"\"\"", "{a:'\"'}"},
         {"a = \"\"\"a\\\"\"\"\"", "{a:'a\"'}"},
         {"a = '''\nI'm \\\n''here'''''", "{a:'I'm \\\n''here'''}"},
-        {"a = \"\"\"b\"\"\"\"\"\"", "1:14: expected the end of the line, not '\"'"},
-        {"a = \"b", "1:5: a text without closing quotes"},
-        {"a = \"b\n\"", "1:5: a text without closing quotes"},
-        {"a = 'b\r\n'", "1:5: a text without closing quotes"},
-        {"a = \"b\\\"", "1:5: a text without closing quotes"},
-        {"a = \"\"\"b\n\"\"\n", "1:5: a text without closing quotes"},
-        {"a = \"b\\q\"", "1:7: an unknown escape; a backslash is written \\\\ or between single quotes"},
-        {"a = \"b\\\n\"", "1:7: an unknown escape; a backslash is written \\\\ or between single quotes"},
-        {"a = \"\"\"b\\ c\"\"\"", "1:9: an unknown escape; a backslash is written \\\\ or between single quotes"},
-        {"a = \"\\u12\"", "1:6: \\u needs 4 hexadecimal digits, \\U needs 8"},
-        {"a = \"\\ud800\"", "1:6: the escape stands for no letter of Unicode"},
-        {"a = \"\\U00110000\"", "1:6: the escape stands for no letter of Unicode"},
-        {"a = \"\\UFFFFFFFF\"", "1:6: the escape stands for no letter of Unicode"},
-        {"a = three", "1:5: 'three' is no value: text needs quotes, a number no leading zeros"},
+        {"a = \"\"\"b\"\"\"\"\"\"", "1:14: expected the end of the line, but found '\"'"},
+        {"a = \"b", "1:5: unterminated string; add the closing quote"},
+        {"a = \"b\n\"", "1:5: unterminated string; add the closing quote"},
+        {"a = 'b\r\n'", "1:5: unterminated string; add the closing quote"},
+        {"a = \"b\\\"", "1:5: unterminated string; add the closing quote"},
+        {"a = \"\"\"b\n\"\"\n", "1:5: unterminated string; add the closing quote"},
+        {"a = \"b\\q\"", "1:7: unknown escape sequence; for a backslash, write \\\\ or use single quotes"},
+        {"a = \"b\\\n\"", "1:7: unknown escape sequence; for a backslash, write \\\\ or use single quotes"},
+        {"a = \"\"\"b\\ c\"\"\"", "1:9: unknown escape sequence; for a backslash, write \\\\ or use single quotes"},
+        {"a = \"\\u12\"", "1:6: \\u needs 4 hexadecimal digits, and \\U needs 8"},
+        {"a = \"\\ud800\"", "1:6: this escape is not a valid Unicode code point"},
+        {"a = \"\\U00110000\"", "1:6: this escape is not a valid Unicode code point"},
+        {"a = \"\\UFFFFFFFF\"", "1:6: this escape is not a valid Unicode code point"},
+        {"a = three", "1:5: 'three' is not a valid value; quote strings, and omit leading zeros"},
     });
     CHECK(value("\"\\u0000\"") == std::string("'\0'", 3));
   }
@@ -155,7 +155,7 @@ TEST_SUITE("toml") {
                              "0o8", "0X1", "1a", "9223372036854775808", "-9223372036854775809", "0x8000000000000000",
                              "99999999999999999999999", "0xfffffffffffffffff"})
       CHECK_MESSAGE(value(word) == "refused", word);
-    CHECK(read("a = 9223372036854775808") == "1:5: '9223372036854775808' does not fit into 64 bits");
+    CHECK(read("a = 9223372036854775808") == "1:5: '9223372036854775808' does not fit in a 64-bit integer");
   }
 
   TEST_CASE("numbers with a point, by their type") {
@@ -188,15 +188,15 @@ TEST_SUITE("toml") {
     check({
         {"a = []\nb = [ ]\nc = [1, 'two', [3.0, {d = 4}], ]", "{a:[] b:[] c:[1 'two' [fraction {d:4}]]}"},
         {"a = [ # one\n\n 1 # two\n , # three\n 2, # four\r\n]", "{a:[1 2]}"},
-        {"a = [,]", "1:6: expected a value, not ','"},
-        {"a = [1,,2]", "1:8: expected a value, not ','"},
-        {"a = [1 2]", "1:8: expected ',' or ']', not '2'"},
-        {"a = [1", "1:7: expected ',' or ']', not the end of the file"},
-        {"a = [1, 2\nb = 3", "2:1: expected ',' or ']', not 'b'"},
-        {"a = [b = 1]", "1:6: 'b' is no value: text needs quotes, a number no leading zeros"},
-        {"a = ]", "1:5: expected a value, not ']'"},
-        {"a = [1]\n[[a]]", "2:3: 'a' is there already, since line 1"},
-        {"a = [{}]\n[a.b]", "2:2: 'a' is there already, since line 1"},
+        {"a = [,]", "1:6: expected a value, but found ','"},
+        {"a = [1,,2]", "1:8: expected a value, but found ','"},
+        {"a = [1 2]", "1:8: expected ',' or ']', but found '2'"},
+        {"a = [1", "1:7: expected ',' or ']', but found the end of the file"},
+        {"a = [1, 2\nb = 3", "2:1: expected ',' or ']', but found 'b'"},
+        {"a = [b = 1]", "1:6: 'b' is not a valid value; quote strings, and omit leading zeros"},
+        {"a = ]", "1:5: expected a value, but found ']'"},
+        {"a = [1]\n[[a]]", "2:3: 'a' is already defined on line 1"},
+        {"a = [{}]\n[a.b]", "2:2: 'a' is already defined on line 1"},
     });
   }
 
@@ -206,39 +206,39 @@ TEST_SUITE("toml") {
         {"[a.b.c]\n[a]\nx.y = 1", "{a:{b:{c:{}} x:{y:1}}}"},
         {"[fruit]\napple.color = 'red'\napple.taste.sweet = true\n[fruit.apple.texture]\nsmooth = true",
          "{fruit:{apple:{color:'red' taste:{sweet:true} texture:{smooth:true}}}}"},
-        {"[fruit]\napple.color = 'red'\n[fruit.apple]", "3:8: 'apple' is there already, since line 2"},
-        {"[fruit]\napple.taste.sweet = 1\n[fruit.apple.taste]", "3:14: 'taste' is there already, since line 2"},
-        {"[a]\n[a]", "2:2: 'a' is there already, since line 1"},
-        {"[a.b.c]\nz = 9\n[a]\nb.c.t = 1", "4:1: 'b' is there already, since line 1"},
-        {"[a.b.c.d]\nz = 9\n[a]\nb.c.d.k.t = 1", "4:1: 'b' is there already, since line 1"},
-        {"a = 1\n[a]", "2:2: 'a' is there already, since line 1"},
-        {"[a]\nb = 1\n[a.b]", "3:4: 'b' is there already, since line 2"},
-        {"[a]\nb = 1\n[a.b.c]", "3:4: 'b' is there already, since line 2"},
-        {"[]", "1:2: expected a key, not ']'"},
-        {"[a", "1:3: expected ']', not the end of the file"},
-        {"[a.]", "1:4: expected a key, not ']'"},
-        {"[a] b = 1", "1:5: expected the end of the line, not 'b'"},
-        {"[a]]", "1:4: expected the end of the line, not ']'"},
-        {"[a\n]", "1:3: expected ']', not the end of the line"},
-        {"[%]", "1:2: expected a key, not '%'"},
+        {"[fruit]\napple.color = 'red'\n[fruit.apple]", "3:8: 'apple' is already defined on line 2"},
+        {"[fruit]\napple.taste.sweet = 1\n[fruit.apple.taste]", "3:14: 'taste' is already defined on line 2"},
+        {"[a]\n[a]", "2:2: 'a' is already defined on line 1"},
+        {"[a.b.c]\nz = 9\n[a]\nb.c.t = 1", "4:1: 'b' is already defined on line 1"},
+        {"[a.b.c.d]\nz = 9\n[a]\nb.c.d.k.t = 1", "4:1: 'b' is already defined on line 1"},
+        {"a = 1\n[a]", "2:2: 'a' is already defined on line 1"},
+        {"[a]\nb = 1\n[a.b]", "3:4: 'b' is already defined on line 2"},
+        {"[a]\nb = 1\n[a.b.c]", "3:4: 'b' is already defined on line 2"},
+        {"[]", "1:2: expected a key, but found ']'"},
+        {"[a", "1:3: expected ']', but found the end of the file"},
+        {"[a.]", "1:4: expected a key, but found ']'"},
+        {"[a] b = 1", "1:5: expected the end of the line, but found 'b'"},
+        {"[a]]", "1:4: expected the end of the line, but found ']'"},
+        {"[a\n]", "1:3: expected ']', but found the end of the line"},
+        {"[%]", "1:2: expected a key, but found '%'"},
     });
   }
 
   TEST_CASE("inline tables") {
     check({
         {"a = {}\nb = { }\nc = { x = 1, y.z = [\n2\n], y.w = {} }", "{a:{} b:{} c:{x:1 y:{z:[2] w:{}}}}"},
-        {"a = {x = 1,}", "1:12: expected a key, not '}'"},
-        {"a = {,}", "1:6: expected a key, not ','"},
-        {"a = {x = 1\n}", "1:11: expected ',' or '}', not the end of the line"},
-        {"a = {\nx = 1}", "1:6: expected a key, not the end of the line"},
-        {"a = {x = 1 y = 2}", "1:12: expected ',' or '}', not 'y'"},
-        {"a = {x = 1", "1:11: expected ',' or '}', not the end of the file"},
-        {"a = {x = 1, x = 2}", "1:13: 'x' is there already, since line 1"},
-        {"a = {x = {}, x.y = 2}", "1:14: 'x' is there already, since line 1"},
-        {"a = {x = 1}\na.y = 2", "2:1: 'a' is there already, since line 1"},
-        {"a = {x.y = 1}\na.x.z = 2", "2:1: 'a' is there already, since line 1"},
-        {"a = {}\n[a]", "2:2: 'a' is there already, since line 1"},
-        {"a = {}\n[a.b]", "2:2: 'a' is there already, since line 1"},
+        {"a = {x = 1,}", "1:12: expected a key, but found '}'"},
+        {"a = {,}", "1:6: expected a key, but found ','"},
+        {"a = {x = 1\n}", "1:11: expected ',' or '}', but found the end of the line"},
+        {"a = {\nx = 1}", "1:6: expected a key, but found the end of the line"},
+        {"a = {x = 1 y = 2}", "1:12: expected ',' or '}', but found 'y'"},
+        {"a = {x = 1", "1:11: expected ',' or '}', but found the end of the file"},
+        {"a = {x = 1, x = 2}", "1:13: 'x' is already defined on line 1"},
+        {"a = {x = {}, x.y = 2}", "1:14: 'x' is already defined on line 1"},
+        {"a = {x = 1}\na.y = 2", "2:1: 'a' is already defined on line 1"},
+        {"a = {x.y = 1}\na.x.z = 2", "2:1: 'a' is already defined on line 1"},
+        {"a = {}\n[a]", "2:2: 'a' is already defined on line 1"},
+        {"a = {}\n[a.b]", "2:2: 'a' is already defined on line 1"},
     });
   }
 
@@ -246,16 +246,16 @@ TEST_SUITE("toml") {
     check({
         {"[[a]]\nx = 1\n[[ a ]]\n[[a]]\nx = 2", "{a:[{x:1} {} {x:2}]}"},
         {"[[a]]\n[a.b]\nx = 1\n[[a.c]]\n[[a.c]]\ny = 1\n[[a]]\n[a.b]", "{a:[{b:{x:1} c:[{} {y:1}]} {b:{}}]}"},
-        {"[a.b]\n[[a]]", "2:3: 'a' is there already, since line 1"},
-        {"[[a]]\n[a]", "2:2: 'a' is there already, since line 1"},
-        {"[[a]]\n[a.b]\n[[a.b]]", "3:5: 'b' is there already, since line 2"},
-        {"[[a]]\n[[a.b]]\n[a.b]", "3:4: 'b' is there already, since line 2"},
-        {"x.y = 1\n[[x]]", "2:3: 'x' is there already, since line 1"},
-        {"[[a]", "1:5: expected ']', not the end of the file"},
-        {"[[a] ]", "1:5: expected ']', not ' '"},
-        {"[ [a]]", "1:3: expected a key, not '['"},
-        {"[[%", "1:3: expected a key, not '%'"},
-        {"[[]]", "1:3: expected a key, not ']'"},
+        {"[a.b]\n[[a]]", "2:3: 'a' is already defined on line 1"},
+        {"[[a]]\n[a]", "2:2: 'a' is already defined on line 1"},
+        {"[[a]]\n[a.b]\n[[a.b]]", "3:5: 'b' is already defined on line 2"},
+        {"[[a]]\n[[a.b]]\n[a.b]", "3:4: 'b' is already defined on line 2"},
+        {"x.y = 1\n[[x]]", "2:3: 'x' is already defined on line 1"},
+        {"[[a]", "1:5: expected ']', but found the end of the file"},
+        {"[[a] ]", "1:5: expected ']', but found ' '"},
+        {"[ [a]]", "1:3: expected a key, but found '['"},
+        {"[[%", "1:3: expected a key, but found '%'"},
+        {"[[]]", "1:3: expected a key, but found ']'"},
     });
   }
 
@@ -286,26 +286,26 @@ TEST_SUITE("toml") {
 
   TEST_CASE("bounds: depth, keys of a table, values, bytes") {
     CHECK(read("a = " + std::string(8, '[') + std::string(8, ']')) == "{a:" + std::string(8, '[') + std::string(8, ']') + "}");
-    CHECK(read("a = " + std::string(100'000, '[')) == "1:13: nested deeper than 8 levels");
+    CHECK(read("a = " + std::string(100'000, '[')) == "1:13: nested too deeply; the limit is 8 levels");
     std::string braces = "a = ";
     for (int i = 0; i < 50'000; ++i) braces += "{a=";
-    CHECK(read(braces) == "1:29: nested deeper than 8 levels");
+    CHECK(read(braces) == "1:29: nested too deeply; the limit is 8 levels");
     std::string dots = "a";
     for (int i = 0; i < 50'000; ++i) dots += ".a";
-    CHECK(read(dots + " = 1") == "1:17: nested deeper than 8 levels");
-    CHECK(read("[" + dots + "]") == "1:18: nested deeper than 8 levels");
-    CHECK(read("[a.b.c.d.e.f]\ng.h.i.j = 1") == "2:5: nested deeper than 8 levels");
+    CHECK(read(dots + " = 1") == "1:17: nested too deeply; the limit is 8 levels");
+    CHECK(read("[" + dots + "]") == "1:18: nested too deeply; the limit is 8 levels");
+    CHECK(read("[a.b.c.d.e.f]\ng.h.i.j = 1") == "2:5: nested too deeply; the limit is 8 levels");
     std::string keys;
     for (uint32_t i = 0; i < TomlDocument::kMaxKeys; ++i) keys += concat("a", i, "=0\n");
     CHECK(read(keys).substr(0, 5) == "{a0:0");
-    CHECK(read(keys + "b = 0") == "1001:5: more than 1000 keys in one table");
+    CHECK(read(keys + "b = 0") == "1001:5: too many keys in one table; the limit is 1000");
     std::string items = "a=[";
     for (uint32_t i = 2; i < TomlDocument::kMaxNodes; ++i) items += "0,";
     CHECK(read(items + "]").substr(0, 5) == "{a:[0");
-    CHECK(read(items + "0]").substr(2) == "100000: more than 50000 values");
+    CHECK(read(items + "0]").substr(2) == "100000: too many values; the limit is 50000");
     TomlDocument document;
     CHECK_FALSE(document.parse("a = 1", 5));
-    CHECK(document.parse("a = 12", 5)->text == "the file has 6 bytes; at most 5 are read");
+    CHECK(document.parse("a = 12", 5)->text == "the file is too large: 6 bytes; the limit is 5");
   }
 }
 

@@ -116,7 +116,7 @@ constexpr size_t kPieceCount = std::size(kPieces);
 
 /// Where ours is narrower (it has bounds) or wider (dates are told by their shape) on purpose.
 bool meant(const std::string& ours) {
-  return ours.rfind("refused: nested deeper", 0) == 0 || ours.rfind("refused: more than", 0) == 0 ||
+  return ours.rfind("refused: nested too deeply", 0) == 0 || ours.rfind("refused: too many", 0) == 0 ||
          ours.find("date@") != std::string::npos;
 }
 

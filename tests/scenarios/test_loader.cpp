@@ -76,20 +76,20 @@ TEST_SUITE("loader") {
     CHECK(error_after_head("[cluster]\nserver = 3\n") ==
           "x.toml:4:1: unknown key 'server' in [cluster]; did you mean 'servers'?");
     CHECK(error_after_head("[cluster]\nservers = \"three\"\n") ==
-          "x.toml:4:11: 'servers' must be a whole number, not a string");
+          "x.toml:4:11: 'servers' must be an integer, not a string");
     CHECK(error_after_head("[[step]]\nat = \"0s\"\ndo = \"cut A-F\"\n") ==
-          "x.toml:5:6: there is no server F in this scenario (only A, B, C)");
-    CHECK(error_of(std::string(10'000'000, 'a')) == "x.toml:1:1: the file has 10000000 bytes; at most 262144 are read");
+          "x.toml:5:6: there is no server F in this scenario (its servers are A, B, C)");
+    CHECK(error_of(std::string(10'000'000, 'a')) == "x.toml:1:1: the file is too large: 10000000 bytes; the limit is 262144");
     CHECK(error_of(std::string("title = \"a\0b\"", 13)) == 
-          "x.toml:1:11: the control character 0: only an escape in quotes may stand for it");
-    CHECK(error_of("a = " + std::string(100'000, '[')) == "x.toml:1:13: nested deeper than 8 levels");
+          "x.toml:1:11: control character 0 is not allowed; use an escape in a quoted string");
+    CHECK(error_of("a = " + std::string(100'000, '[')) == "x.toml:1:13: nested too deeply; the limit is 8 levels");
     std::string dots = "a";
     for (int i = 0; i < 50'000; ++i) dots += ".a";
-    CHECK(error_of(dots + " = 1") == "x.toml:1:17: nested deeper than 8 levels");
+    CHECK(error_of(dots + " = 1") == "x.toml:1:17: nested too deeply; the limit is 8 levels");
     CHECK(error_after_head("[[client]]\nserver = \"A\"\noperations = 99999999999999999999\n") ==
-          "x.toml:5:14: '99999999999999999999' does not fit into 64 bits");
+          "x.toml:5:14: '99999999999999999999' does not fit in a 64-bit integer");
     CHECK(error_after_head("[[client]]\nserver = \"A\"\noperations = 9000000000\n") ==
-          "x.toml:5:14: 'operations' must be from 1 to 1000000, not 9000000000");
+          "x.toml:5:14: 'operations' must be between 1 and 1000000, not 9000000000");
   }
 
   TEST_CASE("members of the first configuration are some of the servers") {
@@ -104,15 +104,15 @@ TEST_SUITE("loader") {
       return error_after_head("[cluster]\nservers = 4\n" + rest + "\n");
     };
     CHECK(error_with("members = []") == "x.toml:5:11: 'members' must name at least one server");
-    CHECK(error_with("members = 3") == "x.toml:5:11: 'members' must be a string or a list of strings, not a whole number");
+    CHECK(error_with("members = 3") == "x.toml:5:11: 'members' must be a string or a list of strings, not an integer");
     CHECK(error_with("members = [\"B\", \"A\"]") ==
           "x.toml:5:17: the members must be in ascending order, each once");
     CHECK(error_with("members = [\"A\", \"E\"]") ==
-          "x.toml:5:11: there is no server E in this scenario (only A, B, C, D)");
+          "x.toml:5:11: there is no server E in this scenario (its servers are A, B, C, D)");
     CHECK(error_with("members = [\"A\", \"B\"]\nfirst_leader = \"C\"") ==
           "x.toml:6:16: the first leader must be one of 'members'");
     CHECK(error_with("members = [\"A\", \"B\"]\nwrite_quorum = 3") ==
-          "x.toml:6:16: 'write_quorum' must be from 1 to 2, not 3");
+          "x.toml:6:16: 'write_quorum' must be between 1 and 2, not 3");
     CHECK(error_with("members = [\"A\", \"B\", \"C\"]\nread_quorum = 2\nwrite_quorum = 1").find("do not intersect") !=
           std::string::npos);
   }
@@ -130,9 +130,9 @@ TEST_SUITE("loader") {
     CHECK((again->world.roles.learners & 0b1111) == 0b1111);
 
     CHECK(error_after_head(with("acceptors = [\"A\", \"B\"]\nwrite_quorum = 3")) ==
-          "x.toml:6:16: 'write_quorum' must be from 1 to 2, not 3");
+          "x.toml:6:16: 'write_quorum' must be between 1 and 2, not 3");
     CHECK(error_after_head(with("acceptors = [\"A\", \"F\"]")) ==
-          "x.toml:5:13: there is no server F in this scenario (only A, B, C, D)");
+          "x.toml:5:13: there is no server F in this scenario (its servers are A, B, C, D)");
     CHECK(error_after_head(with("proposers = [\"A\"]\nacceptors = [\"B\"]\nlearners = [\"C\"]")) ==
           "x.toml:3:1: of 'proposers', 'acceptors' and 'learners' each server must be one at least");
   }
@@ -158,32 +158,32 @@ TEST_SUITE("loader") {
     CHECK(error_of("").substr(0, 30) == "x.toml:1:1: 'title' is missing");
     CHECK(error_after_head("[[client]]\nthink = \"1ms\"\n") == "x.toml:3:1: 'server' is missing in [[client]]");
     CHECK(error_after_head("[[step]]\ndo = \"crash A\"\n") == "x.toml:3:1: a step needs 'at', 'after' or 'when'");
-    CHECK(error_after_head("[[step]]\nat = \"0s\"\ndo = []\n") == "x.toml:5:6: 'do' names no action");
+    CHECK(error_after_head("[[step]]\nat = \"0s\"\ndo = []\n") == "x.toml:5:6: 'do' is empty; list at least one action");
     CHECK(error_after_head("[[step]]\nat = \"0s\"\nafter = \"0s\"\nsay = \"s\"\n") ==
-          "x.toml:5:9: a step has 'at' or 'after', not both");
+          "x.toml:5:9: a step can have 'at' or 'after', but not both");
     CHECK(error_after_head("[[step]]\nat = \"2s\"\nsay = \"s\"\n") ==
-          "x.toml:4:6: the step lies after the end of the scenario");
+          "x.toml:4:6: 'at' is after the end of the scenario; lower it or raise 'duration'");
     CHECK(error_after_head("[cluster]\nservers = 4\nread_quorum = 1\nwrite_quorum = 3\n") ==
           "x.toml:3:1: read quorum 1 and write quorum 3 of 4 servers do not intersect");
     CHECK(error_after_head("[cluster]\nservers = [\"B\", \"A\"]\n") ==
           "x.toml:4:17: the servers must be in ascending order, each once");
-    CHECK(error_after_head("[cluster]\nservers = 17\n") == "x.toml:4:11: 'servers' must be from 1 to 16, not 17");
+    CHECK(error_after_head("[cluster]\nservers = 17\n") == "x.toml:4:11: 'servers' must be between 1 and 16, not 17");
   }
 
   TEST_CASE("words that mean nothing") {
     CHECK(error_after_head("protocols = [\"raftt\"]\n") ==
           "x.toml:3:14: unknown protocol 'raftt'; known: omnipaxos, raft, raft-prevote, raft-checkquorum, raft-both, paxos, multipaxos, multipaxos-quiet, vr, vr-diskless, register, register-local");
     CHECK(error_after_head("without = [\"P5.sess\"]\n") ==
-          "x.toml:3:12: unknown switch 'P5.sess'; `paxoscope rules` lists them");
+          "x.toml:3:12: unknown switch 'P5.sess'; run `paxoscope rules` for a list");
     CHECK(error_after_head("[[step]]\nwhen = \"rule Z9\"\nsay = \"s\"\n") ==
-          "x.toml:4:8: unknown rule 'Z9'; `paxoscope rules` lists them");
+          "x.toml:4:8: unknown rule 'Z9'; run `paxoscope rules` for a list");
     CHECK(error_after_head("[[step]]\nwhen = \"decided\"\nsay = \"s\"\n") ==
-          "x.toml:4:8: '' is not a number of entries, in the condition 'decided'");
+          "x.toml:4:8: '' is not a valid entry count; use a positive integer, in the condition 'decided'");
     CHECK(error_after_head("[[step]]\nat = \"1e9s\"\nsay = \"s\"\n").substr(0, 32) ==
           "x.toml:4:6: '1e9s' is not a dura");
     CHECK(error_after_head("[network]\nlatency = [\"2ms\", \"1ms\"]\n") ==
           "x.toml:4:11: 'latency' must be [shortest, longest]");
-    CHECK(error_after_head("[network]\nlatency = \"0ms\"\n") == "x.toml:4:11: '0ms' must be from 100us to 60s");
+    CHECK(error_after_head("[network]\nlatency = \"0ms\"\n") == "x.toml:4:11: '0ms' must be between 100us and 60s");
     CHECK(error_after_head("[disk]\ntorn = true\n") ==
           "x.toml:3:1: 'torn' and 'values_first' need a latency: without one writes are durable at once");
     CHECK(error_after_head("expect = \"wins\"\n").substr(0, 50) ==
@@ -198,23 +198,23 @@ TEST_SUITE("loader") {
   TEST_CASE("the bounds on lists") {
     std::string steps;
     for (size_t i = 0; i <= kMaxScenarioSteps; ++i) steps += "[[step]]\nat = \"0s\"\nsay = \"s\"\n";
-    CHECK(error_after_head(steps) == "x.toml:603:1: more than 200 [[step]]");
+    CHECK(error_after_head(steps) == "x.toml:603:1: too many [[step]] tables; the limit is 200");
     std::string clients;
     for (size_t i = 0; i <= kMaxClients; ++i) clients += "[[client]]\nserver = \"A\"\n";
-    CHECK(error_after_head(clients) == "x.toml:67:1: more than 32 [[client]]");
+    CHECK(error_after_head(clients) == "x.toml:67:1: too many [[client]] tables; the limit is 32");
   }
 
   TEST_CASE("what is no TOML is an error with its place") {
-    CHECK(error_after_head("[[%x]]\n") == "x.toml:3:3: expected a key, not '%'");
-    CHECK(error_after_head("[cluster\n") == "x.toml:3:9: expected ']', not the end of the line");
+    CHECK(error_after_head("[[%x]]\n") == "x.toml:3:3: expected a key, but found '%'");
+    CHECK(error_after_head("[cluster\n") == "x.toml:3:9: expected ']', but found the end of the line");
     CHECK(error_after_head("protocols = raft\n") ==
-          "x.toml:3:13: 'raft' is no value: text needs quotes, a number no leading zeros");
-    CHECK(error_after_head("title = \"u\"\n") == "x.toml:3:1: 'title' is there already, since line 1");
+          "x.toml:3:13: 'raft' is not a valid value; quote strings, and omit leading zeros");
+    CHECK(error_after_head("title = \"u\"\n") == "x.toml:3:1: 'title' is already defined on line 1");
     CHECK(error_after_head("[[step]]\nat = 1.5\nsay = \"s\"\n") ==
-          "x.toml:4:6: 'at' must be a duration in quotes, like \"20ms\", not a number with a point");
+          "x.toml:4:6: 'at' must be a duration in quotes, like \"20ms\", not a decimal number");
     CHECK(error_after_head("protocols = 2026-11-21 10:00:00\n") ==
           "x.toml:3:13: 'protocols' must be a string or a list of strings, not a date or time");
-    CHECK(error_after_head("\xcf\xbbii") == "x.toml:3:1: a letter beyond ASCII outside of quotes and comments");
+    CHECK(error_after_head("\xcf\xbbii") == "x.toml:3:1: non-ASCII characters are allowed only in quoted strings and comments");
     CHECK(error_of("\xef\xbb\xbf" + kHead + "# \xcf\xbb\n").empty());
   }
 

@@ -34,6 +34,15 @@ const std::string kThree =
 }  // namespace
 
 TEST_SUITE("claims of a moment") {
+  TEST_CASE("a no-op can be written as 'no-op' or as 'empty'") {
+    const auto run = start(load_file("figure-7"));
+    CHECK(shown(*run, "nowhere no-op"));
+    run->run_to_end();
+    for (const char* claim : {"holds A no-op", "holds A empty", "committed no-op", "committed empty"})
+      CHECK_MESSAGE(shown(*run, claim), claim);
+    CHECK_FALSE(shown(*run, "nowhere empty"));
+  }
+
   TEST_CASE("each kind tells what is from what is not") {
     const auto five = at_step("raft-five-logs", 3);
     for (const char* claim :
@@ -87,13 +96,13 @@ TEST_SUITE("claims of a moment") {
 
   TEST_CASE("what cannot be read is named") {
     CHECK(refused("log A 1a|") ==
-          "'1a|' is no log: it has the term of each entry, 1 to 9, and one bar, in the expectation 'log A 1a|'");
-    CHECK(refused("role A king").find("'king' is no role") == 0);
-    CHECK(refused("holds A").find("an entry must be named, like x=1") == 0);
-    CHECK(refused("refused B").find("two servers are named, like 'B to A'") == 0);
-    CHECK(refused("in flight").find("a message's name must follow after 'in flight', or 'nothing'") == 0);
-    CHECK(refused("no leader in term 64").find("'64' is not the number of a term") == 0);
-    CHECK(refused("nowhere x=1 today").find("nothing can follow after 'x=1'") == 0);
+          "'1a|' is not a valid log; write each entry's term (1 to 9) and one '|', as in 112|2, in the expectation 'log A 1a|'");
+    CHECK(refused("role A king").find("'king' is not a role") == 0);
+    CHECK(refused("holds A").find("expected an entry, such as x=1") == 0);
+    CHECK(refused("refused B").find("expected two servers, as in 'B to A'") == 0);
+    CHECK(refused("in flight").find("expected a message name or 'nothing' after 'in flight'") == 0);
+    CHECK(refused("no leader in term 64").find("'64' is not a term") == 0);
+    CHECK(refused("nowhere x=1 today").find("unexpected text after 'x=1'") == 0);
     CHECK(refused("can lead A,Q").find("'Q' is not a server (A to P)") == 0);
   }
 
