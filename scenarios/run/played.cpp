@@ -18,7 +18,7 @@ class Script {
  public:
   explicit Script(bool two_sides) : two_sides_(two_sides) {}
 
-  void done(const Deed& deed, Side side) {
+  void done(const PerformedAction& deed, Side side) {
     Track& track = track_of(side);
     if (!deed.action) {
       track.stood.push_back(deed);
@@ -45,7 +45,7 @@ class Script {
 
  private:
   struct Track {
-    std::vector<Deed> stood = {};  ///< moments so far at which a lesson only stood still: `event` does not count them
+    std::vector<PerformedAction> stood = {};  ///< moments so far at which a lesson only stood still: `event` does not count them
     uint64_t last = 0;             ///< event of the last action
   };
   Track& track_of(Side side) { return side == Side::right ? right_ : left_; }
@@ -82,7 +82,7 @@ class RightDeeds {
  private:
   const Run* run_;
   Script& script_;
-  std::vector<Deed> deeds_;
+  std::vector<PerformedAction> deeds_;
   size_t next_ = 0;
 };
 
@@ -120,7 +120,7 @@ Scenario scenario_as_played(const Run& run, const std::vector<ToldMoment>& told)
       script.told(*next, times[next->event]);
     }
   };
-  for (const Deed& deed : run.deeds()) {
+  for (const PerformedAction& deed : run.deeds()) {
     tell_before(deed.event);
     others.put_before(deed.time_us);
     script.done(deed, Side::left);

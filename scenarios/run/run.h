@@ -109,7 +109,7 @@ class Run {
   /// The present moment, for searches that go on from it.
   Situation situation() const { return {now_.world, now_.checker, now_.chosen}; }
   /// All that was done in the computed run, in order; found by playing it again.
-  std::vector<Deed> deeds() const;
+  std::vector<PerformedAction> deeds() const;
   const Scenario& scenario() const { return scenario_; }
   const RunOptions& options() const { return options_; }
 

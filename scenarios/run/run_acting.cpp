@@ -85,8 +85,8 @@ bool Run::undo() {
   return true;
 }
 
-std::vector<Deed> Run::deeds() const {
-  std::vector<Deed> deeds;
+std::vector<PerformedAction> Run::deeds() const {
+  std::vector<PerformedAction> deeds;
   State state = checkpoints_.front();
   for (uint64_t event = 1; event <= tip_event(); ++event) {
     EventParts parts;

@@ -97,7 +97,7 @@ struct RunSummary {
 };
 
 /// Something that was done to the servers, by the script or by a person.
-struct Deed {
+struct PerformedAction {
   uint64_t event = 0;                   ///< that did it
   TimeUs time_us = 0;
   std::optional<Action> action = {};    ///< none: a lesson's run only stood still there
