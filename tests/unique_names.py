@@ -20,7 +20,7 @@ PREFIX = r"(?:template <.*> )?(?:\[\[[\w:]+\]\] )?"
 TYPE = re.compile(PREFIX + r"(?:struct|class|union|enum class|enum) (\w+(?:::\w+)*(?:<.*>)?)\s*(?:final\s*)?(?:\{|:(?!:)[^;]*\{)")
 INLINE_VARIABLE = re.compile(r"inline [^(=]*?(\w+)(?:\[\w*\])*\s*[={]")
 INLINE_FUNCTION = re.compile(PREFIX + r"(?:inline|constexpr) [^(=]*?([\w:]+|operator\S+?)\(([^)]*)")
-TEMPLATE_FUNCTION = re.compile(r"(?!static )\w[^(=]*?([\w:<>]+)\(([^)]*)[^;]*\{")
+TEMPLATE_FUNCTION = re.compile(r"(?!static )\w[^(=]*?((?:\w+(?:<[^()]*>)?::)*\w+)\(([^)]*)[^;]*\{")
 
 
 def signature(match: re.Match[str]) -> str:
