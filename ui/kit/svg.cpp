@@ -3,6 +3,7 @@
 #include <cstdio>
 
 #include "base/text.h"
+#include "scenarios/export/xml_text.h"
 
 namespace paxoscope::ui {
 
@@ -13,17 +14,7 @@ std::string svg_colour(ImU32 colour) {
   return text;
 }
 
-std::string svg_escaped(std::string_view text) {
-  std::string out;
-  for (char c : text) {
-    if (c == '<') out += "&lt;";
-    else if (c == '&') out += "&amp;";
-    else if (c == '>') out += "&gt;";
-    else if (c == '"') out += "&quot;";
-    else if (static_cast<unsigned char>(c) >= ' ') out += c;
-  }
-  return out;
-}
+std::string svg_escaped(std::string_view text) { return xml_escaped(text); }
 
 void Svg::begin(int width, int height, ImU32 ground, std::string_view title, std::string_view description) {
   out = concat("<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 ", width, " ", height,

@@ -9,7 +9,7 @@
 namespace paxoscope::ui {
 
 std::string svg_colour(ImU32 colour);
-/// Text between tags or in an attribute; what XML does not allow is left out.
+/// Text between tags or in an attribute; see xml_escaped().
 std::string svg_escaped(std::string_view text);
 
 /// A drawing that grows; `more` are further attributes, as they stand.
