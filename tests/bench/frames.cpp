@@ -11,6 +11,8 @@
 #include "scenarios/run/run.h"
 #include "tests/ui/screen.h"
 #include "ui/app/app.h"
+#include "ui/stage/messages.h"
+#include "ui/stage/stage_layout.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -70,6 +72,63 @@ bool measure(const Case& one) {
   return true;
 }
 
+/// Adds about a thousand messages that are in flight among `servers` servers at `now_us`.
+void add_thousand_messages(Observation& observation, ServerId servers, TimeUs now_us) {
+  for (uint64_t id = 1000; id < 2000; ++id) {
+    MessageView message;
+    message.id = id;
+    message.from = static_cast<ServerId>(id % servers + 1);
+    message.to = static_cast<ServerId>((id / servers + id) % servers + 1);
+    message.name = id % 3 != 0 ? "Accept" : "Decide";
+    message.value = std::to_string(id);
+    message.epoch = {1, 5, 0, 1};
+    message.sent_us = now_us - static_cast<TimeUs>(id * 37 % 10'000);
+    message.deliver_us = message.sent_us + 10'000;
+    if (message.from != message.to) observation.messages.push_back(message);
+  }
+}
+
+/// Prints the mean time of `work` after a warm-up. Returns false if it exceeds `limit_ms`.
+template <class Work>
+bool within_limit(const char* name, const char* what, double limit_ms, Work work) {
+  constexpr int kRepeats = 20;
+  for (int i = 0; i < kFirstFrames; ++i) work(i);
+  const auto before = std::chrono::steady_clock::now();
+  for (int i = 0; i < kRepeats; ++i) work(kFirstFrames + i);
+  const double mean_ms = std::chrono::duration<double, std::milli>(std::chrono::steady_clock::now() - before).count() / kRepeats;
+  std::printf("%-8s %s: mean %.2f ms (limit %.0f)\n", name, what, mean_ms, limit_ms);
+  return mean_ms < limit_ms;
+}
+
+bool measure_placing() {
+  Screen screen;
+  Observation observation;
+  add_thousand_messages(observation, 9, 10'000);
+  const Timeline timeline;
+  const Scenario scenario;
+  const std::vector<LessonStep> lesson;
+  const StageLayout layout = lay_out_stage({{0, 0}, {1100, 500}}, first_servers(9), 1);
+  std::vector<Capsule> capsules;
+  return within_limit("placing", "positions of a thousand messages among 9 servers", 50, [&](int i) {
+    place_messages({{scenario, lesson, 10'000 + i}, observation, timeline}, layout, capsules);
+  });
+}
+
+bool measure_thousand(const std::string& toml) {
+  const auto scenario = load_scenario(toml, "bench");
+  if (!scenario) return false;
+  const auto run = Run::create(*scenario, {});
+  if (!run) return false;
+  (*run)->run_until(1'000'000);
+  App::Fixed fixed{(*run)->observe({}), (*run)->timeline(), *scenario, {}, (*run)->now_us(), (*run)->end_us()};
+  add_thousand_messages(fixed.observation, 5, fixed.shown_us);
+  Screen screen;
+  App app;
+  app.set_size(1440, 900, 1);
+  app.show_fixed(std::move(fixed));
+  return within_limit("thousand", "a frame with a thousand messages among 5 servers", 100, [&](int i) { app.frame(i / 60.0); });
+}
+
 }  // namespace
 }  // namespace paxoscope::ui
 
@@ -83,5 +142,7 @@ int main(int argc, char** argv) {
   const std::string only = argc > 1 ? argv[1] : "";
   for (const Case& one : cases)
     if ((only.empty() || only == one.name) && !measure(one)) return 1;
+  if ((only.empty() || only == "placing") && !measure_placing()) return 1;
+  if ((only.empty() || only == "thousand") && !measure_thousand(five)) return 1;
   return 0;
 }

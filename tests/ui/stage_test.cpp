@@ -1,7 +1,5 @@
-// The stage: nothing overlaps, links merge, messages group, and all of it is quick.
+// The stage: nothing overlaps, links merge and messages group.
 #include <doctest/doctest.h>
-
-#include <chrono>
 
 #include "tests/ui/fixture/fixture.h"
 #include "tests/ui/screen.h"
@@ -250,7 +248,7 @@ TEST_CASE("heartbeats are dots and never join capsules") {
   CHECK(scene.capsules[2].others == 0);
 }
 
-TEST_CASE("a thousand messages are placed quickly") {
+TEST_CASE("a thousand messages are grouped into few capsules") {
   Screen screen;
   Scene scene;
   scene.layout = lay_out_stage({{0, 0}, {1100, 500}}, first_servers(9), 1);
@@ -262,15 +260,10 @@ TEST_CASE("a thousand messages are placed quickly") {
         message(id, from, to, id % 3 ? "Accept" : "Decide", sent, sent + 10'000));
   }
   scene.place(10'000);
-  const auto start = std::chrono::steady_clock::now();
-  for (int i = 0; i < 20; ++i) scene.place(10'000 + i);
-  const std::chrono::duration<double, std::milli> taken = std::chrono::steady_clock::now() - start;
-  MESSAGE("placing ", scene.observation.messages.size(), " messages: ", taken.count() / 20, " ms");
-  CHECK(taken.count() / 20 < 50);  // generous: sanitizers and shared machines
   CHECK(scene.capsules.size() < 300);
 }
 
-TEST_CASE("a frame with a thousand messages is built quickly") {
+TEST_CASE("a frame with a thousand messages lists far fewer for screen readers") {
   Screen screen;
   App app;
   app.set_size(1440, 900, 1);
@@ -285,12 +278,8 @@ TEST_CASE("a frame with a thousand messages is built quickly") {
   app.show_fixed(std::move(fixed));
   double now = 1;
   for (int i = 0; i < 5; ++i) app.frame(now += 0.02);
-  const auto start = std::chrono::steady_clock::now();
-  for (int i = 0; i < 20; ++i) app.frame(now += 0.02);
-  const std::chrono::duration<double, std::milli> taken = std::chrono::steady_clock::now() - start;
-  MESSAGE("a frame with 1,000 messages: ", taken.count() / 20, " ms, ", ImGui::GetDrawData()->TotalVtxCount,
-          " vertices");
-  CHECK(taken.count() / 20 < 100);  // generous: sanitizers and shared machines
+  CHECK(ImGui::GetDrawData()->TotalVtxCount > 0);
+  CHECK(app.semantics().items().size() < 500);
 }
 
 }  // namespace
