@@ -14,6 +14,12 @@ class Progress {
  public:
   /// A server's decided index grew to `index`; `epoch` is the ballot under which it did so.
   void decided(TimeUs now_us, ServerId server, LogIndex index, const Epoch& epoch);
+  /// `server` has lost its disk, and with it everything that it had decided.
+  void lost_state(TimeUs now_us, ServerId server) {
+    by_server_[server].decided = 0;
+    by_server_[server].target = decided_;
+    by_server_[server].target_since_us = now_us;
+  }
   /// Some client waits for an answer, or none does.
   void clients_wait(TimeUs now_us, bool wait);
   /// A link was cut, a server crashed…

@@ -79,6 +79,10 @@ class Run {
   enum class Misfit : uint8_t { is_error, ends_journal };
   /// Replaces the journal and starts again at event 0 (permalinks). An error changes nothing.
   Result<void> load_journal(std::vector<JournalEntry> journal, Misfit misfit = Misfit::is_error);
+  /// Repeats the actions of `source`'s current branch in this run, which must be fresh, each at the same simulated time,
+  /// and then moves to `source`'s present time. The runs may differ in protocol and size. Returns the actions that
+  /// could not be applied here. `source` is computed up to its last action but stays where it is.
+  std::vector<SkippedAction> replay_actions_of(Run& source);
 
   // --- looking
   Observation observe(const LogWindow& window) const;
@@ -105,6 +109,8 @@ class Run {
   std::vector<Violation> violations() const;
   std::vector<ExpectationResult> expectations() const;
   RunSummary summary() const;
+  /// Every client operation up to the present moment.
+  const History& history() const { return now_.world.history(); }
   uint64_t state_hash() const { return now_.world.state_hash(); }
   /// The present moment, for searches that go on from it.
   Situation situation() const { return {now_.world, now_.checker, now_.chosen}; }
@@ -151,6 +157,8 @@ class Run {
   const State& tip() const { return tip_ ? *tip_ : now_; }
   /// Computes one more event. False at the end.
   bool extend();
+  /// Computes the run up to its last action, so that every action has a time. The present moment does not change.
+  void compute_journal();
   void remember(const State& state);
   /// Drops what comes after `event`, which must be the present one.
   void truncate_to_now();

@@ -119,6 +119,7 @@ std::optional<Action> Run::for_other_side(const JournalEntry& entry) const {
 
 void Run::follow() {
   if (!beside_) return;
+  compute_journal();
   const std::vector<TimedAction> wanted = actions_for_other_side();
   const bool taken_back = std::mismatch(done_beside_.begin(), done_beside_.end(), wanted.begin(), wanted.end()).first !=
                           done_beside_.end();

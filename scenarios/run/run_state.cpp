@@ -119,6 +119,8 @@ uint8_t notice_server(RunState& state, size_t position, TimelineBuilder* timelin
     state.progress.runs(host.id, runs, sealed);
   }
   notice_lane(state, position, timeline);
+  if (host.server && promised.is_term)
+    state.authors.record(host.id, leads ? leads : known.lane[1].epoch, host.facts.length, disk.last.number);
   if (promised != known.promised && (promised || known.promised)) {
     known.promised = promised;
     const Epoch epoch = shown(promised);
@@ -126,7 +128,7 @@ uint8_t notice_server(RunState& state, size_t position, TimelineBuilder* timelin
     if (timeline != nullptr) {
       timeline->stops_leading(host.id);
       timeline->promised(host.id, epoch);
-      if (promised.owner == host.id && state.world.traits().has_log) timeline->starts_to_lead(host.id, epoch);
+      if (host.server && promised.owner == host.id && state.world.traits().has_log) timeline->starts_to_lead(host.id, epoch);
     }
     flags |= kFlagChange;
   }
@@ -159,7 +161,9 @@ uint8_t notice_server(RunState& state, size_t position, TimelineBuilder* timelin
 /// Links, messages and faults of an action that was just performed.
 void notice_action(RunState& state, const RunRecorder& recorder) {
   const Action& action = recorder.info().action;
-  if (is_fault(action.kind)) state.progress.fault(state.world.now_us());
+  const bool fills_disk = action.kind == ActionKind::set_disk && action.text == "full";
+  if (is_fault(action.kind) || fills_disk) state.progress.fault(state.world.now_us());
+  if (action.kind == ActionKind::wipe) state.progress.lost_state(state.world.now_us(), action.a);
   TimelineBuilder* timeline = recorder.timeline();
   if (timeline == nullptr) return;
   const bool heals = action.kind == ActionKind::heal || action.kind == ActionKind::heal_all;

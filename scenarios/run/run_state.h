@@ -8,6 +8,7 @@
 #include "check/checker.h"
 #include "check/chosen.h"
 #include "scenarios/run/director.h"
+#include "scenarios/run/entry_authors.h"
 #include "scenarios/run/event_text.h"
 #include "scenarios/run/progress.h"
 #include "scenarios/run/run_types.h"
@@ -54,6 +55,7 @@ struct RunState {
   Progress progress;
   std::vector<KnownServer> known;  ///< position = World::hosts()
   uint64_t settled = 0;            ///< futures, so far
+  EntryAuthors authors;
 };
 
 /// Listens to a world while an event is played: for the script always, for the timeline and for a full description of

@@ -103,6 +103,13 @@ struct PerformedAction {
   std::optional<Action> action = {};    ///< none: a lesson's run only stood still there
 };
 
+/// A user action that could not be repeated in another run.
+struct SkippedAction {
+  TimeUs time_us = 0;
+  Action action;
+  std::string reason;
+};
+
 /// A possible next happening, for "what can happen next".
 struct PendingItem {
   std::string id;       ///< "message 42", "timer A election"

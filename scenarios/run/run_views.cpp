@@ -134,6 +134,7 @@ Observation Run::observe(const LogWindow& window) const {
   if (known.before) mark_changes(seen, before = describe(known.before->world, window));
   mark_doomed(seen);
   now_.chosen.describe(now_.world, window, seen);
+  now_.authors.attribute(timeline(), seen);
   seen.protocol = options_.protocol;
   seen.checks = now_.checker.describe();
   if (!seen.has_log) seen.zones = zones_of(seen.operations);

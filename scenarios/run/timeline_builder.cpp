@@ -131,6 +131,7 @@ void TimelineBuilder::has_followers(ServerId server, const Epoch& epoch) {
     LeaderSpan& span = timeline_.leaders[i];
     if (span.server != server || span.to_us >= 0) continue;
     if (span.epoch != epoch) break;
+    if (!span.has_followers && span.from_us < now_us()) break;  // the candidacy keeps its own span
     if (!span.has_followers) altered(Change::leader_followed, i, 0);
     span.has_followers = true;
     return;

@@ -87,6 +87,21 @@ void App::set_theme(ThemeName name) {
 }
 
 void App::load(std::unique_ptr<Run> run) {
+  keep_run({});
+  set_run(std::move(run));
+}
+
+void App::close_overlays() {
+  top_bar_.menu = TopMenu::none;
+  top_bar_.help_open = false;
+  run_menu_.page = RunMenu::Page::closed;
+  selection_.menu = {};
+  selection_.legend = 0;
+  phone_.up = false;
+  error_.clear();
+}
+
+void App::set_run(std::unique_ptr<Run> run) {
   if (lesson_screen_.started()) lesson_screen_.open_lab();
   author_.end();
   exam_screen_.leave();
@@ -107,10 +122,9 @@ void App::show_run() {
   log_first_ = 0;
   memory_.forget();
   course_.to_top();
-  run_menu_.page = RunMenu::Page::closed;
+  close_overlays();
   if (run()) run()->pause_at(run_menu_.pauses);
   playback_.stop();
-  error_.clear();
   spoken_event_ = spoken_step_ = 0;
   run_changed();
   if (run() && !run()->scenario().world.servers.empty())
@@ -155,8 +169,15 @@ void App::run_changed() {
 
 void App::show_error(std::string sentence) {
   error_ = std::move(sentence);
+  error_is_notice_ = false;
   semantics_.say(error_);
   wake();
+}
+
+void App::show_notice(const std::string& message) {
+  show_error(error_.empty() ? message : concat(error_, " ", message));
+  error_is_notice_ = true;
+  if (run()) spoken_event_ = run()->event();  // otherwise the event's title would replace the announcement
 }
 
 void App::show_fixed(Fixed fixed) {
@@ -403,6 +424,7 @@ bool App::draw_lab(double now_s) {
   use_phone(layout.phone);
   refresh(layout);
   speak();
+  offer_previous_run();
   if (timeline_view_.length_us() <= 0 || played || playback_.gliding())
     follow_playhead(timeline_view_, shown_us(), end_us());
 

@@ -18,6 +18,7 @@
 #include "ui/app/dividers.h"
 #include "ui/app/layout.h"
 #include "ui/app/playback.h"
+#include "ui/app/previous_runs.h"
 #include "ui/app/settings.h"
 #include "ui/app/topbar.h"
 #include "ui/author/screen.h"
@@ -200,14 +201,31 @@ class App {
   void unmark();
   void refresh_compared();
   void stand_beside(const RightSide& right);
-  /// The same scenario anew, without any action of a person.
-  void start_over(const RunOptions& options);
+
+  // Replacing the run (app_replace.cpp).
+  /// Restarts the scenario with other options. With `replay`, the user's actions are repeated in the new run.
+  void start_over(RunOptions options, bool replay);
+  /// Moves the lab's run to `previous_runs_` if the user has acted in it. Call it just before the run is replaced.
+  void keep_run(std::vector<JournalEntry> initial_actions);
+  void restore_previous_run();
+  /// Takes back the last action or, if that came later, the replacement of the run.
+  void undo();
+  /// Tells the menus whether there is a previous run.
+  void offer_previous_run();
+  /// Shows `run` in the lab and discards the present one.
+  void set_run(std::unique_ptr<Run> run);
+  /// Closes everything that could cover a newly opened run or exam.
+  void close_overlays();
+  /// Adds a message that is not an error to the card over the stage. The card closes when the user moves on.
+  void show_notice(const std::string& message);
+
   /// After the run moved: shows its moment, gliding there when `glide` and motion is wanted.
   void show_moment(bool glide);
   const Timeline& timeline() const;
   TimeUs end_us() const;
 
   std::unique_ptr<Run> own_run_;  ///< null: the lab shows the lesson's
+  PreviousRuns previous_runs_;
   std::unique_ptr<Fixed> fixed_;
   Observation observation_;  ///< of the run's present event
   Observation before_;       ///< what the stage shows while it glides to the present event
@@ -249,6 +267,7 @@ class App {
   RunMenu run_menu_;
   std::vector<Command> commands_;
   std::string error_;
+  bool error_is_notice_ = false;
 
   int width_ = 1440, height_ = 900;
   float scale_ = 1, styled_scale_ = 0;

@@ -11,7 +11,9 @@ bool App::take_own_run(const RunOptions& options) {
   if (!own) return show_error(own.error().text), false;
   if (const auto loaded = (*own)->load_journal(run()->journal()); !loaded) return show_error(loaded.error().text), false;
   (*own)->seek(run()->event());
-  load(std::move(*own));
+  // The copy has only the current branch.
+  if (own_run_ && (own_run_->branches().size() > 1 || own_run_->beside() != nullptr)) keep_run({});
+  set_run(std::move(*own));
   return true;
 }
 

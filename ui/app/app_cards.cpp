@@ -179,18 +179,19 @@ void App::draw_help(Context& context, const Layout& layout) {
 void App::draw_error(Context& context, const Layout& layout) {
   if (error_.empty()) return;
   const OnTop on_top;
-  const Rect& stage = layout.stage;
+  const Rect& stage = layout.stage.width() > 0 ? layout.stage : layout.view;  // a phone may show another page
   const float width = std::min(px(480), stage.width() - px(32)), inner = width - px(16 + 24 + 48);
   const float words = paragraph(nullptr, {0, 0}, inner, 13, 20, ink.body, error_);
   const float left = std::round((stage.min.x + stage.max.x - width) / 2), top = stage.min.y + px(16);
   const Rect card{{left, top}, {left + width, top + words + px(24)}};
   cover(card);
-  rounded_rect(overlay(), card, px(8), ink.bg2, ink.danger, px(1));
-  quorum_mark(overlay(), {card.min.x + px(24), card.min.y + px(22)}, 7, false);
+  rounded_rect(overlay(), card, px(8), ink.bg2, error_is_notice_ ? ink.accent : ink.danger, px(1));
+  if (error_is_notice_) text(overlay(), {card.min.x + px(24), card.min.y + px(22)}, Align::centre, Font::icon, 13, ink.accent, icon::lightbulb);
+  else quorum_mark(overlay(), {card.min.x + px(24), card.min.y + px(22)}, 7, false);
   paragraph(&overlay(), {card.min.x + px(40), card.min.y + px(12)}, inner, 13, 20, ink.text, error_);
-  context.semantics.add("error", SemanticRole::text, "Error", error_, card);
+  context.semantics.add("error", SemanticRole::text, error_is_notice_ ? "Notice" : "Error", error_, card);
   const Rect close{{card.max.x - px(40), card.min.y + px(6)}, {card.max.x - px(8), card.min.y + px(38)}};
-  if (button(context, "close error", close, ButtonStyle::plain, "Close the error", "", icon::times))
+  if (button(context, "close error", close, ButtonStyle::plain, error_is_notice_ ? "Close the notice" : "Close the error", "", icon::times))
     error_.clear();
 }
 

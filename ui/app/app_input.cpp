@@ -126,11 +126,6 @@ void App::change_speed(int direction) {
   playback_.speed = kSpeeds[std::clamp(at + direction, 0, kSpeedCount - 1)];
 }
 
-void App::start_over(const RunOptions& options) {
-  auto fresh = Run::create(run()->scenario(), options);
-  fresh ? load(std::move(*fresh)) : show_error(fresh.error().text);
-}
-
 void App::share(const std::string& kind) {
   if (!on_share) return show_error("This window can neither copy nor save anything.");
   if (kind == "sheet") {
@@ -223,7 +218,9 @@ void App::apply(const Command& command) {
       chosen_theme_ = next_theme(theme_name_);
       return set_theme(*chosen_theme_);
     case Command::Kind::set_speed: playback_.speed = command.speed; return;
-    case Command::Kind::play: return play(true);
+    case Command::Kind::play:
+      if (error_is_notice_) error_.clear();
+      return play(true);
     case Command::Kind::pause: return play(false);
     case Command::Kind::show_chosen: selection_.nobody_knows = !selection_.nobody_knows; return;
     case Command::Kind::scroll_log: log_first_ = command.number; return;
@@ -252,6 +249,7 @@ void App::apply(const Command& command) {
 }
 
 void App::apply_to_run(const Command& command) {
+  if (error_is_notice_) error_.clear();
   const bool stepping = command.kind == Command::Kind::step || command.kind == Command::Kind::step_back;
   switch (command.kind) {
     case Command::Kind::step: run()->step(Stop(command.unit, command.text)); break;
@@ -261,7 +259,8 @@ void App::apply_to_run(const Command& command) {
     case Command::Kind::seek_event: run()->seek(command.number); break;
     case Command::Kind::seek_time: run()->seek_time(command.time_us); break;
     case Command::Kind::lesson_step: go_to_lesson_step(command.number); break;
-    case Command::Kind::undo: run()->undo(); break;
+    case Command::Kind::undo: return undo();
+    case Command::Kind::restore_run: return restore_previous_run();
     case Command::Kind::go_to_branch: run()->go_to_branch(command.number); break;
     case Command::Kind::delete_branch: run()->delete_branch(command.number); break;
     case Command::Kind::answer: return answer(command.number, command.choice);
@@ -276,7 +275,7 @@ void App::apply_to_run(const Command& command) {
       RunOptions options = present_options(*run());
       if (command.kind == Command::Kind::set_protocol) options.protocol = command.text;
       if (command.kind == Command::Kind::set_servers) options.servers = static_cast<uint32_t>(command.number);
-      return start_over(options);
+      return start_over(options, command.kind != Command::Kind::start_over);
     }
     case Command::Kind::perform: {
       const auto done = run()->perform(command.action);

@@ -38,6 +38,7 @@ void App::open(std::unique_ptr<Run> run) {
 ThemeName App::drawn_theme() const { return lesson_screen_.lecture() ? lecture_theme_ : theme_name_; }
 
 void App::open_lab() {
+  keep_run({});
   lesson_screen_.open_lab();
   own_run_.reset();
   show_run();
@@ -48,7 +49,8 @@ Result<void> App::open_exam(std::string_view id) {
   const auto plan = exam::read_plan(id);
   if (!plan) return tl::unexpected<Error>(plan.error());
   play(false);
-  top_bar_.menu = TopMenu::none;
+  close_overlays();
+  lesson_screen_.set_lecture(false);
   exam_screen_.start(*plan);
   tell_exam();  // questions of the one before would come too late
   wake();
@@ -89,6 +91,7 @@ void App::return_to_lesson() {
   }
   if (!lesson_screen_.started()) return;
   prefers_lab_ = false;
+  if (error_is_notice_) error_.clear();
   play(false);
   lesson_screen_.run()->pause_at({});
   lesson_screen_.return_to_lesson();
@@ -136,6 +139,9 @@ bool App::draw_course(double now_s) {
   const Frame frame = make_frame(now_s);
   Context context{frame, selection_, timeline_view_, memory_, semantics_, commands_, animating};
   const bool close = course_.draw(context, view, progress_, today_);
+  Layout layout;
+  layout.view = layout.stage = view;
+  draw_error(context, layout);
   // What takes the progress along leaves the map open.
   const auto leads_away = [](const Command& command) { return command.kind != Command::Kind::share; };
   if (close || std::any_of(commands_.begin(), commands_.end(), leads_away)) top_bar_.menu = TopMenu::none;

@@ -161,10 +161,10 @@ void draw_transport(Context& context, const Rect& area, float speed, RunMenu& me
     draw_branch_button(context, branches, menu);
     right = branches.min.x - px(8);
   }
-  if (context.frame.run != nullptr && context.frame.run->can_undo() && area.width() >= px(600)) {
+  if (context.frame.run != nullptr && (context.frame.run->can_undo() || menu.undo_restores) && area.width() >= px(600)) {
     const bool wide = area.width() >= px(1200);
     const Rect undo{{right - px(wide ? 88 : 32), top}, {right, bottom}};
-    if (button(context, "undo", undo, ButtonStyle::outline, "Undo the last action", wide ? "Undo" : "", icon::undo))
+    if (button(context, "undo", undo, ButtonStyle::outline, undo_label(menu), wide ? "Undo" : "", icon::undo))
       ask(context, Command::Kind::undo);
     right = undo.min.x - px(8);
   }

@@ -29,7 +29,7 @@ bool is_shared(const Item& item) { return item.kind == Item::Kind::server || ite
 /// One number of both sides as bars; the better one stands out.
 struct Measure {
   std::string name;
-  const char* better;
+  const char* definition;
   std::array<double, 2> values;
   std::array<std::string, 2> words;
   bool more_is_better;
@@ -39,7 +39,9 @@ void draw_measure(Context& context, const Rect& card, const Measure& measure, co
   const float left = card.min.x + px(16), right = card.max.x - px(16);
   const float used = text({left, card.min.y + px(22)}, Font::semibold, 13, ink.text, measure.name);
   if (left + used + px(110) < right)
-    text(canvas(), {right, card.min.y + px(22)}, Align::right, Font::regular, 12, ink.text2, measure.better);
+    text(canvas(), {right, card.min.y + px(22)}, Align::right, Font::regular, 12, ink.text2,
+         measure.more_is_better ? "higher is better" : "lower is better");
+  if (hovered({card.min, {card.max.x, card.min.y + px(36)}})) tooltip(measure.definition);
   const float name = std::min(px(120), card.width() * 0.32f), number = px(64);
   const double most = std::max({measure.values[0], measure.values[1], 1e-9});
   for (size_t i = 0; i < 2; ++i) {
@@ -101,7 +103,7 @@ void BesideLab::read(const Run& run, const Observation& left, const LogWindow& w
   if (names_[0] == names_[1]) names_ = {concat(names_[0], ", left"), concat(names_[1], ", right")};
   left_ = left;
   right_ = right.observe(window);
-  standings_ = {standing_of(run, left_), standing_of(right, right_)};
+  standings_ = {standing_of(run, left_, run.now_us()), standing_of(right, right_, run.now_us())};
   for (size_t i = 0; i < 2; ++i) {
     EventView& event = i == 0 ? left_.event : right_.event;
     event.subtitle = event.title.empty() ? "The run starts" : event.title;
@@ -251,20 +253,20 @@ void BesideLab::draw_waits(Context& context, const Rect& row, size_t side) const
 void BesideLab::draw_standings(Context& context, const Rect& area) const {
   canvas().AddRectFilled(area.min, area.max, ink.bg1);
   hairline(canvas(), area.min, {area.max.x, area.min.y}, ink.line);
-  const Standing &left = standings_[0], &right = standings_[1];
-  const bool logs = left.has_log && right.has_log, same_word = std::string_view(left_.words.final) == right_.words.final;
-  const std::string final = same_word ? capital(left_.words.final) : "Final";
-  const auto number = [](uint64_t value) { return std::to_string(value); };
-  std::vector<Measure> measures;
-  if (left.has_log == right.has_log)
-    measures.push_back({logs ? final + " entries" : "Answered requests", "more is better",
-                        {static_cast<double>(left.done), static_cast<double>(right.done)}, {number(left.done), number(right.done)}, true});
-  measures.push_back({"Longest standstill", "less is better",
-                      {static_cast<double>(left.longest_stall_us), static_cast<double>(right.longest_stall_us)},
-                      {seconds(left.longest_stall_us), seconds(right.longest_stall_us)}, false});
-  if (logs)
-    measures.push_back({"Leader changes", "less is better", {static_cast<double>(left.leader_changes), static_cast<double>(right.leader_changes)},
-                        {number(left.leader_changes), number(right.leader_changes)}, false});
+  const RunScores &left = standings_[0].scores, &right = standings_[1].scores;
+  const auto count = [](const char* name, const char* definition, uint64_t on_left, uint64_t on_right, bool more_is_better) {
+    return Measure{name, definition, {static_cast<double>(on_left), static_cast<double>(on_right)},
+                   {std::to_string(on_left), std::to_string(on_right)}, more_is_better};
+  };
+  std::vector<Measure> measures = {
+      count("Completed operations", "Client operations that succeeded, including your own proposals.", left.completed_operations,
+            right.completed_operations, true),
+      {"Longest stall", "The longest time without a completed operation while at least one was waiting.",
+       {static_cast<double>(left.longest_stall_us), static_cast<double>(right.longest_stall_us)},
+       {seconds(left.longest_stall_us), seconds(right.longest_stall_us)}, false}};
+  if (standings_[0].has_log && standings_[1].has_log)
+    measures.push_back(count("Leader changes", "How often leadership moved to a different server.", left.leader_changes,
+                             right.leader_changes, false));
   const float width = std::floor(area.width() / static_cast<float>(measures.size()));
   for (size_t i = 0; i < measures.size(); ++i) {
     const float x = area.min.x + width * static_cast<float>(i);

@@ -47,7 +47,14 @@ const char* ending_of(const std::string& kind) {
 
 void Sharing::load(std::unique_ptr<Run> run, std::string source) {
   source_ = std::move(source);
+  earlier_sources_[run->scenario().id + "\n" + run->scenario().title] = source_;
   app_.open(std::move(run));
+}
+
+std::string Sharing::source() const {
+  if (app_.run() == nullptr) return source_;
+  const auto found = earlier_sources_.find(app_.run()->scenario().id + "\n" + app_.run()->scenario().title);
+  return found != earlier_sources_.end() ? found->second : source_;
 }
 
 Result<void> Sharing::open_link_text(const std::string& text) {
@@ -128,8 +135,8 @@ void Sharing::share(const std::string& kind, const std::string& text) {
     copy_ = encode_link(link);
     return tell("link to the lesson copied");
   }
-  if (kind != "link" && kind != "report") return save(ending_of(kind), kind == "toml" && text.empty() ? source_ : text);
-  const std::string link = encode_link(link_to(*app_.run(), source_));
+  if (kind != "link" && kind != "report") return save(ending_of(kind), kind == "toml" && text.empty() ? source() : text);
+  const std::string link = encode_link(link_to(*app_.run(), source()));
   copy_ = kind == "link" ? link : concat(text, "Link: ", link, "\n");
   tell(concat(kind, " copied"));
 }

@@ -1,6 +1,7 @@
 // What the desktop window opens and what a person takes along from it: links, files, texts for other tools.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <string>
 
@@ -35,8 +36,11 @@ class Sharing {
   Result<void> open_link_text(const std::string& text);
   void load(std::unique_ptr<Run> run, std::string source);
   void save(const std::string& ending, const std::string& text);
+  /// Returns the text of the shown scenario. Undo can bring back a run of a scenario that was opened earlier.
+  std::string source() const;
 
   App& app_;
+  std::map<std::string, std::string> earlier_sources_;  ///< by scenario id and title
   std::string source_, news_, copy_;
   int picture_frames_ = 0;
 };

@@ -85,7 +85,7 @@ struct Command {
     set_pauses,          ///< the run menu's
     start_over,
     share,               ///< text: a ShareKind's id
-    set_servers,         ///< number: how many; starts over
+    set_servers,         ///< number: how many; the actions are replayed
     answer,              ///< number: lesson step; choice
     mark_moment,         ///< to compare other moments with it; the present branch's
     mark_branch,         ///< number: what that branch looks like at the present time
@@ -94,6 +94,7 @@ struct Command {
     show_chosen,         ///< or hide it
     return_to_lesson,    ///< from the lab
     make_lesson,         ///< of the run
+    restore_run,         ///< return to the run that the present one replaced
   } kind;
   Action action = {};
   StepUnit unit = StepUnit::change;

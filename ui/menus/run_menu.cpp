@@ -114,10 +114,12 @@ std::vector<Row> branch_rows(const RunMenu& menu, const Frame& frame, bool shows
     rows.push_back(asking(branch.name, Command::Kind::go_to_branch, i, i == 0 ? "" : "at " + time_label(branch.fork_us)));
     rows.back().entry.checked = i == frame.run->branch();
   }
-  rows.push_back(asking("Undo the last action", Command::Kind::undo));
+  rows.push_back(asking(undo_label(menu), Command::Kind::undo));
   rows.back().entry.icon = icon::undo;
-  rows.back().entry.enabled = frame.run->can_undo();
+  rows.back().entry.enabled = frame.run->can_undo() || menu.undo_restores;
   rows.back().entry.separator_above = true;
+  if (!menu.previous_run.empty() && !menu.undo_restores)
+    rows.push_back(asking("Restore the previous run", Command::Kind::restore_run, 0, menu.previous_run));
   const bool marked = frame.marked != nullptr;
   rows.push_back(asking(marked ? "Stop comparing" : "Mark this moment to compare",
                         marked ? Command::Kind::unmark : Command::Kind::mark_moment, 0, "V"));

@@ -15,6 +15,8 @@ struct RunMenu {
   bool fresh = false;        ///< opened in this frame: the click that opened it must not close it
   std::vector<Stop> pauses;  ///< where playing pauses
   std::vector<std::string> hidden;  ///< names of messages that are not drawn
+  std::string previous_run;    ///< The protocol of the run that can be restored; empty if there is none.
+  bool undo_restores = false;  ///< Undo restores that run instead of taking back an action.
   char name[kMaxBranchName + 1] = "";
 
   void open(Page which, ImVec2 where) {
@@ -23,6 +25,9 @@ struct RunMenu {
     fresh = true;
   }
 };
+
+/// Names what Undo does next.
+inline const char* undo_label(const RunMenu& menu) { return menu.undo_restores ? "Undo: restore the previous run" : "Undo the last action"; }
 
 /// Opens "run until"; lit while playing may pause.
 void draw_until_button(Context& context, const Rect& rect, RunMenu& menu);

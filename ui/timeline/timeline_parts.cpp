@@ -323,7 +323,7 @@ void draw_span_labels(Context& context, const Lanes& lanes) {
       left = playhead + px(15);
     const std::string words = concat(span.has_followers ? "Leader " : "Candidate ", server_label(span.server),
                                      ", ", context.frame.observation.words.epoch, " ", label);
-    context.semantics.add("span " + std::to_string(span.server) + " " + label, SemanticRole::text, words,
+    context.semantics.add((span.has_followers ? "span " : "candidacy ") + std::to_string(span.server) + " " + label, SemanticRole::text, words,
                           "from " + time_label(span.from_us), {left, y - px(8)}, {right, y + px(8)});
     if (right - left < px(kCrown + 2)) continue;
     if (span.has_followers) crown(canvas(), {left + px(5.5f), y}, px(kCrown), ink.text, true);
