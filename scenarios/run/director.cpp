@@ -84,7 +84,7 @@ TimeUs Director::due_us(TimeUs now_us, const Progress& progress) const {
 }
 
 void Director::action_done(TimeUs now_us, uint64_t event, const Progress& progress, const std::string& error) {
-  if (!error.empty()) errors_.push_back(concat("the script's '", format_action(due_action()), "' is done: ", error));
+  if (!error.empty()) errors_.push_back(concat("the scripted action '", format_action(due_action()), "' could not be performed: ", error));
   if (++action_ == actions().size()) reach(now_us, event, progress);
 }
 

@@ -12,7 +12,7 @@ Result<SwitchSet> read_switches(const ProtocolInfo& protocol, const Scenario& sc
   SwitchSet set;
   for (const std::string& id : scenario.switches_off) protocol.turn_off(id, set);
   for (const std::string& id : options.switches_off)
-    if (!protocol.turn_off(id, set)) return fail(concat(protocol.name, " has no switch ", quote(id)));
+    if (!protocol.turn_off(id, set)) return fail(concat(protocol.name, " has no rule named ", quote(id)));
   return set;
 }
 
@@ -41,7 +41,7 @@ Result<Stop> parse_stop(std::string_view text) {
   if (text.starts_with(kMessage) && text.size() > kMessage.size())
     return Stop(StepUnit::message, std::string(text.substr(kMessage.size())));
   return fail(concat("unknown step unit ", quote(text),
-                     "; known: event, delivery, change, decided, leader, narration, settled, violation, message NAME"));
+                     "; expected event, delivery, change, decided, leader, narration, settled, violation or message NAME"));
 }
 
 std::vector<std::string> known_protocols() {
@@ -54,12 +54,12 @@ Result<std::unique_ptr<Run>> Run::create(const Scenario& scenario, const RunOpti
   RunOptions chosen = options;
   if (chosen.protocol.empty()) chosen.protocol = scenario.protocols.empty() ? protocols()[0]->info().id : scenario.protocols[0];
   const Protocol<Command>* protocol = find_protocol(chosen.protocol);
-  if (protocol == nullptr) return fail(concat("unknown protocol ", quote(chosen.protocol), "; known: ",
+  if (protocol == nullptr) return fail(concat("unknown protocol ", quote(chosen.protocol), "; expected one of: ",
                                                protocol_list()));
   const auto switches = read_switches(protocol->info(), scenario, chosen);
   if (!switches) return tl::unexpected<Error>(switches.error());
   Scenario played = scenario;
-  if (chosen.servers > kMaxServers) return fail(concat("at most ", kMaxServers, " servers"));
+  if (chosen.servers > kMaxServers) return fail(concat("a cluster can have at most ", kMaxServers, " servers"));
   if (chosen.servers != 0) resize(played.world, chosen.servers);
   std::unique_ptr<Run> run(new Run(*protocol, played, chosen, *switches));
   const std::optional<RightSide> right = chosen.right ? chosen.right : scenario.right;

@@ -43,11 +43,11 @@ Result<void> Run::try_action(const State& state, const JournalEntry& entry) cons
 }
 
 Result<void> Run::perform_at(const Action& action, TimeUs at_us) {
-  if (journal_.size() >= kMaxJournalEntries) return fail("this run has too many actions already");
-  if (event() >= kMaxRunEvents) return fail("this run is too long already");
+  if (journal_.size() >= kMaxJournalEntries) return fail(concat("this run has reached the limit of ", kMaxJournalEntries, " actions; undo some or start over"));
+  if (event() >= kMaxRunEvents) return fail(concat("this run has reached the limit of ", kMaxRunEvents, " events; go back to an earlier event"));
   const bool past = event() < tip_event() || (!journal_.empty() && journal_.back().after_event >= event());
   if (past && branches_.size() >= kMaxBranches)
-    return fail(concat(kMaxBranches, " branches are kept already; delete one to start another"));
+    return fail(concat("this run has reached the limit of ", kMaxBranches, " branches; delete one to start another"));
   const JournalEntry entry{event(), action, at_us > own_us() ? at_us : -1};
   if (Result<void> done = try_action(now_, entry); !done) return done;
   if (past) {
@@ -154,11 +154,11 @@ void Run::name_branch(size_t branch, std::string_view name) {
 }
 
 Result<void> Run::load_journal(std::vector<JournalEntry> journal, Misfit misfit) {
-  if (journal.size() > kMaxJournalEntries) return fail("the journal has too many actions");
+  if (journal.size() > kMaxJournalEntries) return fail(concat("the journal has more than ", kMaxJournalEntries, " actions"));
   for (size_t i = 0; i < journal.size(); ++i) {
     if (i > 0 && journal[i].after_event <= journal[i - 1].after_event)
-      return fail("the journal's events must ascend");
-    if (journal[i].after_event >= kMaxRunEvents) return fail("the journal goes beyond the longest run");
+      return fail("the journal's event numbers must be strictly increasing");
+    if (journal[i].after_event >= kMaxRunEvents) return fail(concat("the journal goes beyond the limit of ", kMaxRunEvents, " events"));
   }
   // Actions depend on the state they meet, so each is tried where it stands.
   State state = checkpoints_.front();
@@ -175,7 +175,7 @@ Result<void> Run::load_journal(std::vector<JournalEntry> journal, Misfit misfit)
   }
   if (!error.empty() && misfit == Misfit::is_error) {
     std::swap(journal_, journal);
-    return fail("the journal does not fit this scenario: " + error);
+    return fail("the journal does not match this scenario: " + error);
   }
   branches_ = {Branch{"main"}};
   branch_ = 0;

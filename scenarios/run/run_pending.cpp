@@ -22,7 +22,7 @@ void add_messages(const Observation& seen, Items& items) {
                      .due_us = message.deliver_us};
     if (const ServerView* server = server_of(seen, message.to); server != nullptr && server->status != ServerStatus::up) {
       item.possible = server->status != ServerStatus::paused;
-      item.reason = concat(server_label(server->id), item.possible ? " is down: it will be lost" : " is paused: it waits");
+      item.reason = concat(server_label(server->id), item.possible ? " is down, so the message will be lost" : " is paused, so this has to wait");
     }
     items.push_back(std::move(item));
   }
@@ -47,10 +47,10 @@ void add_disks(const World& world, Items& items) {
     if (host.disk.queue().empty()) continue;
     const std::string name = server_label(host.id);
     const bool full = host.disk.next() == nullptr, stands = host.status != ServerStatus::up;
-    items.push_back(by_itself("disk " + name, concat("A write of ", name, " becomes durable"), host.disk.queue()[0].due_us,
+    items.push_back(by_itself("disk " + name, concat(name, "'s disk write completes"), host.disk.queue()[0].due_us,
                               full     ? "the disk is full"
-                              : stands ? name + " is paused: it waits"
-                                       : "comes by itself"));
+                              : stands ? name + " is paused, so this has to wait"
+                                       : "happens automatically"));
   }
 }
 
@@ -60,11 +60,11 @@ void add_clients(const World& world, Items& items) {
     const std::string name = concat("k", i + 1);
     if (!client.open.empty()) {
       const auto& waiting = client.open[0];
-      items.push_back(by_itself("client " + name, concat(name, " gives up asking ", server_label(waiting.at)),
-                                waiting.due_us, "if no answer comes"));
+      items.push_back(by_itself("client " + name, concat(name, "'s request to ", server_label(waiting.at), " times out"),
+                                waiting.due_us, "unless a response arrives first"));
     } else if (client.next_us >= 0) {
-      items.push_back(by_itself("client " + name, concat(name, " asks ", server_label(client.at)), client.next_us,
-                                "comes by itself"));
+      items.push_back(by_itself("client " + name, concat(name, " sends a request to ", server_label(client.at)), client.next_us,
+                                "happens automatically"));
     }
   }
 }
@@ -75,7 +75,7 @@ void add_hindrances(const Observation& seen, Items& items) {
     if (server.status == ServerStatus::up) continue;
     const std::string name = server_label(server.id);
     const bool paused = server.status == ServerStatus::paused;
-    items.push_back(by_itself("server " + name, name + "'s timers", -1, paused ? "it is paused" : "it is down"));
+    items.push_back(by_itself("server " + name, name + "'s timers", -1, paused ? "the server is paused" : "the server is down"));
   }
   for (const LinkView& link : seen.links)
     if (!link.up)

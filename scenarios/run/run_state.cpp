@@ -263,15 +263,15 @@ void stand_still(RunState& state, RunRecorder& recorder) {
 
 /// Says what began with this event, if something did.
 static void note_beginning(const World& world, const EventInfo& info, TimelineBuilder& timeline) {
-  if (info.kind == EventKind::timer) timeline.begins(concat(info.timer, " timer of ", server_label(info.server)));
+  if (info.kind == EventKind::timer) timeline.begins(concat(server_label(info.server), "'s ", info.timer, " timeout"));
   if (info.kind == EventKind::action || info.kind == EventKind::script) timeline.begins(describe_action(info.action));
   if (info.kind != EventKind::client) return;
   const History& history = world.history();
   for (uint64_t at = history.length(); at > 0 && history.at(at).event == info.number; --at) {
     const HistoryEvent& one = history.at(at);
     if (one.ends()) continue;
-    return timeline.begins(concat(operation_id(one.command.client, one.command.number), ": k", one.command.client, " asks ",
-                                  server_label(one.server), " for ", one.command.label()));
+    return timeline.begins(concat(operation_id(one.command.client, one.command.number), ": k", one.command.client, " sends ",
+                                  one.command.label(), " to ", server_label(one.server)));
   }
 }
 

@@ -172,7 +172,7 @@ std::vector<LessonStep> Run::lesson() const {
   const bool acted = !journal_.empty() && journal_.front().after_event < event();
   const auto holds = [&](const Expectation& claim) { return shows(claim); };
   if (acted && !std::all_of(told->shows.begin(), told->shows.end(), holds)) {
-    current->text = "You have acted, and what was told here no longer holds.";
+    current->text = "Your actions have changed the run, so the description of this step no longer applies.";
     current->question = nullptr;
   }
   return lesson;

@@ -45,7 +45,7 @@ Result<ExploreGoal> parse_goal(const std::vector<std::string>& texts) {
     if (!claim) return tl::unexpected<Error>(claim.error());
     const bool of_past = claim->kind == Expectation::Kind::state && claim->state.kind == StateKind::no_leader;
     if (of_past || (claim->kind != Expectation::Kind::state && claim->kind != Expectation::Kind::violated))
-      return fail(concat(quote(text), " cannot be seen at one moment; a search looks for 'violation', 'chosen x=1', 'nowhere x=1'…"));
+      return fail(concat(quote(text), " is not a property of a single state; the model checker takes goals such as 'violation', 'chosen x=1' or 'nowhere x=1'"));
     claims.push_back(*claim);
   }
   ExploreGoal goal;
@@ -59,7 +59,7 @@ Result<ExploreGoal> parse_goal(const std::vector<std::string>& texts) {
 }
 
 Result<std::unique_ptr<Explorer>> search_from(const Run& run, const std::string& claim) {
-  if (run.scenario().world.disk.max_us != 0) return fail("Here writes take time, and a search needs writes that are durable at once.");
+  if (run.scenario().world.disk.max_us != 0) return fail("The model checker needs instantaneous disk writes, but this scenario sets a disk latency.");
   const auto goal = parse_goal({claim});
   if (!goal) return tl::unexpected<Error>(goal.error());
   Situation start = run.situation();

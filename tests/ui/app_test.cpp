@@ -78,7 +78,7 @@ TEST_CASE("every item has a name and an id of its own, in both themes and at eve
         CHECK(ids.insert(item.id).second);
       }
       for (const char* label :
-           {"Play", "Step forward", "Step back", "To start", "To end", "Scenario", "Speed 2\xc3\x97"}) {
+           {"Play", "Step forward", "Step back", "Jump to start", "Jump to end", "Scenario", "Speed 2\xc3\x97"}) {
         CAPTURE(label);
         CHECK(find(app.semantics(), label) != nullptr);
       }
@@ -138,12 +138,12 @@ TEST_CASE("an error is a card that can be closed") {
   app.show_error("x.toml:3:1: there is no key named \"serverz\"");
   double now = 0;
   settle(app, now);
-  const SemanticItem* close = find(app.semantics(), "Close the error");
+  const SemanticItem* close = find(app.semantics(), "Dismiss the error");
   REQUIRE(close != nullptr);
   CHECK(app.semantics().live().find("serverz") != std::string::npos);
   click(app, now, middle_of(*close));
   settle(app, now);
-  CHECK(find(app.semantics(), "Close the error") == nullptr);
+  CHECK(find(app.semantics(), "Dismiss the error") == nullptr);
 }
 
 TEST_CASE("a menu on top keeps its clicks from what lies below") {

@@ -9,7 +9,7 @@ namespace {
 TEST_CASE("another protocol is put beside the run, at the same moment, and taken away again") {
   Shown shown("quorum-loss", 0, 1440);
   shown.to(1'000'000);
-  shown.press("Another run beside it");
+  shown.press("Compare side by side");
   shown.press("Raft + PreVote");
   const Run* right = shown.app.run()->beside();
   REQUIRE(right != nullptr);
@@ -19,27 +19,27 @@ TEST_CASE("another protocol is put beside the run, at the same moment, and taken
   CHECK(shown.find("Right: Server A") != nullptr);
   CHECK(shown.value("Protocol on the left") == "OmniPaxos");
   CHECK(shown.value("Protocol on the right") == "Raft + PreVote");
-  shown.press("One run alone");
+  shown.press("Close the comparison");
   CHECK(shown.app.run()->beside() == nullptr);
   CHECK(shown.find("Server A") != nullptr);
 }
 
 TEST_CASE("one side goes on where the other one is stuck, and the numbers say so") {
   Shown shown("quorum-loss", 0, 1440);
-  shown.press("Another run beside it");
+  shown.press("Compare side by side");
   shown.press("Raft + PreVote");
   shown.to(shown.app.run()->end_us());
-  const std::string left = shown.value("Longest standstill, OmniPaxos"), right = shown.value("Longest standstill, Raft + PreVote");
+  const std::string left = shown.value("Longest stall, OmniPaxos"), right = shown.value("Longest stall, Raft + PreVote");
   CAPTURE(left);
   CAPTURE(right);
   CHECK(std::stod(left) * 2 < std::stod(right));
-  CHECK(shown.value("Right: Somebody waited for long") != "0 times");
+  CHECK(shown.value("Right: Clients were kept waiting") != "0 times");
 }
 
 TEST_CASE("the same protocol stands beside itself without a rule") {
   Shown shown("quorum-loss", 0, 1440);
-  shown.press("Another run beside it");
-  shown.press("The same without a rule\u2026");
+  shown.press("Compare side by side");
+  shown.press("Same protocol, one rule disabled\u2026");
   const std::string first = find_protocol("omnipaxos")->info().switches.front().text;
   shown.press(first);
   REQUIRE(shown.app.run()->beside() != nullptr);
@@ -49,7 +49,7 @@ TEST_CASE("the same protocol stands beside itself without a rule") {
 
 TEST_CASE("what is done on the right is done on both sides") {
   Shown shown("quorum-loss", 0, 1440);
-  shown.press("Another run beside it");
+  shown.press("Compare side by side");
   shown.press("Raft");
   shown.to(200'000);
   shown.press("Right: Server B");
@@ -71,11 +71,11 @@ TEST_CASE("what stands beside the run is in the file that is saved") {
   Shown shown("quorum-loss", 0, 1440);
   std::string saved;
   shown.app.on_share = [&](const std::string&, const std::string& text) { saved = text; };
-  shown.press("Another run beside it");
+  shown.press("Compare side by side");
   shown.press("Raft + PreVote");
   shown.to(1'000'000);
   shown.press("Share");
-  shown.press("This scenario");
+  shown.press("Save this scenario");
   const auto scenario = load_scenario(saved, "saved");
   REQUIRE(scenario.has_value());
   REQUIRE(scenario->right.has_value());

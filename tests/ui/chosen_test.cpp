@@ -4,7 +4,7 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr char kRow[] = "Nobody knows: what is chosen";
+constexpr char kRow[] = "Global view of chosen values";
 
 void type(Shown& shown, ImWchar key) {
   ImGui::GetIO().AddInputCharacter(key);

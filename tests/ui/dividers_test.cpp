@@ -7,9 +7,9 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr const char* kSide = "Width of the inspector";
-constexpr const char* kTabs = "Height of the tabs";
-constexpr const char* kTimeline = "Height of the timeline";
+constexpr const char* kSide = "Inspector width";
+constexpr const char* kTabs = "Panel height";
+constexpr const char* kTimeline = "Timeline height";
 
 struct Divided : Shown {
   using Shown::Shown;
@@ -61,7 +61,7 @@ TEST_CASE("a boundary follows the hand, and nothing else feels it") {
   }
   CHECK(shown.value(kSide) == "486 pixels");
   CHECK(shown.size(Part::side) == 486);
-  CHECK(shown.find("Letting go") == nullptr);
+  CHECK(shown.find("On release") == nullptr);
   CHECK(shown.app.settings().sizes == PartSizes{486, 234, 206});
 }
 

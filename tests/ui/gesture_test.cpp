@@ -219,12 +219,12 @@ TEST_CASE("a message dragged to its receiver is delivered now; undo takes that b
   shown.down(shown.middle(name));
   shown.move(lerp(shown.middle(name), shown.server(message.to), 0.3f));
   shown.move(shown.server(message.to));
-  CHECK(shown.value("Letting go") == "Deliver now");
+  CHECK(shown.value("On release") == "Deliver now");
   CHECK(shown.journal().empty());
   shown.up();
   CHECK(shown.journal() == "deliver " + std::to_string(message.id) + ";");
   CHECK(shown.message(name).id != message.id);
-  CHECK(shown.value("Letting go") == "nothing");
+  CHECK(shown.value("On release") == "nothing");
   REQUIRE(shown.app.run()->undo());
   CHECK(shown.app.run()->state_hash() == before);
 }
@@ -236,9 +236,9 @@ TEST_CASE("a message dragged back towards its sender is held, which its capsule 
   shown.down(shown.middle(name));
   const ImVec2 sender = shown.server(message.from), receiver = shown.server(message.to);
   shown.move(lerp(sender, receiver, 0.38f));
-  const std::string half = shown.value("Letting go");
+  const std::string half = shown.value("On release");
   shown.move(lerp(sender, receiver, 0.25f));
-  const std::string quarter = shown.value("Letting go");
+  const std::string quarter = shown.value("On release");
   CHECK(half.substr(0, 5) == "Hold ");
   CHECK(quarter.substr(0, 5) == "Hold ");
   CHECK(half != quarter);
@@ -258,7 +258,7 @@ TEST_CASE("a message dragged off its link is dropped") {
   shown.down(shown.middle(name));
   const ImVec2 beside = lerp(from, to, 0.5f);
   shown.move({beside.x - unit.y * 70, beside.y + unit.x * 70});
-  CHECK(shown.value("Letting go") == "Drop");
+  CHECK(shown.value("On release") == "Drop");
   CHECK(shown.drawn(ink.danger) > 0);
   shown.up();
   CHECK(shown.journal() == "drop " + std::to_string(message.id) + ";");
@@ -274,9 +274,9 @@ TEST_CASE("a press without a drag selects a message; Escape lets go of one, and 
   CHECK(shown.journal().empty());
   shown.down(shown.middle(name));
   shown.move(shown.server(message.to));
-  CHECK(shown.value("Letting go") == "Deliver now");
+  CHECK(shown.value("On release") == "Deliver now");
   shown.key(ImGuiKey_Escape);
-  CHECK(shown.value("Letting go") == "nothing");
+  CHECK(shown.value("On release") == "nothing");
   CHECK(shown.find(name)->state == 1);  // Escape ended the gesture, and nothing else
   shown.up();
   shown.down(shown.middle(name));
@@ -306,19 +306,19 @@ TEST_CASE("while a hand holds a message of a playing run, time stands still; the
 TEST_CASE("a line across a link cuts it, across several cuts them by one action, and once more heals them") {
   Handed shown;
   shown.draw(shown.across("Server A", "Server B"));
-  CHECK(shown.value("Letting go") == "Cut A" + std::string(kDash) + "B");
+  CHECK(shown.value("On release") == "Cut A" + std::string(kDash) + "B");
   shown.up();
   CHECK(shown.value("Link A" + std::string(kDash) + "B") == "cut");
   // Below A, from the left to the right of everything.
   const ImVec2 a = shown.server(1);
   const std::vector<ImVec2> under{{a.x - 250, a.y + 50}, {a.x, a.y + 50}, {a.x + 250, a.y + 50}};
   shown.draw(under);
-  CHECK(shown.value("Letting go") == "Cut 3 links");
+  CHECK(shown.value("On release") == "Cut 3 links");
   shown.up();
   CHECK(shown.journal() == "cut A-B;cut A-C,A-D,A-E;");
   for (const char* other : {"B", "C", "D", "E"}) CHECK(shown.value("Link A" + std::string(kDash) + other) == "cut");
   shown.draw(under);
-  CHECK(shown.value("Letting go") == "Heal 4 links");
+  CHECK(shown.value("On release") == "Heal 4 links");
   shown.up();
   for (const char* other : {"B", "C", "D", "E"}) CHECK(shown.value("Link A" + std::string(kDash) + other) == "up");
   // Each gesture is taken back by one undo.
@@ -332,21 +332,21 @@ TEST_CASE("with Shift, or the card's toggle, a line cuts one direction") {
   Handed shown;
   ImGui::GetIO().KeyShift = true;
   shown.draw(shown.across("Server A", "Server B"));
-  const std::string one = shown.value("Letting go");
+  const std::string one = shown.value("On release");
   shown.up();
   ImGui::GetIO().KeyShift = false;
   CHECK(one == "Cut A" + std::string(kArrow) + "B");
   CHECK(shown.journal() == "cut A>B;");
   CHECK(shown.value("Link A" + std::string(kDash) + "B") == "only B to A");
-  shown.press("Add fault");
+  shown.press("Inject fault");
   shown.press("Network" + std::string(kMore));
-  shown.press("Lines drawn on the stage cut one way");
-  CHECK(shown.find("Lines drawn on the stage cut one way")->state == 1);
+  shown.press("Drawn lines cut one direction only");
+  CHECK(shown.find("Drawn lines cut one direction only")->state == 1);
   shown.press("Close");
   std::vector<ImVec2> back = shown.across("Server A", "Server B");
   std::swap(back.front(), back.back());
   shown.draw(back);
-  CHECK(shown.value("Letting go") == "Cut B" + std::string(kArrow) + "A");
+  CHECK(shown.value("On release") == "Cut B" + std::string(kArrow) + "A");
   shown.up();
   CHECK(shown.value("Link A" + std::string(kDash) + "B") == "cut");
 }
@@ -360,7 +360,7 @@ TEST_CASE("a loop around two servers parts them from the others; Escape leaves e
     for (ImVec2 p : {ImVec2{d.x - 50, d.y - 50}, {c.x + 50, c.y - 50}, {c.x + 50, c.y + 42}, {d.x - 50, d.y + 42}, {d.x - 50, d.y - 42}})
       loop.push_back(p);
     shown.draw(loop);
-    CHECK(shown.value("Letting go") == "Partition C, D from A, B, E");
+    CHECK(shown.value("On release") == "Partition C, D from A, B, E");
     if (escapes) shown.key(ImGuiKey_Escape);
     shown.up();
     CHECK(shown.journal() == (escapes ? "" : "partition C,D|A,B,E;"));
@@ -372,20 +372,20 @@ TEST_CASE("a line on a phone cuts as well") {
   std::vector<ImVec2> inwards = shown.across("Server A", "Server B");
   std::swap(inwards.front(), inwards.back());
   shown.draw(inwards);
-  CHECK(shown.value("Letting go").substr(0, 4) == "Cut ");
+  CHECK(shown.value("On release").substr(0, 4) == "Cut ");
   shown.up();
   CHECK(shown.value("Link A" + std::string(kDash) + "B") == "cut");
 }
 
 TEST_CASE("the sides of a partition are toggles, for the keyboard") {
   Handed shown;
-  shown.press("Add fault");
+  shown.press("Inject fault");
   shown.press("Partition" + std::string(kMore));
   const SemanticItem* b = shown.find("B on the other side");
   REQUIRE(b != nullptr);
   CHECK(b->role == static_cast<uint32_t>(SemanticRole::toggle));
   CHECK(b->state == 0);
-  CHECK(shown.value("Choose who is on the other side") == "not available");
+  CHECK(shown.value("Select the servers to separate") == "not available");
   shown.press("B on the other side");
   shown.press("D on the other side");
   CHECK(shown.find("B on the other side")->state == 1);
@@ -471,7 +471,7 @@ TEST_CASE("clients are added at a server and removed, and have a lane from the s
   Handed shown;
   const size_t before = shown.app.run()->observe({}).clients.size();
   const std::string added = "k" + std::to_string(before + 1);
-  shown.press("Add fault");
+  shown.press("Inject fault");
   shown.press("Clients" + std::string(kMore));
   shown.press("Add a client at C");
   CHECK(shown.journal() == "client add C closed 50ms put 1, get 1;");

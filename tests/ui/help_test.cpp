@@ -36,15 +36,15 @@ TEST_CASE("every line of the help has its room, and what does not fit can be scr
   for (const Size& size : kSizes) {
     CAPTURE(size.width);
     Shown shown(main_fixture(), size.width, size.height);
-    open(shown, "Keys and help", "Keys and help");
+    open(shown, "Help and shortcuts", "Help and shortcuts");
     const std::string_view longest = "what is chosen, though nobody knows";
     const SemanticItem* line = shown.find(longest);
     REQUIRE(line != nullptr);
     CHECK(static_cast<float>(line->width) >= px(104) + text_width(Font::regular, 13, longest));
     const bool fingers_first = size.width < 768 || size.height < 480;  // a phone has no keys
-    CHECK(seen_whole(shown, fingers_first ? "Pointer and fingers" : "play or pause", 24, size));
+    CHECK(seen_whole(shown, fingers_first ? "Mouse and touch" : "play or pause", 24, size));
     to_end(shown, "Close help");
-    CHECK(seen_whole(shown, fingers_first ? "clear" : "Pointer and fingers", 24, size));
+    CHECK(seen_whole(shown, fingers_first ? "clear" : "Mouse and touch", 24, size));
   }
 }
 
@@ -66,7 +66,7 @@ TEST_CASE("every mark of the legend can be scrolled to") {
   for (const Size& size : kSizes) {
     CAPTURE(size.width);
     Shown shown(main_fixture(), size.width, size.height);
-    open(shown, "Legend", "Whole legend");
+    open(shown, "Legend", "Full legend");
     CHECK(seen_whole(shown, "leader", 24, size));
     to_end(shown, "Close the legend");
     CHECK(seen_whole(shown, "decided up to here", 24, size));

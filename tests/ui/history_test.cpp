@@ -22,12 +22,12 @@ TEST_CASE("what cannot be ordered is named and drawn in red, and only that") {
     Shown shown(std::move(fixed));
     shown.press("History");
     if (wrong) {
-      CHECK(shown.value("Not in any order") ==
+      CHECK(shown.value("Not linearizable") ==
             "**No order explains what clients saw** of `x`: k2#2 `x=3`, k1#3 `get x \xe2\x86\x92 3`, k1#4 `get x \xe2\x86\x92 1`.");
       CHECK(shown.value("k1#4 get x \xe2\x86\x92 1").find("part of what cannot be ordered") != std::string::npos);
       CHECK(shown.value("k1#2 get x \xe2\x86\x92 1").find("part of what") == std::string::npos);
     } else {
-      CHECK(shown.find("Not in any order") == nullptr);
+      CHECK(shown.find("Not linearizable") == nullptr);
     }
     return shown.drawn(with_alpha(theme_of(ThemeName::dark).danger, 0.45f));
   };
@@ -126,7 +126,7 @@ TEST_CASE("on a phone every server's column is inside the view") {
   shown.press("Key-value");
   for (const char* name : {"A", "B", "C", "D", "E"}) {
     CAPTURE(name);
-    const SemanticItem* item = shown.find(std::string("State of server ") + name);
+    const SemanticItem* item = shown.find(std::string("State machine of server ") + name);
     REQUIRE(item != nullptr);
     CHECK(item->x + item->width <= 390);
     CHECK(item->width >= 44);

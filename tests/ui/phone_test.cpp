@@ -24,8 +24,8 @@ Rect rect_of(const SemanticItem& item) {
 
 /// What bars, sheet and pages offer; servers, links and messages are as large as the picture makes them.
 bool is_control(const std::string& label) {
-  for (const char* name : {"Scenario", "Share", "More", "Add fault", "Step back", "Play", "Step forward", "Whole run",
-                           "All steps", "Hide the steps", "Next step", "Stage", "Logs", "Registers", "Futures", "Why",
+  for (const char* name : {"Scenario", "Share", "More", "Inject fault", "Step back", "Play", "Step forward", "Position in the run",
+                           "Show all steps", "Hide the steps", "Next step", "Cluster", "Logs", "Registers", "Futures", "Why",
                            "Logs view", "Registers view", "Futures view", "Ballots", "Next", "Key-value", "Timeline",
                            "History", "Cause", "Inspect A", "Inspect C", "Protocol\xe2\x80\xa6", "Branches"})
     if (label == name) return true;
@@ -95,7 +95,7 @@ TEST_CASE("every item of a phone's screen is inside the view, and controls are a
       shown.app.set_size(static_cast<int>(size.x), static_cast<int>(size.y), 1);
       shown.settle();
       const bool log = shown.find("Logs") != nullptr;
-      for (const char* page : {"Why", "Futures", log ? "Logs" : "Registers", "Stage"}) {
+      for (const char* page : {"Why", "Futures", log ? "Logs" : "Registers", "Cluster"}) {
         CAPTURE(page);
         shown.press(page);
         check_items(shown, size.x, size.y);
@@ -143,7 +143,7 @@ TEST_CASE("the grip pulls up all steps, and the narration is whole when it is do
   CHECK(shown.find("Hide the steps") == nullptr);
   const std::string first = "Step 1: " + shown.app.run()->lesson()[0].title;
   CHECK(shown.find(first) == nullptr);
-  shown.press("All steps");
+  shown.press("Show all steps");
   CHECK(shown.find(first) != nullptr);
   CHECK(shown.find("Play") == nullptr);
   shown.press("Hide the steps");
@@ -154,7 +154,7 @@ TEST_CASE("the grip pulls up all steps, and the narration is whole when it is do
 TEST_CASE("a finger pulls the sheet up by its head") {
   Shown shown("quorum-loss", 2, 390);
   ImGuiIO& io = ImGui::GetIO();
-  const SemanticItem* grip = shown.find("All steps");
+  const SemanticItem* grip = shown.find("Show all steps");
   REQUIRE(grip != nullptr);
   shown.point({195, static_cast<float>(grip->y) + 10});
   io.MouseDown[0] = true;
@@ -167,7 +167,7 @@ TEST_CASE("a finger pulls the sheet up by its head") {
 TEST_CASE("a finger on the strip scrubs, and the menu of a phone goes to start and end") {
   Shown shown("quorum-loss", 3, 390);
   ImGuiIO& io = ImGui::GetIO();
-  const SemanticItem* strip = shown.find("Whole run");
+  const SemanticItem* strip = shown.find("Position in the run");
   REQUIRE(strip != nullptr);
   const float y = static_cast<float>(strip->y) + 22;
   shown.point({60, y});
@@ -179,7 +179,7 @@ TEST_CASE("a finger on the strip scrubs, and the menu of a phone goes to start a
   shown.settle();
   CHECK(shown.app.shown_us() > early);
   shown.press("More");
-  shown.press("To start");
+  shown.press("Jump to start");
   CHECK(shown.app.run()->event() == 0);
 }
 

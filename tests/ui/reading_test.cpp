@@ -40,8 +40,8 @@ TEST_CASE("the chain of causes leads back to the request that began it, and ever
   CHECK(shown.find("Cause") != nullptr);
   CHECK(shown.find("Cause 3") != nullptr);
   CHECK(shown.value("Cause 2").find("Event " + std::to_string(steps[1].event) + " ") == 0);
-  CHECK(shown.value("Began with").find(" asks ") != std::string::npos);
-  shown.press("Began with");
+  CHECK(shown.value("Root cause").find(" asks ") != std::string::npos);
+  shown.press("Root cause");
   CHECK(shown.app.run()->event() == steps.back().event);
 }
 
@@ -60,7 +60,7 @@ TEST_CASE("a marked moment is compared with the present one until Escape") {
   shown.to(400'000);
   type(shown, 'v');
   REQUIRE(shown.find("Compare") != nullptr);
-  CHECK(shown.find("Nothing differs") != nullptr);
+  CHECK(shown.find("No differences") != nullptr);
   const uint64_t marked = shown.app.run()->event();
   shown.app.run()->run_to_end();
   shown.app.run_changed();
@@ -68,7 +68,7 @@ TEST_CASE("a marked moment is compared with the present one until Escape") {
   CHECK(shown.beginning("Compared: ").find("event " + std::to_string(marked)) != std::string::npos);
   const std::string now = shown.value("Promised ballot of A");
   CHECK(now.find(", now ") != std::string::npos);
-  CHECK(shown.find("Nothing differs") == nullptr);
+  CHECK(shown.find("No differences") == nullptr);
   shown.press("Stop comparing");
   CHECK(shown.find("Compare") == nullptr);
   type(shown, 'v');
@@ -124,7 +124,7 @@ TEST_CASE("with the eyes of a server: its beliefs beside the truth, no cut link 
   CHECK(known.servers[0].fields.empty());
   press_key(shown, ImGuiKey_Escape);
   CHECK(shown.find("As B sees it") == nullptr);
-  CHECK(shown.find("Legend of the stage") != nullptr);
+  CHECK(shown.find("Cluster view legend") != nullptr);
 }
 
 }  // namespace

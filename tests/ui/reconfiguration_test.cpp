@@ -239,11 +239,11 @@ think = "20ms"
 TEST_CASE("a person puts a configuration together, and the world says why it refuses another") {
   Shown shown(kRemoval);
   shown.to(600'000);
-  shown.press("Add fault");
+  shown.press("Inject fault");
   shown.press("Reconfigure\xe2\x80\xa6");
   REQUIRE(shown.find("Propose {A,B,C,D}") != nullptr);
   shown.press("Member D");
-  shown.press("Leads first");
+  shown.press("First leader");
   shown.press("Propose {A,B,C}");
   REQUIRE(shown.app.run()->journal().size() == 1);
   CHECK(format_action(shown.app.run()->journal().back().action) == "reconfigure A,B,C lead A");
@@ -259,7 +259,7 @@ TEST_CASE("a person puts a configuration together, and the world says why it ref
   }
   shown.app.run_changed();
   shown.settle();
-  shown.press("Add fault");
+  shown.press("Inject fault");
   shown.press("Reconfigure\xe2\x80\xa6");
   shown.press("Member C");
   shown.press("Propose {A,B,D}");

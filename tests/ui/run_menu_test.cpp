@@ -42,7 +42,7 @@ TEST_CASE("run until: to a kind of event, to a kind of message, and back") {
     found |= arrow.sent_event == sent && arrow.name == "Heartbeat request";
   CHECK(found);
   shown.press("Run until");
-  shown.press("Back to\xe2\x80\xa6");
+  shown.press("Rewind until\xe2\x80\xa6");
   shown.press("A leader is elected");
   CHECK(shown.app.run()->event() == elected);
 }
@@ -50,7 +50,7 @@ TEST_CASE("run until: to a kind of event, to a kind of message, and back") {
 TEST_CASE("playing pauses where a person marked it, also after another scenario was loaded") {
   Shown shown("quorum-loss", 0, 1440);
   shown.press("Run until");
-  shown.press("Pause at\xe2\x80\xa6");
+  shown.press("Breakpoints\xe2\x80\xa6");
   shown.press("A leader is elected");
   CHECK(shown.find("A future settles") != nullptr);  // several may be chosen
   for (const char* id : {"quorum-loss", "leader-crash"}) {
@@ -94,7 +94,7 @@ TEST_CASE("acting in the past starts a branch: it can be shown, named, undone an
 TEST_CASE("a branch's name is typed in") {
   Shown shown("steady-replication", 0, 1440);
   shown.press("Branches");
-  shown.press("Name this branch\xe2\x80\xa6");
+  shown.press("Rename this branch\xe2\x80\xa6");
   ImGuiIO& io = ImGui::GetIO();
   for (const char* word = "calm"; *word != 0; ++word) {
     io.AddInputCharacter(static_cast<unsigned>(*word));
@@ -112,7 +112,7 @@ TEST_CASE("a run can start over with another number of servers, and without any 
   Shown shown("quorum-loss", 0, 390);
   shown.press("More");
   shown.press("Branches");
-  shown.press("Servers\xe2\x80\xa6");
+  shown.press("Cluster size\xe2\x80\xa6");
   shown.press("7 servers");
   CHECK(shown.app.run()->observe({1, 1}).servers.size() == 7);
   shown.app.run()->run_to_end();
@@ -120,7 +120,7 @@ TEST_CASE("a run can start over with another number of servers, and without any 
   CHECK(shown.app.run()->summary().servers[6].decided > 10);
   shown.press("More");
   shown.press("Branches");
-  shown.press("Start over, without any action");
+  shown.press("Start over without my actions");
   CHECK(shown.app.run()->event() == 0);
   CHECK(shown.app.run()->options().servers == 7);
 }
@@ -132,7 +132,7 @@ TEST_CASE("kinds of messages can be hidden, on the stage and on the timeline") {
   shown.settle();
   REQUIRE(shown.count("Prepare ") > 0);
   shown.press("Branches");
-  shown.press("Messages shown\xe2\x80\xa6");
+  shown.press("Filter messages\xe2\x80\xa6");
   shown.press("Prepare");
   CHECK(shown.count("Prepare ") == 0);
   shown.press("Heartbeats");
@@ -152,7 +152,7 @@ TEST_CASE("keys of one letter can be switched off; Space still plays") {
     shown.app.frame(shown.now += 0.02);
   };
   type('?');
-  shown.press("Keys of one letter");
+  shown.press("Single-key shortcuts");
   shown.press("Close help");
   type('r');
   type('?');
@@ -161,8 +161,8 @@ TEST_CASE("keys of one letter can be switched off; Space still plays") {
   type(' ');
   CHECK(shown.app.playing());
   type(' ');
-  shown.press("Keys and help");
-  shown.press("Keys of one letter");
+  shown.press("Help and shortcuts");
+  shown.press("Single-key shortcuts");
   type('r');
   CHECK(shown.find("A future settles") != nullptr);
 }

@@ -116,7 +116,7 @@ TEST_CASE("heartbeats between two happenings are one bead, which opens and close
 /// On a phone it is in the menu.
 void open_legend(Shown& shown) {
   if (shown.find("More") != nullptr) return shown.press("More"), shown.press("Legend");
-  shown.press("Whole legend");
+  shown.press("Full legend");
 }
 
 TEST_CASE("the whole legend is at hand at any size, and has what the protocol has") {

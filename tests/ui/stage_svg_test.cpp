@@ -57,7 +57,7 @@ TEST_CASE("the stage's drawing holds every server, link, and message, in the the
     for (const int share : {1, 3, 5, 8}) {
       shown.to(shown.app.run()->end_us() * share / 10);
       const Observation seen = shown.app.run()->observe({1, 1});
-      const std::string svg = shared(shown, "The stage as a drawing");
+      const std::string svg = shared(shown, "Export the cluster view");
       CHECK(broken_at(svg) == "");
       CHECK(svg.find("<svg xmlns=\"http://www.w3.org/2000/svg\"") == 0);
       for (const ServerView& server : seen.servers) {
@@ -88,10 +88,10 @@ TEST_CASE("drawings hold text that looks like tags as text, in both themes") {
   for (const ThemeName name : {ThemeName::dark, ThemeName::light}) {
     shown.app.set_theme(name);
     shown.settle();
-    const std::string stage = shared(shown, "The stage as a drawing");
+    const std::string stage = shared(shown, "Export the cluster view");
     CHECK(broken_at(stage) == "");
     CHECK(holds(stage, "&lt;b&gt;&amp;"));
-    CHECK(broken_at(shared(shown, "The timeline as a drawing")) == "");
+    CHECK(broken_at(shared(shown, "Export the timeline")) == "");
     CHECK(stage != dark);
     dark = stage;
   }

@@ -123,7 +123,7 @@ TEST_CASE("what a person hid stays hidden with the eyes of a server") {
   REQUIRE(shown.find(concat("As ", server_label(sender), " sees it")) != nullptr);
   REQUIRE(shown.count("Prepare ") > 0);
   shown.press("Branches");
-  shown.press("Messages shown\xe2\x80\xa6");
+  shown.press("Filter messages\xe2\x80\xa6");
   shown.press("Prepare");
   CHECK(shown.count("Prepare ") == 0);
 }

@@ -65,7 +65,7 @@ void App::follow(AuthorScreen::Wish wish) {
   }
   const auto text = write_scenario(*lesson);
   if (!text) return show_error(text.error().text);
-  if (!on_share) return show_error("This window can neither copy nor save anything.");
+  if (!on_share) return show_error("Copying and saving are not available in this window.");
   on_share(wish == AuthorScreen::Wish::share ? "lesson" : "toml", *text);
 }
 

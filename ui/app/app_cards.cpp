@@ -17,56 +17,54 @@ struct KeyLine {
 
 const KeyLine kKeys[] = {
     {"Space", "play or pause"},
-    {"\xe2\x86\x92  \xe2\x86\x90", "step, step back"},
-    {"Ctrl \xe2\x86\x92  \xe2\x86\x90", "a single event"},
-    {"Shift \xe2\x86\x92  \xe2\x86\x90", "next or last leader change"},
-    {"Home  End", "start or end"},
-    {"[  ]", "slower or faster"},
+    {"\xe2\x86\x92  \xe2\x86\x90", "step forward or back"},
+    {"Ctrl \xe2\x86\x92  \xe2\x86\x90", "step by a single event"},
+    {"Shift \xe2\x86\x92  \xe2\x86\x90", "next or previous leader change"},
+    {"Home  End", "jump to the start or end"},
+    {"[  ]", "play slower or faster"},
     {"A\xe2\x80\x93I", "select a server"},
-    {"W", "open the cause of this event"},
-    {"R", "run until, pause at"},
-    {"V", "compare with this moment"},
-    {"Y", "see as the selected server"},
-    {"U", "what is chosen, though nobody knows"},
-    {"M", "messages shown"},
-    {"X", "add a fault"},
-    {"L", "sliders of the network"},
+    {"W", "go to the cause of this event"},
+    {"R", "run until, set breakpoints"},
+    {"V", "mark this moment to compare"},
+    {"Y", "selected server's point of view"},
+    {"U", "show chosen values (global view)"},
+    {"M", "filter messages"},
+    {"X", "inject a fault"},
+    {"L", "network settings"},
     {"J", "back to the lesson"},
-    {"N  P", "next or last step of the lesson"},
-    {"+  -  0", "zoom the timeline, show all of it"},
+    {"N  P", "next or previous lesson step"},
+    {"+  -  0", "zoom the timeline in, out or to fit"},
     {"Ctrl Z", "undo the last action"},
-    {"T", "dark, light or projector"},
-    {"O", "everything as text"},
-    {"Esc", "clear"},
+    {"T", "dark, light or projector theme"},
+    {"O", "text-only view"},
+    {"Esc", "close or deselect"},
 };
 
 const KeyLine kLessonKeys[] = {
-    {"Space", "go on; while it moves: be there at once"},
-    {"PageDown", "the same, and so does \xe2\x86\x92"},
-    {"PageUp", "back, and so does \xe2\x86\x90"},
-    {"Shift Space", "the last step again"},
-    {"1\xe2\x80\x93" "6", "answer; in a lecture: count a hand"},
-    {"Shift 1\xe2\x80\x93" "6", "take a hand away"},
-    {"J", "the lab, and back to the lesson"},
-    {"Q", "lecture"},
-    {"K", "in a lecture: a code that opens this step on phones"},
-    {".", "black screen; any key returns"},
+    {"Space", "continue, or skip the animation"},
+    {"PageDown", "continue (also \xe2\x86\x92)"},
+    {"PageUp", "go back (also \xe2\x86\x90)"},
+    {"Shift Space", "replay the last step"},
+    {"1\xe2\x80\x93" "6", "answer; in lecture mode, add a vote"},
+    {"Shift 1\xe2\x80\x93" "6", "remove a vote"},
+    {"J", "switch between lesson and lab"},
+    {"Q", "lecture mode"},
+    {"K", "QR code for this step (lecture mode)"},
+    {".", "blank the screen until a key is pressed"},
     {"/", "all lessons"},
-    {"T", "dark, light or projector"},
-    {"O", "everything as text"},
-    {"Esc", "end the lecture, put a tool back"},
+    {"T", "dark, light or projector theme"},
+    {"O", "text-only view"},
+    {"Esc", "leave lecture mode, deselect a tool"},
 };
 constexpr std::string_view kLessonHelp =
-    "The run stands still until you go on. Press an answer, and the run shows what is right. In the lab the same run is yours: "
-    "whatever you change there stays a branch, never the lesson.";
+    "The simulation pauses at each step until you continue. Choose an answer, and the run shows whether you were right. "
+    "Open the lab to experiment with the same run: your changes go on a separate branch and never alter the lesson.";
 
 constexpr std::string_view kPointerHelp =
-    "Press a link to cut or heal it. Press a server to select it; its menu (right button or long press) "
-    "crashes, restarts, pauses and isolates it. Drag a message along its link to deliver it or to hold it "
-    "back, off its link to drop it. Draw a line across links to cut them (with Shift in one direction), or "
-    "around servers to part them. Two fingers, or the wheel with Ctrl, show stage and timeline from nearer; "
-    "a "
-    "double click on nothing shows all of the stage.";
+    "Click a link to cut or heal it. Click a server to select it; right-click or long-press it to crash, restart, pause or "
+    "isolate it. Drag a message along its link to deliver or delay it, or off the link to drop it. Draw a line across links "
+    "to cut them (hold Shift to cut one direction only), or circle servers to partition the network. Pinch or Ctrl+scroll to "
+    "zoom the cluster view and the timeline, and double-click the background to reset the zoom.";
 
 /// What the card tells: of the lab, or of a lesson.
 struct HelpWords {
@@ -92,13 +90,13 @@ std::vector<KeyLine> panel_keys(const Frame& frame) {
 }
 
 HelpWords lab_help(const Frame& frame) {
-  HelpWords help{{std::begin(kKeys), std::end(kKeys)}, "Pointer and fingers", kPointerHelp};
+  HelpWords help{{std::begin(kKeys), std::end(kKeys)}, "Mouse and touch", kPointerHelp};
   const std::vector<KeyLine> of_panels = panel_keys(frame);
   help.keys.insert(help.keys.end() - 5, of_panels.begin(), of_panels.end());
   return help;
 }
 
-HelpWords lesson_help() { return {{std::begin(kLessonKeys), std::end(kLessonKeys)}, "How a lesson runs", kLessonHelp}; }
+HelpWords lesson_help() { return {{std::begin(kLessonKeys), std::end(kLessonKeys)}, "How lessons work", kLessonHelp}; }
 
 constexpr float kHelpHead = 52, kKeyRow = 24;
 constexpr float kWhat = 104;  ///< from a column's left to what a key does
@@ -165,9 +163,9 @@ void App::draw_help(Context& context, const Layout& layout) {
   const float size = px(phone() ? 44 : 32), middle = card.min.y + px(kHelpHead / 2);
   text({card.min.x + px(16), middle}, Font::semibold, 14, ink.text, "Help");
   const Rect close{{card.max.x - px(8) - size, middle - size / 2}, {card.max.x - px(8), middle + size / 2}};
-  const Rect letters{{close.min.x - px(184), close.min.y}, {close.min.x - px(8), close.max.y}};
-  if (button(context, "letter keys", letters, ButtonStyle::outline, "Keys of one letter",
-             letter_keys_ ? "Keys of one letter: on" : "Keys of one letter: off", nullptr, true, letter_keys_))
+  const Rect letters{{close.min.x - px(200), close.min.y}, {close.min.x - px(8), close.max.y}};
+  if (button(context, "letter keys", letters, ButtonStyle::outline, "Single-key shortcuts",
+             letter_keys_ ? "Single-key shortcuts: on" : "Single-key shortcuts: off", nullptr, true, letter_keys_))
     letter_keys_ = !letter_keys_;
   if (button(context, "close help", close, ButtonStyle::plain, "Close help", "", icon::times))
     top_bar_.help_open = false;
@@ -191,7 +189,7 @@ void App::draw_error(Context& context, const Layout& layout) {
   paragraph(&overlay(), {card.min.x + px(40), card.min.y + px(12)}, inner, 13, 20, ink.text, error_);
   context.semantics.add("error", SemanticRole::text, error_is_notice_ ? "Notice" : "Error", error_, card);
   const Rect close{{card.max.x - px(40), card.min.y + px(6)}, {card.max.x - px(8), card.min.y + px(38)}};
-  if (button(context, "close error", close, ButtonStyle::plain, error_is_notice_ ? "Close the notice" : "Close the error", "", icon::times))
+  if (button(context, "close error", close, ButtonStyle::plain, error_is_notice_ ? "Dismiss the notice" : "Dismiss the error", "", icon::times))
     error_.clear();
 }
 
@@ -199,7 +197,7 @@ void App::draw_empty(const Layout& layout) {
   const ImVec2 middle = layout.view.middle();
   text(canvas(), middle, Align::centre, Font::semibold, 16, ink.text, "No run is open");
   text(canvas(), {middle.x, middle.y + px(28)}, Align::centre, Font::regular, 13, ink.text2,
-       "Choose a scenario in the bar at the top.");
+       "Choose a scenario from the top bar.");
 }
 
 }  // namespace paxoscope::ui

@@ -127,7 +127,7 @@ void App::change_speed(int direction) {
 }
 
 void App::share(const std::string& kind) {
-  if (!on_share) return show_error("This window can neither copy nor save anything.");
+  if (!on_share) return show_error("Copying and saving are not available in this window.");
   if (kind == "sheet") {
     RunOptions options;
     options.seed = run()->options().seed;
@@ -136,7 +136,7 @@ void App::share(const std::string& kind) {
     return sheet ? on_share(kind, *sheet) : show_error(sheet.error().text);
   }
   if (kind == "toml" && only_left_lacks_rule(*run()))
-    return show_error("A file can switch a rule off on both sides, or on the right alone. Here it is off on the left alone.");
+    return show_error("This comparison cannot be saved: a scenario file can disable a rule on both sides or on the right only, but not on the left only. Swap the sides, or copy a link instead.");
   const TimelineView& sight = timeline_view_;
   if (top_bar_.on_white) use_theme(ThemeName::light);  // the next frame has its own again
   on_share(kind, kind == "mermaid"  ? mermaid_diagram(*run(), sight.from_us, sight.to_us)
@@ -192,9 +192,9 @@ void App::answer(size_t step, size_t choice) {
   const LessonStep& asked = lesson_[step];
   const std::vector<Answer>& all = asked.question->answers;
   const std::string words = right ? all[*right].words : std::string();
-  semantics_.say(!right              ? "The run does not say what is right."
-                 : *right == choice ? "Right. " + all[choice].because
-                                    : concat("Not so: the answer is ", words, ". ", all[*right].because));
+  semantics_.say(!right              ? "This run does not settle the question."
+                 : *right == choice ? "Correct. " + all[choice].because
+                                    : concat("Not quite. The answer is ", words, ". ", all[*right].because));
 }
 
 void App::mark_answers() {

@@ -16,9 +16,9 @@ struct Words {
   const char* key;
   const char* label;
 };
-constexpr Words kWords[kParts] = {{"divider side", "Width of the inspector"},
-                                  {"divider tabs", "Height of the tabs"},
-                                  {"divider timeline", "Height of the timeline"}};
+constexpr Words kWords[kParts] = {{"divider side", "Inspector width"},
+                                  {"divider tabs", "Panel height"},
+                                  {"divider timeline", "Timeline height"}};
 
 bool upright(size_t part) { return part == static_cast<size_t>(Part::side); }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include "base/text.h"
 #include "ui/kit/widgets.h"
@@ -35,7 +36,7 @@ void draw_epochs(Context& context, const Rect& area, float least_x) {
   }
   if (spoken.empty()) return;
   text(canvas(), {x, middle}, Align::right, Font::regular, 12, ink.text2, capital(context.frame.observation.words.epoch));
-  context.semantics.add("ballots", SemanticRole::text, concat(capital(context.frame.observation.words.epoch), "s in sight"), spoken, {x - px(48), area.min.y},
+  context.semantics.add("ballots", SemanticRole::text, concat(capital(context.frame.observation.words.epoch), "s shown"), spoken, {x - px(48), area.min.y},
                         {area.max.x, area.min.y + px(kTabBar)});
 }
 
@@ -46,6 +47,7 @@ void draw_tabs(Context& context, const Rect& area, const Panel& shown) {
     const Panel* panel;
     std::string name, waiting;
     float word = 0, badge = 0;  ///< widths
+    std::string drawn = {};
   };
   const Observation& observation = context.frame.observation;
   std::vector<Tab> tabs;
@@ -58,6 +60,13 @@ void draw_tabs(Context& context, const Rect& area, const Panel& shown) {
     words += tab.word + tab.badge;
     tabs.push_back(std::move(tab));
   }
+  // Where the row is too narrow, a name of several words is drawn as its last word: "Checker".
+  const bool tight = words + px(24) + px(12) * static_cast<float>(tabs.size()) > area.width();
+  for (Tab& tab : tabs) {
+    tab.drawn = tight ? capital(tab.name.substr(tab.name.rfind(' ') + 1)) : tab.name;
+    const float width = text_width(tab.panel == &shown ? Font::semibold : Font::regular, 14, tab.drawn);
+    words += width - std::exchange(tab.word, width);
+  }
   hairline(canvas(), area.min, {area.max.x, area.min.y}, ink.line);
   hairline(canvas(), {area.min.x, area.min.y + px(kTabBar)}, {area.max.x, area.min.y + px(kTabBar)}, ink.line);
   const float middle = area.min.y + px(20);
@@ -69,7 +78,7 @@ void draw_tabs(Context& context, const Rect& area, const Panel& shown) {
     const float width = tab.word + tab.badge, around = std::min(gap / 2, px(phone() ? 12 : 8));
     const Rect spot{{x - around, area.min.y - (phone() ? px(4) : 0)}, {x + width + around, area.min.y + px(kTabBar)}};
     const ImU32 colour = selected || hovered(spot) ? ink.text : ink.text2;
-    text({x, middle}, selected ? Font::semibold : Font::regular, 14, colour, tab.name);
+    text({x, middle}, selected ? Font::semibold : Font::regular, 14, colour, tab.drawn);
     if (tab.badge > 0) {
       canvas().AddRectFilled({x + tab.word + px(6), middle - px(10)}, {x + width, middle + px(10)}, ink.bg3, px(10));
       text(canvas(), {x + tab.word + (tab.badge + px(6)) / 2, middle}, Align::centre, Font::regular, 12, ink.text, tab.waiting);
@@ -79,7 +88,7 @@ void draw_tabs(Context& context, const Rect& area, const Panel& shown) {
     // A phone's page is called like its first panel, and leads to it from elsewhere.
     const bool doubled = phone() && &tab == &tabs.front();
     if (hot_area(context, concat("tab ", tab.name), spot, doubled ? concat(tab.name, " view") : tab.name,
-                 tab.waiting.empty() ? "" : concat(tab.waiting, " waiting"), SemanticRole::tab, selected)) {
+                 tab.waiting.empty() ? "" : concat(tab.waiting, " pending"), SemanticRole::tab, selected)) {
       ask(context, Command::Kind::show_panel, position_of(*tab.panel));
     }
     x += width + gap;

@@ -27,9 +27,9 @@ void draw_picker(Context& context, const Rect& rect, TopBarView& view) {
   const std::string off = rules_off(context.frame);
   const float left = rect.min.x + px(34), room = rect.width() - px(66);
   text({left, middle - px(off.empty() ? 0 : 7)}, Font::semibold, 13, ink.text, title.empty() ? "Choose a scenario" : title, room);
-  if (!off.empty()) text({left, middle + px(7)}, Font::regular, 12, ink.danger, "without rule " + off, room);
+  if (!off.empty()) text({left, middle + px(7)}, Font::regular, 12, ink.danger, "Rule disabled: " + off, room);
   text(canvas(), {rect.max.x - px(16), middle}, Align::centre, Font::icon, 11, ink.text2, icon::chevron_down);
-  if (hot_area(context, "scenario picker", rect, "Scenario", off.empty() ? title : title + ", without rule " + off, SemanticRole::button, open))
+  if (hot_area(context, "scenario picker", rect, "Scenario", off.empty() ? title : title + ", rule disabled: " + off, SemanticRole::button, open))
     view.toggle(TopMenu::scenarios);
 }
 
@@ -127,13 +127,13 @@ void protocol_menu(Context& context, const Rect& whole, float top, TopBarView& v
   const bool scripted = own > 0 && !context.frame.scenario.steps.empty();
   for (const std::string& id : ids)
     entries.push_back({.label = protocol_name(id),
-                       .hint = scripted && entries.size() >= own ? "off script" : "",
+                       .hint = scripted && entries.size() >= own ? "not scripted" : "",
                        .checked = id == context.frame.observation.protocol,
                        .separator_above = entries.size() == own && own > 0});
   const bool alone = view.beside.empty();
-  entries.push_back({.label = alone ? "Another run beside it\u2026" : "Right\u2026", .hint = alone ? "" : protocol_name(view.beside),
+  entries.push_back({.label = alone ? "Compare side by side\u2026" : "Right side\u2026", .hint = alone ? "" : protocol_name(view.beside),
                      .icon = icon::columns, .separator_above = true});
-  const int chosen = popup_menu(context, "protocol", {view.protocol_left, top}, whole, alone ? "" : "Left", entries, 208);
+  const int chosen = popup_menu(context, "protocol", {view.protocol_left, top}, whole, alone ? "" : "Left side", entries, 208);
   if (chosen == kMenuOpen) return;
   view.menu = TopMenu::none;
   if (chosen == static_cast<int>(ids.size())) {
@@ -153,9 +153,9 @@ void beside_menu(Context& context, const Rect& whole, float top, TopBarView& vie
   for (const std::string& id : ids)
     entries.push_back({.label = protocol_name(id), .checked = id == view.beside && view.beside_off.empty(),
                        .separator_above = entries.size() == own && own > 0});
-  entries.push_back({.label = "The same without a rule\u2026", .checked = !view.beside_off.empty(), .separator_above = true});
-  entries.push_back({.label = "Nothing: one run alone", .enabled = !view.beside.empty()});
-  const int chosen = popup_menu(context, "beside", {view.beside_left, top}, whole, "On the right", entries, 208);
+  entries.push_back({.label = "Same protocol, one rule disabled\u2026", .checked = !view.beside_off.empty(), .separator_above = true});
+  entries.push_back({.label = "Close the comparison", .enabled = !view.beside.empty()});
+  const int chosen = popup_menu(context, "beside", {view.beside_left, top}, whole, "Compare with", entries, 208);
   if (chosen == kMenuOpen) return;
   view.menu = TopMenu::none;
   const int count = static_cast<int>(ids.size());
@@ -175,7 +175,7 @@ void rules_menu(Context& context, const Rect& whole, float top, TopBarView& view
   const std::vector<std::string>& off = view.beside_off;
   for (const SwitchInfo& rule : protocol->info().switches)
     entries.push_back({.label = rule.text, .hint = rule.id, .checked = std::find(off.begin(), off.end(), rule.id) != off.end()});
-  const int chosen = popup_menu(context, "rules", {view.beside_left, top}, whole, "On the right the same, but\u2026", entries, 208);
+  const int chosen = popup_menu(context, "rules", {view.beside_left, top}, whole, "Disable a rule on the right", entries, 208);
   if (chosen == kMenuOpen) return;
   view.menu = TopMenu::none;
   if (chosen >= 0)
@@ -189,14 +189,14 @@ struct ShareKind {
 };
 
 constexpr ShareKind kShares[] = {
-    {"link", "Copy a link to this moment", ""},  {"report", "Copy a problem report", ""},
-    {"png", "The screen as a picture", "png"},   {"stage", "The stage as a drawing", "svg"},
-    {"logs", "The logs as a drawing", "svg"},    {"svg", "The timeline as a drawing", "svg"},
-    {"white", "Drawings on white", ""},          {"sheet", "A sheet for the class", "html"},
-    {"scorm", "A file for a course system", "SCORM"},
-    {"mermaid", "The messages in sight", "mermaid"}, {"shiviz", "Everything so far", "shiviz"},
-    {"trace", "The latest events, line by line", "jsonl"}, {"toml", "This scenario", "toml"},
-    {"open", "Open a scenario\xe2\x80\xa6", "toml"},
+    {"link", "Copy a link to this moment", ""},  {"report", "Copy a bug report", ""},
+    {"png", "Save a screenshot", "PNG"},   {"stage", "Export the cluster view", "SVG"},
+    {"logs", "Export the logs", "SVG"},    {"svg", "Export the timeline", "SVG"},
+    {"white", "Export on a white background", ""},          {"sheet", "Export a class handout", "HTML"},
+    {"scorm", "Export an LMS package", "SCORM"},
+    {"mermaid", "Export a sequence diagram", "Mermaid"}, {"shiviz", "Export the event log", "ShiViz"},
+    {"trace", "Export a trace of recent events", "JSONL"}, {"toml", "Save this scenario", "TOML"},
+    {"open", "Open a scenario\xe2\x80\xa6", "TOML"},
 };
 
 void share_menu(Context& context, const Rect& whole, float top, TopBarView& view) {
@@ -264,7 +264,7 @@ void draw_top_bar(Context& context, const Rect& area, TopBarView& view) {
     right = rect.min.x - px(8);
     return rect;
   };
-  if (button(context, "help", place(32), ButtonStyle::outline, "Keys and help", "", icon::question, true, view.help_open))
+  if (button(context, "help", place(32), ButtonStyle::outline, "Help and shortcuts", "", icon::question, true, view.help_open))
     view.help_open = !view.help_open;
   if (button(context, "theme", place(32), ButtonStyle::outline, next_theme_label(ink.name), "", next_theme_icon(ink.name)))
     ask(context, Command::Kind::toggle_theme);
@@ -272,10 +272,10 @@ void draw_top_bar(Context& context, const Rect& area, TopBarView& view) {
              view.menu == TopMenu::share))
     view.toggle(TopMenu::share);
   if (!view.narrow) {
-    if (button(context, "make lesson", place(32), ButtonStyle::outline, "Make a lesson of it", "", icon::pencil)) ask(context, Command::Kind::make_lesson);
+    if (button(context, "make lesson", place(32), ButtonStyle::outline, "Create a lesson from this run", "", icon::pencil)) ask(context, Command::Kind::make_lesson);
     const Rect beside = place(32);
     const bool alone = view.beside.empty();
-    if (button(context, "beside", beside, ButtonStyle::outline, alone ? "Another run beside it" : "One run alone", "", icon::columns, true, !alone)) {
+    if (button(context, "beside", beside, ButtonStyle::outline, alone ? "Compare side by side" : "Close the comparison", "", icon::columns, true, !alone)) {
       if (!alone) view.asks_beside = RightSide{kNobody};
       else view.toggle(TopMenu::beside), view.beside_left = beside.min.x;
     }

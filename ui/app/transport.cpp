@@ -27,10 +27,10 @@ void draw_buttons(Context& context, const Rect& area) {
     Command::Kind asks;
   };
   const Spec specs[] = {
-      {"to start", "To start", icon::fast_back, 16, Command::Kind::to_start},
+      {"to start", "Jump to start", icon::fast_back, 16, Command::Kind::to_start},
       {"step back", "Step back", icon::step_back, 56, Command::Kind::step_back},
       {"step", "Step forward", icon::step_forward, 152, Command::Kind::step},
-      {"to end", "To end", icon::fast_forward, 192, Command::Kind::to_end},
+      {"to end", "Jump to end", icon::fast_forward, 192, Command::Kind::to_end},
   };
   for (const Spec& spec : specs)
     if (button(context, spec.key, place(spec.left, 32), ButtonStyle::outline, spec.label, "", spec.shape))
@@ -58,7 +58,7 @@ void draw_speeds(Context& context, const Rect& area, float right, float speed) {
     const bool over = hovered(segment);
     text(canvas(), {segment.middle().x, top + px(16)}, Align::centre, Font::mono, 12,
          current || over ? ink.text : ink.text2, speed_label(i));
-    if (over) tooltip("Slow motion: at 1\xc3\x97, one second shows 40 ms of the run.");
+    if (over) tooltip("Playback speed. At 1\xc3\x97, one second shows 40 ms of simulated time.");
     const std::string label = std::string("Speed ") + speed_label(i);
     if (hot_area(context, label, segment, label, "", SemanticRole::toggle, current ? 1 : 0, 4))
       context.commands.push_back({.kind = Command::Kind::set_speed, .speed = kSpeeds[i]});
@@ -131,7 +131,7 @@ void draw_overview(Context& context, const Rect& strip, const Rect& grip, bool k
     canvas().AddCircleFilled(middle, 6 * scale(), ink.accent);
   }
 
-  context.semantics.add("overview", SemanticRole::slider, "Whole run", time_label(frame.shown_us), grip, slider_state(frame.shown_us, frame.end_us));
+  context.semantics.add("overview", SemanticRole::slider, "Position in the run", time_label(frame.shown_us), grip, slider_state(frame.shown_us, frame.end_us));
   const ImGuiIO& io = ImGui::GetIO();
   if (hovered(grip)) hand_cursor();
   if (pressed(grip)) view.strip_held = true;

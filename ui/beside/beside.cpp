@@ -106,7 +106,7 @@ void BesideLab::read(const Run& run, const Observation& left, const LogWindow& w
   standings_ = {standing_of(run, left_, run.now_us()), standing_of(right, right_, run.now_us())};
   for (size_t i = 0; i < 2; ++i) {
     EventView& event = i == 0 ? left_.event : right_.event;
-    event.subtitle = event.title.empty() ? "The run starts" : event.title;
+    event.subtitle = event.title.empty() ? "Initial state" : event.title;
     event.title = names_[i];
   }
 }
@@ -155,7 +155,7 @@ void BesideLab::draw_headline(Context& context, const Rect& row) {
     press("beside back", "Previous step", icon::angle_left, step - 2, step > 1);
   }
   if (row.width() >= px(1000)) {
-    const float width = text(canvas(), {right - px(8), middle}, Align::right, Font::regular, 13, ink.text2, "same script, same clients, one clock");
+    const float width = text(canvas(), {right - px(8), middle}, Align::right, Font::regular, 13, ink.text2, "Same script, clients and clock");
     right -= width + px(24);
   }
   const float left = row.min.x + px(16);
@@ -244,10 +244,10 @@ void BesideLab::draw_waits(Context& context, const Rect& row, size_t side) const
   const float middle = row.min.y + px(23);
   float x = left;
   canvas().AddRectFilled({x, middle - px(4)}, {x + px(16), middle + px(4)}, with_alpha(ink.ok, 0.55f), px(2));
-  x += px(22) + text({x + px(22), middle}, Font::regular, 11, ink.text2, "answers come in time") + px(20);
+  x += px(22) + text({x + px(22), middle}, Font::regular, 11, ink.text2, "prompt responses") + px(20);
   hatch(canvas(), {{x, middle - px(4)}, {x + px(16), middle + px(4)}}, ink.danger, px(4));
-  text({x + px(22), middle}, Font::regular, 11, ink.text2, "somebody waits");
-  context.semantics.add("waits", SemanticRole::text, "Somebody waited for long", concat(waits.size(), waits.size() == 1 ? " time" : " times"), row);
+  text({x + px(22), middle}, Font::regular, 11, ink.text2, "a client is kept waiting");
+  context.semantics.add("waits", SemanticRole::text, "Clients were kept waiting", concat(waits.size(), waits.size() == 1 ? " time" : " times"), row);
 }
 
 void BesideLab::draw_standings(Context& context, const Rect& area) const {

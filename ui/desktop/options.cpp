@@ -55,11 +55,22 @@ bool take(const std::string& name, const char* value, DesktopOptions& options) {
 }  // namespace
 
 const char* usage() {
-  return "paxoscope-desktop [LINK|FILE|SCENARIO] [--seed N] [--theme dark|light|projector]\n"
-         "  [--screenshot OUT.png [--size 1440x900] [--scale 2]] [--step N | --at-event N | --at-us T] [--select A]\n"
-         "  [--press NAME]…   presses what has this accessible name before the picture is taken\n"
-         "  [--drag X,Y]…     then moves the pointer there with its button down\n"
-         "  [--film FOLDER]   instead of one picture, 12 a second while something moves: 0001.png, at rest 0001-still.png\n";
+  return "Usage: paxoscope-desktop [LINK|FILE|SCENARIO] [OPTION]...\n"
+         "Opens a link, a scenario file or a built-in scenario in a native window.\n"
+         "\n"
+         "  --seed N              Random seed of the run (default 1).\n"
+         "  --theme NAME          dark, light or projector.\n"
+         "  --step N              Start at step N of a lesson.\n"
+         "  --at-event N          Start at event N.\n"
+         "  --at-us T             Start at T microseconds of simulated time.\n"
+         "  --select SERVER       Show this server (A, B, ...) in the inspector.\n"
+         "  --size WIDTHxHEIGHT   Window size, from 320x240 to 8192x8192.\n"
+         "  --scale FACTOR        Device pixel ratio, from 0.5 to 4.\n"
+         "  --screenshot OUT.png  Save a screenshot and exit.\n"
+         "  --press NAME          First activate the control with this accessible name. Can be repeated.\n"
+         "  --drag X,Y            Then drag the pointer to this position. Can be repeated.\n"
+         "  --film DIRECTORY      Record 12 frames per second of animation as 0001.png, 0002.png, ...;\n"
+         "                        a frame in which nothing moves is named like 0003-still.png.\n";
 }
 
 std::string read_options(int count, char** arguments, DesktopOptions& options) {
@@ -70,9 +81,9 @@ std::string read_options(int count, char** arguments, DesktopOptions& options) {
     } else if (name.substr(0, 2) != "--") {
       options.scenario = name;
     } else if (i + 1 >= count) {
-      return name + " needs a value\n";
+      return "Option " + name + " requires a value.\n";
     } else if (!take(name, arguments[++i], options)) {
-      return name + " does not take " + arguments[i] + "\n";
+      return "Unknown option or invalid value: " + name + " " + arguments[i] + "\n";
     }
   }
   if (!(options.screenshot + options.film).empty() && options.scale == 0) options.scale = 1;

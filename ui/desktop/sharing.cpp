@@ -72,14 +72,14 @@ Result<void> Sharing::open_link_text(const std::string& text) {
 
 Result<void> Sharing::open(const std::string& what, uint64_t seed) {
   if (what.find(kProgressLink) != std::string::npos) {
-    tell(concat(app_.take_progress(what), " lessons are done"));
+    tell(concat("progress imported, lessons completed: ", app_.take_progress(what)));
     return open(DesktopOptions().scenario, seed);
   }
   if (exam::names_plan(what)) return app_.open_exam(what);
   std::string source(builtin_text(what));
   if (source.empty() && !read_file(what, source)) {
     if (what.find('#') != std::string::npos || decode_link(what)) return open_link_text(what);
-    return fail("There is no file and no scenario named " + quote(what) + ".");
+    return fail("There is no file or built-in scenario named " + quote(what) + ".");
   }
   RunInputs inputs;
   inputs.name = what;
@@ -107,26 +107,26 @@ std::string Sharing::free_name(const std::string& ending) const {
 void Sharing::save(const std::string& ending, const std::string& text) {
   const std::string name = free_name(ending);
   if (!name.empty() && write_file(name, text)) return tell("saved as " + name);
-  app_.show_error("Nothing could be saved in the folder that Paxoscope was started in.");
+  app_.show_error("Could not save the file. Check that the directory in which you started Paxoscope is writable.");
 }
 
 void Sharing::share(const std::string& kind, const std::string& text) {
-  if (kind == "scorm") return app_.show_error("The page makes files for course systems. web/run.sh serves it.");
-  if (kind == "sheets") return app_.show_error("Sheets are written by: paxoscope exam --sheet exam.html --copies 30");
+  if (kind == "scorm") return app_.show_error("LMS packages can only be exported from the web version. Start it with web/run.sh.");
+  if (kind == "sheets") return app_.show_error("To print exam sheets, run: paxoscope exam --sheet exam.html --copies 30");
   if (kind == "link" && app_.exam_screen().in_front()) {
     copy_ = link_start() + app_.exam_screen().id();
     return tell("link copied");
   }
   if (app_.run() == nullptr) return;
-  if (kind == "open") return app_.show_error("Drop a scenario's file onto this window, or name it when you start Paxoscope.");
-  if (kind == "code") return app_.show_error("Phones can open what the page serves: web/run.sh --host and this machine's address.");
+  if (kind == "open") return app_.show_error("To open a scenario file, drop it onto this window or pass it on the command line.");
+  if (kind == "code") return app_.show_error("QR codes are only available in the web version. Start it with web/run.sh --host and this machine's IP address.");
   if (kind == "png") {
     picture_frames_ = kFramesToPicture;
     return app_.wake();
   }
   if (kind == "progress") {
     copy_ = text;
-    return tell("link with your progress copied: start Paxoscope with it elsewhere");
+    return tell("progress link copied; open it on your other device");
   }
   if (kind == "lesson") {
     Link link;

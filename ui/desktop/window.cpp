@@ -100,7 +100,7 @@ bool open_what_is_asked(App& app, Sharing& sharing, const DesktopOptions& option
   if (!options.fixture.empty()) {
     std::optional<App::Fixed> fixture = fixtures ? fixtures(options.fixture) : std::nullopt;
     if (!fixture) {
-      std::fprintf(stderr, "paxoscope-desktop: there is no fixture %s here\n", options.fixture.c_str());
+      std::fprintf(stderr, "paxoscope-desktop: this build has no fixture named %s\n", options.fixture.c_str());
       return false;
     }
     app.show_fixed(std::move(*fixture));
@@ -113,7 +113,7 @@ bool open_what_is_asked(App& app, Sharing& sharing, const DesktopOptions& option
     return false;
   }
   if (options.step > 0 && !app.lesson_screen().go_to(static_cast<size_t>(options.step))) {
-    std::fprintf(stderr, "paxoscope-desktop: %s is no lesson with so many steps\n", options.scenario.c_str());
+    std::fprintf(stderr, "paxoscope-desktop: --step: %s is not a lesson, or has fewer steps\n", options.scenario.c_str());
     return false;
   }
   if ((options.at_event >= 0 || options.at_us >= 0) && app.lesson_screen().in_front()) app.open_lab();
@@ -142,7 +142,7 @@ bool press(App& app, const std::string& name) {
     semantics.activate(item.id);
     return true;
   }
-  std::fprintf(stderr, "paxoscope-desktop: nothing on the screen is named %s\n", name.c_str());
+  std::fprintf(stderr, "paxoscope-desktop: --press: no control on the screen is named %s\n", name.c_str());
   return false;
 }
 
@@ -197,7 +197,7 @@ int take_film(App& app, GLFWwindow* window, const Surface& surface, const Deskto
       moves = draw(app, window, surface, now_s += 1 / kPerSecond);
     }
   }
-  if (!saved) std::fprintf(stderr, "paxoscope-desktop: cannot write into %s\n", options.film.c_str());
+  if (!saved) std::fprintf(stderr, "paxoscope-desktop: cannot write to the directory %s\n", options.film.c_str());
   return saved ? 0 : 1;
 }
 
@@ -213,7 +213,7 @@ void accept_drops(GLFWwindow* window, Sharing& sharing) {
 void finish_sharing(GLFWwindow* window, Sharing& sharing, const Surface& surface) {
   if (sharing.picture_due()) {
     const std::string name = sharing.free_name("png");
-    sharing.tell(!name.empty() && save_picture(name, surface) ? "saved as " + name : "the picture could not be saved");
+    sharing.tell(!name.empty() && save_picture(name, surface) ? "saved as " + name : "could not save the screenshot");
   }
   if (const std::string text = sharing.take_copy(); !text.empty()) glfwSetClipboardString(window, text.c_str());
   if (const std::string news = sharing.take_news(); !news.empty()) glfwSetWindowTitle(window, ("Paxoscope: " + news).c_str());
@@ -289,7 +289,7 @@ int run(DesktopOptions options, const Fixtures& fixtures) {
   if (kept.width > 0 && !options.sized) options.width = kept.width, options.height = kept.height;
   GLFWwindow* window = open_window(options);
   if (window == nullptr) {
-    std::fprintf(stderr, "paxoscope-desktop: no window with OpenGL 3.3\n");
+    std::fprintf(stderr, "paxoscope-desktop: cannot open a window; a display with OpenGL 3.3 is required\n");
     return 1;
   }
   glfwMakeContextCurrent(window);

@@ -176,7 +176,7 @@ bool button(Context& context, std::string_view key, const Rect& rect, ButtonStyl
   }
   if (over) hand_cursor();
   if (!enabled) {
-    context.semantics.add(key, SemanticRole::text, label, "not available", rect);
+    context.semantics.add(key, SemanticRole::text, label, "unavailable", rect);
     return false;
   }
   const bool activated = context.semantics.add(key, SemanticRole::button, label, "", rect, selected ? 1 : 0);
@@ -296,7 +296,7 @@ int popup_menu(Context& context, std::string_view key, ImVec2 at, const Rect& vi
     if (row.height() > 0) draw_menu_entry(entries[i], whole, entries[i].enabled && hovered(row));
     const std::string row_key = std::string(key) + " " + entries[i].label;
     if (!entries[i].enabled) {
-      context.semantics.add(row_key, SemanticRole::text, entries[i].label, "not available", row);
+      context.semantics.add(row_key, SemanticRole::text, entries[i].label, "unavailable", row);
     } else if (hot_area(context, row_key, row, entries[i].label, entries[i].hint, SemanticRole::button,
                         entries[i].checked ? 1 : 0, 4) &&
                !dragged) {

@@ -38,12 +38,12 @@ Choices server_choices(const ServerView& server, bool has_log) {
   const bool paused = server.status == ServerStatus::paused;
   choices.push_back(paused ? row("Resume", make(ActionKind::resume, id), icon::play) : row("Pause", make(ActionKind::pause, id), icon::pause));
   for (const TimerView& timer : server.timers)
-    choices.push_back(row("Fire timer: " + timer.id, {.kind = ActionKind::fire, .a = id, .text = timer.id}, icon::clock));
-  if (has_log) choices.push_back(row("Snapshot", make(ActionKind::snapshot, id))), separate(choices);
+    choices.push_back(row(concat("Fire the ", timer.id, " timeout"), {.kind = ActionKind::fire, .a = id, .text = timer.id}, icon::clock));
+  if (has_log) choices.push_back(row("Take a snapshot", make(ActionKind::snapshot, id))), separate(choices);
   choices.push_back(page_row("Disk\xe2\x80\xa6", Page::disk));
   choices.push_back(page_row("Clock\xe2\x80\xa6", Page::network));
   choices.push_back(page_row("Add a client\xe2\x80\xa6", Page::client_kind));
-  choices.push_back(row(concat("See as ", server_label(id), " sees it"), {}));
+  choices.push_back(row(concat("Show ", server_label(id), "'s point of view"), {}));
   choices.back().entry.hint = "Y";
   choices.back().eyes = id;
   separate(choices);
@@ -62,7 +62,7 @@ Choices member_choices(const Observation& observation, const Draft& draft) {
                        .toggles = server.id});
   }
   const std::string lead = draft.lead == 0 ? "by election" : server_label(draft.lead);
-  choices.push_back({.entry = {.label = "Leads first", .hint = lead, .separator_above = true}, .moves_lead = true});
+  choices.push_back({.entry = {.label = "First leader", .hint = lead, .separator_above = true}, .moves_lead = true});
   choices.push_back(row(concat("Propose {", labels_of(draft.members, ","), "}"),
                         {.kind = ActionKind::reconfigure, .b = draft.lead, .groups = {draft.members}}, icon::check));
   choices.back().entry.enabled = draft.members != 0;
@@ -71,9 +71,9 @@ Choices member_choices(const Observation& observation, const Draft& draft) {
 
 Choices snapshot_choices(const Observation& observation) {
   Choices choices;
-  choices.push_back(row("Snapshot at every server", make(ActionKind::snapshot)));
+  choices.push_back(row("Take a snapshot on every server", make(ActionKind::snapshot)));
   for (const ServerView& server : observation.servers) {
-    choices.push_back(row("Snapshot at " + server_label(server.id), make(ActionKind::snapshot, server.id)));
+    choices.push_back(row("Take a snapshot on " + server_label(server.id), make(ActionKind::snapshot, server.id)));
     choices.back().entry.enabled = server.status == ServerStatus::up;
   }
   choices.push_back(row("Trim all logs", make(ActionKind::trim)));
@@ -83,7 +83,7 @@ Choices snapshot_choices(const Observation& observation) {
 
 Choices disk_choices(ServerId id) {
   Choices choices;
-  constexpr const char* kStates[][2] = {{"ok", "Disk works"}, {"full", "Disk is full"}, {"lies", "Disk lies about writes"}};
+  constexpr const char* kStates[][2] = {{"ok", "Disk is healthy"}, {"full", "Disk is full"}, {"lies", "Disk ignores fsync"}};
   for (const auto& [state, words] : kStates)
     choices.push_back(row(words, {.kind = ActionKind::set_disk, .a = id, .text = state}, nullptr, !choices.empty()));
   return choices;
@@ -93,8 +93,8 @@ Choices link_choices(const LinkPair& pair) {
   Choices choices;
   const std::string a = server_label(pair.a), b = server_label(pair.b);
   if (!pair.cut())
-    choices.push_back(row("Cut both ways", make(ActionKind::cut, pair.a, pair.b), icon::times, true));
-  if (pair.cut() || pair.one_way()) choices.push_back(row("Heal both ways", make(ActionKind::heal, pair.a, pair.b), icon::check));
+    choices.push_back(row("Cut both directions", make(ActionKind::cut, pair.a, pair.b), icon::times, true));
+  if (pair.cut() || pair.one_way()) choices.push_back(row("Heal both directions", make(ActionKind::heal, pair.a, pair.b), icon::check));
   const auto one_way = [&](bool up, ServerId from, ServerId to) {
     const std::string way = concat(server_label(from), " to ", server_label(to));
     choices.push_back(up ? row("Cut " + way, make(ActionKind::cut, from, to, true), icon::times, true)
@@ -148,7 +148,7 @@ Choices fault_choices(const Observation& observation) {
     separate(choices);
     choices.push_back(page_row("Snapshot or trim\xe2\x80\xa6", Page::snapshot));
   }
-  choices.push_back(row("Heal every link", make(ActionKind::heal_all), icon::check));
+  choices.push_back(row("Heal all links", make(ActionKind::heal_all), icon::check));
   separate(choices);
   choices.back().entry.enabled = has_cut_link(observation, 0);
   return choices;
@@ -158,10 +158,10 @@ struct ClientKind {
   const char* words;
   bool open_loop, reads;
 };
-constexpr ClientKind kClientKinds[] = {{"Puts, one after another", false, false},
-                                       {"Puts and gets, one after another", false, true},
-                                       {"Puts, without waiting", true, false},
-                                       {"Puts and gets, without waiting", true, true}};
+constexpr ClientKind kClientKinds[] = {{"Writes, closed loop", false, false},
+                                       {"Writes and reads, closed loop", false, true},
+                                       {"Writes, open loop", true, false},
+                                       {"Writes and reads, open loop", true, true}};
 
 Action client_at(ServerId server, const ClientKind& kind) {
   return {.kind = ActionKind::add_client, .a = server, .amount = kind.open_loop ? 20'000 : 50'000, .open_loop = kind.open_loop,
@@ -184,7 +184,7 @@ Choices client_choices(const Observation& observation) {
   for (const ClientView& client : observation.clients) {
     if (client.gone) continue;
     choices.push_back(row(concat("Remove client k", client.number), {.kind = ActionKind::remove_client, .amount = client.number}, icon::times, true));
-    choices.back().entry.hint = concat("asks ", server_label(client.server));
+    choices.back().entry.hint = concat("at ", server_label(client.server));
   }
   const bool any = !choices.empty();
   for (const ServerView& server : observation.servers) {
@@ -217,7 +217,7 @@ Choices choices_of(const Observation& observation, const Item& item, Page page, 
             : page == Page::members  ? "Next configuration"
             : page == Page::snapshot ? "Snapshot or trim"
             : page == Page::clients  ? "Clients"
-                                     : "Add fault";
+                                     : "Inject fault";
     if (page == Page::members) return member_choices(observation, draft);
     if (page == Page::clients) return client_choices(observation);
     if (page == Page::snapshot) return snapshot_choices(observation);

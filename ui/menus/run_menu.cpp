@@ -28,8 +28,8 @@ struct StopName {
 
 constexpr StopName kStops[] = {
     {StepUnit::leader, "A leader is elected"},    {StepUnit::decided, "An entry is decided"},
-    {StepUnit::settled, "A future settles"},      {StepUnit::violation, "A check is violated"},
-    {StepUnit::delivery, "A message arrives"},    {StepUnit::narration, "The lesson's next step"},
+    {StepUnit::settled, "A future settles"},      {StepUnit::violation, "An invariant is violated"},
+    {StepUnit::delivery, "A message arrives"},    {StepUnit::narration, "The lesson reaches a step"},
 };
 constexpr size_t kMostNames = 24;
 
@@ -67,8 +67,8 @@ std::vector<Row> stop_rows(const RunMenu& menu, const ProtocolWords& words) {
   const std::string count = menu.pauses.empty() ? "" : std::to_string(menu.pauses.size());
   if (menu.page == RunPage::until) {
     rows.push_back(to_page("A message is sent\xe2\x80\xa6", RunPage::until_message));
-    rows.push_back(to_page("Back to\xe2\x80\xa6", RunPage::back, {}, true));
-    rows.push_back(to_page("Pause at\xe2\x80\xa6", RunPage::pauses, count));
+    rows.push_back(to_page("Rewind until\xe2\x80\xa6", RunPage::back, {}, true));
+    rows.push_back(to_page("Breakpoints\xe2\x80\xa6", RunPage::pauses, count));
   } else if (menu.page == RunPage::pauses) {
     rows.push_back(to_page("A message is sent\xe2\x80\xa6", RunPage::pause_message));
   }
@@ -126,17 +126,17 @@ std::vector<Row> branch_rows(const RunMenu& menu, const Frame& frame, bool shows
   rows.back().entry.separator_above = true;
   for (size_t i = 0; i < frame.run->branches().size() && !marked; ++i)
     if (i != frame.run->branch())
-      rows.push_back(asking("Compare with " + frame.run->branches()[i].name, Command::Kind::mark_branch, i, "same time"));
-  rows.push_back(to_page("Name this branch\xe2\x80\xa6", RunPage::branch_name));
+      rows.push_back(asking("Compare with " + frame.run->branches()[i].name, Command::Kind::mark_branch, i, "at the same time"));
+  rows.push_back(to_page("Rename this branch\xe2\x80\xa6", RunPage::branch_name));
   rows.push_back(asking("Delete this branch", Command::Kind::delete_branch, frame.run->branch()));
   rows.back().entry.enabled = frame.run->branch() != 0;
-  rows.push_back(asking("Nobody knows: what is chosen", Command::Kind::show_chosen, 0, "U"));
+  rows.push_back(asking("Show chosen values (global view)", Command::Kind::show_chosen, 0, "U"));
   rows.back().entry.checked = shows_chosen;
   rows.back().entry.separator_above = true;
-  const std::string off = menu.hidden.empty() ? "all" : concat(menu.hidden.size(), " off");
-  rows.push_back(to_page("Messages shown\xe2\x80\xa6", RunPage::shown, off));
-  rows.push_back(to_page("Servers\xe2\x80\xa6", RunPage::servers, std::to_string(frame.observation.servers.size())));
-  rows.push_back(asking("Start over, without any action", Command::Kind::start_over));
+  const std::string off = menu.hidden.empty() ? "all" : concat(menu.hidden.size(), " hidden");
+  rows.push_back(to_page("Filter messages\xe2\x80\xa6", RunPage::shown, off));
+  rows.push_back(to_page("Cluster size\xe2\x80\xa6", RunPage::servers, std::to_string(frame.observation.servers.size())));
+  rows.push_back(asking("Start over without my actions", Command::Kind::start_over));
   rows.back().entry.danger = true;
   return rows;
 }
@@ -159,19 +159,19 @@ Titled page_of(const RunMenu& menu, const Context& context) {
   const Frame& frame = context.frame;
   switch (menu.page) {
     case RunPage::until: return {"Run until", stop_rows(menu, frame.observation.words)};
-    case RunPage::back: return {"Back to where", stop_rows(menu, frame.observation.words)};
+    case RunPage::back: return {"Rewind until", stop_rows(menu, frame.observation.words)};
     case RunPage::pauses: return {"Pause when", stop_rows(menu, frame.observation.words)};
-    case RunPage::until_message: return {"Run until sent", message_rows(menu, frame.timeline)};
-    case RunPage::pause_message: return {"Pause when sent", message_rows(menu, frame.timeline)};
+    case RunPage::until_message: return {"Run until this message is sent", message_rows(menu, frame.timeline)};
+    case RunPage::pause_message: return {"Pause when this message is sent", message_rows(menu, frame.timeline)};
     case RunPage::branches: return {"Branches", branch_rows(menu, frame, context.selection.nobody_knows)};
-    case RunPage::shown: return {"Messages shown", shown_rows(menu, frame.timeline)};
-    case RunPage::servers: return {"Start over with", server_rows(frame)};
+    case RunPage::shown: return {"Show these messages", shown_rows(menu, frame.timeline)};
+    case RunPage::servers: return {"Cluster size", server_rows(frame)};
     default: return {};
   }
 }
 
 void draw_naming(Context& context, RunMenu& menu) {
-  const int answer = text_card(context, menu.at, "Name of this branch", "Enter names it, Esc closes", "Branch name",
+  const int answer = text_card(context, menu.at, "Rename this branch", "Enter to rename, Esc to cancel", "Branch name",
                                menu.name, sizeof menu.name, menu.fresh);
   menu.fresh = false;
   if (answer == kMenuOpen) return;

@@ -107,7 +107,7 @@ class BallotsView {
     if (room && words + width < std::min(to, lanes_.right))
       text({words, strip.max.y - px(6)}, Font::mono, 11, ink.text2, label);
     if (begins_here)
-      offer(server_label(id) + " raises its own " + context_.frame.observation.words.epoch + " to " + label, change.from_us,
+      offer(server_label(id) + " raises its " + context_.frame.observation.words.epoch + " to " + label, change.from_us,
             {{x - px(2), y - px(10)}, {words + width, y}});
   }
 
@@ -196,10 +196,10 @@ void draw_table(Context& context, const Rect& area, const Lanes& lanes) {
     else
       text(canvas(), {follows, y}, Align::right, Font::mono, 12, ink.text2, server_label(0));
     context.semantics.add("ballots of " + std::to_string(server.id), SemanticRole::text,
-                          capital(frame.observation.words.epoch) + "s of " + server_label(server.id),
+                          concat(server_label(server.id), "'s ", frame.observation.words.epoch, "s"),
                           concat("own ", own_words, ", ", frame.observation.words.joined, " ", epoch_label(server.epoch), ", ",
                                   frame.observation.words.chosen, " ",
-                                  followed != 0 ? server_label(followed) : "nobody yet"),
+                                  followed != 0 ? server_label(followed) : "no leader yet"),
                           {area.min.x, y - lanes.pitch / 2}, {area.max.x, y + lanes.pitch / 2});
   }
 }
@@ -219,7 +219,7 @@ void draw_heads(Context& context, const Lanes& lanes) {
            server_label(server.id));
     if (hovered(row)) context.selection.hovering = self;
     const std::string name = server_label(server.id);
-    if (!hot_area(context, "ballot lane " + name, row, capital(context.frame.observation.words.epoch) + " lane of server " + name, "")) continue;
+    if (!hot_area(context, "ballot lane " + name, row, capital(context.frame.observation.words.epoch) + " row for server " + name, "")) continue;
     ask(context, Command::Kind::select_server, server.id);
   }
 }
@@ -238,13 +238,13 @@ void draw_legend(Context& context, const Rect& row) {
   const std::string_view epoch = seen.words.epoch;
   words(32, concat(epoch, " it has ", seen.words.joined).c_str(), seen.words.joined);
   canvas().AddTriangleFilled({x, y + px(3)}, {x + px(7), y + px(3)}, {x + px(3.5f), y - px(3)}, ink.text);
-  words(14, concat("raises its own ", epoch).c_str(), "raises its own");
+  words(14, concat("raises its ", epoch).c_str(), concat("new ", epoch).c_str());
   crown(canvas(), {x + px(5), y}, px(10), colours.stroke, true);
   canvas().AddRectFilled({x + px(14), y - px(1)}, {x + px(30), y + px(1)}, colours.stroke);
   words(38, concat("leader it ", seen.words.chosen).c_str(), seen.words.chosen);
   context.semantics.add("ballots legend", SemanticRole::text, "Legend",
-                        concat("A bar is the ", epoch, " a server has ", seen.words.joined, ". A triangle: it raises its own ", epoch,
-                                ". A crown and the line under the bar: the leader it ", seen.words.chosen, "."), row);
+                        concat("A bar shows the ", epoch, " that a server has ", seen.words.joined, ". A triangle marks where it raises its ", epoch,
+                                ". A crown and the line under the bar show the leader it ", seen.words.chosen, "."), row);
 }
 
 }  // namespace

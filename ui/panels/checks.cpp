@@ -90,10 +90,10 @@ void draw_checks(Context& context, const Rect& area) {
   for (const CheckView& check : checks) hold += check.holds;
   const std::string count = concat(hold, " of ", checks.size(), " hold");
   const float middle = area.min.y + px(22);
-  text({area.min.x + px(16), middle}, Font::semibold, 14, ink.text, "Checks");
+  text({area.min.x + px(16), middle}, Font::semibold, 14, ink.text, "Invariants");
   text(canvas(), {area.max.x - px(16), middle}, Align::right, Font::regular, 12,
        hold == checks.size() ? ink.text2 : ink.danger, count);
-  context.semantics.add("checks", SemanticRole::heading, "Checks", count, area.min,
+  context.semantics.add("checks", SemanticRole::heading, "Invariants", count, area.min,
                         {area.max.x, area.min.y + px(kChecksHead)});
   Scroll& rows = checks_scroll(context);
   rows.begin(context, {{area.min.x, area.min.y + px(kChecksHead)}, area.max});

@@ -18,12 +18,12 @@ Item item_of(const ChosenView& chosen) { return {Item::Kind::entry, 0, 0, chosen
 }  // namespace
 
 std::string chosen_words(const ChosenView& chosen, const Observation& seen) {
-  std::string words = concat(seen.has_log ? "Chosen at " : "On a quorum since ", time_label(chosen.at_us), ": ", labels_of(chosen.by),
-                              seen.has_log ? " had it in " : " had it, or something newer, with ", seen.words.epoch, " ",
+  std::string words = concat(seen.has_log ? "Chosen at " : "Stored on a quorum at ", time_label(chosen.at_us), ", when ", labels_of(chosen.by),
+                              seen.has_log ? " had stored it in " : " had reached at least ", seen.words.epoch, " ",
                               epoch_label(chosen.epoch));
-  if (chosen.learnt.empty()) return words + "; no server knows it yet";
+  if (chosen.learnt.empty()) return words + "; no server has learned this yet";
   for (const ChosenView::Learnt& learnt : chosen.learnt)
-    words += concat(&learnt == &chosen.learnt.front() ? "; " : ", ", server_label(learnt.server), " knows it since ",
+    words += concat(&learnt == &chosen.learnt.front() ? "; " : ", ", server_label(learnt.server), " learned this at ",
                      time_label(learnt.at_us));
   return words;
 }
@@ -32,16 +32,16 @@ void draw_chosen_row(Context& context, const Rect& row, const Rect& head) {
   const Observation& seen = context.frame.observation;
   const float middle = std::round(row.middle().y);
   dashed_rect(canvas(), {row.min.x, row.min.y + px(1)}, {row.max.x, row.max.y - px(1)}, px(6), ink.text3, line_width(1), px(4), px(3));
-  const char* name = head.width() < px(200) ? "Nobody knows" : seen.has_log ? "Nobody knows: chosen" : "Nobody knows: stored by a quorum";
+  const char* name = head.width() < px(200) ? "Global view" : seen.has_log ? "Global view: chosen" : "Global view: stored on a quorum";
   text({head.min.x + px(5), middle}, Font::regular, 12, ink.text, name, head.width() - px(5));
   std::string words;
   for (const ChosenView& chosen : seen.chosen)
-    words += concat(words.empty() ? "" : ", ", name_of(chosen, seen), chosen.learnt.empty() ? " that no server knows yet" : "");
+    words += concat(words.empty() ? "" : ", ", name_of(chosen, seen), chosen.learnt.empty() ? " (not yet learned by any server)" : "");
   const std::string count = !seen.has_log ? "" : concat(seen.chosen_length, seen.chosen_length == 1 ? " entry is chosen: " : " entries are chosen: ");
-  context.semantics.add("chosen", SemanticRole::text, "Nobody knows: what is chosen", concat(count, words.empty() ? "nothing" : words), row);
+  context.semantics.add("chosen", SemanticRole::text, "Global view of chosen values", concat(count, words.empty() ? "nothing" : words), row);
   if (hovered(head))
-    tooltip(seen.has_log ? "Chosen: a quorum has it on disk. It stays, though perhaps no server knows it yet: those are hatched."
-                         : "A quorum stores this value or a newer one: every later read gives it, or a newer one.");
+    tooltip(seen.has_log ? "An entry is chosen once a quorum has persisted it, and can then never be lost. Hatched entries are chosen, but no server has learned that yet."
+                         : "A quorum stores this value or a newer one, so no later read can return an older value.");
 }
 
 void draw_chosen_cell(Context& context, const Rect& rect, const ChosenView& chosen) {

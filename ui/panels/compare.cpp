@@ -59,7 +59,7 @@ void draw_row(Context& context, const Columns& columns, float top, const Differe
   text({columns.then, middle}, Font::mono, 12, ink.text2, one.then, columns.now - columns.then - px(12));
   canvas().AddRectFilled({columns.now - px(8), top + px(4)}, {columns.now - px(6), top + px(kCompareRow - 4)}, ink.accent);
   text({columns.now, middle}, Font::mono, 12, ink.text, one.now, columns.end - columns.now);
-  const std::string whose = one.server == 0 ? one.name : concat(one.name, " of ", server_label(one.server));
+  const std::string whose = one.server == 0 ? one.name : concat(server_label(one.server), ": ", one.name);
   const Rect seen = compare_scroll(context).clipped({{columns.name, top}, {columns.end, top + px(kCompareRow)}});
   context.semantics.add("differs " + whose, SemanticRole::text, whose, concat(one.then, ", now ", one.now), seen);
 }
@@ -93,11 +93,11 @@ float draw_log_rows(Context& context, const Columns& columns, float top, const S
   }
   for (int side = 0; side < 2; ++side)
     text({columns.name, top + px(30) + pitch * static_cast<float>(side)}, Font::regular, 13,
-         side == 0 ? ink.text2 : ink.text, side == 0 ? "Log, marked" : "Log, now");
+         side == 0 ? ink.text2 : ink.text, side == 0 ? "Marked log" : "Current log");
   if (last < range.last) spoken += concat(", and up to ", range.last);
   const Rect seen = compare_scroll(context).clipped({{columns.name, top}, {columns.end, top + px(18) + 2 * pitch}});
-  const std::string whose = "Log of " + server_label(now.id);
-  context.semantics.add("differs " + whose, SemanticRole::text, whose, "differs at " + spoken, seen);
+  const std::string whose = server_label(now.id) + "'s log";
+  context.semantics.add("differs " + whose, SemanticRole::text, whose, "differs at index " + spoken, seen);
   return px(18) + 2 * pitch + px(4);
 }
 
@@ -136,10 +136,10 @@ void draw_compare(Context& context, const Rect& area) {
   for (const ServerView& server : frame.compared->servers) y += draw_server(context, columns, y, all, server.id);
   y += draw_server(context, columns, y, all, 0);
   if (y == start) {
-    const char* const words = "Nothing differs. Step, drag the timeline or show another branch: what is not as it was then "
-                              "appears here. Esc ends it.";
+    const char* const words = "No differences. Step, drag the timeline or switch branches to see what differs from the marked "
+                              "moment. Press Esc to stop comparing.";
     y += paragraph(&canvas(), {columns.name, y + px(8)}, columns.end - columns.name, 13, 20, ink.text2, words) + px(16);
-    context.semantics.add("nothing differs", SemanticRole::text, "Nothing differs", "", {columns.name, start}, {columns.end, y});
+    context.semantics.add("nothing differs", SemanticRole::text, "No differences", "", {columns.name, start}, {columns.end, y});
   }
   rows.end(y - rows.top());
 }

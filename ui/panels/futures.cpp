@@ -26,10 +26,10 @@ std::string outcome(const FutureView& future) {
   const bool placed = future.state == FutureState::accepted || future.state == FutureState::resolved;
   if (!placed || future.index == 0) {
     const bool lost = future.state == FutureState::unknown && future.reason.empty();
-    return lost ? "its server lost it in a crash" : future.reason;
+    return lost ? "lost when its server crashed" : future.reason;
   }
-  const char* between = future.reason.empty() ? "" : future.state == FutureState::resolved ? ": " : ", ";
-  return concat("at ", future.index, between, future.reason);
+  const char* between = future.reason.empty() ? "" : ", ";
+  return concat("at index ", future.index, between, future.reason);
 }
 
 /// Whole milliseconds are enough from ten on.
@@ -64,7 +64,7 @@ class FuturesView {
     const std::string epoch = capital(context_.frame.observation.words.epoch);
     const std::pair<float, const char*> names[] = {{16, "Future"},
                                                    {kCommandAt, "Command"},
-                                                   {kServerAt, "At"},
+                                                   {kServerAt - 14, "Server"},
                                                    {kBallotAt, epoch.c_str()},
                                                    {kStateAt, "State"}};
     for (const auto& [at, name] : names) head(area_.min.x + px(at), middle, name);
@@ -166,8 +166,8 @@ void draw_futures(Context& context, const Rect& area) {
   if (futures.empty())
     return draw_nothing_yet(context, list, "No futures yet",
                             context.frame.observation.words.say(
-                                "A future is what a server gives for a proposal: it tells later where the command was decided, or "
-                                "that it never will be. Clients make them; so does Propose\xe2\x80\xa6 in a server's menu."));
+                                "A server returns a future for each proposal. The future resolves with the index at which the command was decided, or "
+                                "is cancelled if it never will be. Add a client, or choose Propose\xe2\x80\xa6 in a server's menu."));
   const bool wide = area.width() >= px(kNarrowPanel);
   FuturesView view(context, area, wide);
   if (wide) {

@@ -2,6 +2,7 @@
 // run as the timeline.
 #include <algorithm>
 #include <cmath>
+#include <cstdlib>
 
 #include "base/text.h"
 #include "ui/kit/draw.h"
@@ -72,23 +73,43 @@ std::string words_of(const OperationView& operation) {
 
 /// "answered after 180 ms, taken to happen at 2.340 s"
 std::string spoken(const OperationView& operation) {
-  static constexpr const char* kEnds[] = {"no answer yet", "answered", "failed: it has no effect",
-                                          "outcome unknown: it may take effect at any later time, or never"};
+  static constexpr const char* kEnds[] = {"pending", "completed", "failed with no effect",
+                                          "outcome unknown (it may take effect later, or never)"};
   std::string words = kEnds[static_cast<size_t>(operation.end)];
-  if (operation.returned_us >= 0) words += concat(", ", duration_value(operation.returned_us - operation.invoked_us).text,
-                                                   " after ", time_label(operation.invoked_us));
-  if (operation.server != 0) words += concat(", asked server ", server_label(operation.server));
-  if (operation.tries > 1) words += concat(", ", operation.tries, " tries");
-  if (operation.point_us >= 0) words += concat(", taken to happen at ", time_label(operation.point_us));
-  if (operation.cannot_be_ordered) words += ", part of what cannot be ordered";
+  if (operation.returned_us >= 0) words += concat(", invoked at ", time_label(operation.invoked_us), ", took ",
+                                                   duration_value(operation.returned_us - operation.invoked_us).text);
+  if (operation.server != 0) words += concat(", sent to server ", server_label(operation.server));
+  if (operation.tries > 1) words += concat(", ", operation.tries, " attempts");
+  if (operation.point_us >= 0) words += concat(", linearization point at ", time_label(operation.point_us));
+  if (operation.cannot_be_ordered) words += ", part of the linearizability violation";
   return words;
 }
 
-/// "asks B: put 1, get 1, one after another, every 50 ms, 2 open"
+/// Turns the weights "put 1, get 1" into "50% writes, 50% reads".
+std::string mix_in_percent(const std::string& mix) {
+  std::vector<std::pair<std::string, uint64_t>> weights;
+  uint64_t total = 0;
+  for (size_t at = 0; at < mix.size();) {
+    const size_t space = mix.find(' ', at), end = std::min(mix.find(", ", at), mix.size());
+    if (space >= end) return mix;
+    weights.emplace_back(mix.substr(at, space - at), std::strtoull(mix.c_str() + space, nullptr, 10));
+    total += weights.back().second;
+    at = end + 2;
+  }
+  if (total == 0) return mix;
+  std::string shares;
+  for (const auto& [kind, weight] : weights) {
+    const std::string name = kind == "put" ? "writes" : kind == "get" ? "reads" : kind == "del" ? "deletes" : kind == "cas" ? "CAS" : kind + "s";
+    shares += concat(shares.empty() ? "" : ", ", (100 * weight + total / 2) / total, "% ", name);
+  }
+  return shares;
+}
+
+/// "at B: 50% writes, 50% reads, every 50 ms, closed loop, 2 pending"
 std::string words_of(const ClientView& client) {
-  if (client.gone) return "has left";
-  return concat("asks ", server_label(client.server), ": ", client.mix, client.open_loop ? ", without waiting" : ", one after another",
-                 ", every ", duration_value(client.every_us).text, ", ", client.waiting, " open");
+  if (client.gone) return "removed";
+  return concat("at ", server_label(client.server), ": ", mix_in_percent(client.mix), ", every ", duration_value(client.every_us).text,
+                client.open_loop ? ", open loop, " : ", closed loop, ", client.waiting, " pending");
 }
 
 /// From full colour to nothing.
@@ -150,7 +171,7 @@ class HistoryView {
         continue;
       }
       const bool chosen = hot_area(context_, concat("client ", name), seen, concat("Client ", name), words);
-      if (hovered(seen)) tooltip(concat("Client ", name, ": ", words));
+      if (hovered(seen)) tooltip(concat("Client ", name, " ", words));
       if (chosen || menu_clicked(seen)) open_clients(context_, {seen.min.x, seen.max.y});
     }
   }
@@ -258,8 +279,8 @@ class ZonesView {
     const std::string value = zone.value.empty() ? "nothing" : zone.value;
     if (text_width(Font::mono, 11, value) + px(8) <= bar.width())
       text({bar.min.x + px(5), bar.middle().y}, Font::mono, 11, ink.text, value);
-    const std::string words = concat(zone.held ? "held from " : "held at some moment from ", time_label(zone.from_us), " to ",
-                                      time_label(zone.to_us), zone.clashes ? ", where another value must be held, too" : "");
+    const std::string words = concat(zone.held ? "must be the value from " : "must be the value at some point from ", time_label(zone.from_us), " to ",
+                                      time_label(zone.to_us), zone.clashes ? ", which conflicts with another value" : "");
     context_.semantics.add(concat("zone ", zone.key, " ", value), SemanticRole::text, concat(zone.key, " = ", value), words, bar);
     if (hovered(bar)) tooltip(concat(zone.key, " = ", value, ": ", words));
   }
@@ -281,13 +302,13 @@ std::string problem_of(const std::vector<OperationView>& operations) {
   }
   if (count == 0) return {};
   if (count > kNamed) names += concat(" and ", count - kNamed, " more");
-  return concat("**No order explains what clients saw**", key.empty() ? "" : " of `", key, key.empty() ? "" : "`", ": ",
+  return concat("**The history is not linearizable**", key.empty() ? "" : " for `", key, key.empty() ? "" : "`", ". No valid order exists for ",
                  names, ".");
 }
 
 void draw_history_legend(Context& context, const Rect& row) {
-  static constexpr std::pair<OperationEnd, const char*> kSamples[] = {{OperationEnd::ok, "answered"},
-                                                                     {OperationEnd::open, "no answer yet"},
+  static constexpr std::pair<OperationEnd, const char*> kSamples[] = {{OperationEnd::ok, "completed"},
+                                                                     {OperationEnd::open, "pending"},
                                                                      {OperationEnd::unknown, "unknown"},
                                                                      {OperationEnd::failed, "failed"}};
   const float y = std::round(row.middle().y);
@@ -306,17 +327,17 @@ void draw_history_legend(Context& context, const Rect& row) {
   if (row.max.x - x > px(150)) {
     draw_point({x + px(3), y - px(2)});
     x += px(14);
-    words("may be taken to happen here");
+    words("linearization point");
   }
   if (!context.frame.observation.zones.empty() && row.max.x - x > px(150)) {
     rounded_rect(canvas(), {x, y - px(7)}, {x + px(24), y + px(7)}, px(4), mix(ink.bg0, ink.accent, 0.25f), ink.accent, px(1));
     x += px(32);
-    words("held all that time");
+    words("value throughout");
   }
   context.semantics.add("history legend", SemanticRole::text, "Legend",
-                        "A bar is an operation, from invocation to response. It fades out while there is no answer, is "
-                        "dashed where the outcome is unknown, has a cross where it failed. A dot: where it may be taken "
-                        "to have happened. Hatched in red: no order explains it.", row);
+                        "Each bar is an operation, from invocation to response. It fades out while the operation is pending, is "
+                        "dashed if the outcome is unknown, and has a cross if it failed. A dot marks a possible "
+                        "linearization point. Operations hatched in red violate linearizability.", row);
 }
 
 void draw_problem(Context& context, const Rect& row, const std::string& problem) {
@@ -326,7 +347,7 @@ void draw_problem(Context& context, const Rect& row, const std::string& problem)
   paragraph(&canvas(), {row.min.x + px(32), row.min.y + px(4)}, row.width() - px(40), 12, 18, ink.body, problem);
   canvas().PopClipRect();
   if (hovered(row)) tooltip(problem);
-  context.semantics.add("history problem", SemanticRole::text, "Not in any order", problem, row);
+  context.semantics.add("history problem", SemanticRole::text, "Not linearizable", problem, row);
 }
 
 }  // namespace
@@ -335,8 +356,8 @@ void draw_history(Context& context, const Rect& area) {
   const std::vector<OperationView>& operations = context.frame.observation.operations;
   if (operations.empty())
     return draw_nothing_yet(context, area, "No operations yet",
-                            "Here stands what clients asked and what they saw, from invocation to response. It fills in "
-                            "scenarios with clients.");
+                            "This panel shows each client operation from invocation to response. Add a client or "
+                            "propose a command to fill it.");
   Arrangement rows = arrange(context.frame.observation);
   const float zones = ZonesView::height(context.frame.observation.zones);
   for (ClientLane& lane : rows.lanes) lane.top += zones;
@@ -362,7 +383,7 @@ void draw_history(Context& context, const Rect& area) {
   history_scroll(context).end(rows.height);
   if (!drawn.any())
     text(canvas(), {(times.left + times.right) / 2, times.bottom - px(18)}, Align::centre, Font::regular, 12,
-         ink.text2, "No operation in this stretch of time", times.right - times.left);
+         ink.text2, "No operations in this time range", times.right - times.left);
 
   Places places;
   keep_off_playhead(context.frame, times, places);

@@ -123,9 +123,9 @@ void draw_row(Context& context, const Rect& area, float middle, const Field& fie
   if (field.on_disk) draw_on_disk(context, x, right, middle, *field.on_disk);
   if (!hovered(inspector_scroll(context).clipped(row)) || !field.durable) return;
   if (field.on_disk)
-    tooltip("Not on disk yet: a crash now would bring back " + field.on_disk->text);
+    tooltip("Not yet persisted. After a crash now, the value would revert to " + field.on_disk->text);
   else
-    tooltip("On disk: survives a crash");
+    tooltip("Persistent state: survives a crash");
 }
 
 void draw_fields(Context& context, const Rect& area, const std::vector<Field>& fields) {
@@ -154,7 +154,7 @@ void draw_server(Context& context, const Rect& area, const ServerView& server) {
   const float right = draw_selector(context, area);
   std::string_view below =
       server.activity.empty() ? std::string_view(server.role_text) : std::string_view(server.activity);
-  if (down) below = server.state_lost ? "Down, state lost" : "Down";
+  if (down) below = server.state_lost ? "Down, disk wiped" : "Down";
   draw_heading(context, area, right, "Server " + server_label(server.id), below);
   draw_fields(context, area, server.fields);
 }

@@ -23,8 +23,8 @@ struct LegendEntry {
 constexpr LegendEntry kEntries[] = {
     {Sample::decided, "decided"},
     {Sample::accepted, "accepted, not yet decided"},
-    {Sample::memory, "not on disk yet"},
-    {Sample::awaited, "a future stands behind it"},
+    {Sample::memory, "not yet persisted"},
+    {Sample::awaited, "has a future"},
     {Sample::stop_sign, "stop-sign"},
     {Sample::gone, "snapshot"},
     {Sample::missing, "no entry"},
@@ -106,16 +106,16 @@ void draw_log_legend(Context& context, const Rect& row, const Epoch& sample) {
     x += draw_sample(entry.sample, x, middle, colours) + px(8);
     x += text({x, middle}, Font::regular, 12, ink.text2, words) + px(24);
   }
-  const std::string note_words = concat("fill or outline = its ", seen.words.epoch);
+  const std::string note_words = concat("colour indicates the ", seen.words.epoch);
   const float note = text_width(Font::regular, 12, note_words);
   if (x + note <= end)
     text(canvas(), {row.max.x, middle}, Align::right, Font::regular, 12, ink.text2, note_words);
   context.semantics.add(
       "logs legend", SemanticRole::text, "Legend",
-      concat(seen.words.say("Filled cells are decided, outlined ones accepted; the colour is their ballot"),
-              ". A dashed lower edge: not on disk yet, a crash now would lose it. An octagon: a ",
-              seen.words.stop_sign, ". A mark in the corner: a future of this server stands behind it, pending, accepted, "
-              "resolved, cancelled or lost."),
+      concat(seen.words.say("Filled cells are decided and outlined cells are accepted. The colour indicates the ballot"),
+              ". A dashed lower edge means that the entry is not yet persisted. An octagon is a ",
+              seen.words.stop_sign, ". A mark in the corner shows the state of this server's future for the entry: pending, "
+              "accepted, resolved, cancelled or lost."),
       row.min, row.max);
 }
 
@@ -131,19 +131,19 @@ struct StageEntry {
 
 // The most telling first: a row shows as many as it has room for.
 constexpr StageEntry kStageEntries[] = {{Mark::leader, 12, "leader"},
-                                        {Mark::quorum, 16, "hears a majority (QC)"},
+                                        {Mark::quorum, 16, "quorum-connected (QC)"},
                                         {Mark::request, 26, "request"},
                                         {Mark::reply, 26, "reply"},
                                         {Mark::heartbeat, 6, "heartbeat"},
-                                        {Mark::timer, 14, "election timer"},
+                                        {Mark::timer, 14, "election timeout"},
                                         {Mark::cut, 28, "cut link"},
-                                        {Mark::refusal, 26, "refusal"},
+                                        {Mark::refusal, 26, "rejection"},
                                         {Mark::decision, 26, "decision"},
                                         {Mark::lost, 10, "lost message"},
-                                        {Mark::transfer, 26, "segment, snapshot"},
-                                        {Mark::held, 28, "message held back"},
+                                        {Mark::transfer, 26, "log segment or snapshot"},
+                                        {Mark::held, 28, "delayed message"},
                                         {Mark::old_leader, 12, "old leader"},
-                                        {Mark::run, 28, "run of messages, on the timeline"}};
+                                        {Mark::run, 28, "group of messages (timeline)"}};
 
 /// Whether the pictures of this protocol have it.
 bool stands(Mark mark, const Observation& seen) {
@@ -163,7 +163,7 @@ bool stands(Mark mark, const Observation& seen) {
 }
 
 const char* words_of(const StageEntry& entry, const Observation& seen) {
-  return entry.mark == Mark::timer && !seen.has_log ? "of its quorum" : entry.words;
+  return entry.mark == Mark::timer && !seen.has_log ? "quorum progress" : entry.words;
 }
 
 void draw_mark(Mark mark, float x, float y, float width) {
@@ -229,7 +229,7 @@ struct Column {
 }  // namespace
 
 void legend_button(Context& context, std::string_view key, const Rect& rect, std::string_view word, ButtonStyle style) {
-  if (button(context, key, rect, style, "Whole legend", word, nullptr)) context.selection.legend = 1, context.animating = true;
+  if (button(context, key, rect, style, "Full legend", word, nullptr)) context.selection.legend = 1, context.animating = true;
 }
 
 void draw_stage_legend(Context& context, const Rect& row) {
@@ -247,9 +247,9 @@ void draw_stage_legend(Context& context, const Rect& row) {
     x += text({x, y}, Font::regular, 12, ink.text2, words_of(entry, seen)) + px(20);
   }
   if (!fits) legend_button(context, "show legend", {{x - px(8), y - px(12)}, {x - px(8 - kMore), y + px(12)}}, kMoreWord, ButtonStyle::plain);
-  context.semantics.add("stage legend", SemanticRole::text, "Legend of the stage",
-                        concat(seen.has_log ? "A crown: leader. QC: hears a majority. Dots are heartbeats. " : "",
-                                "Filled capsules are requests, outlined ones replies. The colour is the ", seen.words.epoch, "."),
+  context.semantics.add("stage legend", SemanticRole::text, "Cluster view legend",
+                        concat(seen.has_log ? "A crown marks the leader. QC means quorum-connected. Dots are heartbeats. " : "",
+                                "Filled capsules are requests and outlined capsules are replies. The colour indicates the ", seen.words.epoch, "."),
                         row.min, {fits ? row.max.x : x - px(8), row.max.y});
 }
 
@@ -272,7 +272,7 @@ void draw_legend_card(Context& context, const Rect& view) {
   const Rect card{min, {min.x + size.x, min.y + size.y}};
   rounded_rect(canvas(), card, px(8), ink.bg2, ink.line2, px(1));
   text({min.x + px(16), min.y + px(22)}, Font::semibold, 14, ink.text, "Legend");
-  context.semantics.add("legend card", SemanticRole::heading, "What the marks mean", "", min, {card.max.x - px(48), min.y + px(kCardHead)});
+  context.semantics.add("legend card", SemanticRole::heading, "Legend of all symbols", "", min, {card.max.x - px(48), min.y + px(kCardHead)});
   scroll.begin(context, {{min.x, min.y + px(kCardHead)}, {card.max.x, card.max.y - px(1)}});
   const float first = scroll.top() + px(kCardRow / 2);
   Column column{context, scroll, min.x, first};

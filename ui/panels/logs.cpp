@@ -172,7 +172,7 @@ LogIndex draw_run(Context& context, const Grid& grid, size_t i, const ServerView
   if (joined) {
     draw_gone_cell(rect, std::max(server.trimmed_to, server.snapshot_to), snapshot);
     if (hovered(rect))
-      tooltip(concat(snapshot ? "A snapshot stands for the entries up to " : "Trimmed: gone up to entry ", gone));
+      tooltip(concat(snapshot ? "A snapshot replaces the entries up to index " : "The log is trimmed up to index ", gone));
   } else if (before > 0) {
     draw_folded_cell(rect, before - gone, gone, server.decided_index >= before, hovered(rect));
   } else {
@@ -188,10 +188,10 @@ LogIndex draw_run(Context& context, const Grid& grid, size_t i, const ServerView
 
 std::string cell_words(const LogCell& cell, LogIndex decided, const ProtocolWords& own) {
   std::string words = cell.state == CellState::stop_sign ? capital(own.stop_sign) : cell.label;
-  words += concat(" at ", cell.index, ", ", own.stored, " with ", own.epoch, " ", epoch_label(cell.epoch));
+  words += concat(" at index ", cell.index, ", ", own.stored, " in ", own.epoch, " ", epoch_label(cell.epoch));
   if (cell.index <= decided) words += concat(", ", own.final);
-  if (!cell.durable) words += ", only in memory: a crash now would lose it";
-  if (cell.awaited) words += concat("; its future here is ", future_word(cell.future));
+  if (!cell.durable) words += ", not yet persisted (a crash now would lose it)";
+  if (cell.awaited) words += concat("; this server's future for it is ", future_word(cell.future));
   return words;
 }
 
@@ -222,7 +222,7 @@ std::string spoken_log(const ServerView& server, const ProtocolWords& own) {
   for (const LogCell& cell : server.cells) {
     if (cell.index <= gone) continue;
     words += concat(words.empty() ? "" : ", ", cell.index, " ", cell.label);
-    if (!cell.durable) words += " in memory only";
+    if (!cell.durable) words += " not yet persisted";
     if (cell.awaited) words += concat(", future ", future_word(cell.future));
   }
   return concat(words, words.empty() ? "" : "; ", own.final, " ", server.decided_index, ", length ", server.log_length);
@@ -256,7 +256,7 @@ void draw_row(Context& context, const Grid& grid, size_t i, const ServerView& se
   if (has_numbers(grid.area)) draw_numbers(grid, middle, server);
   const std::string key = concat("log ", server.id);
   context.semantics.add(key, SemanticRole::text,
-                        concat("Log of ", server_label(server.id), ": ", spoken_log(server, context.frame.observation.words)), "", row);
+                        concat(server_label(server.id), "'s log: ", spoken_log(server, context.frame.observation.words)), "", row);
   const Rect head{row.min, {grid.runs_at - px(8), row.max.y}};
   if (!hovered(row)) return;
   if (context.selection.hovering.kind == Item::Kind::none) context.selection.hovering = self;
@@ -301,7 +301,7 @@ void draw_dividers(Context& context, const Grid& grid) {
       if (configuration.sealed && configuration.sealed_length == end) next = configuration.id + 1;
     const std::string name = concat("config ", next);
     text({x + px(10), grid.area.min.y + px(13)}, Font::regular, 12, ink.text2, name);
-    context.semantics.add(concat("log divider ", end), SemanticRole::text, concat(name, " begins after entry ",
+    context.semantics.add(concat("log divider ", end), SemanticRole::text, concat(name, " begins after index ",
                                   end), "", {x, top}, {x + px(kDivider - 8), bottom});
   }
 }

@@ -36,7 +36,7 @@ constexpr Panel kPanels[] = {
     {.name = "Futures", .key = '2', .is_there = always, .page = PhonePage::futures, .draw = draw_futures, .waiting = waiting_futures, .below_log = true},
     {.name = "History", .key = '5', .is_there = always, .page = PhonePage::futures, .draw = draw_history, .below_log = true},
     {.name = "Key-value", .key = '3', .is_there = has_log, .draw = draw_stores, .below_log = true},
-    {.name = "Find", .key = '7', .is_there = has_run, .draw = draw_search},
+    {.name = "Model checker", .key = '7', .is_there = has_run, .draw = draw_search},
     {.name = "Timeline", .is_there = on_phone, .draw = draw_timeline},
     {.name = "Compare", .is_there = is_compared, .draw = draw_compare, .below_log = true},
 };

@@ -60,7 +60,7 @@ class RegistersView {
     for (size_t i = 0; i < keys_.size(); ++i)
       text(canvas(), {column(i) + px(kRegisterCell / 2), head}, Align::centre, Font::mono, 12, ink.text2, keys_[i]);
     text({rounds_at_, head}, Font::regular, 12, ink.text2,
-         hidden_ != 0 ? concat("+", hidden_, " registers") : wide_ ? "Operations it coordinates" : "Operations",
+         hidden_ != 0 ? concat("+", hidden_, " registers") : wide_ ? "Operations in progress" : "Operations",
          area_.max.x - px(8) - rounds_at_);
     float y = area_.min.y + px(kRegisterHead);
     const auto next_row = [&] {
@@ -98,8 +98,8 @@ class RegistersView {
     server_badge(&canvas(), area_.min.x + px(16), middle, server.id);
     const Rect head{row.min, {area_.min.x + px(kRegisterCellsAt - 8), row.max.y}};
     if (hovered(head)) context_.selection.hovering = self;
-    if (hot_area(context_, concat("registers ", name), head, concat("Registers of server ", name),
-                 down ? "down: what its disk holds" : server.activity))
+    if (hot_area(context_, concat("registers ", name), head, concat("Registers on server ", name),
+                 down ? "down, showing its disk contents" : server.activity))
       ask(context_, Command::Kind::select_server, server.id);
     for (size_t i = 0; i < keys_.size(); ++i) draw_cell(server, keys_[i], column(i), middle, down);
     float x = rounds_at_;
@@ -125,7 +125,7 @@ class RegistersView {
                                     [&](const RegisterCell& cell) { return cell.key == key; });
     const Rect box{{x, middle - px(12)}, {x + px(kRegisterCell), middle + px(12)}};
     const std::string name = concat(key, " at ", server_label(server.id));
-    std::string words = "nothing";
+    std::string words = "no value";
     if (found == server.registers.end()) {
       draw_missing_cell(box);
     } else {
@@ -137,7 +137,7 @@ class RegistersView {
       cell.changed = found->changed;
       draw_log_cell(context_, box, cell, true, false, 1);
       if (chips_) epoch_chip(&canvas(), box.max.x + px(6), middle, found->stamp, context_.frame.timeline);
-      words = concat(found->value, ", timestamp ", epoch_label(found->stamp), found->durable ? "" : ", not on disk yet",
+      words = concat(found->value, ", timestamp ", epoch_label(found->stamp), found->durable ? "" : ", not yet persisted",
                       found->changed ? ", stored by this event" : "");
     }
     if (hovered(box)) tooltip(concat(name, ": ", words));
@@ -155,9 +155,9 @@ class RegistersView {
     const bool waits = round.phase == RoundPhase::waiting;
     const std::string count = concat(round.answers, " of ", round.needed);
     const std::string words =
-        waits ? "waits for its turn"
+        waits ? "queued"
               : concat(round_word(round.phase), round.stamp ? concat(" ", round.value, " ", epoch_label(round.stamp)) : "", ", ",
-                        round.answered == 0 ? "nobody" : labels_of(round.answered, " "), " answered, ", count);
+                        round.answered == 0 ? "no server" : labels_of(round.answered, " "), " replied, ", count);
     const std::string key = concat("round ", round.id, " ", server_label(server.id));
     const Item self = proposal_item(round.attempt_id, 0);
     if (offer_proposal(context_, key, box, concat(round.id, " ", round.command), words, self, made_at(server, round), 0))
@@ -200,26 +200,26 @@ class RegistersView {
     const Rect held{{x, middle - px(8)}, {x + px(24), middle + px(8)}};
     rounded_rect(canvas(), held, px(4), colours.fill, 0, 0);
     x += px(24);
-    words("held, in its timestamp's colour");
+    words("value, coloured by timestamp");
     draw_slot({x + px(8), middle}, 1, true, colours);
     x += px(16);
-    words("has answered");
-    if (row.max.x - x > px(80)) {
+    words("replied");
+    if (row.max.x - x > px(104)) {
       draw_slot({x + px(8), middle}, 2, false, colours);
       x += px(16);
-      words("not yet");
+      words("no reply yet");
     }
     const Rect memory{{x, middle - px(8)}, {x + px(24), middle + px(8)}};
-    if (row.max.x - x > px(130)) {
+    if (row.max.x - x > px(140)) {
       rounded_rect(canvas(), memory, px(4), colours.fill, 0, 0);
       draw_memory_edge(memory);
       x += px(24);
-      words("not on disk yet");
+      words("not yet persisted");
     }
     context_.semantics.add("registers legend", SemanticRole::text, "Legend",
-                           "A cell is the value that a server holds, in the colour of its timestamp. A dashed lower edge: not on "
-                           "disk yet. Beside it the operations that the server coordinates: what they do, and which servers have "
-                           "answered.", row);
+                           "Each cell is the value that a server stores, coloured by its timestamp. A dashed lower edge means that it is "
+                           "not yet persisted. Next to the cells are the operations that the server coordinates, with their phase "
+                           "and the servers that have replied.", row);
   }
 
   Context& context_;
@@ -234,7 +234,7 @@ class RegistersView {
 }  // namespace
 
 const char* round_word(RoundPhase phase) {
-  static constexpr const char* kWords[] = {"waits", "asks", "stores", "writes back"};
+  static constexpr const char* kWords[] = {"queued", "query", "write", "write-back"};
   return kWords[static_cast<size_t>(phase)];
 }
 

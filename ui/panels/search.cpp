@@ -18,7 +18,7 @@ constexpr uint64_t kLeastStride = 16;
 constexpr size_t kMostEntries = 3;
 
 struct Sought {
-  std::string words;  ///< "two servers lead"
+  std::string words;  ///< "there are two leaders"
   std::string claim;  ///< as scenarios say it
 };
 
@@ -35,9 +35,9 @@ struct Search {
 
 /// What can be asked of this run: about its newest entries, too.
 std::vector<Sought> sought_in(const Observation& seen) {
-  std::vector<Sought> aims = {{"a check breaks", "violation"}};
+  std::vector<Sought> aims = {{"an invariant is violated", "violation"}};
   if (!seen.has_log) return aims;
-  if (!seen.decides_one_value) aims.push_back({"two servers lead", "two leaders"});
+  if (!seen.decides_one_value) aims.push_back({"there are two leaders", "two leaders"});
   std::vector<std::string> labels;
   for (const ServerView& server : seen.servers)
     for (size_t i = server.cells.size(); i-- > 0;) {
@@ -93,23 +93,23 @@ void go_on(Context& context, Search& search) {
 /// Why what was found can happen.
 std::string reason_of(const Search& search, const Frame& frame) {
   const std::string off = rules_off(frame);
-  if (!off.empty()) return concat(" A rule is switched off here: ", off, ".");
-  return search.aim.claim == "two leaders" ? concat(" That is allowed: each leads its own ", frame.observation.words.epoch, ".") : "";
+  if (!off.empty()) return concat(" This run has a rule disabled: ", off, ".");
+  return search.aim.claim == "two leaders" ? concat(" This is safe, because each leads in a different ", frame.observation.words.epoch, ".") : "";
 }
 
 std::string result_of(const Search& search, const Frame& frame) {
-  if (search.aim.claim.empty()) return "From this moment on: messages in any order, timers, a crash. The shortest run opens as a branch.";
+  if (search.aim.claim.empty()) return "The model checker tries every order of messages, timeouts and a crash from the current state. You can open the shortest counterexample as a branch.";
   if (!search.refusal.empty()) return search.refusal;
   const Exploration& result = search.result;
   const std::string run = "run in which " + search.aim.words;
   switch (result.end) {
-    case ExploreEnd::open: return concat("Looking for a ", run, ": ", result.situations, " situations so far");
-    case ExploreEnd::none: return concat("There is no ", run, " if at most two timers end, one server crashes and two requests come.");
-    case ExploreEnd::bounded: return concat("There is no short ", run, ": ", result.situations, " situations were tried. A longer one may exist.");
+    case ExploreEnd::open: return concat("Searching for a ", run, ": ", result.situations, " states explored");
+    case ExploreEnd::none: return concat("There is no ", run, ", given at most two timeouts, one crash and two requests.");
+    case ExploreEnd::bounded: return concat("Inconclusive: found no ", run, " within the limit of ", result.situations, " states. A longer one may exist.");
     case ExploreEnd::found: break;
   }
-  if (result.path.empty()) return concat("It is so now: ", search.aim.words, ". Go back to search from earlier on.", reason_of(search, frame));
-  return concat("A shortest ", run, " has ", result.path.size(), result.path.size() == 1 ? " step." : " steps.", reason_of(search, frame));
+  if (result.path.empty()) return concat("In the current state, ", search.aim.words, " already. Step back to search from an earlier state.", reason_of(search, frame));
+  return concat("The shortest ", run, " has ", result.path.size(), result.path.size() == 1 ? " step." : " steps.", reason_of(search, frame));
 }
 
 void show_found(Context& context, const Search& search) {
@@ -128,7 +128,7 @@ void draw_outcome(Context& context, Search& search, const Rect& row) {
   const float height = paragraph(nullptr, {}, width, 14, 20, 0, words), top = row.min.y + std::max(0.0f, (row.height() - height) / 2);
   paragraph(&canvas(), {left, top}, width, 14, 20, search.aim.claim.empty() ? ink.text2 : ink.text, words);
   context.semantics.add("search result", SemanticRole::text, words, "", {left, top}, {row.max.x, top + height});
-  if (found && button(context, "search show", press, ButtonStyle::primary, "Show it as a branch", "Show it", nullptr)) show_found(context, search);
+  if (found && button(context, "search show", press, ButtonStyle::primary, "Open as a branch", "Open", nullptr)) show_found(context, search);
   if (search.explorer && button(context, "search stop", press, ButtonStyle::outline, "Stop the search", "Stop", nullptr)) search = {};
 }
 

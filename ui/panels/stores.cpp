@@ -118,10 +118,10 @@ class StoresView {
     if (spot.height() > 0 && hovered(spot)) {
       context_.selection.hovering = self;
       tooltip(store == nullptr ? concat(name, " is down")
-                               : concat("Entries up to ", store->applied, " are in the state of ", name));
+                               : concat(name, " has applied the entries up to index ", store->applied));
     }
     if (context_.selection.lit(self)) rounded_rect(canvas(), spot, px(6), 0, ink.line2, px(1));
-    if (hot_area(context_, concat("store ", name), spot, concat("State of server ", name),
+    if (hot_area(context_, concat("store ", name), spot, concat("State machine of server ", name),
                  store == nullptr ? "down" : concat("applied ", store->applied, behind.empty() ? "" : ", ", behind)))
       ask(context_, Command::Kind::select_server, server.id);
   }
@@ -165,14 +165,14 @@ class StoresView {
 
   void speak(const StoreView* store, const StoreView::Row* row, std::string_view key, ServerId id, Agreement how,
              const Rect& seen) {
-    std::string words = store == nullptr ? "server is down" : row == nullptr ? "not there" : row->value;
+    std::string words = store == nullptr ? "server is down" : row == nullptr ? "not set" : row->value;
     if (row != nullptr && row->changed) words += row->old.empty() ? ", new" : concat(", was ", row->old);
-    if (row != nullptr && row->index != 0) words += concat(", written by entry ", row->index);
+    if (row != nullptr && row->index != 0) words += concat(", written at index ", row->index);
     if (row != nullptr && row->index == 0) words += ", from a snapshot";
     if (store != nullptr && how == Agreement::behind)
-      words += concat(", an older value: applied up to ", store->applied);
+      words += concat(", stale: applied only up to index ", store->applied);
     if (how == Agreement::wrong)
-      words += concat(", another server has applied the same entries and differs");
+      words += concat(", diverges from another server that applied the same entries");
     const std::string name = concat(key, " at ", server_label(id));
     context_.semantics.add(concat("value ", name), SemanticRole::text, name, words, seen);
     if (seen.height() > 0 && hovered(seen)) tooltip(concat(name, ": ", words));
@@ -195,8 +195,8 @@ void draw_stores(Context& context, const Rect& area) {
   if (view.empty())
     return draw_nothing_yet(context, area, "No keys yet",
                             context.frame.observation.words.say(
-                                "Each server applies the decided entries of its log to a key-value store, in order. A key stands "
-                                "here from the first entry that writes it."));
+                                "Each server applies the decided entries of its log to a key-value store, in order. A key appears "
+                                "here once an applied entry writes it."));
   stores_scroll(context).begin(context, area);
   const float top = stores_scroll(context).top();
   stores_scroll(context).end(view.draw(top) - top);

@@ -125,14 +125,14 @@ float draw_causes(Context& context, const Rect& area, const float top) {
     }
     const std::string words = i == 0 && !event.cause_text.empty() ? event.cause_text
                               : steps[i].message != nullptr       ? words_of(*steps[i].message)
-                                                                  : "the write of " + server_label(timeline.origins[steps[i].event].server);
+                                                                  : server_label(timeline.origins[steps[i].event].server) + "'s disk write";
     const std::string number = i == 0 ? "" : concat(" ", i + 1);
     if (draw_cause_row(context, row, "cause" + number, "Cause" + number, icon::reply, steps[i].event, words, true)) lit = i + 1;
     next_row();
   }
   const uint64_t first = steps.back().event;
   if (const std::string& words = timeline.beginning(first); !words.empty()) {
-    if (draw_cause_row(context, row, "beginning", "Began with", sign_of(timeline, first), first, words, false)) lit = steps.size();
+    if (draw_cause_row(context, row, "beginning", "Root cause", sign_of(timeline, first), first, words, false)) lit = steps.size();
     next_row();
   }
   for (size_t i = 0; i < lit; ++i)
@@ -154,10 +154,10 @@ void draw_why(Context& context, const Rect& area) {
   if (event.notes.empty()) {
     const std::string_view words =
         event.kind == EventKind::initial
-            ? std::string_view("Nothing has happened yet. Press play, or step with the arrow keys.")
+            ? std::string_view("Nothing has happened yet. Press Play, or step with the arrow keys.")
         : event.kind == EventKind::action || event.kind == EventKind::script
-            ? std::string_view("A person or the scenario did this; no rule moved a server.")
-            : std::string_view("No rule changed anything that a person follows.");
+            ? std::string_view("You or the scenario performed this action. It triggered no protocol rule.")
+            : std::string_view("No state change.");
     y +=
         paragraph(&canvas(), {area.min.x + px(16), y}, area.width() - px(32), 13, 20, ink.text2, words) + px(8);
     context.semantics.add("why nothing", SemanticRole::text, words, "", {area.min.x, y - px(28)},

@@ -77,7 +77,7 @@ void draw_phone_pages(Context& context, const Rect& area, PhoneView& view) {
   for (int i = 0; i < 4; ++i) {
     const auto page = static_cast<PhonePage>(i);
     const Panel* first = first_panel(context.frame, page);
-    const std::string name = first != nullptr ? name_of(*first, observation) : page == PhonePage::why ? "Why" : "Stage";
+    const std::string name = first != nullptr ? name_of(*first, observation) : page == PhonePage::why ? "Why" : "Cluster";
     const float from = pitch * static_cast<float>(i);
     const Rect spot = column ? Rect{{area.min.x, area.min.y + from}, {area.max.x, area.min.y + from + pitch}}
                              : Rect{{area.min.x + from, area.min.y}, {area.min.x + from + pitch, area.max.y}};
@@ -96,7 +96,7 @@ void draw_phone_pages(Context& context, const Rect& area, PhoneView& view) {
     if (selected && column) canvas().AddRectFilled(spot.min, {spot.min.x + px(3), spot.max.y}, ink.accent);
     if (selected && !column) canvas().AddRectFilled({middle.x - px(28), spot.min.y}, {middle.x + px(28), spot.min.y + px(3)}, ink.accent);
     if (!hot_area(context, concat("page ", name), spot, name,
-                  count.empty() ? "" : count + " waiting", SemanticRole::tab, selected))
+                  count.empty() ? "" : count + " pending", SemanticRole::tab, selected))
       continue;
     view.page = page;
     context.animating = true;

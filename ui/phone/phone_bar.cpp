@@ -22,12 +22,12 @@ std::vector<MenuEntry> menu_entries(const Frame& frame, const TopBarView& view) 
   set(kUntil, "Run until\xe2\x80\xa6", icon::flag);
   set(kBranches, "Branches", icon::fork, frame.run == nullptr ? "" : frame.run->branches()[frame.run->branch()].name);
   entries[kBranches].enabled = frame.run != nullptr;
-  set(kStart, "To start", icon::fast_back);
-  set(kEnd, "To end", icon::fast_forward);
+  set(kStart, "Jump to start", icon::fast_back);
+  set(kEnd, "Jump to end", icon::fast_forward);
   set(kSpeed, "Speed\xe2\x80\xa6", icon::clock, speed_label(view.speed_index));
   set(kTheme, next_theme_label(ink.name), next_theme_icon(ink.name));
   set(kLegend, "Legend", icon::question_circle);
-  set(kHelp, "Keys and help", icon::question);
+  set(kHelp, "Help and shortcuts", icon::question);
   entries[kUntil].separator_above = entries[kStart].separator_above = entries[kTheme].separator_above = true;
   return entries;
 }
@@ -74,7 +74,7 @@ void draw_phone_bar(Context& context, const Rect& area, TopBarView& view) {
   const std::string off = rules_off(context.frame), protocol = protocol_name(context.frame.observation.protocol);
   text({x, middle + px(13)}, Font::regular, 12, off.empty() ? ink.text2 : ink.danger, off.empty() ? protocol : protocol + " without " + off, share.min.x - x);
   const Rect spot{{area.min.x + px(4), middle - px(22)}, {share.min.x - px(4), middle + px(22)}};
-  if (hot_area(context, "scenario picker", spot, "Scenario", off.empty() ? title : title + ", without rule " + off, SemanticRole::button, view.menu == TopMenu::scenarios))
+  if (hot_area(context, "scenario picker", spot, "Scenario", off.empty() ? title : title + ", rule disabled: " + off, SemanticRole::button, view.menu == TopMenu::scenarios))
     view.toggle(TopMenu::scenarios);
 }
 

@@ -38,7 +38,7 @@ void react(Context& context, const Rect& head, PhoneView& view) {
     context.animating = true;
   }
   const Rect grip{head.min, {head.max.x - px(2 * kArrow + 12), head.min.y + px(kArrow)}};
-  if (hot_area(context, "sheet", grip, view.up ? "Hide the steps" : "All steps", lesson_caption(context.frame),
+  if (hot_area(context, "sheet", grip, view.up ? "Hide the steps" : "Show all steps", lesson_caption(context.frame),
                SemanticRole::button, view.up, kRadius)) {
     view.up = !view.up;
     context.animating = true;

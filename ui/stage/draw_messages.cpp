@@ -166,7 +166,7 @@ bool react_to_messages(Context& context, const std::vector<Capsule>& capsules, b
     if (heartbeat || ++registered > kMaxRegistered) continue;
     const std::string key = concat("message ", message.id);
     const uint32_t more = capsule.same + capsule.others - 1;
-    const std::string value = more > 0 ? concat("and ", more, " more") : capsule.held ? "in flight, held" : "in flight";
+    const std::string value = more > 0 ? concat("and ", more, " more") : capsule.held ? "in flight, delayed" : "in flight";
     const Item self{Item::Kind::message, 0, 0, message.id};
     if (context.semantics.add(key, SemanticRole::button, message_name(message), value, rect, context.selection.chosen == self))
       context.selection.chosen = self;

@@ -22,13 +22,13 @@ void draw_eyes(Context& context, const Rect& row) {
   rounded_rect(canvas(), row, px(6), mix(ink.bg1, ink.accent, 0.16f), ink.accent, px(1));
   const Rect back{{row.max.x - width, row.min.y}, row.max};
   const float end = back.min.x - px(8);
-  const std::string title = concat("As ", server_label(id), " sees it");
+  const std::string title = concat(server_label(id), "'s point of view");
   float x = row.min.x + px(12);
   x += text({x, middle}, Font::semibold, 12, ink.text, title) + px(16);
   std::string spoken;
   for (const Belief& belief : beliefs_of(context.frame.observation, context.frame.timeline, id)) {
     const std::string held = concat(belief.what, ": ", belief.believed);
-    const std::string truth = belief.holds() ? "" : concat("in truth ", belief.truth);
+    const std::string truth = belief.holds() ? "" : concat("actually ", belief.truth);
     spoken += concat(spoken.empty() ? "" : "; ", held, truth.empty() ? "" : ", ", truth);
     if (x > end - px(40)) continue;
     x += text({x, middle}, Font::regular, 12, ink.text, held, end - x) + px(6);
@@ -39,11 +39,11 @@ void draw_eyes(Context& context, const Rect& row) {
     }
     x += px(16);
   }
-  constexpr char kUnknown[] = "cut links and messages of others are not known";
+  constexpr char kUnknown[] = "It cannot see cut links or other servers' messages";
   if (x + text_width(Font::regular, 12, kUnknown) < end)
     text(canvas(), {end, middle}, Align::right, Font::regular, 12, ink.text2, kUnknown);
   context.semantics.add("eyes", SemanticRole::text, title, spoken, row.min, {end, row.max.y});
-  if (button(context, "all eyes", back, ButtonStyle::plain, "Show everything", "Show everything", nullptr))
+  if (button(context, "all eyes", back, ButtonStyle::plain, "Global view", "Global view", nullptr))
     context.selection.eyes = 0;
 }
 

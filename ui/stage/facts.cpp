@@ -119,7 +119,7 @@ void register_row(const NodePlace& place, const ServerView& server, float y) {
   const RegisterCell* newest = nullptr;
   for (const RegisterCell& cell : server.registers)
     if (cell.stamp == server.epoch) newest = &cell;
-  if (round == nullptr && newest == nullptr) return row.words(Font::regular, 12, ink.text2, "holds nothing");
+  if (round == nullptr && newest == nullptr) return row.words(Font::regular, 12, ink.text2, "no value");
   const std::string words = round != nullptr ? concat(round_word(round->phase), " ") : concat(newest->key, " = ");
   const std::string value = round != nullptr ? concat(round->answers, " of ", round->needed) : newest->value;
   row.centre(text_width(Font::regular, 12, words) + px(4) + text_width(Font::mono, 12, value));
@@ -188,8 +188,8 @@ void outside_rows(const Context& context, const NodePlace& place, const ServerVi
   if ((retired || learner) && !both) return;
   const ConfigurationId newest = configurations.empty() ? 1 : configurations.back().id;
   const std::string words = retired   ? concat("not in config ", newest)
-                            : learner ? concat("no vote in config ", newest)
-                                      : "in no configuration";
+                            : learner ? concat("non-voting in config ", newest)
+                                      : "not a member";
   FactRow row(place, retired || learner ? y + pitch : y);
   row.centre(text_width(Font::regular, 12, words));
   row.words(Font::regular, 12, ink.text2, words);
@@ -198,7 +198,7 @@ void outside_rows(const Context& context, const NodePlace& place, const ServerVi
 }  // namespace
 
 std::string role_words(const ServerView& server) {
-  if (server.status == ServerStatus::down) return server.state_lost ? "down, state lost" : "down";
+  if (server.status == ServerStatus::down) return server.state_lost ? "down, disk wiped" : "down";
   const std::string role = server.joining != 0 ? "Catching up" : server.role_text;
   return server.status == ServerStatus::paused ? role + ", paused" : role;
 }

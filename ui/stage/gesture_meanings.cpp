@@ -131,9 +131,9 @@ Action action_of(const StrokeMeaning& meaning) {
 std::string words_of(const DragMeaning& meaning) {
   switch (meaning.kind) {
     case DragMeaning::Kind::deliver: return "Deliver now";
-    case DragMeaning::Kind::hold: return concat("Hold ", duration_value(meaning.longer_us).text, " longer");
+    case DragMeaning::Kind::hold: return concat("Delay by ", duration_value(meaning.longer_us).text);
     case DragMeaning::Kind::drop: return "Drop";
-    default: return "Leave it";
+    default: return "No change";
   }
 }
 
@@ -143,8 +143,8 @@ std::string words_of(const StrokeMeaning& meaning) {
     case StrokeMeaning::Kind::heal: return "Heal " + links_words(meaning.links);
     case StrokeMeaning::Kind::partition:
       return concat("Partition ", labels_of(meaning.inside), " from ", labels_of(meaning.outside));
-    case StrokeMeaning::Kind::rejoin: return concat("Rejoin ", labels_of(meaning.inside), " and ", labels_of(meaning.outside));
-    default: return "Cross links, or circle servers";
+    case StrokeMeaning::Kind::rejoin: return concat("Reconnect ", labels_of(meaning.inside), " and ", labels_of(meaning.outside));
+    default: return "Draw across links or around servers";
   }
 }
 

@@ -50,7 +50,7 @@ void draw_hint(Context& context, const Rect& area, const char* icon_text, ImU32 
   const float middle = min.y + height / 2;
   text(overlay(), {min.x + px(16), middle}, Align::centre, Font::icon, 13, colour, icon_text);
   text(overlay(), {min.x + px(30), middle}, Align::left, Font::semibold, 13, ink.text, words);
-  context.semantics.add("gesture", SemanticRole::text, "Letting go", words, card);
+  context.semantics.add("gesture", SemanticRole::text, "On release", words, card);
 }
 
 void drag_message(Context& context, const Rect& area, const StageLayout& layout, const MessageView& message, bool released) {

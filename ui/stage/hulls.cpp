@@ -58,7 +58,7 @@ void speak_configurations(Context& context, const StageLayout& layout, const Rec
   if (layout.hulls.empty() && context.frame.observation.configurations.size() < 2) return;
   for (const ConfigurationView& configuration : context.frame.observation.configurations) {
     std::string words = configuration_words(context.frame.observation, configuration);
-    if (configuration.sealed) words += concat(" at ", configuration.sealed_length);
+    if (configuration.sealed) words += concat(" at index ", configuration.sealed_length);
     words += ", members";
     for (ServerId id : configuration.members) words += " " + server_label(id);
     if (!configuration.learners.empty()) words += ", learners";

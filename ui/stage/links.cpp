@@ -38,7 +38,7 @@ void cut_bars(ImDrawList& list, ImVec2 at, ImVec2 unit, ImU32 colour) {
 /// "180 ms" or "30 %"; empty: the link is like the others.
 std::string tag_words(const LinkPair& pair) {
   if (pair.cut()) return {};
-  if (pair.loss_permille > 0 && !pair.one_way()) return concat((pair.loss_permille + 5) / 10, " %");
+  if (pair.loss_permille > 0 && !pair.one_way()) return concat((pair.loss_permille + 5) / 10, "%");
   return pair.slow ? concat((pair.latency_us + 500) / 1000, " ms") : std::string();
 }
 
@@ -176,11 +176,11 @@ std::string link_state(const LinkPair& pair) {
   if (pair.cut()) return "cut";
   std::string state = "up";
   if (pair.one_way())
-    state = concat("only ", server_label(pair.up_ab ? pair.a : pair.b), " to ",
+    state = concat("one-way from ", server_label(pair.up_ab ? pair.a : pair.b), " to ",
                     server_label(pair.up_ab ? pair.b : pair.a));
   if (pair.slow) state += concat(", slow, ", (pair.latency_us + 500) / 1000, " ms");
-  if (pair.loss_permille > 0) state += concat(", loses ", (pair.loss_permille + 5) / 10, " %");
-  if (pair.duplication_permille > 0) state += concat(", repeats ", (pair.duplication_permille + 5) / 10, " %");
+  if (pair.loss_permille > 0) state += concat(", ", (pair.loss_permille + 5) / 10, "% loss");
+  if (pair.duplication_permille > 0) state += concat(", ", (pair.duplication_permille + 5) / 10, "% duplication");
   return state;
 }
 

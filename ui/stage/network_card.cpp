@@ -63,14 +63,14 @@ struct Scale {
 
 std::string latency_words(int64_t us) { return duration_value(us).text; }
 std::string share_words(int64_t permille) {
-  return permille % 10 == 0 ? concat(permille / 10, " %") : concat(permille / 10, ".", permille % 10, " %");
+  return permille % 10 == 0 ? concat(permille / 10, "%") : concat(permille / 10, ".", permille % 10, "%");
 }
 std::string rate_words(int64_t ppm) {
-  if (ppm == 0) return "true";
+  if (ppm == 0) return "exact";
   return share_words(std::abs(ppm) / 1000) + (ppm > 0 ? " fast" : " slow");
 }
 std::string offset_words(int64_t us) {
-  if (us == 0) return "shows the time";
+  if (us == 0) return "none";
   return duration_value(std::abs(us)).text + (us > 0 ? " ahead" : " behind");
 }
 
@@ -81,7 +81,7 @@ const Scale kLoss{"Loss", ActionKind::set_loss, kShares, share_words};
 const Scale kDuplication{"Duplication", ActionKind::set_duplication, kShares, share_words};
 const Scale kRate{"Clock rate", ActionKind::set_rate,
                   {-500'000, -200'000, -100'000, -50'000, -10'000, 0, 10'000, 50'000, 100'000, 200'000, 500'000}, rate_words};
-const Scale kOffset{"Clock", ActionKind::set_clock,
+const Scale kOffset{"Clock offset", ActionKind::set_clock,
                     {-200'000, -100'000, -50'000, -20'000, 0, 20'000, 50'000, 100'000, 200'000}, offset_words};
 
 /// One slider; letting it go changes what `item` names.
@@ -116,7 +116,7 @@ bool draw_network_card(Context& context, const Item& item, ImVec2 at, bool fresh
   if (item.kind == Item::Kind::server && item.a != 0) {
     const ServerView* server = server_of(seen, item.a);
     if (server == nullptr) return false;
-    const Card card = open_card(context, at, 2 * kSliderRow, concat("Clock of ", server_label(item.a)), fresh);
+    const Card card = open_card(context, at, 2 * kSliderRow, concat(server_label(item.a), "'s clock"), fresh);
     float y = card.rect.min.y + px(kHead);
     draw_scale(context, card.row(y, kSliderRow), kRate, {server->clock_rate_ppm, server->clock_rate_ppm}, {item.kind, item.a});
     draw_scale(context, card.row(y, kSliderRow), kOffset, {server->clock_offset_us, server->clock_offset_us}, {item.kind, item.a});
@@ -131,7 +131,7 @@ bool draw_network_card(Context& context, const Item& item, ImVec2 at, bool fresh
     duplication.add(link.duplication_permille);
   }
   if (latency.least > latency.most) return false;
-  const Card card = open_card(context, at, 3 * kSliderRow + (all ? kToggle : 0), all ? "Network: every link" : link_name(item.a, item.b),
+  const Card card = open_card(context, at, 3 * kSliderRow + (all ? kToggle : 0), all ? "Network (all links)" : link_name(item.a, item.b),
                               fresh);
   const Item named = all ? Item{} : item;
   float y = card.rect.min.y + px(kHead);
@@ -139,7 +139,7 @@ bool draw_network_card(Context& context, const Item& item, ImVec2 at, bool fresh
   draw_scale(context, card.row(y, kSliderRow), kLoss, loss, named);
   draw_scale(context, card.row(y, kSliderRow), kDuplication, duplication, named);
   bool& one_way = context.selection.one_way_lines;
-  if (all && toggle_row(context, "one way lines", card.row(y, kToggle), "Lines drawn on the stage cut one way", one_way))
+  if (all && toggle_row(context, "one way lines", card.row(y, kToggle), "Drawn lines cut one direction only", one_way))
     one_way = !one_way, context.animating = true;
   return !card.closes;
 }
@@ -160,7 +160,7 @@ bool draw_sides_card(Context& context, ImVec2 at, bool fresh, ServerSet& away) {
   }
   const bool ready = meaning.inside != 0 && meaning.outside != 0;
   const Rect foot = card.row(y, kFoot);
-  const std::string words = ready ? words_of(meaning) : "Choose who is on the other side";
+  const std::string words = ready ? words_of(meaning) : "Select the servers to separate";
   const Rect rect{{foot.min.x, foot.min.y + px(10)}, {foot.max.x, foot.max.y - px(6)}};
   if (button(context, "part sides", rect, ButtonStyle::outline, words, words, nullptr, ready)) {
     perform(context, action_of(meaning));

@@ -102,7 +102,7 @@ void watch_epochs(const Context& context) {
 }
 
 void open_faults(Context& context, const Rect& fault, std::string_view word) {
-  if (button(context, "add fault", fault, ButtonStyle::outline, "Add fault", word, icon::bolt))
+  if (button(context, "add fault", fault, ButtonStyle::outline, "Inject fault", word, icon::bolt))
     open_menu(context, {Item::Kind::server, 0, 0, 0}, {fault.min.x, fault.max.y + px(4)});
 }
 
@@ -118,7 +118,7 @@ float open_whole(Context& context, const Rect& area, float right) {
   if (context.selection.zoom.factor <= 1) return right;
   const Rect rect{{right - px(phone() ? 52 : 92), area.min.y + px(phone() ? 4 : 8)}, {right - px(8), area.min.y + px(phone() ? 48 : 40)}};
   const std::string near = concat(std::lround(context.selection.zoom.factor * 100), " %");
-  if (button(context, "whole stage", rect, ButtonStyle::outline, concat("Show the whole stage, now ", near), phone() ? "" : near,
+  if (button(context, "whole stage", rect, ButtonStyle::outline, concat("Reset the zoom, currently ", near), phone() ? "" : near,
              icon::expand))
     context.selection.zoom = {}, context.animating = true;  // the next frame shows it
   return rect.min.x;
@@ -141,9 +141,9 @@ void draw_phone_title(Context& context, const Rect& area, std::string_view title
 
 void draw_title(Context& context, const Rect& area, bool has_legend) {
   const EventView& event = context.frame.observation.event;
-  const std::string_view title = event.title.empty() ? std::string_view("The run starts") : event.title;
+  const std::string_view title = event.title.empty() ? std::string_view("Initial state") : event.title;
   if (phone()) return draw_phone_title(context, area, title);
-  const float width = px(104), x = area.min.x + px(16);
+  const float width = px(120), x = area.min.x + px(16);
   const Rect fault{{area.max.x - px(16) - width, area.min.y + px(8)},
                    {area.max.x - px(16), area.min.y + px(40)}};
   const float room = open_whole(context, area, (has_legend ? fault : open_legend(context, fault)).min.x) - x - px(16);
@@ -152,7 +152,7 @@ void draw_title(Context& context, const Rect& area, bool has_legend) {
   text({x, area.min.y + px(43)}, Font::regular, 12, ink.text2, event.subtitle, room);
   context.semantics.add("stage title", SemanticRole::heading, title, event.subtitle, {x, area.min.y + px(8)},
                         {x + room, area.min.y + px(52)});
-  open_faults(context, fault, "Add fault");
+  open_faults(context, fault, "Inject fault");
 }
 
 /// Hulls, links, messages and servers; `truth`: who is limited speaks of that.

@@ -223,7 +223,7 @@ class StageDrawing : private Svg {
     }
     std::string last = concat(seen_.words.final, " ", server.decided_index);
     if (!seen_.has_log) {
-      last = server.registers.empty() ? "holds nothing" : "";
+      last = server.registers.empty() ? "no value" : "";
       for (const RegisterCell& cell : server.registers)
         if (cell.stamp == server.epoch) last = concat(cell.key, " = ", cell.value);
     }
@@ -254,7 +254,7 @@ class StageDrawing : private Svg {
     line(x, y, x + 40, y, ink.danger, "stroke-width=\"1.25\" stroke-dasharray=\"3 6\" opacity=\"0.6\"");
     cut_bars({static_cast<float>(x + 20), static_cast<float>(y)});
     entry(40, "cut link");
-    words(x, y + 4, ink.text2, concat("the colour is the ", seen_.words.epoch));
+    words(x, y + 4, ink.text2, concat("colour indicates the ", seen_.words.epoch));
     close();
   }
 

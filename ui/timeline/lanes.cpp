@@ -86,7 +86,7 @@ void draw_folds(const Lanes& lanes) {
     draw_tear(right, lanes.top, lanes.bottom);
     const float centre = (lanes.top + lanes.bottom) / 2;
     text(canvas(), {middle, centre - px(8)}, Align::centre, Font::mono, 11, ink.text2, time_label(quiet.length_us()));
-    text(canvas(), {middle, centre + px(8)}, Align::centre, Font::regular, 11, ink.text2, "quiet");
+    text(canvas(), {middle, centre + px(8)}, Align::centre, Font::regular, 11, ink.text2, "idle");
   }
 }
 

@@ -67,7 +67,7 @@ void draw_letters(Context& context, const Lanes& lanes) {
       text({lanes.area.min.x + px(38), y}, Font::mono, 11, ink.text3, skew);
     }
     const std::string name = server_label(server.id);
-    if (hot_area(context, "lane " + name, cell, "Lane of server " + name, server.role_text))
+    if (hot_area(context, "lane " + name, cell, "Timeline row for server " + name, server.role_text))
       ask(context, Command::Kind::select_server, server.id);
   }
 }

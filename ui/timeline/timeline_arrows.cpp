@@ -91,8 +91,8 @@ std::string words_for(const ArrowRecord& arrow) {
   if (arrow.epoch) words += " " + epoch_label(arrow.epoch);
   words += concat(" from ", server_label(arrow.from), " to ", server_label(arrow.to));
   switch (arrow.fate) {
-    case MessageFate::flying: return words + ", on its way";
-    case MessageFate::delivered: return concat(words, ", arrived at ", time_label(arrow.end_us));
+    case MessageFate::flying: return words + ", in flight";
+    case MessageFate::delivered: return concat(words, ", delivered at ", time_label(arrow.end_us));
     case MessageFate::lost: return words + ", lost";
     default:
       return words + ", dropped";

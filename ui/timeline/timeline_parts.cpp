@@ -44,7 +44,7 @@ void draw_down(const Context& context, const Lanes& lanes, const DownSpan& down)
   dashed_rect(canvas(), min, max, px(3), ink.line2, line_width(1), px(2), px(3));
   const std::string name = server_label(down.server);
   const std::string words =
-      down.paused ? name + " is paused" : name + (down.state_lost ? " is down, state lost" : " is down");
+      down.paused ? name + " is paused" : name + (down.state_lost ? " is down, disk wiped" : " is down");
   const float width = text_width(Font::regular, 11, words);
   const float visible_left = std::max(min.x, lanes.left), visible_right = std::min(max.x, lanes.right);
   if (visible_right - visible_left > width + px(16)) {
@@ -134,7 +134,7 @@ void draw_forks(Context& context, const Lanes& lanes, Places& places) {
     const float x = lanes.x_of(branch.fork_us);
     if (branch.parent != context.frame.run->branch() || i == context.frame.run->branch() || x < lanes.left || x > lanes.right) continue;
     hairline(canvas(), {x, lanes.top}, {x, lanes.bottom}, with_alpha(ink.accent, 0.5f));
-    const std::string words = "fork: " + branch.name;
+    const std::string words = "branch: " + branch.name;
     const float width = text_width(Font::regular, 11, words);
     if (!places.take(x - px(6), x + px(6))) continue;
     const float r = px(5);
@@ -233,7 +233,7 @@ void draw_lane_ground(Context& context, const Lanes& lanes, ServerId id, bool wo
     if (outside && !words_only) {
       dashed_line(canvas(), {from, y + 0.5f}, {to, y + 0.5f}, ink.line2, line_width(1), px(2), px(4));
     } else if (outside) {
-      const std::string words = now == Membership::retired ? "retired" : server_label(id) + " is spare";
+      const std::string words = now == Membership::retired ? "retired" : server_label(id) + " is a spare";
       const float width = text_width(Font::regular, 11, words);
       if (to - from > width + px(40) && !is_down_between(lanes, context.frame.timeline, id, from, from + px(40) + width))
         text({from + px(16), y - px(now == Membership::retired ? 0 : 9)}, Font::regular, 11, ink.text2, words);

@@ -1,0 +1,77 @@
+// The scores of the side-by-side comparison mean the same for every protocol.
+#include "scenarios/run/scores.h"
+
+#include "tests/ui/shown.h"
+
+namespace paxoscope::ui::scores_test {
+
+constexpr const char* kFiveServers = R"(title = "Five"
+protocols = ["omnipaxos"]
+duration = "6s"
+[cluster]
+servers = 5
+first_leader = "A"
+election_timeout = "200ms"
+[network]
+latency = "10ms"
+)";
+
+void act(Run& run, TimeUs time_us, const char* text) {
+  run.run_until(time_us);
+  const auto action = parse_action(text);
+  REQUIRE(action.has_value());
+  REQUIRE(run.perform(*action).has_value());
+}
+
+TEST_CASE("the same client work gives the same score, whether or not reads and no-ops are logged") {
+  Shown shown(kFiveServers);
+  Run& run = *shown.app.run();
+  REQUIRE(run.stand_beside({"raft"}).has_value());
+  act(run, 300'000, "propose A x=1");
+  act(run, 600'000, "propose A get x");
+  act(run, 900'000, "propose A get x");
+  shown.to(1'500'000);
+  for (const std::string name : {"OmniPaxos", "Raft"}) {
+    CHECK(shown.value("Completed operations, " + name) == "3");
+    CHECK(shown.value("Leader changes, " + name) == "0");
+  }
+}
+
+TEST_CASE("a leader change counts although nothing is decided, and a waiting proposal is a stall") {
+  Shown shown(kFiveServers);
+  Run& run = *shown.app.run();
+  REQUIRE(run.stand_beside({"raft"}).has_value());
+  act(run, 500'000, "crash A");
+  shown.to(2'000'000);
+  for (const std::string name : {"OmniPaxos", "Raft"}) CHECK(shown.value("Leader changes, " + name) == "1");
+  shown.to(400'000);
+  for (const std::string name : {"OmniPaxos", "Raft"}) CHECK(shown.value("Leader changes, " + name) == "0");
+
+  act(run, 400'000, "isolate A");
+  act(run, 400'000, "propose A x=1");
+  shown.to(2'400'000);
+  for (const std::string name : {"OmniPaxos", "Raft"})
+    CHECK(std::stod(shown.value("Longest stall, " + name)) > 1.8);
+}
+
+TEST_CASE("a stall lasts until an operation completes, and excludes time in which none waits") {
+  History history;
+  const auto add = [&](HistoryEventKind kind, TimeUs time_us) {
+    HistoryEvent event;
+    event.kind = kind;
+    event.time_us = time_us;
+    history.add(event);
+  };
+  add(HistoryEventKind::invoked, 100);
+  add(HistoryEventKind::unknown, 400);
+  add(HistoryEventKind::invoked, 5000);
+  add(HistoryEventKind::asked, 5100);
+  add(HistoryEventKind::ok, 5200);
+  CHECK(score_run(history, {}, 0, 9000).longest_stall_us == 500);
+  add(HistoryEventKind::invoked, 9000);
+  const RunScores scores = score_run(history, {}, 0, 9700);
+  CHECK(scores.longest_stall_us == 700);
+  CHECK(scores.completed_operations == 1);
+}
+
+}  // namespace paxoscope::ui::scores_test
