@@ -27,16 +27,16 @@ TEST_CASE("what is chosen is shown on demand, in a row of its own that says when
   CHECK(shown.find(kRow) == nullptr);
   const float before = static_cast<float>(shown.find("Server A")->y);
   shown.press("Branches");
-  shown.press(kRow);
+  shown.press("Show chosen values (global view)");
   REQUIRE(shown.find(kRow) != nullptr);
   CHECK(shown.value(kRow).find("1 entry is chosen: 1 ") == 0);
-  CHECK(shown.value(kRow).find("that no server knows yet") != std::string::npos);
+  CHECK(shown.value(kRow).find("not yet learned by any server") != std::string::npos);
   CHECK(static_cast<float>(shown.find("Server A")->y) == before);  // the stage does not move
   const std::string cell = shown.beginning("Chosen 1 ");
   const ChosenView chosen = shown.app.run()->observe({1, 1}).chosen.front();
   CHECK(shown.value(cell).find("Chosen at " + time_label(chosen.at_us) + ": A, ") == 0);
   CHECK(shown.value(cell).find("in ballot " + epoch_label(chosen.epoch)) != std::string::npos);
-  CHECK(shown.value(cell).find("no server knows it yet") != std::string::npos);
+  CHECK(shown.value(cell).find("no server has learned this yet") != std::string::npos);
   shown.app.run()->run_to_end();
   shown.app.run_changed();
   shown.settle();
@@ -55,7 +55,7 @@ TEST_CASE("the quorum that chose an entry is ringed on the stage while the entry
   CHECK(ringed > before + 100);
   type(shown, 'b');
   type(shown, 'y');
-  CHECK(shown.find("As B sees it") != nullptr);
+  CHECK(shown.find("B's point of view") != nullptr);
   CHECK(shown.drawn(ink.accent) < ringed);
   type(shown, 'y');
   shown.press(cell);  // pressed again: nothing is kept
@@ -73,7 +73,7 @@ TEST_CASE("with registers the values on a quorum stand above those of servers") 
   REQUIRE(shown.find(kRow) != nullptr);
   const std::string cell = shown.beginning("Chosen x=");
   REQUIRE(cell != "nothing");
-  CHECK(shown.value(cell).find("On a quorum since ") == 0);
+  CHECK(shown.value(cell).find("Stored on a quorum at ") == 0);
   CHECK(shown.value(cell).find("timestamp ") != std::string::npos);
 }
 

@@ -24,11 +24,11 @@ App::Fixed many_futures(int count) {
 
 TEST_CASE("a row per future says its state, where it stands or why not, its server, ballot and age") {
   Shown shown(futures_fixture());
-  CHECK(shown.value("Futures") == "2 waiting");
+  CHECK(shown.value("Futures") == "2 pending");
   shown.press("Futures");
   CHECK(shown.count("Future ") == 7);
-  CHECK(shown.value(kWaiting) == "accepted at 26, waiting for B, at server A, ballot c2 1\xc2\xb7" "A, 90 ms");
-  CHECK(shown.value("Future op#1 config {A,B,D}").find("resolved at 24: stop-sign ends config 1, at server A") == 0);
+  CHECK(shown.value(kWaiting) == "accepted at index 26, waiting for B, at server A, ballot c2 1\xc2\xb7" "A, 90 ms");
+  CHECK(shown.value("Future op#1 config {A,B,D}").find("resolved at index 24, stop-sign ends config 1, at server A") == 0);
   CHECK(shown.value("Future k2#7 del y").find("cancelled ballot 5\xc2\xb7" "A synced without it and decided") == 0);
   CHECK(shown.value("Future k2#8 x=5").find("pending forwarded to leader A, at server B") == 0);
 }
@@ -39,9 +39,9 @@ TEST_CASE("a future whose server lost it says so, and no longer counts as waitin
   lost.state = FutureState::unknown;
   lost.reason.clear();
   Shown shown(std::move(fixed));
-  CHECK(shown.value("Futures") == "1 waiting");
+  CHECK(shown.value("Futures") == "1 pending");
   shown.press("Futures");
-  CHECK(shown.value("Future k2#8 x=5").find("unknown its server lost it in a crash") == 0);
+  CHECK(shown.value("Future k2#8 x=5").find("unknown lost when its server crashed") == 0);
 }
 
 TEST_CASE("states differ by shape: without colours and words the marks have different vertices") {
@@ -147,12 +147,12 @@ operations = 3
   const std::string name = "Future " + future.id + " " + future.command;
   shown.press("Futures");
   CHECK(shown.value("Futures") == "");
-  CHECK(shown.value(name).find("resolved at " + std::to_string(future.index)) == 0);
+  CHECK(shown.value(name).find("resolved at index " + std::to_string(future.index)) == 0);
   shown.press(name);
   CHECK(shown.app.run()->event() == future.settled_event);
   shown.press(name);
   CHECK(shown.app.run()->event() == future.made_event);
-  CHECK(shown.value("Futures") == "1 waiting");
+  CHECK(shown.value("Futures") == "1 pending");
 
   // The entry is decided in this event: the store says what the key was before.
   shown.app.run()->seek(future.settled_event);
@@ -160,7 +160,7 @@ operations = 3
   shown.settle();
   shown.press("Key-value");
   const std::string key = seen.operations[1].key + " at A";
-  CHECK(shown.value(key).find(", written by entry " + std::to_string(future.index)) != std::string::npos);
+  CHECK(shown.value(key).find(", written at index " + std::to_string(future.index)) != std::string::npos);
   CHECK((shown.value(key).find(", new") != std::string::npos || shown.value(key).find(", was ") != std::string::npos));
 }
 
@@ -240,11 +240,11 @@ TEST_CASE("on a phone all tabs and rows are inside the view and large enough to 
 
 TEST_CASE("log cells say which future stands behind them, also in the strip beside the view") {
   Shown shown(futures_fixture());
-  CHECK(shown.beginning("Log of A").find("26 w=2 in memory only, future accepted") != std::string::npos);
-  CHECK(shown.beginning("Log of A").find("22 del w, 23 x=3, future resolved") != std::string::npos);
+  CHECK(shown.beginning("A's log").find("26 w=2 not yet persisted, future accepted") != std::string::npos);
+  CHECK(shown.beginning("A's log").find("22 del w, 23 x=3, future resolved") != std::string::npos);
   shown.press("Futures");
-  CHECK(shown.beginning("Log of A").find("future accepted") != std::string::npos);
-  CHECK(shown.beginning("Log of B") == "nothing");
+  CHECK(shown.beginning("A's log").find("future accepted") != std::string::npos);
+  CHECK(shown.beginning("B's log") == "nothing");
 }
 
 }  // namespace

@@ -80,7 +80,7 @@ TEST_CASE("a message let go at its receiver is delivered, before that it is held
   }
   CHECK(read(430, 100).longer_us == 5'000);
   CHECK(read(100, 100).longer_us == 400'000);
-  CHECK(words_of(read(100, 100)) == "Hold 400 ms longer");
+  CHECK(words_of(read(100, 100)) == "Delay by 400 ms");
 }
 
 TEST_CASE("a line cuts the links that it crosses, and heals them once all are cut") {
@@ -239,15 +239,15 @@ TEST_CASE("a message dragged back towards its sender is held, which its capsule 
   const std::string half = shown.value("On release");
   shown.move(lerp(sender, receiver, 0.25f));
   const std::string quarter = shown.value("On release");
-  CHECK(half.substr(0, 5) == "Hold ");
-  CHECK(quarter.substr(0, 5) == "Hold ");
+  CHECK(half.substr(0, 9) == "Delay by ");
+  CHECK(quarter.substr(0, 9) == "Delay by ");
   CHECK(half != quarter);
   shown.up();
   const MessageView held = shown.message(name);
   CHECK(held.id == message.id);
   CHECK(held.deliver_us > message.deliver_us + 50'000);
-  CHECK("Hold " + duration_value(held.deliver_us - message.deliver_us).text + " longer" == quarter);
-  CHECK(shown.value(name) == "in flight, held");
+  CHECK("Delay by " + duration_value(held.deliver_us - message.deliver_us).text == quarter);
+  CHECK(shown.value(name) == "in flight, delayed");
 }
 
 TEST_CASE("a message dragged off its link is dropped") {
@@ -337,7 +337,7 @@ TEST_CASE("with Shift, or the card's toggle, a line cuts one direction") {
   ImGui::GetIO().KeyShift = false;
   CHECK(one == "Cut A" + std::string(kArrow) + "B");
   CHECK(shown.journal() == "cut A>B;");
-  CHECK(shown.value("Link A" + std::string(kDash) + "B") == "only B to A");
+  CHECK(shown.value("Link A" + std::string(kDash) + "B") == "one-way from B to A");
   shown.press("Inject fault");
   shown.press("Network" + std::string(kMore));
   shown.press("Drawn lines cut one direction only");
@@ -385,7 +385,7 @@ TEST_CASE("the sides of a partition are toggles, for the keyboard") {
   REQUIRE(b != nullptr);
   CHECK(b->role == static_cast<uint32_t>(SemanticRole::toggle));
   CHECK(b->state == 0);
-  CHECK(shown.value("Select the servers to separate") == "not available");
+  CHECK(shown.value("Select the servers to separate") == "unavailable");
   shown.press("B on the other side");
   shown.press("D on the other side");
   CHECK(shown.find("B on the other side")->state == 1);
@@ -403,7 +403,7 @@ TEST_CASE("the network's sliders change every link, one action for each time the
   REQUIRE(latency != nullptr);
   CHECK(latency->role == static_cast<uint32_t>(SemanticRole::slider));
   CHECK(shown.value("Latency") == "10 ms");
-  CHECK(shown.value("Loss") == "0 %");
+  CHECK(shown.value("Loss") == "0%");
   const ImVec2 knob = shown.middle("Latency");
   const auto right = static_cast<float>(latency->x + latency->width) - 10;
   shown.down(knob);
@@ -418,10 +418,10 @@ TEST_CASE("the network's sliders change every link, one action for each time the
   shown.settle();
   shown.key(ImGuiKey_RightArrow);
   CHECK(shown.journal() == "latency all 1s;loss all 1%;");
-  CHECK(shown.value("Loss") == "1 %");
+  CHECK(shown.value("Loss") == "1%");
   const uint64_t event = shown.app.run()->event();
   shown.key(ImGuiKey_End);
-  CHECK(shown.value("Loss") == "100 %");
+  CHECK(shown.value("Loss") == "100%");
   CHECK(shown.app.run()->event() == event + 1);
   shown.key(ImGuiKey_RightArrow);
   CHECK(shown.app.run()->event() == event + 1);
@@ -430,7 +430,7 @@ TEST_CASE("the network's sliders change every link, one action for each time the
   REQUIRE(shown.app.run()->undo());
   shown.app.run_changed();
   shown.settle();
-  CHECK(shown.value("Loss") == "1 %");
+  CHECK(shown.value("Loss") == "1%");
   shown.key(ImGuiKey_Escape);
   CHECK(shown.find("Loss") == nullptr);
 }
@@ -457,13 +457,13 @@ TEST_CASE("a link has sliders of its own, and a server's clock has") {
   by_arrow("Duplication", ImGuiKey_RightArrow);
   CHECK(shown.journal() == "duplication A-B 1%;");
   shown.press("Close");
-  CHECK(shown.value("Link A" + std::string(kDash) + "B") == "up, repeats 1 %");
+  CHECK(shown.value("Link A" + std::string(kDash) + "B") == "up, 1% duplication");
   menu_of("Server C");
   shown.press("Clock" + std::string(kMore));
-  CHECK(shown.value("Clock rate") == "true");
+  CHECK(shown.value("Clock rate") == "exact");
   by_arrow("Clock rate", ImGuiKey_LeftArrow);
-  CHECK(shown.value("Clock rate") == "1 % slow");
-  by_arrow("Clock", ImGuiKey_RightArrow);
+  CHECK(shown.value("Clock rate") == "1% slow");
+  by_arrow("Clock offset", ImGuiKey_RightArrow);
   CHECK(shown.journal() == "duplication A-B 1%;rate C -10000ppm;clock C +20ms;");
 }
 
@@ -476,7 +476,7 @@ TEST_CASE("clients are added at a server and removed, and have a lane from the s
   shown.press("Add a client at C");
   CHECK(shown.journal() == "client add C closed 50ms put 1, get 1;");
   shown.press("History");
-  CHECK(shown.value("Client " + added) == "asks C: put 1, get 1, one after another, every 50 ms, 0 open");
+  CHECK(shown.value("Client " + added) == "at C: 50% writes, 50% reads, every 50 ms, closed loop, 0 pending");
   shown.app.run()->run_until(shown.app.run()->now_us() + 600'000);
   shown.app.run_changed();
   shown.settle();
@@ -486,7 +486,7 @@ TEST_CASE("clients are added at a server and removed, and have a lane from the s
   shown.press("Client " + added);
   shown.press("Remove client " + added);
   CHECK(shown.journal() == "client add C closed 50ms put 1, get 1;client remove " + added + ";");
-  CHECK(shown.value("Client " + added) == "has left");
+  CHECK(shown.value("Client " + added) == "removed");
 }
 
 }  // namespace

@@ -37,14 +37,14 @@ TEST_CASE("every line of the help has its room, and what does not fit can be scr
     CAPTURE(size.width);
     Shown shown(main_fixture(), size.width, size.height);
     open(shown, "Help and shortcuts", "Help and shortcuts");
-    const std::string_view longest = "what is chosen, though nobody knows";
+    const std::string_view longest = "show chosen values (global view)";
     const SemanticItem* line = shown.find(longest);
     REQUIRE(line != nullptr);
     CHECK(static_cast<float>(line->width) >= px(104) + text_width(Font::regular, 13, longest));
     const bool fingers_first = size.width < 768 || size.height < 480;  // a phone has no keys
     CHECK(seen_whole(shown, fingers_first ? "Mouse and touch" : "play or pause", 24, size));
     to_end(shown, "Close help");
-    CHECK(seen_whole(shown, fingers_first ? "clear" : "Mouse and touch", 24, size));
+    CHECK(seen_whole(shown, fingers_first ? "close or deselect" : "Mouse and touch", 24, size));
   }
 }
 

@@ -8,10 +8,10 @@ TEST_CASE("an operation says who asked what, how it ended and where it may have 
   Shown shown(history_fixture());
   shown.press("History");
   CHECK(shown.count("Client ") == 3);
-  CHECK(shown.value("k1#2 get x \xe2\x86\x92 1").find("answered, 140 ms after 1.200 s, asked server A, taken to happen at 1.270 s") == 0);
-  CHECK(shown.value("k1#5 w=1").find("no answer yet") == 0);
+  CHECK(shown.value("k1#2 get x \xe2\x86\x92 1").find("completed, invoked at 1.200 s, took 140 ms, sent to server A, linearization point at 1.270 s") == 0);
+  CHECK(shown.value("k1#5 w=1").find("pending") == 0);
   CHECK(shown.value("k3#4 x=8").find("outcome unknown") == 0);
-  CHECK(shown.value("k2#4 del w").find("failed: it has no effect") == 0);
+  CHECK(shown.value("k2#4 del w").find("failed with no effect") == 0);
 }
 
 TEST_CASE("what cannot be ordered is named and drawn in red, and only that") {
@@ -23,8 +23,8 @@ TEST_CASE("what cannot be ordered is named and drawn in red, and only that") {
     shown.press("History");
     if (wrong) {
       CHECK(shown.value("Not linearizable") ==
-            "**No order explains what clients saw** of `x`: k2#2 `x=3`, k1#3 `get x \xe2\x86\x92 3`, k1#4 `get x \xe2\x86\x92 1`.");
-      CHECK(shown.value("k1#4 get x \xe2\x86\x92 1").find("part of what cannot be ordered") != std::string::npos);
+            "**The history is not linearizable** for `x`. No valid order exists for k2#2 `x=3`, k1#3 `get x \xe2\x86\x92 3`, k1#4 `get x \xe2\x86\x92 1`.");
+      CHECK(shown.value("k1#4 get x \xe2\x86\x92 1").find("part of the linearizability violation") != std::string::npos);
       CHECK(shown.value("k1#2 get x \xe2\x86\x92 1").find("part of what") == std::string::npos);
     } else {
       CHECK(shown.find("Not linearizable") == nullptr);
@@ -88,12 +88,12 @@ TEST_CASE("without operations the view says what it will show") {
 TEST_CASE("each server's values stand side by side with the index it has applied and the entry that wrote them") {
   Shown shown(history_fixture());
   shown.press("Key-value");
-  CHECK(shown.value("State of server A") == "applied 7");
-  CHECK(shown.value("State of server E") == "applied 6, 1 behind");
-  CHECK(shown.value("x at A") == "3, written by entry 4");
-  CHECK(shown.value("z at A") == "5, was 2, written by entry 7");
-  CHECK(shown.value("z at E") == "2, written by entry 3, an older value: applied up to 6");
-  CHECK(shown.value("z at D") == "5, written by entry 7");
+  CHECK(shown.value("State machine of server A") == "applied 7");
+  CHECK(shown.value("State machine of server E") == "applied 6, 1 behind");
+  CHECK(shown.value("x at A") == "3, written at index 4");
+  CHECK(shown.value("z at A") == "5, was 2, written at index 7");
+  CHECK(shown.value("z at E") == "2, written at index 3, stale: applied only up to index 6");
+  CHECK(shown.value("z at D") == "5, written at index 7");
 }
 
 TEST_CASE("different values are normal behind, and wrong where as much is applied") {
@@ -101,7 +101,7 @@ TEST_CASE("different values are normal behind, and wrong where as much is applie
   fixed.observation.stores[2].rows[0].value = "9";
   Shown shown(std::move(fixed));
   shown.press("Key-value");
-  CHECK(shown.value("x at C").find("has applied the same entries and differs") != std::string::npos);
+  CHECK(shown.value("x at C").find("diverges from another server") != std::string::npos);
   CHECK(shown.value("x at E").find("differs") == std::string::npos);
   CHECK(shown.value("z at E").find("differs") == std::string::npos);
 }
@@ -113,9 +113,9 @@ TEST_CASE("a key that a server does not have, and a server that is down, say so"
   fixed.observation.stores.erase(fixed.observation.stores.begin() + 1);
   Shown shown(std::move(fixed));
   shown.press("Key-value");
-  CHECK(shown.value("z at E") == "not there, an older value: applied up to 6");
+  CHECK(shown.value("z at E") == "not set, stale: applied only up to index 6");
   CHECK(shown.value("y at E") == "7, from a snapshot");
-  CHECK(shown.value("State of server B") == "down");
+  CHECK(shown.value("State machine of server B") == "down");
   CHECK(shown.value("x at B") == "server is down");
 }
 

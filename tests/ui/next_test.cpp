@@ -29,7 +29,7 @@ TEST_CASE("what cannot happen says why and offers nothing") {
   REQUIRE(shown.app.run()->perform(crash));
   shown.app.run_changed();
   shown.press("Next");
-  CHECK(shown.value("B's timers") == "it is down");
+  CHECK(shown.value("B's timers") == "the server is down");
   CHECK(shown.find("Fire: B's election timer") == nullptr);
 }
 

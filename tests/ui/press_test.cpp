@@ -110,7 +110,7 @@ TEST_CASE("a link's menu cuts one way only") {
   Driven driven;
   driven.press(kLinkAB, 1);
   driven.press("Cut A to B");
-  CHECK(driven.value(kLinkAB) == "only B to A");
+  CHECK(driven.value(kLinkAB) == "one-way from B to A");
   driven.press(kLinkAB);
   CHECK(driven.value(kLinkAB) == "up");
 }

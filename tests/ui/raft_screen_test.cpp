@@ -10,13 +10,13 @@ TEST_CASE("a narrow bar offers the protocols as a menu, the scenario's own first
   CHECK(shown.value("Protocol") == "Raft + both");
   shown.press("Protocol");
   CHECK(shown.value("Raft + both").empty());
-  CHECK(shown.value("OmniPaxos") == "off script");
+  CHECK(shown.value("OmniPaxos") == "not scripted");
   shown.press("OmniPaxos");
   CHECK(shown.app.run()->options().protocol == "omnipaxos");
   CHECK(shown.value("Protocol") == "OmniPaxos");
 }
 
-TEST_CASE("off script the lesson says whom it was written for") {
+TEST_CASE("not scripted the lesson says whom it was written for") {
   Shown shown("duplicate-command", 0, 1440);
   CHECK(shown.find("Off script") == nullptr);
   shown.press("Protocol");
@@ -59,7 +59,7 @@ TEST_CASE("Raft's memberships: joint, being replaced, superseded") {
 TEST_CASE("Raft's servers join terms and follow leaders") {
   Shown shown("raft-quorum-loss", 1, 1440);
   shown.press("Terms");
-  CHECK(shown.value("Terms of A").find("joined 1, follows C") != std::string::npos);
+  CHECK(shown.value("A's terms").find("joined 1, follows C") != std::string::npos);
   CHECK(shown.beginning("A has joined") == "A has joined 1");
 }
 

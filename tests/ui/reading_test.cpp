@@ -23,7 +23,7 @@ uint64_t go_to_chain(Shown& shown, size_t least) {
   run.run_to_end();
   for (uint64_t event = 1; event <= run.timeline().last_event; ++event) {
     const std::vector<CauseStep> steps = causes_of(run.timeline(), event);
-    if (steps.size() < least || run.timeline().beginning(steps.back().event).find(" asks ") == std::string::npos) continue;
+    if (steps.size() < least || run.timeline().beginning(steps.back().event).find(" sends ") == std::string::npos) continue;
     run.seek(event);
     shown.app.run_changed();
     shown.settle();
@@ -40,7 +40,7 @@ TEST_CASE("the chain of causes leads back to the request that began it, and ever
   CHECK(shown.find("Cause") != nullptr);
   CHECK(shown.find("Cause 3") != nullptr);
   CHECK(shown.value("Cause 2").find("Event " + std::to_string(steps[1].event) + " ") == 0);
-  CHECK(shown.value("Root cause").find(" asks ") != std::string::npos);
+  CHECK(shown.value("Root cause").find(" sends ") != std::string::npos);
   shown.press("Root cause");
   CHECK(shown.app.run()->event() == steps.back().event);
 }
@@ -66,7 +66,7 @@ TEST_CASE("a marked moment is compared with the present one until Escape") {
   shown.app.run_changed();
   shown.settle();
   CHECK(shown.beginning("Compared: ").find("event " + std::to_string(marked)) != std::string::npos);
-  const std::string now = shown.value("Promised ballot of A");
+  const std::string now = shown.value("A: Promised ballot");
   CHECK(now.find(", now ") != std::string::npos);
   CHECK(shown.find("No differences") == nullptr);
   shown.press("Stop comparing");
@@ -91,7 +91,7 @@ TEST_CASE("another branch is compared at the same time, and both stay where they
   const uint64_t here = shown.app.run()->event(), hash = shown.app.run()->state_hash();
   shown.press("Branches");
   shown.press("Compare with main");
-  CHECK(shown.value("Status of B") == "up, now down");
+  CHECK(shown.value("B: Status") == "up, now down");
   CHECK(shown.app.run()->branch() == 1);
   CHECK(shown.app.run()->event() == here);
   CHECK(shown.app.run()->state_hash() == hash);
@@ -114,8 +114,8 @@ TEST_CASE("with the eyes of a server: its beliefs beside the truth, no cut link 
   shown.app.run_changed();
   shown.settle();
   type(shown, 'y');
-  REQUIRE(shown.find("As B sees it") != nullptr);
-  CHECK(shown.value("As B sees it").find("in truth") != std::string::npos);
+  REQUIRE(shown.find("B's point of view") != nullptr);
+  CHECK(shown.value("B's point of view").find("actually") != std::string::npos);
   const Observation seen = shown.app.run()->observe({1, 4});
   const Observation known = as_seen_by(seen, timeline, 2);
   for (const LinkView& link : known.links) CHECK(link.up);
@@ -123,7 +123,7 @@ TEST_CASE("with the eyes of a server: its beliefs beside the truth, no cut link 
   CHECK(known.servers[1].fields.size() == seen.servers[1].fields.size());
   CHECK(known.servers[0].fields.empty());
   press_key(shown, ImGuiKey_Escape);
-  CHECK(shown.find("As B sees it") == nullptr);
+  CHECK(shown.find("B's point of view") == nullptr);
   CHECK(shown.find("Cluster view legend") != nullptr);
 }
 

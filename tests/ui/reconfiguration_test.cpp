@@ -113,7 +113,7 @@ TEST_CASE("configurations are drawn and said with their members and state") {
   const ImU32 running = with_alpha(theme_of(ThemeName::dark).accent, 0.08f), sealed = with_alpha(theme_of(ThemeName::dark).text2, 0.05f);
   {
     Shown shown(reconfiguration_fixture());
-    CHECK(shown.value("Configuration 1") == "sealed at 24, members A B C");
+    CHECK(shown.value("Configuration 1") == "sealed at index 24, members A B C");
     CHECK(shown.value("Configuration 2") == "running, members A B D");
     CHECK(shown.drawn(running) > 0);
     CHECK(shown.drawn(sealed) > 0);
@@ -145,16 +145,16 @@ TEST_CASE("whoever only asks for promises has no crown, and a word where there i
   }
   Shown shown("quorum-loss", 4, 1440);
   CHECK(shown.value("Server A").find("Preparing, ballot 2") == 0);
-  CHECK(shown.value("Lane of server A") == "Preparing");
+  CHECK(shown.value("Timeline row for server A") == "Preparing");
 }
 
-TEST_CASE("logs say what is not on disk yet and where a configuration begins") {
+TEST_CASE("logs say what is not yet persisted and where a configuration begins") {
   int dashed = 0;
   {
     Shown shown(reconfiguration_fixture());
-    CHECK(shown.beginning("Log of A").find("26 w=2 in memory only") != std::string::npos);
-    CHECK(shown.beginning("Log of C").find("in memory only") == std::string::npos);
-    CHECK(shown.find("config 2 begins after entry 24") != nullptr);
+    CHECK(shown.beginning("A's log").find("26 w=2 not yet persisted") != std::string::npos);
+    CHECK(shown.beginning("C's log").find("in memory only") == std::string::npos);
+    CHECK(shown.find("config 2 begins after index 24") != nullptr);
     dashed = ImGui::GetDrawData()->TotalVtxCount;
   }
   // The dashed edge is drawn too: with everything on disk the picture has fewer vertices.
@@ -177,9 +177,9 @@ TEST_CASE("a snapshot is one wide cell, and trimmed entries without one are said
   fixed.observation.servers[0].snapshot_to = 5;
   cut(1, CellState::trimmed);
   Shown shown(fixed);
-  CHECK(shown.beginning("Log of A").find("Log of A: snapshot up to 5, 6 ") == 0);
-  CHECK(shown.beginning("Log of B").find("Log of B: trimmed up to 5, 6 ") == 0);
-  CHECK(shown.beginning("Log of C").find("Log of C: 1 x=1") == 0);
+  CHECK(shown.beginning("A's log").find("A's log: snapshot up to 5, 6 ") == 0);
+  CHECK(shown.beginning("B's log").find("B's log: trimmed up to 5, 6 ") == 0);
+  CHECK(shown.beginning("C's log").find("C's log: 1 x=1") == 0);
 }
 
 TEST_CASE("at any width the newest entries have cells of their own") {
@@ -313,13 +313,13 @@ TEST_CASE("ballots over time: what is promised, raised and elected, and a press 
   const std::string owner = server_label(raised->server), ballot = epoch_label(epoch);
   shown.to(at_us + 100'000);
   shown.press("Ballots");
-  CHECK(shown.beginning("Log of A") == "nothing");
-  CHECK(shown.value("Ballots of " + owner).find("own " + ballot + ", promised ") == 0);
+  CHECK(shown.beginning("A's log") == "nothing");
+  CHECK(shown.value(owner + "'s ballots").find("own " + ballot + ", promised ") == 0);
   CHECK(shown.find(owner + " elected " + owner + " with " + ballot) != nullptr);
-  shown.press(owner + " raises its own ballot to " + ballot);
+  shown.press(owner + " raises its ballot to " + ballot);
   CHECK(shown.app.run()->now_us() == at_us);
   shown.press("Logs");
-  CHECK(shown.beginning("Log of A") != "nothing");
+  CHECK(shown.beginning("A's log") != "nothing");
 }
 
 TEST_CASE("notes of the second configuration speak of its ballots") {

@@ -20,11 +20,11 @@ TEST_CASE("values stand with their timestamps, operations with the servers that 
   Shown shown(world("[[step]]\nat = \"10ms\"\ndo = \"propose A x=1\"\n").c_str());
   shown.to(15'000);
   CHECK(shown.value("x at A") == "nothing");
-  CHECK(shown.value("op#1 x=1") == "asks, A answered, 1 of 2");
+  CHECK(shown.value("op#1 x=1") == "query, A replied, 1 of 2");
   shown.to(35'000);
   CHECK(shown.value("x at A") == "1, timestamp 1\xc2\xb7" "A");
-  CHECK(shown.value("x at B") == "nothing");
-  CHECK(shown.value("op#1 x=1") == "stores 1 1\xc2\xb7" "A, A answered, 1 of 2");
+  CHECK(shown.value("x at B") == "no value");
+  CHECK(shown.value("op#1 x=1") == "write 1 1\xc2\xb7" "A, A replied, 1 of 2");
   shown.to(60'000);
   CHECK(shown.find("op#1 x=1") == nullptr);
   CHECK(shown.value("x at C") == "1, timestamp 1\xc2\xb7" "A");
@@ -34,17 +34,17 @@ TEST_CASE("requests that wait say so, and what does not fit is counted") {
   Shown shown(world("[options]\nbuffer = true\n[[step]]\nat = \"10ms\"\ndo = [\"propose A x=1\", \"propose A get x\", \"propose A x=2\", "
                     "\"propose A x=3\", \"propose A x=4\", \"propose A x=5\"]\n").c_str());
   shown.to(15'000);
-  CHECK(shown.value("op#2 get x") == "waits for its turn");
+  CHECK(shown.value("op#2 get x") == "queued");
   CHECK(shown.value("More operations at A").substr(0, 1) == "+");
 }
 
 TEST_CASE("what is not on the disk yet, and what a server that is down keeps") {
   Shown shown(world("[disk]\nlatency = \"20ms\"\n[[step]]\nat = \"30ms\"\ndo = \"propose A x=1\"\n[[step]]\nat = \"200ms\"\ndo = \"crash A\"\n").c_str());
   shown.to(55'000);
-  CHECK(shown.value("x at A").find("not on disk yet") != std::string::npos);
+  CHECK(shown.value("x at A").find("not yet persisted") != std::string::npos);
   shown.to(210'000);
   CHECK(shown.value("x at A") == "1, timestamp 1\xc2\xb7" "A");
-  CHECK(shown.value("Registers of server A").find("down") == 0);
+  CHECK(shown.value("Registers on server A").find("down") == 0);
 }
 
 TEST_CASE("there is no tab for leaders or logs, and zones stand over the history") {
@@ -56,8 +56,8 @@ TEST_CASE("there is no tab for leaders or logs, and zones stand over the history
   CHECK(shown.find("Key-value") == nullptr);
   CHECK(shown.find("Registers") != nullptr);
   shown.press("History");
-  CHECK(shown.value("x = 1") == "held at some moment from 0.010 s to 0.050 s");
-  CHECK(shown.value("x = 2") == "held from 0.140 s to 0.200 s");
+  CHECK(shown.value("x = 1") == "must be the value at some point from 0.010 s to 0.050 s");
+  CHECK(shown.value("x = 2") == "must be the value from 0.140 s to 0.200 s");
 }
 
 TEST_CASE("zones that clash are those of a history without an order") {

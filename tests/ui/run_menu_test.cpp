@@ -81,8 +81,8 @@ TEST_CASE("acting in the past starts a branch: it can be shown, named, undone an
   shown.press("main");
   CHECK(shown.app.run()->timeline().last_event == far);
   shown.to(350'000);
-  CHECK(shown.find("fork: B crashes") != nullptr);
-  shown.press("fork: B crashes");
+  CHECK(shown.find("branch: B crashes") != nullptr);
+  shown.press("branch: B crashes");
   CHECK(shown.app.run()->branch() == 1);
   shown.press("Branches");
   shown.press("Delete this branch");

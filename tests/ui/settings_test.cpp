@@ -51,11 +51,11 @@ TEST_CASE("a projector's larger type pushes nothing out of the view, and no butt
       for (const SemanticItem& other : items)
         if (item.id < other.id && item.y < 40 && other.y < 40) CHECK(!overlap_each_other(item, other));
     }
-    for (const char* whole : {"Play", "Inject fault", "Server E", "Lane of server E"}) {
+    for (const char* whole : {"Play", "Inject fault", "Server E", "Timeline row for server E"}) {
       CAPTURE(whole);
       CHECK(shown.find(whole)->height >= static_cast<int>(px(16)));
     }
-    CHECK(shown.beginning("Log of E") != "nothing");
+    CHECK(shown.beginning("E's log") != "nothing");
     shown.press("Help and shortcuts");
     CHECK(shown.find("play or pause")->height == static_cast<int>(px(24)));
     CHECK(shown.find("Single-key shortcuts")->height == static_cast<int>(px(32)));

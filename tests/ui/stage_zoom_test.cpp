@@ -68,7 +68,7 @@ TEST_CASE("two fingers on the stage show it from nearer, and the whole comes bac
   CHECK(shown.app.wants_wheel() == false);  // the pointer is elsewhere
   shown.point(kMiddle);
   CHECK(shown.app.wants_wheel());
-  shown.press("Show the whole stage, now 150 %");
+  shown.press("Reset the zoom, currently 150%");
   CHECK(shown.apart() == before);
   CHECK(shown.find("Server A")->width == server.width);
 }
@@ -162,7 +162,7 @@ TEST_CASE("a phone's stage zooms too") {
   Touched shown(main_fixture(), 390, 844);
   const float before = shown.apart();
   shown.spread({195, 220}, 2);
-  CHECK(shown.find("Show the whole stage, now 200 %") != nullptr);
+  CHECK(shown.find("Reset the zoom, currently 200%") != nullptr);
   shown.spread({195, 220}, 0.2f);
   CHECK(shown.apart() == before);
 }

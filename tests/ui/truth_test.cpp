@@ -120,7 +120,7 @@ TEST_CASE("what a person hid stays hidden with the eyes of a server") {
   shown.settle();
   ImGui::GetIO().AddInputCharacter('y');
   shown.settle();
-  REQUIRE(shown.find(concat("As ", server_label(sender), " sees it")) != nullptr);
+  REQUIRE(shown.find(concat(server_label(sender), "'s point of view")) != nullptr);
   REQUIRE(shown.count("Prepare ") > 0);
   shown.press("Branches");
   shown.press("Filter messages\xe2\x80\xa6");

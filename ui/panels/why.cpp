@@ -155,8 +155,8 @@ void draw_why(Context& context, const Rect& area) {
     const std::string_view words =
         event.kind == EventKind::initial
             ? std::string_view("Nothing has happened yet. Press Play, or step with the arrow keys.")
-        : event.kind == EventKind::action || event.kind == EventKind::script
-            ? std::string_view("You or the scenario performed this action. It triggered no protocol rule.")
+        : event.kind == EventKind::action ? std::string_view("You performed this action.")
+        : event.kind == EventKind::script ? std::string_view("This event is part of the scenario's script.")
             : std::string_view("No state change.");
     y +=
         paragraph(&canvas(), {area.min.x + px(16), y}, area.width() - px(32), 13, 20, ink.text2, words) + px(8);

@@ -117,7 +117,7 @@ Rect open_legend(Context& context, const Rect& fault) {
 float open_whole(Context& context, const Rect& area, float right) {
   if (context.selection.zoom.factor <= 1) return right;
   const Rect rect{{right - px(phone() ? 52 : 92), area.min.y + px(phone() ? 4 : 8)}, {right - px(8), area.min.y + px(phone() ? 48 : 40)}};
-  const std::string near = concat(std::lround(context.selection.zoom.factor * 100), " %");
+  const std::string near = concat(std::lround(context.selection.zoom.factor * 100), "%");
   if (button(context, "whole stage", rect, ButtonStyle::outline, concat("Reset the zoom, currently ", near), phone() ? "" : near,
              icon::expand))
     context.selection.zoom = {}, context.animating = true;  // the next frame shows it
