@@ -187,8 +187,11 @@ Fingerprint OrderSearch::fingerprint() const {
 void OrderSearch::note_if_best(uint32_t response) {
   if (best_ != kEnd && response <= best_) return;
   best_ = response;
-  best_order_ = order();
-  charged_ += best_order_.size() / 16;
+  // Only the part that changed is copied; copying the whole order would be quadratic in a long history.
+  best_order_.resize(shared_with_best_);
+  charged_ += (stack_.size() - shared_with_best_) / 16;
+  for (; shared_with_best_ < stack_.size(); ++shared_with_best_)
+    best_order_.push_back(own_[nodes_[stack_[shared_with_best_].node].operation]);
 }
 
 std::vector<uint32_t> OrderSearch::order() const {
@@ -226,6 +229,7 @@ void OrderSearch::retreat() {
     const Frame frame = stack_.back();
     const Node& node = nodes_[frame.node];
     stack_.pop_back();
+    shared_with_best_ = std::min(shared_with_best_, stack_.size());
     relink(frame.node);
     if (node.other != kEnd && frame.how != How::against_hindsight) relink(node.other);
     placed_[node.operation] = 0;

@@ -90,6 +90,7 @@ class OrderSearch {
   uint64_t charged_ = 0;         ///< steps of the present slice
   std::vector<Frame> stack_;
   std::vector<uint32_t> best_order_;
+  size_t shared_with_best_ = 0;  ///< The length of the prefix that stack_ and best_order_ have in common.
   FingerprintSet visited_;
   State state_ = State::running;
 };
