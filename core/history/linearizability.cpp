@@ -5,6 +5,7 @@
 
 #include "base/shared_map.h"
 #include "base/sort_indexes.h"
+#include "history/observed_prefixes.h"
 #include "history/order_search.h"
 #include "history/register_zones.h"
 
@@ -23,7 +24,7 @@ class KeyCheck {
       : all_(all), own_(std::move(own)), initial_(initial) {}
 
   /// Goes on for a turn. Only responses before order number `before` matter.
-  void run(uint64_t& steps, uint64_t before);
+  void run(uint64_t& steps, uint64_t before, const ObservedPrefixes* observed);
   /// Ends without further search. What is known to be impossible stays so.
   void give_up() { finish(); }
 
@@ -65,13 +66,14 @@ class KeyCheck {
   std::vector<uint32_t> order_;
 };
 
-void KeyCheck::run(uint64_t& steps, uint64_t before) {
+void KeyCheck::run(uint64_t& steps, uint64_t before, const ObservedPrefixes* observed) {
   if (!begun_) {
     begun_ = true;
     steps -= std::min<uint64_t>(steps, own_.size());
     if (has_distinct_writes(all_, own_, initial_)) return check_zones(before);
     search_ = std::make_unique<OrderSearch>(all_, own_, initial_);
   }
+  search_->use_observed_prefixes(observed);
   switch (search_->run(steps, before)) {
     case OrderSearch::State::running: return;
     case OrderSearch::State::found:
@@ -207,6 +209,11 @@ void give_up_largest(std::vector<KeyCheck>& checks) {
 
 LinearizabilityResult check_linearizable(const Operations& operations, HistoryDigest initial,
                                          const LinearizabilityBudget& budget) {
+  return check_linearizable(operations, initial, budget, nullptr);
+}
+
+LinearizabilityResult check_linearizable(const Operations& operations, HistoryDigest initial,
+                                         const LinearizabilityBudget& budget, const ObservedPrefixes* observed) {
   std::vector<KeyCheck> checks = split_by_key(operations, initial);
   uint64_t steps = budget.steps;
   const KeyCheck* first_failure = nullptr;
@@ -218,7 +225,7 @@ LinearizabilityResult check_linearizable(const Operations& operations, HistoryDi
       const uint64_t turn = std::min(kSlice, steps);
       uint64_t left = turn;
       cached -= each.bytes();
-      each.run(left, first_failure == nullptr ? kNever : first_failure->failed_at());
+      each.run(left, first_failure == nullptr ? kNever : first_failure->failed_at(), observed);
       steps -= turn - left;
       cached += each.bytes();
       any = any || !each.done();

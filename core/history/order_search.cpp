@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/sort_indexes.h"
+#include "history/observed_prefixes.h"
 
 namespace paxoscope {
 
@@ -179,7 +180,9 @@ void OrderSearch::toggle(uint32_t operation, How how) {
 
 Fingerprint OrderSearch::fingerprint() const {
   const uint64_t idle = idle_ ? 0x632be59bd9b4e019ull : 0;
-  const HistoryDigest value = needs_.any_will_do(held_.number) ? HistoryDigest{} : held_.value;
+  HistoryDigest value = needs_.any_will_do(held_.number) ? HistoryDigest{} : held_.value;
+  constexpr HistoryDigest kUnobservable{UINT64_MAX - 1, UINT64_MAX - 1};  // Neither a text nor null has this digest.
+  if (observed_ != nullptr && !observed_->may_contain(value)) value = kUnobservable;
   return {scramble(set_[0] + value[0] * 0x9e3779b97f4a7c15ull + idle),
           scramble(set_[1] + value[1] * 0xd1b54a32d192ed03ull + idle)};
 }

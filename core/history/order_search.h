@@ -9,6 +9,8 @@
 
 namespace paxoscope {
 
+class ObservedPrefixes;
+
 /// Depth first over configurations: which operations are placed, and the state that they add up to. An operation may be
 /// placed next if it was invoked before the first response of those that are not placed, and unless it leaves a value that
 /// others still need and that nobody can make again. Runs in slices of steps.
@@ -19,6 +21,9 @@ class OrderSearch {
   /// applied all the same, in an order that ends before that response.
   OrderSearch(const std::vector<HistoryOperation>& all, std::vector<uint32_t> own, HistoryDigest initial,
               uint64_t before = kNever);
+
+  /// Lets the search merge states that no operation can observe. `observed` must outlive the search; it may be null.
+  void use_observed_prefixes(const ObservedPrefixes* observed) { observed_ = observed; }
 
   enum class State : uint8_t {
     running,
@@ -91,6 +96,7 @@ class OrderSearch {
   std::vector<Frame> stack_;
   std::vector<uint32_t> best_order_;
   size_t shared_with_best_ = 0;  ///< The length of the prefix that stack_ and best_order_ have in common.
+  const ObservedPrefixes* observed_ = nullptr;
   FingerprintSet visited_;
   State state_ = State::running;
 };
