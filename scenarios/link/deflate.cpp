@@ -18,7 +18,7 @@ std::string deflate_text(std::string_view text) {
 Result<std::string> inflate_text(std::string_view packed, size_t limit) {
   constexpr size_t kPart = 16 * 1024;
   z_stream stream = {};
-  if (inflateInit(&stream) != Z_OK) return fail("There is no memory left to unpack the scenario in the link.");
+  if (inflateInit(&stream) != Z_OK) return fail("There is not enough memory to unpack the scenario in the link.");
   stream.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(packed.data()));
   stream.avail_in = static_cast<uInt>(packed.size());
   std::string text;

@@ -16,16 +16,16 @@ constexpr TimeUs kLengthUs = 20 * kSurvivalTimeoutUs;
 constexpr TimeUs kEndUs = 5 * kSurvivalTimeoutUs;     // who still decides then has recovered
 
 constexpr SurvivalScript kScripts[] = {
-    {"quorum-loss", "Only A still reaches all; the old leader C keeps A alone.", 'C', "only A", {5, 7, 9}},
-    {"constrained", "First C and A lose each other, then C is cut off and only A reaches all others: it lacks entries that they have.",
+    {"quorum-loss", "Only A stays connected to every server. The old leader C can reach only A.", 'C', "only A", {5, 7, 9}},
+    {"constrained", "The link between A and the leader C fails, then C is isolated. Only A reaches all remaining servers, but its log is out of date.",
      'C', "cut C-A\npropose C x=1\n+50ms\nisolate C\nonly A", {5, 7, 9}},
-    {"chained", "The leader B and C lose each other; both still reach A.", 'B', "cut B-C", {3}},
-    {"isolated leader", "The leader C is cut off.", 'C', "isolate C", {5, 7, 9}},
-    {"half-deaf leader", "All hear the leader C, and it hears nobody.", 'C', "{cut X>C}", {5, 7, 9}},
-    {"mute leader", "The leader C hears all, and nobody hears it.", 'C', "{cut C>X}", {5, 7, 9}},
-    {"rejoin", "B is cut off and comes back after a second.", 'C', "isolate B\n+1s\nheal all", {5, 7, 9}},
-    {"line of five", "A–B–C–D–E: each server reaches its neighbours alone.", 'A', "cut A-C,A-D,A-E,B-D,B-E,C-E", {5}},
-    {"flapping link", "The link between the leader C and A fails every 100 ms for 50 ms.", 'C',
+    {"chained", "The link between C and the leader B fails. Both can still reach A.", 'B', "cut B-C", {3}},
+    {"isolated leader", "The leader C is partitioned from all other servers.", 'C', "isolate C", {5, 7, 9}},
+    {"half-deaf leader", "The leader C can send messages but receives none.", 'C', "{cut X>C}", {5, 7, 9}},
+    {"mute leader", "The leader C receives messages but cannot send any.", 'C', "{cut C>X}", {5, 7, 9}},
+    {"rejoin", "Follower B is partitioned from the cluster and rejoins after one second.", 'C', "isolate B\n+1s\nheal all", {5, 7, 9}},
+    {"line of five", "The servers form the line A–B–C–D–E, and each can reach only its neighbours.", 'A', "cut A-C,A-D,A-E,B-D,B-E,C-E", {5}},
+    {"flapping link", "The link between A and the leader C goes down for 50 ms in every 100 ms.", 'C',
      "cut C-A\n+50ms\nheal C-A\n+50ms\ncut C-A\n+50ms\nheal C-A\n+50ms\ncut C-A\n+50ms\nheal C-A\n+50ms\ncut C-A\n+50ms\nheal C-A\n"
      "+50ms\ncut C-A\n+50ms\nheal C-A\n+50ms\ncut C-A\n+50ms\nheal C-A", {5, 7, 9}},
 };
@@ -86,18 +86,18 @@ constexpr Row kPublished[] = {
     {"omnipaxos", "quorum-loss", {true}},
     {"omnipaxos", "constrained", {true}},
     {"omnipaxos", "chained", {true}},
-    {"raft", "quorum-loss", {false, "Timeouts are random: sooner or later A is the first to ask, and A can win."}},
+    {"raft", "quorum-loss", {false, "Election timeouts are randomized, so A eventually times out first and wins the election."}},
     {"raft", "constrained", {false}},
-    {"raft", "chained", {false, "Timeouts are random: sooner or later A leads, whom both others hear."}},
+    {"raft", "chained", {false, "Election timeouts are randomized, so A eventually becomes leader, and it can reach both other servers."}},
     {"raft-both", "quorum-loss", {true}},
     {"raft-both", "constrained", {false}},
     {"raft-both", "chained", {true}},
     {"multipaxos", "quorum-loss", {false}},
     {"multipaxos", "constrained", {true}},
-    {"multipaxos", "chained", {false, "B and C take turns to lead without end. Entries are decided in between."}},
+    {"multipaxos", "chained", {false, "Leadership alternates between B and C indefinitely, but entries are decided between the changes."}},
     {"vr", "quorum-loss", {false}},
     {"vr", "constrained", {false}},
-    {"vr", "chained", {false, "Two view changes make A the primary, whom both others hear."}},
+    {"vr", "chained", {false, "After two view changes A is the primary, and it can reach both other servers."}},
 };
 
 }  // namespace
@@ -111,7 +111,7 @@ const Published* published(std::string_view protocol, std::string_view script) {
 std::span<const SurvivalScript> survival_scripts() { return kScripts; }
 
 std::string survival_text(const SurvivalScript& script, uint32_t servers) {
-  std::string text = concat("title = \"Who survives: ", script.id, "\"\nsummary = \"", script.text, "\"\nduration = \"",
+  std::string text = concat("title = \"Partial connectivity: ", script.id, "\"\nsummary = \"", script.text, "\"\nduration = \"",
                             (kBeginUs + kLengthUs) / 1000, "ms\"\n\n[cluster]\nservers = ", servers, "\nfirst_leader = \"");
   text += script.leader;
   text += concat("\"\nelection_timeout = \"", kSurvivalTimeoutUs / 1000, "ms\"\n\n[network]\nlatency = [\"800us\", \"1200us\"]\n");
