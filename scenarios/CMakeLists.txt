@@ -52,6 +52,16 @@ paxoscope_join_folders(sources run+export file+lesson measure exam)
 paxoscope_library(paxoscope_scenarios ${sources} ${generated}/builtin.cpp ${generated}/builtin.h)
 paxoscope_without_exceptions(paxoscope_scenarios)
 target_link_libraries(paxoscope_scenarios PUBLIC paxoscope_core)
+
+# Readers for recorded client histories. Built only for the programs that link them.
+paxoscope_header_library(header_json nlohmann nlohmann-json3-dev)
+file(GLOB history_sources CONFIGURE_DEPENDS history/*.cpp)
+paxoscope_join_folders(history_sources history)
+paxoscope_library(paxoscope_histories ${history_sources})
+set_target_properties(paxoscope_histories PROPERTIES EXCLUDE_FROM_ALL ON)
+target_include_directories(paxoscope_histories PUBLIC ${PROJECT_SOURCE_DIR})
+target_link_libraries(paxoscope_histories PUBLIC paxoscope_core PRIVATE header_json)
+
 if(EMSCRIPTEN)
   paxoscope_small(paxoscope_scenarios)  # not natively, where `paxoscope bench` would lose a tenth
   set_source_files_properties(${PROJECT_BINARY_DIR}/joined/scenarios_measure.cpp PROPERTIES COMPILE_OPTIONS -O2)
@@ -82,7 +92,7 @@ paxoscope_join_folders(command_sources command)
 # A library, main() included: the tests link it with a table of protocols of their own.
 paxoscope_library(paxoscope_command ${command_sources})
 paxoscope_small(paxoscope_command)
-target_link_libraries(paxoscope_command PUBLIC paxoscope_link)
+target_link_libraries(paxoscope_command PUBLIC paxoscope_link paxoscope_histories)
 if(TARGET paxoscope_node)
   target_link_libraries(paxoscope_command PUBLIC paxoscope_node)
   target_compile_definitions(paxoscope_command PRIVATE PAXOSCOPE_SERVERS)

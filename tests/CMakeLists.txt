@@ -114,8 +114,8 @@ foreach(source ${fuzz_sources})
     break()
   endif()
   target_link_libraries(${target} PRIVATE paxoscope_link)
-  if(name STREQUAL "history")  # its reader is part of the command
-    target_sources(${target} PRIVATE ${PROJECT_SOURCE_DIR}/scenarios/command/history_reader.cpp)
+  if(name STREQUAL "history")
+    target_link_libraries(${target} PRIVATE paxoscope_histories)
   elseif(name STREQUAL "servers")
     target_sources(${target} PRIVATE ${PROJECT_SOURCE_DIR}/core/node/files/records.cpp)
   elseif(name STREQUAL "resp")  # what real servers do with a client's bytes, without their sockets

@@ -28,7 +28,8 @@ class Files : public BenchDisk {
   explicit Files(const std::string& folder) {
     for (int i = 0; i < 3; ++i) {
       paths_.push_back((std::filesystem::path(folder) / ("paxoscope-bench-" + std::to_string(i))).string());
-      std::filesystem::remove(paths_.back());
+      std::error_code ignored;
+      std::filesystem::remove(paths_.back(), ignored);
       auto file = native::StorageFile<BenchEntry>::open(paths_.back());
       if (!file) {
         error_ = file.error().text;
@@ -62,14 +63,14 @@ struct FileRate {
   double entries_per_s;
   double writes_per_s;
 };
-Result<std::vector<FileRate>> bench_files(const std::string& folder) {
+Result<std::vector<FileRate>> bench_files(const std::string& folder, uint64_t batches) {
   std::vector<FileRate> rates;
   for (size_t i = 0; i < kBenchSetupCount; ++i) {
     if (!kBenchSetups[i].delayed_writes) continue;
     Files files(folder);
     if (!files.error().empty()) return fail(files.error());
     const double start = steady_seconds();
-    const uint64_t decided = bench_decide(uint64_t{1000} * kBenchSetups[i].batch, kBenchSetups[i], &files);
+    const uint64_t decided = bench_decide(batches * kBenchSetups[i].batch, kBenchSetups[i], &files);
     const double passed = steady_seconds() - start;
     if (!files.error().empty()) return fail(files.error());
     rates.push_back({kBenchSetups[i].batch, static_cast<double>(decided) / passed, static_cast<double>(files.writes()) / passed});
@@ -82,13 +83,15 @@ uint64_t whole(double rate) { return static_cast<uint64_t>(rate); }
 }  // namespace
 
 int bench(const BenchArguments& arguments) {
+  const uint64_t divisor = arguments.quick ? 100 : 1;
   std::vector<FileRate> in_files;
   if (!arguments.files.empty()) {
-    auto measured = bench_files(arguments.files);
+    auto measured = bench_files(arguments.files, 1000 / divisor);
     if (!measured) return bad_input(measured.error().text);
     in_files = std::move(*measured);
   }
-  const BenchReport report = run_bench(steady_seconds);
+  const BenchSizes full;
+  const BenchReport report = run_bench(steady_seconds, {full.entries / divisor, full.events / divisor, full.copies / divisor});
   if (arguments.json) {
     nlohmann::ordered_json json;
     for (size_t i = 0; i < kBenchSetupCount; ++i)
@@ -101,18 +104,18 @@ int bench(const BenchArguments& arguments) {
     return kHeld;
   }
   const auto million = [](double rate) { return rate / 1e6; };
-  std::printf("three replicas in one thread, 16-byte entries, decided by all:\n");
+  std::printf("OmniPaxos, three replicas in one thread, 16-byte entries decided by every replica:\n");
   for (size_t i = 0; i < kBenchSetupCount; ++i) {
     const BenchSetup& setup = kBenchSetups[i];
     std::printf("  batch %3u  %8.2f million entries/s%s\n", setup.batch, million(report.decided_per_s[i]),
-                setup.delayed_writes ? ", each write durable a turn later" : setup.snapshots ? ", with snapshots" : "");
+                setup.delayed_writes ? ", writes become durable one round later" : setup.snapshots ? ", with snapshots" : "");
   }
   for (const FileRate& rate : in_files)
     std::printf("  batch %3u  %8.4f million entries/s, each write synced to a file (%.0f writes/s)\n", rate.batch,
                 million(rate.entries_per_s), rate.writes_per_s);
-  std::printf("simulator, five servers, checks on:\n");
+  std::printf("Simulator, five servers, invariants checked:\n");
   std::printf("  events     %8.2f million/s\n", million(report.events_per_s));
-  std::printf("  copies     %8.3f million worlds/s\n", million(report.world_copies_per_s));
+  std::printf("  copies     %8.3f million simulator states/s\n", million(report.world_copies_per_s));
   return kHeld;
 }
 

@@ -1,108 +1,120 @@
 // paxoscope check-history
 #include <algorithm>
-#include <fstream>
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+#include <memory>
 
 #include <nlohmann/json.hpp>
 
 #include "history/linearizability.h"
 #include "scenarios/command/command.h"
-#include "scenarios/command/history_reader.h"
+#include "scenarios/command/history_report.h"
+#include "scenarios/history/history_reader.h"
 
 namespace paxoscope::command {
 
 namespace {
 
-using Json = nlohmann::ordered_json;
+using histories::RecordedHistory;
 
-Result<std::string> read_file(const std::string& path) {
-  std::ifstream file(path, std::ios::binary);
-  if (!file) return fail("cannot open " + path);
-  std::string text;
-  for (size_t room = 1u << 16; text.size() <= kMaxHistoryBytes; room *= 2) {
-    const size_t before = text.size();
-    text.resize(std::min(before + room, kMaxHistoryBytes + 1));
-    file.read(text.data() + before, static_cast<std::streamsize>(text.size() - before));
-    text.resize(before + static_cast<size_t>(file.gcount()));
-    if (file.bad() || (file.fail() && !file.eof())) return fail("cannot read " + path);
-    if (file.eof()) return text;
-  }
-  return fail(path + ":1: the file is longer than " + std::to_string(kMaxHistoryBytes) + " bytes");
+/// Streams the file at `path`, or standard input for "-". An oversized file is refused without reading it.
+Result<RecordedHistory> read_history_file(const std::string& path, const histories::ReadOptions& options) {
+  const auto close = [](std::FILE* file) {
+    if (file != stdin) std::fclose(file);
+  };
+  const std::unique_ptr<std::FILE, decltype(close)> file(path == "-" ? stdin : std::fopen(path.c_str(), "rb"), close);
+  if (!file) return fail(concat("cannot open ", path, ": ", std::strerror(errno)));
+  std::error_code no_size;
+  if (const uintmax_t size = std::filesystem::file_size(path, no_size); !no_size && size > options.max_bytes)
+    return fail(concat(path, ":1: ", histories::too_large_message(options.max_bytes)));
+  const auto source = [&file](char* buffer, size_t capacity) -> Result<size_t> {
+    const size_t count = std::fread(buffer, 1, capacity, file.get());
+    if (std::ferror(file.get()) != 0) return fail(concat("cannot read the file: ", std::strerror(errno)));
+    return count;
+  };
+  return histories::read_history(source, path, options);
 }
 
-/// "process 3: read 4, lines 90 to 93".
-std::string describe(const RecordedOperation& record) {
-  std::string text = concat("process ", record.process, ": ", record.f);
-  if (!record.key.empty()) text += " " + record.key;
-  if (!record.value.empty()) text += " " + record.value;
-  if (record.applied != Applied::unknown) text += record.applied == Applied::yes ? ", applied" : ", not applied";
-  return concat(text, ", lines ", record.invoked_line, " to ", record.returned_line);
-}
-
-Json describe_json(const RecordedOperation& record) {
-  Json json{{"process", record.process}, {"f", record.f}};
-  if (!record.key.empty()) json["key"] = record.key;
-  if (!record.value.empty()) json["value"] = Json::parse(record.value, nullptr, /*allow_exceptions=*/false);
-  if (record.applied != Applied::unknown) json["applied"] = record.applied == Applied::yes;
-  json["invoked_line"] = record.invoked_line;
-  json["returned_line"] = record.returned_line;
-  return json;
-}
-
-void print_json(const std::string& file, const std::string& model, const RecordedHistory& history,
-                const LinearizabilityResult& result) {
-  Json json{{"file", file}, {"model", model}, {"linearizable", nullptr}};
-  if (result.verdict != Linearizable::undecided) json["linearizable"] = result.verdict == Linearizable::yes;
-  json["operations"] = history.operations.size();
-  json["keys"] = result.keys.size();
-  if (result.verdict == Linearizable::no) {
-    const RecordedOperation& failing = history.records[result.failing_operation];
-    json["failing_prefix"] = Json{
-        {"event", result.failing_event}, {"line", failing.returned_line}, {"shortest", result.prefix_is_shortest}};
-    json["cannot_be_ordered"] = Json::array();
-    for (uint32_t index : result.cannot_be_ordered)
-      json["cannot_be_ordered"].push_back(describe_json(history.records[index]));
-  }
-  say(json.dump(-1, ' ', false, Json::error_handler_t::replace));
-}
-
-void print_text(const std::string& file, const std::string& model, const RecordedHistory& history,
-                const LinearizabilityResult& result) {
-  const bool yes = result.verdict == Linearizable::yes;
-  say(file, yes ? ": " : ": NOT ", "linearizable (", model, ", ", history.operations.size(), " operations, ", result.keys.size(),
-      result.keys.size() == 1 ? " key)" : " keys)");
-  if (yes) return;
-  say("  no order is left from line ", history.records[result.failing_operation].returned_line, " on",
-      result.prefix_is_shortest ? "" : ", perhaps earlier", "; these cannot be ordered:");
-  for (uint32_t index : result.cannot_be_ordered) say("    ", describe(history.records[index]));
-}
-
-int check_file(const std::string& path, const CheckHistoryArguments& arguments, HistoryModel model) {
-  const auto text = read_file(path);
-  if (!text) return bad_input(text.error().text);
-  const auto history = read_history(*text, model, path);
-  if (!history) return bad_input(history.error().text);
+/// The default limits grow with the history, because even an easy one needs steps and memory for each operation.
+LinearizabilityBudget budget_for(const RecordedHistory& history, const CheckHistoryArguments& arguments) {
+  const uint64_t operations = history.operations.size();
   LinearizabilityBudget budget;
-  budget.steps = arguments.steps;
-  const LinearizabilityResult result = check_linearizable(history->operations, initial_state(model), budget);
+  budget.steps = arguments.steps.value_or(std::max(budget.steps, 200 * operations));
+  budget.cache_bytes = arguments.memory_mib ? *arguments.memory_mib << 20 : std::max(budget.cache_bytes, 256 * operations);
+  return budget;
+}
+
+/// The value, as JSON, that the failing operation observed, if no write to its key had completed before it began.
+std::optional<std::string> possible_initial_value(const RecordedHistory& history, uint32_t failing) {
+  const HistoryOperation& observer = history.operations[failing];
+  const auto overwrites = [&](const HistoryOperation& other) {
+    return other.key == observer.key && other.returned < observer.invoked &&
+           (other.kind == HistoryKind::write || other.applied == Applied::yes);
+  };
+  if (std::any_of(history.operations.begin(), history.operations.end(), overwrites)) return std::nullopt;
+  const std::string& value = history.records[failing].value;
+  if (observer.kind == HistoryKind::read) return value;
+  if (observer.applied != Applied::yes) return std::nullopt;
+  return nlohmann::ordered_json::parse(value)[0].dump();
+}
+
+/// Flags under which the violation may disappear: the file does not say which conventions its test used.
+std::vector<std::string> hints_for(const RecordedHistory& history, const LinearizabilityResult& result,
+                                   const CheckHistoryArguments& arguments) {
+  if (result.verdict != Linearizable::no) return {};
+  std::vector<std::string> hints;
+  const auto initial = arguments.initial ? std::nullopt : possible_initial_value(history, result.failing_operation);
+  if (initial) {
+    const LinearizabilityResult retried =
+        history.check(histories::parse_initial_state(*initial, history.model), budget_for(history, arguments));
+    const bool plain = initial->find_first_of("\"[{") == std::string::npos;
+    const bool quotable = initial->find('\'') == std::string::npos;
+    if (retried.verdict != Linearizable::no || retried.failing_event > result.failing_event)
+      hints.push_back(concat(*initial, " is observed before any write has completed. If that is the initial value, pass --initial",
+                             plain ? " " + *initial : quotable ? " '" + *initial + "'" : "", "."));
+  }
+  if (history.operations[result.failing_operation].kind == HistoryKind::read &&
+      history.records[result.failing_operation].value == "null")
+    hints.emplace_back("a read of null counts as \"the key is absent\". If it means \"result unknown\", as in Knossos, pass --null-reads any.");
+  return hints;
+}
+
+int check_file(const std::string& path, const CheckHistoryArguments& arguments, const histories::ReadOptions& options) {
+  const auto history = read_history_file(path, options);
+  if (!history) return bad_input(history.error().text);
+  const LinearizabilityBudget budget = budget_for(*history, arguments);
+  const LinearizabilityResult result = history->check(history->initial, budget);
+  const HistoryReport report{path, *history, result, hints_for(*history, result, arguments)};
   if (result.verdict == Linearizable::undecided) {
-    if (arguments.json) print_json(path, arguments.model, *history, result);
+    if (arguments.json) print_history_json(report);
     const auto undecided = std::count_if(result.keys.begin(), result.keys.end(), [](const KeyOrder& key) {
       return key.verdict == Linearizable::undecided;
     });
-    return bad_input(concat(path, ": not decided within ", result.steps, " steps: ", undecided, " of ", result.keys.size(),
-                            " keys are open (bounds: --steps, and memory)"));
+    return bad_input(concat(path, ": inconclusive: ", undecided, " of ", count_of(result.keys.size(), "key"), " not decided within ",
+                            result.steps >= budget.steps ? concat(result.steps, " steps. Raise --steps")
+                                                         : concat(budget.cache_bytes >> 20, " MiB. Raise --memory"),
+                            " to search further."));
   }
-  (arguments.json ? print_json : print_text)(path, arguments.model, *history, result);
+  (arguments.json ? print_history_json : print_history_text)(report);
   return result.verdict == Linearizable::yes ? kHeld : kNotHeld;
 }
 
 }  // namespace
 
 int check_history(const CheckHistoryArguments& arguments) {
-  const auto model = parse_model(arguments.model);
-  if (!model) return bad_input("--model: " + model.error().text);
+  histories::ReadOptions options;
+  if (!arguments.model.empty()) {
+    const auto model = histories::parse_model(arguments.model);
+    if (!model) return bad_input("--model: " + model.error().text);
+    options.model = *model;
+  }
+  if (arguments.independent != "auto") options.independent = arguments.independent == "yes";
+  options.initial = arguments.initial;
+  options.null_reads_match_any = arguments.null_reads == "any";
+  options.failed_cas_is_mismatch = arguments.failed_cas == "mismatch";
   int worst = kHeld;
-  for (const std::string& path : arguments.files) worst = std::max(worst, check_file(path, arguments, *model));
+  for (const std::string& path : arguments.files) worst = std::max(worst, check_file(path, arguments, options));
   return worst;
 }
 

@@ -2,11 +2,13 @@
 #pragma once
 
 #include <cstdio>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "base/result.h"
 #include "base/text.h"
+#include "scenarios/command/terminal.h"
 
 namespace paxoscope::command {
 
@@ -77,6 +79,7 @@ struct TableArguments {
   uint64_t seeds = 200;
   uint64_t first_seed = 1;
   bool json = false;
+  std::string shard = "1/1";  ///< "I/N": compute only the I-th of N consecutive parts of the table.
 };
 /// Who survives partial connectivity?
 int table(const TableArguments& arguments);
@@ -91,6 +94,7 @@ int rules(const RulesArguments& arguments);
 struct BenchArguments {
   bool json = false;
   std::string files;  ///< a folder: also with each replica's writes synced to a file there
+  bool quick = false;  ///< Do one hundredth of the work.
 };
 int bench(const BenchArguments& arguments);
 
@@ -103,9 +107,14 @@ int lesson(const LessonArguments& arguments);
 
 struct CheckHistoryArguments {
   std::vector<std::string> files;
-  std::string model;
-  uint64_t steps = 50'000'000;
+  std::string model;              ///< Empty: detect it.
+  std::optional<uint64_t> steps;  ///< Unset: a limit that grows with the history.
   bool json = false;
+  std::optional<uint64_t> memory_mib;  ///< Unset: a limit that grows with the history.
+  std::optional<std::string> initial;
+  std::string independent = "auto";
+  std::string null_reads = "absent";
+  std::string failed_cas = "ignore";
 };
 int check_history(const CheckHistoryArguments& arguments);
 
@@ -137,13 +146,14 @@ int certificates(const CertificatesArguments& arguments);
 
 /// The file's bytes, or a sentence. Reads no more than the loader would take.
 Result<std::string> read_scenario_file(const std::string& path);
-/// One line on standard output, at once.
+/// Prints one line on standard output, with control characters escaped.
 template <class... Pieces>
 void say(const Pieces&... pieces) {
-  std::puts(concat(pieces...).c_str());
-  std::fflush(stdout);
+  print_safe_line(stdout, concat(pieces...));
 }
-/// One line on standard error; returns kBadInput.
+/// Prints one line on standard error, with control characters escaped. Returns kBadInput.
 int bad_input(const std::string& text);
+/// "1 key" or "2 keys", for a noun with a regular plural.
+inline std::string count_of(uint64_t count, const char* noun) { return concat(count, " ", noun, count == 1 ? "" : "s"); }
 
 }  // namespace paxoscope::command

@@ -66,11 +66,11 @@ void print_text(const exam::Question& question) {
 }
 
 int write_sheets(const ExamArguments& arguments, const std::vector<uint32_t>& kinds, exam::Level level) {
-  if (arguments.count > exam::kMostQuestions) return bad_input(concat("a sheet has at most ", exam::kMostQuestions, " questions"));
+  if (arguments.count > exam::kMostQuestions) return bad_input(concat("--count: a sheet holds at most ", exam::kMostQuestions, " questions"));
   const std::string html = exam::write_sheets({kinds, arguments.seed, static_cast<uint32_t>(arguments.count), false, level}, arguments.copies);
   std::FILE* file = std::fopen(arguments.sheet.c_str(), "wb");
   const bool written = file != nullptr && std::fwrite(html.data(), 1, html.size(), file) == html.size();
-  if (file == nullptr || std::fclose(file) != 0 || !written) return bad_input("cannot write " + arguments.sheet);
+  if (file == nullptr || std::fclose(file) != 0 || !written) return bad_input("--sheet: cannot write " + arguments.sheet);
   return kHeld;
 }
 
@@ -80,9 +80,9 @@ int check(const std::string& code) {
   size_t right = 0;
   for (size_t i = 0; i < result->right.size(); ++i) {
     right += result->right[i] ? 1 : 0;
-    std::printf("question %zu: %s\n", i + 1, result->right[i] ? "right" : "not right");
+    say("Question ", i + 1, ": ", result->right[i] ? "correct" : "incorrect");
   }
-  std::printf("%zu of %zu right\n", right, result->right.size());
+  say(right, " of ", result->right.size(), " correct");
   return kHeld;
 }
 
@@ -96,10 +96,10 @@ int exam(const ExamArguments& arguments) {
   if (kinds.empty()) {
     std::string known;
     for (const exam::Kind& kind : exam::kinds()) known += concat(known.empty() ? "" : ", ", kind.number, " (", kind.name, ")");
-    return bad_input(concat("there are no questions of kind ", arguments.kind, "; there are ", known));
+    return bad_input(concat("--kind: unknown question kind ", arguments.kind, "; choose one of ", known));
   }
   const auto* level = std::find_if(std::begin(exam::kLevels), std::end(exam::kLevels), [&](exam::Level one) { return arguments.level == level_id(one); });
-  if (level == std::end(exam::kLevels)) return bad_input(concat("there is no level ", quote(arguments.level), "; there are easy, medium and hard"));
+  if (level == std::end(exam::kLevels)) return bad_input(concat("--level: unknown level ", quote(arguments.level), "; choose easy, medium or hard"));
   if (!arguments.sheet.empty()) return write_sheets(arguments, kinds, *level);
   for (uint64_t i = 0; i < arguments.count; ++i) {
     const exam::Question question = exam::make_question(kinds[i % kinds.size()], arguments.seed + i / kinds.size(), *level);

@@ -41,20 +41,22 @@ void play_path(Run& run, const Exploration& found) {
   }
 }
 
-void print_text(const Exploration& result, const std::vector<std::string>& steps, const std::string& link) {
+void print_text(const Exploration& result, const std::vector<std::string>& steps, const std::string& link, uint64_t max_states) {
   if (result.end == ExploreEnd::found)
-    say("a shortest run, ", result.path.size(), " steps:");
+    say("Found a shortest run that reaches the goal, in ", count_of(result.path.size(), "step"), ":");
+  else if (result.end == ExploreEnd::none)
+    say("No run reaches the goal within the bounds on timeouts, crashes and duplicated messages.");
   else
-    say(result.end == ExploreEnd::none ? "no such run within the bounds" : "none so far; there are more situations: see --states");
+    say("Inconclusive: stopped at the limit of ", count_of(max_states, "state"), ". Raise --states to search further.");
   for (const std::string& step : steps) say("  ", step);
   if (!link.empty()) say(link);
-  say(result.situations, " situations, ", result.steps, " steps tried");
+  say("Explored ", count_of(result.situations, "state"), " and ", count_of(result.steps, "transition"), ".");
 }
 
 }  // namespace
 
 int explore(const ExploreArguments& arguments) {
-  if (arguments.file.empty() == arguments.link.empty()) return bad_input("explore needs either a FILE or --link");
+  if (arguments.file.empty() == arguments.link.empty()) return bad_input("explore needs a scenario FILE or --link, but not both");
   auto opened = arguments.link.empty() ? open_file({arguments.file, arguments.protocol, arguments.seed,
                                                     arguments.until.empty() ? "0ms" : arguments.until, arguments.without})
                                        : open_linked(arguments.link);
@@ -65,7 +67,7 @@ int explore(const ExploreArguments& arguments) {
   if (!bounds) return bad_input(bounds.error().text);
   Run& run = *opened->run;
   if (!arguments.until.empty() || opened->at) play(*opened);
-  if (run.scenario().world.disk.max_us != 0) return bad_input("a search needs writes that are durable at once, and this scenario's take time");
+  if (run.scenario().world.disk.max_us != 0) return bad_input("the model checker requires instant disk writes; remove the disk latency from this scenario");
 
   Explorer explorer(run.situation(), *bounds, *goal);
   explorer.go_on(UINT64_MAX, spread_over(arguments.threads));
@@ -84,7 +86,7 @@ int explore(const ExploreArguments& arguments) {
   if (arguments.json)
     say(Json{{"end", id_of(result.end)}, {"situations", result.situations}, {"tried", result.steps}, {"steps", steps}, {"link", link}}.dump());
   else
-    print_text(result, steps, link);
+    print_text(result, steps, link, arguments.situations);
   return exit_of(result.end);
 }
 

@@ -37,11 +37,11 @@ int lesson(const LessonArguments& arguments) {
     if (!text) return bad_input(text.error().text);
     const auto scenario = load_scenario(*text, file);
     if (!scenario) return bad_input(scenario.error().text);
-    if (!scenario->lesson) return bad_input(file + " is no lesson: it has no [lesson]");
+    if (!scenario->lesson) return bad_input(file + " is not a lesson: it has no [lesson] table");
     std::vector<std::string> faults = check_lesson(*scenario, arguments.seeds);
     if (const std::string fault = tools.look_at(*scenario); !fault.empty()) faults.push_back(fault);
     say(scenario->id, ": ", scenario->title, ", ", told_steps(*scenario).size(), " steps, seeds 1 to ", arguments.seeds, ": ",
-        faults.empty() ? "keeps the rules" : concat(faults.size(), faults.size() == 1 ? " fault" : " faults"));
+        faults.empty() ? "passed" : count_of(faults.size(), "problem"));
     for (const std::string& fault : faults) say("  ", fault);
     if (!faults.empty()) worst = kNotHeld;
   }

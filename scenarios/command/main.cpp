@@ -1,6 +1,7 @@
 // The headless command: runs scenarios, lists rules, measures, serves.
 #include <cstdio>
 #include <memory>
+#include <new>
 #include <string>
 
 #include <CLI/CLI.hpp>
@@ -11,145 +12,174 @@
 namespace paxoscope::command {
 
 int bad_input(const std::string& text) {
-  std::fprintf(stderr, "paxoscope: %s\n", text.c_str());
+  print_safe_line(stderr, "paxoscope: " + text);
   return kBadInput;
 }
 
 namespace {
 
-/// The first line of a parser's complaint.
-std::string first_line(const std::string& text) { return text.substr(0, text.find('\n')); }
+constexpr const char* kScenarioFileHelp = "Scenario file (TOML).";
+constexpr const char* kScenarioProtocolHelp = "Protocol id, such as raft or omnipaxos. Default: the scenario's first protocol.";
+constexpr const char* kSeedHelp = "Random seed. The same seed always gives the same run.";
+constexpr const char* kWithoutHelp = "Disable a rule, such as P5.session (see 'paxoscope rules'). May be repeated.";
+constexpr const char* kJsonHelp = "Print the result as one JSON object.";
 
 std::string profile_help() {
-  std::string text = "Bias of the faults:";
-  for (const SwarmProfile& profile : swarm_profiles())
-    text += (text.back() == ':' ? " " : "; ") + std::string(profile.id) + " (" + profile.text + ")";
+  std::string text = "Which faults to emphasize:";
+  for (const SwarmProfile& profile : swarm_profiles()) text += concat("\n  ", profile.id, ": ", profile.text);
   return text;
 }
 
 /// What servers of all protocols are told.
 void add_serve_options(CLI::App& command, ServeArguments& arguments) {
-  command.add_option("--data", arguments.data, "The folder that it keeps everything in; made if it is not there");
-  command.add_option("--id", arguments.id, "Which of the servers this is; a folder that was used before knows");
+  command.add_option("--data", arguments.data, "Data directory for the write-ahead log and snapshots. Created if it does not exist.");
+  command.add_option("--id", arguments.id, "This server's id in --peers. Stored in the data directory on the first start.");
   command.add_option("--peers", arguments.peers,
-                     "All servers, this one included: ID=HOST:PORT or ID=PORT on the loopback, with commas between; likewise");
-  command.add_option("--clients", arguments.clients, "Where clients connect: HOST:PORT, PORT or off; default: 1000 above the port for servers");
-  command.add_option("--page", arguments.page, "Likewise, over HTTP; default: 2000 above");
-  command.add_option("--tls", arguments.tls, "A folder with ca.pem, cert.pem and key.pem: servers and clients show certificates of that authority");
-  command.add_option("--trace", arguments.trace, "Write what the server does to this file, as JSON lines");
-  command.add_option("--timeout-ms", arguments.timeout_ms, "A request without a quorum gets an error after so long")
+                     "All servers, including this one, separated by commas: ID=HOST:PORT, or ID=PORT for loopback.\n"
+                     "Stored in the data directory on the first start.");
+  command.add_option("--clients", arguments.clients, "Address for Redis clients (HOST:PORT, PORT or off). Default: the peer port plus 1000.");
+  command.add_option("--page", arguments.page,
+                     "Address for HTTP, on loopback only (HOST:PORT, PORT or off). Default: the peer port plus 2000.");
+  command.add_option("--tls", arguments.tls,
+                     "Directory with ca.pem, cert.pem and key.pem for mutual TLS; required for addresses other than loopback.\n"
+                     "Use --tls off to restart a TLS server in plain text.");
+  command.add_option("--trace", arguments.trace, "Write the server's events to this file as JSON lines.");
+  command.add_option("--timeout-ms", arguments.timeout_ms, "Request timeout: a request that reaches no quorum in this time gets an error.")
       ->check(CLI::Range(1, 600'000))
       ->capture_default_str();
 }
 
 void describe_run(CLI::App& command, RunArguments& to) {
-  command.add_option("FILE", to.file, "Scenario file (TOML)");
-  CLI::Option* link = command.add_option(
-      "--link", to.link, "In place of FILE: the run that this link means, at its moment; -: a link per line of standard input, for --json");
-  command.add_option("--protocol", to.protocol, "Protocol id; default: the scenario's first")->excludes(link);
-  command.add_option("--seed", to.seed, "Seed of the random numbers")->capture_default_str()->excludes(link);
-  command.add_option("--until", to.until, "Stop at this virtual time, like 1500ms")->excludes(link);
-  command.add_option("--without", to.without, "Switch a rule off, like P5.session (may be repeated)")
-      ->expected(1)->take_all()->excludes(link);
-  command.add_flag("--print-link", to.print_link, "Print the link that brings others to the run's last event");
-  command.add_flag("--json", to.json, "Print one JSON object");
-  command.add_option("--trace", to.trace, "Write one JSON line per event to this file");
+  command.add_option("FILE", to.file, kScenarioFileHelp);
+  CLI::Option* link = command.add_option("--link", to.link,
+                                         "Replay a shared link up to its event, instead of FILE.\n"
+                                         "With '-', read one link per line from standard input (requires --json).");
+  command.add_option("--protocol", to.protocol, kScenarioProtocolHelp)->excludes(link);
+  command.add_option("--seed", to.seed, kSeedHelp)->capture_default_str()->excludes(link);
+  command.add_option("--until", to.until, "Stop at this simulated time, such as 1500ms.")->excludes(link);
+  command.add_option("--without", to.without, kWithoutHelp)->expected(1)->take_all()->excludes(link);
+  command.add_flag("--print-link", to.print_link, "Print a link that opens this run at its last event.");
+  command.add_flag("--json", to.json, kJsonHelp);
+  command.add_option("--trace", to.trace, "Write a trace of the run's events to this file.");
   command.add_option("--trace-format", to.trace_format,
-                     "paxoscope; etcd: Raft in the words of etcd's trace events; shiviz: a log for ShiViz")
+                     "Format of the trace: paxoscope (JSON lines), etcd (etcd's trace events; Raft only) or shiviz (a ShiViz log).")
       ->capture_default_str();
+  command.footer("Exit code: 0 if all expectations and invariants hold, 1 if one does not, 2 for invalid input.");
 }
 
 void describe_fuzz(CLI::App& command, FuzzArguments& to) {
-  command.add_option("--protocol", to.protocol, "Protocol id")->capture_default_str();
-  command.add_option("--seeds", to.seeds, "How many seeds")->capture_default_str();
-  command.add_option("--first-seed", to.first_seed, "The first of them")->capture_default_str();
+  command.add_option("--protocol", to.protocol, "Protocol to test.")->capture_default_str();
+  command.add_option("--seeds", to.seeds, "Number of runs, each with its own seed.")->capture_default_str();
+  command.add_option("--first-seed", to.first_seed, "Seed of the first run. Give each machine its own range to split the work.")
+      ->capture_default_str();
   command.add_option("--profile", to.profile, profile_help());
-  command.add_option("--without", to.without, "Switch a rule off, like P5.session (may be repeated)")
-      ->expected(1)->take_all();
-  command.add_flag("--keep-going", to.keep_going, "Go on after a failure");
-  command.add_flag("--violations-only", to.violations_only, "Count stalls, but go on past them");
-  command.add_option("--out", to.out, "Folder for the scenarios that replay failures")->capture_default_str();
-  command.add_flag("--json", to.json, "Print JSON lines: one per failure, then a summary");
+  command.add_option("--without", to.without, kWithoutHelp)->expected(1)->take_all();
+  command.add_flag("--keep-going", to.keep_going, "Continue after a failure instead of stopping at the first one.");
+  command.add_flag("--violations-only", to.violations_only, "Fail only on safety violations. Stalls are counted but not reported.");
+  command.add_option("--out", to.out, "Directory for the minimized scenarios that reproduce failures.")->capture_default_str();
+  command.add_flag("--json", to.json, "Print JSON lines: one per failure, then a summary.");
+  command.footer("Exit code: 0 if no run fails, 1 if one does, 2 for invalid input.");
 }
 
 void describe_explore(CLI::App& command, ExploreArguments& to) {
-  command.add_option("FILE", to.file, "Scenario file (TOML)");
-  CLI::Option* explored = command.add_option("--link", to.link, "In place of FILE: go on from a link's moment");
-  command.add_option("--protocol", to.protocol, "Protocol id; default: the scenario's first")->excludes(explored);
-  command.add_option("--seed", to.seed, "Seed of the random numbers")->capture_default_str()->excludes(explored);
-  command.add_option("--until", to.until, "Play the scenario to this virtual time first, like 150ms")
+  command.add_option("FILE", to.file, kScenarioFileHelp);
+  CLI::Option* explored = command.add_option("--link", to.link, "Start from the state in a shared link, instead of FILE.");
+  command.add_option("--protocol", to.protocol, kScenarioProtocolHelp)->excludes(explored);
+  command.add_option("--seed", to.seed, kSeedHelp)->capture_default_str()->excludes(explored);
+  command.add_option("--until", to.until, "Run the scenario to this simulated time, such as 150ms, and search from there.")
       ->excludes(explored);
-  command.add_option("--without", to.without, "Switch a rule off, like S4.lower (may be repeated)")
-      ->expected(1)->take_all()->excludes(explored);
-  command.add_option("--goal", to.goals, "What is to hold, like 'violation' or 'chosen x=1' (may be repeated)")
+  command.add_option("--without", to.without, kWithoutHelp)->expected(1)->take_all()->excludes(explored);
+  command.add_option("--goal", to.goals, "Condition to reach, such as 'violation' or 'chosen x=1'. If repeated, all must hold.")
       ->expected(1)->take_all()->required();
-  command.add_option("--propose", to.wishes, "A client's wish, like 'A x=1'; it may come at any time (may be repeated)")
+  command.add_option("--propose", to.wishes, "A client request that may arrive at any time, such as 'A x=1'. May be repeated.")
       ->expected(1)->take_all();
-  command.add_option("--timers", to.timers, "So many timers may end")->capture_default_str();
-  command.add_option("--crashes", to.crashes, "So many servers may crash, and restart")->capture_default_str();
-  command.add_option("--repeats", to.repeats, "So many messages may arrive once more")->capture_default_str();
-  command.add_option("--threads", to.threads, "So many threads; default: one for each processor")->check(CLI::Range(1, 256));
-  command.add_option("--states", to.situations, "Different situations to look at, at most")
+  command.add_option("--timers", to.timers, "Maximum number of timeouts in a run.")->capture_default_str();
+  command.add_option("--crashes", to.crashes, "Maximum number of crashes in a run. A crashed server may restart.")->capture_default_str();
+  command.add_option("--repeats", to.repeats, "Maximum number of duplicated messages in a run.")->capture_default_str();
+  command.add_option("--threads", to.threads, "Number of threads. Default: one per processor.")->check(CLI::Range(1, 256));
+  command.add_option("--states", to.situations, "Maximum number of distinct states to visit.")
       ->check(CLI::Range(1, 50'000'000))->capture_default_str();
-  command.add_flag("--json", to.json, "Print one JSON object");
+  command.add_flag("--json", to.json, kJsonHelp);
+  command.footer("Exit code: 0 if the goal is reachable, 1 if it is not within the bounds, 2 for invalid input, 3 if --states was reached.");
 }
 
 void describe_exam(CLI::App& command, ExamArguments& to) {
-  command.add_option("--kind", to.kind, "Only this kind, like 1: who can win an election? Default: all in turn");
-  command.add_option("--seed", to.seed, "Number of the first question: the same one everywhere")->capture_default_str();
-  command.add_option("--level", to.level, "easy, medium or hard")->capture_default_str();
-  command.add_option("--count", to.count, "How many")->check(CLI::Range(1, 1'000'000))->capture_default_str();
-  command.add_flag("--json", to.json, "Print a JSON line per question");
-  command.add_option("--sheet", to.sheet, "Write them to this HTML file, to be printed, with the answers behind them");
-  command.add_option("--copies", to.copies, "So many sheets, each with other questions")->check(CLI::Range(1, 500))->capture_default_str();
-  command.add_option("--check", to.check, "What does this result's code say? (Who knows how can forge one.)");
+  command.add_option("--kind", to.kind, "Generate only questions of this kind, such as 1 (elections). Default: all kinds in turn.");
+  command.add_option("--seed", to.seed, "Seed of the first question. The same seed always gives the same questions.")->capture_default_str();
+  command.add_option("--level", to.level, "Difficulty: easy, medium or hard.")->capture_default_str();
+  command.add_option("--count", to.count, "Number of questions.")->check(CLI::Range(1, 1'000'000))->capture_default_str();
+  command.add_flag("--json", to.json, "Print one JSON line per question.");
+  command.add_option("--sheet", to.sheet, "Write a printable exam sheet, followed by its answer key, to this HTML file.");
+  command.add_option("--copies", to.copies, "Number of sheets for --sheet, each with different questions.")
+      ->check(CLI::Range(1, 500))->capture_default_str();
+  command.add_option("--check", to.check, "Decode a student's result code and print the score. Codes are not tamper-proof.");
 }
 
 void describe_table(CLI::App& command, TableArguments& to) {
-  command.add_option("--protocol", to.protocol, "Only this protocol");
-  command.add_option("--seeds", to.seeds, "So many runs of each cell")->capture_default_str();
-  command.add_option("--first-seed", to.first_seed, "The first of them")->capture_default_str();
-  command.add_flag("--json", to.json, "Print a JSON line per cell");
+  command.add_option("--protocol", to.protocol, "Measure only this protocol. Default: all that replicate a log.");
+  command.add_option("--seeds", to.seeds, "Number of runs per row.")->capture_default_str();
+  command.add_option("--first-seed", to.first_seed, "Seed of each row's first run.")->capture_default_str();
+  command.add_option("--shard", to.shard, "Compute only part I of N, written I/N. Parts 1 to N, joined in order, are the whole table.")
+      ->capture_default_str();
+  command.add_flag("--json", to.json, "Print one JSON line per row.");
 }
 
 void describe_rules(CLI::App& command, RulesArguments& to) {
-  command.add_option("--protocol", to.protocol, "Only the rules of this protocol");
-  command.add_flag("--json", to.json, "Print one JSON object");
-  command.add_option("--pages", to.pages, "Write a page per protocol into this folder")->check(CLI::ExistingDirectory);
+  command.add_option("--protocol", to.protocol, "List only this protocol's rules.");
+  command.add_flag("--json", to.json, "Print the rules as one JSON object.");
+  command.add_option("--pages", to.pages, "Write one Markdown page per protocol into this directory.")->check(CLI::ExistingDirectory);
 }
 
 void describe_lesson(CLI::App& command, LessonArguments& to) {
-  command.add_option("FILE", to.files, "Lessons (TOML), in the order in which they are taught")->required();
-  command.add_option("--seeds", to.seeds, "With the seeds from 1 to this one")
+  command.add_option("FILE", to.files, "Lesson files (TOML), in teaching order.")->required();
+  command.add_option("--seeds", to.seeds, "Play each lesson with seeds 1 to this number.")
       ->check(CLI::Range(1, 1000))->capture_default_str();
+  command.footer("Exit code: 0 if every lesson passes, 1 if one has problems, 2 for invalid input.");
 }
 
 void describe_bench(CLI::App& command, BenchArguments& to) {
-  command.add_flag("--json", to.json, "Print one JSON object");
+  command.add_flag("--json", to.json, kJsonHelp);
   command.add_option("--files", to.files,
-                     "Also with each write synced to a file in this folder (three files, removed afterwards)");
+                     "Also measure with every write synced to disk, using three temporary files in this directory.");
+  command.add_flag("--quick", to.quick, "Do one hundredth of the work: a smoke test, too short for measuring.");
 }
 
 void describe_check_history(CLI::App& command, CheckHistoryArguments& to) {
-  command.add_option("FILE", to.files, "Histories (JSON lines)")->required();
-  command.add_option("--model", to.model, "register, cas-register or kv")->required();
-  command.add_option("--steps", to.steps, "Tried operations per file, at most")->capture_default_str();
-  command.add_flag("--json", to.json, "Print one JSON object per file");
+  command.add_option("FILE", to.files,
+                     "Histories of up to 2 GiB each, or '-' for standard input. The format is detected:\n"
+                     "JSON lines, a JSON array, Jepsen EDN or Jepsen log text.")
+      ->required();
+  command.add_option("--model", to.model, "register, cas-register or kv. Default: detected from the operations.");
+  command.add_option("--initial", to.initial, "Initial value of every key, such as 0. Default: null for registers, \"\" for kv.");
+  command.add_option("--independent", to.independent,
+                     "Whether values are Jepsen [key value] pairs. With yes or no, a value may also be a collection.")
+      ->check(CLI::IsMember({"auto", "yes", "no"}))->capture_default_str();
+  command.add_option("--null-reads", to.null_reads, "What a read of null means: the key is absent, or it may hold any value (as in Knossos).")
+      ->check(CLI::IsMember({"absent", "any"}))->capture_default_str();
+  command.add_option("--failed-cas", to.failed_cas, "Whether to ignore a failed cas, or to take it as a mismatch with the expected value.")
+      ->check(CLI::IsMember({"ignore", "mismatch"}))->capture_default_str();
+  command.add_option("--steps", to.steps, "Maximum number of search steps per file. Default: 50 million, more for long histories.");
+  command.add_option("--memory", to.memory_mib, "Maximum size of the search cache in MiB. Default: 96, more for long histories.")
+      ->check(CLI::Range(1, 1 << 20));
+  command.add_flag("--json", to.json, "Print one JSON line per file.");
+  command.footer("Exit code: 0 if every history is linearizable, 1 if one is not, 2 for invalid input or an inconclusive search.");
 }
 
 void describe_serve(CLI::App& command, ServeArguments& to) {
   add_serve_options(command, to);
   command.get_option("--data")->required();
-  CLI::Option* join = command.add_option("--join", to.join, "A server of a running cluster, which takes up this one: HOST:PORT or PORT");
-  command.add_option("--at", to.at, "Where the other servers reach who joins: HOST:PORT or PORT")->needs(join);
+  CLI::Option* join = command.add_option("--join", to.join, "Join a running cluster through this member (HOST:PORT or PORT). Requires --at.");
+  command.add_option("--at", to.at, "Address at which peers reach this server (HOST:PORT or PORT). Requires --join.")->needs(join);
   command.add_option("--restore", to.restore,
-                     "A file that SNAPSHOT has named: the servers of a new cluster begin with what it holds. For one of them");
-  command.add_option("--protocol", to.protocol, "Protocol id; default: raft-both");
+                     "Load a snapshot file, as named by the SNAPSHOT command, into a new cluster. Pass it to one server only.");
+  command.add_option("--protocol", to.protocol, "Replication protocol. Default: raft-both (Raft with PreVote and CheckQuorum).");
   command.add_option("--reads", to.reads,
-                     "quorum: each read asks a majority; lease: none, but trusts clocks to 5 %; log: reads are entries")
+                     "How reads are served. quorum: confirmed with a majority (ReadIndex); lease: from a leader lease,\n"
+                     "which assumes a clock drift of at most 5%; log: appended to the log like writes.")
       ->check(CLI::IsMember({"quorum", "lease", "log"}))->default_str("quorum");
-  command.add_option("--election-ms", to.election_ms, "A leader that is silent for so long is replaced")
+  command.add_option("--election-ms", to.election_ms, "Election timeout: a leader that is silent for this long is replaced.")
       ->check(CLI::Range(50, 60'000))->capture_default_str();
+  command.footer("Exit code: 0 after a clean shutdown, 1 if the disk fails or its data is corrupt, 2 for invalid input.");
 }
 
 void describe_serve_register(CLI::App& command, ServeArguments& to) {
@@ -158,8 +188,9 @@ void describe_serve_register(CLI::App& command, ServeArguments& to) {
 }
 
 void describe_certificates(CLI::App& command, CertificatesArguments& to) {
-  command.add_option("FOLDER", to.folder, "Where the authority is kept; made if it is not there")->required();
-  command.add_option("HOST", to.hosts, "one.example, 10.0.0.1, or both with a comma between: each gets a folder for --tls");
+  command.add_option("FOLDER", to.folder, "Directory of the certificate authority. Created if it does not exist.")->required();
+  command.add_option("HOST", to.hosts,
+                     "A server's host name or IP address, or several separated by commas. Each HOST gets a directory for --tls.");
   command.add_option("--client", to.clients, "Also create a client certificate with this name; it cannot act as a server. May be repeated.")
       ->allow_extra_args(false);
 }
@@ -183,29 +214,34 @@ void add(CLI::App& app, int& code, const char* name, const char* what, int (*run
 }
 
 int dispatch(int argc, char** argv) {
-  CLI::App app{"Paxoscope: watch consensus happen. Runs scenarios without a screen.", "paxoscope"};
+  CLI::App app{"Paxoscope: simulate, test and run consensus protocols from the command line.", "paxoscope"};
   app.require_subcommand(1);
   app.failure_message([](const CLI::App*, const CLI::Error& error) { return std::string(error.what()); });
   int code = kBadInput;
-  add(app, code, "run", "Run a scenario and check what it expects", run, describe_run);
-  add(app, code, "fuzz", "Try to break a protocol with random faults, seed by seed", fuzz, describe_fuzz);
-  add(app, code, "explore", "Is there a run in which something holds? Finds a shortest one", explore, describe_explore);
-  add(app, code, "exam", "Questions made from real runs, with answers and the runs that prove them", exam, describe_exam);
-  add(app, code, "table", "Who survives partial connectivity: each protocol, each script of failing links", table, describe_table);
-  add(app, code, "rules", "List the rules and what can be switched off", rules, describe_rules);
-  add(app, code, "lesson", "Does a lesson keep the rules for lessons?", lesson, describe_lesson);
-  add(app, code, "bench", "Measure the library and the simulator on this machine", bench, describe_bench);
-  add(app, code, "check-history", "Is a recorded history of clients linearizable?", check_history, describe_check_history);
-  add(app, code, "serve", "Run a server of a replicated key-value store, for redis-cli and its like", serve, describe_serve);
-  add(app, code, "serve-register", "Short for serve --protocol register: a few servers share registers, without a leader",
+  add(app, code, "run", "Simulate a scenario and check its expectations and the protocol's invariants", run, describe_run);
+  add(app, code, "fuzz", "Test a protocol under randomized faults", fuzz, describe_fuzz);
+  add(app, code, "explore", "Model-check a scenario: find a shortest run that reaches a goal", explore, describe_explore);
+  add(app, code, "exam", "Generate exam questions and answers from simulated runs", exam, describe_exam);
+  add(app, code, "table", "Measure how each protocol copes with partial connectivity", table, describe_table);
+  add(app, code, "rules", "List each protocol's rules and the switches that disable them", rules, describe_rules);
+  add(app, code, "lesson", "Validate lesson files", lesson, describe_lesson);
+  add(app, code, "bench", "Benchmark the library and the simulator on this machine", bench, describe_bench);
+  add(app, code, "check-history", "Check whether a recorded client history is linearizable", check_history, describe_check_history);
+  add(app, code, "serve", "Run one server of a replicated key-value store that speaks the Redis protocol", serve, describe_serve);
+  add(app, code, "serve-register", "Run one server of a leaderless quorum register (serve --protocol register)",
       serve_register, describe_serve_register);
-  add(app, code, "certificates", "Make certificates for servers that other machines reach", certificates, describe_certificates);
+  add(app, code, "certificates", "Create TLS certificates for servers and clients", certificates, describe_certificates);
+  app.footer("Run 'paxoscope SUBCOMMAND --help' for a subcommand's options.");
   try {
     app.parse(argc, argv);
   } catch (const CLI::Success& help) {
     return app.exit(help);
   } catch (const CLI::ParseError& error) {
-    return bad_input(first_line(error.what()) + " (see paxoscope --help)");
+    const std::vector<CLI::App*> chosen = app.get_subcommands();
+    if (chosen.empty() && argc > 1) return bad_input(concat("unknown subcommand ", quote(argv[1]), " (see paxoscope --help)"));
+    return bad_input(concat(error.what(), " (see paxoscope ", chosen.empty() ? "" : chosen.front()->get_name() + " ", "--help)"));
+  } catch (const std::bad_alloc&) {
+    return bad_input("out of memory");
   }
   return code;
 }

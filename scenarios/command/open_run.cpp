@@ -1,7 +1,9 @@
 #include "scenarios/command/open_run.h"
 
 #include <algorithm>
+#include <cerrno>
 #include <cstdio>
+#include <cstring>
 #include <fstream>
 
 #include "base/text.h"
@@ -13,10 +15,10 @@ namespace paxoscope::command {
 
 Result<std::string> read_scenario_file(const std::string& path) {
   std::ifstream file(path, std::ios::binary);
-  if (!file) return fail("cannot open " + path);
+  if (!file) return fail(concat("cannot open ", path, ": ", std::strerror(errno)));
   std::string text(kMaxScenarioBytes + 1, '\0');
   file.read(text.data(), static_cast<std::streamsize>(text.size()));
-  if (file.bad() || (file.fail() && !file.eof())) return fail("cannot read " + path);
+  if (file.bad() || (file.fail() && !file.eof())) return fail(concat("cannot read ", path, ": ", std::strerror(errno)));
   text.resize(static_cast<size_t>(file.gcount()));
   if (text.size() > kMaxScenarioBytes)
     return fail(path + ":1:1: the file is longer than " + std::to_string(kMaxScenarioBytes) + " bytes");
@@ -53,7 +55,7 @@ Result<Opened> open_linked(std::string_view text) {
   if (!link) return tl::unexpected<Error>(link.error());
   auto run = open_link(*link);
   if (!run) return tl::unexpected<Error>(run.error());
-  if (link->version < kLinkVersion) std::fprintf(stderr, "%s\n", kOlderLink);
+  if (link->version < kLinkVersion) print_safe_line(stderr, kOlderLink);
   Opened opened;
   opened.run = std::move(*run);
   opened.source = link->source ? *link->source : std::string(builtin_text(link->name));

@@ -39,22 +39,22 @@ void print_rules(const ProtocolInfo& protocol) {
   for (const RuleInfo& rule : protocol.rules) {
     std::printf("  %-4s %s [%s]\n", rule.id, rule.text, rule.source);
     for (const SwitchInfo& info : protocol.switches)
-      if (belongs_to(info, rule)) std::printf("         without %-15s %s (%s)\n", info.id, info.text, kind_name(info.kind));
+      if (belongs_to(info, rule)) std::printf("         --without %-15s %s (endangers %s)\n", info.id, info.text, kind_name(info.kind));
   }
 }
 
 /// The rules of a protocol as a page to read beside its code.
 std::string page_of(const ProtocolInfo& protocol) {
-  std::string page = concat("# The rules of ", protocol.name, "\n\n",
-                            "Written from the rule catalogue in the code by `paxoscope rules --pages core/rules`. Each rule has switches: "
-                            "what happens without it, for experiments. Most have a shortest run that goes wrong, in "
-                            "[scenarios/broken](../../scenarios/broken), named like the switch.\n");
+  std::string page = concat("# ", protocol.name, " rules\n\n",
+                            "`paxoscope rules --pages core/rules` generates this page from the rule catalogue in the code. A switch disables "
+                            "part of a rule, so that you can see why it is needed: pass its id to `--without`. For most switches, "
+                            "[scenarios/broken](../../scenarios/broken) has a minimal failing run with the same name.\n");
   for (const RuleInfo& rule : protocol.rules) {
     page += concat("\n## ", rule.id, "\n\n", rule.text, " (", rule.source, ")\n");
     const char* before = "\n";
     for (const SwitchInfo& info : protocol.switches) {
       if (!belongs_to(info, rule)) continue;
-      page += concat(before, "- without `", info.id, "`, against ", kind_name(info.kind), ": ", info.text, "\n");
+      page += concat(before, "- Disabling `", info.id, "` endangers ", kind_name(info.kind), ": ", info.text, "\n");
       before = "";
     }
   }
@@ -68,7 +68,7 @@ int write_pages(const std::string& folder) {
     const ProtocolInfo& protocol = one->info();
     if (!written.insert(protocol.rules.data()).second) continue;
     const std::string path = concat(folder, "/", protocol.id, ".md");
-    if (!(std::ofstream(path) << page_of(protocol))) return bad_input("cannot write " + quote(path));
+    if (!(std::ofstream(path) << page_of(protocol))) return bad_input("--pages: cannot write " + path);
   }
   return kHeld;
 }
@@ -78,7 +78,7 @@ int write_pages(const std::string& folder) {
 int rules(const RulesArguments& arguments) {
   if (!arguments.pages.empty()) return write_pages(arguments.pages);
   if (!arguments.protocol.empty() && find_protocol(arguments.protocol) == nullptr)
-    return bad_input("unknown protocol " + quote(arguments.protocol) + "; known: " + protocol_list());
+    return bad_input("--protocol: unknown protocol " + quote(arguments.protocol) + "; choose one of " + protocol_list());
   Json json{{"rules", Json::array()}};
   for (const Protocol<Command>* one : protocols()) {
     const ProtocolInfo& protocol = one->info();

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "history/history_monitor.h"
-#include "scenarios/command/history_reader.h"
+#include "scenarios/history/history_reader.h"
 
 namespace {
 
@@ -18,11 +18,11 @@ void require(bool holds) {
 }
 
 /// Each key's order must explain every response before `before`.
-void try_orders(const std::vector<HistoryOperation>& history, HistoryModel model, const LinearizabilityResult& result,
+void try_orders(const std::vector<HistoryOperation>& history, HistoryDigest initial, const LinearizabilityResult& result,
                 uint64_t before) {
   for (const KeyOrder& key : result.keys) {
     if (key.verdict == Linearizable::undecided) continue;
-    HistoryDigest state = initial_state(model);
+    HistoryDigest state = initial;
     std::vector<bool> placed(history.size());
     uint64_t point = 0;
     for (uint32_t index : key.order) {
@@ -38,14 +38,14 @@ void try_orders(const std::vector<HistoryOperation>& history, HistoryModel model
   }
 }
 
-void try_monitor(const std::vector<HistoryOperation>& history, HistoryModel model, const LinearizabilityResult& result) {
+void try_monitor(const std::vector<HistoryOperation>& history, HistoryDigest initial, const LinearizabilityResult& result) {
   std::vector<std::tuple<uint64_t, bool, size_t>> events;
   for (size_t i = 0; i < history.size(); ++i) {
     events.push_back({history[i].invoked, false, i});
     if (!history[i].pending()) events.push_back({history[i].returned, true, i});
   }
   std::sort(events.begin(), events.end());
-  HistoryMonitor monitor(initial_state(model));
+  HistoryMonitor monitor(initial);
   uint64_t failed_at = 0;
   for (const auto& [number, response, i] : events) {
     const HistoryOperation& operation = history[i];
@@ -63,20 +63,29 @@ void try_monitor(const std::vector<HistoryOperation>& history, HistoryModel mode
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   const std::string_view text(reinterpret_cast<const char*>(data), size);
-  for (const HistoryModel model : {HistoryModel::register_, HistoryModel::cas_register, HistoryModel::kv}) {
-    const auto history = command::read_history(text, model, "fuzz.jsonl");
+  const histories::ReadOptions variants[] = {
+      {},
+      {.model = HistoryModel::register_, .independent = false, .initial = "0", .null_reads_match_any = true},
+      {.model = HistoryModel::cas_register, .independent = true, .initial = std::string(text.substr(0, 16))},
+      {.model = HistoryModel::kv, .failed_cas_is_mismatch = true},
+  };
+  for (const histories::ReadOptions& options : variants) {
+    const auto history = histories::read_history_text(text, "fuzz", options);
     if (!history) {
-      require(history.error().text.find('\n') == std::string::npos);
+      require(history.error().text.starts_with("fuzz:") && history.error().text.find('\n') == std::string::npos);
       continue;
     }
+    require(history->records.size() == history->operations.size());
+    for (size_t i = 0; i < history->records.size(); ++i)
+      require(history->records[i].process < history->processes.size() && history->operations[i].key < history->keys.size());
     LinearizabilityBudget budget;
     budget.steps = 100'000;
-    const auto result = check_linearizable(history->operations, initial_state(model), budget);
+    const auto result = history->check(history->initial, budget);
     const bool no = result.verdict == Linearizable::no;
     require(!no || !result.cannot_be_ordered.empty());
     if (!no || result.prefix_is_shortest)
-      try_orders(history->operations, model, result, no ? result.failing_event : kNever);
-    try_monitor(history->operations, model, result);
+      try_orders(history->operations, history->initial, result, no ? result.failing_event : kNever);
+    try_monitor(history->operations, history->initial, result);
   }
   return 0;
 }

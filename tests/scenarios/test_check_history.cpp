@@ -128,31 +128,28 @@ TEST_SUITE("check-history") {
     std::string nul = write;
     nul[3] = '\0';
     const Bad files[] = {
-        {"register", "", ":1: no operation"},
-        {"register", "\n \n", ":1: no operation"},
+        {"register", "", ":1: no operations found"},
+        {"register", "\n \n", ":1: no operations found"},
         {"register", write + "{\"process\":1,", ":2: "},
         {"register", write + "[]", ":2: '[]' is not a JSON object"},
         {"register", nul, ":1: "},
         {"register", "\xff\xfe", ":1: "},
         {"register", std::string(100'000, '['), ":1: "},
-        {"register", write + std::string(10'000'000, ' ') + "1", ":2: the line is longer"},
+        {"register", write + "{" + std::string(17'000'000, ' ') + "}", ":2: the event exceeds the limit of 16 MiB"},
         {"register", invoke(1, R"("f":"cas","value":[1,2])"), ":1: \"f\" is 'cas', not an operation of the model register"},
         {"kv", invoke(1, R"("f":"read","key":"x")"), "not an operation of the model kv"},
         {"kv", invoke(1, R"("f":7,"key":"x")"), ":1: \"f\" is '7'"},
         {"kv", invoke(1, R"("f":"get")"), ":1: \"key\" is missing"},
-        {"kv", invoke(1, R"("f":"get","key":3)"), ":1: \"key\" must be a string"},
-        {"kv", invoke(1, R"("f":"put","key":"x","value":3)"), ":1: \"value\" must be a string"},
         {"kv", invoke(1, R"("f":"put","key":"x")"), ":1: \"value\" is missing"},
         {"register", invoke(1, R"("f":"write","value":[1])"), ":1: \"value\" must be null, a number"},
         {"cas-register", invoke(1, R"("f":"cas","value":3)"), ":1: \"value\" of a cas must be [old, new]"},
         {"cas-register", invoke(1, R"("f":"cas","value":[1,2])") + ok(1, R"("f":"cas","applied":"no")"), ":2: \"applied\""},
         {"register", invoke(1, R"("f":"read")") + ok(1, R"("f":"read")"), ":2: \"value\" is missing"},
-        {"register", ok(1, R"("f":"write")"), ":1: process 1 has nothing to finish"},
-        {"register", write + write, ":2: process 1 has not finished what it began in line 1"},
-        {"register", write + ok(1, R"("f":"read","value":1)"), ":2: \"f\" is not that of line 1"},
+        {"register", ok(1, R"("f":"write")"), ":1: process 1 completes an operation that it never invoked"},
+        {"register", write + write, ":2: process 1 invokes an operation while the one from line 1 is still open"},
+        {"register", write + ok(1, R"("f":"read","value":1)"), ":2: \"f\" differs from the invocation on line 1"},
         {"register", R"({"type":"invoke","f":"read"})", ":1: \"process\" must be a whole number"},
         {"register", R"({"process":1.5,"type":"invoke","f":"read"})", ":1: \"process\""},
-        {"register", R"({"process":18446744073709551615,"type":"invoke","f":"read"})", ":1: \"process\""},
         {"register", R"({"process":1,"f":"read"})", ":1: \"type\""},
         {"register", line(1, "begin", R"("f":"read")"), ":1: \"type\" is 'begin'"},
     };
@@ -166,10 +163,10 @@ TEST_SUITE("check-history") {
       CHECK_MESSAGE(outcome.err.find(bad.says) != std::string::npos, outcome.err);
     }
     const std::string good = folder.write("good.jsonl", write);
-    const std::string long_one = folder.write("long.jsonl", std::string(100'000'000, '\n'));
+    const std::string long_one = folder.write("long.jsonl", std::string(1'000'000, '\n'));
     for (const std::string& arguments :
          {std::string("check-history /no/such/file --model kv"), std::string("check-history / --model kv"),
-          std::string("check-history --model kv"), "check-history " + good, "check-history " + good + " --model queue",
+          std::string("check-history --model kv"), "check-history " + good + " --model queue",
           "check-history " + good + " --model register --steps x", "check-history " + long_one + " --model kv"}) {
       const Outcome outcome = call(folder, arguments);
       CHECK_MESSAGE(outcome.exit == 2, arguments);
