@@ -1,0 +1,42 @@
+// Settings and a progress link in the format of release 94a3fe2 still open whole.
+#include <doctest/doctest.h>
+
+#include <fstream>
+#include <sstream>
+#include <string>
+
+#include "tests/places.h"
+#include "ui/app/settings.h"
+#include "ui/course/progress.h"
+
+namespace saved_progress_test {
+
+using namespace paxoscope::ui;
+
+std::string fixture(const std::string& name) {
+  std::ostringstream content;
+  content << std::ifstream(source_path("tests/compat/94a3fe2/" + name)).rdbuf();
+  return content.str();
+}
+
+const Progress kSaved = {
+    {"raft-one-entry", "omni-chain"}, "raft-five-logs", 3, 8, {{1, 0, 20811}, {9, 1, 20790}}};
+
+TEST_CASE("settings that the release saved keep every value") {
+  const Settings settings = read_settings(fixture("settings.txt"));
+  CHECK(settings.progress == kSaved);
+  CHECK(settings.theme == ThemeName::projector);
+  CHECK_FALSE(settings.letter_keys);
+  CHECK(settings.lab);
+  CHECK(settings.speed == 2.0F);
+  CHECK(settings.width == 1280);
+  CHECK(settings.height == 720);
+  CHECK(settings.sizes[0] == 300);
+  CHECK(settings.hidden == std::vector<std::string>{"Heartbeat"});
+}
+
+TEST_CASE("a progress link that the release wrote keeps every lesson and review") {
+  CHECK(read_progress_link(fixture("progress-link.txt")) == kSaved);
+}
+
+}  // namespace saved_progress_test
