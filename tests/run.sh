@@ -1,11 +1,11 @@
 #!/bin/sh
-# Installs what the tests need, builds everything, runs every suite and says how long each part took. The last line is
-# "N passed, N failed, N skipped"; the exit code is not 0 if anything failed. Logs: build/logs/.
+# Installs what the tests need, builds everything, runs every suite and reports how long each took. The last line,
+# "N passed, N failed, N skipped", counts test cases. The exit code is not 0 if anything failed. Logs: build/logs/.
 #
-#   tests/run.sh          passes over a suite, and says so, if nothing that it reads has changed since it passed here
-#   tests/run.sh --all    passes over none
-#   tests/run.sh --deep   everything in full, for an hour or more: every graph, long swarms, planted mistakes, fuzzing, all
-#                         suites with and without sanitizers. The usual run has a sample of each, and none of UBSan's pointer checks.
+#   tests/run.sh          skips a suite that has already passed here with the same inputs
+#   tests/run.sh --all    skips nothing
+#   tests/run.sh --deep   runs everything at full size, for an hour or more: all graphs, long randomized runs, mutation tests,
+#                         libFuzzer, and all suites with and without sanitizers (including UBSan's pointer checks)
 set -u
 cd "$(dirname "$0")/.."
 . core/cmake/install-packages.sh
@@ -29,7 +29,7 @@ longest_s=${deep:+14400}
 longest_s=${longest_s:-3600}
 logs=build/logs
 mkdir -p "$logs" build/passed
-counts=$logs/counts  # "passed failed skipped" per suite; several write at a time
+counts=$logs/counts  # "passed failed skipped unit" per suite; several write at a time
 : >"$counts"
 began=$(date +%s)
 
@@ -40,14 +40,22 @@ failures() {
 
 # report NAME PASSED FAILED START LOG
 report() {
-  echo "$2 $3 0" >>"$counts"
+  echo "$2 $3 0 ${unit:-}" >>"$counts"
   printf '%-24s %6d passed %4d failed %5d s\n' "$1" "$2" "$3" $(($(date +%s) - $4))
   [ "$3" = 0 ] || { echo "-- from $5:"; failures "$5" | cut -c 1-400 | head -n 120; }
 }
 
 finish() {
-  printf 'All of it: %d s\n' $(($(date +%s) - began))
-  awk '{p += $1; f += $2; s += $3} END {printf "%d passed, %d failed, %d skipped\n", p, f, s; exit f > 0 || p + s == 0}' "$counts"
+  printf 'Total time: %d s\n' $(($(date +%s) - began))
+  # Seeds and other repetitions are not test cases: each such suite gets a line of its own and counts as one case.
+  awk '
+    NF == 3 {passed += $1; failed += $2; skipped += $3}
+    NF > 3 {
+      good = $1; bad = $2; unrun = $3; $1 = $2 = $3 = ""; sub(/^ +/, "")
+      printf "Counted as one test case, %s: %d good, %d bad, %d not run\n", $0, good, bad, unrun
+      if (bad > 0) ++failed; else if (unrun > 0) ++skipped; else ++passed
+    }
+    END {printf "%d passed, %d failed, %d skipped\n", passed, failed, skipped; exit failed > 0 || passed + skipped == 0}' "$counts"
   exit
 }
 
@@ -57,7 +65,7 @@ finish() {
 build() {
   preset=$1 start=$(date +%s) log=$logs/build-$1.log
   shift
-  if cmake --preset "$preset" -DPAXOSCOPE_POINTER_CHECKS="${deep:-0}" -DPAXOSCOPE_OPTIMISE_TESTS="${deep:-0}" >"$log" 2>&1 &&
+  if cmake --preset "$preset" -DPAXOSCOPE_WERROR=ON -DPAXOSCOPE_POINTER_CHECKS="${deep:-0}" -DPAXOSCOPE_OPTIMISE_TESTS="${deep:-0}" >"$log" 2>&1 &&
     $politely cmake --build --preset "$preset" -j "$jobs" --target "$@" >>"$log" 2>&1; then
     printf '%-24s built %27d s\n' "$preset" $(($(date +%s) - start))
   else
@@ -76,8 +84,8 @@ suite() {
   shift 2
   if [ -z "$all" ] && [ "$(sed -n 1p "build/passed/$name" 2>/dev/null)" = "$state" ]; then
     skipped=$(sed -n 2p "build/passed/$name")
-    echo "0 0 $skipped" >>"$counts"
-    printf '%-24s %6d skipped: passed here before, and nothing that it reads has changed\n' "$name" "$skipped"
+    echo "0 0 $skipped ${unit:-}" >>"$counts"
+    printf '%-24s %6d skipped: it passed here before, and its inputs are unchanged\n' "$name" "$skipped"
     return
   fi
   rm -f "build/passed/$name"
@@ -86,6 +94,13 @@ suite() {
   sed -n 's/^\(.*MESSAGE: \)\{0,1\}# \(| .*\)/\2/p' "$log"  # figures that it measured
   report "$name" "$passed" "$failed" "$start" "$log"
 }
+
+# counting UNIT suite…: for a suite whose counts are not test cases.
+counting() (
+  unit=$1
+  shift
+  "$@"
+)
 
 # take_counts EXIT PASSED FAILED: a program that crashed or ran out of time may have printed no counts.
 take_counts() {
@@ -106,6 +121,16 @@ script() {
   code=$?
   line=$(tail -n 1 "$log")
   take_counts $code "$(echo "$line" | sed -n 's/^\([0-9]*\) passed.*/\1/p')" "$(echo "$line" | sed -n 's/.* \([0-9]*\) failed$/\1/p')"
+}
+
+# python_tests DIRECTORY: its test_*.py, with the system's Python, which has Debian's modules.
+python_tests() {
+  $politely timeout "$longest_s" /usr/bin/python3 -B -m unittest discover --verbose --start-directory "$1"
+  code=$?
+  ran=$(sed -n 's/^Ran \([0-9]*\) tests\{0,1\} in .*/\1/p' "$log")
+  bad=$(sed -n 's/^\(FAIL\|ERROR\): \([^ ]*\) .*/\2/p' "$log" | sort -u | wc -l)
+  [ "${ran:-0}" != 0 ] || code=1
+  take_counts $code $((${ran:-0} - bad)) "$bad"
 }
 
 node_tests() {
@@ -184,12 +209,19 @@ fuzzing() {
 server_suite() (
   name=$1 folder=build/$2 politely=''
   shift 2
-  suite "$name" "$folder/test-native $folder/paxoscope tests/native package-lock.json" doctest "$folder/test-native" "$@"
+  suite "$name" "$folder/test-native $folder/paxoscope tests/native tests/compat package-lock.json" doctest "$folder/test-native" "$@"
+)
+
+# It starts real servers, so it does not give way to the builds.
+subcommands_sanitized() (
+  politely=''
+  suite subcommands-sanitized "build/asan/paxoscope scenarios tests/subcommands tests/compat/cluster.py" python_tests tests/subcommands
 )
 
 sanitized_suites() {
   suite scenarios-sanitized "build/asan/test-scenarios build/asan/paxoscope scenarios" doctest build/asan/test-scenarios
   suite inputs-sanitized "build/asan/sample-history build/asan/sample-link build/asan/sample-resp build/asan/sample-scenario build/asan/sample-servers tests/fuzz/corpus" input_samples
+  subcommands_sanitized
   [ -n "$deep" ] || return 0
   suite ui-sanitized build/asan/test-ui doctest build/asan/test-ui
   suite scenario-runs-sanitized "build/asan/paxoscope scenarios" scenario_runs build/asan/paxoscope
@@ -197,15 +229,18 @@ sanitized_suites() {
 
 # shellcheck disable=SC2086
 native_suites() {
-  suite ui build/native/test-ui doctest build/native/test-ui
+  suite ui "build/native/test-ui tests/compat" doctest build/native/test-ui
   suite toy "build/native/test-toy build/native/paxoscope-toy" doctest build/native/test-toy
   suite scenario-runs "build/native/paxoscope scenarios" scenario_runs build/native/paxoscope
   suite desktop build/native/paxoscope-desktop desktop_window
   suite pictures "build/native/paxoscope-pictures tests/pictures.sh scenarios" \
     script xvfb-run -a -s "-screen 0 2600x1600x24" tests/pictures.sh "$every_picture"
-  suite swarm build/native/paxoscope swarm "$swarm_seeds" omnipaxos raft raft-prevote raft-checkquorum raft-both paxos register ${deep:+multipaxos vr}
-  suite mutations "core tests/mutations" script tests/mutations/run.py $mutations
+  counting "fuzz seeds" suite swarm build/native/paxoscope swarm "$swarm_seeds" omnipaxos raft raft-prevote raft-checkquorum raft-both paxos register ${deep:+multipaxos vr}
+  counting "$mutation_checks" suite mutations "core tests/mutations" script tests/mutations/run.py $mutations
+  suite lint "$all_code" script /usr/bin/python3 -B tests/lint/lint.py
+  suite lint-can-fail "tests/lint .clang-tidy .clang-format eslint.config.mjs ruff.toml package-lock.json" python_tests tests/lint
   politely=''
+  suite compatibility "build/native/paxoscope build/native/paxoscope-desktop core tests/compat" python_tests tests/compat
   suite library "build/native/paxoscope core tests/library.sh" script tests/library.sh
 }
 
@@ -224,7 +259,7 @@ page_suites() {
   rm -rf build/site
   cmake --install build/web --prefix build/site >"$logs/install-site.log"
   export PAXOSCOPE_SITE="$PWD/build/site"
-  meanwhile suite module "build/site build/native/paxoscope build/native/replay build/asan/replay tests/node scenarios" \
+  meanwhile suite module "build/site build/native/paxoscope build/native/replay build/asan/replay tests/node tests/compat scenarios" \
     node_tests tests/node/*.test.mjs
   timed="tests/browser/cost.test.mjs tests/browser/start.test.mjs"
   # shellcheck disable=SC2046
@@ -247,7 +282,8 @@ packages_to_compile() {
 # shellcheck disable=SC2046,SC2086
 other_packages() {
   install_packages $web_packages $(missing_node) $(missing_npm) redis-tools python3-redis curl xvfb xauth libgl1-mesa-dri libegl1 \
-    libegl-mesa0 libgles2 chromium chromium-headless-shell ${deep:+clang-14 libclang-rt-14-dev firefox-esr webkit2gtk-driver} || return
+    libegl-mesa0 libgles2 chromium chromium-headless-shell openssl clang-format-14 clang-tidy-14 shellcheck mypy \
+    ${deep:+clang-14 libclang-rt-14-dev firefox-esr webkit2gtk-driver} || return
   cmp -s package-lock.json node_modules/.paxoscope-lock ||
     { npm ci --no-audit --no-fund --ignore-scripts --loglevel=error && cp package-lock.json node_modules/.paxoscope-lock; }
 }
@@ -269,14 +305,15 @@ wait_for_groups() {
   for group in $groups; do wait "$group" || report "a group of suites" 0 1 "$began" /dev/null; done
   groups=''
 }
+all_code="core scenarios ui web public tests .ci .clang-tidy .clang-format eslint.config.mjs ruff.toml package-lock.json"
 native_programs="paxoscope paxoscope-desktop paxoscope-pictures test-ui test-toy replay"
 sanitized_programs="paxoscope test-core test-scenarios test-native samples replay"
 swarm_seeds=500
 browsers=4  # at a time: one that does not paint waits half of its time
 every_picture=8  # only so many-th
-mutations=--check  # whether each can still be planted
+mutations=--check mutation_checks='mutants that still apply'
 if [ -n "$deep" ]; then
-  native_programs=all sanitized_programs=all swarm_seeds=20000 browsers=2 every_picture=1 mutations=''
+  native_programs=all sanitized_programs=all swarm_seeds=20000 browsers=2 every_picture=1 mutations='' mutation_checks='mutants caught'
 fi
 provide "packages to compile" packages_to_compile || finish
 # Installing waits for the disk most of its time, so the first build runs beside it. The build is the one in the background,

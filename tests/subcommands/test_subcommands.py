@@ -1,0 +1,67 @@
+"""Runs every subcommand once under AddressSanitizer and UBSan. Needs build/asan/paxoscope.
+
+The test programs link only parts of the command, so they cannot show faults that arise from linking all of it, such as
+two types of the same name.
+"""
+
+import re
+import signal
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+SOURCE = Path(__file__).resolve().parents[2]
+PROGRAM = SOURCE / "build/asan/paxoscope"
+sys.path.append(str(SOURCE / "tests/compat"))
+
+from cluster import free_ports  # noqa: E402
+
+# The arguments of each subcommand that ends by itself, and its exit code.
+FINITE = {
+    "run": ("SOURCE/scenarios/quorum-loss.toml --print-link --trace trace.jsonl", 0),
+    "fuzz": ("--seeds 1", 0),
+    "explore": ("SOURCE/scenarios/raft-one-entry.toml --goal violation --without R1.once --until 1ms --timers 2", 0),
+    "exam": ("--count 2 --sheet exam.html", 0),
+    "table": ("--protocol raft --seeds 1", 0),
+    "rules": ("--pages .", 0),
+    "lesson": ("SOURCE/scenarios/raft-one-entry.toml --seeds 1", 0),
+    "bench": ("--quick", 0),
+    "check-history": ("--model register SOURCE/tests/fuzz/corpus/history/register.jsonl", 1),
+    "certificates": ("pki 127.0.0.1", 0),
+}
+SERVERS = ("serve", "serve-register")
+SANITIZER_REPORT = re.compile(r"Sanitizer|runtime error")
+
+
+class SubcommandTest(unittest.TestCase):
+    def setUp(self):
+        self.directory = self.enterContext(tempfile.TemporaryDirectory())
+
+    def test_every_subcommand_is_covered(self):
+        text = subprocess.run([PROGRAM, "--help"], capture_output=True, text=True).stdout
+        listed = re.findall(r"(?m)^  ([a-z][a-z-]+) ", text.partition("Subcommands:")[2])
+        self.assertCountEqual(listed, [*FINITE, *SERVERS])
+
+    def test_finite_subcommands(self):
+        for name, (arguments, exit_code) in FINITE.items():
+            with self.subTest(name):
+                words = [word.replace("SOURCE", str(SOURCE)) for word in arguments.split()]
+                result = subprocess.run([PROGRAM, name, *words], cwd=self.directory, capture_output=True, text=True)
+                self.assertNotRegex(result.stderr, SANITIZER_REPORT)
+                self.assertEqual(result.returncode, exit_code, result.stdout + result.stderr)
+
+    def test_servers_start_and_stop(self):
+        for name in SERVERS:
+            with self.subTest(name):
+                peer, clients, page = free_ports(3)
+                arguments = f"--id 1 --peers 1={peer} --clients {clients} --page {page} --data {name}".split()
+                output = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "text": True}
+                with subprocess.Popen([PROGRAM, name, *arguments], cwd=self.directory, **output) as server:
+                    first_line = server.stdout.readline()
+                    server.send_signal(signal.SIGTERM)
+                    errors = server.communicate(timeout=60)[1]
+                self.assertIn(str(clients), first_line, errors)
+                self.assertNotRegex(errors, SANITIZER_REPORT)
+                self.assertEqual(server.returncode, 0, errors)
