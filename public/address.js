@@ -6,7 +6,7 @@ const kSettleMs = 300;
 const kStride = 20_000;
 const kProgress = '#progress/';
 const kSayMs = 8000;
-const kOlderLink = 'This link was made by an older Paxoscope: the run may differ, and has its actions only as far as they still apply.';
+const kOlderLink = 'This link was made by an older Paxoscope. The run may differ, and its actions are replayed only as far as they still apply.';
 
 /**
  * Follows the hash, and writes it while the page rests (browsers limit how often it may change). `library` has the
@@ -23,7 +23,7 @@ export function watchAddress(app, simulation, library, wake) {
     if (/^(exam|practice)-/.test(link.scenario ?? '')) {
       const reason = app.openExam(link.scenario);
       if (reason) throw new Error(reason);
-      if (older) say('This link was made by an older Paxoscope: the questions may differ.', kSayMs);
+      if (older) say('This link was made by an older Paxoscope, so the questions may differ.', kSayMs);
       return;
     }
     const chosen = link.source !== null ? {id: '', toml: link.source} : await library.find(link.scenario);
@@ -64,7 +64,7 @@ export function watchAddress(app, simulation, library, wake) {
   /** What was done on another device is joined; the address is then as it would be without. */
   function takeProgress() {
     if (!location.hash.startsWith(kProgress)) return;
-    say(`${app.takeProgress(location.hash)} lessons are done, those of your other device included.`, kSayMs);
+    say(`Progress imported. Lessons completed: ${app.takeProgress(location.hash)}.`, kSayMs);
     history.replaceState(null, '', location.pathname + location.search);
   }
 
@@ -96,7 +96,7 @@ export function watchAddress(app, simulation, library, wake) {
     /** Shows what a link's hash says, or throws an Error with the reason. */
     async openLink(hash) {
       const link = await decodeLink(hash);
-      if (!link) throw new Error(`A link begins with ${kLinkStart}: this one is empty.`);
+      if (!link) throw new Error(`The link is empty. A link must begin with ${kLinkStart}`);
       await open(link);
       wake();
     },

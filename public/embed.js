@@ -19,10 +19,10 @@ function originAround() {
 }
 
 function checked(message) {
-  if (message.paxoscope !== kVersion) throw new Error(`This page speaks version ${kVersion} of the protocol.`);
+  if (message.paxoscope !== kVersion) throw new Error(`This page supports only version ${kVersion} of the embedding protocol.`);
   const given = message.arguments ?? [];
   if (!Array.isArray(given) || given.length > kMostArguments || JSON.stringify(given).length > kMostCharacters) {
-    throw new Error(`'arguments' is a list of at most ${kMostArguments}, of ${kMostCharacters} characters together.`);
+    throw new Error(`'arguments' must be an array of at most ${kMostArguments} values and ${kMostCharacters} characters in total.`);
   }
   return given;
 }
@@ -51,7 +51,7 @@ export function answerParent(simulation, app, {shown, open, wake}) {
   async function call(name, given) {
     if (name === 'open') return void await open(String(given[0] ?? ''));
     if (name === 'play') return void app.play(given[0] !== false);
-    if (!kCalls.includes(name)) throw new Error(`There is no call '${name}'.`);
+    if (!kCalls.includes(name)) throw new Error(`There is no call named '${name}'.`);
     return simulation[name](...given);
   }
 
@@ -72,7 +72,7 @@ export function answerParent(simulation, app, {shown, open, wake}) {
     if (event.source !== parent || !allowed.has(origin) || typeof data !== 'object' || data?.paxoscope === undefined) return;
     hears = origin;
     if (waiting === kMostWaiting) {
-      return void parent.postMessage({paxoscope: kVersion, id: data.id, error: `${waiting} calls wait already.`}, origin);
+      return void parent.postMessage({paxoscope: kVersion, id: data.id, error: `Too many calls: ${waiting} are already waiting.`}, origin);
     }
     ++waiting;
     // One after the other: what follows an `open` is meant for the run that it shows.

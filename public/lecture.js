@@ -26,7 +26,7 @@ export function createLecture(app, simulation, wake) {
 
   async function show() {
     if (kHere.test(location.hostname))
-      return say('Phones cannot reach this address. Serve the page with web/run.sh --host and this machine\'s own address.', 10_000);
+      return say('Phones cannot reach a loopback URL. Run web/run.sh --host ADDRESS with this machine\'s network address.', 10_000);
     const {scenario, protocol} = simulation.position();
     const opened = app.lessonStep();
     const address = location.href.replace(/#.*/s, '') + await encodeLink({scenario, protocol, step: opened});

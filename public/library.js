@@ -1,5 +1,6 @@
 // The texts of the scenarios. The first is part of the app; the others come in one file, when one of them is wanted or
 // when a person begins to use the page, so that later choices need no network.
+import {pageBuild, requireBuild} from './build.js';
 
 const kFile = 'scenarios.json';
 
@@ -9,16 +10,14 @@ export function createLibrary(app) {
   app.builtinScenarios = () => scenarios;
   let arriving = null;
   let here = false;
-  let arrive;
-  const arrived = new Promise((resolve) => { arrive = resolve; });
 
   async function download() {
     const response = await fetch(new URL(kFile, import.meta.url), {credentials: 'same-origin'});
     if (!response.ok) throw new Error(`${response.status} ${response.statusText}`.trim());
     const texts = await response.json();
+    await requireBuild(pageBuild());
     for (const scenario of scenarios) scenario.toml ||= texts[scenario.id];
     here = true;
-    arrive(kFile);
   }
 
   /** Resolves when all texts are here. What failed is tried again by the next call. */
@@ -36,8 +35,6 @@ export function createLibrary(app) {
 
   return {
     fetchTexts,
-    /** Resolves to the file's name once it is here. */
-    arrived,
     busy: () => arriving !== null && !here,
     first: scenarios[0]?.id,
     /** {id, toml} of the scenario with this id. */

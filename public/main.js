@@ -10,7 +10,7 @@ import {listenToKeys} from './keyboard.js';
 import {createLecture} from './lecture.js';
 import {createLibrary} from './library.js';
 import {createMirror} from './mirror.js';
-import {keepForNextVisit} from './offline.js';
+import {keepForNextVisit, serviceWorkers} from './offline.js';
 import {loadApp} from './parts.js';
 import {listenToPointer} from './pointer.js';
 import {joinCourse} from './scorm.js';
@@ -32,14 +32,14 @@ function copyToClipboard(text) {
 /** Days since 1970 by the clock on the wall. */
 const today = () => Math.floor((Date.now() - new Date().getTimezoneOffset() * 60_000) / 86_400_000);
 
-const showStop = (error) => showFailure('The simulator stopped', `${error.message} Reload the page to go on.`);
+const showStop = (error) => showFailure('The simulator stopped', `${error.message} Reload the page to continue.`);
 
 /** Whether the first part of the app is enough for what the address asks. What the service worker has kept is all there at once. */
 function startsEarly() {
   const {opens, earlyLessons} = document.documentElement.dataset;
   const hash = opens ?? location.hash;
   const lesson = /^#v\d+\/([\w-]+)(\/raft)?(\?step=\d+)?$/.exec(hash)?.[1];
-  return !navigator.serviceWorker?.controller && (hash === '' || earlyLessons.split(' ').includes(lesson));
+  return !serviceWorkers()?.controller && (hash === '' || earlyLessons.split(' ').includes(lesson));
 }
 
 async function start() {
@@ -95,11 +95,11 @@ async function start() {
   await shown;
   startScreen();
   if (!drawable) {
-    say('This browser has no WebGL 2, or it is switched off: here is everything as text.', 20_000);
+    say('WebGL 2 is unavailable or disabled in this browser, so Paxoscope is showing its text-only view.', 20_000);
   }
   frames.start();
   // One after the other: the service worker would download the rest a second time beside the page.
-  fetchRest().then(() => course || keepForNextVisit(library));
+  fetchRest().then(() => course || keepForNextVisit());
 
   // For the console and for tests.
   window.paxoscope = {

@@ -55,7 +55,7 @@ export async function loadApp({early = false, onProgress, onFailure, ...settings
       new WebAssembly.Instance(module, importsOf(module));
       whole = true;
     } catch (cause) {
-      const error = new WebAssembly.RuntimeError(`A part of it could not be loaded. (${cause.message})`);
+      const error = new WebAssembly.RuntimeError(`Part of the app could not be loaded. (${cause.message})`);
       onFailure?.(error);
       throw error;
     }

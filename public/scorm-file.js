@@ -1,12 +1,16 @@
 // Makes the file that a course system takes (Moodle, ILIAS, Canvas and others): this whole page, which there opens one lesson or
 // exam and reports how it went (scorm.js). It is in SCORM 1.2 form, the one that all of them know.
+import {pageBuild, requireBuild} from './build.js';
 import {zip} from './zip.js';
 
 const kFiles = 'files.json';  // the names of all that the page consists of
 const kPage = 'index.html';
 const kPassedAt = 50;  // per cent; a lecturer may change it in the course system
 
-const escaped = (text) => text.replace(/[&<>"']/g, (sign) => `&#${sign.charCodeAt(0)};`);
+// XML 1.0 forbids these characters even as references: most controls, lone surrogates, U+FFFE and U+FFFF.
+const kNotXml = /[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
+
+const escaped = (text) => text.replace(kNotXml, '\uFFFD').replace(/[&<>"']/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
 async function fetchFile(name) {
   const response = await fetch(new URL(name, import.meta.url), {credentials: 'same-origin'});
@@ -44,8 +48,9 @@ ${files.map(({name}) => `      <file href="${escaped(name)}"/>`).join('\n')}
 export async function makeScormFile({title, opens, exam}) {
   const names = JSON.parse(new TextDecoder().decode((await fetchFile(kFiles)).bytes));
   const files = await Promise.all(names.map(fetchFile));
+  await requireBuild(pageBuild());
   const page = files.find(({name}) => name === kPage);
-  const html = new TextDecoder().decode(page.bytes).replace('<html ', `<html data-opens="${escaped(opens)}" `);
+  const html = new TextDecoder().decode(page.bytes).replace('<html ', () => `<html data-opens="${escaped(opens)}" `);
   page.bytes = new TextEncoder().encode(html);
   return zip([{name: 'imsmanifest.xml', bytes: new TextEncoder().encode(manifest(title, exam ? kPassedAt : null, files))}, ...files]);
 }

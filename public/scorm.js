@@ -32,7 +32,7 @@ export function joinCourse(app) {
   history.replaceState(null, '', opens);
   const api = findApi(window.parent) ?? findApi(window.opener);
   if (!api) {
-    say('No course system answers here, so your result is not reported.', kSayMs);
+    say('No LMS was found, so your result will not be reported.', kSayMs);
     return {memo: '', update() {}};
   }
 
@@ -66,7 +66,7 @@ export function joinCourse(app) {
     set('suspend_data', told);
     if (standing.ended) report(standing);
     ended ||= standing.ended;
-    if (String(api.LMSCommit('')) !== 'true') say('The course system did not take your result. Tell your lecturer.', kSayMs);
+    if (String(api.LMSCommit('')) !== 'true') say('The LMS did not accept your result. Please tell your lecturer.', kSayMs);
   }
 
   window.addEventListener('pagehide', () => {

@@ -26,7 +26,9 @@ function save(name, blob) {
   link.download = name;
   link.click();
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
-  say(`Saved as ${name}`, kSayMs);
+  // A sandboxed iframe drops a download silently unless it has the allow-downloads permission.
+  const sandboxed = self.origin === 'null';
+  say(sandboxed ? `Saving ${name}. If no file appears, open Paxoscope in a tab of its own.` : `Saved as ${name}`, kSayMs);
 }
 
 async function copy(text, what) {
@@ -34,7 +36,7 @@ async function copy(text, what) {
     await navigator.clipboard.writeText(text);
     say(`${what} copied`, kSayMs);
   } catch {
-    say(`The browser does not let this page copy. ${what}: ${text}`, 10 * kSayMs);
+    say(`The browser blocked access to the clipboard. ${what}: ${text}`, 10 * kSayMs);
   }
 }
 
@@ -49,7 +51,7 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
 
   /** The whole page, which opens this lesson or exam in a course system. */
   async function saveScormFile(title) {
-    say('The file is being made…', 10 * kSayMs);
+    say('Creating the SCORM package…', 10 * kSayMs);
     try {
       const {makeScormFile} = await import('./scorm-file.js');
       const {scenario, protocol} = linkToExam() ? {} : simulation.position();
@@ -62,7 +64,7 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
 
   async function saveSheets() {
     const exam = app.examId();
-    say(`${kSheets} sheets are being made. You can go on meanwhile.`, 5 * kSayMs);
+    say(`Generating ${kSheets} exam sheets. You can keep working in the meantime.`, 5 * kSayMs);
     try {
       save(`${exam}.html`, new Blob([await writeSheets(exam, kSheets)], {type: 'text/html'}));
     } catch (error) {
@@ -91,13 +93,13 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
   return {
     async share(kind, text) {
       if (kind === 'link') await copy(await link(), 'Link');
-      else if (kind === 'progress') await copy(location.href.replace(/#.*/s, '') + text, 'Link with your progress');
-      else if (kind === 'lesson') await copy(await linkTo(text), 'Link to the lesson');
+      else if (kind === 'progress') await copy(location.href.replace(/#.*/s, '') + text, 'Progress link');
+      else if (kind === 'lesson') await copy(await linkTo(text), 'Lesson link');
       else if (kind === 'report') await copy(`${text}Link: ${await link()}\nBrowser: ${navigator.userAgent}\n`, 'Report');
       else if (kind === 'scorm') await saveScormFile(text);
       else if (kind === 'sheets') await saveSheets();
       else if (kind === 'open') askForFile();
-      else if (kind === 'png' && textual()) say('The Text view has no picture. Drawings of stage and timeline can be saved.', 2 * kSayMs);
+      else if (kind === 'png' && textual()) say('The text view cannot be saved as a PNG. You can still export the cluster and the timeline as SVG.', 2 * kSayMs);
       else if (kind === 'png') picture = kFramesToPicture;
       else save(name(kTypes[kind][0]), new Blob([kind === 'toml' && !text ? simulation.toml() : text], {type: kTypes[kind][1]}));
       wake();

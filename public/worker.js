@@ -1,4 +1,5 @@
 // Does one piece of long work for the page (workers.js): a search, the questions of an exam, or sheets with such questions.
+import {requireBuild} from './build.js';
 import {loadApp} from './parts.js';
 
 const kSliceMs = 50;
@@ -32,9 +33,10 @@ function drawQuestions(app, exam) {
   });
 }
 
-addEventListener('message', async ({data: {order, exam, sheets}}) => {
+addEventListener('message', async ({data: {order, exam, sheets, build}}) => {
   try {
     const {app} = await loadApp();
+    await requireBuild(build);
     if (order) await search(app, order);
     else if (sheets) postMessage(app.examSheets(exam, sheets));
     else await drawQuestions(app, exam);

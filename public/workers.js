@@ -1,39 +1,51 @@
 // Searches, and the questions of an exam, are the work of Workers (worker.js): the page goes on meanwhile.
+import {pageBuild} from './build.js';
 import {scriptAddress} from './scripts.js';
 
-const startWorker = () => new Worker(scriptAddress('worker.js'), {type: 'module'});
+/**
+ * Starts a Worker on `job`. A sandboxed iframe may not start Workers; that is reported like any other failure.
+ * @param {object} job
+ * @param {(data: any) => void} onMessage
+ * @param {() => void} onFailure
+ * @returns {() => void} stops the Worker
+ */
+function startWorker(job, onMessage, onFailure) {
+  try {
+    const worker = new Worker(scriptAddress('worker.js'), {type: 'module'});
+    worker.onmessage = ({data}) => onMessage(data);
+    worker.onerror = onFailure;
+    worker.postMessage({...job, build: pageBuild()});
+    return () => worker.terminate();
+  } catch {
+    queueMicrotask(onFailure);
+    return () => {};
+  }
+}
 
 /** For web/app/work.cpp: {report, stop()}. `report` is the Worker's newest one, null if the Worker has failed. */
 export function startSearch(order, wake) {
-  const worker = startWorker();
-  const search = {stop: () => worker.terminate()};
-  worker.onmessage = worker.onerror = ({data = null}) => {
+  const report = (data) => {
     search.report = data;
     wake();
   };
-  worker.postMessage({order});
+  const search = {stop: startWorker({order}, report, () => report(null))};
   return search;
 }
 
 /** An HTML document with so many different exams, and their answers apart. */
 export function writeSheets(exam, sheets) {
   return new Promise((resolve, reject) => {
-    const worker = startWorker();
-    worker.onmessage = ({data}) => resolve(data);
-    worker.onerror = () => reject(new Error('The sheets could not be made.'));
-    worker.postMessage({exam, sheets});
+    const failure = 'The exam sheets could not be generated. Reload Paxoscope in a tab of its own and try again.';
+    startWorker({exam, sheets}, resolve, () => reject(new Error(failure)));
   });
 }
 
 /** Returns what to call when an exam begins, with its name, and with '' when it is over or given up. */
 export function createAhead(app) {
-  let worker = null;
+  let stop = null;
   return (exam) => {
-    worker?.terminate();
-    worker = null;
-    if (!exam) return;
-    worker = startWorker();
-    worker.onmessage = ({data: {at, text}}) => app.takeQuestion(at, text);
-    worker.postMessage({exam});
+    stop?.();
+    // Without a Worker, the app generates each question itself when it is needed.
+    stop = exam ? startWorker({exam}, ({at, text}) => app.takeQuestion(at, text), () => {}) : null;
   };
 }

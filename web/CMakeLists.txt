@@ -82,7 +82,7 @@ add_custom_command(
   COMMAND ${PAXOSCOPE_PYTHON} ${CMAKE_CURRENT_LIST_DIR}/cmake/write_page.py ${PROJECT_SOURCE_DIR}/public/index.html ${page}
           ${parts} ${early_count} ${PAXOSCOPE_SCENARIO_FILES}
   DEPENDS ${parts} ${CMAKE_CURRENT_LIST_DIR}/cmake/write_page.py ${PROJECT_SOURCE_DIR}/public/index.html
-          ${PROJECT_SOURCE_DIR}/public/main.js ${PROJECT_SOURCE_DIR}/public/parts.js link.js ${PAXOSCOPE_SCENARIO_FILES}
+          ${page_files} ${script_files} ${PAXOSCOPE_SCENARIO_FILES}
   COMMENT "Writing index.html" VERBATIM)
 
 # --- what the page ships of others, with their terms

@@ -55,13 +55,13 @@ Result<std::unique_ptr<Run>> start(const std::string& toml, const val& options) 
   const val servers = options["servers"];
   if (servers.isNumber()) {
     const double count = servers.as<double>();
-    if (!is_whole(count) || count > kMaxServers) return fail(concat("A run has at most ", kMaxServers, " servers."));
+    if (!is_whole(count) || count > kMaxServers) return fail(concat("A run can have at most ", kMaxServers, " servers."));
     inputs.servers = static_cast<uint32_t>(count);
   }
   const val version = options["version"];
   if (version.isNumber()) {
     const double number = version.as<double>();
-    if (!is_whole(number) || number > kLinkVersion) return fail(concat("A link's version is at most ", kLinkVersion, "."));
+    if (!is_whole(number) || number > kLinkVersion) return fail(concat("The link version must be at most ", kLinkVersion, "."));
     inputs.version = static_cast<uint32_t>(number);
   }
   return start_run(toml, inputs);
@@ -102,13 +102,13 @@ val Engine::step_back(const std::string& unit) {
 
 val Engine::run_until(double time_us) {
   if (!run()) return error_value(kNoRun);
-  if (!is_whole(time_us)) return error_value("A time is a whole number of microseconds, 0 or more.");
+  if (!is_whole(time_us)) return error_value("The time must be a whole number of microseconds, 0 or more.");
   return moved(run()->run_until(static_cast<TimeUs>(time_us)));
 }
 
 val Engine::seek(double event) {
   if (!run()) return error_value(kNoRun);
-  if (!is_whole(event)) return error_value("An event is a whole number, 0 or more.");
+  if (!is_whole(event)) return error_value("The event must be a whole number, 0 or more.");
   return moved(run()->seek(static_cast<uint64_t>(event)));
 }
 

@@ -16,11 +16,11 @@ function toBase64Url(bytes) {
 }
 
 function fromBase64Url(text) {
-  if (!/^[A-Za-z0-9_-]*$/.test(text)) throw new Error('The link is damaged: its data are not base64url.');
+  if (!/^[A-Za-z0-9_-]*$/.test(text)) throw new Error('The link is damaged: its data is not valid base64url.');
   try {
     return Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (char) => char.charCodeAt(0));
   } catch {
-    throw new Error('The link is damaged: its data are cut off.');
+    throw new Error('The link is damaged: its data is truncated.');
   }
 }
 
@@ -85,9 +85,9 @@ export async function decodeLink(hash) {
   if (!text) return null;
   const version = Number(/^v(\d{1,4})\//.exec(text)?.[1]);
   // The service worker may still show the build before; the next visit has the new one.
-  if (version > kLinkVersion) throw new Error('This link was made by a newer Paxoscope than this one. Reloading the page may bring it.');
+  if (version > kLinkVersion) throw new Error('This link was made by a newer Paxoscope. To update, close any other Paxoscope tabs and reload the page.');
   const match = /^v\d{1,4}\/([^/?]+)(?:\/([^/?]*))?(?:\?(.*))?$/s.exec(text);
-  if (!match) throw new Error(`This link was not understood. It should look like ${kLinkStart}quorum-loss/omnipaxos?seed=1`);
+  if (!match) throw new Error(`This is not a valid link. It should look like ${kLinkStart}quorum-loss/omnipaxos?seed=1`);
   const query = new URLSearchParams(match[3] ?? '');
   const own = match[1] === kOwn;
   const link = {

@@ -25,7 +25,7 @@ export async function compile(url, {onProgress, signal} = {}) {
   // Typed here, it is compiled while it arrives even where the server does not know WebAssembly.
   const typed = new Response(response.body.pipeThrough(counter), {headers: {'content-type': 'application/wasm'}});
   return WebAssembly.compileStreaming(typed).catch((cause) => {
-    throw new Error(`The download is damaged or ended too early. Reloading the page tries again. (${cause.message})`, {cause});
+    throw new Error(`The download is damaged or incomplete. Reload the page to try again. (${cause.message})`, {cause});
   });
 }
 

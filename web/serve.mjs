@@ -59,6 +59,9 @@ async function answer(root, request, response) {
     'vary': 'accept-encoding',
     'etag': `W/"${found.stat.mtimeMs}-${found.stat.size}"`,
   };
+  // A sandboxed iframe has an opaque origin, so its scripts and fetches are cross-origin requests. Plain text files are
+  // left out: the page fetches none, and a build directory has some that name local paths.
+  if (!headers['content-type'].startsWith('text/plain')) headers['access-control-allow-origin'] = '*';
   if (request.headers['if-none-match'] === headers.etag) {
     response.writeHead(304, headers).end();
     return;
@@ -107,5 +110,5 @@ export async function serve(folder, port = 0, host = '127.0.0.1') {
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const folder = process.argv[2] ?? fileURLToPath(new URL('../build/web', import.meta.url));
   const {address} = await serve(folder, Number(process.argv[3] ?? 8080), process.argv[4]);
-  console.log(`Paxoscope is at ${address}   (Ctrl-C stops it)`);
+  console.log(`Paxoscope is running at ${address}   (press Ctrl-C to stop)`);
 }

@@ -2,7 +2,7 @@
 // fetches what changed, and a file that does not match (half a deployment) leaves the old build in place.
 
 const kFirst = @FIRST@;  // name → SHA-256 of what a first visit loads
-const kLater = @LATER@;  // the same for what is kept once it was wanted
+const kLater = @LATER@;  // the same for what a page fetches later
 const kFiles = {...kFirst, ...kLater};
 const kScope = registration.scope;
 const kCache = `paxoscope ${kScope}`;
@@ -35,19 +35,40 @@ async function forgetOldBuilds() {
   for (const {url} of await cache.keys()) if (!wanted.has(url)) await cache.delete(url);
 }
 
-addEventListener('install', (event) => {
-  skipWaiting();
-  event.waitUntil(Promise.all(Object.keys(kFirst).map(keep)));
-});
-addEventListener('activate', (event) => event.waitUntil(forgetOldBuilds()));
-// The page names what it just loaded before this worker was there.
+/**
+ * Hands over to a newer build that is waiting, if no other page uses this one. Without this, reloading the only open
+ * page would keep the old build, because the page that is left and the page that arrives overlap.
+ * @param {boolean} reloaded whether the request comes from reloading a page
+ * @returns {Promise<boolean>} whether the newer build has taken over
+ */
+async function handOver(reloaded) {
+  const {waiting} = registration;
+  if (!waiting || (await clients.matchAll({type: 'window'})).length > (reloaded ? 1 : 0)) return false;
+  waiting.postMessage('activate');
+  return true;
+}
+
+async function respond(request, name) {
+  if (request.mode === 'navigate' && await handOver(request.cache === 'no-cache')) {
+    // The newer build activates once this response is complete. A Refresh header would not reload a URL with a hash.
+    const reload = '<!doctype html><title>Paxoscope</title><script>setTimeout(() => location.reload(), 200)</script>';
+    return new Response(reload, {headers: {'content-type': 'text/html'}});
+  }
+  // If the browser has evicted the file, the network's copy may be newer. The page checks for that (build.js).
+  return keep(name).catch(() => fetch(request));
+}
+
+// All files are cached up front, and a new build waits until no page uses the old one. So an open page keeps getting
+// the scenarios and Workers of its own build, whatever is deployed meanwhile.
+addEventListener('install', (event) => event.waitUntil(Promise.all(Object.keys(kFiles).map(keep))));
+addEventListener('activate', (event) => event.waitUntil(Promise.all([forgetOldBuilds(), clients.claim()])));
 addEventListener('message', (event) => {
-  if (Object.hasOwn(kLater, event.data)) event.waitUntil(keep(event.data));
+  if (event.data === 'activate') skipWaiting();
 });
 addEventListener('fetch', (event) => {
   const {method, url} = event.request;
   const {href, pathname} = new URL(new URL(url).pathname, url);
   if (method !== 'GET' || !href.startsWith(kScope)) return;
   const name = pathname.slice(new URL(kScope).pathname.length).replace(/^(index\.html)?$/, './');
-  if (Object.hasOwn(kFiles, name)) event.respondWith(keep(name).catch(() => fetch(event.request)));
+  if (Object.hasOwn(kFiles, name)) event.respondWith(respond(event.request, name));
 });

@@ -9,7 +9,7 @@ function unwrap(result) {
 function seedText(seed) {
   if (seed === undefined) return '';
   if (typeof seed === 'number' && !Number.isSafeInteger(seed)) {
-    throw new Error('A seed is a whole number; above 2^53 write it as a string or a BigInt.');
+    throw new Error('A seed must be a whole number. Above 2^53, pass it as a string or a BigInt.');
   }
   return String(seed);
 }
@@ -40,7 +40,7 @@ export function simulationClass(module) {
     static fromBuiltin(id, options = {}) {
       const scenario = Simulation.builtin().find((candidate) => candidate.id === id);
       if (!scenario) throw new Error(`There is no scenario named '${id}'.`);
-      if (!scenario.toml) throw new Error(`The text of '${id}' is not here yet: await paxoscope.fetchScenarios() first.`);
+      if (!scenario.toml) throw new Error(`The text of '${id}' has not been loaded yet: await paxoscope.fetchScenarios() first.`);
       return Simulation.fromScenario(scenario.toml, {name: id, ...options});
     }
 

@@ -71,9 +71,7 @@ test('the second visit needs no network, nor does another scenario', async () =>
     await installed(first);
     assert.equal(await kept(first, '/app.wasm'), true);
     assert.equal(await kept(first, '/rest.wasm'), true);
-    assert.equal(await kept(first, '/scenarios.json'), false);
-    await first.keyboard.press('Shift');
-    await until(() => kept(first, '/scenarios.json'), 'the texts are kept once somebody uses the page');
+    assert.equal(await kept(first, '/scenarios.json'), true);
     await first.close();
     await server.close();
 
@@ -84,7 +82,7 @@ test('the second visit needs no network, nor does another scenario', async () =>
   });
 });
 
-test('a new build comes with the visit after the next at the latest; half of one changes nothing', async () => {
+test('a new build comes once the pages of the old one are closed; half of one changes nothing', async () => {
   await withVisits(async ({folder, visit}) => {
     const change = (name, from, to) => {
       const file = path.join(folder, name);
@@ -102,7 +100,7 @@ test('a new build comes with the visit after the next at the latest; half of one
         const registration = await navigator.serviceWorker.getRegistration();
         await registration.update().catch(() => {});
         for (const worker of [registration.installing, registration.waiting]) {
-          while (worker && !['activated', 'redundant'].includes(worker.state)) {
+          while (worker && !['installed', 'activated', 'redundant'].includes(worker.state)) {
             await new Promise((resolve) => { worker.onstatechange = resolve; });
           }
         }
@@ -119,6 +117,6 @@ test('a new build comes with the visit after the next at the latest; half of one
     assert.equal(await title(), 'Paxoscope');
     change('service-worker.js', '0'.repeat(64), hash('index.html'));
     await title();  // old or new: the browser may have looked by itself since the last visit
-    assert.equal(await title(), 'Paxoscope, newer');
+    await until(async () => await title() === 'Paxoscope, newer', 'the new build takes over once no page uses the old one');
   });
 });

@@ -2,7 +2,7 @@
 // scorm-again, which plays the course system's part.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
-import {existsSync, mkdtempSync, readFileSync, rmSync} from 'node:fs';
+import {existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
 import {createServer} from 'node:http';
 import {createRequire} from 'node:module';
 import {tmpdir} from 'node:os';
@@ -135,4 +135,24 @@ test('a lesson in a course system is completed at its end, with the share of rig
     const {core} = await lesson.told((all) => all.core.lesson_status !== 'incomplete');
     assert.deepEqual([core.lesson_status, core.score.raw], ['completed', '33']);
   }));
+});
+
+test('the manifest is well-formed whatever the title holds', async () => {
+  const folder = mkdtempSync(path.join(tmpdir(), 'paxoscope-scorm-'));
+  try {
+    await withPage({}, async (page) => {
+      const base64 = await page.evaluate(async () => {
+        const {makeScormFile} = await import('./scorm-file.js');
+        const blob = await makeScormFile({title: 'a\uFFFF\u0001\uD800 <&> \u{1F600}', opens: '#v1/chained/omnipaxos', exam: false});
+        return btoa(Array.from(new Uint8Array(await blob.arrayBuffer()), (byte) => String.fromCharCode(byte)).join(''));
+      });
+      writeFileSync(path.join(folder, 'package.zip'), base64, 'base64');
+    });
+    const read = 'import sys, zipfile, xml.etree.ElementTree as xml; ' +
+      'print(ascii(xml.parse(zipfile.ZipFile(sys.argv[1]).open("imsmanifest.xml")).find(".//{*}title").text))';
+    const title = execFileSync('python3', ['-c', read, path.join(folder, 'package.zip')], {encoding: 'utf8'});
+    assert.equal(title.trim(), String.raw`'a\ufffd\ufffd\ufffd <&> \U0001f600'`);
+  } finally {
+    rmSync(folder, {recursive: true});
+  }
 });

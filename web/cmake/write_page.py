@@ -3,6 +3,8 @@ first EARLY scenarios, which need only the first part, the scripts that main.js 
 before it asks for them, the titles of all scenarios, and the first of them in words: the others would weigh more on a first visit
 than they tell."""
 
+import glob
+import hashlib
 import html
 import os
 import re
@@ -33,13 +35,25 @@ def entry(path, told):
     return text
 
 
+def build_id(template: str, files: list[str]) -> str:
+    """Returns a hash of everything that the page is built from, so that each deployment has an id of its own."""
+    web = os.path.join(os.path.dirname(__file__), "..")
+    sources = glob.glob(os.path.join(os.path.dirname(template), "*")) + glob.glob(os.path.join(web, "*.js"))
+    digest = hashlib.sha256()
+    for path in [*sorted(sources, key=os.path.basename), *files]:
+        with open(path, "rb") as file:
+            digest.update(file.read())
+    return digest.hexdigest()[:16]
+
+
 def main(template, output, app, rest, early, *scenarios):
     page = open(template, encoding="utf-8").read()
+    page = page.replace("@BUILD@", build_id(template, [app, rest, *scenarios]))
     page = page.replace("@APP_BYTES@", str(os.path.getsize(app)))
     page = page.replace("@REST_BYTES@", str(os.path.getsize(rest)))
     page = page.replace("@EARLY_LESSONS@", " ".join(map(name_of, scenarios[: int(early)])))
     modules = []
-    for importer in ("parts.js", "main.js"):
+    for importer in ("parts.js", "library.js", "main.js"):
         with open(os.path.join(os.path.dirname(template), importer), encoding="utf-8") as script:
             modules += re.findall(r"from '\./([\w-]+\.m?js)'", script.read())
     page = page.replace("@MODULES@", "\n".join(f'<link rel="modulepreload" href="{module}">' for module in modules))

@@ -1,5 +1,5 @@
 """write_service_worker.py TEMPLATE OUTPUT FILE… --later FILE…: the service worker with the SHA-256 of each file: of those a
-first visit loads, and of those that are kept once they were wanted. `./` is the page itself."""
+first visit loads, and of those that a page fetches later. `./` is the page itself."""
 
 import hashlib
 import json

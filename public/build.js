@@ -1,0 +1,21 @@
+// Keeps an open page from mixing its files with those of a later deployment. The service worker serves one build
+// only; this check covers pages without one, such as plain HTTP, private windows, sandboxed iframes and SCORM packages.
+
+/**
+ * Returns the id of the build that this page was loaded from. Not available in a Worker.
+ * @returns {string}
+ */
+export const pageBuild = () => document.documentElement.dataset.build ?? '';
+
+/**
+ * Rejects if the site serves another build than `expected`. Call it after fetching a file and before using the file.
+ * If the site cannot be reached, nothing newer can have come from it, and the check passes.
+ * @param {string} expected
+ * @returns {Promise<void>}
+ */
+export async function requireBuild(expected) {
+  const page = await fetch(new URL('index.html', import.meta.url), {cache: 'no-cache', credentials: 'same-origin'})
+    .then((response) => response.text(), () => '');
+  const served = /<html [^>]*data-build="(\w+)"/.exec(page)?.[1] ?? expected;
+  if (served !== expected) throw new Error('A newer version of Paxoscope has been published. Reload the page to use it.');
+}
