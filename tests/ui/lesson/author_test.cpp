@@ -18,7 +18,7 @@ struct Author : Shown {
     app.on_share = [this](const std::string& kind, const std::string& text) {
       if (kind == "lesson" || kind == "toml") shared = text;
     };
-    press("Make a lesson of it");
+    press("Create a lesson from this run");
   }
   void write(const std::string& place, const std::string& words) {
     press(place);
@@ -131,7 +131,7 @@ TEST_CASE("a card's diamond is dragged to another moment, and its words go along
   const std::string before = author.value("Moment of step 2"), first = author.value("Moment of step 1");
   author.press("Step 1");
   author.press("Remove step 1");
-  author.drag("Moment of step 1", "Lane of server A");  // to the left edge
+  author.drag("Moment of step 1", "Timeline row for server A");  // to the left edge
   CHECK(author.value("Step 1") == "A leads");
   CHECK(author.value("Moment of step 1") == first);
   CHECK(first != before);

@@ -51,7 +51,7 @@ TEST_CASE("on a phone two bars of a history overlap only if their operations do,
 
 TEST_CASE("the lab's header names a rule that is off") {
   Shown shown("title = \"t\"\nduration = \"1s\"\nprotocols = [\"raft\"]\nwithout = [\"R5.term\"]\n");
-  CHECK(shown.value("Scenario") == "t, without rule R5.term");
+  CHECK(shown.value("Scenario") == "t, rule disabled: R5.term");
 }
 
 TEST_CASE("the level that is chosen on the map is that of the questions") {
@@ -176,14 +176,14 @@ TEST_CASE("the map and the end of an exam say what comes again, and start it") {
   }
 }
 
-TEST_CASE("the lab finds a run in which two servers lead, and opens it as a branch") {
+TEST_CASE("the lab finds a run in which there are two leaders, and opens it as a branch") {
   Shown shown("raft-one-entry", 0, 1440);
   SUBCASE("on one thread") {}
   SUBCASE("on three") { shown.app.spread = spread_over(3); }
-  shown.press("Find");
-  shown.press("Find a run in which two servers lead");
-  for (int i = 0; i < 1000 && shown.find("Show it as a branch") == nullptr; ++i) shown.settle();
-  shown.press("Show it as a branch");
+  shown.press("Model checker");
+  shown.press("Find a run in which there are two leaders");
+  for (int i = 0; i < 1000 && shown.find("Open as a branch") == nullptr; ++i) shown.settle();
+  shown.press("Open as a branch");
   int leaders = 0;
   for (const ServerView& server : shown.app.run()->observe({1, 1}).servers) leaders += server.leads ? 1 : 0;
   CHECK(leaders == 2);

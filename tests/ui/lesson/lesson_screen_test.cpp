@@ -157,8 +157,8 @@ TEST_SUITE("lesson screen") {
   TEST_CASE("logs say command, term and what is committed, in Raft's words") {
     Pupil pupil;
     pupil.next(2);
-    CHECK(pupil.value("Log of A") == "1 empty of term 1 committed, 2 x=1 of term 1 stored");
-    CHECK(pupil.value("Log of B") == "1 empty of term 1 committed");
+    CHECK(pupil.value("A's log") == "1 empty of term 1 committed, 2 x=1 of term 1 stored");
+    CHECK(pupil.value("B's log") == "1 empty of term 1 committed");
     CHECK(pupil.value("Server A") == "leader, term 1");
     CHECK(pupil.find("x=1 from A to B") != nullptr);
     CHECK_FALSE(pupil.reads("decided"));
@@ -262,7 +262,7 @@ TEST_SUITE("lesson screen") {
     Pupil pupil("raft-figure-8", 390, 844);
     while (pupil.find("Your turn") == nullptr) pupil.next();
     pupil.press("Your turn");
-    CHECK(pupil.reads("Log of E"));
+    CHECK(pupil.reads("E's log"));
     pupil.press("Crash a server");
     pupil.press("Server A");
     CHECK(pupil.value("Server A").starts_with("down"));

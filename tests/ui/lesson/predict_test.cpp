@@ -16,7 +16,7 @@ TEST_SUITE("questions on the screen") {
     CHECK(shown.value("Answer: A") == "chosen, right");
     CHECK(shown.value("Outcome") == "**Right**: only A hears a majority.");
     CHECK(shown.value("Predicted") == "1 of 1 right");
-    CHECK(shown.app.semantics().live() == "Right. only A hears a majority");
+    CHECK(shown.app.semantics().live() == "Correct. only A hears a majority");
     shown.press("Answer: B");
     CHECK(shown.value("Answer: B") == "");
     CHECK(shown.value("Predicted") == "1 of 1 right");

@@ -51,12 +51,12 @@ TEST_CASE("the logs are among the drawings that can be saved, light where that i
     if (kind == "logs") drawing = text;
   };
   shown.press("Share");
-  shown.press("The logs as a drawing");
+  shown.press("Export the logs");
   const std::string dark = drawing;
   CHECK(dark.find("Server E") != std::string::npos);
   shown.press("Share");
   shown.press("Drawings on white");
-  shown.press("The logs as a drawing");
+  shown.press("Export the logs");
   CHECK(drawing.size() == dark.size());
   CHECK(drawing != dark);
 }
