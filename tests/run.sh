@@ -238,6 +238,7 @@ native_suites() {
   counting "fuzz seeds" suite swarm build/native/paxoscope swarm "$swarm_seeds" omnipaxos raft raft-prevote raft-checkquorum raft-both paxos register ${deep:+multipaxos vr}
   counting "$mutation_checks" suite mutations "core tests/mutations" script tests/mutations/run.py $mutations
   suite lint "$all_code" script /usr/bin/python3 -B tests/lint/lint.py
+  suite unique-names "core scenarios ui web tests/unique_names.py" script /usr/bin/python3 tests/unique_names.py
   suite lint-can-fail "tests/lint .clang-tidy .clang-format eslint.config.mjs ruff.toml package-lock.json" python_tests tests/lint
   politely=''
   suite compatibility "build/native/paxoscope build/native/paxoscope-desktop core tests/compat" python_tests tests/compat
