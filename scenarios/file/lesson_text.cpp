@@ -115,9 +115,10 @@ struct Covered {
   }
 };
 
-/// Durations ("400 ms") and references to a paper ("Figure 8") are numbers that no claim can express.
-bool is_duration_or_figure(std::string_view before, std::string_view after) {
-  if (before.ends_with("Figure ") || before.ends_with("figure ")) return true;
+/// Durations ("400 ms") and labels ("Figure 8", "phase 2") are numbers that no claim can express.
+bool is_duration_or_label(std::string_view before, std::string_view after) {
+  for (std::string_view label : {"Figure ", "figure ", "Phase ", "phase "})
+    if (before.ends_with(label)) return true;
   const auto is_unit = [&](std::string_view unit) {
     return after.starts_with(unit) && (after.size() == unit.size() || !is_letter(after[unit.size()]));
   };
@@ -139,7 +140,7 @@ std::vector<std::string> things_in(const std::string& text) {
       i += std::min(end, rest.size() - 1);
     } else if (is_digit(rest[0]) && (i == 0 || !is_letter(text[i - 1]))) {
       const size_t end = std::min(rest.find_first_not_of("0123456789"), rest.size());
-      if (!is_duration_or_figure(std::string_view(text).substr(0, i), rest.substr(end))) things.emplace_back(rest.substr(0, end));
+      if (!is_duration_or_label(std::string_view(text).substr(0, i), rest.substr(end))) things.emplace_back(rest.substr(0, end));
       i += end - 1;
     }
   }

@@ -262,7 +262,7 @@ void expect(Scenario& scenario, const std::string& text) {
 /// The failure's sentence, short enough for a summary.
 std::string summary_of(const SwarmCase& played, const SwarmFailure& failure) {
   constexpr size_t kMost = 1500;
-  std::string text = "Found by randomized fault testing with seed " + std::to_string(played.seed) + ": " + failure.text;
+  std::string text = "Found by fuzzing with seed " + std::to_string(played.seed) + ": " + failure.text;
   if (text.size() > kMost) {
     text.resize(kMost);
     while (!text.empty() && (static_cast<unsigned char>(text.back()) & 0xc0) == 0x80) text.pop_back();

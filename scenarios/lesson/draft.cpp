@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "protocols.h"
 #include "scenarios/file/words.h"
+#include "scenarios/file/writer.h"
 #include "scenarios/run/played.h"
 
 namespace paxoscope {
@@ -226,6 +227,11 @@ Result<Scenario> Draft::lesson(const Run& run) const {
     const auto start = std::find_if(told.begin(), told.end(), [&](const ToldMoment& moment) { return moment.event == task_event; });
     if (start == told.end()) lesson.task.reset();
     else lesson.task->from = static_cast<uint32_t>(start - told.begin()) + 1;
+  }
+  if (lesson.task) {
+    // The task may refer to a side or a server that the edited run lacks, which would make the saved file unreadable.
+    const auto text = write_scenario(scenario);
+    if (text && !load_scenario(*text, "draft")) lesson.task.reset();
   }
   for (const ToldMoment& moment : told)
     if (!moment.words.question.words.empty()) lesson.learnt = moment.words.question.words;
