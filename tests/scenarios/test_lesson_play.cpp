@@ -47,10 +47,10 @@ TEST_SUITE("going through a lesson") {
     using P = LessonPlace;
     CHECK(places == std::vector<P>{P::step, P::step, P::question, P::step, P::step, P::question, P::step, P::step,
                                    P::last_question, P::hook_again, P::recall, P::end});
-    CHECK(lesson->title() == "When may a leader tell a client \"done\"?");
+    CHECK(lesson->title() == "When can a leader tell a client that its write has succeeded?");
     CHECK(lesson->text().starts_with("As soon as a majority"));
     REQUIRE(lesson->back());
-    CHECK(lesson->title() == "When may a leader tell a client \"done\"?");  // asked before it is answered
+    CHECK(lesson->title() == "When can a leader tell a client that its write has succeeded?");  // asked before it is answered
     CHECK(lesson->text().find("majority") == std::string::npos);
     REQUIRE(lesson->back());
     CHECK(lesson->run().shows(*parse_expectation("holds B x=2", 1)));
@@ -100,7 +100,7 @@ TEST_SUITE("going through a lesson") {
     CHECK(lesson->right() == std::optional<size_t>(1));
     REQUIRE(lesson->next());
     REQUIRE(lesson->asked() != nullptr);
-    CHECK(lesson->asked()->answers[*lesson->given()].because == "Then one crash could lose what the client relies on.");
+    CHECK(lesson->asked()->answers[*lesson->given()].because == "If only A had the entry, a single crash could lose an acknowledged write.");
     REQUIRE(lesson->next());
     CHECK(lesson->asked() == nullptr);
   }
@@ -153,7 +153,7 @@ TEST_SUITE("going through a lesson") {
   TEST_CASE("a scenario without [lesson] is none") {
     const auto none = LessonPlay::create(load_file("figure-8"), {});
     REQUIRE_FALSE(none);
-    CHECK(none.error().text == "'Figure 8: counting copies' is no lesson: it has no [lesson]");
+    CHECK(none.error().text.ends_with("' is not a lesson: it has no [lesson] table"));
   }
 }
 
@@ -194,13 +194,13 @@ TEST_SUITE("tasks of lessons") {
 
   TEST_CASE("tools are counted, what was taken back is not, and healing is free") {
     auto lesson = play("raft-one-entry");
-    CHECK(lesson->use(action("cut A-B")).error().text == "no task was begun");
+    CHECK(lesson->use(action("cut A-B")).error().text == "no task is in progress");
     REQUIRE(lesson->begin_task());
-    CHECK(lesson->use(action("crash B")).error().text == "this task has no such tool");
+    CHECK(lesson->use(action("crash B")).error().text == "this action is not available in this task");
     CHECK(lesson->tools()[0].left == 1);
     REQUIRE(lesson->use(action("cut A-C")));
     CHECK(lesson->tools()[0].left == 0);
-    CHECK(lesson->use(action("cut A-B")).error().text == "this tool is used up");
+    CHECK(lesson->use(action("cut A-B")).error().text == "no uses of this action are left; undo a move or restart the task");
     REQUIRE(lesson->use(action("heal all")));
     REQUIRE(lesson->undo());
     REQUIRE(lesson->undo());
@@ -253,6 +253,40 @@ TEST_SUITE("tasks of lessons") {
     }
     CHECK_FALSE(play("raft-one-entry")->without_rule());
   }
+}
+
+TEST_CASE("the editor keeps a lesson's summary, and its task while the task's first step remains") {
+  const Scenario original = load_file("raft-one-entry");
+  const auto run = start(original);
+  run->run_to_end();
+  Draft draft = Draft::of(*run);
+  draft.cards.erase(draft.cards.begin());  // The task starts from step 2, which becomes step 1.
+  const auto edited = draft.lesson(*run);
+  REQUIRE(edited);
+  CHECK(edited->lesson->summary == original.lesson->summary);
+  REQUIRE(edited->lesson->task);
+  CHECK(edited->lesson->task->from == 1);
+  CHECK(edited->lesson->task->solved == original.lesson->task->solved);
+  const auto played = LessonPlay::create(*edited, {});
+  REQUIRE(played);
+  (*played)->show_one_way();
+  CHECK((*played)->judged() == Judged::reached);
+
+  draft.cards.erase(draft.cards.begin());
+  CHECK_FALSE(draft.lesson(*run)->lesson->task);
+}
+
+TEST_CASE("the editor drops a task that belongs to a side it does not show") {
+  RunOptions options;
+  options.right = RightSide{kNobody};
+  const auto run = Run::create(load_file("omni-links-fail"), options);
+  REQUIRE(run);
+  (*run)->run_to_end();
+  const Draft draft = Draft::of(**run);
+  REQUIRE(draft.task);
+  const auto edited = draft.lesson(**run);
+  REQUIRE(edited);
+  CHECK_FALSE(edited->lesson->task);
 }
 
 TEST_CASE("an author is offered answers in the protocol's own words, and about elections only where votes go by logs") {

@@ -46,42 +46,47 @@ struct Planted {
 
 const Planted kPlanted[] = {
     {"two steps at one moment", "raft-one-entry", "when = \"decided C 2\"", "when = \"operation op#1 ok\"",
-     "step 5 (C follows): it comes at the same moment as the step before"},
+     "step 5 (The followers catch up): it happens at the same time as the previous step"},
     {"a claim that does not hold", "raft-one-entry", "\"log A 11|\", \"log B 1|1\", \"log C 1|\", \"in flight",
-     "\"log A 1|1\", \"in flight", "step 4 (Done): 'log A 1|1' does not hold then; the run has A 11|"},
-    {"a title that tells", "raft-one-entry", "say = \"B answers\"", "say = \"Almost a majority\"",
-     "the title of step 3 (Almost a majority) says 'majority', which answers the question of step 3"},
-    {"a foreign word", "raft-one-entry", "That makes entry 2 committed", "That makes entry 2 decided",
-     "step 4 (Done) says 'decided', a word of another protocol"},
+     "\"log A 1|1\", \"in flight", "step 4 (The entry is committed): 'log A 1|1' does not hold at this step; the actual logs are A 11|"},
+    {"a title that tells", "raft-one-entry", "say = \"The first acknowledgement\"", "say = \"Almost a majority\"",
+     "the title of step 3 (Almost a majority) contains 'majority', which gives away the answer to the question of step 3"},
+    {"a foreign word", "raft-one-entry", "so the entry is committed", "so the entry is decided",
+     "step 4 (The entry is committed) uses 'decided', a term from another protocol"},
     {"a task that cannot be solved as it says", "raft-one-entry", "solution = \"cut A-B\"", "solution = \"cut A-C\"",
-     "the task: its stored solution does not reach the goal"},
+     "the task: 'solution' does not reach the goal"},
     {"a task beyond its budget", "raft-leader-gone", "budget = 3", "budget = 2",
-     "the task: its stored solution does not reach the goal"},
+     "the task: 'solution' does not reach the goal"},
     {"a task that solves itself", "raft-one-entry", "goal = [\"committed x=1\", \"lacks B x=1\"]", "goal = [\"committed x=1\", \"holds A x=1\"]",
-     "the task: its goal is reached when nobody does anything"},
+     "the task: the goal is reached without any action"},
     {"a solution with a move too many", "raft-leader-gone", "goal = \"longest stall at least 2s\"",
-     "goal = \"longest stall at least 100ms\"", "the task: its solution does not need 'crash"},
-    {"a question with two right answers", "raft-one-entry", "lacks B x=1 | Then one crash", "holds B x=1 | Then one crash",
-     "the question of step 3 (B answers): 2 answers are right"},
+     "goal = \"longest stall at least 100ms\"", "the task: 'solution' also works without 'crash"},
+    {"a question with two right answers", "raft-one-entry", "None | lacks B x=1", "None | holds B x=1",
+     "the question of step 3 (The first acknowledgement): 2 answers are correct"},
     {"a question without a right answer", "raft-one-entry", "B's | lacks C x=1", "B's | holds C x=1",
-     "the question of step 3 (B answers): no answer is right"},
-    {"a value that nothing shows", "raft-one-entry", "A client asks **A** for `x=1`", "A client asks **A** for `x=7`",
-     "step 2 (A request) speaks of 'x=7', and nothing that it 'shows' does"},
-    {"a rule's name", "raft-one-entry", "**B** has written entry 2 and answers.",
-     "**B** has written entry 2 and answers, says R3.", "step 3 (B answers) names the rule 'R3'"},
-    {"a text too long", "raft-one-entry", "and the client waits.\"",
-     "and the client waits and waits and waits and waits and waits and waits and waits and waits and waits and waits.\"",
-     "step 7 (Silence) has 37 words, 2 too many"},
+     "the question of step 3 (The first acknowledgement): none of the answers is correct"},
+    {"a value that nothing shows", "raft-one-entry", "sends the write `x=1`", "sends the write `x=7`",
+     "step 2 (AppendEntries) mentions 'x=7', which has not appeared on screen or in a 'shows' claim"},
+    {"a value from a later step", "raft-one-entry", "sends the write `x=1`", "sends the write `x=2`",
+     "step 2 (AppendEntries) mentions 'x=2'"},
+    {"an index beyond the log", "raft-one-entry", "its log at index 2", "its log at index 9", "step 2 (AppendEntries) mentions '9'"},
+    {"a ballot that nobody has", "paxos-one-value", "the ballot `1·A`", "the ballot `1·B`", "step 2 (Phase 1: Prepare) mentions '1"},
+    {"a rule's name", "raft-one-entry", "and sends its reply.", "and sends its reply, as R3 requires.",
+     "step 3 (The first acknowledgement) uses the rule code 'R3'"},
+    {"a text too long", "raft-one-entry", "so the client keeps waiting.\"",
+     "so the client keeps waiting and waiting and waiting and waiting and waiting and waiting and waiting and waiting and waiting "
+     "and waiting and waiting and waiting and waiting and waiting and waiting and waiting and waiting.\"",
+     "step 7 (No majority, no reply) has 57 words; the limit is 55"},
     {"a step that never comes", "raft-one-entry", "when = \"decided C 2\"", "when = \"decided C 9\"",
-     "step 5 (C follows): the run never reaches it"},
+     "step 5 (The followers catch up): the run never reaches this step"},
     {"a step at which nothing changes", "raft-one-entry", "[[task]]",
      "[[step]]\nafter = \"300ms\"\nsay = \"Later\"\nshows = \"log A 111|\"\n"
      "[[step]]\nafter = \"10ms\"\nsay = \"Still\"\nshows = \"log A 111|\"\n[[task]]",
-     "step 10 (Still): nothing changes in the picture"},
+     "step 10 (Still): nothing on screen has changed"},
     {"a switch without consequence", "raft-figure-8", "switch = \"R5.term\"", "switch = \"R6.last_new\"",
-     "without R6.last_new the script does not end in 'violation decided-agree'"},
+     "with R6.last_new disabled, the script does not lead to 'violation decided-agree'"},
     {"a rule that is broken all the time", "raft-figure-8", "without = [\"R5.noop\"]", "without = [\"R5.noop\", \"R5.term\"]",
-     "a check fails: "},
+     "an invariant is violated: "},
 };
 
 std::string all_of(const std::vector<std::string>& faults) {
@@ -104,8 +109,27 @@ TEST_SUITE("lessons") {
     }
   }
 
-  TEST_CASE("the example of scenarios/README.md does, too") {
-    const std::string readme = read(source_path("scenarios/README.md"));
+  TEST_CASE("every built-in lesson ends with a summary, and every task explains its solution") {
+    for (const std::string& id : kLessons) {
+      INFO(id);
+      const Lesson lesson = *load_file(id).lesson;
+      CHECK(lesson.summary.size() >= 2);
+      if (lesson.task) CHECK_FALSE(lesson.task->solved.empty());
+    }
+  }
+
+  TEST_CASE("the checker allows durations, another protocol's terms when it is named, and a title that states the topic") {
+    const auto faults = [](const std::string& from, const std::string& to) {
+      return all_of(check_lesson(load(altered("raft-one-entry", from, to)), 1));
+    };
+    CHECK(faults("is slow, so", "takes 40 ms, so") == "");
+    CHECK(faults("is slow, so", "takes 40 steps, so") != "");
+    CHECK(faults("so the entry is committed", "so the entry is committed (decided, in OmniPaxos)") == "");
+    CHECK(faults("Log replication", "Replicating to a majority") == "");
+  }
+
+  TEST_CASE("the example in the authoring guide passes the checker") {
+    const std::string readme = read(source_path("web/docs/authoring.md"));
     const size_t begin = readme.find("```toml\n"), end = readme.find("```", begin + 8);
     REQUIRE(end != std::string::npos);
     CHECK(all_of(check_lesson(load(readme.substr(begin + 8, end - begin - 8)))) == "");
@@ -119,7 +143,7 @@ TEST_SUITE("lessons") {
     }
     std::set<ToolKind> none;
     CHECK(check_new_tools(load_file("raft-figure-8"), none) ==
-          "the task: crash and fire are new here, and one new tool at a time is enough");
+          "the task introduces the tools crash and fire; introduce at most one new tool per lesson");
   }
 
   TEST_CASE("a step that is told of one seed alone, and what follows it, are left out with others") {
@@ -140,12 +164,12 @@ TEST_SUITE("lessons") {
     CHECK_MESSAGE(good.exit == 0, good.out);
     CHECK(lines(good.out) == ids.size());
     const std::string bad = folder.write(
-        "bad.toml", altered("raft-one-entry", "**A** and **B** are two of three", "**A** and **E** are two of three"));
+        "bad.toml", altered("raft-one-entry", "**A** and **B** are a majority", "**A** and **E** are a majority"));
     const Outcome refused = call(folder, "lesson --seeds 2 '" + bad + "'");
     CHECK(refused.exit == 1);
     CHECK(refused.out ==
-          "bad: One entry, three logs, 8 steps, seeds 1 to 2: 1 fault\n  step 4 (Done) speaks of 'E', and nothing that it "
-          "'shows' does\n");
+          "bad: Log replication, 8 steps, seeds 1 to 2: 1 fault\n  step 4 (The entry is committed) mentions 'E', which has not "
+          "appeared on screen or in a 'shows' claim\n");
     CHECK(call(folder, "lesson '" + source_path("scenarios/figure-8.toml") + "'").exit == 2);
     CHECK(call(folder, "lesson '" + folder.file("none.toml") + "'").exit == 2);
     CHECK(call(folder, "lesson").exit == 2);
@@ -173,20 +197,34 @@ TEST_SUITE("the format of lessons") {
       one->run_to_end();
       other->run_to_end();
       CHECK(one->state_hash() == other->state_hash());
-      CHECK(again.lesson->task->solution.size() == lesson.lesson->task->solution.size());
+      CHECK(again.lesson->summary == lesson.lesson->summary);
+      REQUIRE(again.lesson->task.has_value() == lesson.lesson->task.has_value());
+      if (lesson.lesson->task) {
+        CHECK(again.lesson->task->solution.size() == lesson.lesson->task->solution.size());
+        CHECK(again.lesson->task->solved == lesson.lesson->task->solved);
+      }
       CHECK(again.lesson->hook.has_value() == lesson.lesson->hook.has_value());
     }
+  }
+
+  TEST_CASE("a summary is optional, and has at most three lines of plain text") {
+    CHECK(load(kLesson).lesson->summary.empty());
+    CHECK(load(kLesson + "summary = [\"a\", \"b\"]\n").lesson->summary == std::vector<std::string>{"a", "b"});
+    CHECK(refusal(kLesson + "summary = [\"a\", \"b\", \"c\", \"d\"]\n").starts_with("l.toml:9:27: 'summary'"));
+    CHECK(refusal(kLesson + "summary = [\"a\\tb\"]\n") == "l.toml:9:12: 'summary' contains a control character");
+    for (const std::string& line : {std::string(), std::string(301, 'a')})
+      CHECK(refusal(kLesson + "summary = [\"" + line + "\"]\n") == "l.toml:9:12: each line of 'summary' must be 1 to 300 bytes long");
   }
 
   TEST_CASE("what is wrong is named with its place") {
     CHECK(refusal(kStart + "[lesson]\ntrack = \"T\"\nminutes = 5\n") == "l.toml:4:1: 'learnt' is missing in [lesson]");
     CHECK(refusal(kLesson + "switch = \"R5.term\"\n") == "l.toml:9:10: 'switch' needs 'ends'");
     CHECK(refusal(kLesson + "switch = \"R5.term\"\nends = \"no violation\"\n") ==
-          "l.toml:10:8: 'ends' is what comes without the rule, like \"violation decided-agree\" or \"role A follower\"");
+          "l.toml:10:8: 'ends' must be one claim that holds with the rule disabled, such as \"violation decided-agree\" or \"role A follower\"");
     CHECK(refusal(kStart + "[[concept]]\nask = \"?\"\nanswers = [\"a | right\", \"b\"]\n") ==
           "l.toml:4:1: [[concept]] needs a [lesson]");
     CHECK(refusal(kLesson + "[[concept]]\nask = \"?\"\nanswers = [\"a\", \"b\"]\n") ==
-          "l.toml:11:11: one answer of a [[concept]] is right");
+          "l.toml:11:11: exactly one answer of a [[concept]] must be marked 'right'");
     CHECK(refusal(kLesson + "[[step]]\nat = \"1ms\"\nsay = \"s\"\nask = \"?\"\nanswers = [\"a | right\", \"b\"]\n") ==
           "l.toml:13:11: the run finds out which answer is right: name what holds then");
     CHECK(refusal(kLesson + "[[step]]\nat = \"1ms\"\nsay = \"s\"\nshows = \"log A 12\"\n").substr(0, 54) ==
@@ -195,13 +233,13 @@ TEST_SUITE("the format of lessons") {
           "l.toml:12:9: there is no server D in this scenario (only A, B, C)");
     CHECK(refusal(kLesson + "[[step]]\nat = \"1ms\"\nthen = \"1ms\"\nsay = \"s\"\n") == "l.toml:11:8: 'then' needs 'when'");
     CHECK(refusal(kLesson + "[lesson.hook]\ntext = \"t\"\nanswer = \"a\"\nstep = []\n") ==
-          "l.toml:9:1: a hook needs a script: [[lesson.hook.step]]");
+          "l.toml:9:1: [lesson.hook] needs at least one [[lesson.hook.step]]");
     const std::string task =
         "[[task]]\nsay = \"s\"\nbudget = 1\ngoal = \"no violation\"\nwithin = \"1s\"\nsolution = \"crash A\"\n";
     CHECK(refusal(kLesson + task + "tools = \"hammer\"\n") ==
-          "l.toml:15:9: there is no tool 'hammer'; known: cut, isolate, crash, fire, propose, lose, delay, full disk");
+          "l.toml:15:9: unknown tool 'hammer'; the tools are: cut, isolate, crash, fire, propose, lose, delay, full disk");
     CHECK(refusal(kLesson + task + "tools = \"crash\"\nfrom = 1\nservers = 5\n") ==
-          "l.toml:17:11: 'servers' is for a run of its own: leave 'from' out");
+          "l.toml:17:11: 'servers' starts a new run, so it cannot be combined with 'from'");
   }
 
   TEST_CASE("in a lesson each step has an event of its own, also when nothing happens at its time") {
