@@ -3,6 +3,7 @@
 #include <utility>  // Boost 1.74 needs it first
 
 #include <boost/asio/steady_timer.hpp>
+#include <boost/asio/write.hpp>
 #include <boost/beast/core.hpp>
 #include <boost/beast/http.hpp>
 
@@ -11,6 +12,7 @@
 #include <chrono>
 #include <optional>
 
+#include "node/clients/admission.h"
 #include "node/listen.h"
 
 namespace paxoscope::native {
@@ -22,6 +24,27 @@ using boost::system::error_code;
 namespace {
 
 constexpr std::string_view kKeys = "/keys/";
+constexpr std::string_view kKeyMethods = "GET, HEAD, PUT, DELETE";
+constexpr const char* kPlainText = "text/plain; charset=utf-8";
+
+std::string_view view_of(boost::beast::string_view text) { return {text.data(), text.size()}; }
+
+/// The resource that a request addresses.
+struct HttpTarget {
+  std::string_view host;
+  std::string_view path;  ///< Without the query.
+};
+
+/// A target in absolute form ("http://host/path") takes precedence over the Host header (RFC 9112, section 3.2.2).
+HttpTarget http_target_of(const http::request<http::string_body>& request) {
+  constexpr std::string_view kScheme = "http://";
+  std::string_view target = view_of(request.target());
+  target = target.substr(0, target.find('?'));
+  if (!resp::equals_keyword(target.substr(0, kScheme.size()), kScheme)) return {view_of(request[http::field::host]), target};
+  target.remove_prefix(kScheme.size());
+  const size_t slash = std::min(target.find('/'), target.size());
+  return {target.substr(0, slash), target.substr(slash)};
+}
 
 /// "a%20b"; nothing: it is not written so.
 std::optional<std::string> unescaped(std::string_view text) {
@@ -59,6 +82,7 @@ struct Page::Parts {
   std::chrono::milliseconds patience;
   tcp::acceptor acceptor;
   std::vector<std::string> hosts;
+  size_t limit = kMostConnections;
   std::vector<std::shared_ptr<Connection>> connections;
 };
 
@@ -71,6 +95,8 @@ class Page::Connection : public std::enable_shared_from_this<Connection> {
     parser_.emplace();
     parser_->body_limit(kMostValueBytes);
     parser_->eager(true);
+    expectation_handled_ = false;
+    allow_ = {};
     stream_.expires_never();  // it would close the connection, and nobody would hear why
     timer_.expires_after(patience_);
     timer_.async_wait([self = shared_from_this()](error_code) {
@@ -95,42 +121,79 @@ class Page::Connection : public std::enable_shared_from_this<Connection> {
   void parse() {
     error_code error;
     while (!error && !parser_->is_done() && buffer_.size() != 0) buffer_.consume(parser_->put(buffer_.data(), error));
-    if (error == http::error::need_more || (!error && !parser_->is_done())) return receive();
+    if (error == http::error::need_more || (!error && !parser_->is_done())) return expects_continue() ? send_continue() : receive();
     timer_.expires_at(boost::asio::steady_timer::time_point::max());
     error ? refuse(error) : take();
+  }
+  /// Returns whether the client is waiting for "100 Continue" before it sends the body. HTTP/1.0 has no such response.
+  bool expects_continue() const {
+    const auto& request = parser_->get();
+    return parser_->is_header_done() && !expectation_handled_ && request.version() >= 11 &&
+           resp::equals_keyword(view_of(request[http::field::expect]), "100-continue");
+  }
+  void send_continue() {
+    expectation_handled_ = true;
+    if (refuse_header()) return;
+    static constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
+    boost::asio::async_write(stream_, boost::asio::buffer(kContinue.data(), kContinue.size()), [self = shared_from_this()](error_code error, size_t) {
+      error || self->is_late() ? self->end() : self->receive();
+    });
   }
   void receive() {
     stream_.async_read_some(buffer_.prepare(kReadBytes), [self = shared_from_this()](error_code error, size_t bytes) {
       self->buffer_.commit(bytes);
-      if (self->is_late()) return self->answer(http::status::request_timeout, "the request did not come whole in time\n");
+      if (self->is_late()) return self->answer(http::status::request_timeout, "timed out waiting for the complete request\n");
       error ? self->end() : self->parse();
     });
   }
   void refuse(error_code error) {
-    if (error == http::error::body_limit) return answer(http::status::payload_too_large, "a value is longer than 1 MiB\n");
-    if (error == http::error::header_limit) return answer(http::status::request_header_fields_too_large, "the header is longer than 8 KiB\n");
-    answer(http::status::bad_request, "this is no HTTP request: " + error.message() + "\n");
+    if (error == http::error::body_limit) return answer(http::status::payload_too_large, "value is too large: the limit is 1 MiB\n");
+    if (error == http::error::header_limit) return answer(http::status::request_header_fields_too_large, "request headers are too large: the limit is 8 KiB\n");
+    answer(http::status::bad_request, "malformed HTTP request: " + error.message() + "\n");
+  }
+
+  /// Sends an error response and returns true if the header alone shows that the request must fail.
+  bool refuse_header() {
+    const auto refused = [this](http::status status, const std::string& reason) {
+      answer(status, reason + "\n");
+      return true;
+    };
+    const auto& request = parser_->get();
+    const auto parts = parts_.lock();
+    if (!parts) return refused(http::status::service_unavailable, "the server is shutting down");
+    const http::verb method = request.method();
+    if (method == http::verb::put && !parser_->content_length() && !parser_->chunked())
+      return refused(http::status::length_required, "PUT requires a Content-Length header or chunked encoding");
+    const HttpTarget target = http_target_of(request);
+    if (std::none_of(parts->hosts.begin(), parts->hosts.end(), [named = target.host](const std::string& host) { return resp::equals_keyword(named, host); }))
+      return refused(http::status::forbidden, "the Host header does not name this server; use " + parts->hosts.front());
+    const std::string_view expectation = view_of(request[http::field::expect]);
+    if (!expectation.empty() && !resp::equals_keyword(expectation, "100-continue"))
+      return refused(http::status::expectation_failed, "the only supported Expect header is 100-continue");
+    if (parts->registers != nullptr && RegisterPage::has(target.path)) {
+      allow_ = RegisterPage::allowed_methods(target.path);
+      return false;
+    }
+    if (!target.path.starts_with(kKeys) || target.path == kKeys) return refused(http::status::not_found, "no such path; use /keys/NAME");
+    if (!unescaped(target.path)) return refused(http::status::bad_request, "invalid percent-encoding in the key; write % as %25");
+    // A register cannot be deleted.
+    allow_ = parts->registers != nullptr ? std::string_view("GET, HEAD, PUT") : kKeyMethods;
+    const bool allowed = method == http::verb::get || method == http::verb::head || method == http::verb::put ||
+                         (method == http::verb::delete_ && parts->registers == nullptr);
+    // Browsers ask with OPTIONS before another site's page may write: so it may not.
+    return !allowed && refused(http::status::method_not_allowed, "method not allowed; use one of " + std::string(allow_));
   }
 
   void take() {
+    if (refuse_header()) return;
     const auto& request = parser_->get();
-    const auto parts = parts_.lock();
-    if (!parts) return end();
-    if (request.method() == http::verb::put && !parser_->content_length() && !parser_->chunked())
-      return answer(http::status::length_required, "say how long the value is, in Content-Length\n");
-    const std::string_view path(request.target().data(), request.target().size());
-    const std::string_view host(request[http::field::host].data(), request[http::field::host].size());
-    if (std::find(parts->hosts.begin(), parts->hosts.end(), host) == parts->hosts.end())
-      return answer(http::status::forbidden, "this server is not called so: ask for " + parts->hosts.front() + "\n");
-    if (parts->registers != nullptr && RegisterPage::has(path)) return ask_register(*parts->registers, path);
-    const std::optional<std::string> key = path.rfind(kKeys, 0) == 0 ? unescaped(path.substr(kKeys.size())) : std::nullopt;
-    if (!key || key->empty()) return answer(http::status::not_found, "there is no such path; there is /keys/NAME\n");
+    const std::string_view path = http_target_of(request).path;
+    if (!path.starts_with(kKeys)) return ask_register(*parts_.lock()->registers, path);
+    const std::string key = unescaped(path.substr(kKeys.size())).value_or("");
     switch (request.method()) {
-      case http::verb::get: return ask({"GET", *key});
-      case http::verb::delete_: return ask({"DEL", *key});
-      case http::verb::put: return ask({"SET", *key, request.body()});
-      // Browsers ask with OPTIONS before another site's page may write: so it may not.
-      default: return answer(http::status::method_not_allowed, "this path takes GET, PUT and DELETE\n");
+      case http::verb::delete_: return ask({"DEL", key});
+      case http::verb::put: return ask({"SET", key, request.body()});
+      default: return ask({"GET", key});
     }
   }
   void ask(const std::vector<std::string>& texts) {
@@ -140,7 +203,7 @@ class Page::Connection : public std::enable_shared_from_this<Connection> {
     stream_.expires_never();
     parts_.lock()->commands.take(client_, **command, words, [self = shared_from_this()](const std::string& reply) {
       const auto [status, body] = answer_of(reply);
-      self->answer(status, body);
+      self->answer(status, body, status == http::status::ok ? "application/octet-stream" : kPlainText);
     });
   }
 
@@ -154,15 +217,18 @@ class Page::Connection : public std::enable_shared_from_this<Connection> {
                    });
   }
 
-  void answer(http::status status, std::string body, const char* type = "application/octet-stream") {
+  void answer(http::status status, std::string body, const char* type = kPlainText) {
     const auto& request = parser_->get();
     response_ = http::response<http::string_body>(status, 11);
     response_.set(http::field::content_type, type);
     response_.set("X-Content-Type-Options", "nosniff");
+    if (status == http::status::method_not_allowed) response_.set(http::field::allow, std::string(allow_));
     response_.body() = std::move(body);
     // Without a length the value would pass for the next request.
     response_.keep_alive(parser_->is_done() && request.keep_alive() && status != http::status::length_required);
+    if (response_.keep_alive() && request.version() == 10) response_.set(http::field::connection, "keep-alive");
     response_.prepare_payload();
+    if (request.method() == http::verb::head) response_.body().clear();  // Content-Length stays that of GET
     stream_.expires_after(patience_);
     http::async_write(stream_, response_, [self = shared_from_this()](error_code error, size_t) {
       if (error) return self->end();
@@ -186,6 +252,8 @@ class Page::Connection : public std::enable_shared_from_this<Connection> {
   std::chrono::milliseconds patience_;
   boost::asio::steady_timer timer_;  ///< of a request that is read
   Client client_;
+  bool expectation_handled_ = false;  ///< The current request's Expect header has been answered.
+  std::string_view allow_;            ///< The methods that the current request's path supports.
   boost::beast::flat_buffer buffer_;
   std::optional<http::request_parser<http::string_body>> parser_;
   http::response<http::string_body> response_;
@@ -204,6 +272,9 @@ Page::~Page() {
 Result<void> Page::listen(const ServerAddress& at) {
   if (auto listens = native::listen(parts_->acceptor, at); !listens) return listens;
   parts_->hosts = {text_of(at), "localhost:" + std::to_string(at.port)};
+  if (at.port == 80)  // clients omit the default port
+    for (const std::string& host : std::vector(parts_->hosts)) parts_->hosts.push_back(host.substr(0, host.rfind(':')));
+  parts_->limit = std::min(kMostConnections, connection_limits().http);
   accept(parts_);
   return {};
 }
@@ -212,7 +283,16 @@ void Page::accept(const std::shared_ptr<Parts>& parts) {
   parts->acceptor.async_accept([weak = std::weak_ptr(parts)](error_code error, tcp::socket socket) {
     const auto parts = weak.lock();
     if (!parts || !parts->acceptor.is_open()) return;
-    if (!error && parts->connections.size() < kMostConnections) {
+    if (error) {
+      return back_off(parts->acceptor, [weak] {
+        if (const auto alive = weak.lock(); alive && alive->acceptor.is_open()) accept(alive);
+      });
+    }
+    if (parts->connections.size() >= parts->limit) {
+      reject_connection(std::move(socket),
+                        "HTTP/1.1 503 Service Unavailable\r\nConnection: close\r\nRetry-After: 1\r\nContent-Type: text/plain\r\n"
+                        "Content-Length: 21\r\n\r\ntoo many connections\n");
+    } else {
       parts->connections.push_back(std::make_shared<Connection>(std::move(socket), parts));
       parts->connections.back()->read();
     }

@@ -23,6 +23,8 @@ class RegisterPage {
 
   RegisterPage(NodeCore& node, RegisterRequests& registers) : node_(node), registers_(registers) {}
   static bool has(std::string_view path) { return path == "/register" || path == "/status"; }
+  /// Returns the value of the Allow header for a path that it has.
+  static std::string_view allowed_methods(std::string_view path) { return path == "/status" ? "GET, HEAD" : "GET, HEAD, PUT"; }
   /// A path that it has. `answer` is called once, perhaps before this returns.
   void take(const PageRequest& request, const Answer& answer) const;
 

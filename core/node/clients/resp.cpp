@@ -8,7 +8,7 @@ namespace paxoscope::resp {
 namespace {
 
 constexpr std::string_view kLineEnd = "\r\n";
-constexpr const char* kTooLong = "the command is too long: at most 1024 words and 4 MiB";
+constexpr const char* kTooLong = "command is too large; the limits are 1024 arguments and 4 MiB";
 
 /// Goes through the bytes of one command; `parsed` says where that ended.
 struct CommandReader {
@@ -41,14 +41,14 @@ struct CommandReader {
   }
   bool line_end() {
     if (!has(kLineEnd.size())) return false;
-    if (bytes.substr(at, kLineEnd.size()) != kLineEnd) return wrong("a line must end with CR and LF");
+    if (bytes.substr(at, kLineEnd.size()) != kLineEnd) return wrong("expected CRLF at the end of a line");
     at += kLineEnd.size();
     return true;
   }
   bool word(std::string_view& word) {
     size_t size = 0;
     const size_t room = kMostCommandBytes - std::min(at, kMostCommandBytes);
-    if (!count('$', room, "a word begins with $ and its length", size)) return false;
+    if (!count('$', room, "expected '$' and the length of an argument", size)) return false;
     if (!has(size + kLineEnd.size())) return false;
     word = bytes.substr(at, size);
     at += size;
@@ -56,13 +56,32 @@ struct CommandReader {
   }
 };
 
+char lower_ascii(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; }
+
+/// One element of a RESP2 reply: a scalar, or the header of an array.
+struct ReplyToken {
+  std::string_view bytes;
+  size_t children = 0;  ///< For an array: the number of replies that follow.
+};
+
+/// Removes the first token from the non-empty `replies`.
+ReplyToken take_token(std::string_view& replies) {
+  const size_t line = std::min(replies.find(kLineEnd), replies.size());
+  size_t length = 0;
+  const bool has_length = line > 1 && std::from_chars(replies.data() + 1, replies.data() + line, length).ec == std::errc();
+  const size_t payload = has_length && replies.front() == '$' ? length + kLineEnd.size() : 0;
+  const ReplyToken token{replies.substr(0, line + kLineEnd.size() + payload), replies.front() == '*' ? length : 0};
+  replies.remove_prefix(token.bytes.size());
+  return token;
+}
+
 }  // namespace
 
 Parsed read_command(std::string_view bytes, std::vector<std::string_view>& words) {
   words.clear();
   CommandReader reader{bytes};
   size_t count = 0;
-  if (!reader.count('*', kMostWords, "a command begins with * and the number of its words", count)) return reader.parsed;
+  if (!reader.count('*', kMostWords, "expected '*' and the number of arguments", count)) return reader.parsed;
   for (; count > 0; --count)
     if (!reader.word(words.emplace_back())) return reader.parsed;
   return {Parsed::State::whole, reader.at, ""};
@@ -74,6 +93,29 @@ std::string command(Words words) {
   out.list(words.size());
   for (const std::string_view word : words) out.text(word);
   return bytes;
+}
+
+bool equals_keyword(std::string_view word, std::string_view keyword) {
+  return std::equal(word.begin(), word.end(), keyword.begin(), keyword.end(),
+                    [](char a, char b) { return lower_ascii(a) == lower_ascii(b); });
+}
+
+std::string lower_case(std::string_view word) {
+  std::string lower(word);
+  std::transform(lower.begin(), lower.end(), lower.begin(), lower_ascii);
+  return lower;
+}
+
+std::string error_reply(std::string_view line) {
+  std::string reply;
+  Replies(reply).error(line);
+  return reply;
+}
+
+std::string_view take_reply(std::string_view& replies) {
+  const std::string_view all = replies;
+  for (size_t missing = 1; missing > 0 && !replies.empty(); --missing) missing += take_token(replies).children;
+  return all.substr(0, all.size() - replies.size());
 }
 
 void Replies::status(std::string_view text) { line('+', text); }
@@ -93,10 +135,13 @@ void Replies::map(size_t pairs) {
 }
 
 void Replies::copy(std::string_view reply) {
-  if (reply == "$-1\r\n")
-    null();
-  else
-    out_ += reply;
+  while (!reply.empty()) {
+    const std::string_view token = take_token(reply).bytes;
+    if (token == "$-1\r\n")
+      null();
+    else
+      out_ += token;
+  }
 }
 
 void Replies::head(char mark, int64_t value) {

@@ -16,6 +16,9 @@ using Words = std::span<const std::string_view>;
 
 inline constexpr size_t kMostWords = 1'024;
 inline constexpr size_t kMostCommandBytes = 4u << 20;
+/// The maximum size of one reply. A command whose reply would be larger gets kReplyTooLarge instead.
+inline constexpr size_t kMaxReplyBytes = size_t{64} << 20;
+inline constexpr std::string_view kReplyTooLarge = "ERR reply is too large: the limit is 64 MiB; request fewer keys at a time";
 
 struct Parsed {
   enum class State : uint8_t {
@@ -31,6 +34,15 @@ struct Parsed {
 Parsed read_command(std::string_view bytes, std::vector<std::string_view>& words);
 /// What read_command() reads.
 std::string command(Words words);
+
+/// Compares a command name or an option with `keyword`, ignoring ASCII case.
+bool equals_keyword(std::string_view word, std::string_view keyword);
+/// Returns `word` with its ASCII letters in lower case.
+std::string lower_case(std::string_view word);
+/// Encodes an error reply. `line` starts with an error code such as ERR.
+std::string error_reply(std::string_view line);
+/// Removes the first reply, with any nested replies, from well-formed RESP2 `replies` and returns it.
+std::string_view take_reply(std::string_view& replies);
 
 /// Writes replies one behind the other.
 class Replies {
@@ -49,8 +61,10 @@ class Replies {
   void list(size_t count);
   /// Twice as many follow: names and what they stand for.
   void map(size_t pairs);
-  /// A whole reply that was written for version 2, and is no list.
+  /// A whole reply that was written for version 2.
   void copy(std::string_view reply);
+  /// Returns whether `bytes` more bytes keep the output within kMaxReplyBytes.
+  bool fits(size_t bytes) const { return out_.size() + bytes <= kMaxReplyBytes; }
 
  private:
   void head(char mark, int64_t value);
