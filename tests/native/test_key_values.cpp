@@ -81,8 +81,8 @@ TEST_SUITE("key-values") {
     check("SET new 2 XX", "$-1");
     check("SET x 3 IFEQ 1", "$-1");
     check("SET x 3 GET IFEQ 2", "$1 2");
-    check("SET x 4 NX XX", "-ERR SET does not know 'XX' there: SET key value [NX|XX|IFEQ old] [GET]");
-    check("SET x 4 EX 10", "-ERR SET does not know 'EX' there: SET key value [NX|XX|IFEQ old] [GET]");
+    check("SET x 4 NX XX", "-ERR syntax error near 'XX'; usage: SET key value [NX|XX|IFEQ old] [GET]");
+    check("SET x 4 EX 10", "-ERR key expiry (EX, PX, EXAT, PXAT, KEEPTTL) is not supported");
     CHECK(store.value("x") == "3");
     CHECK(store.value("new") == "(none)");
     check("INCRBY x 39", ":42");
@@ -93,10 +93,10 @@ TEST_SUITE("key-values") {
     check("APPEND x a", ":3");
     check("INCR x", "-ERR value is not an integer or out of range");
     check("MSET a 1 b 2 a 3", "+OK");
-    check("MSET a 1 b", "-ERR MSET needs a value for each key");
+    check("MSET a 1 b", "-ERR wrong number of arguments for 'mset' command");
     check("DEL a b a none", ":2");
     check("APPEND long " + std::string(kMostValueBytes, 'x'), ":1048576");
-    check("APPEND long y", "-ERR the value would be longer than 1 MiB");
+    check("APPEND long y", "-ERR string exceeds maximum allowed size (1 MiB)");
     CHECK(store.value("long").size() == kMostValueBytes);
   }
 
@@ -106,7 +106,7 @@ TEST_SUITE("key-values") {
       CAPTURE(command);
       CHECK(store.write(command).substr(0, 5) == "-ERR ");
     }
-    CHECK(store.write("SET " + std::string(kMostKeyBytes + 1, 'k') + " 1") == "-ERR a key is longer than 1 KiB");
+    CHECK(store.write("SET " + std::string(kMostKeyBytes + 1, 'k') + " 1") == "-ERR key is too long: the limit is 1 KiB");
     CHECK(store.machine.apply(++store.position, {"garbage", 0}).substr(0, 5) == "-ERR ");
     CHECK(store.machine.state().values.size() == 0);
   }
@@ -117,9 +117,9 @@ TEST_SUITE("key-values") {
     CHECK(store.write("ONCE " + id + " 1 INCR x") == ":1");
     CHECK(store.write("ONCE " + id + " 1 INCR x") == ":1");
     CHECK(store.write("ONCE " + id + " 3 SET y 1 GET") == "$-1");
-    CHECK(store.write("ONCE " + id + " 2 INCR x") == "-ERR request 2 is over: the session is at 3");
+    CHECK(store.write("ONCE " + id + " 2 INCR x") == "-ERR sequence number 2 is stale: the session has already executed number 3");
     CHECK(store.write("ONCE " + id + " 3 SET y 2 GET") == "$-1");
-    CHECK(store.write("ONCE " + id + " 4 ONCE " + id + " 5 INCR x") == "-ERR ONCE may be sent again without ONCE");
+    CHECK(store.write("ONCE " + id + " 4 ONCE " + id + " 5 INCR x") == "-ERR ONCE applies only to commands that write keys, not to ONCE");
     CHECK(store.value("x") == "1");
     CHECK(store.value("y") == "1");
     CHECK(store.write("ONCE 999 1 INCR x").substr(0, 10) == "-NOSESSION");

@@ -60,6 +60,21 @@ TEST_SUITE("serve-register") {
     CHECK(has(written, "\"may_take_effect\":true"));
   }
 
+  TEST_CASE("/status lists the peers and whether they are reachable") {
+    Cluster servers(3, {"--protocol", "register"});
+    const auto shows = [&](const std::string& peers) {
+      const auto deadline = std::chrono::steady_clock::now() + kBound;
+      while (std::chrono::steady_clock::now() < deadline) {
+        if (has(http(servers.page(1), "GET /status?pretty"), peers)) return true;
+        ::usleep(20'000);
+      }
+      return false;
+    };
+    REQUIRE(shows(R"("peers":[{"id":2,"reachable":true},{"id":3,"reachable":true}])"));
+    servers.kill(3);
+    CHECK(shows(R"("peers":[{"id":2,"reachable":true},{"id":3,"reachable":false}])"));
+  }
+
   TEST_CASE("what cannot be answered gets its status and a reason") {
     Cluster servers(1, {"--protocol", "register"});
     const int page = servers.page(1);

@@ -11,10 +11,10 @@ namespace paxoscope::native {
 
 class Clients {
  public:
-  static constexpr size_t kMostClients = 10'000;         ///< more are turned away
+  static constexpr size_t kMostClients = 10'000;         ///< or fewer, if file descriptors are short (admission.h); more get an error
   static constexpr size_t kMostWaiting = 1'024;          ///< requests of one client; then it is not read until it has answers
-  static constexpr size_t kMostAnswerBytes = 64u << 20;  ///< that one client has not taken; then it is closed
-  static constexpr int64_t kPatienceMs = 10'000;         ///< for who takes no answers, or leaves a request half sent
+  static constexpr size_t kMostAnswerBytes = 64u << 20;  ///< that one client has not taken; then its next commands wait
+  static constexpr int64_t kPatienceMs = 10'000;         ///< for a TLS handshake, a half-sent request, or a stalled client that must go
 
   /// `commands` outlives this. `tls` null: in plain text.
   Clients(boost::asio::io_context& context, Commands& commands, Tls tls);

@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "node/clients/command_entry.h"
 #include "replica/codec.h"
 
 namespace paxoscope::native {
@@ -93,24 +94,35 @@ void end_old_sessions(StoreState& state) {
   }
 }
 
+void apply_command_entry(StoreState& state, const CommandEntry& entry, resp::Replies& out) {
+  if (entry.words.empty()) return out.error("ERR the log entry does not contain a command");
+  state.entry_version = entry.version;
+  if (!entry.transaction.empty()) return run_transaction(state, entry.transaction, out);
+  const Result<const ClientCommand*> command = find_logged_command(entry.words, entry.version);
+  if (!command) return out.error(command.error().text);
+  if ((*command)->write == nullptr) return out.error("ERR the log entry contains a command that is not a write");
+  (*command)->write(state, entry.words, out);
+}
+
 }  // namespace
 
 std::string KeyValues::apply(LogIndex position, const Request& request) {
+  Result<std::string> answer = try_apply(position, request);
+  return answer ? std::move(*answer) : resp::error_reply("ERR " + answer.error().text);
+}
+
+bool KeyValues::is_well_formed(const Request& request) const { return decode_command_entry(request.command).has_value(); }
+
+Result<std::string> KeyValues::try_apply(LogIndex position, const Request& request) {
   PAXO_ASSERT(position > state_->position);
+  const Result<CommandEntry> entry = decode_command_entry(request.command);
+  if (!entry) return fail(entry.error().text);
   state_->position = position;
   state_->time_ms = std::max(state_->time_ms, request.time_ms);
   end_old_sessions(*state_);
   std::string answer;
   resp::Replies out(answer);
-  std::vector<std::string_view> words;
-  const bool whole = resp::read_command(request.command, words).state == resp::Parsed::State::whole && !words.empty();
-  const Result<const ClientCommand*> command = whole ? find_client_command(words) : fail("ERR the log holds no command there");
-  if (!command)
-    out.error(command.error().text);
-  else if ((*command)->write == nullptr)
-    out.error("ERR the log holds a command that writes nothing");
-  else
-    (*command)->write(*state_, words, out);
+  apply_command_entry(*state_, *entry, out);
   return answer;
 }
 
@@ -122,7 +134,7 @@ Result<void> KeyValues::restore(Parts& parts) {
     Part part;
     Reader in(bytes);
     in.value(part);
-    if (!in.done() || part.format != 1) return fail("the snapshot holds no keys and values that this version can read");
+    if (!in.done() || part.format != 1) return fail("the snapshot is not a key-value snapshot in a format that this version supports");
     state->position = part.position;
     state->time_ms = part.time_ms;
     for (SessionRow& row : part.sessions) state->sessions.put(row.id, std::move(row.session));

@@ -14,6 +14,9 @@ class KeyValues final : public StateMachine<Request> {
 
   /// The answer is a reply of the Redis protocol, version 2.
   std::string apply(LogIndex position, const Request& request) override;
+  bool is_well_formed(const Request& request) const override;
+  /// Like apply(), but fails if a newer version of the program wrote the entry.
+  Result<std::string> try_apply(LogIndex position, const Request& request) override;
   std::unique_ptr<Parts> snapshot() override;
   Result<void> restore(Parts& parts) override;
 

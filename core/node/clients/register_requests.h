@@ -18,6 +18,9 @@ class RegisterRequests final : public Commands {
   void ask(const RegisterRequest& request, std::function<void(const Ending&, const RegisterAnswer&)> done);
 
  private:
+  /// Like ask(), but requests with the same non-zero `stream` take effect in the order of the calls.
+  void ask_in_order(uint64_t stream, const RegisterRequest& request, std::function<void(const Ending&, const RegisterAnswer&)> done);
+
   NodeCore& node_;
 };
 

@@ -8,7 +8,7 @@ namespace paxoscope::native {
 
 /// One command that writes, and what only the server that took it could know.
 struct Request {
-  std::string command;   ///< as a client sends it (resp.h)
+  std::string command;   ///< see command_entry.h
   uint64_t time_ms = 0;  ///< when it came, since 1970: sessions grow old by it, at all servers alike
 
   bool operator==(const Request&) const = default;

@@ -5,10 +5,14 @@
 #include <chrono>
 
 #include "base/text.h"
+#include "node/clients/command_entry.h"
 
 namespace paxoscope::native {
 
 namespace {
+
+constexpr const char* kStoreFull = "the store has reached its limit of 1 GiB; delete keys to make room";
+constexpr const char* kUpgradeFirst = "TRYAGAIN transactions and SETNX are unavailable until every member has been upgraded to this version";
 
 uint64_t ms_since_1970() {
   using namespace std::chrono;
@@ -37,20 +41,69 @@ std::string error_of(const Ending& ending) {
 void Requests::take(Client& client, const ClientCommand& command, resp::Words words, Answer answer) {
   if (command.write != nullptr) return write(client, command, words, std::move(answer));
   if (command.read != nullptr) return read(client, command, words, std::move(answer));
-  if (command.name == "LEAD" || (command.name == "MEMBERS" && words.size() > 1))
-    return change_members(words, answer);
   if (command.name == "SNAPSHOT") return save_state(answer);
+  if (is_cluster_command(command, words)) return change_members(command, words, answer);
   std::string reply;
   resp::Replies out(reply, client.version);
-  const auto state = [this] { return concat("keys:", machine_.state().values.size(), "\r\nbytes:", machine_.bytes(), "\r\n"); };
-  answer_here(command, client, words, {[this] { return node_.status(); }, state}, out);
+  answer_here(command, client, words, here(), out);
   answer(std::move(reply));
+}
+
+Here Requests::here() const {
+  const size_t keys = machine_.state().values.size(), bytes = machine_.bytes();
+  return {[this] { return node_.status(); }, [=] { return concat("keys:", keys, "\r\nbytes:", bytes, "\r\n"); }, keys, bytes};
+}
+
+void Requests::execute(Client& client, const Transaction& transaction, const Answer& answer) {
+  if (transaction.may_grow && machine_.bytes() > kMostStateBytes) return answer(error_of({Ending::Kind::full, kStoreFull}));
+  if (transaction.writes && !node_.status().all_upgraded) return answer(resp::error_reply(kUpgradeFirst));
+  // A transaction without writes needs no log entry: it runs on the local state once that is up to date.
+  const auto finish = [this, &client, answer, local = transaction.local_commands, count = transaction.count, writes = transaction.writes,
+                       reads = transaction.writes ? std::string() : transaction.store_commands](Ending ending) {
+    if (ending.kind != Ending::Kind::done) return answer(error_of(ending));
+    if (!writes) {
+      ending.text.clear();
+      resp::Replies out(ending.text);
+      run_read_only_transaction(machine_.state(), reads, out);
+    }
+    answer(exec_reply(client, local, count, ending.text));
+  };
+  if (transaction.writes) return node_.propose({encode_transaction_entry(transaction.store_commands), ms_since_1970()}, finish);
+  if (client.reads_here || transaction.store_commands.empty()) return finish({});
+  node_.read(finish);
+}
+
+std::string Requests::exec_reply(Client& client, const std::vector<Transaction::LocalCommand>& local, size_t count,
+                                 std::string_view stored) const {
+  if (!stored.starts_with('*')) return std::string(stored);
+  stored.remove_prefix(stored.find('\n') + 1);
+  std::string reply;
+  resp::Replies out(reply, client.version);
+  out.list(count);
+  std::vector<std::string_view> words;
+  auto next_local = local.begin();
+  for (size_t position = 0; position < count; ++position) {
+    if (next_local == local.end() || next_local->position != position) {
+      out.copy(resp::take_reply(stored));
+      continue;
+    }
+    resp::read_command((next_local++)->bytes, words);
+    if (out.fits(stored.size()))
+      answer_here(*client_command_named(words[0]), client, words, here(), out);
+    else
+      out.error(resp::kReplyTooLarge);
+  }
+  return reply;
 }
 
 void Requests::write(const Client& client, const ClientCommand& command, resp::Words words, Answer answer) {
   if (machine_.bytes() > kMostStateBytes && command.name != "DEL")
-    return answer(error_of({Ending::Kind::full, "the state has reached 1 GiB: delete keys"}));
-  node_.propose({resp::command(words), ms_since_1970()}, [version = client.version, answer = std::move(answer)](const Ending& ending) {
+    return answer(error_of({Ending::Kind::full, kStoreFull}));
+  // All members must apply an entry by the same rules, so a mixed cluster keeps to version 1.
+  const bool upgraded = node_.status().all_upgraded;
+  if (!upgraded && command.name == "SETNX") return answer(resp::error_reply(kUpgradeFirst));
+  std::string entry = upgraded ? encode_command_entry(words) : resp::command(words);
+  node_.propose({std::move(entry), ms_since_1970()}, [version = client.version, answer = std::move(answer)](const Ending& ending) {
     if (ending.kind != Ending::Kind::done) return answer(error_of(ending));
     std::string reply;
     resp::Replies(reply, version).copy(ending.text);
@@ -79,7 +132,7 @@ void Requests::save_state(const Answer& answer) {
 }
 
 /// MEMBERS ADD|REMOVE id, LEAD id
-void Requests::change_members(resp::Words words, const Answer& answer) {
+void Requests::change_members(const ClientCommand& command, resp::Words words, const Answer& answer) {
   ServerId id = 0;
   const std::string_view number = words.back();
   const bool is_number = std::from_chars(number.data(), number.data() + number.size(), id).ptr == number.data() + number.size();
@@ -94,18 +147,18 @@ void Requests::change_members(resp::Words words, const Answer& answer) {
     resp::Replies(reply).error("ERR " + reason);
     answer(std::move(reply));
   };
-  if (!is_number || id == 0) return refuse(concat(quote(number), " is no server's number"));
+  const bool transfers = command.name == "LEAD", adds = resp::equals_keyword(words[1], "ADD");
+  if (!is_number || id == 0) return refuse(concat(quote(number), " is not a server id; MEMBERS lists the ids"));
   std::vector<ServerId> members;
   for (const NodeStatus::Member& member : node_.status().members) members.push_back(member.address.id);
   const bool there = std::find(members.begin(), members.end(), id) != members.end();
-  if (words.size() == 2) return there ? node_.hand_over(id, done) : refuse(concat("server ", id, " is no member"));
-  const bool adds = words[1].size() == 3;
-  if (adds == there) return refuse(concat("server ", id, adds ? " is a member already" : " is no member"));
+  if (transfers) return there ? node_.hand_over(id, done) : refuse(concat("server ", id, " is not a member"));
+  if (adds == there) return refuse(concat("server ", id, adds ? " is already a member" : " is not a member"));
   if (adds)
     members.push_back(id);
   else
     std::erase(members, id);
-  if (members.empty()) return refuse("one server must stay");
+  if (members.empty()) return refuse("cannot remove the last member of the cluster");
   node_.change_members(members, done);
 }
 

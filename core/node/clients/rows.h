@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <iterator>
 #include <list>
+#include <map>
 #include <string>
 #include <string_view>
 #include <type_traits>
@@ -11,6 +12,7 @@
 #include <utility>
 
 #include "base/assert.h"
+#include "base/hash.h"
 
 namespace paxoscope::native {
 
@@ -42,7 +44,8 @@ class Rows {
   }
   /// Adds, or replaces.
   void put(KeyView key, Value value) {
-    rows_.push_back({Key(key), std::move(value), ++changes_, false});
+    rows_.push_back({Key(key), std::move(value), ++changes_, false, scan_order_.end()});
+    if constexpr (kScannable) enter_scan_order(rows_.back());
     erase(key);
     bytes_ += bytes_of(rows_.back());
     index_.emplace(rows_.back().key, std::prev(rows_.end()));
@@ -53,12 +56,29 @@ class Rows {
     if (found == index_.end()) return false;
     const auto row = found->second;
     index_.erase(found);
+    if (row->scan_entry != scan_order_.end()) scan_order_.erase(row->scan_entry);
     bytes_ -= bytes_of(*row);
     if (reading_ && row->changed >= next_->changed && row->changed <= read_to_)
       row->gone = true;
     else
       rows_.erase(row);
     return true;
+  }
+
+  /// Calls visit(key) for about `count` keys, starting at `cursor`. Returns the next cursor, or 0 after the last key.
+  /// Keys are visited in the order of a fixed hash, so a scan from 0 to 0 sees every key that exists throughout exactly once,
+  /// whatever is written meanwhile, and a cursor is valid in every copy of the table. Only string keys can be scanned.
+  template <class Visit>
+  uint64_t scan(uint64_t cursor, size_t count, Visit&& visit) const {
+    static_assert(kScannable);
+    PAXO_ASSERT(count != 0);
+    auto entry = scan_order_.lower_bound(cursor);
+    // A cursor cannot point between keys with the same hash, so they are visited together.
+    for (size_t visited = 0; entry != scan_order_.end() && (visited < count || entry->first == cursor); ++entry, ++visited) {
+      cursor = entry->first;
+      visit(*entry->second);
+    }
+    return entry == scan_order_.end() ? 0 : cursor + 1;
   }
 
   /// From now on read_next() goes through the rows of this moment. One reader at a time.
@@ -84,12 +104,29 @@ class Rows {
   }
 
  private:
+  static constexpr bool kScannable = std::is_same_v<Key, std::string>;
+  using ScanOrder = std::multimap<uint64_t, const Key*>;
+
   struct Row {
     Key key;
     Value value;
     uint64_t changed;  ///< rises from row to row
     bool gone;         ///< only the reader still needs it
+    typename ScanOrder::iterator scan_entry;
   };
+
+  /// A row that replaces another takes over its entry, so overwriting a key costs no search in the tree.
+  void enter_scan_order(Row& row) {
+    if (const auto old = index_.find(row.key); old != index_.end()) {
+      row.scan_entry = std::exchange(old->second->scan_entry, scan_order_.end());
+      row.scan_entry->second = &row.key;
+      return;
+    }
+    Hasher hasher;
+    hasher.add(row.key);
+    // Some JavaScript clients keep the cursor in a double, which holds 53 bits.
+    row.scan_entry = scan_order_.emplace(hasher.value() >> 12, &row.key);
+  }
 
   static size_t bytes_of(const Row& row) {
     constexpr size_t kIndexed = 64;
@@ -104,6 +141,7 @@ class Rows {
 
   std::list<Row> rows_;
   std::unordered_map<KeyView, typename std::list<Row>::iterator> index_;
+  ScanOrder scan_order_;
   size_t bytes_ = 0;
   uint64_t changes_ = 0;
   typename std::list<Row>::iterator next_;  ///< while reading_

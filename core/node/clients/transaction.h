@@ -1,0 +1,66 @@
+// MULTI, EXEC and DISCARD: the commands that one connection has queued.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "node/clients/commands.h"
+
+namespace paxoscope::native {
+
+/// The commands between MULTI and EXEC.
+struct Transaction {
+  /// The maximum size of the encoded commands. It bounds the size of the log entry.
+  static constexpr size_t kMaxBytes = resp::kMostCommandBytes;
+
+  /// A command such as PING, which the receiving server answers without the replicated state.
+  struct LocalCommand {
+    size_t position = 0;  ///< Its zero-based position among all commands of the transaction.
+    std::string bytes;    ///< A RESP array.
+  };
+
+  std::string store_commands;  ///< The commands that read or write keys, as consecutive RESP arrays.
+  std::vector<LocalCommand> local_commands;
+  size_t count = 0;        ///< The number of commands of both kinds.
+  size_t bytes = 0;        ///< Their encoded size.
+  size_t reply_bound = 0;  ///< The sum of their reply_bound(), capped at resp::kMaxReplyBytes.
+  bool writes = false;
+  bool may_grow = false;  ///< Some write is not a DEL.
+};
+
+/// The transaction state of one connection. It answers the commands that control a transaction and queues
+/// the others; it never runs one.
+class TransactionQueue {
+ public:
+  /// If `supported` is false, MULTI is refused, and so is every command up to the next EXEC or DISCARD.
+  explicit TransactionQueue(bool supported) : supported_(supported) {}
+
+  /// Returns the transaction that `command` would run, or null unless `command` is an EXEC that succeeds.
+  const Transaction* ready(const ClientCommand& command) const;
+
+  /// Ends the transaction and returns its commands.
+  Transaction finish();
+
+  /// Returns the RESP reply if `command` controls the transaction or belongs to it. Returns nothing if the
+  /// caller must run the command; the call may then be repeated. Requires `ready(command) == nullptr`.
+  std::optional<std::string> intercept(const ClientCommand& command, resp::Words words);
+
+  /// Records that find_client_command() rejected `words` with `error`, which aborts an open transaction.
+  /// Returns the RESP reply.
+  std::string reject(resp::Words words, const std::string& error);
+
+ private:
+  std::string begin();
+  std::string enqueue(const ClientCommand& command, resp::Words words);
+  std::string abort_with(const std::string& error);
+
+  bool supported_;
+  bool open_ = false;     ///< MULTI was received, and no EXEC or DISCARD since.
+  bool aborted_ = false;  ///< A command could not be queued.
+  bool watched_ = false;  ///< A WATCH was refused, so the transaction that relies on it must not run.
+  Transaction queued_;
+};
+
+}  // namespace paxoscope::native
