@@ -62,9 +62,10 @@ void draw_tabs(Context& context, const Rect& area, const Panel& shown) {
   }
   // Where the row is too narrow, a name of several words is drawn as its last word: "Checker".
   const bool tight = words + px(24) + px(12) * static_cast<float>(tabs.size()) > area.width();
+  const float size = phone() && tabs.size() > 6 ? 12 : 14;
   for (Tab& tab : tabs) {
     tab.drawn = tight ? capital(tab.name.substr(tab.name.rfind(' ') + 1)) : tab.name;
-    const float width = text_width(tab.panel == &shown ? Font::semibold : Font::regular, 14, tab.drawn);
+    const float width = text_width(tab.panel == &shown ? Font::semibold : Font::regular, size, tab.drawn);
     words += width - std::exchange(tab.word, width);
   }
   hairline(canvas(), area.min, {area.max.x, area.min.y}, ink.line);
@@ -78,7 +79,7 @@ void draw_tabs(Context& context, const Rect& area, const Panel& shown) {
     const float width = tab.word + tab.badge, around = std::min(gap / 2, px(phone() ? 12 : 8));
     const Rect spot{{x - around, area.min.y - (phone() ? px(4) : 0)}, {x + width + around, area.min.y + px(kTabBar)}};
     const ImU32 colour = selected || hovered(spot) ? ink.text : ink.text2;
-    text({x, middle}, selected ? Font::semibold : Font::regular, 14, colour, tab.drawn);
+    text({x, middle}, selected ? Font::semibold : Font::regular, size, colour, tab.drawn);
     if (tab.badge > 0) {
       canvas().AddRectFilled({x + tab.word + px(6), middle - px(10)}, {x + width, middle + px(10)}, ink.bg3, px(10));
       text(canvas(), {x + tab.word + (tab.badge + px(6)) / 2, middle}, Align::centre, Font::regular, 12, ink.text, tab.waiting);

@@ -3,6 +3,8 @@
 #include <cmath>
 
 #include "base/text.h"
+#include "check/invariant_text.h"
+#include "protocols.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
@@ -64,6 +66,16 @@ float draw_violation(Context& context, const Rect& area, float row_top, float ro
   return height + px(4);
 }
 
+/// Returns the full statement of an invariant, or an empty string if the protocol or the invariant is unknown.
+std::string statement_of(const CheckView& check, const Observation& seen) {
+  const auto* protocol = find_protocol(seen.protocol);
+  for (size_t i = 0; protocol != nullptr && i < kCheckCount; ++i) {
+    const auto id = static_cast<CheckId>(i);
+    if (check.id == check_info(id).id) return invariant_text(id, protocol->info()).description;
+  }
+  return {};
+}
+
 float draw_check(Context& context, const Rect& area, float top, const CheckView& check) {
   const float middle = top + px(14);
   // A long name takes more lines.
@@ -75,6 +87,8 @@ float draw_check(Context& context, const Rect& area, float top, const CheckView&
   text(canvas(), {area.max.x - px(16), middle}, Align::right, Font::mono, 12, ink.text2, check.detail);
   paragraph(&canvas(), {area.min.x + px(42), top + px((kChecksRow - kLine) / 2)}, room, 13, kLine, check.holds ? ink.text : ink.danger, name);
   const Rect seen = checks_scroll(context).clipped({{area.min.x, top}, {area.max.x, top + row}});
+  if (hovered(seen))
+    if (const std::string statement = statement_of(check, context.frame.observation); !statement.empty()) tooltip(statement);
   context.semantics.add("check " + check.id, SemanticRole::text, check.name,
                         check.holds ? "holds, " + check.detail : "violated: " + check.text, seen);
   return row + below;

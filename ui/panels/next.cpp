@@ -84,7 +84,7 @@ void draw_next(Context& context, const Rect& area) {
   const float middle = area.min.y + px(kNextHead / 2);
   text({area.min.x + px(16), middle}, Font::regular, 11, ink.text2, "due");
   text({area.min.x + px(16 + kDue), middle}, Font::regular, 11, ink.text2,
-       items.empty() ? "No pending events." : "pending events (you can trigger messages and timers early)",
+       items.empty() ? "No pending events." : "pending events, earliest first",
        area.width() - px(32 + kDue));
   Scroll& rows = next_scroll(context);
   rows.begin(context, {{area.min.x, area.min.y + px(kNextHead)}, area.max});
