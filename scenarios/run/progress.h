@@ -14,11 +14,12 @@ class Progress {
  public:
   /// A server's decided index grew to `index`; `epoch` is the ballot under which it did so.
   void decided(TimeUs now_us, ServerId server, LogIndex index, const Epoch& epoch);
-  /// `server` has lost its disk, and with it everything that it had decided.
-  void lost_state(TimeUs now_us, ServerId server) {
+  /// `server` has lost its disk, and with it everything that it had decided. Those entries are old, so it counts as
+  /// having lacked them since the start.
+  void lost_state(ServerId server) {
     by_server_[server].decided = 0;
     by_server_[server].target = decided_;
-    by_server_[server].target_since_us = now_us;
+    by_server_[server].target_since_us = 0;
   }
   /// Some client waits for an answer, or none does.
   void clients_wait(TimeUs now_us, bool wait);

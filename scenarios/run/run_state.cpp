@@ -163,7 +163,7 @@ void notice_action(RunState& state, const RunRecorder& recorder) {
   const Action& action = recorder.info().action;
   const bool fills_disk = action.kind == ActionKind::set_disk && action.text == "full";
   if (is_fault(action.kind) || fills_disk) state.progress.fault(state.world.now_us());
-  if (action.kind == ActionKind::wipe) state.progress.lost_state(state.world.now_us(), action.a);
+  if (action.kind == ActionKind::wipe) state.progress.lost_state(action.a);
   TimelineBuilder* timeline = recorder.timeline();
   if (timeline == nullptr) return;
   const bool heals = action.kind == ActionKind::heal || action.kind == ActionKind::heal_all;

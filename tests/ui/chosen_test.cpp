@@ -34,7 +34,7 @@ TEST_CASE("what is chosen is shown on demand, in a row of its own that says when
   CHECK(static_cast<float>(shown.find("Server A")->y) == before);  // the stage does not move
   const std::string cell = shown.beginning("Chosen 1 ");
   const ChosenView chosen = shown.app.run()->observe({1, 1}).chosen.front();
-  CHECK(shown.value(cell).find("Chosen at " + time_label(chosen.at_us) + ": A, ") == 0);
+  CHECK(shown.value(cell).find("Chosen at " + time_label(chosen.at_us) + ", when A, ") == 0);
   CHECK(shown.value(cell).find("in ballot " + epoch_label(chosen.epoch)) != std::string::npos);
   CHECK(shown.value(cell).find("no server has learned this yet") != std::string::npos);
   shown.app.run()->run_to_end();

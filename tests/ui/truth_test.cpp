@@ -108,7 +108,7 @@ TEST_CASE("a follower does not take a leader that is down for one that it is in 
   Shown shown("leader-crash", 2, 1440);
   const Observation seen = shown.app.run()->observe({1, 1});
   REQUIRE(seen.servers[2].status == ServerStatus::down);
-  CHECK(seen.servers[1].activity == "Follower, accepts entries in ballot " + epoch_label({1, 1, 0, 3}));
+  CHECK(seen.servers[1].activity == "Follower, accepting entries in ballot " + epoch_label({1, 1, 0, 3}));
 }
 
 TEST_CASE("what a person hid stays hidden with the eyes of a server") {
