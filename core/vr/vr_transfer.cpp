@@ -22,6 +22,9 @@ void Vr::hear_of_starts(const std::vector<uint32_t>& starts) {
     if (!on(Switch::V7_starts)) continue;
     asked_by_ &= ~server_bit(id);
     std::erase_if(told_, [&](const auto& told) { return told.server == id; });
+    // Its Recovery reply is void too: it has forgotten that this server restarted, and would again count what this
+    // server sent before its crash.
+    std::erase_if(answers_, [&](const auto& answer) { return answer.server == id; });
   }
 }
 

@@ -112,4 +112,23 @@ TEST_CASE("Viewstamped Replication: all that restart go on with disks, and are s
   CHECK(play_told("vr-diskless", script).left_out == "StartViewChange B>C: no StartViewChange is on its way from B to C");
 }
 
+TEST_CASE("Viewstamped Replication without disks: a Recovery reply is void once its sender has restarted") {
+  const auto restarts = [](const std::string& server) { return "crash " + server + "; restart " + server + "; "; };
+  const auto asks = [](const std::string& server, std::string_view others) {
+    std::string script;
+    for (const char other : others)
+      script += "Recovery " + server + ">" + other + "; Recovery reply " + other + ">" + server + "; ";
+    return script;
+  };
+  // B and C each recover with a reply from D, which then restarts and forgets them. If those replies counted, messages
+  // from before their crashes would start view 2 while A commits x in view 1.
+  const std::string script =
+      "fire B election; " + restarts("B") + asks("B", "D") + restarts("D") + asks("D", "ACE") + asks("B", "AE") +
+      "fire D election; " + restarts("D") + asks("D", "ABE") + "StartViewChange B>C; StartViewChange D>C; " +
+      restarts("C") + asks("C", "D") + restarts("D") + asks("D", "ABE") + asks("C", "AE") +
+      "propose A x=1; Prepare A>C; Prepare A>E; PrepareOk C>A; PrepareOk E>A; "
+      "DoViewChange C>B; StartViewChange C>D; StartViewChange B>D; DoViewChange D>B";
+  CHECK(play_told("vr-diskless", script, "", 5).violations.empty());
+}
+
 }  // namespace test_vr
