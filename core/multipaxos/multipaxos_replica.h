@@ -168,7 +168,10 @@ class BasicMultiPaxosProtocol final
               .rules = multipaxos::rules(),
               .switches = multipaxos::switches(),
               .timers = kTimers,
-              .message_kinds = std::variant_size_v<multipaxos::Body<T>>},
+              .message_kinds = std::variant_size_v<multipaxos::Body<T>>,
+              .message_names = kMessages,
+              .supports = {.first_leader = true, .election_timeout = true, .resend = true, .log_reads = true,
+                           .reconnect = !kActsOnce}},
         candidates_beat_(candidates_beat) {}
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<T>> empty() const override {
@@ -190,7 +193,8 @@ class BasicMultiPaxosProtocol final
     own.switches = start.switches;
     own.explain = start.explain;
     multipaxos::Storage<T> storage = static_cast<const BasicMultiPaxosDurable<T>&>(durable).storage();
-    const multipaxos::Values kept = storage.state.values();
+    multipaxos::Values kept = storage.state.values();
+    kept.incarnation = std::max(kept.incarnation, start.forgotten_starts);
     storage.state = MemoryValues<multipaxos::Values>(start.synchronous);
     storage.state.edit() = kept;
     auto replica = std::make_unique<BasicMultiPaxosReplica<T>>(multipaxos::MultiPaxos<T>(own, std::move(storage)), start);
@@ -202,6 +206,8 @@ class BasicMultiPaxosProtocol final
 
  private:
   static constexpr const char* kTimers[] = {"election", "heartbeat", "resend"};
+  static constexpr const char* kMessages[] = {"Heartbeat", "Heartbeat reply", "Prepare", "Promise", "Accept", "Accepted", "Refused",
+                                              "Decide", "Learn", "Learnt", "Forward", "Read", "Read reply"};
   /// A world's commands have sessions, so that one that is decided twice acts once. What a real server's entries do is not known here.
   static constexpr bool kActsOnce = std::is_same_v<T, Command>;
 

@@ -41,13 +41,13 @@ std::optional<Ballot> BallotLeaderElection::end_round(const Ballot& promised, No
 
   raise_leader(floor);
   raise_leader(refused_);
-  Ballot top = ballot_.n > 0 ? ballot_ : Ballot{};
+  Ballot top = ballot_.n > 0 && !disk_stalled_ ? ballot_ : Ballot{};
   for (const Heard& heard : last_round_) {
     if (heard.replied && heard.quorum_connected && heard.ballot.n > 0 && heard.ballot > top) top = heard.ballot;
     if (!on(Switch::B5_gossip)) raise_leader(heard.gossip);
   }
   if (!top || top < leader_) {
-    if (!on(Switch::B3_raise)) return std::nullopt;
+    if (disk_stalled_ || !on(Switch::B3_raise)) return std::nullopt;
     if (config_.calm_takeover && neighbour_hears_leader()) return std::nullopt;
     const Ballot gone = leader_;
     ballot_ = Ballot{leader_.n + 1, config_.priority, config_.pid};
@@ -64,6 +64,19 @@ std::optional<Ballot> BallotLeaderElection::end_round(const Ballot& promised, No
   note(Rule::B4, "{s} elects {0}: it is the highest ballot of a quorum-connected server",
        {note_ballot("leader", leader_), note_ballot("own ballot", ballot_), note_count("servers heard", heard_count_)});
   return leader_;
+}
+
+void BallotLeaderElection::set_disk_stalled(bool stalled, Notes& notes) {
+  if (std::exchange(disk_stalled_, stalled) == stalled) return;
+  if (config_.logger != nullptr)
+    config_.logger->log(LogLevel::info, concat("configuration ", config_.configuration, ": server ", config_.pid,
+                                               stalled ? " withdraws from leader election: its disk has stalled"
+                                                       : " rejoins leader election: its disk has recovered"));
+  if (config_.explain)
+    notes.add(static_cast<uint8_t>(Rule::B2), config_.pid,
+              stalled ? "{s} withdraws from leader election: its disk has stalled, so it stops answering heartbeats"
+                      : "{s} rejoins leader election: its disk is completing writes again",
+              {note_boolean("disk stalled", stalled)});
 }
 
 int BallotLeaderElection::position_of(ServerId server) const {
@@ -108,7 +121,7 @@ void BallotLeaderElection::handle_reply(ServerId from, const HeartbeatReply& rep
 
 bool BallotLeaderElection::heard_owner_of(const Ballot& ballot) const {
   if (ballot > promised_before_) return true;
-  if (ballot.server == config_.pid) return quorum_connected_ && ballot_ >= ballot;
+  if (ballot.server == config_.pid) return quorum_connected_ && !disk_stalled_ && ballot_ >= ballot;
   const int position = position_of(ballot.server);
   if (position < 0) return false;
   const Heard& heard = last_round_[static_cast<size_t>(position)];
@@ -119,6 +132,7 @@ void BallotLeaderElection::add_to(Hasher& hasher) const {
   hasher.add(ballot_, leader_, floor_, refused_, promised_now_, promised_before_,
              (static_cast<uint64_t>(round_) << 32) | elapsed_,
              (static_cast<uint64_t>(heard_count_) << 2) | (quorum_connected_ ? 2u : 0u) | (request_due_ ? 1u : 0u));
+  if (disk_stalled_) hasher.add(1);
   for (const auto* rounds : {&this_round_, &last_round_})
     for (const Heard& heard : *rounds) {
       hasher.add(heard.ballot, heard.gossip);

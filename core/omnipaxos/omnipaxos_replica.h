@@ -243,6 +243,10 @@ class BasicOmniPaxosProtocol
  public:
   const ProtocolInfo& info() const override {
     static constexpr const char* kTimers[] = {"election", "resend"};
+    static constexpr const char* kMessages[] = {
+        "Heartbeat request", "Heartbeat reply", "Prepare", "Promise", "AcceptSync", "Accept", "Accepted", "Decide",
+        "NotAccepted", "PrepareRequest", "Forward", "Rejected", "NewConfiguration", "Complete", "SegmentRequest",
+        "Segment", "Snapshot", "Compact", "Trim", "Relay", "Report"};
     static const ProtocolInfo kInfo{.id = "omnipaxos",
                                     .name = "OmniPaxos",
                                     .traits = {},
@@ -250,7 +254,12 @@ class BasicOmniPaxosProtocol
                                     .rules = omnipaxos::rules(),
                                     .switches = omnipaxos::switches(),
                                     .timers = kTimers,
-                                    .message_kinds = std::variant_size_v<omnipaxos::Body<T>>};
+                                    .message_kinds = std::variant_size_v<omnipaxos::Body<T>>,
+                                    .message_names = kMessages,
+                                    .supports = {.first_leader = true, .election_timeout = true, .resend = true,
+                                                 .priorities = true, .calm_takeover = true, .delta_after = true,
+                                                 .batching = true, .relay = true, .resubmit = true, .log_reads = true,
+                                                 .reconnect = true}};
     return kInfo;
   }
   std::unique_ptr<Durable<T>> empty() const override {
@@ -290,7 +299,14 @@ class BasicOmniPaxosProtocol
     const omnipaxos::Storage<T>& kept = static_cast<const BasicOmniPaxosDurable<T>&>(durable).storage();
     omnipaxos::Storage<T> storage{kept.log, kept.attempts, MemoryState(start.synchronous), kept.snapshot};
     storage.state.edit() = kept.state.values();
-    return omnipaxos::Service<T>::with(own, member, std::move(storage), {.resubmit = options.resubmit, .report_settled = true});
+    if (PaxosValues& values = storage.state.edit(); values.incarnation < start.forgotten_starts) {
+      values.incarnation = start.forgotten_starts;
+      values.configuration = member ? own.configuration : 0;
+      values.members = member ? start.members : 0;
+    }
+    auto service = omnipaxos::Service<T>::with(own, member, std::move(storage), {.resubmit = options.resubmit, .report_settled = true});
+    if (service && start.forgotten_starts != 0) service->recover_from_lost_disk();
+    return service;
   }
 };
 

@@ -9,7 +9,9 @@ constexpr RuleInfo kRules[] = {
      "Only a quorum-connected server takes part in ballot leader election: it must hear from a quorum, counting itself, in each "
      "heartbeat round.",
      "Omni-Paxos §5.2"},
-    {"B2", "The candidates are the ballots of the quorum-connected servers. A ballot with number 0 is never a candidate.",
+    {"B2",
+     "The candidates are the ballots of the quorum-connected servers. A ballot with number 0 is never a candidate, and "
+     "neither is a server whose disk has stalled.",
      "Omni-Paxos §5.2"},
     {"B3",
      "If all candidates are lower than the leader's ballot, the leader has failed or lost its quorum. The server raises its own "
@@ -145,6 +147,7 @@ constexpr SwitchInfo kSwitches[] = {
     {"C6.once", kSafety, "A designated leader reuses its ballot after a restart."},
     {"C7.whole", kSafety, "A member starts the next configuration without the sealed log."},
     {"P3.intersect", kSafety, "Prepare quorums and write quorums may be too small to intersect."},
+    {"B2.disk", kLiveness, "A server whose disk writes do not complete remains a candidate."},
 };
 static_assert(sizeof(kSwitches) / sizeof(kSwitches[0]) == static_cast<size_t>(Switch::count));
 static_assert(static_cast<size_t>(Switch::count) <= 64);

@@ -28,6 +28,7 @@ enum class Switch : uint8_t {
   F8_mark, F8_records, F8_last, F8_merge, F9_tag, F9_certain,
   C1_decided, C4_pull, C4_donate, C5_quorum, C6_all, C6_once, C7_whole,
   P3_intersect,
+  B2_disk,
   count
 };
 

@@ -173,6 +173,11 @@ void SequencePaxos<T, State>::handle_promise(ServerId from, const Promise<T>& m)
   Follower* follower = leader_.find(from);
   if (follower == nullptr) return;
   if (follower->promised && m.session <= follower->session) return;
+  if (follower->has_accepted && m.accepted != leader_.ballot) {
+    // It accepted in this ballot and has no record of that, so it has lost its disk: its acknowledgements are void.
+    follower->has_accepted = false;
+    follower->accepted = follower->durable_decided = 0;
+  }
   follower->promised = true;
   follower->session = m.session;
   follower->accepted_ballot = m.accepted;

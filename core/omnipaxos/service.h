@@ -65,6 +65,15 @@ class Service {
   Result<void> snapshot(LogIndex index, bool local_only);
   Result<void> trim(LogIndex index);
   void take_outgoing(Outbox& out);
+  /// Returns each decided entry once, in order, across all configurations, with stop-signs marked. It also works on a
+  /// server that has been removed, and shares its position with instance()->get_latest_decided_entries().
+  std::vector<DecidedEntry<T>> take_decided() {
+    return instance_ ? instance_->take_decided() : read_decided(*idle_storage_, read_index_);
+  }
+  /// Tells a server that it ran before and lost its disk. The others may believe that it still holds the log, so it
+  /// asks for the current configuration and for an AcceptSync. Its incarnation must exceed all earlier ones. Losing
+  /// promises is unsafe (C8): this is for simulators, and a real cluster replaces the server.
+  void recover_from_lost_disk() { lost_disk_ = true; }
 
   /// The configuration that runs here; 0: none.
   ConfigurationId configuration() const { return values().configuration; }
@@ -134,6 +143,8 @@ class Service {
   std::vector<std::pair<ServerId, ConfigurationId>> complete_due_;
   uint64_t complete_write_ = 0;
   uint32_t elapsed_ = 0;
+  LogIndex read_index_ = 0;  ///< Carries OmniPaxos::read_index() from one instance to the next.
+  bool lost_disk_ = false;
   Outbox ready_;
   const char* broken_fact_ = nullptr;
   Notes notes_;

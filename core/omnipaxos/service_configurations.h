@@ -83,6 +83,8 @@ void Service<T, State>::seal(LogIndex sealed_length) {
   const StopSignRef stop = values().stop;
   const ServerSet old_members = values().members;
   for (const Note& earlier : take_instance_notes()) notes_.add(earlier);
+  read_index_ = instance_->read_index();
+  lost_disk_ = false;  // it has decided the stop-sign itself, so it has caught up
   auto [storage, proposer] = instance_->release();
   instance_.reset();
   PaxosValues& values = storage.state.edit();
@@ -123,12 +125,15 @@ void Service<T, State>::start(const NewConfiguration& next, StorageType storage,
   if (forgets) values.promised = values.accepted = Ballot{};
   // A snapshot brought entries of this configuration that a higher ballot decided: they are not accepted in the named one.
   const bool beyond = storage.log.length() > next.sealed_length;
-  if (beyond) values.accepted = Ballot{};
+  // After a lost disk the named ballot may be long under way, so the server must be synchronized like a late follower.
+  const bool needs_sync = beyond || lost_disk_;
+  if (needs_sync) values.accepted = Ballot{};
   values.stop = nullptr;
   idle_storage_.reset();
   idle_proposer_.reset();
   instance_.emplace(Instance::next_configuration(config_for(next.members, next.configuration), std::move(storage),
-                                                 std::move(proposer), next.named && !forgets && !beyond, options_));
+                                                 std::move(proposer), next.named && !forgets && !needs_sync, options_));
+  instance_->set_read_index(read_index_);
   complete_write_ = instance_->paxos().storage().state.written();
   note(Rule::C7, "{s} holds the sealed log up to {1} and starts configuration {0}",
        {note_count("configuration", next.configuration), note_index("sealed length", next.sealed_length)});
@@ -193,6 +198,10 @@ void Service<T, State>::handle(const MessageType& message) {
     instance_->handle(message);
   } else if (successor_ && message.configuration < successor_->next.configuration) {
     announce(server_bit(message.from));  // C2: what it talks about has ended
+  } else if (lost_disk_ && !joining_ && message.configuration > config_.configuration &&
+             std::holds_alternative<HeartbeatRequest>(message.body) && values().sealed.empty()) {
+    // Nobody announces a configuration to a server that has confirmed it. A message of the first one makes them (C2).
+    send_to(message.from, config_.configuration, PrepareRequest{});
   }
 }
 

@@ -167,6 +167,7 @@ void Service<T, State>::install() {
   // Only with C4.pull off: the log was cut meanwhile; the next announcement starts anew.
   if (joined.migration.first() - 1 > log_length() && !joined.migration.snapshot()) return;
   if (instance_) {
+    read_index_ = instance_->read_index();
     auto [storage, proposer] = instance_->release();
     idle(std::move(storage), std::move(proposer));
   }

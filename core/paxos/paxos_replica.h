@@ -98,6 +98,7 @@ class PaxosProtocol final : public CodedProtocol<Command, paxos::Message, PaxosD
  public:
   const ProtocolInfo& info() const override {
     static constexpr const char* kTimers[] = {"resend"};
+    static constexpr const char* kMessages[] = {"Query", "Decided", "Prepare", "Promise", "Accept", "Accepted", "Refused"};
     static const ProtocolInfo kInfo{.id = "paxos",
                                     .name = "Paxos",
                                     .traits = {.draws_timeouts = true,
@@ -110,7 +111,9 @@ class PaxosProtocol final : public CodedProtocol<Command, paxos::Message, PaxosD
                                     .rules = paxos::rules(),
                                     .switches = paxos::switches(),
                                     .timers = kTimers,
-                                    .message_kinds = std::variant_size_v<paxos::Body>};
+                                    .message_kinds = std::variant_size_v<paxos::Body>,
+                                    .message_names = kMessages,
+                                    .supports = {.roles = true, .election_timeout = true, .resend = true}};
     return kInfo;
   }
   std::unique_ptr<Durable<Command>> empty() const override { return std::make_unique<PaxosDurable>(paxos::Paxos::State()); }

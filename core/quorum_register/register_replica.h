@@ -158,7 +158,9 @@ class RegisterProtocol final : public CodedProtocol<Command, RegisterMessage, Re
               .rules = quorum_register::rules(),
               .switches = quorum_register::switches(),
               .timers = kTimers,
-              .message_kinds = 4} {}
+              .message_kinds = 4,
+              .message_names = kMessages,
+              .supports = {.resend = true, .one_at_a_time = true, .reconnect = true}} {}
 
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<Command>> empty() const override { return std::make_unique<RegisterDurable>(RegisterStorage(true)); }
@@ -179,6 +181,7 @@ class RegisterProtocol final : public CodedProtocol<Command, RegisterMessage, Re
     if (!validate(own)) own.read_quorum = own.write_quorum = 0;
     RegisterStorage storage(start.synchronous);
     storage.edit() = static_cast<const RegisterDurable&>(durable).storage().values();
+    storage.edit().incarnation = std::max(storage.values().incarnation, start.forgotten_starts);
     auto server = RegisterReplica::Register::with(own, std::move(storage));
     if (!server) return tl::unexpected<Error>(server.error());
     return std::make_unique<RegisterReplica>(std::move(*server), start);
@@ -188,6 +191,7 @@ class RegisterProtocol final : public CodedProtocol<Command, RegisterMessage, Re
 
  private:
   static constexpr const char* kTimers[] = {"resend"};
+  static constexpr const char* kMessages[] = {"Query", "Query reply", "Store", "Store reply"};
 
   ProtocolInfo info_;
 };

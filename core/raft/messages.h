@@ -61,7 +61,8 @@ struct AppendEntries {
   }
 };
 /// Taken: the sender holds the leader's log durably up to `match` (R4). Refused: it does not hold `previous` in that
-/// term; try behind `hint`, where its term is `hint_term` (R15).
+/// term; try behind `hint`, where its term is `hint_term` (R15). A refusal with a nonzero `match` reports that the
+/// sender has lost entries: its log ends before that matchIndex.
 struct AppendAnswer {
   bool taken = true;
   LogIndex match = 0;

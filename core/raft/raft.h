@@ -19,6 +19,7 @@
 #include "raft/quorum.h"
 #include "raft/steps.h"
 #include "raft/switched_off.h"
+#include "storage/disk_watchdog.h"
 
 namespace paxoscope::raft {
 
@@ -178,6 +179,7 @@ class Raft {
   void handle_timeout_now();
   bool take_term(const Message<T>& m);
   void check_quorum();
+  void check_disk();
   void reset_election_timer();
   Servers others_who_vote() const;
 
@@ -185,6 +187,7 @@ class Raft {
   void handle_append(ServerId from, const AppendEntries<T>& m);
   void refuse_append(ServerId from, const AppendEntries<T>& m);
   void handle_heartbeat(ServerId from, const Heartbeat& m);
+  void report_lost_entries(ServerId leader, LogIndex match);
   void handle_snapshot(ServerId from, const InstallSnapshot<T>& m);
   void install(SnapshotRef<T> snapshot);
   void cut(LogIndex length);
@@ -193,6 +196,7 @@ class Raft {
 
   // leaders: raft_lead.h
   void handle_append_answer(ServerId from, const AppendAnswer& m);
+  void reset_match(Progress<T>& p, const AppendAnswer& m);
   void handle_heartbeat_answer(ServerId from, const HeartbeatAnswer& m);
   void handle_snapshot_answer(ServerId from, const SnapshotAnswer& m);
   void handle_forward(const Forward<T>& m);
@@ -326,6 +330,8 @@ class Raft {
   bool timeout_now_sent_ = false;    ///< in this term: a late copy may still start a campaign, so no lease counts
   uint32_t heard_count_ = 0;         ///< only looked at from outside: nothing is decided by it, and no hash has it
   std::vector<PendingRead> pending_reads_;
+  DiskWatchdog watchdog_{config_.election_ticks};
+  LogIndex length_at_last_check_ = 0;
   // clients
   uint64_t proposed_ = 0;  ///< since this start
   std::vector<Waiting> waiting_;

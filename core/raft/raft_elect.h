@@ -266,4 +266,18 @@ void Raft<T>::check_quorum() {
   become_follower(term(), 0);
 }
 
+/// R9: with PreVote or CheckQuorum, a follower that hears the leader refuses to vote. A leader that needs its own stalled
+/// disk for a majority would therefore block the healthy servers forever, so it steps down.
+template <class T>
+void Raft<T>::check_disk() {
+  if (role_ != Role::leader) return;
+  const bool stalled = watchdog_.check(config_.election_ticks, storage_.state.written(), storage_.state.durable());
+  const bool commits = commit_index() >= std::exchange(length_at_last_check_, log_length());
+  if (!stalled || commits || !(config_.pre_votes() || config_.sticky()) || !on(Switch::R9_disk)) return;
+  if (others_who_vote().size() < 2) return;  // there is no majority without this server
+  note(Rule::R9, "{s} steps down in term {0}: its disk has stalled, and it cannot commit without it",
+       {note_count("term", term()), note_index("commitIndex", commit_index()), note_index("log length", log_length())});
+  become_follower(term(), 0);
+}
+
 }  // namespace paxoscope::raft

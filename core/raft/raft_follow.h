@@ -82,11 +82,24 @@ void Raft<T>::handle_heartbeat(ServerId from, const Heartbeat& m) {
   follow(from);
   learn_commit(std::min(m.commit, log_length()));
   if (!m.wants_answer) return;
+  if (m.match > log_length()) report_lost_entries(from, m.match);
   // An answer of ours was lost.
   if (m.match < std::min(agreed_, flushed_length())) reported_ = m.match;
   HeartbeatAnswer& answer = send<HeartbeatAnswer>(from);
   answer.round = m.round;
   answer.agreed = agreed_;
+}
+
+/// R15: the leader's matchIndex is beyond the end of this log, so the disk has lost entries that were acknowledged. The
+/// leader takes an ordinary rejection at or below matchIndex for a stale one, so this one names the matchIndex it refutes.
+template <class T>
+void Raft<T>::report_lost_entries(ServerId leader, LogIndex match) {
+  AppendAnswer answer;
+  answer.taken = false;
+  answer.match = answer.previous = match;
+  answer.hint = log_length();
+  answer.hint_term = storage_.marks.last_term();
+  if (on(Switch::R15_reset)) send_after(written_term(), leader, answer);
 }
 
 template <class T>

@@ -71,6 +71,7 @@ void Raft<T>::handle_append_answer(ServerId from, const AppendAnswer& m) {
   if (p == nullptr) return;
   p->active = true;
   if (!m.taken) {
+    if (m.match != 0) return reset_match(*p, m);
     // An answer to something older says nothing new.
     if (p->mode == Mode::snapshot || m.previous <= p->match) return;
     if (p->mode == Mode::probe && m.previous + 1 != p->next) return;
@@ -92,6 +93,17 @@ void Raft<T>::handle_append_answer(ServerId from, const AppendAnswer& m) {
   follow_round(*p);
   if (p->next <= m.match) p->next = m.match + 1;
   advance_commit_index();
+}
+
+/// R15: a follower has lost entries that it had acknowledged. Lowering matchIndex is always safe, so a duplicate of the
+/// report costs only a probe.
+template <class T>
+void Raft<T>::reset_match(Progress<T>& p, const AppendAnswer& m) {
+  if (p.match < m.match) return;
+  note(Rule::R15, "{s} resets {0}'s matchIndex: {0} has lost log entries that it had acknowledged",
+       {note_server("follower", p.id), note_index("matchIndex before", p.match), note_index("its log length", m.hint)});
+  p.match = p.commit_sent = 0;
+  p.probe_from(last_agreeing(std::min(m.hint, log_length()), m.hint_term) + 1);
 }
 
 /// R15: the heartbeat was sent after the entries before `next_at_heartbeat`; what the answer lacks of them was lost.

@@ -256,7 +256,10 @@ class BasicRaftProtocol final : public CodedProtocol<T, raft::Message<T>, BasicR
               .rules = raft::rules(),
               .switches = raft::switches(),
               .timers = kTimers,
-              .message_kinds = std::variant_size_v<raft::Body<T>>},
+              .message_kinds = std::variant_size_v<raft::Body<T>>,
+              .message_names = kMessages,
+              .supports = {.first_leader = true, .election_timeout = true, .message_entries = true, .empty_probes = true,
+                           .log_reads = true, .lease_reads = check_quorum}},
         pre_vote_(pre_vote) {}
   /// The same, whose servers keep their steps: BasicRaftReplica::raft().steps().
   BasicRaftProtocol traced() const {
@@ -288,9 +291,10 @@ class BasicRaftProtocol final : public CodedProtocol<T, raft::Message<T>, BasicR
     own.explain = start.explain;
     own.trace = trace_;
     const raft::Storage<T>& kept = static_cast<const BasicRaftDurable<T>&>(durable).storage();
-    const bool fresh = kept.state.values().incarnation == 0;
+    const bool fresh = kept.state.values().incarnation == 0 && start.forgotten_starts == 0;
     raft::Storage<T> storage{kept.log, kept.marks, MemoryValues<raft::RaftValues>(start.synchronous), kept.snapshot};
     storage.state.edit() = kept.state.values();
+    storage.state.edit().incarnation = std::max(kept.state.values().incarnation, start.forgotten_starts);
     auto service = BasicRaftReplica<T>::Service::with(own, std::move(storage));
     if (!service) return tl::unexpected<Error>(service.error());
     auto replica = std::make_unique<BasicRaftReplica<T>>(std::move(*service), start);
@@ -302,6 +306,10 @@ class BasicRaftProtocol final : public CodedProtocol<T, raft::Message<T>, BasicR
 
  private:
   static constexpr const char* kTimers[] = {"election", "heartbeat"};
+  static constexpr const char* kMessages[] = {
+      "Heartbeat", "Heartbeat reply", "PreVote", "PreVote reply", "RequestVote", "RequestVote reply", "AppendEntries",
+      "AppendEntries reply", "Refused", "TimeoutNow", "Forward", "ReadIndex", "ReadIndex reply", "InstallSnapshot",
+      "InstallSnapshot reply"};
 
   ProtocolInfo info_;
   bool pre_vote_;

@@ -70,6 +70,7 @@ void Raft<T>::fire_election() {
     timeout_now_due_ = false;
   }
   check_quorum();
+  check_disk();
 }
 
 template <class T>

@@ -31,8 +31,8 @@ constexpr RuleInfo kRules[] = {
      "Raft §6; dissertation §4"},
     {"R8", "PreVote: before it increments its term, a server checks that a majority would vote for it.", "Raft dissertation §9.6"},
     {"R9",
-     "CheckQuorum: a leader steps down if it does not hear from a majority. A server that hears from a leader ignores "
-     "RequestVote.",
+     "CheckQuorum: a leader steps down if it does not hear from a majority, or if its stalled disk keeps it from "
+     "committing. A server that hears from a leader ignores RequestVote.",
      "Raft dissertation §4.2.3, §6.2"},
     {"R10",
      "Learners receive the log but do not count toward any majority. They are promoted to voters once they have caught up.",
@@ -53,7 +53,7 @@ constexpr RuleInfo kRules[] = {
      "Raft §8; dissertation §6.3"},
     {"R15",
      "Followers forward proposals to the leader. The leader pipelines entries within a window, and retransmits any that were "
-     "lost.",
+     "lost. If a follower has lost its log, the leader resets its matchIndex.",
      "Raft §5.3; dissertation §6.2, §10.2"},
     {"R16", "A cluster is bootstrapped from a single server. Every new server gets an ID that has never been used.",
      "Raft dissertation §4.4, §6.1"},
@@ -97,6 +97,8 @@ constexpr SwitchInfo kSwitches[] = {
     {"R12.drift", kSafety, "The lease duration makes no allowance for clock drift."},
     {"R13.commit", kSafety, "A follower installs a snapshot that is older than its commitIndex."},
     {"R15.window", kLiveness, "Lost entries are never retransmitted."},
+    {"R9.disk", kLiveness, "A leader that cannot commit because its own disk has stalled stays leader."},
+    {"R15.reset", kLiveness, "A leader never lowers matchIndex, even for a follower that has lost its log."},
 };
 static_assert(sizeof(kSwitches) / sizeof(kSwitches[0]) == static_cast<size_t>(Switch::count));
 static_assert(static_cast<size_t>(Switch::count) <= 64);

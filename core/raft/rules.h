@@ -27,6 +27,7 @@ enum class Switch : uint8_t {
   R12_round, R12_term, R12_send, R12_drift,
   R13_commit,
   R15_window,
+  R9_disk, R15_reset,
   count
 };
 

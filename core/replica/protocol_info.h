@@ -32,6 +32,27 @@ struct ProtocolTraits {
   bool compacts = true;
 };
 
+/// The settings (ReplicaOptions) and calls that have an effect on a protocol, so that a host can warn about the others.
+/// Quorum sizes, membership and disks are covered by ProtocolTraits.
+struct SupportedOptions {
+  bool roles = false;
+  bool first_leader = false;
+  bool election_timeout = false;
+  bool resend = false;
+  bool priorities = false;
+  bool calm_takeover = false;
+  bool delta_after = false;
+  bool batching = false;
+  bool message_entries = false;
+  bool empty_probes = false;
+  bool relay = false;
+  bool resubmit = false;
+  bool log_reads = false;    ///< Reads can go through the log, or always do.
+  bool lease_reads = false;  ///< Includes the allowance for clock drift.
+  bool one_at_a_time = false;
+  bool reconnect = false;  ///< Replica::reconnected does something.
+};
+
 struct ProtocolInfo {
   const char* id;    ///< "raft-prevote"
   const char* name;  ///< "Raft + PreVote"
@@ -41,6 +62,8 @@ struct ProtocolInfo {
   std::span<const SwitchInfo> switches;
   std::span<const char* const> timers;  ///< that a person may fire: "election"
   uint8_t message_kinds;                ///< heartbeats come first
+  std::span<const char* const> message_names = {};  ///< Every name that Protocol::label can return; empty if not listed.
+  SupportedOptions supports = {};
 
   bool has_timer(std::string_view timer) const {
     for (const char* one : timers)

@@ -115,7 +115,8 @@ enum class Compaction : uint8_t {
   trim,        ///< everywhere, and no snapshot takes their place
 };
 
-/// The host's order: tick for all the time that has passed; completed; deliver; propose and read; then one take().
+/// The host's order: tick for all the time that has passed; completed; deliver; propose and read; then one take(). Any
+/// other order is safe and makes progress too, as long as the host keeps making each of the calls.
 template <class T>
 class Replica {
  public:
@@ -163,6 +164,9 @@ struct Start {
   bool explain = false;      ///< notes, and where proposals are placed
   SwitchSet switches = {};
   ReplicaOptions options = {};
+  /// How often this server had started when it last lost its disk; 0 if it never did. Its incarnation continues from
+  /// there, so that its new proposals and sessions are not mistaken for old ones. Its votes and promises stay lost.
+  uint32_t forgotten_starts = 0;
 };
 
 /// What is said of a message in a timeline: cheap enough for every one.

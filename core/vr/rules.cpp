@@ -12,7 +12,7 @@ constexpr RuleInfo kRules[] = {
     {"V2", "An operation commits, along with all earlier ones, once a majority has prepared it in the same view.", "VR Revisited §4.1"},
     {"V3",
      "A replica joins a view change when the primary times out or it learns of a higher view. From then on it ignores lower "
-     "views.",
+     "views. A primary whose disk has stalled stops sending heartbeats.",
      "VR Revisited §4.2"},
     {"V4",
      "The new primary collects logs from a majority and adopts the one with the latest normal view. Among those, the longest "
@@ -53,6 +53,7 @@ constexpr SwitchInfo kSwitches[] = {
     {"V8.cut", kSafety, "A replica keeps its uncommitted operations when it moves to a newer view."},
     {"V8.together", kSafety, "A replica enters a newer view before it has that view's log."},
     {"V9.prepared", kSafety, "The primary detects duplicates only among committed requests."},
+    {"V3.disk", SwitchKind::liveness, "A primary whose disk writes do not complete keeps sending heartbeats."},
 };
 static_assert(sizeof(kSwitches) / sizeof(kSwitches[0]) == static_cast<size_t>(Switch::count));
 

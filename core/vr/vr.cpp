@@ -70,6 +70,7 @@ void Vr::beat() {
   beat_at_ = kNever;
   if (status_ == Status::normal && !leads()) return;
   beat_at_ = now_ + heartbeat_ticks();
+  if (leads() && disk_has_stalled()) return;
   if (leads()) return send_to(others(), Heartbeat{values().view, values().commit}, view_write_);
   if (status_ == Status::recovering) return send_to(others(), Recovery{values().starts}, view_write_);
   send_to(others(), StartViewChange{values().view}, view_write_);

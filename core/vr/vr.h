@@ -11,6 +11,7 @@
 #include "vr/messages.h"
 #include "vr/rules.h"
 #include "replica/replica.h"
+#include "storage/disk_watchdog.h"
 #include "storage/outbox.h"
 
 namespace paxoscope::vr {
@@ -110,6 +111,7 @@ class Vr {
   void change_to(View view);
   void handle_start_view_change(ServerId from, const StartViewChange& change);
   void tell_primary();
+  bool disk_has_stalled();
   void handle_do_view_change(ServerId from, const DoViewChange& told);
   void start_view();
   void enter(View view, Log log, LogIndex commit);
@@ -172,6 +174,7 @@ class Vr {
   uint64_t prepared_at_ = 0;   ///< when the newest operation was sent
 
   std::array<LogIndex, kMaxServers> acknowledged_{};  ///< to a primary, by server id - 1
+  DiskWatchdog watchdog_{config_.silence_ticks};
   std::vector<Request> early_;                     ///< the one before is still to come
   ServerSet asked_by_ = 0;
   bool told_primary_ = false;

@@ -21,6 +21,17 @@ void Vr::change_to(View view) {
   if (count_of(asked_by_) >= majority() || !on(Switch::V3_wait)) tell_primary();
 }
 
+/// V3, before each heartbeat. A primary sends Prepare only after its own write, so with a stalled disk it commits
+/// nothing. It withholds its heartbeats, and the backups start a view change as if it had crashed.
+bool Vr::disk_has_stalled() {
+  const bool before = watchdog_.stalled();
+  if (!watchdog_.check(heartbeat_ticks(), written(), storage_.state.durable()) || !on(Switch::V3_disk)) return false;
+  if (!before)
+    note(Rule::V3, "{s} stops sending heartbeats in view {0}: its disk has stalled, so it lets the backups replace it",
+         {note_count("view", values().view)});
+  return true;
+}
+
 void Vr::handle_start_view_change(ServerId from, const StartViewChange& change) {
   if (change.view > values().view) change_to(change.view);
   if (change.view != values().view || status_ != Status::changing) return;

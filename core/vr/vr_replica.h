@@ -172,7 +172,9 @@ class VrProtocol final : public CodedProtocol<Command, vr::Message, VrDurable, v
               .rules = vr::rules(),
               .switches = vr::switches(),
               .timers = kTimers,
-              .message_kinds = std::variant_size_v<vr::Body>} {}
+              .message_kinds = std::variant_size_v<vr::Body>,
+              .message_names = kMessages,
+              .supports = {.first_leader = true, .election_timeout = true, .resend = true, .log_reads = true}} {}
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<Command>> empty() const override { return std::make_unique<VrDurable>(vr::Storage()); }
   Result<std::unique_ptr<Replica<Command>>> start(const Start& start, const Durable<Command>& durable) const override {
@@ -187,10 +189,12 @@ class VrProtocol final : public CodedProtocol<Command, vr::Message, VrDurable, v
     own.switches = start.switches;
     own.explain = start.explain;
     VrDurable found(static_cast<const VrDurable&>(durable).storage());
-    const bool first = found.storage().state.values().starts == 0;
+    const uint32_t starts = std::max(found.storage().state.values().starts, start.forgotten_starts);
+    const bool first = starts == 0;
     if (!own.disks && !first) found.forget();
     vr::Storage storage{found.storage().log, MemoryValues<vr::Values>(start.synchronous)};
     storage.state.edit() = found.storage().state.values();
+    storage.state.edit().starts = starts;
     return std::make_unique<VrReplica>(vr::Vr(own, std::move(storage)), start);
   }
   MessageLabel label(const Envelope& message) const override;
@@ -198,6 +202,8 @@ class VrProtocol final : public CodedProtocol<Command, vr::Message, VrDurable, v
 
  private:
   static constexpr const char* kTimers[] = {"election", "heartbeat", "resend"};
+  static constexpr const char* kMessages[] = {"Heartbeat", "Request", "Prepare", "PrepareOk", "Commit", "StartViewChange",
+                                              "DoViewChange", "StartView", "GetState", "NewState", "Recovery", "Recovery reply"};
 
   ProtocolInfo info_;
 };

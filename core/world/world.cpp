@@ -43,6 +43,7 @@ Start World::start_of(uint32_t position) {
   if (traits().draws_timeouts) start.seed = rng_.next();
   start.synchronous = config_.disk.max_us == 0;
   start.explain = explain_;
+  start.forgotten_starts = hosts_[position].forgotten_starts;
   start.switches = switches_;
   ReplicaOptions& options = start.options;
   options.tick_us = kTickUs;
@@ -71,6 +72,7 @@ Start World::start_of(uint32_t position) {
 void World::boot(Host& host, uint32_t position, bool first) {
   auto started = protocol_->start(start_of(position), host.disk.content());
   PAXO_ASSERT(started.has_value());
+  ++host.starts;
   host.server = std::move(*started);
   host.facts = host.server->facts();
   host.status = ServerStatus::up;

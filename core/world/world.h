@@ -63,6 +63,8 @@ class World {
     LogIndex applied = 0;          ///< entries up to here are in it
     bool store_whole = true;       ///< false: entries were dropped without a snapshot before it could apply them
     std::vector<OpenFuture> futures;  ///< that it waits for, ascending by number
+    uint32_t starts = 0;
+    uint32_t forgotten_starts = 0;    ///< `starts` when its disk was last wiped
 
     /// What the server holds, or left behind.
     const Durable<Command>& storage() const { return server ? server->durable() : disk.content(); }

@@ -328,7 +328,10 @@ Result<void> World::act_on_server(const Action& action, Recorder* recorder) {
       for (uint32_t slot = 0; slot < slots_.size(); ++slot)
         if (slots_[slot] && slots_[slot]->info.to == host.id && slots_[slot]->info.deliver_us < 0)
           remove_flight(slot, false, recorder);
-      if (action.kind == ActionKind::wipe) host.disk.replace(protocol_->empty());
+      if (action.kind == ActionKind::wipe) {
+        host.disk.replace(protocol_->empty());
+        host.forgotten_starts = host.starts;
+      }
       if (!traits().keeps_disks) host.disk.content().forget();
       if (action.kind == ActionKind::wipe || !traits().keeps_disks) {
         host.state_lost = true;
