@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "scenarios/file/words.h"
+#include "scenarios/run/run_state.h"
 
 namespace paxoscope {
 
@@ -122,10 +123,27 @@ ServerSet newest_members(const RunFacts& facts) {
   return members;
 }
 
+/// The decided index that a server has now: in memory while it runs, on its disk while it is down. Progress keeps only
+/// the highest one that it ever had, which a lost disk does not lower.
+LogIndex decided_now(const RunFacts& facts, ServerId id) {
+  const World::Host* host = facts.state->world.host(id);
+  if (host == nullptr) return 0;
+  return host->server ? host->facts.decided : host->storage().facts().decided;
+}
+
+/// How many of the entries that were decided are still in some server's log.
+LogIndex decided_and_kept(const RunFacts& facts) {
+  LogIndex longest = 0;
+  for (const World::Host& host : facts.state->world.hosts())
+    longest = std::max(longest, host.server ? host.facts.length : host.storage().facts().length);
+  return std::min(longest, facts.progress->decided_index());
+}
+
 /// Spare and retired servers need nothing.
 bool all_caught_up(const Scenario& scenario, const RunFacts& facts) {
   for (const RunningServer& server : facts.running) {
     if ((server.configuration == 0 || server.retired) && !contains(newest_members(facts), server.id)) continue;
+    if (decided_now(facts, server.id) < facts.progress->decided_index(server.id)) return false;
     if (facts.progress->behind_us(server.id, facts.now_us) > kCaughtUpTimeouts * scenario.world.election_timeout_us)
       return false;
   }
@@ -159,7 +177,7 @@ Verdict judge(const Expectation& e, const Scenario& scenario, const RunFacts& fa
     case Kind::no_violation: return while_true(facts.violations->empty(), at_end);
     case Kind::violated: return once_true(violated(facts, e.name), at_end);
     case Kind::decided_at_least: {
-      const LogIndex decided = e.server == 0 ? progress.decided_index() : progress.decided_index(e.server);
+      const LogIndex decided = e.server == 0 ? decided_and_kept(facts) : decided_now(facts, e.server);
       return once_true(decided >= count, at_end);
     }
     case Kind::decided_at_most: return while_true(progress.decided_index() <= count, at_end);
