@@ -12,6 +12,7 @@
 #include "scenarios/export/etcd_trace.h"
 #include "scenarios/export/trace.h"
 #include "scenarios/command/open_run.h"
+#include "scenarios/file/warnings.h"
 #include "scenarios/link/link.h"
 
 namespace paxoscope::command {
@@ -104,11 +105,17 @@ Result<void> write_trace(const std::string& format, Run& run, std::ostream& trac
   return {};
 }
 
+std::vector<std::string> warnings_of(const Run& run) { return scenario_warnings(run.scenario(), run.options().protocol); }
+
 Json result_json(const RunArguments& arguments, const Opened& opened) {
   Json json = summary_json(opened.run->summary());
+  json["warnings"] = warnings_of(*opened.run);
   if (arguments.print_link) json["link"] = encode_link(link_to(*opened.run, opened.source));
   return json;
 }
+
+/// One line. A file name may hold invalid UTF-8, which is replaced.
+std::string json_line(const Json& json) { return json.dump(-1, ' ', false, Json::error_handler_t::replace); }
 
 int run_one(const RunArguments& arguments, Opened opened) {
   Run& run = *opened.run;
@@ -118,6 +125,7 @@ int run_one(const RunArguments& arguments, Opened opened) {
     trace.open(arguments.trace, std::ios::binary | std::ios::trunc);
     if (!trace) return bad_input("cannot write " + arguments.trace);
   }
+  for (const std::string& warning : warnings_of(run)) bad_input("warning: " + warning);
   play(opened);
   if (trace.is_open()) {
     if (const auto written = write_trace(arguments.trace_format, run, trace); !written)
@@ -126,7 +134,7 @@ int run_one(const RunArguments& arguments, Opened opened) {
   }
   const RunSummary summary = run.summary();
   if (arguments.json) {
-    say(result_json(arguments, opened).dump());
+    say(json_line(result_json(arguments, opened)));
   } else {
     print_text(run.scenario(), summary);
     if (arguments.print_link) say("  ", encode_link(link_to(run, opened.source)));
@@ -152,9 +160,9 @@ int run_links(const RunArguments& arguments) {
     auto opened = open_linked(line);
     if (opened) {
       play(*opened);
-      say(result_json(arguments, *opened).dump());
+      say(json_line(result_json(arguments, *opened)));
     } else {
-      say(Json{{"error", opened.error().text}}.dump(-1, ' ', false, Json::error_handler_t::replace));
+      say(json_line(Json{{"error", opened.error().text}}));
     }
     const bool fine = opened && held(opened->run->scenario(), opened->run->summary());
     worst = std::max(worst, !opened ? kBadInput : fine ? kHeld : kNotHeld);

@@ -1,0 +1,251 @@
+#include "scenarios/file/warnings.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/text.h"
+#include "protocols.h"
+#include "world/action_text.h"
+
+namespace paxoscope {
+
+namespace {
+
+/// Compares one side of a scenario with what its protocol supports.
+class SupportCheck {
+ public:
+  SupportCheck(const Scenario& scenario, const ProtocolInfo& protocol, std::vector<std::string>& warnings)
+      : scenario_(scenario), world_(scenario.world), protocol_(protocol), warnings_(warnings) {}
+
+  void check_side(Side side) {
+    check_membership();
+    check_quorums();
+    check_election();
+    check_replication();
+    check_clients();
+    check_disk();
+    check_disabled_rules(scenario_.switches_off);
+    if (side == Side::right && scenario_.right) check_disabled_rules(scenario_.right->switches_off);
+    for (const ScenarioStep& step : scenario_.steps) {
+      check_condition(step.when);
+      if (step.side != Side::both && step.side != side) continue;
+      for (const Action& action : step.actions) check_action(action);
+    }
+    for (const Expectation& expectation : scenario_.expectations) check_expectation(expectation);
+  }
+
+ private:
+  void warn(std::string text) {
+    if (std::find(warnings_.begin(), warnings_.end(), text) == warnings_.end())
+      warnings_.push_back(std::move(text));
+  }
+
+  /// Reports `what` if the condition `ignored` holds. `instead` says what the protocol does instead.
+  void ignores(bool ignored, std::string_view what, std::string_view instead) {
+    if (ignored) warn(concat(protocol_.id, " ignores ", quote(what), ": ", instead));
+  }
+
+  /// The servers among which this protocol counts its first quorums.
+  ServerSet voters() const {
+    const bool has_spares = protocol_.traits.reconfigures && !world_.members.empty();
+    const ServerSet members = set_of(has_spares ? world_.members : world_.servers);
+    return protocol_.supports.roles ? members & world_.roles.acceptors : members;
+  }
+
+  void check_membership() {
+    const bool has_spares = !world_.members.empty() && world_.members != world_.servers;
+    ignores(has_spares && !protocol_.traits.reconfigures, "members",
+            "every server is a member from the start");
+    if (protocol_.supports.roles) return;
+    ignores(world_.roles.proposers != Roles::kAll, "proposers",
+            "every member handles requests; the key only limits where clients fail over to");
+    ignores(world_.roles.acceptors != Roles::kAll, "acceptors", "every member counts toward a quorum");
+    ignores(world_.roles.learners != Roles::kAll, "learners",
+            "every member has all roles, so a learner also votes");
+  }
+
+  void check_quorums() {
+    const uint32_t servers = count_of(voters());
+    const uint32_t majority = servers / 2 + 1;
+    if (!protocol_.traits.flexible_quorums) {
+      const std::string instead = concat("it always uses a majority (", majority, " of ", servers, ")");
+      ignores(world_.read_quorum != 0 && world_.read_quorum != majority, "read_quorum", instead);
+      ignores(world_.write_quorum != 0 && world_.write_quorum != majority, "write_quorum", instead);
+      return;
+    }
+    const uint32_t write = world_.write_quorum != 0 ? world_.write_quorum : majority;
+    if (world_.read_quorum > servers || write > servers) {
+      const std::string instead = concat("it has only ", servers, " voters, and uses a majority of them");
+      ignores(world_.read_quorum != 0, "read_quorum", instead);
+      ignores(world_.write_quorum != 0, "write_quorum", instead);
+      return;
+    }
+    const auto allows_disjoint_quorums = [this](const std::string& id) {
+      return id.ends_with(".intersect") && protocol_.has_switch(id);
+    };
+    const auto& disabled = scenario_.switches_off;
+    if (std::any_of(disabled.begin(), disabled.end(), allows_disjoint_quorums)) return;
+    ignores(world_.read_quorum != 0 && world_.read_quorum + write <= servers, "read_quorum",
+            concat("it uses ", servers + 1 - write, " of ", servers, " so that its quorums intersect"));
+  }
+
+  /// Whether another member's priority beats the head start that the first leader is given.
+  bool first_leader_is_outranked() const {
+    if (world_.first_leader == 0 || world_.priorities.size() != world_.servers.size()) return false;
+    std::pair<uint32_t, ServerId> best;
+    for (size_t i = 0; i < world_.servers.size(); ++i) {
+      const ServerId id = world_.servers[i];
+      const uint32_t priority = world_.priorities[i] + (id == world_.first_leader ? 1 : 0);
+      if (contains(voters(), id)) best = std::max(best, std::pair(priority, id));
+    }
+    return best.second != world_.first_leader;
+  }
+
+  void check_election() {
+    const SupportedOptions& supports = protocol_.supports;
+    ignores(world_.first_leader != 0 && !supports.first_leader, "first_leader", "it has no leader");
+    ignores(supports.priorities && first_leader_is_outranked(), "first_leader",
+            "'priorities' favours another server");
+    ignores(world_.election_timeout_us != defaults_.election_timeout_us && !supports.election_timeout,
+            "election_timeout", "it holds no elections");
+    ignores(!world_.priorities.empty() && !supports.priorities, "priorities",
+            "its servers have no priorities");
+    ignores(world_.calm_takeover && !supports.calm_takeover, "calm_takeover",
+            "it has no ballot leader election");
+  }
+
+  void check_replication() {
+    const SupportedOptions& supports = protocol_.supports;
+    ignores(world_.resend_us != defaults_.resend_us && !supports.resend, "resend", "it has no resend timer");
+    ignores(world_.delta_after != 0 && !supports.delta_after, "delta_after", "it sends no delta snapshots");
+    const bool batches = world_.batch_entries != defaults_.batch_entries;
+    ignores(batches && !supports.batching, "batch", "it does not wait for a batch to fill");
+    ignores(world_.batch_wait_us != defaults_.batch_wait_us && !(supports.batching && batches), "batch_wait",
+            supports.batching ? "it applies only when 'batch' is above 1"
+                              : "it does not wait for a batch to fill");
+    ignores(world_.message_entries != 0 && !supports.message_entries, "message_entries",
+            "its message size is not configurable");
+    ignores(world_.empty_probes && !supports.empty_probes, "empty_probes",
+            "it does not probe its followers' logs");
+  }
+
+  void check_clients() {
+    const SupportedOptions& supports = protocol_.supports;
+    ignores(!world_.relay && !supports.relay, "relay", "it has no relays");
+    ignores(!world_.resubmit && !supports.resubmit, "resubmit", "it has no shadow log to resubmit from");
+    ignores(world_.buffer && !supports.one_at_a_time, "buffer",
+            "only a register's coordinator queues requests");
+    const bool leases = world_.reads == ReadPath::lease;
+    ignores(leases && !supports.lease_reads, "reads", "leases require Raft with CheckQuorum");
+    ignores(world_.reads == ReadPath::log && !supports.log_reads, "reads", "it has no log to read through");
+    ignores(
+        world_.clock_drift_permille != defaults_.clock_drift_permille && !(leases && supports.lease_reads),
+        "clock_drift", "it applies only to lease reads");
+    for (const ClientConfig& client : world_.clients) {
+      const bool beyond_put_and_get =
+          std::any_of(client.mix.begin() + 2, client.mix.end(), [](auto n) { return n != 0; });
+      if (beyond_put_and_get && !protocol_.traits.has_log)
+        warn(concat(protocol_.id, " supports only put and get: the other operations in 'mix' fail"));
+    }
+  }
+
+  void check_disk() {
+    const ProtocolTraits& traits = protocol_.traits;
+    ignores(world_.disk.max_us != 0 && !traits.keeps_disks, "latency",
+            "it has no disk, so [disk] does not apply");
+    ignores(world_.disk.torn && !traits.keeps_disks, "torn", "it has no disk");
+    ignores(world_.disk.values_first && (!traits.keeps_disks || !traits.has_log || traits.decides_one_value),
+            "values_first", "it stores no decided index");
+  }
+
+  void check_disabled_rules(const std::vector<std::string>& ids) {
+    for (const std::string& id : ids)
+      ignores(!protocol_.has_switch(id), "without", concat("it has no rule ", quote(id), " to disable"));
+  }
+
+  bool lacks_message(std::string_view name) const {
+    const auto names = protocol_.message_names;
+    return !names.empty() && std::find(names.begin(), names.end(), name) == names.end();
+  }
+
+  void check_action(const Action& action) {
+    const std::string text = format_action(action);
+    ignores(action.kind == ActionKind::reconnect && !protocol_.supports.reconnect, text,
+            "it recovers lost messages by timeout alone");
+    ignores(action.kind == ActionKind::set_clock, text,
+            "it never reads the time of day; use 'rate' for clock drift");
+    ignores(action.slows_kind() && lacks_message(action.text), text,
+            concat("it sends no ", quote(action.text)));
+    if (action.kind != ActionKind::wipe || !protocol_.traits.keeps_disks) return;
+    const std::string server = action_text::letter(action.a);
+    warn(concat("server ", server, " loses its disk in ", quote(text), ". ", protocol_.id,
+                " assumes stable storage, so safety is not guaranteed if ", server,
+                " rejoins; in a real cluster it must be replaced by a new server"));
+  }
+
+  /// A step whose condition cannot hold also blocks every step after it.
+  void check_condition(const Condition& when) {
+    const bool has_leader = protocol_.traits.has_log && !protocol_.traits.decides_one_value;
+    bool impossible = false;
+    switch (when.kind) {
+      case ConditionKind::message:
+        impossible = !when.text.empty() && lacks_message(when.text);
+        break;
+      case ConditionKind::event_rule:
+        impossible = !protocol_.has_rule(when.text);
+        break;
+      case ConditionKind::leader:
+        impossible = !has_leader;
+        break;
+      case ConditionKind::decided:
+      case ConditionKind::decided_more:
+        impossible = !protocol_.traits.has_log && when.value != 0;
+        break;
+      case ConditionKind::not_quorum_connected:
+        impossible = !protocol_.has_rule("B1") && !protocol_.traits.leader_keeps_quorum;
+        break;
+      case ConditionKind::sealed:
+      case ConditionKind::configuration:
+        impossible = !protocol_.traits.reconfigures && (when.kind == ConditionKind::sealed || when.value > 1);
+        break;
+      default:
+        break;
+    }
+    if (impossible)
+      warn(concat("the condition ", quote(format_condition(when)), " never holds in ", protocol_.id,
+                  ", so its step and all later steps are skipped"));
+  }
+
+  /// Without a log, some expectations hold whatever happens.
+  void check_expectation(const Expectation& expectation) {
+    using Kind = Expectation::Kind;
+    const Kind kind = expectation.kind;
+    const bool vacuous =
+        kind == Kind::all_caught_up || kind == Kind::decided_at_most || kind == Kind::leader_changes_at_most;
+    if (vacuous && !protocol_.traits.has_log)
+      warn(concat("the expectation ", quote(expectation.text), " checks nothing in ", protocol_.id,
+                  ", which has no log and no leader"));
+  }
+
+  const Scenario& scenario_;
+  const WorldConfig& world_;
+  const WorldConfig defaults_ = {};
+  const ProtocolInfo& protocol_;
+  std::vector<std::string>& warnings_;
+};
+
+}  // namespace
+
+std::vector<std::string> scenario_warnings(const Scenario& scenario, std::string_view protocol_id) {
+  std::vector<std::string> warnings;
+  const Protocol<Command>* left = find_protocol(protocol_id);
+  if (left == nullptr) return warnings;
+  SupportCheck(scenario, left->info(), warnings).check_side(Side::left);
+  if (!scenario.right) return warnings;
+  const Protocol<Command>* right =
+      scenario.right->protocol.empty() ? left : find_protocol(scenario.right->protocol);
+  if (right != nullptr) SupportCheck(scenario, right->info(), warnings).check_side(Side::right);
+  return warnings;
+}
+
+}  // namespace paxoscope

@@ -1,0 +1,21 @@
+// Warnings about a valid scenario: the parts of it that a given protocol cannot obey.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "scenarios/file/scenario.h"
+
+namespace paxoscope {
+
+/// Returns one message for each key, action, condition or expectation of `scenario` that has no effect when
+/// it is played with the protocol `protocol_id`, and for each server whose disk is wiped. Each message names
+/// what is ignored and the protocol that ignores it. If the scenario has a [right] side, that side is checked
+/// too.
+///
+/// A key that is set to its default is not reported, and neither is an action that the simulator refuses,
+/// because that fails the run. An unknown `protocol_id` gives no warnings.
+std::vector<std::string> scenario_warnings(const Scenario& scenario, std::string_view protocol_id);
+
+}  // namespace paxoscope
