@@ -12,7 +12,7 @@ void MultiPaxos<T>::handle_prepare(ServerId from, const Prepare& prepare) {
   if (prepare.ballot < before) return send(from, Refused{prepare.ballot, before});
   if (prepare.ballot != before) {
     edit().promised = prepare.ballot;
-    note(Rule::S2, "{s} promises to take part in nothing below {0}, in any slot", {note_ballot("ballot", prepare.ballot)});
+    note(Rule::S2, "{s} promises ballot {0} for all slots: it will reject every lower ballot", {note_ballot("ballot", prepare.ballot)});
   }
   send(from, Promise<T>{prepare.ballot, report(prepare.from, storage_.length())}, this_write());
 }

@@ -61,7 +61,7 @@ void MultiPaxos<T>::campaign() {
   found_.clear();
   answers_.clear();
   readers_.clear();
-  note(Rule::M5, "{s} has heard no leader for so long that it asks for ballot {0}", {note_ballot("ballot", ballot_)});
+  note(Rule::M5, "{s} starts phase 1 with ballot {0}: its election timeout expired, so it sends Prepare", {note_ballot("ballot", ballot_)});
   prepare();
   beat();
 }
@@ -101,9 +101,9 @@ void MultiPaxos<T>::lead() {
   role_ = Role::leader;
   election_at_ = kNever;
   taken_over_ = std::max(decided(), found_from_ + found_.size() - 1);
-  note(Rule::M2, "{s} leads with ballot {0}: of {1} that promised it takes over slots {2} to {3}",
-       {note_ballot("ballot", ballot_), note_count("promises", count_of(promised_by_)), note_index("first", decided() + 1),
-        note_index("last", taken_over_)});
+  note(Rule::M2, "{s} becomes leader with ballot {0}: it has {1} promises, and proposes again any slots that they report as undecided",
+       {note_ballot("ballot", ballot_), note_count("promises", count_of(promised_by_)), note_index("first undecided slot", decided() + 1),
+        note_index("last reported slot", taken_over_)});
   for (LogIndex slot = decided() + 1; slot <= taken_over_; ++slot) {
     const Slot<T> found = found_[slot - found_from_];
     if (found || on(Switch::M2_gaps))
@@ -120,7 +120,7 @@ void MultiPaxos<T>::lead() {
 template <class T>
 void MultiPaxos<T>::handle_refused(const Refused& refused) {
   if (role_ == Role::follower || refused.ballot != ballot_ || refused.promised <= ballot_) return;
-  note(Rule::M5, "{s} gives up ballot {0}: {1} was promised meanwhile",
+  note(Rule::M5, "{s} abandons ballot {0}: an acceptor has promised the higher ballot {1}",
        {note_ballot("ballot", ballot_), note_ballot("promised", refused.promised)});
   follow(std::max(heard_, refused.promised));
 }

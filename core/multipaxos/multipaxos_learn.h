@@ -18,7 +18,7 @@ void MultiPaxos<T>::believe(ServerId from, const Ballot& ballot, LogIndex decide
   settle_reads();
   if (this->decided() >= decided || now_ < learn_at_) return;
   learn_at_ = now_ + config_.resend_ticks;
-  note(Rule::M4, "{s} asks {0} for slots {1} to {2}: it did not accept them in {3}, in which they are decided",
+  note(Rule::M4, "{s} requests slots {1} to {2} from {0}: they are decided, but it has not accepted them in ballot {3}",
        {note_server("leader", from), note_index("first", this->decided() + 1), note_index("last", decided),
         note_ballot("ballot", ballot)});
   send(from, Learn{this->decided() + 1});
@@ -38,7 +38,7 @@ void MultiPaxos<T>::adopt(const Report<T>& report) {
     storage_.decided.reset_to(index);
     storage_.snapshot = report.snapshot;
     dirty_ = true;
-    note(Rule::M6, "{s} takes a snapshot of all slots up to {0}", {note_index("index", index)});
+    note(Rule::M6, "{s} installs a snapshot of the slots up to {0}", {note_index("index", index)});
   }
   while (decided() < report.decided && decided() + 1 >= report.from && decided() + 1 < report.from + report.slots.size())
     decide(report.slots[static_cast<uint32_t>(decided() + 1 - report.from)]);
@@ -76,16 +76,16 @@ void MultiPaxos<T>::settle_reads() {
 template <class T>
 Result<void> MultiPaxos<T>::compact(LogIndex index) {
   if (index == 0) index = decided();
-  if (index > decided()) return fail("only what is decided can be summed up");
+  if (index > decided()) return fail("a snapshot can cover only decided slots");
   const LogIndex gone = storage_.decided.trimmed_to();
-  if (index <= gone) return fail("nothing new is decided since the last snapshot");
+  if (index <= gone) return fail("nothing has been decided since the last snapshot");
   auto snapshot = storage_.snapshot ? std::make_shared<Snapshot<T>>(*storage_.snapshot) : std::make_shared<Snapshot<T>>();
   for (LogIndex slot = gone + 1; slot <= index; ++slot) StateOf<T>::apply(snapshot->state, slot, storage_.decided.at(slot).value);
   snapshot->index = index;
   storage_.snapshot = std::move(snapshot);
   storage_.decided.trim(index);
   dirty_ = true;
-  note(Rule::M6, "{s} keeps a snapshot in place of the slots up to {0}", {note_index("index", index)});
+  note(Rule::M6, "{s} compacts the slots up to {0} into a snapshot", {note_index("index", index)});
   return {};
 }
 

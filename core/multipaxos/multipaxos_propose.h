@@ -7,7 +7,7 @@ namespace paxoscope::multipaxos {
 
 template <class T>
 Result<uint64_t> MultiPaxos<T>::request(bool reads, const T& value) {
-  if (requests_.size() >= kMostRequests) return fail("too many proposals wait here");
+  if (requests_.size() >= kMostRequests) return fail("too many proposals are pending at this server; try again later");
   requests_.push_back({next_request_, reads, value});
   offer(requests_.back());
   return next_request_++;
@@ -37,7 +37,7 @@ void MultiPaxos<T>::give_up(const Lost& lost) {
   if (config_.offers_again) return;
   std::erase_if(requests_, [&](const Request& request) {
     if (request.reads || request.offered_to == 0 || !lost(request)) return false;
-    settled_.push_back({.number = request.number, .reason = "the leader changed, or could not be reached"});
+    settled_.push_back({.number = request.number, .reason = "the leader changed or could not be reached"});
     return true;
   });
 }
@@ -90,7 +90,7 @@ void MultiPaxos<T>::handle_accepted(ServerId from, const Accepted& accepted) {
   while (!answers_.empty() && count_of(answers_.front().by) >= config_.accepts && !open.empty() && open.front().ballot == ballot_)
     decide(Slot<T>(open.front()));
   if (decided() == before) return;
-  note(Rule::S5, "{s} knows that all slots up to {0} are decided: {1} servers have accepted each in ballot {2}",
+  note(Rule::S5, "{s} decides the slots up to {0}: {1} acceptors have accepted each of them in ballot {2}",
        {note_index("decided", decided()), note_count("servers", config_.accepts), note_ballot("ballot", ballot_)});
   send_to(others(), Decide{ballot_, decided()});
   while (!queue_.empty() && answers_.size() < kWindow) {

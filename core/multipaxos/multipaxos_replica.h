@@ -122,8 +122,8 @@ class BasicMultiPaxosReplica final
   }
   void reconnected(ServerId peer) override { server_.reconnected(peer); }
   Result<void> compact(LogIndex index, Compaction how) override {
-    if (how == Compaction::trim) return fail("Multi-Paxos drops entries only where a snapshot takes their place");
-    if (how == Compaction::everywhere) return fail("with Multi-Paxos each server takes its snapshots by itself: name one");
+    if (how == Compaction::trim) return fail("Multi-Paxos cannot trim its log without a snapshot; take a snapshot instead");
+    if (how == Compaction::everywhere) return fail("in Multi-Paxos each server takes its own snapshots; name one server instead of 'all'");
     return server_.compact(index);
   }
 
@@ -178,7 +178,7 @@ class BasicMultiPaxosProtocol final
     return std::make_unique<BasicMultiPaxosDurable<T>>(multipaxos::Storage<T>());
   }
   Result<std::unique_ptr<Replica<T>>> start(const Start& start, const Durable<T>& durable) const override {
-    if (!contains(start.members, start.id)) return fail("with Multi-Paxos all servers are members from the start");
+    if (!contains(start.members, start.id)) return fail("in Multi-Paxos every server must be a member from the start");
     const QuorumSizes sizes = quorum_sizes(start.options, count_of(start.members), true);
     multipaxos::Config own;
     own.id = start.id;

@@ -33,8 +33,8 @@ std::optional<Ballot> BallotLeaderElection::end_round(const Ballot& promised, No
   ++round_;
   request_due_ = true;
   if (quorum_connected_ != was_connected)
-    note(Rule::B1, quorum_connected_ ? "{s} hears {0} servers: it is quorum-connected"
-                                     : "{s} hears only {0} servers: it is not quorum-connected",
+    note(Rule::B1, quorum_connected_ ? "{s} is quorum-connected: it reached {0} servers in this heartbeat round, including itself"
+                                     : "{s} is not quorum-connected: it reached only {0} of the {1} servers needed, including itself",
          {note_count("servers heard", heard_count_), note_count("quorum", config_.election_quorum()),
           note_boolean("quorum-connected", quorum_connected_)});
   if (!quorum_connected_) return std::nullopt;
@@ -52,8 +52,8 @@ std::optional<Ballot> BallotLeaderElection::end_round(const Ballot& promised, No
     const Ballot gone = leader_;
     ballot_ = Ballot{leader_.n + 1, config_.priority, config_.pid};
     leader_ = ballot_;
-    tell("misses the leader and leads with ballot ", ballot_);
-    note(Rule::B3, "{s} raises its ballot to {0}: the owner of {1} is not heard with a quorum",
+    tell("has lost the leader and takes over with ballot ", ballot_);
+    note(Rule::B3, "{s} raises its ballot to {0}: the leader of ballot {1} is unreachable or not quorum-connected",
          {note_ballot("own ballot", ballot_), note_ballot("leader before", gone),
           note_ballot("highest candidate", top), note_count("servers heard", heard_count_)});
     return leader_;
@@ -61,7 +61,7 @@ std::optional<Ballot> BallotLeaderElection::end_round(const Ballot& promised, No
   if (top == leader_) return std::nullopt;
   leader_ = top;
   tell("follows ballot ", leader_);
-  note(Rule::B4, "{s} elects {0}: it is the highest ballot of a quorum-connected server",
+  note(Rule::B4, "{s} elects {0} as leader: it is the highest ballot among the quorum-connected servers",
        {note_ballot("leader", leader_), note_ballot("own ballot", ballot_), note_count("servers heard", heard_count_)});
   return leader_;
 }

@@ -21,7 +21,7 @@ Result<void> validate_members(const Config& config) {
     if (peer == config.pid) return fail(concat("peers must not list the server itself (", name(peer), ")"));
     if (i == 0 || config.peers[i - 1] < peer) continue;
     if (config.peers[i - 1] == peer) return fail(concat("peers lists server ", name(peer), " twice"));
-    return fail(concat("peers must ascend; ", name(peer), " comes after ", name(config.peers[i - 1])));
+    return fail(concat("peers must be in ascending order, but ", name(peer), " comes after ", name(config.peers[i - 1])));
   }
   if (config.members() > kMaxServers) return fail(concat("a configuration has at most ", kMaxServers, " members, not ", config.members()));
   return {};
@@ -30,10 +30,10 @@ Result<void> validate_members(const Config& config) {
 Result<void> validate_quorums(const Config& config) {
   const uint32_t members = config.members();
   if (config.prepare_quorum() > members || config.accept_quorum() > members)
-    return fail(concat("a quorum cannot be larger than the ", name(members), " members"));
+    return fail(concat("read_quorum and write_quorum cannot exceed the number of members (", name(members), ")"));
   if (config.prepare_quorum() + config.accept_quorum() <= members && on(config.switches, Switch::P3_intersect))
-    return fail(concat("read quorum + write quorum must exceed the ", name(members),
-                        " members, or two quorums could miss " "each other"));
+    return fail(concat("read_quorum + write_quorum must exceed the number of members (", name(members),
+                        "), or the quorums would not intersect"));
   return {};
 }
 
@@ -44,7 +44,7 @@ Result<void> validate_named_leader(const Config& config) {
   const bool member = named.server == config.pid ||
                       std::find(config.peers.begin(), config.peers.end(), named.server) != config.peers.end();
   if (!member) return fail(concat("skip_prepare_use_leader names server ", name(named.server),
-                                   ", which is no member"));
+                                   ", which is not a member"));
   return {};
 }
 
@@ -67,8 +67,8 @@ Result<Config> Config::with(ConfigurationId configuration, ServerId pid, std::ve
 Result<void> validate(const Config& config) {
   if (config.configuration == 0) return fail("configuration ids start at 1");
   if (Result<void> valid = validate_members(config); !valid) return valid;
-  if (config.election_ticks == 0 || config.resend_ticks == 0 || config.batch_ticks == 0) return fail("timers need at least one tick");
-  if (config.max_waiting == 0) return fail("max_waiting must let at least one proposal wait");
+  if (config.election_ticks == 0 || config.resend_ticks == 0 || config.batch_ticks == 0) return fail("every timeout must be at least one tick");
+  if (config.max_waiting == 0) return fail("max_waiting must be at least 1");
   if (config.relay_hops > 7) return fail("relay_hops must be at most 7");
   if (Result<void> valid = validate_quorums(config); !valid) return valid;
   return validate_named_leader(config);

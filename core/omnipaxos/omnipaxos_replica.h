@@ -115,10 +115,10 @@ class BasicOmniPaxosReplica
     // By CancelReason; {0} is the ballot.
     static constexpr const char* kReasons[] = {
         "",
-        "a later proposal of its server is decided without it, under ballot {0}",
+        "a later proposal from the same server was decided first, in ballot {0}",
         "ballot {0} decided a log without it",
         "its configuration ended without it",
-        "a leader refused its ballot {0}, and that is taken for its end",
+        "a leader rejected its ballot {0}, and the rejection was treated as final",
     };
     Base::take(out);
     if (this->explains_) tell_placed(out.news);
@@ -143,7 +143,7 @@ class BasicOmniPaxosReplica
     const auto* joining = server_.joining();
     const LogIndex length = server_.log_length();
     const char* broken = server_.broken_fact();
-    if (broken == nullptr && values.decided > length) broken = "the decided index does not pass the log";
+    if (broken == nullptr && values.decided > length) broken = "the decided index never exceeds the log length";
     return {.promised = epoch_of(values.promised, values.configuration),
             .leads = server_.is_leader()
                          ? epoch_of(server_.instance()->paxos().leader_state().ballot, values.configuration)

@@ -6,13 +6,13 @@ namespace paxoscope::omnipaxos {
 
 template <class T, PaxosState State>
 Result<void> SequencePaxos<T, State>::take_snapshot(LogIndex index) {
-  if (!StateOf<T>::exists) return fail("these entries cannot be summed up in a snapshot");
+  if (!StateOf<T>::exists) return fail("this entry type does not support snapshots");
   if (!has_state()) return fail("the log was trimmed without a snapshot, so no snapshot can be taken here");
   const LogIndex most = decided_before_stop();
   if (index > most)
-    return fail(concat("only decided entries can be replaced by a snapshot, and here they end at ", most));
+    return fail(concat("a snapshot can cover only decided entries, which end at index ", most));
   const LogIndex upto = index == 0 ? most : index;
-  if (upto <= storage_.log.trimmed_to()) return fail("there is nothing new to sum up");
+  if (upto <= storage_.log.trimmed_to()) return fail("there are no new entries since the last snapshot");
   compact(upto, true);
   return {};
 }
@@ -27,14 +27,14 @@ LogIndex SequencePaxos<T, State>::decided_everywhere() const {
 /// What all members have durably decided no server of this configuration will ever ask for.
 template <class T, PaxosState State>
 Result<void> SequencePaxos<T, State>::compact_everywhere(LogIndex index, bool keep_state) {
-  if (!leading_ || phase_ != Phase::accept) return fail("only a leader knows what all members have decided");
+  if (!leading_ || phase_ != Phase::accept) return fail("only the leader can do this, because only it knows what every member has decided");
   if (keep_state && !has_state()) return fail("the log was trimmed without a snapshot, so no snapshot can be taken here");
-  if (!keep_state && stopped()) return fail("new members may still need the log: a reconfiguration is under way");
+  if (!keep_state && stopped()) return fail("cannot trim during a reconfiguration: new members may still need the log");
   const LogIndex most = decided_everywhere();
   if (index > most)
-    return fail(concat("all members are only known to have decided up to ", most));
+    return fail(concat("not every member is known to have decided beyond index ", most));
   const LogIndex upto = index == 0 ? most : index;
-  if (upto <= storage_.log.trimmed_to()) return fail("there is nothing new that all members have decided");
+  if (upto <= storage_.log.trimmed_to()) return fail("no new entries have been decided by every member");
   compact(upto, keep_state);
   for (const Follower& follower : leader_.followers) send_to<Compact>(ready_, follower.id, upto, keep_state);
   return {};
@@ -57,8 +57,8 @@ void SequencePaxos<T, State>::compact(LogIndex index, bool keep_state) {
   storage_.snapshot = summed_up(index, keep_state || storage_.snapshot);
   storage_.log.trim(index);
   storage_.attempts.trim(index);
-  note(Rule::P11, storage_.snapshot->has_state ? "{s} replaces entries up to {0} by a snapshot"
-                                               : "{s} trims its log up to {0}: all members have decided that",
+  note(Rule::P11, storage_.snapshot->has_state ? "{s} compacts its log up to index {0} into a snapshot"
+                                               : "{s} trims its log up to index {0}: every member has decided those entries",
        {note_index("up to", index), note_index("decided index", values().decided),
         note_index("log length", storage_.log.length())});
   commit_log();
@@ -70,7 +70,7 @@ bool SequencePaxos<T, State>::install(const SnapshotRef<T>& snapshot) {
   PaxosValues& values = edit();
   SnapshotRef<T> complete = snapshot;
   if (snapshot->is_delta()) {
-    if (!fact(snapshot->from == values.decided && has_state(), "a delta fits the decided index that was promised"))
+    if (!fact(snapshot->from == values.decided && has_state(), "a delta snapshot starts at the decided index given in the Promise"))
       return false;
     complete = merged(*summed_up(values.decided, true), *snapshot, config_.switches);
   }

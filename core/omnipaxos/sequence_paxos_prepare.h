@@ -72,7 +72,7 @@ void SequencePaxos<T, State>::lead(const Ballot& ballot) {
     leader_.followers[i].id = config_.peers[i];
     leader_.followers[i].prepare_due = true;
   }
-  note(Rule::P1, "{s} leads with ballot {0} and sends Prepare",
+  note(Rule::P1, "{s} becomes leader with ballot {0} and sends Prepare",
        {note_ballot("promised", ballot), note_ballot("accepted", values().accepted),
         note_index("log length", storage_.log.length()), note_index("decided index", values().decided)});
   adopt_if_promised();
@@ -130,8 +130,8 @@ void SequencePaxos<T, State>::handle_prepare(ServerId from, const Prepare& m) {
   last_prepare_ = m;
   promise_due_ = true;
   note(Rule::P1,
-       again    ? "{s} promises {0} again, in a new session"
-       : before ? "{s} promises ballot {0}; it had promised {1}"
+       again    ? "{s} promises ballot {0} again, in a new session"
+       : before ? "{s} promises ballot {0}; its previous promise was {1}"
                 : "{s} promises ballot {0}",
        {note_ballot("promised", m.ballot), note_ballot("before", before), note_ballot("accepted", values().accepted),
         note_index("log length", storage_.log.length())});
@@ -190,7 +190,7 @@ void SequencePaxos<T, State>::handle_promise(ServerId from, const Promise<T>& m)
   follower->synced = follower->sync_answered = false;
   if (phase_ == Phase::accept) {
     follower->sync_due = true;
-    note(Rule::P4, "{s} brings late {0} into line in ballot {1}",
+    note(Rule::P4, "{s} sends AcceptSync to {0}: its Promise for ballot {1} arrived after the prepare phase",
          {note_server("follower", from), note_ballot("ballot", m.ballot), note_index("its log length", m.length)});
     return;
   }
@@ -199,7 +199,7 @@ void SequencePaxos<T, State>::handle_promise(ServerId from, const Promise<T>& m)
     has_best_ = true;
   }
   const uint32_t promises = leader_.promises();
-  note(Rule::P2, "{s} has {0} of {1} promises for {2}",
+  note(Rule::P2, "{s} has {0} of the {1} promises it needs for ballot {2}",
        {note_count("promises", promises), note_count("needed", config_.prepare_quorum()),
         note_ballot("ballot", m.ballot), note_server("promised by", from)});
   adopt_if_promised();
@@ -222,7 +222,7 @@ void SequencePaxos<T, State>::adopt() {
     leader_.base_ballot = best_.accepted;
     const LogIndex keep = best_.suffix_from - 1;
     const bool holds = (best_.snapshot || keep <= own_length) && keep >= values.decided;
-    if (fact(holds, "an adopted log keeps what is decided") && (!best_.snapshot || install(best_.snapshot))) {
+    if (fact(holds, "an adopted log contains every decided entry") && (!best_.snapshot || install(best_.snapshot))) {
       cut(keep);
       append_run(best_.suffix, 0, best_.attempts, best_.stop);
     }
@@ -232,8 +232,8 @@ void SequencePaxos<T, State>::adopt() {
   if (on(Switch::P3_accepted)) values.accepted = leader_.ballot;
   phase_ = Phase::accept;
   note(Rule::P3,
-       leader_.base_ballot        ? "{s} adopts the log of {1} up to {2}: a quorum promised {0}"
-       : leader_.base_length != 0 ? "{s} adopts the log up to {2}: a quorum promised {0}"
+       leader_.base_ballot        ? "{s} adopts the log accepted in ballot {1}, up to index {2}: a quorum promised {0}"
+       : leader_.base_length != 0 ? "{s} adopts the log up to index {2}: a quorum promised {0}"
                                   : "{s} starts with an empty log: a quorum promised {0}",
        {note_ballot("ballot", leader_.ballot), note_ballot("log accepted in", leader_.base_ballot),
         note_index("log length", leader_.base_length), note_count("promises", leader_.promises())});
@@ -256,7 +256,7 @@ void SequencePaxos<T, State>::handle_prepare_request(ServerId from, const Prepar
   Follower* follower = leader_.find(from);
   if (follower == nullptr) return;
   follower->prepare_due = true;
-  note(Rule::P10, "{s} sends Prepare {0} to {1}, which asked for it",
+  note(Rule::P10, "{s} answers {1}'s PrepareRequest with a Prepare for ballot {0}",
        {note_ballot("ballot", leader_.ballot), note_server("asked by", from)});
 }
 

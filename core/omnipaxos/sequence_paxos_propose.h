@@ -14,7 +14,7 @@ uint64_t SequencePaxos<T, State>::propose(const T& entry) {
   const uint64_t future = proposer_.add(entry, leader_.ballot, index);
   offered_to_ = proposer_.end_counter();
   if (config_.explain)
-    note(Rule::F1, "{s} appends its own entry at {0} in ballot {1}",
+    note(Rule::F1, "{s} appends its own proposal at index {0} in ballot {1}",
          {note_index("index", index), note_ballot("ballot", leader_.ballot)});
   commit_log();
   return future;
@@ -57,8 +57,8 @@ void SequencePaxos<T, State>::append_own() {
   });
   offered_to_ = proposer_.end_counter();
   if (appended != 0)
-    note(Rule::F1, appended == 1 ? "{s} appends an entry of its own in ballot {1}"
-                                 : "{s} appends {0} of its own entries in ballot {1}",
+    note(Rule::F1, appended == 1 ? "{s} appends its own proposal in ballot {1}"
+                                 : "{s} appends {0} of its own proposals in ballot {1}",
          {note_count("appended", appended), note_ballot("ballot", ballot),
           note_index("log length", storage_.log.length())});
 }
@@ -67,8 +67,8 @@ template <class T, PaxosState State>
 void SequencePaxos<T, State>::handle_forward(ServerId from, const Forward<T>& m) {
   if (!leading_ || m.tag > leader_.ballot) return;
   if (m.tag < leader_.ballot && on(Switch::F1_tag)) {
-    note(Rule::F1, "{s} rejects a proposal of {0} tagged {1}: it leads {2}",
-         {note_server("proposer", m.proposer), note_ballot("tag", m.tag), note_ballot("ballot", leader_.ballot)});
+    note(Rule::F1, "{s} rejects {0}'s proposal: it was made for ballot {1}, and the current ballot is {2}",
+         {note_server("proposer", m.proposer), note_ballot("proposal's ballot", m.tag), note_ballot("ballot", leader_.ballot)});
     send_to<Rejected>(ready_, from, m.tag, leader_.ballot, m.counter);
     return;
   }
@@ -80,9 +80,9 @@ void SequencePaxos<T, State>::handle_forward(ServerId from, const Forward<T>& m)
   append_forward(m);
   if (storage_.log.length() == before) return;
   const uint64_t appended = storage_.log.length() - before;
-  note(Rule::F2, appended == 1 ? "{s} appends an entry that {1} proposed" : "{s} appends {0} entries that {1} proposed",
+  note(Rule::F2, appended == 1 ? "{s} appends a proposal forwarded by {1}" : "{s} appends {0} proposals forwarded by {1}",
        {note_count("appended", appended), note_server("proposer", m.proposer),
-        note_ballot("tag", m.tag), note_index("log length", storage_.log.length())});
+        note_ballot("proposal's ballot", m.tag), note_index("log length", storage_.log.length())});
   commit_log();
 }
 

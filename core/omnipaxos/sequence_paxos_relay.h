@@ -21,9 +21,9 @@ template <class T, PaxosState State>
 void SequencePaxos<T, State>::set_route(const Route& route) {
   if (route == route_) return;
   if (route.next != 0 && proposer_.unsettled() != 0)
-    note(Rule::F9, "{s} has no path to a leader: {0} passes its proposals on to that of {1}",
+    note(Rule::F9, "{s} cannot reach the leader: {0} relays its proposals to the leader of ballot {1}",
          {note_server("relay", route.next), note_ballot("ballot", route.ballot), note_count("relays", route.hops),
-          note_count("proposals that wait", proposer_.unsettled())});
+          note_count("pending proposals", proposer_.unsettled())});
   route_ = route;
   offered_to_ = 1;
   stirred_ = ask_due_ = true;
@@ -56,10 +56,10 @@ void SequencePaxos<T, State>::handle_relay(ServerId from, const Relay<T>& m) {
   Forward<T> forward = m.forward;
   if (!on(Switch::F9_tag)) forward.tag = values().promised;
   if (forward.tag != values().promised) return;
-  note(Rule::F9, forward.entries.size() == 1 ? "{s} passes a proposal of {1} on to the leader of {2}"
-                                             : "{s} passes {0} proposals of {1} on to the leader of {2}",
+  note(Rule::F9, forward.entries.size() == 1 ? "{s} relays {1}'s proposal to the leader of ballot {2}"
+                                             : "{s} relays {0} of {1}'s proposals to the leader of ballot {2}",
        {note_count("proposals", forward.entries.size()), note_server("proposer", origin),
-        note_ballot("tag", forward.tag)});
+        note_ballot("proposal's ballot", forward.tag)});
   send_to<Forward<T>>(ready_, values().promised.server, std::move(forward));
 }
 
@@ -138,9 +138,9 @@ void SequencePaxos<T, State>::handle_report(const Report& m) {
   if (m.decided > reported_to_) reported_to_ = m.decided;
   const uint64_t settled = proposer_.ended() - before;
   if (settled != 0)
-    note(Rule::F9, settled == 1 ? "{s} learns from a relay what became of a proposal"
-                                : "{s} learns from a relay what became of {0} proposals",
-         {note_count("settled", settled), note_index("decided there", m.decided),
+    note(Rule::F9, settled == 1 ? "{s} learns the outcome of a proposal from a relay"
+                                : "{s} learns the outcome of {0} proposals from a relay",
+         {note_count("settled", settled), note_index("relay's decided index", m.decided),
           note_ballot("its ballot", m.synced)});
 }
 

@@ -97,7 +97,7 @@ void Service<T, State>::seal(LogIndex sealed_length) {
   values.named = stop->named;
   know_successor(values);
   const NewConfiguration next = successor_->next;
-  note(Rule::C1, "{s} seals configuration {0}: its stop-sign is decided at {1}",
+  note(Rule::C1, "{s} seals configuration {0}: its stop-sign is decided at index {1}",
        {note_count("configuration", stop->next - 1), note_index("sealed length", sealed_length)});
   if (contains(stop->members, config_.pid)) {
     start(next, std::move(storage), std::move(proposer));
@@ -135,7 +135,7 @@ void Service<T, State>::start(const NewConfiguration& next, StorageType storage,
                                                  std::move(proposer), next.named && !forgets && !needs_sync, options_));
   instance_->set_read_index(read_index_);
   complete_write_ = instance_->paxos().storage().state.written();
-  note(Rule::C7, "{s} holds the sealed log up to {1} and starts configuration {0}",
+  note(Rule::C7, "{s} starts configuration {0}: it has the whole sealed log, up to index {1}",
        {note_count("configuration", next.configuration), note_index("sealed length", next.sealed_length)});
 }
 
@@ -208,21 +208,21 @@ void Service<T, State>::handle(const MessageType& message) {
 template <class T, PaxosState State>
 Result<uint64_t> Service<T, State>::propose_normal(const T& entry) {
   if (instance_) return instance_->propose_normal(entry);
-  if (!joining_) return fail("this server is in no configuration");
-  if (idle_proposer_->unsettled() >= config_.max_waiting) return fail("too many proposals wait already");
+  if (!joining_) return fail("this server is not a member of any configuration");
+  if (idle_proposer_->unsettled() >= config_.max_waiting) return fail("too many proposals are pending (max_waiting); try again later");
   return idle_proposer_->add(entry);
 }
 
 template <class T, PaxosState State>
 Result<uint64_t> Service<T, State>::propose_reconfiguration(const T& placeholder, ServerSet members,
                                                             ServerId named_leader, std::string metadata) {
-  if (!instance_) return fail("this server is in no configuration");
-  if (members == 0 || count_of(members) > kMaxServers) return fail("a configuration has 1 to 16 members");
+  if (!instance_) return fail("this server is not a member of any configuration");
+  if (members == 0 || count_of(members) > kMaxServers) return fail("a configuration must have 1 to 16 members");
   if (named_leader != 0 && !contains(members, named_leader)) return fail("the named leader must be a member");
   if (metadata.size() > 256) return fail("metadata is limited to 256 bytes");
   const bool gone = storage().snapshot && !storage().snapshot->has_state;
   if (gone && (members & ~values().members) != 0)
-    return fail("the log was trimmed without a snapshot, so a new member could never have all of it");
+    return fail("cannot add a member: the log was trimmed without a snapshot, so a new member could never catch up");
   auto stop = std::make_shared<StopSign>();
   stop->next = configuration() + 1;
   stop->members = members;
@@ -233,13 +233,13 @@ Result<uint64_t> Service<T, State>::propose_reconfiguration(const T& placeholder
 
 template <class T, PaxosState State>
 Result<void> Service<T, State>::snapshot(LogIndex index, bool local_only) {
-  if (!instance_) return fail("this server is in no configuration");
+  if (!instance_) return fail("this server is not a member of any configuration");
   return instance_->snapshot(index, local_only);
 }
 
 template <class T, PaxosState State>
 Result<void> Service<T, State>::trim(LogIndex index) {
-  if (!instance_) return fail("this server is in no configuration");
+  if (!instance_) return fail("this server is not a member of any configuration");
   const bool needed = unfinished() != 0 && !(storage().snapshot && storage().snapshot->has_state);
   if (needed) return fail("new members may still have to fetch the log; take a snapshot instead");
   return instance_->trim(index);

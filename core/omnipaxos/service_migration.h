@@ -38,8 +38,8 @@ void Service<T, State>::handle_new_configuration(ServerId from, const NewConfigu
     ask_donors();
     return;
   }
-  note(Rule::C4, "{s} is told of configuration {0} by {1}",
-       {note_count("configuration", m.configuration), note_server("told by", from)});
+  note(Rule::C4, "{s} learns of configuration {0} from {1}",
+       {note_count("configuration", m.configuration), note_server("announced by", from)});
   join(m);
 }
 
@@ -68,7 +68,7 @@ void Service<T, State>::join(const NewConfiguration& newest, ConfigurationId at_
   joining_.emplace(Joining{m, Migration<T>(first, m.sealed_length + 1 > first ? m.sealed_length + 1 : first,
                                            m.donors & ~server_bit(config_.pid), m.named.server),
                            newest});
-  note(Rule::C4, "{s} is to join configuration {0} and pulls entries {1} to {2}",
+  note(Rule::C4, "{s} fetches entries {1} to {2} to join configuration {0}",
        {note_count("configuration", m.configuration), note_index("first missing", first),
         note_index("sealed length", m.sealed_length)});
   if (joining_->migration.complete() || !on(Switch::C7_whole))

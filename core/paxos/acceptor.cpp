@@ -12,7 +12,7 @@ void Paxos::handle_prepare(ServerId from, const Prepare& prepare) {
   if (prepare.ballot < before && on(Switch::S2_lower)) return send(from, Refused{prepare.ballot, before});
   if (prepare.ballot != before) {
     edit().promised = prepare.ballot;
-    note(Rule::S2, "{s} promises to take part in nothing below {0}", {note_ballot("ballot", prepare.ballot)});
+    note(Rule::S2, "{s} promises ballot {0}: it will reject every lower ballot", {note_ballot("ballot", prepare.ballot)});
   }
   Promise promise{prepare.ballot, values().accepted, values().value};
   if (!on(Switch::S3_two) && promise.accepted) promise.accepted = before;
@@ -29,7 +29,7 @@ void Paxos::handle_accept(ServerId from, const Accept& accept) {
     edit().accepted = accept.ballot;
     edit().value = accept.value;
     if (on(Switch::S4_raise)) edit().promised = std::max(promised, accept.ballot);
-    note(Rule::S4, "{s} accepts the value of ballot {0}", {note_ballot("ballot", accept.ballot)});
+    note(Rule::S4, "{s} accepts the value proposed in ballot {0}", {note_ballot("ballot", accept.ballot)});
   }
   const ServerSet told = (config_.members & config_.roles.learners) | server_bit(from);
   for (ServerId to : servers_in(told)) send_durable(to, Accepted{accept.ballot, accept.value}, Switch::S4_durable);

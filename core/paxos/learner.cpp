@@ -22,7 +22,7 @@ void Paxos::handle_accepted(ServerId from, const Accepted& accepted) {
   const ServerSet by = on(Switch::S5_across) ? at->by : acceptors_in_any_ballot(accepted.value);
   if (tallies_.size() > kMostBallots) tallies_.erase(tallies_.begin());
   if (count_of(by) < (on(Switch::S5_one) ? config_.accepts : 1)) return;
-  note(Rule::S5, "{s} learns what is chosen: {1} servers have accepted it in ballot {0}",
+  note(Rule::S5, "{s} learns the chosen value: {1} acceptors have accepted it in ballot {0}",
        {note_ballot("ballot", accepted.ballot), note_count("servers", count_of(by))});
   decide(accepted.value);
 }
@@ -46,7 +46,7 @@ void Paxos::decide(const Command& value) {
     edit().decided = true;
     edit().decision = value;
   }
-  fact(values().decision.identity() == value.identity(), "what it has learnt is chosen for good");
+  fact(values().decision.identity() == value.identity(), "a learned value never changes");
   phase_ = Phase::idle;
   refusals_ = 0;
   tallies_.clear();

@@ -89,8 +89,8 @@ class PaxosReplica final : public CodedReplica<Command, PaxosReplica, paxos::Pax
 
   /// Null: it takes a request.
   const char* refuses() const {
-    if (!contains(server_.config().roles.proposers, server_.config().id)) return "only proposers take requests";
-    return server_.requests().size() >= kMostRequests ? "too many proposals wait here" : nullptr;
+    if (!contains(server_.config().roles.proposers, server_.config().id)) return "this server is not a proposer, so it cannot handle requests";
+    return server_.requests().size() >= kMostRequests ? "too many proposals are pending at this server; try again later" : nullptr;
   }
 };
 
@@ -130,7 +130,7 @@ class PaxosProtocol final : public CodedProtocol<Command, paxos::Message, PaxosD
     const QuorumSizes sizes = quorum_sizes(start.options, count_of(own.acceptors()), own.on(paxos::Switch::S5_intersect));
     own.promises = sizes.read;
     own.accepts = sizes.write;
-    if (!contains(start.members, start.id)) return fail("with Paxos all servers are members from the start");
+    if (!contains(start.members, start.id)) return fail("in Paxos every server must be a member from the start");
     paxos::Paxos::State storage(start.synchronous);
     storage.edit() = static_cast<const PaxosDurable&>(durable).values();
     return std::make_unique<PaxosReplica>(paxos::Paxos(own, std::move(storage)), start);

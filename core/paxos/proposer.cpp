@@ -13,7 +13,7 @@ void Paxos::begin_ballot() {
   answered_ = 0;
   highest_ = {};
   bound_ = false;
-  note(Rule::S1, "{s} begins ballot {0}, above all that it has heard of", {note_ballot("ballot", ballot_)});
+  note(Rule::S1, "{s} sends Prepare for ballot {0}: that is higher than any ballot it has seen", {note_ballot("ballot", ballot_)});
   send_phase();
 }
 
@@ -53,12 +53,12 @@ void Paxos::bind_value() {
     return;
   }
   if (bound_) {
-    note(Rule::S3, "{s} must propose what was accepted in ballot {0}: it may be chosen already, and nobody can tell",
+    note(Rule::S3, "{s} must propose the value accepted in ballot {0}: that value may already be chosen",
          {note_ballot("accepted ballot", highest_), note_count("promises", count_of(answered_))});
     if (!on(Switch::S7_read) && requests_.front().reads) return decide(value_);
   } else {
     value_ = own->value;
-    note(Rule::S3, "{s} may propose its own value in ballot {0}: of {1} that promised nobody had accepted any",
+    note(Rule::S3, "{s} may propose its own value in ballot {0}: none of the {1} promises reports an accepted value",
          {note_ballot("ballot", ballot_), note_count("promises", count_of(answered_))});
   }
   phase_ = Phase::accepting;
@@ -71,7 +71,7 @@ void Paxos::handle_refused(const Refused& refused) {
   const bool running = phase_ == Phase::preparing || phase_ == Phase::accepting;
   if (!running || refused.ballot != ballot_) return;
   seen_ = std::max(seen_, refused.promised.n);
-  note(Rule::S6, "{s} gives up ballot {0}: {1} was promised meanwhile",
+  note(Rule::S6, "{s} abandons ballot {0}: an acceptor has promised the higher ballot {1}",
        {note_ballot("ballot", ballot_), note_ballot("promised", refused.promised)});
   if (!on(Switch::S6_backoff)) return begin_ballot();
   const uint64_t longest = static_cast<uint64_t>(config_.retry_ticks) << std::min(refusals_++, 6u);

@@ -46,7 +46,7 @@ class PayloadRegisterReplica final
     RegisterRequest asked;
     Reader in(entry.bytes());
     in.value(asked);
-    if (!in.done()) return fail("a register takes only reads and writes");
+    if (!in.done()) return fail("a register supports only reads and writes");
     if (!asked.writes) return server_.request(Register::RequestType::read(std::move(asked.key)));
     return server_.request(Register::RequestType::write(std::move(asked.value), std::move(asked.key), {asked.client, asked.number}));
   }

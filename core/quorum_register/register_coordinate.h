@@ -8,11 +8,11 @@ template <class V, class K>
 Result<uint64_t> QuorumRegister<V, K>::request(RequestType request) {
   const bool writes = request.kind == RequestKind::write;
   if (last_number_ == UINT32_MAX)
-    return fail("this server must be restarted: it has no numbers left for requests");
+    return fail("this server has run out of request ids and must be restarted");
   if (operations_.size() + settled_.size() >= static_cast<size_t>(config_.max_running) + config_.max_waiting)
-    return fail(std::to_string(operations_.size()) + " requests wait already; try again when some are answered");
+    return fail(std::to_string(operations_.size()) + " requests are already pending; try again later");
   if (writes && values().cells.size() >= config_.max_registers && values().find(request.key) == nullptr)
-    return fail("there are " + std::to_string(config_.max_registers) + " registers already; write to one of them");
+    return fail("the limit of " + std::to_string(config_.max_registers) + " registers has been reached; write to an existing key");
   const uint64_t id = static_cast<uint64_t>(values().incarnation) << 32 | ++last_number_;
   if (!writes && config_.reads == Reads::local) {
     const Written<V> written = held(request.key);
@@ -107,11 +107,11 @@ template <class V, class K>
 void QuorumRegister<V, K>::begin_store(OperationType& operation) {
   const RequestType& request = operation.request;
   if (request.kind == RequestKind::write && !operation.repeated) {
-    note(Rule::A2, "{s} takes the timestamp after {0}: it is the highest of those that a quorum of {1} has told",
+    note(Rule::A2, "{s} picks a timestamp above {0}: that is the highest one reported by a quorum of {1}",
          {note_count("highest", operation.written.stamp.number), note_count("answers", operation.answers)});
     operation.written = {next_stamp(operation), request.value, request.session};
   } else {
-    note(Rule::A1, "{s} writes back what has timestamp {0}: it is the highest of those that a quorum of {1} has told",
+    note(Rule::A1, "{s} writes back the value with timestamp {0}: that is the highest one reported by a quorum of {1}",
          {note_count("highest", operation.written.stamp.number), note_count("answers", operation.answers)});
   }
   operation.phase = Phase::store;
@@ -127,7 +127,7 @@ void QuorumRegister<V, K>::handle_store_answer(const Message<V, K>& m) {
   const bool writes = operation->request.kind == RequestKind::write;
   const bool one_is_enough = writes && !on(Switch::A2_majority);
   if (!count(*operation, m.from, one_is_enough ? 1 : config_.to_write())) return;
-  note(Rule::A4, "{s} has stored timestamp {0} on a quorum of {1}: whoever asks a quorum from now on hears of it",
+  note(Rule::A4, "{s} has stored timestamp {0} on a quorum of {1}: every later read quorum will see it",
        {note_count("timestamp", operation->written.stamp.number), note_count("answers", operation->answers)});
   settle(*operation, !writes ? Outcome::read : operation->repeated ? Outcome::repeated : Outcome::written);
 }

@@ -92,7 +92,7 @@ class RegisterReplica final
   Result<uint64_t> propose(const Command& entry) override {
     const Operation operation = parse_operation(entry.label());
     if (operation.kind != OperationKind::get && operation.kind != OperationKind::put)
-      return fail("a register takes only puts and gets");
+      return fail("a register supports only put and get");
     Register::RequestType request;
     request.key = {ShortText(operation.key)};
     if (operation.kind == OperationKind::put) {
@@ -101,7 +101,7 @@ class RegisterReplica final
       if (entry.open == 0) request.session = {entry.client, entry.number};
     }
     const auto taken = server_.request(std::move(request));
-    if (!taken) return fail("too many requests wait here");
+    if (!taken) return fail("too many requests are pending at this server; try again later");
     asked_.emplace_back(*taken, entry);
     return *taken;
   }

@@ -43,9 +43,9 @@ bool QuorumRegister<V, K>::hold(const Store<V, K>& store) {
   if (held == nullptr && values().cells.size() >= config_.max_registers) return false;
   const bool newer = held == nullptr || written.stamp > held->written.stamp;
   if (held != nullptr && written.stamp == held->written.stamp)
-    fact(written.value == held->written.value, "a timestamp belongs to one write");
+    fact(written.value == held->written.value, "a timestamp identifies exactly one write");
   if (newer || !on(Switch::A3_order)) {
-    note(Rule::A3, "{s} stores what {1} wrote with timestamp {0}",
+    note(Rule::A3, "{s} stores {1}'s write with timestamp {0}",
          {note_count("timestamp", written.stamp.number), note_server("writer", written.stamp.writer.server)});
     storage_.edit().at(store.key).written = written;
     dirty_ = true;

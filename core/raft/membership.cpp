@@ -7,10 +7,10 @@ namespace paxoscope::raft {
 namespace {
 
 Result<void> apply(Membership& to, const Change& change) {
-  if (change.server == 0) return fail("a change needs a server; ids start at 1");
+  if (change.server == 0) return fail("a membership change must name a server; ids start at 1");
   const ServerId id = change.server;
   if (!to.has(id) && change.kind != ChangeKind::remove && to.everybody().full())
-    return fail("a membership has room for " + std::to_string(kMaxServers) + " servers; remove one first");
+    return fail("a configuration can have at most " + std::to_string(kMaxServers) + " servers; remove one first");
   switch (change.kind) {
     case ChangeKind::add_voter:
       to.learners.remove(id);
@@ -35,7 +35,7 @@ Result<void> apply(Membership& to, const Change& change) {
 Result<Membership> apply_all(Membership to, std::span<const Change> changes) {
   for (const Change& change : changes)
     if (Result<void> applied = apply(to, change); !applied) return tl::unexpected<Error>(applied.error());
-  if (to.voters.empty()) return fail("the change would leave no voter");
+  if (to.voters.empty()) return fail("the change would leave no voters");
   return to;
 }
 
@@ -61,16 +61,16 @@ void Membership::add_to(Hasher& hasher) const {
 }
 
 Result<Membership> simple_change(const Membership& from, std::span<const Change> changes) {
-  if (from.joint()) return fail("the membership is joint: leave it first");
+  if (from.joint()) return fail("the cluster is in a joint configuration; leave it first");
   Result<Membership> to = apply_all(from, changes);
   if (to && difference(from.voters, to->voters) > 1)
-    return fail("a simple change touches one voter at most; enter a joint membership for more");
+    return fail("a single-server change adds or removes at most one voter; use joint consensus for more");
   return to;
 }
 
 Result<Membership> enter_joint(const Membership& from, std::span<const Change> changes, bool auto_leave) {
-  if (from.joint()) return fail("the membership is joint already: leave it first");
-  if (from.voters.empty()) return fail("there is no voter who could decide on a change");
+  if (from.joint()) return fail("the cluster is already in a joint configuration; leave it first");
+  if (from.voters.empty()) return fail("there are no voters to commit the change");
   Membership joint = from;
   joint.outgoing = from.voters;
   joint.auto_leave = auto_leave;
@@ -78,7 +78,7 @@ Result<Membership> enter_joint(const Membership& from, std::span<const Change> c
 }
 
 Result<Membership> leave_joint(const Membership& from) {
-  if (!from.joint()) return fail("the membership is not joint: there is nothing to leave");
+  if (!from.joint()) return fail("the cluster is not in a joint configuration, so there is none to leave");
   Membership to = from;
   for (ServerId id : from.learners_next) to.learners.add(id);
   to.outgoing = to.learners_next = {};
@@ -92,8 +92,8 @@ Result<void> room_for(const Membership& from, const Servers& voters) {
       now.size() + static_cast<uint32_t>(std::count_if(voters.begin(), voters.end(),
                                                        [&](ServerId id) { return !now.contains(id); }));
   if (together <= kMaxServers) return {};
-  return fail("a membership has room for " + std::to_string(kMaxServers) +
-              " servers, and with the voters that are wanted there would be " + std::to_string(together) +
+  return fail("a configuration can have at most " + std::to_string(kMaxServers) +
+              " servers, and the old and new ones together are " + std::to_string(together) +
               "; remove some first");
 }
 

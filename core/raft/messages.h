@@ -139,12 +139,12 @@ template <class A, class T> void fields(A& a, AppendEntries<T>& m) {
 }
 template <class A> void fields(A& a, AppendAnswer& m) {
   a.flag("Success", m.taken).when(m.taken).index("Match index", m.match);
-  a.when(!m.taken).index("Refused behind", m.previous).index("Hint index", m.hint).count("Hint term", m.hint_term);
+  a.when(!m.taken).index("Rejected previous index", m.previous).index("Hint index", m.hint).count("Hint term", m.hint_term);
 }
 template <class A> void fields(A& a, Heartbeat& m) {
   a.count("Round", m.round).index("Commit index", m.commit).index("Match index", m.match)(m.wants_answer);
 }
-template <class A> void fields(A& a, HeartbeatAnswer& m) { a.count("Round", m.round).index("Logs agree to", m.agreed); }
+template <class A> void fields(A& a, HeartbeatAnswer& m) { a.count("Round", m.round).index("Logs match up to", m.agreed); }
 template <class A> void fields(A&, Refused&) {}
 template <class A> void fields(A&, TimeoutNow&) {}
 template <class A, class T> void fields(A& a, Forward<T>& m) { a.count("Hops", m.hops)(m.origin, m.entries); }

@@ -48,7 +48,7 @@ void Raft<T>::pre_campaign() {
   moved(Move::follower);
   granted_ = {config_.id};
   refused_ = {};
-  note(Rule::R8, "{s} asks whether it could win term {0}", {note_count("term", term() + 1)});
+  note(Rule::R8, "{s} sends PreVote for term {0}: it checks that it could win before it increments its term", {note_count("term", term() + 1)});
   for (ServerId peer : others_who_vote()) {
     PreVoteRequest& request = send<PreVoteRequest>(peer, term() + 1);
     request.last_index = log_length();
@@ -66,7 +66,7 @@ void Raft<T>::hold_election(bool transfer) {
   granted_ = {config_.id};
   refused_ = {};
   moved(Move::candidate);
-  note(Rule::R1, "{s} campaigns in term {0}",
+  note(Rule::R1, "{s} becomes a candidate in term {0}: it votes for itself and sends RequestVote",
        {note_count("term", term()), note_index("log length", log_length()),
         note_count("last term", storage_.marks.last_term())});
   const Write write = commit_writes();
@@ -107,7 +107,7 @@ void Raft<T>::become_leader() {
   progress_.clear();
   refresh_progress();
   moved(Move::leader);
-  note(Rule::R1, "{s} leads term {0}: a quorum voted for it",
+  note(Rule::R1, "{s} becomes leader in term {0}: a majority voted for it",
        {note_count("term", term()), note_count("votes", granted_.size())});
   if (on(Switch::R5_noop)) append(T{}, Mark{term(), EntryKind::no_op, nullptr});
 }
@@ -132,7 +132,7 @@ void Raft<T>::become_follower(Term term, ServerId leader) {
     progress_.clear();
     pending_reads_.clear();
     if (wanted_)
-      note(Rule::R7, "{s} leads no more, so it forgets which voters were wanted: ask the new leader", {});
+      note(Rule::R7, "{s} abandons the membership change: it is no longer leader, so the request must go to the new leader", {});
     wanted_.reset();
     transfer_to_ = 0;
     timeout_now_due_ = heartbeat_due_ = false;
@@ -168,7 +168,7 @@ bool Raft<T>::take_term(const Message<T>& m) {
     if (pre_vote || (granted != nullptr && granted->granted)) return true;
     if (const auto* request = std::get_if<VoteRequest>(&m.body);
         request != nullptr && !request->transfer && config_.sticky() && hears_leader()) {
-      note(Rule::R9, "{s} does not listen to {0}: it hears a leader in term {1}",
+      note(Rule::R9, "{s} ignores {0}'s RequestVote: it has recently heard from the leader of term {1}",
            {note_server("candidate", m.from), note_count("term", term())});
       return false;
     }
@@ -195,8 +195,8 @@ void Raft<T>::handle_pre_vote_request(ServerId from, Term term, const PreVoteReq
   const bool granted = term > values().term && !hears && good;
   if (hears || !good)
     note(hears ? Rule::R8 : Rule::R2,
-         hears ? "{s} would not vote for {0}: it hears a leader in term {1}"
-               : "{s} would not vote for {0}: its own log is more up to date",
+         hears ? "{s} rejects {0}'s PreVote: it has recently heard from the leader of term {1}"
+               : "{s} rejects {0}'s PreVote: its own log is more up-to-date",
          {note_server("candidate", from), note_count("term", values().term)});
   PreVoteAnswer& answer = send<PreVoteAnswer>(from, granted ? term : values().term);
   answer.granted = granted;
@@ -217,10 +217,10 @@ void Raft<T>::handle_vote_request(ServerId from, const VoteRequest& m) {
   const bool good = up_to_date(m.last_index, m.last_term) || !on(Switch::R2_uptodate);
   if (!free || !good) {
     note(good ? Rule::R1 : Rule::R2,
-         good ? "{s} refuses {0} its vote: it has voted in term {1}"
-              : "{s} refuses {0} its vote: its own log is more up to date",
-         {note_server("candidate", from), note_count("term", term()), note_index("candidate's length", m.last_index),
-          note_index("own length", log_length())});
+         good ? "{s} refuses to vote for {0}: it has already voted, or knows the leader, in term {1}"
+              : "{s} refuses to vote for {0}: its own log is more up-to-date",
+         {note_server("candidate", from), note_count("term", term()), note_index("candidate's last index", m.last_index),
+          note_index("own last index", log_length())});
     send_after(written_term(), from, VoteAnswer{false});
     return;
   }
@@ -244,7 +244,7 @@ void Raft<T>::handle_vote_answer(ServerId from, const VoteAnswer& m) {
 template <class T>
 void Raft<T>::handle_timeout_now() {
   if (role_ == Role::leader) return;
-  note(Rule::R11, "{s} campaigns at once: its leader hands over", {note_count("term", term())});
+  note(Rule::R11, "{s} starts an election immediately: the leader sent TimeoutNow to transfer leadership", {note_count("term", term())});
   campaign(true);
 }
 
@@ -261,7 +261,7 @@ void Raft<T>::check_quorum() {
   for (const Progress<T>& p : progress_) heard_count_ += p.active && p.acked_round != 0 && voters.contains(p.id) ? 1 : 0;
   for (Progress<T>& p : progress_) p.active = false;
   if (heard || !config_.check_quorum || !on(Switch::R9_quorum)) return;
-  note(Rule::R9, "{s} steps down in term {0}: it hears no quorum",
+  note(Rule::R9, "{s} steps down in term {0}: it has not heard from a majority for an election timeout (CheckQuorum)",
        {note_count("term", term()), note_boolean("quorum-connected", false)});
   become_follower(term(), 0);
 }

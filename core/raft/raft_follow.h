@@ -30,8 +30,8 @@ void Raft<T>::handle_append(ServerId from, const AppendEntries<T>& m) {
   if (!on(Switch::R3_conflict)) first = previous + 1;
   const bool conflict = first <= length && (first <= last_new || !on(Switch::R3_conflict));
   if (conflict) {
-    if (!fact(first > commit_index(), "a committed entry is never cut")) return;
-    note(Rule::R3, "{s} cuts its log behind {0}: entry {1} is of another term than its leader's",
+    if (!fact(first > commit_index(), "a committed entry is never truncated")) return;
+    note(Rule::R3, "{s} truncates its log after index {0}: entry {1} conflicts with the leader's, which has a different term",
          {note_index("kept", first - 1), note_index("conflict", first)});
     cut(first - 1);
   }
@@ -48,7 +48,7 @@ void Raft<T>::handle_append(ServerId from, const AppendEntries<T>& m) {
     });
     log_dirty_ = true;
     if (memberships) find_membership(last_new);
-    note(Rule::R3, first == last_new ? "{s} appends entry {0} of term {1}" : "{s} appends entries up to {0} of term {1}",
+    note(Rule::R3, first == last_new ? "{s} appends entry {0} (term {1})" : "{s} appends entries up to index {0} (term {1})",
          {note_index("log length", last_new), note_count("term", marks.last_term()), note_index("from index", first)});
   }
   if (last_new > agreed_) agreed_ = last_new;
@@ -64,8 +64,8 @@ void Raft<T>::refuse_append(ServerId from, const AppendEntries<T>& m) {
   answer.previous = m.previous;
   answer.hint = last_agreeing(std::min(m.previous, log_length()), m.previous_term);
   answer.hint_term = storage_.marks.term_at(answer.hint);
-  note(Rule::R3, "{s} refuses entries behind {0}: it does not hold that one in term {1}",
-       {note_index("previous", m.previous), note_count("term", m.previous_term), note_index("try behind", answer.hint)});
+  note(Rule::R3, "{s} rejects AppendEntries: it has no entry at index {0} with term {1}",
+       {note_index("prevLogIndex", m.previous), note_count("prevLogTerm", m.previous_term), note_index("retry after", answer.hint)});
   send_after(written_term(), from, answer);
 }
 
@@ -106,7 +106,7 @@ template <class T>
 void Raft<T>::learn_commit(LogIndex commit) {
   if (commit <= commit_index()) return;
   edit().commit = commit;
-  note(Rule::R6, "{s} learns that {0} is committed", {note_index("commit index", commit), note_count("term", term())});
+  note(Rule::R6, "{s} learns that index {0} is committed", {note_index("commitIndex", commit), note_count("term", term())});
   after_commit();
 }
 
@@ -133,8 +133,8 @@ void Raft<T>::cut(LogIndex length) {
   if (on(Switch::R4_number)) flush_.cut(length);
   if (membership_index_ > length && on(Switch::R7_restore)) {
     find_membership(length);
-    note(Rule::R7, "{s} goes back to the membership of entry {0}: the newer one was cut",
-         {note_index("membership", membership_index_)});
+    note(Rule::R7, "{s} reverts to the configuration at index {0}: the newer one was truncated",
+         {note_index("configuration entry", membership_index_)});
   }
 }
 
@@ -180,9 +180,9 @@ void Raft<T>::install(SnapshotRef<T> snapshot) {
   const LogIndex index = snapshot->index;
   const bool keeps = index > storage_.marks.base() && index <= log_length() &&
                      storage_.marks.term_at(index) == snapshot->term;
-  note(Rule::R13, keeps ? "{s} takes a snapshot up to {0} and keeps its log behind it"
-                        : "{s} takes a snapshot up to {0} in place of its log",
-       {note_index("snapshot", index), note_index("commit index", commit_index())});
+  note(Rule::R13, keeps ? "{s} installs a snapshot up to index {0} and keeps the entries after it"
+                        : "{s} installs a snapshot up to index {0} and discards its log",
+       {note_index("snapshot", index), note_index("commitIndex", commit_index())});
   keep_durable_snapshot();
   storage_.snapshot = std::move(snapshot);
   if (keeps) {

@@ -16,12 +16,12 @@ template <class T>
 Result<Placed> Raft<T>::propose(const T& entry) {
   if (role_ == Role::leader && transfer_to_ == 0 && waiting_.empty()) {
     if (log_length() - commit_index() >= config_.max_uncommitted)
-      return fail(std::to_string(config_.max_uncommitted) + " entries are not committed yet; try again when some are");
+      return fail(std::to_string(config_.max_uncommitted) + " entries are still uncommitted (max_uncommitted); try again later");
     append(entry, Mark{term(), EntryKind::normal, nullptr}, {config_.id, values().incarnation, ++proposed_});
     return Placed{proposed_, term(), log_length()};
   }
   if (waiting_.size() >= config_.max_waiting)
-    return fail(std::to_string(config_.max_waiting) + " proposals wait for a leader already; try again when there is one");
+    return fail(std::to_string(config_.max_waiting) + " proposals are already waiting for a leader (max_waiting); try again later");
   waiting_.push_back({entry, {config_.id, values().incarnation, ++proposed_}, 0});
   return Placed{proposed_};
 }
@@ -80,7 +80,7 @@ void Raft<T>::handle_append_answer(ServerId from, const AppendAnswer& m) {
     p->probe_from(std::max(p->match, std::min(agreeing, m.previous - 1)) + 1);
     return;
   }
-  if (!fact(m.match <= log_length(), "a follower holds no more of this term than its leader")) return;
+  if (!fact(m.match <= log_length(), "matchIndex never exceeds the leader's log length")) return;
   if (p->mode == Mode::snapshot) {
     if (m.match < p->snapshot->index) return;
     p->probe_from(m.match + 1);
@@ -123,8 +123,8 @@ void Raft<T>::handle_heartbeat_answer(ServerId from, const HeartbeatAnswer& m) {
   p->paused = false;
   const LogIndex had = std::max(p->match, std::min(m.agreed, log_length()));
   if (p->mode != Mode::replicate || had + 1 >= p->next_at_heartbeat || had + 1 >= p->next) return;
-  note(Rule::R15, "{s} sends {1} its entries behind {0} again: they were lost",
-       {note_index("held there", had), note_server("follower", from)});
+  note(Rule::R15, "{s} resends the entries after index {0} to {1}: its heartbeat reply shows that it lacks them",
+       {note_index("follower's last index", had), note_server("follower", from)});
   p->narrow(config_.max_message_entries);
   p->next = had + 1;
 }
@@ -155,8 +155,8 @@ void Raft<T>::advance_commit_index() {
   edit().commit = reached;
   commit_membership_ = membership_;
   moved(Move::commit);
-  note(Rule::R5, "{s} commits up to {0}: a quorum holds it in term {1}",
-       {note_index("commit index", reached), note_count("term", term()), note_index("log length", log_length())});
+  note(Rule::R5, "{s} commits up to index {0}: a majority has stored that entry of term {1}",
+       {note_index("commitIndex", reached), note_count("term", term()), note_index("log length", log_length())});
   after_commit();
 }
 
@@ -195,7 +195,7 @@ void Raft<T>::send_entries(Progress<T>& p) {
   while (probe || (p.next <= length && p.next <= window_end)) {
     const LogIndex previous = p.next - 1;
     if (previous < marks.base()) {
-      if (!fact(storage_.snapshot != nullptr, "a snapshot stands for what is gone")) return;
+      if (!fact(storage_.snapshot != nullptr, "a snapshot covers every compacted entry")) return;
       p.mode = Mode::snapshot;
       p.snapshot = storage_.snapshot;
       p.part = 0;
@@ -238,7 +238,7 @@ void Raft<T>::send_part(Progress<T>& p) {
   m.state = state_part<T>(p.snapshot, m.part, config_.chunk_items);
   p.paused = true;
   if (m.part == 0)
-    note(Rule::R13, "{s} sends {1} a snapshot up to {0}: the entries are gone",
+    note(Rule::R13, "{s} sends InstallSnapshot to {1}: the entries up to index {0} have been compacted",
          {note_index("snapshot", whole.index), note_server("follower", p.id)});
 }
 

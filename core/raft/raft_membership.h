@@ -29,11 +29,11 @@ bool Raft<T>::may_campaign() const {
 /// R7: one change at a time, and none before an entry of the own term is committed.
 template <class T>
 Result<void> Raft<T>::may_change() const {
-  if (role_ != Role::leader) return fail("only the leader changes the membership; ask server " + std::to_string(leader_));
-  if (!membership_committed() && on(Switch::R7_one)) return fail("a change of the membership is not committed yet");
+  if (role_ != Role::leader) return fail("only the leader can change the membership; ask server " + std::to_string(leader_));
+  if (!membership_committed() && on(Switch::R7_one)) return fail("the previous membership change is not committed yet");
   if (!committed_in_term() && on(Switch::R7_own_term))
-    return fail("the leader has committed nothing in its term yet; try again in a moment");
-  if (transfer_to_ != 0) return fail("the lead is being handed over; ask the new leader");
+    return fail("the leader has not yet committed an entry in its term; try again in a moment");
+  if (transfer_to_ != 0) return fail("a leadership transfer is in progress; ask the new leader");
   return {};
 }
 
@@ -45,10 +45,10 @@ void Raft<T>::append_membership(Membership next) {
   membership_ = std::move(shared);
   membership_index_ = log_length();
   refresh_progress();
-  note(Rule::R7, membership_->joint() ? "{s} appends a joint membership as entry {0}: both majorities count"
-                                      : "{s} appends a membership as entry {0}",
-       {note_index("membership", membership_index_), note_count("voters", membership_->voters.size()),
-        note_count("outgoing", membership_->outgoing.size())});
+  note(Rule::R7, membership_->joint() ? "{s} appends a joint configuration at index {0}: a commit needs a majority of the old voters and of the new"
+                                      : "{s} appends a new configuration at index {0}",
+       {note_index("configuration entry", membership_index_), note_count("voters", membership_->voters.size()),
+        note_count("old voters", membership_->outgoing.size())});
 }
 
 template <class T>
@@ -90,8 +90,8 @@ Result<void> Raft<T>::change_membership(std::span<const Change> changes) {
 
 template <class T>
 Result<void> Raft<T>::reconfigure(const Servers& voters) {
-  if (role_ != Role::leader) return fail("only the leader changes the membership; ask server " + std::to_string(leader_));
-  if (voters.empty()) return fail("the change would leave no voter");
+  if (role_ != Role::leader) return fail("only the leader can change the membership; ask server " + std::to_string(leader_));
+  if (voters.empty()) return fail("the change would leave no voters");
   if (Result<void> room = room_for(*membership_, voters); !room) return room;
   wanted_ = voters;
   return {};
@@ -127,7 +127,7 @@ void Raft<T>::go_on_reconfiguring() {
   }
   if (!missing.empty() && on(Switch::R10_caught_up)) {
     Result<Membership> next = simple_change(*membership_, missing);
-    if (fact(next.has_value(), "an accepted change of the voters has room for its learners"))
+    if (fact(next.has_value(), "an accepted membership change has room for its learners"))
       append_membership(std::move(*next));
     return;
   }
@@ -135,7 +135,7 @@ void Raft<T>::go_on_reconfiguring() {
   const std::vector<Change> changes = changes_to(*membership_, *wanted_);
   wanted_.reset();
   if (!changes.empty())
-    fact(change_membership(changes).has_value(), "an accepted change of the voters takes place");
+    fact(change_membership(changes).has_value(), "an accepted membership change can be carried out");
 }
 
 /// The commit index has moved: memberships go on, and reads may be answered.
@@ -146,7 +146,7 @@ void Raft<T>::after_commit() {
     if (membership_->joint() && membership_->auto_leave) {
       append_membership(*leave_joint(*membership_));
     } else if (!membership_->joint() && !membership_->votes(config_.id) && on(Switch::R7_step_down)) {
-      note(Rule::R7, "{s} steps down: its removal is committed at {0}", {note_index("membership", membership_index_)});
+      note(Rule::R7, "{s} steps down: its removal is committed at index {0}", {note_index("configuration entry", membership_index_)});
       // The others learn of the commit before they miss their leader.
       for (Progress<T>& p : progress_) send_entries(p);
       send_heartbeats();
@@ -159,14 +159,14 @@ void Raft<T>::after_commit() {
 
 template <class T>
 Result<void> Raft<T>::transfer_leadership(ServerId to) {
-  if (role_ != Role::leader) return fail("only the leader hands over the lead; ask server " + std::to_string(leader_));
-  if (to == config_.id) return fail("server " + std::to_string(to) + " leads already");
-  if (!membership_->votes(to)) return fail("server " + std::to_string(to) + " does not vote, so it cannot lead");
-  if (transfer_to_ != 0) return fail("the lead is being handed over to server " + std::to_string(transfer_to_));
+  if (role_ != Role::leader) return fail("only the leader can transfer leadership; ask server " + std::to_string(leader_));
+  if (to == config_.id) return fail("server " + std::to_string(to) + " is already the leader");
+  if (!membership_->votes(to)) return fail("server " + std::to_string(to) + " is not a voter, so it cannot become leader");
+  if (transfer_to_ != 0) return fail("leadership is already being transferred to server " + std::to_string(transfer_to_));
   transfer_to_ = to;
   timeout_now_due_ = true;
   election_elapsed_ = 0;
-  note(Rule::R11, "{s} hands over to {0}: it takes no proposals meanwhile", {note_server("to", to)});
+  note(Rule::R11, "{s} transfers leadership to {0}: it appends no proposals in the meantime", {note_server("to", to)});
   return {};
 }
 

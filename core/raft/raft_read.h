@@ -6,7 +6,7 @@ namespace paxoscope::raft {
 template <class T>
 Result<uint64_t> Raft<T>::read() {
   if (own_reads_.size() >= config_.max_waiting)
-    return fail(std::to_string(config_.max_waiting) + " reads wait already; try again when some are answered");
+    return fail(std::to_string(config_.max_waiting) + " reads are already pending (max_waiting); try again later");
   const uint64_t ticket = static_cast<uint64_t>(values().incarnation) << 32 | next_read_++;
   own_reads_.push({ticket, 0, 0});
   return ticket;
@@ -89,8 +89,8 @@ void Raft<T>::settle_reads() {
 
 template <class T>
 void Raft<T>::answer_read(const PendingRead& read) {
-  note(Rule::R12, read.logged ? "{s} answers a read of {1}: its entry {0} is committed"
-                              : "{s} answers a read of {1}: it still leads, and {0} was committed when it came",
+  note(Rule::R12, read.logged ? "{s} answers {1}'s read: the read's log entry, at index {0}, is committed"
+                              : "{s} answers {1}'s read: it has confirmed that it is still leader, and the read index is {0}",
        {note_index("index", read.index), note_server("asked by", read.from)});
   if (read.from == config_.id) {
     handle_read_answer({read.ticket, read.index});

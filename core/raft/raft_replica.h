@@ -146,7 +146,7 @@ class BasicRaftReplica final
     const LogIndex decided = std::max(raft().commit_index(), kept.log.trimmed_to());
     const bool gone = !now.has(self) && raft().membership_committed();
     const char* broken = raft().broken_fact();
-    if (broken == nullptr && decided > kept.log.length()) broken = "the commit index does not pass the log";
+    if (broken == nullptr && decided > kept.log.length()) broken = "commitIndex never exceeds the log length";
     return {.promised = term_epoch(raft().term(), raft().leader() != 0 ? raft().leader() : raft().values().vote),
             .leads = raft().is_leader() ? term_epoch(raft().term(), self) : Epoch{},
             .decided = decided,
@@ -183,14 +183,14 @@ class BasicRaftReplica final
   }
   /// Nobody waits for it: the log alone says when it is done.
   Result<uint64_t> reconfigure(const T&, ServerSet members, ServerId first_leader) override {
-    if (count_of(members) > kMaxServers) return fail("a membership has room for " + std::to_string(kMaxServers) + " servers");
+    if (count_of(members) > kMaxServers) return fail("a configuration can have at most " + std::to_string(kMaxServers) + " servers");
     if (Result<void> taken = server_.reconfigure(raft_servers(members), first_leader); !taken)
       return tl::unexpected<Error>(taken.error());
     return 0;
   }
   Result<void> compact(LogIndex index, Compaction how) override {
-    if (how == Compaction::trim) return fail("Raft drops entries only where a snapshot takes their place");
-    if (how == Compaction::everywhere) return fail("with Raft each server takes its snapshots by itself: name one");
+    if (how == Compaction::trim) return fail("Raft cannot trim its log without a snapshot; take a snapshot instead");
+    if (how == Compaction::everywhere) return fail("in Raft each server takes its own snapshots; name one server instead of 'all'");
     const auto taken = server_.server().perform_snapshot(index);
     if (!taken) return tl::unexpected<Error>(taken.error());
     return {};

@@ -60,12 +60,12 @@ void Raft<T>::fire_election() {
   if (role_ != Role::leader) {
     // A timer that somebody else fires keeps no time, and leases rest on followers that do.
     if (config_.reads == ReadPath::lease && config_.sticky() && hears_leader())
-      return note(Rule::R12, "{s} does not campaign: it hears a leader, whose lease rests on that", {});
+      return note(Rule::R12, "{s} does not start an election: the leader's lease depends on it waiting for a full election timeout", {});
     return campaign(false);
   }
   election_elapsed_ = 0;
   if (transfer_to_ != 0 && on(Switch::R11_abort)) {
-    note(Rule::R11, "{s} leads on: {0} did not take over", {note_server("to", transfer_to_)});
+    note(Rule::R11, "{s} aborts the leadership transfer: {0} did not take over in time", {note_server("to", transfer_to_)});
     transfer_to_ = 0;
     timeout_now_due_ = false;
   }
@@ -166,23 +166,23 @@ Step Raft<T>::step(Move move, const Mark* mark) const {
 
 template <class T>
 Result<SnapshotFuture> Raft<T>::perform_snapshot(LogIndex index) {
-  if (!StateOf<T>::exists) return fail("these entries cannot be summed up in a snapshot");
+  if (!StateOf<T>::exists) return fail("this entry type does not support snapshots");
   if (index > commit_index())
-    return fail("only committed entries can be replaced by a snapshot, and here they end at " +
+    return fail("a snapshot can cover only committed entries, which end at index " +
                 std::to_string(commit_index()));
   const LogIndex upto = index == 0 ? commit_index() : index;
-  if (upto <= storage_.log.trimmed_to()) return fail("there is nothing new to sum up");
+  if (upto <= storage_.log.trimmed_to()) return fail("there are no new entries since the last snapshot");
   auto [membership, membership_index] = membership_at(upto);
   // A server that joined was not told what stood before its log; the entry that added it says what came then.
   if (membership->voters.empty())
-    return fail("the membership at " + std::to_string(upto) +
-                " is not known here; sum up to the entry that added this server");
+    return fail("the configuration at index " + std::to_string(upto) +
+                " is not known here; the snapshot must include the entry that added this server");
   keep_durable_snapshot();
   storage_.snapshot = fold<T>(storage_, upto, std::move(membership), membership_index);
   storage_.log.trim(upto);
   storage_.marks.trim(upto);
   log_dirty_ = snapshot_dirty_ = true;
-  note(Rule::R13, "{s} replaces entries up to {0} by a snapshot", {note_index("up to", upto)});
+  note(Rule::R13, "{s} compacts its log up to index {0} into a snapshot", {note_index("up to", upto)});
   return SnapshotFuture{upto, commit_writes().number()};
 }
 

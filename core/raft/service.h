@@ -73,10 +73,10 @@ class Service {
   /// Towards these voters, and then `next_leader` (0: whoever it is) takes over the lead (R7, R11). At a leader.
   Result<void> reconfigure(const Servers& voters, ServerId next_leader) {
     if (next_leader != 0 && !voters.contains(next_leader))
-      return fail("server " + std::to_string(next_leader) + " is not among the voters, so it cannot lead them");
+      return fail("server " + std::to_string(next_leader) + " is not one of the new voters, so it cannot be their leader");
     const bool stays = server_.is_leader() && voters == server_.membership()->voters && !server_.membership()->joint();
     if (stays) {
-      if (next_leader == 0) return fail("these are the voters already");
+      if (next_leader == 0) return fail("these servers are already the voters");
       return server_.transfer_leadership(next_leader);
     }
     if (Result<void> taken = server_.reconfigure(voters); !taken) return taken;
@@ -173,7 +173,7 @@ class Service {
     for (; !forwarded_.empty() && (forwarded_.front().number == 0 || forwarded_.front().until <= now_);
          forwarded_.pop())
       if (forwarded_.front().number != 0) {
-        out.push_back({.number = forwarded_.front().number, .reason = "it was forwarded, and nobody says what became of it"});
+        out.push_back({.number = forwarded_.front().number, .reason = "it was forwarded to the leader, and its outcome was never reported"});
         --on_their_way_;
       }
   }
@@ -198,7 +198,7 @@ class Service {
     if (proposal.index <= commit && proposal.index <= marks.base()) {
       News<T>& news = out.emplace_back(end_of(proposal, Fate::unknown));
       news.attempt = {};
-      news.reason = "a snapshot covers its place";
+      news.reason = "its index was compacted into a snapshot";
       return true;
     }
     const Term there = commit == 0 ? 0 : marks.term_at(std::min(proposal.index, commit));
@@ -208,7 +208,7 @@ class Service {
     } else {
       News<T>& news = out.emplace_back(end_of(proposal, Fate::never));
       news.ended_by = term_epoch(there, 0);
-      news.reason = "term {0} went on without it";
+      news.reason = "term {0} committed a log without it";
     }
     return true;
   }

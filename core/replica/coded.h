@@ -67,7 +67,7 @@ class CodedDurable : public Durable<T> {
       in.value(own());
       if (in.done()) return {};
     }
-    return fail("these are no changes of such a disk");
+    return fail("the stored changes are corrupt or belong to another protocol");
   }
 
  protected:
@@ -147,7 +147,7 @@ class CodedProtocol : public Protocol<T> {
     Letters<M> letters;
     Reader in(bytes);
     if constexpr (kHasBytes) in.value(letters.open().emplace_back());
-    if (!kHasBytes || !in.done()) return fail("this is no message of " + std::string(this->info().name));
+    if (!kHasBytes || !in.done()) return fail("the bytes are not a valid message for " + std::string(this->info().name));
     std::vector<Envelope> one;
     letters.hand_out(one);
     return one.front();
@@ -156,7 +156,7 @@ class CodedProtocol : public Protocol<T> {
     S storage;
     Reader in(bytes);
     if constexpr (kHasBytes) in.value(storage);
-    if (!kHasBytes || !in.done()) return fail("this is no disk of " + std::string(this->info().name));
+    if (!kHasBytes || !in.done()) return fail("the bytes are not valid stored state for " + std::string(this->info().name));
     return std::make_unique<D>(std::move(storage));
   }
 };

@@ -62,7 +62,7 @@ struct StateName {
   bool operator==(const StateName&) const = default;
 };
 template <class A> void fields(A& a, StateName& m) { a(m.position); }
-inline std::string text_of(const StateName& state) { return "the file of entry " + std::to_string(state.position); }
+inline std::string text_of(const StateName& state) { return "the snapshot file at index " + std::to_string(state.position); }
 
 template <>
 struct StateOf<Payload> {

@@ -149,11 +149,11 @@ class Replica {
   /// One of ProtocolInfo::timers fires now.
   virtual void fire(std::string_view) {}
   /// The read's number, ≥ 1.
-  virtual Result<uint64_t> read() { return fail("here a read is a proposal"); }
+  virtual Result<uint64_t> read() { return fail("this protocol reads through the log; submit the read as a proposal"); }
   /// `entry` stands in the log where the members change. The value is its number; 0: nobody waits for it.
-  virtual Result<uint64_t> reconfigure(const T&, ServerSet, ServerId) { return fail("its servers stay the same"); }
+  virtual Result<uint64_t> reconfigure(const T&, ServerSet, ServerId) { return fail("this protocol does not support reconfiguration"); }
   /// `index` 0: as far as it can.
-  virtual Result<void> compact(LogIndex, Compaction) { return fail("there is no log"); }
+  virtual Result<void> compact(LogIndex, Compaction) { return fail("this protocol has no log to compact"); }
 };
 
 struct Start {

@@ -119,9 +119,9 @@ template <class A> void fields(A& a, GetState& m) { a.count("View", m.view).inde
 template <class A> void fields(A& a, NewState& m) {
   a.count("View", m.view).index("After", m.after).index("Commit number", m.commit)(m.operations, m.snapshot);
 }
-template <class A> void fields(A& a, Recovery& m) { a.count("Start", m.nonce); }
+template <class A> void fields(A& a, Recovery& m) { a.count("Nonce", m.nonce); }
 template <class A> void fields(A& a, RecoveryAnswer& m) {
-  a.count("View", m.view).count("Start", m.nonce).flag("From its primary", m.has_log).index("Commit number", m.commit)(m.log);
+  a.count("View", m.view).count("Nonce", m.nonce).flag("From the primary", m.has_log).index("Commit number", m.commit)(m.log);
 }
 template <class A> void fields(A& a, Message& m) { a.id(m.from).id(m.to)(m.body, m.starts); }
 template <class A> void fields(A& a, Values& v) { a(v.members, v.starts, v.view, v.last_normal, v.commit); }

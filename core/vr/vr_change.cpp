@@ -7,7 +7,7 @@ namespace paxoscope::vr {
 
 /// V3. The last normal view stays what it was: it says from when the log is.
 void Vr::change_to(View view) {
-  note(Rule::V3, "{s} leaves view {0} for view {1}", {note_count("view", values().view), note_count("next view", view)});
+  note(Rule::V3, "{s} starts a view change from view {0} to view {1}", {note_count("view", values().view), note_count("next view", view)});
   edit().view = view;
   if (!on(Switch::V3_normal)) edit().last_normal = view;
   view_write_ = this_write();
@@ -61,7 +61,7 @@ void Vr::start_view() {
   const From<DoViewChange> best = *std::max_element(told_.begin(), told_.end(), newer);
   LogIndex commit = 0;
   for (const auto& told : told_) commit = std::max(commit, told.answer.commit);
-  note(Rule::V4, "{s} starts view {0} with the log of {1}, of length {2} and from view {3}: the newest of {4}",
+  note(Rule::V4, "{s} starts view {0} with {1}'s log: of the {4} logs received it is the most recent (last normal view {3}, op-number {2})",
        {note_count("view", values().view), note_server("server", best.server), note_count("operations", best.answer.log.length()),
         note_count("last normal view", best.answer.last_normal), note_count("logs", told_.size())});
   enter(values().view, best.answer.log, commit);
@@ -86,7 +86,7 @@ void Vr::enter(View view, Log log, LogIndex commit) {
   prepared_at_ = now_;
   learn_commit(known);
   if (!leads())
-    note(Rule::V5, "{s} is in view {0} with {1} operations", {note_count("view", view), note_count("operations", storage_.log.length())});
+    note(Rule::V5, "{s} enters view {0} with op-number {1}", {note_count("view", view), note_count("operations", storage_.log.length())});
   send(primary_of(view), PrepareOk{view, storage_.log.length()}, this_write());
   view_write_ = this_write();
   wait_for_word();

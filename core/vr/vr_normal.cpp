@@ -7,7 +7,7 @@
 namespace paxoscope::vr {
 
 Result<uint64_t> Vr::propose(const Command& value) {
-  if (waiting_.size() >= kMostRequests) return fail("too many proposals wait here");
+  if (waiting_.size() >= kMostRequests) return fail("too many proposals are pending at this server; try again later");
   waiting_.push_back({next_number_, value});
   offer(waiting_.back());
   return next_number_++;
@@ -49,7 +49,7 @@ bool Vr::take_request(const Request& request) {
   }
   edit_log().operations.append({values().view, origin, request.value});
   const LogIndex number = log().length();
-  note(Rule::V1, "{s} makes it operation {0} of view {1}", {note_index("op number", number), note_count("view", values().view)});
+  note(Rule::V1, "{s} assigns op-number {0} in view {1} and sends Prepare", {note_index("op-number", number), note_count("view", values().view)});
   prepared_at_ = now_;
   expect_answers();
   send_to(others(), Prepare{values().view, number, *log().at(number), values().commit}, this_write());
@@ -62,8 +62,8 @@ void Vr::handle_prepare(ServerId from, const Prepare& prepare) {
   if (!here && !still_serves(prepare.view)) return hear(from, prepare.view, prepare.commit);
   if (prepare.number == log().length() + 1) {
     edit_log().operations.append(prepare.operation);
-    note(Rule::V1, "{s} takes operation {0} of view {1}",
-         {note_index("op number", prepare.number), note_count("view", prepare.view)});
+    note(Rule::V1, "{s} appends operation {0} in view {1}",
+         {note_index("op-number", prepare.number), note_count("view", prepare.view)});
   }
   if (prepare.number > log().length()) return ask_for_state(from, prepare.view);
   send(from, PrepareOk{prepare.view, log().length()}, this_write());
@@ -79,8 +79,8 @@ void Vr::handle_prepare_ok(ServerId from, const PrepareOk& ok) {
   const LogIndex reached = numbers[majority() - 1];
   if (reached <= values().commit) return;
   learn_commit(reached);
-  note(Rule::V2, "{s} commits all operations up to {0}: {1} servers have them in view {2}",
-       {note_index("commit number", reached), note_count("servers", majority()), note_count("view", values().view)});
+  note(Rule::V2, "{s} commits up to op-number {0}: {1} replicas have prepared it in view {2}",
+       {note_index("commit-number", reached), note_count("servers", majority()), note_count("view", values().view)});
   send_to(others(), Commit{values().view, values().commit});
 }
 
@@ -103,7 +103,7 @@ void Vr::learn_commit(LogIndex commit) {
       if (number == origin.number && index != 0)
         settled_.push_back({.number = number, .fate = Fate::decided, .index = index, .attempt = {origin.server, origin.incarnation, number}});
       else
-        settled_.push_back({.number = number, .reason = "a snapshot covers its place"});
+        settled_.push_back({.number = number, .reason = "its index was compacted into a snapshot"});
       waiting_.erase(waiting_.begin());
     }
   };

@@ -127,8 +127,8 @@ class VrReplica final : public CodedReplica<Command, VrReplica, vr::Vr, vr::Mess
     timer == "heartbeat" ? server_.beat() : server_.repair();
   }
   Result<void> compact(LogIndex index, Compaction how) override {
-    if (how == Compaction::trim) return fail("Viewstamped Replication drops entries only where a snapshot takes their place");
-    if (how == Compaction::everywhere) return fail("with Viewstamped Replication each server takes its snapshots by itself: name one");
+    if (how == Compaction::trim) return fail("Viewstamped Replication cannot trim its log without a snapshot; take a snapshot instead");
+    if (how == Compaction::everywhere) return fail("in Viewstamped Replication each server takes its own snapshots; name one server instead of 'all'");
     return server_.compact(index);
   }
 
@@ -178,7 +178,7 @@ class VrProtocol final : public CodedProtocol<Command, vr::Message, VrDurable, v
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<Command>> empty() const override { return std::make_unique<VrDurable>(vr::Storage()); }
   Result<std::unique_ptr<Replica<Command>>> start(const Start& start, const Durable<Command>& durable) const override {
-    if (!contains(start.members, start.id)) return fail("with Viewstamped Replication all servers are members from the start");
+    if (!contains(start.members, start.id)) return fail("in Viewstamped Replication every server must be a member from the start");
     vr::Config own;
     own.id = start.id;
     own.members = start.members;

@@ -50,7 +50,7 @@ void Vr::handle_recovery_answer(ServerId from, const RecoveryAnswer& answer) {
     if (one.answer.has_log && newest && best == nullptr) best = &one;
   }
   if (best == nullptr) return;
-  note(Rule::V7, "{s} is back in view {0}, with the log of {1}: {2} servers have told it their view",
+  note(Rule::V7, "{s} recovers into view {0} with {1}'s log: {2} replicas answered its Recovery message",
        {note_count("view", best->answer.view), note_server("server", best->server), note_count("answers", answers_.size())});
   const RecoveryAnswer told = best->answer;
   enter(told.view, told.log, told.commit);
@@ -87,7 +87,7 @@ void Vr::handle_new_state(const NewState& state) {
   if (kept > log.length() || kept < state.after || kept - state.after > state.operations.size()) return;
   log.operations.truncate(kept);
   log.operations.append(state.operations, static_cast<uint32_t>(kept - state.after));
-  note(Rule::V8, "{s} takes what follows operation {0}, of view {1}", {note_index("op number", kept), note_count("view", state.view)});
+  note(Rule::V8, "{s} catches up by state transfer: it receives the operations after op-number {0} in view {1}", {note_index("op-number", kept), note_count("view", state.view)});
   if (newer) return enter(state.view, std::move(log), state.commit);
   edit_log() = std::move(log);
   send(primary_of(state.view), PrepareOk{state.view, storage_.log.length()}, this_write());
@@ -96,8 +96,8 @@ void Vr::handle_new_state(const NewState& state) {
 
 Result<void> Vr::compact(LogIndex index) {
   if (index == 0) index = values().commit;
-  if (index > values().commit) return fail("only what is committed can be summed up");
-  if (index <= log().gone()) return fail("nothing new is committed since the last snapshot");
+  if (index > values().commit) return fail("a snapshot can cover only committed operations");
+  if (index <= log().gone()) return fail("nothing has been committed since the last snapshot");
   auto snapshot = std::make_shared<Snapshot>();
   if (log().snapshot) snapshot->state = log().snapshot->state;
   for (LogIndex number = log().gone() + 1; number <= index; ++number)

@@ -148,16 +148,16 @@ Result<int64_t> parse_signed(std::string_view text, Result<int64_t> (*parse)(std
 }
 
 Result<int64_t> parse_ppm(std::string_view text) {
-  if (!ends_with(text, "ppm")) return fail(quote(text) + " is not a rate like 500ppm");
+  if (!ends_with(text, "ppm")) return fail(quote(text) + " is not a clock rate such as 500ppm");
   const auto value = parse_whole(text.substr(0, text.size() - 3));
   if (!value || *value > static_cast<uint64_t>(kMaxRatePpm))
-    return fail(quote(text) + " is not a rate of at most 500000ppm");
+    return fail(quote(text) + " is not a clock rate of at most 500000ppm");
   return static_cast<int64_t>(*value);
 }
 
 Result<LinkEnds> parse_link(std::string_view text) {
   const size_t at = text.find_first_of("->");
-  if (at == std::string_view::npos) return fail(quote(text) + " is not a link like A-B (both ways) or A>B (one way)");
+  if (at == std::string_view::npos) return fail(quote(text) + " is not a link such as A-B (both directions) or A>B (one direction)");
   const auto a = parse_server(text.substr(0, at));
   if (!a) return tl::unexpected<Error>(a.error());
   const auto b = parse_server(text.substr(at + 1));
@@ -216,16 +216,16 @@ Result<void> parse_groups(std::string_view text, Action& action) {
     if (bar == std::string_view::npos) break;
     text.remove_prefix(bar + 1);
   }
-  if (action.groups.size() < 2) return fail("a partition needs at least two groups, like A,B|C,D,E");
+  if (action.groups.size() < 2) return fail("a partition needs at least two groups, such as A,B|C,D,E");
   return {};
 }
 
 Result<void> parse_command(std::string_view text, Action& action) {
-  if (text.empty()) return fail("propose needs a command, like propose A x=1");
+  if (text.empty()) return fail("propose needs a command, as in: propose A x=1");
   if (text.size() > Command::kMaxText)
     return fail(concat("the command is longer than ", Command::kMaxText, " bytes"));
   for (char c : text)
-    if (static_cast<unsigned char>(c) < 0x20 || c == 0x7f) return fail("the command has a control character");
+    if (static_cast<unsigned char>(c) < 0x20 || c == 0x7f) return fail("the command contains a control character");
   action.text = text;
   return {};
 }
@@ -233,14 +233,14 @@ Result<void> parse_command(std::string_view text, Action& action) {
 Result<void> parse_timer_id(std::string_view text, Action& action) {
   bool good = !text.empty() && text.size() <= kMaxTimerIdLength;
   for (char c : text) good = good && ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' || c == '_');
-  if (!good) return fail(quote(text) + " is not a timer's name, like election");
+  if (!good) return fail(quote(text) + " is not a timer name such as election");
   action.text = text;
   return {};
 }
 
 Result<void> parse_message_id(std::string_view text, Action& action) {
   const auto id = parse_whole(text);
-  if (!id || *id == 0) return fail(quote(text) + " is not a message's number");
+  if (!id || *id == 0) return fail(quote(text) + " is not a message number");
   action.message_id = *id;
   return {};
 }
@@ -258,11 +258,11 @@ Result<void> parse_message_name(std::string_view& rest, Action& action) {
       break;
     }
     for (char c : word)
-      if (!(c >= 'a' && c <= 'z') && !(c >= 'A' && c <= 'Z')) return fail(quote(word) + " is not a message's name, like Accept");
+      if (!(c >= 'a' && c <= 'z') && !(c >= 'A' && c <= 'Z')) return fail(quote(word) + " is not a message name such as Accept");
     action.text.append(action.text.empty() ? "" : " ").append(word);
   }
   if (action.text.empty() || action.text.size() > Command::kMaxText)
-    return fail("a message is named by its number, or like: Accept A>C");
+    return fail("identify a message by its number, or by its name and link, as in: Accept A>C");
   return {};
 }
 
@@ -297,7 +297,7 @@ Result<void> parse_next_members(std::string_view& rest, Action& action) {
 
 Result<void> parse_disk_state(std::string_view text, Action& action) {
   if (text != "full" && text != "lies" && text != "ok")
-    return fail(quote(text) + " is not a state of a disk: full, lies or ok");
+    return fail(quote(text) + " is not a disk state; use full, lies or ok");
   action.text = text;
   return {};
 }
@@ -307,12 +307,12 @@ Result<void> parse_client(std::string_view& rest, Action& action) {
   const std::string_view loop = take_word(rest);
   action.open_loop = loop == "open";
   if (!action.open_loop && loop != "closed" && !loop.empty())
-    return fail(quote(loop) + " is not the loop of a client: closed (each operation waits for the one before) or open");
+    return fail(quote(loop) + " is not a client loop; use closed (each operation waits for the previous one) or open");
   action.amount = kThinkUs;
   if (!rest.empty() && rest[0] >= '0' && rest[0] <= '9') {
     const auto every = parse_duration(take_word(rest));
     if (!every) return tl::unexpected<Error>(every.error());
-    if (*every < kMinThinkUs) return fail("a client's operations are at least 100us apart");
+    if (*every < kMinThinkUs) return fail("a client's operations must be at least 100us apart");
     action.amount = *every;
   }
   if (rest.empty()) {
@@ -333,7 +333,7 @@ Result<void> parse_client_change(std::string_view& rest, Action& action) {
     if (auto done = parse_single_server(who, action); !done) return done;
     return parse_client(rest, action);
   }
-  if (verb != "remove") return fail(quote(verb) + " is nothing that is done with a client: add or remove");
+  if (verb != "remove") return fail(quote(verb) + " is not a client action; use add or remove");
   action.kind = ActionKind::remove_client;
   const auto number = who.substr(0, 1) == "k" ? parse_whole(who.substr(1)) : std::nullopt;
   if (!number || *number == 0 || *number > kMaxClients || who[1] == '0')
@@ -369,7 +369,7 @@ Result<void> parse_subject(Shape shape, std::string_view& rest, Action& action) 
       if (numbered) return parse_message_id(take_word(rest), action);
       auto done = parse_message_name(rest, action);
       const bool one = action.a != 0 || shape == Shape::message_by_time;
-      return done && !one ? fail("a message is named by its number, or like: Accept A>C") : done;
+      return done && !one ? fail("identify a message by its number, or by its name and link, as in: Accept A>C") : done;
     }
     case Shape::groups:
       return parse_groups(std::exchange(rest, {}), action);
@@ -392,7 +392,7 @@ Result<void> parse_amount(Shape shape, std::string_view& rest, Action& action) {
       return parse_timer_id(take_word(rest), action);
     case Shape::message_by_time:
       if (!action.slows_kind() && take_word(rest) != "by")
-        return fail("delay reads like: delay 42 by 20ms");
+        return fail("delay needs 'by' and a duration, as in: delay 42 by 20ms");
       return store(parse_duration(take_word(rest)), action.amount);
     case Shape::links_time:
       return store(parse_duration(take_word(rest)), action.amount);
@@ -449,7 +449,7 @@ Result<TimeUs> parse_duration(std::string_view text) {
     if (*value > kMaxDurationUs) return fail(quote(text) + " is longer than one hour");
     return *value;
   }
-  return fail(quote(text) + " is not a duration like 20ms, 1.5s or 300us (at most one hour)");
+  return fail(quote(text) + " is not a duration such as 20ms, 1.5s or 300us (at most one hour)");
 }
 
 Result<ServerId> parse_server(std::string_view text) {
@@ -460,7 +460,7 @@ Result<ServerId> parse_server(std::string_view text) {
 }
 
 Result<int64_t> parse_permille(std::string_view text) {
-  const auto fail_here = [&] { return fail(quote(text) + " is not a share like 30% (0% to 100%, steps of 0.1%)"); };
+  const auto fail_here = [&] { return fail(quote(text) + " is not a percentage such as 30% (0% to 100%, in steps of 0.1%)"); };
   if (!ends_with(text, "%")) return fail_here();
   const auto value = parse_scaled(text.substr(0, text.size() - 1), 10);
   if (!value || *value > 1000) return fail_here();
@@ -474,12 +474,12 @@ Result<Action> parse_action(std::string_view text) {
   const std::string_view word = take_word(rest);
   const Verb* verb = find_verb(word);
   if (verb == nullptr) return fail("unknown action " + quote(word));
-  if (rest.empty()) return fail(concat("'", word, "' needs more, like: ", verb->example));
+  if (rest.empty()) return fail(concat("'", word, "' needs arguments, as in: ", verb->example));
   Action action;
   action.kind = verb->kind;
   if (auto done = parse_subject(verb->shape, rest, action); !done) return tl::unexpected<Error>(done.error());
   if (auto done = parse_amount(verb->shape, rest, action); !done) return tl::unexpected<Error>(done.error());
-  if (!rest.empty()) return fail(concat("nothing may follow after '", verb->example, "': ", quote(rest)));
+  if (!rest.empty()) return fail(concat("unexpected ", quote(rest), " at the end of the action; expected something like: ", verb->example));
   return action;
 }
 

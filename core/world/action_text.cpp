@@ -55,8 +55,8 @@ using namespace action_text;
 
 namespace {
 
-std::string whoever(const Action& action) { return action.a == 0 ? "all take" : letter(action.a) + " takes"; }
-std::string up_to(int64_t index) { return index == 0 ? "" : concat(" up to ", index); }
+std::string whoever(const Action& action) { return action.a == 0 ? "every server takes" : letter(action.a) + " takes"; }
+std::string up_to(int64_t index) { return index == 0 ? "" : concat(" up to index ", index); }
 
 /// "A–B", "A→B", "A–B and C–D", "5 links" or "every link"
 std::string shown_link(const Action& action) {
@@ -64,6 +64,20 @@ std::string shown_link(const Action& action) {
   if (action.more.size() > 1) return concat(action.more.size() + 1, " links");
   std::string text = letter(action.a) + (action.directed ? "→" : "–") + letter(action.b);
   for (const LinkEnds& link : action.more) text += concat(" and ", letter(link.a), link.directed ? "→" : "–", letter(link.b));
+  return text;
+}
+
+/// "50% writes, 50% reads"
+std::string mix_shares(const OperationMix& mix) {
+  static constexpr const char* kPlurals[kOperationKinds] = {"writes", "reads", "deletes", "appends", "compare-and-sets"};
+  uint32_t total = 0;
+  for (const uint32_t weight : mix) total += weight;
+  std::string text;
+  for (size_t kind = 0; kind < kOperationKinds; ++kind) {
+    if (mix[kind] == 0) continue;
+    if (mix[kind] == total) return concat(kPlurals[kind], " only");
+    text += concat(text.empty() ? "" : ", ", (200u * mix[kind] + total) / (2 * total), "% ", kPlurals[kind]);
+  }
   return text;
 }
 
@@ -79,20 +93,20 @@ std::string describe_action(const Action& action) {
     case ActionKind::heal_all: return "heal every link";
     case ActionKind::isolate: return letter(action.a) + " is isolated";
     case ActionKind::partition: return "partition " + groups_text(action.groups);
-    case ActionKind::only: return concat("links cut: only ", letter(action.a), " reaches all");
+    case ActionKind::only: return concat("cut every link except ", letter(action.a), "'s");
     case ActionKind::crash: return letter(action.a) + " crashes";
     case ActionKind::restart: return letter(action.a) + " restarts";
     case ActionKind::pause: return letter(action.a) + " is paused";
     case ActionKind::resume: return letter(action.a) + " resumes";
     case ActionKind::wipe: return letter(action.a) + " crashes and loses its disk";
-    case ActionKind::propose: return concat(letter(action.a), " is asked for ", action.text);
+    case ActionKind::propose: return concat("a client sends ", action.text, " to ", letter(action.a));
     case ActionKind::fire: return concat(letter(action.a), "'s ", action.text, " timer fires");
     case ActionKind::reconnect: return concat(letter(action.a), " reconnects to ", letter(action.b));
     case ActionKind::deliver: return message + " is delivered now";
     case ActionKind::drop: return message + " is dropped";
     case ActionKind::duplicate: return message + " is duplicated";
     case ActionKind::delay:
-      if (action.slows_kind()) return concat("each ", action.text, " takes ", duration_text(action.amount), " more");
+      if (action.slows_kind()) return concat("every ", action.text, " is delayed by ", duration_text(action.amount));
       return concat(message, " is delayed by ", duration_text(action.amount));
     case ActionKind::set_latency: return concat("latency of ", shown_link(action), ": ",
                                                  duration_text(action.amount));
@@ -109,14 +123,14 @@ std::string describe_action(const Action& action) {
                      action.b == 0 ? "" : ", led by " + letter(action.b));
     case ActionKind::snapshot: return concat(whoever(action), " a snapshot", up_to(action.amount));
     case ActionKind::trim:
-      return (action.a == 0 ? "all trim their logs" : letter(action.a) + " trims its log") + up_to(action.amount);
+      return (action.a == 0 ? "every server trims its log" : letter(action.a) + " trims its log") + up_to(action.amount);
     case ActionKind::set_disk:
       return letter(action.a) + (action.text == "full"   ? "'s disk is full"
-                                 : action.text == "lies" ? "'s disk reports writes that it has not made"
+                                 : action.text == "lies" ? "'s disk acknowledges writes without storing them"
                                                          : "'s disk works again");
     case ActionKind::add_client:
-      return concat("a client at ", letter(action.a), " asks for ", format_mix(action.mix), " every ", duration_text(action.amount));
-    case ActionKind::remove_client: return concat("client k", action.amount, " leaves");
+      return concat("new client at ", letter(action.a), ": ", mix_shares(action.mix), ", every ", duration_text(action.amount));
+    case ActionKind::remove_client: return concat("client k", action.amount, " is removed");
   }
   return {};
 }

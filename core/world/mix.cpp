@@ -38,12 +38,12 @@ Result<OperationMix> parse_mix(std::string_view text) {
     }
     for (kind = 0; kind < kOperationKinds && word != kNames[kind];) ++kind;
     if (kind == kOperationKinds || mix[kind] != 0)
-      return fail(kind == kOperationKinds ? quote(word) + " is no kind of operation; a mix reads like: put 5, get 4, del 1, append 1, cas 1"
-                                          : quote(word) + " stands twice in the mix");
+      return fail(kind == kOperationKinds ? quote(word) + " is not an operation; write a mix like this: put 5, get 4, del 1, append 1, cas 1"
+                                          : quote(word) + " appears twice in the mix");
     mix[kind] = 1;
     any = true;
   }
-  if (!any) return fail("a mix names at least one kind of operation, like: put 5, get 4");
+  if (!any) return fail("a mix must name at least one operation, as in: put 5, get 4");
   return mix;
 }
 

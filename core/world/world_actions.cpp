@@ -14,8 +14,8 @@ constexpr size_t kMostSlowKinds = 16;
 
 Result<void> World::check_action(const Action& action) const {
   const auto known = [&](ServerId id) { return position_of(id) >= 0; };
-  const auto missing = [](ServerId id) { return fail(concat("there is no server ", server_label(id), " here")); };
-  const auto sorry = [this](const char* what) { return fail(concat(protocol_->info().name, " cannot ", what, " here")); };
+  const auto missing = [](ServerId id) { return fail(concat("there is no server ", server_label(id), " in this cluster")); };
+  const auto sorry = [this](const char* what) { return fail(concat(protocol_->info().name, " does not support ", what)); };
   switch (action.kind) {
     case ActionKind::heal_all:
       return {};
@@ -36,18 +36,18 @@ Result<void> World::check_action(const Action& action) const {
     }
     case ActionKind::add_client: {
       if (!known(action.a)) return missing(action.a);
-      if (clients_.size() >= kMaxClients) return fail(concat("there have been ", kMaxClients, " clients already"));
+      if (clients_.size() >= kMaxClients) return fail(concat("a run can have at most ", kMaxClients, " clients, including removed ones"));
       uint32_t weights = 0, register_weights = 0;
       for (size_t kind = 0; kind < action.mix.size(); ++kind)
         (kind < 2 ? register_weights : weights) += action.mix[kind];
-      if (!traits().has_log && weights != 0) return fail("a register takes only puts and gets");
-      if (weights + register_weights == 0 || action.amount <= 0) return fail("a client asks for something, now and then");
+      if (!traits().has_log && weights != 0) return fail("a register supports only put and get");
+      if (weights + register_weights == 0 || action.amount <= 0) return fail("a client needs at least one kind of operation and a positive interval");
       return {};
     }
     case ActionKind::remove_client:
       if (action.amount < 1 || static_cast<uint64_t>(action.amount) > clients_.size())
-        return fail(concat("there is no client k", action.amount, " here"));
-      if (clients_[static_cast<size_t>(action.amount) - 1].gone) return fail(concat("client k", action.amount, " has left already"));
+        return fail(concat("there is no client k", action.amount));
+      if (clients_[static_cast<size_t>(action.amount) - 1].gone) return fail(concat("client k", action.amount, " has already been removed"));
       return {};
     case ActionKind::partition:
       for (ServerSet group : action.groups)
@@ -59,22 +59,22 @@ Result<void> World::check_action(const Action& action) const {
     case ActionKind::duplicate:
     case ActionKind::delay:
       if (action.slows_kind() && slow_kinds_.size() >= kMostSlowKinds)
-        return fail("too many kinds of messages are slowed already");
+        return fail(concat("at most ", kMostSlowKinds, " message types can be delayed at once"));
       if (action.slows_kind() || slot_of(action) >= 0) return {};
       if (action.message_id == 0)
-        return fail(concat("no ", action.text, " is on its way from ", server_label(action.a), " to ", server_label(action.b)));
+        return fail(concat("no ", action.text, " is in flight from ", server_label(action.a), " to ", server_label(action.b)));
       return fail(concat("message ", action.message_id, " is not in flight"));
     case ActionKind::reconfigure:
-      if (!traits().reconfigures) return sorry("reconfigure");
+      if (!traits().reconfigures) return sorry("reconfiguration");
       for (ServerId id : servers_in(action.groups.at(0)))
         if (!known(id)) return missing(id);
-      if (reconfigurer() < 0) return fail("no server leads, so nobody can propose a reconfiguration");
+      if (reconfigurer() < 0) return fail("there is no leader to propose the reconfiguration");
       return {};
     case ActionKind::snapshot:
     case ActionKind::trim:
-      if (!traits().compacts) return sorry("drop entries of its log");
+      if (!traits().compacts) return sorry("log compaction");
       if (action.a != 0) break;
-      if (reconfigurer() < 0) return fail("no server leads, and only a leader knows what all have decided");
+      if (reconfigurer() < 0) return fail("there is no leader, and only the leader knows what every server has decided");
       return {};
     default:
       break;
@@ -92,7 +92,8 @@ Result<void> World::check_action(const Action& action) const {
       return {};
     case ActionKind::set_disk:
       if (config_.disk.max_us == 0 && action.text != "ok")
-        return fail("writes are durable at once here: give [disk] a latency first");
+        return fail(traits().keeps_disks ? "disk faults need a disk latency; set 'latency' in [disk]"
+                                         : concat(protocol_->info().name, " has no disks that could fail"));
       return {};
     case ActionKind::crash:
     case ActionKind::pause:
@@ -104,7 +105,7 @@ Result<void> World::check_action(const Action& action) const {
       if (down) return fail(name + " is down");
       if (host.status == ServerStatus::paused && action.kind != ActionKind::crash) return fail(name + " is paused");
       if (action.kind == ActionKind::fire && !protocol_->info().has_timer(action.text))
-        return fail(concat("there is no timer '", action.text, "'"));
+        return fail(concat(protocol_->info().name, " has no timer named '", action.text, "'"));
       return {};
     default:
       return {};

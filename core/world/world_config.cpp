@@ -13,7 +13,7 @@ const char* read_path_name(ReadPath path) { return kReadPaths[static_cast<size_t
 Result<ReadPath> parse_read_path(std::string_view text) {
   for (size_t i = 0; i < 3; ++i)
     if (text == kReadPaths[i]) return static_cast<ReadPath>(i);
-  return fail("unknown way to read " + quote(text) + "; known: read-index, lease, log");
+  return fail("unknown read mode " + quote(text) + "; use read-index, lease or log");
 }
 
 }  // namespace paxoscope

@@ -67,7 +67,7 @@ void print_text(const Scenario& scenario, const RunSummary& summary) {
   } else {
     const RunSummary::Futures& ended = summary.futures;
     say("  keys with a value:", counts);
-    say("  operations: ", ended.resolved, " ended, ", ended.pending, " open, ", ended.unknown, " unknown");
+    say("  operations: ", ended.resolved, " completed, ", ended.pending, " pending, ", ended.unknown, " unknown");
   }
   for (const Violation& violation : summary.violations)
     say("  VIOLATION ", violation.check, " at event ", violation.events.empty() ? 0 : violation.events.back(), ": ", violation.text);
@@ -90,11 +90,11 @@ bool held(const Scenario& scenario, const RunSummary& summary) {
 std::string trace_problem(const RunArguments& arguments, const Run& run) {
   const std::string& format = arguments.trace_format;
   if (format != "paxoscope" && format != "etcd" && format != "shiviz")
-    return "--trace-format: " + quote(format) + " is none of paxoscope, etcd and shiviz";
-  if (format != "paxoscope" && arguments.trace.empty()) return "--trace-format needs --trace OUT";
+    return "--trace-format: " + quote(format) + " is not a trace format; use paxoscope, etcd or shiviz";
+  if (format != "paxoscope" && arguments.trace.empty()) return "--trace-format requires --trace OUT";
   if (format == "etcd" && !is_raft(run.options().protocol))
-    return "--trace-format etcd is for Raft, and this run is " + quote(run.options().protocol) +
-           "; choose with --protocol raft";
+    return "--trace-format etcd requires Raft, but this run uses " + quote(run.options().protocol) +
+           "; add --protocol raft";
   return {};
 }
 
@@ -173,10 +173,10 @@ int run_links(const RunArguments& arguments) {
 }  // namespace
 
 int run(const RunArguments& arguments) {
-  if (arguments.file.empty() == arguments.link.empty()) return bad_input("run needs either a FILE or --link");
+  if (arguments.file.empty() == arguments.link.empty()) return bad_input("run requires either a scenario FILE or --link, but not both");
   if (arguments.link == "-") {
-    if (!arguments.json) return bad_input("--link - prints JSON lines: say --json");
-    if (!arguments.trace.empty()) return bad_input("--trace takes one run, and --link - may be many");
+    if (!arguments.json) return bad_input("--link - prints one line of JSON per link, so it requires --json");
+    if (!arguments.trace.empty()) return bad_input("--trace cannot be combined with --link -, because a trace holds only one run");
     return run_links(arguments);
   }
   auto opened = arguments.link.empty() ? open_file(asked_of(arguments)) : open_linked(arguments.link);

@@ -65,7 +65,7 @@ class Loader : private StepReader {
     if (!id) return;
     right.protocol = id->text;
     if (std::count(scenario_.protocols.begin(), scenario_.protocols.end(), right.protocol) == 0)
-      reader_.report(*id->node, concat("'protocols' does not name ", quote(id->text)));
+      reader_.report(*id->node, concat("protocol ", quote(id->text), " must also be listed in 'protocols'"));
   }
 
   // --- servers
@@ -84,7 +84,7 @@ class Loader : private StepReader {
     read_role(*table, "acceptors", world().roles.acceptors);
     read_role(*table, "learners", world().roles.learners);
     if (!world().roles.fit(set_of(world().servers)))
-      reader_.report(*table, "of 'proposers', 'acceptors' and 'learners' each server must be one at least");
+      reader_.report(*table, "every server must be in at least one of 'proposers', 'acceptors' and 'learners'");
     if (auto server = read_server(*table, "first_leader")) {
       world().first_leader = *server;
       if (exists(*server) && !is_member(*server))
@@ -112,7 +112,7 @@ class Loader : private StepReader {
     const auto about_quorums = [](const std::string& rule) { return rule.find(".intersect") != std::string::npos; };
     if (read == 0 || read + write > members || std::any_of(off.begin(), off.end(), about_quorums)) return;
     reader_.report(table, concat("read quorum ", read, " and write quorum ", write, " of ", members,
-                                  " servers do not intersect"));
+                                  " servers do not intersect; their sum must exceed the number of servers"));
   }
 
   void read_servers(const TomlNode& table) {
@@ -151,7 +151,7 @@ class Loader : private StepReader {
       const auto id = reader_.take(parse_server(name.text), *name.node);
       if (!id) return;
       if (!ids.empty() && *id <= ids.back())
-        return reader_.report(*name.node, concat("the ", key, " must be in ascending order, each once"));
+        return reader_.report(*name.node, concat("'", key, "' must list servers in ascending order, without duplicates"));
       ids.push_back(*id);
     }
     if (ids.empty()) return reader_.report(*table.get(key), concat("'", key, "' must name at least one server"));
@@ -216,7 +216,7 @@ class Loader : private StepReader {
     reader_.boolean(*table, "torn", disk.torn);
     reader_.boolean(*table, "values_first", disk.values_first);
     if ((disk.torn || disk.values_first) && disk.max_us == 0)
-      reader_.report(*table, "'torn' and 'values_first' need a latency: without one writes are durable at once");
+      reader_.report(*table, "'torn' and 'values_first' need a disk 'latency'; without one, writes are durable immediately");
   }
 
   void read_options(const TomlNode& root) {
@@ -248,7 +248,7 @@ class Loader : private StepReader {
     if (auto text = reader_.string(table, "mix"))
       if (auto mix = reader_.take(parse_mix(text->text), *text->node)) {
         client.mix = *mix;
-        if (asks_for_more(*mix)) check_registers(*text->node, "a client asks for other things");
+        if (asks_for_more(*mix)) check_registers(*text->node, "this client's mix includes other operations");
       }
     reader_.integer(table, "keys", client.keys, 1, ClientConfig::kMaxKeys);
     world().clients.push_back(client);
@@ -258,10 +258,10 @@ class Loader : private StepReader {
     const auto loop = reader_.string(table, "loop");
     const bool open = loop && loop->text == "open";
     if (loop && !open && loop->text != "closed")
-      reader_.report(*loop->node, "'loop' is \"closed\" (each operation waits for the one before) or \"open\"");
+      reader_.report(*loop->node, "'loop' must be \"closed\" (each operation waits for the previous one) or \"open\"");
     if (open && !table.contains("every")) reader_.report(*loop->node, "an open loop needs 'every'");
     if (open && table.contains("think"))
-      reader_.report(*table.get("think"), "a client with an open loop does not think: it asks 'every' so often");
+      reader_.report(*table.get("think"), "'think' does not apply to an open-loop client; set its interval with 'every'");
     for (const char* key : {"every", "outstanding"})
       if (!open && table.contains(key))
         reader_.report(*table.get(key), concat("'", key, "' needs loop = \"open\""));

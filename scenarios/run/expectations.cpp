@@ -249,7 +249,7 @@ Result<Expectation> parse_expectation(std::string_view text, TimeUs election_tim
   if (!done) return tl::unexpected<Error>(Error{concat(done.error().text, ", in the expectation ", quote(text))});
   if (!words.done())
     return fail(concat("cannot read the expectation ", quote(text),
-                        "; it reads like: no violation, violation decided-agree, decided at least 20 at C, leader changes at " "most 2, leader is A, longest stall at most 400ms, recovers within 4 election timeouts, decides after " "3s, all caught up, configuration is 2, members are A,B,D, retired C, all settled, future op#1 cancelled, operation k1#3 ok, history " "linearizable, all operations end, every client operation completes, committed x=1, lacks B x=1"));
+                        "; examples: no violation, violation decided-agree, decided at least 20 at C, leader changes at " "most 2, leader is A, longest stall at most 400ms, recovers within 4 election timeouts, decides after " "3s, all caught up, configuration is 2, members are A,B,D, retired C, all settled, future op#1 cancelled, operation k1#3 ok, history " "linearizable, all operations end, every client operation completes, committed x=1, lacks B x=1"));
   return expectation;
 }
 
@@ -261,10 +261,10 @@ Result<Answer> parse_answer(std::string_view text, TimeUs election_timeout_us) {
     part = trimmed(rest.substr(0, bar));
     rest.remove_prefix(std::min(bar + 1, rest.size()));
   }
-  if (!rest.empty()) return fail(concat("the answer ", quote(text), " has more than three parts"));
+  if (!rest.empty()) return fail(concat("the answer ", quote(text), " has more than three parts separated by '|'"));
   if (parts[0].empty() || parts[0].size() > kMaxWords)
-    return fail(concat("the answer ", quote(text), " must begin with 1 to ", kMaxWords, " bytes of words"));
-  if (parts[2].size() > kMaxBecause) return fail(concat("the reason of the answer ", quote(parts[0]), " is longer than ", kMaxBecause, " bytes"));
+    return fail(concat("the answer ", quote(text), " must begin with 1 to ", kMaxWords, " bytes of text"));
+  if (parts[2].size() > kMaxBecause) return fail(concat("the explanation for the answer ", quote(parts[0]), " is longer than ", kMaxBecause, " bytes"));
   Answer answer;
   answer.words = parts[0];
   answer.because = parts[2];

@@ -109,7 +109,7 @@ TEST_CASE("Viewstamped Replication: all that restart go on with disks, and are s
       "propose A x=1; Prepare A>B; PrepareOk B>A; crash A; crash B; crash C; restart A; restart B; restart C; fire B election; "
       "StartViewChange B>C; DoViewChange C>B; propose B x=2; Prepare B>C";
   CHECK(play_told("vr", script).left_out == "");
-  CHECK(play_told("vr-diskless", script).left_out == "StartViewChange B>C: no StartViewChange is on its way from B to C");
+  CHECK(play_told("vr-diskless", script).left_out == "StartViewChange B>C: no StartViewChange is in flight from B to C");
 }
 
 TEST_CASE("Viewstamped Replication without disks: a Recovery reply is void once its sender has restarted") {
