@@ -168,7 +168,7 @@ TEST_SUITE("lessons") {
     const Outcome refused = call(folder, "lesson --seeds 2 '" + bad + "'");
     CHECK(refused.exit == 1);
     CHECK(refused.out ==
-          "bad: Log replication, 8 steps, seeds 1 to 2: 1 fault\n  step 4 (The entry is committed) mentions 'E', which has not "
+          "bad: Log replication, 8 steps, seeds 1 to 2: 1 problem\n  step 4 (The entry is committed) mentions 'E', which has not "
           "appeared on screen or in a 'shows' claim\n");
     CHECK(call(folder, "lesson '" + source_path("scenarios/figure-8.toml") + "'").exit == 2);
     CHECK(call(folder, "lesson '" + folder.file("none.toml") + "'").exit == 2);
@@ -226,12 +226,12 @@ TEST_SUITE("the format of lessons") {
     CHECK(refusal(kLesson + "[[concept]]\nask = \"?\"\nanswers = [\"a\", \"b\"]\n") ==
           "l.toml:11:11: exactly one answer of a [[concept]] must be marked 'right'");
     CHECK(refusal(kLesson + "[[step]]\nat = \"1ms\"\nsay = \"s\"\nask = \"?\"\nanswers = [\"a | right\", \"b\"]\n") ==
-          "l.toml:13:11: the run finds out which answer is right: name what holds then");
+          "l.toml:13:11: do not mark the correct answer; give a condition that holds if it is correct");
     CHECK(refusal(kLesson + "[[step]]\nat = \"1ms\"\nsay = \"s\"\nshows = \"log A 12\"\n").substr(0, 54) ==
-          "l.toml:12:9: '12' has no bar: 112|2 is a log of four e");
+          "l.toml:12:9: '12' needs a '|' after the committed entr");
     CHECK(refusal(kLesson + "[[step]]\nat = \"1ms\"\nsay = \"s\"\nshows = \"role D leader\"\n") ==
-          "l.toml:12:9: there is no server D in this scenario (only A, B, C)");
-    CHECK(refusal(kLesson + "[[step]]\nat = \"1ms\"\nthen = \"1ms\"\nsay = \"s\"\n") == "l.toml:11:8: 'then' needs 'when'");
+          "l.toml:12:9: there is no server D in this scenario (its servers are A, B, C)");
+    CHECK(refusal(kLesson + "[[step]]\nat = \"1ms\"\nthen = \"1ms\"\nsay = \"s\"\n") == "l.toml:11:8: 'then' requires 'when'");
     CHECK(refusal(kLesson + "[lesson.hook]\ntext = \"t\"\nanswer = \"a\"\nstep = []\n") ==
           "l.toml:9:1: [lesson.hook] needs at least one [[lesson.hook.step]]");
     const std::string task =
