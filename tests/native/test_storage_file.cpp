@@ -141,7 +141,7 @@ TEST_CASE("a record that is torn at any byte is left out, and the one before it 
   CHECK(Alone(scratch.path).decided() == "ab");
 }
 
-TEST_CASE("a byte that changed ends what is read; a file of something else is refused and left as it is") {
+TEST_CASE("a damaged last record is truncated; a file of something else is refused and left as it is") {
   ScratchFile scratch;
   {
     Alone server(scratch.path);
@@ -183,4 +183,108 @@ TEST_CASE("the name of a new file is on the disk before anything is promised") {
   const auto file = File::open(scratch.path);
   REQUIRE(file.has_value());
   CHECK(folders_synced > before);
+}
+
+namespace {
+
+/// The bytes of a file with several records, and the offset at which each record starts.
+struct RecordedFile {
+  explicit RecordedFile(const std::string& path) {
+    Alone(path).decide(1, "abc");
+    bytes = bytes_of(path);
+    for (size_t at = File::kMark.size(); at < bytes.size();) {
+      starts.push_back(at);
+      at += sizeof(native::StorageRecordHeader) + native::StorageRecordHeader::read(bytes.substr(at))->payload_bytes;
+    }
+    REQUIRE(starts.size() >= 4);
+  }
+  std::string bytes;
+  std::vector<size_t> starts;
+};
+
+/// Whether a file with these bytes is reported as corrupt and left unchanged.
+bool is_refused_as_corrupt(const std::string& path, const std::string& bytes) {
+  write_bytes(path, bytes);
+  const auto file = File::open(path);
+  return !file && file.error().text.find("is corrupt") != std::string::npos && bytes_of(path) == bytes;
+}
+
+}  // namespace
+
+TEST_CASE("storage file: a flipped bit in the length, checksum or payload of any record but the last is refused") {
+  ScratchFile scratch;
+  const RecordedFile recorded(scratch.path);
+  for (size_t record = 0; record + 1 < recorded.starts.size(); ++record)
+    for (size_t at = recorded.starts[record]; at < recorded.starts[record + 1]; ++at) {
+      const size_t offset = at - recorded.starts[record];
+      if (offset >= 4 && offset < 8) continue;  // the reserved field carries no data
+      for (size_t bit = 0; bit < 8; ++bit) {
+        if (offset >= 4 && bit != at % 8) continue;  // every bit of the length, one bit of each other byte
+        std::string damaged = recorded.bytes;
+        damaged[at] = static_cast<char>(damaged[at] ^ (1 << bit));
+        CHECK_MESSAGE(is_refused_as_corrupt(scratch.path, damaged), "byte ", at, ", bit ", bit);
+      }
+    }
+}
+
+TEST_CASE("storage file: overwritten ranges, and corruption in front of a torn write, are refused") {
+  ScratchFile scratch;
+  const RecordedFile recorded(scratch.path);
+  for (const char filler : {'\0', '\xff', 'x'})
+    for (const size_t length : {size_t{4}, size_t{16}, size_t{60}, recorded.starts[2] - recorded.starts[1] + 20}) {
+      std::string damaged = recorded.bytes;
+      damaged.replace(recorded.starts[1], length, length, filler);
+      CHECK(is_refused_as_corrupt(scratch.path, damaged));
+    }
+  const size_t last_complete = recorded.starts[recorded.starts.size() - 2];
+  for (const size_t offset : {2u, 9u, 20u}) {
+    std::string damaged = recorded.bytes.substr(0, recorded.starts.back() + 5);
+    damaged[last_complete + offset] = static_cast<char>(damaged[last_complete + offset] ^ 1);
+    CHECK(is_refused_as_corrupt(scratch.path, damaged));
+  }
+}
+
+TEST_CASE("storage file: a last record with unwritten sectors is truncated") {
+  ScratchFile scratch;
+  const RecordedFile recorded(scratch.path);
+  const std::string before = recorded.bytes.substr(0, recorded.starts.back());
+  const std::string last = recorded.bytes.substr(recorded.starts.back());
+  for (size_t split = 1; split < last.size(); split += split < 20 ? 1 : 13)
+    for (const std::string& torn : {last.substr(0, split) + std::string(last.size() - split, '\0'),
+                                    std::string(std::max<size_t>(split, 16), '\0') + last.substr(std::max<size_t>(split, 16))}) {
+      if (torn == last) continue;
+      write_bytes(scratch.path, before + torn);
+      const auto file = File::open(scratch.path);
+      REQUIRE_MESSAGE(file.has_value(), "split at ", split);
+      CHECK(file->truncated_bytes() == last.size());
+      CHECK(bytes_of(scratch.path) == before);
+    }
+}
+
+TEST_CASE("storage file: a torn record whose entries look like records is truncated") {
+  ScratchFile scratch;
+  const RecordedFile recorded(scratch.path);
+  {
+    Alone server(scratch.path);
+    server.decide(2, "");
+    for (const char entry : recorded.bytes) REQUIRE(server.server->propose_normal(entry));
+    REQUIRE(server.file.write(server.server->paxos().storage()));
+  }
+  const std::string all = bytes_of(scratch.path);
+  const size_t embedded = all.rfind(recorded.bytes);
+  REQUIRE(embedded > 0);
+  write_bytes(scratch.path, all.substr(0, embedded + recorded.bytes.size() - 1));
+  CHECK(Alone(scratch.path).decided() == "abc");
+}
+
+TEST_CASE("storage file: a file cannot be opened twice at the same time") {
+  ScratchFile scratch;
+  {
+    Alone first(scratch.path);
+    const auto second = File::open(scratch.path);
+    REQUIRE_FALSE(second.has_value());
+    CHECK(second.error().text.find("locked by another server") != std::string::npos);
+    first.decide(1, "a");
+  }
+  CHECK(Alone(scratch.path).decided() == "a");
 }

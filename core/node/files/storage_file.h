@@ -4,6 +4,7 @@
 #pragma once
 
 #include <fcntl.h>
+#include <sys/file.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -11,6 +12,7 @@
 #include <cstring>
 #include <filesystem>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <type_traits>
@@ -19,6 +21,7 @@
 
 #include "base/hash.h"
 #include "base/result.h"
+#include "node/files/storage_recovery.h"
 #include "omnipaxos/sequence_paxos.h"
 
 namespace paxoscope::native {
@@ -65,6 +68,8 @@ class RecordReader {
       if (!take(value)) return false;
     return true;
   }
+  /// The number of bytes that have not been read yet.
+  size_t remaining() const { return static_cast<size_t>(end_ - at_); }
 
  private:
   const char* at_;
@@ -79,17 +84,25 @@ class StorageFile {
   static constexpr uint32_t kMaxRecordBytes = 1u << 30;
   static constexpr std::string_view kMark = "paxoscope storage 1\n";  ///< a file begins with it
 
-  /// Opens or creates; what was written whole is in `storage()`, a torn last record is cut off.
+  /// Opens or creates the file and locks it for the lifetime of the result. `storage()` holds all complete records; a torn last
+  /// record is truncated. Fails without changing the file if it is locked, or corrupt before its last record.
   static Result<StorageFile> open(const std::string& path) {
     StorageFile file;
     file.descriptor_ = ::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0644);
     if (file.descriptor_ < 0) return fail("cannot open " + path + ": " + std::strerror(errno));
+    if (::flock(file.descriptor_, LOCK_EX | LOCK_NB) != 0) {
+      if (errno == EWOULDBLOCK) return fail(path + " is locked by another server; stop that server or use a different file");
+      return fail("cannot lock " + path + ": " + std::strerror(errno));
+    }
     if (Result<void> loaded = file.load(path); !loaded) return tl::unexpected<Error>(loaded.error());
     if (Result<void> named = sync_folder_of(path); !named) return tl::unexpected<Error>(named.error());
     return file;
   }
   StorageFile(StorageFile&& other) noexcept
-      : descriptor_(std::exchange(other.descriptor_, -1)), kept_(std::move(other.kept_)), failed_(other.failed_) {}
+      : descriptor_(std::exchange(other.descriptor_, -1)),
+        kept_(std::move(other.kept_)),
+        failed_(other.failed_),
+        truncated_bytes_(other.truncated_bytes_) {}
   StorageFile& operator=(StorageFile&&) = delete;
   ~StorageFile() {
     if (descriptor_ >= 0) ::close(descriptor_);
@@ -97,13 +110,15 @@ class StorageFile {
 
   /// What the file holds; start a server with it.
   const StorageType& storage() const { return kept_; }
+  /// The size of the torn last record that `open` truncated, or 0. A host should log it.
+  size_t truncated_bytes() const { return truncated_bytes_; }
 
   /// Writes what changed since the last write, and waits until it is on the disk. After one failure every later write is
   /// refused: nobody knows what the disk kept of the failed one, so a record behind it might be cut off at the next start.
   /// The server must stop; opened again, the file holds what was written whole.
   Result<void> write(const StorageType& storage) {
-    if (failed_) return fail("an earlier write of the storage file failed: stop this server and start it again");
-    if (storage.snapshot) return fail("a storage file keeps no snapshots");
+    if (failed_) return fail("an earlier write to the storage file failed; stop this server and start it again");
+    if (storage.snapshot) return fail("a storage file cannot hold snapshots; do not compact the log");
     const PaxosValues& now = storage.state.values();
     const PaxosValues& before = kept_.state.values();
     // Within one accepted ballot a log only grows; otherwise everything that is not decided may differ.
@@ -126,11 +141,7 @@ class StorageFile {
   }
 
  private:
-  struct Head {
-    uint32_t bytes = 0;
-    uint32_t unused = 0;
-    uint64_t sum = 0;
-  };
+  using Head = StorageRecordHeader;
 
   StorageFile() : kept_{{}, {}, MemoryState(false), {}} {}
 
@@ -181,7 +192,7 @@ class StorageFile {
     const bool synced = descriptor >= 0 && ::fsync(descriptor) == 0;
     const int error = errno;
     if (descriptor >= 0) ::close(descriptor);
-    if (!synced) return fail("cannot sync the folder of " + path + ": " + std::strerror(error));
+    if (!synced) return fail("cannot sync the directory of " + path + ": " + std::strerror(error));
     return {};
   }
 
@@ -207,6 +218,22 @@ class StorageFile {
     return kept_.attempts.length() == kept_.log.length();
   }
 
+  /// Follows the counts in a payload without reading its entries. Returns nothing if they are implausible or cut off.
+  static std::optional<StoragePayloadLayout> layout_of(std::string_view payload) {
+    RecordReader reader(payload.data(), payload.size());
+    PaxosValues values;
+    LogIndex keep = 0, count = 0;
+    if (!take_values(reader, values) || !reader.take(keep) || !reader.take(count) || count > kMaxRecordBytes / sizeof(T))
+      return std::nullopt;
+    const size_t entries_end = payload.size() - reader.remaining() + count * sizeof(T);
+    uint32_t runs = 0;
+    const size_t runs_begin = entries_end + sizeof runs;
+    constexpr size_t kRunBytes = sizeof(omnipaxos::AttemptRun);
+    if (runs_begin > payload.size()) return StoragePayloadLayout{entries_end, runs_begin, runs_begin + count * kRunBytes};
+    std::memcpy(&runs, payload.data() + entries_end, sizeof runs);
+    return StoragePayloadLayout{entries_end, runs_begin + runs * kRunBytes, runs_begin + runs * kRunBytes};
+  }
+
   Result<void> load(const std::string& path) {
     std::vector<char> all;
     char part[1 << 16];
@@ -217,20 +244,27 @@ class StorageFile {
     // A file of something else is left alone; the beginning of our own mark is a crash right after the file was made.
     const size_t seen = std::min(all.size(), kMark.size());
     if (std::string_view(all.data(), seen) != kMark.substr(0, seen))
-      return fail(path + " is not a storage file; it was left as it is");
+      return fail(path + " is not a Paxoscope storage file; it was left unchanged");
     if (seen < kMark.size()) return begin();
     size_t at = kMark.size();
-    Head head;
-    while (all.size() - at >= sizeof head) {
-      std::memcpy(&head, all.data() + at, sizeof head);
-      const char* first = all.data() + at + sizeof head;
-      if (head.bytes > kMaxRecordBytes || all.size() - at - sizeof head < head.bytes || sum_of(first, head.bytes) != head.sum)
-        break;  // torn
-      if (!replay(first, head.bytes)) return fail(path + " holds a record that is not a server's storage of this kind");
-      at += sizeof head + head.bytes;
+    const std::string_view content(all.data(), all.size());
+    while (const std::optional<Head> head = Head::read(content.substr(at))) {
+      const std::string_view payload = content.substr(at + sizeof(Head));
+      if (!head->matches(payload, head->payload_bytes)) break;
+      if (!replay(payload.data(), head->payload_bytes))
+        return fail(path + ": the record at byte " + std::to_string(at) +
+                    " cannot be decoded; the file may have been written with a different entry type");
+      at += sizeof(Head) + head->payload_bytes;
     }
+    if (!is_torn_write(content.substr(at), layout_of))
+      return fail(path + " is corrupt: the record at byte " + std::to_string(at) +
+                  " is damaged. The file was left unchanged, because truncating it would lose promises and accepted entries. "
+                  "Replace this server through a reconfiguration");
+    truncated_bytes_ = all.size() - at;
     if (::ftruncate(descriptor_, static_cast<off_t>(at)) != 0 || ::lseek(descriptor_, 0, SEEK_END) < 0)
-      return fail("cannot cut the torn end of " + path + ": " + std::strerror(errno));
+      return fail("cannot truncate the torn last record of " + path + ": " + std::strerror(errno));
+    // A process that was killed before its sync leaves a record that is readable but not yet durable.
+    if (::fdatasync(descriptor_) != 0) return fail("cannot sync " + path + ": " + std::strerror(errno));
     return {};
   }
 
@@ -242,7 +276,7 @@ class StorageFile {
 
   Result<void> append() {
     const std::vector<char>& bytes = record_.bytes();
-    if (bytes.size() > kMaxRecordBytes) return fail("one write is limited to 1 GiB");
+    if (bytes.size() > kMaxRecordBytes) return fail("a single write to a storage file is limited to 1 GiB");
     const Head head{static_cast<uint32_t>(bytes.size()), 0, sum_of(bytes.data(), bytes.size())};
     std::vector<char> whole(sizeof head + bytes.size());
     std::memcpy(whole.data(), &head, sizeof head);
@@ -260,6 +294,7 @@ class StorageFile {
   StorageType kept_;
   RecordWriter record_;
   bool failed_ = false;
+  size_t truncated_bytes_ = 0;
 };
 
 }  // namespace paxoscope::native
