@@ -6,18 +6,12 @@
 
 #include "base/sort_indexes.h"
 #include "base/text.h"
+#include "scenarios/export/plain_line.h"
 #include "scenarios/run/journal_text.h"
 
 namespace paxoscope {
 
 namespace {
-
-/// What Mermaid would take for its own punctuation goes.
-std::string plain(std::string text) {
-  for (char& c : text)
-    if (c == ';' || c == '#' || c == '\n' || c == ':') c = ',';
-  return text;
-}
 
 std::string arrow_words(const ArrowRecord& arrow) {
   return arrow.epoch ? concat(arrow.name, " ", epoch_label(arrow.epoch)) : arrow.name;
@@ -52,12 +46,12 @@ std::vector<Line> diagram_lines(const Run& run, TimeUs from_us, TimeUs to_us, si
     if (++messages > kMaxDiagramMessages) continue;
     const bool arrived = arrow.fate == MessageFate::delivered;
     lines.push_back({arrow.end_event, concat(server_label(arrow.from), arrived ? "-)" : "-x", server_label(arrow.to), ": ",
-                                             plain(arrow_words(arrow)))});
+                                             mermaid_text(arrow_words(arrow)))});
   }
   for (const MarkRecord& mark : run.timeline().marks) {
     const bool told = mark.kind == MarkKind::action || mark.kind == MarkKind::narration || mark.kind == MarkKind::violation;
     if (told && mark.time_us >= from_us && mark.time_us <= to_us)
-      lines.push_back({mark.event, concat("Note over A", last == "A" ? "" : "," + last, ": ", plain(mark.label))});
+      lines.push_back({mark.event, concat("Note over A", last == "A" ? "" : "," + last, ": ", mermaid_text(mark.label))});
   }
   *left_out = messages - std::min(messages, kMaxDiagramMessages);
   return in_order(std::move(lines), [](const Line& a, const Line& b) { return a.event < b.event; });
@@ -108,14 +102,15 @@ std::string mermaid_diagram(const Run& run, TimeUs from_us, TimeUs to_us) {
   for (ServerId id : run.scenario().world.servers) text += concat("  participant ", server_label(id), "\n");
   size_t left_out = 0;
   for (const Line& line : diagram_lines(run, from_us, to_us, &left_out)) text += concat("  ", line.text, "\n");
-  if (left_out > 0) text += concat("  %% ", left_out, " later messages are left out\n");
+  if (left_out > 0) text += concat("  %% ", left_out, " later messages are omitted\n");
   return text;
 }
 
 std::string shiviz_log(const Run& run) {
   std::array<Clock, kMaxServers + 1> clocks = {};
   std::vector<Stamp> stamps;
-  std::string text;
+  // ShiViz reads the first line of a file as its parser expression, and the second as the delimiter between executions.
+  std::string text = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\n";
   const std::vector<Happening> all = happenings(run.timeline());
   for (size_t i = 0; i < all.size();) {
     const Happening& one = all[i];
@@ -134,21 +129,24 @@ std::string shiviz_log(const Run& run) {
       words += concat(words.empty() ? "sends " : ", sends ", all[i].sends);
     ++clock[one.server];
     stamps.push_back({one.event, one.server, clock});
-    text += concat(server_label(one.server), " ", clock_text(clock), "\n", words, "\n");
+    text += concat(server_label(one.server), " ", clock_text(clock), "\n", plain_line(words), "\n");
   }
+  // ShiViz refuses a log without events.
+  if (all.empty())
+    for (ServerId id : run.scenario().world.servers) text += concat(server_label(id), " {\"", server_label(id), "\":1}\nstarts\n");
   return text;
 }
 
 std::string problem_report(const Run& run) {
   const RunSummary summary = run.summary();
-  std::string text = concat("Scenario: ", run.scenario().title, " (", summary.scenario, ")\nProtocol: ", summary.protocol,
+  std::string text = concat("Scenario: ", plain_line(run.scenario().title), " (", plain_line(summary.scenario), ")\nProtocol: ", summary.protocol,
                             "\nSeed: ", summary.seed, "\nEvent: ", summary.events, ", ", time_label(summary.time_us),
-                            "\nState: ", hex16(summary.state_hash), "\n");
-  for (const std::string& off : run.options().switches_off) text += concat("Rule switched off: ", off, "\n");
+                            "\nState hash: ", hex16(summary.state_hash), "\n");
+  for (const std::string& off : run.options().switches_off) text += concat("Disabled rule: ", plain_line(off), "\n");
   if (!run.journal().empty()) text += concat("Actions:\n", format_journal(run.journal()), "\n");
-  for (const Violation& violation : summary.violations) text += concat("Violated: ", violation.check, ": ", violation.text, "\n");
+  for (const Violation& violation : summary.violations) text += concat("Violated: ", violation.check, ": ", plain_line(violation.text), "\n");
   for (const ExpectationResult& one : summary.expectations)
-    text += concat("Expected: ", one.text, !one.known ? " (not known yet)\n" : one.held ? " (held)\n" : " (not held)\n");
+    text += concat("Expected: ", plain_line(one.text), !one.known ? " (still open)\n" : one.held ? " (met)\n" : " (not met)\n");
   return text;
 }
 

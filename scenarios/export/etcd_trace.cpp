@@ -413,8 +413,8 @@ bool is_raft(std::string_view protocol) { return dynamic_cast<const RaftProtocol
 Result<void> write_etcd_trace(const Run& run, std::ostream& out) {
   const auto* protocol = dynamic_cast<const RaftProtocol*>(find_protocol(run.options().protocol));
   if (protocol == nullptr)
-    return fail("an etcd trace is one of Raft, and this run is " + quote(run.options().protocol));
-  if (!run.journal().empty()) return fail("an etcd trace is written of runs that nobody acted on");
+    return fail("the etcd trace format supports only Raft, but this run uses " + quote(run.options().protocol));
+  if (!run.journal().empty()) return fail("the etcd trace format supports only runs without user actions; put the actions in the scenario file");
   const Timeline& timeline = run.timeline();
   std::map<uint64_t, const MarkRecord*> acted;  // by event
   for (const MarkRecord& mark : timeline.marks)
@@ -441,7 +441,7 @@ Result<void> write_etcd_trace(const Run& run, std::ostream& out) {
       same = world.step(&tracer);
     }
     if (!same || world.event() != event || world.now_us() != time_us)
-      return fail("event " + std::to_string(event) + " did not come out the same when it was played again for the trace");
+      return fail("event " + std::to_string(event) + " differed when the run was replayed for the trace");
     tracer.event_ends();
   }
   return {};

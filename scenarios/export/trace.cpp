@@ -2,7 +2,7 @@
 
 #include "base/hash.h"
 #include "base/text.h"
-#include "scenarios/file/words.h"
+#include "scenarios/export/plain_line.h"
 #include "scenarios/run/event_text.h"
 
 namespace paxoscope {
@@ -13,8 +13,8 @@ std::string notes_json(const std::vector<NoteView>& notes) {
   std::string text = "[";
   for (const NoteView& note : notes) {
     if (text.size() > 1) text += ",";
-    text += concat("{\"rule\":", in_quotes(note.rule), ",\"server\":", in_quotes(server_label(note.server)),
-                    ",\"text\":", in_quotes(note.sentence), "}");
+    text += concat("{\"rule\":", json_string_literal(note.rule), ",\"server\":", json_string_literal(server_label(note.server)),
+                    ",\"text\":", json_string_literal(note.sentence), "}");
   }
   return text + "]";
 }
@@ -25,14 +25,14 @@ std::string trace_line(const Run& run) {
   const Observation seen = run.observe(LogWindow{1, 0});
   const EventView& event = seen.event;
   std::string line = concat("{\"event\":", event.number, ",\"time_us\":", event.time_us, ",\"kind\":",
-                             in_quotes(event_kind_name(event.kind)));
-  if (event.server != 0) line += ",\"server\":" + in_quotes(server_label(event.server));
+                             json_string_literal(event_kind_name(event.kind)));
+  if (event.server != 0) line += ",\"server\":" + json_string_literal(server_label(event.server));
   if (event.message_id != 0) line += concat(",\"message\":", event.message_id);
   if (event.cause_event != 0) line += concat(",\"cause\":", event.cause_event);
-  line += ",\"title\":" + in_quotes(event.title);
+  line += ",\"title\":" + json_string_literal(event.title);
   if (event.heartbeat) line += ",\"heartbeat\":true";
   if (!event.notes.empty()) line += ",\"notes\":" + notes_json(event.notes);
-  return concat(line, ",\"state_hash\":", in_quotes(hex16(run.state_hash())), "}");
+  return concat(line, ",\"state_hash\":", json_string_literal(hex16(run.state_hash())), "}");
 }
 
 void write_trace_lines(Run& run, uint64_t first, const std::function<void(const std::string&)>& write) {

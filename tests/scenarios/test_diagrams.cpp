@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include "scenarios/export/diagrams.h"
+#include "scenarios/export/plain_line.h"
 
 using namespace paxoscope;
 using namespace paxoscope::test;
@@ -57,7 +58,7 @@ TEST_SUITE("diagrams") {
     auto run = start(load_file("quorum-loss"));
     run->run_to_end();
     const std::string text = mermaid_diagram(*run, 0, run->end_us());
-    CHECK(text.find("later messages are left out") != std::string::npos);
+    CHECK(text.find("later messages are omitted") != std::string::npos);
     CHECK(lines_of(text).size() < kMaxDiagramMessages + 60);
   }
 
@@ -69,11 +70,15 @@ TEST_SUITE("diagrams") {
     REQUIRE(lines.size() % 2 == 0);
     std::map<std::string, std::map<std::string, int>> last;
     size_t receipts = 0;
-    for (size_t i = 0; i < lines.size(); i += 2) {
+    CHECK(lines[0] == R"((?<host>\S*) (?<clock>{.*})\n(?<event>.*))");
+    CHECK(lines[1].empty());
+    for (size_t i = 2; i < lines.size(); i += 2) {
       const std::string host = lines[i].substr(0, 1);
       const auto clock = read_clock(lines[i].substr(2));
       CHECK(clock.at(host) == last[host][host] + 1);
       for (const auto& [other, count] : last[host]) CHECK(clock.at(other) >= count);
+      // ShiViz refuses a clock that refers to an event which the log does not contain.
+      for (const auto& [other, count] : clock) CHECK((other == host || count <= last[other][other]));
       const size_t from = lines[i + 1].find(" from ");
       if (lines[i + 1].find("receives ") == 0 && ++receipts) CHECK(clock.at(lines[i + 1].substr(from + 6, 1)) > 0);
       last[host] = clock;
@@ -84,15 +89,35 @@ TEST_SUITE("diagrams") {
     CHECK(receipts == delivered);
   }
 
+  TEST_CASE("a ShiViz log of a run without messages still has an event for each server") {
+    auto run = start(load("title = 'Idle'\nprotocols = ['raft']\nduration = '1s'\n[cluster]\nservers = 2\n"));
+    CHECK(shiviz_log(*run).ends_with("\n\nA {\"A\":1}\nstarts\nB {\"B\":1}\nstarts\n"));
+  }
+
+  TEST_CASE("a user's text stays text in every export format") {
+    CHECK(plain_line("a\r\nb\x1b[2J\u2028\u009b\u00e9\U0001F600") == "a  b [2J  \u00e9\U0001F600");
+    CHECK(plain_line("\xff\uFFFF\xc3") == "\uFFFD\uFFFD\uFFFD");
+    CHECK(mermaid_text("a;b\n%%{init}%% <i>#1") == "a#59;b #37;#37;{init}#37;#37; #60;i#62;#35;1");
+    CHECK(json_string_literal("\"\\\n\x1b\u009b\xff") == "\"\\\"\\\\\\n\\u001b\\u009b\uFFFD\"");
+
+    Scenario scenario = load_file("quorum-loss");
+    scenario.title = "Title\nSeed: 99\x1b[2J";
+    auto run = start(scenario);
+    run->run_until(300'000);
+    REQUIRE(run->perform(action("propose A x=<b>%%")));
+    CHECK(problem_report(*run).starts_with("Scenario: Title Seed: 99 [2J ("));
+    CHECK(mermaid_diagram(*run, 0, 400'000).find("x=#60;b#62;#37;#37;") != std::string::npos);
+  }
+
   TEST_CASE("a problem report tells how to get there again") {
     auto run = start(load_file("quorum-loss"), 7);
     run->run_until(300'000);
     REQUIRE(run->perform(*parse_action("crash B")));
     const std::string report = problem_report(*run);
     for (const std::string& part :
-         {std::string("Scenario: The leader loses its majority (quorum-loss)"), std::string("Protocol: omnipaxos"),
+         {"Scenario: " + run->scenario().title + " (quorum-loss)", std::string("Protocol: omnipaxos"),
           std::string("Seed: 7"), std::string("crash B"), hex16(run->state_hash()),
-          std::string("Expected: no violation")})
+          "Expected: " + run->summary().expectations.at(0).text})
       CHECK_MESSAGE(report.find(part) != std::string::npos, part);
   }
 }
