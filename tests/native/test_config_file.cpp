@@ -100,20 +100,20 @@ TEST_SUITE("configuration files") {
     CHECK(hocon_error("pid: 1") == "s.conf:1: 'config_id' is missing");
     CHECK(hocon_error("config_id: 1") == "s.conf:1: 'pid' is missing");
     CHECK(hocon_error("config_id: 1\npid: 1\npeeers: [2]") == "s.conf:3: unknown key 'peeers'");
-    CHECK(hocon_error("config_id: 1\npid: one") == "s.conf:2: 'pid' must be a whole number, not a text");
-    CHECK(hocon_error("config_id: 1\npid: 1.5") == "s.conf:2: 'pid' must be a whole number, not something else");
+    CHECK(hocon_error("config_id: 1\npid: one") == "s.conf:2: 'pid' must be an integer, not the string 'one'");
+    CHECK(hocon_error("config_id: 1\npid: 1.5") == "s.conf:2: 'pid' must be an integer, not the number 1.5");
     CHECK(hocon_error("config_id: 1\npid: 1\npeers: 2") ==
-          "s.conf:3: 'peers' must be a list of server ids, not a number");
+          "s.conf:3: 'peers' must be a list of server IDs, not the number 2");
     CHECK(hocon_error("config_id: 1\npid: 1\npeers: [2, x]") ==
-          "s.conf:3: 'peers' must be a whole number, not a text");
+          "s.conf:3: 'peers' must be an integer, not the string 'x'");
     CHECK(hocon_error("config_id: 1\npid: 1\n\nbuffer_size: 0") ==
-          "s.conf:4: 'buffer_size' must be from 1 to 10000000, not 0");
+          "s.conf:4: 'buffer_size' must be between 1 and 10000000, not 0");
     CHECK(hocon_error("config_id: 1\npid: 1\ncalm_takeover: 3") ==
-          "s.conf:3: 'calm_takeover' must be true or false, not a number");
+          "s.conf:3: 'calm_takeover' must be true or false, not the number 3");
     CHECK(hocon_error("config_id: 1\npid: 1\nlog_file_path: [a]") ==
-          "s.conf:3: 'log_file_path' must be a text, not a list");
+          "s.conf:3: 'log_file_path' must be a string, not a list");
     CHECK(hocon_error("config_id: 1\npid: 1\nskip_prepare_use_leader: 2") ==
-          "s.conf:3: 'skip_prepare_use_leader' must be a table, not a number");
+          "s.conf:3: 'skip_prepare_use_leader' must be a table, not the number 2");
     CHECK(hocon_error("config_id: 1\npid: 1\nskip_prepare_use_leader: {n: 1}") ==
           "s.conf:3: 'pid' is missing in skip_prepare_use_leader");
     CHECK(hocon_error("config_id: 1\npid: 1\nskip_prepare_use_leader: {n: 1, pid: 1, m: 2}") ==
@@ -121,21 +121,21 @@ TEST_SUITE("configuration files") {
     CHECK(hocon_error("config_id: 1\npid: 1\npeers: [1]") == "s.conf: peers must not list the server itself (1)");
     CHECK(hocon_error("config_id: 1\npid: 1\nskip_prepare_use_leader: {n: 1, pid: 9}") ==
           "s.conf: skip_prepare_use_leader names server 9, which is no member");
-    CHECK(toml_error("config_id = 1\npid = \"x\"") == "s.toml:2: 'pid' must be a whole number, not a text");
+    CHECK(toml_error("config_id = 1\npid = \"x\"") == "s.toml:2: 'pid' must be an integer, not the string 'x'");
     CHECK(toml_error("config_id = 1\npid = 1\npeeers = [2]") == "s.toml:3: unknown key 'peeers'");
   }
   TEST_CASE("what no parser reads is an error, not a crash") {
     CHECK(hocon_error("config_id: 1\npid: [").rfind("s.conf: List should have ']'", 0) == 0);
     CHECK(hocon_error("config_id: ${nowhere}").find("nowhere") != std::string::npos);
-    CHECK(hocon_error(std::string(100'000, 'a')) == "s.conf: the configuration is longer than 64 KB");
-    CHECK(hocon_error("a = " + std::string(5'000, '[')) == "s.conf: brackets are nested deeper than 16 levels");
+    CHECK(hocon_error(std::string(100'000, 'a')) == "s.conf: the configuration is larger than the limit of 64 KiB");
+    CHECK(hocon_error("a = " + std::string(5'000, '[')) == "s.conf:1: brackets are nested more than 16 levels deep");
     CHECK(hocon_error("").rfind("s.conf", 0) == 0);
     CHECK(toml_error("config_id = ").rfind("s.toml:1: ", 0) == 0);
     CHECK_FALSE(toml_error("[[%").empty());
     CHECK_FALSE(hocon_error("\xff\xfe\x01").empty());
     const auto missing = with_hocon("/no/such/file.conf");
     REQUIRE_FALSE(missing.has_value());
-    CHECK(missing.error().text == "the configuration file /no/such/file.conf cannot be opened");
+    CHECK(missing.error().text == "cannot open the configuration file /no/such/file.conf: No such file or directory");
   }
   TEST_CASE("a file is read by its name's end, and its log is written") {
     for (const char* end : {".conf", ".toml"}) {

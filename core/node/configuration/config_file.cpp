@@ -1,4 +1,6 @@
 // Configurations in TOML, and in files of either syntax.
+#include <cerrno>
+#include <cstring>
 #include <fstream>
 
 #include "base/toml_document.h"
@@ -33,18 +35,33 @@ Setting setting_of(const TomlNode& node) {
 }  // namespace
 
 Result<Config> config_from_toml(const std::string& text, const std::string& name) {
+  if (const char* problem = encoding_problem(text)) return setting_error(name, 0, problem);
   TomlDocument document;
   if (const auto error = document.parse(text, kMaxConfigBytes)) return setting_error(name, error->place.line, error->text);
   return config_of(setting_of(document.root()), name);
 }
 
-Result<Config> with_hocon(const std::string& path) {
+const char* encoding_problem(std::string_view text) {
+  const bool wide = text.starts_with("\xFF\xFE") || text.starts_with("\xFE\xFF") || text.find('\0') != std::string_view::npos;
+  if (wide) return "the file is in UTF-16 or contains NUL bytes; save it as UTF-8";
+  const bool only_cr = text.find('\r') != std::string_view::npos && text.find('\n') == std::string_view::npos;
+  return only_cr ? "the lines end with CR alone; save the file with LF or CRLF line endings" : nullptr;
+}
+
+Result<std::string> read_config_file(const std::string& path) {
   std::ifstream file(path, std::ios::binary);
-  if (!file) return fail("the configuration file " + path + " cannot be opened");
+  if (!file) return fail("cannot open the configuration file " + path + ": " + std::strerror(errno));
   std::string text(kMaxConfigBytes + 1, '\0');
   file.read(text.data(), static_cast<std::streamsize>(text.size()));
+  if (file.bad()) return fail("cannot read the configuration file " + path + ": " + std::strerror(errno));
   text.resize(static_cast<size_t>(file.gcount()));
-  if (file.bad()) return fail("the configuration file " + path + " cannot be read");
+  return text;
+}
+
+Result<Config> with_hocon(const std::string& path) {
+  const Result<std::string> content = read_config_file(path);
+  if (!content) return fail(content.error().text);
+  const std::string& text = *content;
   const bool toml = path.size() > 5 && path.compare(path.size() - 5, 5, ".toml") == 0;
   return toml ? config_from_toml(text, path) : config_from_hocon(text, path);
 }

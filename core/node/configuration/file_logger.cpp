@@ -29,7 +29,7 @@ class FileLogger : public Logger {
 
 Result<std::unique_ptr<Logger>> open_file_logger(const std::string& path) {
   std::FILE* file = std::fopen(path.c_str(), "a");
-  if (file == nullptr) return fail("the log file " + path + " cannot be opened: " + std::strerror(errno));
+  if (file == nullptr) return fail("cannot open the log file " + path + ": " + std::strerror(errno));
   return std::unique_ptr<Logger>(std::make_unique<FileLogger>(file));
 }
 

@@ -24,7 +24,8 @@ namespace paxoscope::native {
 inline constexpr size_t kMaxConfigBytes = 64 * 1024;
 
 /// Reads HOCON text; `name` stands before the line in errors: "server.conf:3: …". An unknown key, a wrong type and
-/// what omnipaxos::validate refuses are errors. Substitutions and includes work as in HOCON.
+/// what omnipaxos::validate refuses are errors. Substitutions work as in HOCON. Includes are relative to the directory in
+/// `name`, which is the working directory if `name` has none. See web/docs/configuration.md.
 Result<omnipaxos::Config> config_from_hocon(const std::string& text, const std::string& name = "configuration");
 /// The same settings in TOML.
 Result<omnipaxos::Config> config_from_toml(const std::string& text, const std::string& name = "configuration");

@@ -1,7 +1,11 @@
 #include "node/configuration/settings.h"
 
 #include <algorithm>
+#include <charconv>
+#include <cmath>
 #include <optional>
+
+#include "base/text.h"
 
 namespace paxoscope::native {
 
@@ -10,6 +14,50 @@ using omnipaxos::Config;
 namespace {
 
 constexpr int64_t kMaxNumber = UINT32_MAX;
+
+/// The integer that a setting holds or, in HOCON, spells out as in "3", 3.0 or 1e3.
+std::optional<int64_t> integer_of(const Setting& setting) {
+  if (setting.kind == Setting::Kind::number) return setting.number;
+  if (!setting.converts) return std::nullopt;
+  constexpr double kLargestExact = 9e15;
+  const char* end = setting.text.data() + setting.text.size();
+  double value = 0;
+  const auto parsed = std::from_chars(setting.text.data(), end, value);
+  if (parsed.ec != std::errc() || parsed.ptr != end) return std::nullopt;
+  if (value != std::floor(value) || std::abs(value) > kLargestExact) return std::nullopt;
+  return static_cast<int64_t>(value);
+}
+
+std::optional<bool> boolean_of(const Setting& setting) {
+  if (setting.kind == Setting::Kind::boolean) return setting.number != 0;
+  if (!setting.converts) return std::nullopt;
+  if (setting.text == "true" || setting.text == "yes" || setting.text == "on") return true;
+  if (setting.text == "false" || setting.text == "no" || setting.text == "off") return false;
+  return std::nullopt;
+}
+
+/// HOCON reads an object whose keys are all indexes (`peers.0 = 2`) as a list.
+bool is_list(const Setting& setting) {
+  if (setting.kind == Setting::Kind::list) return true;
+  const auto is_index = [](const Setting& item) {
+    return !item.key.empty() && item.key.find_first_not_of("0123456789") == std::string::npos;
+  };
+  return setting.converts && !setting.items.empty() && std::all_of(setting.items.begin(), setting.items.end(), is_index);
+}
+
+/// A value as an error message shows it.
+std::string describe_setting(const Setting& setting) {
+  switch (setting.kind) {
+    case Setting::Kind::number: return "the number " + std::to_string(setting.number);
+    case Setting::Kind::boolean: return "a boolean";
+    case Setting::Kind::text: return "the string " + quote(setting.text);
+    case Setting::Kind::list: return "a list";
+    case Setting::Kind::table: return "a table";
+    case Setting::Kind::other: break;
+  }
+  if (setting.is_null) return "null";
+  return setting.converts ? "the number " + setting.text : "a floating-point number or a date";
+}
 
 /// Reads one table; remembers the first thing that is wrong.
 class Reader {
@@ -24,7 +72,7 @@ class Reader {
     return nullptr;
   }
   void require(const char* key) {
-    if (find(key) == nullptr) report(table_.line, "'" + std::string(key) + "' is missing" + where_);
+    if (find(key) == nullptr) report(table_, "'" + std::string(key) + "' is missing" + where_);
   }
   template <class Number>
   void number(const char* key, int64_t min, int64_t max, Number& target) {
@@ -33,19 +81,21 @@ class Reader {
   void boolean(const char* key, bool& target) {
     const Setting* found = find(key);
     if (found == nullptr) return;
-    if (found->kind != Setting::Kind::boolean) return wrong_type(*found, key, "true or false");
-    target = found->number != 0;
+    const std::optional<bool> value = boolean_of(*found);
+    if (!value) return wrong_type(*found, key, "true or false");
+    target = *value;
   }
   void text(const char* key, std::string& target) {
     const Setting* found = find(key);
     if (found == nullptr) return;
-    if (found->kind != Setting::Kind::text) return wrong_type(*found, key, "a text");
+    if (found->kind != Setting::Kind::text && !(found->converts && !found->text.empty()))
+      return wrong_type(*found, key, "a string");
     target = found->text;
   }
   void servers(const char* key, std::vector<ServerId>& target) {
     const Setting* found = find(key);
     if (found == nullptr) return;
-    if (found->kind != Setting::Kind::list) return wrong_type(*found, key, "a list of server ids");
+    if (!is_list(*found)) return wrong_type(*found, key, "a list of server IDs");
     for (const Setting& item : found->items)
       target.push_back(static_cast<ServerId>(checked(item, key, 0, kMaxNumber)));
   }
@@ -58,28 +108,26 @@ class Reader {
   void check_keys() {
     for (const Setting& item : table_.items)
       if (std::find(known_.begin(), known_.end(), item.key) == known_.end())
-        report(item.line, "unknown key '" + item.key + "'" + where_);
+        report(item, "unknown key '" + item.key + "'" + where_);
   }
   const std::optional<Error>& error() const { return error_; }
 
  private:
-  void report(uint32_t line, const std::string& text) {
-    if (!error_) error_ = setting_error(name_, line, text).value();
+  void report(const Setting& at, const std::string& text) {
+    if (!error_) error_ = setting_error(at.file.empty() ? name_ : at.file, at.line, text).value();
   }
   void wrong_type(const Setting& setting, const char* key, const char* wanted) {
-    static constexpr const char* kNames[] = {"a number", "true or false", "a text", "a list", "a table",
-                                             "something else"};
-    report(setting.line, "'" + std::string(key) + "' must be " + wanted + where_ + ", not " +
-                             kNames[static_cast<size_t>(setting.kind)]);
+    report(setting, "'" + std::string(key) + "' must be " + wanted + where_ + ", not " + describe_setting(setting));
   }
   int64_t checked(const Setting& setting, const char* key, int64_t min, int64_t max) {
-    if (setting.kind != Setting::Kind::number) {
-      wrong_type(setting, key, "a whole number");
+    const std::optional<int64_t> number = integer_of(setting);
+    if (!number) {
+      wrong_type(setting, key, "an integer");
       return min;
     }
-    if (setting.number >= min && setting.number <= max) return setting.number;
-    report(setting.line, "'" + std::string(key) + "' must be from " + std::to_string(min) + " to " +
-                             std::to_string(max) + where_ + ", not " + std::to_string(setting.number));
+    if (*number >= min && *number <= max) return *number;
+    report(setting, "'" + std::string(key) + "' must be between " + std::to_string(min) + " and " +
+                             std::to_string(max) + where_ + ", not " + std::to_string(*number));
     return min;
   }
 
@@ -103,6 +151,13 @@ void sort_by_line(Setting& table) {
   std::sort(table.items.begin(), table.items.end(), [](const Setting& a, const Setting& b) {
     return std::pair(a.line, a.key) < std::pair(b.line, b.key);
   });
+}
+
+bool is_config_key(std::string_view key) {
+  for (const char* known : {"config_id", "pid", "peers", "log_file_path", "buffer_size", "election_timeout", "resend_timeout",
+                            "priority", "calm_takeover", "read_quorum", "write_quorum", "skip_prepare_use_leader"})
+    if (key == known) return true;
+  return false;
 }
 
 Result<Config> config_of(const Setting& root, const std::string& name) {

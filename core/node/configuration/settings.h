@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "omnipaxos/config.h"
@@ -18,6 +19,9 @@ struct Setting {
   int64_t number = 0;   ///< kind number; boolean: 0 or 1
   std::string text;     ///< kind text
   std::vector<Setting> items;  ///< kind list, in order; kind table, by line
+  std::string file = {};  ///< The included file that `line` refers to; empty for the main file.
+  bool is_null = false;
+  bool converts = false;  ///< HOCON's automatic type conversions apply. `text` then holds any scalar as written.
 };
 
 /// `root` is a table; `name` stands before the line in errors.
@@ -27,5 +31,12 @@ Result<omnipaxos::Config> config_of(const Setting& root, const std::string& name
 tl::unexpected<Error> setting_error(const std::string& name, uint32_t line, const std::string& text);
 /// Puts a table's items in the order of the file.
 void sort_by_line(Setting& table);
+
+/// Whether `key` is a top-level key that `config_of` reads.
+bool is_config_key(std::string_view key);
+/// Reads a file, but only up to one byte past the size limit, which is enough for the parsers to refuse it.
+Result<std::string> read_config_file(const std::string& path);
+/// An error message if `text` is in a wide encoding such as UTF-16 or has CR line endings, otherwise null.
+const char* encoding_problem(std::string_view text);
 
 }  // namespace paxoscope::native
