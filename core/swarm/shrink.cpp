@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "swarm/schedules.h"
+
 namespace paxoscope {
 
 namespace {
@@ -57,7 +59,7 @@ class Shrinker {
     if (spent()) return false;
     ++tries_;
     SwarmResult result = play_(candidate);
-    events_ += result.events;
+    events_ += result.events + result.rehearsed_events;
     if (!result.failure || result.failure->check != check_) return false;
     best_ = std::move(candidate);
     result_ = std::move(result);
@@ -214,6 +216,13 @@ class Shrinker {
       return kind == ActionKind::duplicate || kind == ActionKind::delay || kind == ActionKind::drop;
     };
     SwarmCase candidate = best_;
+    if (std::any_of(best_.faults.begin(), best_.faults.end(), [](const Fault& fault) { return is_schedule(fault.kind); })) {
+      // A schedule consists of actions on individual messages, so the script has to keep them.
+      candidate.faults.clear();
+      candidate.script = result_.actions;
+      accept(std::move(candidate));
+      return;
+    }
     std::erase_if(candidate.faults, [](const Fault& fault) {
       return fault.kind != FaultKind::late_copy && fault.kind != FaultKind::hold_back && fault.kind != FaultKind::drop;
     });

@@ -1,6 +1,7 @@
 #include "swarm/swarm.h"
 
 #include "base/text.h"
+#include "swarm/schedules.h"
 #include "swarm/swarm_play.h"
 
 namespace paxoscope {
@@ -13,7 +14,9 @@ DrawOptions draw_options(const ProtocolTraits& traits) {
           .majorities = !traits.flexible_quorums,
           .fixed_members = !traits.reconfigures,
           .roles = traits.decides_one_value,
-          .registers = !traits.has_log};
+          .registers = !traits.has_log,
+          .rival_proposers = traits.decides_one_value,
+          .stale_messages = traits.has_log && !traits.reconfigures && !traits.flexible_quorums};
 }
 
 SwarmResult play_case(const Protocol<Command>& protocol, const SwarmCase& drawn, const SwitchSet& switches) {
@@ -92,7 +95,7 @@ void SwarmPlay::step() {
   if (world_.event() < kMaxEvents) return;
   uint64_t allowed = kMaxEvents;
   for (const auto& client : world_.clients()) allowed += kEventsPerOperation * client.completed;
-  if (world_.event() >= allowed) fail(kStallRunaway, std::to_string(world_.event()) + " events: " + describe_servers());
+  if (world_.event() >= allowed) fail(kStallRunaway, "the run did not finish within " + std::to_string(world_.event()) + " events: " + describe_servers());
 }
 
 void SwarmPlay::after_event() {
@@ -149,7 +152,34 @@ bool SwarmPlay::perform(const Action& action) {
   return true;
 }
 
+void SwarmPlay::strike_with_schedule(const Fault& fault) {
+  Rng variants(fault.draw);
+  uint64_t draw = variants.next();
+  for (uint32_t left = schedule_rehearsals(fault.kind, world_); left > 0; --left) {
+    SwarmPlay rehearsal = *this;
+    rehearsal.run_schedule(fault.kind, draw);
+    result_.rehearsed_events += rehearsal.world_.event() - world_.event();
+    if (rehearsal.result_.failure) break;
+    draw = variants.next();
+  }
+  const size_t actions_before = result_.actions.size();
+  run_schedule(fault.kind, draw);
+  if (result_.actions.size() > actions_before) ++result_.faults[static_cast<size_t>(fault.kind)];
+}
+
+/// Other faults that fall due meanwhile wait until the schedule has ended.
+void SwarmPlay::run_schedule(FaultKind kind, uint64_t draw) {
+  const auto play_before = [this](TimeUs time_us) {
+    for (TimeUs next; !result_.failure && (next = world_.next_event_us()) >= 0 && next < time_us;) step();
+    if (!result_.failure) world_.advance_to(time_us);
+  };
+  ControlledNetwork network({world_, [this](const Action& action) { return perform(action); }, play_before,
+                             [this] { return result_.failure.has_value(); }});
+  play_schedule(kind, draw, network);
+}
+
 void SwarmPlay::strike(const Fault& fault) {
+  if (is_schedule(fault.kind)) return strike_with_schedule(fault);
   deeds_.clear();
   const size_t traps_before = traps_.size();
   std::erase_if(traps_, [&](const Trap& trap) { return trap.until_us < world_.now_us(); });

@@ -41,6 +41,7 @@ struct SwarmResult {
   LogIndex decided = 0;
   uint32_t leader_changes = 0;
   bool undecided = false;            ///< whether the history has an order was not found out within the budget
+  uint64_t rehearsed_events = 0;     ///< Events played on copies of the simulation; `events` does not include them.
 };
 
 /// What a protocol needs of the draw, and what it gives sense to.

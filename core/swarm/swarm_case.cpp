@@ -25,16 +25,16 @@ struct ProfileRow {
   Bias bias;
 };
 constexpr ProfileRow kProfiles[] = {
-    {{"default", "a bit of everything"}, Bias::none},
-    {{"late-copies", "many messages arrive once more, much later"}, Bias::late_copies},
-    {{"slow-disk", "disks slower than the network, and many crashes"}, Bias::slow_disk},
-    {{"elections", "leaders change all the time"}, Bias::elections},
-    {{"proposals", "many proposals at servers that do not lead"}, Bias::proposals},
-    {{"lying-disks", "disks report writes that they have not made: after crashes, promises and decided entries may be gone",
+    {{"default", "a mix of all fault types"}, Bias::none},
+    {{"late-copies", "many messages are duplicated, and the duplicates arrive much later"}, Bias::late_copies},
+    {{"slow-disk", "disks are slower than the network, and servers crash often"}, Bias::slow_disk},
+    {{"elections", "frequent leader changes"}, Bias::elections},
+    {{"proposals", "many proposals are sent to followers"}, Bias::proposals},
+    {{"lying-disks", "disks acknowledge writes without persisting them, so a crash can lose promises and decided entries",
       false},
      Bias::lying_disks},
-    {{"reconfigurations", "configurations follow each other all the time"}, Bias::reconfigurations},
-    {{"compaction", "logs are cut short all the time, with a snapshot or without, and who lags gets a delta"}, Bias::compaction},
+    {{"reconfigurations", "frequent membership changes"}, Bias::reconfigurations},
+    {{"compaction", "frequent log compaction, with or without snapshots; lagging servers receive delta snapshots"}, Bias::compaction},
 };
 
 class Drawer {
@@ -69,6 +69,7 @@ class Drawer {
     if (options_.roles && role_rng_.chance_permille(300)) draw_roles();
     if (options_.depositions) draw_restarts();
     if (bias_ == Bias::compaction) draw_compaction();
+    draw_schedules();
     auto& faults = drawn_.faults;
     std::stable_sort(faults.begin(), faults.end(), [](const Fault& a, const Fault& b) { return a.at_us < b.at_us; });
     return std::move(drawn_);
@@ -257,6 +258,20 @@ class Drawer {
     }
   }
 
+  /// Uses its own random numbers, so a seed without schedules is unaffected by them.
+  void draw_schedules() {
+    Rng rng(drawn_.seed ^ 0x7363686564756c65ull);
+    // Ballots can compete only until a value is chosen, so this schedule comes before everything else.
+    if (options_.rival_proposers && rng.chance_permille(fault_info(FaultKind::rival_proposers).on_permille))
+      drawn_.faults.insert(drawn_.faults.begin(), {0, FaultKind::rival_proposers, rng.next()});
+    if (!options_.stale_messages) return;
+    for (const FaultKind kind : {FaultKind::replay_after_restart, FaultKind::orphan_messages}) {
+      const FaultInfo& info = fault_info(kind);
+      const TimeUs mean = draw_log(rng, info.shortest, info.longest) * world().election_timeout_us / 10;
+      if (rng.chance_permille(info.on_permille)) draw_times(rng, kind, mean);
+    }
+  }
+
   /// Deltas wherever they can be. What has a state keeps it when it is trimmed, so some seeds take few snapshots, or none.
   void draw_compaction() {
     world().delta_after = static_cast<uint32_t>(own_rng_.between(1, 3));
@@ -355,31 +370,34 @@ const FaultInfo& fault_info(FaultKind kind) {
   static constexpr FaultInfo kKinds[] = {
       {"cut-link", "A link is cut for a while.", 450, 10, 200},
       {"cut-one-way", "A link is cut in one direction for a while.", 400, 10, 200},
-      {"isolate", "A server is cut off for a while.", 450, 20, 240},
-      {"only-hub", "Every link that does not touch one server is cut for a while.", 350, 20, 240},
-      {"partition", "The servers fall into groups for a while.", 450, 20, 240},
-      {"crash", "A server crashes and comes back later.", 550, 10, 200},
-      {"pause", "A server stands still for a while.", 400, 15, 200},
+      {"isolate", "A server is isolated from all others for a while.", 450, 20, 240},
+      {"only-hub", "All links except those of one server are cut for a while.", 350, 20, 240},
+      {"partition", "The network is partitioned for a while.", 450, 20, 240},
+      {"crash", "A server crashes and restarts later.", 550, 10, 200},
+      {"pause", "A server is paused for a while.", 400, 15, 200},
       {"clog", "One link becomes slow for a while.", 350, 20, 200},
-      {"spike", "All links become slow for a moment.", 250, 40, 320},
-      {"lose", "One link loses a large share for a while.", 350, 20, 200},
-      {"repeat", "One link repeats a large share for a while.", 350, 20, 200},
+      {"spike", "Latency spikes briefly on all links.", 250, 40, 320},
+      {"lose", "One link drops many of its messages for a while.", 350, 20, 200},
+      {"repeat", "One link duplicates many of its messages for a while.", 350, 20, 200},
       {"clock-rate", "A server's clock runs faster or slower.", 300, 50, 400},
-      {"fire-timer", "A timer fires at an odd moment.", 450, 5, 160},
-      {"reconnect", "A server believes that a link was renewed.", 450, 5, 160},
-      {"propose", "A person proposes at some server.", 450, 3, 100},
-      {"late-copy", "A message arrives once more, later.", 550, 2, 100},
-      {"hold-back", "A message is held back on its way.", 500, 3, 100},
+      {"fire-timer", "A timeout fires early.", 450, 5, 160},
+      {"reconnect", "A server is told that its connection to a peer was re-established.", 450, 5, 160},
+      {"propose", "A few extra requests are sent to a random server.", 450, 3, 100},
+      {"late-copy", "A duplicate of a message arrives late.", 550, 2, 100},
+      {"hold-back", "One message is delayed.", 500, 3, 100},
       {"drop", "One message is lost.", 450, 3, 100},
-      {"snapshot", "A server takes a snapshot of its own.", 350, 10, 160},
-      {"compact-all", "The leader has all take snapshots, or trim.", 300, 20, 240},
-      {"reconfigure", "The leader is asked to hand over to other servers.", 250, 30, 400},
+      {"snapshot", "One server takes a snapshot.", 350, 10, 160},
+      {"compact-all", "The leader tells all servers to take a snapshot or trim their logs.", 300, 20, 240},
+      {"reconfigure", "The leader is asked to change the membership.", 250, 30, 400},
       {"disk-full", "A server's disk is full for a while.", 250, 20, 240},
-      {"disk-lies", "A server's disk reports writes that it has not made.", 0, 10, 60},
-      {"depose", "Another server takes over from a leader that hears of it late, and both are asked to read.", 450, 20, 240},
-      {"split-change", "A leader and the next one, each with a few others, are asked to change one member.", 200, 20, 240},
-      {"contest", "Two servers campaign at once, and somebody crashes meanwhile.", 300, 20, 240},
-      {"restart-followers", "All followers of a leader restart at once, and one campaigns.", 500, 40, 240},
+      {"disk-lies", "A server's disk acknowledges writes without persisting them.", 0, 10, 60},
+      {"depose", "A new leader takes over before the old one finds out, and both receive reads.", 450, 20, 240},
+      {"split-change", "Two successive leaders, on opposite sides of a partition, each start a single-server membership change.", 200, 20, 240},
+      {"contest", "Two servers start an election at once, and a server crashes during it.", 300, 20, 240},
+      {"restart-followers", "All followers restart at once, and one of them starts an election.", 500, 40, 240},
+      {"rival-proposers", "Proposers take turns with bare quorums, and their Accept messages arrive late.", 350, 0, 0},
+      {"replay-after-restart", "A server restarts and receives duplicates of messages that it has already handled.", 250, 30, 160},
+      {"orphan-messages", "A server's messages arrive only after it has restarted and recovered.", 300, 20, 120},
   };
   static_assert(sizeof(kKinds) / sizeof(kKinds[0]) == kFaultKindCount);
   return kKinds[static_cast<size_t>(kind)];
@@ -407,7 +425,7 @@ std::vector<std::pair<std::string, std::string>> describe_case(const SwarmCase& 
   add("election timeout", time_label(world.election_timeout_us));
   add("resend", time_label(world.resend_us));
   add("latency", range_label(world.latency.min_us, world.latency.max_us));
-  add("disk", world.disk.max_us == 0 ? "at once" : range_label(world.disk.min_us, world.disk.max_us));
+  add("disk", world.disk.max_us == 0 ? "instant" : range_label(world.disk.min_us, world.disk.max_us));
   if (world.disk.torn) add("torn writes", "yes");
   if (world.disk.values_first) add("values first", "yes");
   add("loss", std::to_string(world.loss_permille) + " per mille");
@@ -421,7 +439,7 @@ std::vector<std::pair<std::string, std::string>> describe_case(const SwarmCase& 
     add("acceptors", among(world.roles.acceptors));
     add("learners", among(world.roles.learners));
   }
-  if (drawn.stop_removed) add("removed servers", "stop for good");
+  if (drawn.stop_removed) add("removed servers", "shut down permanently");
   if (drawn.trim_permille != SwarmCase{}.trim_permille) add("logs cut short", "without a snapshot");
   if (!world.priorities.empty()) {
     std::string text;
@@ -432,11 +450,11 @@ std::vector<std::pair<std::string, std::string>> describe_case(const SwarmCase& 
     add("quorums", "read " + std::to_string(world.read_quorum) + ", write " + std::to_string(world.write_quorum));
   for (const ClientConfig& client : world.clients)
     add("client", "at " + server_label(client.server) + " from " + time_label(client.start_us) +
-                      (client.every_us == 0 ? ", thinks " + time_label(client.think_us)
-                                            : ", asks every " + time_label(client.every_us) + ", at most " +
-                                                  std::to_string(client.most_open) + " open") +
-                      ", waits " + time_label(client.timeout_us) + (client.stay ? ", stays" : "") +
-                      (client.tries == 0 ? ", tries on" : ", tries " + std::to_string(client.tries) + " times") + ", " +
+                      (client.every_us == 0 ? ", think time " + time_label(client.think_us)
+                                            : ", one request every " + time_label(client.every_us) + ", at most " +
+                                                  std::to_string(client.most_open) + " outstanding") +
+                      ", timeout " + time_label(client.timeout_us) + (client.stay ? ", never switches servers" : "") +
+                      (client.tries == 0 ? ", unlimited attempts" : ", attempts " + std::to_string(client.tries)) + ", " +
                       format_mix(client.mix) + ", keys " + std::to_string(client.keys) +
                       (client.operations == 0 ? "" : ", " + std::to_string(client.operations) + " operations"));
   if (!world.resubmit) add("resubmit", "no");

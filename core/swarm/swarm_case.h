@@ -44,6 +44,10 @@ enum class FaultKind : uint8_t {
   split_change,
   contest,
   restart_followers,
+  // These kinds schedule messages one by one (schedules.h).
+  rival_proposers,
+  replay_after_restart,
+  orphan_messages,
   count
 };
 inline constexpr size_t kFaultKindCount = static_cast<size_t>(FaultKind::count);
@@ -108,6 +112,8 @@ struct DrawOptions {
   bool fixed_members = false;    ///< all servers are members, for good
   bool roles = false;            ///< servers may have some of the roles only (Paxos)
   bool registers = false;        ///< clients read and write few keys, and all servers are members
+  bool rival_proposers = false;  ///< Some seeds begin with a schedule of competing ballots for a single value.
+  bool stale_messages = false;   ///< Some seeds schedule messages from before a restart to arrive after it.
 };
 
 /// Everything from the seed. Errors: an unknown profile.

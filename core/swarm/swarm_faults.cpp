@@ -44,6 +44,9 @@ class FaultMaker {
       case FaultKind::split_change: return split_change();
       case FaultKind::contest: return contest();
       case FaultKind::restart_followers: return restart_followers();
+      case FaultKind::rival_proposers:
+      case FaultKind::replay_after_restart:
+      case FaultKind::orphan_messages:  // played by play_schedule
       case FaultKind::count: return;
     }
   }

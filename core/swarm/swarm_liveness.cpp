@@ -282,8 +282,8 @@ void SwarmPlay::hand_over_with_few(Rng& rng) {
   });
   // What a late message asked for is not among the configurations that were looked at.
   if (decided || newest().id > last) return;
-  fail(kStallHandOver, labels_of(few) + " are linked, a quorum of each configuration that matters, and within " +
-                           time_label(2 * bound) + " they decide nothing: " + describe_servers());
+  fail(kStallHandOver, "the connected servers (" + labels_of(few) + ") include a quorum of every active configuration, " +
+                           "but they decided nothing within " + time_label(2 * bound) + ": " + describe_servers());
 }
 
 /// With everything healed, the configuration that is about to start runs at all of its members, whatever it takes over.
@@ -292,8 +292,8 @@ void SwarmPlay::hand_over() {
   const TimeUs bound = bound_us();
   if (wait(bound, [&] { return !newest().open; })) return stop_left_behind();
   const Newest now = newest();
-  fail(kStallHandOver, "everything is linked and up, and within " + time_label(bound) + " configuration " +
-                           std::to_string(now.id) + " does not run undisturbed at all of its members: " +
+  fail(kStallHandOver, healed_but_within(bound) + "configuration " +
+                           std::to_string(now.id) + " did not become stable on all of its members: " +
                            describe_servers());
 }
 
@@ -314,8 +314,7 @@ bool SwarmPlay::remember_all() {
   const TimeUs bound = bound_us();
   const auto knows = [](const Host& host) { return host.server && host.facts.standing == Standing::member; };
   if (wait(bound, [&] { return std::all_of(world_.hosts().begin(), world_.hosts().end(), knows); })) return true;
-  fail(kStallCatchUp, "everything is linked and up, and within " + time_label(bound) +
-                          " not every server has got back what it had lost: " + describe_servers());
+  fail(kStallCatchUp, healed_but_within(bound) + "not every server recovered its state: " + describe_servers());
   return false;
 }
 
@@ -359,7 +358,7 @@ void SwarmPlay::decide_somewhere(Rng& rng) {
   if (decided || newest().id != now.id || newest().open) return;
   const std::string spokes = labels_of(members & ~server_bit(hub));
   fail(kStallDecide, "nothing new was decided within " + time_label(bound) + " although " + server_label(hub) +
-                         " is linked to " + (spokes.empty() ? "itself, a quorum" : spokes) + ": " +
+                         (spokes.empty() ? " is a quorum by itself" : " is connected to " + spokes) + ": " +
                          describe_servers());
 }
 
@@ -411,11 +410,10 @@ bool SwarmPlay::futures_open(const Asked& before) const {
 void SwarmPlay::end_what_was(const Asked& before) {
   const TimeUs bound = bound_us();
   if (!wait(bound, [&] { return !futures_open(before); }) && !newest().open)
-    return fail(kStallSettle, "everything is linked and up, and within " + time_label(bound) +
-                                  " not every older proposal settled: " + describe_servers());
+    return fail(kStallSettle, healed_but_within(bound) + "not every earlier proposal was resolved: " + describe_servers());
   if (wait(before.patience_us + bound, [&] { return open_operation(before).empty(); }) || newest().open) return;
-  fail(kStallClients, "everything is linked and up, and within " + time_label(before.patience_us + bound) +
-                          " no end of " + open_operation(before) + ": " + describe_servers());
+  fail(kStallClients, healed_but_within(before.patience_us + bound) + "operation " + open_operation(before) +
+                          " did not complete: " + describe_servers());
 }
 
 /// Nobody waits for anything, and all members' logs are one decided log. Servers that stopped may have been the last to
@@ -449,11 +447,9 @@ void SwarmPlay::settle_everywhere() {
       patience = std::max(patience, client.start_us + client.operations * (tries_us(client) + pause));
     }
     if (!wait(patience + bound, [&] { return clients_done(); }))
-      return fail(kStallClients, "everything is linked and up, and within " + time_label(patience + bound) +
-                                     " not every operation ended: " + describe_servers());
+      return fail(kStallClients, healed_but_within(patience + bound) + "not every operation completed: " + describe_servers());
     if (!wait(bound, [&] { return settled(); }))
-      return fail(kStallSettle, "everything is linked and up, nobody proposes any more, and within " +
-                                    time_label(bound) + " not everything settled: " + describe_servers());
+      return fail(kStallSettle, healed_but_within(bound) + "the servers did not converge after the last proposal: " + describe_servers());
   }
   if (result_.failure) return;
   const Asked before = asked_so_far();
@@ -470,8 +466,11 @@ void SwarmPlay::settle_everywhere() {
   });
   if (newest().members != members) return;
   if (caught_up) return end_what_was(before);
-  fail(kStallCatchUp, "everything is linked and up, and within " + time_label(bound) +
-                          " not every member decided all new proposals: " + describe_servers());
+  fail(kStallCatchUp, healed_but_within(bound) + "not every member decided all new proposals: " + describe_servers());
+}
+
+std::string SwarmPlay::healed_but_within(TimeUs bound_us) {
+  return "the network is healed and all servers are up, but within " + time_label(bound_us) + " ";
 }
 
 std::string SwarmPlay::describe_servers() const {
@@ -491,13 +490,13 @@ std::string SwarmPlay::describe_servers() const {
     const uint64_t waiting = host.facts.waiting;
     const std::string newest = std::to_string(facts.promised.number) + "·" + server_label(facts.promised.owner);
     if (!traits().has_log) {
-      text += " holds " + newest + ", coordinates " + std::to_string(waiting) + " operations";
+      text += " holds " + newest + ", operations in progress: " + std::to_string(waiting);
       continue;
     }
     if (facts.runs > 1) text += " in configuration " + std::to_string(facts.runs);
-    text += " has promised " + newest + (facts.leads ? ", leads" : "") + ", decided " + std::to_string(facts.decided) + " of " +
+    text += " has promised " + newest + (facts.leads ? ", is leader" : "") + ", decided " + std::to_string(facts.decided) + " of " +
             std::to_string(facts.length);
-    if (waiting != 0) text += ", " + std::to_string(waiting) + " proposals wait";
+    if (waiting != 0) text += ", pending proposals: " + std::to_string(waiting);
   }
   return text;
 }

@@ -83,6 +83,9 @@ class SwarmPlay {
   bool perform(const Action& action);
   bool too_many_forget(const Action& crash) const;
   void strike(const Fault& fault);
+  /// Plays the first rehearsed variant of a schedule that violates an invariant, or else an unrehearsed one.
+  void strike_with_schedule(const Fault& fault);
+  void run_schedule(FaultKind kind, uint64_t draw);
   void spring_traps();
   void after_event();
   void take_violation();
@@ -150,6 +153,8 @@ class SwarmPlay {
   std::string open_operation(const Asked& before) const;
   bool futures_open(const Asked& before) const;
   bool settled() const;
+  /// The opening words of a report on a stall that persists after all faults were repaired.
+  static std::string healed_but_within(TimeUs bound_us);
   std::string describe_servers() const;
 
   const SwarmCase& case_;

@@ -45,8 +45,8 @@ void SwarmPlay::serve_somewhere(Rng& rng) {
   if (result_.failure) return;
   ask_for_round(hub);
   if (rounds_end(hub, world_.futures().made()) || result_.failure) return;
-  fail(kStallRound, server_label(ids[0]) + " is linked to a quorum, and within " + time_label(bound_us()) +
-                        " no operation there ended: " + describe_servers());
+  fail(kStallRound, server_label(ids[0]) + " is connected to a quorum, but within " + time_label(bound_us()) +
+                        " none of its operations completed: " + describe_servers());
 }
 
 /// Everything is healed: all that was asked ends, and what is asked now.
@@ -58,11 +58,10 @@ void SwarmPlay::serve_everywhere() {
   const Asked before = asked_so_far();
   const TimeUs bound = bound_us();
   if (!rounds_end(all, before.futures))
-    return fail(kStallRound, "everything is linked and up, and within " + time_label(bound) +
-                                 " no older operation ended: " + describe_servers());
+    return fail(kStallRound, healed_but_within(bound) + "no earlier operation completed: " + describe_servers());
   if (!wait(before.patience_us + bound, [&] { return open_operation(before).empty(); }))
-    return fail(kStallClients, "everything is linked and up, and within " + time_label(before.patience_us + bound) +
-                                   " no end of " + open_operation(before) + ": " + describe_servers());
+    return fail(kStallClients, healed_but_within(before.patience_us + bound) + "operation " + open_operation(before) +
+                                   " did not complete: " + describe_servers());
   if (!case_.quiet) return;
   TimeUs patience = 0;
   for (const ClientConfig& client : world_.config().clients) {
@@ -70,7 +69,7 @@ void SwarmPlay::serve_everywhere() {
     patience = std::max(patience, client.start_us + client.operations * (tries_us(client) + pause));
   }
   if (!wait(patience + bound, [&] { return clients_done(); }) || !rounds_end(all, UINT64_MAX))
-    fail(kStallClients, "everything is linked and up, and not every operation ended: " + describe_servers());
+    fail(kStallClients, healed_but_within(patience + bound) + "not every operation completed: " + describe_servers());
 }
 
 }  // namespace paxoscope

@@ -151,7 +151,7 @@ class Fuzzer {
     std::filesystem::create_directories(arguments_.out, ignored);
     std::ofstream file(path, std::ios::binary | std::ios::trunc);
     file << *text;
-    if (!file.flush()) return fail("cannot write " + path.string());
+    if (!file.flush()) return fail("cannot write " + path.string() + "; choose a writable directory with --out");
     return path.string();
   }
 
@@ -168,10 +168,10 @@ class Fuzzer {
       if (!path.empty()) json["scenario"] = path;
       json["servers"] = servers;
       json["actions"] = actions;
-      say(json.dump());
+      say(json.dump(-1, ' ', false, Json::error_handler_t::replace));
     } else {
       say("seed ", drawn.seed, ": ", failure.check, " at ", time_label(failure.at_us), ", event ", failure.event, ": ", failure.text);
-      for (const auto& [name, value] : options) std::printf("  %-18s %s\n", name.c_str(), value.c_str());
+      for (const auto& [name, value] : options) std::printf("  %-20s %s\n", name.c_str(), value.c_str());
       if (!path.empty()) say("  shrunk to ", servers, " servers and ", actions, " actions: ", path);
     }
     std::fflush(stdout);
@@ -203,7 +203,7 @@ class Fuzzer {
                 static_cast<unsigned long long>(totals_.violations), static_cast<unsigned long long>(totals_.stalls),
                 totals_.simulated_s / 3600, real, totals_.simulated_s / real);
     for (size_t i = 0; i < kFaultKindCount; ++i)
-      std::printf("  %-14s %llu\n", fault_info(static_cast<FaultKind>(i)).id,
+      std::printf("  %-20s %llu\n", fault_info(static_cast<FaultKind>(i)).id,
                   static_cast<unsigned long long>(totals_.faults[i]));
   }
 
@@ -224,7 +224,7 @@ int fuzz(const FuzzArguments& arguments) {
   SwitchSet switches;
   for (const std::string& id : arguments.without)
     if (!protocol->info().turn_off(id, switches))
-      return bad_input(std::string(protocol->info().name) + " has no switch " + quote(id));
+      return bad_input(std::string(protocol->info().name) + " has no rule " + quote(id) + " that --without can disable");
   return Fuzzer(arguments, *protocol, switches).run();
 }
 

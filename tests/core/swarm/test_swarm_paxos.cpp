@@ -51,7 +51,7 @@ TEST_SUITE("swarm: Paxos, Multi-Paxos, Viewstamped Replication") {
       const char *protocol, *rule;
       const char* profile = "default";
     };
-    // Not V7.starts and V3.wait: a word from before a crash must meet another one, from before another crash.
+    // The rules that need an exact order of messages are in test_schedules.cpp.
     constexpr Off kOff[] = {{"paxos", "S2.lower"},        {"paxos", "S3.own"},          {"paxos", "S4.lower"},
                             {"multipaxos", "M1.dropped"}, {"multipaxos", "M2.gaps"},    {"multipaxos", "M4.ballot"},
                             {"multipaxos", "M7.read"},    {"vr", "V1.status"},          {"vr", "V3.normal"},
