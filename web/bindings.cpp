@@ -47,6 +47,7 @@ EMSCRIPTEN_BINDINGS(paxoscope) {
       .function("observe", &Engine::observe)
       .function("pending", &Engine::pending)
       .function("violations", &Engine::violations)
+      .function("warnings", &Engine::warnings)
       .function("lesson", &Engine::lesson)
       .function("summary", &Engine::summary)
       .function("madeSource", &Engine::made_source)

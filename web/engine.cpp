@@ -5,6 +5,7 @@
 
 #include "base/hash.h"
 #include "base/text.h"
+#include "scenarios/file/warnings.h"
 #include "scenarios/file/writer.h"
 #include "scenarios/run/journal_text.h"
 #include "scenarios/run/run_inputs.h"
@@ -55,7 +56,7 @@ Result<std::unique_ptr<Run>> start(const std::string& toml, const val& options) 
   const val servers = options["servers"];
   if (servers.isNumber()) {
     const double count = servers.as<double>();
-    if (!is_whole(count) || count > kMaxServers) return fail(concat("A run can have at most ", kMaxServers, " servers."));
+    if (!is_whole(count) || count > kMaxServers) return fail(concat("A cluster can have at most ", kMaxServers, " servers."));
     inputs.servers = static_cast<uint32_t>(count);
   }
   const val version = options["version"];
@@ -141,6 +142,13 @@ val Engine::observe(double first_index, double count) {
 
 val Engine::pending() { return run() ? to_value(run()->pending()) : val::undefined(); }
 val Engine::violations() { return run() ? to_value(run()->violations()) : val::undefined(); }
+val Engine::warnings() {
+  val sentences = val::array();
+  if (!run()) return sentences;
+  for (const std::string& sentence : scenario_warnings(run()->scenario(), run()->options().protocol))
+    sentences.call<void>("push", sentence);
+  return sentences;
+}
 val Engine::lesson() { return run() ? to_value(run()->lesson()) : val::undefined(); }
 val Engine::summary() { return run() ? to_value(run()->summary()) : val::undefined(); }
 

@@ -45,6 +45,8 @@ class Engine {
   emscripten::val observe(double first_index, double count);
   emscripten::val pending();
   emscripten::val violations();
+  /// One sentence for each key or action of the scenario that the run's protocol ignores.
+  emscripten::val warnings();
   emscripten::val lesson();
   emscripten::val summary();
   /// {scenario, protocol, seed, off, event, timeUs, journal, right, rightSeed, rightOff, stateHash}: what a permalink and the page need.

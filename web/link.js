@@ -16,11 +16,11 @@ function toBase64Url(bytes) {
 }
 
 function fromBase64Url(text) {
-  if (!/^[A-Za-z0-9_-]*$/.test(text)) throw new Error('The link is damaged: its data is not valid base64url.');
+  if (!/^[A-Za-z0-9_-]*$/.test(text)) throw new Error('The link is damaged: its data is not base64url.');
   try {
     return Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (char) => char.charCodeAt(0));
   } catch {
-    throw new Error('The link is damaged: its data is truncated.');
+    throw new Error('The link is damaged: its data is cut off. Check that you copied the whole link.');
   }
 }
 
@@ -75,7 +75,7 @@ function decoded(text) {
   try {
     return decodeURIComponent(text);
   } catch {
-    throw new Error('The link is damaged: it has a stray %.');
+    throw new Error('The link is damaged: it contains a stray % sign.');
   }
 }
 

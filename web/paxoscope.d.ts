@@ -335,7 +335,7 @@ export declare class Simulation {
   runUntil(timeUs: number): boolean;
   seek(event: number): boolean;
   runToEnd(): boolean;
-  /** "cut A-B", "crash C", "deliver 42", …: the actions of scenarios/README.md. In the past it starts a branch. */
+  /** "cut A-B", "crash C", "deliver 42", …: the actions in the manual's scenario reference. In the past it starts a branch. */
   perform(action: string): void;
   /** Takes the last action back, and what it replaced is there again. */
   undo(): boolean;
@@ -343,6 +343,8 @@ export declare class Simulation {
   observe(window?: {first?: number; count?: number}): Observation;
   pending(): Pending[];
   violations(): Violation[];
+  /** One sentence for each key or action of the scenario that the chosen protocol ignores. */
+  warnings(): string[];
   lesson(): LessonStep[];
   summary(): Summary;
   position(): Position;

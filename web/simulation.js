@@ -100,6 +100,10 @@ export function simulationClass(module) {
     violations() {
       return this.#alive.violations();
     }
+    /** @returns {string[]} */
+    warnings() {
+      return this.#alive.warnings();
+    }
     lesson() {
       return this.#alive.lesson();
     }
