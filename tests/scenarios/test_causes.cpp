@@ -31,7 +31,7 @@ TEST_CASE("every change goes back to a timer, a request or an action, through ev
       } else {
         begun += !timeline.beginning(last).empty();
       }
-      requests += timeline.beginning(last).find(" asks ") != std::string::npos;
+      requests += timeline.beginning(last).find(" sends ") != std::string::npos;
     }
     CHECK(begun > 0);
     if (!run->scenario().world.clients.empty()) CHECK(requests > 0);

@@ -178,7 +178,7 @@ TEST_SUITE("runs: stops") {
     CHECK(*parse_stop("settled") == Stop(StepUnit::settled));
     CHECK(*parse_stop("message Prepare") == Stop(StepUnit::message, "Prepare"));
     CHECK(!parse_stop("message "));
-    CHECK(parse_stop("weekly").error().text.find("known: event") != std::string::npos);
+    CHECK(parse_stop("weekly").error().text.find("expected event") != std::string::npos);
   }
 }
 
@@ -457,7 +457,7 @@ TEST_SUITE("runs: acting") {
     };
     CHECK(reason_of("link AB") == "the link is cut");
     CHECK(reason_of("link BA") == "missing");
-    CHECK(reason_of("server B") == "it is paused");
+    CHECK(reason_of("server B") == "the server is paused");
     CHECK(reason_of("timer A election") == "possible: ");
     bool client = false;
     for (const PendingItem& item : items) {
@@ -559,7 +559,9 @@ TEST_SUITE("runs: looking") {
     CHECK(line.downs[0].from_us == 1'000'000);
     CHECK(line.downs[0].to_us == 2'500'000);
     REQUIRE(line.leaders.size() >= 2);
-    CHECK(line.leaders[0].to_us == 1'000'000);
+    CHECK_FALSE(line.leaders[0].has_followers);  // C is a candidate until a quorum has promised
+    CHECK(line.leaders[1].from_us == line.leaders[0].to_us);
+    CHECK(line.leaders[1].to_us == 1'000'000);
     size_t leading = 0;
     for (const LeaderSpan& span : line.leaders) leading += span.to_us < 0 && span.has_followers ? 1 : 0;
     CHECK(leading == 1);
@@ -608,7 +610,7 @@ TEST_SUITE("runs: looking") {
     const auto results = run->expectations();
     REQUIRE(results.size() == 1);
     CHECK(!results[0].held);
-    CHECK(results[0].text == "the script's 'restart A' is done: server A is not down");
+    CHECK(results[0].text == "the scripted action 'restart A' could not be performed: server A is not down");
     CHECK(run->observe({}).servers[0].status == ServerStatus::down);
   }
 
@@ -617,7 +619,7 @@ TEST_SUITE("runs: looking") {
     options.switches_off = {"Z9.nothing"};
     const auto refused = Run::create(load_file("chained"), options);
     REQUIRE(!refused);
-    CHECK(refused.error().text == "OmniPaxos has no switch 'Z9.nothing'");
+    CHECK(refused.error().text == "OmniPaxos has no rule named 'Z9.nothing'");
     options.switches_off = {};
     options.protocol = "raftt";
     CHECK(!Run::create(load_file("chained"), options));
