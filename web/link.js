@@ -87,7 +87,7 @@ export async function decodeLink(hash) {
   // The service worker may still show the build before; the next visit has the new one.
   if (version > kLinkVersion) throw new Error('This link was made by a newer Paxoscope. To update, close any other Paxoscope tabs and reload the page.');
   const match = /^v\d{1,4}\/([^/?]+)(?:\/([^/?]*))?(?:\?(.*))?$/s.exec(text);
-  if (!match) throw new Error(`This is not a valid link. It should look like ${kLinkStart}quorum-loss/omnipaxos?seed=1`);
+  if (!match) throw new Error(`This link was not understood. It should look like ${kLinkStart}quorum-loss/omnipaxos?seed=1`);
   const query = new URLSearchParams(match[3] ?? '');
   const own = match[1] === kOwn;
   const link = {

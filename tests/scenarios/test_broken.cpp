@@ -179,7 +179,7 @@ TEST_SUITE("broken rules") {
     scenario.steps.resize(kMaxScenarioSteps + 1);
     const auto text = write_scenario(scenario);
     REQUIRE_FALSE(text.has_value());
-    CHECK(text.error().text == "the scenario has 201 steps; at most 200 are read");
+    CHECK(text.error().text == "the scenario has 201 steps, but a scenario file can hold at most 200");
   }
   TEST_CASE("titles with quotes, conditions and every section survive writing and reading") {
     const char* text = R"(title = "a \"quoted\" \\ title"
