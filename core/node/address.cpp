@@ -1,5 +1,8 @@
 #include "node/address.h"
 
+#include <arpa/inet.h>
+#include <strings.h>
+
 #include <charconv>
 
 #include "base/text.h"
@@ -17,7 +20,7 @@ bool parse_number(std::string_view text, Number& number) {
 }  // namespace
 
 Result<ServerAddress> parse_address(std::string_view text) {
-  const auto wrong = [whole = text] { return fail(quote(whole) + " is not an address like 127.0.0.1:7102 or 7102"); };
+  const auto wrong = [whole = text] { return fail(quote(whole) + " is not a valid address; use HOST:PORT or PORT, such as 127.0.0.1:7102 or 7102"); };
   ServerAddress address;
   if (const size_t colon = text.rfind(':'); colon != std::string_view::npos) {
     std::string_view host = text.substr(0, colon);
@@ -38,13 +41,13 @@ Result<std::vector<ServerAddress>> parse_addresses(std::string_view text) {
     const size_t equals = each.find('=');
     ServerId id = 0;
     if (equals == std::string_view::npos || !parse_number(each.substr(0, equals), id))
-      return fail(quote(each) + " does not say which server is where, like 2=127.0.0.1:7102 or 2=7102");
-    if (id > kMaxServerId) return fail(concat("server ids are 1 to ", kMaxServerId, ", not ", id));
+      return fail(quote(each) + " is not of the form ID=HOST:PORT or ID=PORT, such as 2=127.0.0.1:7102 or 2=7102");
+    if (id > kMaxServerId) return fail(concat("server IDs must be between 1 and ", kMaxServerId, ", not ", id));
     Result<ServerAddress> address = parse_address(each.substr(equals + 1));
     if (!address) return tl::unexpected<Error>(address.error());
     address->id = id;
     for (const ServerAddress& other : addresses) {
-      if (other.id == id) return fail(concat("server ", id, " is named twice"));
+      if (other.id == id) return fail(concat("server ", id, " is listed twice"));
       if (other.host == address->host && other.port == address->port)
         return fail(concat("servers ", other.id, " and ", id, " have the same address"));
     }
@@ -60,6 +63,15 @@ std::string text_of(const ServerAddress& address) {
   return concat(six ? "[" : "", address.host, six ? "]:" : ":", address.port);
 }
 
-bool is_loopback(const std::string& host) { return host.rfind("127.", 0) == 0 || host == "localhost" || host == "::1"; }
+/// No name is resolved: a name other than "localhost" can point anywhere, whatever it looks like.
+bool is_loopback(const std::string& host) {
+  constexpr uint8_t kLoopbackNet = 127;
+  if (host.find('\0') != std::string::npos) return false;
+  if (in_addr four{}; host.find_first_not_of("0123456789.") == std::string::npos)
+    return ::inet_aton(host.c_str(), &four) != 0 && ntohl(four.s_addr) >> 24 == kLoopbackNet;
+  if (in6_addr six{}; ::inet_pton(AF_INET6, host.c_str(), &six) == 1)
+    return IN6_IS_ADDR_LOOPBACK(&six) || (IN6_IS_ADDR_V4MAPPED(&six) && six.s6_addr[12] == kLoopbackNet);
+  return ::strcasecmp(host.c_str(), "localhost") == 0;
+}
 
 }  // namespace paxoscope::native

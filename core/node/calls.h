@@ -20,6 +20,9 @@ class Calls {
     int64_t until_ms = 0;
     bool sent = false;        ///< the replica was asked, and has not said that it is without effect
     uint64_t number = 0;      ///< under which the replica knows it; 0: it does not, or has told its fate
+    bool ordered = false;     ///< It must take effect after this server's earlier ordered calls.
+    uint32_t copies = 0;      ///< How many proposals of it may still take effect.
+    uint64_t stream = 0;      ///< See NodeCore::propose_in_order; 0 if it belongs to none.
     bool reads() const { return entry.empty(); }
   };
 
@@ -36,6 +39,7 @@ class Calls {
   void asked(uint64_t id, uint64_t number) {
     calls_[id - first_].number = number;
     calls_[id - first_].sent = true;
+    ++calls_[id - first_].copies;
     by_number_[number] = id;
   }
   /// The call that the replica knows by this number, which it will not name again; 0: nobody waits for that.

@@ -45,7 +45,7 @@ struct Holder {
   Certificate certificate;
 };
 
-tl::unexpected<Error> openssl_failed(const std::string& what) { return fail(what + ": OpenSSL refused"); }
+tl::unexpected<Error> openssl_failed(const std::string& what) { return fail(what + ": OpenSSL reported an error"); }
 
 bool extend(X509* certificate, X509* issuer, int kind, const std::string& value) {
   X509V3_CTX context;
@@ -69,25 +69,42 @@ std::string alternatives_of(std::string_view hosts) {
   return all;
 }
 
+bool add_authority_extensions(X509* certificate) {
+  return extend(certificate, certificate, NID_key_usage, "critical,keyCertSign,cRLSign") &&
+         extend(certificate, certificate, NID_subject_key_identifier, "hash");
+}
+
+/// A server is also a client of its peers. Without `alternatives` the certificate is for a client alone.
+bool add_holder_extensions(X509* certificate, X509* issuer, const std::string& alternatives) {
+  return extend(certificate, issuer, NID_key_usage, "critical,digitalSignature") &&
+         extend(certificate, issuer, NID_ext_key_usage, alternatives.empty() ? "clientAuth" : "serverAuth,clientAuth") &&
+         extend(certificate, issuer, NID_subject_key_identifier, "hash") &&
+         extend(certificate, issuer, NID_authority_key_identifier, "keyid,issuer") &&
+         (alternatives.empty() || extend(certificate, issuer, NID_subject_alt_name, alternatives));
+}
+
 /// `authority` null: it is one, and signs itself.
 Result<Holder> make(const std::string& name, const std::string& alternatives, const Holder* authority) {
+  constexpr size_t kMaxCommonNameBytes = 64;
+  constexpr long kClockSkewSeconds = 3'600;
   Holder made{Key(EVP_PKEY_Q_keygen(nullptr, nullptr, "ED25519")), Certificate(X509_new())};
   X509* certificate = made.certificate.get();
   uint64_t serial = 0;
   if (!made.key || certificate == nullptr || RAND_bytes(reinterpret_cast<unsigned char*>(&serial), sizeof serial) != 1)
-    return openssl_failed("no key was made");
+    return openssl_failed("cannot generate a key");
   X509* issuer = authority != nullptr ? authority->certificate.get() : certificate;
-  const auto* text = reinterpret_cast<const unsigned char*>(name.c_str());
+  const std::string common_name = name.substr(0, kMaxCommonNameBytes);
+  const auto* text = reinterpret_cast<const unsigned char*>(common_name.c_str());
   const bool good =
       X509_set_version(certificate, X509_VERSION_3) == 1 && ASN1_INTEGER_set_uint64(X509_get_serialNumber(certificate), serial >> 1) == 1 &&
-      X509_gmtime_adj(X509_getm_notBefore(certificate), 0) != nullptr &&
+      X509_gmtime_adj(X509_getm_notBefore(certificate), -kClockSkewSeconds) != nullptr &&
       X509_time_adj_ex(X509_getm_notAfter(certificate), authority != nullptr ? kServerDays : kAuthorityDays, 0, nullptr) != nullptr &&
       X509_NAME_add_entry_by_txt(X509_get_subject_name(certificate), "CN", MBSTRING_UTF8, text, -1, -1, 0) == 1 &&
       X509_set_issuer_name(certificate, X509_get_subject_name(issuer)) == 1 && X509_set_pubkey(certificate, made.key.get()) == 1 &&
       extend(certificate, issuer, NID_basic_constraints, authority != nullptr ? "critical,CA:FALSE" : "critical,CA:TRUE") &&
-      (authority == nullptr || extend(certificate, issuer, NID_subject_alt_name, alternatives)) &&
+      (authority != nullptr ? add_holder_extensions(certificate, issuer, alternatives) : add_authority_extensions(certificate)) &&
       X509_sign(certificate, authority != nullptr ? authority->key.get() : made.key.get(), nullptr) != 0;
-  if (!good) return openssl_failed("no certificate was made for " + name);
+  if (!good) return openssl_failed("cannot create a certificate for " + name);
   return made;
 }
 
@@ -128,29 +145,61 @@ Result<Holder> authority_in(const std::string& folder) {
   if (of_key) kept.key.reset(PEM_read_bio_PrivateKey(of_key.get(), nullptr, nullptr, nullptr));
   if (of_certificate) kept.certificate.reset(PEM_read_bio_X509(of_certificate.get(), nullptr, nullptr, nullptr));
   if (!kept.key || !kept.certificate || X509_check_private_key(kept.certificate.get(), kept.key.get()) != 1)
-    return fail(concat(certificate, " and ", key, " are not an authority and its key"));
+    return fail(concat(certificate, " and ", key, " must be a CA certificate and its private key"));
   return kept;
 }
 
-}  // namespace
-
-Result<std::string> make_certificate(const std::string& folder, const std::string& hosts) {
-  const std::string alternatives = alternatives_of(hosts), name = hosts.substr(0, hosts.find(',')), own = folder + "/" + name;
-  if (alternatives.empty() || name.find_first_not_of('.') == std::string::npos)
-    return fail(concat("\"", hosts, "\" is no host: say one.example, 10.0.0.1, or both with a comma between"));
+/// Creates the directory `folder`/`name` with a new certificate and key, and returns its path.
+Result<std::string> issue_certificate(const std::string& folder, const std::string& name, const std::string& alternatives) {
+  const std::string own = folder + "/" + name;
   std::error_code error;
   std::filesystem::create_directories(folder, error);
-  if (error) return fail(concat("cannot make ", folder, ": ", error.message()));
+  if (error) return fail(concat("cannot create ", folder, ": ", error.message()));
   const Result<Holder> authority = authority_in(folder);
   if (!authority) return tl::unexpected<Error>(authority.error());
   if (!std::filesystem::create_directory(own, error))
-    return fail(concat(own, error ? " cannot be made: " + error.message() : " is there already: remove it if that host is to get a new certificate"));
+    return fail(concat(own, error ? " cannot be created: " + error.message() : " already exists; remove it first to issue a new certificate"));
   const Result<Holder> made = make(name, alternatives, &*authority);
   if (!made) return tl::unexpected<Error>(made.error());
   for (const Result<void>& written : {write_certificate(own + "/ca.pem", authority->certificate),
                                       write_certificate(own + "/cert.pem", made->certificate), write_key(own + "/key.pem", made->key)})
     if (!written) return tl::unexpected<Error>(written.error());
   return own;
+}
+
+}  // namespace
+
+Result<std::string> make_certificate(const std::string& folder, const std::string& hosts) {
+  const std::string alternatives = alternatives_of(hosts), name = hosts.substr(0, hosts.find(','));
+  if (alternatives.empty() || name.find_first_not_of('.') == std::string::npos)
+    return fail(quote(hosts) + " is not a valid host; give a name, an IP address, or several separated by commas (one.example,10.0.0.1)");
+  return issue_certificate(folder, name, alternatives);
+}
+
+Result<std::string> make_client_certificate(const std::string& folder, const std::string& name) {
+  if (name.find_first_not_of(std::string(kNameBytes) + "_") != std::string::npos || name.find_first_not_of('.') == std::string::npos)
+    return fail("--client: " + quote(name) + " is not a valid name; use letters, digits, dots, hyphens and underscores");
+  return issue_certificate(folder, name, "");
+}
+
+Result<bool> upgrade_authority(const std::string& folder) {
+  const std::string path = folder + "/ca.pem", staged = path + ".new";
+  std::error_code error;
+  if (!std::filesystem::exists(path, error)) return false;
+  const Result<Holder> authority = authority_in(folder);
+  if (!authority) return tl::unexpected<Error>(authority.error());
+  X509* certificate = authority->certificate.get();
+  char subject[32] = "";
+  X509_NAME_oneline(X509_get_subject_name(certificate), subject, sizeof subject);
+  // Earlier releases gave their CA this name and a single extension. Any other CA belongs to the operator.
+  if (std::string_view(subject) != "/CN=paxoscope" || X509_get_ext_count(certificate) != 1) return false;
+  if (!add_authority_extensions(certificate) || X509_sign(certificate, authority->key.get(), nullptr) == 0)
+    return openssl_failed("cannot upgrade " + path);
+  std::filesystem::remove(staged, error);
+  if (const Result<void> written = write_certificate(staged, authority->certificate); !written) return tl::unexpected<Error>(written.error());
+  std::filesystem::rename(staged, path, error);
+  if (error) return fail(concat("cannot replace ", path, ": ", error.message()));
+  return true;
 }
 
 }  // namespace paxoscope::native

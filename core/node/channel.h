@@ -7,6 +7,7 @@
 #include <boost/asio/post.hpp>
 #include <boost/asio/ssl.hpp>
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -20,6 +21,8 @@ using Tls = std::shared_ptr<boost::asio::ssl::context>;
 
 /// ca.pem, cert.pem and key.pem in this folder: TLS 1.3, and both sides must have a certificate of that authority.
 Result<Tls> open_tls(const std::string& folder);
+/// The same, and channels that use the result report failed handshakes to `log`.
+Result<Tls> open_tls(const std::string& folder, std::function<void(const std::string&)> log);
 
 /// An asynchronous stream, as Boost.Asio has them.
 class Channel {
@@ -41,8 +44,18 @@ class Channel {
     namespace ssl = boost::asio::ssl;
     if (!secured_) return boost::asio::post(get_executor(), [done = std::move(done)]() mutable { done(boost::system::error_code()); });
     if (!host.empty()) secured_->set_verify_callback(ssl::host_name_verification(host));
-    secured_->async_handshake(host.empty() ? ssl::stream_base::server : ssl::stream_base::client, std::move(done));
+    remember_remote(!host.empty());
+    secured_->async_handshake(host.empty() ? ssl::stream_base::server : ssl::stream_base::client,
+                              [this, done = std::move(done)](boost::system::error_code error) mutable {
+                                if (error) log_failed_handshake(error);
+                                done(error);
+                              });
   }
+  /// After greet(): succeeds if the other side's certificate entitles it to act as the server at `host`, or if there is no TLS.
+  Result<void> check_server(const std::string& host);
+  /// Explains an error of this channel, with the reason if a certificate was rejected.
+  std::string describe(boost::system::error_code error);
+  void log_failed_handshake(boost::system::error_code error);
   template <class Buffers, class Done>
   void async_read_some(const Buffers& buffers, Done&& done) {
     secured_ ? (void)secured_->async_read_some(buffers, std::forward<Done>(done)) : (void)socket_.async_read_some(buffers, std::forward<Done>(done));
@@ -58,6 +71,9 @@ class Channel {
   }
 
  private:
+  void remember_remote(bool outgoing);
+
+  std::string remote_;  ///< The other side's address, for the log.
   Socket socket_;
   Tls tls_;
   std::optional<boost::asio::ssl::stream<Socket&>> secured_;

@@ -40,7 +40,7 @@ class Question {
     context_.run_for(kPatience);
   }
   const FoundRecord& answer() const { return answer_; }
-  std::string error() const { return error_ ? error_.message() : "it does not answer"; }
+  std::string error() { return error_ ? socket_.describe(error_) : "it did not answer within 10 seconds"; }
 
  private:
   void read() {
@@ -74,8 +74,8 @@ Result<std::string> ask_to_join(const ServerAddress& at, Hello hello, const Tls&
   Question question(std::move(request), hello.seed, tls);
   question.ask(at);
   const FoundRecord& answer = question.answer();
-  if (answer.state != FoundRecord::State::whole) return fail("there is no server to join at " + text_of(at) + ": " + question.error());
-  if (answer.record.kind != RecordKind::answer) return fail("the server at " + text_of(at) + " does not take this one: " + std::string(answer.record.payload));
+  if (answer.state != FoundRecord::State::whole) return fail("--join: cannot reach a server at " + text_of(at) + ": " + question.error());
+  if (answer.record.kind != RecordKind::answer) return fail("the server at " + text_of(at) + " refused to let this server join: " + std::string(answer.record.payload));
   return std::string(answer.record.payload);
 }
 

@@ -5,13 +5,14 @@
 #include <algorithm>
 #include <chrono>
 
+#include "base/text.h"
 #include "node/clock.h"
 
 namespace paxoscope::native {
 
 namespace {
 
-constexpr const char* kStops = "this server stops";
+constexpr const char* kStops = "the server is shutting down";
 constexpr int64_t kRetryMs = 1'000;  ///< for a full disk
 constexpr int64_t kRestMs = 100;     ///< without a write, until the storage is told so
 
@@ -21,24 +22,39 @@ constexpr int64_t kRestMs = 100;     ///< without a write, until the storage is 
 
 /// Without a log the protocol itself reads what it is asked.
 void Loop::propose(std::string_view entry, Done done) {
-  call((protocol_->info().traits.has_log ? std::string(1, kHostEntry) : "") + std::string(entry), std::move(done));
+  if (!protocol_->info().traits.has_log) return (void)call(std::string(entry), std::move(done));
+  if (!machine_.is_well_formed(entry))
+    return boost::asio::post(context_, [done = std::move(done)] { done({Kind::refused, "the state machine cannot decode this entry"}); });
+  call(kHostEntry + std::string(entry), std::move(done), true);
 }
-void Loop::read(Done done) { call({}, std::move(done)); }
 
-void Loop::call(std::string entry, Done done) {
-  if (finished_)
-    return boost::asio::post(context_, [done = std::move(done)] { done({Kind::never, kStops}); });
-  unasked_.push_back(calls_.add({std::move(entry), std::move(done), now_ms() + options_.patience_ms}));
+/// A write that timed out must not take effect after a later read. While one still could, reads are numbered entries, too.
+void Loop::read(Done done) {
+  call({}, std::move(done), newest_abandoned_write_ > applied_writes_.last(identity_.id, identity_.incarnation));
+}
+
+/// Returns the call's id, or 0 if the server has stopped.
+uint64_t Loop::call(std::string entry, Done done, bool ordered) {
+  if (finished_) {
+    boost::asio::post(context_, [done = std::move(done)] { done({Kind::never, kStops}); });
+    return 0;
+  }
+  const uint64_t id = calls_.add({.entry = std::move(entry), .done = std::move(done), .until_ms = now_ms() + options_.patience_ms, .ordered = ordered});
+  (ordered ? queued_writes_ : unasked_).push_back(id);
   wake();
+  return id;
 }
 
 /// Without a leader they wait: what was passed on to nobody certainly has no effect.
 void Loop::ask() {
+  propose_writes();
   if (unasked_.empty() || !reaches_leader()) return;
   for (const uint64_t id : std::exchange(unasked_, {})) {
     const Calls::Call* call = calls_.find(id);
     if (call == nullptr) continue;
-    if (const Result<uint64_t> number = ask(*call))
+    if (stalled_streams_.count(call->stream) != 0)
+      unasked_.push_back(id);
+    else if (const Result<uint64_t> number = ask(*call))
       calls_.asked(id, *number);
     else
       end(id, Kind::full, number.error().text);
@@ -54,12 +70,20 @@ Result<uint64_t> Loop::ask(const Calls::Call& call) {
 void Loop::hear(const News<Payload>& news) {
   if (news.fate == Fate::placed || news.again) return;
   const uint64_t id = calls_.take_number(news.number);
-  if (id == 0) return;
+  if (id == 0) {
+    if (std::erase_if(stalled_streams_, [&](const auto& stalled) { return stalled.second == news.number; }) != 0) wake();
+    return;
+  }
   Calls::Call& call = *calls_.find(id);
   if (news.fate == Fate::decided && !protocol_->info().traits.has_log)
     return end(id, Kind::done, news.value ? std::string(news.value->bytes()) : "");
   if (news.fate == Fate::decided || news.fate == Fate::readable) {
     early_.emplace(news.index, id);
+  } else if (call.ordered && news.fate == Fate::never) {
+    retry_write(call);
+  } else if (call.ordered && numbering_) {
+    retry_writes_ = true;
+    wake();
   } else if (news.fate == Fate::never || call.reads()) {
     call.sent = false;
     unasked_.push_back(id);
@@ -70,27 +94,35 @@ void Loop::hear(const News<Payload>& news) {
 }
 
 void Loop::answer(uint64_t id, LogIndex index) {
-  const Calls::Call* call = calls_.find(id);
+  Calls::Call* call = calls_.find(id);
   if (call == nullptr) return;
+  // A numbered write ends when it is applied, so this copy was skipped.
+  if (call->ordered && numbering_) return retry_write(*call);
   if (call->reads()) return end(id, Kind::done);
   const auto found = std::lower_bound(answers_.begin(), answers_.end(), index, [](const auto& one, LogIndex i) { return one.first < i; });
   if (found == answers_.end() || found->first != index)
-    return end(id, Kind::unknown, "it took effect, but this server did not see what it gave");
+    return end(id, Kind::unknown, kReplyLost);
   end(id, Kind::done, std::move(found->second));
 }
 
-void Loop::end(uint64_t id, Kind kind, std::string text) { ends_.push_back({calls_.end(id), {kind, std::move(text)}}); }
+void Loop::end(uint64_t id, Kind kind, std::string text) {
+  const Calls::Call& call = *calls_.find(id);
+  if (call.ordered && (kind == Kind::done || kind == Kind::unknown)) newest_effective_write_ = std::max(newest_effective_write_, id);
+  if (call.ordered && numbering_ && kind == Kind::unknown) newest_abandoned_write_ = std::max(newest_abandoned_write_, id);
+  if (call.stream != 0 && call.number != 0) stalled_streams_[call.stream] = call.number;
+  ends_.push_back({calls_.end(id), {kind, std::move(text)}});
+}
 
 void Loop::end_late_calls() {
   const int64_t now = now_ms();
   for (uint64_t id = calls_.oldest(); id != 0 && calls_.find(id)->until_ms <= now; id = calls_.oldest()) {
     const Calls::Call& call = *calls_.find(id);
     if (!call.sent)
-      end(id, Kind::no_leader, "no leader was found in time");
+      end(id, Kind::no_leader, reaches_leader() ? "timed out behind earlier requests" : "timed out waiting for a leader");
     else if (call.reads())
-      end(id, Kind::never, "no quorum has confirmed the read in time");
+      end(id, Kind::never, "timed out waiting for a quorum to confirm the read");
     else
-      end(id, Kind::unknown, "no quorum has answered in time");
+      end(id, Kind::unknown, "timed out waiting for a quorum");
   }
 }
 
@@ -110,7 +142,13 @@ void Loop::round() {
   if (full_ms_ != 0) {
     received_.clear();
     for (const uint64_t id : std::exchange(unasked_, {}))
-      if (calls_.find(id) != nullptr) end(id, Kind::full, "the disk is full");
+      if (calls_.find(id) != nullptr) end(id, Kind::full, full_reason_);
+    std::erase_if(queued_writes_, [this](uint64_t id) {
+      const Calls::Call* call = calls_.find(id);
+      if (call != nullptr && call->sent) return false;
+      if (call != nullptr) end(id, Kind::full, full_reason_);
+      return true;
+    });
   } else {
     tell_time();
     for (const auto& [message, number] : std::exchange(received_, {})) {
@@ -125,6 +163,7 @@ void Loop::round() {
     if (trace_) trace_events();
     send();
     apply();
+    if (finished_) return;
   }
   write();
   tell_leader();
@@ -176,6 +215,8 @@ void Loop::write() {
   if (anew) {
     everything.value(identity_);
     everything.value(now.bytes());
+    everything.value(tls_ != nullptr);
+    everything.value(older_format_);
   }
   grown_bytes_ = kept_ ? grown_bytes_ + changes.bytes().size() : everything.bytes().size();
   identity_changed_ = false;
@@ -197,7 +238,7 @@ void Loop::written(uint64_t write, const Result<void, StorageError>& how) {
   writing_ = false;
   if (finished_) return;
   if (how) {
-    if (full_ms_ != 0) options_.tell("there is room on the disk again");
+    if (full_ms_ != 0) options_.tell("the log can be written again; resuming");
     full_ms_ = 0;
     rests_ms_ = now_ms() + kRestMs;
     tell_time();
@@ -207,7 +248,8 @@ void Loop::written(uint64_t write, const Result<void, StorageError>& how) {
     // Not before: others hold a server to the folder that it names.
     if (!std::exchange(connects_, true)) peers_->connect(hello(), addresses());
   } else if (how.error().full) {
-    if (full_ms_ == 0) options_.tell(how.error().text + "; this server waits for room");
+    if (full_ms_ == 0) options_.tell(how.error().text + "; pausing until the log can be written");
+    full_reason_ = how.error().text;
     full_ms_ = now_ms();
     kept_ = nullptr;
     begun_ = write - 1;
@@ -249,12 +291,17 @@ void Loop::apply() {
   if (const auto snapshot = log.snapshot(); snapshot.index > applied_) {
     if (const auto restored = restore_state(snapshot.state->position); !restored) return stop_with(restored.error());
     applied_ = std::max(applied_, snapshot.index);
+    end_writes_in_snapshot();
   }
-  while (applied_ < facts_.decided) {
+  while (applied_ < facts_.decided && !finished_) {
     const Payload* entry = log.at(++applied_);
     PAXO_ASSERT(entry != nullptr);
     if (entry->bytes().empty()) continue;
     last_entry_ = applied_;
+    if (entry->bytes().front() == kNumberedEntry) {
+      apply_numbered(applied_, entry->bytes().substr(1));
+      continue;
+    }
     std::string answer = apply(applied_, entry->bytes());
     if (calls_.open() != 0) answers_.emplace_back(applied_, std::move(answer));
   }
@@ -270,7 +317,10 @@ std::string Loop::apply(LogIndex index, std::string_view entry) {
   const std::string_view content = entry.substr(1);
   if (entry.front() == kHostEntry) {
     machine_used_ = true;
-    return machine_.apply(identity_.positions_from + index, content);
+    Result<std::string> answer = machine_.try_apply(identity_.positions_from + index, content);
+    if (answer) return std::move(*answer);
+    stop_with({concat("cannot apply log entry ", index, ": ", answer.error().text), true});
+    return {};
   }
   if (entry.front() == kBrought) return take_brought_part(content);
   if (entry.front() == kWish) take_wish(content);
@@ -281,6 +331,7 @@ std::string Loop::apply(LogIndex index, std::string_view entry) {
 void Loop::set_timer() {
   int64_t next = full_ms_ != 0 ? full_ms_ + kRetryMs : told_ms_ + facts_.timer_ticks * kTickMs;
   if (rests_ms_ != 0) next = std::min(next, rests_ms_);
+  if (stays_until_ms_ > now_ms()) next = std::min(next, stays_until_ms_);
   for (const Wished& wished : wishes_) next = std::min(next, wished.until_ms);
   if (calls_.oldest() != 0) next = std::min(next, calls_.find(calls_.oldest())->until_ms);
   if (timer_ms_ != 0 && timer_ms_ <= next) return;
@@ -313,8 +364,9 @@ void Loop::tell_leader() {
   if (!epoch || epoch == told_leader_) return;
   told_leader_ = epoch;
   const ServerId leader = epoch.owner;
-  options_.tell((leader == identity_.id ? "this server leads" : "server " + std::to_string(leader) + " leads") + " in " +
-                protocol_->info().words.epoch + " " + std::to_string(epoch.number));
+  options_.tell(concat(leader == identity_.id ? "this server" : concat("server ", leader), " is the leader in ",
+                       protocol_->info().words.epoch, " ", epoch.number));
+  wake();  // Open writes may have to be proposed to the new leader.
 }
 
 NodeStatus Loop::status() const {
@@ -330,9 +382,12 @@ NodeStatus Loop::status() const {
   status.waiting = calls_.open();
   status.ids_left = ids_left();
   status.protocol = identity_.protocol;
-  const ServerSet members = replica_->durable().facts().members;
+  const bool has_log = protocol_->info().traits.has_log;
+  status.all_upgraded = !has_log || may_number_writes();
+  const ServerSet members = has_log ? replica_->durable().facts().members : identity_.first;
+  status.older_member = !status.all_upgraded && (older_format_ & (members | identity_.wanted)) != 0;
   for (const Identity::Server& server : identity_.servers)
-    if (contains(members, server.address.id)) status.members.push_back({server.address, peers_->connected(server.address.id)});
+    if (contains(members, server.address.id)) status.members.push_back(status_of(server.address));
   return status;
 }
 

@@ -20,6 +20,7 @@
 #include "node/node.h"
 #include "node/peers.h"
 #include "node/trace.h"
+#include "node/write_order.h"
 
 namespace paxoscope::native {
 
@@ -58,6 +59,7 @@ inline constexpr char kReadMark = 'r';  ///< a read that goes through the log, w
 inline constexpr char kWish = 'w';
 inline constexpr char kNewcomer = 'n';
 inline constexpr char kBrought = 'b';
+inline constexpr char kNumberedEntry = 'o';  ///< Followed by a WriteHeader, then by a host entry or a read mark.
 
 /// These are to be the members. Or, with a leader: that one is to lead them, as they are.
 struct Wish {
@@ -81,6 +83,12 @@ void fields(A& a, HostPart& m) {
   a(m.position, m.positions_from, m.wanted, m.servers);
 }
 
+/// Encodes the first part of a snapshot. While no numbered write has been applied, the result is format 1, which older servers
+/// can read; format 2 appends its version and `writes`.
+std::string write_snapshot_header(const HostPart& host, const AppliedWrites& writes);
+/// Decodes either format. Returns false if the bytes are something else.
+bool read_snapshot_header(std::string_view bytes, HostPart& host, AppliedWrites& writes);
+
 class Loop final : public NodeCore {
  public:
   static constexpr int64_t kTickMs = 10;
@@ -101,9 +109,12 @@ class Loop final : public NodeCore {
   void save_state(Done done) override;
   void bring_state(std::shared_ptr<Parts> parts, Done done) override;
   NodeStatus status() const override;
+  void propose_in_order(uint64_t stream, std::string_view entry, Done done) override;
 
  private:
   using Kind = Ending::Kind;
+  static constexpr const char* kReplyLost = "the write took effect, but its reply was lost when this server installed a snapshot";
+  static constexpr const char* kTooOld = "runs an older release that cannot apply this cluster's log; upgrade it";
 
   // loop_start.cpp
   Result<void, NodeFailure> load(Protocols protocols);
@@ -114,7 +125,28 @@ class Loop final : public NodeCore {
   Result<void, NodeFailure> start_peers();
   Hello hello() const;
   std::vector<ServerAddress> addresses() const;
+  Result<void, NodeFailure> check_tls_is_kept() const;
+  void warn_of_ignored_options() const;
+
+  // loop_peers.cpp
   std::string refuse(const Hello& hello);
+  void reject(ServerId id, const std::string& reason);
+  std::string check_hello(const Hello& hello);
+  bool admit_stranger(const Hello& hello);
+  bool may_dial(const ServerAddress& address) const;
+  void refused(ServerId by, const std::string& reason);
+  NodeStatus::Member status_of(const ServerAddress& member) const;
+
+  // loop_writes.cpp
+  bool may_number_writes() const;
+  void mark_upgraded();
+  void propose_writes();
+  bool settle_proposed_writes();
+  Payload entry_for(uint64_t id, const Calls::Call& call) const;
+  void retry_write(Calls::Call& call);
+  void apply_numbered(LogIndex index, std::string_view entry);
+  void end_writes_in_snapshot();
+  void start_in_stream(uint64_t stream, std::string entry, Done done);
 
   // loop_members.cpp
   struct Wished {
@@ -128,7 +160,7 @@ class Loop final : public NodeCore {
   void look_at_members();
   bool is_removed(ServerId id) const;
   void leave_if_removed();
-  void refused(ServerId by, const std::string& reason);
+  void leave();
   void take_newcomer(const Hello& hello, std::function<void(RecordKind, std::string_view)> answer);
   uint32_t ids_left() const;
   void take_up(std::string_view entry);
@@ -175,7 +207,7 @@ class Loop final : public NodeCore {
   void wake();
   void round();
   void tell_time();
-  void call(std::string entry, Done done);
+  uint64_t call(std::string entry, Done done, bool ordered = false);
   void ask();
   Result<uint64_t> ask(const Calls::Call& call);
   bool write_is_due();
@@ -239,7 +271,26 @@ class Loop final : public NodeCore {
   Epoch led_;                       ///< in which it leads, or has led last
   LogIndex knows_wishes_from_ = 0;  ///< as a leader: once this is applied
   int64_t looks_ms_ = 0;            ///< when it looks at the members again
-  std::map<ServerId, std::string> refusals_;
+  int64_t stays_until_ms_ = 0;      ///< A removed server that restarts waits until then to learn that it was added again.
+  std::map<ServerId, std::string> refusals_;        ///< Why other servers last refused this one.
+  std::map<ServerId, std::string> rejections_;      ///< Why this server last refused others.
+  std::map<ServerId, Identity::Server> strangers_;  ///< Servers that joined at a log index that is not applied here yet.
+  bool used_tls_ = false;                           ///< The previous start used TLS.
+  std::string full_reason_;                         ///< Why the storage cannot write, while `full_ms_` is set.
+
+  ServerSet current_format_ = 0;  ///< Peers whose last hello announced data format 2.
+  ServerSet older_format_ = 0;    ///< Peers whose last hello did not.
+  bool upgraded_ = false;         ///< The log may hold numbered entries.
+  bool numbering_ = false;        ///< This server numbers its writes, including all in `proposed_writes_`.
+  AppliedWrites applied_writes_;
+  std::deque<uint64_t> proposed_writes_;  ///< Ordered calls that the replica was given, ascending.
+  std::deque<uint64_t> queued_writes_;    ///< The ordered calls after those.
+  Epoch writes_epoch_;                    ///< The leader's epoch when `proposed_writes_` were proposed.
+  bool retry_writes_ = false;             ///< One of `proposed_writes_` may have been lost.
+  uint64_t newest_effective_write_ = 0;   ///< The newest ordered call that took effect or may have.
+  uint64_t newest_abandoned_write_ = 0;   ///< The newest numbered write that ended with an unknown outcome.
+  std::map<uint64_t, std::deque<std::pair<std::string, Done>>> streams_;  ///< Per busy stream, the requests that have not started.
+  std::map<uint64_t, uint64_t> stalled_streams_;  ///< Per stream, the replica's number of a timed-out request that is still running.
 
   bool machine_used_ = false;              ///< its state is not the first one
   std::vector<std::string> brought_;       ///< of a state that comes through the log

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "node/clock.h"
 
 namespace paxoscope::native {
@@ -12,8 +13,8 @@ namespace {
 
 constexpr int64_t kPatienceMs = 30'000;  ///< a new member first fetches the log
 constexpr int64_t kLookMs = 100;
-const std::string kNoRoom = "a cluster has at most " + std::to_string(kMaxServers) + " servers at a time; remove one first";
-const std::string kNoIds = "all " + std::to_string(kMaxServerId) + " numbers that a cluster has for its servers were given away";
+const std::string kNoRoom = "a cluster can have at most " + std::to_string(kMaxServers) + " servers at a time; remove one first";
+const std::string kNoIds = "all " + std::to_string(kMaxServerId) + " server IDs of this cluster have been used; restore a snapshot into a new cluster";
 
 /// A server that wants an id.
 struct Newcomer {
@@ -33,14 +34,22 @@ std::string text_of(ServerSet members) {
 }  // namespace
 
 void Loop::change_members(const std::vector<ServerId>& members, Done done) {
+  if (!protocol_->info().traits.reconfigures) return done({Kind::refused, identity_.protocol + " does not support membership changes"});
   for (const ServerId id : members)
     if (identity_.find(id) == nullptr)
-      return done({Kind::refused, "there is no server " + std::to_string(id) + "; a new one gets its number when it joins"});
+      return done({Kind::refused, "there is no server " + std::to_string(id) + "; start a new server with --join, and the cluster assigns its ID"});
   if (members.size() > kMaxServers) return done({Kind::refused, kNoRoom});
-  wish({set_of(members), 0}, std::move(done));
+  // The caller cannot see servers that are still joining. They stay if they are alive; otherwise their join is abandoned.
+  ServerSet wanted = set_of(members);
+  for (const ServerId id : servers_in(identity_.wanted & ~replica_->durable().facts().members))
+    if ((id == identity_.id || peers_->accepted(id)) && count_of(wanted) < kMaxServers) wanted |= server_bit(id);
+  wish({wanted, 0}, std::move(done));
 }
 
-void Loop::hand_over(ServerId to, Done done) { wish({replica_->durable().facts().members, to}, std::move(done)); }
+void Loop::hand_over(ServerId to, Done done) {
+  if (!protocol_->info().traits.reconfigures) return done({Kind::refused, identity_.protocol + " does not support leadership transfer"});
+  wish({replica_->durable().facts().members, to}, std::move(done));
+}
 
 void Loop::wish(const Wish& wish, Done done) {
   ByteWriter entry;
@@ -63,7 +72,7 @@ void Loop::take_wish(std::string_view entry) {
     identity_changed_ = true;
   } else if (facts_.leads && facts_.leads.owner != wish.leader) {
     if (const auto taken = replica_->reconfigure(Payload(), wish.members, wish.leader); !taken)
-      options_.tell("the lead stays here: " + taken.error().text);
+      options_.tell("cannot transfer leadership: " + taken.error().text);
   }
 }
 
@@ -76,7 +85,7 @@ void Loop::look_at_wishes() {
     if (come_true)
       ends_.push_back({std::move(wished.done), {Kind::done, text_of(facts.members)}});
     else
-      ends_.push_back({std::move(wished.done), {Kind::unknown, "it has not come so yet; the members are " + text_of(facts.members)}});
+      ends_.push_back({std::move(wished.done), {Kind::unknown, "the change has not completed yet; the current members are " + text_of(facts.members)}});
     return true;
   });
 }
@@ -113,27 +122,25 @@ bool Loop::is_removed(ServerId id) const {
          !contains(disk.members | disk.next | identity_.wanted, id);
 }
 
+/// A server that is catching up passes through old configurations that lack it, so its own log cannot prove that it was removed.
+/// Where the leader refuses removed servers, that refusal alone counts.
 void Loop::leave_if_removed() {
-  if (facts_.left == 0 || contains(identity_.wanted, identity_.id)) return;
-  options_.tell("this server was removed, and the others go on without it");
-  finish();
+  if (protocol_->info().traits.removed_must_stop || facts_.left == 0 || facts_.joins != 0) return;
+  if (!contains(identity_.wanted, identity_.id) && now_ms() >= stays_until_ms_) leave();
 }
 
-void Loop::refused(ServerId by, const std::string& reason) {
-  if (finished_) return;
-  if (reason == kRemoved) {
-    options_.tell("this server was removed, and the others go on without it");
-    return finish();
-  }
-  if (std::exchange(refusals_[by], reason) != reason)
-    options_.tell("server " + std::to_string(by) + " does not talk to this one: " + reason);
+void Loop::leave() {
+  options_.tell("this server was removed from the cluster; exiting");
+  finish();
 }
 
 // --- newcomers
 
 void Loop::take_newcomer(const Hello& hello, std::function<void(RecordKind, std::string_view)> answer) {
-  if (hello.version != Hello::kVersion) return answer(RecordKind::refusal, "it is of another version");
-  if (!protocol_->info().traits.reconfigures) return answer(RecordKind::refusal, "the servers of this protocol stay the same");
+  if (hello.version != Hello::kVersion) return answer(RecordKind::refusal, "the two servers run incompatible versions");
+  if (!protocol_->info().traits.reconfigures) return answer(RecordKind::refusal, identity_.protocol + " does not support membership changes");
+  if (upgraded_ && !hello.has_format_2()) return answer(RecordKind::refusal, concat("the new server ", kTooOld));
+  if (!may_dial(hello.address)) return answer(RecordKind::refusal, "a cluster without TLS accepts only loopback addresses");
   ByteWriter entry;
   entry.value(Newcomer{{hello.address, hello.folder}});
   call(kNewcomer + entry.bytes(), [this, folder = hello.folder, answer = std::move(answer)](const Ending& ending) {
@@ -171,6 +178,8 @@ void Loop::take_up(std::string_view entry) {
 }
 
 void Loop::know(const Identity::Server& server) {
+  if (const auto stranger = strangers_.extract(server.address.id); stranger && stranger.mapped().folder != server.folder)
+    peers_->hang_up(server.address.id);
   Identity::Server* known = identity_.find(server.address.id);
   if (known != nullptr && (known->folder != 0 || server.folder == 0)) return;
   if (known != nullptr)

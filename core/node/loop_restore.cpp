@@ -29,15 +29,23 @@ class ListedParts final : public Parts {
 
 }  // namespace
 
-void Loop::bring_state(std::shared_ptr<Parts> parts, Done done) { bring_part(std::move(parts), 0, std::move(done)); }
+void Loop::bring_state(std::shared_ptr<Parts> parts, Done done) {
+  if (protocol_->info().traits.has_log) return bring_part(std::move(parts), 0, std::move(done));
+  post([this, done = std::move(done)] { done({Kind::refused, identity_.protocol + " has no log, so it cannot restore a snapshot"}); });
+}
 
 void Loop::bring_part(std::shared_ptr<Parts> parts, uint64_t number, Done done) {
-  const std::string bytes = parts->next();
-  if (parts->broke_off()) return done({Ending::Kind::never, "parts of that state are missing"});
+  std::string bytes = parts->next();
+  if (parts->broke_off()) return done({Ending::Kind::never, "the snapshot is incomplete"});
+  // The old cluster's write numbers mean nothing here, and without them every release can read the header.
+  HostPart host;
+  AppliedWrites writes;
+  if (number == 0 && read_snapshot_header(bytes, host, writes)) bytes = write_snapshot_header(host, {});
   ByteWriter entry;
   entry.value(BroughtPart{number, bytes});
   propose_part(kBrought + entry.bytes(), [this, parts, number, last = bytes.empty(), done = std::move(done)](Ending ending) {
-    if (ending.kind != Ending::Kind::done || !ending.text.empty() || last) return done(std::move(ending));
+    if (ending.kind == Ending::Kind::done && !ending.text.empty()) ending.kind = Ending::Kind::refused;
+    if (ending.kind != Ending::Kind::done || last) return done(std::move(ending));
     bring_part(parts, number + 1, done);
   });
 }
@@ -55,11 +63,12 @@ std::string Loop::take_brought_part(std::string_view entry) {
   BroughtPart part;
   Reader in(entry);
   in.value(part);
-  if (!in.done()) return "it is of another version";
+  if (!in.done()) return "it was sent by an incompatible version";
   if (part.bytes.empty() && part.number != 0 && part.number == brought_count_) return "";  // it has taken effect before
-  if (machine_used_) return "these servers have a state of their own already: begin with new data folders";
+  if (machine_used_) return "the cluster already holds data; restore into a new cluster with empty data directories";
   if (part.number == 0) brought_.clear();
-  if (part.number != brought_.size()) return "";
+  if (part.number < brought_.size() && part.bytes == brought_[part.number]) return "";  // a duplicate
+  if (part.number != brought_.size()) return "the transfer was interrupted; make sure that only one server restores, and try again";
   if (!part.bytes.empty()) {
     brought_.emplace_back(part.bytes);
     return "";
@@ -67,11 +76,12 @@ std::string Loop::take_brought_part(std::string_view entry) {
   HostPart first;
   Reader head(brought_.empty() ? std::string_view() : brought_.front());
   head.value(first);
-  if (!head.done()) return "it is no saved state";
-  brought_count_ = brought_.size();
+  if (!head.done()) return "it is not a snapshot";
   brought_.erase(brought_.begin());
   ListedParts parts(std::exchange(brought_, {}));
-  if (const Result<void> restored = machine_.restore(parts); !restored) return restored.error().text;
+  if (const Result<void> restored = machine_.restore(parts); !restored)
+    return concat("the state machine rejected it: ", restored.error().text);
+  brought_count_ = part.number;
   machine_used_ = true;
   // What was numbered by positions there must not come again.
   identity_.positions_from = first.positions_from + first.position;

@@ -3,10 +3,12 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "node/clock.h"
 #include "node/files/file_storage.h"
 #include "node/join.h"
 #include "node/files/records.h"
+#include "node/tls_checks.h"
 
 namespace paxoscope {
 
@@ -54,12 +56,17 @@ Identity::Server* Identity::find(ServerId server) {
 
 Result<void, NodeFailure> Loop::start(Protocols protocols) {
   if (!options_.tls.empty()) {
-    const Result<Tls> tls = open_tls(options_.tls);
+    const Result<Tls> tls = open_tls(options_.tls, options_.tell);
     if (!tls) return bad_input(tls.error().text);
     tls_ = *tls;
+    const auto warnings = inspect_certificates(tls_->native_handle(), options_.tls);
+    if (!warnings) return bad_input(warnings.error().text);
+    for (const std::string& warning : *warnings) options_.warn(warning);
   }
   if (auto loaded = load(protocols); !loaded) return loaded;
   if (auto identified = identify(protocols); !identified) return identified;
+  if (auto secure = check_tls_is_kept(); !secure) return secure;
+  warn_of_ignored_options();
   if (auto started = start_replica(); !started) return started;
   return start_peers();
 }
@@ -72,10 +79,13 @@ Result<void, NodeFailure> Loop::load(Protocols protocols) {
     if (of_itself) in(identity_);
     std::string_view of_replica;
     in(of_replica);
-    if (!in.done()) return fail("it holds something else");
-    if (!everything) return kept_ ? kept_->apply(of_replica) : fail("it has no beginning");
+    // Format 1 ends here. A server that wrote it had peers of the same release, as far as it knew.
+    if (everything && in.done()) older_format_ = identity_.wanted & ~server_bit(identity_.id);
+    if (everything && !in.done()) in(used_tls_, older_format_);
+    if (!in.done()) return fail("a record cannot be decoded");
+    if (!everything) return kept_ ? kept_->apply(of_replica) : fail("its first record is missing");
     protocol_ = find_in(protocols, identity_.protocol);
-    if (protocol_ == nullptr) return fail("it is of the protocol " + identity_.protocol + ", which this program does not know");
+    if (protocol_ == nullptr) return fail("it was written by the protocol " + identity_.protocol + ", which this program does not support");
     auto durable = protocol_->read(of_replica);
     if (!durable) return tl::unexpected<Error>(durable.error());
     kept_ = std::move(*durable);
@@ -89,13 +99,13 @@ Result<void, NodeFailure> Loop::load(Protocols protocols) {
 Result<void, NodeFailure> Loop::identify(Protocols protocols) {
   std::sort(options_.servers.begin(), options_.servers.end(), [](const auto& a, const auto& b) { return a.id < b.id; });
   if (kept_) {
-    const std::string own = "the folder " + options_.data + " belongs to " + name_of(identity_.id);
-    if (options_.id != 0 && options_.id != identity_.id) return bad_input(own + ", not to " + name_of(options_.id));
+    const std::string own = "the data directory " + options_.data + " belongs to " + name_of(identity_.id);
+    if (options_.id != 0 && options_.id != identity_.id) return bad_input(own + ", not to " + name_of(options_.id) + "; correct or omit --id");
     if (!options_.protocol.empty() && options_.protocol != identity_.protocol)
-      return bad_input(own + " of a cluster that runs " + identity_.protocol + ", not " + options_.protocol);
+      return bad_input(own + " of a cluster that runs " + identity_.protocol + ", not " + options_.protocol + "; correct or omit --protocol");
     for (const ServerAddress& server : options_.servers) {
       Identity::Server* known = identity_.find(server.id);
-      if (known == nullptr) return bad_input(own + " of a cluster that has no " + name_of(server.id));
+      if (known == nullptr) return bad_input(own + " of a cluster that has no " + name_of(server.id) + "; correct or omit --peers");
       known->address = server;  // it may have moved
     }
     return {};
@@ -106,36 +116,41 @@ Result<void, NodeFailure> Loop::identify(Protocols protocols) {
 Result<void, NodeFailure> Loop::begin_cluster(Protocols protocols) {
   const std::string id = options_.protocol.empty() ? "raft-both" : options_.protocol;
   protocol_ = find_in(protocols, id);
-  if (protocol_ == nullptr) return bad_input("there is no protocol " + id + " for real servers");
+  if (protocol_ == nullptr) {
+    std::string choices;
+    for (const Protocol<Payload>* protocol : protocols) choices += concat(choices.empty() ? "" : ", ", protocol->info().id);
+    return bad_input(concat("--protocol: real servers cannot run ", quote(id), "; choose one of ", choices));
+  }
   const auto self = std::find_if(options_.servers.begin(), options_.servers.end(), [&](const auto& one) { return one.id == options_.id; });
   if (options_.id == 0 || options_.servers.empty())
-    return bad_input("the folder " + options_.data + " is new: say which server this is, and where all of them are");
-  if (self == options_.servers.end()) return bad_input(name_of(options_.id) + " is not among the servers that were named");
+    return bad_input("the data directory " + options_.data + " is new; give --id and --peers to create a cluster, or --join and --at to join one");
+  if (self == options_.servers.end()) return bad_input("--peers must include this server, but it does not list " + name_of(options_.id));
   identity_ = {options_.id, id, name_cluster(id, options_.servers), draw_seed(), 0, 0, 0, 0, {}};
   for (const ServerAddress& server : options_.servers) {
-    if (server.id == 0 || server.id > kMaxServerId) return bad_input("servers have numbers from 1 to " + std::to_string(kMaxServerId));
-    if (contains(identity_.first, server.id)) return bad_input(name_of(server.id) + " is named twice");
+    if (server.id == 0 || server.id > kMaxServerId) return bad_input("server IDs must be between 1 and " + std::to_string(kMaxServerId));
+    if (contains(identity_.first, server.id)) return bad_input(name_of(server.id) + " is listed twice");
     identity_.first |= server_bit(server.id);
     identity_.servers.push_back({server, 0});
   }
-  if (count_of(identity_.first) > kMaxServers) return bad_input("a cluster has at most " + std::to_string(kMaxServers) + " servers at a time");
+  if (count_of(identity_.first) > kMaxServers) return bad_input("a cluster can have at most " + std::to_string(kMaxServers) + " servers at a time");
   identity_.wanted = identity_.first;
   return {};
 }
 
 Result<void, NodeFailure> Loop::join_cluster(Protocols protocols) {
   if (options_.id != 0 || !options_.servers.empty() || !options_.protocol.empty())
-    return bad_input("who joins is told its number, its protocol and the other servers");
+    return bad_input("--join cannot be combined with --id, --peers or --protocol; the cluster supplies them");
   Hello hello;
   hello.folder = draw_seed();
   hello.address = options_.at;
+  if (options_.number_writes) hello.incarnation = Hello::kFormat2;
   const Result<std::string> answer = ask_to_join(options_.join, hello, tls_);
   if (!answer) return bad_input(answer.error().text);
   Reader in(*answer);
   in.value(identity_);
-  if (!in.done() || identity_.find(identity_.id) == nullptr) return bad_input("the server that was asked is of another version");
+  if (!in.done() || identity_.find(identity_.id) == nullptr) return bad_input("the server named by --join runs an incompatible version");
   protocol_ = find_in(protocols, identity_.protocol);
-  if (protocol_ == nullptr) return bad_input("the servers run " + identity_.protocol + ", which this program does not know");
+  if (protocol_ == nullptr) return bad_input("the cluster runs " + identity_.protocol + ", which this program does not support");
   return {};
 }
 
@@ -150,6 +165,9 @@ Result<void, NodeFailure> Loop::start_replica() {
   start.options.election_ticks = std::max<uint32_t>(options_.election_ms / kTickMs, 5);
   start.options.resend_ticks = start.options.election_ticks;
   start.options.reads = options_.reads;
+  start.options.resubmit = false;  // The loop retries proposals itself, in order and only until they time out.
+  constexpr int64_t kReturnGraceMs = 3'000;
+  if (!contains(identity_.wanted, identity_.id)) stays_until_ms_ = now_ms() + kReturnGraceMs;
   auto replica = protocol_->start(start, kept_ ? *kept_ : *protocol_->empty());
   if (!replica) return bad_input(replica.error().text);
   replica_ = std::move(*replica);
@@ -176,8 +194,8 @@ Result<void, NodeFailure> Loop::start_peers() {
     uint64_t number = 0;
     Reader(bytes.substr(0, kNumberBytes)).value(number);
     auto message = protocol_->read_message(bytes.substr(std::min(bytes.size(), kNumberBytes)));
-    if (!message) return options_.tell(name_of(from) + " sent something that is no message: " + message.error().text);
-    if (message->from != from || message->to != identity_.id) return options_.tell(name_of(from) + " sent a message between others");
+    if (!message) return options_.tell(name_of(from) + " sent a message that cannot be decoded: " + message.error().text);
+    if (message->from != from || message->to != identity_.id) return options_.tell(name_of(from) + " sent a message with the wrong sender or recipient");
     received_.push_back({std::move(*message), number});
     wake();
   };
@@ -185,10 +203,16 @@ Result<void, NodeFailure> Loop::start_peers() {
   host.join = [this](const Hello& hello, auto answer) { take_newcomer(hello, std::move(answer)); };
   host.connected = [this](ServerId other) {
     replica_->reconnected(other);
+    if (numbering_ && other == leader() && !protocol_->info().traits.tells_outcome) retry_writes_ = true;
     wake();
   };
   host.refuse = [this](const Hello& hello) { return refuse(hello); };
   host.refused = [this](ServerId by, const std::string& reason) { refused(by, reason); };
+  host.host_of = [this](const Hello& hello) {
+    const Identity::Server* known = identity_.find(hello.id);
+    return known != nullptr ? known->address.host : hello.address.host;
+  };
+  host.rejected = [this](ServerId id, const std::string& reason) { reject(id, reason); };
   peers_ = std::make_unique<Peers>(context_, std::move(host), tls_);
   if (const Result<void> listens = peers_->listen(identity_.find(identity_.id)->address); !listens)
     return bad_input(listens.error().text);
@@ -198,6 +222,7 @@ Result<void, NodeFailure> Loop::start_peers() {
 std::vector<ServerAddress> Loop::addresses() const {
   std::vector<ServerAddress> all;
   for (const Identity::Server& server : identity_.servers) all.push_back(server.address);
+  for (const auto& [id, server] : strangers_) all.push_back(server.address);
   return all;
 }
 
@@ -206,27 +231,28 @@ Hello Loop::hello() const {
   hello.cluster = identity_.cluster;
   hello.protocol = identity_.protocol;
   hello.id = identity_.id;
-  hello.incarnation = identity_.incarnation;
+  hello.incarnation = identity_.incarnation | (options_.number_writes ? Hello::kFormat2 : 0);
   hello.folder = identity_.folder;
   hello.address = identity_.find(identity_.id)->address;
   return hello;
 }
 
-std::string Loop::refuse(const Hello& hello) {
-  const std::string name = name_of(hello.id);
-  if (hello.version != Hello::kVersion) return "it is of another version";
-  if (hello.to != identity_.id) return "it takes " + name_of(identity_.id) + " for " + name_of(hello.to) + ": their lists of servers differ";
-  if (hello.protocol != identity_.protocol) return name + " runs " + hello.protocol + ", and this one " + identity_.protocol;
-  Identity::Server* known = identity_.find(hello.id);
-  if (hello.cluster == identity_.cluster && known == nullptr) return "it has not heard of " + name + " yet";
-  if (hello.cluster != identity_.cluster || hello.id == identity_.id)
-    return name + " is of another cluster: their lists of servers differ";
-  if (known->folder != 0 && known->folder != hello.folder)
-    return name + " has come back with another data folder, and so without what it had promised. Remove that folder, and let it join as a new server";
-  if (is_removed(hello.id)) return kRemoved;
-  identity_changed_ = identity_changed_ || known->folder == 0;
-  known->folder = hello.folder;
+/// The data directory supplies addresses that the command line does not, so they are checked at every start.
+Result<void, NodeFailure> Loop::check_tls_is_kept() const {
+  if (tls_ || !options_.require_tls) return {};
+  for (const Identity::Server& server : identity_.servers)
+    if (!may_dial(server.address))
+      return bad_input(concat(name_of(server.address.id), " is at ", native::text_of(server.address),
+                              ", which is not a loopback address; start with --tls DIR"));
+  if (used_tls_ && !options_.allow_tls_downgrade)
+    return bad_input("the data directory " + options_.data + " was last used with TLS; start with --tls DIR, or with --tls off to serve in plain text");
   return {};
+}
+
+void Loop::warn_of_ignored_options() const {
+  if (kept_ && (options_.join.port != 0 || options_.at.port != 0))
+    options_.warn(concat("--join and --at are ignored: the data directory ", options_.data, " already belongs to ", name_of(identity_.id), " at ",
+                         native::text_of(identity_.find(identity_.id)->address), ". To change an address, use --peers."));
 }
 
 }  // namespace native

@@ -15,6 +15,7 @@ namespace {
 
 constexpr uint64_t kStateEvery = 24u << 20;  ///< bytes of changes
 constexpr uint64_t kStaying = 8u << 20;      ///< of newer changes, whose entries slow followers may still need
+constexpr uint32_t kSnapshotFormat = 2;
 constexpr int64_t kFetchPatienceMs = 2'000;  ///< for a part
 
 /// "Part `number` of the state after entry `position`", which may be replaced by a newer one.
@@ -38,6 +39,22 @@ void fields(A& a, PartAnswer& m) {
 
 }  // namespace
 
+std::string write_snapshot_header(const HostPart& host, const AppliedWrites& writes) {
+  ByteWriter out;
+  out.value(host);
+  if (!writes.newest.empty()) out(kSnapshotFormat, writes);
+  return out.take();
+}
+
+bool read_snapshot_header(std::string_view bytes, HostPart& host, AppliedWrites& writes) {
+  Reader in(bytes);
+  in.value(host);
+  writes = {};
+  uint32_t format = kSnapshotFormat;
+  if (!in.done()) in(format, writes);
+  return in.done() && format == kSnapshotFormat;
+}
+
 // --- the own ones
 
 void Loop::look_at_states() {
@@ -49,12 +66,13 @@ void Loop::look_at_states() {
 }
 
 void Loop::save_state(Done done) {
-  const bool writes = !own_state_ && !fetched_ && last_entry_ > newest_state_;
-  if (!writes) {
-    if (last_entry_ != 0 && last_entry_ == newest_state_)
+  // The newest file is only named again if it is still there and intact.
+  const bool saved = last_entry_ != 0 && last_entry_ == newest_state_ && storage_->read_state(newest_state_);
+  if (saved || last_entry_ == 0 || own_state_ || fetched_) {
+    if (saved)
       ends_.push_back({std::move(done), {Kind::done, storage_->path_of_state(newest_state_)}});
     else
-      ends_.push_back({std::move(done), {Kind::never, last_entry_ == 0 ? "nothing was written yet" : "another state is on its way to the disk"}});
+      ends_.push_back({std::move(done), {Kind::never, last_entry_ == 0 ? "nothing has been written yet" : "another snapshot is in progress"}});
     return wake();
   }
   begin_state();
@@ -64,9 +82,7 @@ void Loop::save_state(Done done) {
 void Loop::begin_state() {
   own_state_ = OwnState{last_entry_, machine_.snapshot(), {}};
   grown_bytes_ = 0;
-  ByteWriter first;
-  first.value(HostPart{applied_, identity_.positions_from, identity_.wanted, identity_.servers});
-  write_state(first.take());
+  write_state(write_snapshot_header({applied_, identity_.positions_from, identity_.wanted, identity_.servers}, applied_writes_));
 }
 
 void Loop::write_state(std::string part) {
@@ -83,6 +99,7 @@ void Loop::state_written(bool last, const Result<void, StorageError>& how) {
   const OwnState written = std::move(*own_state_);
   own_state_.reset();
   if (how) states_.insert(newest_state_ = written.position);
+  if (!how) options_.tell("snapshot postponed: " + how.error().text);
   if (written.done && how) written.done({Kind::done, storage_->path_of_state(written.position)});
   if (written.done && !how) written.done({Kind::full, how.error().text});
   wake();
@@ -106,13 +123,11 @@ Result<void, NodeFailure> Loop::restore_state(LogIndex position) {
   auto parts = storage_->read_state(position);
   if (!parts) return tl::unexpected<NodeFailure>({parts.error().text, true});
   HostPart first;
-  const std::string bytes = (*parts)->next();
-  Reader in(bytes);
-  in.value(first);
-  const Result<void> restored = in.done() ? machine_.restore(**parts) : fail("its first part is something else");
+  const bool has_header = read_snapshot_header((*parts)->next(), first, applied_writes_);
+  const Result<void> restored = has_header ? machine_.restore(**parts) : fail("its header has an unknown format");
   if (!restored || (*parts)->broke_off())
-    return tl::unexpected<NodeFailure>({"the state of entry " + std::to_string(position) + " cannot be read: " +
-                                            (restored ? "parts of it are missing" : restored.error().text), true});
+    return tl::unexpected<NodeFailure>({"cannot read the snapshot at index " + std::to_string(position) + ": " +
+                                            (restored ? "it is incomplete" : restored.error().text), true});
   states_.insert(position);
   newest_state_ = compacted_ = std::max(newest_state_, position);
   applied_ = std::max(applied_, first.position);
@@ -120,6 +135,7 @@ Result<void, NodeFailure> Loop::restore_state(LogIndex position) {
   identity_.wanted = first.wanted;
   identity_.positions_from = first.positions_from;
   machine_used_ = true;
+  if (!applied_writes_.newest.empty()) mark_upgraded();
   for (const Identity::Server& server : first.servers) know(server);
   return {};
 }
@@ -131,7 +147,7 @@ bool Loop::holds_state_of(const Envelope& message, uint64_t number) {
   const StateName* named = protocol_->state_in(message);
   if (named == nullptr || named->position == 0 || states_.count(named->position) != 0) return true;
   if (fetched_ || own_state_) return false;
-  options_.tell("server " + std::to_string(message.from) + " sends its state, as this one lacks too much of the log");
+  options_.tell("fetching a snapshot from server " + std::to_string(message.from) + ", which has compacted entries that this server lacks");
   fetched_ = FetchedState{message, number, named->position, 0, 0};
   ask_for_part();
   return false;
@@ -203,6 +219,8 @@ void Loop::send_part(ServerId to, LogIndex position, uint64_t number) {
   if (sent.parts && sent.position == position && sent.number == number) {
     sent.part = sent.parts->next();
     ++sent.number;
+    // A file that cannot be read to its end must not arrive as a shorter, complete snapshot.
+    if (sent.part.empty() && sent.parts->broke_off()) sent = {};
     if (sent.part.empty()) sent.parts = nullptr;
   }
   const bool known = sent.position == position && sent.number == number + 1;

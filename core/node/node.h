@@ -107,6 +107,8 @@ struct NodeStatus {
   std::vector<Member> members;  ///< ascending by id, this one included
   /// False while a member may still run a release that cannot apply the log entries introduced with data format 2.
   bool all_upgraded = true;
+  /// True if a member ran such a release when it was last seen. A member that has never been seen does not count.
+  bool older_member = false;
 };
 
 /// Why a server cannot start or go on.

@@ -10,6 +10,8 @@
 #include <algorithm>
 #include <chrono>
 
+#include "node/clients/admission.h"
+#include "node/clock.h"
 #include "node/listen.h"
 #include "node/files/records.h"
 #include "replica/codec.h"
@@ -23,7 +25,7 @@ using boost::system::error_code;
 namespace {
 
 constexpr size_t kMostHelloBytes = 4096;
-constexpr size_t kMostConnections = 256;
+constexpr int64_t kRefusalWaitMs = 500;  ///< Older servers send no welcome; this much silence counts as one.
 constexpr size_t kReadBytes = 256u << 10;
 constexpr auto kFirstRetry = std::chrono::milliseconds(20);
 constexpr auto kLastRetry = std::chrono::milliseconds(640);
@@ -49,6 +51,8 @@ class Peers::Sender : public std::enable_shared_from_this<Sender> {
 
   const ServerAddress& to() const { return to_; }
   bool up() const { return up_; }
+  bool accepted() const { return up_ && (welcomed_ || now_ms() >= greeted_ms_ + kRefusalWaitMs); }
+  std::string problem() const { return accepted() ? "" : problem_; }
 
   void connect() {
     socket_ = std::make_shared<Channel>(tcp::socket(context_), tls_);
@@ -64,7 +68,7 @@ class Peers::Sender : public std::enable_shared_from_this<Sender> {
   void close() {
     if (socket_) socket_->close();
     socket_ = nullptr;
-    up_ = writing_ = false;
+    up_ = writing_ = welcomed_ = false;
     queued_.clear();
     round_.clear();
     retry_.cancel();
@@ -92,13 +96,17 @@ class Peers::Sender : public std::enable_shared_from_this<Sender> {
   void connect(Channel& channel, const std::vector<tcp::endpoint>& to) {
     asio::async_connect(channel.socket(), to, [self = shared_from_this(), used = socket_](error_code error, const tcp::endpoint&) {
       if (used != self->socket_) return;
-      if (error) return self->retry();
+      if (error) {
+        self->problem_.clear();
+        return self->retry();
+      }
       error_code ignored;
       used->socket().set_option(tcp::no_delay(true), ignored);
       // Otherwise a connection over a link that was broken for long would sleep on for as long.
       ::setsockopt(used->socket().native_handle(), IPPROTO_TCP, TCP_USER_TIMEOUT, &kDeadLinkMs, sizeof kDeadLinkMs);
       used->greet(self->to_.host, [self, used](error_code failed) {
         if (used != self->socket_) return;
+        if (failed) self->problem_ = "TLS handshake failed: " + used->describe(failed);
         failed ? self->retry() : self->greet();
       });
     });
@@ -110,20 +118,34 @@ class Peers::Sender : public std::enable_shared_from_this<Sender> {
     hello.value(own_);
     queued_ = record_of(0, 1, RecordKind::hello, hello.bytes());
     up_ = true;
-    pause_ = kFirstRetry;
+    greeted_ms_ = now_ms();
+    if (problem_.empty()) pause_ = kFirstRetry;
     write();
     listen();
     host_.connected(to_.id);
   }
-  /// The other side says nothing, unless it refuses this server.
+  /// The other side sends only a welcome or a refusal.
   void listen() {
     const auto answer = std::make_shared<std::string>(kMostHelloBytes, '\0');
     socket_->async_read_some(asio::buffer(*answer), [self = shared_from_this(), used = socket_, answer](error_code error, size_t bytes) {
       if (used != self->socket_) return;
       const FoundRecord found = find_record(std::string_view(*answer).substr(0, bytes), self->own_.seed, kMostHelloBytes);
-      const bool refused = !error && found.state == FoundRecord::State::whole && found.record.kind == RecordKind::refusal;
-      if (refused) self->host_.refused(self->to_.id, std::string(found.record.payload));
-      self->retry();
+      const bool whole = !error && found.state == FoundRecord::State::whole;
+      if (whole && found.record.kind == RecordKind::welcome) {
+        self->welcomed_ = true;
+        return self->listen();
+      }
+      if (whole && found.record.kind == RecordKind::refusal) {
+        self->up_ = false;
+        self->problem_ = found.record.payload;
+        self->host_.refused(self->to_.id, self->problem_);
+      } else if (error.category() == asio::error::get_ssl_category()) {
+        // In TLS 1.3 the client finishes its handshake before the server has checked its certificate.
+        self->up_ = false;
+        self->problem_ = "TLS handshake failed: " + used->describe(error);
+        used->log_failed_handshake(error);
+      }
+      if (used == self->socket_) self->retry();
     });
   }
   void write() {
@@ -138,6 +160,10 @@ class Peers::Sender : public std::enable_shared_from_this<Sender> {
     });
   }
   void retry() {
+    if (accepted()) {
+      problem_.clear();
+      pause_ = kFirstRetry;
+    }
     close();
     retry_.expires_after(pause_);
     pause_ = std::min<std::chrono::milliseconds>(pause_ * 2, kLastRetry);
@@ -156,6 +182,9 @@ class Peers::Sender : public std::enable_shared_from_this<Sender> {
   std::shared_ptr<Channel> socket_;  ///< what was asked of an earlier one has no effect
   std::chrono::milliseconds pause_ = kFirstRetry;
   bool up_ = false;
+  bool welcomed_ = false;
+  int64_t greeted_ms_ = 0;
+  std::string problem_;  ///< Why the last attempt that reached the server failed.
   bool writing_ = false;
   uint64_t records_ = 0;
   std::string queued_;  ///< records
@@ -169,6 +198,7 @@ struct Peers::Parts {
   Host host;
   Tls tls;
   tcp::acceptor acceptor;
+  size_t max_receivers = 0;
   std::vector<std::shared_ptr<Sender>> senders;
   std::vector<std::shared_ptr<Receiver>> receivers;
 };
@@ -235,6 +265,12 @@ class Peers::Receiver : public std::enable_shared_from_this<Receiver> {
     Reader in(record.payload);
     in.value(hello);
     if (!parts || record.kind != RecordKind::hello || !in.done() || hello.folder == 0) return false;
+    const std::string host = parts->host.host_of ? parts->host.host_of(hello) : hello.address.host;
+    if (const Result<void> entitled = socket_.check_server(host); !entitled) {
+      if (parts->host.rejected) parts->host.rejected(hello.id, entitled.error().text);
+      answer(hello.seed, RecordKind::refusal, entitled.error().text);
+      return true;
+    }
     if (hello.id == 0) {
       parts->host.join(hello, [self = shared_from_this(), seed = hello.seed](RecordKind kind, std::string_view payload) {
         self->answer(seed, kind, payload);
@@ -254,6 +290,7 @@ class Peers::Receiver : public std::enable_shared_from_this<Receiver> {
     }
     hello_ = std::move(hello);
     patience_.cancel();
+    if (hello_.has_format_2()) send(hello_.seed, RecordKind::welcome, {});
     parts->host.connected(from());
     return true;
   }
@@ -276,6 +313,9 @@ class Peers::Receiver : public std::enable_shared_from_this<Receiver> {
   /// lose the answer.
   void answer(uint64_t seed, RecordKind kind, std::string_view payload) {
     answered_ = true;
+    send(seed, kind, payload);
+  }
+  void send(uint64_t seed, RecordKind kind, std::string_view payload) {
     const auto record = std::make_shared<std::string>(record_of(seed, 1, kind, payload));
     asio::async_write(socket_, asio::buffer(*record), [self = shared_from_this(), record](error_code, size_t) {});
   }
@@ -296,6 +336,8 @@ Peers::~Peers() { close(); }
 
 Result<void> Peers::listen(const ServerAddress& own) {
   if (auto listens = native::listen(parts_->acceptor, own); !listens) return listens;
+  // Even with few descriptors, every other member needs a connection, and one more is needed to replace a broken one.
+  parts_->max_receivers = std::max<size_t>(connection_limits().peers, kMaxServers);
   accept(parts_);
   return {};
 }
@@ -304,7 +346,18 @@ void Peers::accept(const std::shared_ptr<Parts>& parts) {
   parts->acceptor.async_accept([weak = std::weak_ptr(parts)](error_code error, tcp::socket socket) {
     const auto parts = weak.lock();
     if (!parts || !parts->acceptor.is_open()) return;
-    if (!error && parts->receivers.size() < kMostConnections) {
+    if (error)
+      return back_off(parts->acceptor, [weak] {
+        if (const auto later = weak.lock(); later && later->acceptor.is_open()) accept(later);
+      });
+    // Connections that have not identified themselves must not lock the servers out.
+    auto& receivers = parts->receivers;
+    const auto silent = std::find_if(receivers.begin(), receivers.end(), [](const auto& receiver) { return receiver->from() == 0; });
+    if (receivers.size() >= parts->max_receivers && silent != receivers.end()) {
+      (*silent)->close();
+      receivers.erase(silent);
+    }
+    if (receivers.size() < parts->max_receivers) {
       parts->receivers.push_back(std::make_shared<Receiver>(std::move(socket), parts));
       parts->receivers.back()->start();
     }
@@ -351,6 +404,20 @@ void Peers::hang_up(ServerId from) {
 bool Peers::connected(ServerId to) const {
   return std::any_of(parts_->senders.begin(), parts_->senders.end(),
                      [&](const auto& sender) { return sender->to().id == to && sender->up(); });
+}
+
+bool Peers::accepted(ServerId to) const {
+  return std::ranges::any_of(parts_->senders, [&](const auto& sender) { return sender->to().id == to && sender->accepted(); });
+}
+
+std::string Peers::problem(ServerId to) const {
+  for (const auto& sender : parts_->senders)
+    if (sender->to().id == to) return sender->problem();
+  return {};
+}
+
+bool Peers::hears(ServerId from) const {
+  return std::ranges::any_of(parts_->receivers, [&](const auto& receiver) { return receiver->from() == from; });
 }
 
 void Peers::close() {

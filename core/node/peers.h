@@ -25,6 +25,10 @@ namespace paxoscope::native {
 /// The first thing that a server says on a connection.
 struct Hello {
   static constexpr uint32_t kVersion = 1;  ///< of all that servers say to each other
+  /// Set in `incarnation` by a server that supports data format 2. Older servers insist on the version and the length of a hello,
+  /// but ignore that field.
+  static constexpr uint32_t kFormat2 = 1u << 31;
+  bool has_format_2() const { return (incarnation & kFormat2) != 0; }
 
   uint32_t version = kVersion;
   uint64_t seed = 0;         ///< of the records that follow
@@ -58,6 +62,10 @@ class Peers {
     std::function<std::string(const Hello&)> refuse;
     /// A server does not talk to this one.
     std::function<void(ServerId by, const std::string& reason)> refused;
+    /// Returns the host that the certificate of this server must name. If unset, the host in its hello is used.
+    std::function<std::string(const Hello&)> host_of = {};
+    /// Reports that a connection claiming to be server `id` (0 for a new server) was refused for its certificate. Optional.
+    std::function<void(ServerId id, const std::string& reason)> rejected = {};
   };
 
   /// `tls` null: in plain text.
@@ -77,6 +85,12 @@ class Peers {
   /// What this server has sent before is dropped, and it has to say anew who it is.
   void hang_up(ServerId from);
   bool connected(ServerId to) const;
+  /// Whether the connection to that server is open and the server has not refused it.
+  bool accepted(ServerId to) const;
+  /// Why that server, or its certificate, currently prevents a connection. Empty if it is accepted or simply unreachable.
+  std::string problem(ServerId to) const;
+  /// Whether an accepted connection from that server is open.
+  bool hears(ServerId from) const;
   void close();
 
  private:

@@ -59,7 +59,7 @@ class Storage {
   virtual void drop_states_before(LogIndex) {}
 
  private:
-  static constexpr const char* kNoStates = "this storage keeps no states";
+  static constexpr const char* kNoStates = "this storage does not support snapshots";
 };
 
 }  // namespace paxoscope

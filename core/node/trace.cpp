@@ -25,7 +25,7 @@ std::string string_of(std::string_view text) {
 
 Result<std::unique_ptr<Trace>> Trace::open(const std::string& path, const Protocol<Payload>& protocol, ServerId own, uint32_t incarnation) {
   std::ofstream file(path, std::ios::binary | std::ios::trunc);
-  if (!file) return fail("the trace cannot be written to " + path);
+  if (!file) return fail("--trace: cannot write to " + path);
   using namespace std::chrono;
   file << "{\"trace\":1,\"protocol\":\"" << protocol.info().id << "\",\"server\":" << own << ",\"incarnation\":" << incarnation
        << ",\"utc_us\":" << duration_cast<microseconds>(system_clock::now().time_since_epoch()).count() << "}\n";

@@ -13,14 +13,14 @@
 namespace paxoscope::native {
 
 struct FileStorage::Disk {
-  explicit Disk(std::unique_ptr<Folder> own) : folder(std::move(own)), logs(*folder), states(*folder) {}
+  Disk(std::unique_ptr<Folder> own, uint64_t file_bytes) : folder(std::move(own)), logs(*folder, file_bytes), states(*folder) {}
   std::unique_ptr<Folder> folder;
   LogFiles logs;
   StateFiles states;
 };
 
 FileStorage::FileStorage(std::unique_ptr<Folder> folder, Worker worker, uint64_t file_bytes)
-    : disk_(std::make_shared<Disk>(std::move(folder))), worker_(std::move(worker)), file_bytes_(file_bytes) {}
+    : disk_(std::make_shared<Disk>(std::move(folder), file_bytes)), worker_(std::move(worker)), file_bytes_(file_bytes) {}
 FileStorage::~FileStorage() = default;
 
 Result<void, StorageError> FileStorage::load(const std::function<Result<void>(std::string_view, bool)>& visit) {
@@ -29,7 +29,7 @@ Result<void, StorageError> FileStorage::load(const std::function<Result<void>(st
 
 void FileStorage::begin(std::string everything, Done done) {
   used_ = record_bytes(everything.size()) + record_bytes(64);
-  reserved_ = std::max(file_bytes_, used_ * 2);
+  reserved_ = log_reservation(everything.size(), file_bytes_);
   worker_([disk = disk_, everything = std::move(everything), done = std::move(done), reserve = reserved_, usual = file_bytes_] {
     done(disk->logs.begin(everything, reserve));
     disk->logs.prepare(usual);

@@ -8,19 +8,60 @@
 
 #include <cerrno>
 #include <cstring>
+#include <mutex>
 
 namespace paxoscope::native {
 
 namespace {
 
+bool is_out_of_descriptors(int error) { return error == EMFILE || error == ENFILE; }
+
 tl::unexpected<StorageError> failed(const std::string& what) {
   const int error = errno;
-  return tl::unexpected<StorageError>({"cannot " + what + ": " + std::strerror(error), error == ENOSPC || error == EDQUOT});
+  return tl::unexpected<StorageError>({"cannot " + what + ": " + std::strerror(error), error == ENOSPC || error == EDQUOT || is_out_of_descriptors(error)});
 }
+
+/// Opens files in a directory even when connections have used up the process's file descriptors, by holding a few in reserve.
+/// It may be used from any thread.
+class DescriptorReserve {
+ public:
+  explicit DescriptorReserve(int directory) : directory_(directory) { refill(); }
+  DescriptorReserve(const DescriptorReserve&) = delete;
+  DescriptorReserve& operator=(const DescriptorReserve&) = delete;
+  ~DescriptorReserve() {
+    for (const int spare : spares_) ::close(spare);
+  }
+
+  /// Like openat(): returns -1 and sets errno on failure.
+  int open(const char* name, int flags) {
+    const std::lock_guard lock(mutex_);
+    for (;; spares_.pop_back()) {
+      const int file = ::openat(directory_, name, flags | O_CLOEXEC, 0600);
+      if (file >= 0 || !is_out_of_descriptors(errno) || spares_.empty()) return file;
+      ::close(spares_.back());
+    }
+  }
+  /// Call this after closing a file.
+  void refill() {
+    const std::lock_guard lock(mutex_);
+    while (spares_.size() < kSpares) {
+      const int spare = ::fcntl(directory_, F_DUPFD_CLOEXEC, 0);
+      if (spare < 0) return;
+      spares_.push_back(spare);
+    }
+  }
+
+ private:
+  static constexpr size_t kSpares = 6;  ///< Two logs, a snapshot being written, one being read, and two directory listings.
+
+  int directory_;
+  std::mutex mutex_;
+  std::vector<int> spares_;
+};
 
 class RealFolder final : public Folder {
  public:
-  RealFolder(std::string path, int descriptor) : path_(std::move(path)), descriptor_(descriptor) {}
+  RealFolder(std::string path, int descriptor) : path_(std::move(path)), descriptor_(descriptor), reserve_(descriptor) {}
   RealFolder(const RealFolder&) = delete;
   RealFolder& operator=(const RealFolder&) = delete;
   ~RealFolder() override { ::close(descriptor_); }
@@ -28,15 +69,18 @@ class RealFolder final : public Folder {
   const std::string& path() const override { return path_; }
 
   Outcome<std::vector<std::string>> names() override {
-    DIR* folder = ::opendir(path_.c_str());
-    if (folder == nullptr) return failed("read the folder " + path_);
+    const int listing = reserve_.open(".", O_RDONLY | O_DIRECTORY);
+    if (listing < 0) return failed("list the directory " + path_);
+    DIR* folder = ::fdopendir(listing);
+    if (folder == nullptr) return close_failed(listing, ".");
     std::vector<std::string> names;
     while (const dirent* entry = ::readdir(folder)) names.emplace_back(entry->d_name);
     ::closedir(folder);
+    reserve_.refill();
     return names;
   }
   Outcome<void> sync_names() override {
-    if (::fsync(descriptor_) != 0) return failed("sync the folder " + path_);
+    if (::fsync(descriptor_) != 0) return failed("sync the directory " + path_);
     return {};
   }
   Outcome<void> remove(const std::string& name) override {
@@ -45,8 +89,8 @@ class RealFolder final : public Folder {
   }
 
   Outcome<File> create(const std::string& name) override {
-    const int file = ::openat(descriptor_, name.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-    if (file < 0) return failed("make " + path_of(name));
+    const int file = reserve_.open(name.c_str(), O_WRONLY | O_CREAT | O_EXCL);
+    if (file < 0) return failed("create " + path_of(name));
     return file;
   }
   Outcome<void> reserve(File file, uint64_t bytes) override {
@@ -60,7 +104,7 @@ class RealFolder final : public Folder {
     while (!bytes.empty()) {
       const ssize_t wrote = ::pwrite(file, bytes.data(), bytes.size(), static_cast<off_t>(at));
       if (wrote < 0 && errno == EINTR) continue;
-      if (wrote <= 0) return failed("write in " + path_);
+      if (wrote <= 0) return failed("write to a file in " + path_);
       bytes.remove_prefix(static_cast<size_t>(wrote));
       at += static_cast<uint64_t>(wrote);
     }
@@ -70,10 +114,13 @@ class RealFolder final : public Folder {
     if (::fdatasync(file) != 0) return failed("sync a file in " + path_);
     return {};
   }
-  void close(File file) override { ::close(file); }
+  void close(File file) override {
+    ::close(file);
+    reserve_.refill();
+  }
 
   Outcome<std::string> read(const std::string& name, uint64_t at, size_t bytes) override {
-    const int file = ::openat(descriptor_, name.c_str(), O_RDONLY | O_CLOEXEC);
+    const int file = reserve_.open(name.c_str(), O_RDONLY);
     if (file < 0) return failed("open " + path_of(name));
     const off_t end = end_of_data(file);
     if (end < 0) return close_failed(file, name);
@@ -86,8 +133,13 @@ class RealFolder final : public Folder {
       if (more == 0) content.resize(got);
       got += static_cast<size_t>(more);
     }
-    ::close(file);
+    close(file);
     return content;
+  }
+  Outcome<uint64_t> size(const std::string& name) override {
+    struct stat status {};
+    if (::fstatat(descriptor_, name.c_str(), &status, 0) != 0) return failed("read " + path_of(name));
+    return static_cast<uint64_t>(status.st_size);
   }
 
  private:
@@ -101,38 +153,39 @@ class RealFolder final : public Folder {
     }
   }
   std::string path_of(const std::string& name) const { return path_ + "/" + name; }
-  tl::unexpected<StorageError> close_failed(int file, const std::string& name) const {
+  tl::unexpected<StorageError> close_failed(int file, const std::string& name) {
     auto error = failed("read " + path_of(name));
-    ::close(file);
+    close(file);
     return error;
   }
 
   std::string path_;
   int descriptor_;
+  DescriptorReserve reserve_;
 };
 
 }  // namespace
 
 Result<std::unique_ptr<Folder>, StorageError> read_folder(const std::string& path) {
   const int descriptor = ::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  if (descriptor < 0) return failed("open the folder " + path);
+  if (descriptor < 0) return failed("open the directory " + path);
   return std::make_unique<RealFolder>(path, descriptor);
 }
 
 Result<std::unique_ptr<Folder>, StorageError> open_folder(const std::string& path) {
   const bool made = ::mkdir(path.c_str(), 0700) == 0;
-  if (!made && errno != EEXIST) return failed("make the folder " + path);
+  if (!made && errno != EEXIST) return failed("create the data directory " + path);
   const int descriptor = ::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  if (descriptor < 0) return failed("open the folder " + path);
+  if (descriptor < 0) return failed("open the directory " + path);
   if (made) {  // its own name must survive, too
     const int parent = ::openat(descriptor, "..", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     const bool synced = parent >= 0 && ::fsync(parent) == 0;
     if (parent >= 0) ::close(parent);
-    if (!synced) return failed("sync the folder around " + path);
+    if (!synced) return failed("sync the parent directory of " + path);
   }
   if (::flock(descriptor, LOCK_EX | LOCK_NB) != 0) {
     ::close(descriptor);
-    return tl::unexpected<StorageError>({"another server uses the folder " + path, false});
+    return tl::unexpected<StorageError>({"the data directory " + path + " is in use by another server", false});
   }
   return std::make_unique<RealFolder>(path, descriptor);
 }

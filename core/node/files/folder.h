@@ -2,6 +2,7 @@
 // forgets at a crash what was not synced.
 #pragma once
 
+#include <cstdint>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -34,6 +35,10 @@ class Folder {
 
   /// Fewer bytes only where the file ends.
   virtual Outcome<std::string> read(const std::string& name, uint64_t at, size_t bytes) = 0;
+  /// Returns the length of the file, including reserved space that read() may leave out.
+  virtual Outcome<uint64_t> size(const std::string& name) {
+    return read(name, 0, SIZE_MAX).map([](const std::string& bytes) { return uint64_t{bytes.size()}; });
+  }
 };
 
 /// To read files that nobody changes any more.

@@ -12,9 +12,10 @@ namespace paxoscope::native {
 namespace {
 
 constexpr const char* kEnding = ".log";
-constexpr std::string_view kVersion = "paxoscope log 1";
+// The records are the same in both versions. Version 2 may hold log entries that a reader of version 1 would silently ignore.
+constexpr std::string_view kVersion = "paxoscope log 2", kFirstLogVersion = "paxoscope log 1";
 constexpr size_t kDigits = 16;
-const std::string kJoinAnew = "Remove the folder, and let this server join as a new one";
+const std::string kJoinAnew = "Replace this server: remove it with MEMBERS REMOVE, then start it with --join and an empty data directory";
 
 bool read_hex(std::string_view text, uint64_t& number) {
   const auto read = std::from_chars(text.data(), text.data() + text.size(), number, 16);
@@ -44,6 +45,10 @@ Content content_of(std::string_view log, uint64_t seed) {
 }
 
 }  // namespace
+
+uint64_t log_reservation(size_t everything_bytes, uint64_t file_bytes) {
+  return std::max<uint64_t>(file_bytes, 2 * (record_bytes(everything_bytes) + record_bytes(64)));
+}
 
 std::string NumberedFile::name(const char* ending) const { return hex16(number) + "-" + hex16(seed) + ending; }
 
@@ -82,16 +87,23 @@ Result<void, StorageError> LogFiles::load(const Visit& visit) {
   for (auto log = logs->rbegin(); log != logs->rend(); ++log) {
     const std::string name = log->name(kEnding);
     const auto damaged = [&](const std::string& what) {
-      return tl::unexpected<StorageError>({folder_.path() + "/" + name + " is damaged" + what + ". " + kJoinAnew, false});
+      return tl::unexpected<StorageError>({folder_.path() + "/" + name + " is corrupt" + what + ". " + kJoinAnew, false});
     };
     const auto bytes = folder_.read(name, 0, SIZE_MAX);
     if (!bytes) return tl::unexpected<StorageError>(bytes.error());
     const Content content = content_of(*bytes, log->seed);
     if (const size_t later = later_record(*bytes, content.end, log->seed); later != std::string_view::npos)
-      return damaged(" at byte " + std::to_string(content.end) + ": what follows at byte " + std::to_string(later) + " is whole");
+      return damaged(" at byte " + std::to_string(content.end) + ": a valid record follows at byte " + std::to_string(later));
     if (content.records.size() < 2) continue;
-    if (content.records[0].payload != kVersion)
-      return tl::unexpected<StorageError>({folder_.path() + "/" + name + " is of another version of this program", false});
+    if (content.records[0].payload != kVersion && content.records[0].payload != kFirstLogVersion)
+      return tl::unexpected<StorageError>({folder_.path() + "/" + name + " was written by an incompatible version of this program", false});
+    // A log has its full size before its first record is written, so a crash never leaves it short. If it is, records are
+    // missing, unless unused space still follows the last one.
+    const auto size = folder_.size(name);
+    if (!size) return tl::unexpected<StorageError>(size.error());
+    const bool ends_cleanly = *size >= content.end + kRecordHeadBytes && bytes->find_first_not_of('\0', content.end) == std::string::npos;
+    if (file_bytes_ != 0 && *size < log_reservation(content.records[1].payload.size(), file_bytes_) && !ends_cleanly)
+      return damaged(": it was truncated to " + std::to_string(*size) + " bytes, so acknowledged writes may be missing");
     for (size_t i = 1; i < content.records.size(); ++i) {
       const Record& record = content.records[i];
       if (record.kind == RecordKind::rest) continue;
@@ -101,7 +113,7 @@ Result<void, StorageError> LogFiles::load(const Visit& visit) {
     return {};
   }
   if (logs->front().number == 1) return {};
-  return tl::unexpected<StorageError>({"the logs in " + folder_.path() + " are damaged: none is whole. " + kJoinAnew, false});
+  return tl::unexpected<StorageError>({"the write-ahead log in " + folder_.path() + " is missing, truncated or corrupt. " + kJoinAnew, false});
 }
 
 Result<LogFiles::Open, StorageError> LogFiles::make(uint64_t reserve) {

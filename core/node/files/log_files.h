@@ -20,11 +20,16 @@ struct NumberedFile {
 /// Those with this ending, ascending by number.
 Result<std::vector<NumberedFile>, StorageError> numbered_files(Folder& folder, const char* ending);
 
+/// Returns how many bytes to reserve for a log whose first write has `everything_bytes`.
+uint64_t log_reservation(size_t everything_bytes, uint64_t file_bytes);
+
 class LogFiles {
  public:
   using Visit = std::function<Result<void>(std::string_view bytes, bool everything)>;
 
   explicit LogFiles(Folder& folder) : folder_(folder) {}
+  /// `file_bytes`: the least that begin() has ever reserved for a log. With it, load() detects a truncated log.
+  LogFiles(Folder& folder, uint64_t file_bytes) : folder_(folder), file_bytes_(file_bytes) {}
   LogFiles(const LogFiles&) = delete;
   LogFiles& operator=(const LogFiles&) = delete;
   ~LogFiles();
@@ -49,6 +54,7 @@ class LogFiles {
   Result<void, StorageError> append(const std::string& records);
 
   Folder& folder_;
+  uint64_t file_bytes_ = 0;
   uint64_t newest_ = 0;   ///< number that was given to a log last
   Open current_;          ///< file −1: begin() was not called yet
   Open next_;             ///< likewise: not prepared

@@ -20,6 +20,7 @@ enum class RecordKind : uint32_t {
   refusal,     ///< why the other side hangs up
   ask,         ///< for a state
   answer,
+  welcome,     ///< Accepts a hello. Sent only to servers that announce data format 2.
 };
 
 struct Record {

@@ -95,7 +95,11 @@ Result<void, StorageError> StateFiles::write(LogIndex position, std::string_view
   const auto synced = folder_.sync(file_);
   folder_.close(file_);
   file_ = -1;
-  return synced ? folder_.sync_names() : synced;
+  if (!synced) return synced;
+  // A crash may have left a torn file for the same index.
+  for (const NumberedFile& other : states_of(folder_, position))
+    if (other.seed != name_.seed && !is_whole(shared(folder_), other.name(kStateEnding))) (void)folder_.remove(other.name(kStateEnding));
+  return folder_.sync_names();
 }
 
 /// Nothing rests on a state that is not finished, so a full disk is no reason to stop.
@@ -131,24 +135,27 @@ Result<std::unique_ptr<Parts>, StorageError> read_state_file(Folder& folder, Log
   for (auto file = files.rbegin(); file != files.rend(); ++file)
     if (is_whole(shared(folder), file->name(kStateEnding))) return std::make_unique<FileParts>(shared(folder), file->name(kStateEnding));
   return tl::unexpected<StorageError>(
-      {files.empty() ? "the state of entry " + std::to_string(position) + " is missing in " + folder.path()
-                     : folder.path() + "/" + files.back().name(kStateEnding) + " is damaged", false});
+      {files.empty() ? "the snapshot at index " + std::to_string(position) + " is missing from " + folder.path()
+                     : folder.path() + "/" + files.back().name(kStateEnding) + " is corrupt", false});
 }
 
 Result<std::unique_ptr<Parts>> open_saved_state(const std::string& path) {
   const std::filesystem::path file(path);
   const std::string parent = file.has_parent_path() ? file.parent_path().string() : ".";
-  if (!std::filesystem::is_regular_file(file)) return fail("there is no file " + path);
+  if (!std::filesystem::is_regular_file(file)) return fail(path + " does not exist or is not a file");
   auto folder = read_folder(parent);
   if (!folder) return fail(folder.error().text);
   const std::shared_ptr<Folder> kept = std::move(*folder);
-  if (!is_whole(kept, file.filename())) return fail(path + " is no saved state, or not all of it");
+  if (!is_whole(kept, file.filename())) return fail(path + " is not a snapshot, or is truncated or corrupt");
   return std::make_unique<FileParts>(kept, file.filename());
 }
 
 std::string state_file_of(Folder& folder, LogIndex position) {
   const std::vector<NumberedFile> files = states_of(folder, position);
-  return files.empty() ? "" : files.back().name(kStateEnding);
+  // Callers ask for a snapshot that they have written or read, so a single file needs no second check.
+  for (const NumberedFile& file : files)
+    if (files.size() == 1 || is_whole(shared(folder), file.name(kStateEnding))) return file.name(kStateEnding);
+  return "";
 }
 
 }  // namespace paxoscope::native

@@ -36,7 +36,7 @@ class StateFiles {
 Result<std::unique_ptr<Parts>> open_saved_state(const std::string& path);
 /// The newest whole one as of that entry. Checked; it is read as it is needed, so the folder must stay.
 Result<std::unique_ptr<Parts>, StorageError> read_state_file(Folder& folder, LogIndex position);
-/// Its name; empty: there is none.
+/// The name of a complete one; empty: there is none.
 std::string state_file_of(Folder& folder, LogIndex position);
 
 }  // namespace paxoscope::native

@@ -1,0 +1,90 @@
+// Decides which servers may connect, and reports refusals in both directions.
+#include "base/text.h"
+#include "node/loop.h"
+
+namespace paxoscope::native {
+
+/// Returns why the server that sent `hello` is refused, or an empty string. Logs each reason once.
+std::string Loop::refuse(const Hello& hello) {
+  std::string reason = check_hello(hello);
+  // A server that was looking for another one, such as this server's predecessor, is not at fault.
+  if (hello.to != identity_.id) return reason;
+  if (reason.empty()) {
+    if (rejections_.erase(hello.id) != 0) options_.tell(concat("accepted server ", hello.id, " again"));
+    return reason;
+  }
+  const bool will_be_known = hello.cluster == identity_.cluster && identity_.find(hello.id) == nullptr;
+  if (!will_be_known && reason != kRemoved) reject(hello.id, reason);
+  return reason;
+}
+
+void Loop::reject(ServerId id, const std::string& reason) {
+  if (std::exchange(rejections_[id], reason) == reason) return;
+  options_.tell(id == 0 ? concat("refused a request to join: ", reason)
+                        : concat("refused a connection from server ", id, ": ", reason));
+}
+
+std::string Loop::check_hello(const Hello& hello) {
+  const std::string self = concat("server ", identity_.id), other = concat("server ", hello.id);
+  if (hello.version != Hello::kVersion) return concat(self, " and ", other, " run incompatible versions");
+  if (hello.to != identity_.id)
+    return concat(other, " expected server ", hello.to, " at the address of ", self, "; check --peers");
+  if (hello.protocol != identity_.protocol)
+    return concat(other, " runs ", quote(hello.protocol), ", but ", self, " runs ",
+                  quote(identity_.protocol));
+  if (hello.cluster != identity_.cluster || hello.id == identity_.id)
+    return concat(other, " belongs to a different cluster than ", self,
+                  "; check that --peers lists the same IDs");
+  Identity::Server* known = identity_.find(hello.id);
+  if (known != nullptr && known->folder != 0 && known->folder != hello.folder)
+    return concat(
+        other, " has a different data directory than before, so it has lost its votes and its log; ",
+        protocol_->info().traits.reconfigures
+            ? concat("run MEMBERS REMOVE ", hello.id, ", then start it with --join and an empty directory")
+            : std::string("this protocol cannot replace a server"));
+  if (known != nullptr && is_removed(hello.id)) return kRemoved;
+
+  const ServerSet bit = server_bit(hello.id);
+  current_format_ = hello.has_format_2() ? current_format_ | bit : current_format_ & ~bit;
+  older_format_ = hello.has_format_2() ? older_format_ & ~bit : older_format_ | bit;
+  if (upgraded_ && !hello.has_format_2()) return concat(other, " ", kTooOld);
+  if (known == nullptr) return admit_stranger(hello) ? "" : concat(self, " has not heard of ", other, " yet");
+  identity_changed_ = identity_changed_ || known->folder == 0;
+  known->folder = hello.folder;
+  return {};
+}
+
+/// A server that was down while another one joined does not know it, yet may need it as its leader. The
+/// stranger is accepted once it has accepted this server, which shows that both belong to one cluster. It
+/// stays out of `identity_`, because the IDs of later servers are computed from that.
+bool Loop::admit_stranger(const Hello& hello) {
+  if (!protocol_->info().traits.reconfigures || !connects_ || !may_dial(hello.address)) return false;
+  Identity::Server& stranger = strangers_[hello.id] = {hello.address, hello.folder};
+  stranger.address.id = hello.id;
+  peers_->connect(this->hello(), addresses());
+  return peers_->accepted(hello.id);
+}
+
+bool Loop::may_dial(const ServerAddress& address) const {
+  return tls_ || !options_.require_tls || is_loopback(address.host);
+}
+
+/// Called when another server refuses this one.
+void Loop::refused(ServerId by, const std::string& reason) {
+  if (finished_) return;
+  if (reason == kRemoved) return leave();
+  // Another server may have taken over the address of a removed one.
+  if (!contains(identity_.wanted, by)) return;
+  if (std::exchange(refusals_[by], reason) != reason)
+    options_.tell(concat("the connection to server ", by, " was refused: ", reason));
+}
+
+NodeStatus::Member Loop::status_of(const ServerAddress& member) const {
+  const auto rejected = rejections_.find(member.id);
+  // A refused impostor says nothing about a member whose own connection is open.
+  if (rejected != rejections_.end() && !peers_->hears(member.id) && peers_->connected(member.id))
+    return {member, false, rejected->second};
+  return {member, peers_->accepted(member.id), peers_->problem(member.id)};
+}
+
+}  // namespace paxoscope::native

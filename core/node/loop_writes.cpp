@@ -1,0 +1,161 @@
+// Proposes this server's writes so that they take effect in the order in which they were requested.
+//
+// There are three cases:
+// - Writes are numbered (write_order.h). They are pipelined, and all open ones are proposed again, in order,
+//   whenever one of them may have been lost.
+// - A member may not understand numbered entries. Writes are pipelined to one leader at a time: after a
+//   leader change, new writes wait for the outcome of the earlier ones.
+// - The protocol has no log. The requests of one stream run one after another.
+#include <algorithm>
+
+#include "base/text.h"
+#include "node/loop.h"
+
+namespace paxoscope::native {
+
+// --- with a log
+
+/// Servers that do not know numbered entries would ignore them, so every member must support them first.
+bool Loop::may_number_writes() const {
+  if (upgraded_) return true;
+  if (!options_.number_writes) return false;
+  for (const ServerId id : servers_in(older_format_))
+    if (peers_->accepted(id)) return false;
+  const DiskFacts disk = replica_->durable().facts();
+  return ((disk.members | disk.next | identity_.wanted) & ~server_bit(identity_.id) & ~current_format_) == 0;
+}
+
+/// Once the log may hold a numbered entry, servers that cannot apply it are refused.
+void Loop::mark_upgraded() {
+  if (std::exchange(upgraded_, true) || !peers_) return;
+  for (const ServerId id : servers_in(older_format_)) peers_->hang_up(id);
+}
+
+void Loop::propose_writes() {
+  const auto has_ended = [this](uint64_t id) { return calls_.find(id) == nullptr; };
+  while (!proposed_writes_.empty() && has_ended(proposed_writes_.front())) proposed_writes_.pop_front();
+  while (!queued_writes_.empty() && has_ended(queued_writes_.front())) queued_writes_.pop_front();
+  if ((proposed_writes_.empty() && queued_writes_.empty()) || !reaches_leader()) return;
+  if (!settle_proposed_writes()) return;
+  if (proposed_writes_.empty() && may_number_writes()) {
+    numbering_ = true;
+    mark_upgraded();
+  }
+  for (; !queued_writes_.empty(); queued_writes_.pop_front()) {
+    const uint64_t id = queued_writes_.front();
+    const Calls::Call* call = calls_.find(id);
+    if (call == nullptr) continue;
+    const Result<uint64_t> number = replica_->propose(entry_for(id, *call));
+    if (number) {
+      calls_.asked(id, *number);
+      proposed_writes_.push_back(id);
+    } else if (call->sent || !proposed_writes_.empty()) {
+      return;  // The replica has room again when earlier proposals finish.
+    } else {
+      end(id, Kind::full, number.error().text);
+    }
+  }
+}
+
+/// Puts the proposed writes back in the queue if they must be retried. Returns false if queued writes must
+/// wait, because they could overtake a write whose outcome is not known yet.
+bool Loop::settle_proposed_writes() {
+  const Epoch leads = replica_->facts().leads;
+  const Epoch epoch = leads ? leads : replica_->aims().follows;
+  const bool leader_changed = epoch != writes_epoch_;
+  const bool retry = numbering_ ? retry_writes_ || (leader_changed && !protocol_->info().traits.tells_outcome)
+                                : retry_writes_ || leader_changed || may_number_writes();
+  if (retry && !numbering_ && std::ranges::any_of(proposed_writes_, [this](uint64_t id) {
+        const Calls::Call* call = calls_.find(id);
+        return call != nullptr && call->sent;
+      }))
+    return false;
+  for (; retry && !proposed_writes_.empty(); proposed_writes_.pop_back()) {
+    const uint64_t id = proposed_writes_.back();
+    const Calls::Call* call = calls_.find(id);
+    if (call == nullptr) continue;
+    if (!numbering_ && id < newest_effective_write_) {
+      end(id, Kind::never, "the leader changed and a later write overtook this one");
+      continue;
+    }
+    calls_.take_number(call->number);  // Reports about the earlier copy must not cause another retry.
+    queued_writes_.push_front(id);
+  }
+  retry_writes_ = false;
+  writes_epoch_ = epoch;
+  return true;
+}
+
+Payload Loop::entry_for(uint64_t id, const Calls::Call& call) const {
+  const std::string_view content = call.reads() ? std::string_view(&kReadMark, 1) : call.entry;
+  if (!numbering_) return Payload(content);
+  ByteWriter header;
+  header.number(kNumberedEntry, 1);
+  header.value(WriteHeader{{identity_.id, identity_.incarnation, id},
+                           proposed_writes_.empty() ? 0 : proposed_writes_.back()});
+  return Payload(header.take().append(content));
+}
+
+/// Called when one proposed copy of the write certainly had no effect.
+void Loop::retry_write(Calls::Call& call) {
+  call.sent = --call.copies != 0;
+  retry_writes_ = true;
+  wake();
+}
+
+void Loop::apply_numbered(LogIndex index, std::string_view entry) {
+  constexpr size_t kHeaderBytes = sizeof(ServerId) + sizeof(uint32_t) + 2 * sizeof(uint64_t);
+  WriteHeader header;
+  Reader in(entry.substr(0, kHeaderBytes));
+  in.value(header);
+  if (!in.done() || entry.size() == kHeaderBytes)
+    return stop_with({concat("log entry ", index, " is corrupt"), true});
+  mark_upgraded();
+  if (!applied_writes_.admit(header)) return;
+  std::string answer = apply(index, entry.substr(kHeaderBytes));
+  const bool own = header.id.server == identity_.id && header.id.incarnation == identity_.incarnation;
+  if (own && calls_.find(header.id.sequence) != nullptr)
+    end(header.id.sequence, Kind::done, std::move(answer));
+}
+
+/// A snapshot from another server may include writes that this server still waits for.
+void Loop::end_writes_in_snapshot() {
+  const uint64_t last = applied_writes_.last(identity_.id, identity_.incarnation);
+  for (const auto* writes : {&proposed_writes_, &queued_writes_}) {
+    for (const uint64_t id : *writes) {
+      const Calls::Call* call = calls_.find(id);
+      if (call == nullptr || id > last) continue;
+      call->reads() ? end(id, Kind::done) : end(id, Kind::unknown, kReplyLost);
+    }
+  }
+}
+
+// --- without a log
+
+void Loop::propose_in_order(uint64_t stream, std::string_view entry, Done done) {
+  if (protocol_->info().traits.has_log || stream == 0) return propose(entry, std::move(done));
+  const auto [queue, idle] = streams_.try_emplace(stream);
+  if (idle) return start_in_stream(stream, std::string(entry), std::move(done));
+  queue->second.emplace_back(entry, std::move(done));
+}
+
+void Loop::start_in_stream(uint64_t stream, std::string entry, Done done) {
+  const auto finished = [this, stream, done = std::move(done)](Ending ending) {
+    const bool timed_out = ending.kind != Kind::done && ending.kind != Kind::full;
+    done(std::move(ending));
+    auto& queue = streams_.at(stream);
+    if (!timed_out && !queue.empty()) {
+      auto next = std::move(queue.front());
+      queue.pop_front();
+      return start_in_stream(stream, std::move(next.first), std::move(next.second));
+    }
+    // Otherwise each queued request would wait for a timeout of its own.
+    const auto cancelled = std::move(queue);
+    streams_.erase(stream);
+    for (const auto& request : cancelled)
+      request.second({Kind::never, "an earlier request on this connection did not finish"});
+  };
+  if (Calls::Call* added = calls_.find(call(std::move(entry), finished))) added->stream = stream;
+}
+
+}  // namespace paxoscope::native
