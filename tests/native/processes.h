@@ -28,6 +28,14 @@ namespace paxoscope::test {
 /// However slow the machine is, nothing here takes longer.
 inline constexpr std::chrono::seconds kBound{60};
 
+/// Polls until `condition` holds, for at most kBound. Returns whether it did.
+template <class Condition>
+bool eventually(Condition condition) {
+  for (const auto end = std::chrono::steady_clock::now() + kBound; !condition(); ::usleep(10'000))
+    if (std::chrono::steady_clock::now() > end) return false;
+  return true;
+}
+
 /// A folder that is gone afterwards.
 class Scratch {
  public:
@@ -114,7 +122,8 @@ inline std::string read_from(int descriptor, const std::string& last) {
 /// `paxoscope ARGUMENTS` as a child.
 class Process {
  public:
-  explicit Process(std::vector<std::string> arguments) {
+  /// With `with_errors`, line() also returns what the child writes to standard error.
+  explicit Process(std::vector<std::string> arguments, bool with_errors = false) {
     int ends[2];
     REQUIRE(::pipe2(ends, O_CLOEXEC) == 0);
     out_ = ends[0];
@@ -122,6 +131,7 @@ class Process {
     posix_spawn_file_actions_init(&actions);
     posix_spawn_file_actions_adddup2(&actions, ends[1], 1);
     posix_spawn_file_actions_addopen(&actions, 2, "/dev/null", O_WRONLY, 0);
+    if (with_errors) posix_spawn_file_actions_adddup2(&actions, ends[1], 2);
     posix_spawn_file_actions_addclosefrom_np(&actions, 3);  // it must not keep a test's connections open
     arguments.insert(arguments.begin(), command_path());
     std::vector<char*> pointers;
@@ -138,6 +148,11 @@ class Process {
   }
 
   std::string line() { return read_from(out_, "\n"); }
+  /// Skips to the next line that contains `text` and returns it. Returns an empty string if the output ends or stalls first.
+  std::string line_with(const std::string& text) {
+    for (;;)
+      if (std::string next = line(); next.empty() || next.find(text) != std::string::npos) return next;
+  }
   void signal(int number) { ::kill(child_, number); }
   /// Returns the exit code, -1 for one that was killed.
   int end(int number) {

@@ -1,6 +1,7 @@
 // Servers of `paxoscope serve` as processes, and a client that speaks to them as redis-cli does.
 #pragma once
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <string>
@@ -113,9 +114,9 @@ class Cluster {
   Cluster(size_t count, std::vector<std::string> options, std::string first_folder = {})
       : first_folder_(std::move(first_folder)), options_(std::move(options)), ports_(free_ports(3 * count)), processes_(count) {
     for (size_t id = 1; id <= count; ++id) {
-      std::string& peers = peers_.emplace_back();
-      for (size_t to = 1; to <= count; ++to)
-        peers += (to == 1 ? "" : ",") + std::to_string(to) + "=" + std::to_string(to == id ? ports_[id - 1] : links_.add(ports_[to - 1]));
+      server_ids_.push_back(id);
+      std::vector<int>& routes = routes_.emplace_back();
+      for (size_t to = 1; to <= count; ++to) routes.push_back(to == id ? ports_[id - 1] : links_.add(ports_[to - 1]));
     }
     for (size_t id = 1; id <= count; ++id) launch(id);
     for (size_t id = 1; id <= count; ++id) ready(id);
@@ -127,7 +128,10 @@ class Cluster {
   Process& operator[](size_t id) { return *processes_[id - 1]; }
   std::string folder(size_t id) const { return id == 1 && !first_folder_.empty() ? first_folder_ : scratch_.file("d" + std::to_string(id)); }
   std::vector<std::string> arguments(size_t id) const {
-    std::vector<std::string> all{"serve", "--id", std::to_string(id), "--peers", peers_[id - 1], "--data", folder(id),
+    std::string peers;
+    for (size_t to = 0; to < size(); ++to)
+      peers += (to == 0 ? "" : ",") + std::to_string(server_ids_[to]) + "=" + std::to_string(routes_[id - 1][to]);
+    std::vector<std::string> all{"serve", "--id", std::to_string(server_ids_[id - 1]), "--peers", peers, "--data", folder(id),
                                  "--clients", std::to_string(port(id)), "--page", std::to_string(page(id))};
     all.insert(all.end(), options_.begin(), options_.end());
     return all;
@@ -157,6 +161,51 @@ class Cluster {
     launch(id);
     ready(id);
   }
+  /// Destroys server `id` with its data, and lets a new server join on the same ports. The other methods then take `id` to mean
+  /// the new one. Needs a cluster of at least three.
+  void replace(size_t id) {
+    const size_t helper = id % size() + 1;
+    const std::string dead = std::to_string(server_ids_[id - 1]);
+    const auto members = [&](size_t at) { return ask(port(at), {"MEMBERS"}); };
+    kill(id);
+    std::filesystem::remove_all(folder(id));
+    REQUIRE(eventually([&] {
+      ask(port(helper), {"MEMBERS", "REMOVE", dead});
+      return ask(port(helper), {"GET", "x"}).front() != '-' && members(helper).find("id=" + dead + ",") == std::string::npos;
+    }));
+    std::string line;
+    REQUIRE(eventually([&] {  // A request to join fails while there is no leader.
+      processes_[id - 1] = std::make_unique<Process>(std::vector<std::string>{
+          "serve", "--join", std::to_string(port_for_servers(helper)), "--at", std::to_string(port_for_servers(id)), "--data", folder(id),
+          "--clients", std::to_string(port(id)), "--page", "off"});
+      return !(line = (*this)[id].line()).empty();
+    }));
+    server_ids_[id - 1] = std::stoul(line.substr(line.find(' ')));
+    const std::string joined = "id=" + std::to_string(server_ids_[id - 1]) + ",";
+    // A snapshot shows that the server has written down who the members are.
+    for (size_t at = 1; at <= size(); ++at)
+      REQUIRE(eventually([&] { return members(at).find(joined) != std::string::npos && ask(port(at), {"SNAPSHOT"}).front() == '/'; }));
+    kill(id);
+    start(id);  // with the cluster's options, and through its own links
+  }
+  /// Makes the running servers among `ids` replace their logs with snapshots. Returns false if they do not.
+  bool compact(const std::vector<size_t>& ids) {
+    const auto log_begins = [&](size_t id) {
+      const std::string info = ask(port(id), {"INFO"});
+      return std::stoul(info.substr(info.find("log_begins:") + 11));
+    };
+    std::vector<size_t> before;
+    for (const size_t id : ids) {
+      before.push_back(log_begins(id));
+      ask(port(id), {"SET", "filler", ""});
+      if (!eventually([&] { return ask(port(id), {"SNAPSHOT"}).front() == '/'; })) return false;
+    }
+    const std::string filler(1 << 20, 'f');
+    return eventually([&] {
+      ask(port(ids[0]), {"SET", "filler", filler});
+      return std::ranges::equal(ids, before, [&](size_t id, size_t was) { return log_begins(id) > was; });
+    });
+  }
   /// Who leads, as server `id` says; 0: nobody.
   size_t leader(size_t id) const {
     const std::string info = RedisClient(port(id)).ask({"INFO"}).value_or("");
@@ -170,7 +219,8 @@ class Cluster {
   std::vector<std::string> options_;
   std::vector<int> ports_;
   Links links_;
-  std::vector<std::string> peers_;  ///< as each sees them
+  std::vector<std::vector<int>> routes_;  ///< The ports at which each server reaches the others.
+  std::vector<size_t> server_ids_;        ///< These differ from the numbers 1..count after replace().
   std::vector<std::unique_ptr<Process>> processes_;
 };
 

@@ -95,7 +95,7 @@ TEST_SUITE("log files") {
     CHECK(losses(true) > 0);  // a disk that lies about its syncs is found out
   }
 
-  TEST_CASE("each flipped bit is found, or changes nothing; a log that is cut ends earlier") {
+  TEST_CASE("each flipped bit is found, or changes nothing; a truncated log is refused") {
     const auto disk = std::make_shared<MemoryDisk>();
     Counter counter;
     {
@@ -118,9 +118,11 @@ TEST_SUITE("log files") {
     CHECK(found > harmless * 10);
     for (size_t length = 0; length < used; ++length) {
       bytes.resize(length);
-      if (const std::optional<uint64_t> value = load(*storage_on(disk))) CHECK(*value <= counter.kept);
+      CHECK_FALSE(load(*storage_on(disk)));
       bytes = whole;
     }
+    bytes.resize(used + 64);  // Only unused space is gone.
+    CHECK(load(*storage_on(disk)) == counter.kept);
   }
 
   TEST_CASE("a full disk is told before anything is lost, and the next try goes on") {

@@ -127,7 +127,7 @@ class Server {
 /// Three of them. Link 2 · i + j leads from server i to the other ones, in their order; all from 0.
 class Servers {
  public:
-  Servers(Mistake mistake, ReadPath reads, uint32_t patience_ms) {
+  Servers(Mistake mistake, ReadPath reads, uint32_t patience_ms, bool number_writes = true) {
     const std::vector<int> ports = free_ports(3);
     for (size_t from = 0; from < 3; ++from)
       for (size_t to = 0; to < 3; ++to)
@@ -137,6 +137,7 @@ class Servers {
       options.protocol = "raft-both";
       options.id = static_cast<ServerId>(id + 1);
       options.reads = reads;
+      options.number_writes = number_writes;
       options.patience_ms = patience_ms;
       for (size_t to = 0; to < 3; ++to)
         options.servers.push_back({static_cast<ServerId>(to + 1), "127.0.0.1", static_cast<uint16_t>(to == id ? ports[id] : ways_[id][to])});
@@ -233,8 +234,12 @@ TEST_SUITE("node") {
   }
   TEST_CASE("what was passed on to the leader is not called failed while nobody knows") {
     constexpr int kTries = 3;
-    Servers servers(Mistake::none, ReadPath::read_index, 2'000), mistaken(Mistake::calls_failed, ReadPath::read_index, 2'000);
-    for (int i = 0; i < kTries; ++i) CHECK(ends_are_true(servers));
+    for (const bool number_writes : {true, false}) {
+      Servers servers(Mistake::none, ReadPath::read_index, 2'000, number_writes);
+      for (int i = 0; i < (number_writes ? 1 : kTries); ++i) CHECK(ends_are_true(servers));
+    }
+    // Numbered writes take effect once even if they are proposed twice, which would hide this mistake.
+    Servers mistaken(Mistake::calls_failed, ReadPath::read_index, 2'000, false);
     int found = 0;
     for (int i = 0; i < kTries && found == 0; ++i) found += ends_are_true(mistaken) ? 0 : 1;
     CHECK(found == 1);

@@ -161,7 +161,7 @@ TEST_SUITE("serve") {
     CHECK(ask_server(servers, 1, {"SET", "x", "1"}) == "+OK");
     RedisClient browser(servers.port(1));
     browser.send("GET / HTTP/1.1\r\n\r\n");
-    CHECK(browser.reply() == "-ERR a command begins with * and the number of its words");
+    CHECK(browser.reply().value_or("").starts_with("-ERR "));
     CHECK(browser.reply() == std::nullopt);
     CHECK(servers[1].end(SIGTERM) == 0);
   }

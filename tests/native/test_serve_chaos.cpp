@@ -1,4 +1,4 @@
-// Servers that are killed, stopped, cut off and out of disk while clients write and read: nothing that was acknowledged is lost, and what the
+// Servers that are killed, stopped, cut off, out of disk, compacted and replaced while clients write, read and pipeline: nothing that was acknowledged is lost, and what the
 // clients saw has an order that explains it.
 #ifdef PAXOSCOPE_SERVERS
 
@@ -99,6 +99,63 @@ class ChaosClient {
   int number_ = 0;
 };
 
+/// Pipelines rising values for a key of its own, with reads between them, and checks that each connection's commands take effect
+/// in order.
+class PipeliningClient {
+ public:
+  explicit PipeliningClient(const Cluster& servers) : servers_(servers) {}
+
+  void run(const std::atomic<bool>& over) {
+    for (size_t id = 1; !over; id = id % servers_.size() + 1) {
+      RedisClient client(servers_.port(id), std::chrono::seconds(3));
+      first_ = sent_ + 1;
+      least_ = 0;
+      for (int batch = 0; batch < 10 && !over && run_batch(client); ++batch) {
+      }
+      std::this_thread::sleep_for(std::chrono::milliseconds(5));
+    }
+  }
+  uint64_t checked_reads() const { return checked_reads_; }
+
+ private:
+  static constexpr int kRuns = 3, kWritesPerRun = 8;
+
+  bool run_batch(RedisClient& client) {
+    std::string commands;
+    uint64_t value = sent_;
+    for (int run = 0; run < kRuns; ++run) {
+      for (int i = 0; i < kWritesPerRun; ++i)
+        commands += paxoscope::resp::command(std::vector<std::string_view>{"SET", "pipelined", std::to_string(++sent_)});
+      commands += paxoscope::resp::command(std::vector<std::string_view>{"GET", "pipelined"});
+    }
+    client.send(commands);
+    for (int run = 0; run < kRuns; ++run) {
+      for (int i = 0; i < kWritesPerRun; ++i) {
+        ++value;
+        if (client.reply() == "+OK") least_ = value;
+      }
+      const std::optional<std::string> reply = client.reply();
+      if (!reply) return false;
+      if (reply->front() != '-') check_read(*reply == "(none)" ? 0 : std::stoull(*reply), value);
+    }
+    return true;
+  }
+  void check_read(uint64_t read, uint64_t newest_written) {
+    // A write of an earlier connection that got no answer may take effect at any time.
+    if (read != 0 && read < first_) return;
+    CHECK(read >= least_);
+    CHECK(read <= newest_written);
+    least_ = read;
+    ++checked_reads_;
+  }
+
+  const Cluster& servers_;
+  uint64_t sent_ = 0;   ///< The newest value that was sent.
+  uint64_t first_ = 0;  ///< The first value of this connection.
+  uint64_t least_ = 0;  ///< The newest value that this connection saw acknowledged or read.
+  std::atomic<uint64_t> checked_reads_ = 0;
+};
+
 constexpr const char* kPrograms[] = {"redis-cli", "curl", "redis-py", "ioredis"};
 
 /// One request by one of kPrograms. Returns whether it was acknowledged.
@@ -116,16 +173,18 @@ bool ask_by(const std::string& program, bool writes, const Cluster& servers, Rec
   return done;
 }
 
-/// Six of our own, and with `programs` those of kPrograms in turn, until this ends.
+/// Six of our own, one that pipelines, and with `programs` those of kPrograms in turn, until this ends.
 class ChaosClients {
  public:
-  ChaosClients(const Cluster& servers, Recorder& recorder, bool programs) {
+  ChaosClients(const Cluster& servers, Recorder& recorder, bool programs) : pipelining_(servers) {
+    threads_.emplace_back([this] { pipelining_.run(over_); });
     for (uint64_t seed = 1; seed <= 6; ++seed)
       threads_.emplace_back([&, seed] { ChaosClient(servers, recorder, seed).run(over_); });
     if (programs) threads_.emplace_back([&] { run_programs(servers, recorder); });
   }
   /// Each of kPrograms has had a write and a read acknowledged.
   bool all_served() const { return all_served_; }
+  uint64_t pipelined_reads() const { return pipelining_.checked_reads(); }
   ~ChaosClients() {
     over_ = true;
     for (std::thread& thread : threads_) thread.join();
@@ -141,6 +200,7 @@ class ChaosClients {
     }
   }
 
+  PipeliningClient pipelining_;
   std::atomic<bool> over_ = false, all_served_ = false;
   std::vector<std::thread> threads_;
 };
@@ -181,10 +241,19 @@ void fill_disk(Cluster& servers, Recorder& recorder, const SmallDisk& disk) {
   servers.kill(1);
   disk.leave_room(1);
   servers.launch(1);
-  wait_until_said("waits for room");
+  wait_until_said("pausing until");
   recorder.wait_for(20);
   disk.leave_room(1'000);
-  wait_until_said("there is room");
+  wait_until_said("resuming");
+}
+
+/// Compacts the logs while one server is down. It then needs a snapshot, as does the server that replaces it if the protocol can.
+void compact_and_replace(Cluster& servers, const std::string& protocol, std::mt19937_64& random) {
+  const size_t id = random() % 3 + 1;
+  servers.kill(id);
+  REQUIRE(servers.compact({id % 3 + 1, (id + 1) % 3 + 1}));
+  servers.start(id);
+  if (protocol != "multipaxos") servers.replace(random() % 3 + 1);
 }
 
 /// At least so many faults. The first seed lasts kFirstLength at least, and has full disks and other people's clients.
@@ -200,11 +269,17 @@ void play(const std::string& protocol, uint64_t seed, uint64_t least_faults) {
     recorder.wait_for(100);
     const auto lasted = [began = std::chrono::steady_clock::now()] { return std::chrono::steady_clock::now() - began; };
     for (; faults < least_faults || (first && lasted() < kFirstLength); ++faults) {
-      first && disk && faults % 16 == 2 ? fill_disk(servers, recorder, disk) : strike(servers, recorder, random);
+      if (first && disk && faults % 16 == 2)
+        fill_disk(servers, recorder, disk);
+      else if (protocol != "register" && faults % 32 == 4)
+        compact_and_replace(servers, protocol, random);
+      else
+        strike(servers, recorder, random);
       recorder.wait_for(random() % 20);
     }
     for (const auto end = lasted() + kBound; first && !clients.all_served() && lasted() < end;) recorder.wait_for(20);
     CHECK(clients.all_served() == first);
+    CHECK(clients.pipelined_reads() > 0);
   }
   for (size_t id = 1; id <= 3; ++id) servers.kill(id);
   for (size_t id = 1; id <= 3; ++id) servers.start(id);

@@ -130,8 +130,7 @@ TEST_SUITE("serve members") {
       std::filesystem::copy(ask(servers.port(1), {"SNAPSHOT"}), saved);
     }
     Cluster others(1, {"--timeout-ms", "50000", "--protocol", "omnipaxos", "--restore", saved});
-    while (others[1].line().find("all servers have what") != 0) {
-    }
+    CHECK(others[1].line_with("restored the snapshot") != "");
     CHECK(ask(others.port(1), {"MGET", "x", "y"}) == "1 2");
     CHECK(std::stoul(ask(others.port(1), {"SESSION"}).substr(1)) > std::stoul(session.substr(1)));
     others.kill(1);
