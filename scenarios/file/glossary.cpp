@@ -10,54 +10,415 @@ namespace {
 
 constexpr std::string_view kLogs = "raft omnipaxos multipaxos vr", kPaxos = "paxos multipaxos omnipaxos";
 
+constexpr GlossaryTerm define(std::string_view term, std::string_view synonyms, std::string_view definition,
+                              std::string_view underlined_words = {}, std::string_view protocols = {}) {
+  return {underlined_words, protocols, definition, term, synonyms};
+}
+
 constexpr GlossaryTerm kTerms[] = {
-    {"server servers replica replicas", "", "One of the machines that keep the same data."},
-    {"client clients", "", "Who asks servers to read or change something, and waits for an answer."},
-    {"log logs", "", "The list of commands that all servers carry out in the same order."},
-    {"entry entries", kLogs, "One of the commands in the log. Its number is its place there, counted from 1."},
-    {"empty", "raft", "An entry without a command, with which a leader opens its term."},
-    {"empty", "multipaxos", "An entry without a command, with which a leader closes a hole."},
-    {"leader leaders leads lead", kLogs, "The one server that adds entries to the log."},
-    {"follower followers", kLogs, "A server that takes entries from the leader."},
-    {"primary primaries", "vr", "The server that orders the requests of a view. Which one it is follows from the view's number."},
-    {"candidate candidates", "raft", "A server that asks for votes."},
-    {"proposer proposers", "paxos multipaxos", "A server that wants a value chosen."},
-    {"acceptor acceptors", "paxos multipaxos", "A server in its part as one who promises and accepts."},
-    {"term terms", "raft", "The number of a reign. Higher ones replace lower ones."},
-    {"ballot ballots", kPaxos, "The number of a reign, with its owner's name. Higher ones replace lower ones."},
-    {"view views", "vr", "The number of a reign. Higher ones replace lower ones."},
-    {"timestamp timestamps", "register", "The version of a value, with the name of the server that gave it."},
-    {"majority majorities", "", "More than half of all members, those that are down included."},
-    {"quorum quorums", "", "A set of servers whose answers suffice. Any two that matter to each other share a server."},
-    {"vote votes voted", "raft", "A server's word to one candidate per term."},
-    {"promise promises promised", kPaxos, "A server's word to ignore lower ballots, with a report of what it has accepted."},
-    {"accept accepts accepted", kPaxos, "To write something down for whoever leads a ballot. A higher ballot may still replace it."},
-    {"append appends appended", "raft", "To write an entry down for the leader. A later leader may still replace it."},
-    {"chosen", "paxos multipaxos", "A majority has accepted the value in one ballot, whether anybody knows it or not."},
-    {"commit commits committed", "raft", "The entry stays for ever and takes effect. A leader commits by counting copies of an entry of its own term."},
-    {"commit commits committed", "vr", "The entry stays for ever and takes effect."},
-    {"decide decides decided", "omnipaxos", "A server knows that the entry stays for ever: a majority has accepted it in one ballot."},
-    {"apply applies applied", "raft vr", "The server has carried out the command of a committed entry."},
-    {"apply applies applied", "multipaxos", "The server has carried out the command of an entry, and of all before it."},
-    {"apply applies applied", "omnipaxos", "The server has carried out the command of a decided entry."},
-    {"ahead", "raft", "Of two logs the one whose last entry has the later term, or the same term and a higher place."},
-    {"heartbeat heartbeats", "raft vr", "A small message that says: I am alive."},
-    {"heartbeat heartbeats", "omnipaxos", "A small message that asks: are you alive? It is answered."},
-    {"timer timers", "raft", "If it ends before a heartbeat comes, the server tries to lead. Its length is drawn at random."},
-    {"quorum-connected", "omnipaxos", "Said of a server that hears a majority."},
-    {"prevote", "raft", "Before it raises its term, a server asks whether it could win."},
-    {"checkquorum", "raft", "A leader that hears no majority steps down."},
-    {"crash crashes crashed", "", "The server stops. It loses its memory and keeps its disk."},
-    {"durable", "", "On the disk, so that a crash does not lose it."},
-    {"members membership", "", "The servers that count for majorities."},
-    {"configuration configurations", "omnipaxos", "The servers that count for majorities, under a number."},
-    {"stop-sign", "omnipaxos", "The last entry of a configuration. It names the next members."},
-    {"learner learners", "raft", "A new server that receives the log and does not count yet."},
-    {"snapshot snapshots", "", "The state that a stretch of the log adds up to, kept in its place."},
-    {"lease", "raft", "A time in which a leader may answer reads alone, since the others have promised not to vote."},
-    {"future futures", "omnipaxos", "What a server gives for a proposal: a note that an answer will come, yes or no."},
-    {"session sessions", "", "A client's name and the count of its commands, so that one that is asked twice takes effect once."},
-    {"linearizable", "", "One order explains all answers, and no operation stands before one that had ended when it began."},
+    define("ABD", "Attiya-Bar-Noy-Dolev, quorum register",
+           "An algorithm by Attiya, Bar-Noy and Dolev that implements a linearizable register without a leader "
+           "or a log. Reads and writes each take two round trips to a quorum."),
+    define("Accept phase", "phase 2",
+           "The second phase of Paxos, in which the proposer asks the acceptors to accept a value in its ballot. "
+           "A stable leader repeats only this phase for each new entry."),
+    define("Accepted value", "accepted entry",
+           "A value or entry that a server has stored on behalf of a ballot. Until it is chosen, a higher ballot "
+           "may still replace it.",
+           "accept accepts accepted", kPaxos),
+    define("Acceptor", "",
+           "The Paxos role that promises ballots, accepts proposals and remembers both on disk. A value is "
+           "chosen by a quorum of acceptors.",
+           "acceptor acceptors", "paxos multipaxos"),
+    define("Apply", "applied index",
+           "To execute a log entry's command on the state machine. Every server applies committed entries in "
+           "index order.",
+           "apply applies applied", kLogs),
+    define("Asymmetric partition", "one-way link",
+           "A network fault in which messages travel in one direction of a link but not in the other."),
+    define("Asynchronous system", "asynchrony",
+           "A system model with no bound on message delays or processing speed. In it, a crashed server cannot "
+           "be distinguished from a slow one."),
+    define("Availability", "",
+           "The ability to keep serving requests. A majority-based protocol is available only while a majority "
+           "of its servers is running and sufficiently connected."),
+    define("Backup", "",
+           "In Viewstamped Replication, a replica that is not the primary. It corresponds to a follower in Raft.",
+           "backup backups", "vr"),
+    define("Ballot", "ballot number, proposal number, round number",
+           "A unique, totally ordered identifier for one attempt to propose or lead, made of a number and a "
+           "server ID. A higher ballot supersedes all lower ones.",
+           "ballot ballots", kPaxos),
+    define("Ballot leader election", "BLE",
+           "The leader election of OmniPaxos. Servers exchange ballots in heartbeat rounds and elect the "
+           "quorum-connected server with the highest ballot, regardless of its log."),
+    define("Batching", "",
+           "Putting several entries into one message or one disk write, so that they share its fixed cost."),
+    define("Byzantine fault", "BFT, Byzantine fault tolerance",
+           "A fault in which a server behaves arbitrarily, for example by lying. None of the protocols in "
+           "Paxoscope tolerates Byzantine faults."),
+    define("Candidate", "",
+           "A server that is trying to become leader. In Raft, it has incremented its term and is asking the "
+           "others for their votes.",
+           "candidate candidates", "raft multipaxos"),
+    define("CAP theorem", "",
+           "The result that during a network partition, a replicated service cannot both remain linearizable and "
+           "answer every request at every running server."),
+    define("Chained scenario", "",
+           "A partial partition in which three servers form a chain, so that the two ends cannot reach each "
+           "other. In some protocols the ends keep deposing each other through the server in the middle."),
+    define("CheckQuorum", "",
+           "A Raft extension in which a leader steps down if it has not heard from a majority within an election "
+           "timeout.",
+           "checkquorum", "raft"),
+    define("Chosen", "",
+           "A value is chosen once a quorum of acceptors has accepted it in the same ballot, even if no server "
+           "knows that yet.",
+           "chosen", "paxos multipaxos"),
+    define("Client", "",
+           "A program that sends reads and writes to the cluster and waits for the replies.",
+           "client clients"),
+    define("Client session", "session, deduplication",
+           "A client ID and sequence number that the state machine records with each command, so that it can "
+           "recognize a retry and not apply it twice.",
+           "session sessions"),
+    define("Clock drift", "clock skew",
+           "Drift is a difference in the rates of two clocks; skew is the resulting difference in their "
+           "readings. Leases are safe only if drift is bounded."),
+    define("Cluster", "",
+           "The group of servers that run a protocol together."),
+    define("Commit", "committed, commit index",
+           "An entry is committed once it is guaranteed to be in the log of every future leader, so it is safe "
+           "to apply. The commit index is the highest index that a server knows to be committed.",
+           "commit commits committed", "raft vr"),
+    define("Configuration", "membership",
+           "The set of servers that make up the cluster and count toward its quorums.",
+           "configuration configurations membership"),
+    define("Consensus", "agreement, distributed consensus",
+           "The problem of getting several servers to agree on one value despite failures. No two servers may "
+           "decide differently, the value must have been proposed, and every correct server should eventually "
+           "decide.",
+           "consensus"),
+    define("Constrained election", "",
+           "A partial partition in which the only quorum-connected server has an outdated log. Raft cannot elect "
+           "that server; OmniPaxos can."),
+    define("Coordinator", "",
+           "In a quorum register, the server that receives a client's request and runs its two phases.",
+           "coordinator coordinators", "register"),
+    define("Counterexample", "",
+           "A concrete sequence of events that ends in the violation of an invariant."),
+    define("Crash", "crash-recovery, crash-stop, crash fault",
+           "A fault in which a server stops and loses its volatile state. In the crash-recovery model it may "
+           "restart with whatever it had written to disk.",
+           "crash crashes crashed"),
+    define("Decided", "decide, decided index",
+           "An entry is decided once a server knows that a quorum has accepted it in one ballot, so it can never "
+           "change. This is the Paxos counterpart of Raft's committed.",
+           "decide decides decided", "omnipaxos multipaxos"),
+    define("Deterministic simulation", "simulator, seed",
+           "Running a whole cluster in one process with a simulated clock, network and disks. The same scenario "
+           "and random seed always produce the same run."),
+    define("Disruptive server", "",
+           "A partitioned or removed Raft server that keeps incrementing its term and deposes a healthy leader "
+           "when its messages get through."),
+    define("Duelling proposers", "livelock",
+           "Two proposers that keep pre-empting each other with higher ballots, so that neither completes phase "
+           "2. Random backoff or a single leader ends the livelock."),
+    define("Durability", "durable, fsync, flush",
+           "Data is durable once it has been flushed to disk, so that it survives a crash. A server must make a "
+           "vote, promise or entry durable before acknowledging it.",
+           "durable"),
+    define("Election restriction", "",
+           "Raft's rule that a server votes only for a candidate whose log is at least as up-to-date as its own. "
+           "It ensures Leader Completeness."),
+    define("Election Safety", "",
+           "The invariant that at most one leader is elected in any term."),
+    define("Election timeout", "election timer, randomized timeout",
+           "How long a follower waits without hearing from a leader before it starts an election. Raft "
+           "randomizes it to make split votes unlikely."),
+    define("Exactly-once semantics", "at-most-once, at-least-once",
+           "The guarantee that a command takes effect once, however often it is sent. It combines client retries "
+           "with duplicate detection in the state machine."),
+    define("Failover", "",
+           "Replacing a failed leader with a new one. The cluster commits nothing until the failover is "
+           "complete."),
+    define("Failure detector", "",
+           "A component that suspects servers of having crashed, usually when their heartbeats stop. In an "
+           "asynchronous system its suspicions can be wrong."),
+    define("Fault tolerance", "",
+           "The ability to keep working despite failures. With majority quorums, 2f + 1 servers tolerate f "
+           "crashes."),
+    define("Flexible quorums", "Flexible Paxos",
+           "The observation that Paxos only needs every phase 1 quorum to intersect every phase 2 quorum. One "
+           "can be smaller than a majority if the other is large enough."),
+    define("FLP impossibility", "FLP",
+           "The result by Fischer, Lynch and Paterson that no deterministic algorithm can guarantee consensus in "
+           "an asynchronous system if even one server may crash. Practical protocols are always safe, and rely "
+           "on timing for progress."),
+    define("Follower", "",
+           "A server that accepts entries from the leader and does not order any itself.",
+           "follower followers", kLogs),
+    define("Future", "",
+           "A handle for the outcome of a proposal. It resolves when the entry is decided, and is cancelled only "
+           "when the entry can never be decided.",
+           "future futures", "omnipaxos"),
+    define("Fuzzing", "randomized fault testing, swarm testing",
+           "Running many simulations with randomly generated faults and checking the invariants after every "
+           "event."),
+    define("Heartbeat", "",
+           "A small periodic message that shows that its sender is alive and reachable.",
+           "heartbeat heartbeats", kLogs),
+    define("History", "",
+           "A record of client operations, with the time at which each was invoked, the time at which it "
+           "returned, and its result.",
+           "history histories"),
+    define("Idempotence", "idempotent",
+           "An operation is idempotent if performing it twice has the same effect as performing it once. Setting "
+           "x to 1 is idempotent; incrementing x is not."),
+    define("Incarnation", "",
+           "A counter on disk that a server increments each time it starts. It distinguishes the server's "
+           "current messages from those it sent before a crash.",
+           "incarnation"),
+    define("Invariant", "",
+           "A property that must hold in every reachable state. Paxoscope checks its invariants after every "
+           "event.",
+           "invariant invariants"),
+    define("Joint consensus", "",
+           "Raft's method for arbitrary membership changes. The cluster passes through a joint configuration in "
+           "which elections and commits need majorities of both the old and the new configuration."),
+    define("Leader", "",
+           "The server that orders client commands by appending them to the log and replicating them to the "
+           "others.",
+           "leader leaders", kLogs),
+    define("Leader Completeness", "",
+           "The invariant that an entry committed in one term is in the log of the leader of every later term."),
+    define("Leader election", "election",
+           "The procedure by which the servers choose a leader, at startup or when they suspect that the current "
+           "leader has failed."),
+    define("Leadership transfer", "",
+           "A planned handover in which a Raft leader brings a follower up to date and then tells it to start an "
+           "election immediately."),
+    define("Learner", "non-voting member",
+           "A server that learns the outcome but does not vote. In Paxos it is the role that finds out which "
+           "value was chosen; in Raft it is a member that receives the log without counting toward majorities.",
+           "learner learners"),
+    define("Lease", "leader lease",
+           "A period during which the followers will not elect another leader, so the leader can serve reads "
+           "without contacting them. It depends on bounded clock drift.",
+           "lease leases", "raft"),
+    define("Linearizability", "linearizable, atomic consistency, strong consistency",
+           "The guarantee that every operation appears to take effect atomically at some point between its "
+           "invocation and its response. Clients cannot tell the cluster from a single server.",
+           "linearizable linearizability"),
+    define("Liveness", "progress, termination",
+           "A property stating that something good eventually happens, for example that every request is "
+           "eventually answered.",
+           "liveness"),
+    define("Log", "replicated log",
+           "The sequence of commands that every server applies in the same order.",
+           "log logs"),
+    define("Log compaction", "compaction, trimming",
+           "Discarding a prefix of the log that is no longer needed, usually after replacing it with a snapshot."),
+    define("Log entry", "entry",
+           "One element of the log, usually a client command. It is identified by its index.",
+           "entry entries", kLogs),
+    define("Log index", "index, slot",
+           "The position of an entry in the log, counted from 1. Multi-Paxos calls it a slot.",
+           "slot slots", "multipaxos"),
+    define("Log Matching", "",
+           "Raft's invariant that if two logs have an entry with the same index and term, they are identical up "
+           "to and including that entry."),
+    define("Log migration", "",
+           "In OmniPaxos reconfiguration, copying the sealed log to a new server. The new server can fetch "
+           "different segments from several donors in parallel."),
+    define("Log repair", "log synchronization",
+           "Making a follower's log match the leader's, by finding the last entry on which they agree and "
+           "replacing everything after it."),
+    define("Log replication", "",
+           "The leader's normal work: it appends each command to its log, sends the entry to the followers, and "
+           "commits it once a quorum has stored it."),
+    define("Low-water mark", "",
+           "In the shadow log, a counter below which a proposer knows the outcome of all its proposals. Servers "
+           "may discard their records of those proposals."),
+    define("Majority", "",
+           "More than half of the cluster's voting members, counting those that are down. Any two majorities "
+           "have a server in common.",
+           "majority majorities"),
+    define("Model checking", "model checker",
+           "Systematically exploring the possible orders of events, within given bounds, to find a state that "
+           "violates a property."),
+    define("Multi-Paxos", "",
+           "Paxos applied to every slot of a log. A leader runs phase 1 once for all slots and then needs only "
+           "phase 2 for each entry."),
+    define("Network partition", "partition, netsplit",
+           "A network fault that splits the servers into groups that cannot communicate. With majority quorums, "
+           "at most one group can make progress.",
+           "partition partitions"),
+    define("New-old inversion", "",
+           "A violation of linearizability in which one read returns a new value and a later read returns an "
+           "older one."),
+    define("No-op", "",
+           "A log entry with no command. A Raft leader appends one at the start of its term, and a Multi-Paxos "
+           "leader uses them to fill gaps.",
+           "no-op no-ops", kLogs),
+    define("OmniPaxos", "",
+           "A replicated log protocol that separates leader election, log replication and reconfiguration. It "
+           "makes progress as long as one server is quorum-connected."),
+    define("Partial connectivity", "partial partition",
+           "A network fault in which two servers cannot reach each other although both can reach a third."),
+    define("Partial synchrony", "",
+           "A system model in which message delays are eventually bounded. Paxos and Raft need this assumption "
+           "for liveness, but not for safety."),
+    define("Paxos", "single-decree Paxos, basic Paxos, Synod",
+           "Lamport's consensus algorithm for choosing a single value. A proposer first collects promises from a "
+           "quorum of acceptors, then asks them to accept a value."),
+    define("Persistent state", "stable storage",
+           "State that a server writes to disk and recovers after a crash, such as Raft's currentTerm, votedFor "
+           "and log."),
+    define("Pipelining", "",
+           "Sending further entries without waiting for earlier ones to be acknowledged."),
+    define("Prepare phase", "phase 1",
+           "The first phase of Paxos, in which a proposer collects promises for its ballot and learns which "
+           "values may already have been chosen."),
+    define("PreVote", "",
+           "A Raft extension in which a server checks that a majority would vote for it before incrementing its "
+           "term. A server that cannot win then cannot depose the leader.",
+           "prevote", "raft"),
+    define("Primary", "",
+           "The leader in Viewstamped Replication. It is not elected: the role rotates among the replicas with "
+           "the view number.",
+           "primary primaries", "vr"),
+    define("Promise", "",
+           "An acceptor's commitment not to accept any lower ballot. It also reports what the acceptor has "
+           "already accepted.",
+           "promise promises promised", kPaxos),
+    define("Proposal", "",
+           "A value or command submitted for consensus. In Paxos, a proposal is a value together with a ballot."),
+    define("Proposer", "",
+           "The Paxos role that tries to get a value chosen. In the shadow log, it is the server at which a "
+           "proposal was submitted.",
+           "proposer proposers", kPaxos),
+    define("Quorum", "read quorum, write quorum",
+           "A set of servers that is large enough to act for the cluster, usually a majority. Quorums must "
+           "intersect, so that a later one includes a server that knows what an earlier one did.",
+           "quorum quorums"),
+    define("Quorum intersection", "",
+           "The requirement that two quorums share at least one server. With N servers, read quorums of size R "
+           "and write quorums of size W intersect if R + W > N."),
+    define("Quorum loss", "",
+           "A partial partition in which the leader is still running and reaches some servers, but no longer a "
+           "quorum."),
+    define("Quorum-connected", "QC, quorum connectivity",
+           "A server is quorum-connected if it can exchange messages directly with a quorum, counting itself. "
+           "OmniPaxos requires nothing more of a leader.",
+           "quorum-connected", "omnipaxos"),
+    define("Raft", "",
+           "A consensus protocol for a replicated log, designed to be easy to understand. Only a server with an "
+           "up-to-date log can be elected, and entries flow only from the leader to the followers."),
+    define("ReadIndex", "",
+           "A way to serve linearizable reads without appending to the log. The leader records its commit index, "
+           "confirms its leadership with a heartbeat round, and answers once that index is applied.",
+           "readindex", "raft"),
+    define("Reconfiguration", "membership change",
+           "Adding, removing or replacing servers while the cluster keeps running.",
+           "reconfiguration"),
+    define("Recovery", "",
+           "What a server does after a restart to rejoin the protocol: it reloads its persistent state or, if it "
+           "has no disk, obtains the state from the other servers."),
+    define("Register", "atomic register",
+           "A shared variable with two operations, read and write. Unlike a log, it can be replicated without "
+           "consensus.",
+           "register registers", "register"),
+    define("Relay", "",
+           "A server that passes proposals on to the OmniPaxos leader for a server that cannot reach the leader "
+           "itself."),
+    define("Replica", "server, node",
+           "One of the machines that each hold a copy of the data and run the protocol.",
+           "replica replicas"),
+    define("Replicated state machine", "state machine replication, SMR, RSM",
+           "A way to make a service fault-tolerant: every server applies the same deterministic commands in the "
+           "same order, and so reaches the same state."),
+    define("Round trip", "RTT",
+           "A message and its reply. A stable leader commits an entry in one round trip to a quorum."),
+    define("Safety", "",
+           "A property stating that something bad never happens, for example that two servers never decide "
+           "different values."),
+    define("Sequence Paxos", "",
+           "The log replication protocol of OmniPaxos. It agrees on a growing sequence of entries with no gaps, "
+           "instead of on each slot separately."),
+    define("Sequential consistency", "",
+           "The guarantee that all operations appear to run in one order that respects each client's own order. "
+           "Unlike linearizability, it ignores real time between clients."),
+    define("Shadow log", "shadow entry",
+           "Paxoscope's extension of OmniPaxos that records the proposer, counter and ballot of each proposal "
+           "beside the log. It tells a proposer whether its entry was decided or never will be."),
+    define("Single-server membership change", "",
+           "A Raft reconfiguration that adds or removes one voter at a time. Every old majority then overlaps "
+           "every new majority, so no joint configuration is needed."),
+    define("Snapshot", "checkpoint",
+           "A copy of the state machine as of some log index. It replaces the entries up to that index, and is "
+           "sent to servers that lag too far behind.",
+           "snapshot snapshots"),
+    define("Split brain", "",
+           "A failure in which two parts of a cluster each act as the authority and make conflicting decisions. "
+           "Intersecting quorums prevent it."),
+    define("Split vote", "",
+           "An election in which the votes are divided so that no candidate gets a majority. The candidates time "
+           "out and try again in a new term."),
+    define("Stale read", "",
+           "A read that misses a write that completed before the read began, for example because a deposed "
+           "leader answered it."),
+    define("State machine", "",
+           "The deterministic application that executes the log's commands, such as a key-value store."),
+    define("State Machine Safety", "",
+           "The invariant that no two servers apply different entries at the same index."),
+    define("State transfer", "",
+           "In Viewstamped Replication, the way a lagging replica fetches the operations that it has missed."),
+    define("Stop-sign", "",
+           "The last log entry of a configuration in OmniPaxos. It names the next configuration's members; once "
+           "it is decided, the old log is sealed.",
+           "stop-sign", "omnipaxos"),
+    define("Term", "epoch",
+           "Raft's logical clock: a numbered period that begins with an election and has at most one leader. A "
+           "server that sees a higher term adopts it and becomes a follower.",
+           "term terms", "raft"),
+    define("Timestamp", "",
+           "In a quorum register, the version of a value: a number plus the identity of the writer. Servers keep "
+           "the value with the highest timestamp.",
+           "timestamp timestamps", "register"),
+    define("Total order broadcast", "atomic broadcast",
+           "Delivering the same messages to all servers in the same order. It is equivalent to consensus."),
+    define("Unknown outcome", "indeterminate result",
+           "The result of a request that timed out. The operation may have taken effect, may take effect later, "
+           "or may never take effect."),
+    define("Up-to-date", "",
+           "Of two Raft logs, the one whose last entry has the higher term is more up-to-date. If the terms are "
+           "equal, the longer log is.",
+           "up-to-date", "raft"),
+    define("View", "view number",
+           "In Viewstamped Replication, a numbered period with one fixed primary. It corresponds to a term in "
+           "Raft.",
+           "view views", "vr"),
+    define("View change", "",
+           "The procedure by which Viewstamped Replication replaces its primary. The next primary collects logs "
+           "from a majority and adopts the most recent one."),
+    define("Viewstamped Replication", "VR, VSR",
+           "A primary-backup replication protocol by Oki and Liskov. The primary orders requests, and a view "
+           "change replaces it when it fails."),
+    define("Volatile state", "",
+           "State that a server keeps only in memory and loses in a crash, such as a Raft leader's nextIndex and "
+           "matchIndex."),
+    define("Vote", "",
+           "A Raft server's support for one candidate. A server casts at most one vote per term and writes it to "
+           "disk before replying.",
+           "vote votes voted", "raft"),
+    define("Write-ahead log", "WAL",
+           "An append-only file in which a server records each change before acting on it, so that it can "
+           "rebuild its state after a crash."),
+    define("Write-back", "read repair",
+           "The second phase of an ABD read, which stores the value on a quorum before returning it. It ensures "
+           "that no later read returns an older value.",
+           "write-back", "register"),
 };
 
 /// `name` is one of these words.

@@ -1,4 +1,4 @@
-// The words that students meet, each explained in one sentence. Lessons show it where a word stands.
+// The glossary. It is the single source for the tooltips in lessons, the reference, the search and the manual.
 #pragma once
 
 #include <span>
@@ -7,13 +7,18 @@
 namespace paxoscope {
 
 struct GlossaryTerm {
-  std::string_view words;      ///< all its forms: "commit commits committed"
-  std::string_view protocols;  ///< how the ids of those begin that use it so: "raft vr"; empty: all
-  std::string_view sentence;
+  /// The lower-case words that lessons underline, separated by spaces. Empty for most terms.
+  std::string_view words;
+  /// The protocols in which `words` have this meaning, such as "raft vr". Empty means all of them.
+  std::string_view protocols;
+  std::string_view sentence;       ///< The definition, in one or two sentences of plain text.
+  std::string_view term = {};      ///< The headword: "Election timeout".
+  std::string_view synonyms = {};  ///< Other names for the same concept, separated by ", ".
 };
 
+/// Returns all terms in alphabetical order.
 std::span<const GlossaryTerm> glossary();
-/// What this word (lower case) means where `protocol` runs; null: the glossary has no such word for it.
+/// Returns the term that explains the lower-case `word` in a lesson about `protocol`, or null if there is none.
 const GlossaryTerm* explain(std::string_view word, std::string_view protocol);
 
 }  // namespace paxoscope
