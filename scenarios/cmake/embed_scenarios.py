@@ -23,6 +23,7 @@ struct BuiltinScenario {
   unsigned minutes;   ///< of a lesson; 0: it is an experiment
   const char* toml;   ///< the file, ending in NUL; empty where it is fetched when it is wanted
   size_t size;        ///< bytes of `toml` without the NUL
+  const char* question = "";  ///< the question that a lesson answers; empty for an experiment
 };
 
 /// All of them, in the order in which to show them.
@@ -54,9 +55,15 @@ def head_of(name, data):
     return "    ,".join(literal(one.encode("utf-8")) for one in strings) + f'    ,{lesson.get("minutes", 0)}'
 
 
-def row(name, head, data):
+def question_of(data):
+    """Returns the question that a lesson answers, without its bold and code markers."""
+    question = tomllib.loads(data.decode("utf-8")).get("lesson", {}).get("learnt", "")
+    return re.sub(r"\*\*|`", "", question)
+
+
+def row(name, head, data, question):
     lines = "".join(literal(line) for line in data.splitlines(keepends=True)) or '    ""\n'
-    return f'    {{"{name}",\n{head},\n{lines}    ,{len(data)}}},\n'
+    return f'    {{"{name}",\n{head},\n{lines}    ,{len(data)},\n{literal(question.encode("utf-8"))}    }},\n'
 
 
 def write_table(path, rows):
@@ -78,9 +85,10 @@ def main(folder, *files):
         data = open(path, "rb").read()
         name = os.path.splitext(os.path.basename(path))[0]
         head = head_of(name, data)
+        question = question_of(data)
         first = not rows
-        rows.append(row(name, head, data))
-        page_rows.append(row(name, head, data if first else b""))
+        rows.append(row(name, head, data, question))
+        page_rows.append(row(name, head, data if first else b"", question))
         if not first:
             texts[name] = data.decode("utf-8")
     with open(f"{folder}/builtin.h", "w", encoding="utf-8") as out:

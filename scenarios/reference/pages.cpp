@@ -1,0 +1,162 @@
+#include "scenarios/reference/pages.h"
+
+#include <algorithm>
+
+#include "base/text.h"
+#include "check/invariant_text.h"
+#include "protocols.h"
+#include "scenarios/file/glossary.h"
+#include "scenarios/reference/protocol_sheets.h"
+
+namespace paxoscope::reference {
+namespace {
+
+std::vector<std::string> split_at(std::string_view list, std::string_view separator) {
+  std::vector<std::string> parts;
+  while (!list.empty()) {
+    const size_t end = std::min(list.find(separator), list.size());
+    parts.emplace_back(list.substr(0, end));
+    list.remove_prefix(std::min(end + separator.size(), list.size()));
+  }
+  return parts;
+}
+
+void append_to_list(std::string& list, std::string_view item) {
+  list.append(list.empty() ? "" : ", ").append(item);
+}
+
+Section sheet_section(SectionKind kind, std::string_view title, std::string_view note,
+                      std::span<const SheetEntry> entries) {
+  Section section{kind, std::string(title), std::string(note)};
+  for (const SheetEntry& entry : entries) {
+    Row row{std::string(entry.name), std::string(entry.text), std::string(entry.detail)};
+    if (kind == SectionKind::messages) {
+      row.detail = concat("Fields: ", entry.detail.empty() ? "none" : entry.detail);
+      row.aliases = split_at(entry.name, " / ");
+    }
+    section.rows.push_back(std::move(row));
+  }
+  return section;
+}
+
+Section rule_section(const ProtocolInfo& protocol, std::span<const RuleTitle> titles) {
+  Section section{SectionKind::rules, "Rules",
+                  "The lab's Why panel cites these codes. A switch disables one part of a rule, so that you "
+                  "can see what it prevents."};
+  for (const RuleInfo& rule : protocol.rules) {
+    Row row{rule.id, rule.text, rule.source};
+    for (const RuleTitle& entry : titles)
+      if (entry.code == rule.id) row.heading = entry.title;
+    std::string switches;
+    for (const SwitchInfo& part : protocol.switches) {
+      if (!std::string_view(part.id).starts_with(concat(rule.id, "."))) continue;
+      row.aliases.emplace_back(part.id);
+      append_to_list(switches, part.id);
+    }
+    if (!switches.empty()) row.detail += concat(" · Switches: ", switches);
+    section.rows.push_back(std::move(row));
+  }
+  return section;
+}
+
+constexpr char kInvariantNote[] = "The simulator checks these after every event.";
+
+Section invariant_section(const ProtocolInfo& protocol) {
+  Section section{SectionKind::invariants, "Invariants", kInvariantNote};
+  for (size_t i = 0; i < kCheckCount; ++i) {
+    const auto id = static_cast<CheckId>(i);
+    if (!applies(id, protocol.traits)) continue;
+    const InvariantText text = invariant_text(id, protocol);
+    section.rows.push_back({text.title, text.description, "", {check_info(id).id}});
+  }
+  return section;
+}
+
+Page protocol_page(const ProtocolSheet& sheet, const ProtocolInfo& protocol) {
+  Page page{std::string(sheet.protocol), std::string(sheet.title), std::string(sheet.summary),
+            std::string(sheet.paper)};
+  page.sections.push_back(sheet_section(SectionKind::state, "State",
+                                        "Persistent state survives a crash; volatile state does not.",
+                                        sheet.state));
+  page.sections.push_back(
+      sheet_section(SectionKind::messages, "Messages", sheet.message_note, sheet.messages));
+  page.sections.push_back(rule_section(protocol, sheet.rule_titles));
+  page.sections.push_back(invariant_section(protocol));
+  page.sections.push_back(
+      sheet_section(SectionKind::differences, "Differences from the paper", "", sheet.differences));
+  return page;
+}
+
+/// Makes one section per initial letter.
+Page glossary_page() {
+  Page page{std::string(kGlossaryPage), "Glossary",
+            concat(glossary().size(), " terms from the lessons, the papers and the textbooks."), ""};
+  for (const GlossaryTerm& term : glossary()) {
+    const std::string initial(term.term.substr(0, 1));
+    if (page.sections.empty() || page.sections.back().title != initial)
+      page.sections.push_back({SectionKind::terms, initial, ""});
+    page.sections.back().rows.push_back({std::string(term.term), std::string(term.sentence),
+                                         term.synonyms.empty() ? "" : concat("Also: ", term.synonyms),
+                                         split_at(term.synonyms, ", ")});
+  }
+  return page;
+}
+
+/// Lists each invariant once, in the wording of the first protocol to which it applies.
+Page invariant_page(const std::vector<Page>& sheets) {
+  Section all{SectionKind::invariants, "All protocols", kInvariantNote};
+  for (const Page& sheet : sheets) {
+    for (const Section& section : sheet.sections) {
+      if (section.kind != SectionKind::invariants) continue;
+      for (const Row& row : section.rows) {
+        auto listed = std::find_if(all.rows.begin(), all.rows.end(),
+                                   [&](const Row& other) { return other.aliases == row.aliases; });
+        if (listed == all.rows.end()) listed = all.rows.insert(listed, row);
+        append_to_list(listed->detail,
+                       row.name == listed->name ? sheet.title : concat(sheet.title, " (", row.name, ")"));
+      }
+    }
+  }
+  return {std::string(kInvariantsPage),
+          "Invariants",
+          "The safety properties that must hold in every run, and the protocols to which each applies.",
+          "",
+          {all}};
+}
+
+std::vector<Page> build_pages() {
+  std::vector<Page> all;
+  for (const ProtocolSheet& sheet : protocol_sheets()) {
+    // A program may be linked with its own table of protocols.
+    if (const auto* protocol = find_protocol(sheet.protocol))
+      all.push_back(protocol_page(sheet, protocol->info()));
+  }
+  Page invariants = invariant_page(all);
+  all.push_back(glossary_page());
+  all.push_back(std::move(invariants));
+  return all;
+}
+
+}  // namespace
+
+const std::vector<Page>& pages() {
+  static const std::vector<Page> kPages = build_pages();
+  return kPages;
+}
+
+const Page* find_page(std::string_view id) {
+  for (const Page& page : pages())
+    if (page.id == id.substr(0, id.find('-'))) return &page;
+  return nullptr;
+}
+
+Location find_rule(std::string_view protocol, std::string_view code) {
+  const Page* page = find_page(protocol);
+  if (page == nullptr) return {};
+  for (const Section& section : page->sections)
+    for (const Row& row : section.rows)
+      if (section.kind == SectionKind::rules && row.name == code) return {page, &row};
+  return {page};
+}
+
+}  // namespace paxoscope::reference

@@ -1,0 +1,38 @@
+// The hand-written part of each protocol's reference sheet. Rules and invariants come from the protocols.
+#pragma once
+
+#include <span>
+#include <string_view>
+
+namespace paxoscope::reference {
+
+/// A state variable, a message or a difference from the paper.
+struct SheetEntry {
+  std::string_view name;
+  std::string_view detail;  ///< A variable's storage class, or a message's fields.
+  std::string_view text;
+};
+
+/// A short heading for a rule. The rule's text is in the protocol's catalogue.
+struct RuleTitle {
+  std::string_view code;
+  std::string_view title;
+};
+
+struct ProtocolSheet {
+  std::string_view protocol;  ///< The ID of the protocol's default variant: "raft".
+  std::string_view title;
+  std::string_view summary;
+  std::string_view paper;
+  std::span<const SheetEntry> state;
+  std::string_view message_note;
+  /// One entry per message type. A type that is displayed under two names has both, separated by " / ".
+  std::span<const SheetEntry> messages;
+  std::span<const RuleTitle> rule_titles;
+  std::span<const SheetEntry> differences;
+};
+
+/// Returns the sheets in display order.
+std::span<const ProtocolSheet> protocol_sheets();
+
+}  // namespace paxoscope::reference

@@ -1,0 +1,52 @@
+// What the search looks through: the reference pages and the built-in scenarios, as documents.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "scenarios/builtin.h"
+#include "scenarios/reference/pages.h"
+#include "scenarios/reference/text_match.h"
+
+namespace paxoscope::reference {
+
+/// The groups of search results, in their default order.
+enum class ResultGroup : uint8_t { glossary, lessons, experiments, rules, messages, sheets, practice };
+
+/// Returns the heading of `group`: "Glossary".
+std::string_view group_title(ResultGroup group);
+
+/// What a search result opens. If it names neither a page nor a scenario, it opens the practice questions.
+struct SearchTarget {
+  Location location = {};
+  std::string scenario = {};        ///< The ID of a built-in scenario.
+  std::optional<size_t> step = {};  ///< The zero-based step of a lesson. If unset, it opens at its beginning.
+};
+
+/// A searchable piece of a document's text.
+struct Passage {
+  std::string text;
+  NormalizedText normalized;
+  size_t step_number = 0;  ///< For a lesson's caption, its step, counted from 1. Otherwise 0.
+};
+
+struct SearchDocument {
+  ResultGroup group = ResultGroup::glossary;
+  std::string title;
+  std::string context;  ///< The protocol to which it belongs. May be empty.
+  std::string code;     ///< A rule's code. Empty for other documents.
+  SearchTarget target;
+  std::vector<NormalizedText> names = {};  ///< The title, followed by its aliases.
+  std::vector<Passage> passages = {};      ///< The first one describes the document. Never empty.
+};
+
+/// Returns a document for every page and row of the reference, and one for the practice questions.
+std::vector<SearchDocument> reference_documents();
+
+/// Returns the document for a built-in scenario. If `toml` is empty or invalid, it has no captions.
+SearchDocument scenario_document(const BuiltinScenario& entry, std::string_view toml);
+
+}  // namespace paxoscope::reference

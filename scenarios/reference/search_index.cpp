@@ -1,0 +1,230 @@
+#include "scenarios/reference/search_index.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "base/text.h"
+
+namespace paxoscope::reference {
+namespace {
+
+// Scores. The hundreds are the tier, which picks the first group: 3 for a name, 2 for part of a title, 1 for
+// the text.
+constexpr int kScoresPerTier = 100;
+constexpr int kExactTitle = 390, kExactAlias = 380;
+constexpr int kWordsInTitle = 280, kPrefixInTitle = 260, kInAlias = 240, kSynonymInTitle = 230,
+              kScatteredInTitle = 220;
+constexpr int kInDescription = 180, kInPassage = 160, kSynonymInText = 140, kScattered = 120;
+
+/// Words that questions are phrased with. They are ignored unless the query has no others.
+constexpr std::string_view kStopWords[] = {"a",  "an", "and", "are", "do", "doe",  "how",
+                                           "in", "is", "of",  "the", "to", "what", "why"};
+
+struct Query {
+  NormalizedText whole;
+  NormalizedText topic;                  ///< Without the stop words.
+  std::vector<NormalizedText> words;     ///< The words of `topic`.
+  std::vector<NormalizedText> synonyms;  ///< The other names of the glossary term that the query names.
+};
+
+bool names_exactly(const Query& query, const NormalizedText& name) {
+  return name.letters() == query.whole.letters() || name.letters() == query.topic.letters();
+}
+
+Query parse_query(std::string_view text, const std::vector<SearchDocument>& documents) {
+  Query query;
+  query.whole = NormalizedText(text);
+  std::string topic;
+  for (const TextRange range : query.whole.word_ranges()) {
+    const std::string_view source = text.substr(range.begin, range.end - range.begin);
+    NormalizedText word(source);
+    if (std::find(std::begin(kStopWords), std::end(kStopWords), word.letters()) != std::end(kStopWords))
+      continue;
+    topic.append(source).append(" ");
+    query.words.push_back(std::move(word));
+  }
+  query.topic = topic.empty() ? query.whole : NormalizedText(topic);
+  const auto is_query = [&](const NormalizedText& name) { return names_exactly(query, name); };
+  for (const SearchDocument& document : documents) {
+    if (document.group != ResultGroup::glossary ||
+        std::none_of(document.names.begin(), document.names.end(), is_query))
+      continue;
+    for (const NormalizedText& name : document.names)
+      if (!is_query(name)) query.synonyms.push_back(name);
+  }
+  return query;
+}
+
+std::vector<TextRange> find_phrase(const NormalizedText& text, const Query& query, bool allow_prefix = true) {
+  std::vector<TextRange> found = text.find(query.whole, allow_prefix);
+  return found.empty() ? text.find(query.topic, allow_prefix) : found;
+}
+
+std::vector<TextRange> find_any(const NormalizedText& text, const std::vector<NormalizedText>& phrases,
+                                bool allow_prefix) {
+  std::vector<TextRange> all;
+  for (const NormalizedText& phrase : phrases)
+    for (const TextRange range : text.find(phrase, allow_prefix)) all.push_back(range);
+  return all;
+}
+
+/// Returns whether each of several words of the query occurs in `text` or in `other`.
+bool has_all_words(const Query& query, const NormalizedText& text, const NormalizedText& other = {}) {
+  return query.words.size() > 1 &&
+         std::all_of(query.words.begin(), query.words.end(), [&](const NormalizedText& word) {
+           return !text.find(word, true).empty() || !other.find(word, true).empty();
+         });
+}
+
+/// Returns 0 if none of the document's names matches.
+int name_score(const SearchDocument& document, const Query& query) {
+  const NormalizedText& title = document.names.front();
+  if (names_exactly(query, title)) return kExactTitle;
+  const auto any_alias = [&](const auto& test) {
+    return std::any_of(document.names.begin() + 1, document.names.end(), test);
+  };
+  if (any_alias([&](const NormalizedText& alias) { return names_exactly(query, alias); })) return kExactAlias;
+
+  // Among partial matches, the title with the fewest other letters wins.
+  const int brevity = static_cast<int>(19 * std::min(query.topic.letters().size(), title.letters().size()) /
+                                       std::max<size_t>(title.letters().size(), 1));
+  if (!find_phrase(title, query, false).empty()) return kWordsInTitle + brevity;
+  if (!find_phrase(title, query).empty()) return kPrefixInTitle + brevity;
+  // A rule's aliases are codes, and a fragment of a code such as "R5.term" says nothing about the rule.
+  if (document.code.empty() &&
+      any_alias([&](const NormalizedText& alias) { return !find_phrase(alias, query).empty(); }))
+    return kInAlias;
+  if (!find_any(title, query.synonyms, false).empty()) return kSynonymInTitle;
+  return has_all_words(query, title) ? kScatteredInTitle : 0;
+}
+
+struct PassageMatch {
+  const Passage* passage = nullptr;
+  int score = 0;
+};
+
+/// Returns the best passage, or the description with score 0. Each further matching passage adds a point.
+PassageMatch best_passage(const SearchDocument& document, const Query& query) {
+  const NormalizedText heading(query.words.size() > 1 ? concat(document.title, " ", document.context) : "");
+  PassageMatch best{&document.passages.front(), 0};
+  int matching = 0;
+  for (const Passage& passage : document.passages) {
+    int score = 0;
+    if (!find_phrase(passage.normalized, query).empty()) {
+      score = &passage == &document.passages.front() ? kInDescription : kInPassage;
+    } else if (!find_any(passage.normalized, query.synonyms, false).empty()) {
+      score = kSynonymInText;
+    } else if (has_all_words(query, passage.normalized, heading)) {
+      score = kScattered;
+    }
+    matching += score > 0 ? 1 : 0;
+    if (score > best.score) best = {&passage, score};
+  }
+  best.score += std::min(matching, 19);
+  return best;
+}
+
+/// With `single_words`, falls back to marking each word of the query separately.
+HighlightedText highlight(std::string text, const Query& query, bool single_words) {
+  const NormalizedText normalized(text);
+  std::vector<TextRange> matches = find_phrase(normalized, query);
+  if (matches.empty()) matches = find_any(normalized, query.synonyms, false);
+  if (matches.empty() && single_words) matches = find_any(normalized, query.words, true);
+  return {std::move(text), std::move(matches)};
+}
+
+/// Returns the sentence of `text` that contains the first match, or the first sentence.
+std::string matching_sentence(const std::string& text, const Query& query) {
+  const std::vector<TextRange> matches = highlight(text, query, true).matches;
+  const TextRange match = matches.empty() ? TextRange{} : matches.front();
+  const size_t previous_stop = text.rfind(". ", match.begin);
+  const size_t begin = previous_stop == std::string::npos ? 0 : previous_stop + 2;
+  const size_t stop = text.find(". ", match.end);
+  return text.substr(begin, stop == std::string::npos ? stop : stop + 1 - begin);
+}
+
+std::optional<SearchResult> match_document(const SearchDocument& document, const Query& query) {
+  const int by_name = name_score(document, query);
+  const PassageMatch match =
+      by_name > 0 ? PassageMatch{&document.passages.front(), by_name} : best_passage(document, query);
+  if (match.score == 0) return std::nullopt;
+  const Passage& passage = *match.passage;
+  const bool is_long_text = document.group == ResultGroup::experiments || passage.step_number != 0;
+  std::string snippet = is_long_text ? matching_sentence(passage.text, query) : passage.text;
+  SearchTarget target = document.target;
+  if (passage.step_number != 0) {
+    snippet = concat("Step ", passage.step_number, ": ", snippet);
+    target.step = passage.step_number - 1;
+  }
+  const bool scattered = by_name > 0 ? by_name == kScatteredInTitle : match.score < kSynonymInText;
+  return SearchResult{highlight(document.title, query, scattered),
+                      highlight(std::move(snippet), query, scattered),
+                      document.context,
+                      document.code,
+                      std::move(target),
+                      match.score};
+}
+
+/// Inserts `item` after the last element whose rank is at least as high, which keeps ties in their original
+/// order.
+template <class Item, class Rank>
+void insert_ranked(std::vector<Item>& items, Item item, const Rank& rank) {
+  const auto lower =
+      std::find_if(items.begin(), items.end(), [&](const Item& other) { return rank(other) < rank(item); });
+  items.insert(lower, std::move(item));
+}
+
+}  // namespace
+
+SearchIndex::SearchIndex(const std::vector<BuiltinScenario>& scenarios) : documents_(reference_documents()) {
+  for (const BuiltinScenario& entry : scenarios)
+    documents_.push_back(scenario_document(entry, {entry.toml, entry.size}));
+}
+
+std::vector<SearchResultGroup> SearchIndex::search(std::string_view query) const {
+  const Query parsed = parse_query(query.substr(0, kMaxQueryBytes), documents_);
+  if (parsed.whole.empty()) return {};
+  std::vector<std::vector<SearchResult>> by_group(static_cast<size_t>(ResultGroup::practice) + 1);
+  for (const SearchDocument& document : documents_) {
+    if (auto result = match_document(document, parsed))
+      insert_ranked(by_group[static_cast<size_t>(document.group)], std::move(*result),
+                    [](const SearchResult& ranked) { return ranked.score; });
+  }
+  std::vector<SearchResultGroup> groups;
+  for (size_t i = 0; i < by_group.size(); ++i) {
+    if (!by_group[i].empty()) groups.push_back({static_cast<ResultGroup>(i), std::move(by_group[i])});
+  }
+  const auto best = std::max_element(
+      groups.begin(), groups.end(), [](const SearchResultGroup& a, const SearchResultGroup& b) {
+        return a.results.front().score / kScoresPerTier < b.results.front().score / kScoresPerTier;
+      });
+  if (best != groups.end()) std::rotate(groups.begin(), best, best + 1);
+  return groups;
+}
+
+std::vector<std::string> SearchIndex::nearest_terms(std::string_view query) const {
+  constexpr size_t kMaxTerms = 3;
+  const NormalizedText typed(query.substr(0, kMaxQueryBytes));
+  using Candidate = std::pair<int, const SearchDocument*>;  // The negated distance, so that higher is better.
+  std::vector<Candidate> candidates;
+  for (const SearchDocument& document : documents_) {
+    if (document.group != ResultGroup::glossary && document.group != ResultGroup::messages) continue;
+    size_t distance = SIZE_MAX;
+    for (const NormalizedText& name : document.names)
+      distance = std::min(distance, spelling_distance(typed.letters(), name.letters()));
+    // A term that shares almost nothing with the query is no help.
+    if (3 * distance >= 2 * typed.letters().size()) continue;
+    insert_ranked(candidates, Candidate{-static_cast<int>(distance), &document},
+                  [](const Candidate& ranked) { return ranked.first; });
+  }
+  std::vector<std::string> terms;
+  for (const Candidate& candidate : candidates) {
+    const std::string& title = candidate.second->title;
+    if (terms.size() < kMaxTerms && std::find(terms.begin(), terms.end(), title) == terms.end())
+      terms.push_back(title);
+  }
+  return terms;
+}
+
+}  // namespace paxoscope::reference

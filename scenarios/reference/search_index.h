@@ -1,0 +1,51 @@
+// Ranked search over the lessons, the experiments and the reference. It has no dependency on the UI.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "scenarios/reference/search_documents.h"
+
+namespace paxoscope::reference {
+
+/// A text and the parts of it that match the query.
+struct HighlightedText {
+  std::string text;
+  std::vector<TextRange> matches = {};
+};
+
+struct SearchResult {
+  HighlightedText title;
+  HighlightedText snippet;  ///< The definition, or the sentence that matched.
+  std::string context;      ///< The protocol to which the result belongs. May be empty.
+  std::string code;         ///< A rule's code. Empty for other results.
+  SearchTarget target;
+  int score = 0;  ///< Higher is better.
+};
+
+struct SearchResultGroup {
+  ResultGroup group = ResultGroup::glossary;
+  std::vector<SearchResult> results;  ///< Best first. Never empty.
+};
+
+class SearchIndex {
+ public:
+  /// Longer queries are cut to this many bytes.
+  static constexpr size_t kMaxQueryBytes = 80;
+
+  /// Indexes the reference and `scenarios`. A scenario whose `toml` is empty is indexed without its captions.
+  explicit SearchIndex(const std::vector<BuiltinScenario>& scenarios);
+
+  /// Returns the results for `query`. Groups keep their default order, except that the one with the best
+  /// kind of match comes first: an exact name beats part of a title, which beats a match in the text.
+  [[nodiscard]] std::vector<SearchResultGroup> search(std::string_view query) const;
+
+  /// Returns up to three terms whose spelling is closest to `query`, the closest first.
+  [[nodiscard]] std::vector<std::string> nearest_terms(std::string_view query) const;
+
+ private:
+  std::vector<SearchDocument> documents_;
+};
+
+}  // namespace paxoscope::reference

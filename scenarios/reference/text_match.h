@@ -1,0 +1,49 @@
+// Text matching that ignores case, punctuation, plurals, and British or American spelling.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace paxoscope::reference {
+
+/// A half-open range of bytes in a text.
+struct TextRange {
+  size_t begin = 0;
+  size_t end = 0;
+};
+
+/// A text reduced to its normalized words. They are stored without separators, so that "stop-sign",
+/// "Stop sign" and "stopsigns" are all equal.
+class NormalizedText {
+ public:
+  /// A phrase with fewer letters than this matches whole words only: "BLE" does not find "blend".
+  static constexpr size_t kMinPrefixLength = 4;
+
+  NormalizedText() = default;
+  explicit NormalizedText(std::string_view text);
+
+  [[nodiscard]] const std::string& letters() const { return letters_; }
+  [[nodiscard]] bool empty() const { return letters_.empty(); }
+  /// Returns where each word stands in the original text.
+  [[nodiscard]] std::vector<TextRange> word_ranges() const;
+
+  /// Returns the ranges of the original text at which `phrase` occurs. An occurrence starts at the start of a
+  /// word. With `allow_prefix` it may end inside a word, and the range then covers that whole word.
+  [[nodiscard]] std::vector<TextRange> find(const NormalizedText& phrase, bool allow_prefix) const;
+
+ private:
+  struct Word {
+    TextRange letters;  ///< In `letters_`.
+    TextRange source;   ///< In the original text.
+  };
+
+  std::string letters_;
+  std::vector<Word> words_;
+};
+
+/// Returns the number of single-letter insertions, deletions and substitutions that turn `a` into `b`.
+size_t spelling_distance(std::string_view a, std::string_view b);
+
+}  // namespace paxoscope::reference
