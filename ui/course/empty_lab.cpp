@@ -38,8 +38,8 @@ float EmptyLabCard::height(float width) const {
 void EmptyLabCard::draw(Context& context, const Rect& card, const Scroll& scroll) {
   rounded_rect(canvas(), card, px(8), ink.bg1, ink.line, px(1));
   const float left = card.min.x + px(16), right = card.max.x - px(16), middle = card.min.y + px(26);
-  const float title = text({left, middle}, Font::semibold, 16, ink.text, "An empty lab");
-  text({left + title + px(12), middle}, Font::regular, 13, ink.text2, "No script: you decide what happens",
+  const float title = text({left, middle}, Font::semibold, 16, ink.text, "Empty lab");
+  text({left + title + px(12), middle}, Font::regular, 13, ink.text2, phone() ? "Start without a script" : "Start without a script and inject your own faults",
        right - left - title - px(12));
   // What is scrolled out of sight cannot be pressed.
   const auto press = [&](std::string_view key, const Rect& rect, ButtonStyle style, std::string_view label, std::string_view word,
@@ -57,10 +57,10 @@ void EmptyLabCard::draw(Context& context, const Rect& card, const Scroll& scroll
   const std::string count = concat(servers_, servers_ == 1 ? " server" : " servers");
   const float words = std::ceil(text_width(Font::semibold, 13, "16 servers")) + px(16);
   const Rect more{{fewer.max.x + words, y}, {fewer.max.x + words + height, y + height}};
-  if (press("fewer servers", fewer, ButtonStyle::outline, "One server less", "", icon::minus, servers_ > 1)) --servers_;
+  if (press("fewer servers", fewer, ButtonStyle::outline, "Remove a server", "", icon::minus, servers_ > 1)) --servers_;
   text(canvas(), {fewer.max.x + words / 2, y + height / 2}, Align::centre, Font::semibold, 13, ink.text, count);
   context.semantics.add("empty servers", SemanticRole::text, count, "", {fewer.max.x, y}, {more.min.x, y + height});
-  if (press("more servers", more, ButtonStyle::outline, "One server more", "", icon::plus, servers_ < kMaxServers)) ++servers_;
+  if (press("more servers", more, ButtonStyle::outline, "Add a server", "", icon::plus, servers_ < kMaxServers)) ++servers_;
   if (!press("open empty lab", {{right - px(phone() ? 108 : 132), y}, {right, y + height}}, ButtonStyle::primary, "Open the empty lab", "Open", icon::flask)) return;
   Command command{Command::Kind::load_scenario};
   command.text = concat(link_start(), kEmptyLab, "/", protocol_, "?n=", servers_);

@@ -1,59 +1,66 @@
-// The course map: lessons by track, experiments by topic, a search, and the lesson that a person was in.
+// The course map: lessons by track, experiments by topic, practice, the reference and the search.
 #pragma once
 
-#include <array>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "scenarios/builtin.h"
 #include "ui/course/empty_lab.h"
+#include "ui/course/navigation.h"
 #include "ui/course/progress.h"
-#include "ui/kit/scroll.h"
+#include "ui/course/side_cards.h"
+#include "ui/reference/reference_view.h"
+#include "ui/reference/search_panel.h"
 
 namespace paxoscope::ui {
 
 class CourseMap {
  public:
-  CourseMap();
-
-  /// Fills the view. What is chosen goes out as a command, with the step to go on at as its number; true: the map is to be closed.
-  /// A person may clear the progress here. `today`: days since 1970.
+  /// Fills the view, and returns whether the map should close. Choosing a lesson issues a load_scenario
+  /// command whose `number` is the step to open; a nonzero `choice` skips the lesson's opening hook even at
+  /// step 0. The user may reset `progress`. `today` counts days since 1970.
   bool draw(Context& context, const Rect& view, Progress& progress, uint32_t today);
 
-  void to_top() { scroll_.to_top(); }
+  /// Returns to the top of the course, with the search closed.
+  void to_top();
+
+  /// Opens the search. With `close_on_dismiss`, leaving it without choosing a result closes the map too.
+  void open_search(bool close_on_dismiss);
+  [[nodiscard]] bool searching() const { return search_.is_open(); }
+  void open_reference(reference::Location location);
+  /// Shows or hides the search and the reference. They are hidden during an exam.
+  void allow_lookup(bool allowed) { navigation_.allows_lookup = allowed; }
+
+  /// Returns true once after the search has opened without the texts of some scenarios.
+  bool take_text_request() { return std::exchange(wants_texts_, false); }
+  /// Supplies a scenario's text, so that the search covers its captions.
+  void add_scenario_text(std::string_view id, std::string toml) {
+    search_.model().add_scenario_text(id, std::move(toml));
+  }
 
  private:
-  struct Card {
-    std::string topic;
-    bool lessons = false;
-    std::vector<const BuiltinScenario*> entries;
-  };
-  struct Column {  ///< how cards stand beside each other
-    float left, width, gap;
-    size_t count;
-  };
+  void draw_section(Context& context, const Rect& area, Progress& progress, uint32_t today);
+  // Each of these draws from `at` downward and returns the y at which it ends.
+  float draw_lessons(Context& context, ImVec2 at, float width, Progress& progress, uint32_t today);
+  float draw_header(Context& context, ImVec2 at, float width, const Progress& progress);
+  float draw_filters(Context& context, ImVec2 at, float width);
+  float draw_experiments(Context& context, ImVec2 at, float width, const Progress& progress);
+  /// Returns the lessons, or the experiments, that pass the filter.
+  [[nodiscard]] std::vector<const BuiltinScenario*> entries(bool lessons, const Progress& progress) const;
+  void open_result(Context& context, const reference::SearchTarget& target);
 
-  bool fits(const BuiltinScenario& entry, const Progress& progress) const;
-  std::vector<Card> cards(bool lessons, const Progress& progress) const;
-  bool draw_bar(Context& context, const Rect& bar, Progress& progress);
-  float draw_head(Context& context, const Rect& row, const Progress& progress);
-  void draw_onward(Context& context, const Rect& card, const Progress& progress);
-  void draw_search(Context& context, const Rect& box);
-  float draw_filters(Context& context, ImVec2 at, float right);
-  float draw_cards(Context& context, const Column& columns, float top, const std::vector<Card>& cards, const Progress& progress);
-  float card_height(const Card& card) const;
-  void draw_card(Context& context, const Rect& place, const Card& card, const Progress& progress);
-  void draw_row(Context& context, const Rect& row, const BuiltinScenario& entry, const Progress& progress);
-  size_t shown_of(const Card& card) const;
-
-  const BuiltinScenario* entries_ = nullptr;
-  size_t count_ = 0;
-  std::array<char, 41> search_{};
+  NavigationState navigation_;
+  CourseSection drawn_section_ = CourseSection::course;
   size_t filter_ = 0;
-  bool clears_ = false;              ///< pressed once: the second press clears the progress
-  std::vector<std::string> opened_;  ///< topics of which all experiments are shown
-  Scroll scroll_;
+  std::vector<std::string> toggled_topics_;
+  bool close_on_dismiss_ = false;
+  bool wants_texts_ = false;
+  PageScroll scroll_;
   EmptyLabCard empty_lab_;
+  SideCards side_cards_;
+  ReferenceView reference_;
+  SearchPanel search_;
 };
 
 }  // namespace paxoscope::ui

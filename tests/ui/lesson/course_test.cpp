@@ -16,14 +16,28 @@ TEST_CASE("the course map has all lessons by track, and marks those that are don
   Shown shown("quorum-loss", 0, 1440);
   shown.app.use(after_two_lessons());
   shown.press("Scenario");
-  CHECK(shown.value("One entry, three logs").find("done") != std::string::npos);
-  CHECK(shown.value("One value").find("done") == std::string::npos);
-  CHECK(shown.find("The leader loses its majority") != nullptr);
-  CHECK(shown.find("A donor dies") == nullptr);  // among those that a topic does not show at first
-  shown.press("11 more about Members");
-  CHECK(shown.find("A donor dies") != nullptr);
+  CHECK(shown.value("Log replication").ends_with(", completed"));
+  CHECK(shown.value("Single-decree Paxos").ends_with("minutes, Paxos"));
+  CHECK(shown.find("Quorum loss in OmniPaxos") != nullptr);
+  CHECK(shown.find("Log migration: a donor crashes") == nullptr);  // its topic is collapsed
+  shown.press("Show all 16: Reconfiguration");
+  CHECK(shown.find("Log migration: a donor crashes") != nullptr);
   shown.press("Close the map");
   CHECK(shown.find("Play") != nullptr);
+}
+
+TEST_CASE("the course map shows every lesson's question under its title") {
+  Shown shown("quorum-loss", 0, 1440);
+  shown.press("Scenario");
+  size_t count = 0;
+  const BuiltinScenario* all = builtin_scenarios(&count);
+  for (size_t i = 0; i < count; ++i) {
+    if (all[i].minutes == 0) continue;
+    const std::string title = all[i].title, question = all[i].question;
+    CAPTURE(title);
+    CHECK(question.find('?') != std::string::npos);
+    CHECK(shown.value(title).starts_with(question));
+  }
 }
 
 TEST_CASE("the course map shows one protocol alone, or what is not done") {
@@ -31,26 +45,33 @@ TEST_CASE("the course map shows one protocol alone, or what is not done") {
   shown.app.use(after_two_lessons());
   shown.press("Scenario");
   shown.press("Show: Paxos");
-  CHECK(shown.find("One value") != nullptr);
-  CHECK(shown.find("One entry, three logs") == nullptr);
-  CHECK(shown.find("The leader loses its majority") == nullptr);
-  shown.press("Show: Not done");
-  CHECK(shown.find("One value") != nullptr);
-  CHECK(shown.find("One entry, three logs") == nullptr);
+  CHECK(shown.find("Single-decree Paxos") != nullptr);
+  CHECK(shown.find("Multi-Paxos") != nullptr);
+  CHECK(shown.find("Log replication") == nullptr);
+  CHECK(shown.find("Quorum loss in OmniPaxos") == nullptr);
+  shown.press("Show: Not completed");
+  CHECK(shown.find("Single-decree Paxos") != nullptr);
+  CHECK(shown.find("Log replication") == nullptr);
 }
 
-TEST_CASE("the course map's search finds titles and rules") {
+TEST_CASE("the course map's tabs lead to the experiments and to practice") {
   Shown shown("quorum-loss", 0, 1440);
   shown.press("Scenario");
-  shown.press("Search");
-  for (const char sign : std::string("r12.round")) {
-    ImGui::GetIO().AddInputCharacter(static_cast<unsigned>(sign));
-    shown.app.frame(shown.now += 0.02);
-  }
-  shown.settle();
-  CHECK(shown.value("Search") == "r12.round");
-  CHECK(shown.find("The leader loses its majority") == nullptr);
-  CHECK(shown.count("A ") + shown.count("An ") > 0);
+  shown.press("Show: Lab");
+  CHECK(shown.find("Quorum loss in OmniPaxos") != nullptr);
+  CHECK(shown.find("Log replication") == nullptr);
+  shown.press("Show: Practice");
+  CHECK(shown.find("Level: hard") != nullptr);
+  CHECK(shown.find("Quorum loss in OmniPaxos") == nullptr);
+}
+
+TEST_CASE("on a phone, only the current track starts expanded") {
+  Shown shown("quorum-loss", 0, 390);
+  shown.press("Scenario");
+  CHECK(shown.find("Log replication") != nullptr);
+  CHECK(shown.find("Voting twice in a term") == nullptr);
+  shown.press("Track: Break it");
+  CHECK(shown.find("Voting twice in a term") != nullptr);
 }
 
 TEST_CASE("the course map goes on where a lesson was left") {
@@ -75,10 +96,10 @@ TEST_CASE("an empty lab is opened with the protocol and the servers that were ch
   std::string asked;
   shown.app.on_load_scenario = [&](const std::string& what) { return asked = what, true; };
   shown.press("Scenario");
-  shown.point({700, 700}, -8);  // below the lessons
+  shown.press("Show: Lab");
   shown.press("Empty lab with Paxos");
-  shown.press("One server more");
-  shown.press("One server more");
+  shown.press("Add a server");
+  shown.press("Add a server");
   CHECK(shown.find("5 servers") != nullptr);
   shown.press("Open the empty lab");
   CHECK(asked == "#v1/empty-lab/paxos?n=5");
@@ -94,10 +115,10 @@ TEST_CASE("progress goes to another device by a link, and can be cleared") {
       if (kind == "progress") link = text;
     };
     here.press("Scenario");
-    here.press("Take your progress to another device");
-    here.press("Clear your progress");
+    here.press("Export progress");
+    here.press("Reset progress");
     CHECK_FALSE(here.app.settings().progress.done.empty());
-    here.press("Really clear your progress");
+    here.press("Confirm reset");
     CHECK(here.app.settings().progress == Progress());
   }
   Shown there("quorum-loss", 0, 390);
