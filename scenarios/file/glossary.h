@@ -1,4 +1,5 @@
-// The glossary. It is the single source for the tooltips in lessons, the reference, the search and the manual.
+// The glossary. It is the single source for the tooltips in lessons, the reference, the search and the
+// manual.
 #pragma once
 
 #include <span>
@@ -18,7 +19,8 @@ struct GlossaryTerm {
 
 /// Returns all terms in alphabetical order.
 std::span<const GlossaryTerm> glossary();
-/// Returns the term that explains the lower-case `word` in a lesson about `protocol`, or null if there is none.
+/// Returns the term that explains the lower-case `word` in a lesson about `protocol`, or null if there is
+/// none.
 const GlossaryTerm* explain(std::string_view word, std::string_view protocol);
 
 }  // namespace paxoscope

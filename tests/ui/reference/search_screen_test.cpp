@@ -15,17 +15,17 @@ void search_from_map(Shown& shown, std::string_view query) {
 
 TEST_CASE("search screen: results are grouped, three each, until a group is expanded") {
   Shown shown("quorum-loss", 0, 1440);
-  search_from_map(shown, "stop-sign");
-  CHECK(shown.value("Search") == "stop-sign");
+  search_from_map(shown, "shadow log");
+  CHECK(shown.value("Search") == "shadow log");
   CHECK(shown.value("Glossary") != "nothing");
-  CHECK(shown.value("Stop-sign").starts_with("The last log entry"));
+  CHECK(shown.value("Shadow log").find("extension of OmniPaxos") != std::string::npos);
   CHECK(shown.find("Log replication") == nullptr);  // The map is hidden from screen readers meanwhile.
   CHECK(shown.app.semantics().live().ends_with(" results"));
   CHECK(shown.count("Rule ") == 3);
   shown.press("Show all: Rules and invariants");
   CHECK(shown.count("Rule ") > 3);
   type_text(shown, "s");
-  CHECK(shown.value("Search") == "stop-signs");
+  CHECK(shown.value("Search") == "shadow logs");
 }
 
 TEST_CASE("search screen: the arrow keys select, Enter opens and Escape closes") {
