@@ -132,7 +132,10 @@ void stream_past_paused_leader(const char* protocol, bool number_writes, uint32_
   if (writes_in_pause == 0) resume.set_value();
 
   read_journal(*nodes[leader - 1]);  // The old leader has passed on whatever it still held.
-  const std::vector<uint64_t> journal = read_journal(follower);
+  std::vector<uint64_t> journal = read_journal(follower);
+  // Without numbers, the order is only promised for writes whose outcome is known.
+  if (!number_writes)
+    std::erase_if(journal, [&](uint64_t entry) { return kinds[entry] == Ending::Kind::unknown; });
   CHECK(std::ranges::adjacent_find(journal, std::greater_equal<>()) == journal.end());
   for (uint64_t entry = 0; entry < kWrites; ++entry) {
     const bool applied = std::ranges::count(journal, entry) != 0;
@@ -200,7 +203,7 @@ TEST_SUITE("write order") {
       stream_past_paused_leader(protocol, true, 60, 0);
   }
   TEST_CASE("the order also holds while a member cannot number writes") {
-    for (const char* protocol : {"omnipaxos", "multipaxos"})
+    for (const char* protocol : {"raft-both", "omnipaxos", "multipaxos"})
       stream_past_paused_leader(protocol, false, 50'000, 80);
   }
 
