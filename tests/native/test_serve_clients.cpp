@@ -141,6 +141,24 @@ TEST_SUITE("serve clients") {
     CHECK(replies("HELLO 3\nMULTI\nMGET x y\nSET x 2 NX\nEXEC").ends_with("*2 *2 $1 1 _ _"));
   }
 
+  TEST_CASE("a new cluster runs transactions before its last member has started") {
+    const Scratch scratch;
+    const std::vector<int> ports = free_ports(5);
+    const std::string peers =
+        "1=" + std::to_string(ports[0]) + ",2=" + std::to_string(ports[1]) + ",3=" + std::to_string(ports[2]);
+    std::deque<Process> servers;
+    for (size_t id = 1; id <= 2; ++id) {
+      servers
+          .emplace_back(std::vector<std::string>{"serve", "--id", std::to_string(id), "--peers", peers,
+                                                 "--data", scratch.file(std::to_string(id)), "--clients",
+                                                 std::to_string(ports[2 + id]), "--page", "off",
+                                                 "--timeout-ms", "50000"})
+          .line();
+    }
+    CHECK(ask(ports[3], {"SET", "n", "007"}) == "+OK");
+    CHECK(replies_to(ports[3], "INCR n\nMULTI\nSETNX x 1\nEXEC") == "-ERR +OK +QUEUED *1 :1");
+  }
+
   TEST_CASE("the register refuses every command of a transaction") {
     const Cluster servers(1, {"--protocol", "register", "--timeout-ms", "50000"});
     CHECK(replies_to(servers.port(1), "MULTI\nSET x 1\nEXEC\nGET x\nMULTI\nSET x 1\nDISCARD\nGET x") ==

@@ -56,7 +56,7 @@ Here Requests::here() const {
 
 void Requests::execute(Client& client, const Transaction& transaction, const Answer& answer) {
   if (transaction.may_grow && machine_.bytes() > kMostStateBytes) return answer(error_of({Ending::Kind::full, kStoreFull}));
-  if (transaction.writes && !node_.status().all_upgraded) return answer(resp::error_reply(kUpgradeFirst));
+  if (transaction.writes && node_.status().older_member) return answer(resp::error_reply(kUpgradeFirst));
   // A transaction without writes needs no log entry: it runs on the local state once that is up to date.
   const auto finish = [this, &client, answer, local = transaction.local_commands, count = transaction.count, writes = transaction.writes,
                        reads = transaction.writes ? std::string() : transaction.store_commands](Ending ending) {
@@ -100,7 +100,7 @@ void Requests::write(const Client& client, const ClientCommand& command, resp::W
   if (machine_.bytes() > kMostStateBytes && command.name != "DEL")
     return answer(error_of({Ending::Kind::full, kStoreFull}));
   // All members must apply an entry by the same rules, so a mixed cluster keeps to version 1.
-  const bool upgraded = node_.status().all_upgraded;
+  const bool upgraded = !node_.status().older_member;
   if (!upgraded && command.name == "SETNX") return answer(resp::error_reply(kUpgradeFirst));
   std::string entry = upgraded ? encode_command_entry(words) : resp::command(words);
   node_.propose({std::move(entry), ms_since_1970()}, [version = client.version, answer = std::move(answer)](const Ending& ending) {
