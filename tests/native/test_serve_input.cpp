@@ -39,7 +39,7 @@ TEST_SUITE("serve input") {
       // Once it answers, its folder holds who it is.
       while (RedisClient(ports[2]).ask({"INFO"}).value_or("").find("log_length:") == std::string::npos) {
       }
-      CHECK(said(first) == "2 paxoscope: another server uses the folder " + scratch.file("one") + "\n");
+      CHECK(said(first) == "2 paxoscope: the data directory " + scratch.file("one") + " is in use by another server\n");
       CHECK(said(servers("1", "two")) == "2 paxoscope: 127.0.0.1:" + std::to_string(ports[0]) + " is in use by another program\n");
       CHECK(server.end(SIGTERM) == 0);
     }
@@ -47,12 +47,12 @@ TEST_SUITE("serve input") {
     const struct {
       std::string arguments, sentence;
     } mistakes[] = {
-        {"--data " + scratch.file("new"), "is new: say which server this is, and where all of them are"},
-        {servers("3", "new"), "server 3 is not among the servers that were named"},
-        {"--id 1 --peers 1=7101,1=7102 --data " + scratch.file("new"), "server 1 is named twice"},
-        {"--id 1 --peers 1:7101 --data " + scratch.file("new"), "does not say which server is where, like 2=127.0.0.1:7102 or 2=7102"},
-        {"--id 1 --peers 1=0.0.0.0:7101 --data " + scratch.file("new"), "can be reached from outside"},
-        {servers("1", "new", "--protocol paxos-2"), "there is no protocol paxos-2 for real servers"},
+        {"--data " + scratch.file("new"), "is new; give --id and --peers to create a cluster"},
+        {servers("3", "new"), "--peers must include this server, but it does not list server 3"},
+        {"--id 1 --peers 1=7101,1=7102 --data " + scratch.file("new"), "server 1 is listed twice"},
+        {"--id 1 --peers 1:7101 --data " + scratch.file("new"), "is not of the form ID=HOST:PORT or ID=PORT"},
+        {"--id 1 --peers 1=0.0.0.0:7101 --data " + scratch.file("new"), "is not a loopback address"},
+        {servers("1", "new", "--protocol paxos-2"), "real servers cannot run 'paxos-2'"},
         {servers("2", "one"), "belongs to server 1, not to server 2"},
         {servers("1", "one", "--protocol omnipaxos"), "of a cluster that runs raft-both, not omnipaxos"},
         {"--peers 1=7101,3=7103 --data " + scratch.file("one"), "of a cluster that has no server 3"},
@@ -66,7 +66,7 @@ TEST_SUITE("serve input") {
     }
 
     std::ofstream(scratch.file("file")) << "a letter";
-    CHECK(said(servers("1", "file")).find("cannot open the folder") != std::string::npos);
+    CHECK(said(servers("1", "file")).find("cannot open the directory") != std::string::npos);
 
     for (const auto& log : std::filesystem::directory_iterator(scratch.file("one"))) {
       std::fstream bytes(log.path(), std::ios::in | std::ios::out | std::ios::binary);
@@ -76,7 +76,7 @@ TEST_SUITE("serve input") {
     const std::string text = said(first);
     CAPTURE(text);
     CHECK(text.substr(0, 2) == "1 ");
-    CHECK(text.find("Remove the folder, and let this server join as a new one") != std::string::npos);
+    CHECK(text.find("start it with --join and an empty data directory") != std::string::npos);
   }
 
   TEST_CASE("whatever bytes come to either port, the server goes on") {
