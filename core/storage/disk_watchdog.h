@@ -9,10 +9,10 @@ namespace paxoscope {
 
 /// Times one outstanding write at a time, and reports a stall when that write is overdue.
 ///
-/// A write is overdue after five election timeouts, or after twice as long as recent writes took, whichever
-/// is longer. The second bound keeps a cluster whose disks are all slow from deposing one leader after
-/// another. The verdict is used for liveness only: a false alarm costs a leader change, and never affects
-/// safety.
+/// A write is overdue after five election timeouts, or after three times as long as recent writes took,
+/// whichever is longer. The second bound keeps a cluster whose disks are all slow from deposing one leader
+/// after another. The verdict is used for liveness only: a false alarm costs a leader change, and never
+/// affects safety.
 class DiskWatchdog {
  public:
   static constexpr uint64_t kMinElectionTimeouts = 5;
@@ -26,9 +26,12 @@ class DiskWatchdog {
       waited_ticks_ += elapsed_ticks;
       return stalled();
     }
-    // An idle disk reveals nothing about its speed, so the learned limit decays only while there are writes.
-    if (written != watched_write_ || waited_ticks_ != 0)
-      learned_limit_ = std::max(2 * (waited_ticks_ + elapsed_ticks), learned_limit_ * 3 / 4);
+    if (waited_ticks_ != 0) {
+      learned_limit_ = std::max(3 * (waited_ticks_ + elapsed_ticks), learned_limit_ * 7 / 8);
+    } else if (durable > watched_write_) {
+      // A write began and completed within one period, so the disk is fast. An idle disk proves nothing.
+      learned_limit_ /= 2;
+    }
     watched_write_ = written;
     waited_ticks_ = 0;
     return false;

@@ -72,9 +72,10 @@ TEST_CASE("disk faults: a server catches up when its disk works again, and a sec
 }
 
 TEST_CASE("disk faults: disks that are all slow are not mistaken for stalled ones") {
+  // One leader change is allowed: until its first write completes, a server cannot know how slow its disk is.
   const std::string toml =
-      "duration = \"60s\"\nexpect = [\"no violation\", \"decides after 55s\", \"leader changes at most 0\"]\n"
-      "[disk]\nlatency = [\"700ms\", \"900ms\"]\n[[client]]\nserver = \"B\"\ntimeout = \"10s\"\n";
+      "duration = \"60s\"\nexpect = [\"no violation\", \"decides after 55s\", \"leader changes at most 1\"]\n"
+      "[disk]\nlatency = [\"100ms\", \"2s\"]\n[[client]]\nserver = \"B\"\ntimeout = \"10s\"\n";
   for (uint64_t seed = 1; seed <= effort(20, 3, 1); ++seed) CHECK(unmet(toml, "omnipaxos", seed) == "");
 }
 
