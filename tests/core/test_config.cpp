@@ -118,18 +118,18 @@ TEST_SUITE("config") {
     CHECK(refused_with([](Config& c) { c.peers = {B, 65}; }) == "peers must be between 1 and 64, not 65");
     CHECK(refused_with([](Config& c) { c.peers = {A, B}; }) == "peers must not list the server itself (1)");
     CHECK(refused_with([](Config& c) { c.peers = {B, B}; }) == "peers lists server 2 twice");
-    CHECK(refused_with([](Config& c) { c.peers = {C, B}; }) == "peers must ascend; 2 comes after 3");
-    CHECK(refused_with([](Config& c) { c.election_ticks = 0; }) == "timers need at least one tick");
-    CHECK(refused_with([](Config& c) { c.resend_ticks = 0; }) == "timers need at least one tick");
-    CHECK(refused_with([](Config& c) { c.max_waiting = 0; }) == "max_waiting must let at least one proposal wait");
-    CHECK(refused_with([](Config& c) { c.read_quorum = 4; }) == "a quorum cannot be larger than the 3 members");
-    CHECK(refused_with([](Config& c) { c.write_quorum = 4; }) == "a quorum cannot be larger than the 3 members");
+    CHECK(refused_with([](Config& c) { c.peers = {C, B}; }) == "peers must be in ascending order, but 2 comes after 3");
+    CHECK(refused_with([](Config& c) { c.election_ticks = 0; }) == "every timeout must be at least one tick");
+    CHECK(refused_with([](Config& c) { c.resend_ticks = 0; }) == "every timeout must be at least one tick");
+    CHECK(refused_with([](Config& c) { c.max_waiting = 0; }) == "max_waiting must be at least 1");
+    CHECK(refused_with([](Config& c) { c.read_quorum = 4; }) == "read_quorum and write_quorum cannot exceed the number of members (3)");
+    CHECK(refused_with([](Config& c) { c.write_quorum = 4; }) == "read_quorum and write_quorum cannot exceed the number of members (3)");
     CHECK(refused_with([](Config& c) { c.read_quorum = 1; }) ==
-          "read quorum + write quorum must exceed the 3 members, or two quorums could miss each other");
+          "read_quorum + write_quorum must exceed the number of members (3), or the quorums would not intersect");
     CHECK(refused_with([](Config& c) { c.write_quorum = 1; }) ==
-          "read quorum + write quorum must exceed the 3 members, or two quorums could miss each other");
+          "read_quorum + write_quorum must exceed the number of members (3), or the quorums would not intersect");
     CHECK(refused_with([](Config& c) { c.skip_prepare_use_leader = {1, 0, 4}; }) ==
-          "skip_prepare_use_leader names server 4, which is no member");
+          "skip_prepare_use_leader names server 4, which is not a member");
     CHECK(refused_with([](Config& c) { c.skip_prepare_use_leader = {0, 0, B}; }) ==
           "skip_prepare_use_leader needs a ballot with n of at least 1");
   }

@@ -209,7 +209,7 @@ TEST_SUITE("asynchronous interface") {
     REQUIRE(net[A].append('y'));
     const auto refused = net[A].append('z');
     REQUIRE_FALSE(refused);
-    CHECK(refused.error().text == "2 proposals wait already; try again when some are decided");
+    CHECK(refused.error().text == "2 proposals are already pending (max_waiting); try again when some are decided");
     CHECK(net[A].outstanding() == 2);
     net.heal();
     net.run(100);

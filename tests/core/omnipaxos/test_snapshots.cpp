@@ -87,8 +87,8 @@ TEST_SUITE("snapshots") {
     Bench b(3, {}, true);
     replicated(b, "ab");
     without_c(b, "cd");
-    CHECK(b.trim(A, 4).error().text == "all members are only known to have decided up to 2");
-    CHECK(b.trim(B, 2).error().text == "only a leader knows what all members have decided");
+    CHECK(b.trim(A, 4).error().text == "not every member is known to have decided beyond index 2");
+    CHECK(b.trim(B, 2).error().text == "only the leader can do this, because only it knows what every member has decided");
     b.hold_disk(C);
     b.rest();  // C accepts nothing durably, so it decides nothing
     CHECK_FALSE(b.trim(A, 4));
@@ -97,7 +97,7 @@ TEST_SUITE("snapshots") {
     CHECK(b.trim(A, 4));
     b.deliver_all();
     CHECK(b.log(C) == "....");
-    CHECK(b.trim(A).error().text == "there is nothing new that all members have decided");
+    CHECK(b.trim(A).error().text == "no new entries have been decided by every member");
     nothing_wrong(b);
   }
   TEST_CASE("a decided index that a crash can take back does not let others trim") {
@@ -210,9 +210,9 @@ TEST_SUITE("snapshots") {
     Bench b(3, {}, true);
     replicated(b, "ab");
     CHECK(b.snapshot(B, 3).error().text ==
-          "only decided entries can be replaced by a snapshot, and here they end at 2");
+          "a snapshot can cover only decided entries, which end at index 2");
     REQUIRE(b.snapshot(B));
-    CHECK(b.snapshot(B).error().text == "there is nothing new to sum up");
+    CHECK(b.snapshot(B).error().text == "there are no new entries since the last snapshot");
     REQUIRE(b.trim(A));
     CHECK(b.snapshot(A).error().text == "the log was trimmed without a snapshot, so no snapshot can be taken here");
     b.deliver_all();

@@ -112,7 +112,7 @@ TEST_SUITE("raft 4: membership") {
     const Change promote[] = {{ChangeKind::add_voter, 4}};
     CHECK(c[1].change_membership(promote).error().text ==
           "server 4 has not caught up with the log; add it as a learner and promote it later");
-    CHECK(c[2].change_membership(promote).error().text == "only the leader changes the membership; ask server 1");
+    CHECK(c[2].change_membership(promote).error().text == "only the leader can change the membership; ask server 1");
   }
 
   TEST_CASE(
@@ -127,8 +127,7 @@ TEST_SUITE("raft 4: membership") {
     const auto others = server.reconfigure({10, 11, 12, 13, 14, 15, 16, 17});
     REQUIRE_FALSE(others.has_value());
     CHECK(others.error().text ==
-          "a membership has room for 16 servers, and with the voters that are wanted there would be 17; "
-          "remove some first");
+          "a configuration can have at most 16 servers, and the old and new ones together are 17; remove some first");
     REQUIRE(server.reconfigure({10, 11, 12, 13, 14, 15, 16}));
     const Change learner[] = {{ChangeKind::add_learner, 17}};
     CHECK_FALSE(server.change_membership(learner));
@@ -184,8 +183,8 @@ TEST_SUITE("raft 3.10: handing over") {
   TEST_CASE("it is refused where it makes no sense") {
     Cluster c(4, {}, false, 1, 3);
     c.elect(1);
-    CHECK(c[1].transfer_leadership(1).error().text == "server 1 leads already");
-    CHECK(c[1].transfer_leadership(4).error().text == "server 4 does not vote, so it cannot lead");
+    CHECK(c[1].transfer_leadership(1).error().text == "server 1 is already the leader");
+    CHECK(c[1].transfer_leadership(4).error().text == "server 4 is not a voter, so it cannot become leader");
     CHECK(c[2].transfer_leadership(3).error().text.find("ask server 1") != std::string::npos);
     REQUIRE(c[1].transfer_leadership(2));
     CHECK_FALSE(c[1].transfer_leadership(3));
@@ -379,7 +378,7 @@ TEST_SUITE("raft 10: flow") {
     for (uint32_t i = 0; i < 5; ++i) REQUIRE(c[1].propose(Word{i}));
     const auto refused = c[1].propose(Word{6});
     REQUIRE_FALSE(refused.has_value());
-    CHECK(refused.error().text == "5 entries are not committed yet; try again when some are");
+    CHECK(refused.error().text == "5 entries are still uncommitted (max_uncommitted); try again later");
     c.heal();
     c.run(10);
     CHECK(c[1].propose(Word{6}));
@@ -459,9 +458,9 @@ TEST_SUITE("raft 10: flow") {
     };
     CHECK(says([](Config& c) { c.id = 0; }) == "server ids start at 1");
     CHECK(says([](Config& c) { c.initial.learners = {2}; }) == "server 2 cannot be both a voter and a learner");
-    CHECK(says([](Config& c) { c.initial.outgoing = {2}; }) == "a first membership cannot be a joint one");
+    CHECK(says([](Config& c) { c.initial.outgoing = {2}; }) == "the initial configuration cannot be a joint configuration");
     CHECK(says([](Config& c) { c.heartbeat_ticks = 10; }).find("heartbeat_ticks must be less") == 0);
-    CHECK(says([](Config& c) { c.election_ticks = 0; }) == "timers need at least one tick");
+    CHECK(says([](Config& c) { c.election_ticks = 0; }) == "every timeout must be at least one tick");
     CHECK(says([](Config& c) { c.window_entries = 0; }) != "");
     CHECK(says([](Config& c) { c.max_waiting = 0; }) != "");
     CHECK(says([](Config& c) { c.chunk_items = 0; }) != "");

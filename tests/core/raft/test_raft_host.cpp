@@ -16,7 +16,7 @@ TEST_SUITE("raft 7: snapshots") {
       sent_by(server);
     };
     reach();
-    CHECK(server.perform_snapshot(1).error().text.find("they end at 0") != std::string::npos);
+    CHECK(server.perform_snapshot(1).error().text.find("end at index 0") != std::string::npos);
     server.handle(message_of(2, 1, 1, Heartbeat{1, 3, 3, true}));
     const SnapshotFuture future = *server.perform_snapshot(2);
     CHECK_FALSE(server.settled(future));

@@ -140,7 +140,7 @@ TEST_SUITE("raft membership") {
     const Change add4[] = {{kVoter, 4}};
     CHECK(simple_change(three, add4)->voters == Servers{1, 2, 3, 4});
     const Change swap[] = {{kVoter, 4}, {kRemove, 3}};
-    CHECK(simple_change(three, swap).error().text.find("one voter at most") != std::string::npos);
+    CHECK(simple_change(three, swap).error().text.find("at most one voter") != std::string::npos);
     const Membership joint = *enter_joint(three, swap, true);
     CHECK(joint == Membership{.voters = {1, 2, 4}, .outgoing = {1, 2, 3}, .auto_leave = true});
     CHECK(*leave_joint(joint) == Membership{.voters = {1, 2, 4}});
@@ -148,7 +148,7 @@ TEST_SUITE("raft membership") {
     CHECK_FALSE(simple_change(joint, add4));
     CHECK_FALSE(leave_joint(three));
     const Change all[] = {{kRemove, 1}, {kRemove, 2}, {kRemove, 3}};
-    CHECK(enter_joint(three, all, false).error().text == "the change would leave no voter");
+    CHECK(enter_joint(three, all, false).error().text == "the change would leave no voters");
   }
 
   TEST_CASE("a voter that becomes a learner goes on voting until the joint membership is left") {
@@ -215,6 +215,6 @@ TEST_SUITE("raft membership") {
     Membership m;
     for (ServerId id = 1; id <= kMaxServers; ++id) m.voters.add(id * 100);
     const Change more[] = {{kVoter, 7}};
-    CHECK(simple_change(m, more).error().text.find("room for 16") != std::string::npos);
+    CHECK(simple_change(m, more).error().text.find("at most 16") != std::string::npos);
   }
 }

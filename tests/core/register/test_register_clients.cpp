@@ -57,13 +57,13 @@ TEST_SUITE("register clients") {
     for (int i = 0; i < 3; ++i) CHECK(c.read(1));
     const auto busy = c[1].request(TestRequest::read());
     REQUIRE_FALSE(busy);
-    CHECK(busy.error().text.find("3 requests wait") != std::string::npos);
+    CHECK(busy.error().text.find("3 requests are already pending") != std::string::npos);
     c.settle();
     c.write(1, 7, Key{1});
     c.settle();
     const auto full = c[2].request(TestRequest::write(Word{8}, Key{2}));
     REQUIRE_FALSE(full);
-    CHECK(full.error().text.find("there are 1 registers") == 0);
+    CHECK(full.error().text.find("the limit of 1 registers") == 0);
     CHECK(c[2].request(TestRequest::write(Word{8}, Key{1})));
     CHECK(c[2].request(TestRequest::read(Key{2})));
   }
