@@ -42,6 +42,9 @@ async function copy(text, what) {
 
 /** `openText(toml)` shows a scenario of one's own; `textual()`: nothing is drawn. */
 export function createShare(app, simulation, canvas, {wake, openText, textual}) {
+  // A SCORM package reports scores, and a retake has the same questions, so it hands out no answer key.
+  const inLmsPackage = Boolean(document.documentElement.dataset.opens);
+  if (inLmsPackage) app.useLmsPackage(true);
   let picture = 0;
   const name = (ending) => `${simulation.position()?.scenario || 'paxoscope'}.${ending}`;
   const linkToExam = () => app.examId() && kLinkStart + app.examId();
@@ -66,7 +69,7 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
     const exam = app.examId();
     say(`Generating ${kSheets} exam sheets. You can keep working in the meantime.`, 5 * kSayMs);
     try {
-      save(`${exam}.html`, new Blob([await writeSheets(exam, kSheets)], {type: 'text/html'}));
+      save(`${exam}-other-questions.html`, new Blob([await writeSheets(exam, kSheets)], {type: 'text/html'}));
     } catch (error) {
       say(error.message, 2 * kSayMs);
     }
@@ -92,7 +95,8 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
 
   return {
     async share(kind, text) {
-      if (kind === 'link') await copy(await link(), 'Link');
+      if (inLmsPackage && (kind === 'sheet' || kind === 'sheets')) say('Sheets contain answers, so they are not available in an LMS package.', 2 * kSayMs);
+      else if (kind === 'link') await copy(await link(), 'Link');
       else if (kind === 'progress') await copy(location.href.replace(/#.*/s, '') + text, 'Progress link');
       else if (kind === 'lesson') await copy(await linkTo(text), 'Lesson link');
       else if (kind === 'report') await copy(`${text}Link: ${await link()}\nBrowser: ${navigator.userAgent}\n`, 'Report');

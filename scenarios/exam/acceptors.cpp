@@ -17,7 +17,7 @@ const World::Flight* find(const World& world, uint64_t id) {
 
 /// Two proposers, and messages that arrive in any order, or never.
 Draft two_proposers(Rng& rng, uint32_t servers) {
-  Draft run({"What does it answer?", "paxos", servers}, 1);
+  Draft run({"How does the acceptor reply?", "paxos", servers}, 1);
   const ServerSet proposers = pick_set(rng, all_servers(servers), 2);
   size_t asked = 0;
   for (uint64_t events = 5 + rng.below(6 * servers); events > 0; --events) {
@@ -70,28 +70,28 @@ bool draw_acceptor(Rng& rng, Level level, Question& question) {
   if (refused != (way == 0) || (!refused && (accepts ? chosen : !reported.empty()) != (way == 2))) return false;
 
   const std::string from = server_label(message.from), to = server_label(message.to), ballot = epoch_label(asked.epoch);
-  question.text = accepts ? concat(from, " asks ", to, " to accept ", asked.value, " in ballot ", ballot, ". What happens?")
-                          : concat(from, " asks ", to, " for a promise in ballot ", ballot, ". What does ", to, " answer?");
-  question.detail = "Paxos: ballots compare by number, then by letter. All other messages are lost.";
+  question.text = accepts ? concat("In Paxos, ", to, " receives Accept (ballot ", ballot, ", ", asked.value, ") from ", from, ". What happens?")
+                          : concat("In Paxos, ", to, " receives Prepare (ballot ", ballot, ") from ", from, ". How does it reply?");
+  question.detail = "Ballots are ordered by number, then by letter. All other messages are lost.";
   if (accepts) {
     question.options = {{concat(to, " accepts; ", asked.value, " is chosen"), !refused && chosen},
                         {concat(to, " accepts; nothing is chosen yet"), !refused && !chosen},
-                        {concat(to, " refuses"), refused}};
+                        {concat(to, " rejects the request"), refused}};
   } else {
-    question.options.push_back({"A promise: nothing accepted yet", !refused && reported.empty()});
-    for (const char* value : kValues) question.options.push_back({concat("A promise, and its ", value), reported == value});
-    question.options.push_back({"It refuses", refused});
+    question.options.push_back({"Promise, with no accepted value", !refused && reported.empty()});
+    for (const char* value : kValues) question.options.push_back({concat("Promise, reporting ", value), reported == value});
+    question.options.push_back({"It rejects the request", refused});
   }
-  question.answer = refused   ? concat(to, " refuses: it has promised a higher ballot.")
-                    : accepts ? concat(to, " accepts: it has promised nothing above ", ballot, chosen ? concat("; ", asked.value, " is chosen.") : ".")
-                              : concat(to, " promises", reported.empty() ? ", and has accepted nothing." : concat(", and reports ", reported, "."));
-  question.rule = refused   ? "What counts is the promise, not the ballot in which it has accepted something."
-                  : accepts ? "A value is chosen once a majority has accepted it in one and the same ballot."
-                            : "A promise tells what the acceptor has accepted last, so that the proposer can go on with it.";
+  question.answer = refused   ? concat(to, " rejects the request: it has promised a higher ballot.")
+                    : accepts ? concat(to, " accepts, ", chosen ? concat("and ", asked.value, " is chosen.") : "but nothing is chosen yet.")
+                              : concat(to, " sends a Promise ", reported.empty() ? "with no accepted value." : concat("that reports ", reported, "."));
+  question.rule = refused   ? "An acceptor compares a request with the highest ballot it has promised, not with the ballot it last accepted."
+                  : accepts ? concat("It has promised no ballot above ", ballot, ". A value is chosen once a majority has accepted it in the same ballot.")
+                            : "A Promise reports the last value that the acceptor accepted, if any, so that the proposer can adopt it.";
   question.at = run.moment();
   Draft shown = run;
   shown.settle(15'000);  // by itself it arrives a little later, and the answer is on its way
-  question.proofs = {{concat(to, " answers"), shown.moment()}};
+  question.proofs = {{concat(to, " replies"), shown.moment()}};
   return true;
 }
 

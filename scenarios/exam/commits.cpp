@@ -46,7 +46,7 @@ std::string match_in(const World& world, const World::Flight& flight) {
 bool draw_commit(Rng& rng, Level level, Question& question) {
   constexpr uint32_t kServers = 5;
   const bool own_entry = wanted(question, 2) == 0;
-  Draft run = differing_logs(rng, {"How far does it commit?", "raft", kServers, "message_entries = 1\n", "without = [\"R5.noop\"]\n"},
+  Draft run = differing_logs(rng, {"How far can the leader commit?", "raft", kServers, "message_entries = 1\n", "without = [\"R5.noop\"]\n"},
                              by_level(level, 2, 2 + rng.below(2), 4));
   const ServerSet all = all_servers(kServers);
   restart_all(run, 0);
@@ -88,12 +88,12 @@ bool draw_commit(Rng& rng, Level level, Question& question) {
   if (ends.size() < 2) return false;
   const std::string name = server_label(leader);
   for (LogIndex end : ends)
-    if (end <= length) question.options.push_back({end == before ? "No further than before" : concat("Up to entry ", end), end == right});
-  question.text = concat(server_label(slow), " tells ", name, " that it has entries up to ", copied, ". How far does ", name, " commit?");
-  question.detail = concat(name, " leads term ", own.facts.promised.number, ". Filled entries are committed, as far as each server knows.");
-  question.answer = older ? concat("No further: the entries on three of five are of older terms.")
-                          : concat("Up to entry ", right, ": a majority has an entry of term ", own.facts.promised.number, ".");
-  question.rule = "A leader counts copies only of entries of its own term. With such an entry all before it are committed.";
+    if (end <= length) question.options.push_back({end == before ? "No further than before" : concat("Up to index ", end), end == right});
+  question.text = concat(server_label(slow), " acknowledges entries up to index ", copied, ". How far can Raft leader ", name, " commit?");
+  question.detail = concat("The current term is ", own.facts.promised.number, ". Filled entries are those that each server knows to be committed.");
+  question.answer = older ? concat("No further: only entries from earlier terms are on a majority.")
+                          : concat("Up to index ", right, ": a majority stores an entry from term ", own.facts.promised.number, ".");
+  question.rule = "A leader commits by counting replicas only for entries from its current term. Committing such an entry also commits all earlier ones.";
   question.at = now.moment();
   Draft shown = now;
   const auto on_its_way = [&] {
@@ -101,7 +101,7 @@ bool draw_commit(Rng& rng, Level level, Question& question) {
     return std::any_of(flights.begin(), flights.end(), [&](const World::Flight* flight) { return flight->info.id == id; });
   };
   while (on_its_way() && shown.step()) continue;
-  question.proofs = {{concat(name, " hears it"), shown.moment()}};
+  question.proofs = {{concat(name, " receives the reply"), shown.moment()}};
   return true;
 }
 

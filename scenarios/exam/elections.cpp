@@ -9,7 +9,9 @@ namespace paxoscope::exam {
 
 namespace {
 
-constexpr const char* kBehind = "Behind means: the last entry is of an earlier term, or of the same term with fewer entries.";
+constexpr const char* kElectionRestriction =
+    "A candidate needs votes from a majority of all servers. A server votes for it only if the candidate's log is at least as "
+    "up-to-date as its own: compare the last terms first, then the lengths.";
 
 /// Those of `servers` for which `measure` is highest.
 template <class Measure>
@@ -39,6 +41,19 @@ bool tempts(const Draft& run, ServerSet right) {
          right != highest(run, servers, place);
 }
 
+/// Returns the running servers whose logs allow them to vote for `candidate` (Raft §5.4.1). The votes of a single election
+/// would mislead, because it ends at the first majority and a voter may also refuse a stale term.
+ServerSet possible_voters(const Draft& run, ServerId candidate) {
+  const auto last_entry = [](const World::Host& host) {
+    const DiskFacts disk = host.storage().facts();
+    return std::pair(disk.last.number, disk.length);
+  };
+  ServerSet voters = 0;
+  for (const World::Host& host : run.world().hosts())
+    if (host.status == ServerStatus::up && last_entry(host) <= last_entry(run.host(candidate))) voters |= server_bit(host.id);
+  return voters;
+}
+
 /// Each server that runs asks for votes, in a copy of its own.
 ServerSet try_all(const Draft& run, std::vector<Proof>& proofs, std::vector<Draft>* after = nullptr) {
   ServerSet winners = 0;
@@ -47,7 +62,7 @@ ServerSet try_all(const Draft& run, std::vector<Proof>& proofs, std::vector<Draf
     Draft trial = run;
     const Campaign result = campaign(trial, host.id);
     if (result.won) winners |= server_bit(host.id);
-    proofs.push_back({server_label(host.id) + (result.won ? " leads" : " asks"), trial.moment(), result.votes});
+    proofs.push_back({server_label(host.id) + (result.won ? " wins" : " loses"), trial.moment(), possible_voters(run, host.id)});
     if (after != nullptr) after->push_back(std::move(trial));
   }
   return winners;
@@ -63,15 +78,15 @@ bool draw_election(Rng& rng, Level level, Question& question) {
   const ServerSet right = try_all(run, question.proofs);
   if (!tempts(run, right)) return false;
   const ServerSet down = all & ~run.running();
-  question.text = "Who can win the next election?";
-  question.detail = down == 0 ? concat("All ", in_words(servers), " have restarted, and all links work.")
-                              : concat(listed(down), count_of(down) == 1 ? " is" : " are", " down. The others have restarted and reach each other.");
+  question.text = "Which servers can win the next Raft election?";
+  question.detail = down == 0 ? concat("All ", in_words(servers), " servers have restarted, and all links work.")
+                              : concat(listed(down), count_of(down) == 1 ? " is" : " are", " down. The other servers have restarted and can reach each other.");
   question.several = true;
   for (ServerId id = 1; id <= servers; ++id)
     if (contains(run.running(), id))
       question.options.push_back({server_label(id), contains(right, id), id, question.options.size()});
-  question.answer = concat(listed(right), ": nobody votes for a log that is behind its own.");
-  question.rule = kBehind;
+  question.answer = concat("Only ", listed(right), " can win.");
+  question.rule = kElectionRestriction;
   question.at = run.moment();
   return true;
 }
@@ -79,7 +94,7 @@ bool draw_election(Rng& rng, Level level, Question& question) {
 bool draw_lost_entry(Rng& rng, Level level, Question& question) {
   const bool lost = wanted(question, 2) == 0;
   const uint32_t servers = by_level(level, 3, 5, 5);
-  Draft run = differing_logs(rng, {"Can it still be lost?", "raft", servers, "message_entries = 1\n"}, by_level(level, 4, 2 + rng.below(3), 5));
+  Draft run = differing_logs(rng, {"Can the entry be lost?", "raft", servers, "message_entries = 1\n"}, by_level(level, 4, 2 + rng.below(3), 5));
   restart_all(run, 0);
   const auto& hosts = run.world().hosts();
   const Durable<Command>& disk = hosts[rng.below(hosts.size())].storage();
@@ -109,13 +124,13 @@ bool draw_lost_entry(Rng& rng, Level level, Question& question) {
       if (host.storage().identity(index) == entry) return false;
   }
   const std::string name = server_label(who);
-  question.proofs.push_back({lost ? concat(name, " wins") : concat(name, " asks"), shown.moment(), proofs[who - 1].votes});
-  question.text = concat("`", label, "` is on ", in_words(count_of(holders)), " of ", in_words(servers), " servers. Can it still be lost?");
-  question.detail = concat("It is entry ", index, " of ", listed(holders), ". All have restarted with what is on their disks, and nobody leads.");
+  question.proofs.push_back({lost ? concat(name, " wins") : concat(name, " loses"), shown.moment(), proofs[who - 1].votes});
+  question.text = concat("In Raft, `", label, "` is stored on ", in_words(count_of(holders)), " of ", in_words(servers), " servers. Can it still be lost?");
+  question.detail = concat("It is at index ", index, " on ", listed(holders), ". All servers have just restarted, and there is no leader.");
   question.options = {{"Yes", lost}, {"No", !lost}};
-  question.answer = lost ? concat("It can be lost: **", name, "** lacks it and can win.") : "It is safe: nobody who lacks it can win.";
-  question.rule = lost ? "Its last entry is ahead of those of a majority. As leader it replaces what differs from its own log."
-                       : "A majority has a log that is ahead of every log without it, and does not vote for those.";
+  question.answer = lost ? concat("Yes: **", name, "** lacks the entry and can be elected.") : "No: only servers that have the entry can be elected.";
+  question.rule = lost ? "Its log is up-to-date enough to win a majority of the votes. As leader, it overwrites conflicting entries."
+                       : "A candidate without the entry is less up-to-date than a majority of the servers, so they refuse to vote for it.";
   question.at = run.moment();
   return true;
 }

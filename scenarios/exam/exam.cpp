@@ -11,16 +11,16 @@ namespace paxoscope::exam {
 namespace {
 
 constexpr Kind kKinds[] = {
-    {1, "Elections", "Who can win?", "Raft", draw_election},
-    {2, "Lost entries", "Can it still be lost?", "Raft", draw_lost_entry},
-    {3, "Reads", "May it answer at once?", "Raft", draw_read},
-    {4, "Acceptors", "What does it answer?", "Paxos", draw_acceptor},
-    {5, "Old requests", "Can it still be chosen?", "Paxos", draw_old_request},
-    {6, "Histories", "Is there an order?", "Register", draw_history},
-    {7, "Logs", "Which log can it have?", "Raft", draw_log},
-    {8, "Commits", "How far does it commit?", "Raft", draw_commit},
-    {9, "Quorums", "How many may fail?", "Register", draw_quorums},
-    {10, "Partitions", "Who can commit?", "Raft", draw_partition},
+    {1, "Leader election", "Who can win?", "Raft", draw_election},
+    {2, "Uncommitted entries", "Can the entry be lost?", "Raft", draw_lost_entry},
+    {3, "Reads and leases", "Can the leader serve the read?", "Raft", draw_read},
+    {4, "Acceptor replies", "How does the acceptor reply?", "Paxos", draw_acceptor},
+    {5, "Accepted and chosen", "Can the value still be chosen?", "Paxos", draw_old_request},
+    {6, "Linearizability", "Is this history linearizable?", "Quorum register", draw_history},
+    {7, "Log Matching", "Which log is possible?", "Raft", draw_log},
+    {8, "Commit index", "How far can the leader commit?", "Raft", draw_commit},
+    {9, "Quorum sizes", "How many servers may fail?", "Quorum register", draw_quorums},
+    {10, "Network partitions", "Which group can commit?", "Raft", draw_partition},
 };
 
 constexpr uint32_t kMostDraws = 200'000;
@@ -54,7 +54,7 @@ std::string plan_id(const Plan& plan) {
 bool names_plan(std::string_view id) { return id.starts_with(kExam) || id.starts_with(kPractice); }
 
 Result<Plan> read_plan(std::string_view id) {
-  const auto bad = [&] { return fail(concat("There is no exam ", quote(id), ": one is called exam-1.9-7-10, for kinds 1 and 9, from number 7 on, 10 questions.")); };
+  const auto bad = [&] { return fail(concat("There is no exam ", quote(id), ". An exam ID looks like exam-1.9-7-10: question kinds 1 and 9, seed 7, 10 questions.")); };
   if (!names_plan(id)) return bad();
   Plan plan;
   plan.practice = id.starts_with(kPractice);

@@ -26,7 +26,7 @@ std::unique_ptr<Run> open(const Moment& moment);
 struct Proof {
   std::string words;      ///< "E leads"
   Moment until;
-  ServerSet votes = 0;    ///< for whom the question is about; 0: it is not about votes
+  ServerSet votes = 0;    ///< The servers that the election restriction allows to vote for the candidate; 0 if there is no candidate.
   uint64_t from = 0;      ///< event from which it is another run, where that is before the question's moment
 };
 
@@ -65,6 +65,7 @@ inline void hide_log(Observation& seen, ServerId hidden) {
   if (hidden == 0) return;
   seen.servers[hidden - 1].cells.clear();
   seen.servers[hidden - 1].log_length = 0;
+  seen.servers[hidden - 1].decided_index = 0;
 }
 
 /// "a" for the operation of a history that began first: numbers are its values, capitals its servers.

@@ -37,7 +37,7 @@ std::vector<Seen> operations(const History& history) {
       if (numbers[i] != event.command.number || !event.ends()) continue;
       all[i].open = event.kind != HistoryEventKind::ok;
       const std::string result(event.text.view());
-      if (reads) all[i].words += result.empty() ? " nothing" : " " + result;
+      if (reads) all[i].words += result.empty() ? " no value" : " " + result;
     }
   }
   return all;
@@ -65,7 +65,7 @@ void pass(Draft& run, Rng& rng, TimeUs length_us, uint64_t& known) {
 
 /// Writes and reads of one register, one at a time at each server, over links of different lengths.
 Draft clients(Rng& rng, bool write_back, uint32_t count) {
-  Draft run({"Is there an order?", "register", kServers, "", write_back ? "" : "without = [\"A1.write_back\"]\n"}, 1);
+  Draft run({"Is this history linearizable?", "register", kServers, "", write_back ? "" : "without = [\"A1.write_back\"]\n"}, 1);
   for (const char* link : {"A-B", "A-C", "B-C"}) run.act(concat("latency ", link, " ", 4 + 4 * rng.below(4), "ms"));
   uint32_t value = 0;
   uint64_t known = 0;
@@ -122,27 +122,27 @@ bool draw_history(Rng& rng, Level level, Question& question) {
   std::iota(order.begin(), order.end(), 0u);
   if (!broken && order_explains(history, order, initial_state(HistoryModel::kv))) return false;
 
-  question.options.push_back({"Yes, there is", !broken});
+  question.options.push_back({"Yes", !broken});
   size_t culprits = 0, culprit = 0;
   for (size_t i = 0; i < count; ++i) {
     std::vector<HistoryOperation> rest = history;
     rest.erase(rest.begin() + static_cast<std::ptrdiff_t>(i));
     const bool right = broken && has_order(rest);
     if (right) ++culprits, culprit = i;
-    question.options.push_back({concat("Only without ", operation_mark(i), " ", seen[i].words), right});
+    question.options.push_back({concat("Only if ", operation_mark(i), " is removed: ", seen[i].words), right});
   }
   if (broken && culprits != 1) return false;
   if (!broken) question.order = fitting_order(history);
   std::string in_order;
   for (const char letter : question.order) in_order += (in_order.empty() ? "" : ", ") + std::string(1, letter);
-  question.text = "Is there an order that explains these answers?";
-  question.detail = "Time runs to the right. Each operation takes effect at one moment between its request and its answer.";
-  question.answer = broken ? concat("Only without ", operation_mark(culprit), " ", seen[culprit].words, ".")
-                           : concat("This order fits: ", in_order, ".");
-  question.rule = broken ? "Wherever it is placed, it contradicts an answer that came before it or one that was asked for after it."
-                         : "Operations that overlap may take effect in either order, whichever began first.";
+  question.text = "Is this history of a quorum register linearizable?";
+  question.detail = "Time runs from left to right. Each operation must appear to take effect at a single point between its invocation and its response.";
+  question.answer = broken ? concat("Only if ", operation_mark(culprit), " is removed: ", seen[culprit].words, ".")
+                           : concat("Yes. One valid order is ", in_order, ".");
+  question.rule = broken ? "Wherever this operation takes effect, some read fails to return the most recently written value."
+                         : "Concurrent operations may take effect in either order, regardless of which was invoked first.";
   question.at = run.moment();
-  question.proofs = {{broken ? "The clash" : "The order", run.moment()}};
+  question.proofs = {{broken ? "The violation" : "The linearization", run.moment()}};
   return true;
 }
 

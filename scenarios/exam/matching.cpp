@@ -33,13 +33,13 @@ std::string clash(const Terms& log, const Terms& other, ServerId holder) {
   while (same < std::min(log.size(), other.size()) && log[same] == other[same]) ++same;
   for (size_t i = same + 1; i < std::min(log.size(), other.size()); ++i)
     if (log[i] == other[i])
-      return concat("**", server_label(holder), "** also has an entry ", i + 1, " of term ", log[i], ", and something else before it.");
+      return concat("**", server_label(holder), "** also has an entry from term ", log[i], " at index ", i + 1, ", but different entries before it.");
   return {};
 }
 
 std::string impossible(const Terms& log, const Draft& run, ServerId hidden) {
   for (size_t i = 1; i < log.size(); ++i)
-    if (log[i] < log[i - 1]) return concat("terms never go down along a log, and here ", log[i], " follows ", log[i - 1], ".");
+    if (log[i] < log[i - 1]) return concat("terms never decrease along a log, but here ", log[i], " follows ", log[i - 1], ".");
   for (const World::Host& host : run.world().hosts()) {
     if (host.id == hidden) continue;
     if (std::string why = clash(log, terms_of(host), host.id); !why.empty()) return why;
@@ -61,7 +61,7 @@ Terms changed(Rng& rng, Terms log, uint64_t last_term) {
 }  // namespace
 
 bool draw_log(Rng& rng, Level level, Question& question) {
-  Draft run = differing_logs(rng, {"Which log can it have?", "raft", kLogs, "message_entries = 1\n"}, by_level(level, 3, 3 + rng.below(3), 5));
+  Draft run = differing_logs(rng, {"Which log is possible?", "raft", kLogs, "message_entries = 1\n"}, by_level(level, 3, 3 + rng.below(3), 5));
   restart_all(run, 0);
   const ServerId leader = pick(rng, all_servers(kLogs)), hidden = pick(rng, all_servers(kLogs) & ~server_bit(leader));
   if (!campaign(run, leader).won) return false;
@@ -82,18 +82,18 @@ bool draw_log(Rng& rng, Level level, Question& question) {
     const bool falling = !std::is_sorted(log.begin(), log.end());
     if (why.empty() || known || log.size() < kLeastEntries || (falling && falls)) continue;
     falls |= falling;
-    question.options.push_back({words, false, 0, 0, concat("Not ", words, ": ", why)});
+    question.options.push_back({words, false, 0, 0, concat("The log ", words, " is impossible: ", why)});
   }
   if (question.options.size() <= kFalse) return false;
   std::swap(question.options.front(), question.options[rng.below(question.options.size())]);
   const std::string name = server_label(hidden);
   question.hidden = hidden;
-  question.text = concat("Which log can **", name, "** have?");
-  question.detail = concat("**", server_label(leader), "** has just won an election. The options are the terms of the entries, from the first on.");
-  question.answer = concat("**", name, "** has ", words_of(right), ".");
-  question.rule = "Entries with the same place and term are the same, and so are all before them.";
+  question.text = concat("In Raft, which of these logs could **", name, "** have?");
+  question.detail = concat("**", server_label(leader), "** has just won an election. Each option lists the terms of the entries, starting at index 1.");
+  question.answer = concat("**", name, "**'s log has the terms ", words_of(right), ".");
+  question.rule = "Log Matching: if two logs have an entry with the same index and term, they are identical up to that index.";
   question.at = run.moment();
-  question.proofs = {{concat("How ", name, " got it"), run.moment()}};
+  question.proofs = {{concat("How ", name, " got this log"), run.moment()}};
   return true;
 }
 

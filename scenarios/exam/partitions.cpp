@@ -23,7 +23,7 @@ bool commits(Draft& run, ServerId server) {
 std::string join_one_way(Draft& run, ServerSet senders, ServerSet receivers) {
   for (ServerId from : servers_in(senders))
     for (ServerId to : servers_in(receivers)) run.act(concat("heal ", server_label(from), ">", server_label(to)));
-  return concat("Messages from ", listed(senders), " reach ", listed(receivers), ", but none come back.");
+  return concat("Messages from ", listed(senders), " reach ", listed(receivers), ", but not the other way round.");
 }
 
 }  // namespace
@@ -32,7 +32,7 @@ bool draw_partition(Rng& rng, Level level, Question& question) {
   const bool somebody = wanted(question, 2) == 0;
   const uint32_t servers = by_level(level, 5, rng.between(5, 9), 7);
   const ServerSet all = all_servers(servers);
-  Draft run({"Who can commit?", "raft", servers}, 1 + rng.below(1000));
+  Draft run({"Which group can commit?", "raft", servers}, 1 + rng.below(1000));
   const ServerId leader = pick(rng, all);
   campaign(run, leader);
   run.act(concat("propose ", server_label(leader), " x=1"));
@@ -49,7 +49,7 @@ bool draw_partition(Rng& rng, Level level, Question& question) {
   for (ServerId id = 1; id <= servers; ++id)
     if (contains(down, id)) run.act("crash " + server_label(id));
   run.act(action);
-  const std::string links = level == Level::hard ? join_one_way(run, groups[0] & ~down, groups[1] & ~down) : "Only the links that are drawn work.";
+  const std::string links = level == Level::hard ? join_one_way(run, groups[0] & ~down, groups[1] & ~down) : "Only the links shown still work.";
 
   size_t right = groups.size();
   for (size_t i = 0; i < groups.size(); ++i) {
@@ -59,7 +59,7 @@ bool draw_partition(Rng& rng, Level level, Question& question) {
       if (!contains(alive, id)) continue;
       Draft trial = run;
       if (commits(trial, id)) right = i;
-      if (right == i || proof.words.empty()) proof = {server_label(id) + (right == i ? " commits" : " tries"), trial.moment()};
+      if (right == i || proof.words.empty()) proof = {server_label(id) + (right == i ? " commits" : " cannot commit"), trial.moment()};
     }
     question.proofs.push_back(std::move(proof));
     question.options.push_back({listed(alive), false, 0, i});
@@ -76,16 +76,16 @@ bool draw_partition(Rng& rng, Level level, Question& question) {
   }
   if ((of_alive != right) + (largest != right) + (old != right) < (somebody ? 1 : 2)) return false;
 
-  question.options.push_back({"Nobody", right == groups.size(), 0, largest});
+  question.options.push_back({"None of them", right == groups.size(), 0, largest});
   if (right != groups.size()) question.options[right].right = true, question.options.back().proof = right;
-  question.text = "Who can lead and commit a new entry?";  // over a one-way link others learn of the commit, too
-  question.detail = concat(server_label(leader), " has led all ", in_words(servers), ". ",
+  question.text = "Which group can have a Raft leader that commits a new entry?";  // over a one-way link others learn of the commit, too
+  question.detail = concat("Before the partition, ", server_label(leader), " was the leader of all ", in_words(servers), " servers. ",
                            down == 0 ? "" : concat(listed(down), count_of(down) == 1 ? " is" : " are", " down. "), links);
   const std::string needed = in_words(servers / 2 + 1);
-  question.answer = right == groups.size() ? concat("Nobody: no group has ", needed, " servers that run.")
-                                           : concat(listed(groups[right] & ~down), ": they are ", in_words(size(groups[right])), " of ", in_words(servers), ".");
-  question.rule = "A majority counts all members, also those that are down or cut off.";
-  if (level == Level::hard) question.rule += " Votes and copies count only if the answer comes back.";
+  question.answer = right == groups.size() ? concat("None: no group has ", needed, " running servers.")
+                                           : concat(listed(groups[right] & ~down), " are a majority: ", in_words(size(groups[right])), " of ", in_words(servers), ".");
+  question.rule = "A majority is counted over all members, including those that are down or unreachable.";
+  if (level == Level::hard) question.rule += " A vote or an acknowledgement counts only if the reply gets through.";
   question.at = run.moment();
   return true;
 }

@@ -28,7 +28,7 @@ uint32_t tolerated(uint32_t servers, uint32_t asked, uint32_t stored) {
 }
 
 Setting setting_of(uint32_t servers, uint32_t asked, uint32_t stored) {
-  return {"Quorums", "register", servers, concat("read_quorum = ", asked, "\nwrite_quorum = ", stored),
+  return {"Quorum sizes", "register", servers, concat("read_quorum = ", asked, "\nwrite_quorum = ", stored),
           asked + stored > servers ? "" : "without = [\"A4.intersect\"]\n"};
 }
 
@@ -54,7 +54,7 @@ Proof old_value(const Draft& start, ServerSet readers, ServerSet writers) {
   while (count_of(readers) > 1 && on_its_way("Query") && run.step()) continue;
   run.act("heal all");
   run.settle();
-  return {"An old value", run.moment()};
+  return {"A stale read", run.moment()};
 }
 
 /// With these down a client writes and another one reads.
@@ -66,7 +66,7 @@ Proof with_down(const Draft& start, uint32_t down) {
   run.settle();
   run.act("propose A get x");
   run.settle();
-  return {concat(in_words(down), " down"), run.moment()};
+  return {concat(down, down == 1 ? " server down" : " servers down"), run.moment()};
 }
 
 }  // namespace
@@ -88,9 +88,9 @@ bool draw_quorums(Rng&, Level level, Question& question) {
   const Draft start(setting_of(servers, asked, stored), 1);
   if (!safe) question.proofs.push_back(old_value(start, readers, writers));
   if (safe) question.proofs = {with_down(start, fail), with_down(start, std::min(fail + 1, servers - 1))};
-  question.text = concat("Reads ask ", asked, " of ", servers, " servers, writes are stored on ", stored, ". How many may fail?");
-  question.detail = "Every read must see the newest value that was written, and reads and writes must still be answered.";
-  question.options.push_back({"It is not safe", !safe, 0, 0});
+  question.text = concat("A quorum register reads from ", asked, " of ", servers, " servers and writes to ", stored, ". How many may fail?");
+  question.detail = "Every read must return the latest completed write, and both reads and writes must remain available.";
+  question.options.push_back({"These quorums are unsafe", !safe, 0, 0});
   // One too many, and what comes of exchanging the two or of asking for majorities.
   std::vector<uint32_t> counts = {fail, fail + 1, servers - std::min(asked, stored), (servers - 1) / 2};
   if (fail > 0) counts.push_back(fail - 1);
@@ -100,11 +100,11 @@ bool draw_quorums(Rng&, Level level, Question& question) {
     if (count < servers)
       question.options.push_back({count == 0 ? "None" : concat("Any ", in_words(count)), safe && count == fail, 0,
                                   safe && count > fail ? size_t{1} : size_t{0}});
-  question.answer = !safe       ? concat("Not safe: ", listed(readers), " can be asked, ", listed(writers), " can have stored.")
-                    : fail == 0 ? "None: each of them is needed."
-                                : concat("Any ", in_words(fail), ": ", in_words(servers - fail), " remain, and ", in_words(std::max(asked, stored)), " are needed.");
-  question.rule = safe ? concat("Any ", in_words(asked), " and any ", in_words(stored), " of ", in_words(servers), " have a server in common.")
-                       : "The read misses the write, since the two sets have no server in common.";
+  question.answer = !safe       ? "These quorums are unsafe: they need not intersect."
+                    : fail == 0 ? "None: one of the quorums needs every server."
+                                : concat("Any ", in_words(fail), ": the larger quorum needs ", in_words(std::max(asked, stored)), " servers.");
+  question.rule = safe ? concat("Every read quorum intersects every write quorum, because ", asked, " + ", stored, " > ", servers, ".")
+                       : concat("A read that contacts only ", listed(readers), " misses a write that is stored only on ", listed(writers), ".");
   question.at = start.moment();
   return true;
 }

@@ -52,7 +52,7 @@ bool draw_read(Rng& rng, Level level, Question& question) {
   const uint64_t way = by_level(level, 2 * wanted(question, 2), wanted(question, 4), 1 + wanted(question, 2));  // no lease; one that has run out; one that lasts
   const bool lease = way != 0, lasts = way > 1;
   const uint32_t servers = by_level(level, 3, rng.below(2) == 0 ? 3 : 5, 5);
-  Draft run({"May it answer at once?", lease ? "raft-checkquorum" : "raft", servers, "", lease ? "[options]\nreads = \"lease\"\n" : "", "400ms"},
+  Draft run({"Can the leader serve the read?", lease ? "raft-checkquorum" : "raft", servers, "", lease ? "[options]\nreads = \"lease\"\n" : "", "400ms"},
             1 + rng.below(1000));
   const ServerId leader = pick(rng, all_servers(servers));
   if (!campaign(run, leader).won) return false;
@@ -73,20 +73,20 @@ bool draw_read(Rng& rng, Level level, Question& question) {
   const std::optional<Draft> other = other_run(heard, leader, now_us);
   if (other.has_value() == lasts) return false;
 
-  question.text = concat("**", name, "** leads and is asked for `x`. May it answer at once?");
-  question.detail = concat("A majority last answered its heartbeats ", silent_us / 1000, " ms ago. ",
-                           lease ? "Each answer is a lease: no vote for anybody else for 400 ms. Clocks differ by 5 % at most."
-                                 : "Servers may vote for somebody else at any time.");
-  question.options = {{"Yes, it leads", false}, {"Yes, its lease still lasts", lasts}, {"No, it must ask a majority first", !lasts}};
-  question.answer = lasts ? "It may answer: until its lease ends nobody else can lead." : "It must ask: somebody else may lead by now, and have changed `x`.";
-  question.rule = lasts ? concat("Only ", silent_us / 1000, " of 400 ms have passed. A lease counts from the heartbeat that a majority answered, and ends a little early, as clocks differ.")
-                        : concat("In another run **", name, "** has received just the same, and `x` is 2.");
+  question.text = concat("Raft leader **", name, "** receives a read of `x`. Can it reply immediately?");
+  question.detail = concat("A majority last acknowledged its heartbeats ", silent_us / 1000, " ms ago. ",
+                           lease ? "Each acknowledgement grants a lease: the follower will not vote for another server for 400 ms. Clock rates differ by at most 5%."
+                                 : "There are no leases, so a follower may vote for another server at any time.");
+  question.options = {{"Yes, because it is the leader", false}, {"Yes, its lease is still valid", lasts}, {"No, it must contact a majority first", !lasts}};
+  question.answer = lasts ? "Yes: no other leader can be elected during its lease." : "No: a new leader may already have changed `x`.";
+  question.rule = lasts ? concat("Only ", silent_us / 1000, " ms of the 400 ms have passed. A lease starts when the acknowledged heartbeat was sent, and ends slightly early to allow for clock drift.")
+                        : concat("There is another execution in which **", name, "** has received exactly the same messages, but `x` is already 2.");
   question.at = run.moment();
-  if (other) question.proofs.push_back({"What may have happened", other->moment(), 0, heard.world().event()});
+  if (other) question.proofs.push_back({"The other execution", other->moment(), 0, heard.world().event()});
   Draft asked = run;
   asked.act(concat("propose ", name, " get x"));
   asked.pass(4 * kStepUs);
-  question.proofs.push_back({lasts ? name + " answers" : name + " asks a majority", asked.moment()});
+  question.proofs.push_back({lasts ? name + " replies" : name + " contacts a majority", asked.moment()});
   return true;
 }
 

@@ -105,7 +105,7 @@ bool repeats(Draft run, const std::string& value, uint64_t late) {
 
 /// Two proposers with a wish each, and up to three ballots.
 Draft some_ballots(Rng& rng, Level level, uint64_t& late) {
-  Draft run({"Can it still be chosen?", "paxos", kAcceptors}, 1);
+  Draft run({"Can the value still be chosen?", "paxos", kAcceptors}, 1);
   const ServerSet all = all_servers(kAcceptors);
   const ServerId first = pick(rng, all), second = pick(rng, all & ~server_bit(first));
   const uint64_t ballots = by_level(level, 2, 2 + rng.below(2), 3);
@@ -141,21 +141,21 @@ bool draw_old_request(Rng& rng, Level level, Question& question) {
   const uint64_t right = other_wins != ends.end() ? 2 : accepted ? 1 : 0;
   if (right != way || (way == 0 && repeats(run, other, late))) return false;
 
-  question.text = concat("Three of five have accepted ", held, ". Can ", other, " still be accepted, or even chosen?");
-  question.detail = "No request is on its way. Clients may ask any server for something new.";
+  question.text = concat("Three of five Paxos acceptors have accepted ", held, ". Can ", other, " still be accepted, or even chosen?");
+  question.detail = "No messages are in flight. Any server may still propose a new value.";
   std::string to;
   if (late != 0) {
     const MessageView request = seen(run.world(), *run.world().flights().front());
     to = server_label(request.to);
-    question.detail = concat("One request is on its way: **", server_label(request.from), "** asks **", to, "** to accept ", request.value, " in ",
-                             epoch_label(request.epoch), ". Clients may ask for something new.");
+    question.detail = concat("One message is in flight: an Accept from **", server_label(request.from), "** to **", to, "** for ", request.value, " in ballot ",
+                             epoch_label(request.epoch), ". Any server may still propose a new value.");
   }
-  question.options = {{"Nobody else can accept it", way == 0}, {"Accepted, but not chosen", way == 1}, {"Even chosen", way == 2}};
-  question.answer = way == 0   ? concat("Neither: nobody else will accept ", other, ".")
+  question.options = {{"No other acceptor can accept it", way == 0}, {"It can be accepted, but not chosen", way == 1}, {"It can still be chosen", way == 2}};
+  question.answer = way == 0   ? concat("No other acceptor can accept ", other, ".")
                     : way == 1 ? concat("**", to, "** can accept ", other, ", but only ", held, " can be chosen.")
-                               : concat("Even chosen: the three accepted ", held, " in different ballots.");
-  question.rule = way == 2 ? "A proposer takes the value of the highest ballot that it hears of, and a majority need not hold the newest one."
-                           : "Any majority contains one of the three, so the next proposer hears of their value.";
+                               : concat("Yes, ", other, " can still be chosen.");
+  question.rule = way == 2 ? concat("The three did not all accept ", held, " in the same ballot, so it is not chosen. A proposer adopts the value with the highest ballot among its promises, which can be ", other, ".")
+                           : "Every majority includes one of the three, so the next proposer learns of their value and adopts it.";
   question.at = run.moment();
   if (way == 1) {
     Draft shown = run;

@@ -35,10 +35,10 @@ std::string result_code(const Plan& plan, const Ticks& ticks) {
 
 paxoscope::Result<Answers> read_result_code(std::string_view code) {
   const size_t mark = code.find('~');
-  const auto bad = [&] { return fail(concat(quote(code), " is no result: one looks like exam-1.9-7-2~0104-4f2c.")); };
+  const auto bad = [&] { return fail(concat(quote(code), " is not a result code. A result code looks like exam-1.9-7-2~0104-4f2c.")); };
   if (mark == std::string_view::npos || code.size() < mark + 6 || code[code.size() - 5] != '-') return bad();
   const std::string_view told = code.substr(0, code.size() - 5), digits = told.substr(mark + 1);
-  if (sum_of(told) != code.substr(code.size() - 4)) return fail("The code has a slip: its last four letters do not fit the rest.");
+  if (sum_of(told) != code.substr(code.size() - 4)) return fail("The result code contains a typo: its checksum (the last four characters) does not match.");
   const auto plan = read_plan(code.substr(0, mark));
   if (!plan) return tl::unexpected<Error>(plan.error());
   if (digits.size() % 2 != 0 || digits.size() > 2 * size_t{plan->count}) return bad();
@@ -54,7 +54,7 @@ paxoscope::Result<Answers> read_result_code(std::string_view code) {
 paxoscope::Result<Result> check_result(std::string_view code) {
   const auto answers = read_result_code(code);
   if (!answers) return tl::unexpected<Error>(answers.error());
-  if (answers->ticked.size() < answers->plan.count) return fail("This exam is not over: the code has answers to some of its questions.");
+  if (answers->ticked.size() < answers->plan.count) return fail("This exam is unfinished: the result code covers only some of its questions.");
   Result result{answers->plan, {}};
   std::vector<Question> asked;
   for (const uint32_t ticked : answers->ticked) {

@@ -3,8 +3,12 @@
 
 #include <algorithm>
 #include <cmath>
+#include <optional>
+#include <set>
 
 #include "base/text.h"
+#include "scenarios/exam/marked_html.h"
+#include "scenarios/export/xml_text.h"
 #include "scenarios/run/run_inputs.h"
 
 namespace paxoscope::exam {
@@ -22,40 +26,28 @@ ul { list-style: none; padding: 0 } li::before { content: "\2610\00a0 " } code {
 </style></head><body>
 )";
 
-std::string escaped(std::string_view text) {
-  std::string out;
-  bool code = false, bold = false;
-  for (size_t i = 0; i < text.size(); ++i) {
-    const char c = text[i];
-    if (c == '`') out += (code = !code) ? "<code>" : "</code>";
-    else if (text.substr(i, 2) == "**") out += (bold = !bold) ? "<b>" : "</b>", ++i;
-    else out += c == '<' ? "&lt;" : c == '&' ? "&amp;" : std::string(1, c);
-  }
-  return out;
-}
-
-std::string logs(const Observation& seen) {
+std::string logs(const Observation& seen, ServerId hidden) {
   LogIndex longest = 1;
   for (const ServerView& server : seen.servers) longest = std::max(longest, server.log_length);
-  std::string html = "<table><tr><th></th>";
+  std::string html = "<table><tr><th>Index</th>";
   for (LogIndex index = 1; index <= longest; ++index) html += concat("<th>", index, "</th>");
   for (const ServerView& server : seen.servers) {
-    html += concat("</tr><tr><th>", server_label(server.id), server.status == ServerStatus::up ? "" : " (down)", "</th>");
+    html += concat("</tr><tr><th>", server_label(server.id), server.id == hidden ? " (hidden)" : server.status == ServerStatus::up ? "" : " (down)", "</th>");
     for (LogIndex index = 1; index <= longest; ++index) {
       const auto cell = std::find_if(server.cells.begin(), server.cells.end(), [&](const LogCell& one) { return one.index == index; });
       html += cell == server.cells.end()
                   ? "<td class=\"none\"></td>"
-                  : concat("<td", index <= server.decided_index ? " class=\"final\"" : "", ">", epoch_label(cell->epoch), "<small>", escaped(cell->label), "</small></td>");
+                  : concat("<td", index <= server.decided_index ? " class=\"final\"" : "", ">", epoch_label(cell->epoch), "<small>", xml_escaped(cell->label), "</small></td>");
     }
   }
-  return html + "</tr></table>";
+  return html + "</tr></table><p><small>Each entry shows its term above its command. Shaded entries are known to be committed.</small></p>";
 }
 
 std::string acceptors(const Observation& seen) {
-  std::string html = "<table><tr><th></th><th>has promised</th><th>has accepted</th></tr>";
+  std::string html = "<table><tr><th></th><th>Promised ballot</th><th>Accepted value</th></tr>";
   for (const ServerView& server : seen.servers)
     html += concat("<tr><th>", server_label(server.id), "</th><td>", epoch_label(server.epoch), "</td><td>",
-                   server.cells.empty() ? "nothing" : concat(escaped(server.cells[0].label), " in ", epoch_label(server.cells[0].epoch)), "</td></tr>");
+                   server.cells.empty() ? "none" : concat(xml_escaped(server.cells[0].label), " in ballot ", epoch_label(server.cells[0].epoch)), "</td></tr>");
   return html + "</table>";
 }
 
@@ -72,7 +64,7 @@ std::string history(const Observation& seen) {
     const bool reads = one.command.starts_with("get");
     svg += concat("<rect x=\"", left, "\" y=\"", top, "\" width=\"", width, "\" height=\"20\" fill=\"", reads ? "#fff" : "#d5e4f3", "\" stroke=\"#333\"/><text x=\"", left + 4,
                   "\" y=\"", top + 14, "\">", operation_letter(i), "</text><text x=\"", left, "\" y=\"", top - 4, "\">",
-                  reads ? concat("reads ", one.result.empty() ? "nothing" : one.result) : "writes " + one.command.substr(2), "</text>");
+                  xml_escaped(reads ? concat("reads ", one.result.empty() ? "no value" : one.result) : "writes " + one.command.substr(2)), "</text>");
   }
   return svg + "</svg>";
 }
@@ -107,34 +99,96 @@ std::string picture(const Question& question) {
     case 6: return history(seen);
     case 9: return "";
     case 10: return links(seen);
-    default: return logs(seen);
+    default: return logs(seen, question.hidden);
   }
+}
+
+/// Returns everything that a sheet shows of a question before its options. Questions that agree in this are the same to a student.
+std::string statement(const Question& question) {
+  return concat(marked_html(question.text), "</h2><p>", marked_html(question.detail), "</p>", picture(question));
+}
+
+/// Collects numbered sheets and their answer key.
+class SheetDocument {
+ public:
+  /// `link` opens the same questions on screen; it may be empty.
+  void add_sheet(const std::vector<Question>& questions, std::string_view link) {
+    ++count_;
+    sheets_ += concat("<section><h1>Sheet ", count_, "</h1><p>Name: ______________________________</p>");
+    key_ += concat("<article><h2>Sheet ", count_, "</h2><p>", xml_escaped(link), "</p><ol>");
+    if (questions.empty()) sheets_ += "<p>There are no other questions of this kind and level.</p>";
+    for (size_t i = 0; i < questions.size(); ++i) {
+      sheets_ += concat("<article><h2>", i + 1, ". ", statement(questions[i]), questions[i].several ? "<p>Select all that apply.</p>" : "", "<ul>");
+      for (const Option& option : questions[i].options) sheets_ += concat("<li>", marked_html(option.words), "</li>");
+      sheets_ += "</ul></article>";
+      key_ += concat("<li>", marked_html(questions[i].answer), "</li>");
+    }
+    sheets_ += "</section>\n";
+    key_ += "</ol></article>\n";
+  }
+
+  std::string html() const { return concat(kHead, sheets_, "<section><h1>Answers</h1>", key_, "</section></body></html>\n"); }
+
+ private:
+  std::string sheets_, key_;
+  uint32_t count_ = 0;
+};
+
+std::vector<Question> all_questions(const Plan& plan) {
+  Drawer drawer(plan);
+  while (drawer.asked().size() < plan.count) drawer.draw();
+  return drawer.asked();
+}
+
+uint64_t seed_after(const std::vector<Question>& questions) {
+  uint64_t last = 0;
+  for (const Question& question : questions) last = std::max(last, question.seed);
+  return last + 1;
+}
+
+/// Returns the next question from `seed` on whose statement is not in `used`, and adds it there. Returns nothing if the kind has
+/// no such question: quorum sizes, for example, have only 50 to 135 questions per level.
+std::optional<Question> unused_question(uint32_t kind, Level level, uint64_t& seed, std::set<std::string>& used) {
+  constexpr int kMaxAttempts = 150;
+  for (int attempt = 0; attempt < kMaxAttempts; ++attempt) {
+    Question question = make_question(kind, seed++, level);
+    if (used.insert(statement(question)).second) return question;
+  }
+  return std::nullopt;
 }
 
 }  // namespace
 
 std::string write_sheets(const Plan& plan, uint32_t copies) {
-  std::string sheets, answers = "<section><h1>Answers</h1>";
+  SheetDocument document;
   Plan own = plan;
   for (uint32_t copy = 1; copy <= copies; ++copy) {
-    std::vector<Question> asked;
-    uint64_t last = own.seed;
-    sheets += concat("<section><h1>Sheet ", copy, "</h1><p>Name: ______________________________</p>");
-    answers += concat("<article><h2>Sheet ", copy, "</h2><p>", link_start(), plan_id(own), "</p><ol>");
-    while (asked.size() < own.count) {
-      asked.push_back(next_question(own, asked));
-      const Question& question = asked.back();
-      sheets += concat("<article><h2>", asked.size(), ". ", escaped(question.text), "</h2><p>", escaped(question.detail), "</p>", picture(question), "<ul>");
-      for (const Option& option : question.options) sheets += concat("<li>", escaped(option.words), "</li>");
-      sheets += "</ul></article>";
-      answers += concat("<li>", escaped(question.answer), "</li>");
-      last = std::max(last, question.seed);
-    }
-    own.seed = last + 1;  // the next sheet has other questions
-    sheets += "</section>\n";
-    answers += "</ol></article>\n";
+    const std::vector<Question> questions = all_questions(own);
+    document.add_sheet(questions, link_start() + plan_id(own));
+    own.seed = seed_after(questions);  // the next sheet has other questions
   }
-  return concat(kHead, sheets, answers, "</section></body></html>\n");
+  return document.html();
+}
+
+std::string write_other_sheets(const Plan& plan, uint32_t copies) {
+  const std::vector<Question> exam = all_questions(plan);
+  std::set<std::string> in_exam;
+  for (const Question& question : exam) in_exam.insert(statement(question));
+  std::vector<uint64_t> seeds(plan.kinds.size(), seed_after(exam));
+  SheetDocument document;
+  for (uint32_t copy = 1; copy <= copies; ++copy) {
+    std::set<std::string> used = in_exam;
+    std::vector<Question> questions;
+    while (questions.size() < plan.count) {
+      const size_t turn = questions.size() % plan.kinds.size();
+      std::optional<Question> question = unused_question(plan.kinds[turn], plan.level, seeds[turn], used);
+      if (!question) break;
+      questions.push_back(std::move(*question));
+    }
+    // No exam ID describes a sheet from which questions were skipped, so there is no link.
+    document.add_sheet(questions, "");
+  }
+  return document.html();
 }
 
 }  // namespace paxoscope::exam

@@ -11,9 +11,9 @@ test('a link fixes an exam: its questions are asked, answered and explained by a
     const text = () => page.locator('#mirror').textContent();
     await until(async () => /How many may fail\?/.test(await text()), 'a question is asked');
     assert.equal(await button('See it happen').count(), 0);
-    await press('Answer: It is not safe');
+    await press('Answer: These quorums are unsafe');
     await press('Check');
-    assert.match(await text(), /0 of 1 right/);
+    assert.match(await text(), /0 of 1 correct/);
     await press('See it happen');
     await press('Next question');
     assert.match(await text(), /Question 2 of 2/);
@@ -23,7 +23,7 @@ test('a link fixes an exam: its questions are asked, answered and explained by a
 });
 
 for (const [what, hash, presses] of [
-  ['a question', '#v1/practice-3-1-1', ['Answer: Yes, it leads', 'Check']],
+  ['a question', '#v1/practice-3-1-1', ['Answer: Yes, because it is the leader', 'Check']],
   ['the opening scene of a lesson', '#v1/raft-one-entry/raft', []],
 ]) {
   test(`the address of ${what} in the lab brings that run back`, async () => {
@@ -61,16 +61,16 @@ test('an exam that does not exist is explained, and the page can be used', async
 test('what was answered wrongly comes again the next day', async () => {
   const day = 24 * 60 * 60 * 1000, begin = Date.UTC(2027, 2, 1, 12);
   await withPage({hash: '#v1/practice-9-1-1', before: (page) => page.clock.setFixedTime(begin)}, async (page, {press, settled, button, ready}) => {
-    const kReview = 'Review: 1 question comes again';
-    await press('Answer: It is not safe');
+    const kReview = 'Review: 1 topic is due';
+    await press('Answer: These quorums are unsafe');
     await press('Check');
-    await press('End the practice');
+    await press('End practice');
     assert.equal(await button(kReview).count(), 0);
     await page.clock.setFixedTime(begin + day);
     await page.reload();
     await ready();
     await settled();
-    await press('End the practice');
+    await press('End practice');
     await press(kReview);
     assert.match(await page.locator('#mirror').textContent(), /Question 1 of 1/);
   });
@@ -106,14 +106,14 @@ const endless = (page) => page.context().route('**/worker.js', async (route) => 
 test('the page goes on while questions are searched for, and who gives up ends the search', async (t) => {
   await withPage({before: endless, serviceWorkers: 'block', faults: true}, async (page, {button}) => {
     await page.evaluate(() => { location.hash = '#v1/practice-2-1-50'; });
-    await drawAndGiveUp(t, page, 'drawing questions', button('End the practice'));
+    await drawAndGiveUp(t, page, 'drawing questions', button('End practice'));
   });
 });
 
 test('the page goes on while the lab searches, and who gives up ends the search', async (t) => {
   await withPage({before: endless, serviceWorkers: 'block', faults: true}, async (page, {press, button}) => {
-    await press('Find');
-    await press('Find a run in which a check breaks');
+    await press('Model checker');
+    await press('Find a run in which an invariant is violated');
     await drawAndGiveUp(t, page, 'a search of the lab', button('Stop the search'));
   });
 });
@@ -133,13 +133,13 @@ const listening = (page) => page.addInitScript(() => {
 test('a run that a Worker has found opens as a branch', async (t) => {
   await withPage({hash: '#v1/raft-one-entry/raft?at=30', before: listening}, async (page, {press, button, observe}) => {
     const report = () => page.evaluate(() => globalThis.reports.at(-1));
-    await press('Find');
-    await press('Find a run in which two servers lead');
-    await press('Show it as a branch');
+    await press('Model checker');
+    await press('Find a run in which there are two leaders');
+    await press('Open as a branch');
     assert.match((await report()).path, /fire . election/);
     assert.equal((await observe()).servers.filter(({role}) => /leader/i.test(role)).length, 2);
-    await button('Find a run in which a check breaks').click();
-    await until(async () => /500000 situations were tried/.test(await page.locator('#mirror').textContent()), 'the search ends at its bound', 60_000);
+    await button('Find a run in which an invariant is violated').click();
+    await until(async () => /limit of 500000 states/.test(await page.locator('#mirror').textContent()), 'the search ends at its bound', 60_000);
     const {situations, ms} = await report();
     t.diagnostic(`| a search for a violation in Raft: ${(situations / ms).toFixed(0)} situations a millisecond, the Worker's start included`);
   });
@@ -148,19 +148,22 @@ test('a run that a Worker has found opens as a branch', async (t) => {
 test('without its Worker the lab searches by itself', async () => {
   const before = (page) => page.context().route('**/worker.js', (route) => route.abort());
   await withPage({hash: '#v1/raft-one-entry/raft?at=30', before, serviceWorkers: 'block', faults: true}, async (page, {press, observe}) => {
-    await press('Find');
-    await press('Find a run in which two servers lead');
-    await press('Show it as a branch');
+    await press('Model checker');
+    await press('Find a run in which there are two leaders');
+    await press('Open as a branch');
     assert.equal((await observe()).servers.filter(({role}) => /leader/i.test(role)).length, 2);
   });
 });
 
-test('a class gets thirty different sheets, and their answers apart', async () => {
+test('the thirty sheets offered during an exam have an answer key, but none of its questions', async () => {
   await withPage({hash: '#v1/exam-9-1-2'}, async (page, {press}) => {
+    const [question] = (await page.locator('#mirror').textContent()).match(/reads from \d of \d servers and writes to \d/);
     await press('Share');
-    const [download] = await Promise.all([page.waitForEvent('download'), press('30 different sheets to print')]);
+    const [download] = await Promise.all([page.waitForEvent('download'), press('Export 30 sheets with other questions')]);
     const html = readFileSync(await download.path(), 'utf8');
     assert.equal(html.match(/<h1>Sheet /g).length, 30);
     assert.match(html, /<h1>Answers/);
+    assert.match(html, /reads from \d of \d servers and writes to \d/);
+    assert.ok(!html.includes(question));
   });
 });

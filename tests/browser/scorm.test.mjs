@@ -96,22 +96,26 @@ async function withCourseSystem(folder, body) {
 test('an exam in a course system goes on after a break, and its score arrives', async () => {
   const make = async (page, {press}) => {
     await press('Share');
-    await press('A file for a course system');
+    await press('Export an LMS package');
   };
   await withScormFile('#v1/exam-9-1-2', make, (folder) => withCourseSystem(folder, async (open) => {
     const first = await open();
     assert.match(await first.words(), /Question 1 of 2/);
-    await first.press('Answer: It is not safe');
-    await first.press('Answer');
+    assert.ok(!await first.has('Share'));
+    await first.press('Answer: These quorums are unsafe');
+    await first.press('Submit');
     const left = await first.leave();
     assert.deepEqual([left.core.lesson_status, left.core.exit, left.core.score.raw], ['incomplete', 'suspend', '']);
 
     const second = await open(left);
     assert.match(await second.words(), /Question 2 of 2/);
-    await second.press('Answer: It is not safe');
+    await second.press('Answer: These quorums are unsafe');
     await second.press('Finish');
     const {core} = await second.told((all) => all.core.lesson_status !== 'incomplete');
     assert.deepEqual([core.lesson_status, core.score.raw, core.score.min, core.score.max], ['passed', '50', '0', '100']);
+    // A retake has the same questions, so the result lists neither them nor their answers.
+    assert.doesNotMatch(await second.words(), /1: A quorum register/);
+    assert.ok(!await second.has('Share'));
     // What is done afterwards is not the exam.
     await second.press('2 more');
     assert.equal((await second.leave()).core.score.raw, '50');
@@ -122,12 +126,12 @@ test('a lesson in a course system is completed at its end, with the share of rig
   const make = async (page, {press, button}) => {
     await press('Open the lab');
     await press('Share');
-    await press('A file for a course system');
+    await press('Export an LMS package');
     assert.equal(await button('Play').count(), 1);
   };
   await withScormFile('#v1/raft-one-entry/raft', make, (folder) => withCourseSystem(folder, async (open) => {
     const lesson = await open();
-    const buttons = ['Answer: B\'s', 'Next', 'Show what happens', 'Show the answer'];  // one of three questions is answered
+    const buttons = ['Answer: Only B\'s', 'Next', 'Show what happens', 'Show the answer'];  // one of three questions is answered
     for (let i = 0; i < 20 && !await lesson.has('Next lesson'); ++i) {
       assert.equal((await lesson.told(() => true)).core.lesson_status, 'incomplete');
       for (const name of buttons) if (await lesson.has(name)) { await lesson.press(name); break; }

@@ -64,7 +64,7 @@ Right elections(const Question&, const Run& run) {
 
 Right lost_entries(const Question& question, const Run& run) {
   const Observation seen = run.observe({1, 64});
-  const std::string entry = question.text.substr(1, question.text.find('`', 1) - 1);
+  const std::string entry = question.text.substr(question.text.find('`') + 1, question.text.rfind('`') - question.text.find('`') - 1);
   for (const ServerView& server : seen.servers) {
     const bool has = std::any_of(server.cells.begin(), server.cells.end(), [&](const LogCell& cell) { return cell.label == entry; });
     if (!has && contains(winners(seen), server.id)) return {"Yes"};
@@ -74,10 +74,10 @@ Right lost_entries(const Question& question, const Run& run) {
 
 /// The leader itself is asked: with a lease it answers within the same event.
 Right reads(const Question& question, Run& run) {
-  REQUIRE(run.perform(*parse_action(concat("propose ", question.text.substr(2, 1), " get x"))));
+  REQUIRE(run.perform(*parse_action(concat("propose ", question.text.substr(question.text.find("**") + 2, 1), " get x"))));
   const OperationView read = run.observe({1, 1}).operations.back();
   REQUIRE(read.command == "get x");
-  return {read.end == OperationEnd::ok ? "Yes, its lease still lasts" : "No, it must ask a majority first"};
+  return {read.end == OperationEnd::ok ? "Yes, its lease is still valid" : "No, it must contact a majority first"};
 }
 
 /// Synod protocol: of a majority's reports the one with the highest ballot counts, before or after the request on its way arrives.
@@ -102,8 +102,8 @@ Right old_requests(const Question& question, const Run& run) {
       for (size_t j = 0; j < i; ++j)
         for (size_t k = 0; k < j; ++k)
           if (std::max({way[i], way[j], way[k]}, [](const Report& a, const Report& b) { return a.first < b.first; }).second == other)
-            return {"Even chosen"};
-  return {accepted ? "Accepted, but not chosen" : "Nobody else can accept it"};
+            return {"It can still be chosen"};
+  return {accepted ? "It can be accepted, but not chosen" : "No other acceptor can accept it"};
 }
 
 /// Raft, figure 3, log matching: place and term of an entry say all that stands up to there.
@@ -154,13 +154,13 @@ Right acceptors(const Question&, Run& run) {
   const bool takes_part = !(message.epoch < acceptor.epoch);
   const std::string to = server_label(message.to);
   if (message.name == "Accept") {
-    if (!takes_part) return {to + " refuses"};
+    if (!takes_part) return {to + " rejects the request"};
     std::set<ServerId>& by = accepted[epoch_label(message.epoch)];
     by.insert(message.to);
     return {by.size() * 2 > seen.servers.size() ? concat(to, " accepts; ", message.value, " is chosen") : to + " accepts; nothing is chosen yet"};
   }
-  if (!takes_part) return {"It refuses"};
-  return {acceptor.cells.empty() ? "A promise: nothing accepted yet" : "A promise, and its " + acceptor.cells.front().label};
+  if (!takes_part) return {"It rejects the request"};
+  return {acceptor.cells.empty() ? "Promise, with no accepted value" : "Promise, reporting " + acceptor.cells.front().label};
 }
 
 /// All orders are tried.
@@ -201,7 +201,7 @@ Right commits(const Question&, const Run& run) {
     size_t copies = 0;
     for (const ServerView& server : seen.servers) copies += same_prefix(*leader, server, index) ? 1 : 0;
     if (copies * 2 > seen.servers.size() && entry_at(*leader, index)->epoch.number == leader->epoch.number)
-      return {concat("Up to entry ", index)};
+      return {concat("Up to index ", index)};
   }
   return {"No further than before"};
 }
@@ -209,7 +209,7 @@ Right commits(const Question&, const Run& run) {
 Right quorums(const Question&, const Run& run) {
   const WorldConfig& world = run.scenario().world;
   const size_t servers = world.servers.size();
-  if (world.read_quorum + world.write_quorum <= servers) return {"It is not safe"};
+  if (world.read_quorum + world.write_quorum <= servers) return {"These quorums are unsafe"};
   constexpr const char* kWords[] = {"None", "Any one", "Any two", "Any three"};
   return {kWords[servers - std::max(world.read_quorum, world.write_quorum)]};
 }
@@ -226,9 +226,9 @@ Right partitions(const Question& question, const Run& run) {
     for (const ServerView& other : seen.servers) reached += directions[other.id] == 2 && other.status == ServerStatus::up ? 1 : 0;
     if (reached * 2 <= seen.servers.size()) continue;
     for (const Option& option : question.options)
-      if (option.words != "Nobody" && option.words.find(server_label(server.id)) != std::string::npos) right.insert(option.words);
+      if (option.words != "None of them" && option.words.find(server_label(server.id)) != std::string::npos) right.insert(option.words);
   }
-  return right.empty() ? Right{"Nobody"} : right;
+  return right.empty() ? Right{"None of them"} : right;
 }
 
 Right second_way(const Question& question, Run& run) {

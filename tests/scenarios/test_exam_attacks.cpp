@@ -138,7 +138,7 @@ Attack commit(const Question& question, const World& now) {
   const ServerId leader = now.flights().front()->info.to;
   Attack attack{now, {.moves = 2}};
   for (const Option& option : question.options) {
-    const LogIndex end = option.words.starts_with("Up") ? std::stoul(word_after(option.words, "entry ")) : now.host(leader)->facts.decided;
+    const LogIndex end = option.words.starts_with("Up") ? std::stoul(word_after(option.words, "index ")) : now.host(leader)->facts.decided;
     attack.claims.push_back({option.words, option.right, [=, asked = now.event()](const World& world) {
       return world.event() > asked && world.touched() == leader && world.host(leader)->facts.decided == end;
     }});
@@ -149,7 +149,7 @@ Attack commit(const Question& question, const World& now) {
 Attack partition(const Question& question, const World& now) {
   Attack attack{now, {.timer = "election", .wish = "x=2"}};
   for (const Option& option : question.options)
-    if (option.words != "Nobody")
+    if (option.words != "None of them")
       attack.claims.push_back({option.words, option.right, [&](const World& world) {
         const Host* host = world.host(world.touched());
         return host != nullptr && host->facts.leads && has_committed(*host, "x=2") &&

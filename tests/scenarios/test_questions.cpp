@@ -48,11 +48,11 @@ TEST_SUITE("questions") {
   }
 
   TEST_CASE("what is badly asked is refused with the place and the reason") {
-    CHECK(refusal_of("say = \"S\"\nask = \"Q?\"\n") == "q.toml:6:7: 'ask' needs 'answers'");
-    CHECK(refusal_of("do = \"heal all\"\nask = \"Q?\"\nanswers = [\"a\", \"b\"]\n").find("'ask' needs 'say'") != std::string::npos);
-    CHECK(refusal_of("say = \"S\"\nanswers = [\"a\", \"b\"]\n").find("'answers' needs 'ask'") != std::string::npos);
-    CHECK(refusal_of("say = \"S\"\njudged = 1\n").find("'judged' needs 'ask'") != std::string::npos);
-    CHECK(refusal_of("say = \"S\"\nask = \"Q?\"\nanswers = [\"a\"]\n").find("'answers' has 2 to 6 of them") != std::string::npos);
+    CHECK(refusal_of("say = \"S\"\nask = \"Q?\"\n") == "q.toml:6:7: 'ask' requires 'answers'");
+    CHECK(refusal_of("do = \"heal all\"\nask = \"Q?\"\nanswers = [\"a\", \"b\"]\n").find("'ask' requires 'say'") != std::string::npos);
+    CHECK(refusal_of("say = \"S\"\nanswers = [\"a\", \"b\"]\n").find("'answers' requires 'ask'") != std::string::npos);
+    CHECK(refusal_of("say = \"S\"\njudged = 1\n").find("'judged' requires 'ask'") != std::string::npos);
+    CHECK(refusal_of("say = \"S\"\nask = \"Q?\"\nanswers = [\"a\"]\n").find("'answers' must list 2 to 6 answers") != std::string::npos);
     CHECK(refusal_of("say = \"S\"\nask = \"Q?\"\nanswers = [\"a | leader is Q\", \"b\"]\n") != "none");
     CHECK(refusal_of("say = \"S\"\nask = \"Q?\"\nanswers = [\"a | nonsense\", \"b\"]\n").find("cannot read the expectation") != std::string::npos);
     CHECK(refusal_of("say = \"S\"\nask = \"Q?\"\nanswers = [\"a | no violation | x | y\", \"b\"]\n").find("more than three parts") != std::string::npos);

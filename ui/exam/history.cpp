@@ -12,7 +12,7 @@ namespace {
 std::string words_of(const OperationView& operation) {
   if (!operation.command.starts_with("get")) return "writes " + operation.command.substr(operation.command.find('=') + 1);
   if (operation.returned_us < 0) return "reads\u2026";
-  return operation.result.empty() ? "reads nothing" : "reads " + operation.result;
+  return operation.result.empty() ? "reads no value" : "reads " + operation.result;
 }
 
 /// A point on each bar's lower edge, from left to right in this order; apart as far as the bars allow.
@@ -59,7 +59,7 @@ void draw_exam_history(Context& context, const Rect& area, const LessonLook& loo
     const float inside = std::min(begin, area.max.x - text_width(Font::semibold, css, words_of(operation)));
     text({inside, line}, Font::semibold, css, clash ? ink.danger : ink.text, words_of(operation));
     context.semantics.add(concat("operation ", i + 1), SemanticRole::text, concat(exam::operation_letter(i), ": ", server_label(operation.server), " ", words_of(operation)),
-                          concat("from ", time_label(operation.invoked_us), " to ", operation.returned_us < 0 ? "later" : time_label(operation.returned_us)),
+                          concat("invoked at ", time_label(operation.invoked_us), operation.returned_us < 0 ? ", pending" : ", returned at " + time_label(operation.returned_us)),
                           bars.back());
   }
   if (!sheet.open && bars.size() == sheet.question.order.size()) draw_order(bars, sheet.question.order);

@@ -73,7 +73,7 @@ bool draw_open(Context& context, const Grid& grid, float middle, float right, si
   const float half = std::min(px(16), row.height() * 0.3f), x = wide ? row.min.x + px(18) + half : (row.min.x + row.max.x) / 2;
   draw_tick(around({x, middle}, half, half), on);
   if (wide) text(canvas(), {x + half + px(14), middle}, Align::left, Font::semibold, 18, ink.text, words);
-  return hot_area(context, concat("option ", number), row, words, on ? "ticked" : "not ticked", SemanticRole::button, on, 8);
+  return hot_area(context, concat("option ", number), row, words, on ? "selected" : "not selected", SemanticRole::button, on, 8);
 }
 
 /// What was ticked, whether that is right, and who votes for it.
@@ -90,6 +90,8 @@ void draw_votes(Context& context, const Grid& grid, float middle, float right, s
   good ? tick(canvas(), corner, ink.ok) : cross(canvas(), corner, px(3.5f), ink.danger, px(1.8f));
   x += half + px(wide ? 48 : 34);
   const EpochColours colours = ink.epochs[0];
+  std::string voters;
+  for (const ServerId id : servers_in(votes)) voters += (voters.empty() ? "" : ", ") + server_label(id);
   for (const ServerView& server : look.seen.servers) {
     if (!wide || server.status != ServerStatus::up) continue;
     const bool gives = contains(votes, server.id);
@@ -101,7 +103,7 @@ void draw_votes(Context& context, const Grid& grid, float middle, float right, s
   const float words = text(canvas(), {x, middle}, Align::left, Font::semibold, wide ? 18 : 16, ink.text, concat(count_of(votes)));
   if (option.right && x + words + px(34) < right + px(12)) crown(canvas(), {x + words + px(20), middle + px(1)}, px(24), colours.stroke, true);
   context.semantics.add(concat("option ", number), SemanticRole::text, concat(option.words, option.right ? " can win" : " cannot win"),
-                        concat(count_of(votes), " votes; you said ", on ? "it can" : "it cannot"), {grid.options, middle - half},
+                        concat("would get votes from ", voters, "; you said ", on ? "it can" : "it cannot"), {grid.options, middle - half},
                         {right, middle + half});
 }
 
@@ -114,15 +116,15 @@ std::optional<size_t> draw_exam_logs(Context& context, const Rect& area, LessonL
   for (LogIndex index = 1; index <= grid.columns; ++index)
     text(canvas(), {grid.left + grid.pitch.x * static_cast<float>(index - 1) + grid.cell.x / 2, heads}, Align::centre, Font::mono, 14, ink.text2,
          concat(index));
-  if (grid.options > 0 && wide && sheet.open) text(canvas(), {grid.options, heads}, Align::left, Font::semibold, 15, ink.text, "Tick all who can");
+  if (grid.options > 0 && wide && sheet.open) text(canvas(), {grid.options, heads}, Align::left, Font::semibold, 15, ink.text, "Select all that apply");
   if (grid.options > 0 && wide && !sheet.open) {
     text(canvas(), {grid.options, heads}, Align::left, Font::semibold, 15, ink.text, "You");
     text(canvas(), {grid.options + px(66), heads}, Align::left, Font::semibold, 15, ink.text,
-         concat("Votes, ", look.seen.servers.size() / 2 + 1, " needed"));
+         concat("Would vote (", look.seen.servers.size() / 2 + 1, " needed)"));
   }
   if (grid.options > 0 && !wide)
     text(canvas(), {area.max.x, heads}, Align::right, Font::semibold, 12, ink.text,
-         sheet.open ? "can win" : concat("votes, ", look.seen.servers.size() / 2 + 1, " needed"));
+         sheet.open ? "can win" : concat("votes (need ", look.seen.servers.size() / 2 + 1, ")"));
   std::optional<size_t> pressed;
   for (size_t i = 0; i < look.seen.servers.size(); ++i) {
     const ServerView& server = look.seen.servers[i];
@@ -134,7 +136,7 @@ std::optional<size_t> draw_exam_logs(Context& context, const Rect& area, LessonL
     text(canvas(), {grid.badge, middle}, Align::centre, Font::semibold, wide ? 17 : 14, down ? ink.text3 : ink.text, server_label(server.id));
     std::string spoken;
     size_t next = 0;
-    if (hidden) text({grid.left, middle}, Font::regular, 14, ink.text2, "not known, nor how long");
+    if (hidden) text({grid.left, middle}, Font::regular, 14, ink.text2, "hidden (length unknown)");
     for (LogIndex index = 1; index <= grid.columns && !hidden; ++index) {
       const ImVec2 min{grid.left + grid.pitch.x * static_cast<float>(index - 1), top};
       const Rect rect{min, {min.x + grid.cell.x, min.y + grid.cell.y}};
@@ -146,7 +148,7 @@ std::optional<size_t> draw_exam_logs(Context& context, const Rect& area, LessonL
         rounded_rect(canvas(), rect.min, rect.max, px(6), 0, ink.line, px(1));
       }
     }
-    context.semantics.add(concat("log ", server.id), SemanticRole::text, "Log of " + server_label(server.id), hidden ? "not known" : spoken.empty() ? "empty" : spoken,
+    context.semantics.add(concat("log ", server.id), SemanticRole::text, server_label(server.id) + "'s log", hidden ? "hidden" : spoken.empty() ? "empty" : spoken,
                           {grid.badge - radius, top}, {grid.left + grid.pitch.x * static_cast<float>(grid.columns), top + grid.cell.y});
     if (grid.options <= 0) continue;
     if (down) text(canvas(), {grid.options, middle}, Align::left, Font::semibold, wide ? 17 : 13, ink.text3, "down");

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "scenarios/exam/result_code.h"
+#include "ui/exam/lms_package.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/widgets.h"
 
@@ -17,9 +18,9 @@ constexpr uint32_t kElections = 1, kReads = 3, kHistories = 6, kLogs = 7;
 
 bool is_about_sets(const exam::Question& question) { return question.kind == 9 || question.kind == 10; }
 
-/// "Elections", "all kinds, hard"
+/// "Leader election", "Mixed topics, hard"
 std::string subject_of(const exam::Plan& plan) {
-  const std::string kinds = plan.kinds.size() == 1 ? exam::find_kind(plan.kinds.front())->name : "all kinds";
+  const std::string kinds = plan.kinds.size() == 1 ? exam::find_kind(plan.kinds.front())->name : "Mixed topics";
   return plan.level == exam::Level::medium ? kinds : concat(kinds, ", ", exam::level_id(plan.level));
 }
 
@@ -34,6 +35,8 @@ bool ExamScreen::Given::right() const {
 size_t ExamScreen::right_answers() const {
   return static_cast<size_t>(std::count_if(all_.begin(), all_.end(), [](const Given& one) { return one.answered && one.right(); }));
 }
+
+bool ExamScreen::withholds_answers() const { return in_lms_package() && !plan_.practice; }
 
 // --- from question to question
 
@@ -70,7 +73,10 @@ void ExamScreen::show(size_t question, Place place) {
   at_ = question;
   place_ = place;
   run_ = exam::open(now().question.at);
-  asked_of_ = seen_ = run_->observe(kWindow);
+  seen_ = run_->observe(kWindow);
+  // The log is removed at the source, so that no part of the screen, such as the legend, can give it away.
+  if (place != Place::explained) exam::hide_log(seen_, now().question.hidden);
+  asked_of_ = seen_;
   shown_us_ = run_->now_us();
   proof_ = SIZE_MAX;
   played_ = false;
@@ -87,10 +93,10 @@ void ExamScreen::calm_picture() {
 
 void ExamScreen::say_question() {
   const exam::Question& question = now().question;
-  news_ = place_ == Place::result ? concat(right_answers(), " of ", all_.size(), " right.")
+  news_ = place_ == Place::result ? concat(right_answers(), " of ", all_.size(), " correct.")
           : place_ == Place::asked
               ? concat("Question ", at_ + 1, " of ", plan_.count, ": ", spoken(question.text), " ", spoken(question.detail))
-              : concat(now().right() ? "Right. " : "Not so. ", spoken(question.answer), " ", spoken(reason()));
+              : concat(now().right() ? "Correct. " : "Not quite. ", spoken(question.answer), " ", spoken(reason()));
 }
 
 std::string ExamScreen::reason() const {
@@ -110,7 +116,7 @@ void ExamScreen::tick(size_t option) {
 void ExamScreen::answer() {
   if (std::find(now().ticked.begin(), now().ticked.end(), true) == now().ticked.end()) return;
   now().answered = true;
-  answered_.push_back({now().question.kind, now().right()});
+  if (!withholds_answers()) answered_.push_back({now().question.kind, now().right()});
   plan_.practice ? show(at_, Place::explained) : ask_next_or_end();
 }
 
@@ -201,16 +207,15 @@ bool ExamScreen::take_character(unsigned character) {
 
 FootWords ExamScreen::foot() const {
   const std::string count = concat("Question ", at_ + 1, " of ", plan_.count);
-  const std::string score = concat(right_answers(), " of ", std::count_if(all_.begin(), all_.end(), [](const Given& one) { return one.answered; }), " right");
+  const std::string score = concat(right_answers(), " of ", std::count_if(all_.begin(), all_.end(), [](const Given& one) { return one.answered; }), " correct");
   const bool ticked = std::find(now().ticked.begin(), now().ticked.end(), true) != now().ticked.end();
-  if (place_ == Place::asked) return {count, "made from a recorded run", plan_.practice ? "Check" : ended() || at_ + 1 == plan_.count ? "Finish" : "Answer", "", ticked};
+  if (place_ == Place::asked) return {count, "Generated from a simulated run", plan_.practice ? "Check" : ended() || at_ + 1 == plan_.count ? "Finish" : "Submit", "", ticked};
   if (place_ == Place::result) {
-    const bool missed = right_answers() < all_.size();
-    return {score, missed ? "what you missed comes again tomorrow" : "the same questions are at this address", concat(plan_.count, " more"), "Close"};
+    return {score, withholds_answers() ? "" : "Select a question to see its explanation", concat(plan_.count, " more"), "Close"};
   }
-  const std::string next = ended() ? "The result" : "Next question";
-  return played_ ? FootWords{score, now().question.text.empty() ? "" : "played by the real code", next, "See it again"}
-                 : FootWords{score, "played by the real code", "See it happen", next};
+  const std::string next = ended() ? "Show results" : "Next question";
+  return played_ ? FootWords{score, "Simulated with the real protocol code", next, "Replay"}
+                 : FootWords{score, "Simulated with the real protocol code", "See it happen", next};
 }
 
 ExamScreen::Wish ExamScreen::draw(Context& context, const Rect& view, TopBarView& bar, const std::vector<uint32_t>& due) {
@@ -220,7 +225,7 @@ ExamScreen::Wish ExamScreen::draw(Context& context, const Rect& view, TopBarView
   const Rect foot_area{{view.min.x, view.max.y - px(phone ? 84 : 72)}, view.max};
   std::vector<ExamMark> marks(plan_.count, ExamMark::to_come);
   for (size_t i = 0; i < all_.size(); ++i) {
-    const bool told = all_[i].answered && (plan_.practice || ended());
+    const bool told = all_[i].answered && (plan_.practice || ended()) && !withholds_answers();
     marks[i] = told ? all_[i].right() ? ExamMark::right : ExamMark::wrong : i == at_ ? ExamMark::here : ExamMark::given;
   }
   if (place_ == Place::result) draw_result(context, {{view.min.x, top.max.y}, {view.max.x, foot_area.min.y}}, due);
@@ -229,7 +234,7 @@ ExamScreen::Wish ExamScreen::draw(Context& context, const Rect& view, TopBarView
   Wish wish = draw_bar(context, top, bar);
   const int pressed = draw_exam_foot(context, foot_area, form, marks, foot());
   if (pressed == 1) go_on();
-  if (bar.menu == TopMenu::share) draw_exam_share(context, view, {view.max.x - px(400), top.max.y - px(4)}, bar);
+  if (bar.menu == TopMenu::share && !in_lms_package()) draw_exam_share(context, view, {view.max.x - px(400), top.max.y - px(4)}, bar);
   if (pressed == 2 && place_ == Place::result) wish = Wish::end;
   else if (pressed == 2 && played_) play_proof(proof_);
   else if (pressed == 2) played_ = true, go_on();
@@ -249,7 +254,9 @@ float ExamScreen::draw_head(Context& context, const Rect& head, LessonForm form)
   };
   const float asked = phone ? 13 : 16, title = phone ? (open ? 22 : 18) : form == LessonForm::wide ? 34 : 24;
   if (!open) say("exam question", SemanticRole::text, {asked, asked * 1.35f, ink.text2, false, 0, align}, spoken(question.text));
-  say("exam title", SemanticRole::heading, {title, title * 1.25f, ink.text, true, ink.accent, align}, open ? question.text : question.answer);
+  const std::string& heading = open ? question.text : question.answer;
+  const SentenceStyle large{title, title * 1.25f, ink.text, true, ink.accent, align};
+  say("exam title", SemanticRole::heading, fitted(large, head.width(), px(large.css_line) * (phone ? 2.5f : 1.5f), heading), heading);
   y += px(4);
   say("exam text", SemanticRole::text, {sizes_of(form).text, sizes_of(form).text_line, ink.text2, false, 0, align}, open ? question.detail : reason());
   return y;
@@ -288,8 +295,7 @@ void ExamScreen::draw_question(Context& context, const Rect& view, LessonForm fo
   std::optional<size_t> pressed;
   if (table) {
     // Votes are about the logs as they were; other runs change them.
-    Observation shown = rows ? asked_of_ : seen_;
-    if (open) exam::hide_log(shown, question.hidden);
+    const Observation& shown = rows ? asked_of_ : seen_;
     LessonLook held{shown, run_->timeline(), shown_us_, true, look.form, sizes, {}};
     held.hides = open;
     Rect area = side;
@@ -334,7 +340,7 @@ void ExamScreen::draw_proofs(Context& context, const Rect& row) {
     const std::string& words = question.proofs[i].words;
     const float width = tight ? share : text_width(Font::semibold, 13, words) + px(24);
     const std::string shown = tight && question.several ? words.substr(0, words.find(' ')) : words;
-    if (button(context, concat("proof ", i), {{x, middle - half}, {x + width, middle + half}}, ButtonStyle::outline, "See it: " + words, shown,
+    if (button(context, concat("proof ", i), {{x, middle - half}, {x + width, middle + half}}, ButtonStyle::outline, "Show the run: " + words, shown,
                nullptr, true, proof_ == i))
       pressed = i;
     x += width + gap;
@@ -345,11 +351,17 @@ void ExamScreen::draw_proofs(Context& context, const Rect& row) {
 void ExamScreen::draw_result(Context& context, const Rect& area, const std::vector<uint32_t>& due) {
   const bool small = phone();
   const float width = std::min(area.width() - px(32), px(860)), left = std::round((area.min.x + area.max.x - width) / 2);
-  const std::string title = concat(right_answers(), " of ", all_.size(), " right");
+  const std::string title = concat(right_answers(), " of ", all_.size(), " correct");
   text(canvas(), {(area.min.x + area.max.x) / 2, area.min.y + px(small ? 36 : 56)}, Align::centre, Font::semibold, small ? 24 : 36, ink.text, title);
   context.semantics.add("exam title", SemanticRole::heading, title, "", {left, area.min.y + px(20)}, {left + width, area.min.y + px(80)});
   const float code_row = px(small ? 60 : 44);
   float top = area.min.y + px(small ? 68 : 104);
+  if (withholds_answers()) {
+    const char* note = "The answers are not shown, because a retake of this exam has the same questions.";
+    const float height = sentence(&canvas(), {left, top}, width, {16, 24, ink.text2}, note);
+    context.semantics.add("exam text", SemanticRole::text, note, "", {left, top}, {left + width, top + height});
+    return;
+  }
   if (!due.empty()) top += draw_due(context, {left, top}, width, area, due) + px(12);
   const float pitch = std::min(px(52), (area.max.y - px(12) - code_row - top) / static_cast<float>(all_.size()));
   std::optional<size_t> pressed;
@@ -363,7 +375,7 @@ void ExamScreen::draw_result(Context& context, const Rect& area, const std::vect
     const float name = small ? 0 : text_width(Font::regular, 13, kind) + px(16);
     text(canvas(), {row.min.x + px(48), middle}, Align::left, Font::semibold, 14, ink.text, spoken(one.question.text), width - px(64) - name);
     if (!small) text(canvas(), {row.max.x - px(16), middle}, Align::right, Font::regular, 13, ink.text2, kind);
-    if (hot_area(context, concat("result ", i + 1), row, concat(i + 1, ": ", spoken(one.question.text)), one.right() ? "right" : "not so")) pressed = i;
+    if (hot_area(context, concat("result ", i + 1), row, concat(i + 1, ": ", spoken(one.question.text)), one.right() ? "correct" : "incorrect")) pressed = i;
   }
   draw_code(context, {{left, area.max.y - code_row}, {left + width, area.max.y - px(8)}});
   if (pressed) show(*pressed, Place::explained);
@@ -376,8 +388,8 @@ void ExamScreen::draw_code(Context& context, const Rect& row) {
   const Rect copy{{row.max.x - width, middle - half}, {row.max.x, middle + half}};
   text(canvas(), {row.min.x, middle - px(9)}, Align::left, Font::mono, 13, ink.text, code, row.width() - width - px(16));
   text(canvas(), {row.min.x, middle + px(9)}, Align::left, Font::regular, 12, ink.text2,
-       "Your result as a code. A lecturer reads it with \"paxoscope exam --check\"; it can be forged.", row.width() - width - px(16));
-  if (button(context, "exam code", copy, ButtonStyle::outline, "Copy the code of this result", "Copy the code", nullptr)) {
+       phone() ? "Result code for your lecturer" : "Your lecturer can check this result code with \"paxoscope exam --check\". It is not tamper-proof.", row.width() - width - px(16));
+  if (button(context, "exam code", copy, ButtonStyle::outline, "Copy the result code", "Copy code", nullptr)) {
     ImGui::SetClipboardText(code.c_str());
     news_ = "Copied.";
   }
@@ -397,15 +409,15 @@ ExamScreen::Wish ExamScreen::draw_bar(Context& context, const Rect& area, TopBar
   };
   Wish wish = Wish::none;
   if (!small) {
-    if (button(context, "help", place(px(32)), ButtonStyle::outline, "Keys and help", "", icon::question, true, view.help_open)) view.help_open = !view.help_open;
+    if (button(context, "help", place(px(32)), ButtonStyle::outline, "Help and shortcuts", "", icon::question, true, view.help_open)) view.help_open = !view.help_open;
     if (button(context, "theme", place(px(32)), ButtonStyle::outline, next_theme_label(ink.name), "", next_theme_icon(ink.name)))
       ask(context, Command::Kind::toggle_theme);
-    if (button(context, "share", place(px(88)), ButtonStyle::outline, "Share", "Share", icon::share, true, view.menu == TopMenu::share))
+    if (!in_lms_package() && button(context, "share", place(px(88)), ButtonStyle::outline, "Share", "Share", icon::share, true, view.menu == TopMenu::share))
       view.toggle(TopMenu::share);
   }
   const BigButton lab{"exam lab", small ? "Lab" : "Open the lab", icon::flask, 13, false, true, {}, "Open the lab"};
   if (place_ == Place::explained && big_button(context, place(width_of(lab, 14)), lab)) wish = Wish::lab;
-  const BigButton end{"exam end", small ? "End" : plan_.practice ? "End the practice" : "End the exam", nullptr, 13};
+  const BigButton end{"exam end", small ? "End" : plan_.practice ? "End practice" : "End exam", nullptr, 13};
   if (big_button(context, place(width_of(end, 16)), end)) wish = Wish::end;
   const std::string name = plan_.practice ? "Practice" : "Exam";
   const float left = area.min.x + px(52);

@@ -68,6 +68,8 @@ class ExamScreen {
     bool right() const;
   };
 
+  /// Whether the correct answers stay secret even after the last question.
+  bool withholds_answers() const;
   Given& now() { return all_[at_]; }
   const Given& now() const { return all_[at_]; }
   void show(size_t question, Place place);

@@ -6,7 +6,7 @@ namespace paxoscope::ui {
 namespace {
 
 constexpr const char* kShares[][3] = {
-    {"link", "Copy a link to these questions", ""}, {"sheets", "30 different sheets to print", "html"}, {"scorm", "A file for a course system", "SCORM"},
+    {"link", "Copy a link to these questions", ""}, {"sheets", "Export 30 sheets with other questions", "html"}, {"scorm", "Export an LMS package", "SCORM"},
 };
 
 }  // namespace
@@ -14,7 +14,7 @@ constexpr const char* kShares[][3] = {
 void draw_exam_share(Context& context, const Rect& view, ImVec2 at, TopBarView& bar) {
   std::vector<MenuEntry> entries;
   for (const auto& [id, label, hint] : kShares) entries.push_back({.label = label, .hint = hint});
-  const int chosen = popup_menu(context, "share", at, view, "", entries, 264);
+  const int chosen = popup_menu(context, "share", at, view, "", entries, 336);
   if (chosen == kMenuOpen) return;
   bar.menu = TopMenu::none;
   if (chosen >= 0) context.commands.push_back({.kind = Command::Kind::share, .text = kShares[chosen][0]});

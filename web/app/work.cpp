@@ -8,6 +8,7 @@
 #include "scenarios/run/journal_text.h"
 #include "scenarios/run/run_inputs.h"
 #include "scenarios/run/search.h"
+#include "ui/exam/lms_package.h"
 
 namespace paxoscope::web {
 namespace {
@@ -25,8 +26,8 @@ std::string draw_question(const std::string& id) {
   return drawer->draw() ? exam::write_question(drawer->asked().back()) : "";
 }
 
-/// An HTML document to print. The first sheet has the questions of this exam.
-std::string exam_sheets(const std::string& id, unsigned copies) { return exam::write_sheets(exam::read_plan(id).value(), copies); }
+/// An HTML document to print. Students can ask for it during the exam `id`, so it contains none of that exam's questions.
+std::string exam_sheets(const std::string& id, unsigned copies) { return exam::write_other_sheets(exam::read_plan(id).value(), copies); }
 
 /// `order` is from search_in_worker(). False: it does not lead to the page's moment.
 bool begin_search(const val& order) {
@@ -91,6 +92,7 @@ ui::SearchApart search_in_worker(const Run& run, const std::string& claim) {
 EMSCRIPTEN_BINDINGS(paxoscope_work) {
   emscripten::function("drawQuestion", &draw_question);
   emscripten::function("examSheets", &exam_sheets);
+  emscripten::function("useLmsPackage", &ui::use_lms_package);
   emscripten::function("beginSearch", &begin_search);
   emscripten::function("searchOn", &search_on);
   emscripten::function("searchReport", &search_report);

@@ -24,7 +24,7 @@ TEST_CASE("every kind of question is asked, answered and explained by a run, on 
       shown.press(question.several ? first + " can win" : "Answer: " + first);
       shown.press("Check");
       const auto right = std::count_if(question.options.begin(), question.options.end(), [](const auto& one) { return one.right; });
-      CHECK(shown.find(question.options.front().right && right == 1 ? "1 of 1 right" : "0 of 1 right") != nullptr);
+      CHECK(shown.find(question.options.front().right && right == 1 ? "1 of 1 correct" : "0 of 1 correct") != nullptr);
       CHECK(shown.find(spoken(question.text)) != nullptr);
       shown.press("See it happen");
       CHECK(shown.app.exam_screen().seen().event.number == shown.app.exam_screen().moment().event);
@@ -59,9 +59,9 @@ TEST_CASE("the level that is chosen on the map is that of the questions") {
   shown.start(1440, 4000);  // all of the map is in sight
   REQUIRE(shown.app.open_exam("practice-9-1-1"));
   shown.settle();
-  shown.press("End the practice");
+  shown.press("End practice");
   shown.press("Level: hard");
-  shown.press("Practise: Elections, Raft");
+  shown.press("Practice: Leader election, Raft");
   CHECK(shown.app.exam_screen().id().starts_with("practice-hard-1-"));
   CHECK(shown.app.exam_screen().seen().servers.size() == 7);
 }
@@ -70,13 +70,13 @@ TEST_CASE("an exam explains nothing before its end, and then everything") {
   Shown shown("quorum-loss", 0, 1440);
   REQUIRE(shown.app.open_exam("exam-9-1-2"));
   shown.settle();
-  for (const char* button : {"Answer", "Finish"}) {
-    shown.press("Answer: It is not safe");
+  for (const char* button : {"Submit", "Finish"}) {
+    shown.press("Answer: These quorums are unsafe");
     CHECK(shown.find("See it happen") == nullptr);
     shown.press(button);
   }
-  CHECK(shown.find("1 of 2 right") != nullptr);
-  shown.press(shown.beginning("1: Reads ask"));
+  CHECK(shown.find("1 of 2 correct") != nullptr);
+  shown.press(shown.beginning("1: A quorum register"));
   CHECK(shown.find("See it happen") != nullptr);
   shown.press("Open the lab");
   CHECK(shown.find("Play") != nullptr);
@@ -90,8 +90,8 @@ TEST_CASE("an exam goes on behind what was answered elsewhere") {
     Shown shown("quorum-loss", 0, 1440);
     REQUIRE(shown.app.open_exam("exam-9-1-2"));
     shown.settle();
-    shown.press("Answer: It is not safe");
-    shown.press("Answer");
+    shown.press("Answer: These quorums are unsafe");
+    shown.press("Submit");
     memo = shown.app.standing()->memo;
     CHECK_FALSE(shown.app.standing()->ended);
   }
@@ -104,7 +104,7 @@ TEST_CASE("an exam goes on behind what was answered elsewhere") {
   shown.app.recall(memo);
   shown.settle();
   CHECK(shown.find("Question 2 of 2") != nullptr);
-  shown.press("Answer: It is not safe");
+  shown.press("Answer: These quorums are unsafe");
   shown.press("Finish");
   CHECK(shown.app.standing()->ended);
   CHECK(shown.app.standing()->right == 1);
@@ -119,13 +119,13 @@ TEST_CASE("questions that were drawn ahead are asked as if the screen had drawn 
   shown.app.take_question(1, exam::write_question(ahead));
   shown.app.take_question(2, "damaged");
   shown.settle();
-  for (const std::string& answer : {std::string("It is not safe"), ahead.options.front().words}) {
+  for (const std::string& answer : {std::string("These quorums are unsafe"), ahead.options.front().words}) {
     shown.press("Answer: " + answer);
     shown.press("Check");
     shown.press("Next question");
   }
   CHECK(shown.find("Question 3 of 3") != nullptr);
-  shown.press("End the practice");
+  shown.press("End practice");
   CHECK(exams == std::vector<std::string>{"practice-9-1-3", ""});
 }
 
@@ -162,15 +162,15 @@ TEST_CASE("the map and the end of an exam say what comes again, and start it") {
     shown.app.set_today(100);
     REQUIRE(shown.app.open_exam("practice-9-1-1"));
     shown.settle();
-    shown.press("Answer: It is not safe");
+    shown.press("Answer: These quorums are unsafe");
     shown.press("Check");
-    shown.press("The result");
-    CHECK(shown.find("Review: 1 question comes again") == nullptr);
+    shown.press("Show results");
+    CHECK(shown.find("Review: 1 topic is due") == nullptr);
     shown.app.set_today(101);
     shown.settle();
-    CHECK(shown.find("Review: 1 question comes again") != nullptr);
+    CHECK(shown.find("Review: 1 topic is due") != nullptr);
     shown.press("Close");  // leads to the map
-    shown.press("Review: 1 question comes again");
+    shown.press("Review: 1 topic is due");
     CHECK(shown.find("Question 1 of 1") != nullptr);
     CHECK(shown.app.exam_screen().id().starts_with("practice-9-"));
   }

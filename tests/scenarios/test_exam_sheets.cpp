@@ -1,0 +1,78 @@
+// Printed exam sheets, and what questions say about their protocol and their votes.
+#include <doctest/doctest.h>
+
+#include <string>
+#include <utility>
+
+#include "scenarios/exam/exam.h"
+#include "scenarios/exam/marked_html.h"
+#include "scenarios/exam/sheets.h"
+
+namespace paxoscope::exam {
+namespace {
+
+size_t occurrences_in_sheets(const std::string& html, const std::string& part) {
+  size_t count = 0;
+  for (size_t at = html.find(part); at != std::string::npos; at = html.find(part, at + 1)) ++count;
+  return count;
+}
+
+TEST_SUITE("exam") {
+  TEST_CASE("the sheets offered during an exam have none of its questions") {
+    // Only 50 easy questions about quorum sizes exist, so merely continuing with later seeds would repeat the
+    // exam's.
+    const Plan plan{{9}, 3, 10, false, Level::easy};
+    const std::string own = write_sheets(plan, 1), other = write_other_sheets(plan, 6);
+    Drawer drawer(plan);
+    while (drawer.asked().size() < plan.count) drawer.draw();
+    for (const Question& question : drawer.asked()) {
+      CHECK(occurrences_in_sheets(own, question.text) == 1);
+      CHECK(occurrences_in_sheets(other, question.text) == 0);
+    }
+    CHECK(occurrences_in_sheets(other, "How many may fail?") == 60);
+    CHECK(occurrences_in_sheets(other.substr(other.find("<h1>Answers")), "<li>") == 60);
+    CHECK(occurrences_in_sheets(other, "exam-") == 0);
+  }
+
+  TEST_CASE("a sheet says so if the exam leaves no other question") {
+    const std::string html = write_other_sheets({{9}, 1, kMostQuestions, false, Level::easy}, 1);
+    CHECK(occurrences_in_sheets(html, "How many may fail?") == 0);
+    CHECK(occurrences_in_sheets(html, "There are no other questions") == 1);
+  }
+
+  TEST_CASE("marked text becomes well-formed HTML") {
+    CHECK(marked_html("**A** has `x<1` & 2*3") == "<b>A</b> has <code>x&lt;1</code> &amp; 2*3");
+    CHECK(marked_html("**open `a**b") == "<b>open <code>a**b</code></b>");
+    CHECK(marked_html("caf\xc3\xa9\x01\xef\xbf\xbf") == "caf\xc3\xa9\xef\xbf\xbd");
+  }
+
+  TEST_CASE("every question names its protocol") {
+    for (const Kind& kind : kinds()) {
+      CAPTURE(kind.number);
+      // The first letter is left out because it may be lower case within a sentence.
+      CHECK(make_question(kind.number, 1).text.find(kind.protocol + 1) != std::string::npos);
+    }
+  }
+
+  TEST_CASE("an election question shows every server that the election restriction lets vote") {
+    const auto last_entry = [](const ServerView& server) {
+      return std::pair(server.cells.empty() ? 0 : server.cells.back().epoch.number, server.log_length);
+    };
+    for (uint64_t seed = 1; seed <= 12; ++seed) {
+      CAPTURE(seed);
+      const Question question = make_question(1, seed);
+      const Observation seen = open(question.at)->observe({1, 64});
+      for (const Option& option : question.options) {
+        const ServerSet votes = question.proofs[option.proof].votes;
+        for (const ServerView& voter : seen.servers) {
+          const bool up_to_date = last_entry(seen.servers[option.server - 1]) >= last_entry(voter);
+          CHECK(contains(votes, voter.id) == (voter.status == ServerStatus::up && up_to_date));
+        }
+        CHECK(option.right == (2 * size_t{count_of(votes)} > seen.servers.size()));
+      }
+    }
+  }
+}
+
+}  // namespace
+}  // namespace paxoscope::exam
