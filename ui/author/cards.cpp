@@ -60,7 +60,7 @@ void AuthorScreen::draw_card(Context& context, const Rect& place, size_t number,
   const float foot = place.max.y - px(15);
   if (place.height() > px(60)) draw_small_stage({place.min, {place.max.x, place.max.y - px(28)}}, card.seen, run.timeline());
   const float used = text({place.min.x + px(12), foot}, Font::mono, 12, ink.text2, concat(number + 1)) + px(8);
-  const std::string words = !comes ? "no longer comes" : card.title.empty() ? "no words yet" : card.title;
+  const std::string words = !comes ? "no longer reached" : card.title.empty() ? "untitled" : card.title;
   text({place.min.x + px(12) + used, foot}, present ? Font::semibold : Font::regular, 12, !comes ? ink.danger : card.title.empty() ? ink.text2 : ink.text,
        words, place.width() - px(44) - used);
   if (!card.question.empty()) text(canvas(), {place.max.x - px(16), place.min.y + px(14)}, Align::centre, Font::semibold, 13, ink.text, "?");
@@ -84,7 +84,7 @@ void AuthorScreen::draw_cards(Context& context, const Rect& row, const Run& run)
   const float middle = more.middle().x, height = more.height();
   text(canvas(), {middle, more.min.y + height * 0.28f}, Align::centre, Font::icon, 22, present_ ? ink.text3 : ink.text, icon::camera);
   text(canvas(), {middle, more.min.y + height * 0.56f}, Align::centre, Font::semibold, 13, present_ ? ink.text3 : ink.text, "Capture a moment");
-  text(canvas(), {middle, more.min.y + height * 0.8f}, Align::centre, Font::regular, 12, ink.text2, present_ ? "this one is captured" : "Enter");
+  text(canvas(), {middle, more.min.y + height * 0.8f}, Align::centre, Font::regular, 12, ink.text2, present_ ? "already captured" : "Enter");
   if (!present_ && hot_area(context, "capture", more, "Capture a moment", "", SemanticRole::button, 0, 8)) capture(run);
 }
 

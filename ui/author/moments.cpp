@@ -87,7 +87,7 @@ void draw_moments(Context& context, const CardRow& cards, const Rect& timeline, 
     canvas().AddPolyline(way, 4, colour, 0, line_width(present == i ? 2 : 1));
     draw_diamond({x, y}, colour);
     const Rect spot{{x - px(9), top + px(4)}, {x + px(9), y + px(8)}};
-    if (hovered(spot)) tooltip("Drag it to another moment");
+    if (hovered(spot)) tooltip("Drag to move this step to another moment");
     if (pressed(spot)) dragged = i;
     if (hot_area(context, concat("moment ", card.event), spot, concat("Moment of step ", i + 1), time_label(times[card.event])))
       ask(context, Command::Kind::seek_event, card.event);

@@ -20,11 +20,11 @@ struct Tool {
   const char *name, *hint, *shape;
 };
 constexpr Tool kTools[] = {
-    {ToolKind::propose, "Ask as a client", "Press the server that is asked", icon::user},
-    {ToolKind::crash, "Crash", "Press the server that crashes", icon::power},
-    {ToolKind::cut, "Cut a link", "Press the link", icon::scissors},
-    {ToolKind::fire, "End a timer", "Press the server whose timer ends", icon::hourglass},
-    {ToolKind::lose, "Lose a message", "Press the message", icon::bin},
+    {ToolKind::propose, "Send a write", "Select the server that receives the write", icon::user},
+    {ToolKind::crash, "Crash", "Select the server to crash", icon::power},
+    {ToolKind::cut, "Cut a link", "Select the link to cut", icon::scissors},
+    {ToolKind::fire, "Fire a timeout", "Select the server that times out", icon::hourglass},
+    {ToolKind::lose, "Drop a message", "Select the message to drop", icon::bin},
 };
 
 /// "9 of 35 words" and a line that fills with them; beyond the limit it says how many are too many.
@@ -43,6 +43,8 @@ void draw_count(const Rect& line, float middle, const std::string& words, size_t
 void AuthorScreen::begin(Run& run) {
   draft_ = Draft::of(run);
   if (draft_->cards.empty()) draft_->title = "My lesson";
+  summary_lines_ = draft_->summary;
+  edits_ending_ = false;
   seen_hash_ = 0;
   hand_.reset();
   menu_.reset();
@@ -99,7 +101,7 @@ AuthorScreen::Wish AuthorScreen::draw(Context& context, const Rect& view, const 
   draw_picture(context, parts);
   canvas().AddRectFilled(parts.question.min, parts.question.max, ink.bg1);
   hairline(canvas(), parts.question.min, {parts.question.min.x, parts.question.max.y}, ink.line);
-  draw_question(context, parts.question, run);
+  edits_ending_ ? draw_ending(context, parts.question) : draw_question(context, parts.question, run);
   canvas().AddRectFilled({view.min.x, parts.transport.min.y}, view.max, ink.bg1);
   hairline(canvas(), {view.min.x, parts.transport.min.y}, {view.max.x, parts.transport.min.y}, ink.line);
   draw_transport(context, parts.transport);
@@ -125,28 +127,30 @@ AuthorScreen::Wish AuthorScreen::draw_bar(Context& context, const Rect& bar, Top
   };
   Wish wish = Wish::none;
   const bool ready = std::any_of(draft_->cards.begin(), draft_->cards.end(), [](const DraftCard& card) { return !card.title.empty(); });
-  if (button(context, "help", place(32), ButtonStyle::outline, "Keys and help", "", icon::question, true, top.help_open)) top.help_open = !top.help_open;
+  if (button(context, "help", place(32), ButtonStyle::outline, "Help and shortcuts", "", icon::question, true, top.help_open)) top.help_open = !top.help_open;
   if (button(context, "theme", place(32), ButtonStyle::outline, next_theme_label(ink.name), "", next_theme_icon(ink.name)))
     ask(context, Command::Kind::toggle_theme);
   if (button(context, "leave author", place(120), ButtonStyle::outline, "Back to the lab", "Back to the lab", nullptr)) wish = Wish::leave;
   if (button(context, "save lesson", place(80), ButtonStyle::outline, "Save the lesson", "Save", icon::save, ready)) wish = Wish::save;
   if (button(context, "share lesson", place(84), ButtonStyle::outline, "Share the lesson", "Share", icon::share, ready)) wish = Wish::share;
   if (button(context, "try lesson", place(80), ButtonStyle::outline, "Try it", "Try it", icon::play, ready)) wish = Wish::try_it;
+  if (button(context, "lesson ending", place(88), ButtonStyle::outline, "Edit the summary", "Summary", nullptr, true, edits_ending_))
+    edits_ending_ = !edits_ending_;
   const float left = bar.min.x + px(narrow ? 52 : 304);
   const Rect name{{left, bar.min.y + px(8)}, {std::min(left + px(368), right - px(8)), bar.min.y + px(40)}};
   rounded_rect(canvas(), name, px(6), ink.bg0, ink.line2, px(1));
   text(canvas(), {name.min.x + px(16), name.min.y + px(16)}, Align::centre, Font::icon, 12, ink.text2, icon::pencil);
-  text_field(context, "lesson name", {{name.min.x + px(28), name.min.y + px(2)}, {name.max.x - px(4), name.max.y}}, "Name of the lesson", draft_->title,
-             {Font::semibold, 13, "Name of the lesson"});
+  text_field(context, "lesson name", {{name.min.x + px(28), name.min.y + px(2)}, {name.max.x - px(4), name.max.y}}, "Lesson title", draft_->title,
+             {Font::semibold, 13, "Lesson title"});
   return wish;
 }
 
 /// Title and sentence, where students will read them.
 void AuthorScreen::draw_words(Context& context, const Rect& area) {
   if (!present_) {
-    text({area.min.x + px(8), area.min.y + px(30)}, Font::semibold, 24, ink.text2, "What shall students see?");
+    text({area.min.x + px(8), area.min.y + px(30)}, Font::semibold, 24, ink.text2, "What should students see?");
     text({area.min.x + px(8), area.min.y + px(66)}, Font::regular, 14, ink.text2,
-         "Let the run go on, take up a tool, and capture each moment that matters. Then say here what happens in it.", area.width() - px(8));
+         "Play the run, use the tools and capture each moment that matters. Then describe it here.", area.width() - px(8));
     return;
   }
   DraftCard& card = draft_->cards[*present_];
@@ -157,8 +161,8 @@ void AuthorScreen::draw_words(Context& context, const Rect& area) {
   draw_count({{area.min.x, area.min.y + px(56)}, {area.max.x, area.min.y + px(57)}}, area.min.y + px(32), card.title, kMostDraftTitleWords);
   const Rect box{{area.min.x, area.min.y + px(64)}, area.max};
   rounded_rect(canvas(), box, px(6), ink.bg2, 0, 0);
-  text_field(context, concat("text ", card.event), {box.min, {box.max.x - count, box.max.y}}, concat("Sentence of step ", number), card.text,
-             {Font::regular, 20, "What happens, in a sentence or two", 600, true});
+  text_field(context, concat("text ", card.event), {box.min, {box.max.x - count, box.max.y}}, concat("Text of step ", number), card.text,
+             {Font::regular, card.text.size() > 200 ? 14.0f : 16.0f, "Describe what happens in a sentence or two", 600, true});
   draw_count({{box.min.x, box.max.y - px(2)}, box.max}, box.min.y + px(18), card.text, kMostDraftWords);
 }
 
@@ -188,12 +192,12 @@ void AuthorScreen::draw_transport(Context& context, const Rect& row) {
   const auto press = [&](const char* key, const char* label, const char* shape, Command::Kind kind, bool enabled = true) {
     if (button(context, key, place(px(32)), ButtonStyle::outline, label, "", shape, enabled)) ask(context, kind);
   };
-  press("to start", "To the start", icon::fast_back, Command::Kind::to_start);
+  press("to start", "Jump to start", icon::fast_back, Command::Kind::to_start);
   press("step back", "Step back", icon::step_back, Command::Kind::step_back);
   const bool playing = context.frame.playing;
   press("play", playing ? "Pause" : "Play", playing ? icon::pause : icon::play, playing ? Command::Kind::pause : Command::Kind::play);
   press("step", "Step", icon::step_forward, Command::Kind::step);
-  if (const bool there = seen_.has_log; button(context, "next entry", place(px(32)), ButtonStyle::outline, concat("To the next entry that is ", seen_.words.final), "",
+  if (const bool there = seen_.has_log; button(context, "next entry", place(px(32)), ButtonStyle::outline, concat("Run to the next ", seen_.words.final, " entry"), "",
                                                icon::fast_forward, there))
     context.commands.push_back({.kind = Command::Kind::step, .unit = StepUnit::decided});
   press("undo", "Undo the last action", icon::undo, Command::Kind::undo, context.frame.run->can_undo());
@@ -210,7 +214,7 @@ void AuthorScreen::draw_transport(Context& context, const Rect& row) {
   // What is broken can be mended at once.
   const auto cut = [](const LinkView& link) { return !link.up; };
   if (std::any_of(seen_.links.begin(), seen_.links.end(), cut) &&
-      button(context, "join links", place(wide("Join links")), ButtonStyle::outline, "Join links", tight ? "" : "Join links", icon::link))
+      button(context, "join links", place(wide("Heal all links")), ButtonStyle::outline, "Heal all links", tight ? "" : "Heal all links", icon::link))
     perform(context, Action{});
   for (const ServerView& server : seen_.servers) {
     const std::string name = concat("Restart ", server_label(server.id));

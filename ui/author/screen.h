@@ -37,6 +37,8 @@ class AuthorScreen {
   void draw_words(Context& context, const Rect& area);
   void draw_picture(Context& context, const Parts& parts);
   void draw_question(Context& context, const Rect& area, const Run& run);
+  /// Draws the fields for the lesson's summary and for the text of its solved task.
+  void draw_ending(Context& context, const Rect& area);
   void draw_answer(Context& context, const Rect& row, size_t number);
   void draw_meanings(Context& context, const Rect& view);
   void draw_transport(Context& context, const Rect& row);
@@ -45,6 +47,8 @@ class AuthorScreen {
   void judge(const Run& run);
 
   std::optional<Draft> draft_;
+  bool edits_ending_ = false;               ///< The side panel shows draw_ending() instead of the question.
+  std::vector<std::string> summary_lines_;  ///< As typed. The draft receives only the lines that are not blank.
   std::optional<size_t> present_;  ///< the card of the present moment
   Observation seen_;
   uint64_t seen_hash_ = 0;

@@ -76,14 +76,14 @@ void draw_row(Context& context, const Columns& columns, float middle, const Serv
   if (server.cells.empty()) {
     rounded_rect(canvas(), value, px(5), 0, ink.line, px(1));
     text(canvas(), {value.middle().x, middle}, Align::centre, Font::regular,
-         std::max(columns.css_size * 0.67f, 12.0f), ink.text3, "nothing");
+         std::max(columns.css_size * 0.67f, 12.0f), ink.text3, "none");
   } else {
     draw_value(value, server.cells.front(), false, look, columns.css_size);
   }
   look.drawn.stored |= !server.cells.empty();
   const std::string held =
-      server.cells.empty() ? "nothing" : concat(server.cells.front().label, " in ", epoch_label(server.cells.front().epoch));
-  context.semantics.add(concat("log ", server.id), SemanticRole::text, concat("Server ", server_label(server.id), " holds"),
+      server.cells.empty() ? "no value" : concat(server.cells.front().label, ", ", look.seen.words.epoch, " ", epoch_label(server.cells.front().epoch));
+  context.semantics.add(concat("log ", server.id), SemanticRole::text, concat(server_label(server.id), "'s state"),
                         spoken + held, {columns.badge - radius, value.min.y}, value.max);
 }
 
@@ -97,11 +97,11 @@ void draw_acceptors(Context& context, const Rect& area, LessonLook& look) {
   const float css = std::max(columns.css_size * 0.63f, 12.0f), middle = top + head / 2;
   if (columns.promised > 0)
     text(canvas(), {(columns.promised + columns.held) / 2 - px(6), middle}, Align::centre, Font::regular, css, ink.text2,
-         "has promised");
+         "promised");
   // Only a wide screen has a row of its own for what is chosen.
   const bool told = columns.promised > 0 && look.form != LessonForm::wide && !look.hides && !look.seen.chosen.empty();
-  const std::string held = told ? concat("has accepted; ", look.seen.chosen.front().cell.label, " is chosen")
-                                : columns.promised > 0 ? "has accepted" : "stores";
+  const std::string held = told ? concat("accepted (", look.seen.chosen.front().cell.label, " is chosen)")
+                                : columns.promised > 0 ? "accepted" : "stored value";
   text(canvas(), {(columns.held + columns.right) / 2, middle}, Align::centre, Font::regular, css, ink.text2, held);
   for (size_t i = 0; i < acceptors.size(); ++i)
     draw_row(context, columns, std::round(top + head + columns.pitch * (static_cast<float>(i) + 0.5f)), *acceptors[i], look);
@@ -114,10 +114,10 @@ void draw_chosen_value(Context& context, const Rect& area, const LessonLook& loo
   dashed_rect(canvas(), area, px(12), ink.text2, line_width(1.5f), px(8), px(6));
   std::string knowing;
   for (const ChosenView::Learnt& one : chosen.learnt) knowing += (knowing.empty() ? "" : ", ") + server_label(one.server);
-  const std::string title = knowing.empty() ? "Chosen, though nobody knows it" : "Chosen, known to " + knowing;
+  const std::string title = knowing.empty() ? "Chosen, but not yet learned by any server" : "Chosen, and learned by " + knowing;
   const std::vector<const ServerView*> acceptors = acceptors_of(look.seen);
   const std::string words = concat(chosen.by.size(), " of ", acceptors.size(),
-                                   " have accepted one value in one ballot. Only you see this row.");
+                                   " acceptors accepted it in the same ballot. No server has this global view.");
   const float middle = area.middle().y, left = area.min.x + px(32);
   text({left, middle - px(18)}, Font::semibold, 24, ink.text, title);
   text({left, middle + px(18)}, Font::regular, 16, ink.text2, words);
@@ -133,7 +133,7 @@ void draw_chosen_value(Context& context, const Rect& area, const LessonLook& loo
     x += px(34);
   }
   context.semantics.add("lesson chosen", SemanticRole::text, title,
-                        concat(chosen.cell.label, " in ", epoch_label(chosen.epoch), ". ", words), area);
+                        concat(chosen.cell.label, " in ballot ", epoch_label(chosen.epoch), ". ", words), area);
 }
 
 }  // namespace paxoscope::ui

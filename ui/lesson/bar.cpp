@@ -29,8 +29,16 @@ BarPress draw_phone_lesson_bar(Context& context, const Rect& area, const std::st
   const Rect place{{area.max.x - px(88), middle - px(18)}, {area.max.x - px(12), middle + px(18)}};
   const std::string& title = context.frame.scenario.title;
   const Rect spot{{area.min.x + px(4), middle - px(22)}, {place.min.x - px(8), middle + px(22)}};
-  text({area.min.x + px(52), middle - px(8)}, Font::semibold, 16, ink.text, title, spot.max.x - area.min.x - px(52));
-  text({area.min.x + px(52), middle + px(12)}, Font::regular, 12, ink.text2, track, spot.max.x - area.min.x - px(52));
+  const float left = area.min.x + px(52), room = spot.max.x - left;
+  // A long title takes the track's line as well.
+  const SentenceStyle wrapped{14, 18, ink.text, true, 0, Align::left};
+  const float height = text_width(Font::semibold, 16, title) > room ? sentence(nullptr, {0, 0}, room, wrapped, title) : 0;
+  if (height > 0 && height < px(40)) {
+    sentence(&canvas(), {left, middle - height / 2}, room, wrapped, title);
+  } else {
+    text({left, middle - px(8)}, Font::semibold, 16, ink.text, title, room);
+    text({left, middle + px(12)}, Font::regular, 12, ink.text2, track, room);
+  }
   if (hot_area(context, "scenario picker", spot, "Lesson", title, SemanticRole::button, bar.menu == TopMenu::scenarios))
     bar.toggle(TopMenu::scenarios);
   return big_button(context, place, lab) ? BarPress::lab : BarPress::none;
@@ -52,7 +60,7 @@ BarPress draw_lesson_bar(Context& context, const Rect& area, const LessonLook& l
     right = rect.min.x - px(8);
     return rect;
   };
-  if (button(context, "help", place(px(32)), ButtonStyle::outline, "Keys and help", "", icon::question, true, bar.help_open))
+  if (button(context, "help", place(px(32)), ButtonStyle::outline, "Help and shortcuts", "", icon::question, true, bar.help_open))
     bar.help_open = !bar.help_open;
   if (button(context, "theme", place(px(32)), ButtonStyle::outline, next_theme_label(ink.name), "", next_theme_icon(ink.name)))
     ask(context, Command::Kind::toggle_theme);
@@ -61,7 +69,7 @@ BarPress draw_lesson_bar(Context& context, const Rect& area, const LessonLook& l
   if (big_button(context, place(width_of(lab, 16)), lab)) press = BarPress::lab;
   if (big_button(context, place(width_of(lecture, 16)), lecture)) press = BarPress::lecture;
   const float left = area.min.x + px(area.width() < px(1200) ? 168 : 304);
-  draw_name(context, {{left, top}, {std::min(left + px(368), right - px(8)), top + px(32)}}, track, bar);
+  draw_name(context, {{left, top}, {std::min(left + px(520), right - px(8)), top + px(32)}}, track, bar);
   return press;
 }
 

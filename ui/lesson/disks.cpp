@@ -23,8 +23,8 @@ void draw_on_disk(const Rect& place, const LogCell& entry, float css_size) {
 std::string disk_words(const ServerView& server) {
   std::string words;
   for (const LogCell& entry : server.cells)
-    words += concat(words.empty() ? "" : ", ", entry.label, entry.durable ? " on disk" : " only in memory");
-  return words.empty() ? "no entry" : words;
+    words += concat(words.empty() ? "" : ", ", entry.label, entry.durable ? " on disk" : " not yet persisted");
+  return words.empty() ? "empty" : words;
 }
 
 }  // namespace
@@ -57,7 +57,7 @@ void draw_memory_and_disk(Context& context, const Rect& area, LessonLook& look) 
       if (entry != nullptr) draw_on_disk(disk, *entry, words);
       else rounded_rect(canvas(), disk, px(4), 0, ink.line, px(1));
     }
-    context.semantics.add(concat("log ", server.id), SemanticRole::text, "Log of " + server_label(server.id), disk_words(server), {badge.x - px(s.badge), y},
+    context.semantics.add(concat("log ", server.id), SemanticRole::text, server_label(server.id) + "'s log", disk_words(server), {badge.x - px(s.badge), y},
                           {left + pitch * static_cast<float>(columns), y + 2 * row});
     look.drawn.final |= server.decided_index > 0;
     look.drawn.stored |= server.log_length > server.decided_index;

@@ -3,6 +3,7 @@
 #include <cmath>
 
 #include "base/text.h"
+#include "ui/exam/lms_package.h"
 #include "ui/kit/widgets.h"
 #include "ui/lesson/look.h"
 #include "ui/lesson/screen.h"
@@ -30,17 +31,25 @@ std::string LessonScreen::heading() const {
   return told_.place == LessonPlace::task ? told_.text : told_.title;
 }
 
+std::string LessonScreen::solved_text() const {
+  const LessonTask& task = *play_->lesson().task;
+  const uint32_t moves = task.budget - play_->budget_left();
+  const std::string count = concat(moves, moves == 1 ? " move" : " moves");
+  const std::string outcome = solution_shown_ ? concat("This solution takes ", count) : moves == 0 ? "Solved without any moves" : concat("Solved in ", count);
+  return concat("**", outcome, ".**", task.solved.empty() ? "" : " ", task.solved);
+}
+
 /// What is said below the heading.
 std::string LessonScreen::verdict() const {
   if (told_.place == LessonPlace::task) {
-    if (!refusal_.empty()) return concat("That does not work: ", refusal_, ".");
-    if (!movement_.way.empty()) return "It runs.";  // what comes of it is said where it shows
+    if (!refusal_.empty()) return concat("That is not possible: ", refusal_, ".");
+    if (!movement_.way.empty()) return "Running\u2026";  // what comes of it is said where it shows
     const LessonPlay::Judged judged = play_->judged();
     const std::vector<std::string>& hints = play_->lesson().task->hints;
     if (judged == LessonPlay::Judged::open && hints_ > 0) return concat("**Hint ", hints_, " of ", hints.size(), ":** ", hints[hints_ - 1]);
-    return judged == LessonPlay::Judged::reached  ? std::string("**Done.** The run shows it.")
-           : judged == LessonPlay::Judged::missed ? concat("**Not this time.** ", lacked_, lacked_.empty() ? "" : " ", "Undo, or start over.")
-                                                  : "The run stands still. Use your tools, then let it run.";
+    return judged == LessonPlay::Judged::reached  ? solved_text()
+           : judged == LessonPlay::Judged::missed ? concat("**Not solved yet.** ", lacked_, lacked_.empty() ? "" : " ", "Undo a move or start over.")
+                                                  : "The simulation is paused. Make your moves, then let it run.";
   }
   return told_.place == LessonPlace::last_question && !asked_.open ? asked_.because : told_.text;
 }
@@ -56,7 +65,7 @@ void LessonScreen::draw_verdict(Context& context, ImVec2 left_middle, const Less
   if (right) quorum_mark(canvas(), mark, css * 0.57f, true);
   else cross(canvas(), mark, px(css * 0.3f), ink.danger, px(2));
   text({chip.min.x + px(css * 2.2f), left_middle.y}, Font::regular, css, ink.text, words);
-  context.semantics.add("lesson verdict", SemanticRole::text, words, right ? "right" : "not so", chip);
+  context.semantics.add("lesson verdict", SemanticRole::text, words, right ? "correct" : "incorrect", chip);
 }
 
 float LessonScreen::draw_head(Context& context, const Rect& head, const LessonLook& look) {
@@ -64,29 +73,35 @@ float LessonScreen::draw_head(Context& context, const Rect& head, const LessonLo
   const bool phone = look.form == LessonForm::phone, moving = !movement_.way.empty();
   const Align align = phone ? Align::left : Align::centre;
   SentenceStyle title{s.title, s.title_line, ink.text, true, colour_now(look), align, moving};
-  const SentenceStyle body{s.text, s.text_line, phone ? ink.body : ink.text2, false, 0, align, moving};
+  SentenceStyle body{s.text, s.text_line, phone ? ink.body : ink.text2, false, 0, align, moving};
   const std::string heading = this->heading(), words = verdict();
+  // A question or a task can be several sentences long. As a heading it is set smaller, to leave room for the picture.
+  const float title_lines = told_.place == LessonPlace::last_question ? (phone ? 5.0f : 2.0f) : phone ? 2.4f : look.form == LessonForm::wide ? 2.0f : 1.5f;
+  title = fitted(title, head.width(), px(s.title_line) * title_lines + 1, heading);
+  const bool explains = !moving && !lecture_ && !said_.words.empty() && !said_.right;
+  body = fitted(body, head.width(), head.height() * (phone ? 0.22f : 0.19f), explains ? concat(words, " ", said_.words, " ", said_.because) : words);
   // The answer that was given stands beside the title where there is room, else below it.
   const bool said = !moving && !lecture_ && !said_.words.empty();
   const float chip =
       said ? text_width(Font::regular, 14, concat("You said: ", said_.words)) + px(14 * 3.2f + 18) : 0;
-  const float one_line = text_width(Font::semibold, s.title, heading);
+  const float one_line = text_width(Font::semibold, title.css_size, heading);
   const bool beside = said && !phone && one_line + chip < head.width();
-  float y = head.min.y;
+  float y = head.min.y, title_right = head.max.x;
   if (beside) {
     title.align = Align::left;
     const float x = std::round(head.min.x + (head.width() - one_line - chip) / 2);
     y += sentence(&canvas(), {x, y}, head.width(), title, heading);
-    draw_verdict(context, {x + one_line + px(18), head.min.y + px(s.title_line) / 2}, look);
+    title_right = x + one_line;
+    draw_verdict(context, {x + one_line + px(18), head.min.y + px(title.css_line) / 2}, look);
   } else {
     y += sentence(&canvas(), {head.min.x, y}, head.width(), title, heading);
   }
-  context.semantics.add("lesson title", SemanticRole::heading, spoken(heading), "", head.min, {head.max.x, y});
+  context.semantics.add("lesson title", SemanticRole::heading, spoken(heading), "", head.min, {title_right, y});
   y += px(phone ? 4 : s.text * 0.4f);
   const float top = y;
   // Short lines are read more easily, if there are not more than two.
   float column = std::min(head.width(), px(look.form == LessonForm::lecture ? 1000 : 900));
-  if (sentence(nullptr, {0, 0}, column, body, words) > 2.5f * px(s.text_line)) column = head.width();
+  if (sentence(nullptr, {0, 0}, column, body, words) > 2.5f * px(body.css_line)) column = head.width();
   const float left = phone ? head.min.x : std::round((head.min.x + head.max.x - column) / 2);
   terms_.spots.clear();
   y += sentence(&canvas(), {left, y}, column, body, words, moving ? nullptr : &terms_.spots);
@@ -113,12 +128,12 @@ float LessonScreen::draw_head(Context& context, const Rect& head, const LessonLo
 std::vector<Offer> LessonScreen::offers() const {
   std::vector<Offer> offers;
   if (told_.place != LessonPlace::end) return offers;
-  if (play_->has_task()) offers.push_back({"offer task", "Your turn", spoken(play_->task_words()), icon::flag});
+  if (play_->has_task()) offers.push_back({"offer task", "Your turn", "Try a hands-on task", icon::flag});
   if (!play_->rule_switch().empty())
-    offers.push_back({"offer rule", "Same script, without this rule", "See what it is good for", icon::bolt});
-  if (lecture_) return offers;
-  offers.push_back({"offer sheet", "A sheet for the class", "To print, with the answers apart", icon::save});
-  if (!phone()) offers.push_back({"offer scorm", "A file for a course system", "Moodle, ILIAS, Canvas: it reports the score", icon::share});
+    offers.push_back({"offer rule", "Replay with the rule disabled", "See why the rule is needed", icon::bolt});
+  if (lecture_ || in_lms_package()) return offers;
+  offers.push_back({"offer sheet", "Export a class handout", "Printable, with a separate answer key", icon::save});
+  if (!phone()) offers.push_back({"offer scorm", "Export an LMS package", "SCORM, for Moodle, ILIAS or Canvas", icon::share});
   return offers;
 }
 
@@ -165,10 +180,10 @@ FootLook LessonScreen::foot(const std::string& next_title) const {
   switch (told_.place) {
     case LessonPlace::question:
       foot.next = "Show what happens";
-      if (lecture_) foot.note = concat("Hands up! Keys 1 to ", asked_.options.size(), " count them.");
+      if (lecture_) foot.note = concat("Show of hands: press 1 to ", asked_.options.size(), " to count votes.");
       break;
     case LessonPlace::step:
-      if (lecture_ && asked_.all_hands() > 0) foot.note = concat(asked_.all_hands(), " hands");
+      if (lecture_ && asked_.all_hands() > 0) foot.note = concat(asked_.all_hands(), asked_.all_hands() == 1 ? " vote" : " votes");
       break;
     case LessonPlace::last_question:
       if (asked_.open) foot.next = "Show the answer";
@@ -191,14 +206,14 @@ FootLook LessonScreen::foot(const std::string& next_title) const {
     case LessonPlace::hook:
       if (!lecture_) foot.note = concat(steps, " steps");
       break;
-    case LessonPlace::hook_again: foot.note = "Back to the beginning"; break;
+    case LessonPlace::hook_again: foot.note = "The opening example"; break;
     case LessonPlace::recall:
       foot.next = "Show the answer";
-      if (!lecture_) foot.note = "What you have learnt";
+      if (!lecture_) foot.note = "Check your understanding";
       foot.minutes_left = -1;
       break;
     case LessonPlace::rule_off:
-      foot.note = "Without the rule";
+      foot.note = "Rule disabled";
       foot.minutes_left = -1;
       break;
   }
@@ -238,10 +253,12 @@ LessonLook LessonScreen::look_of(const Observation& seen, const Timeline& timeli
   if (const EntryInQuestion named = entry_named(seen, asked_.open ? asked_.words : std::string()); named.index != 0) look.entry = named;
   const std::string words = told_.text + play_->text();
   look.heartbeats = words.find("eartbeat") != std::string::npos;
-  look.clients = words.find("client") != std::string::npos;
-  look.waits = words.find("waits") != std::string::npos;
-  look.timers = words.find(" timer") != std::string::npos;
-  look.news = words.find("tells") != std::string::npos;
+  const auto mentions = [&](std::string_view word) { return words.find(word) != std::string::npos; };
+  look.clients = mentions("client") || mentions("Client");
+  look.waits = mentions("wait");
+  look.timers = mentions(" timer") || mentions("timeout") || mentions("times out");
+  look.news = mentions("tells");
+  for (const MessageView& message : seen.messages) look.news |= message.family == MessageFamily::decision && mentions(message.name);
   look.rests = movement_.way.empty();
   // Without its rule the run has two truths: neither replaces the other.
   look.hides = play_->hides() || told_.place == LessonPlace::rule_off;
@@ -256,9 +273,11 @@ Rect LessonScreen::draw_both(Context& context, const Rect& area, const LessonLoo
   const float wanted = side_height(look, area),
               width = phone ? area.width() : std::min(area.width() - px(48), px(told_.place == LessonPlace::end ? 640 : 1392));
   // The question, and its options in one row or in two.
-  const float question = phone ? wanted - px(look.sizes.option_pitch) * static_cast<float>(asked_.options.size()) : px(44);
-  const float options = question + px(look.sizes.option_pitch) * (width > px(1000) ? 1.0f : 2.0f);
-  const float strip = told_.place == LessonPlace::end ? wanted : std::min(wanted, options);
+  // In a lecture the question is the heading, and the options are made low to leave room for both pictures.
+  const bool lecture = look.form == LessonForm::lecture;
+  const float question = phone ? wanted - px(look.sizes.option_pitch) * static_cast<float>(asked_.options.size()) : px(lecture ? 0 : 44);
+  const float options = question + px(lecture ? 54 : look.sizes.option_pitch) * (width > px(1000) ? 1.0f : 2.0f);
+  const float strip = told_.place == LessonPlace::end ? wanted : std::clamp(options, 0.0f, wanted);
   const float left = std::round((area.min.x + area.max.x - width) / 2);
   const Rect above{area.min, {area.max.x, area.max.y - strip}};
   // Logs have no room for crowns here.
@@ -273,6 +292,21 @@ Rect LessonScreen::draw_both(Context& context, const Rect& area, const LessonLoo
   return strip > 0 ? Rect{{left, above.max.y}, {left + width, area.max.y}} : Rect{};
 }
 
+Rect LessonScreen::draw_ending(Context& context, const Rect& area, const LessonLook& look) {
+  const std::vector<std::string>& summary = play_->lesson().summary;
+  const float wanted = offers_height(look, offers().size());
+  if (look.form == LessonForm::phone) {
+    const float split = area.max.y - wanted;
+    draw_lesson_summary(context, {{area.min.x + px(16), area.min.y}, {area.max.x - px(16), split - px(8)}}, look, summary);
+    return wanted > 0 ? Rect{{area.min.x, split}, area.max} : Rect{};
+  }
+  const float width = std::min(area.width() - px(48), px(wanted > 0 ? 1160 : 800));
+  const float left = std::round(area.middle().x - width / 2), split = left + (wanted > 0 ? std::round(width * 0.58f) : width);
+  draw_lesson_summary(context, {{left, area.min.y}, {split, area.max.y}}, look, summary);
+  const float top = area.min.y + std::max(0.0f, (area.height() - wanted + px(12)) / 2);
+  return wanted > 0 ? Rect{{split + px(24), std::round(top)}, {left + width, area.max.y}} : Rect{};
+}
+
 LessonScreen::Wish LessonScreen::draw(Context& context, const Rect& view, TopBarView& bar, const std::string& next_title) {
   if (black_) return draw_black(context, view), Wish::none;
   const LessonForm form = form_of(view.width() / scale(), view.height() / scale(), lecture_);
@@ -280,7 +314,14 @@ LessonScreen::Wish LessonScreen::draw(Context& context, const Rect& view, TopBar
 
   const float head = draw_head(context, head_of(form, view, true), look);
   const bool disks = told_.place == LessonPlace::task && form == LessonForm::wide && seen_.has_log && play_->scenario().world.disk.max_us > 0;
-  LessonLayout layout = lay_out_lesson(form, view, head, seen_.servers.size() * (disks ? 2 : 1), side_height(look, view));
+  const size_t rows = seen_.servers.size() * (disks ? 2 : 1);
+  const float side = side_height(look, view);
+  LessonLayout layout = lay_out_lesson(form, view, head, rows, side);
+  if (form == LessonForm::phone && asked_.open && side > 0 && layout.stage.height() < px(std::max(190.0f, 56 + 24 * static_cast<float>(rows)))) {
+    // Long text has squeezed the picture, so the options stand in two columns.
+    const size_t rows_saved = asked_.options.size() / 2;
+    layout = lay_out_lesson(form, view, head, rows, side - px(look.sizes.option_pitch) * static_cast<float>(rows_saved));
+  }
   // One value needs no columns: what servers hold stands beside the stage, and below both what is chosen, or what is asked.
   const bool single = one_value(seen_) && form == LessonForm::wide;
   Rect below{};
@@ -308,8 +349,10 @@ LessonScreen::Wish LessonScreen::draw(Context& context, const Rect& view, TopBar
     const float width = std::min(px(620), view.width());
     const float middle = view.middle().x;
     layout.side = {{middle - width / 2, head + px(24)}, {middle + width / 2, layout.foot.min.y - px(24)}};
+  } else if (told_.place == LessonPlace::end && !play_->lesson().summary.empty()) {
+    layout.side = draw_ending(context, {{view.min.x, head + px(12)}, {view.max.x, layout.foot.min.y - px(8)}}, look);
   } else if (beside_) {
-    layout.side = draw_both(context, {{view.min.x, head + px(8)}, {view.max.x, layout.foot.min.y - px(form == LessonForm::phone ? 12 : 0)}}, look);
+    layout.side = draw_both(context, {{view.min.x, head + px(8)}, {view.max.x, layout.foot.min.y - px(form == LessonForm::phone ? 12 : form == LessonForm::lecture ? 6 : 0)}}, look);
   } else {
     if (layout.stage.width() > 0) draw_lesson_stage(context, glide(context, layout.stage, form), look);
     if (disks) draw_memory_and_disk(context, layout.logs, look);

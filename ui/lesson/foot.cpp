@@ -83,7 +83,7 @@ bool big_button(Context& context, const Rect& rect, const BigButton& what) {
   }
   const std::string_view label = what.label.empty() ? what.word : what.label;
   if (!what.enabled) {
-    context.semantics.add(what.key, SemanticRole::text, label, "not available", rect);
+    context.semantics.add(what.key, SemanticRole::text, label, "unavailable", rect);
     return false;
   }
   return hot_area(context, what.key, rect, label, "", SemanticRole::button, 0, 8);
@@ -103,7 +103,7 @@ FootPress draw_foot(Context& context, const Rect& area, const LessonLook& look, 
   const std::string count = concat("Step ", foot.step + 1, " of ", foot.steps);
   const std::string note = foot.note.empty() ? count : foot.note;
   if (lecture) {
-    const BigButton code{"lesson code", "", icon::qrcode, css, false, true, {}, "Show a code for phones"};
+    const BigButton code{"lesson code", "", icon::qrcode, css, false, true, {}, "Show a QR code for this step"};
     const Rect at = beside(place, place.height(), -px(10));
     if (big_button(context, at, code)) press = FootPress::code;
     text({area.min.x + px(33), middle}, Font::regular, css, ink.text2, note, at.min.x - area.min.x - px(50));
@@ -126,12 +126,14 @@ FootPress draw_foot(Context& context, const Rect& area, const LessonLook& look, 
     if (big_button(context, last, again)) press = FootPress::again;
   }
   const float left = small ? last.max.x + px(20) : area.min.x + px(32);
-  text({left, middle}, Font::regular, css, ink.text2, note);
+  const float room = (small ? area.max.x : back.min.x) - left - px(16);
+  const SentenceStyle style{css, css * 1.3f, ink.text2, false, 0, Align::left};
+  sentence(&canvas(), {left, middle - sentence(nullptr, {0, 0}, room, style, note) / 2}, room, style, note);
   context.semantics.add("lesson count", SemanticRole::text, note, "", {left, place.min.y},
-                        {left + text_width(Font::regular, css, note), place.max.y});
+                        {left + std::min(room, text_width(Font::regular, css, note)), place.max.y});
   if (foot.minutes_left < 0 || area.width() < px(1100)) return press;
   const std::string minutes =
-      foot.minutes_left == 1 ? "about a minute left" : concat("about ", foot.minutes_left, " minutes left");
+      foot.minutes_left == 1 ? "About a minute left" : concat("About ", foot.minutes_left, " minutes left");
   text(canvas(), {area.max.x - px(32), middle}, Align::right, Font::regular, css, ink.text2, minutes);
   return press;
 }

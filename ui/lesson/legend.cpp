@@ -56,23 +56,23 @@ std::vector<Sign> signs_of(const LessonLook& look) {
   sign(drawn.leader, leads == look.seen.servers.end() ? "leader" : role_word(*leads), 1.4f, [&list, colours](const Rect& r) {
     crown(list, {r.middle().x, r.middle().y + px(1)}, r.width(), colours.stroke, true);
   });
-  sign(drawn.request, "on its way", 2, capsule(colours.fill));
-  sign(drawn.answer, "answer", 2, capsule(ink.bg0));
+  sign(drawn.request, drawn.unlabelled_request.empty() ? "message" : drawn.unlabelled_request, 2, capsule(colours.fill));
+  sign(drawn.answer, drawn.unlabelled_reply.empty() ? "reply" : drawn.unlabelled_reply, 2, capsule(ink.bg0));
   sign(drawn.final, words.final, 1.9f, [&list, colours](const Rect& r) {
     list.AddRectFilled(r.min, r.max, colours.fill, px(4));
     list.AddRectFilled({r.min.x + px(3), r.max.y - px(3)}, {r.max.x - px(3), r.max.y - px(1)}, colours.stroke);
   });
   sign(drawn.stored, brief || one_value(look.seen) ? words.stored : concat(words.stored, ", not ", words.final), 1.9f, cell(ink.bg0, colours.stroke));
-  sign(drawn.replaced, "will be replaced", 1.9f, [&list, colours](const Rect& r) {
+  sign(drawn.replaced, "will be overwritten", 1.9f, [&list, colours](const Rect& r) {
     hatch(list, r, with_alpha(colours.stroke, 0.35f), px(5));
     dashed_rect(list, r, px(4), colours.stroke, line_width(1.5f), px(4), px(3));
   });
-  sign(look.form == LessonForm::small && drawn.missing, "not there yet", 1.9f, cell(0, ink.line2));
+  sign(look.form == LessonForm::small && drawn.missing, "missing", 1.9f, cell(0, ink.line2));
   const std::vector<Epoch> epochs = epochs_of(look);
   const float chip = 0.6f * static_cast<float>(epochs.empty() ? 1 : epoch_label(epochs.back()).size()) + 0.5f;
   const auto alike = [](const Epoch& a, const Epoch& b) { return epoch_label(a) == epoch_label(b); };
   const bool shared = std::adjacent_find(epochs.begin(), epochs.end(), alike) != epochs.end();  // by two candidates
-  sign(drawn.term && (!brief || signs.size() < 3) && epochs.size() < 9, concat(words.epoch, shared ? ", and whose it is" : ""), (chip + 0.3f) * static_cast<float>(epochs.size()) - 0.3f,
+  sign(drawn.term && (!brief || signs.size() < 3) && epochs.size() < 9, concat(words.epoch, shared ? " (one colour per candidate)" : ""), (chip + 0.3f) * static_cast<float>(epochs.size()) - 0.3f,
        [&, epochs, chip](const Rect& r) {
          const float size = look.sizes.legend, wide = px(size * chip), middle = r.middle().y;
          float x = r.min.x;
@@ -86,7 +86,7 @@ std::vector<Sign> signs_of(const LessonLook& look) {
   sign(drawn.boundary && look.form == LessonForm::wide, concat(words.final, " up to here"), 0.3f, [&list](const Rect& r) {
     list.AddRectFilled({r.min.x, r.min.y - px(2)}, {r.min.x + line_width(2), r.max.y + px(2)}, ink.text);
   });
-  sign(drawn.cut, "link that failed", 2.2f, [&list](const Rect& r) {
+  sign(drawn.cut, "failed link", 2.2f, [&list](const Rect& r) {
     const float y = r.middle().y, x = r.middle().x;
     dashed_line(list, {r.min.x, y}, {x - px(6), y}, ink.danger, line_width(1.5f), px(3), px(4));
     dashed_line(list, {x + px(6), y}, {r.max.x, y}, ink.danger, line_width(1.5f), px(3), px(4));
@@ -95,7 +95,7 @@ std::vector<Sign> signs_of(const LessonLook& look) {
   sign(drawn.down, "down", 1.3f, [&list](const Rect& r) {
     dashed_circle(list, r.middle(), r.width() / 2, ink.line2, line_width(1.5f), px(4), px(3));
   });
-  sign(drawn.target, "press one of these", 1.3f, [&list](const Rect& r) {
+  sign(drawn.target, "select one of these", 1.3f, [&list](const Rect& r) {
     dashed_circle(list, r.middle(), r.width() / 2, ink.accent, line_width(1.5f), px(4), px(3));
   });
   return signs;

@@ -70,9 +70,9 @@ std::string spoken_log(const ServerView& server, const LessonLook& look) {
   const ProtocolWords& words = look.seen.words;
   std::string spoken;
   for (const LogCell& cell : server.cells)
-    spoken += concat(spoken.empty() ? "" : ", ", cell.index, " ", cell.label, " of ", look.seen.words.epoch, " ",
-                     epoch_label(cell.epoch), " ", cell.index <= server.decided_index ? words.final : words.stored);
-  return spoken.empty() ? "no entry" : spoken;
+    spoken += concat(spoken.empty() ? "" : "; ", "index ", cell.index, ": ", cell.label, ", ", look.seen.words.epoch, " ",
+                     epoch_label(cell.epoch), ", ", cell.index <= server.decided_index ? words.final : words.stored);
+  return spoken.empty() ? "empty" : spoken;
 }
 
 void draw_row(Context& context, const Table& table, size_t number, const ServerView& server, LessonLook& look) {
@@ -81,15 +81,16 @@ void draw_row(Context& context, const Table& table, size_t number, const ServerV
   const float middle = first.middle().y;
   const ImVec2 badge{first.min.x - px(s.badge * (look.form == LessonForm::wide ? 3.8f : 2.2f)), middle};
   const bool down = server.status == ServerStatus::down;
-  down ? dashed_circle(canvas(), badge, px(s.badge), ink.line2, px(1.5f), px(4), px(3))
-       : canvas().AddCircle(badge, px(s.badge), ink.line2, 32, line_width(1.5f));
+  const float radius = std::min(px(s.badge), table.row / 2);
+  down ? dashed_circle(canvas(), badge, radius, ink.line2, px(1.5f), px(4), px(3))
+       : canvas().AddCircle(badge, radius, ink.line2, 32, line_width(1.5f));
   if (look.no_stage && !down) {
     const EpochColours colours = colours_of(server.epoch, look.timeline);
-    canvas().AddCircleFilled(badge, px(s.badge), colours.fill, 32);
-    canvas().AddCircle(badge, px(s.badge), colours.stroke, 32, line_width(server.role == Role::leader ? 4 : 1.5f));
+    canvas().AddCircleFilled(badge, radius, colours.fill, 32);
+    canvas().AddCircle(badge, radius, colours.stroke, 32, line_width(server.role == Role::leader ? 4 : 1.5f));
   }
-  text(canvas(), badge, Align::centre, Font::semibold, s.badge * 1.12f, down ? ink.text3 : ink.text, server_label(server.id));
-  if (look.no_stage) offer_server(context, server, badge, px(s.badge), look);
+  text(canvas(), badge, Align::centre, Font::semibold, radius / scale() * 1.12f, down ? ink.text3 : ink.text, server_label(server.id));
+  if (look.no_stage) offer_server(context, server, badge, radius, look);
   if (look.form == LessonForm::wide && server.role == Role::leader && !down)
     crown(canvas(), {badge.x - px(28), middle + px(1)}, px(21), colours_of(server.epoch, look.timeline).stroke, true);
   size_t at = 0;
@@ -103,7 +104,7 @@ void draw_row(Context& context, const Table& table, size_t number, const ServerV
       rounded_rect(canvas(), cell, px(4), 0, index == look.entry.index ? ink.line2 : ink.line, px(1));
     }
   }
-  context.semantics.add(concat("log ", server.id), SemanticRole::text, "Log of " + server_label(server.id),
+  context.semantics.add(concat("log ", server.id), SemanticRole::text, server_label(server.id) + "'s log",
                         spoken_log(server, look), {badge.x - px(s.badge), first.min.y},
                         table.at(number, table.first + table.columns - 1).max);
 }

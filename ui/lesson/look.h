@@ -59,6 +59,8 @@ bool logs_differ(const Observation& seen);
 /// What is drawn in this frame, for the legend.
 struct Drawn {
   bool leader, request, answer, final, stored, missing, cut, down, boundary, term, replaced, target;
+  /// The label of a request and of a reply whose capsules had no room for it; empty if there is none.
+  std::string unlabelled_request = {}, unlabelled_reply = {};
 };
 
 /// What a tool in the hand can be used on.
@@ -101,6 +103,8 @@ struct WordSpot {
 /// Returns the height used. `list` may be null to measure; then `spots` stays as it is.
 float sentence(ImDrawList* list, ImVec2 top_left, float width, const SentenceStyle& style, std::string_view words,
                std::vector<WordSpot>* spots = nullptr);
+/// Returns `style`, made smaller if necessary (by at most a third) so that `words` are at most `max_height` high.
+SentenceStyle fitted(SentenceStyle style, float width, float max_height, std::string_view words);
 /// What readers hear: the words without their marks.
 std::string spoken(std::string_view words);
 

@@ -11,17 +11,6 @@
 namespace paxoscope::ui {
 namespace {
 
-struct ShortName {
-  std::string_view name, yes, no;
-};
-constexpr ShortName kShort[] = {
-    {"AppendEntries reply", "ok", "no"}, {"Accepted", "ok", "no"},      {"RequestVote", "vote?", ""},
-    {"RequestVote reply", "vote", "no"}, {"PreVote", "would you?", ""}, {"PreVote reply", "yes", "no"},
-    {"Promise", "promise", ""},          {"AppendEntries", "", ""},     {"Accept", "", ""},
-    {"NotAccepted", "", "no"},           {"Refused", "", "no"},       {"SegmentRequest", "log?", ""},
-    {"Segment", "log", ""},              {"NewConfiguration", "members", ""},
-};
-
 const LogCell* cell_of(uint64_t attempt, const Observation& seen) {
   for (const ServerView& server : seen.servers)
     for (const LogCell& cell : server.cells)
@@ -48,26 +37,42 @@ void name_message(LessonMessage& capsule, const Observation& seen) {
   capsule.outlined = capsule.refused || message.family == MessageFamily::reply;
   capsule.told = message.family == MessageFamily::decision;
   capsule.heartbeat = message.family == MessageFamily::heartbeat;
-  const auto* known =
-      std::find_if(std::begin(kShort), std::end(kShort), [&](const ShortName& each) { return each.name == message.name; });
-  const bool named = known != std::end(kShort);
-  capsule.value = carried(message, seen);
-  if (capsule.outlined) capsule.value.clear();
-  capsule.name = !named ? message.name : std::string(capsule.refused ? known->no : known->yes);
-  if (capsule.told) capsule.name.clear(), capsule.value = message.value.empty() ? message.name : message.value;
-  if (seen.decides_one_value && !capsule.refused && !capsule.told) {
-    // Both phases matter, and a promise reports a value.
-    capsule.name = message.name;
-    capsule.value = message.name == "Accepted" ? "" : message.value;
-  }
-  if (capsule.name.empty() && capsule.value.empty()) capsule.name = message.name;
+  capsule.name = message.name;
+  if (message.epoch) capsule.epoch = concat(seen.words.epoch, " ", epoch_label(message.epoch));
+  // In single-decree Paxos the value matters in both phases, because a Promise reports one.
+  const bool shows_value = capsule.told || (seen.decides_one_value && !capsule.refused && message.name != "Accepted");
+  const bool vote = message.value == "yes" || message.value == "no";
+  capsule.value = shows_value || vote ? message.value : capsule.outlined ? "" : carried(message, seen);
+  if (message.epoch && capsule.value == epoch_label(message.epoch)) capsule.value.clear();
+}
+
+/// Returns a capsule's second line, such as "term 2, x=1".
+std::string details(const LessonMessage& capsule) {
+  return concat(capsule.epoch, capsule.epoch.empty() || capsule.value.empty() ? "" : ", ", capsule.value);
+}
+
+/// Returns both lines as one, such as "AppendEntries (term 2, x=1)".
+std::string full_label(const LessonMessage& capsule) {
+  const std::string more = details(capsule);
+  return more.empty() ? capsule.name : concat(capsule.name, " (", more, ")");
+}
+
+// These type sizes are in the small font atlas with which the first lesson starts.
+float label_size(const LessonLook& look) { return look.sizes.words >= 18 ? 15.0f : look.sizes.words >= 14 ? 13.0f : 11.0f; }
+float details_size(const LessonLook& look) { return std::min(label_size(look), 14.0f); }
+
+float capsule_height(const LessonMessage& capsule, const LessonLook& look) {
+  return px(capsule.labelled ? label_size(look) * 2.7f : look.sizes.capsule);
+}
+
+/// Returns the width of the cross or tick before the label, if there is one.
+float mark_width(const LessonMessage& capsule, const LessonLook& look) {
+  return capsule.refused || capsule.told ? px(label_size(look)) : 0;
 }
 
 float words_width(const LessonMessage& capsule, const LessonLook& look) {
-  const float size = look.sizes.words;
-  const float gap = capsule.name.empty() || capsule.value.empty() ? 0 : px(size * 0.4f);
-  const float mark = capsule.refused || capsule.told ? px(size) : 0;
-  return mark + gap + text_width(Font::semibold, size, capsule.name) + text_width(Font::mono, size, capsule.value);
+  const float size = label_size(look);
+  return mark_width(capsule, look) + std::max(text_width(Font::semibold, size, capsule.name), text_width(Font::regular, details_size(look), details(capsule)));
 }
 
 /// Whether both directions between two servers carry capsules: then they keep to the right.
@@ -97,7 +102,7 @@ bool step_aside(LessonMessage& capsule, const LessonLook& look, const std::vecto
                 const std::vector<Rect>& taken) {
   const auto covered = [&](const Rect& box) {
     float area = 0;
-    for (const Rect& other : taken) area += common_area(other, box);
+    for (const Rect& other : taken) area += common_area(grown(other, px(6)), box);
     for (const LessonMessage& other : others)
       if (!other.heartbeat) area += common_area(box_of(other, look), box);
     return area;
@@ -118,16 +123,28 @@ bool step_aside(LessonMessage& capsule, const LessonLook& look, const std::vecto
 }
 
 void lose_words(LessonMessage& capsule, const LessonLook& look) {
-  capsule.name.clear(), capsule.value.clear();
-  capsule.refused = capsule.told = false;
+  capsule.labelled = false;
   capsule.half = px(look.sizes.capsule) / 2;
 }
 
-/// Whether one that is there already says the same, from the same server.
+/// Whether one that is there already says the same.
 bool is_said(const LessonMessage& capsule, const std::vector<LessonMessage>& others) {
   return std::any_of(others.begin(), others.end(), [&](const LessonMessage& other) {
-    return !other.heartbeat && other.from == capsule.from && other.name == capsule.name && other.value == capsule.value;
+    return !other.heartbeat && other.labelled && full_label(other) == full_label(capsule);
   });
+}
+
+/// Returns what the legend calls the requests or the replies whose labels appear nowhere; empty if there are none.
+std::string legend_label(const std::vector<LessonMessage>& capsules, bool replies) {
+  std::vector<const LessonMessage*> kinds;
+  for (const LessonMessage& capsule : capsules) {
+    if (capsule.heartbeat || capsule.outlined != replies || is_said(capsule, capsules)) continue;
+    const auto same_name = [&](const LessonMessage* other) { return other->name == capsule.name; };
+    if (std::none_of(kinds.begin(), kinds.end(), same_name)) kinds.push_back(&capsule);
+  }
+  std::string label;
+  for (const LessonMessage* kind : kinds) label += concat(label.empty() ? "" : " or ", kind->name);
+  return label;
 }
 
 /// Takes up what another one says. False: there is nothing to add.
@@ -138,7 +155,7 @@ bool join(LessonMessage& capsule, const LessonMessage& other) {
     capsule = other;
     return true;
   }
-  const bool entries = capsule.name.empty() && other.name.empty() && !capsule.told && !other.told;
+  const bool entries = capsule.name == other.name && capsule.epoch == other.epoch && !capsule.outlined && !capsule.message->attempts.empty() && !other.message->attempts.empty();
   if (!entries || capsule.value == other.value || capsule.value.size() + other.value.size() > 12) return false;
   capsule.value += ", " + other.value;
   return true;
@@ -155,8 +172,9 @@ bool place(LessonMessage& capsule, const StagePlaces& stage, const LessonLook& l
   const auto share = static_cast<float>(std::clamp(static_cast<double>(look.shown_us - message.sent_us) / flight, 0.0, 1.0));
   float first = 0, last = length, aside = 0;
   if (!capsule.heartbeat) {
-    capsule.half = std::round(words_width(capsule, look) / 2 + px(look.sizes.words * 0.62f));
-    float edge = reach(capsule.half, px(look.sizes.capsule) / 2, capsule.unit);
+    capsule.labelled = true;
+    capsule.half = std::round(words_width(capsule, look) / 2 + px(label_size(look) * 0.75f));
+    float edge = reach(capsule.half, capsule_height(capsule, look) / 2, capsule.unit);
     const float head = px(look.sizes.capsule * 0.62f);
     if (length < 2 * edge + head) {  // no room for words
       lose_words(capsule, look);
@@ -171,7 +189,7 @@ bool place(LessonMessage& capsule, const StagePlaces& stage, const LessonLook& l
     if (leads(capsule.from, look)) first = std::min(first + crown, last);
     const float below = std::max(0.0f, capsule.unit.y - 0.4f) * stage.radius * 1.3f;
     if (leads(capsule.to, look)) last = std::max(last - below, first);
-    if (answered(look.seen, message)) aside = px(look.sizes.capsule * 0.62f) / std::max(std::fabs(capsule.unit.x), 0.7f);
+    if (answered(look.seen, message)) aside = capsule_height(capsule, look) * 0.58f / std::max(std::fabs(capsule.unit.x), 0.7f);
   }
   const float at = first + (last - first) * share;
   capsule.behind = at;
@@ -185,21 +203,22 @@ bool place(LessonMessage& capsule, const StagePlaces& stage, const LessonLook& l
 void draw_capsule(const LessonMessage& capsule, const EpochColours& colours, const LessonLook& look) {
   ImDrawList& list = canvas();
   const Rect box = box_of(capsule, look);
-  const float size = look.sizes.words, unit = px(look.sizes.capsule) / px(32);
+  const float size = label_size(look), unit = px(look.sizes.capsule) / px(32);
   const float edge = reach(capsule.half, box.height() / 2, capsule.unit);
   const float tail = std::min(px(72) * unit, capsule.behind);
   if (tail > edge) wedge(list, along(capsule.centre, capsule.unit, -tail), capsule.centre, px(9) * unit, colours.stroke);
   arrow_head(list, along(capsule.centre, capsule.unit, edge + px(18) * unit), capsule.unit, px(16) * unit, colours.stroke);
-  rounded_rect(list, box, box.height() / 2, capsule.outlined ? ink.bg0 : colours.fill, colours.stroke,
+  rounded_rect(list, box, px(look.sizes.capsule) / 2, capsule.outlined ? ink.bg0 : colours.fill, colours.stroke,
                line_width(2 * unit));
-  float x = box.min.x + (box.width() - words_width(capsule, look)) / 2;
-  const float middle = capsule.centre.y;
-  if (capsule.refused) cross(list, {x + px(size * 0.3f), middle}, px(size * 0.24f), ink.danger, line_width(2));
-  if (capsule.told) tick(list, {x + px(size * 0.3f), middle}, ink.text);
-  if (capsule.refused || capsule.told) x += px(size);
-  x += text(list, {x, middle}, Align::left, Font::semibold, size, ink.text, capsule.name);
-  if (!capsule.name.empty() && !capsule.value.empty()) x += px(size * 0.4f);
-  text(list, {x, middle}, Align::left, Font::mono, size, ink.text, capsule.value);
+  const float mark = mark_width(capsule, look), middle = capsule.centre.y;
+  const float left = capsule.centre.x - (capsule.labelled ? words_width(capsule, look) : mark * 0.6f) / 2;
+  if (capsule.refused) cross(list, {left + px(size * 0.3f), middle}, px(size * 0.26f), ink.danger, line_width(2));
+  if (capsule.told) tick(list, {left + px(size * 0.3f), middle}, ink.text);
+  if (!capsule.labelled) return;
+  const std::string more = details(capsule);
+  const float x = capsule.centre.x + mark / 2, half_line = more.empty() ? 0 : px(size * 0.56f);
+  text(list, {x, middle - half_line}, Align::centre, Font::semibold, size, ink.text, capsule.name);
+  text(list, {x, middle + half_line}, Align::centre, Font::regular, details_size(look), ink.text, more);
 }
 
 }  // namespace
@@ -210,7 +229,7 @@ float common_area(const Rect& a, const Rect& b) {
 }
 
 Rect box_of(const LessonMessage& capsule, const LessonLook& look) {
-  return around(capsule.centre, capsule.half, px(look.sizes.capsule) / 2);
+  return around(capsule.centre, capsule.half, capsule_height(capsule, look) / 2);
 }
 
 std::vector<LessonMessage> place_lesson_messages(const StagePlaces& stage, const LessonLook& look, const std::vector<Rect>& taken) {
@@ -245,6 +264,8 @@ std::vector<LessonMessage> place_lesson_messages(const StagePlaces& stage, const
 }
 
 void draw_lesson_messages(Context& context, const std::vector<LessonMessage>& messages, LessonLook& look) {
+  look.drawn.unlabelled_request = legend_label(messages, false);
+  look.drawn.unlabelled_reply = legend_label(messages, true);
   for (const LessonMessage& capsule : messages) {
     const MessageView& message = *capsule.message;
     if (capsule.heartbeat) {
@@ -257,8 +278,7 @@ void draw_lesson_messages(Context& context, const std::vector<LessonMessage>& me
     (capsule.outlined ? look.drawn.answer : look.drawn.request) = true;
     draw_capsule(capsule, colours_of(message.epoch, look.timeline), look);
     const Rect box = box_of(capsule, look);
-    const std::string words = concat(capsule.name, capsule.name.empty() || capsule.value.empty() ? "" : " ", capsule.value);
-    const std::string name = concat(words.empty() ? message.name : words, " from ", server_label(capsule.from), " to ", server_label(capsule.to));
+    const std::string name = concat(full_label(capsule), " from ", server_label(capsule.from), " to ", server_label(capsule.to));
     const std::string key = concat("message ", message.id);
     if (look.aim != Aim::message) {
       context.semantics.add(key, SemanticRole::text, name, "", box);

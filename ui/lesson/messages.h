@@ -1,4 +1,4 @@
-// Messages of a lesson, named by what they carry.
+// Messages of a lesson, each with its name, its term or ballot, and what it carries.
 #pragma once
 
 #include <string>
@@ -29,7 +29,8 @@ struct StagePlaces {
 struct LessonMessage {
   const MessageView* message = nullptr;
   ServerId from = 0, to = 0;
-  std::string name, value;  ///< in SemiBold and Mono
+  std::string name, epoch, value;  ///< For example "AppendEntries", "term 2" and "x=1". The last two may be empty.
+  bool labelled = true;            ///< False if there is no room for the text.
   bool outlined = false, refused = false, told = false, heartbeat = false;
   ImVec2 centre, unit;
   float half = 0;      ///< of its width

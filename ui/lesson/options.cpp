@@ -42,7 +42,7 @@ void draw_hands(Context& context, const Rect& rect, size_t number, const LessonL
                            ink.accent);
   if (!asked.open) return;
   const std::string key = concat("hands ", number);
-  if (hot_area(context, key, count, concat("Hands for ", asked.options[number].words), concat(hands), SemanticRole::button,
+  if (hot_area(context, key, count, concat("Votes for ", asked.options[number].words), concat(hands), SemanticRole::button,
                typing))
     asked.typing = typing ? SIZE_MAX : number;
 }
@@ -78,7 +78,7 @@ bool draw_option(Context& context, const Rect& rect, size_t number, const Lesson
         list, asked.numbered() ? ImVec2{box.max.x, box.min.y} : ImVec2{rect.max.x - px(look.sizes.option_words * 1.4f), middle},
         look.sizes.option_words * 0.5f, right);
   if (lecture) draw_hands(context, rect, number, look, asked);
-  const char* value = right && given ? "your answer, right" : wrong ? "your answer, not so" : right ? "right" : "";
+  const char* value = right && given ? "your answer, correct" : wrong ? "your answer, incorrect" : right ? "correct" : "";
   const std::string key = concat("option ", number), label = concat("Answer: ", spoken(option.words));
   if (!asked.open) {
     context.semantics.add(key, SemanticRole::text, label, value, rect);

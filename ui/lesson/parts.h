@@ -107,6 +107,9 @@ float offers_height(const LessonLook& look, size_t count);
 /// Returns the position of the one that was pressed.
 std::optional<size_t> draw_offers(Context& context, const Rect& area, const LessonLook& look, const std::vector<Offer>& offers);
 
+/// Draws a lesson's summary as a card in the middle of `area`, in smaller type if necessary.
+void draw_lesson_summary(Context& context, const Rect& area, const LessonLook& look, const std::vector<std::string>& lines);
+
 /// Name and track of the lesson; what leads to the lecture and to the lab; theme and help.
 enum class BarPress : uint8_t { none, lecture, lab };
 BarPress draw_lesson_bar(Context& context, const Rect& area, const LessonLook& look, const std::string& track, TopBarView& bar);

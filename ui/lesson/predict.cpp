@@ -41,13 +41,22 @@ float buttons_height(const Question& question, float width) {
   return px(kButton) * rows + px(kGap) * (rows - 1);
 }
 
+/// Returns a scenario's explanation, which may be a bare clause, as a sentence.
+std::string as_sentence(std::string text) {
+  const size_t word_end = text.find_first_not_of("abcdefghijklmnopqrstuvwxyz");
+  // A command such as x=1 keeps its case.
+  if (word_end > 0 && word_end != std::string::npos && text[word_end] == ' ') text[0] = static_cast<char>(text[0] - 'a' + 'A');
+  if (text.back() != '.' && text.back() != '?' && text.back() != '!') text += '.';
+  return text;
+}
+
 /// Empty until an answer is given.
 std::string outcome(const Question& question, const GivenAnswer* mine) {
   if (mine == nullptr) return {};
-  if (!mine->right) return "This run does not say. Play on and see.";
+  if (!mine->right) return "This run does not settle the question.";
   const Answer& right = question.answers[*mine->right];
-  const std::string start = *mine->right == mine->chosen ? "**Right**" : concat("**Not so.** It is ", right.words);
-  return right.because.empty() ? start + "." : concat(start, ": ", right.because, ".");
+  const std::string start = *mine->right == mine->chosen ? "**Correct.**" : concat("**Not quite.** The answer is: ", right.words, ".");
+  return right.because.empty() ? start : concat(start, " ", as_sentence(right.because));
 }
 
 float outcome_height(const std::string& words, float width) {
@@ -61,9 +70,9 @@ void draw_score(Context& context, const Rect& card) {
     right += each.right == each.chosen;
   }
   if (judged == 0) return;
-  const std::string words = concat(right, " of ", judged, " right");
+  const std::string words = concat(right, " of ", judged, " correct");
   if (!phone()) text(canvas(), {card.max.x - px(12), card.min.y + px(20)}, Align::right, Font::regular, 12, ink.text2, words);
-  context.semantics.add("score", SemanticRole::text, "Predicted", words, {card.max.x - px(100), card.min.y},
+  context.semantics.add("score", SemanticRole::text, "Predictions", words, {card.max.x - px(100), card.min.y},
                         {card.max.x, card.min.y + head()});
 }
 
@@ -76,7 +85,7 @@ void draw_answer(Context& context, size_t step, size_t number, const Rect& rect,
   const bool chosen = mine != nullptr && mine->chosen == number;
   const bool wrong = chosen && mine->right && !right;
   const std::string label = "Answer: " + words;
-  const char* value = right && chosen ? "chosen, right" : wrong ? "chosen, not so" : right ? "the right one" : chosen ? "chosen" : "";
+  const char* value = right && chosen ? "your answer, correct" : wrong ? "your answer, incorrect" : right ? "correct" : chosen ? "your answer" : "";
   if (hot_area(context, key, rect, label, value, SemanticRole::button) && mine == nullptr) {
     ask(context, Command::Kind::answer, step);
     context.commands.back().choice = number;

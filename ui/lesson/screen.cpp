@@ -91,7 +91,8 @@ void LessonScreen::arrive() {
 /// What a screen reader says of the place where the lesson now stands.
 std::string LessonScreen::news() const {
   if (told_.place == LessonPlace::last_question && !asked_.open && asked_.right)
-    return concat("It is: ", spoken(asked_.options[*asked_.right].words), ". ", spoken(asked_.because));
+    return concat("The answer is: ", spoken(asked_.options[*asked_.right].words), ". ", spoken(asked_.because));
+  if (told_.place == LessonPlace::task && play_->judged() != LessonPlay::Judged::open) return spoken(verdict());
   std::string said;
   if (told_.place == LessonPlace::step || told_.place == LessonPlace::question)
     said = concat("Step ", told_.step + 1, " of ", play_->steps(), ": ");
@@ -99,6 +100,10 @@ std::string LessonScreen::news() const {
   if (!said.ends_with('?')) said += '.';
   for (const std::string& words : {told_.text, asked_.open ? asked_.words : std::string()})
     if (!words.empty()) said += concat(" ", spoken(words));
+  if (told_.place == LessonPlace::end && !play_->lesson().summary.empty()) {
+    said += " Summary:";
+    for (const std::string& line : play_->lesson().summary) said += concat(" ", spoken(line));
+  }
   return said;
 }
 
@@ -229,8 +234,10 @@ void LessonScreen::read_tools() {
   tools_.links_cut = false;
   if (play_->place() != LessonPlace::task) {
     hints_ = 0;
+    solution_shown_ = false;
     return tools_.tools.clear();
   }
+  if (!play_->can_undo()) solution_shown_ = false;
   lacked_ = play_->lacked();
   tools_.tools = play_->tools();
   tools_.budget = play_->budget_left();
@@ -274,7 +281,7 @@ void LessonScreen::act(FreeAct what) {
       return;
     case FreeAct::wait: play_->wait(); return move_here();
     case FreeAct::hint: ++hints_; return arrive();
-    case FreeAct::show_one_way: play_->show_one_way(); return move_here();
+    case FreeAct::show_one_way: play_->show_one_way(); solution_shown_ = true; return move_here();
     case FreeAct::leave: play_->leave_task(); return arrive();
   }
 }

@@ -92,6 +92,10 @@ class LessonScreen {
   void read_tools();
   std::string heading() const;
   std::string verdict() const;
+  /// Returns what a solved task says: the number of moves, and why they worked.
+  std::string solved_text() const;
+  /// Lays out and draws the summary in place of the picture. Returns the area left for the offers.
+  Rect draw_ending(Context& context, const Rect& area, const LessonLook& look);
   FootLook foot(const std::string& next_title) const;
   std::vector<Offer> offers() const;
   float draw_head(Context& context, const Rect& head, const LessonLook& look);
@@ -126,6 +130,7 @@ class LessonScreen {
   ToolBox tools_;
   std::string refusal_;               ///< why a tool could not be used
   std::string lacked_;                ///< by a try that missed its goal
+  bool solution_shown_ = false;       ///< The task's moves are those of "Show a solution", not the student's.
   size_t hints_ = 0;                  ///< that were given in this task
   std::string news_;
 };

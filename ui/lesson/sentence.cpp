@@ -165,6 +165,14 @@ float sentence(ImDrawList* list, ImVec2 top_left, float width, const SentenceSty
   return height;
 }
 
+SentenceStyle fitted(SentenceStyle style, float width, float max_height, std::string_view words) {
+  for (int i = 0; i < 4 && sentence(nullptr, {0, 0}, width, style, words) > max_height; ++i) {
+    style.css_size *= 0.91f;
+    style.css_line *= 0.91f;
+  }
+  return style;
+}
+
 std::string spoken(std::string_view words) {
   std::string bare(words);
   std::erase_if(bare, [](char c) { return c == '*' || c == '`'; });

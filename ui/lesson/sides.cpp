@@ -45,8 +45,8 @@ Answer answer_of(const OperationView& operation, const LessonLook& look) {
   const bool ended = operation.end != OperationEnd::open && operation.returned_us <= look.shown_us;
   if (!ended) return {"Waiting", "for " + seconds(look.shown_us - operation.invoked_us), ink.line2};
   const std::string after = "after " + seconds(operation.returned_us - operation.invoked_us);
-  if (operation.end == OperationEnd::ok) return {operation.result.empty() ? "Done" : "Hears " + operation.result, after, ink.ok};
-  return {operation.end == OperationEnd::failed ? "Failed" : "No answer", after, ink.danger};
+  if (operation.end == OperationEnd::ok) return {operation.result.empty() ? "Succeeded" : "Returned " + operation.result, after, ink.ok};
+  return {operation.end == OperationEnd::failed ? "Failed" : "No reply", after, ink.danger};
 }
 
 /// Three quarters of a ring.
@@ -101,11 +101,11 @@ void draw_band(Context& context, const Rect& band, const std::string& name, cons
     }
     x = box.min.x - px(10);
   }
-  const std::string client = "client of " + server_label(operation->server);
+  const std::string client = "client at " + server_label(operation->server);
   if (room_for(text_width(Font::regular, small, client)))
     text(canvas(), {x, middle + px(1)}, Align::right, Font::regular, small, ink.text2, client);
   context.semantics.add("side", SemanticRole::heading, name,
-                        concat("The client of ", server_label(operation->server), " that asked for ", operation->command, ": ",
+                        concat("Client at ", server_label(operation->server), ", ", operation->command, ": ",
                                answer.word, " ", answer.time), band);
 }
 
@@ -117,7 +117,7 @@ void draw_clock(Context& context, const SidesLayout& layout, TimeUs shown_us) {
   rounded_rect(canvas(), pill, pill.height() / 2, ink.bg0, ink.line2, px(1));
   text(canvas(), {pill.min.x + px(17), middle}, Align::centre, Font::icon, 13, ink.text2, icon::clock);
   text({pill.min.x + px(29), middle}, Font::mono, 14, ink.text, seconds(shown_us));
-  context.semantics.add("clock", SemanticRole::text, "Clock of both sides", seconds(shown_us), pill);
+  context.semantics.add("clock", SemanticRole::text, "Simulated time", seconds(shown_us), pill);
 }
 
 }  // namespace
@@ -172,7 +172,7 @@ std::array<std::string, 2> side_names(const Observation& left, const Observation
     if (plus == std::string::npos) return name;
     const std::string addition = id == "raft-both" ? "PreVote and CheckQuorum" : name.substr(plus + 3);
     const bool known = told.find(addition.substr(addition.rfind(' ') + 1)) != std::string::npos;
-    return concat(name.substr(0, plus), " with ", known ? addition : "an addition");
+    return concat(name.substr(0, plus), " with ", known ? addition : "an extension");
   };
   return {name_of(left.protocol), name_of(right.protocol)};
 }

@@ -270,12 +270,12 @@ void draw_client(Context& context, const OperationView& operation, const ServerP
   const bool done = operation.end == OperationEnd::ok, open = operation.end == OperationEnd::open;
   const bool reads = operation.command.starts_with("get ");
   // While a question is open it is not said what became of a request.
-  const std::string words = done && !operation.result.empty()       ? concat("hears ", operation.result)
-                            : done && reads                         ? look.form == LessonForm::phone ? "nothing" : "hears nothing"
+  const std::string words = done && !operation.result.empty()       ? concat("got ", operation.result)
+                            : done && reads                         ? look.form == LessonForm::phone ? "no value" : "got no value"
                             : done                                  ? "done"
-                            : open                                  ? look.waits && !look.hides ? "waits" : "asks"
+                            : open                                  ? look.waits && !look.hides ? "waiting" : "sent"
                             : operation.end == OperationEnd::failed ? "failed"
-                                                                    : "no answer";
+                                                                    : "no reply";
   // On a phone a read says only what it hears.
   const std::string command = look.form == LessonForm::phone && reads ? "" : operation.command;
   const float unit = px(s.held.y), cell = command.empty() ? -unit * 0.35f : text_width(Font::mono, s.cell_words, command) + unit * 0.6f;
@@ -299,7 +299,7 @@ void draw_client(Context& context, const OperationView& operation, const ServerP
   const float used = text({box.max.x + unit * 0.35f, middle}, Font::semibold, s.words, ink.text, words);
   if (done) quorum_mark(canvas(), {box.max.x + unit * 0.97f + used, middle}, unit / scale() * 0.26f, true);
   context.semantics.add(concat("client ", operation.id), SemanticRole::text,
-                        concat("The client that asked ", server_label(operation.server), " for ", operation.command), words, pill);
+                        concat("Client at ", server_label(operation.server), ": ", operation.command), words, pill);
 }
 
 /// The last operation that somebody asked each server for.

@@ -35,7 +35,7 @@ void draw_stations(Context& context, const Rect& row, const LessonLook& look, co
     list.AddLine({x - gap - way, middle}, {x - gap, middle}, station.passed ? ink.accent : ink.line2, line_width(2));
   }
   text(list, {x + radius, middle}, Align::centre, Font::icon, 14, reached ? ink.accent : ink.text2, icon::flag);
-  context.semantics.add("stations", SemanticRole::text, "On the way", passed.empty() ? "nothing yet" : passed, {left, row.min.y},
+  context.semantics.add("stations", SemanticRole::text, "Milestones reached", passed.empty() ? "none yet" : passed, {left, row.min.y},
                         {x + 2 * radius, row.max.y});
 }
 

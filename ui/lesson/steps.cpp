@@ -81,7 +81,7 @@ float draw_step(Context& context, const Rect& area, float top, size_t number) {
   const std::string label = concat("Step ", number + 1, ": ", step.title);
   const char* state = step.state == LessonState::done      ? "done"
                       : step.state == LessonState::current ? "current"
-                                                           : "to come";
+                                                           : "upcoming";
   if (step.state == LessonState::current) {
     const float height = draw_current(context, area, top, step);
     const Rect head{{area.min.x + px(8), top}, {area.max.x - px(8), top + px(phone() ? 44 : 40)}};
@@ -128,7 +128,7 @@ float expectations_height(const Frame& frame, float width) {
 /// A card at the panel's foot: what should come out, and whether it did.
 void draw_expectations(Context& context, const Rect& card) {
   rounded_rect(canvas(), card, px(8), ink.bg2, ink.line, px(1));
-  text({card.min.x + px(12), card.min.y + px(20)}, Font::semibold, 13, ink.text, "Expected");
+  text({card.min.x + px(12), card.min.y + px(20)}, Font::semibold, 13, ink.text, "Expected outcome");
   const size_t count = context.frame.scenario.expectations.size();
   size_t held = 0, known = 0;
   float y = card.min.y + px(36);
@@ -145,13 +145,13 @@ void draw_expectations(Context& context, const Rect& card) {
                                    expected.known ? ink.body : ink.text2, expected.text);
     const std::string key = concat("expectation ", i);
     context.semantics.add(key, SemanticRole::text, expected.text,
-                          !expected.known ? "not known yet"
-                          : expected.held ? "held"
-                                          : "not held",
+                          !expected.known ? "not yet checked"
+                          : expected.held ? "met"
+                                          : "not met",
                           {card.min.x, y}, {card.max.x, y + height});
     y += height + px(4);
   }
-  const std::string words = known == 0 ? "known at the end" : concat(held, " of ", known, " hold");
+  const std::string words = known == 0 ? "checked at the end" : concat(held, " of ", known, " met");
   text(canvas(), {card.max.x - px(12), card.min.y + px(20)}, Align::right, Font::regular, 12, ink.text2, words);
 }
 
@@ -195,15 +195,15 @@ int present_step(const std::vector<LessonStep>& steps) {
 
 std::string off_script(const Frame& frame) {
   if (frame.scenario.lesson && frame.run != nullptr && frame.run->can_undo())
-    return "**Off script.** You have acted: some steps may wait for what never comes.";
+    return "**Off script.** Your actions have changed the run, so some steps may never be reached.";
   const std::vector<std::string>& own = frame.scenario.protocols;
   const std::string& running = frame.observation.protocol;
   if (own.empty() || running.empty() || std::find(own.begin(), own.end(), running) != own.end()) return {};
   std::string names;
   for (size_t i = 0; i < own.size(); ++i)
     names += concat(i == 0 ? "" : i + 1 == own.size() ? " and " : ", ", protocol_name(own[i]));
-  return concat("**Off script.** Written for ", names, ": with ", protocol_name(running),
-                " some steps may wait for what never comes.");
+  return concat("**Off script.** This scenario was written for ", names, ". With ", protocol_name(running),
+                ", some steps may never be reached.");
 }
 
 std::string lesson_caption(const Frame& frame) {

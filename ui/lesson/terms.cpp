@@ -57,7 +57,7 @@ void draw_terms(Context& context, const Rect& view, const LessonLook& look, Term
     const bool looked_at = (asks && hovered(spot.rect)) || context.semantics.focused(key) || terms.open == spot.word;
     if (is_new || looked_at) underline(spot.rect, looked_at ? ink.accent : ink.text3);
     if (looked_at) draw_card(spot.rect, view, look, *term);
-    if (hot_area(context, key, spot.rect, "What is meant by " + spot.word, term->sentence)) terms.open = spot.word;
+    if (hot_area(context, key, spot.rect, "Definition of " + spot.word, term->sentence)) terms.open = spot.word;
   }
 }
 

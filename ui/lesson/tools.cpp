@@ -18,14 +18,14 @@ struct ToolWords {
 
 const ToolWords& words_of(ToolKind kind) {
   static constexpr ToolWords kWords[] = {
-      {"Cut a link", "now press a link", icon::scissors, Aim::link, ActionKind::cut},
-      {"Isolate a server", "now press a server", icon::isolate, Aim::server, ActionKind::isolate},
-      {"Crash a server", "now press a server", icon::power, Aim::running_server, ActionKind::crash},
-      {"End a timer", "now press a server", icon::hourglass, Aim::running_server, ActionKind::fire, "election"},
-      {"Send a request", "now press a server", icon::plus, Aim::running_server, ActionKind::propose},
-      {"Lose a message", "now press a message", icon::bin, Aim::message, ActionKind::drop},
-      {"Delay a message", "now press a message", icon::clock, Aim::message, ActionKind::delay},
-      {"Fill a disk", "now press a server", icon::drive, Aim::running_server, ActionKind::set_disk, "full"},
+      {"Cut a link", "Now select a link", icon::scissors, Aim::link, ActionKind::cut},
+      {"Isolate a server", "Now select a server", icon::isolate, Aim::server, ActionKind::isolate},
+      {"Crash a server", "Now select a server", icon::power, Aim::running_server, ActionKind::crash},
+      {"Fire a timeout", "Now select a server", icon::hourglass, Aim::running_server, ActionKind::fire, "election"},
+      {"Send a write", "Now select a server", icon::plus, Aim::running_server, ActionKind::propose},
+      {"Drop a message", "Now select a message", icon::bin, Aim::message, ActionKind::drop},
+      {"Delay a message", "Now select a message", icon::clock, Aim::message, ActionKind::delay},
+      {"Fill a disk", "Now select a server", icon::drive, Aim::running_server, ActionKind::set_disk, "full"},
   };
   return kWords[static_cast<size_t>(kind)];
 }
@@ -102,7 +102,7 @@ FreeAct draw_tools(Context& context, const Rect& area, const LessonLook& look, T
     for (const LessonPlay::ToolLeft& tool : box.tools) single += tool.left;
     if (single > box.budget)  // fewer uses than tokens
       text(canvas(), {card.max.x - px(20), card.min.y + px(24)}, Align::right, Font::regular, 14, ink.text2,
-           concat(box.budget, box.budget == 1 ? " use left" : " uses left, of all together"));
+           concat(box.budget, box.budget == 1 ? " move left" : " moves left in total"));
   }
   for (const LessonPlay::ToolLeft& tool : box.tools) {
     draw_tool(context, {{area.min.x + margin, y}, {area.max.x - margin, y + pitch - px(8)}}, tool, box);
@@ -117,11 +117,11 @@ FreeAct draw_tools(Context& context, const Rect& area, const LessonLook& look, T
     if (big_button(context, {{x, y}, {x + width, y + px(phone ? 44 : 36)}}, what)) act = does;
     x += width + px(8);
   };
-  offer({"join links", tight ? "Join" : "Join links", nullptr, 14, false, box.links_cut, {}, "Join links"}, FreeAct::join_links);
-  offer({"restart", box.restarts ? "Restart whom?" : "Restart", nullptr, 14, false, !box.down.empty(), {}, "Restart"}, FreeAct::restart);
-  offer({"wait", "Wait", nullptr, 14, false, true, {}, "Wait until something happens"}, FreeAct::wait);
-  if (box.hints_left > 0) offer({"hint", "Hint", nullptr, 14, false, true, {}, "Give me a hint"}, FreeAct::hint);
-  else offer({"one way", tight ? "One way" : "Show one way", nullptr, 14, false, true, {}, "Show one way"}, FreeAct::show_one_way);
+  offer({"join links", "Heal", nullptr, 14, false, box.links_cut, {}, "Heal all links"}, FreeAct::join_links);
+  offer({"restart", box.restarts ? "Which one?" : "Restart", nullptr, 14, false, !box.down.empty(), {}, "Restart"}, FreeAct::restart);
+  offer({"wait", "Wait", nullptr, 14, false, true, {}, "Wait for the next event"}, FreeAct::wait);
+  if (box.hints_left > 0) offer({"hint", "Hint", nullptr, 14, false, true, {}, "Show a hint"}, FreeAct::hint);
+  else offer({"one way", tight ? "Solution" : "Show a solution", nullptr, 14, false, true, {}, "Show a solution"}, FreeAct::show_one_way);
   offer({"leave task", "Leave", nullptr, 14, false, true, {}, "Leave the task"}, FreeAct::leave);
   return act;
 }

@@ -78,8 +78,8 @@ class LogsDrawing : private Svg {
     box(kLeft + 3, y + 11, 20, 2, colours.stroke, "");
     words(kLeft + 34, y + 11, ink.text2, seen_.words.final);
     box(kLeft + 120, y, 26, 14, ink.bg0, concat("rx=\"3\" stroke-width=\"1.5\" stroke=\"", svg_colour(colours.stroke), "\""));
-    words(kLeft + 154, y + 11, ink.text2, "stored only");
-    words(kLeft + 240, y + 11, ink.text2, concat("small: the ", seen_.words.epoch));
+    words(kLeft + 154, y + 11, ink.text2, seen_.words.stored);
+    words(kLeft + 240, y + 11, ink.text2, concat("small label: ", seen_.words.epoch));
   }
 
   const Frame& frame_;

@@ -1,8 +1,9 @@
 #include "ui/print/sheet.h"
 
 #include "base/text.h"
+#include "scenarios/exam/marked_html.h"
+#include "scenarios/export/xml_text.h"
 #include "scenarios/lesson/play.h"
-#include "ui/kit/svg.h"
 #include "ui/print/pictures.h"
 
 namespace paxoscope::ui {
@@ -15,29 +16,7 @@ constexpr char kStyle[] =
     "section{break-inside:avoid;border-top:1px solid #bbb;padding:4mm 0}"
     ".pictures{display:grid;grid-template-columns:1fr 1fr;gap:4mm;align-items:center}svg{width:100%;height:auto}"
     ".question{font-weight:600;margin-top:3mm}ul{list-style:none;padding:0;margin:0}li{margin:1mm 0}li::before{content:'\\2610\\a0'}"
-    ".answers{break-before:page}.answers li::before{content:none}";
-
-/// Words with **bold** and `code` marks as HTML.
-std::string marked(std::string_view text) {
-  std::string html;
-  bool bold = false, code = false;
-  for (size_t i = 0; i < text.size(); ++i) {
-    if (text.substr(i, 2) == "**") {
-      html += bold ? "</b>" : "<b>";
-      bold = !bold;
-      ++i;
-    } else if (text[i] == '`') {
-      html += code ? "</code>" : "<code>";
-      code = !code;
-    } else {
-      // Up to the next mark in one piece: the escaping checks whole UTF-8 sequences.
-      const size_t length = text.substr(i + 1).substr(0, text.substr(i + 1).find_first_of("*`")).size() + 1;
-      html += svg_escaped(text.substr(i, length));
-      i += length - 1;
-    }
-  }
-  return html;
-}
+    ".answers{break-before:page}.answers li::before,.summary li::before{content:none}.summary ul{list-style:disc;padding-left:5mm}";
 
 class Sheet {
  public:
@@ -45,14 +24,14 @@ class Sheet {
 
   Result<std::string> write() {
     const Lesson& about = *scenario_.lesson;
-    const std::string title = svg_escaped(scenario_.title);
+    const std::string title = xml_escaped(scenario_.title);
     std::string html = concat("<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\"><title>", title, "</title><style>", kStyle,
-                              "</style>\n<h1>", title, "</h1>\n<p>", svg_escaped(about.track), " \xc2\xb7 ", about.minutes,
-                              " minutes \xc2\xb7 ", marked(about.learnt), "</p>\n");
+                              "</style>\n<h1>", title, "</h1>\n<p>", xml_escaped(about.track), " \xc2\xb7 ", about.minutes,
+                              " minutes \xc2\xb7 ", marked_html(about.learnt), "</p>\n");
     for (size_t step = 0; step < lesson_.size(); ++step) {
       if (!play_to_step(run_, step)) return fail(concat("The step ", quote(lesson_[step].title), " is never reached."));
       run_.seek(run_.lesson()[step].event);
-      html += concat("<section><h2>", step + 1, ". ", marked(lesson_[step].title), "</h2>\n<p>", marked(lesson_[step].text), "</p>\n", pictures());
+      html += concat("<section><h2>", step + 1, ". ", marked_html(lesson_[step].title), "</h2>\n<p>", marked_html(lesson_[step].text), "</p>\n", pictures());
       if (const Question* question = lesson_[step].question) html += asked(*question, run_.right_answer(step));
       html += "</section>\n";
     }
@@ -62,11 +41,18 @@ class Sheet {
         if (last->answers[i].right) right = i;
       html += concat("<section>", asked(*last, right), "</section>\n");
     }
-    return concat(html, "<section class=\"answers\"><h2>Answers</h2>\n<ul>\n", answers_, "</ul>\n<p>", marked(about.learnt), " ",
-                  marked(about.answer), "</p></section>\n</html>\n");
+    return concat(html, "<section class=\"answers\"><h2>Answers</h2>\n<ul>\n", answers_, "</ul>\n<p>", marked_html(about.learnt), " ",
+                  marked_html(about.answer), "</p></section>\n", summary(), "</html>\n");
   }
 
  private:
+  /// The summary gives the answers away, so it is printed after them.
+  std::string summary() const {
+    std::string lines;
+    for (const std::string& line : scenario_.lesson->summary) lines += concat("<li>", marked_html(line), "</li>");
+    return lines.empty() ? "" : concat("<section class=\"summary\"><h2>Summary</h2>\n<ul>", lines, "</ul></section>\n");
+  }
+
   /// Of the present moment: one side after the other.
   std::string pictures() {
     std::string html = "<div class=\"pictures\">";
@@ -94,10 +80,10 @@ class Sheet {
   }
 
   std::string asked(const Question& question, std::optional<size_t> right) {
-    std::string html = concat("<p class=\"question\">", ++questions_, ") ", marked(question.words), "</p><ul>");
-    for (const Answer& answer : question.answers) html += concat("<li>", marked(answer.words), "</li>");
-    const std::string solution = right ? concat("<b>", marked(question.answers[*right].words), ".</b> ", marked(question.answers[*right].because)) : "";
-    answers_ += concat("<li>", questions_, ") ", marked(question.words), " ", solution, "</li>\n");
+    std::string html = concat("<p class=\"question\">", ++questions_, ") ", marked_html(question.words), "</p><ul>");
+    for (const Answer& answer : question.answers) html += concat("<li>", marked_html(answer.words), "</li>");
+    const std::string solution = right ? concat("<b>", marked_html(question.answers[*right].words), ".</b> ", marked_html(question.answers[*right].because)) : "";
+    answers_ += concat("<li>", questions_, ") ", marked_html(question.words), " ", solution, "</li>\n");
     return html + "</ul>\n";
   }
 
@@ -112,7 +98,7 @@ class Sheet {
 }  // namespace
 
 Result<std::string> lesson_sheet(const Scenario& lesson, const RunOptions& options) {
-  if (!lesson.lesson) return fail(concat(quote(lesson.title), " is no lesson, so there is no sheet of it."));
+  if (!lesson.lesson) return fail(concat(quote(lesson.title), " is not a lesson. Only lessons can be exported as handouts."));
   auto run = Run::create(lesson, options);
   if (!run) return tl::unexpected<Error>(run.error());
   const ThemeName shown = ink.name;

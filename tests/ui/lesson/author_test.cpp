@@ -14,7 +14,7 @@ namespace {
 struct Author : Shown {
   std::string shared;  ///< the lesson's text, as it went into the link
 
-  Author() : Shown("empty-lab", 0, 1440) {
+  explicit Author(const char* id = "empty-lab", int steps = 0) : Shown(id, steps, 1440) {
     app.on_share = [this](const std::string& kind, const std::string& text) {
       if (kind == "lesson" || kind == "toml") shared = text;
     };
@@ -37,7 +37,7 @@ struct Author : Shown {
   void say(const std::string& title, const std::string& sentence) {
     press("Capture a moment");
     write(beginning("Title of step "), title);
-    write(beginning("Sentence of step "), sentence);
+    write(beginning("Text of step "), sentence);
   }
   /// Takes hold of what has this name and lets go where the other one is.
   void drag(std::string_view name, std::string_view to) {
@@ -60,31 +60,31 @@ struct Author : Shown {
 /// Returns what was shared.
 std::string make_lesson() {
   Author author;
-  author.write("Name of the lesson", "The leader stops");
-  author.press("To the next entry that is committed");
+  author.write("Lesson title", "The leader stops");
+  author.press("Run to the next committed entry");
   author.say("A leads", "A leads term 1.");
   author.use("Cut a link", "Link A\u2013C");
-  author.use("Ask as a client", "Server A");
+  author.use("Send a write", "Server A");
   author.say("C is cut off", "A client asks A for x=1, and C cannot be reached.");
-  author.press("To the next entry that is committed");
+  author.press("Run to the next committed entry");
   author.say("Done", "A and B have x=1.");
   author.use("Crash", "Server A");
   author.say("A stops", "Nobody leads now.");
   author.write("Question", "Who can win the next election?");
   author.write("Answer 1", "Only B");
-  author.press("Meaning of answer 1");
+  author.press("Condition for answer 1");
   author.press("only B can win an election");
   author.write("Answer 2", "Only C");
-  author.press("Meaning of answer 2");
+  author.press("Condition for answer 2");
   author.press("only C can win an election");
-  CHECK(author.find("Answer 1 is not judged yet") != nullptr);
-  author.use("End a timer", "Server B");
+  CHECK(author.find("Answer 1 is not checked yet") != nullptr);
+  author.use("Fire a timeout", "Server B");
   author.say("B asks", "B asks C for its vote.");
   author.steps(3);
   CHECK(author.app.run()->observe({1, 1}).servers[1].role == Role::leader);
   author.say("B leads", "B has x=1 and leads term 2.");
   author.press("Step 4");
-  CHECK(author.find("Answer 1 is right") != nullptr);
+  CHECK(author.find("Answer 1 is correct") != nullptr);
   CHECK(author.find("Answer 2 is wrong") != nullptr);
 
   author.press("Try it");
@@ -110,22 +110,51 @@ TEST_CASE("a lesson of six steps with a question is made by hand, shared, and go
     CHECK(phone.find(titles[step]) != nullptr);
     if (step == 3) {
       phone.press("Answer: Only C");
-      CHECK(phone.value("You said: Only C") == "not so");
+      CHECK(phone.value("You said: Only C") == "incorrect");
     } else if (step < 5) {
       phone.press("Next");
     }
   }
 }
 
+TEST_CASE("the summary that an author types is saved without its blank lines") {
+  Author author;
+  author.say("A leads", "A leads term 1.");
+  author.press("Edit the summary");
+  CHECK(author.find("Why the solution works") == nullptr);  // this lesson has no task
+  author.write("Summary line 1", "One leader per term.");
+  author.write("Summary line 3", "Majorities overlap.");
+  author.press("Share the lesson");
+  const auto scenario = load_scenario(author.shared, "");
+  REQUIRE(scenario.has_value());
+  CHECK(scenario->lesson->summary == std::vector<std::string>{"One leader per term.", "Majorities overlap."});
+}
+
+TEST_CASE("an author edits the text of a solved task") {
+  Author author("raft-leader-gone", 2);
+  author.press("Edit the summary");
+  CHECK(author.value("Summary line 3").ends_with("(Leader Completeness)."));
+  const std::string before = author.value("Why the solution works");
+  author.press("Why the solution works");
+  author.type('!');
+  const std::string after = author.value("Why the solution works");
+  CHECK(after != before);
+  author.press("Share the lesson");
+  const auto scenario = load_scenario(author.shared, "");
+  REQUIRE(scenario.has_value());
+  REQUIRE(scenario->lesson->task.has_value());
+  CHECK(scenario->lesson->task->solved == after);
+}
+
 TEST_CASE("a card's diamond is dragged to another moment, and its words go along") {
   Author author;
-  author.press("To the next entry that is committed");
+  author.press("Run to the next committed entry");
   author.say("A leads", "A leads term 1.");
-  author.press("Ask as a client");
+  author.press("Send a write");
   author.press("Server A");
-  author.press("To the next entry that is committed");
+  author.press("Run to the next committed entry");
   author.press("Capture a moment");
-  author.press("To the start");
+  author.press("Jump to start");
   author.press("Capture a moment");
   CHECK(author.value("Step 2") == "A leads");
   const std::string before = author.value("Moment of step 2"), first = author.value("Moment of step 1");
@@ -139,9 +168,9 @@ TEST_CASE("a card's diamond is dragged to another moment, and its words go along
 
 TEST_CASE("Ctrl Enter leads to the next card, also while something is typed") {
   Author author;
-  author.press("To the next entry that is committed");
+  author.press("Run to the next committed entry");
   author.press("Capture a moment");
-  author.press("Ask as a client");
+  author.press("Send a write");
   author.press("Server A");
   author.press("Capture a moment");
   author.press("Step 1");

@@ -56,8 +56,8 @@ TEST_SUITE("lesson screen") {
   TEST_CASE("a lesson opens with its hook, any other scenario and any moment in the lab") {
     Pupil pupil;
     CHECK(pupil.app.lesson_screen().in_front());
-    CHECK(pupil.find("One entry, three logs") != nullptr);
-    CHECK(pupil.reads("Servers must never disagree like this"));
+    CHECK(pupil.find("Log replication") != nullptr);
+    CHECK(pupil.reads("Replicas must never disagree like this"));
     CHECK(pupil.find("Next") != nullptr);
 
     REQUIRE(pupil.app.load_scenario_by_id("quorum-loss"));
@@ -105,9 +105,9 @@ TEST_SUITE("lesson screen") {
       CHECK(presses == 13);
       pupil.key(ImGuiKey_PageDown);
       CHECK(pupil.find("Next lesson") != nullptr);  // a remote begins no other lesson, Space does
-      CHECK(pupil.reads("As soon as a majority of the servers has the entry"));
+      CHECK(pupil.reads("As soon as a majority of the servers, counting the leader"));
       for (int i = 0; i < 2; ++i) pupil.key(ImGuiKey_PageUp);
-      CHECK(pupil.reads("C told both A and B"));
+      CHECK(pupil.reads("C acknowledged index 2 to both A and B"));
       for (int i = 0; i < 2; ++i) pupil.key(ImGuiKey_PageUp);
       CHECK(pupil.reads("Step 8 of 8"));
     }
@@ -117,14 +117,14 @@ TEST_SUITE("lesson screen") {
     Pupil pupil;
     pupil.next(13);
     pupil.press("Next lesson");
-    CHECK(pupil.value("Lesson") == "The leader is gone");
+    CHECK(pupil.value("Lesson") == "Leader election");
     CHECK(pupil.reads("Step 1 of 9"));
     pupil.press("Open the lab");
     CHECK(pupil.app.settings().lab);
     pupil.press("Scenario");
-    pupil.press("Two candidates");
+    pupil.press("Split votes and randomized timeouts");
     CHECK(pupil.app.lesson_screen().in_front());
-    CHECK(pupil.value("Lesson") == "Two candidates");
+    CHECK(pupil.value("Lesson") == "Split votes and randomized timeouts");
     CHECK_FALSE(pupil.app.settings().lab);
   }
 
@@ -157,10 +157,10 @@ TEST_SUITE("lesson screen") {
   TEST_CASE("logs say command, term and what is committed, in Raft's words") {
     Pupil pupil;
     pupil.next(2);
-    CHECK(pupil.value("A's log") == "1 empty of term 1 committed, 2 x=1 of term 1 stored");
-    CHECK(pupil.value("B's log") == "1 empty of term 1 committed");
+    CHECK(pupil.value("A's log") == "index 1: no-op, term 1, committed; index 2: x=1, term 1, stored");
+    CHECK(pupil.value("B's log") == "index 1: no-op, term 1, committed");
     CHECK(pupil.value("Server A") == "leader, term 1");
-    CHECK(pupil.find("x=1 from A to B") != nullptr);
+    CHECK(pupil.find("AppendEntries (term 1, x=1) from A to B") != nullptr);
     CHECK_FALSE(pupil.reads("decided"));
     CHECK_FALSE(
         pupil.reads("1\xc2\xb7"
@@ -173,8 +173,8 @@ TEST_SUITE("lesson screen") {
     pupil.app.wake();
     pupil.settle();
     REQUIRE(pupil.find("Answer: tea") != nullptr);
-    CHECK(pupil.value("Server C holds") == "promised 1\xc2\xb7"
-                                           "E, tea in 1\xc2\xb7"
+    CHECK(pupil.value("C's state") == "promised 1\xc2\xb7"
+                                           "E, tea, ballot 1\xc2\xb7"
                                            "A");
     CHECK(pupil.beginning("Chosen") == "nothing");
     pupil.next();
@@ -184,27 +184,27 @@ TEST_SUITE("lesson screen") {
   TEST_CASE("an open question is answered nowhere on the screen, nor in the lab") {
     Pupil pupil;
     pupil.next(3);
-    REQUIRE(pupil.find("Answer: B's") != nullptr);
+    REQUIRE(pupil.find("Answer: Only B's") != nullptr);
     CHECK(pupil.find("Show what happens") != nullptr);
-    for (const char* telling : {"majority", "two of three", "done ", "C follows"}) CHECK_FALSE(pupil.reads(telling));
+    for (const char* telling : {"majority", "two of three", "done ", "followers catch up"}) CHECK_FALSE(pupil.reads(telling));
     pupil.press("Open the lab");
-    CHECK_FALSE(pupil.reads("C follows"));
+    CHECK_FALSE(pupil.reads("followers catch up"));
     CHECK(pupil.reads("Step 5: \xe2\x80\xa6"));
     pupil.press("Back to the lesson");
     pupil.next(3);
     REQUIRE(pupil.find("Answer: Nothing yet") != nullptr);
-    CHECK_FALSE(pupil.reads("waits"));
+    CHECK_FALSE(pupil.reads("waiting"));
     pupil.next();
-    CHECK(pupil.reads("waits"));
+    CHECK(pupil.reads("waiting"));
   }
 
   TEST_CASE("an answer is shown by the run, and stands beside the title with what speaks against it") {
     Pupil pupil;
     pupil.next(3);
-    pupil.press("Answer: Nobody's");
-    CHECK(pupil.find("Done") != nullptr);
-    CHECK(pupil.value("You said: Nobody's") == "not so");
-    CHECK(pupil.reads("Then one crash could lose"));
+    pupil.press("Answer: None");
+    CHECK(pupil.find("The entry is committed") != nullptr);
+    CHECK(pupil.value("You said: None") == "incorrect");
+    CHECK(pupil.reads("a single crash could lose"));
     pupil.next();
     CHECK_FALSE(pupil.reads("You said"));
   }
@@ -213,7 +213,7 @@ TEST_SUITE("lesson screen") {
     Pupil pupil;
     pupil.next(3);
     pupil.type('2');
-    CHECK(pupil.value("You said: B's") == "right");
+    CHECK(pupil.value("You said: Only B's") == "correct");
   }
 
   TEST_CASE("the lab shows the same moment, and what is done there never changes the lesson") {
@@ -232,7 +232,7 @@ TEST_SUITE("lesson screen") {
     CHECK(pupil.app.run()->state_hash() == hash);
     CHECK(pupil.reads("Step 2 of 8"));
     pupil.next();
-    CHECK(pupil.reads("B has written entry 2"));
+    CHECK(pupil.reads("B has appended the entry"));
   }
 
   TEST_CASE("a task ends where its goal shows, however few frames a slow machine draws on the way") {
@@ -245,15 +245,15 @@ TEST_SUITE("lesson screen") {
     pupil.app.frame(pupil.now += 0.4);
     ImGui::GetIO().AddInputCharacter(' ');
     for (int frames = 0; pupil.app.frame(pupil.now += 0.4) && frames < 50; ++frames) continue;
-    CHECK(pupil.reads("The run shows it"));
-    CHECK(pupil.reads("2 x=1 of term 1 committed"));
+    CHECK(pupil.reads("Solved in 1 move. A and C are a majority without B."));
+    CHECK(pupil.reads("index 2: x=1, term 1, committed"));
   }
 
   TEST_CASE("an answer is judged also by a step that asks something itself") {
     Pupil pupil("raft-figure-7");
     pupil.press("Answer: D and E");
     CHECK(pupil.reads("How many of its eleven entries will G keep?"));
-    CHECK(pupil.value("You said: D and E") == "right");
+    CHECK(pupil.value("You said: D and E") == "correct");
     pupil.press("Answer: None");
     CHECK_FALSE(pupil.reads("You said"));  // the next step does not tell yet
   }
@@ -276,12 +276,12 @@ TEST_SUITE("lesson screen") {
     Pupil pupil;
     pupil.next(13);
     pupil.press("Your turn");
-    CHECK(pupil.find("Commit x=1 although B never gets it.") != nullptr);
+    CHECK(pupil.find("Get x=1 committed without B ever receiving it.") != nullptr);
     CHECK(pupil.value("Cut a link") == "1 of 1 left");
     pupil.press("Let it run");
-    CHECK(pupil.reads("Not this time. B got x=1, too."));
+    CHECK(pupil.reads("Not solved yet. B received x=1."));
     pupil.press("Undo");
-    CHECK(pupil.reads("The run stands still"));
+    CHECK(pupil.reads("The simulation is paused"));
     CHECK(pupil.find("Let it run") != nullptr);
     pupil.press("Cut a link");
     pupil.press(
@@ -290,8 +290,8 @@ TEST_SUITE("lesson screen") {
     CHECK(pupil.value("Cut a link") == "0 of 1 left");
     pupil.press("Undo");
     CHECK(pupil.value("Cut a link") == "1 of 1 left");
-    pupil.press("Show one way");
-    CHECK(pupil.reads("The run shows it"));
+    pupil.press("Show a solution");
+    CHECK(pupil.reads("This solution takes 1 move. A and C are a majority without B."));
     pupil.press("Back to the lesson");
     CHECK(pupil.find("Next lesson") != nullptr);
     pupil.type(' ');
@@ -299,11 +299,33 @@ TEST_SUITE("lesson screen") {
   }
 
   TEST_CASE("a rule is switched off by a button, and the same script ends in what it prevents") {
+    Pupil pupil("members-one-by-one");
+    for (int i = 0; i < 30 && pupil.find("Next lesson") == nullptr; ++i) pupil.next();
+    pupil.press("Replay with the rule disabled");
+    CHECK(pupil.find("With the rule disabled") != nullptr);
+  }
+
+  TEST_CASE("a lesson ends with its summary, also in a lecture and for screen readers") {
+    const char* line = "A leader that cannot reach a majority cannot commit anything.";
+    Pupil pupil;
+    pupil.next(12);
+    CHECK(pupil.find(line) == nullptr);  // the student is still asked to recall it
+    pupil.next();
+    CHECK(pupil.find(line) != nullptr);
+    CHECK(pupil.app.semantics().live().ends_with(line));
+    pupil.type('q');
+    REQUIRE(pupil.app.lesson_screen().lecture());
+    CHECK(pupil.find(line) != nullptr);
+  }
+
+  TEST_CASE("messages have their real names, with their term or ballot") {
     Pupil pupil("raft-leader-gone");
-    while (pupil.find("Next lesson") == nullptr) pupil.next();
-    if (pupil.find("Same script, without this rule") == nullptr) return;
-    pupil.press("Same script, without this rule");
-    CHECK(pupil.find("Without this rule") != nullptr);
+    pupil.next(3);
+    CHECK(pupil.find("RequestVote (term 2) from B to C") != nullptr);
+    pupil.next();
+    CHECK(pupil.find("RequestVote reply (term 2, yes) from C to B") != nullptr);
+    pupil.next();
+    CHECK(pupil.beginning("AppendEntries (term 2, no-op)") != "nothing");
   }
 
   TEST_CASE("in a lecture hands are counted, and the answer shows with the run") {
@@ -311,21 +333,21 @@ TEST_SUITE("lesson screen") {
     pupil.type('q');
     REQUIRE(pupil.app.lesson_screen().lecture());
     pupil.next(3);
-    CHECK(pupil.find("Whose answer must A have before it tells the client \"done\"?") != nullptr);
+    CHECK(pupil.find("Whose replies does A need before it can answer the client?") != nullptr);
     for (int i = 0; i < 3; ++i) pupil.type('2');
     pupil.type('1');
     pupil.type('2');
     pupil.type('@', true);
-    CHECK(pupil.value("Hands for B's") == "3");
-    pupil.press("Hands for Nobody's");
+    CHECK(pupil.value("Votes for Only B's") == "3");
+    pupil.press("Votes for None");
     pupil.type('4');
-    CHECK(pupil.value("Hands for Nobody's") == "14");
-    CHECK(pupil.value("Answer: B's") == "");
+    CHECK(pupil.value("Votes for None") == "14");
+    CHECK(pupil.value("Answer: Only B's") == "");
     pupil.next();
-    CHECK(pupil.value("Answer: B's") == "right");
-    CHECK(pupil.find("17 hands") != nullptr);
+    CHECK(pupil.value("Answer: Only B's") == "correct");
+    CHECK(pupil.find("17 votes") != nullptr);
     pupil.next();
-    CHECK(pupil.find("Answer: B's") == nullptr);
+    CHECK(pupil.find("Answer: Only B's") == nullptr);
     pupil.key(ImGuiKey_Escape);
     CHECK_FALSE(pupil.app.lesson_screen().lecture());
   }

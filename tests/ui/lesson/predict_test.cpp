@@ -10,25 +10,25 @@ TEST_SUITE("questions on the screen") {
 
   TEST_CASE("a right answer is told with its reason and counted; a second one is not taken") {
     Shown shown("quorum-loss", 3, 1440);
-    CHECK(shown.value(kQuestion) == "Who will become leader next?");
+    CHECK(shown.value(kQuestion) == "Which server will become leader next?");
     CHECK(shown.find("Outcome") == nullptr);
     shown.press("Answer: A");
-    CHECK(shown.value("Answer: A") == "chosen, right");
-    CHECK(shown.value("Outcome") == "**Right**: only A hears a majority.");
-    CHECK(shown.value("Predicted") == "1 of 1 right");
-    CHECK(shown.app.semantics().live() == "Correct. only A hears a majority");
+    CHECK(shown.value("Answer: A") == "your answer, correct");
+    CHECK(shown.value("Outcome") == "**Correct.** Only A is quorum-connected.");
+    CHECK(shown.value("Predictions") == "1 of 1 correct");
+    CHECK(shown.app.semantics().live() == "Correct. only A is quorum-connected");
     shown.press("Answer: B");
     CHECK(shown.value("Answer: B") == "");
-    CHECK(shown.value("Predicted") == "1 of 1 right");
+    CHECK(shown.value("Predictions") == "1 of 1 correct");
   }
 
   TEST_CASE("a wrong answer shows the right one") {
     Shown shown("quorum-loss", 3, 1440);
     shown.press("Answer: C");
-    CHECK(shown.value("Answer: C") == "chosen, not so");
-    CHECK(shown.value("Answer: A") == "the right one");
-    CHECK(shown.value("Outcome") == "**Not so.** It is A: only A hears a majority.");
-    CHECK(shown.value("Predicted") == "0 of 1 right");
+    CHECK(shown.value("Answer: C") == "your answer, incorrect");
+    CHECK(shown.value("Answer: A") == "correct");
+    CHECK(shown.value("Outcome") == "**Not quite.** The answer is: A. Only A is quorum-connected.");
+    CHECK(shown.value("Predictions") == "0 of 1 correct");
   }
 
   TEST_CASE("steps without a question show what is expected, and the answer is still there on return") {
@@ -38,7 +38,7 @@ TEST_SUITE("questions on the screen") {
     CHECK(shown.find(kQuestion) == nullptr);
     CHECK(shown.find("no violation") != nullptr);
     shown.press("Previous step");
-    CHECK(shown.value("Answer: A") == "chosen, right");
+    CHECK(shown.value("Answer: A") == "your answer, correct");
   }
 
   TEST_CASE("an answer is judged anew when the run goes another way") {
@@ -48,7 +48,7 @@ TEST_SUITE("questions on the screen") {
     REQUIRE(shown.app.run()->perform(*parse_action("isolate A")));
     shown.app.run_changed();
     shown.settle();
-    CHECK(shown.value("Answer: A") != "chosen, right");
+    CHECK(shown.value("Answer: A") != "your answer, correct");
   }
 }
 

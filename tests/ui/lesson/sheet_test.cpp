@@ -32,7 +32,9 @@ TEST_CASE("a lesson's sheet has its pictures, its questions, and apart from them
   CHECK(times(*sheet, "class=\"question\"") == 3);
   const size_t answers = sheet->find("<h2>Answers</h2>");
   REQUIRE(answers != std::string::npos);
-  CHECK(sheet->find("<b>B's.</b>") > answers);
+  CHECK(times(sheet->substr(0, answers), "<b>Only B") == 0);
+  CHECK(times(sheet->substr(answers), "<b>Only B") == 1);
+  CHECK(times(sheet->substr(answers), "<li>A leader that cannot reach a majority cannot commit anything.</li>") == 1);
   CHECK(times(*sheet, "id=\"title1\"") == 1);
   CHECK(sheet->find(svg_colour(ink.bg0)) == std::string::npos);  // drawn light
 }
@@ -55,7 +57,7 @@ TEST_CASE("the logs are among the drawings that can be saved, light where that i
   const std::string dark = drawing;
   CHECK(dark.find("Server E") != std::string::npos);
   shown.press("Share");
-  shown.press("Drawings on white");
+  shown.press("Export on a white background");
   shown.press("Export the logs");
   CHECK(drawing.size() == dark.size());
   CHECK(drawing != dark);
