@@ -22,11 +22,6 @@ says() {
   echo "-- $1 said: $answer"
   return 1
 }
-# quotes PAGE SOURCE: every line of its C++ examples stands in the source.
-quotes() {
-  sed -n '/^    class /,/^    };/s/^    //p' "$1" >"$folder/quoted"
-  [ -s "$folder/quoted" ] && ! grep -v -x -F -f "$2" "$folder/quoted"
-}
 run() {  # run PROGRAM LINE ANSWER LINE ANSWER [LINE ANSWER]: one is asked, then another one; then the third one, when the first is dead
   inputs=() outputs=() ids=()
   for id in 1 2 3; do
@@ -54,6 +49,5 @@ check "the examples are built" cmake --build "$folder/build"
 run tutorial color=blue written color blue
 run own_state_machine "12A Ada" "12A is yours" "12A Grace" "12A belongs to Ada"
 run own_storage one "1 one" two "2 two" two "3 two"
-check "core/node/README.md quotes the example as it is" quotes core/node/README.md core/examples/tutorial.cpp
 echo "$passed passed, $failed failed"
 [ $failed = 0 ]

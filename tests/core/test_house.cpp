@@ -79,7 +79,7 @@ TEST_CASE("a folder holds at most 30 files of code") {
 }
 
 TEST_CASE("the map for newcomers leads to what it names") {
-  const std::string map = content_of(source_path("core/README.md"));
+  const std::string map = content_of(source_path("web/docs/architecture.md"));
   const std::regex row("\\| `([^`]+)` \\| `([^`]+)` \\|");
   size_t rows = 0;
   for (std::sregex_iterator found(map.begin(), map.end(), row), end; found != end; ++found, ++rows) {
