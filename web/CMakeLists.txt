@@ -141,8 +141,20 @@ foreach(file ${site_files})
   list(APPEND compressed ${file}.gz ${file}.br)
 endforeach()
 
-add_custom_target(site ALL DEPENDS ${compressed})
+# --- the manual. It is not among site_files, so the service worker does not cache it and SCORM packages leave it out.
+set(manual ${PROJECT_BINARY_DIR}/docs)
+file(GLOB manual_sources CONFIGURE_DEPENDS docs/* ${PROJECT_SOURCE_DIR}/core/rules/*.md ${PROJECT_SOURCE_DIR}/ui/pictures/*)
+file(CONFIGURE OUTPUT manual-sources.txt CONTENT "@manual_sources@" @ONLY)  # changes when a page is deleted
+add_custom_command(
+  OUTPUT ${manual}/index.html
+  COMMAND ${CMAKE_COMMAND} -E rm -rf ${manual}
+  COMMAND ${PAXOSCOPE_PYTHON} ${CMAKE_CURRENT_LIST_DIR}/cmake/write_manual.py ${manual}
+  DEPENDS ${manual_sources} ${CMAKE_CURRENT_BINARY_DIR}/manual-sources.txt ${CMAKE_CURRENT_LIST_DIR}/cmake/write_manual.py
+  COMMENT "Writing the manual" VERBATIM)
+
+add_custom_target(site ALL DEPENDS ${compressed} ${manual}/index.html)
 install(FILES ${site_files} ${compressed} DESTINATION .)
+install(DIRECTORY ${manual} DESTINATION .)
 
 # `cmake --build build/web --target package`: the installed site as build/web/paxoscope-site.zip
 set(CPACK_GENERATOR ZIP)

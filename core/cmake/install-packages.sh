@@ -37,5 +37,5 @@ missing_npm() {
 
 # Dear ImGui's source comes packed by xz. Without munkres, fonttools brings SciPy and its compilers along.
 build_packages="cmake ninja-build ccache python3 python3-munkres python3-fonttools ca-certificates xz-utils libexpected-dev
-  fonts-inter fonts-jetbrains-mono fonts-font-awesome"
+  python3-markdown fonts-inter fonts-jetbrains-mono fonts-font-awesome"
 web_packages="emscripten node-qrcode-generator"

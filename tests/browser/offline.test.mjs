@@ -49,14 +49,15 @@ const kept = (page, name) => page.evaluate(async (file) => {
 }, name);
 const installed = (page) => page.evaluate(() => navigator.serviceWorker.ready.then(() => true));
 
-test('the installed site is the page, the headless module and nothing else', async () => {
+test('the installed site is the page, the headless module, the manual and nothing else', async () => {
   const folder = installSite();
   try {
     const worker = readFileSync(path.join(folder, 'service-worker.js'), 'utf8');
     const page = [...worker.matchAll(/"([^"]+)": ?"[0-9a-f]{64}"/g)].map(([, name]) => (name === './' ? 'index.html' : name));
     const headless = ['engine.mjs', 'engine.wasm', 'paxoscope.js', 'paxoscope.d.ts'];
     const files = [...page, 'service-worker.js', ...headless].flatMap((name) => [name, `${name}.br`, `${name}.gz`]);
-    assert.deepEqual(readdirSync(folder).sort(), files.sort());
+    assert.deepEqual(readdirSync(folder).sort(), [...files, 'docs'].sort());
+    assert.ok(readdirSync(path.join(folder, 'docs')).includes('index.html'));
     writeFileSync(path.join(folder, 'package.json'), '{"type": "module"}');  // as in a project that uses it
     const {default: createPaxoscope} = await import(pathToFileURL(path.join(folder, 'paxoscope.js')).href);
     assert.ok((await createPaxoscope()).Simulation.builtin().length > 0);
