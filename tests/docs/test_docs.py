@@ -1,0 +1,182 @@
+"""The README and the manual match the product: their commands and samples run, and their links resolve.
+
+Needs build/native/paxoscope, and the built site in build/web or $PAXOSCOPE_SITE. Put `<!-- not run: REASON -->` on the
+line before a sample that cannot run here.
+"""
+
+import os
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+import tomllib
+import unittest
+from pathlib import Path
+
+from pages import DOCS, ROOT, SOURCE_DIRECTORIES, HtmlPage, Page, broken_links, markdown_pages
+from shell import PROGRAM, run_samples
+
+SITE = Path(os.environ.get("PAXOSCOPE_SITE", ROOT / "build/web"))
+PAGES = markdown_pages()
+SCENARIOS = {path: tomllib.loads(path.read_text(encoding="utf-8")) for path in (ROOT / "scenarios").rglob("*.toml")}
+
+# The files that embedding.md tells the reader to copy.
+HEADLESS_MODULE = ("paxoscope.js", "engine.mjs", "engine.wasm", "loader.js", "simulation.js", "link.js")
+
+
+def samples_in(language):
+    return [(page.name, code) for page in PAGES for code in page.code(language)]
+
+
+def without_indentation(code):
+    return "".join(f"\n{line.strip()}" for line in code.splitlines()) + "\n"
+
+
+def keys_of(value):
+    """Returns the keys of all values in a TOML document, at any depth."""
+    if isinstance(value, list):
+        return set().union(*map(keys_of, value))
+    if isinstance(value, dict):
+        return set().union(*(keys_of(inner) or {key} for key, inner in value.items()))
+    return set()
+
+
+class DocsTest(unittest.TestCase):
+    def setUp(self):
+        self.directory = Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def write(self, name, text):
+        path = self.directory / name
+        path.write_text(text, encoding="utf-8")
+        return path
+
+    def output_of(self, *command):
+        result = subprocess.run(command, capture_output=True, text=True, timeout=120, check=False)
+        self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
+        return result.stdout
+
+
+class Samples(DocsTest):
+    def test_shell_commands_succeed(self):
+        pages = [page for page in PAGES if page.code("sh")]
+        self.assertIn("README.md", [page.name for page in pages])
+        for page in pages:  # One at a time, because several pages start servers on fixed ports.
+            with self.subTest(page.name):
+                if problem := run_samples(page.code("sh")):
+                    self.fail(problem)
+
+    def test_javascript_runs(self):
+        for name in HEADLESS_MODULE:
+            shutil.copy(SITE / name, self.directory)
+        self.write("package.json", '{"type": "module"}')
+        self.assertTrue(samples_in("js"))
+        for name, code in samples_in("js"):
+            with self.subTest(name):
+                self.output_of("node", self.write("sample.js", code))
+
+    def test_toml_parses_and_scenarios_pass(self):
+        self.assertTrue(samples_in("toml"))
+        for name, code in samples_in("toml"):
+            with self.subTest(name):
+                document = tomllib.loads(code)
+                if "title" in document:
+                    self.output_of(PROGRAM, "lesson" if "lesson" in document else "run", self.write("s.toml", code))
+
+    def test_cpp_and_cmake_are_quoted_from_files_that_are_built(self):
+        files = [*(ROOT / "core/examples").iterdir(), *(ROOT / "tests").rglob("*.cpp")]
+        sources = [without_indentation(file.read_text(encoding="utf-8")) for file in files]
+        self.assertTrue(samples_in("cpp"))
+        for name, code in samples_in("cpp") + samples_in("cmake"):
+            with self.subTest(name):
+                self.assertTrue(any(without_indentation(code) in source for source in sources), code)
+
+    def test_no_sample_is_overlooked(self):
+        for page in PAGES:
+            with self.subTest(page.name):
+                self.assertNotIn("```", page.prose, "a code fence is indented or not closed")
+                aliases = {"", "bash", "shell", "console", "javascript", "c++"}
+                self.assertFalse(aliases & {sample.language for sample in page.samples}, "use sh, js, cpp or text")
+
+
+class Links(DocsTest):
+    def test_markdown_links_resolve(self):
+        self.assertEqual({page.name: links for page in PAGES if (links := broken_links(page))}, {})
+
+    def test_named_source_files_exist(self):
+        path = re.compile(rf"`((?:{'|'.join(SOURCE_DIRECTORIES)})/[a-z0-9_./-]*)`")
+        named = {(page.name, name) for page in PAGES for name in path.findall(page.prose)}
+        self.assertEqual(sorted(entry for entry in named if not (ROOT / entry[1]).exists()), [])
+
+    def test_both_tables_of_contents_list_every_page(self):
+        pages = {path.name for path in DOCS.glob("*.md")} - {"index.md"}
+        for contents in (ROOT / "README.md", DOCS / "index.md"):
+            with self.subTest(contents.name):
+                self.assertEqual(pages - {Path(link).name for link in Page(contents).links()}, set())
+
+    def test_html_links_resolve_and_need_no_inline_code(self):
+        for name in ("index.html", "icon.svg"):
+            shutil.copy(ROOT / "public" / name, self.directory)
+        self.output_of(sys.executable, ROOT / "web/cmake/write_manual.py", self.directory / "docs")
+        self.assertIn("docs/index.html", HtmlPage(self.directory / "index.html").links())
+        files = sorted(self.directory.glob("docs/*.html"))
+        self.assertEqual(len(files), len([*DOCS.glob("*.md"), *ROOT.glob("core/rules/*.md")]))
+        pages = [HtmlPage(file) for file in files]
+        self.assertEqual({link for page in pages for link in broken_links(page)}, set())
+        for page in pages:
+            with self.subTest(page.path.name):
+                self.assertEqual(page.attribute_values("style"), [])
+                self.assertFalse({"script", "style"} & {tag for tag, _ in page.elements})
+
+
+class Completeness(DocsTest):
+    def test_cli_page_names_every_subcommand_and_flag(self):
+        page = Page(DOCS / "cli.md")
+        listing = self.output_of(PROGRAM, "--help").partition("Subcommands:")[2]
+        subcommands = re.findall(r"^  ([a-z][\w-]*) ", listing, re.M)
+        self.assertIn("run", subcommands)
+        for subcommand in subcommands:
+            with self.subTest(subcommand):
+                options = re.findall(r"^  (-\S+)", self.output_of(PROGRAM, subcommand, "--help"), re.M)
+                flags = set(re.findall(r"--[\w-]+", " ".join(options))) - {"--help"}
+                self.assertTrue(page.section(subcommand), "cli.md has no such section")
+                self.assertEqual(flags - set(re.findall(r"--[\w-]+", page.section(subcommand))), set())
+
+    def test_every_scenario_key_in_use_is_documented(self):
+        text = Page(DOCS / "scenarios.md").prose + Page(DOCS / "authoring.md").prose
+        self.assertEqual({key for key in keys_of(list(SCENARIOS.values())) if f"`{key}`" not in text}, set())
+
+    def test_teaching_guide_lists_every_lesson_with_its_time(self):
+        listed = {}
+        text = Page(DOCS / "teaching.md").section("Lessons")
+        for track, total, table in re.findall(r"^### ([^\n]+) \((\d+) minutes\)\n\n(.*?)\n\n", text, re.M | re.S):
+            rows = re.findall(r"^\| (.+) \| `(.+)` \| (\d+) \|$", table, re.M)
+            self.assertEqual(sum(int(minutes) for _, _, minutes in rows), int(total), track)
+            listed |= {name: (track, title, int(minutes)) for title, name, minutes in rows}
+        lessons = {
+            path.stem: (scenario["lesson"]["track"], scenario["title"], scenario["lesson"]["minutes"])
+            for path, scenario in SCENARIOS.items()
+            if "lesson" in scenario
+        }
+        self.assertEqual(listed, lessons)
+        self.assertIn(f"{len(lessons)} short lessons", Page(ROOT / "README.md").prose)
+
+
+class ChecksCanFail(DocsTest):
+    def test_broken_links_are_found(self):
+        self.write("b.md", "# The `b` page\n")
+        page = Page(self.write("a.md", "[1](b.md#the-b-page) [2](b.md#other) [3](c.md) ![4](d.png) [5](#top)\n"))
+        self.assertEqual(broken_links(page), ["b.md#other", "c.md", "d.png", "#top"])
+        html = HtmlPage(self.write("a.html", '<a id="x" href="#x"></a><a href="a.html#y"></a><img src="d.png">'))
+        self.assertEqual(broken_links(html), ["a.html#y", "d.png"])
+
+    def test_a_failing_command_is_found_unless_it_is_marked(self):
+        failing, passing = "```sh\npaxoscope run --no-such-flag\n```\n", "```sh\npaxoscope --help\n```\n"
+        problem = run_samples(Page(self.write("a.md", failing + passing)).code("sh"))
+        self.assertIn("failed: paxoscope run --no-such-flag", problem)
+        marked = Page(self.write("b.md", "<!-- not run: it fails -->\n" + failing + passing))
+        self.assertEqual(marked.code("sh"), ["paxoscope --help\n"])
+        self.assertIsNone(run_samples(marked.code("sh")))
+
+    def test_a_command_that_never_ends_is_found(self):
+        self.assertIn("no end", run_samples(["sleep 600\n"], timeout_s=0.2))
