@@ -19,7 +19,7 @@ std::string fixture(const std::string& name) {
   return content.str();
 }
 
-const Progress kSaved = {
+const paxoscope::ui::Progress kSaved = {
     {"raft-one-entry", "omni-chain"}, "raft-five-logs", 3, 8, {{1, 0, 20811}, {9, 1, 20790}}};
 
 TEST_CASE("settings that the release saved keep every value") {
