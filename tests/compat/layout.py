@@ -36,7 +36,8 @@ def layouts_in(code):
     for found in re.finditer(r"void fields\(\w+& \w+, ([^()]+)& (\w+)\) \{", code):
         yield f"fields {found[1]}", visited_members(bracketed(code, found.end() - 1, "{}"), found[2])
     for found in re.finditer(r"enum class (\w+)[^;{]*\{([^}]*)\}", code):
-        yield f"enum {found[1]}", [" ".join(one.split()) for one in found[2].split(",") if one.strip()]
+        enumerators = (" ".join(one.split()) for one in found[2].split(","))
+        yield f"enum {found[1]}", [one for one in enumerators if one not in ("", "count")]  # `count` ends a list.
     for found in re.finditer(r"(?:using (\w+) =\s*)?std::variant<", code):
         if "..." not in (alternatives := bracketed(code, found.end() - 1, "<>")):
             yield f"variant {found[1] or 'member'}", [one.strip() for one in alternatives.split(",")]
