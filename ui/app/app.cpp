@@ -89,6 +89,7 @@ void App::set_theme(ThemeName name) {
 void App::load(std::unique_ptr<Run> run) {
   keep_run({});
   set_run(std::move(run));
+  if (own_run_ && !exam_screen_.started()) show_warnings();  // an exam's scenarios are generated
 }
 
 void App::close_overlays() {

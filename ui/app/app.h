@@ -218,6 +218,8 @@ class App {
   void close_overlays();
   /// Adds a message that is not an error to the card over the stage. The card closes when the user moves on.
   void show_notice(const std::string& message);
+  /// Shows a notice about the scenario keys and actions that the run's protocols ignore, if there are any.
+  void show_warnings();
 
   /// After the run moved: shows its moment, gliding there when `glide` and motion is wanted.
   void show_moment(bool glide);

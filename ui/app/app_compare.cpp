@@ -49,8 +49,10 @@ void App::refresh_compared() {
 
 void App::stand_beside(const RightSide& right) {
   if (!run() || (!own_run_ && !take_own_run(run()->options()))) return;
+  error_.clear();
   if (right.protocol == kNobody) own_run_->stand_alone();
   else if (const auto stands = own_run_->stand_beside(right); !stands) show_error(stands.error().text);
+  else show_warnings();
   unmark();
   show_moment(false);
   wake();

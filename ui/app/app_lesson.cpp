@@ -42,6 +42,7 @@ void App::open_lab() {
   lesson_screen_.open_lab();
   own_run_.reset();
   show_run();
+  show_warnings();
   wake();
 }
 

@@ -66,6 +66,7 @@ void App::start_over(RunOptions options, bool replay) {
   keep_run(fresh->journal());
   set_run(std::move(fresh));
   if (!notice.empty()) show_notice(notice);
+  if (replay) show_warnings();
 }
 
 void App::restore_previous_run() {

@@ -1,0 +1,37 @@
+// The lab names the scenario keys that a protocol ignores.
+#include "tests/ui/shown.h"
+
+namespace paxoscope::ui::warnings_test {
+
+constexpr const char* kFlexibleQuorums = R"(title = "Flexible quorums"
+protocols = ["omnipaxos"]
+duration = "1s"
+[cluster]
+servers = 3
+read_quorum = 2
+write_quorum = 3
+)";
+
+TEST_CASE("a key that the chosen protocol ignores is named until the user moves on") {
+  Shown shown(kFlexibleQuorums);
+  CHECK(shown.find("Notice") == nullptr);
+  SUBCASE("after changing the protocol") {
+    shown.press("Protocol");
+  }
+  SUBCASE("on the right of a comparison") {
+    shown.press("Compare side by side");
+  }
+  shown.press("Raft");
+  CHECK(shown.value("Notice").find("raft ignores 'write_quorum'") != std::string::npos);
+  shown.press("Step forward");
+  CHECK(shown.find("Notice") == nullptr);
+}
+
+TEST_CASE("a file's ignored keys are named when it is opened") {
+  Shown shown(
+      "title = \"Quorum\"\nprotocols = [\"raft\"]\nduration = \"1s\"\n[cluster]\nservers = 3\nwrite_quorum = "
+      "3\n");
+  CHECK(shown.value("Notice").find("'write_quorum'") != std::string::npos);
+}
+
+}  // namespace paxoscope::ui::warnings_test
