@@ -51,7 +51,7 @@ TEST_CASE("every line of the help has its room, and what does not fit can be scr
 TEST_CASE("a scroll bar that is dragged down moves the map up") {
   Shown shown("quorum-loss", 0, 1440);
   shown.press("Scenario");
-  const auto first_lesson = [&] { return shown.find(shown.beginning("One entry, three logs")); };
+  const auto first_lesson = [&] { return shown.find(shown.beginning("Log replication")); };
   REQUIRE(first_lesson() != nullptr);
   const int before = first_lesson()->y;
   shown.point({1436, 200});
