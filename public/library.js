@@ -35,6 +35,8 @@ export function createLibrary(app) {
 
   return {
     fetchTexts,
+    /** Hands all texts to the app's search. If they cannot be fetched, it lacks the captions and asks again when next opened. */
+    supplyTexts: () => fetchTexts().then(() => scenarios.forEach(({id, toml}) => app.addScenarioText(id, toml ?? '')), () => {}),
     busy: () => arriving !== null && !here,
     first: scenarios[0]?.id,
     /** {id, toml} of the scenario with this id. */

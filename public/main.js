@@ -51,6 +51,7 @@ async function start() {
     early, onProgress: (bytes) => showProgress(bytes, early), onFailure: showStop,
     onCopy: copyToClipboard, onScenario: (id) => address.openScenario(id),
     onExam: (exam) => drawAhead(exam), onSearch: (order) => startSearch(order, () => frames.wake()),
+    onTextsWanted: () => library.supplyTexts().then(() => frames.wake()),
     onShare: (kind, words) => ({text: text.toggle, code: lecture.toggleCode}[kind] ?? share.share)(kind, words),
   });
   const drawable = app._ui_open() !== 0;

@@ -121,6 +121,9 @@ foreach(source ${fuzz_sources})
   elseif(name STREQUAL "resp")  # what real servers do with a client's bytes, without their sockets
     target_sources(${target} PRIVATE ${PROJECT_SOURCE_DIR}/core/node/clients/resp.cpp ${PROJECT_SOURCE_DIR}/core/node/clients/commands.cpp
                                      ${PROJECT_SOURCE_DIR}/core/node/clients/key_values.cpp)
+    foreach(part command_entry glob inline_command transaction)
+      target_sources(${target} PRIVATE ${PROJECT_SOURCE_DIR}/core/node/clients/${part}.cpp)
+    endforeach()
   endif()
 endforeach()
 

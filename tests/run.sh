@@ -260,6 +260,7 @@ page_suites() {
   rm -rf build/site
   cmake --install build/web --prefix build/site >"$logs/install-site.log"
   export PAXOSCOPE_SITE="$PWD/build/site"
+  meanwhile suite manual "build/site build/native/paxoscope README.md web/docs core/examples tests/docs" python_tests tests/docs
   meanwhile suite module "build/site build/native/paxoscope build/native/replay build/asan/replay tests/node tests/compat scenarios" \
     node_tests tests/node/*.test.mjs
   timed="tests/browser/cost.test.mjs tests/browser/start.test.mjs"

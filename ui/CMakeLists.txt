@@ -2,7 +2,7 @@
 include(ImGui)  # compiled from source
 include(Fonts)
 
-file(GLOB sources CONFIGURE_DEPENDS */*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS */*.cpp lesson/*/*.cpp)
 list(FILTER sources EXCLUDE REGEX "/ui/(desktop|cmake)/")
 set(imgui_dir ${imgui_dir} PARENT_SCOPE)  # whose terms the page ships
 # The table of panels stays apart: a program can bring another one.

@@ -194,7 +194,7 @@ class Fuzzer {
       json["profile"] = arguments_.profile;
       json["without"] = arguments_.without;
       json["interrupted"] = interrupted != 0;
-      say(json.dump());
+      say(json.dump(-1, ' ', false, Json::error_handler_t::replace));
       return;
     }
     const double real = std::max(totals_.real_s(), 1e-3);

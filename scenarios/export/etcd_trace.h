@@ -1,5 +1,5 @@
 // A run of Raft in the words of etcd's trace events, one JSON object per line, so that the published trace specification can
-// be held against it. scenarios/README.md says what is mapped how. Not part of the page.
+// be held against it. web/docs/exports.md says what is mapped how. Not part of the page.
 #pragma once
 
 #include <ostream>

@@ -1,4 +1,4 @@
-// A run as JSON lines: one event per line. scenarios/README.md documents the keys.
+// A run as JSON lines: one event per line. web/docs/cli.md documents the keys.
 #pragma once
 
 #include <functional>

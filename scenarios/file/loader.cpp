@@ -1,4 +1,4 @@
-// Scenario files: TOML to Scenario, with bounds on everything. scenarios/README.md is the reference for people.
+// Scenario files: TOML to Scenario, with bounds on everything. web/docs/scenarios.md is the reference for people.
 #include <algorithm>
 
 #include "base/text.h"

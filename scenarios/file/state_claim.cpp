@@ -4,7 +4,7 @@
 #include <set>
 
 #include "base/text.h"
-#include "scenarios/run/outlook.h"
+#include "scenarios/run/analysis/outlook.h"
 #include "scenarios/run/run_state.h"
 
 namespace paxoscope {

@@ -8,7 +8,7 @@
 #include "check/checker.h"
 #include "check/chosen.h"
 #include "scenarios/run/director.h"
-#include "scenarios/run/entry_authors.h"
+#include "scenarios/run/analysis/entry_authors.h"
 #include "scenarios/run/event_text.h"
 #include "scenarios/run/progress.h"
 #include "scenarios/run/run_types.h"

@@ -18,10 +18,19 @@ const onward = (page) => page.getByRole('button', {name: /^Continue: /});
 test('the map finds lessons by their words and by rules', async () => {
   await withPage({hash: ''}, async (page, {press, search, button}) => {
     await press('Lesson');
-    assert.equal(await button('Five logs').count(), 1);
-    await search('two candidates');
-    assert.equal(await button('Two candidates').count(), 1);
-    assert.equal(await button('Five logs').count(), 0);
+    assert.equal(await button('The election restriction').count(), 1);
+    await search('split votes');
+    assert.equal(await button('Split votes and randomized timeouts').count(), 1);
+    assert.equal(await button('The election restriction').count(), 0);
+  });
+});
+
+test('the search fetches the captions, and opens a lesson at the matching step', async () => {
+  await withPage({hash: ''}, async (page, {press, search, button}) => {
+    await search('the logs converge');
+    await until(async () => await button('Leader election').count() === 1, 'the caption is found');
+    await press('Leader election');
+    await until(async () => /The logs converge/.test(await page.locator('body').textContent()), 'the step is shown');
   });
 });
 
@@ -34,7 +43,7 @@ test('progress is there after a reload, and on another device by its link', asyn
     await tools.ready();
     await tools.press('Lesson');
     assert.equal(await onward(page).count(), 1);
-    await tools.press('Take your progress to another device');
+    await tools.press('Export progress');
     link = await until(() => page.evaluate(() => navigator.clipboard.readText()), 'the link is copied');
     assert.match(link, /#progress\//);
   });

@@ -39,15 +39,16 @@ for (const [what, hash, presses] of [
 }
 
 test('from the first lesson, the questions on the map are reached by wheel, keys and search', async () => {
-  await withPage({hash: '', size: [1280, 720]}, async (page, {settled, button, search}) => {
+  await withPage({hash: '', size: [1280, 720]}, async (page, {settled, button, press, search}) => {
     const inSight = async () => (await settled(), await button('Level: hard').count() === 1);
-    await page.keyboard.press('/');
+    await press('Lesson');
     await page.mouse.move(640, 400);
     assert.ok(!await inSight());
     await until(async () => (await page.mouse.wheel(0, 500), inSight()), 'the wheel leads there');
     for (let i = 0; i < 3; ++i) await page.keyboard.press('PageUp');
     assert.ok(!await inSight());
     await search('quiz');
+    await page.keyboard.press('Enter');
     assert.ok(await inSight());
   });
 });

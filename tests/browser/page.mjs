@@ -135,10 +135,9 @@ function pageTools(page, address) {
       return last;
     },
     event: async () => (await tools.position()).event,
-    /** Writes into the search field of the open map. */
+    /** Opens the search and types into it. */
     search: async (words) => {
-      const box = await page.locator('#mirror').getByText('Search', {exact: true}).first().boundingBox();
-      await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
+      await tools.press('Search');
       await tools.settled();
       await page.keyboard.type(words, {delay: 20});
       await tools.settled();

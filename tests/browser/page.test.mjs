@@ -175,8 +175,8 @@ test('a first visitor meets a lesson, which leads on by Space and to the lab by 
 test('a scenario is chosen from the list', async () => {
   await withPage({}, async (page, {press, search, position}) => {
     await press('Scenario');
-    await search('loses its majority');
-    await page.locator('#mirror').getByRole('button', {name: /leader loses its majority/}).first().click();
+    await search('quorum loss in omnipaxos');
+    await page.locator('#mirror').getByRole('button', {name: /Quorum loss in OmniPaxos/}).first().click();
     await until(async () => (await position()).scenario === 'quorum-loss', 'the scenario changes');
   });
 });
@@ -189,8 +189,8 @@ test('once somebody uses the page, a scenario can be chosen without a network', 
     await press('Lesson');
     assert.match(await text('quorum-loss'), /title/);
     await page.context().setOffline(true);
-    await search('loses its majority');
-    await page.locator('#mirror').getByRole('button', {name: /leader loses its majority/}).first().click();
+    await search('quorum loss in omnipaxos');
+    await page.locator('#mirror').getByRole('button', {name: /Quorum loss in OmniPaxos/}).first().click();
     await until(async () => (await position()).scenario === 'quorum-loss', 'the scenario changes');
     await settled();
     await page.context().setOffline(false);
@@ -208,8 +208,8 @@ test('scenarios that do not arrive give an error card, and the first one goes on
     assert.equal((await position()).scenario, 'raft-one-entry');
     await press('Close the error');
     await press('Lesson');
-    await search('loses its majority');
-    await page.locator('#mirror').getByRole('button', {name: /leader loses its majority/}).first().click();
+    await search('quorum loss in omnipaxos');
+    await page.locator('#mirror').getByRole('button', {name: /Quorum loss in OmniPaxos/}).first().click();
     await until(async () => (await position()).scenario === 'quorum-loss', 'the scenario changes');
   });
 });

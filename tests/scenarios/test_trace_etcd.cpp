@@ -83,7 +83,7 @@ std::vector<std::string> without_line(std::vector<std::string> lines, size_t at)
   return lines;
 }
 
-/// What the published specification does not cover (scenarios/README.md): several changes at once, a membership that counts
+/// What the published specification does not cover (web/docs/exports.md): several changes at once, a membership that counts
 /// before it is committed, snapshots, messages of which a part is committed already, and what a slow disk loses after it was called ready.
 bool leaves_specification(const Scenario& scenario, const std::string& differs) {
   const auto says = [&](const char* what) { return differs.find(what) != std::string::npos; };

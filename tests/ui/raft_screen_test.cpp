@@ -21,7 +21,7 @@ TEST_CASE("not scripted the lesson says whom it was written for") {
   CHECK(shown.find("Off script") == nullptr);
   shown.press("Protocol");
   shown.press("OmniPaxos");
-  CHECK(shown.value("Off script").find("Written for Raft and Raft + both: with OmniPaxos") != std::string::npos);
+  CHECK(shown.value("Off script").find("written for Raft and Raft + both. With OmniPaxos") != std::string::npos);
   shown.press("Raft");
   CHECK(shown.find("Off script") == nullptr);
 }

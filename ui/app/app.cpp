@@ -385,6 +385,7 @@ bool App::frame(double now_s) {
   begin_pointer_frame();
   semantics_.begin_frame();
   commands_.clear();
+  take_search_key();
   const bool animating = top_bar_.menu == TopMenu::scenarios ? draw_course(now_s)
                          : exam_screen_.in_front()           ? draw_exam_screen(now_s)
                          : lesson_screen_.in_front()         ? draw_lesson_screen(now_s)
@@ -396,6 +397,7 @@ bool App::frame(double now_s) {
   const std::vector<Command> commands = std::move(commands_);
   for (const Command& command : commands) apply(command);
   tell_exam();
+  if (course_.take_text_request() && on_texts_wanted) on_texts_wanted();
   if (const auto right = std::exchange(top_bar_.asks_beside, {})) stand_beside(*right);
   if (changed) frames_wanted_ = std::max(frames_wanted_, 2);
   if (frames_wanted_ > 0) --frames_wanted_;

@@ -58,6 +58,10 @@ class App {
   std::function<void(const std::string& id)> on_exam;
   /// The question at this position of the present exam, as exam::write_question() has it.
   void take_question(size_t at, std::string_view text);
+  /// Called when the search needs scenario texts that are not built in. Answer with add_scenario_text(). May be unset.
+  std::function<void()> on_texts_wanted;
+  /// Supplies the text of a built-in scenario, so that the search covers its captions.
+  void add_scenario_text(std::string_view id, std::string toml);
   /// Set by a platform that can search beside the screen.
   StartSearch start_search = nullptr;
   /// Set by a platform that has threads to lend to a search within frames.
@@ -176,6 +180,11 @@ class App {
   void show_run();
   std::unique_ptr<Run> builtin_run(std::string_view id);
 
+  // The search and the reference (app_reference.cpp).
+  void take_search_key();
+  void open_search();
+  void open_rule(const std::string& code);
+
   // Lessons of one's own (app_author.cpp).
   void make_lesson();
   bool take_own_run(const RunOptions& options);
@@ -253,6 +262,7 @@ class App {
   Progress progress_;
   uint32_t today_ = 0;
   size_t go_on_at_ = 0;      ///< the step at which the next lesson begins
+  bool skips_hook_ = false;  ///< the next lesson begins at that step even if it is the first
   std::string next_lesson_;  ///< a scenario's id; empty: there is none
   ThemeName lecture_theme_ = ThemeName::projector;
   bool prefers_lab_ = false;  ///< where lessons are opened

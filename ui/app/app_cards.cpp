@@ -37,6 +37,7 @@ const KeyLine kKeys[] = {
     {"Ctrl Z", "undo the last action"},
     {"T", "dark, light or projector theme"},
     {"O", "text-only view"},
+    {"/", "search"},
     {"Esc", "close or deselect"},
 };
 
@@ -51,7 +52,7 @@ const KeyLine kLessonKeys[] = {
     {"Q", "lecture mode"},
     {"K", "QR code for this step (lecture mode)"},
     {".", "blank the screen until a key is pressed"},
-    {"/", "all lessons"},
+    {"/", "search"},
     {"T", "dark, light or projector theme"},
     {"O", "text-only view"},
     {"Esc", "leave lecture mode, deselect a tool"},
@@ -92,7 +93,7 @@ std::vector<KeyLine> panel_keys(const Frame& frame) {
 HelpWords lab_help(const Frame& frame) {
   HelpWords help{{std::begin(kKeys), std::end(kKeys)}, "Mouse and touch", kPointerHelp};
   const std::vector<KeyLine> of_panels = panel_keys(frame);
-  help.keys.insert(help.keys.end() - 5, of_panels.begin(), of_panels.end());
+  help.keys.insert(help.keys.end() - 6, of_panels.begin(), of_panels.end());
   return help;
 }
 

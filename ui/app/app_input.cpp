@@ -6,6 +6,7 @@
 #include "scenarios/export/diagrams.h"
 #include "scenarios/export/trace.h"
 #include "scenarios/file/writer.h"
+#include "scenarios/reference/page_html.h"
 #include "scenarios/run/played.h"
 #include "scenarios/run/run_inputs.h"
 #include "ui/app/app.h"
@@ -128,6 +129,10 @@ void App::change_speed(int direction) {
 
 void App::share(const std::string& kind) {
   if (!on_share) return show_error("Copying and saving are not available in this window.");
+  if (kind.starts_with(reference::kSharePrefix)) {
+    const reference::Page* page = reference::find_page(std::string_view(kind).substr(reference::kSharePrefix.size()));
+    return page != nullptr ? on_share(kind, reference::page_html(*page)) : void();
+  }
   if (kind == "sheet") {
     RunOptions options;
     options.seed = run()->options().seed;
@@ -227,6 +232,7 @@ void App::apply(const Command& command) {
     case Command::Kind::return_to_lesson: return return_to_lesson();
     case Command::Kind::load_scenario:
       go_on_at_ = command.number;
+      skips_hook_ = command.choice != 0;
       prefers_lab_ = false;  // who chooses a lesson wants to see it
       if (exam::names_plan(command.text)) {
         if (const auto opened = open_exam(command.text); !opened) show_error(opened.error().text);
@@ -235,6 +241,8 @@ void App::apply(const Command& command) {
       if (on_load_scenario && on_load_scenario(command.text)) return;
       if (auto run = builtin_run(command.text)) open(std::move(run));
       return;
+    case Command::Kind::open_search: return open_search();
+    case Command::Kind::open_rule: return open_rule(command.text);
     case Command::Kind::share: return share(command.text);
     case Command::Kind::make_lesson: return run() ? make_lesson() : void();
     case Command::Kind::show_stage: phone_.page = PhonePage::stage; return;

@@ -23,7 +23,7 @@ void App::open(std::unique_ptr<Run> run) {
   exam_screen_.stop();
   if (run && run->scenario().lesson && run->event() == 0 && run->journal().empty()) {
     if (auto play = LessonPlay::create(run->scenario(), run->options())) {
-      if (const size_t step = std::exchange(go_on_at_, 0); step != 0) (*play)->go_to(step);
+      if (const size_t step = std::exchange(go_on_at_, 0); std::exchange(skips_hook_, false) || step != 0) (*play)->go_to(step);
       load(nullptr);
       lesson_screen_.start(std::move(*play));
       next_lesson_ = lesson_after(lesson_screen_.scenario().id);
@@ -125,7 +125,6 @@ void App::take_lesson_keys() {
     // What means the same everywhere; the other keys are the lab's.
     if (character == 't' || character == 'T' || character == 'o' || character == 'O' || character == '?')
       handle_character(character);
-    if (character == '/') top_bar_.toggle(TopMenu::scenarios);
   }
   follow(wish);
 }
@@ -139,12 +138,12 @@ bool App::draw_course(double now_s) {
   use_phone(view.width() < px(600));
   const Frame frame = make_frame(now_s);
   Context context{frame, selection_, timeline_view_, memory_, semantics_, commands_, animating};
+  course_.allow_lookup(!exam_screen_.in_front());
   const bool close = course_.draw(context, view, progress_, today_);
   Layout layout;
   layout.view = layout.stage = view;
   draw_error(context, layout);
-  // What takes the progress along leaves the map open.
-  const auto leads_away = [](const Command& command) { return command.kind != Command::Kind::share; };
+  const auto leads_away = [](const Command& command) { return command.kind == Command::Kind::load_scenario; };
   if (close || std::any_of(commands_.begin(), commands_.end(), leads_away)) top_bar_.menu = TopMenu::none;
   return animating;
 }

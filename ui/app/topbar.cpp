@@ -7,6 +7,7 @@
 #include "protocols.h"
 #include "ui/kit/widgets.h"
 #include "ui/phone/phone.h"
+#include "ui/reference/marks.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -268,6 +269,7 @@ void draw_top_bar(Context& context, const Rect& area, TopBarView& view) {
     view.help_open = !view.help_open;
   if (button(context, "theme", place(32), ButtonStyle::outline, next_theme_label(ink.name), "", next_theme_icon(ink.name)))
     ask(context, Command::Kind::toggle_theme);
+  if (search_button(context, place(32), ButtonStyle::outline)) ask(context, Command::Kind::open_search);
   if (button(context, "share", place(view.narrow ? 32 : 88), ButtonStyle::filled, "Share", view.narrow ? "" : "Share", icon::share, true,
              view.menu == TopMenu::share))
     view.toggle(TopMenu::share);

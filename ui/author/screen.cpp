@@ -7,6 +7,7 @@
 #include "ui/author/field.h"
 #include "ui/author/moments.h"
 #include "ui/kit/widgets.h"
+#include "ui/reference/marks.h"
 #include "ui/lesson/parts.h"
 
 namespace paxoscope::ui {
@@ -130,6 +131,7 @@ AuthorScreen::Wish AuthorScreen::draw_bar(Context& context, const Rect& bar, Top
   if (button(context, "help", place(32), ButtonStyle::outline, "Help and shortcuts", "", icon::question, true, top.help_open)) top.help_open = !top.help_open;
   if (button(context, "theme", place(32), ButtonStyle::outline, next_theme_label(ink.name), "", next_theme_icon(ink.name)))
     ask(context, Command::Kind::toggle_theme);
+  if (search_button(context, place(32), ButtonStyle::outline)) ask(context, Command::Kind::open_search);
   if (button(context, "leave author", place(120), ButtonStyle::outline, "Back to the lab", "Back to the lab", nullptr)) wish = Wish::leave;
   if (button(context, "save lesson", place(80), ButtonStyle::outline, "Save the lesson", "Save", icon::save, ready)) wish = Wish::save;
   if (button(context, "share lesson", place(84), ButtonStyle::outline, "Share the lesson", "Share", icon::share, ready)) wish = Wish::share;

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "scenarios/run/run.h"
-#include "scenarios/run/scores.h"
+#include "scenarios/run/analysis/scores.h"
 
 namespace paxoscope::ui {
 

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "scenarios/link/link.h"
+#include "scenarios/reference/page_html.h"
 #include "scenarios/run/run_inputs.h"
 #include "ui/desktop/files.h"
 #include "ui/desktop/options.h"
@@ -19,6 +20,14 @@ bool exists(const std::string& path) {
   std::FILE* file = std::fopen(path.c_str(), "rb");
   if (file != nullptr) std::fclose(file);
   return file != nullptr;
+}
+
+std::string unused_name(const std::string& id, const std::string& ending) {
+  for (int number = 1; number <= kMaxNames; ++number) {
+    const std::string name = concat(id, number == 1 ? "" : concat("-", number), ".", ending);
+    if (!exists(name)) return name;
+  }
+  return {};
 }
 
 /// The whole file, at most a little more than a scenario may be long.
@@ -95,17 +104,11 @@ void Sharing::show(const std::string& what) {
   app_.wake();
 }
 
-std::string Sharing::free_name(const std::string& ending) const {
-  const std::string& id = app_.run()->scenario().id;
-  for (int number = 1; number <= kMaxNames; ++number) {
-    const std::string name = concat(id, number == 1 ? "" : concat("-", number), ".", ending);
-    if (!exists(name)) return name;
-  }
-  return {};
-}
+std::string Sharing::free_name(const std::string& ending) const { return unused_name(app_.run()->scenario().id, ending); }
 
-void Sharing::save(const std::string& ending, const std::string& text) {
-  const std::string name = free_name(ending);
+void Sharing::save(const std::string& ending, const std::string& text) { save_as(free_name(ending), text); }
+
+void Sharing::save_as(const std::string& name, const std::string& text) {
   if (!name.empty() && write_file(name, text)) return tell("saved as " + name);
   app_.show_error("Could not save the file. Check that the directory in which you started Paxoscope is writable.");
 }
@@ -117,6 +120,7 @@ void Sharing::share(const std::string& kind, const std::string& text) {
     copy_ = link_start() + app_.exam_screen().id();
     return tell("link copied");
   }
+  if (kind.starts_with(reference::kSharePrefix)) return save_as(unused_name(kind, "html"), text);
   if (app_.run() == nullptr) return;
   if (kind == "open") return app_.show_error("To open a scenario file, drop it onto this window or pass it on the command line.");
   if (kind == "code") return app_.show_error("QR codes are only available in the web version. Start it with web/run.sh --host and this machine's IP address.");

@@ -36,6 +36,7 @@ class Sharing {
   Result<void> open_link_text(const std::string& text);
   void load(std::unique_ptr<Run> run, std::string source);
   void save(const std::string& ending, const std::string& text);
+  void save_as(const std::string& name, const std::string& text);
   /// Returns the text of the shown scenario. Undo can bring back a run of a scenario that was opened earlier.
   std::string source() const;
 

@@ -95,6 +95,8 @@ struct Command {
     return_to_lesson,    ///< from the lab
     make_lesson,         ///< of the run
     restore_run,         ///< return to the run that the present one replaced
+    open_search,
+    open_rule,           ///< in the reference of the lab's protocol; text: the rule's code
   } kind;
   Action action = {};
   StepUnit unit = StepUnit::change;

@@ -4,6 +4,7 @@
 #include "ui/kit/draw.h"
 #include "ui/kit/widgets.h"
 #include "ui/lesson/parts.h"
+#include "ui/reference/marks.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -28,10 +29,11 @@ BarPress draw_phone_lesson_bar(Context& context, const Rect& area, const std::st
   const BigButton lab{"lesson lab", "Lab", icon::flask, 14, false, true, {}, "Open the lab"};
   const Rect place{{area.max.x - px(88), middle - px(18)}, {area.max.x - px(12), middle + px(18)}};
   const std::string& title = context.frame.scenario.title;
-  const Rect spot{{area.min.x + px(4), middle - px(22)}, {place.min.x - px(8), middle + px(22)}};
+  const Rect search{{place.min.x - px(48), middle - px(22)}, {place.min.x - px(4), middle + px(22)}};
+  const Rect spot{{area.min.x + px(4), middle - px(22)}, {search.min.x, middle + px(22)}};
   const float left = area.min.x + px(52), room = spot.max.x - left;
   // A long title takes the track's line as well.
-  const SentenceStyle wrapped{14, 18, ink.text, true, 0, Align::left};
+  const SentenceStyle wrapped{13, 17, ink.text, true, 0, Align::left};
   const float height = text_width(Font::semibold, 16, title) > room ? sentence(nullptr, {0, 0}, room, wrapped, title) : 0;
   if (height > 0 && height < px(40)) {
     sentence(&canvas(), {left, middle - height / 2}, room, wrapped, title);
@@ -41,6 +43,7 @@ BarPress draw_phone_lesson_bar(Context& context, const Rect& area, const std::st
   }
   if (hot_area(context, "scenario picker", spot, "Lesson", title, SemanticRole::button, bar.menu == TopMenu::scenarios))
     bar.toggle(TopMenu::scenarios);
+  if (search_button(context, search, ButtonStyle::plain)) ask(context, Command::Kind::open_search);
   return big_button(context, place, lab) ? BarPress::lab : BarPress::none;
 }
 
@@ -64,6 +67,7 @@ BarPress draw_lesson_bar(Context& context, const Rect& area, const LessonLook& l
     bar.help_open = !bar.help_open;
   if (button(context, "theme", place(px(32)), ButtonStyle::outline, next_theme_label(ink.name), "", next_theme_icon(ink.name)))
     ask(context, Command::Kind::toggle_theme);
+  if (search_button(context, place(px(32)), ButtonStyle::outline)) ask(context, Command::Kind::open_search);
   BarPress press = BarPress::none;
   const BigButton lab{"lesson lab", "Open the lab", icon::flask, 13}, lecture{"lesson lecture", "Lecture", icon::desktop, 13};
   if (big_button(context, place(width_of(lab, 16)), lab)) press = BarPress::lab;

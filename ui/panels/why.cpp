@@ -42,7 +42,9 @@ void draw_rule(Context& context, const Rect& area, float middle, const NoteView&
   text({x + width + px(10), middle}, Font::regular, 12, ink.text2, note.source, area.max.x - px(16) - x - width - px(10));
   const std::string key = concat("rule ", number);
   const Rect seen = why_memory(context).scroll.clipped({{x, middle - px(10)}, {area.max.x - px(16), middle + px(10)}});
-  context.semantics.add(key, SemanticRole::text, "Rule " + note.rule, note.sentence, seen);
+  if (hovered(seen)) tooltip("Open this rule in the reference");
+  if (hot_area(context, key, seen, "Rule " + note.rule, note.sentence, SemanticRole::button, 0, 4))
+    context.commands.push_back({.kind = Command::Kind::open_rule, .text = note.rule});
 }
 
 /// Name and value pairs that flow from left to right; returns the height used.

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Draws the README's moving picture, the first steps of lesson 1, into ui/pictures/lesson.gif. Needs ImageMagick, Xvfb and
+# Draws the manual's moving picture, the first steps of lesson 1, into ui/pictures/lesson.gif. Needs ImageMagick, Xvfb and
 # build/native/paxoscope-desktop.
 set -eu
 cd "$(dirname "$0")/../.."

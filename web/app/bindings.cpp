@@ -51,6 +51,7 @@ std::string open_exam(const std::string& id) {
   return opened ? "" : opened.error().text;
 }
 void take_question(unsigned at, const std::string& text) { Screen::instance().app().take_question(at, text); }
+void add_scenario_text(const std::string& id, const std::string& toml) { Screen::instance().app().add_scenario_text(id, toml); }
 /// Empty: none is in front.
 std::string exam_id() {
   const ui::ExamScreen& exam = Screen::instance().app().exam_screen();
@@ -72,6 +73,7 @@ EMSCRIPTEN_BINDINGS(paxoscope_app) {
   emscripten::function("openExam", &open_exam);
   emscripten::function("examId", &exam_id);
   emscripten::function("takeQuestion", &take_question);
+  emscripten::function("addScenarioText", &add_scenario_text);
   emscripten::function("teaching", &teaching);
   emscripten::function("lessonStep", &lesson_step);
   emscripten::function("goToStep", &go_to_step);

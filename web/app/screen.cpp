@@ -34,6 +34,11 @@ EM_JS(void, paxoscope_exam, (const char* id), {
   if (Module['onExam']) Module['onExam'](UTF8ToString(id));
 });
 
+// Implemented by the page (Module.onTextsWanted), which fetches the scenarios' texts for the search.
+EM_JS(void, paxoscope_texts_wanted, (), {
+  if (Module['onTextsWanted']) Module['onTextsWanted']();
+});
+
 namespace paxoscope::web {
 namespace {
 
@@ -76,6 +81,7 @@ Screen::ImGuiOwner::ImGuiOwner() {
 Screen::Screen() {
   app_.on_load_scenario = [](const std::string& id) { return paxoscope_open_scenario(id.c_str()) != 0; };
   app_.on_exam = [](const std::string& id) { paxoscope_exam(id.c_str()); };
+  app_.on_texts_wanted = [] { paxoscope_texts_wanted(); };
   app_.start_search = search_in_worker;
   app_.on_share = [](const std::string& kind, const std::string& text) { paxoscope_share(kind.c_str(), text.c_str()); };
 }

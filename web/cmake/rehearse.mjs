@@ -82,6 +82,7 @@ export function rehearse(app, lessons) {
   for (const lesson of lessons) {
     for (const screen of lesson === lessons[0] ? kAll : kWideAndPhone) {
       app.useSettings(app.settings());
+      app.useLmsPackage(false);
       app._ui_dark(screen.dark);
       app._ui_reduced_motion(screen.still);
       app._ui_textual(screen.textual);

@@ -1,5 +1,5 @@
 // The scores of the side-by-side comparison mean the same for every protocol.
-#include "scenarios/run/scores.h"
+#include "scenarios/run/analysis/scores.h"
 
 #include "tests/ui/shown.h"
 

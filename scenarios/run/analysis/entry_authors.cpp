@@ -1,4 +1,4 @@
-#include "scenarios/run/entry_authors.h"
+#include "scenarios/run/analysis/entry_authors.h"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "scenarios/run/scores.h"
+#include "scenarios/run/analysis/scores.h"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "scenarios/run/outlook.h"
+#include "scenarios/run/analysis/outlook.h"
 
 #include <algorithm>
 #include <vector>
