@@ -58,13 +58,13 @@ done
 for size in 1280x720 1440x900 1920x1080; do at "projector-$size" "$size" quorum-loss 4 --theme projector --select A; done
 at projector-reconfiguration 1920x1080 replace-one 4 --theme projector --select D --press "Futures"
 picture projector-history 1440x900 --fixture history --theme projector --press "History"
-at projector-keys 1440x900 quorum-loss 4 --theme projector --press "Keys and help"
+at projector-keys 1440x900 quorum-loss 4 --theme projector --press "Help and shortcuts"
 for size in 1024x768 1920x1080 2560x1440; do at "main-$size" "$size" quorum-loss 4 --select A; done
 
 # Two runs side by side, and a lesson in the making.
 for theme in dark light; do
-  at "beside-$theme" 1440x900 quorum-loss 4 --theme "$theme" --press "Another run beside it" --press "Raft + PreVote"
-  picture "author-$theme" 1440x900 quorum-loss --theme "$theme" --press "Make a lesson of it"
+  at "beside-$theme" 1440x900 quorum-loss 4 --theme "$theme" --press "Compare side by side" --press "Raft + PreVote"
+  picture "author-$theme" 1440x900 quorum-loss --theme "$theme" --press "Create a lesson from this run"
 done
 
 # Decisive moments: the step of the lesson at which what it is about happens.

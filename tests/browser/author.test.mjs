@@ -21,11 +21,11 @@ function author(page, {press, settled}) {
   const capture = async (number, title, sentence) => {
     await press('Capture a moment');
     await write(`Title of step ${number}`, title);
-    await write(`Sentence of step ${number}`, sentence);
+    await write(`Text of step ${number}`, sentence);
   };
   const answer = async (number, words, meaning) => {
     await write(`Answer ${number}`, words);
-    await use(`Meaning of answer ${number}`, meaning);
+    await use(`Condition for answer ${number}`, meaning);
   };
   return {write, use, capture, answer};
 }
@@ -35,21 +35,21 @@ test('a lesson of six steps with a question is made by hand, and its link is gon
   await withPage({hash: '#v1/empty-lab/raft', permissions: ['clipboard-read', 'clipboard-write']}, async (page, tools) => {
     const {press} = tools;
     const {write, use, capture, answer} = author(page, tools);
-    await press('Make a lesson of it');
-    await write('Name of the lesson', 'The leader stops');
-    await press('To the next entry that is committed');
+    await press('Create a lesson from this run');
+    await write('Lesson title', 'The leader stops');
+    await press('Run to the next committed entry');
     await capture(1, 'A leads', 'A leads term 1.');
     await use('Cut a link', 'Link A–C');
-    await use('Ask as a client', 'Server A');
+    await use('Send a write', 'Server A');
     await capture(2, 'C is cut off', 'A client asks A for x=1, and C cannot be reached.');
-    await press('To the next entry that is committed');
+    await press('Run to the next committed entry');
     await capture(3, 'Done', 'A and B have x=1.');
     await use('Crash', 'Server A');
     await capture(4, 'A stops', 'Nobody leads now.');
-    await write('Question', 'Who can win the next election?');
+    await write('Question', 'Which servers can win the next Raft election?');
     await answer(1, 'Only B', 'only B can win an election');
     await answer(2, 'Only C', 'only C can win an election');
-    await use('End a timer', 'Server B');
+    await use('Fire a timeout', 'Server B');
     await capture(5, 'B asks', 'B asks C for its vote.');
     for (let i = 0; i < 3; ++i) await press('Step');
     await capture(6, 'B leads', 'B has x=1 and leads term 2.');
@@ -67,7 +67,7 @@ test('a lesson of six steps with a question is made by hand, and its link is gon
       assert.match(await read(page), new RegExp(title));
       if (title === 'A stops') {
         await tap('Answer: Only C');
-        assert.match(await read(page), /You said: Only C: not so/);
+        assert.match(await read(page), /You said: Only C: incorrect/);
       } else if (title !== 'B leads') {
         await tap('Next');
       }

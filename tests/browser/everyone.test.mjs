@@ -18,9 +18,9 @@ test('the Text view shows and does what the canvas does, and leads back', async 
     const next = page.getByRole('button', {name: 'Next step', exact: true});
     for (let i = 0; i < 3; ++i) await next.click();
     await settled();
-    assert.match(await page.locator('#mirror').textContent(), /C reports: not quorum-connected/);
+    assert.match(await page.locator('#mirror').textContent(), /C is no longer quorum-connected/);
     // What a picture shows in a scrolled list is all there.
-    for (const name of ['Server A', 'Server E', 'Link A–B', 'Answer: A', 'To end']) {
+    for (const name of ['Server A', 'Server E', 'Link A–B', 'Answer: A', 'Jump to end']) {
       const item = page.getByRole('button', {name, exact: true});
       await item.scrollIntoViewIfNeeded();
       assert.ok(await item.isVisible(), name);
@@ -28,7 +28,7 @@ test('the Text view shows and does what the canvas does, and leads back', async 
     }
     await page.getByRole('button', {name: 'Answer: A', exact: true}).click();
     await settled();
-    assert.match(await page.locator('#mirror').textContent(), /Right.*only A hears a majority/);
+    assert.match(await page.locator('#mirror').textContent(), /Correct.*only A is quorum-connected/);
     const here = await event();
     await page.getByRole('button', {name: 'Text view'}).click();
     await settled();
@@ -43,9 +43,9 @@ test('the Text view says that it has no picture to save', async () => {
   await withPage({}, async (page, {button, settled}) => {
     await page.getByRole('button', {name: 'Text view'}).press('Enter');
     await button('Share').press('Enter');
-    await button('The screen as a picture').press('Enter');
+    await button('Save a screenshot').press('Enter');
     await settled();
-    assert.match(await page.getByRole('status').textContent(), /Text view has no picture/);
+    assert.match(await page.getByRole('status').textContent(), /text view cannot be saved as a PNG/);
   });
 });
 
@@ -93,7 +93,7 @@ test('a whole scenario with the keyboard alone, its question included', async ()
     }
     await page.keyboard.press('Enter');
     await settled();
-    assert.equal(await page.getByRole('button', {name: 'Answer: A', exact: true}).getAttribute('aria-description'), 'chosen, right');
+    assert.equal(await page.getByRole('button', {name: 'Answer: A', exact: true}).getAttribute('aria-description'), 'your answer, correct');
     // Keys mean the same while an item has the focus.
     for (let i = 0; i < 5; ++i) {
       await page.keyboard.press('n');

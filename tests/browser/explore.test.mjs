@@ -22,7 +22,7 @@ test('an action in the past starts a branch; the other one can be shown again', 
   await withPage({hash: '#v1/steady-replication/omnipaxos?at=300'}, async (page, {press, button, position, settled}) => {
     await settled();
     await press('Step back');
-    await press('Add fault');
+    await press('Inject fault');
     await press('Crash leader A');
     assert.match((await position()).journal, /crash A/);
     await press('Branches');
@@ -68,7 +68,7 @@ test('a link and a report are copied', async () => {
       const link = await page.evaluate(() => navigator.clipboard.readText());
       assert.match(link, /^http.*#v1\/chained\/omnipaxos\?seed=7&at=50$/);
       await press('Share');
-      await press('Copy a problem report');
+      await press('Copy a bug report');
       await until(() => page.evaluate(async () => (await navigator.clipboard.readText()).includes('Seed: 7')), 'a report');
       const report = await page.evaluate(() => navigator.clipboard.readText());
       assert.ok(report.includes((await position()).stateHash));
@@ -77,13 +77,13 @@ test('a link and a report are copied', async () => {
 });
 
 for (const [label, name, start] of [
-  ['The messages in sight', 'quorum-loss.mmd', 'sequenceDiagram\n  participant A'],
-  ['The stage as a drawing', 'quorum-loss.stage.svg', '<title>Server A: '],
-  ['The timeline as a drawing', 'quorum-loss.svg', '<svg xmlns="http://www.w3.org/2000/svg"'],
-  ['Everything so far', 'quorum-loss.shiviz.log', '":1}\n'],
-  ['The screen as a picture', 'quorum-loss.png', '\x89PNG'],
-  ['The latest events, line by line', 'quorum-loss.jsonl', '{"event":600,"time_us":'],
-  ['This scenario', 'quorum-loss.toml', readFileSync(path.join(kRoot, 'scenarios/quorum-loss.toml'), 'latin1')],
+  ['Export a sequence diagram', 'quorum-loss.mmd', 'sequenceDiagram\n  participant A'],
+  ['Export the cluster view', 'quorum-loss.stage.svg', '<title>Server A: '],
+  ['Export the timeline', 'quorum-loss.svg', '<svg xmlns="http://www.w3.org/2000/svg"'],
+  ['Export the event log', 'quorum-loss.shiviz.log', '":1}\n'],
+  ['Save a screenshot', 'quorum-loss.png', '\x89PNG'],
+  ['Export a trace of recent events', 'quorum-loss.jsonl', '{"event":600,"time_us":'],
+  ['Save this scenario', 'quorum-loss.toml', readFileSync(path.join(kRoot, 'scenarios/quorum-loss.toml'), 'latin1')],
 ]) {
   test(`${name} is saved`, async () => {
     await withPage({hash: '#v1/quorum-loss/omnipaxos?at=600', pixels: name.endsWith('.png')}, async (page, {press, settled}) => {
@@ -110,7 +110,7 @@ test('a scenario file is opened, and a bad one gives an error card', async () =>
     await until(async () => (await position()).protocol === 'raft', 'it runs');
     await settled();
     await open('title = ');
-    await until(() => button('Close the error').count(), 'an error card');
+    await until(() => button('Dismiss the error').count(), 'an error card');
     assert.equal((await position()).protocol, 'raft');
   });
 });
@@ -130,10 +130,10 @@ test('a file that is dropped is opened and can be saved as it was', async () => 
     await until(async () => (await position()).protocol === 'raft', 'it runs');
     await settled();
     await press('Share');
-    const [download] = await Promise.all([page.waitForEvent('download'), press('This scenario')]);
+    const [download] = await Promise.all([page.waitForEvent('download'), press('Save this scenario')]);
     assert.equal(readFileSync(await download.path(), 'utf8'), mine);
     await drop('#'.repeat(1_000_000));
-    await until(() => button('Close the error').count(), 'an error card');
+    await until(() => button('Dismiss the error').count(), 'an error card');
     assert.match(await page.locator('#mirror > p', {hasText: /^Error: /}).textContent(), /at most 262144 are read/);
     assert.equal((await position()).protocol, 'raft');
   });

@@ -73,7 +73,7 @@ for (const [ratio, size] of kScreens.slice(0, effort(3, 1))) {
 
   test(`ratio ${ratio}: dragging scrubs, also outside the window's edge`, async () => {
     await open(async (page, {settled, position}) => {
-      const lane = await page.getByRole('slider', {name: 'Whole run'}).boundingBox();
+      const lane = await page.getByRole('slider', {name: 'Position in the run'}).boundingBox();
       const y = lane.y + lane.height / 2;
       await page.mouse.move(lane.x + lane.width * 0.2, y);
       await page.mouse.down();
@@ -147,7 +147,7 @@ for (const [ratio, size] of kScreens.slice(0, effort(3, 1))) {
       assert.equal(await page.evaluate(() => document.activeElement.closest('#mirror') !== null), true);
       let pressed = false;
       // The whole way once; at the other ratios from close by.
-      if (ratio !== 1.5) await button('To start').focus();
+      if (ratio !== 1.5) await button('Jump to start').focus();
       for (let i = 0; i < 90 && !pressed; ++i) {
         const label = await page.evaluate(() => document.activeElement.getAttribute('aria-label'));
         if (label === 'Step forward') {
@@ -177,7 +177,7 @@ for (const [ratio, size] of kScreens.slice(0, effort(3, 1))) {
       await Promise.all([finger.down(server), finger.up()]);
       await expectSelected(page, 'D');
 
-      const lane = await page.getByRole('slider', {name: 'Whole run'}).boundingBox();
+      const lane = await page.getByRole('slider', {name: 'Position in the run'}).boundingBox();
       const y = lane.y + lane.height / 2;
       await Promise.all([finger.down({x: lane.x + lane.width * 0.1, y}),
         ...[0.2, 0.35, 0.5].map((share) => finger.move({x: lane.x + lane.width * share, y})), finger.up()]);
@@ -246,7 +246,7 @@ test('two fingers show stage and timeline from nearer and press nothing', async 
     const chosen = await selected(page).textContent();
     await spread(stage, 60, 84);
     near(await apart(), before * 1.4);
-    await press('Show the whole stage, now 140 %');
+    await press('Reset the zoom, currently 140%');
     near(await apart(), before);
 
     const lane = await page.getByRole('slider', {name: 'Timeline'}).boundingBox();

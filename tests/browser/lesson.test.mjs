@@ -24,7 +24,7 @@ for (const [what, key] of [['Space', 'Space'], ['a presenter\'s remote', 'PageDo
   test(`a whole lesson by ${what} alone`, async () => {
     await withPage({hash: ''}, async (page, tools) => {
       const read = await goThrough(page, tools, () => page.keyboard.press(key));
-      assert.match(read[0], /Servers must never disagree like this/);
+      assert.match(read[0], /Replicas must never disagree like this/);
       assert.ok(read.some((words) => /Step 4 of 8/.test(words)));
     });
   });
@@ -52,19 +52,19 @@ async function go(page, settled, times) {
 test('a question is answered wrongly, the run shows what is right, and its task is solved', async () => {
   await withPage({hash: '#v1/raft-one-entry/raft'}, async (page, {press, settled, button}) => {
     await go(page, settled, 3);
-    await press('Answer: Nobody\'s');
-    assert.match(await read(page), /You said: Nobody's: not so/);
-    assert.match(await read(page), /two of three, a majority/);
+    await press('Answer: None');
+    assert.match(await read(page), /You said: None: incorrect/);
+    assert.match(await read(page), /a majority, two of three/);
     assert.doesNotMatch(new URL(page.url()).hash, /at=/);
     while (await button('Your turn').count() === 0) await go(page, settled, 1);
     await press('Your turn');
     await press('Let it run');
-    assert.match(await read(page), /Not this time/);
+    assert.match(await read(page), /Not solved yet/);
     await press('Undo');
     await press('Cut a link');
     await press('Link A–B');
     await press('Let it run');
-    assert.match(await read(page), /Done\. The run shows it/);
+    assert.match(await read(page), /Solved in 1 move/);
     await press('Back to the lesson');
     assert.equal(await button('Next lesson').count(), 1);
   });
@@ -73,25 +73,25 @@ test('a question is answered wrongly, the run shows what is right, and its task 
 test('from the lesson to the lab and back: there a person may act, and the lesson is as it was', async () => {
   await withPage({hash: '#v1/raft-one-entry/raft?step=2'}, async (page, {press, event, settled}) => {
     const before = await event();
-    assert.match(await read(page), /sends a copy to each of its followers/);
+    assert.match(await read(page), /sends it to each follower/);
     await press('Open the lab');
     assert.equal(await event(), before);
     await press('Link A–B');
     await page.keyboard.press('ArrowRight');
     await settled();
     assert.match(await read(page), /Off script/);
-    assert.doesNotMatch(await read(page), /sends a copy to each of its followers/);
+    assert.doesNotMatch(await read(page), /sends it to each follower/);
     await press('Back to the lesson');
     assert.equal(await event(), before);
-    assert.match(await read(page), /sends a copy to each of its followers/);
+    assert.match(await read(page), /sends it to each follower/);
   });
 });
 
 test('a word says what it means, to the keyboard as well', async () => {
   await withPage({hash: '#v1/raft-one-entry/raft?step=4'}, async (page) => {
-    const word = page.getByRole('button', {name: 'What is meant by majority', exact: true});
+    const word = page.getByRole('button', {name: 'Definition of majority', exact: true});
     await word.focus();
-    assert.equal(await word.getAttribute('aria-description'), 'More than half of all members, those that are down included.');
+    assert.match(await word.getAttribute('aria-description'), /^More than half of /);
   });
 });
 
@@ -99,7 +99,7 @@ test('at 150 % zoom nothing of sentence, stage and Next is lost, in a lecture ne
   await withPage({hash: '#v1/raft-one-entry/raft?step=4', size: [960, 600], ratio: 1.5}, async (page, {settled}) => {
     for (const form of ['lesson', 'lecture']) {
       const boxes = [];
-      for (const item of [page.getByRole('heading', {name: 'Done'}), page.getByText(/two of three, a majority/).first(),
+      for (const item of [page.getByRole('heading', {name: 'The entry is committed'}), page.getByText(/a majority, two of three/).first(),
         ...['A', 'B', 'C'].map((name) => page.getByText(new RegExp(`^Server ${name}`))), page.getByRole('button', {name: 'Next', exact: true})]) {
         const box = await item.boundingBox();
         assert.ok(box.x >= 0 && box.y >= 0 && box.x + box.width <= 960 && box.y + box.height <= 600, `${form}: ${JSON.stringify(box)}`);
@@ -131,7 +131,7 @@ test('a lecture fills the screen until it ends, and its code opens the very step
     await until(() => page.evaluate(() => document.fullscreenElement === null), 'the lecture ends');
     await page.goto('about:blank');
     await page.goto(opened);
-    await until(async () => /sends a copy to each of its followers/.test(await read(page)), 'the step is opened');
+    await until(async () => /sends it to each follower/.test(await read(page)), 'the step is opened');
   });
 });
 

@@ -14,9 +14,9 @@ async function drag(page, points) {
   await page.mouse.down();
   for (const {x, y} of points.slice(1)) await page.mouse.move(x, y, {steps: 4});
 }
-const hint = (page) => page.locator('#mirror > p', {hasText: /^Letting go: /});
+const hint = (page) => page.locator('#mirror > p', {hasText: /^On release: /});
 const says = (page, words) => until(async () => (await hint(page).count()) === 1 &&
-  (await hint(page).textContent()) === `Letting go: ${words}`, `the hint says ${words}`);
+  (await hint(page).textContent()) === `On release: ${words}`, `the hint says ${words}`);
 
 test('a line drawn across a link cuts it, and undo takes that back', async () => {
   await withPage({hash: kHash}, async (page, {middle, observe, settled}) => {
@@ -88,7 +88,7 @@ test('a finger draws a line on a phone', async () => {
     const at = {x: (a.x + b.x) / 2, y: (a.y + b.y) / 2};
     await touch('touchStart', {x: at.x + 22, y: at.y - 26});
     for (let step = -20; step <= 26; step += 6) await touch('touchMove', {x: at.x - step * 0.8, y: at.y + step});
-    await until(async () => /^Letting go: Cut /.test(await hint(page).textContent()), 'the hint says what is cut');
+    await until(async () => /^On release: Cut /.test(await hint(page).textContent()), 'the hint says what is cut');
     await touch('touchEnd');
     await settled();
     assert((await cutLinks(observe)).includes('AB'));
@@ -98,7 +98,7 @@ test('a finger draws a line on a phone', async () => {
 test('the keyboard parts servers, with toggles', async () => {
   await withPage({hash: kHash}, async (page, {button, observe, settled}) => {
     await settled();
-    await button('Add fault').press('Enter');
+    await button('Inject fault').press('Enter');
     await button('Partition…').press('Enter');
     const toggle = button('B on the other side');
     assert.equal(await toggle.getAttribute('aria-pressed'), 'false');
@@ -133,7 +133,7 @@ test('a client is added and removed', async () => {
   await withPage({hash: kHash}, async (page, {press, observe, settled}) => {
     await settled();
     const before = (await observe()).clients.length;
-    await press('Add fault');
+    await press('Inject fault');
     await press('Clients…');
     await press('Add a client at C');
     const {clients} = await observe();

@@ -82,10 +82,10 @@ test('steps go forth and back to the same states', async () => {
       await press('Step back');
       assert.equal((await position()).stateHash, states[i].stateHash);
     }
-    await press('To end');
+    await press('Jump to end');
     const end = await position();
     assert.equal(end.stateHash, runCommand('steady-replication', '--seed', '1').state_hash);
-    await press('To start');
+    await press('Jump to start');
     assert.equal((await position()).event, 0);
   });
 });
@@ -101,7 +101,7 @@ test('a link cut by its name gives the run that the native build gives', async (
     const links = (await observe()).links.filter((link) => !link.up).map((link) => link.from + link.to);
     assert.deepEqual(links, ['AB', 'BA']);
     assert.equal(await button('Link A–B').getAttribute('aria-description'), 'cut');
-    await press('To end');
+    await press('Jump to end');
     const {timeUs, stateHash, event} = await position();
     const seen = await observe();
 
@@ -206,7 +206,7 @@ test('scenarios that do not arrive give an error card, and the first one goes on
     await settled();
     assert.match(await page.locator('#mirror > p', {hasText: /^Error: /}).textContent(), /could not be loaded: 503/);
     assert.equal((await position()).scenario, 'raft-one-entry');
-    await press('Close the error');
+    await press('Dismiss the error');
     await press('Lesson');
     await search('quorum loss in omnipaxos');
     await page.locator('#mirror').getByRole('button', {name: /Quorum loss in OmniPaxos/}).first().click();
@@ -231,7 +231,7 @@ for (const [name, hash, expected] of [
   ['8 KiB of noise', `#v1/~/omnipaxos?s=${noise(6144)}`, /cannot be unpacked/],
   ['8 KiB of noise as actions', `#v1/chained/omnipaxos?d=${noise(6144)}`, /Journal line 1/],
   ['a bomb', pack(' '.repeat(50_000_000)), /longer than 262144 bytes/],
-  ['a journal that is impossible', `#v1/chained/omnipaxos?at=9&d=${base64url('5 deliver 999999\n')}`, /does not fit/],
+  ['a journal that is impossible', `#v1/chained/omnipaxos?at=9&d=${base64url('5 deliver 999999\n')}`, /does not match/],
   ['a journal beyond the end', `#v1/chained/omnipaxos?at=9&d=${base64url('499999 crash A\n')}`, /the run ends before/],
 ].filter((_, i) => i % effort(1, 3) === 0)) {
   test(`${name} gives an error card, and the page goes on`, async () => {
@@ -240,7 +240,7 @@ for (const [name, hash, expected] of [
       const card = page.locator('#mirror > p', {hasText: /^Error: /});
       assert.match(await card.textContent(), expected);
       assert.match(await page.locator('#live').textContent(), expected);
-      await press('Close the error');
+      await press('Dismiss the error');
       assert.equal(await card.count(), 0);
       await press('Open the lab');  // the first lesson is there
       await press('Step forward');
@@ -294,7 +294,7 @@ for (const [name, harm] of [
       ready: false, faults: true, before: (page) => page.route('**/app.wasm', (route) => route.fulfill({body})),
     }, async (page) => {
       await page.getByRole('alert').waitFor();
-      assert.match(await page.getByRole('alert').textContent(), /damaged or ended too early. Reloading the page tries again/);
+      assert.match(await page.getByRole('alert').textContent(), /damaged or incomplete. Reload the page to try again/);
     });
   });
 }
@@ -451,7 +451,7 @@ for (const size of [[1440, 900], [390, 844]]) {
       assert.ok(await button(`Future ${future.id} ${future.command}`).isVisible());
       if (size[0] < 768) await tab('Logs');
       await tab('Key-value');
-      assert.match(await button(`State of server ${stores[0].server}`).getAttribute('aria-description'),
+      assert.match(await button(`State machine of server ${stores[0].server}`).getAttribute('aria-description'),
         new RegExp(`^applied ${stores[0].applied}\\b`));
       if (size[0] < 768) await tab('Futures');
       await tab('History');

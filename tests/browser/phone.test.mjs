@@ -32,7 +32,7 @@ test('the sheet opens to all steps and closes again', async () => {
   await withPage({...kPhone, hash: kMoment}, async (page, tools) => {
     const steps = page.getByRole('button', {name: /^Step \d+: /});
     assert.equal(await steps.count(), 0);
-    await tap(page, tools, 'All steps');
+    await tap(page, tools, 'Show all steps');
     await until(() => tools.button('Hide the steps').isVisible(), 'the sheet is up');
     assert.ok(await steps.count() >= 3);
     await tap(page, tools, 'Hide the steps');
@@ -43,7 +43,7 @@ test('the sheet opens to all steps and closes again', async () => {
 
 test('a finger on the strip scrubs through the run', async () => {
   await withPage({...kPhone, hash: kMoment}, async (page, tools) => {
-    const box = await page.getByRole('slider', {name: 'Whole run'}).boundingBox();
+    const box = await page.getByRole('slider', {name: 'Position in the run'}).boundingBox();
     assert.ok(box.height >= 44);
     const before = await tools.event();
     await page.touchscreen.tap(box.x + 12, box.y + box.height / 2);

@@ -33,7 +33,7 @@ for (const text of ['{', '7', 'null', '{"version":2,"settings":"theme=light"}', 
 
 test('a boundary is dragged by mouse and finger, moved by arrows, found again, and put back by a double click', async () => {
   await withPage({hasTouch: true}, async (page, {ready, settled, event}) => {
-    const side = page.getByRole('separator', {name: 'Width of the inspector', exact: true});
+    const side = page.getByRole('separator', {name: 'Inspector width', exact: true});
     const width = async () => {
       await settled();
       return Number(await side.getAttribute('aria-valuenow'));

@@ -201,7 +201,7 @@ TEST_SUITE("clients") {
     for (uint32_t i = 1; i < kMaxClients; ++i) REQUIRE(world.perform(*parse_action("client add A")));
     REQUIRE(world.perform(*parse_action("client remove k3")));
     const uint64_t before = world.state_hash();
-    CHECK(world.perform(*parse_action("client add A")).error().text == "there have been 32 clients already");
+    CHECK(world.perform(*parse_action("client add A")).error().text == "a run can have at most 32 clients, including removed ones");
     CHECK(world.state_hash() == before);
   }
   TEST_CASE("a crash makes unknown what its server waited for, and the client asks again (F7)") {

@@ -33,7 +33,7 @@ for (const id of kScenarios) {
       withRun(id, {seed}, (run) => {
         run.runToEnd();
         const native = runCommand(id, '--seed', seed);
-        assert.deepEqual({...run.summary(), scenario: id}, {...native, scenario: id});
+        assert.deepEqual({...run.summary(), warnings: run.warnings(), scenario: id}, {...native, scenario: id});
       });
     }
   });

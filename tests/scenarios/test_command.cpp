@@ -44,7 +44,7 @@ TEST_SUITE("command") {
     const Json json = Json::parse(outcome.out);
     CHECK(keys(json) == std::vector<std::string>{"events", "expectations", "futures", "leader_changes",
                                                  "longest_stall_us", "protocol", "scenario", "seed", "servers",
-                                                 "state_hash", "time_us", "violations"});
+                                                 "state_hash", "time_us", "violations", "warnings"});
     CHECK(json["scenario"] == "quorum-loss");
     CHECK(json["seed"] == "5");
     CHECK(keys(json["servers"][0]) == std::vector<std::string>{"decided", "id"});
@@ -61,7 +61,7 @@ TEST_SUITE("command") {
     const Outcome outcome = call(folder, "run " + scenario("register") + " --seed 1");
     CHECK(outcome.exit == 0);
     CHECK(outcome.out.find("keys with a value:  A 1  B 1  C 1\n") != std::string::npos);
-    CHECK(outcome.out.find("operations: 3 ended, 0 open, 0 unknown\n") != std::string::npos);
+    CHECK(outcome.out.find("operations: 3 completed, 0 pending, 0 unknown\n") != std::string::npos);
     CHECK(outcome.out.find("decided:") == std::string::npos);
     CHECK(outcome.out.find("leader") == std::string::npos);
     const Json json = Json::parse(call(folder, "run " + scenario("register") + " --until 1ms --json").out);

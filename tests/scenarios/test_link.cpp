@@ -137,7 +137,7 @@ TEST_SUITE("link") {
         {"#v1", "not understood"},
         {"#v1x/chained/omnipaxos", "not understood"},
         {"#v00001/chained/omnipaxos", "not understood"},
-        {"", "either a FILE or --link"},
+        {"", "either a scenario FILE or --link"},
         {"#", "not understood"},
         {"#v1/", "not understood"},
         {"#v1//omnipaxos", "not understood"},
@@ -147,8 +147,8 @@ TEST_SUITE("link") {
         {"#v1/%ff/omnipaxos", "stray %"},
         {"#v1/no-such-scenario/omnipaxos", "no scenario named 'no-such-scenario'"},
         {"#v1/chained/paxosaurus", "unknown protocol"},
-        {"#v1/chained/omnipaxos?off=Z9", "no switch"},
-        {"#v1/chained/omnipaxos?seed=-1", "not a whole number"},
+        {"#v1/chained/omnipaxos?off=Z9", "no rule named"},
+        {"#v1/chained/omnipaxos?seed=-1", "must be an integer"},
         {"#v1/chained/omnipaxos?at=-3", "'at' is not a whole number"},
         {"#v1/chained/omnipaxos?at=99999999999999999999", "'at' is not a whole number"},
         {"#v1/chained/omnipaxos?n=x", "'n' is not a whole number"},
@@ -159,10 +159,10 @@ TEST_SUITE("link") {
         {with_journal("x"), "line 1"},
         {with_journal("5 crash A\n3 crash B\n"), "line 2"},
         {with_journal("5 eat A\n"), "line 1"},
-        {with_journal("5 deliver 999999\n"), "does not fit this scenario"},
-        {with_journal("5 crash P\n"), "does not fit this scenario"},
+        {with_journal("5 deliver 999999\n"), "does not match this scenario"},
+        {with_journal("5 crash P\n"), "does not match this scenario"},
         {with_journal("499999 crash A\n"), "the run ends before"},
-        {with_journal("18446744073709551615 crash A\n"), "beyond the longest run"},
+        {with_journal("18446744073709551615 crash A\n"), "beyond the limit"},
         {"#v1/~/omnipaxos", "cannot be unpacked"},
         {own(packed.substr(0, packed.size() / 2)), "cannot be unpacked"},
         {own(packed + "more"), "cannot be unpacked"},
@@ -235,7 +235,7 @@ TEST_SUITE("link") {
       CAPTURE(more);
       const Outcome older = play(kLinkVersion - 1, applies + more);
       CHECK(older.out == present.out);
-      CHECK(older.err.find("the run may differ") != std::string::npos);
+      CHECK(older.err.find("The run may differ") != std::string::npos);
     }
   }
 
@@ -245,7 +245,7 @@ TEST_SUITE("link") {
     CHECK(call(folder, "run " + file + " --trace-format shiviz").exit == 2);
     CHECK(call(folder, "run " + file + " --trace '" + folder.file("log") + "' --trace-format shiviz").exit == 0);
     const std::string log = read(folder.file("log"));
-    CHECK(log.starts_with("B {\"B\":1}\nsends Prepare"));
+    CHECK(log.starts_with("(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\nB {\"B\":1}\nsends Prepare"));
     CHECK(lines(log) > 500);
   }
 }

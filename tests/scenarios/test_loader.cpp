@@ -106,7 +106,7 @@ TEST_SUITE("loader") {
     CHECK(error_with("members = []") == "x.toml:5:11: 'members' must name at least one server");
     CHECK(error_with("members = 3") == "x.toml:5:11: 'members' must be a string or a list of strings, not an integer");
     CHECK(error_with("members = [\"B\", \"A\"]") ==
-          "x.toml:5:17: the members must be in ascending order, each once");
+          "x.toml:5:17: 'members' must list servers in ascending order, without duplicates");
     CHECK(error_with("members = [\"A\", \"E\"]") ==
           "x.toml:5:11: there is no server E in this scenario (its servers are A, B, C, D)");
     CHECK(error_with("members = [\"A\", \"B\"]\nfirst_leader = \"C\"") ==
@@ -134,7 +134,7 @@ TEST_SUITE("loader") {
     CHECK(error_after_head(with("acceptors = [\"A\", \"F\"]")) ==
           "x.toml:5:13: there is no server F in this scenario (its servers are A, B, C, D)");
     CHECK(error_after_head(with("proposers = [\"A\"]\nacceptors = [\"B\"]\nlearners = [\"C\"]")) ==
-          "x.toml:3:1: of 'proposers', 'acceptors' and 'learners' each server must be one at least");
+          "x.toml:3:1: every server must be in at least one of 'proposers', 'acceptors' and 'learners'");
   }
 
   TEST_CASE("members and conditions of a reconfiguration survive writing and reading") {
@@ -164,9 +164,9 @@ TEST_SUITE("loader") {
     CHECK(error_after_head("[[step]]\nat = \"2s\"\nsay = \"s\"\n") ==
           "x.toml:4:6: 'at' is after the end of the scenario; lower it or raise 'duration'");
     CHECK(error_after_head("[cluster]\nservers = 4\nread_quorum = 1\nwrite_quorum = 3\n") ==
-          "x.toml:3:1: read quorum 1 and write quorum 3 of 4 servers do not intersect");
+          "x.toml:3:1: read quorum 1 and write quorum 3 of 4 servers do not intersect; their sum must exceed the number of servers");
     CHECK(error_after_head("[cluster]\nservers = [\"B\", \"A\"]\n") ==
-          "x.toml:4:17: the servers must be in ascending order, each once");
+          "x.toml:4:17: 'servers' must list servers in ascending order, without duplicates");
     CHECK(error_after_head("[cluster]\nservers = 17\n") == "x.toml:4:11: 'servers' must be between 1 and 16, not 17");
   }
 
@@ -185,9 +185,9 @@ TEST_SUITE("loader") {
           "x.toml:4:11: 'latency' must be [shortest, longest]");
     CHECK(error_after_head("[network]\nlatency = \"0ms\"\n") == "x.toml:4:11: '0ms' must be between 100us and 60s");
     CHECK(error_after_head("[disk]\ntorn = true\n") ==
-          "x.toml:3:1: 'torn' and 'values_first' need a latency: without one writes are durable at once");
+          "x.toml:3:1: 'torn' and 'values_first' need a disk 'latency'; without one, writes are durable immediately");
     CHECK(error_after_head("expect = \"wins\"\n").substr(0, 50) ==
-          "x.toml:3:10: cannot read the expectation 'wins'; i");
+          "x.toml:3:10: cannot read the expectation 'wins'; e");
   }
 
   TEST_CASE("the first error of the file is the one reported") {
@@ -282,14 +282,14 @@ TEST_SUITE("conditions and expectations") {
     CHECK(*write_scenario(*again) == *text);
 
     const auto refused = [](const std::string& lines) { return error_after_head("[[client]]\nserver = \"A\"\n" + lines); };
-    CHECK(refused("loop = \"spiral\"").find("'loop' is \"closed\"") != std::string::npos);
+    CHECK(refused("loop = \"spiral\"").find("'loop' must be \"closed\"") != std::string::npos);
     CHECK(refused("loop = \"open\"").find("an open loop needs 'every'") != std::string::npos);
     CHECK(refused("every = \"5ms\"").find("'every' needs loop = \"open\"") != std::string::npos);
-    CHECK(refused("loop = \"open\"\nevery = \"5ms\"\nthink = \"5ms\"").find("does not think") != std::string::npos);
-    CHECK(refused("mix = \"put 5, steal 4\"").find("'steal' is no kind of operation") != std::string::npos);
-    CHECK(refused("mix = \"put 5, put 4\"").find("'put' stands twice") != std::string::npos);
+    CHECK(refused("loop = \"open\"\nevery = \"5ms\"\nthink = \"5ms\"").find("'think' does not apply") != std::string::npos);
+    CHECK(refused("mix = \"put 5, steal 4\"").find("'steal' is not an operation") != std::string::npos);
+    CHECK(refused("mix = \"put 5, put 4\"").find("'put' appears twice") != std::string::npos);
     CHECK(refused("mix = \"put 0\"").find("'0' is not a weight") != std::string::npos);
-    CHECK(refused("mix = \" \"").find("at least one kind") != std::string::npos);
+    CHECK(refused("mix = \" \"").find("at least one operation") != std::string::npos);
     CHECK(refused("keys = 9") != "");
     CHECK(error_after_head("[[client]]\nserver = \"A\"\n[[step]]\nwhen = \"operation k2#1 ends\"\nsay = \"s\"\n")
               .find("there is no client k2 in this scenario, which has 1") != std::string::npos);

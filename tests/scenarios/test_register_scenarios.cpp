@@ -82,9 +82,9 @@ TEST_SUITE("register scenarios, 200 seeds each") {
     CHECK(error_with("put 2, get 1", "propose A x=1") == "");
     CHECK(error_with("put 2, get 1", "propose A get x") == "");
     CHECK(error_with("put, append", "propose A x=1") ==
-          "t.toml:6:7: a register takes only puts (x=1) and gets (get x), and here a client asks for other things");
+          "t.toml:6:7: a register supports only writes (x=1) and reads (get x), but this client's mix includes other operations");
     CHECK(error_with("put", "propose A cas x 1 2") ==
-          "t.toml:9:6: a register takes only puts (x=1) and gets (get x), and here something else is proposed");
+          "t.toml:9:6: a register supports only writes (x=1) and reads (get x), but this step proposes another operation");
     CHECK(error_with("put, append", "propose A cas x 1 2", "raft") == "");
   }
   TEST_CASE("a scenario of another protocol plays on a register: what it has no word for is not taken") {

@@ -390,7 +390,7 @@ TEST_SUITE("runs: acting") {
     auto run = start(load_file("register"));
     const auto refused = run->perform(action("client add A closed 10ms put 1, cas 1"));
     REQUIRE_FALSE(refused);
-    CHECK(refused.error().text == "a register takes only puts and gets");
+    CHECK(refused.error().text == "a register supports only put and get");
     const auto number = concat("k", run->observe({}).clients.size() + 1);
     REQUIRE(run->perform(action("client add A closed 10ms put 1, get 1")));
     run->run_until(run->now_us() + 800'000);
@@ -514,7 +514,7 @@ TEST_SUITE("runs: looking") {
     REQUIRE(run->step(StepUnit::narration));  // A raises its ballot
     const Observation raised = run->observe({});
     CHECK(raised.event.title == "A raises its ballot to 2·A and sends Prepare");
-    CHECK(raised.event.subtitle == "Only A reaches every server: 4 links up, 6 cut");
+    CHECK(raised.event.subtitle == "Only A can reach every server: 4 links up, 6 cut");
     REQUIRE(!raised.event.notes.empty());
     CHECK(raised.event.notes[0].rule == "B3");
     CHECK(raised.event.cause_text == "heartbeat reply from C");

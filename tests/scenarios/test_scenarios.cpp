@@ -97,7 +97,7 @@ TEST_SUITE("reconfiguration in a script") {
     run->run_to_end();
     const auto results = run->expectations();
     REQUIRE(results.size() == 1);
-    CHECK(results[0].text == "the scripted action 'reconfigure A,B' could not be performed: a reconfiguration is under way already");
+    CHECK(results[0].text == "the scripted action 'reconfigure A,B' could not be performed: a reconfiguration is already in progress");
     const uint64_t hash = run->state_hash();
     const uint64_t last = run->event();
     CHECK(run->timeline().event_times_us.size() == last + 1);

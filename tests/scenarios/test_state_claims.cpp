@@ -136,6 +136,6 @@ TEST_SUITE("messages by their kind") {
     CHECK(ends(", \"delay AppendEntries 30ms\", \"propose A x=2\"") == V{110'000, 110'000, 140'000, 140'000});
     auto run = start(load(kThree));
     run->run_until(100'000);
-    CHECK(run->perform(action("lose RequestVote A>B")).error().text == "no RequestVote is on its way from A to B");
+    CHECK(run->perform(action("lose RequestVote A>B")).error().text == "no RequestVote is in flight from A to B");
   }
 }

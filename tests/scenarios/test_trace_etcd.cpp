@@ -211,7 +211,7 @@ TEST_SUITE("traces in etcd's words") {
     CHECK(lines(read(folder.file("trace"))) > 500);
     const Outcome other = call(folder, "run " + scenario + out + "etcd");
     CHECK(other.exit == 2);
-    CHECK(other.err.find("is for Raft") != std::string::npos);
+    CHECK(other.err.find("requires Raft") != std::string::npos);
     CHECK(call(folder, "run " + scenario + "--protocol raft" + out + "jepsen").exit == 2);
     CHECK(call(folder, "run " + scenario + "--protocol raft --trace-format etcd").exit == 2);
   }

@@ -56,7 +56,7 @@ for (const [name, launch] of [['Firefox', startFirefox], ['WebKit', startWebKit]
       const words = () => browser.evaluate("return document.getElementById('mirror').textContent");
       const settled = () => until(() => browser.evaluate('return Boolean(window.paxoscope?.idle())'), 'the page rests', 60_000);
       await settled();
-      assert.match(await words(), /Servers must never disagree like this/);
+      assert.match(await words(), /Replicas must never disagree like this/);
       assert.equal(await browser.evaluate("return document.getElementById('stage').checkVisibility()"), true, 'it is drawn');
       const over = () => browser.evaluate("return document.querySelector('[aria-label=\"Next lesson\"]') !== null");
       for (let steps = 0; steps < kMostSteps && !await over(); ++steps) {

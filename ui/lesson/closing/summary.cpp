@@ -3,6 +3,7 @@
 #include <cmath>
 
 #include "base/text.h"
+#include "ui/kit/widgets.h"
 #include "ui/lesson/parts.h"
 
 namespace paxoscope::ui {
