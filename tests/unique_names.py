@@ -17,7 +17,9 @@ from pathlib import Path
 NAMESPACE_START = re.compile(r"(?:inline )?namespace\s*([\w:]*)\s*\{\s*(?://.*)?$")
 NAMESPACE_END = re.compile(r"\}\s*// namespace")
 PREFIX = r"(?:template <.*> )?(?:\[\[[\w:]+\]\] )?"
-TYPE = re.compile(PREFIX + r"(?:struct|class|union|enum class|enum) (\w+(?:::\w+)*(?:<.*>)?)\s*(?:final\s*)?(?:\{|:(?!:)[^;]*\{)")
+TYPE = re.compile(
+    PREFIX + r"(?:struct|class|union|enum class|enum) (\w+(?:::\w+)*(?:<.*>)?)\s*(?:final\s*)?(?:\{|:(?!:)[^;]*\{)"
+)
 INLINE_VARIABLE = re.compile(r"inline [^(=]*?(\w+)(?:\[\w*\])*\s*[={]")
 INLINE_FUNCTION = re.compile(PREFIX + r"(?:inline|constexpr) [^(=]*?([\w:]+|operator\S+?)\(([^)]*)")
 TEMPLATE_FUNCTION = re.compile(r"(?!static )\w[^(=]*?((?:\w+(?:<[^()]*>)?::)*\w+)\(([^)]*)[^;]*\{")

@@ -145,8 +145,9 @@ val Engine::violations() { return run() ? to_value(run()->violations()) : val::u
 val Engine::warnings() {
   val sentences = val::array();
   if (!run()) return sentences;
+  unsigned index = 0;
   for (const std::string& sentence : scenario_warnings(run()->scenario(), run()->options().protocol))
-    sentences.call<void>("push", sentence);
+    sentences.set(index++, sentence);
   return sentences;
 }
 val Engine::lesson() { return run() ? to_value(run()->lesson()) : val::undefined(); }

@@ -134,7 +134,7 @@ test('a file that is dropped is opened and can be saved as it was', async () => 
     assert.equal(readFileSync(await download.path(), 'utf8'), mine);
     await drop('#'.repeat(1_000_000));
     await until(() => button('Dismiss the error').count(), 'an error card');
-    assert.match(await page.locator('#mirror > p', {hasText: /^Error: /}).textContent(), /at most 262144 are read/);
+    assert.match(await page.locator('#mirror > p', {hasText: /^Error: /}).textContent(), /longer than 262144 bytes/);
     assert.equal((await position()).protocol, 'raft');
   });
 });

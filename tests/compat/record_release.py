@@ -39,7 +39,7 @@ def fill(cluster, protocol, output):
     if protocol != "register":
         session = str(cluster.call("SESSION"))
         cluster.call("ONCE", session, 1, "INCRBY", "counter", 41)
-        checks += [(b"ONCE", session.encode(), b"1", b"INCRBY", b"counter", b"41"), (b"GET", b"counter")]
+        checks += [(b"GET", b"counter")]  # The session itself cannot be read back: it expires after an hour.
         cluster.call("SET", "filler", "")
         while protocol in COMPACTED_PROTOCOLS and any(cluster.info(one)["log_begins"] in "01" for one in SERVER_IDS):
             cluster.call("SET", "filler", "x" * 500_000)

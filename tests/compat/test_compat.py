@@ -3,12 +3,13 @@
 import json
 import subprocess
 import tempfile
+import time
 import unittest
 from pathlib import Path
 
 import interface
 import layout
-from cluster import PROTOCOLS, SERVER_IDS, Cluster, unpack_directory
+from cluster import PATIENCE_SECONDS, PROTOCOLS, SERVER_IDS, Cluster, unpack_directory
 from record_release import VALUES_BEFORE_SNAPSHOT, exam_score
 
 SOURCE = Path(__file__).resolve().parents[2]
@@ -58,6 +59,10 @@ class StoredDataTest(unittest.TestCase):
     def test_a_snapshot_restores(self):
         with tempfile.TemporaryDirectory() as scratch:
             with Cluster(PROGRAM, Path(scratch), "raft-both", ["--restore", RELEASE / "snapshot.state"]) as cluster:
+                # The snapshot travels through the log after the cluster has started.
+                deadline = time.monotonic() + PATIENCE_SECONDS
+                while cluster.call("GET", "plain") is None and time.monotonic() < deadline:
+                    time.sleep(0.05)
                 for key, value in VALUES_BEFORE_SNAPSHOT.items():
                     self.assertEqual(cluster.call("GET", key), value)
                 self.assertEqual(cluster.call("GET", "counter", server=2), b"41")

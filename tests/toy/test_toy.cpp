@@ -67,7 +67,7 @@ TEST_SUITE("a panel is a file and a row") {
   }
   TEST_CASE("the help names its key") {
     ui::Shown shown("quorum-loss", 0, 1440);
-    shown.press("Keys and help");
+    shown.press("Help and shortcuts");
     CHECK(shown.value("find, cuts") == "7  9");
   }
   TEST_CASE("a phone has it on its page") {
