@@ -120,7 +120,7 @@ test('keys that mean nothing in the frame go to the page around it, and no other
 
 test('what it does not understand it answers with one sentence', async () => {
   await withFrame('school', async ({ask, post, page}) => {
-    assert.match((await ask('delete')).error, /no call 'delete'/);
+    assert.match((await ask('delete')).error, /no call named 'delete'/);
     assert.match((await ask('constructor')).error, /no call/);
     assert.match((await ask('perform', 'make coffee')).error, /\w/);
     assert.match((await ask('open', '#v9/x')).error, /newer Paxoscope/);

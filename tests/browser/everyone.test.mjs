@@ -28,7 +28,7 @@ test('the Text view shows and does what the canvas does, and leads back', async 
     }
     await page.getByRole('button', {name: 'Answer: A', exact: true}).click();
     await settled();
-    assert.match(await page.locator('#mirror').textContent(), /Correct.*only A is quorum-connected/);
+    assert.match(await page.locator('#mirror').textContent(), /Correct.*Only A is quorum-connected/);
     const here = await event();
     await page.getByRole('button', {name: 'Text view'}).click();
     await settled();

@@ -47,7 +47,7 @@ test('seven servers are in the address, and the address brings them back', async
   await withPage({hash: '#v1/quorum-loss/omnipaxos'}, async (page, {press, observe, settled, ready}) => {
     await settled();
     await press('Branches');
-    await press('Servers…');
+    await press('Cluster size…');
     await press('7 servers');
     assert.equal((await observe()).servers.length, 7);
     await until(() => page.evaluate(() => location.hash.includes('n=7')), 'the address says so');
@@ -134,7 +134,7 @@ test('a file that is dropped is opened and can be saved as it was', async () => 
     assert.equal(readFileSync(await download.path(), 'utf8'), mine);
     await drop('#'.repeat(1_000_000));
     await until(() => button('Dismiss the error').count(), 'an error card');
-    assert.match(await page.locator('#mirror > p', {hasText: /^Error: /}).textContent(), /longer than 262144 bytes/);
+    assert.match(await page.locator('#mirror > p', {hasText: /^Error: /}).textContent(), /the limit is 262144/);
     assert.equal((await position()).protocol, 'raft');
   });
 });
