@@ -6,6 +6,7 @@ two types of the same name.
 
 import re
 import signal
+import socket
 import subprocess
 import sys
 import tempfile
@@ -60,8 +61,12 @@ class SubcommandTest(unittest.TestCase):
                 output = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "text": True}
                 with subprocess.Popen([PROGRAM, name, *arguments], cwd=self.directory, **output) as server:
                     first_line = server.stdout.readline()
+                    with socket.create_connection(("127.0.0.1", clients), timeout=60) as client:
+                        client.sendall(b"PING\r\n")
+                        reply = client.recv(16)
                     server.send_signal(signal.SIGTERM)
                     errors = server.communicate(timeout=60)[1]
                 self.assertIn(str(clients), first_line, errors)
+                self.assertEqual(reply, b"+PONG\r\n")
                 self.assertNotRegex(errors, SANITIZER_REPORT)
                 self.assertEqual(server.returncode, 0, errors)
