@@ -8,7 +8,7 @@ Result<void> read_edn_events(TextInput& input, const EventSink& sink) {
   Result<int> next = parser.skip_to_value();
   // The enclosing collection is opened here rather than parsed, so that only one event is in memory.
   int closer = TextInput::kEnd;
-  if (next && (*next == '[' || *next == '(')) closer = input.get() == '[' ? ']' : ')';
+  if (next && (*next == '[' || *next == '(')) closer = input.get() == '[' ? int{']'} : int{')'};
   while ((next = parser.skip_to_value()) && *next != closer) {
     const uint32_t line = input.line();
     if (*next == TextInput::kEnd)

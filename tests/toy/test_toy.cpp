@@ -68,7 +68,7 @@ TEST_SUITE("a panel is a file and a row") {
   TEST_CASE("the help names its key") {
     ui::Shown shown("quorum-loss", 0, 1440);
     shown.press("Help and shortcuts");
-    CHECK(shown.value("find, cuts") == "7  9");
+    CHECK(shown.value("model checker, cuts") == "7  9");
   }
   TEST_CASE("a phone has it on its page") {
     ui::Shown shown("quorum-loss", 4, 390);
