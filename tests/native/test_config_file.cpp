@@ -120,7 +120,7 @@ TEST_SUITE("configuration files") {
           "s.conf:3: unknown key 'm' in skip_prepare_use_leader");
     CHECK(hocon_error("config_id: 1\npid: 1\npeers: [1]") == "s.conf: peers must not list the server itself (1)");
     CHECK(hocon_error("config_id: 1\npid: 1\nskip_prepare_use_leader: {n: 1, pid: 9}") ==
-          "s.conf: skip_prepare_use_leader names server 9, which is no member");
+          "s.conf: skip_prepare_use_leader names server 9, which is not a member");
     CHECK(toml_error("config_id = 1\npid = \"x\"") == "s.toml:2: 'pid' must be an integer, not the string 'x'");
     CHECK(toml_error("config_id = 1\npid = 1\npeeers = [2]") == "s.toml:3: unknown key 'peeers'");
   }

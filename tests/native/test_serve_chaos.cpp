@@ -300,7 +300,7 @@ void play(const std::string& protocol, uint64_t seed, uint64_t least_faults) {
 
 /// Anew every few faults, so that each history is judged in a moment.
 void play(const std::string& protocol) {
-  for (uint64_t seed = 1; seed <= effort(50, 1, 1); ++seed) play(protocol, seed, effort(50, 14, 5));
+  for (uint64_t seed = 1; seed <= effort(50, 1, 1); ++seed) play(protocol, seed, effort(50, 20, 5));
 }
 
 }  // namespace
