@@ -2,13 +2,17 @@
 include(ImGui)  # compiled from source
 include(Fonts)
 
-file(GLOB sources CONFIGURE_DEPENDS */*.cpp lesson/*/*.cpp)
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 list(FILTER sources EXCLUDE REGEX "/ui/(desktop|cmake)/")
 set(imgui_dir ${imgui_dir} PARENT_SCOPE)  # whose terms the page ships
 # The table of panels stays apart: a program can bring another one.
 list(FILTER sources EXCLUDE REGEX "/panels/panels\\.cpp$")
-paxoscope_join_folders(sources app+beside+phone author+lesson course+exam+menus kit+timeline print+stage panels reference)
-paxoscope_library(paxoscope_ui ${sources} panels/panels.cpp ${PAXOSCOPE_FONT_SOURCES})
+# Each folder is compiled as one unit.
+set(folders ${sources})
+list(TRANSFORM folders REPLACE "^.*/ui/(.*)/[^/]+$" "\\1")
+list(REMOVE_DUPLICATES folders)
+paxoscope_join_folders(sources ${folders})
+paxoscope_library(paxoscope_ui ${sources} views/panels/panels.cpp ${PAXOSCOPE_FONT_SOURCES})
 target_link_libraries(paxoscope_ui PUBLIC paxoscope_scenarios imgui)
 paxoscope_small(paxoscope_ui imgui)
 paxoscope_without_exceptions(paxoscope_ui imgui)

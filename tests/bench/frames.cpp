@@ -11,8 +11,8 @@
 #include "scenarios/run/run.h"
 #include "tests/ui/screen.h"
 #include "ui/app/app.h"
-#include "ui/stage/messages.h"
-#include "ui/stage/stage_layout.h"
+#include "ui/views/cluster/messages.h"
+#include "ui/views/cluster/stage_layout.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -1,10 +1,10 @@
 // The table of panels with one row more.
-#include "ui/panels/panels.h"
+#include "ui/views/panels/panels.h"
 
 #include <vector>
 
 #define panels usual_panels
-#include "ui/panels/panels.cpp"
+#include "ui/views/panels/panels.cpp"
 #undef panels
 
 namespace paxoscope::ui {

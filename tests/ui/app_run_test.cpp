@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 #include "tests/ui/shown.h"
-#include "ui/app/transport.h"
+#include "ui/chrome/transport.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -1,7 +1,7 @@
 // Two runs under one clock in the lab.
 #include "protocols.h"
 #include "tests/ui/shown.h"
-#include "ui/beside/beside.h"
+#include "ui/screens/lab/beside.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "tests/ui/shown.h"
-#include "ui/panels/proposals.h"
+#include "ui/views/panels/proposals.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -1,7 +1,7 @@
 // Being the network by hand: messages dragged, links cut by a line, servers parted by a loop, sliders, clients.
 #include "tests/ui/shown.h"
 #include "ui/kit/geometry.h"
-#include "ui/stage/gestures.h"
+#include "ui/views/cluster/gestures.h"
 
 namespace paxoscope::ui {
 namespace {

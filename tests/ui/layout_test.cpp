@@ -1,4 +1,4 @@
-#include "ui/app/layout.h"
+#include "ui/chrome/layout.h"
 
 #include <doctest/doctest.h>
 

@@ -4,7 +4,7 @@
 
 #include "tests/ui/shown.h"
 #include "ui/kit/geometry.h"
-#include "ui/stage/stage_layout.h"
+#include "ui/views/cluster/stage_layout.h"
 
 namespace paxoscope::ui {
 namespace {

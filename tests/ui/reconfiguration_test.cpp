@@ -6,9 +6,9 @@
 
 #include "tests/ui/fixture/fixture.h"
 #include "tests/ui/shown.h"
-#include "ui/panels/logs.h"
 #include "ui/kit/geometry.h"
-#include "ui/stage/stage_layout.h"
+#include "ui/views/cluster/stage_layout.h"
+#include "ui/views/panels/logs.h"
 
 namespace paxoscope::ui {
 namespace {

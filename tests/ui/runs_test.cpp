@@ -1,4 +1,4 @@
-#include "ui/timeline/runs.h"
+#include "ui/views/timeline/runs.h"
 
 #include <doctest/doctest.h>
 

@@ -4,11 +4,11 @@
 #include "tests/ui/fixture/fixture.h"
 #include "tests/ui/screen.h"
 #include "ui/app/app.h"
-#include "ui/kit/values.h"
 #include "ui/kit/geometry.h"
-#include "ui/stage/links.h"
-#include "ui/stage/messages.h"
-#include "ui/stage/stage_layout.h"
+#include "ui/kit/values.h"
+#include "ui/views/cluster/links.h"
+#include "ui/views/cluster/messages.h"
+#include "ui/views/cluster/stage_layout.h"
 
 namespace paxoscope::ui {
 namespace {

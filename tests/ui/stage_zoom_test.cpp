@@ -2,7 +2,7 @@
 #include <cmath>
 
 #include "tests/ui/shown.h"
-#include "ui/stage/stage_zoom.h"
+#include "ui/views/cluster/stage_zoom.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -1,4 +1,4 @@
-#include "ui/timeline/timeline.h"
+#include "ui/views/timeline/timeline.h"
 
 #include <doctest/doctest.h>
 

@@ -5,15 +5,15 @@
 
 #include "base/text.h"
 #include "scenarios/builtin.h"
-#include "ui/app/tabs.h"
-#include "ui/app/transport.h"
+#include "ui/chrome/tabs.h"
+#include "ui/chrome/transport.h"
 #include "ui/kit/widgets.h"
-#include "ui/lesson/steps.h"
-#include "ui/menus/menus.h"
-#include "ui/panels/legend.h"
-#include "ui/panels/logs.h"
-#include "ui/panels/panels.h"
-#include "ui/stage/stage.h"
+#include "ui/screens/lesson/steps.h"
+#include "ui/views/cluster/stage.h"
+#include "ui/views/menus/menus.h"
+#include "ui/views/panels/legend.h"
+#include "ui/views/panels/logs.h"
+#include "ui/views/panels/panels.h"
 #include "view/lookup.h"
 
 namespace paxoscope::ui {

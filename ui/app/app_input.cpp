@@ -10,12 +10,12 @@
 #include "scenarios/run/played.h"
 #include "scenarios/run/run_inputs.h"
 #include "ui/app/app.h"
-#include "ui/app/transport.h"
+#include "ui/chrome/transport.h"
 #include "ui/kit/widgets.h"
-#include "ui/lesson/steps.h"
-#include "ui/menus/menus.h"
-#include "ui/print/pictures.h"
-#include "ui/print/sheet.h"
+#include "ui/screens/lesson/steps.h"
+#include "ui/views/menus/menus.h"
+#include "ui/views/print/pictures.h"
+#include "ui/views/print/sheet.h"
 #include "view/lookup.h"
 
 namespace paxoscope::ui {

@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 #include "ui/app/app.h"
-#include "ui/app/transport.h"
+#include "ui/chrome/transport.h"
 
 namespace paxoscope::ui {
 namespace {

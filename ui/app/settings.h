@@ -7,9 +7,9 @@
 #include <string_view>
 #include <vector>
 
-#include "ui/app/layout.h"
-#include "ui/course/progress.h"
+#include "ui/chrome/layout.h"
 #include "ui/kit/theme.h"
+#include "ui/screens/course/progress.h"
 
 namespace paxoscope::ui {
 

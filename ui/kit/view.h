@@ -160,7 +160,7 @@ inline bool is_hidden(const Frame& frame, MessageFamily family, const std::strin
   return false;
 }
 
-struct TimelineView;  // ui/timeline/timeline.h: which part of the run is in sight
+struct TimelineView;  // ui/views/timeline/timeline.h: which part of the run is in sight
 
 /// Handed to each view.
 struct Context {

@@ -5,7 +5,7 @@
 
 #include "scenarios/file/writer.h"
 #include "tests/ui/shown.h"
-#include "ui/timeline/quiet.h"
+#include "ui/views/timeline/quiet.h"
 
 namespace paxoscope::ui {
 namespace {

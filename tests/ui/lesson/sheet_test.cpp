@@ -2,7 +2,7 @@
 #include "scenarios/builtin.h"
 #include "tests/ui/shown.h"
 #include "ui/kit/svg.h"
-#include "ui/print/sheet.h"
+#include "ui/views/print/sheet.h"
 
 namespace paxoscope::ui {
 namespace {

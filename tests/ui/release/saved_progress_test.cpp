@@ -7,7 +7,7 @@
 
 #include "tests/places.h"
 #include "ui/app/settings.h"
-#include "ui/course/progress.h"
+#include "ui/screens/course/progress.h"
 
 namespace saved_progress_test {
 

@@ -1,0 +1,57 @@
+#include "ui/chrome/playback.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "scenarios/run/run.h"
+#include "ui/chrome/transport.h"
+#include "ui/kit/draw.h"
+
+namespace paxoscope::ui {
+
+bool Playback::advance(Run* run, double now_s) {
+  const double passed_s = now_s_ < 0 ? 0 : std::clamp(now_s - now_s_, 0.0, 0.1);
+  now_s_ = now_s;
+  if (gliding_) {
+    if (began_s_ < 0) began_s_ = now_s;
+    const double share = (now_s - began_s_) / length_s_;
+    shown_us_ = std::trunc(from_us_ + (to_us_ - from_us_) * static_cast<double>(eased(share)));
+    if (share >= 1) show(static_cast<TimeUs>(to_us_));
+  }
+  if (!playing_ || run == nullptr) return false;
+  const auto end_us = static_cast<double>(run->end_us());
+  shown_us_ = std::min(shown_us_ + passed_s * static_cast<double>(speed) * static_cast<double>(kPlayedPerSecondUs), end_us);
+  const uint64_t event_before = run->event();
+  const bool ran = run->run_until(shown_us());
+  const bool violation = run->violated() && !(violated_ && ran);
+  const bool moved = run->event() != event_before, pause = !ran && moved && run->at_pause();
+  if (violation || pause) show(run->now_us());
+  if (violation || pause || shown_us_ >= end_us) stop();
+  return moved;
+}
+
+void Playback::play(const Run& run) {
+  gliding_ = false;
+  playing_ = true;
+  violated_ = run.violated();
+  shown_us_ = static_cast<double>(std::max(shown_us(), run.now_us()));
+}
+
+void Playback::show(TimeUs moment_us) {
+  gliding_ = false;
+  shown_us_ = static_cast<double>(moment_us);
+}
+
+bool Playback::glide_to(TimeUs moment_us) {
+  constexpr double kLeast = 0.24, kMost = 0.6;  // seconds
+  const double way_s = std::fabs(static_cast<double>(moment_us) - shown_us_) / static_cast<double>(kPlayedPerSecondUs);
+  if (way_s <= 0.002) return show(moment_us), false;
+  gliding_ = true;
+  from_us_ = shown_us_;
+  to_us_ = static_cast<double>(moment_us);
+  began_s_ = -1;
+  length_s_ = std::clamp(way_s, kLeast, kMost);
+  return true;
+}
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,104 @@
+#include "ui/chrome/search/search_field.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "ui/chrome/marks.h"
+
+namespace paxoscope::ui {
+namespace {
+
+constexpr char kSearchHint[] = "Search lessons, terms and rules";
+
+/// Returns the part of the box that is left for the text.
+Rect draw_search_box(const Rect& box, bool open) {
+  rounded_rect(canvas(), box, px(6), ink.bg0, open ? ink.accent : ink.line2, px(open ? 2 : 1));
+  const float middle = std::round(box.middle().y);
+  draw_magnifier({box.min.x + px(18), middle}, open ? ink.text : ink.text2);
+  const float key = phone() ? 0 : draw_key_cap({box.max.x - px(8), middle}, open ? "Esc" : "/");
+  return {{box.min.x + px(36), middle - px(12)}, {box.max.x - key - px(12), middle + px(12)}};
+}
+
+void draw_search_hint(const Rect& line) {
+  text({line.min.x, line.middle().y}, Font::regular, 14, ink.text3, kSearchHint, line.width());
+}
+
+/// ImGui selects all text when code focuses a field, so the next key would replace the query.
+int move_cursor_to_end(ImGuiInputTextCallbackData* data) {
+  data->CursorPos = data->SelectionStart = data->SelectionEnd = data->BufTextLen;
+  return 0;
+}
+
+}  // namespace
+
+void SearchField::reset(std::string_view content) {
+  buffer_.fill(0);
+  std::copy_n(content.begin(), std::min(content.size(), buffer_.size() - 1), buffer_.begin());
+  ++generation_;
+  active_ = false;
+  wants_focus_ = true;
+}
+
+bool SearchField::draw_idle(Context& context, const Rect& box) {
+  draw_search_hint(draw_search_box(box, false));
+  return hot_area(context, "open search", box, "Search", "");
+}
+
+void SearchField::draw(Context& context, const Rect& box) {
+  const Rect line = draw_search_box(box, true);
+  if (clicked(box)) wants_focus_ = true;
+  if (!active_) take_early_characters();
+  edit(line);
+  if (content().empty()) draw_search_hint(line);
+  if (wants_focus_) context.animating = true;
+  context.semantics.add("search query", SemanticRole::text, "Search", content(), box);
+}
+
+/// ImGui takes a few frames to focus a field. This keeps what a fast typist enters in the meantime.
+void SearchField::take_early_characters() {
+  ImGuiIO& io = ImGui::GetIO();
+  for (const ImWchar character : io.InputQueueCharacters) {
+    const size_t length = content().size();
+    if (character >= ' ' && character <= '~' && length + 1 < buffer_.size()) {
+      buffer_[length] = static_cast<char>(character);
+      buffer_[length + 1] = 0;
+    }
+    wants_focus_ = true;
+  }
+  io.InputQueueCharacters.resize(0);
+}
+
+void SearchField::edit(const Rect& line) {
+  constexpr ImGuiWindowFlags kFlags = ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoMove |
+                                      ImGuiWindowFlags_NoSavedSettings | ImGuiWindowFlags_NoNav |
+                                      ImGuiWindowFlags_NoBackground;
+  ImGui::PushFont(font(Font::regular, 14));
+  ImGui::SetNextWindowPos(line.min);
+  ImGui::SetNextWindowSize({line.width(), line.height()});
+  ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {0, 0});
+  ImGui::PushStyleVar(ImGuiStyleVar_WindowMinSize, {1, 1});
+  ImGui::PushStyleVar(ImGuiStyleVar_WindowBorderSize, 0);
+  ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, 0);
+  ImGui::PushStyleVar(ImGuiStyleVar_FramePadding,
+                      {0, std::floor((line.height() - ImGui::GetFontSize()) / 2)});
+  ImGui::PushStyleColor(ImGuiCol_FrameBg, 0u);
+  ImGui::PushStyleColor(ImGuiCol_NavHighlight, 0u);
+  if (ImGui::Begin("##search", nullptr, kFlags)) {
+    ImGui::PushID(generation_);
+    ImGui::SetNextItemWidth(line.width());
+    const bool focusing = wants_focus_ && !active_;
+    if (focusing && !ImGui::GetIO().MouseDown[0]) ImGui::SetKeyboardFocusHere();
+    ImGui::InputText("##query", buffer_.data(), buffer_.size(),
+                     focusing ? ImGuiInputTextFlags_CallbackAlways : ImGuiInputTextFlags_None,
+                     &move_cursor_to_end);
+    active_ = ImGui::IsItemActive();
+    if (active_) wants_focus_ = false;
+    ImGui::PopID();
+  }
+  ImGui::End();
+  ImGui::PopStyleColor(2);
+  ImGui::PopStyleVar(5);
+  ImGui::PopFont();
+}
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,85 @@
+#include "ui/chrome/search/search_model.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace paxoscope::ui {
+
+std::vector<BuiltinScenario> SearchModel::scenarios_with_texts() const {
+  size_t count = 0;
+  const BuiltinScenario* all = builtin_scenarios(&count);
+  std::vector<BuiltinScenario> scenarios(all, all + count);
+  for (size_t i = 0; i < supplied_texts_.size(); ++i) {
+    if (supplied_texts_[i].empty()) continue;
+    scenarios[i].toml = supplied_texts_[i].c_str();
+    scenarios[i].size = supplied_texts_[i].size();
+  }
+  return scenarios;
+}
+
+bool SearchModel::lacks_scenario_texts() const {
+  const std::vector<BuiltinScenario> scenarios = scenarios_with_texts();
+  return std::any_of(scenarios.begin(), scenarios.end(),
+                     [](const BuiltinScenario& entry) { return entry.size == 0; });
+}
+
+void SearchModel::add_scenario_text(std::string_view id, std::string toml) {
+  size_t count = 0;
+  const BuiltinScenario* all = builtin_scenarios(&count);
+  const auto* found =
+      std::find_if(all, all + count, [&](const BuiltinScenario& entry) { return id == entry.id; });
+  if (found == all + count) return;
+  supplied_texts_.resize(count);
+  supplied_texts_[static_cast<size_t>(found - all)] = std::move(toml);
+  index_.reset();
+}
+
+bool SearchModel::set_query(std::string_view query) {
+  const bool changed = query != query_;
+  if (!changed && (index_ || query.empty())) return false;
+  query_ = query;
+  groups_.clear();
+  suggestions_.clear();
+  expanded_.clear();
+  selected_ = 0;
+  if (!query.empty()) {
+    if (!index_) index_.emplace(scenarios_with_texts());
+    groups_ = index_->search(query);
+    if (groups_.empty()) suggestions_ = index_->nearest_terms(query);
+  }
+  return true;
+}
+
+std::vector<SearchModel::Item> SearchModel::items() const {
+  std::vector<Item> all;
+  for (const reference::SearchResultGroup& group : groups_) {
+    const bool expanded = std::find(expanded_.begin(), expanded_.end(), group.group) != expanded_.end();
+    const size_t shown = expanded ? group.results.size() : std::min(group.results.size(), kCollapsedResults);
+    for (size_t i = 0; i < shown; ++i) all.push_back({&group, &group.results[i]});
+    if (shown < group.results.size()) all.push_back({&group});
+  }
+  return all;
+}
+
+void SearchModel::move_selection(int offset) {
+  const auto count = static_cast<int>(items().size());
+  if (count > 0)
+    selected_ = static_cast<size_t>((static_cast<int>(selected_) + offset % count + count) % count);
+}
+
+size_t SearchModel::result_count() const {
+  size_t count = 0;
+  for (const reference::SearchResultGroup& group : groups_) count += group.results.size();
+  return count;
+}
+
+const std::vector<reference::TextRange>* SearchModel::title_matches(std::string_view id) const {
+  for (const reference::SearchResultGroup& group : groups_) {
+    if (group.group != reference::ResultGroup::lessons) continue;
+    for (const reference::SearchResult& result : group.results)
+      if (result.target.scenario == id && !result.title.matches.empty()) return &result.title.matches;
+  }
+  return nullptr;
+}
+
+}  // namespace paxoscope::ui

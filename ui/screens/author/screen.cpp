@@ -1,0 +1,231 @@
+#include "ui/screens/author/screen.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "base/text.h"
+#include "ui/chrome/marks.h"
+#include "ui/kit/widgets.h"
+#include "ui/screens/author/field.h"
+#include "ui/screens/author/moments.h"
+#include "ui/screens/lesson/parts.h"
+
+namespace paxoscope::ui {
+namespace {
+
+constexpr float kWires = 30;           ///< between cards and timeline
+constexpr LogIndex kMostEntries = 24;  ///< of each log that are looked at: the last ones
+
+struct Tool {
+  ToolKind kind;
+  const char *name, *hint, *shape;
+};
+constexpr Tool kTools[] = {
+    {ToolKind::propose, "Send a write", "Select the server that receives the write", icon::user},
+    {ToolKind::crash, "Crash", "Select the server to crash", icon::power},
+    {ToolKind::cut, "Cut a link", "Select the link to cut", icon::scissors},
+    {ToolKind::fire, "Fire a timeout", "Select the server that times out", icon::hourglass},
+    {ToolKind::lose, "Drop a message", "Select the message to drop", icon::bin},
+};
+
+/// "9 of 35 words" and a line that fills with them; beyond the limit it says how many are too many.
+void draw_count(const Rect& line, float middle, const std::string& words, size_t most) {
+  const size_t count = count_draft_words(words);
+  const bool over = count > most;
+  const float share = std::min(1.0f, static_cast<float>(count) / static_cast<float>(most));
+  canvas().AddRectFilled(line.min, line.max, ink.line);
+  canvas().AddRectFilled(line.min, {line.min.x + line.width() * share, line.max.y}, over ? ink.danger : ink.accent);
+  text(canvas(), {line.max.x, middle}, Align::right, Font::regular, 12, over ? ink.danger : ink.text2,
+       over ? concat(count - most, " too many") : concat(count, " of ", most, " words"));
+}
+
+}  // namespace
+
+void AuthorScreen::begin(Run& run) {
+  draft_ = Draft::of(run);
+  if (draft_->cards.empty()) draft_->title = "My lesson";
+  summary_lines_ = draft_->summary;
+  edits_ending_ = false;
+  seen_hash_ = 0;
+  hand_.reset();
+  menu_.reset();
+  judged_.clear();
+}
+
+void AuthorScreen::look_at(const Run& run) {
+  if (const uint64_t hash = run.state_hash(); hash != seen_hash_ || seen_.event.number != run.event()) {
+    seen_hash_ = hash;
+    LogIndex longest = 0;
+    for (const ServerView& server : run.observe({1, 0}).servers) longest = std::max(longest, server.log_length);
+    seen_ = run.observe({longest > kMostEntries ? longest - kMostEntries + 1 : 1, kMostEntries});
+    show_registers(seen_);
+  }
+  present_.reset();
+  for (size_t i = 0; i < draft_->cards.size(); ++i)
+    if (draft_->cards[i].event == run.event() && Draft::comes(draft_->cards[i], run)) present_ = i;
+}
+
+void AuthorScreen::capture(const Run& run) {
+  present_ = draft_->capture(run);
+  judged_.clear();
+}
+
+AuthorScreen::Parts AuthorScreen::lay_out(const Rect& view, size_t servers) const {
+  Parts parts;
+  const float height = view.height() / scale(), width = view.width() / scale();
+  const float lanes = std::min(26 + 26 * static_cast<float>(std::min<size_t>(servers, 5)), height < 760 ? 96.0f : 140.0f);
+  const float cards = height < 760 ? 84.0f : 112.0f;
+  const float right = view.max.x, bottom = view.max.y;
+  parts.bar = {view.min, {right, view.min.y + px(48)}};
+  parts.timeline = {{view.min.x, bottom - px(lanes)}, view.max};
+  parts.cards = {{view.min.x + px(24), parts.timeline.min.y - px(cards + kWires)}, {right - px(24), parts.timeline.min.y - px(kWires)}};
+  parts.transport = {{view.min.x, parts.cards.min.y - px(56)}, {right, parts.cards.min.y - px(8)}};
+  const float split = right - px(width < 1100 ? 360 : 456), top = parts.bar.max.y, floor = parts.transport.min.y;
+  parts.question = {{split, top}, {right, floor}};
+  parts.words = {{view.min.x + px(24), top + px(12)}, {split - px(24), top + px(12 + 56 + 8 + 68)}};
+  const Rect picture{{view.min.x, parts.words.max.y + px(4)}, {split, floor}};
+  const float middle = picture.width() / scale() < 700 ? picture.max.x : picture.min.x + std::round(picture.width() * 0.54f);
+  parts.stage = {picture.min, {middle, picture.max.y}};
+  if (middle < picture.max.x) parts.logs = {{middle, picture.min.y + px(8)}, {picture.max.x - px(24), picture.max.y}};
+  return parts;
+}
+
+AuthorScreen::Wish AuthorScreen::draw(Context& context, const Rect& view, const Run& run, TopBarView& bar) {
+  look_at(run);
+  if (const auto dragged = dragged_card(context)) present_ = dragged;
+  show_whole_run(context, *draft_, run);
+  if (key_pressed(ImGuiKey_Enter) && !ImGui::GetIO().KeyCtrl) capture(run);
+  if (key_pressed(ImGuiKey_Escape)) hand_.reset();
+  const Parts parts = lay_out(view, seen_.servers.size());
+  canvas().AddRectFilled(view.min, view.max, ink.bg0);
+  draw_words(context, parts.words);
+  draw_picture(context, parts);
+  canvas().AddRectFilled(parts.question.min, parts.question.max, ink.bg1);
+  hairline(canvas(), parts.question.min, {parts.question.min.x, parts.question.max.y}, ink.line);
+  edits_ending_ ? draw_ending(context, parts.question) : draw_question(context, parts.question, run);
+  canvas().AddRectFilled({view.min.x, parts.transport.min.y}, view.max, ink.bg1);
+  hairline(canvas(), {view.min.x, parts.transport.min.y}, {view.max.x, parts.transport.min.y}, ink.line);
+  draw_transport(context, parts.transport);
+  draw_cards(context, parts.cards, run);
+  draw_timeline(context, parts.timeline);
+  draw_moments(context, CardRow(parts.cards, draft_->cards.size(), present_), parts.timeline, *draft_, present_, run);
+  const Wish wish = draw_bar(context, parts.bar, bar);
+  draw_meanings(context, view);
+  return wish;
+}
+
+AuthorScreen::Wish AuthorScreen::draw_bar(Context& context, const Rect& bar, TopBarView& top) {
+  canvas().AddRectFilled(bar.min, bar.max, ink.bg1);
+  hairline(canvas(), {bar.min.x, bar.max.y - px(1)}, {bar.max.x, bar.max.y - px(1)}, ink.line);
+  draw_logo({bar.min.x + px(28), bar.min.y + 24.5f * scale()});
+  const bool narrow = bar.width() < px(1200);
+  if (!narrow) text({bar.min.x + px(52), bar.min.y + px(24)}, Font::semibold, 16, ink.text, "Paxoscope");
+  float right = bar.max.x - px(16);
+  const auto place = [&](float css_width) {
+    const Rect rect{{right - px(css_width), bar.min.y + px(8)}, {right, bar.min.y + px(40)}};
+    right = rect.min.x - px(8);
+    return rect;
+  };
+  Wish wish = Wish::none;
+  const bool ready = std::any_of(draft_->cards.begin(), draft_->cards.end(), [](const DraftCard& card) { return !card.title.empty(); });
+  if (button(context, "help", place(32), ButtonStyle::outline, "Help and shortcuts", "", icon::question, true, top.help_open)) top.help_open = !top.help_open;
+  if (button(context, "theme", place(32), ButtonStyle::outline, next_theme_label(ink.name), "", next_theme_icon(ink.name)))
+    ask(context, Command::Kind::toggle_theme);
+  if (search_button(context, place(32), ButtonStyle::outline)) ask(context, Command::Kind::open_search);
+  if (button(context, "leave author", place(120), ButtonStyle::outline, "Back to the lab", "Back to the lab", nullptr)) wish = Wish::leave;
+  if (button(context, "save lesson", place(80), ButtonStyle::outline, "Save the lesson", "Save", icon::save, ready)) wish = Wish::save;
+  if (button(context, "share lesson", place(84), ButtonStyle::outline, "Share the lesson", "Share", icon::share, ready)) wish = Wish::share;
+  if (button(context, "try lesson", place(80), ButtonStyle::outline, "Try it", "Try it", icon::play, ready)) wish = Wish::try_it;
+  if (button(context, "lesson ending", place(88), ButtonStyle::outline, "Edit the summary", "Summary", nullptr, true, edits_ending_))
+    edits_ending_ = !edits_ending_;
+  const float left = bar.min.x + px(narrow ? 52 : 304);
+  const Rect name{{left, bar.min.y + px(8)}, {std::min(left + px(368), right - px(8)), bar.min.y + px(40)}};
+  rounded_rect(canvas(), name, px(6), ink.bg0, ink.line2, px(1));
+  text(canvas(), {name.min.x + px(16), name.min.y + px(16)}, Align::centre, Font::icon, 12, ink.text2, icon::pencil);
+  text_field(context, "lesson name", {{name.min.x + px(28), name.min.y + px(2)}, {name.max.x - px(4), name.max.y}}, "Lesson title", draft_->title,
+             {Font::semibold, 13, "Lesson title"});
+  return wish;
+}
+
+/// Title and sentence, where students will read them.
+void AuthorScreen::draw_words(Context& context, const Rect& area) {
+  if (!present_) {
+    text({area.min.x + px(8), area.min.y + px(30)}, Font::semibold, 24, ink.text2, "What should students see?");
+    text({area.min.x + px(8), area.min.y + px(66)}, Font::regular, 14, ink.text2,
+         "Play the run, use the tools and capture each moment that matters. Then describe it here.", area.width() - px(8));
+    return;
+  }
+  DraftCard& card = draft_->cards[*present_];
+  const std::string number = concat(*present_ + 1);
+  const float count = px(104);
+  text_field(context, concat("title ", card.event), {area.min, {area.max.x - count, area.min.y + px(54)}}, concat("Title of step ", number), card.title,
+             {Font::semibold, 36, "Title"});
+  draw_count({{area.min.x, area.min.y + px(56)}, {area.max.x, area.min.y + px(57)}}, area.min.y + px(32), card.title, kMostDraftTitleWords);
+  const Rect box{{area.min.x, area.min.y + px(64)}, area.max};
+  rounded_rect(canvas(), box, px(6), ink.bg2, 0, 0);
+  text_field(context, concat("text ", card.event), {box.min, {box.max.x - count, box.max.y}}, concat("Text of step ", number), card.text,
+             {Font::regular, card.text.size() > 200 ? 14.0f : 16.0f, "Describe what happens in a sentence or two", 600, true});
+  draw_count({{box.min.x, box.max.y - px(2)}, box.max}, box.min.y + px(18), card.text, kMostDraftWords);
+}
+
+/// As students see it, and where tools are used.
+void AuthorScreen::draw_picture(Context& context, const Parts& parts) {
+  const LessonForm form = parts.stage.width() < px(480) || parts.stage.height() < px(300) ? LessonForm::small : LessonForm::low;
+  LessonLook look{seen_, context.frame.timeline, context.frame.shown_us, context.frame.reduced_motion, form, sizes_of(form, seen_.servers.size()), entry_in_question(seen_)};
+  look.rests = !context.frame.playing;
+  look.clients = true;
+  if (hand_) look.aim = aim_of(*hand_);
+  draw_lesson_stage(context, parts.stage, look);
+  if (parts.logs.width() > 0) one_value(seen_) ? draw_acceptors(context, parts.logs, look) : draw_lesson_logs(context, parts.logs, look);
+  if (!look.picked || !hand_) return;
+  perform(context, action_of(*hand_, *look.picked, seen_));
+  hand_.reset();
+}
+
+void AuthorScreen::draw_transport(Context& context, const Rect& row) {
+  const float top = row.min.y + px(12), middle = top + px(16);
+  const bool tight = row.width() < px(1200);
+  float x = row.min.x + px(24);
+  const auto place = [&](float width) {
+    const Rect rect{{x, top}, {x + width, top + px(32)}};
+    x = rect.max.x + px(8);
+    return rect;
+  };
+  const auto press = [&](const char* key, const char* label, const char* shape, Command::Kind kind, bool enabled = true) {
+    if (button(context, key, place(px(32)), ButtonStyle::outline, label, "", shape, enabled)) ask(context, kind);
+  };
+  press("to start", "Jump to start", icon::fast_back, Command::Kind::to_start);
+  press("step back", "Step back", icon::step_back, Command::Kind::step_back);
+  const bool playing = context.frame.playing;
+  press("play", playing ? "Pause" : "Play", playing ? icon::pause : icon::play, playing ? Command::Kind::pause : Command::Kind::play);
+  press("step", "Step", icon::step_forward, Command::Kind::step);
+  if (const bool there = seen_.has_log; button(context, "next entry", place(px(32)), ButtonStyle::outline, concat("Run to the next ", seen_.words.final, " entry"), "",
+                                               icon::fast_forward, there))
+    context.commands.push_back({.kind = Command::Kind::step, .unit = StepUnit::decided});
+  press("undo", "Undo the last action", icon::undo, Command::Kind::undo, context.frame.run->can_undo());
+  x += px(8);
+  x += text({x, middle}, Font::mono, 13, ink.text, time_label(context.frame.shown_us)) + px(24);
+  std::string note = concat(draft_->cards.size(), draft_->cards.size() == 1 ? " moment" : " moments", " captured");
+  const auto wide = [&](const char* name) { return tight ? px(32) : std::ceil(text_width(Font::semibold, 13, name)) + px(44); };
+  for (const Tool& tool : kTools) {
+    const bool held = hand_ == tool.kind;
+    if (held) note = tool.hint;
+    if (button(context, concat("tool ", tool.name), place(wide(tool.name)), ButtonStyle::outline, tool.name, tight ? "" : tool.name, tool.shape, true, held))
+      hand_ = held ? std::optional<ToolKind>() : tool.kind;
+  }
+  // What is broken can be mended at once.
+  const auto cut = [](const LinkView& link) { return !link.up; };
+  if (std::any_of(seen_.links.begin(), seen_.links.end(), cut) &&
+      button(context, "join links", place(wide("Heal all links")), ButtonStyle::outline, "Heal all links", tight ? "" : "Heal all links", icon::link))
+    perform(context, Action{});
+  for (const ServerView& server : seen_.servers) {
+    const std::string name = concat("Restart ", server_label(server.id));
+    if (server.status != ServerStatus::down || x + wide(name.c_str()) > row.max.x) continue;
+    if (button(context, name, place(wide(name.c_str())), ButtonStyle::outline, name, tight ? server_label(server.id) : name, tight ? nullptr : icon::again))
+      perform(context, {.kind = ActionKind::restart, .a = server.id});
+  }
+  if (x + text_width(Font::regular, 13, note) < row.max.x - px(24))
+    text(canvas(), {row.max.x - px(24), middle}, Align::right, Font::regular, 13, hand_ ? ink.accent : ink.text2, note);
+}
+
+}  // namespace paxoscope::ui

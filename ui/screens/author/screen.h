@@ -1,0 +1,62 @@
+// Where a person makes a lesson of a run: acts in it, captures moments, says and asks something at each. The run is the App's; what
+// is pressed here becomes commands for it.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "scenarios/lesson/draft.h"
+#include "ui/chrome/topbar.h"
+#include "ui/kit/view.h"
+#include "ui/screens/lesson/look.h"
+#include "ui/views/timeline/timeline.h"
+
+namespace paxoscope::ui {
+
+class AuthorScreen {
+ public:
+  /// What this run tells already becomes cards.
+  void begin(Run& run);
+  void end() { draft_.reset(); }
+  bool started() const { return draft_.has_value(); }
+  const Draft& draft() const { return *draft_; }
+
+  /// What a press leads to outside of it.
+  enum class Wish : uint8_t { none, try_it, share, save, leave };
+  Wish draw(Context& context, const Rect& view, const Run& run, TopBarView& bar);
+
+ private:
+  struct Parts {
+    Rect bar, words, stage, logs, question, transport, cards, timeline;
+  };
+  Parts lay_out(const Rect& view, size_t servers) const;
+  void look_at(const Run& run);
+  void capture(const Run& run);
+  Wish draw_bar(Context& context, const Rect& bar, TopBarView& top);
+  void draw_words(Context& context, const Rect& area);
+  void draw_picture(Context& context, const Parts& parts);
+  void draw_question(Context& context, const Rect& area, const Run& run);
+  /// Draws the fields for the lesson's summary and for the text of its solved task.
+  void draw_ending(Context& context, const Rect& area);
+  void draw_answer(Context& context, const Rect& row, size_t number);
+  void draw_meanings(Context& context, const Rect& view);
+  void draw_transport(Context& context, const Rect& row);
+  void draw_cards(Context& context, const Rect& row, const Run& run);
+  void draw_card(Context& context, const Rect& place, size_t number, const Run& run);
+  void judge(const Run& run);
+
+  std::optional<Draft> draft_;
+  bool edits_ending_ = false;               ///< The side panel shows draw_ending() instead of the question.
+  std::vector<std::string> summary_lines_;  ///< As typed. The draft receives only the lines that are not blank.
+  std::optional<size_t> present_;  ///< the card of the present moment
+  Observation seen_;
+  uint64_t seen_hash_ = 0;
+  std::optional<ToolKind> hand_;
+  struct Menu { size_t answer; ImVec2 at; };
+  std::optional<Menu> menu_;       ///< of what an answer may mean
+  std::vector<size_t> right_;      ///< answers of the present card
+  std::string judged_;             ///< what they were judged for
+};
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,212 @@
+#include "ui/screens/course/map.h"
+
+#include <algorithm>
+#include <cmath>
+#include <optional>
+
+#include "base/text.h"
+#include "ui/chrome/marks.h"
+#include "ui/chrome/search/wrapped_text.h"
+#include "ui/screens/course/topic_cards.h"
+#include "ui/screens/practice/parts.h"
+
+namespace paxoscope::ui {
+namespace {
+
+constexpr float kCardGap = 14;
+constexpr const char* kFilters[] = {"All", "Raft", "Paxos", "OmniPaxos", "Register", "Not completed"};
+constexpr size_t kNotCompleted = std::size(kFilters) - 1;
+
+size_t column_count(float width, float css_min_column) {
+  return std::clamp<size_t>(static_cast<size_t>((width + px(kCardGap)) / px(css_min_column + kCardGap)), 1,
+                            3);
+}
+
+}  // namespace
+
+void CourseMap::to_top() {
+  scroll_.to_top();
+  navigation_.section = CourseSection::course;
+  if (search_.is_open()) search_.close();
+}
+
+void CourseMap::open_search(bool close_on_dismiss) {
+  search_.open();
+  close_on_dismiss_ = close_on_dismiss;
+  wants_texts_ = search_.model().lacks_scenario_texts();
+}
+
+void CourseMap::open_reference(reference::Location location) {
+  reference_.open(location);
+  navigation_.section = CourseSection::reference;
+}
+
+void CourseMap::open_result(Context& context, const reference::SearchTarget& target) {
+  if (target.location.page != nullptr) {
+    open_reference(target.location);
+  } else if (!target.scenario.empty()) {
+    context.commands.push_back({.kind = Command::Kind::load_scenario,
+                                .number = target.step.value_or(0),
+                                .choice = target.step ? 1u : 0u,
+                                .text = target.scenario});
+  } else {
+    navigation_.section = CourseSection::practice;
+  }
+  context.animating = true;
+}
+
+bool CourseMap::draw(Context& context, const Rect& view, Progress& progress, uint32_t today) {
+  canvas().AddRectFilled(view.min, view.max, ink.bg0);
+  if (!navigation_.allows_lookup && navigation_.section == CourseSection::reference) to_top();
+  navigation_.searching = search_.is_open();
+  // The open search is modal. The page under it does not see the pointer, and its semantic items are dropped.
+  ImGuiIO& io = ImGui::GetIO();
+  const ImVec2 pointer = io.MousePos;
+  if (navigation_.searching) io.MousePos = {-1, -1};
+  const NavigationRequest request = draw_navigation(context, view, navigation_);
+  if (!navigation_.searching || !phone())
+    draw_section(context, {{view.min.x, view.min.y + navigation_height(view)}, view.max}, progress, today);
+
+  bool close = request == NavigationRequest::close;
+  if (navigation_.searching) {
+    context.semantics.begin_frame();
+    io.MousePos = pointer;
+    const std::optional<reference::SearchTarget> target =
+        search_.draw(context, search_field_rect(view), view);
+    if (target) open_result(context, *target);
+    close = !target && !search_.is_open() && close_on_dismiss_;
+  } else if (request == NavigationRequest::search) {
+    open_search(false);
+  } else {
+    close |= key_pressed(ImGuiKey_Escape);
+  }
+  if (close) navigation_.section = CourseSection::course;
+  draw_tooltip(view);
+  return close;
+}
+
+void CourseMap::draw_section(Context& context, const Rect& area, Progress& progress, uint32_t today) {
+  const CourseSection section = navigation_.section;
+  if (std::exchange(drawn_section_, section) != section) scroll_.to_top();
+  if (section == CourseSection::reference) return reference_.draw(context, area);
+
+  const Within within(context, area);
+  scroll_.begin(context, area);
+  const float width = std::min(area.width() - px(phone() ? 32 : 48), px(1680));
+  const float left = std::round(area.middle().x - width / 2), top = scroll_.top(), gap = px(kCardGap);
+  float y = top + px(16);
+  if (section == CourseSection::course) y = draw_lessons(context, {left, y}, width, progress, today);
+  if (section != CourseSection::practice) {
+    const float height = empty_lab_.height(width);
+    empty_lab_.draw(context, {{left, y}, {left + width, y + height}}, scroll_);
+    y += height + gap;
+  }
+  if (const std::vector<uint32_t> due = progress.due(today);
+      section == CourseSection::practice && !due.empty())
+    y += draw_due(context, {left, y}, width, area, due) + gap;
+  if (section != CourseSection::lab) y += draw_exam_offers(context, {left, y}, width, area) + gap;
+  if (section != CourseSection::practice) y = draw_experiments(context, {left, y}, width, progress);
+  scroll_.end(y + px(8) - top);
+  scroll_.handle_keys(context);
+}
+
+std::vector<const BuiltinScenario*> CourseMap::entries(bool lessons, const Progress& progress) const {
+  const size_t filter = drawn_section_ == CourseSection::course ? filter_ : 0;
+  size_t count = 0;
+  const BuiltinScenario* all = builtin_scenarios(&count);
+  std::vector<const BuiltinScenario*> found;
+  for (const BuiltinScenario* entry = all; entry != all + count; ++entry) {
+    if ((entry->minutes != 0) != lessons || entry->id == std::string_view(kEmptyLab)) continue;
+    const bool passes = filter == kNotCompleted ? lessons && !progress.has(entry->id)
+                                                : filter == 0 || protocol_family(*entry) == kFilters[filter];
+    if (passes) found.push_back(entry);
+  }
+  return found;
+}
+
+float CourseMap::draw_lessons(Context& context, ImVec2 at, float width, Progress& progress, uint32_t today) {
+  const bool has_side_column = width >= px(1152);
+  const float gap = px(kCardGap),
+              side = has_side_column ? std::clamp(width - px(992), px(256), px(400)) : width;
+  const float main = has_side_column ? width - side - gap : width;
+  float y = draw_header(context, at, main, progress) + gap;
+  const float filters_bottom = has_side_column ? draw_filters(context, {at.x + main + gap, at.y}, side)
+                                               : draw_filters(context, {at.x, y}, main);
+  if (!has_side_column) y = filters_bottom + gap;
+  if (const std::vector<uint32_t> due = progress.due(today); !due.empty())
+    y += draw_due(context, {at.x, y}, main, scroll_.area(), due) + gap;
+  y = TopicCards(context, scroll_, progress, search_.model(), toggled_topics_)
+          .draw(entries(true, progress), {at.x, y}, main, column_count(main, 280));
+
+  const ImVec2 side_at = has_side_column ? ImVec2{at.x + main + gap, filters_bottom + gap} : ImVec2{at.x, y};
+  const SideCards::Outcome outcome = side_cards_.draw(context, scroll_, side_at, side, progress, navigation_);
+  if (outcome.page != nullptr) open_reference({outcome.page});
+  return std::max(y, outcome.bottom);
+}
+
+float CourseMap::draw_header(Context& context, ImVec2 at, float width, const Progress& progress) {
+  size_t count = 0, lessons = 0, completed = 0;
+  const BuiltinScenario* all = builtin_scenarios(&count);
+  for (size_t i = 0; i < count; ++i) {
+    lessons += all[i].minutes != 0 ? 1 : 0;
+    completed += all[i].minutes != 0 && progress.has(all[i].id) ? 1 : 0;
+  }
+  const std::string summary = concat(completed, " of ", lessons, " lessons completed");
+  const float middle = at.y + px(16), bottom = at.y + px(32);
+  float x = at.x + text({at.x, middle}, Font::semibold, 20, ink.text, "Course") + px(16);
+  x += text({x, middle + px(2)}, Font::regular, 13, ink.text2, summary);
+  context.semantics.add("course done", SemanticRole::heading, "Course", summary, at, {x, bottom});
+
+  const BuiltinScenario* lesson = current_lesson(progress);
+  if (lesson == nullptr) return bottom;
+  const bool resumes = progress.left == lesson->id;
+  const std::string label = concat(resumes ? "Continue: " : "Start: ", lesson->title);
+  const TextStyle style{Font::semibold, 13, 18, ink.on_accent};
+  const float padding = px(56),
+              wanted = std::ceil(text_width(style.face, style.size, label)) + padding + px(2);
+  const bool beside = x + px(16) + wanted <= at.x + width;
+  const float button_width = beside ? wanted : width, top = beside ? at.y : bottom + px(8);
+  const float label_height = wrapped_text(nullptr, {}, button_width - padding, style, label);
+  const Rect rect{{at.x + width - button_width, top},
+                  {at.x + width, top + label_height + control_height() - px(18)}};
+  if (button(context, "onward", rect, ButtonStyle::primary, label, "", nullptr))
+    context.commands.push_back(
+        {.kind = Command::Kind::load_scenario, .number = resumes ? progress.step : 0, .text = lesson->id});
+  text(canvas(), {rect.min.x + px(22), rect.middle().y}, Align::centre, Font::icon, 12, ink.on_accent,
+       icon::play);
+  wrapped_text(&canvas(), {rect.min.x + px(38), rect.middle().y - label_height / 2}, button_width - padding,
+               style, label);
+  scroll_.follow_focus(context, "onward", rect);
+  return rect.max.y;
+}
+
+float CourseMap::draw_filters(Context& context, ImVec2 at, float width) {
+  FlowLayout flow(at, width, control_height());
+  for (size_t i = 0; i < std::size(kFilters); ++i) {
+    const std::string key = concat("filter ", kFilters[i]);
+    const Rect chip = flow.place(kFilters[i], phone() ? 28 : 24);
+    if (button(context, key, chip, ButtonStyle::outline, concat("Show: ", kFilters[i]), kFilters[i], nullptr,
+               true, i == filter_))
+      filter_ = i;
+    scroll_.follow_focus(context, key, chip);
+  }
+  return flow.bottom();
+}
+
+float CourseMap::draw_experiments(Context& context, ImVec2 at, float width, const Progress& progress) {
+  const std::vector<const BuiltinScenario*> experiments = entries(false, progress);
+  if (experiments.empty()) return at.y;
+  const std::string summary = concat(experiments.size(), experiments.size() == 1 ? " scenario" : " scenarios",
+                                     " to explore in the lab");
+  const float title = text({at.x, at.y + px(20)}, Font::semibold, 20, ink.text, "Experiments");
+  const float summary_left = at.x + title + px(16);
+  const float bottom = at.y + px(24) +
+                       wrapped_text(&canvas(), {summary_left, at.y + px(12)}, at.x + width - summary_left,
+                                    {Font::regular, 13, 20, ink.text2}, summary);
+  context.semantics.add("experiments", SemanticRole::heading, "Experiments", summary, at,
+                        {at.x + width, bottom});
+  return TopicCards(context, scroll_, progress, search_.model(), toggled_topics_)
+      .draw(experiments, {at.x, bottom}, width, column_count(width, 340));
+}
+
+}  // namespace paxoscope::ui

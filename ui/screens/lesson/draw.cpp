@@ -1,0 +1,387 @@
+// One frame of a lesson: words on top, the picture, what is asked or offered, and the foot.
+#include <algorithm>
+#include <cmath>
+
+#include "base/text.h"
+#include "ui/kit/widgets.h"
+#include "ui/screens/lesson/look.h"
+#include "ui/screens/lesson/screen.h"
+#include "ui/screens/lesson/sides.h"
+#include "ui/screens/practice/lms_package.h"
+
+namespace paxoscope::ui {
+namespace {
+
+/// The colour of the newest epoch: of log cells in a title.
+ImU32 colour_now(const LessonLook& look) {
+  Epoch newest;
+  for (const ServerView& server : look.seen.servers) newest = std::max(newest, server.epoch);
+  return colours_of(newest, look.timeline).stroke;
+}
+
+/// Lines of text that have room whatever a step says, so that the picture stays where it is.
+float lines_kept(LessonForm form) { return form == LessonForm::phone ? 4 : 2; }
+
+constexpr double kFootStays = 3;  ///< seconds after the pointer moved, in a lecture
+
+}  // namespace
+
+std::string LessonScreen::heading() const {
+  if (lecture_ && asked_.open && !asked_.words.empty()) return asked_.words;
+  return told_.place == LessonPlace::task ? told_.text : told_.title;
+}
+
+std::string LessonScreen::solved_text() const {
+  const LessonTask& task = *play_->lesson().task;
+  const uint32_t moves = task.budget - play_->budget_left();
+  const std::string count = concat(moves, moves == 1 ? " move" : " moves");
+  const std::string outcome = solution_shown_ ? concat("This solution takes ", count) : moves == 0 ? "Solved without any moves" : concat("Solved in ", count);
+  return concat("**", outcome, ".**", task.solved.empty() ? "" : " ", task.solved);
+}
+
+/// What is said below the heading.
+std::string LessonScreen::verdict() const {
+  if (told_.place == LessonPlace::task) {
+    if (!refusal_.empty()) return concat("That is not possible: ", refusal_, ".");
+    if (!movement_.way.empty()) return "Running\u2026";  // what comes of it is said where it shows
+    const LessonPlay::Judged judged = play_->judged();
+    const std::vector<std::string>& hints = play_->lesson().task->hints;
+    if (judged == LessonPlay::Judged::open && hints_ > 0) return concat("**Hint ", hints_, " of ", hints.size(), ":** ", hints[hints_ - 1]);
+    return judged == LessonPlay::Judged::reached  ? solved_text()
+           : judged == LessonPlay::Judged::missed ? concat("**Not solved yet.** ", lacked_, lacked_.empty() ? "" : " ", "Undo a move or start over.")
+                                                  : "The simulation is paused. Make your moves, then let it run.";
+  }
+  return told_.place == LessonPlace::last_question && !asked_.open ? asked_.because : told_.text;
+}
+
+void LessonScreen::draw_verdict(Context& context, ImVec2 left_middle, const LessonLook& look) {
+  const bool right = said_.right;
+  const std::string words = concat("You said: ", spoken(said_.words));
+  const float css = look.form == LessonForm::lecture ? 20 : 14, half = px(css * 1.07f);
+  const float width = text_width(Font::regular, css, words) + px(css * 3.2f);
+  const Rect chip{{left_middle.x, left_middle.y - half}, {left_middle.x + width, left_middle.y + half}};
+  rounded_rect(canvas(), chip, half, mix(ink.bg0, right ? ink.ok : ink.danger, 0.15f), 0, 0);
+  const ImVec2 mark{chip.min.x + px(css * 1.2f), left_middle.y};
+  if (right) quorum_mark(canvas(), mark, css * 0.57f, true);
+  else cross(canvas(), mark, px(css * 0.3f), ink.danger, px(2));
+  text({chip.min.x + px(css * 2.2f), left_middle.y}, Font::regular, css, ink.text, words);
+  context.semantics.add("lesson verdict", SemanticRole::text, words, right ? "correct" : "incorrect", chip);
+}
+
+float LessonScreen::draw_head(Context& context, const Rect& head, const LessonLook& look) {
+  const LessonSizes& s = look.sizes;
+  const bool phone = look.form == LessonForm::phone, moving = !movement_.way.empty();
+  const Align align = phone ? Align::left : Align::centre;
+  SentenceStyle title{s.title, s.title_line, ink.text, true, colour_now(look), align, moving};
+  SentenceStyle body{s.text, s.text_line, phone ? ink.body : ink.text2, false, 0, align, moving};
+  const std::string heading = this->heading(), words = verdict();
+  // A question or a task can be several sentences long. As a heading it is set smaller, to leave room for the picture.
+  const float title_lines = told_.place == LessonPlace::last_question ? (phone ? 5.0f : 2.0f) : phone ? 2.4f : look.form == LessonForm::wide ? 2.0f : 1.5f;
+  title = fitted(title, head.width(), px(s.title_line) * title_lines + 1, heading);
+  const bool explains = !moving && !lecture_ && !said_.words.empty() && !said_.right;
+  body = fitted(body, head.width(), head.height() * (phone ? 0.22f : 0.19f), explains ? concat(words, " ", said_.words, " ", said_.because) : words);
+  // The answer that was given stands beside the title where there is room, else below it.
+  const bool said = !moving && !lecture_ && !said_.words.empty();
+  const float chip =
+      said ? text_width(Font::regular, 14, concat("You said: ", said_.words)) + px(14 * 3.2f + 18) : 0;
+  const float one_line = text_width(Font::semibold, title.css_size, heading);
+  const bool beside = said && !phone && one_line + chip < head.width();
+  float y = head.min.y, title_right = head.max.x;
+  if (beside) {
+    title.align = Align::left;
+    const float x = std::round(head.min.x + (head.width() - one_line - chip) / 2);
+    y += sentence(&canvas(), {x, y}, head.width(), title, heading);
+    title_right = x + one_line;
+    draw_verdict(context, {x + one_line + px(18), head.min.y + px(title.css_line) / 2}, look);
+  } else {
+    y += sentence(&canvas(), {head.min.x, y}, head.width(), title, heading);
+  }
+  context.semantics.add("lesson title", SemanticRole::heading, spoken(heading), "", head.min, {title_right, y});
+  y += px(phone ? 4 : s.text * 0.4f);
+  const float top = y;
+  // Short lines are read more easily, if there are not more than two.
+  float column = std::min(head.width(), px(look.form == LessonForm::lecture ? 1000 : 900));
+  if (sentence(nullptr, {0, 0}, column, body, words) > 2.5f * px(body.css_line)) column = head.width();
+  const float left = phone ? head.min.x : std::round((head.min.x + head.max.x - column) / 2);
+  terms_.spots.clear();
+  y += sentence(&canvas(), {left, y}, column, body, words, moving ? nullptr : &terms_.spots);
+  if (!words.empty())
+    context.semantics.add("lesson text", SemanticRole::text, spoken(words), "", {head.min.x, top}, {head.max.x, y});
+  if (told_.place == LessonPlace::task && !moving && !tools_.stations.empty()) {
+    const float row = px(s.text_line);
+    draw_stations(context, {{head.min.x, y}, {head.max.x, y + row}}, look, tools_, play_->judged() == LessonPlay::Judged::reached);
+    y += row;
+  }
+  if (said && !said_.right && !said_.because.empty()) {
+    const std::string because = concat("**", said_.words, "?** ", said_.because);
+    const float from = y;
+    y += sentence(&canvas(), {head.min.x, y}, head.width(), body, because);
+    context.semantics.add("lesson because", SemanticRole::text, spoken(because), "", {head.min.x, from}, {head.max.x, y});
+  }
+  if (said && !beside) {
+    draw_verdict(context, {head.min.x, y + px(20)}, look);
+    y += px(36);
+  }
+  return std::max(y, top + px(s.text_line) * lines_kept(look.form));
+}
+
+std::vector<Offer> LessonScreen::offers() const {
+  std::vector<Offer> offers;
+  if (told_.place != LessonPlace::end) return offers;
+  if (play_->has_task()) offers.push_back({"offer task", "Your turn", "Try a hands-on task", icon::flag});
+  if (!play_->rule_switch().empty())
+    offers.push_back({"offer rule", "Replay with the rule disabled", "See why the rule is needed", icon::bolt});
+  if (lecture_ || in_lms_package()) return offers;
+  offers.push_back({"offer sheet", "Export a class handout", "Printable, with a separate answer key", icon::save});
+  if (!phone()) offers.push_back({"offer scorm", "Export an LMS package", "SCORM, for Moodle, ILIAS or Canvas", icon::share});
+  return offers;
+}
+
+float LessonScreen::side_height(const LessonLook& look, const Rect& view) const {
+  if (!movement_.way.empty() && !lecture_) return 0;
+  if (told_.place == LessonPlace::task) return tools_height(look, tools_);
+  if (told_.place == LessonPlace::end) return offers_height(look, offers().size());
+  const bool shown = !asked_.options.empty() && (asked_.open || lecture_ || told_.place == LessonPlace::last_question);
+  const float width = view.width() * (look.form == LessonForm::phone ? 1 : 0.36f);
+  return shown ? options_height(look, asked_, width) : 0;
+}
+
+LessonScreen::Wish LessonScreen::draw_side(Context& context, const LessonLayout& layout, LessonLook& look) {
+  if (told_.place == LessonPlace::task) {
+    const FreeAct pressed = draw_tools(context, layout.side, look, tools_);
+    if (look.picked) use_tool(*look.picked);
+    act(pressed);
+  } else if (told_.place == LessonPlace::end) {
+    const std::vector<Offer> all = offers();
+    const std::optional<size_t> pressed = draw_offers(context, layout.side, look, all);
+    if (!pressed) return Wish::none;
+    if (all[*pressed].key == "offer sheet") return Wish::sheet;
+    if (all[*pressed].key == "offer scorm") return Wish::scorm;
+    if (all[*pressed].key == "offer task" ? play_->begin_task() : play_->without_rule()) move_here();
+  } else if (const std::optional<size_t> option = draw_options(context, layout.side, look, asked_)) {
+    choose(*option);
+  }
+  return Wish::none;
+}
+
+FootLook LessonScreen::foot(const std::string& next_title) const {
+  FootLook foot;
+  const auto steps = static_cast<int>(play_->steps()), step = static_cast<int>(told_.step);
+  foot.steps = steps;
+  const bool behind = told_.place == LessonPlace::last_question || told_.place == LessonPlace::hook_again ||
+                      told_.place == LessonPlace::recall || told_.place == LessonPlace::end;
+  foot.step = told_.place == LessonPlace::hook ? -1 : behind ? steps : step;
+  foot.can_back =
+      told_.place != LessonPlace::hook && (told_.place != LessonPlace::step || step > 0 || play_->lesson().hook.has_value());
+  foot.can_again = step > 0 && (told_.place == LessonPlace::step || told_.place == LessonPlace::question);
+  foot.minutes_left =
+      std::max(1, static_cast<int>(play_->lesson().minutes) * (steps - std::max(foot.step, 0)) / std::max(steps, 1));
+  if (lecture_) foot.note = play_->scenario().title;
+  switch (told_.place) {
+    case LessonPlace::question:
+      foot.next = "Show what happens";
+      if (lecture_) foot.note = concat("Show of hands: press 1 to ", asked_.options.size(), " to count votes.");
+      break;
+    case LessonPlace::step:
+      if (lecture_ && asked_.all_hands() > 0) foot.note = concat(asked_.all_hands(), asked_.all_hands() == 1 ? " vote" : " votes");
+      break;
+    case LessonPlace::last_question:
+      if (asked_.open) foot.next = "Show the answer";
+      if (!lecture_) foot.note = "One last question";
+      break;
+    case LessonPlace::task: {
+      const LessonPlay::Judged judged = play_->judged();
+      foot.next = judged == LessonPlay::Judged::open ? "Let it run" : "Back to the lesson";
+      foot.note = "Your turn";
+      foot.back = "Undo", foot.again = "Start over";
+      foot.can_back = play_->can_undo(), foot.can_again = true;
+      foot.minutes_left = -1;
+      break;
+    }
+    case LessonPlace::end:
+      foot.next = next_title.empty() ? "Open the lab" : "Next lesson";
+      foot.note = next_title.empty() ? "Done" : concat("Next: ", next_title);
+      foot.minutes_left = -1;
+      break;
+    case LessonPlace::hook:
+      if (!lecture_) foot.note = concat(steps, " steps");
+      break;
+    case LessonPlace::hook_again: foot.note = "The opening example"; break;
+    case LessonPlace::recall:
+      foot.next = "Show the answer";
+      if (!lecture_) foot.note = "Check your understanding";
+      foot.minutes_left = -1;
+      break;
+    case LessonPlace::rule_off:
+      foot.note = "Rule disabled";
+      foot.minutes_left = -1;
+      break;
+  }
+  return foot;
+}
+
+/// Where the stage is drawn while it makes room for options and tools, or takes it back: eyes can follow the servers.
+Rect LessonScreen::glide(Context& context, const Rect& wanted, LessonForm form) {
+  const auto passed = static_cast<float>(std::clamp(now_s_ - stage_s_, 0.0, 0.05));
+  const bool jumps = still_ || stage_.width() <= 0 || form != stage_form_ || now_s_ - stage_s_ > 0.5;
+  const float share = jumps ? 1 : 1 - std::exp(-14 * passed);
+  const auto nearer = [&](float& from, float to) {
+    from = std::fabs(to - from) < 0.5f ? to : from + (to - from) * share;
+    if (from != to) context.animating = true;
+  };
+  nearer(stage_.min.x, wanted.min.x), nearer(stage_.min.y, wanted.min.y);
+  nearer(stage_.max.x, wanted.max.x), nearer(stage_.max.y, wanted.max.y);
+  stage_form_ = form;
+  stage_s_ = now_s_;
+  return stage_;
+}
+
+void LessonScreen::draw_black(Context& context, const Rect& view) {
+  canvas().AddRectFilled(view.min, view.max, IM_COL32_BLACK);
+  if (hot_area(context, "black screen", view, "Show the lesson again", "")) black_ = false;
+}
+
+LessonScreen::Wish LessonScreen::press_next() {
+  if (told_.place == LessonPlace::end && movement_.way.empty()) return Wish::next_lesson;
+  go_on();
+  return Wish::none;
+}
+
+LessonLook LessonScreen::look_of(const Observation& seen, const Timeline& timeline, LessonForm form,
+                                 const LessonSizes& sizes) const {
+  LessonLook look{seen, timeline, shown_us_, still_, form, sizes, entry_in_question(seen)};
+  if (const EntryInQuestion named = entry_named(seen, asked_.open ? asked_.words : std::string()); named.index != 0) look.entry = named;
+  const std::string words = told_.text + play_->text();
+  look.heartbeats = words.find("eartbeat") != std::string::npos;
+  const auto mentions = [&](std::string_view word) { return words.find(word) != std::string::npos; };
+  look.clients = mentions("client") || mentions("Client");
+  look.waits = mentions("wait");
+  look.timers = mentions(" timer") || mentions("timeout") || mentions("times out");
+  look.news = mentions("tells");
+  for (const MessageView& message : seen.messages) look.news |= message.family == MessageFamily::decision && mentions(message.name);
+  look.rests = movement_.way.empty();
+  // Without its rule the run has two truths: neither replaces the other.
+  look.hides = play_->hides() || told_.place == LessonPlace::rule_off;
+  for (const LessonPlay::ToolLeft& tool : tools_.tools) look.timers |= tool.kind == ToolKind::fire;
+  look.aim = tools_.restarts ? Aim::down_server : tools_.hand ? aim_of(*tools_.hand) : Aim::nothing;
+  return look;
+}
+
+/// Two runs side by side. Returns what is left below them for options, tools and offers; width 0: none are there.
+Rect LessonScreen::draw_both(Context& context, const Rect& area, const LessonLook& look) {
+  const bool phone = look.form == LessonForm::phone;
+  const float wanted = side_height(look, area),
+              width = phone ? area.width() : std::min(area.width() - px(48), px(told_.place == LessonPlace::end ? 640 : 1392));
+  // The question, and its options in one row or in two.
+  // In a lecture the question is the heading, and the options are made low to leave room for both pictures.
+  const bool lecture = look.form == LessonForm::lecture;
+  const float question = phone ? wanted - px(look.sizes.option_pitch) * static_cast<float>(asked_.options.size()) : px(lecture ? 0 : 44);
+  const float options = question + px(lecture ? 54 : look.sizes.option_pitch) * (width > px(1000) ? 1.0f : 2.0f);
+  const float strip = told_.place == LessonPlace::end ? wanted : std::clamp(options, 0.0f, wanted);
+  const float left = std::round((area.min.x + area.max.x - width) / 2);
+  const Rect above{area.min, {area.max.x, area.max.y - strip}};
+  // Logs have no room for crowns here.
+  const LessonForm form = look.form == LessonForm::wide ? LessonForm::low : look.form;
+  const Run& run = play_->run();
+  LessonLook one = look_of(seen_, run.timeline(), form, side_sizes(look.form)),
+             other = look_of(*beside_, run.beside()->timeline(), form, side_sizes(look.form));
+  one.clients = other.clients = false;  // the bands speak of them
+  std::string told;
+  for (size_t i = 0; i <= told_.step; ++i) told += run.lesson()[i].text;
+  draw_sides(context, lay_out_sides(look.form, above, seen_.servers.size()), side_names(seen_, *beside_, told), {&one, &other});
+  return strip > 0 ? Rect{{left, above.max.y}, {left + width, area.max.y}} : Rect{};
+}
+
+Rect LessonScreen::draw_ending(Context& context, const Rect& area, const LessonLook& look) {
+  const std::vector<std::string>& summary = play_->lesson().summary;
+  const float wanted = offers_height(look, offers().size());
+  if (look.form == LessonForm::phone) {
+    const float split = area.max.y - wanted;
+    draw_lesson_summary(context, {{area.min.x + px(16), area.min.y}, {area.max.x - px(16), split - px(8)}}, look, summary);
+    return wanted > 0 ? Rect{{area.min.x, split}, area.max} : Rect{};
+  }
+  const float width = std::min(area.width() - px(48), px(wanted > 0 ? 1160 : 800));
+  const float left = std::round(area.middle().x - width / 2), split = left + (wanted > 0 ? std::round(width * 0.58f) : width);
+  draw_lesson_summary(context, {{left, area.min.y}, {split, area.max.y}}, look, summary);
+  const float top = area.min.y + std::max(0.0f, (area.height() - wanted + px(12)) / 2);
+  return wanted > 0 ? Rect{{split + px(24), std::round(top)}, {left + width, area.max.y}} : Rect{};
+}
+
+LessonScreen::Wish LessonScreen::draw(Context& context, const Rect& view, TopBarView& bar, const std::string& next_title) {
+  if (black_) return draw_black(context, view), Wish::none;
+  const LessonForm form = form_of(view.width() / scale(), view.height() / scale(), lecture_);
+  LessonLook look = look_of(seen_, play_->run().timeline(), form, sizes_of(form, seen_.servers.size()));
+
+  const float head = draw_head(context, head_of(form, view, true), look);
+  const bool disks = told_.place == LessonPlace::task && form == LessonForm::wide && seen_.has_log && play_->scenario().world.disk.max_us > 0;
+  const size_t rows = seen_.servers.size() * (disks ? 2 : 1);
+  const float side = side_height(look, view);
+  LessonLayout layout = lay_out_lesson(form, view, head, rows, side);
+  if (form == LessonForm::phone && asked_.open && side > 0 && layout.stage.height() < px(std::max(190.0f, 56 + 24 * static_cast<float>(rows)))) {
+    // Long text has squeezed the picture, so the options stand in two columns.
+    const size_t rows_saved = asked_.options.size() / 2;
+    layout = lay_out_lesson(form, view, head, rows, side - px(look.sizes.option_pitch) * static_cast<float>(rows_saved));
+  }
+  // One value needs no columns: what servers hold stands beside the stage, and below both what is chosen, or what is asked.
+  const bool single = one_value(seen_) && form == LessonForm::wide;
+  Rect below{};
+  if (single) {
+    below = {{view.min.x + px(32), layout.legend.min.y - px(132)}, {view.max.x - px(32), layout.legend.min.y - px(4)}};
+    const float split = view.min.x + std::round(view.width() * 0.55f);
+    layout.stage = {{view.min.x, head + px(8)}, {split, below.min.y - px(8)}};
+    layout.logs = {{split + px(24), layout.stage.min.y}, {view.max.x - px(64), layout.stage.max.y}};
+    if (layout.side.width() > 0) layout.side = asked_.open ? below : layout.logs;
+    if (layout.side.width() > 0 && !asked_.open) layout.logs = {};
+  }
+  const bool about_logs = asked_.open || (told_.place == LessonPlace::task && aim_at_servers(tools_));
+  if (about_logs && layout.side.width() > 0 && layout.logs.width() <= 0 && logs_differ(seen_)) {
+    // Options or tools have taken the place of the logs, which what is asked is about: they take the stage's.
+    look.no_stage = told_.place == LessonPlace::task;
+    const LessonSizes& s = look.sizes;
+    const float wanted = px(s.header + 4 + s.pitch.y * static_cast<float>(seen_.servers.size()));
+    layout.logs = grown(layout.stage, -px(8));
+    layout.logs.min.y += std::max(0.0f, (layout.logs.height() - wanted) / 2);
+    layout.stage = {};
+  }
+  Wish wish = Wish::none;
+  if (told_.place == LessonPlace::last_question) {
+    // The question is not about this run: its options stand alone.
+    const float width = std::min(px(620), view.width());
+    const float middle = view.middle().x;
+    layout.side = {{middle - width / 2, head + px(24)}, {middle + width / 2, layout.foot.min.y - px(24)}};
+  } else if (told_.place == LessonPlace::end && !play_->lesson().summary.empty()) {
+    layout.side = draw_ending(context, {{view.min.x, head + px(12)}, {view.max.x, layout.foot.min.y - px(8)}}, look);
+  } else if (beside_) {
+    layout.side = draw_both(context, {{view.min.x, head + px(8)}, {view.max.x, layout.foot.min.y - px(form == LessonForm::phone ? 12 : form == LessonForm::lecture ? 6 : 0)}}, look);
+  } else {
+    if (layout.stage.width() > 0) draw_lesson_stage(context, glide(context, layout.stage, form), look);
+    if (disks) draw_memory_and_disk(context, layout.logs, look);
+    else if (layout.logs.width() > 0)
+      one_value(seen_) ? draw_acceptors(context, layout.logs, look) : draw_lesson_logs(context, layout.logs, look);
+    if (single && seen_.has_log && !look.hides && layout.side.width() <= 0) draw_chosen_value(context, below, look);
+    draw_lesson_legend(layout.legend, look);
+  }
+  // What is pressed may change the run that this frame is drawn from: presses come after the picture.
+  const bool lecture = lecture_;
+  if (layout.side.width() > 0) wish = draw_side(context, layout, look);
+  switch (draw_foot(context, layout.foot, look, foot(next_title))) {
+    case FootPress::none: break;
+    case FootPress::next: wish = press_next(); break;
+    case FootPress::back: go_back(); break;
+    case FootPress::again: go_again(); break;
+    case FootPress::code: wish = Wish::code; break;
+  }
+  draw_terms(context, view, look, terms_);
+  if (!lecture) {
+    const BarPress pressed = draw_lesson_bar(context, layout.bar, look, play_->lesson().track, bar);
+    if (pressed == BarPress::lecture) set_lecture(true);
+    if (pressed == BarPress::lab) wish = Wish::lab;
+    return wish;
+  }
+  const auto faded = static_cast<float>(std::clamp((now_s_ - pointer_s_ - kFootStays) / 0.4, 0.0, 1.0));
+  if (faded > 0)
+    canvas().AddRectFilled({layout.foot.min.x, layout.foot.min.y + px(6)}, layout.foot.max, with_alpha(ink.bg0, faded));
+  return wish;
+}
+
+}  // namespace paxoscope::ui

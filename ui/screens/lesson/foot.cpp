@@ -1,0 +1,141 @@
+#include <algorithm>
+#include <cmath>
+
+#include "base/text.h"
+#include "ui/kit/draw.h"
+#include "ui/kit/widgets.h"
+#include "ui/screens/lesson/parts.h"
+
+namespace paxoscope::ui {
+namespace {
+
+float cap_width(const BigButton& what) {
+  return what.cap.empty() ? 0 : text_width(Font::semibold, what.css_size * 0.66f, what.cap) + px(what.css_size * 0.8f);
+}
+float content_width(const BigButton& what) {
+  return text_width(Font::semibold, what.css_size, what.word) + (what.shape != nullptr ? px(what.css_size * 1.35f) : 0) +
+         (what.cap.empty() ? 0 : cap_width(what) + px(what.css_size * 0.6f));
+}
+
+/// One bar for each step: done, present, to come.
+void draw_steps(const Rect& area, const LessonLook& look, const FootLook& foot) {
+  const float height = px(look.form == LessonForm::lecture ? 5 : 4), gap = px(3);
+  const auto count = static_cast<float>(std::max(foot.steps, 1));
+  const float width = (area.width() - gap * (count - 1)) / count;
+  for (int i = 0; i < foot.steps; ++i) {
+    const float x = area.min.x + (width + gap) * static_cast<float>(i);
+    canvas().AddRectFilled({x, area.min.y}, {x + width, area.min.y + height},
+                           i < foot.step    ? (ink.name == ThemeName::projector ? ink.line2 : ink.text2)
+                           : i == foot.step ? ink.accent
+                                            : ink.bg3,
+                           height / 2);
+  }
+}
+
+Rect beside(const Rect& rect, float width, float gap) {
+  return gap > 0 ? Rect{{rect.max.x + gap, rect.min.y}, {rect.max.x + gap + width, rect.max.y}}
+                 : Rect{{rect.min.x + gap - width, rect.min.y}, {rect.min.x + gap, rect.max.y}};
+}
+
+/// Where Next stands, and as much of its words as has room.
+Rect place_next(const Rect& area, const LessonLook& look, BigButton& next) {
+  const float height = px(look.sizes.next_height), bar = px(4);
+  const float top = std::round((area.min.y + bar + area.max.y - height) / 2);
+  const auto rect = [&](float left, float width) {
+    return Rect{{std::round(left), top}, {std::round(left + width), top + height}};
+  };
+  switch (look.form) {
+    case LessonForm::phone: return rect(area.min.x + px(96), area.width() - px(96 + 16));
+    case LessonForm::small: return rect(area.min.x + px(112), std::max(width_of(next, 24), px(136)));
+    case LessonForm::lecture: {
+      const float width = width_of(next, look.sizes.next_words * 1.17f);
+      return rect(area.max.x - px(33) - width, width);
+    }
+    default:
+      next.cap = "Space";
+      const float width = std::max(width_of(next, 32), px(224));
+      return rect((area.min.x + area.max.x - width) / 2, width);
+  }
+}
+
+}  // namespace
+
+float width_of(const BigButton& what, float css_room) { return std::ceil(content_width(what)) + 2 * px(css_room); }
+
+bool big_button(Context& context, const Rect& rect, const BigButton& what) {
+  ImDrawList& list = canvas();
+  const bool over = what.enabled && hovered(rect);
+  const ImU32 fill = what.primary ? over ? mix(ink.accent, ink.text, 0.15f) : ink.accent : over ? ink.bg2 : 0u;
+  rounded_rect(list, rect, px(8), fill, what.primary ? 0u : ink.line2, px(1));
+  const ImU32 colour = !what.enabled ? with_alpha(ink.text3, 0.6f) : what.primary ? ink.on_accent : ink.text;
+  const float middle = rect.middle().y;
+  float x = (rect.min.x + rect.max.x - content_width(what)) / 2;
+  if (what.shape != nullptr) {
+    text(list, {x + px(what.css_size * 0.5f), middle}, Align::centre, Font::icon, what.css_size, what.primary ? colour : ink.text2,
+         what.shape);
+    x += px(what.css_size * 1.35f);
+  }
+  x += text(list, {x, middle}, Align::left, Font::semibold, what.css_size, colour, what.word) + px(what.css_size * 0.6f);
+  if (!what.cap.empty()) {
+    const float width = cap_width(what), half = px(what.css_size * 0.55f);
+    rounded_rect(list, {x, middle - half}, {x + width, middle + half}, px(4), 0, with_alpha(colour, 0.45f), px(1));
+    text(list, {x + width / 2, middle}, Align::centre, Font::semibold, what.css_size * 0.66f, colour, what.cap);
+  }
+  const std::string_view label = what.label.empty() ? what.word : what.label;
+  if (!what.enabled) {
+    context.semantics.add(what.key, SemanticRole::text, label, "unavailable", rect);
+    return false;
+  }
+  return hot_area(context, what.key, rect, label, "", SemanticRole::button, 0, 8);
+}
+
+FootPress draw_foot(Context& context, const Rect& area, const LessonLook& look, const FootLook& foot) {
+  const bool phone = look.form == LessonForm::phone, lecture = look.form == LessonForm::lecture,
+             small = look.form == LessonForm::small;
+  canvas().AddRectFilled(area.min, area.max, lecture ? ink.bg0 : ink.bg1);
+  draw_steps(area, look, foot);
+  BigButton next{"lesson next", foot.next, nullptr, look.sizes.next_words, true};
+  const Rect place = place_next(area, look, next);
+  FootPress press = FootPress::none;
+  const float middle = place.middle().y, css = lecture ? 16.4f : 14;
+  // Readers and the keyboard come to it first.
+  if (big_button(context, place, next)) press = FootPress::next;
+  const std::string count = concat("Step ", foot.step + 1, " of ", foot.steps);
+  const std::string note = foot.note.empty() ? count : foot.note;
+  if (lecture) {
+    const BigButton code{"lesson code", "", icon::qrcode, css, false, true, {}, "Show a QR code for this step"};
+    const Rect at = beside(place, place.height(), -px(10));
+    if (big_button(context, at, code)) press = FootPress::code;
+    text({area.min.x + px(33), middle}, Font::regular, css, ink.text2, note, at.min.x - area.min.x - px(50));
+    context.semantics.add("lesson count", SemanticRole::text, note, "", {area.min.x, place.min.y}, {at.min.x, place.max.y});
+    return press;
+  }
+  const Rect back = phone ? Rect{{area.min.x + px(16), place.min.y}, {area.min.x + px(88), place.max.y}}
+                          : beside(place, px(small ? 88 : 104), -px(small ? 8 : 12));
+  if (big_button(context, back,
+                 {"lesson back", foot.back, phone ? nullptr : icon::angle_left, phone ? 14.0f : 15.0f, false, foot.can_back}))
+    press = FootPress::back;
+  if (phone) {
+    context.semantics.add("lesson count", SemanticRole::text, count, "", area.min, {area.max.x, area.min.y + px(8)});
+    return press;
+  }
+  Rect last = place;
+  if (!small) {
+    const BigButton again{"lesson again", foot.again, icon::again, 15, false, foot.can_again};
+    last = beside(place, std::max(px(104), width_of(again, 14)), px(12));
+    if (big_button(context, last, again)) press = FootPress::again;
+  }
+  const float left = small ? last.max.x + px(20) : area.min.x + px(32);
+  const float room = (small ? area.max.x : back.min.x) - left - px(16);
+  const SentenceStyle style{css, css * 1.3f, ink.text2, false, 0, Align::left};
+  sentence(&canvas(), {left, middle - sentence(nullptr, {0, 0}, room, style, note) / 2}, room, style, note);
+  context.semantics.add("lesson count", SemanticRole::text, note, "", {left, place.min.y},
+                        {left + std::min(room, text_width(Font::regular, css, note)), place.max.y});
+  if (foot.minutes_left < 0 || area.width() < px(1100)) return press;
+  const std::string minutes =
+      foot.minutes_left == 1 ? "About a minute left" : concat("About ", foot.minutes_left, " minutes left");
+  text(canvas(), {area.max.x - px(32), middle}, Align::right, Font::regular, css, ink.text2, minutes);
+  return press;
+}
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,117 @@
+// What is pressed in a lesson: its bar, its foot, the options of a question, the tools of a task.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "scenarios/lesson/play.h"
+#include "ui/chrome/topbar.h"
+#include "ui/screens/lesson/look.h"
+
+namespace paxoscope::ui {
+
+/// A button in type of any size. `cap`: the key that does the same.
+struct BigButton {
+  std::string_view key, word;
+  const char* shape = nullptr;
+  float css_size = 15;
+  bool primary = false, enabled = true;
+  std::string_view cap = {};
+  std::string_view label = {};  ///< the accessible name; empty: the word
+};
+bool big_button(Context& context, const Rect& rect, const BigButton& what);
+/// As wide as its words ask for, with this much room at both sides.
+float width_of(const BigButton& what, float css_room);
+
+/// What was asked, what a person or a room said, and what the run said.
+struct Asked {
+  std::string words;
+  struct Option {
+    std::string words;
+    uint32_t hands = 0;
+  };
+  std::vector<Option> options;
+  std::optional<size_t> given, right;
+  std::string because;       ///< of the one that was given, else of the right one
+  bool open = true;
+  size_t typing = SIZE_MAX;  ///< the count that a person types
+  /// Options have numbers as keys, unless they are numbers themselves.
+  bool numbered() const {
+    for (const Option& option : options)
+      if (option.words.find_first_not_of("0123456789") == std::string::npos) return false;
+    return true;
+  }
+  /// The option that this key stands for: the number itself before the place in the list.
+  size_t option_of(unsigned digit) const {
+    const size_t place = digit - '1';
+    if (numbered()) return place;
+    for (size_t i = 0; i < options.size(); ++i)
+      if (options[i].words.size() == 1 && options[i].words[0] == static_cast<char>(digit)) return i;
+    const bool number = place < options.size() && options[place].words.find_first_not_of("0123456789") == std::string::npos;
+    return number ? SIZE_MAX : place;
+  }
+  uint32_t all_hands() const {
+    uint32_t sum = 0;
+    for (const Option& option : options) sum += option.hands;
+    return sum;
+  }
+};
+inline constexpr uint32_t kMostHands = 999;
+/// The question over its options (a lecture has it as its title), and their height.
+float options_height(const LessonLook& look, const Asked& asked, float width);
+/// Returns the option that was pressed. A press on a count of a lecture sets `typing`.
+std::optional<size_t> draw_options(Context& context, const Rect& area, const LessonLook& look, Asked& asked);
+
+/// Tools, what they are used on, and what is free.
+struct ToolBox {
+  std::vector<LessonPlay::ToolLeft> tools;
+  std::optional<ToolKind> hand;  ///< the tool that was taken up
+  bool restarts = false;         ///< in place of a tool: the next press restarts a server
+  uint32_t budget = 0;           ///< uses of all tools together that are left
+  std::vector<ServerId> down;    ///< can be restarted
+  bool links_cut = false;
+  size_t hints_left = 0;         ///< before the solution is offered
+  std::vector<LessonPlay::Station> stations;
+};
+float tools_height(const LessonLook& look, const ToolBox& box);
+Aim aim_of(ToolKind tool);
+/// Nothing here is used on links or messages.
+bool aim_at_servers(const ToolBox& box);
+/// What this tool does to this item. `seen` tells what is still free to be proposed.
+Action action_of(ToolKind tool, const Item& item, const Observation& seen);
+/// The way to the goal in one row: what was passed says its words.
+void draw_stations(Context& context, const Rect& row, const LessonLook& look, const ToolBox& box, bool reached);
+enum class FreeAct : uint8_t { none, join_links, restart, wait, hint, show_one_way, leave };
+FreeAct draw_tools(Context& context, const Rect& area, const LessonLook& look, ToolBox& box);
+
+/// What the foot says and offers.
+struct FootLook {
+  int step = 0;           ///< -1: before the first; `steps`: behind the last
+  int steps = 0;
+  std::string next = "Next";
+  std::string note;       ///< in place of the step count
+  std::string back = "Back", again = "Again";
+  int minutes_left = -1;
+  bool can_back = false, can_again = false;
+};
+enum class FootPress : uint8_t { none, next, back, again, code };
+FootPress draw_foot(Context& context, const Rect& area, const LessonLook& look, const FootLook& foot);
+
+/// What a person may do beside going on, each with a sentence.
+struct Offer {
+  std::string_view key, word;
+  std::string text;
+  const char* shape;
+};
+float offers_height(const LessonLook& look, size_t count);
+/// Returns the position of the one that was pressed.
+std::optional<size_t> draw_offers(Context& context, const Rect& area, const LessonLook& look, const std::vector<Offer>& offers);
+
+/// Draws a lesson's summary as a card in the middle of `area`, in smaller type if necessary.
+void draw_lesson_summary(Context& context, const Rect& area, const LessonLook& look, const std::vector<std::string>& lines);
+
+/// Name and track of the lesson; what leads to the lecture and to the lab; theme and help.
+enum class BarPress : uint8_t { none, lecture, lab };
+BarPress draw_lesson_bar(Context& context, const Rect& area, const LessonLook& look, const std::string& track, TopBarView& bar);
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,351 @@
+// Playing a lesson: from place to place, the movement between them, questions, hands, tools and keys.
+#include "ui/screens/lesson/screen.h"
+
+#include <algorithm>
+
+#include "base/text.h"
+#include "ui/kit/widgets.h"
+
+namespace paxoscope::ui {
+namespace {
+
+constexpr LogWindow kWindow{1, 24};
+constexpr double kPlayedPerSecondUs = 12'500;  ///< a message that flies 10 ms takes 0.8 s
+constexpr double kLeastSeconds = 0.6, kMostSeconds = 4;
+
+/// The moment of the run when this share of the way is behind.
+TimeUs moment_at(const std::vector<LessonPlay::Stretch>& way, double share) {
+  TimeUs length = 0;
+  for (const LessonPlay::Stretch& part : way) length += part.to_us - part.from_us;
+  auto left = static_cast<TimeUs>(static_cast<double>(length) * share);
+  for (const LessonPlay::Stretch& part : way) {
+    if (left <= part.to_us - part.from_us) return part.from_us + left;
+    left -= part.to_us - part.from_us;
+  }
+  return way.back().to_us;
+}
+
+/// What a keyboard gives for Shift and a digit differs by country.
+int digit_with_shift(unsigned character) {
+  constexpr std::string_view kSigns[] = {"!", "@\"", "#", "$", "%", "^&"};
+  if (character == 0xa7 || character == 0xa3) return 3;
+  for (size_t i = 0; i < std::size(kSigns); ++i)
+    if (character < 128 && kSigns[i].find(static_cast<char>(character)) != std::string_view::npos)
+      return static_cast<int>(i) + 1;
+  return 0;
+}
+
+}  // namespace
+
+void LessonScreen::start(std::unique_ptr<LessonPlay> play) {
+  play_ = std::move(play);
+  in_lab_ = black_ = false;
+  counted_ = nullptr;
+  asked_ = {};
+  tools_ = {};
+  refusal_.clear();
+  lacked_.clear();
+  hints_ = 0;
+  arrive();
+}
+
+bool LessonScreen::go_to(size_t step) {
+  if (!started() || step == 0 || !play_->go_to(step - 1)) return false;
+  arrive();
+  return true;
+}
+
+void LessonScreen::open_lab() {
+  if (!movement_.way.empty()) arrive();
+  in_lab_ = true;
+  lecture_ = false;
+}
+
+void LessonScreen::return_to_lesson() {
+  in_lab_ = false;
+  Run& run = play_->run();
+  if (play_->strayed()) run.go_to_branch(0);  // what was done in the lab stays a branch
+  arrive();
+}
+
+void LessonScreen::set_lecture(bool on) {
+  lecture_ = on;
+  pointer_s_ = now_s_;
+}
+
+// --- from place to place
+
+void LessonScreen::arrive() {
+  movement_ = {};
+  Run& run = play_->run();
+  run.seek(play_->moment());
+  look();
+  shown_us_ = run.now_us();
+  told_ = {play_->title(), play_->text(), play_->step(), play_->place()};
+  read_question();
+  read_terms();
+  read_tools();
+  news_ = news();
+}
+
+/// What a screen reader says of the place where the lesson now stands.
+std::string LessonScreen::news() const {
+  if (told_.place == LessonPlace::last_question && !asked_.open && asked_.right)
+    return concat("The answer is: ", spoken(asked_.options[*asked_.right].words), ". ", spoken(asked_.because));
+  if (told_.place == LessonPlace::task && play_->judged() != LessonPlay::Judged::open) return spoken(verdict());
+  std::string said;
+  if (told_.place == LessonPlace::step || told_.place == LessonPlace::question)
+    said = concat("Step ", told_.step + 1, " of ", play_->steps(), ": ");
+  said += spoken(told_.title);
+  if (!said.ends_with('?')) said += '.';
+  for (const std::string& words : {told_.text, asked_.open ? asked_.words : std::string()})
+    if (!words.empty()) said += concat(" ", spoken(words));
+  if (told_.place == LessonPlace::end && !play_->lesson().summary.empty()) {
+    said += " Summary:";
+    for (const std::string& line : play_->lesson().summary) said += concat(" ", spoken(line));
+  }
+  return said;
+}
+
+void LessonScreen::look() {
+  const auto read = [](const Run& run, Observation& seen) {
+    seen = run.observe(kWindow);
+    LogIndex longest = 0;
+    for (const ServerView& server : seen.servers) longest = std::max(longest, server.log_length);
+    if (longest > kWindow.count) seen = run.observe({longest - kWindow.count + 1, kWindow.count});  // of a longer log its end
+    show_registers(seen);
+  };
+  read(play_->run(), seen_);
+  beside_.reset();
+  if (const Run* right = play_->run().beside()) read(*right, beside_.emplace());
+}
+
+void LessonScreen::move_here() {
+  const std::vector<LessonPlay::Stretch> way = play_->stretches();
+  TimeUs length = 0;
+  for (const LessonPlay::Stretch& part : way) length += part.to_us - part.from_us;
+  if (still_ || length <= 0) return arrive();
+  movement_ = {way, -1, std::clamp(static_cast<double>(length) / kPlayedPerSecondUs, kLeastSeconds, kMostSeconds)};
+}
+
+bool LessonScreen::advance(double now_s, bool still) {
+  const ImVec2 moved = ImGui::GetIO().MouseDelta;
+  if (moved.x != 0 || moved.y != 0 || still) pointer_s_ = now_s;
+  now_s_ = now_s;
+  still_ = still;
+  if (movement_.way.empty()) return lecture_ && !still && now_s < pointer_s_ + 3.5;
+  if (movement_.start_s < 0) movement_.start_s = now_s;
+  const double share = (now_s - movement_.start_s) / movement_.length_s;
+  if (share >= 1 || still) return arrive(), true;
+  shown_us_ = moment_at(movement_.way, share);
+  play_->run().seek_time(shown_us_);
+  look();
+  return true;
+}
+
+void LessonScreen::go_on() {
+  if (!movement_.way.empty()) return arrive();
+  refusal_.clear();
+  tools_.hand.reset();
+  if (play_->place() == LessonPlace::last_question && play_->question() != nullptr) {
+    play_->skip();  // no run shows what is right
+    return arrive();
+  }
+  if (play_->next()) move_here();
+}
+
+void LessonScreen::go_back() {
+  if (play_->place() == LessonPlace::task) return undo();
+  if (play_->back()) arrive();
+}
+
+void LessonScreen::go_again() {
+  if (play_->place() == LessonPlace::task) {
+    refusal_.clear();
+    if (play_->begin_task()) arrive();
+  } else if (play_->again()) {
+    move_here();
+  }
+}
+
+// --- questions
+
+void LessonScreen::read_question() {
+  said_ = {};
+  if (const LessonPlay::Verdict verdict = play_->verdict(); verdict.question != nullptr && verdict.given && verdict.right) {
+    const Answer& mine = verdict.question->answers[*verdict.given];
+    said_ = {mine.words, mine.because, verdict.given == verdict.right};
+  }
+  const Question* question = play_->asked();
+  if (question != counted_) asked_ = {};
+  counted_ = question;
+  asked_.open = play_->question() != nullptr;
+  if (question == nullptr) return;
+  // A concept question is the title already.
+  asked_.words = play_->place() == LessonPlace::last_question ? "" : question->words;
+  asked_.options.resize(question->answers.size());
+  for (size_t i = 0; i < question->answers.size(); ++i) asked_.options[i].words = question->answers[i].words;
+  asked_.given = play_->given();
+  asked_.right = asked_.open ? std::optional<size_t>() : play_->right();
+  const std::optional<size_t> told = asked_.given ? asked_.given : asked_.right;
+  asked_.because = !asked_.open && told ? question->answers[*told].because : "";
+  if (!asked_.open) asked_.typing = SIZE_MAX;
+}
+
+void LessonScreen::read_terms() {
+  terms_ = {};
+  terms_.resting = ImGui::GetIO().MousePos;
+  if (play_->lesson().hook && told_.place != LessonPlace::hook) terms_.met = play_->lesson().hook->text;
+  for (const ScenarioStep& step : play_->scenario().steps) {
+    if (told_.place == LessonPlace::hook || step.title == told_.title) break;
+    terms_.met += " " + step.text;
+  }
+  for (char& c : terms_.met)
+    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+  if (play_->question() != nullptr) terms_.tells = play_->question()->tells;
+}
+
+void LessonScreen::choose(size_t option) {
+  if (!asked_.open || option >= asked_.options.size()) return;
+  if (lecture_) return count(option, 1);
+  play_->answer(option);
+  if (play_->place() == LessonPlace::last_question) return arrive();
+  go_on();
+}
+
+void LessonScreen::count(size_t option, int by) {
+  if (!asked_.open || option >= asked_.options.size()) return;
+  uint32_t& hands = asked_.options[option].hands;
+  if (by > 0) hands = std::min(hands + 1, kMostHands);
+  else if (hands > 0) --hands;
+}
+
+void LessonScreen::type_count(unsigned character) {
+  uint32_t& hands = asked_.options[asked_.typing].hands;
+  const uint32_t more = hands * 10 + (character - '0');
+  if (more <= kMostHands) hands = more;
+}
+
+// --- tasks
+
+void LessonScreen::read_tools() {
+  tools_.down.clear();
+  tools_.restarts = false;
+  tools_.links_cut = false;
+  if (play_->place() != LessonPlace::task) {
+    hints_ = 0;
+    solution_shown_ = false;
+    return tools_.tools.clear();
+  }
+  if (!play_->can_undo()) solution_shown_ = false;
+  lacked_ = play_->lacked();
+  tools_.tools = play_->tools();
+  tools_.budget = play_->budget_left();
+  tools_.stations = play_->stations();
+  tools_.hints_left = play_->lesson().task->hints.size() - hints_;
+  for (const ServerView& server : seen_.servers)
+    if (server.status == ServerStatus::down) tools_.down.push_back(server.id);
+  for (const LinkView& link : seen_.links) tools_.links_cut |= !link.up;
+}
+
+void LessonScreen::use_tool(const Item& item) {
+  if (tools_.restarts) return restart(item.a);
+  if (!tools_.hand) return;
+  const auto used = play_->use(action_of(*tools_.hand, item, seen_));
+  refusal_ = used ? "" : used.error().text;
+  if (used) tools_.hand.reset();  // each use takes the tool up anew
+  arrive();
+}
+
+void LessonScreen::restart(ServerId id) {
+  (void)play_->use({.kind = ActionKind::restart, .a = id});
+  arrive();
+}
+
+void LessonScreen::undo() {
+  play_->undo();
+  refusal_.clear();
+  arrive();
+}
+
+void LessonScreen::act(FreeAct what) {
+  switch (what) {
+    case FreeAct::none: return;
+    case FreeAct::join_links:
+      (void)play_->use({.kind = ActionKind::heal_all});
+      return arrive();
+    case FreeAct::restart:
+      if (tools_.down.size() == 1) return restart(tools_.down[0]);
+      tools_.hand.reset();
+      tools_.restarts = !tools_.restarts;
+      return;
+    case FreeAct::wait: play_->wait(); return move_here();
+    case FreeAct::hint: ++hints_; return arrive();
+    case FreeAct::show_one_way: play_->show_one_way(); solution_shown_ = true; return move_here();
+    case FreeAct::leave: play_->leave_task(); return arrive();
+  }
+}
+
+// --- keys
+
+LessonScreen::Wish LessonScreen::take_keys(TopBarView& bar) {
+  ImGuiIO& io = ImGui::GetIO();
+  if (black_) {
+    const bool any =
+        std::any_of(std::begin(io.KeysDownDuration), std::end(io.KeysDownDuration), [](float held) { return held == 0; });
+    if (!any && io.InputQueueCharacters.empty()) return Wish::none;
+    black_ = false;
+    io.InputQueueCharacters.resize(0);  // the key that returns does nothing else
+    return Wish::none;
+  }
+  if (asked_.typing != SIZE_MAX && key_pressed(ImGuiKey_Backspace)) asked_.options[asked_.typing].hands /= 10;
+  if (asked_.typing != SIZE_MAX && key_pressed(ImGuiKey_Enter)) asked_.typing = SIZE_MAX;
+  if (key_pressed(ImGuiKey_Escape) && bar.menu == TopMenu::none) {
+    if (bar.help_open) bar.help_open = false;
+    else if (asked_.typing != SIZE_MAX) asked_.typing = SIZE_MAX;
+    else if (tools_.hand || tools_.restarts) tools_.hand.reset(), tools_.restarts = false;
+    else set_lecture(false);
+  }
+  if (io.KeyCtrl && key_pressed(ImGuiKey_Z) && play_->place() == LessonPlace::task) undo();
+  if (key_pressed(ImGuiKey_PageUp) || key_pressed(ImGuiKey_LeftArrow)) go_back();
+  const bool on = key_pressed(ImGuiKey_PageDown) || key_pressed(ImGuiKey_RightArrow);
+  if (on && play_->place() != LessonPlace::end) go_on();  // one press too many of a remote begins no other lesson
+  return Wish::none;
+}
+
+bool LessonScreen::take_character(unsigned character, bool shift, bool letters, Wish& wish) {
+  if (character == ' ') {
+    if (shift) go_again();
+    else wish = press_next();
+    return true;
+  }
+  if (character == '.' || (lecture_ && (character == 'b' || character == 'B'))) return black_ = true;
+  if (const int number = digit_with_shift(character); number != 0 && lecture_ && asked_.open)
+    return count(static_cast<size_t>(number - 1), -1), true;
+  if (character >= '0' && character <= '9') {
+    if (asked_.typing != SIZE_MAX) type_count(character);
+    else choose(asked_.option_of(character));
+    return true;
+  }
+  if (!letters) return false;
+  switch (character) {
+    case 'n':
+    case 'N':
+      if (play_->place() != LessonPlace::end) go_on();
+      return true;
+    case 'p':
+    case 'P': return go_back(), true;
+    case 'j':
+    case 'J': wish = Wish::lab; return true;
+    case 'q':
+    case 'Q': return set_lecture(!lecture_), true;
+    case 'k':
+    case 'K':
+      if (!lecture_) return false;
+      wish = Wish::code;
+      return true;
+    default: return false;
+  }
+}
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,197 @@
+#include "ui/screens/lesson/sides.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "base/text.h"
+#include "ui/chrome/topbar.h"
+#include "ui/kit/values.h"
+#include "ui/kit/widgets.h"
+
+namespace paxoscope::ui {
+namespace {
+
+const LessonSizes kBeside = {36, 44, 20, 28,             35, 16, 28, {60, 30}, 11,  //
+                                 {92, 26}, {100, 31},        14, 12.5f, 30, 34,         //
+                                 13, 36,   64, 76, 18,       72, 48, 20};
+const LessonSizes kTight = {24, 32, 16, 22,             26, 14, 24, {50, 26}, 8,   //
+                                {52, 22}, {58, 26},         13, 11, 24, 26,            //
+                                12, 30,   44, 52, 16,       64, 40, 16};
+
+/// What was asked last, and what has become of it.
+const OperationView* asked_last(const LessonLook& look) {
+  const OperationView* last = nullptr;
+  for (const OperationView& operation : look.seen.operations)
+    if (operation.invoked_us <= look.shown_us) last = &operation;
+  return last;
+}
+
+const LogCell* cell_of(const OperationView& operation, const Observation& seen, bool* final) {
+  for (const ServerView& server : seen.servers)
+    for (const LogCell& cell : server.cells) {
+      if (cell.attempt_id != operation.attempt_id || cell.label != operation.command) continue;
+      *final = *final || cell.index <= server.decided_index;
+      if (*final || &server == &seen.servers.back()) return &cell;
+    }
+  return nullptr;
+}
+
+struct Answer {
+  std::string word, time;
+  ImU32 colour;
+};
+
+Answer answer_of(const OperationView& operation, const LessonLook& look) {
+  const bool ended = operation.end != OperationEnd::open && operation.returned_us <= look.shown_us;
+  if (!ended) return {"Waiting", "for " + seconds(look.shown_us - operation.invoked_us), ink.line2};
+  const std::string after = "after " + seconds(operation.returned_us - operation.invoked_us);
+  if (operation.end == OperationEnd::ok) return {operation.result.empty() ? "Succeeded" : "Returned " + operation.result, after, ink.ok};
+  return {operation.end == OperationEnd::failed ? "Failed" : "No reply", after, ink.danger};
+}
+
+/// Three quarters of a ring.
+void waiting_mark(ImVec2 centre, float radius) {
+  canvas().AddCircle(centre, radius, ink.line2, 32, line_width(2.5f));
+  arc(canvas(), centre, radius, 0, 0.7f, ink.text, line_width(2.5f));
+}
+
+/// The name of the side, and what its client was told: that is what differs first.
+void draw_band(Context& context, const Rect& band, const std::string& name, const LessonLook& look) {
+  const OperationView* operation = asked_last(look);
+  const float unit = band.height() / px(52), middle = band.middle().y;
+  const Answer answer = operation != nullptr ? answer_of(*operation, look) : Answer{"", "", ink.line2};
+  const bool done = answer.colour == ink.ok, ended = answer.colour != ink.line2;
+  rounded_rect(canvas(), band, px(8), done ? mix(ink.bg0, ink.ok, 0.2f) : ink.bg1, ended ? answer.colour : ink.line2,
+               line_width(ended ? 2 : 1));
+  const float word_css = std::clamp(26 * unit, 17.0f, 26.0f), small = 14;
+  // A long name gives way to the answer.
+  const float told = operation == nullptr ? 0 : text_width(Font::semibold, word_css, answer.word) + px(word_css * 1.4f + 8);
+  const float room = band.width() - px(40 * unit) - told, wished = std::clamp(20 * unit, 15.0f, 20.0f);
+  const float name_css = text_width(Font::semibold, wished, name) <= room ? wished : 13;
+  const float name_end = band.min.x + px(20 * unit) + text_width(Font::semibold, name_css, name);
+  text({band.min.x + px(20 * unit), middle}, Font::semibold, name_css, ink.text, name, room);
+  if (operation == nullptr) {
+    context.semantics.add("side", SemanticRole::heading, name, "", band);
+    return;
+  }
+  // From the right end; what has no room is left out.
+  float x = band.max.x - px(20 * unit);
+  const auto room_for = [&](float width) { return x - width > name_end + px(16); };
+  if (const float width = text_width(Font::regular, small, answer.time);
+      room_for(width + text_width(Font::semibold, word_css, answer.word) + px(word_css * 1.6f + 10 + 60))) {
+    text(canvas(), {x, middle + px(1)}, Align::right, Font::regular, small, ink.text2, answer.time);
+    x -= width + px(10);
+  }
+  x -= text_width(Font::semibold, word_css, answer.word);
+  text({x, middle}, Font::semibold, word_css, ink.text, answer.word);
+  x -= px(word_css * 0.9f);
+  const ImVec2 mark{x, middle};
+  if (!ended) waiting_mark(mark, px(word_css * 0.5f));
+  else quorum_mark(canvas(), mark, word_css * 0.5f, done);
+  x -= px(word_css * 0.5f + 14 * unit);
+  const float cell = std::max(px(64 * unit), text_width(Font::mono, look.sizes.cell_words, operation->command) + px(12));
+  if (room_for(cell)) {
+    const Rect box{{std::round(x - cell), middle - px(14 * unit)}, {std::round(x), middle + px(14 * unit)}};
+    bool final = false;
+    const LogCell* entry = cell_of(*operation, look.seen, &final);
+    if (entry != nullptr) draw_entry(box, *entry, final, look, false);
+    else {
+      rounded_rect(canvas(), box, px(4), ink.bg0, ink.line2, px(1));
+      text(canvas(), {box.middle().x, middle}, Align::centre, Font::mono, look.sizes.words, ink.text, operation->command);
+    }
+    x = box.min.x - px(10);
+  }
+  const std::string client = "client at " + server_label(operation->server);
+  if (room_for(text_width(Font::regular, small, client)))
+    text(canvas(), {x, middle + px(1)}, Align::right, Font::regular, small, ink.text2, client);
+  context.semantics.add("side", SemanticRole::heading, name,
+                        concat("Client at ", server_label(operation->server), ", ", operation->command, ": ",
+                               answer.word, " ", answer.time), band);
+}
+
+void draw_clock(Context& context, const SidesLayout& layout, TimeUs shown_us) {
+  if (layout.clock.width() <= 0) return;
+  const Rect& pill = layout.clock;
+  const float x = pill.middle().x, middle = pill.middle().y;
+  if (!layout.stacked) hairline(canvas(), {x, pill.max.y}, {x, layout.parts[0].legend.min.y}, ink.line);
+  rounded_rect(canvas(), pill, pill.height() / 2, ink.bg0, ink.line2, px(1));
+  text(canvas(), {pill.min.x + px(17), middle}, Align::centre, Font::icon, 13, ink.text2, icon::clock);
+  text({pill.min.x + px(29), middle}, Font::mono, 14, ink.text, seconds(shown_us));
+  context.semantics.add("clock", SemanticRole::text, "Simulated time", seconds(shown_us), pill);
+}
+
+}  // namespace
+
+const LessonSizes& side_sizes(LessonForm form) {
+  return form == LessonForm::wide || form == LessonForm::lecture ? kBeside : kTight;
+}
+
+SidesLayout lay_out_sides(LessonForm form, const Rect& area, size_t rows) {
+  const LessonSizes& s = side_sizes(form);
+  SidesLayout layout;
+  layout.stacked = form == LessonForm::phone || (area.width() < px(900) && area.height() > area.width() * 0.7f);
+  const bool large = area.width() >= px(1000), logs = area.width() >= px(1200);
+  const float margin = px(large ? 24 : 12), band = px(large ? 52 : 36);
+  const float table = px(s.header + s.pitch.y * static_cast<float>(rows) + s.count);
+  for (size_t i = 0; i < 2; ++i) {
+    const auto at = static_cast<float>(i);
+    Rect side = area;
+    const float half = (layout.stacked ? area.height() : area.width()) / 2;
+    if (layout.stacked) side.min.y = std::round(area.min.y + half * at), side.max.y = std::round(side.min.y + half);
+    else side.min.x = std::round(area.min.x + half * at), side.max.x = std::round(side.min.x + half);
+    SidesLayout::Part& part = layout.parts[i];
+    // The outer margin is twice as wide as the inner one, so that both bands keep apart by as much.
+    const float left = layout.stacked || i == 0 ? margin : margin / 2, right = layout.stacked || i == 1 ? margin : margin / 2;
+    part.band = {{side.min.x + left, side.min.y}, {side.max.x - right, side.min.y + band}};
+    part.stage = {{part.band.min.x, part.band.max.y + px(4)}, {part.band.max.x, side.max.y}};
+    if (layout.stacked) continue;
+    part.legend = {{part.band.min.x, side.max.y - px(s.legend_row)}, {part.band.max.x, side.max.y}};
+    part.stage.max.y = part.legend.min.y;
+    if (!logs) continue;
+    const bool below = part.stage.height() - table > px(230);
+    part.logs = part.stage;
+    if (below) {
+      part.logs.min.y = part.stage.max.y = part.stage.max.y - table;
+    } else {
+      part.logs.min.x = part.stage.max.x = std::round(part.stage.min.x + part.stage.width() * 0.56f);
+      const float free = part.logs.height() - table;
+      if (free > 0) part.logs.min.y += std::round(free / 2), part.logs.max.y -= std::round(free / 2);
+    }
+  }
+  if (layout.stacked) return layout;
+  const float x = std::round(area.middle().x), top = layout.parts[0].band.max.y + px(large ? 18 : 6);
+  layout.clock = {{x - px(43), top}, {x + px(43), top + px(26)}};
+  return layout;
+}
+
+std::array<std::string, 2> side_names(const Observation& left, const Observation& right, const std::string& told) {
+  if (left.protocol == right.protocol) return {"Left", "Right"};
+  const auto name_of = [&](const std::string& id) {
+    const std::string name = protocol_name(id);
+    const size_t plus = name.find(" + ");
+    if (plus == std::string::npos) return name;
+    const std::string addition = id == "raft-both" ? "PreVote and CheckQuorum" : name.substr(plus + 3);
+    const bool known = told.find(addition.substr(addition.rfind(' ') + 1)) != std::string::npos;
+    return concat(name.substr(0, plus), " with ", known ? addition : "an extension");
+  };
+  return {name_of(left.protocol), name_of(right.protocol)};
+}
+
+void draw_sides(Context& context, const SidesLayout& layout, const std::array<std::string, 2>& names,
+                const std::array<LessonLook*, 2>& looks) {
+  constexpr const char* kPlaces[] = {"Left", "Right"};
+  for (size_t i = 0; i < 2; ++i) {
+    LessonLook& look = *looks[i];
+    const SidesLayout::Part& part = layout.parts[i];
+    context.semantics.name_side(kPlaces[i]);
+    draw_band(context, part.band, names[i], look);
+    draw_lesson_stage(context, part.stage, look);
+    if (part.logs.width() > 0)
+      one_value(look.seen) ? draw_acceptors(context, part.logs, look) : draw_lesson_logs(context, part.logs, look);
+    if (part.legend.width() > 0) draw_lesson_legend(part.legend, look);
+  }
+  context.semantics.name_side({});
+  draw_clock(context, layout, looks[0]->shown_us);
+}
+
+}  // namespace paxoscope::ui

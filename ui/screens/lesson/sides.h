@@ -1,0 +1,32 @@
+// A lesson of two runs under one clock: each side has a band that says what its client was told, a stage, and its logs where
+// there is room.
+#pragma once
+
+#include <array>
+#include <string>
+
+#include "ui/screens/lesson/look.h"
+
+namespace paxoscope::ui {
+
+struct SidesLayout {
+  struct Part {
+    Rect band, stage, logs, legend;  ///< width 0: not shown
+  };
+  std::array<Part, 2> parts;
+  Rect clock;          ///< width 0: there is no place for it
+  bool stacked = false;  ///< one above the other
+};
+/// Between `area.min.y` and `area.max.y`; `rows`: servers.
+SidesLayout lay_out_sides(LessonForm form, const Rect& area, size_t rows);
+/// How the parts of one side are drawn in this form.
+const LessonSizes& side_sizes(LessonForm form);
+
+/// What a side is called. An addition to a protocol is named once `told` has named it; of two equal ones each is called by its place.
+std::array<std::string, 2> side_names(const Observation& left, const Observation& right, const std::string& told);
+
+/// `looks`: left and right.
+void draw_sides(Context& context, const SidesLayout& layout, const std::array<std::string, 2>& names,
+                const std::array<LessonLook*, 2>& looks);
+
+}  // namespace paxoscope::ui

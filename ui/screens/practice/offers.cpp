@@ -1,0 +1,94 @@
+// The way from the course map to questions.
+#include <algorithm>
+#include <cmath>
+
+#include "base/text.h"
+#include "ui/kit/draw.h"
+#include "ui/kit/widgets.h"
+#include "ui/screens/practice/parts.h"
+
+namespace paxoscope::ui {
+namespace {
+
+constexpr uint64_t kFirstNumbers = 100'000;  ///< exams of different moments begin at one of so many
+
+/// Their first numbers differ from moment to moment.
+void open_plan(Context& context, exam::Plan plan) {
+  plan.seed = 1 + static_cast<uint64_t>(context.frame.now_s * 1000) % kFirstNumbers;
+  context.commands.push_back({.kind = Command::Kind::load_scenario, .text = exam::plan_id(plan)});
+}
+
+std::string practice_chip_label(const exam::Kind& kind) { return concat(kind.protocol, ": ", kind.asks); }
+
+/// One button for each level, side by side in `row`.
+void draw_levels(Context& context, const Rect& row, exam::Level& chosen) {
+  const float gap = px(4), width = (row.width() - 2 * gap) / 3;
+  float x = row.min.x;
+  for (const exam::Level level : exam::kLevels) {
+    const std::string name = exam::level_id(level);
+    if (button(context, "level " + name, {{x, row.min.y}, {x + width, row.max.y}}, ButtonStyle::plain, "Level: " + name, name, nullptr, true, level == chosen))
+      chosen = level;
+    x += width + gap;
+  }
+}
+
+}  // namespace
+
+float draw_due(Context& context, ImVec2 top_left, float width, const Rect& sight, const std::vector<uint32_t>& kinds) {
+  const float height = px(phone() ? 68 : 60), right = top_left.x + width, left = top_left.x + px(24), half = px(phone() ? 22 : 18);
+  const float middle = top_left.y + height / 2;
+  rounded_rect(canvas(), top_left, {right, top_left.y + height}, px(8), ink.bg2, 0, 0);
+  canvas().AddRectFilled(top_left, {top_left.x + px(3), top_left.y + height}, ink.accent, px(2));
+  const std::string count = concat(kinds.size(), kinds.size() == 1 ? " topic is due" : " topics are due");
+  std::string names;
+  for (const uint32_t kind : kinds)
+    if (const exam::Kind* known = exam::find_kind(kind)) names += concat(names.empty() ? "" : ", ", known->name);
+  const Rect press{{right - px(132), middle - half}, {right - px(16), middle + half}};
+  const float room = press.min.x - left - px(16);
+  text(canvas(), {left, middle - px(10)}, Align::left, Font::semibold, 15, ink.text, count, room);
+  text(canvas(), {left, middle + px(12)}, Align::left, Font::regular, 13, ink.text2, names, room);
+  const bool seen = press.min.y >= sight.min.y && press.max.y <= sight.max.y;
+  if (seen && button(context, "review", press, ButtonStyle::outline, concat("Review: ", count), "Review", nullptr))
+    open_plan(context, {kinds, 1, static_cast<uint32_t>(kinds.size()), true});
+  return height;
+}
+
+float draw_exam_offers(Context& context, ImVec2 top_left, float width, const Rect& sight) {
+  const float height = px(phone() ? 44 : 32), gap = px(8), left = top_left.x + px(16), right = top_left.x + width - px(16);
+  // Where the chips go is known first: the card lies under them.
+  std::vector<Rect> places;
+  const bool narrow = width < px(640);  // the levels have a row of their own
+  float x = left, y = top_left.y + px(56) + (narrow ? height + 2 * gap : 0);
+  exam::Level& level = context.memory.of<exam::Plan>("exam offers").level;
+  exam::Plan all{.level = level};
+  for (const exam::Kind& kind : exam::kinds()) {
+    all.kinds.push_back(kind.number);
+    const float wide = std::min(text_width(Font::semibold, 13, practice_chip_label(kind)) + px(28), right - left);
+    if (x + wide > right && x > left) x = left, y += height + gap;
+    places.push_back({{x, y}, {x + wide, y + height}});
+    x += wide + gap;
+  }
+  const float bottom = y + height + px(16);
+  rounded_rect(canvas(), top_left, {top_left.x + width, bottom}, px(8), ink.bg1, ink.line, px(1));
+  const Rect begin{{right - px(148), top_left.y + px(10)}, {right, top_left.y + px(10) + height}};
+  const float words = text(canvas(), {left, top_left.y + px(27)}, Align::left, Font::semibold, 16, ink.text, "Practice");
+  const Rect levels = narrow ? Rect{{left, begin.max.y + gap}, {right, begin.max.y + gap + height}}
+                             : Rect{{begin.min.x - px(248), begin.min.y}, {begin.min.x - px(16), begin.max.y}};
+  const float room = levels.min.x - left - words - px(28);
+  if (room > px(160))
+    text(canvas(), {left + words + px(12), top_left.y + px(27)}, Align::left, Font::regular, 13, ink.text2,
+         "Unlimited questions, generated from simulated runs", room);
+  const auto seen = [&](const Rect& rect) { return rect.min.y >= sight.min.y && rect.max.y <= sight.max.y; };
+  if (seen(levels)) draw_levels(context, levels, level);
+  if (seen(begin) && button(context, "exam all", begin, ButtonStyle::primary, "10-question exam", "10-question exam", nullptr))
+    open_plan(context, all);
+  for (size_t i = 0; i < places.size(); ++i) {
+    const exam::Kind& kind = exam::kinds()[i];
+    if (seen(places[i]) && button(context, concat("practice ", kind.number), places[i], ButtonStyle::outline,
+                                  concat("Practice: ", kind.name, ", ", kind.protocol), practice_chip_label(kind), nullptr))
+      open_plan(context, {{kind.number}, 1, 10, true, level});
+  }
+  return bottom - top_left.y;
+}
+
+}  // namespace paxoscope::ui

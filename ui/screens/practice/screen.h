@@ -1,0 +1,117 @@
+// Questions made from real runs, on the screen: asked, answered, and shown to be so by a run that plays. Practice explains each at once,
+// an exam all at its end.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "scenarios/exam/exam.h"
+#include "ui/screens/practice/parts.h"
+
+namespace paxoscope::ui {
+
+class ExamScreen {
+ public:
+  void start(const exam::Plan& plan);
+  void stop() { all_.clear(), ahead_.clear(); }
+  /// The question at this position, drawn ahead elsewhere. Without it the screen draws it when it is asked, which may take a second.
+  void take_question(size_t at, exam::Question question);
+  bool started() const { return !all_.empty(); }
+  /// It fills the view.
+  bool in_front() const { return started() && !away_; }
+  /// Something else is shown; come_back() goes on where it was left.
+  void leave() { away_ = true; }
+  void come_back() { away_ = false; }
+  /// As addresses name it.
+  std::string id() const { return exam::plan_id(plan_); }
+  /// "Exam: Elections"
+  std::string name() const;
+  size_t questions() const { return plan_.count; }
+  size_t right_answers() const;
+  bool ended() const { return all_.size() == plan_.count && all_.back().answered; }
+  /// What was answered so far, as a result's code.
+  std::string memo() const;
+  /// Goes on behind these answers, in an exam that was just started. A code of another exam changes nothing.
+  void recall(std::string_view memo);
+
+  /// Before anything is drawn. Returns whether something moves.
+  bool advance(double now_s, bool still);
+  const Run& run() const { return *run_; }
+  const Observation& seen() const { return seen_; }
+  TimeUs shown_us() const { return shown_us_; }
+  /// The moment in view, for the lab.
+  exam::Moment moment() const;
+
+  enum class Wish : uint8_t { none, lab, end };
+  /// `due`: kinds of questions that are to come again.
+  Wish draw(Context& context, const Rect& view, TopBarView& bar, const std::vector<uint32_t>& due);
+  /// Named keys of this frame, and characters. False: it does nothing here.
+  void take_keys();
+  bool take_character(unsigned character);
+  struct Answered {
+    uint32_t kind;
+    bool right;
+  };
+  /// What a person has answered since the last call.
+  std::vector<Answered> take_answered() { return std::exchange(answered_, {}); }
+  /// What readers are told since the last call.
+  std::string take_news() { return std::exchange(news_, {}); }
+
+ private:
+  enum class Place : uint8_t { asked, explained, result };
+  struct Given {
+    exam::Question question;
+    std::vector<bool> ticked;
+    bool answered = false;
+    bool right() const;
+  };
+
+  /// Whether the correct answers stay secret even after the last question.
+  bool withholds_answers() const;
+  Given& now() { return all_[at_]; }
+  const Given& now() const { return all_[at_]; }
+  void show(size_t question, Place place);
+  void ask_next();
+  void ask_next_or_end() { ended() ? show(at_, Place::result) : ask_next(); }
+  void tick(size_t option);
+  void answer();
+  /// What the filled button does.
+  void go_on();
+  void play_proof(size_t proof);
+  void calm_picture();
+  void say_question();
+  /// Why the answer is right, and what is wrong with the one that was given.
+  std::string reason() const;
+  FootWords foot() const;
+
+  float draw_head(Context& context, const Rect& head, LessonForm form) const;
+  void draw_question(Context& context, const Rect& view, LessonForm form, const Rect& foot);
+  void draw_result(Context& context, const Rect& area, const std::vector<uint32_t>& due);
+  void draw_code(Context& context, const Rect& row);
+  void draw_proofs(Context& context, const Rect& row);
+  Wish draw_bar(Context& context, const Rect& bar, TopBarView& view);
+
+  exam::Plan plan_;
+  std::vector<Given> all_;
+  std::map<size_t, exam::Question> ahead_;  ///< by position
+  size_t at_ = 0;
+  Place place_ = Place::asked;
+  bool away_ = false, still_ = false;
+
+  std::unique_ptr<Run> run_;   ///< of the question, or of what is shown to come of it
+  Observation asked_of_;       ///< the question's moment
+  Observation seen_;
+  TimeUs shown_us_ = 0;
+  size_t proof_ = SIZE_MAX;    ///< that plays or has played; none: the question's moment
+  bool played_ = false;
+  struct Movement {
+    TimeUs from_us = 0, to_us = 0;
+    double start_s = -1, length_s = 0;  ///< 0: nothing moves
+  } movement_;
+  std::vector<Answered> answered_;
+  std::string news_;
+};
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,251 @@
+#include "ui/views/menus/menu_choices.h"
+
+#include <algorithm>
+
+#include "base/text.h"
+#include "ui/views/cluster/links.h"
+#include "ui/views/cluster/messages.h"
+#include "view/describe_text.h"
+#include "view/lookup.h"
+
+namespace paxoscope::ui {
+namespace {
+
+Action make(ActionKind kind, ServerId a = 0, ServerId b = 0, bool directed = false) {
+  return {.kind = kind, .a = a, .b = b, .directed = directed};
+}
+
+Choice row(std::string label, Action action, const char* icon = nullptr, bool danger = false) {
+  return {.entry = {.label = std::move(label), .icon = icon, .danger = danger}, .action = std::move(action)};
+}
+
+Choice page_row(std::string label, Page next, std::string hint = {}, const char* icon = nullptr) {
+  return {.entry = {.label = std::move(label), .hint = std::move(hint), .icon = icon}, .next = next};
+}
+
+void separate(Choices& choices) { choices.back().entry.separator_above = true; }
+
+bool has_cut_link(const Observation& observation, ServerId id) {
+  return std::any_of(observation.links.begin(), observation.links.end(),
+                     [&](const LinkView& link) { return !link.up && (id == 0 || link.from == id || link.to == id); });
+}
+
+Choices server_choices(const ServerView& server, bool has_log) {
+  Choices choices;
+  const ServerId id = server.id;
+  if (server.status == ServerStatus::down) return {row("Restart", make(ActionKind::restart, id), icon::play)};
+  choices.push_back(page_row("Propose\xe2\x80\xa6", Page::propose));
+  const bool paused = server.status == ServerStatus::paused;
+  choices.push_back(paused ? row("Resume", make(ActionKind::resume, id), icon::play) : row("Pause", make(ActionKind::pause, id), icon::pause));
+  for (const TimerView& timer : server.timers)
+    choices.push_back(row(concat("Fire the ", timer.id, " timeout"), {.kind = ActionKind::fire, .a = id, .text = timer.id}, icon::clock));
+  if (has_log) choices.push_back(row("Take a snapshot", make(ActionKind::snapshot, id))), separate(choices);
+  choices.push_back(page_row("Disk\xe2\x80\xa6", Page::disk));
+  choices.push_back(page_row("Clock\xe2\x80\xa6", Page::network));
+  choices.push_back(page_row("Add a client\xe2\x80\xa6", Page::client_kind));
+  choices.push_back(row(concat("Show ", server_label(id), "'s point of view"), {}));
+  choices.back().entry.hint = "Y";
+  choices.back().eyes = id;
+  separate(choices);
+  choices.push_back(row("Isolate", make(ActionKind::isolate, id), icon::times, true));
+  separate(choices);
+  choices.push_back(row("Crash", make(ActionKind::crash, id), icon::bolt, true));
+  return choices;
+}
+
+/// Every server with a tick when it is chosen, who leads first, and what proposes it.
+Choices member_choices(const Observation& observation, const Draft& draft) {
+  Choices choices;
+  for (const ServerView& server : observation.servers) {
+    const std::string hint = server.configuration == 0 ? server.role_text : "";
+    choices.push_back({.entry = {.label = "Member " + server_label(server.id), .hint = hint, .checked = contains(draft.members, server.id)},
+                       .toggles = server.id});
+  }
+  const std::string lead = draft.lead == 0 ? "by election" : server_label(draft.lead);
+  choices.push_back({.entry = {.label = "First leader", .hint = lead, .separator_above = true}, .moves_lead = true});
+  choices.push_back(row(concat("Propose {", labels_of(draft.members, ","), "}"),
+                        {.kind = ActionKind::reconfigure, .b = draft.lead, .groups = {draft.members}}, icon::check));
+  choices.back().entry.enabled = draft.members != 0;
+  return choices;
+}
+
+Choices snapshot_choices(const Observation& observation) {
+  Choices choices;
+  choices.push_back(row("Take a snapshot on every server", make(ActionKind::snapshot)));
+  for (const ServerView& server : observation.servers) {
+    choices.push_back(row("Take a snapshot on " + server_label(server.id), make(ActionKind::snapshot, server.id)));
+    choices.back().entry.enabled = server.status == ServerStatus::up;
+  }
+  choices.push_back(row("Trim all logs", make(ActionKind::trim)));
+  separate(choices);
+  return choices;
+}
+
+Choices disk_choices(ServerId id) {
+  Choices choices;
+  constexpr const char* kStates[][2] = {{"ok", "Disk is healthy"}, {"full", "Disk is full"}, {"lies", "Disk ignores fsync"}};
+  for (const auto& [state, words] : kStates)
+    choices.push_back(row(words, {.kind = ActionKind::set_disk, .a = id, .text = state}, nullptr, !choices.empty()));
+  return choices;
+}
+
+Choices link_choices(const LinkPair& pair) {
+  Choices choices;
+  const std::string a = server_label(pair.a), b = server_label(pair.b);
+  if (!pair.cut())
+    choices.push_back(row("Cut both directions", make(ActionKind::cut, pair.a, pair.b), icon::times, true));
+  if (pair.cut() || pair.one_way()) choices.push_back(row("Heal both directions", make(ActionKind::heal, pair.a, pair.b), icon::check));
+  const auto one_way = [&](bool up, ServerId from, ServerId to) {
+    const std::string way = concat(server_label(from), " to ", server_label(to));
+    choices.push_back(up ? row("Cut " + way, make(ActionKind::cut, from, to, true), icon::times, true)
+                         : row("Heal " + way, make(ActionKind::heal, from, to, true), icon::check));
+  };
+  one_way(pair.up_ab, pair.a, pair.b);
+  separate(choices);
+  one_way(pair.up_ba, pair.b, pair.a);
+  choices.push_back(page_row("Network\xe2\x80\xa6", Page::network, concat(pair.latency_us / 1000, " ms"), icon::clock));
+  separate(choices);
+  return choices;
+}
+
+Choices delay_choices(uint64_t message) {
+  Choices choices;
+  for (int ms : {5, 20, 50, 100, 200})
+    choices.push_back(row(concat("By ", ms, " ms"), {.kind = ActionKind::delay, .message_id = message, .amount = ms * 1000}));
+  return choices;
+}
+
+Choices message_choices(uint64_t id) {
+  Choices choices;
+  const auto about = [&](ActionKind kind) { return Action{.kind = kind, .message_id = id}; };
+  choices.push_back(row("Deliver now", about(ActionKind::deliver), icon::fast_forward));
+  choices.push_back(page_row("Delay\xe2\x80\xa6", Page::delay, {}, icon::clock));
+  choices.push_back(row("Duplicate", about(ActionKind::duplicate), icon::fork));
+  choices.push_back(row("Drop", about(ActionKind::drop), icon::times, true));
+  separate(choices);
+  return choices;
+}
+
+Choices fault_choices(const Observation& observation) {
+  Choices choices;
+  for (const ServerView& server : observation.servers) {
+    if (server.role != Role::leader || server.status == ServerStatus::down) continue;
+    const std::string name = server_label(server.id);
+    choices.push_back(row("Crash leader " + name, make(ActionKind::crash, server.id), icon::bolt, true));
+    choices.push_back(row("Isolate leader " + name, make(ActionKind::isolate, server.id), icon::times, true));
+  }
+  choices.push_back(page_row("Crash a server\xe2\x80\xa6", Page::crash));
+  choices.push_back(page_row("Isolate a server\xe2\x80\xa6", Page::isolate));
+  for (const ServerView& server : observation.servers)
+    if (server.status == ServerStatus::down)
+      choices.push_back(row("Restart " + server_label(server.id), make(ActionKind::restart, server.id), icon::play));
+  choices.push_back(page_row("Partition\xe2\x80\xa6", Page::sides));
+  separate(choices);
+  choices.push_back(page_row("Network\xe2\x80\xa6", Page::network, "L"));
+  choices.push_back(page_row("Clients\xe2\x80\xa6", Page::clients));
+  if (observation.has_log) {
+    choices.push_back(page_row("Reconfigure\xe2\x80\xa6", Page::members));
+    separate(choices);
+    choices.push_back(page_row("Snapshot or trim\xe2\x80\xa6", Page::snapshot));
+  }
+  choices.push_back(row("Heal all links", make(ActionKind::heal_all), icon::check));
+  separate(choices);
+  choices.back().entry.enabled = has_cut_link(observation, 0);
+  return choices;
+}
+
+struct ClientKind {
+  const char* words;
+  bool open_loop, reads;
+};
+constexpr ClientKind kClientKinds[] = {{"Writes, closed loop", false, false},
+                                       {"Writes and reads, closed loop", false, true},
+                                       {"Writes, open loop", true, false},
+                                       {"Writes and reads, open loop", true, true}};
+
+Action client_at(ServerId server, const ClientKind& kind) {
+  return {.kind = ActionKind::add_client, .a = server, .amount = kind.open_loop ? 20'000 : 50'000, .open_loop = kind.open_loop,
+          .mix = {1, static_cast<uint16_t>(kind.reads)}};
+}
+
+Choices client_kind_choices(ServerId server) {
+  Choices choices;
+  for (const ClientKind& kind : kClientKinds) {
+    const Action action = client_at(server, kind);
+    choices.push_back(row(kind.words, action));
+    choices.back().entry.hint = concat("every ", action.amount / 1000, " ms");
+  }
+  return choices;
+}
+
+/// Those that are there, to remove, and a place for one more.
+Choices client_choices(const Observation& observation) {
+  Choices choices;
+  for (const ClientView& client : observation.clients) {
+    if (client.gone) continue;
+    choices.push_back(row(concat("Remove client k", client.number), {.kind = ActionKind::remove_client, .amount = client.number}, icon::times, true));
+    choices.back().entry.hint = concat("at ", server_label(client.server));
+  }
+  const bool any = !choices.empty();
+  for (const ServerView& server : observation.servers) {
+    choices.push_back(row("Add a client at " + server_label(server.id), client_at(server.id, kClientKinds[1])));
+    choices.back().entry.separator_above = any && &server == &observation.servers.front();
+  }
+  return choices;
+}
+
+Choices each_server(const Observation& observation, ActionKind kind) {
+  Choices choices;
+  for (const ServerView& server : observation.servers) {
+    choices.push_back(row("Server " + server_label(server.id), make(kind, server.id), nullptr, true));
+    choices.back().entry.enabled = server.status != ServerStatus::down;
+  }
+  return choices;
+}
+
+}  // namespace
+
+ServerId next_lead(ServerSet members, ServerId lead) {
+  return first_of(members & ~(server_bit(lead + 1) - 1));
+}
+
+Choices choices_of(const Observation& observation, const Item& item, Page page, const Draft& draft,
+                   std::string& title) {
+  if (item.kind == Item::Kind::server && item.a == 0) {
+    title = page == Page::crash      ? "Crash"
+            : page == Page::isolate  ? "Isolate"
+            : page == Page::members  ? "Next configuration"
+            : page == Page::snapshot ? "Snapshot or trim"
+            : page == Page::clients  ? "Clients"
+                                     : "Inject fault";
+    if (page == Page::members) return member_choices(observation, draft);
+    if (page == Page::clients) return client_choices(observation);
+    if (page == Page::snapshot) return snapshot_choices(observation);
+    if (page == Page::crash) return each_server(observation, ActionKind::crash);
+    if (page == Page::isolate) return each_server(observation, ActionKind::isolate);
+    return fault_choices(observation);
+  }
+  if (item.kind == Item::Kind::server) {
+    const ServerView* server = server_of(observation, item.a);
+    title = "Server " + server_label(item.a);
+    if (page == Page::disk) return disk_choices(item.a);
+    if (page == Page::client_kind) return client_kind_choices(item.a);
+    return server != nullptr ? server_choices(*server, observation.has_log) : Choices{};
+  }
+  if (item.kind == Item::Kind::link) {
+    std::vector<LinkPair> pairs;
+    merge_links(observation.links, pairs);
+    for (const LinkPair& pair : pairs) {
+      if (pair.a != item.a || pair.b != item.b) continue;
+      title = link_name(item.a, item.b);
+      return link_choices(pair);
+    }
+    return {};
+  }
+  const MessageView* message = message_of(observation, item.number);
+  if (message == nullptr) return {};
+  title = page == Page::delay ? "Delay" : message_name(*message);
+  return page == Page::delay ? delay_choices(item.number) : message_choices(item.number);
+}
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,251 @@
+#include "ui/views/menus/run_menu.h"
+
+#include <algorithm>
+
+#include "base/text.h"
+#include "scenarios/run/run.h"
+#include "ui/kit/widgets.h"
+#include "ui/views/menus/menus.h"
+
+namespace paxoscope::ui {
+namespace {
+
+using RunPage = RunMenu::Page;
+
+/// What a row does: a command, another page, or a change of where playing pauses.
+struct Row {
+  MenuEntry entry;
+  Command command = {Command::Kind::none};
+  RunPage next = RunPage::closed;
+  Stop pause = StepUnit::event;  ///< event: none
+  std::string hides = {};        ///< this kind of message, or shows it again
+};
+
+struct StopName {
+  StepUnit unit;
+  const char* words;
+};
+
+constexpr StopName kStops[] = {
+    {StepUnit::leader, "A leader is elected"},    {StepUnit::decided, "An entry is decided"},
+    {StepUnit::settled, "A future settles"},      {StepUnit::violation, "An invariant is violated"},
+    {StepUnit::delivery, "A message arrives"},    {StepUnit::narration, "The lesson reaches a step"},
+};
+constexpr size_t kMostNames = 24;
+
+Row named(std::string label, std::string hint = {}) { return {.entry = {.label = std::move(label), .hint = std::move(hint)}}; }
+
+Row to_page(std::string label, RunPage next, std::string hint = {}, bool separated = false) {
+  return {.entry = {.label = std::move(label), .hint = std::move(hint), .separator_above = separated}, .next = next};
+}
+
+Row asking(std::string label, Command::Kind kind, uint64_t number = 0, std::string hint = {}) {
+  return {.entry = {.label = std::move(label), .hint = std::move(hint)}, .command = {.kind = kind, .number = number}};
+}
+
+bool has(const std::vector<Stop>& pauses, const Stop& stop) {
+  return std::find(pauses.begin(), pauses.end(), stop) != pauses.end();
+}
+
+/// A row about this stop, on whatever page.
+Row about(const RunMenu& menu, const Stop& stop, std::string label) {
+  Row row = named(std::move(label));
+  if (menu.page == RunPage::pauses || menu.page == RunPage::pause_message) {
+    row.pause = stop;
+    row.entry.checked = has(menu.pauses, stop);
+  } else {
+    row.command.kind = menu.page == RunPage::back ? Command::Kind::step_back : Command::Kind::step;
+    row.command.unit = stop.unit;
+    row.command.text = stop.message;
+  }
+  return row;
+}
+
+std::vector<Row> stop_rows(const RunMenu& menu, const ProtocolWords& words) {
+  std::vector<Row> rows;
+  for (const StopName& stop : kStops) rows.push_back(about(menu, stop.unit, words.say(stop.words)));
+  const std::string count = menu.pauses.empty() ? "" : std::to_string(menu.pauses.size());
+  if (menu.page == RunPage::until) {
+    rows.push_back(to_page("A message is sent\xe2\x80\xa6", RunPage::until_message));
+    rows.push_back(to_page("Rewind until\xe2\x80\xa6", RunPage::back, {}, true));
+    rows.push_back(to_page("Breakpoints\xe2\x80\xa6", RunPage::pauses, count));
+  } else if (menu.page == RunPage::pauses) {
+    rows.push_back(to_page("A message is sent\xe2\x80\xa6", RunPage::pause_message));
+  }
+  return rows;
+}
+
+/// Of what kinds messages were sent so far.
+std::vector<std::string> message_names(const Timeline& timeline, bool heartbeats) {
+  std::vector<std::string> names;
+  for (const ArrowRecord& arrow : timeline.arrows) {
+    if (!heartbeats && arrow.family == MessageFamily::heartbeat) continue;
+    if (std::find(names.begin(), names.end(), arrow.name) != names.end()) continue;
+    names.push_back(arrow.name);
+    if (names.size() == kMostNames) break;
+  }
+  std::sort(names.begin(), names.end());
+  return names;
+}
+
+std::vector<Row> message_rows(const RunMenu& menu, const Timeline& timeline) {
+  std::vector<Row> rows;
+  for (const std::string& name : message_names(timeline, true)) rows.push_back(about(menu, Stop(StepUnit::message, name), name));
+  return rows;
+}
+
+std::vector<Row> shown_rows(const RunMenu& menu, const Timeline& timeline) {
+  std::vector<std::string> names = message_names(timeline, false);
+  names.insert(names.begin(), kHeartbeats);
+  std::vector<Row> rows;
+  for (const std::string& name : names) {
+    rows.push_back(named(name));
+    rows.back().hides = name;
+    rows.back().entry.checked = std::find(menu.hidden.begin(), menu.hidden.end(), name) == menu.hidden.end();
+    rows.back().entry.separator_above = rows.size() == 2;
+  }
+  return rows;
+}
+
+std::vector<Row> branch_rows(const RunMenu& menu, const Frame& frame, bool shows_chosen) {
+  std::vector<Row> rows;
+  for (size_t i = 0; i < frame.run->branches().size(); ++i) {
+    const Branch& branch = frame.run->branches()[i];
+    rows.push_back(asking(branch.name, Command::Kind::go_to_branch, i, i == 0 ? "" : "at " + time_label(branch.fork_us)));
+    rows.back().entry.checked = i == frame.run->branch();
+  }
+  rows.push_back(asking(undo_label(menu), Command::Kind::undo));
+  rows.back().entry.icon = icon::undo;
+  rows.back().entry.enabled = frame.run->can_undo() || menu.undo_restores;
+  rows.back().entry.separator_above = true;
+  if (!menu.previous_run.empty() && !menu.undo_restores)
+    rows.push_back(asking("Restore the previous run", Command::Kind::restore_run, 0, menu.previous_run));
+  const bool marked = frame.marked != nullptr;
+  rows.push_back(asking(marked ? "Stop comparing" : "Mark this moment to compare",
+                        marked ? Command::Kind::unmark : Command::Kind::mark_moment, 0, "V"));
+  rows.back().entry.separator_above = true;
+  for (size_t i = 0; i < frame.run->branches().size() && !marked; ++i)
+    if (i != frame.run->branch())
+      rows.push_back(asking("Compare with " + frame.run->branches()[i].name, Command::Kind::mark_branch, i, "at the same time"));
+  rows.push_back(to_page("Rename this branch\xe2\x80\xa6", RunPage::branch_name));
+  rows.push_back(asking("Delete this branch", Command::Kind::delete_branch, frame.run->branch()));
+  rows.back().entry.enabled = frame.run->branch() != 0;
+  rows.push_back(asking("Show chosen values (global view)", Command::Kind::show_chosen, 0, "U"));
+  rows.back().entry.checked = shows_chosen;
+  rows.back().entry.separator_above = true;
+  const std::string off = menu.hidden.empty() ? "all" : concat(menu.hidden.size(), " hidden");
+  rows.push_back(to_page("Filter messages\xe2\x80\xa6", RunPage::shown, off));
+  rows.push_back(to_page("Cluster size\xe2\x80\xa6", RunPage::servers, std::to_string(frame.observation.servers.size())));
+  rows.push_back(asking("Start over without my actions", Command::Kind::start_over));
+  rows.back().entry.danger = true;
+  return rows;
+}
+
+std::vector<Row> server_rows(const Frame& frame) {
+  std::vector<Row> rows;
+  for (uint64_t count = 3; count <= 9; ++count) {
+    rows.push_back(asking(concat(count, " servers"), Command::Kind::set_servers, count));
+    rows.back().entry.checked = count == frame.observation.servers.size();
+  }
+  return rows;
+}
+
+struct Titled {
+  const char* title = "";
+  std::vector<Row> rows = {};
+};
+
+Titled page_of(const RunMenu& menu, const Context& context) {
+  const Frame& frame = context.frame;
+  switch (menu.page) {
+    case RunPage::until: return {"Run until", stop_rows(menu, frame.observation.words)};
+    case RunPage::back: return {"Rewind until", stop_rows(menu, frame.observation.words)};
+    case RunPage::pauses: return {"Pause when", stop_rows(menu, frame.observation.words)};
+    case RunPage::until_message: return {"Run until this message is sent", message_rows(menu, frame.timeline)};
+    case RunPage::pause_message: return {"Pause when this message is sent", message_rows(menu, frame.timeline)};
+    case RunPage::branches: return {"Branches", branch_rows(menu, frame, context.selection.nobody_knows)};
+    case RunPage::shown: return {"Show these messages", shown_rows(menu, frame.timeline)};
+    case RunPage::servers: return {"Cluster size", server_rows(frame)};
+    default: return {};
+  }
+}
+
+void draw_naming(Context& context, RunMenu& menu) {
+  const int answer = text_card(context, menu.at, "Rename this branch", "Enter to rename, Esc to cancel", "Branch name",
+                               menu.name, sizeof menu.name, menu.fresh);
+  menu.fresh = false;
+  if (answer == kMenuOpen) return;
+  menu.page = RunPage::closed;
+  if (answer == kMenuClosed) return;
+  context.commands.push_back({.kind = Command::Kind::name_branch, .text = menu.name});
+}
+
+template <class Value>
+void toggle(std::vector<Value>& values, const Value& value) {
+  if (std::erase(values, value) == 0) values.push_back(value);
+}
+
+void turn_page(Context& context, RunMenu& menu, RunPage next) {
+  menu.page = next;
+  menu.fresh = true;
+  context.animating = true;
+  if (next != RunPage::branch_name) return;
+  const std::string& name = context.frame.run->branches()[context.frame.run->branch()].name;
+  menu.name[name.copy(menu.name, sizeof menu.name - 1)] = 0;
+}
+
+}  // namespace
+
+void draw_until_button(Context& context, const Rect& rect, RunMenu& menu) {
+  if (button(context, "until", rect, ButtonStyle::outline, "Run until", "", icon::flag, true, !menu.pauses.empty()))
+    menu.open(RunPage::until, {rect.min.x, rect.min.y});
+}
+
+void draw_branch_button(Context& context, const Rect& rect, RunMenu& menu) {
+  const Frame& frame = context.frame;
+  if (frame.run == nullptr) return;
+  const std::string& name = frame.run->branches()[frame.run->branch()].name;
+  const size_t count = frame.run->branches().size();
+  const std::string more = count == 1 ? "" : concat(count, " branches");
+  rounded_rect(canvas(), rect, px(6), ink.bg0, hovered(rect) ? ink.line2 : ink.line, px(1));
+  const float middle = rect.middle().y;
+  text(canvas(), {rect.min.x + px(16), middle}, Align::centre, Font::icon, 13, ink.text2, icon::fork);
+  if (rect.width() > px(64)) {
+    const float room = rect.width() - px(56), aside = more.empty() ? 0 : text_width(Font::regular, 12, more) + px(8);
+    const float used = text({rect.min.x + px(30), middle}, Font::semibold, 13, ink.text, name,
+                            std::max(room - aside, px(40)));
+    if (used + aside <= room + px(8))
+      text({rect.min.x + px(38) + used, middle}, Font::regular, 12, ink.text2, more);
+    text(canvas(), {rect.max.x - px(14), middle}, Align::centre, Font::icon, 11, ink.text2, icon::chevron_down);
+  }
+  if (hot_area(context, "branches", rect, "Branches", more.empty() ? name : concat(name, ", ", more)))
+    menu.open(RunPage::branches, {rect.min.x, rect.min.y});
+}
+
+void draw_run_menu(Context& context, const Rect& whole, RunMenu& menu) {
+  if (menu.page == RunPage::closed) return;
+  if (menu.page == RunPage::branch_name) return draw_naming(context, menu);
+  const auto [title, rows] = page_of(menu, context);
+  std::vector<MenuEntry> entries;
+  for (const Row& row : rows) entries.push_back(row.entry);
+  const int chosen = popup_menu(context, "run", menu.at, whole, title, entries, 208);
+  // The menu may lie under the pointer: the click that opened it chooses nothing.
+  const bool fresh = std::exchange(menu.fresh, false);
+  if (fresh) context.animating = true;
+  if (chosen == kMenuOpen || fresh) return;
+  if (chosen == kMenuClosed) return void(menu.page = RunPage::closed);
+  const Row& row = rows[static_cast<size_t>(chosen)];
+  if (row.next != RunPage::closed) return turn_page(context, menu, row.next);
+  if (row.pause.unit != StepUnit::event) {
+    toggle(menu.pauses, row.pause);
+    return ask(context, Command::Kind::set_pauses);
+  }
+  if (!row.hides.empty()) {
+    toggle(menu.hidden, row.hides);
+    return void(context.animating = true);
+  }
+  context.commands.push_back(row.command);
+  menu.page = RunPage::closed;
+}
+
+}  // namespace paxoscope::ui

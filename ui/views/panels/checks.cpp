@@ -1,0 +1,122 @@
+#include "ui/views/panels/panels.h"
+
+#include <cmath>
+
+#include "base/text.h"
+#include "check/invariant_text.h"
+#include "protocols.h"
+#include "ui/kit/draw.h"
+#include "ui/kit/scroll.h"
+#include "ui/kit/widgets.h"
+
+namespace paxoscope::ui {
+namespace {
+
+constexpr float kChecksHead = 34, kChecksRow = 28, kLine = 18;  ///< kRow: of one line
+
+Scroll& checks_scroll(const Context& context) { return context.memory.of<Scroll>("checks"); }
+
+void draw_state_mark(ImVec2 c, bool holds) {
+  const ImU32 colour = holds ? ink.ok : ink.danger;
+  canvas().AddCircleFilled(c, 8 * scale(), mix(ink.bg1, colour, 0.2f));
+  const float s = scale();
+  holds ? tick(canvas(), c, colour, 4 * s, 1.8f * s) : cross(canvas(), c, 3 * s, colour, 1.8f * s);
+}
+
+/// The events that prove a violation, as buttons; returns the height used. `context` null measures only.
+float draw_events(Context* context, const Rect& area, float top, const std::string& check,
+                  const std::vector<uint64_t>& events) {
+  float x = area.min.x + px(42), y = top;
+  for (uint64_t event : events) {
+    const std::string word = concat("Event ", event);
+    const float width = std::ceil(text_width(Font::regular, 13, word)) + px(20);
+    if (x > area.min.x + px(42) && x + width > area.max.x - px(16)) x = area.min.x + px(42), y += px(32);
+    const Rect box{{x, y}, {x + width, y + px(26)}};
+    x += width + px(8);
+    if (context == nullptr) continue;
+    const std::string key = concat("violation ", check, " ", word);
+    const Rect seen = checks_scroll(*context).clipped(box);
+    const bool shown = seen.height() > px(8);
+    if (shown ? button(*context, key, box, ButtonStyle::outline, word, word, nullptr)
+              : context->semantics.add(key, SemanticRole::button, word, "", seen)) {
+      ask(*context, Command::Kind::seek_event, event);
+    }
+  }
+  return events.empty() ? 0 : y - top + px(34);
+}
+
+const std::vector<uint64_t>& proof_of(const Frame& frame, const std::string& check) {
+  static const std::vector<uint64_t> none;
+  if (frame.violations == nullptr) return none;
+  for (const Violation& violation : *frame.violations)
+    if (violation.check == check) return violation.events;
+  return none;
+}
+
+/// What went wrong, and its events, below a row `row` high, all on a ground in danger's colour. Returns the height used below.
+float draw_violation(Context& context, const Rect& area, float row_top, float row, const CheckView& check) {
+  const float width = area.width() - px(42 + 16), top = row_top + row;
+  const std::vector<uint64_t>& proof = proof_of(context.frame, check.id);
+  const float words = paragraph(nullptr, {0, 0}, width, 13, 20, 0, check.text) + px(4);
+  const float height = words + draw_events(nullptr, area, top, check.id, proof);
+  canvas().AddRectFilled({area.min.x + px(8), row_top}, {area.max.x - px(8), top + height},
+                         mix(ink.bg1, ink.danger, 0.1f), px(4));
+  paragraph(&canvas(), {area.min.x + px(42), top}, width, 13, 20, ink.text, check.text);
+  draw_events(&context, area, top + words, check.id, proof);
+  return height + px(4);
+}
+
+/// Returns the full statement of an invariant, or an empty string if the protocol or the invariant is unknown.
+std::string statement_of(const CheckView& check, const Observation& seen) {
+  const auto* protocol = find_protocol(seen.protocol);
+  for (size_t i = 0; protocol != nullptr && i < kCheckCount; ++i) {
+    const auto id = static_cast<CheckId>(i);
+    if (check.id == check_info(id).id) return invariant_text(id, protocol->info()).description;
+  }
+  return {};
+}
+
+float draw_check(Context& context, const Rect& area, float top, const CheckView& check) {
+  const float middle = top + px(14);
+  // A long name takes more lines.
+  const float room = area.width() - px(42 + 16 + 8) - text_width(Font::mono, 12, check.detail);
+  const std::string name = check.holds ? check.name : concat("**", check.name, "**");
+  const float row = px(kChecksRow - kLine) + paragraph(nullptr, {0, 0}, room, 13, kLine, 0, name);
+  const float below = check.holds ? 0 : draw_violation(context, area, top, row, check);
+  draw_state_mark({area.min.x + px(24), middle}, check.holds);
+  text(canvas(), {area.max.x - px(16), middle}, Align::right, Font::mono, 12, ink.text2, check.detail);
+  paragraph(&canvas(), {area.min.x + px(42), top + px((kChecksRow - kLine) / 2)}, room, 13, kLine, check.holds ? ink.text : ink.danger, name);
+  const Rect seen = checks_scroll(context).clipped({{area.min.x, top}, {area.max.x, top + row}});
+  if (hovered(seen))
+    if (const std::string statement = statement_of(check, context.frame.observation); !statement.empty()) tooltip(statement);
+  context.semantics.add("check " + check.id, SemanticRole::text, check.name,
+                        check.holds ? "holds, " + check.detail : "violated: " + check.text, seen);
+  return row + below;
+}
+
+}  // namespace
+
+void draw_checks(Context& context, const Rect& area) {
+  canvas().AddRectFilled(area.min, area.max, ink.bg1);
+  hairline(canvas(), area.min, {area.max.x, area.min.y}, ink.line);
+  const std::vector<CheckView>& checks = context.frame.observation.checks;
+  size_t hold = 0;
+  for (const CheckView& check : checks) hold += check.holds;
+  const std::string count = concat(hold, " of ", checks.size(), " hold");
+  const float middle = area.min.y + px(22);
+  text({area.min.x + px(16), middle}, Font::semibold, 14, ink.text, "Invariants");
+  text(canvas(), {area.max.x - px(16), middle}, Align::right, Font::regular, 12,
+       hold == checks.size() ? ink.text2 : ink.danger, count);
+  context.semantics.add("checks", SemanticRole::heading, "Invariants", count, area.min,
+                        {area.max.x, area.min.y + px(kChecksHead)});
+  Scroll& rows = checks_scroll(context);
+  rows.begin(context, {{area.min.x, area.min.y + px(kChecksHead)}, area.max});
+  float y = rows.top();
+  // What is wrong comes first.
+  for (const bool holds : {false, true})
+    for (const CheckView& check : checks)
+      if (check.holds == holds) y += draw_check(context, area, y, check);
+  rows.end(y - rows.top());
+}
+
+}  // namespace paxoscope::ui

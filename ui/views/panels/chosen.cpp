@@ -1,0 +1,90 @@
+#include "ui/views/panels/chosen.h"
+
+#include "base/text.h"
+#include "ui/kit/draw.h"
+#include "ui/kit/widgets.h"
+#include "view/describe_text.h"
+
+namespace paxoscope::ui {
+namespace {
+
+std::string name_of(const ChosenView& chosen, const Observation& seen) {
+  if (!seen.has_log) return concat(chosen.key, "=", chosen.cell.label);
+  return concat(chosen.cell.index, " ", chosen.cell.state == CellState::stop_sign ? capital(seen.words.stop_sign) : chosen.cell.label);
+}
+
+Item item_of(const ChosenView& chosen) { return {Item::Kind::entry, 0, 0, chosen.cell.attempt_id}; }
+
+}  // namespace
+
+std::string chosen_words(const ChosenView& chosen, const Observation& seen) {
+  std::string words = concat(seen.has_log ? "Chosen at " : "Stored on a quorum at ", time_label(chosen.at_us), ", when ", labels_of(chosen.by),
+                              seen.has_log ? " had stored it in " : " had reached at least ", seen.words.epoch, " ",
+                              epoch_label(chosen.epoch));
+  if (chosen.learnt.empty()) return words + "; no server has learned this yet";
+  for (const ChosenView::Learnt& learnt : chosen.learnt)
+    words += concat(&learnt == &chosen.learnt.front() ? "; " : ", ", server_label(learnt.server), " learned this at ",
+                     time_label(learnt.at_us));
+  return words;
+}
+
+void draw_chosen_row(Context& context, const Rect& row, const Rect& head) {
+  const Observation& seen = context.frame.observation;
+  const float middle = std::round(row.middle().y);
+  dashed_rect(canvas(), {row.min.x, row.min.y + px(1)}, {row.max.x, row.max.y - px(1)}, px(6), ink.text3, line_width(1), px(4), px(3));
+  const char* name = head.width() < px(200) ? "Global view" : seen.has_log ? "Global view: chosen" : "Global view: stored on a quorum";
+  text({head.min.x + px(5), middle}, Font::regular, 12, ink.text, name, head.width() - px(5));
+  std::string words;
+  for (const ChosenView& chosen : seen.chosen)
+    words += concat(words.empty() ? "" : ", ", name_of(chosen, seen), chosen.learnt.empty() ? " (not yet learned by any server)" : "");
+  const std::string count = !seen.has_log ? "" : concat(seen.chosen_length, seen.chosen_length == 1 ? " entry is chosen: " : " entries are chosen: ");
+  context.semantics.add("chosen", SemanticRole::text, "Global view of chosen values", concat(count, words.empty() ? "nothing" : words), row);
+  if (hovered(head))
+    tooltip(seen.has_log ? "An entry is chosen once a quorum has persisted it, and can then never be lost. Hatched entries are chosen, but no server has learned that yet."
+                         : "A quorum stores this value or a newer one, so no later read can return an older value.");
+}
+
+void draw_chosen_cell(Context& context, const Rect& rect, const ChosenView& chosen) {
+  const Observation& seen = context.frame.observation;
+  Selection& selection = context.selection;
+  const EpochColours colours = colours_of(chosen.cell.epoch ? chosen.cell.epoch : chosen.epoch, context.frame.timeline);
+  const bool known = !chosen.learnt.empty(), named = chosen.cell.attempt_id != 0;
+  const Item self = item_of(chosen);
+  rounded_rect(canvas(), rect, px(4), known ? colours.fill : ink.bg0, 0, 0);
+  if (!known) hatch(canvas(), rect, with_alpha(colours.stroke, 0.45f), px(6));
+  dashed_rect(canvas(), rect, px(4), colours.stroke, line_width(1.5f), px(4), px(3));
+  const bool stop = chosen.cell.state == CellState::stop_sign;
+  text(canvas(), rect.middle(), Align::centre, Font::mono,
+       rect.height() < px(20) ? 11 : 12, ink.text, stop ? "stop" : chosen.cell.label, rect.width() - px(4));
+  if (chosen.cell.changed)
+    canvas().AddRectFilled({rect.min.x - px(3), rect.min.y + px(2)}, {rect.min.x, rect.max.y - px(2)}, ink.accent, px(1.5f));
+  if (named && selection.lit(self)) {
+    const Rect ring = grown(rect, px(2));
+    rounded_rect(canvas(), ring, px(5), 0, ink.accent, px(1));
+  }
+  const std::string words = chosen_words(chosen, seen), name = name_of(chosen, seen);
+  if (hovered(rect)) {
+    if (named) selection.hovering = self;
+    tooltip(words);
+  }
+  const bool kept = selection.chosen == self && named;
+  if (hot_area(context, concat("chosen ", name), rect, concat("Chosen ", name), words, SemanticRole::button, kept, 4) && named) {
+    selection.chosen = kept ? Item{} : self;
+    context.animating = true;
+  }
+}
+
+void draw_chosen_rings(Context& context, const StageLayout& layout) {
+  if (!context.selection.nobody_knows) return;
+  for (const ChosenView& chosen : context.frame.observation.chosen) {
+    if (chosen.cell.attempt_id == 0 || !context.selection.lit(item_of(chosen))) continue;
+    for (ServerId id : chosen.by)
+      if (const NodePlace* place = layout.node(id)) {
+        const float r = layout.radius * 1.62f;
+        dashed_circle(canvas(), place->centre, r, ink.accent, line_width(2), px(7), px(4));
+      }
+    return;
+  }
+}
+
+}  // namespace paxoscope::ui

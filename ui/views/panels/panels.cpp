@@ -1,0 +1,52 @@
+#include "ui/views/panels/panels.h"
+
+#include <algorithm>
+
+#include "ui/views/timeline/timeline.h"
+#include "view/describe_text.h"
+
+namespace paxoscope::ui {
+
+/// Each in the file of its name.
+using DrawPanel = void(Context&, const Rect& area);
+DrawPanel draw_ballots, draw_compare, draw_futures, draw_history, draw_logs, draw_next, draw_registers, draw_search, draw_stores;
+
+namespace {
+
+/// How many futures have not settled; nothing when all have.
+std::string waiting_futures(const Observation& observation) {
+  const auto count = std::count_if(observation.futures.begin(), observation.futures.end(), [](const FutureView& future) {
+    return future.state == FutureState::pending || future.state == FutureState::accepted;
+  });
+  return count == 0 ? "" : count > 999 ? "999+" : std::to_string(count);
+}
+
+bool always(const Frame&) { return true; }
+bool has_log(const Frame& frame) { return frame.observation.has_log; }
+bool has_registers(const Frame& frame) { return !frame.observation.has_log; }
+bool has_run(const Frame& frame) { return frame.run != nullptr; }
+bool on_phone(const Frame&) { return phone(); }  // elsewhere the timeline always stands at the foot
+bool is_compared(const Frame& frame) { return frame.marked != nullptr; }
+
+constexpr Panel kPanels[] = {
+    {.name = "Logs", .key = '1', .is_there = has_log, .draw = draw_logs},
+    {.name = "Registers", .key = '1', .is_there = has_registers, .draw = draw_registers},
+    {.name = nullptr, .key = '4', .is_there = has_log, .draw = draw_ballots},
+    {.name = "Next", .key = '6', .is_there = always, .draw = draw_next},
+    {.name = "Futures", .key = '2', .is_there = always, .page = PhonePage::futures, .draw = draw_futures, .waiting = waiting_futures, .below_log = true},
+    {.name = "History", .key = '5', .is_there = always, .page = PhonePage::futures, .draw = draw_history, .below_log = true},
+    {.name = "Key-value", .key = '3', .is_there = has_log, .draw = draw_stores, .below_log = true},
+    {.name = "Model checker", .key = '7', .is_there = has_run, .draw = draw_search},
+    {.name = "Timeline", .is_there = on_phone, .draw = draw_timeline},
+    {.name = "Compare", .is_there = is_compared, .draw = draw_compare, .below_log = true},
+};
+
+}  // namespace
+
+std::span<const Panel> panels() { return kPanels; }
+
+std::string name_of(const Panel& panel, const Observation& observation) {
+  return panel.name != nullptr ? panel.name : capital(observation.words.epoch) + "s";
+}
+
+}  // namespace paxoscope::ui

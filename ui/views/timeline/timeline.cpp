@@ -1,0 +1,146 @@
+#include "ui/views/timeline/timeline.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "base/text.h"
+#include "ui/kit/widgets.h"
+#include "ui/views/timeline/timeline_parts.h"
+
+namespace paxoscope::ui {
+namespace {
+
+constexpr TimeUs kFirstLength = 400'000;  // a message of 10 ms is then about 34 px long at 1440
+constexpr TimeUs kShortest = 5'000;
+
+void clamp_window(TimelineView& view, TimeUs length, TimeUs end_us) {
+  const TimeUs whole = std::max(end_us, kShortest);
+  length = std::clamp(length, kShortest, whole);
+  view.from_us = std::clamp<TimeUs>(view.from_us, 0, whole - length);
+  view.to_us = view.from_us + length;
+}
+
+/// The pointer on the diagram: wheel zooms and pans, pressing and dragging moves the playhead (not where it presses
+/// something else).
+void handle_pointer(Context& context, TimelineView& view, const Lanes& lanes, bool taken) {
+  const ImGuiIO& io = ImGui::GetIO();
+  const bool over = hovered(lanes.area);
+  const TimeUs end = std::max(context.frame.end_us, context.frame.timeline.last_time_us);
+  if (over && io.MouseWheel != 0 && !io.KeyShift)
+    zoom_timeline(view, std::pow(1.25f, io.MouseWheel), lanes.time_at(io.MousePos.x), end);
+  if (pinched(context, lanes.area)) {
+    const Pinch& pinch = context.selection.pinch;
+    zoom_timeline(view, pinch.factor, lanes.time_at(pinch.at.x - pinch.by.x), end);
+    const double share = static_cast<double>(pinch.by.x) / static_cast<double>(std::max(lanes.right - lanes.left, 1.0f));
+    const TimeUs length = view.length_us();
+    view.from_us -= static_cast<TimeUs>(share * static_cast<double>(length));
+    clamp_window(view, length, end);
+    context.animating = true;  // the next frame shows it
+  }
+  const float sideways = io.MouseWheelH + (io.KeyShift ? io.MouseWheel : 0);
+  if (over && sideways != 0) {
+    view.from_us -= static_cast<TimeUs>(sideways * 0.1f * static_cast<float>(view.length_us()));
+    clamp_window(view, lanes.to_us - lanes.from_us, end);
+  }
+  const Rect ground{{lanes.left, lanes.area.min.y}, lanes.area.max};
+  if (pressed(ground) && !taken) view.scrubbing = true;
+  if (!io.MouseDown[0]) view.scrubbing = false;
+  if (!view.scrubbing || !(io.MouseClicked[0] || io.MouseDelta.x != 0)) return;
+  ask_time(context, std::clamp<TimeUs>(lanes.time_at(std::clamp(io.MousePos.x, lanes.left, lanes.right)), 0, end));
+}
+
+/// Letters at the left; pressing one selects its server.
+void draw_letters(Context& context, const Lanes& lanes) {
+  for (const ServerView& server : context.frame.observation.servers) {
+    const float y = lanes.y_of(server.id);
+    const Rect cell{{lanes.area.min.x + px(12), y - lanes.pitch / 2},
+                    {lanes.area.min.x + px(44), y + lanes.pitch / 2}};
+    const Item item{Item::Kind::server, server.id, 0, 0};
+    if (hovered(cell)) context.selection.hovering = item;
+    const bool lit = context.selection.server == server.id || context.selection.hovered == item;
+    if (lit) canvas().AddRectFilled(cell.min, {cell.max.x, cell.max.y}, with_alpha(ink.accent, 0.16f), px(4));
+    text(canvas(), {lanes.area.min.x + px(28), y}, Align::centre, Font::semibold, 13, lit ? ink.text : ink.text2,
+         server_label(server.id));
+    if (server.clock_offset_us != 0) {
+      const std::string skew = concat(server.clock_offset_us > 0 ? "+" : "\xe2\x88\x92",
+                                       std::llabs(server.clock_offset_us) / 1000);
+      text({lanes.area.min.x + px(38), y}, Font::mono, 11, ink.text3, skew);
+    }
+    const std::string name = server_label(server.id);
+    if (hot_area(context, "lane " + name, cell, "Timeline row for server " + name, server.role_text))
+      ask(context, Command::Kind::select_server, server.id);
+  }
+}
+
+}  // namespace
+
+void follow_playhead(TimelineView& view, TimeUs shown_us, TimeUs end_us) {
+  TimeUs length = view.length_us();
+  if (length <= 0) length = kFirstLength;
+  // Room on the right for what comes, most of the width for what was.
+  if (shown_us < view.from_us + length / 20 || view.length_us() <= 0) view.from_us = shown_us - length / 2;
+  if (shown_us > view.from_us + length * 3 / 4) view.from_us = shown_us - length * 3 / 4;
+  clamp_window(view, length, end_us);
+}
+
+void zoom_timeline(TimelineView& view, float factor, TimeUs around_us, TimeUs end_us) {
+  const auto old_length = static_cast<double>(std::max(view.length_us(), kShortest));
+  const auto length =
+      std::clamp(old_length / static_cast<double>(std::max(factor, 0.01f)), static_cast<double>(kShortest),
+                 static_cast<double>(std::max(end_us, kShortest)));
+  const double share = static_cast<double>(around_us - view.from_us) / old_length;
+  view.from_us = around_us - static_cast<TimeUs>(share * length);
+  clamp_window(view, static_cast<TimeUs>(length), end_us);
+}
+
+void fit_timeline(TimelineView& view, TimeUs end_us) {
+  view.from_us = 0;
+  clamp_window(view, end_us, end_us);
+}
+
+TimeUs tick_distance(TimeUs least_us) {
+  TimeUs step = 1;
+  while (step < least_us) {
+    for (TimeUs factor : {1, 2, 5})
+      if (step * factor >= least_us) return step * factor;
+    step *= 10;
+  }
+  return step;
+}
+
+void draw_timeline(Context& context, const Rect& area) {
+  TimelineView& view = context.timeline_view;
+  ImDrawList& list = canvas();
+  list.AddRectFilled(area.min, area.max, ink.bg1);
+  hairline(list, area.min, {area.max.x, area.min.y}, ink.line);
+  const Lanes lanes(context.frame, area, view, context.memory.of<Folds>(kFolds));
+
+  list.PushClipRect({lanes.left, area.min.y}, {lanes.right + px(1), area.max.y}, true);
+  draw_grid(lanes);
+  draw_bands(context, lanes);
+  draw_lane_lines(context, lanes);
+  const std::vector<Bead> beads = place_beads(context.frame, lanes, view);
+  draw_arrows(context, lanes, beads);
+  draw_spans(context, lanes);
+  draw_stop_signs(context, lanes);
+  draw_proposals(context, lanes);
+  const bool on_bead = draw_beads(context, lanes, beads, view);
+  const float playhead = lanes.x_of(context.frame.shown_us);
+  if (playhead < lanes.right)
+    list.AddRectFilled({std::max(playhead, lanes.left), lanes.top}, {lanes.right + px(1), lanes.bottom},
+                       with_alpha(ink.bg1, 0.62f));
+  draw_folds(lanes);
+  draw_span_labels(context, lanes);
+  list.PopClipRect();
+
+  list.PushClipRect(area.min, area.max, true);
+  draw_axis(context, lanes);
+  draw_letters(context, lanes);
+  draw_playhead(context, lanes);
+  list.PopClipRect();
+  context.semantics.add("timeline", SemanticRole::slider, "Timeline", time_label(context.frame.shown_us),
+                        {{lanes.left, area.min.y}, area.max}, slider_state(context.frame.shown_us, context.frame.end_us));
+  handle_pointer(context, view, lanes, on_bead);
+}
+
+}  // namespace paxoscope::ui
