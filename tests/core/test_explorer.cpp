@@ -41,7 +41,7 @@ Situation start_of(const char* protocol, const char* without, const WorldConfig&
   return {world, Checker(world), ChosenLog(world)};
 }
 
-ExploreBounds bounds(uint64_t situations, std::initializer_list<const char*> wishes = {"A x=1", "B x=2"}) {
+ExploreBounds bounds(uint64_t situations, const std::vector<const char*>& wishes = {"A x=1", "B x=2"}) {
   ExploreBounds bounds;
   bounds.situations = situations;
   bounds.timers = bounds.crashes = 0;
@@ -127,7 +127,7 @@ TEST_SUITE("explorer") {
       size_t steps;
       bool quick = false;  ///< part of the usual run
       uint32_t timers = 0, crashes = 0;
-      std::initializer_list<const char*> wishes = {"A x=1", "B x=2"};
+      std::vector<const char*> wishes = {"A x=1", "B x=2"};
       WorldConfig config = three();
     };
     const Case cases[] = {

@@ -71,9 +71,9 @@ TEST_CASE("a folder holds at most 30 files of code") {
   for (const char* top : {"core", "web", "ui", "scenarios", "public", "tests"})
     for (const auto& entry : fs::recursive_directory_iterator(source_path(top)))
       if (kinds.count(entry.path().extension().string()) != 0) ++files[entry.path().parent_path().generic_string()];
-  for (const auto& [folder, count] : files) {
-    CAPTURE(folder);
-    CHECK(count <= 30);
+  for (const auto& folder : files) {
+    CAPTURE(folder.first);
+    CHECK(folder.second <= 30);
   }
   CHECK(files.size() > 40);
 }

@@ -83,7 +83,8 @@ TEST_CASE("what stands beside the run is in the file that is saved") {
 }
 
 TEST_CASE("both sides fit every screen") {
-  for (const auto& [width, height] : {std::pair{1440, 852}, {1280, 672}, {1000, 560}, {390, 788}, {800, 402}}) {
+  for (const auto& size : {std::pair{1440, 852}, {1280, 672}, {1000, 560}, {390, 788}, {800, 402}}) {
+    const int width = size.first, height = size.second;
     CAPTURE(width);
     const Rect area{{0, 48}, {static_cast<float>(width), static_cast<float>(height + 48)}};
     const Screen screen;
