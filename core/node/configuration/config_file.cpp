@@ -32,13 +32,18 @@ Setting setting_of(const TomlNode& node) {
   return setting;
 }
 
-}  // namespace
-
-Result<Config> config_from_toml(const std::string& text, const std::string& name) {
+Result<Setting> settings_from_toml(const std::string& text, const std::string& name) {
   if (const char* problem = encoding_problem(text)) return setting_error(name, 0, problem);
   TomlDocument document;
   if (const auto error = document.parse(text, kMaxConfigBytes)) return setting_error(name, error->place.line, error->text);
-  return config_of(setting_of(document.root()), name);
+  return setting_of(document.root());
+}
+
+}  // namespace
+
+Result<Config> config_from_toml(const std::string& text, const std::string& name) {
+  const Result<Setting> root = settings_from_toml(text, name);
+  return root ? config_of(*root, name) : fail(root.error().text);
 }
 
 const char* encoding_problem(std::string_view text) {
@@ -58,12 +63,17 @@ Result<std::string> read_config_file(const std::string& path) {
   return text;
 }
 
-Result<Config> with_hocon(const std::string& path) {
+Result<Setting> read_settings_file(const std::string& path, const IsKey& is_key) {
   const Result<std::string> content = read_config_file(path);
   if (!content) return fail(content.error().text);
   const std::string& text = *content;
   const bool toml = path.size() > 5 && path.compare(path.size() - 5, 5, ".toml") == 0;
-  return toml ? config_from_toml(text, path) : config_from_hocon(text, path);
+  return toml ? settings_from_toml(text, path) : settings_from_hocon(text, path, is_key);
+}
+
+Result<Config> with_hocon(const std::string& path) {
+  const Result<Setting> root = read_settings_file(path, is_config_key);
+  return root ? config_of(*root, path) : fail(root.error().text);
 }
 
 }  // namespace paxoscope::native

@@ -67,7 +67,7 @@ Setting setting_of(const hocon::config_value& value, std::string key) {
 
 /// cpp-hocon calls text that comes from no file "string", and gives a line for some errors only. `first_line` is the index in
 /// `source.lines` at which the parsed text starts.
-Result<Config> parse_error(const std::string& name, std::string_view what, const HoconSource& source, size_t first_line) {
+Result<Setting> parse_error(const std::string& name, std::string_view what, const HoconSource& source, size_t first_line) {
   constexpr std::string_view kPrefix = "string: ";
   constexpr std::string_view kLine = "Line ";
   if (what.starts_with(kPrefix)) what.remove_prefix(kPrefix.size());
@@ -92,7 +92,7 @@ void locate(Setting& setting, const HoconSource& source) {
 
 }  // namespace
 
-Result<Config> config_from_hocon(const std::string& text, const std::string& name) {
+Result<Setting> settings_from_hocon(const std::string& text, const std::string& name, const IsKey& is_key) {
   const Result<HoconSource> source = expand_hocon(text, name);
   if (!source) return fail(source.error().text);
   for (const HoconSource::IncludedFile& file : source->included) {
@@ -106,14 +106,19 @@ Result<Config> config_from_hocon(const std::string& text, const std::string& nam
     const hocon::shared_config parsed = hocon::config::parse_string(source->text)->resolve();
     Setting root = setting_of(*parsed->root(), {});
     // A key that a substitution refers to is a variable, not a misspelled setting.
-    std::erase_if(root.items, [&](const Setting& item) { return source->substituted.contains(item.key) && !is_config_key(item.key); });
+    std::erase_if(root.items, [&](const Setting& item) { return source->substituted.contains(item.key) && !is_key(item.key); });
     locate(root, *source);
     root.file = name;
     root.line = 1;
-    return config_of(root, name);
+    return root;
   } catch (const std::exception& error) {
     return parse_error(name, error.what(), *source, 0);
   }
+}
+
+Result<Config> config_from_hocon(const std::string& text, const std::string& name) {
+  const Result<Setting> root = settings_from_hocon(text, name, is_config_key);
+  return root ? config_of(*root, name) : fail(root.error().text);
 }
 
 }  // namespace paxoscope::native

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -23,6 +24,13 @@ struct Setting {
   bool is_null = false;
   bool converts = false;  ///< HOCON's automatic type conversions apply. `text` then holds any scalar as written.
 };
+
+/// Says whether a top-level key is a setting. In HOCON, any other key that a substitution refers to is a variable.
+using IsKey = std::function<bool(std::string_view)>;
+/// Parses a file into its root table, without variables: TOML if its name ends in ".toml", otherwise HOCON.
+Result<Setting> read_settings_file(const std::string& path, const IsKey& is_key);
+/// The same for HOCON text. Errors cite `name`, and includes are relative to its directory.
+Result<Setting> settings_from_hocon(const std::string& text, const std::string& name, const IsKey& is_key);
 
 /// `root` is a table; `name` stands before the line in errors.
 Result<omnipaxos::Config> config_of(const Setting& root, const std::string& name);
