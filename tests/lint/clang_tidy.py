@@ -1,6 +1,7 @@
 """Runs clang-tidy on a set of files, in as few translation units as the build allows.
 
-clang-tidy spends most of its time on library headers, so files that the build compiles together are checked together.
+clang-tidy spends about ten seconds of each unit on the standard library's headers. So files that the build compiles
+together are checked together, and such units are merged into batches where their file-private names differ.
 """
 
 import json
@@ -11,6 +12,10 @@ import subprocess
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+
+MAX_UNITS_PER_BATCH = 8
+ANONYMOUS_NAMESPACE = re.compile(r"^namespace \{$(.*?)^\}  // namespace$", re.MULTILINE | re.DOTALL)
+DECLARED_NAME = re.compile(r"^(?!template)[A-Za-z][^(={;\[\n]*?(\w+)(?: final)?(?: : [^{\n]*)? ?[(={;\[]", re.MULTILINE)
 
 
 def build_flags(build: Path) -> list[str]:
@@ -40,6 +45,28 @@ def group_into_units(files: list[str], build: Path) -> list[list[str]]:
     return list(units.values())
 
 
+def private_names(members: list[str], root: Path) -> set[str]:
+    """Returns the names that these files declare in anonymous namespaces, and `main` if one of them defines it."""
+    text = "".join((root / member).read_text() for member in members)
+    names = {name for block in ANONYMOUS_NAMESPACE.findall(text) for name in DECLARED_NAME.findall(block)}
+    return names | set(re.findall(r"^int (main)\(", text, re.MULTILINE))
+
+
+def merge_into_batches(units: list[list[str]], root: Path) -> list[list[list[str]]]:
+    """Puts each unit into the first batch of its top-level directory that has room and none of its private names."""
+    batches: list[tuple[str, set[str], list[list[str]]]] = []
+    for unit in units:
+        directory, names = unit[0].split("/")[0], private_names(unit, root)
+        for batch_directory, taken, batch in batches:
+            if batch_directory == directory and len(batch) < MAX_UNITS_PER_BATCH and not taken & names:
+                taken |= names
+                batch.append(unit)
+                break
+        else:
+            batches.append((directory, names, [unit]))
+    return [batch for _, _, batch in batches]
+
+
 def emscripten_flags() -> list[str]:
     """Returns the flags that make clang see the WebAssembly target and its headers."""
     return shlex.split(subprocess.run(["em++", "--cflags"], check=True, capture_output=True, text=True).stdout)
@@ -50,14 +77,23 @@ def check(files: list[str], root: Path, build: Path) -> str:
     flags = ["-std=c++20", "-w", *build_flags(build)]
     only_these = "(" + "|".join(re.escape(file) for file in files) + ")$"
 
-    def check_unit(members: list[str]) -> str:
-        target = emscripten_flags() if members[0].startswith("web/") else []
-        with tempfile.NamedTemporaryFile("w", suffix=".cpp") as unit:
-            unit.writelines(f'#include "{root / member}"\n' for member in members)
-            unit.flush()
-            command = ["clang-tidy-14", "--quiet", f"--config-file={root}/.clang-tidy", f"--header-filter={only_these}"]
-            result = subprocess.run([*command, unit.name, "--", *flags, *target], capture_output=True, text=True)
-        return (result.stdout or result.stderr or f"clang-tidy failed on {members}\n") if result.returncode else ""
+    def run(tool: list[str], units: list[list[str]]) -> subprocess.CompletedProcess[str]:
+        """Runs `tool` on one file that includes all members of `units`. "{}" in `tool` stands for that file."""
+        target = emscripten_flags() if units[0][0].startswith("web/") else []
+        with tempfile.NamedTemporaryFile("w", suffix=".cpp") as source:
+            source.writelines(f'#include "{root / member}"\n' for unit in units for member in unit)
+            source.flush()
+            command = [source.name if word == "{}" else word for word in tool]
+            return subprocess.run([*command, *flags, *target], capture_output=True, text=True)
+
+    tidy = ["clang-tidy-14", "--quiet", f"--config-file={root}/.clang-tidy", f"--header-filter={only_these}"]
+
+    def check_batch(units: list[list[str]]) -> str:
+        # Merged units can still clash, as through `using namespace`. Parsing alone finds that out cheaply.
+        if len(units) > 1 and run(["clang++-14", "-fsyntax-only", "-ferror-limit=1", "{}"], units).returncode:
+            return check_batch(units[: len(units) // 2]) + check_batch(units[len(units) // 2 :])
+        result = run([*tidy, "{}", "--"], units)
+        return (result.stdout or result.stderr or f"clang-tidy failed on {units}\n") if result.returncode else ""
 
     with ThreadPoolExecutor(int(os.environ.get("PAXOSCOPE_JOBS", os.cpu_count() or 1))) as pool:
-        return "".join(pool.map(check_unit, group_into_units(files, build)))
+        return "".join(pool.map(check_batch, merge_into_batches(group_into_units(files, build), root)))
