@@ -6,7 +6,7 @@ const kSettleMs = 300;
 const kStride = 20_000;
 const kProgress = '#progress/';
 const kSayMs = 8000;
-const kOlderLink = 'This link was made by an older Paxoscope. The run may differ, and its actions are replayed only as far as they still apply.';
+const kOlderLink = 'This link was made by an older version of Paxoscope. The run may differ, and its actions are replayed only as far as they still apply.';
 
 /**
  * Follows the hash, and writes it while the page rests (browsers limit how often it may change). `library` has the
@@ -23,7 +23,7 @@ export function watchAddress(app, simulation, library, wake) {
     if (/^(exam|practice)-/.test(link.scenario ?? '')) {
       const reason = app.openExam(link.scenario);
       if (reason) throw new Error(reason);
-      if (older) say('This link was made by an older Paxoscope, so the questions may differ.', kSayMs);
+      if (older) say('This link was made by an older version of Paxoscope, so the questions may differ.', kSayMs);
       return;
     }
     const chosen = link.source !== null ? {id: '', toml: link.source} : await library.find(link.scenario);

@@ -19,7 +19,7 @@ function cellOf(cell) {
   const made = element('td', '', link);
   made.dataset.recovers = share === 1 ? 'always' : share === 0 ? 'never' : 'sometimes';
   const notes = [];
-  if (share > 0 && share < 1) notes.push(`stuck in ${Math.round(100 * (1 - share))} %`);
+  if (share > 0 && share < 1) notes.push(`stuck in ${Math.round(100 * (1 - share))}% of runs`);
   if (cell.published !== undefined) notes.push(`published: ${cell.published ? 'recovers' : 'stuck'}`);
   if (notes.length) made.append(element('small', notes.join('; ')));
   if (cell.difference) made.append(element('small', cell.difference));

@@ -85,9 +85,9 @@ export async function decodeLink(hash) {
   if (!text) return null;
   const version = Number(/^v(\d{1,4})\//.exec(text)?.[1]);
   // The service worker may still show the build before; the next visit has the new one.
-  if (version > kLinkVersion) throw new Error('This link was made by a newer Paxoscope. To update, close any other Paxoscope tabs and reload the page.');
+  if (version > kLinkVersion) throw new Error('This link was made by a newer version of Paxoscope. To update, close any other Paxoscope tabs and reload the page.');
   const match = /^v\d{1,4}\/([^/?]+)(?:\/([^/?]*))?(?:\?(.*))?$/s.exec(text);
-  if (!match) throw new Error(`This link was not understood. It should look like ${kLinkStart}quorum-loss/omnipaxos?seed=1`);
+  if (!match) throw new Error(`This link is not valid. It should look like ${kLinkStart}quorum-loss/omnipaxos?seed=1`);
   const query = new URLSearchParams(match[3] ?? '');
   const own = match[1] === kOwn;
   const link = {

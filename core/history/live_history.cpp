@@ -232,7 +232,7 @@ Linearizable LiveHistory::take(const HistoryEvent& event) {
 void LiveHistory::explain(const History& history, uint64_t position) {
   const HistoryEvent& last = history.at(position);
   const std::string id = operation_id(last.command.client, last.command.number);
-  text_ = concat("no order explains what clients saw of ", parse_operation(last.command.label()).key, ": ", id, " (",
+  text_ = concat("no linearization exists for the operations on ", parse_operation(last.command.label()).key, ": ", id, " (",
                   last.command.label(), ")");
   if (last.kind == HistoryEventKind::ok) text_ += " saw " + (last.text.view().empty() ? "nothing" : std::string(last.text.view()));
   else text_ += " had no effect";

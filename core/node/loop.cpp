@@ -118,7 +118,7 @@ void Loop::end_late_calls() {
   for (uint64_t id = calls_.oldest(); id != 0 && calls_.find(id)->until_ms <= now; id = calls_.oldest()) {
     const Calls::Call& call = *calls_.find(id);
     if (!call.sent)
-      end(id, Kind::no_leader, reaches_leader() ? "timed out behind earlier requests" : "timed out waiting for a leader");
+      end(id, Kind::no_leader, reaches_leader() ? "timed out waiting for earlier requests" : "timed out waiting for a leader");
     else if (call.reads())
       end(id, Kind::never, "timed out waiting for a quorum to confirm the read");
     else

@@ -35,7 +35,7 @@ std::optional<Ballot> BallotLeaderElection::end_round(const Ballot& promised, No
   if (quorum_connected_ != was_connected)
     note(Rule::B1, quorum_connected_ ? "{s} is quorum-connected: it reached {0} servers in this heartbeat round, including itself"
                                      : "{s} is not quorum-connected: it reached only {0} of the {1} servers needed, including itself",
-         {note_count("servers heard", heard_count_), note_count("quorum", config_.election_quorum()),
+         {note_count("servers heard from", heard_count_), note_count("quorum", config_.election_quorum()),
           note_boolean("quorum-connected", quorum_connected_)});
   if (!quorum_connected_) return std::nullopt;
 
@@ -54,15 +54,15 @@ std::optional<Ballot> BallotLeaderElection::end_round(const Ballot& promised, No
     leader_ = ballot_;
     tell("has lost the leader and takes over with ballot ", ballot_);
     note(Rule::B3, "{s} raises its ballot to {0}: the leader of ballot {1} is unreachable or not quorum-connected",
-         {note_ballot("own ballot", ballot_), note_ballot("leader before", gone),
-          note_ballot("highest candidate", top), note_count("servers heard", heard_count_)});
+         {note_ballot("own ballot", ballot_), note_ballot("previous leader", gone),
+          note_ballot("highest candidate", top), note_count("servers heard from", heard_count_)});
     return leader_;
   }
   if (top == leader_) return std::nullopt;
   leader_ = top;
   tell("follows ballot ", leader_);
-  note(Rule::B4, "{s} elects {0} as leader: it is the highest ballot among the quorum-connected servers",
-       {note_ballot("leader", leader_), note_ballot("own ballot", ballot_), note_count("servers heard", heard_count_)});
+  note(Rule::B4, "{s} elects the owner of ballot {0}: that ballot is the highest among the quorum-connected servers",
+       {note_ballot("leader", leader_), note_ballot("own ballot", ballot_), note_count("servers heard from", heard_count_)});
   return leader_;
 }
 

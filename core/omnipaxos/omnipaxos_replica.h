@@ -116,7 +116,7 @@ class BasicOmniPaxosReplica
     static constexpr const char* kReasons[] = {
         "",
         "a later proposal from the same server was decided first, in ballot {0}",
-        "ballot {0} decided a log without it",
+        "a log without it was decided in ballot {0}",
         "its configuration ended without it",
         "a leader rejected its ballot {0}, and the rejection was treated as final",
     };

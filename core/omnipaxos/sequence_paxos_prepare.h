@@ -257,7 +257,7 @@ void SequencePaxos<T, State>::handle_prepare_request(ServerId from, const Prepar
   if (follower == nullptr) return;
   follower->prepare_due = true;
   note(Rule::P10, "{s} answers {1}'s PrepareRequest with a Prepare for ballot {0}",
-       {note_ballot("ballot", leader_.ballot), note_server("asked by", from)});
+       {note_ballot("ballot", leader_.ballot), note_server("requested by", from)});
 }
 
 template <class T, PaxosState State>

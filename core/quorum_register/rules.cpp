@@ -12,7 +12,7 @@ constexpr RuleInfo kRules[] = {
      "A read queries a quorum, picks the value with the highest timestamp, and writes it back to a quorum before returning it.",
      kAbd},
     {"A2",
-     "A write queries a quorum for the highest timestamp, then stores its value on a quorum with a higher, unique timestamp.",
+     "A write queries a quorum for the highest timestamp, then stores its value on a quorum, tagged with a higher, unique timestamp.",
      kManyWriters},
     {"A3",
      "A server keeps the value with the highest timestamp, so duplicates are harmless. Each reply counts once, and only for its "

@@ -154,7 +154,7 @@ template <class A, class T> void fields(A& a, InstallSnapshot<T>& m) {
   a.index("Last index", m.index).count("Last term", m.last_term);
   a(m.membership, m.membership_index, m.part, m.parts, m.state);
 }
-template <class A> void fields(A& a, SnapshotAnswer& m) { a.index("Last index", m.index).count("Next part", m.next); }
+template <class A> void fields(A& a, SnapshotAnswer& m) { a.index("Last index", m.index).count("Next chunk", m.next); }
 
 template <class T>
 using Body = std::variant<Heartbeat, HeartbeatAnswer, PreVoteRequest, PreVoteAnswer, VoteRequest, VoteAnswer,

@@ -275,7 +275,7 @@ void Raft<T>::check_disk() {
   const bool commits = commit_index() >= std::exchange(length_at_last_check_, log_length());
   if (!stalled || commits || !(config_.pre_votes() || config_.sticky()) || !on(Switch::R9_disk)) return;
   if (others_who_vote().size() < 2) return;  // there is no majority without this server
-  note(Rule::R9, "{s} steps down in term {0}: its disk has stalled, and it cannot commit without it",
+  note(Rule::R9, "{s} steps down in term {0}: it cannot commit because its own disk has stalled",
        {note_count("term", term()), note_index("commitIndex", commit_index()), note_index("log length", log_length())});
   become_follower(term(), 0);
 }

@@ -101,7 +101,7 @@ template <class T>
 void Raft<T>::reset_match(Progress<T>& p, const AppendAnswer& m) {
   if (p.match < m.match) return;
   note(Rule::R15, "{s} resets {0}'s matchIndex: {0} has lost log entries that it had acknowledged",
-       {note_server("follower", p.id), note_index("matchIndex before", p.match), note_index("its log length", m.hint)});
+       {note_server("follower", p.id), note_index("previous matchIndex", p.match), note_index("its log length", m.hint)});
   p.match = p.commit_sent = 0;
   p.probe_from(last_agreeing(std::min(m.hint, log_length()), m.hint_term) + 1);
 }
@@ -155,7 +155,7 @@ void Raft<T>::advance_commit_index() {
   edit().commit = reached;
   commit_membership_ = membership_;
   moved(Move::commit);
-  note(Rule::R5, "{s} commits up to index {0}: a majority has stored that entry of term {1}",
+  note(Rule::R5, "{s} commits up to index {0}: a majority has stored that entry, which is from term {1}",
        {note_index("commitIndex", reached), note_count("term", term()), note_index("log length", log_length())});
   after_commit();
 }

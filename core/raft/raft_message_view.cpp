@@ -87,7 +87,7 @@ struct BodySummary {
   void operator()(const PreVoteAnswer& m) const { view.value = m.granted ? "yes" : "no"; }
   void operator()(const VoteAnswer& m) const { view.value = m.granted ? "yes" : "no"; }
   void operator()(const AppendAnswer& m) const {
-    view.value = m.taken ? std::to_string(m.match) : "no, " + std::to_string(m.hint);
+    view.value = m.taken ? std::to_string(m.match) : "no, hint " + std::to_string(m.hint);
   }
   void operator()(const Refused&) const { view.value = std::to_string(message.term); }
   void operator()(const Forward<T>& m) const {

@@ -91,7 +91,7 @@ template <class T>
 void Raft<T>::answer_read(const PendingRead& read) {
   note(Rule::R12, read.logged ? "{s} answers {1}'s read: the read's log entry, at index {0}, is committed"
                               : "{s} answers {1}'s read: it has confirmed that it is still leader, and the read index is {0}",
-       {note_index("index", read.index), note_server("asked by", read.from)});
+       {note_index("index", read.index), note_server("requested by", read.from)});
   if (read.from == config_.id) {
     handle_read_answer({read.ticket, read.index});
     return;

@@ -208,7 +208,7 @@ class Service {
     } else {
       News<T>& news = out.emplace_back(end_of(proposal, Fate::never));
       news.ended_by = term_epoch(there, 0);
-      news.reason = "term {0} committed a log without it";
+      news.reason = "a log without it was committed in term {0}";
     }
     return true;
   }

@@ -395,7 +395,7 @@ const FaultInfo& fault_info(FaultKind kind) {
       {"split-change", "Two successive leaders, on opposite sides of a partition, each start a single-server membership change.", 200, 20, 240},
       {"contest", "Two servers start an election at once, and a server crashes during it.", 300, 20, 240},
       {"restart-followers", "All followers restart at once, and one of them starts an election.", 500, 40, 240},
-      {"rival-proposers", "Proposers take turns with bare quorums, and their Accept messages arrive late.", 350, 0, 0},
+      {"rival-proposers", "Proposers take turns with minimal quorums, and their Accept messages arrive late.", 350, 0, 0},
       {"replay-after-restart", "A server restarts and receives duplicates of messages that it has already handled.", 250, 30, 160},
       {"orphan-messages", "A server's messages arrive only after it has restarted and recovered.", 300, 20, 120},
   };
@@ -440,7 +440,7 @@ std::vector<std::pair<std::string, std::string>> describe_case(const SwarmCase& 
     add("learners", among(world.roles.learners));
   }
   if (drawn.stop_removed) add("removed servers", "shut down permanently");
-  if (drawn.trim_permille != SwarmCase{}.trim_permille) add("logs cut short", "without a snapshot");
+  if (drawn.trim_permille != SwarmCase{}.trim_permille) add("logs trimmed", "without a snapshot");
   if (!world.priorities.empty()) {
     std::string text;
     for (uint32_t priority : world.priorities) text += (text.empty() ? "" : " ") + std::to_string(priority);

@@ -11,11 +11,11 @@ constexpr RuleInfo kRules[] = {
      "VR Revisited §4.1"},
     {"V2", "An operation commits, along with all earlier ones, once a majority has prepared it in the same view.", "VR Revisited §4.1"},
     {"V3",
-     "A replica joins a view change when the primary times out or it learns of a higher view. From then on it ignores lower "
+     "A replica joins a view change when it suspects the primary or learns of a higher view. From then on it ignores lower "
      "views. A primary whose disk has stalled stops sending heartbeats.",
      "VR Revisited §4.2"},
     {"V4",
-     "The new primary collects logs from a majority and adopts the one with the latest normal view. Among those, the longest "
+     "The new primary collects logs from a majority and adopts the one with the highest last normal view. Among those, the longest "
      "log wins.",
      "VR Revisited §4.2"},
     {"V5", "A backup installs the log from StartView only once, in a single atomic write together with the view-number.",

@@ -307,7 +307,7 @@ Result<void> parse_client(std::string_view& rest, Action& action) {
   const std::string_view loop = take_word(rest);
   action.open_loop = loop == "open";
   if (!action.open_loop && loop != "closed" && !loop.empty())
-    return fail(quote(loop) + " is not a client loop; use closed (each operation waits for the previous one) or open");
+    return fail(quote(loop) + " is not a client mode; use closed (each operation waits for the previous one) or open");
   action.amount = kThinkUs;
   if (!rest.empty() && rest[0] >= '0' && rest[0] <= '9') {
     const auto every = parse_duration(take_word(rest));

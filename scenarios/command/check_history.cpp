@@ -91,7 +91,7 @@ int check_file(const std::string& path, const CheckHistoryArguments& arguments, 
     const auto undecided = std::count_if(result.keys.begin(), result.keys.end(), [](const KeyOrder& key) {
       return key.verdict == Linearizable::undecided;
     });
-    return bad_input(concat(path, ": inconclusive: ", undecided, " of ", count_of(result.keys.size(), "key"), " not decided within ",
+    return bad_input(concat(path, ": inconclusive: ", undecided, " of ", count_of(result.keys.size(), "key"), " not fully checked within ",
                             result.steps >= budget.steps ? concat(result.steps, " steps. Raise --steps")
                                                          : concat(budget.cache_bytes >> 20, " MiB. Raise --memory"),
                             " to search further."));

@@ -52,7 +52,7 @@ void add_serve_options(CLI::App& command, ServeArguments& arguments) {
 void describe_run(CLI::App& command, RunArguments& to) {
   command.add_option("FILE", to.file, kScenarioFileHelp);
   CLI::Option* link = command.add_option("--link", to.link,
-                                         "Replay a shared link up to its event, instead of FILE.\n"
+                                         "Replay a shared link up to the event it points to, instead of FILE.\n"
                                          "With '-', read one link per line from standard input (requires --json).");
   command.add_option("--protocol", to.protocol, kScenarioProtocolHelp)->excludes(link);
   command.add_option("--seed", to.seed, kSeedHelp)->capture_default_str()->excludes(link);
@@ -152,7 +152,7 @@ void describe_check_history(CLI::App& command, CheckHistoryArguments& to) {
   command.add_option("--model", to.model, "register, cas-register or kv. Default: detected from the operations.");
   command.add_option("--initial", to.initial, "Initial value of every key, such as 0. Default: null for registers, \"\" for kv.");
   command.add_option("--independent", to.independent,
-                     "Whether values are Jepsen [key value] pairs. With yes or no, a value may also be a collection.")
+                     "Whether values are Jepsen [key value] pairs. If this is set to yes or no, collections are allowed as values.")
       ->check(CLI::IsMember({"auto", "yes", "no"}))->capture_default_str();
   command.add_option("--null-reads", to.null_reads, "What a read of null means: the key is absent, or it may hold any value (as in Knossos).")
       ->check(CLI::IsMember({"absent", "any"}))->capture_default_str();
@@ -171,7 +171,7 @@ void describe_serve(CLI::App& command, ServeArguments& to) {
   CLI::Option* join = command.add_option("--join", to.join, "Join a running cluster through this member (HOST:PORT or PORT). Requires --at.");
   command.add_option("--at", to.at, "Address at which peers reach this server (HOST:PORT or PORT). Requires --join.")->needs(join);
   command.add_option("--restore", to.restore,
-                     "Load a snapshot file, as named by the SNAPSHOT command, into a new cluster. Pass it to one server only.");
+                     "Load a snapshot file, written by the SNAPSHOT command, into a new cluster. Pass it to one server only.");
   command.add_option("--protocol", to.protocol, "Replication protocol. Default: raft-both (Raft with PreVote and CheckQuorum).");
   command.add_option("--reads", to.reads,
                      "How reads are served. quorum: confirmed with a majority (ReadIndex); lease: from a leader lease,\n"

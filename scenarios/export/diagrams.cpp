@@ -146,7 +146,7 @@ std::string problem_report(const Run& run) {
   if (!run.journal().empty()) text += concat("Actions:\n", format_journal(run.journal()), "\n");
   for (const Violation& violation : summary.violations) text += concat("Violated: ", violation.check, ": ", plain_line(violation.text), "\n");
   for (const ExpectationResult& one : summary.expectations)
-    text += concat("Expected: ", plain_line(one.text), !one.known ? " (still open)\n" : one.held ? " (met)\n" : " (not met)\n");
+    text += concat("Expected: ", plain_line(one.text), !one.known ? " (not yet checked)\n" : one.held ? " (met)\n" : " (not met)\n");
   return text;
 }
 

@@ -23,7 +23,7 @@ constexpr GlossaryTerm kTerms[] = {
            "The second phase of Paxos, in which the proposer asks the acceptors to accept a value in its ballot. "
            "A stable leader repeats only this phase for each new entry."),
     define("Accepted value", "accepted entry",
-           "A value or entry that a server has stored on behalf of a ballot. Until it is chosen, a higher ballot "
+           "A value or entry that a server has stored in a particular ballot. Until it is chosen, a higher ballot "
            "may still replace it.",
            "accept accepts accepted", kPaxos),
     define("Acceptor", "",
@@ -112,8 +112,8 @@ constexpr GlossaryTerm kTerms[] = {
            "restart with whatever it had written to disk.",
            "crash crashes crashed"),
     define("Decided", "decide, decided index",
-           "An entry is decided once a server knows that a quorum has accepted it in one ballot, so it can never "
-           "change. This is the Paxos counterpart of Raft's committed.",
+           "An entry is decided once a quorum has accepted it in one ballot, so it can never change. A server's "
+           "decided index is how far it knows this. This is the Paxos counterpart of Raft's committed.",
            "decide decides decided", "omnipaxos multipaxos"),
     define("Deterministic simulation", "simulator, seed",
            "Running a whole cluster in one process with a simulated clock, network and disks. The same scenario "

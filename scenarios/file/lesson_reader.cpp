@@ -98,7 +98,7 @@ LessonTask read_task(StepReader& from, const TomlNode& table) {
   for (const TomlString& text : reader.strings(table, "stations", 3)) {
     auto station = from.read_answer(text);
     if (!station) break;
-    if (!station->when) reader.report(*text.node, "a station needs a claim after its label, as in \"A leads | role A leader\"");
+    if (!station->when) reader.report(*text.node, "each entry of 'stations' needs a claim after its label, as in \"A leads | role A leader\"");
     task.stations.push_back(std::move(*station));
   }
   for (const TomlString& text : reader.strings(table, "missed", task.goal.size())) task.missed.emplace_back(text.text);

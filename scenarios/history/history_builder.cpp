@@ -91,7 +91,7 @@ Result<void> HistoryBuilder::invoke(const Event& event, uint32_t process, const 
   if (open_[process] != kIdle)
     return fail(concat("process ", history_.processes[process],
                        " invokes an operation while the one from line ",
-                       history_.records[open_[process]].invoked_line, " is still open"));
+                       history_.records[open_[process]].invoked_line, " is still pending"));
   // Maelstrom's lin-kv workload is a key-value store whose operations are called read and write.
   const bool lin_kv = workload_.independent && workload_.model == HistoryModel::kv;
   if (!type.belongs_to(workload_.model) && !lin_kv)

@@ -16,7 +16,7 @@ constexpr std::string_view kOwn = "~";
 constexpr size_t kMaxDigits = 15, kMaxVersionDigits = 4;
 
 tl::unexpected<Error> not_understood() {
-  return fail(concat("This link was not understood. It should look like ", link_start(), "quorum-loss/omnipaxos?seed=1"));
+  return fail(concat("This link is not valid. It should look like ", link_start(), "quorum-loss/omnipaxos?seed=1"));
 }
 
 /// A whole number of the query into `number`, if it is there.
@@ -63,7 +63,7 @@ Result<Link> read_query(Link link, bool own, std::string_view query) {
   link.right_off = query_value(query, "roff").value_or("");
   auto journal = read_bytes(query, "d");
   if (!journal) return tl::unexpected<Error>(journal.error());
-  if (!is_utf8(*journal)) return fail("The link is damaged: its actions are not text.");
+  if (!is_utf8(*journal)) return fail("The link is damaged: its actions are not valid text.");
   link.journal = std::move(*journal);
   if (!own) return link;
   const auto packed = read_bytes(query, "s");

@@ -96,7 +96,7 @@ Page glossary_page() {
     if (page.sections.empty() || page.sections.back().title != initial)
       page.sections.push_back({SectionKind::terms, initial, ""});
     page.sections.back().rows.push_back({std::string(term.term), std::string(term.sentence),
-                                         term.synonyms.empty() ? "" : concat("Also: ", term.synonyms),
+                                         term.synonyms.empty() ? "" : concat("Related terms: ", term.synonyms),
                                          split_at(term.synonyms, ", ")});
   }
   return page;

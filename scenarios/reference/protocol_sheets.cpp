@@ -187,7 +187,7 @@ constexpr RuleTitle kRaftRuleTitles[] = {
     {"R5", "Committing in the current term"},
     {"R6", "A follower's commit index"},
     {"R7", "Changing the membership"},
-    {"R8", "Asking before an election"},
+    {"R8", "PreVote before an election"},
     {"R9", "Stepping down without a majority"},
     {"R10", "Catching up before voting"},
     {"R11", "Handing over leadership"},
@@ -313,7 +313,7 @@ constexpr SheetEntry kMultiPaxosMessages[] = {
     {"Refused", "n, promised ballot", "Rejects a message from a lower ballot."},
     {"Heartbeat", "n, decided index, round",
      "Shows that the sender is alive. With a round number, it also asks for confirmation of leadership."},
-    {"Heartbeat reply", "n, round", "Confirms leadership for the reads that wait for this round."},
+    {"Heartbeat reply", "n, round", "Confirms leadership for the reads waiting on this round."},
     {"Learn", "first slot", "Asks for the decided entries that the sender is missing."},
     {"Learnt", "first slot, entries, decided index, snapshot",
      "Returns those entries, or a snapshot if they have been compacted."},
@@ -339,7 +339,7 @@ constexpr RuleTitle kMultiPaxosRuleTitles[] = {
 
 constexpr SheetEntry kMultiPaxosDifferences[] = {
     {"Leader election", "",
-     "The paper leaves the election open. Here followers time out in rank order and run phase 1. By default "
+     "The paper does not specify leader election. Here followers time out in rank order and run phase 1. By default "
      "candidates send heartbeats too; in the variant with quiet candidates only leaders do (M5)."},
     {"The leader is the distinguished learner", "",
      "Acceptors send Accepted only to the leader, which announces its decided index. A follower fetches any "
@@ -427,9 +427,9 @@ constexpr SheetEntry kRegisterMessages[] = {
     {"Query", "operation ID, key, session",
      "Phase 1. The coordinator asks for a server's timestamp and value."},
     {"Query reply", "operation ID, timestamp, value, duplicate flag",
-     "Reports them, and whether this server has already stored the same client request."},
+     "Reports the timestamp and value, and whether this server has already stored the same client request."},
     {"Store", "operation ID, key, timestamp, value, session",
-     "Phase 2. Asks a server to store the value unless it has a higher timestamp. A read uses it for the "
+     "Phase 2. Asks a server to store the value unless it already has a newer one. A read uses it for the "
      "write-back."},
     {"Store reply", "operation ID", "Confirms that this value, or a newer one, is on disk."},
 };

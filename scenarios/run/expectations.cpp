@@ -248,7 +248,7 @@ Result<Expectation> parse_expectation(std::string_view text, TimeUs election_tim
   const auto done = read_words(words, election_timeout_us, expectation);
   if (!done) return tl::unexpected<Error>(Error{concat(done.error().text, ", in the expectation ", quote(text))});
   if (!words.done())
-    return fail(concat("cannot read the expectation ", quote(text),
+    return fail(concat("cannot parse the expectation ", quote(text),
                         "; examples: no violation, violation decided-agree, decided at least 20 at C, leader changes at " "most 2, leader is A, longest stall at most 400ms, recovers within 4 election timeouts, decides after " "3s, all caught up, configuration is 2, members are A,B,D, retired C, all settled, future op#1 cancelled, operation k1#3 ok, history " "linearizable, all operations end, every client operation completes, committed x=1, lacks B x=1"));
   return expectation;
 }

@@ -46,7 +46,7 @@ uint64_t Run::cause_of_timer(const EventParts& parts, std::string* text) const {
   ServerId leader = 0;
   for (const NoteView& note : parts.notes)
     for (const Field& value : note.values)
-      if (value.name == "leader before") leader = value.value.epoch.owner;
+      if (value.name == "previous leader") leader = value.value.epoch.owner;
   const TimeUs since_us = own_us() - 2 * scenario_.world.election_timeout_us;
   const ArrowRecord* best = nullptr;
   const auto& arrows = timeline().arrows;

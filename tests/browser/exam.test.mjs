@@ -160,7 +160,7 @@ test('the thirty sheets offered during an exam have an answer key, but none of i
   await withPage({hash: '#v1/exam-9-1-2'}, async (page, {press}) => {
     const [question] = (await page.locator('#mirror').textContent()).match(/reads from \d of \d servers and writes to \d/);
     await press('Share');
-    const [download] = await Promise.all([page.waitForEvent('download'), press('Export 30 sheets with other questions')]);
+    const [download] = await Promise.all([page.waitForEvent('download'), press('Export 30 sheets with different questions')]);
     const html = readFileSync(await download.path(), 'utf8');
     assert.equal(html.match(/<h1>Sheet /g).length, 30);
     assert.match(html, /<h1>Answers/);

@@ -350,7 +350,7 @@ TEST_SUITE("checks on clients") {
       LiveHistory whole;
       CHECK(whole.look_back(history, {}, {}) == broken);
       if (broken) {
-        CHECK(live.text().find("no order explains what clients saw of x") == 0);
+        CHECK(live.text().find("no linearization exists for the operations on x") == 0);
         CHECK(whole.text() == live.text());
         CHECK(live.events() == whole.events());
       }

@@ -184,7 +184,7 @@ TEST_SUITE("actions") {
     CHECK(parse_error_of("cut A-B,B>A") == "link 'B>A' is named twice");
     CHECK(parse_error_of("cut all") == "'all' is not a link such as A-B (both directions) or A>B (one direction)");
     CHECK(parse_error_of("client keep A") == "'keep' is not a client action; use add or remove");
-    CHECK(parse_error_of("client add A often") == "'often' is not a client loop; use closed (each operation waits for the previous one) or open");
+    CHECK(parse_error_of("client add A often") == "'often' is not a client mode; use closed (each operation waits for the previous one) or open");
     CHECK(parse_error_of("client add A open 99us") == "a client's operations must be at least 100us apart");
     CHECK(parse_error_of("client add A closed 1s dig") ==
           "'dig' is not an operation; write a mix like this: put 5, get 4, del 1, append 1, cas 1");

@@ -114,7 +114,7 @@ TEST_SUITE("check-history") {
         call(folder, "check-history --model kv --json --steps 100000 '" + folder.write("hard.jsonl", text) + "'");
     CHECK(outcome.exit == 2);
     CHECK(lines(outcome.err) == 1);
-    CHECK(outcome.err.find("not decided within 100000 steps") != std::string::npos);
+    CHECK(outcome.err.find("not fully checked within 100000 steps") != std::string::npos);
     CHECK(Json::parse(outcome.out)["linearizable"].is_null());
   }
   TEST_CASE("bad histories: one clear line with its number, exit 2") {
@@ -146,7 +146,7 @@ TEST_SUITE("check-history") {
         {"cas-register", invoke(1, R"("f":"cas","value":[1,2])") + ok(1, R"("f":"cas","applied":"no")"), ":2: \"applied\""},
         {"register", invoke(1, R"("f":"read")") + ok(1, R"("f":"read")"), ":2: \"value\" is missing"},
         {"register", ok(1, R"("f":"write")"), ":1: process 1 completes an operation that it never invoked"},
-        {"register", write + write, ":2: process 1 invokes an operation while the one from line 1 is still open"},
+        {"register", write + write, ":2: process 1 invokes an operation while the one from line 1 is still pending"},
         {"register", write + ok(1, R"("f":"read","value":1)"), ":2: \"f\" differs from the invocation on line 1"},
         {"register", R"({"type":"invoke","f":"read"})", ":1: \"process\" must be a whole number"},
         {"register", R"({"process":1.5,"type":"invoke","f":"read"})", ":1: \"process\""},

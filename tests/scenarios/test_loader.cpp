@@ -187,7 +187,7 @@ TEST_SUITE("loader") {
     CHECK(error_after_head("[disk]\ntorn = true\n") ==
           "x.toml:3:1: 'torn' and 'values_first' need a disk 'latency'; without one, writes are durable immediately");
     CHECK(error_after_head("expect = \"wins\"\n").substr(0, 50) ==
-          "x.toml:3:10: cannot read the expectation 'wins'; e");
+          "x.toml:3:10: cannot parse the expectation 'wins'; e");
   }
 
   TEST_CASE("the first error of the file is the one reported") {

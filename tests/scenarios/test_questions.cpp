@@ -54,7 +54,7 @@ TEST_SUITE("questions") {
     CHECK(refusal_of("say = \"S\"\njudged = 1\n").find("'judged' requires 'ask'") != std::string::npos);
     CHECK(refusal_of("say = \"S\"\nask = \"Q?\"\nanswers = [\"a\"]\n").find("'answers' must list 2 to 6 answers") != std::string::npos);
     CHECK(refusal_of("say = \"S\"\nask = \"Q?\"\nanswers = [\"a | leader is Q\", \"b\"]\n") != "none");
-    CHECK(refusal_of("say = \"S\"\nask = \"Q?\"\nanswers = [\"a | nonsense\", \"b\"]\n").find("cannot read the expectation") != std::string::npos);
+    CHECK(refusal_of("say = \"S\"\nask = \"Q?\"\nanswers = [\"a | nonsense\", \"b\"]\n").find("cannot parse the expectation") != std::string::npos);
     CHECK(refusal_of("say = \"S\"\nask = \"Q?\"\nanswers = [\"a | no violation | x | y\", \"b\"]\n").find("more than three parts") != std::string::npos);
     CHECK(refusal_of("say = \"S\"\nask = \"Q?\"\nanswers = [\" | no violation\", \"b\"]\n").find("must begin with") != std::string::npos);
   }

@@ -24,7 +24,7 @@ const KeyLine kKeys[] = {
     {"[  ]", "play slower or faster"},
     {"A\xe2\x80\x93I", "select a server"},
     {"W", "go to the cause of this event"},
-    {"R", "run until, set breakpoints"},
+    {"R", "run to an event or set breakpoints"},
     {"V", "mark this moment to compare"},
     {"Y", "selected server's point of view"},
     {"U", "show chosen values (global view)"},

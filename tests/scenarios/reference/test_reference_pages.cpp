@@ -111,7 +111,7 @@ TEST_CASE("reference: the glossary is alphabetical, and lessons get the meaning 
 
 TEST_CASE("reference: the manual's glossary equals the app's") {
   const std::string path = "web/docs/glossary.md",
-                    header = "| Term | Also called | Definition |\n|---|---|---|\n";
+                    header = "| Term | Related terms | Definition |\n|---|---|---|\n";
   std::string rows;
   for (const GlossaryTerm& term : glossary())
     rows += concat("| **", term.term, "** | ", term.synonyms, " | ", term.sentence, " |\n");

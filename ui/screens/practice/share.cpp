@@ -6,7 +6,7 @@ namespace paxoscope::ui {
 namespace {
 
 constexpr const char* kShares[][3] = {
-    {"link", "Copy a link to these questions", ""}, {"sheets", "Export 30 sheets with other questions", "html"}, {"scorm", "Export an LMS package", "SCORM"},
+    {"link", "Copy a link to these questions", ""}, {"sheets", "Export 30 sheets with different questions", "html"}, {"scorm", "Export an LMS package", "SCORM"},
 };
 
 }  // namespace

@@ -126,7 +126,7 @@ std::vector<Row> branch_rows(const RunMenu& menu, const Frame& frame, bool shows
   rows.back().entry.separator_above = true;
   for (size_t i = 0; i < frame.run->branches().size() && !marked; ++i)
     if (i != frame.run->branch())
-      rows.push_back(asking("Compare with " + frame.run->branches()[i].name, Command::Kind::mark_branch, i, "at the same time"));
+      rows.push_back(asking("Compare with " + frame.run->branches()[i].name, Command::Kind::mark_branch, i, "at the same simulated time"));
   rows.push_back(to_page("Rename this branch\xe2\x80\xa6", RunPage::branch_name));
   rows.push_back(asking("Delete this branch", Command::Kind::delete_branch, frame.run->branch()));
   rows.back().entry.enabled = frame.run->branch() != 0;

@@ -40,7 +40,7 @@ void draw_chosen_row(Context& context, const Rect& row, const Rect& head) {
   const std::string count = !seen.has_log ? "" : concat(seen.chosen_length, seen.chosen_length == 1 ? " entry is chosen: " : " entries are chosen: ");
   context.semantics.add("chosen", SemanticRole::text, "Global view of chosen values", concat(count, words.empty() ? "nothing" : words), row);
   if (hovered(head))
-    tooltip(seen.has_log ? "An entry is chosen once a quorum has persisted it, and can then never be lost. Hatched entries are chosen, but no server has learned that yet."
+    tooltip(seen.has_log ? "An entry is chosen once a quorum has persisted it in the same ballot or term, and can then never be lost. Hatched entries are chosen, but no server has learned that yet."
                          : "A quorum stores this value or a newer one, so no later read can return an older value.");
 }
 

@@ -332,7 +332,7 @@ void draw_history_legend(Context& context, const Rect& row) {
   if (!context.frame.observation.zones.empty() && row.max.x - x > px(150)) {
     rounded_rect(canvas(), {x, y - px(7)}, {x + px(24), y + px(7)}, px(4), mix(ink.bg0, ink.accent, 0.25f), ink.accent, px(1));
     x += px(32);
-    words("value throughout");
+    words("value held throughout");
   }
   context.semantics.add("history legend", SemanticRole::text, "Legend",
                         "Each bar is an operation, from invocation to response. It fades out while the operation is pending, is "

@@ -123,7 +123,7 @@ void draw_row(Context& context, const Rect& area, float middle, const Field& fie
   if (field.on_disk) draw_on_disk(context, x, right, middle, *field.on_disk);
   if (!hovered(inspector_scroll(context).clipped(row)) || !field.durable) return;
   if (field.on_disk)
-    tooltip("Not yet persisted. After a crash now, the value would revert to " + field.on_disk->text);
+    tooltip("Not yet persisted. If the server crashed now, the value would revert to " + field.on_disk->text);
   else
     tooltip("Persistent state: survives a crash");
 }

@@ -24,7 +24,7 @@ constexpr LegendEntry kEntries[] = {
     {Sample::decided, "decided"},
     {Sample::accepted, "accepted, not yet decided"},
     {Sample::memory, "not yet persisted"},
-    {Sample::awaited, "has a future"},
+    {Sample::awaited, "entry with a future"},
     {Sample::stop_sign, "stop-sign"},
     {Sample::gone, "snapshot"},
     {Sample::missing, "no entry"},

@@ -98,7 +98,7 @@ std::string reason_of(const Search& search, const Frame& frame) {
 }
 
 std::string result_of(const Search& search, const Frame& frame) {
-  if (search.aim.claim.empty()) return "The model checker tries every order of messages, timeouts and a crash from the current state. You can open the shortest counterexample as a branch.";
+  if (search.aim.claim.empty()) return "The model checker tries every ordering of messages and timeouts, with at most one crash, from the current state. You can open the shortest counterexample as a branch.";
   if (!search.refusal.empty()) return search.refusal;
   const Exploration& result = search.result;
   const std::string run = "run in which " + search.aim.words;
@@ -108,7 +108,7 @@ std::string result_of(const Search& search, const Frame& frame) {
     case ExploreEnd::bounded: return concat("Inconclusive: found no ", run, " within the limit of ", result.situations, " states. A longer one may exist.");
     case ExploreEnd::found: break;
   }
-  if (result.path.empty()) return concat("In the current state, ", search.aim.words, " already. Step back to search from an earlier state.", reason_of(search, frame));
+  if (result.path.empty()) return concat("This is already true in the current state: ", search.aim.words, ". Step back to search from an earlier state.", reason_of(search, frame));
   return concat("The shortest ", run, " has ", result.path.size(), result.path.size() == 1 ? " step." : " steps.", reason_of(search, frame));
 }
 
