@@ -5,10 +5,9 @@ const bar = document.getElementById('progress');
 const intro = document.getElementById('intro');
 const screen = document.getElementById('screen');
 
-/** `received`: bytes so far, of the app's first part if the page starts `early`, else of both; the build wrote their sizes into the page. */
-export function showProgress(received, early) {
-  const {appBytes, restBytes} = document.documentElement.dataset;
-  const size = Number(appBytes) + (early ? 0 : Number(restBytes));
+/** `received`: bytes of the app so far. The build wrote its size into the page. */
+export function showProgress(received) {
+  const size = Number(document.documentElement.dataset.appBytes);
   bar.max = size > 0 ? size : received;
   bar.value = Math.min(received, bar.max);
 }

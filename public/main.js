@@ -1,4 +1,6 @@
 // Starts the page: downloads the app, opens the canvas, joins listeners, frames, mirror and address.
+import createApp from './app.js';
+import {loadModule} from './loader.js';
 import {simulationClass} from './simulation.js';
 import {watchAddress} from './address.js';
 import {watchCanvasSize} from './canvas.js';
@@ -10,8 +12,7 @@ import {listenToKeys} from './keyboard.js';
 import {createLecture} from './lecture.js';
 import {createLibrary} from './library.js';
 import {createMirror} from './mirror.js';
-import {keepForNextVisit, serviceWorkers} from './offline.js';
-import {loadApp} from './parts.js';
+import {keepForNextVisit} from './offline.js';
 import {listenToPointer} from './pointer.js';
 import {joinCourse} from './scorm.js';
 import {rememberSettings} from './settings.js';
@@ -34,21 +35,12 @@ const today = () => Math.floor((Date.now() - new Date().getTimezoneOffset() * 60
 
 const showStop = (error) => showFailure('The simulator stopped', `${error.message} Reload the page to continue.`);
 
-/** Whether the first part of the app is enough for what the address asks. What the service worker has kept is all there at once. */
-function startsEarly() {
-  const {opens, earlyLessons} = document.documentElement.dataset;
-  const hash = opens ?? location.hash;
-  const lesson = /^#v\d+\/([\w-]+)(\/raft)?(\?step=\d+)?$/.exec(hash)?.[1];
-  return !serviceWorkers()?.controller && (hash === '' || earlyLessons.split(' ').includes(lesson));
-}
-
 async function start() {
   // While the app is on its way: a browser may take a tenth of a second for it. ImGui smooths its own edges and needs neither
   // depth nor stencil.
   canvas.getContext('webgl2', {alpha: false, antialias: false, depth: false, stencil: false});
-  const early = startsEarly();
-  const {app, fetchRest} = await loadApp({
-    early, onProgress: (bytes) => showProgress(bytes, early), onFailure: showStop,
+  const app = await loadModule(createApp, new URL('./app.wasm', import.meta.url), {
+    onProgress: showProgress,
     onCopy: copyToClipboard, onScenario: (id) => address.openScenario(id),
     onExam: (exam) => drawAhead(exam), onSearch: (order) => startSearch(order, () => frames.wake()),
     onTextsWanted: () => library.supplyTexts().then(() => frames.wake()),
@@ -99,8 +91,7 @@ async function start() {
     say('WebGL 2 is unavailable or disabled in this browser, so Paxoscope is showing its text-only view.', 20_000);
   }
   frames.start();
-  // One after the other: the service worker would download the rest a second time beside the page.
-  fetchRest().then(() => course || keepForNextVisit());
+  if (!course) keepForNextVisit();
 
   // For the console and for tests.
   window.paxoscope = {

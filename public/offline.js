@@ -5,7 +5,7 @@ import {scriptAddress} from './scripts.js';
  * Returns the browser's service workers, or undefined where there are none. In a sandboxed iframe the getter throws.
  * @returns {ServiceWorkerContainer | undefined}
  */
-export function serviceWorkers() {
+function serviceWorkers() {
   try {
     return navigator.serviceWorker;
   } catch {

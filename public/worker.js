@@ -1,6 +1,7 @@
 // Does one piece of long work for the page (workers.js): a search, the questions of an exam, or sheets with such questions.
+import createApp from './app.js';
 import {requireBuild} from './build.js';
-import {loadApp} from './parts.js';
+import {loadModule} from './loader.js';
 
 const kSliceMs = 50;
 const kSlicesPerReport = 5;
@@ -35,7 +36,7 @@ function drawQuestions(app, exam) {
 
 addEventListener('message', async ({data: {order, exam, sheets, build}}) => {
   try {
-    const {app} = await loadApp();
+    const app = await loadModule(createApp, new URL('./app.wasm', import.meta.url));
     await requireBuild(build);
     if (order) await search(app, order);
     else if (sheets) postMessage(app.examSheets(exam, sheets));

@@ -30,28 +30,18 @@ target_link_libraries(engine PRIVATE paxoscope_bindings)
 # Its own table of scenarios, without most texts: the linker takes none from the library once it has one.
 paxoscope_module(app ${app_sources} ${PAXOSCOPE_PAGE_BUILTIN_SOURCE})
 target_link_libraries(app PRIVATE paxoscope_bindings paxoscope_ui imgui_gl)
-set_target_properties(app PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/whole)
 # No glue for what the screen does not ask of GL.
 target_link_options(app PRIVATE -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2 -sGL_TRACK_ERRORS=0
   -sGL_SUPPORT_AUTOMATIC_ENABLE_EXTENSIONS=0 -sGL_EXTENSIONS_IN_PREFIXED_FORMAT=0)
 set(engine_files ${PROJECT_BINARY_DIR}/engine.wasm ${PROJECT_BINARY_DIR}/engine.mjs)
 
-# --- the app in two parts, of which the first is enough for the lessons about Raft
-set(early_count 12)
-list(SUBLIST PAXOSCOPE_SCENARIO_FILES 0 ${early_count} early_lessons)
-find_program(PAXOSCOPE_WASM_SPLIT wasm-split HINTS ${EMSCRIPTEN_ROOT_PATH}/../bin NO_CMAKE_FIND_ROOT_PATH)
-if(NOT PAXOSCOPE_WASM_SPLIT)
-  message(FATAL_ERROR "wasm-split was not found (apt-get install binaryen)")
-endif()
-set(parts ${PROJECT_BINARY_DIR}/app.wasm ${PROJECT_BINARY_DIR}/rest.wasm)
-set(app_files ${parts} ${PROJECT_BINARY_DIR}/app.js)  # servers of course systems do not know .mjs
+# The page loads the app's glue as app.js, because many LMS servers do not know the .mjs extension.
+set(app_wasm ${PROJECT_BINARY_DIR}/app.wasm)
+set(app_files ${app_wasm} ${PROJECT_BINARY_DIR}/app.js)
 add_custom_command(
-  OUTPUT ${app_files}
-  COMMAND ${CMAKE_CROSSCOMPILING_EMULATOR} ${CMAKE_CURRENT_LIST_DIR}/cmake/split.mjs ${PAXOSCOPE_WASM_SPLIT}
-          ${PROJECT_BINARY_DIR}/whole/app ${PROJECT_BINARY_DIR} ${early_lessons}
+  OUTPUT ${PROJECT_BINARY_DIR}/app.js
   COMMAND ${CMAKE_COMMAND} -E copy $<TARGET_FILE:app> ${PROJECT_BINARY_DIR}/app.js
-  DEPENDS app cmake/split.mjs cmake/rehearse.mjs loader.js simulation.js ${early_lessons}
-  COMMENT "Cutting the app in two" VERBATIM)
+  DEPENDS app VERBATIM)
 
 # --- files that are copied
 file(GLOB page_files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/public/*)
@@ -75,13 +65,13 @@ set(qrcode ${PROJECT_BINARY_DIR}/qrcode.js)
 file(READ ${PAXOSCOPE_QRCODE} qrcode_source)
 file(CONFIGURE OUTPUT ${qrcode} CONTENT "@qrcode_source@\nexport default qrcode;\n" @ONLY)
 
-# --- the page itself: knows the sizes of the parts and names the scenarios before any WebAssembly arrives
+# --- the page itself: knows the size of the app and names the scenarios before any WebAssembly arrives
 set(page ${PROJECT_BINARY_DIR}/index.html)
 add_custom_command(
   OUTPUT ${page}
   COMMAND ${PAXOSCOPE_PYTHON} ${CMAKE_CURRENT_LIST_DIR}/cmake/write_page.py ${PROJECT_SOURCE_DIR}/public/index.html ${page}
-          ${parts} ${early_count} ${PAXOSCOPE_SCENARIO_FILES}
-  DEPENDS ${parts} ${CMAKE_CURRENT_LIST_DIR}/cmake/write_page.py ${PROJECT_SOURCE_DIR}/public/index.html
+          ${app_wasm} ${PAXOSCOPE_SCENARIO_FILES}
+  DEPENDS app ${CMAKE_CURRENT_LIST_DIR}/cmake/write_page.py ${PROJECT_SOURCE_DIR}/public/index.html
           ${page_files} ${script_files} ${PAXOSCOPE_SCENARIO_FILES}
   COMMENT "Writing index.html" VERBATIM)
 
@@ -122,7 +112,7 @@ add_custom_command(
   COMMAND ${PAXOSCOPE_PYTHON} ${CMAKE_CURRENT_LIST_DIR}/cmake/write_service_worker.py
           ${CMAKE_CURRENT_LIST_DIR}/service-worker.js ${service_worker} ${first_files}
           --later ${later_files}
-  DEPENDS ${app_files} ${copies} ${page} ${notices} ${CMAKE_CURRENT_LIST_DIR}/cmake/write_service_worker.py
+  DEPENDS app ${PROJECT_BINARY_DIR}/app.js ${copies} ${page} ${notices} ${CMAKE_CURRENT_LIST_DIR}/cmake/write_service_worker.py
           ${CMAKE_CURRENT_LIST_DIR}/service-worker.js
   COMMENT "Writing service-worker.js" VERBATIM)
 
@@ -133,6 +123,8 @@ foreach(file ${site_files})
   set(made_by ${file})
   if(file IN_LIST engine_files)
     set(made_by engine)  # the target writes both of its files
+  elseif(file STREQUAL app_wasm)
+    set(made_by app)
   endif()
   add_custom_command(
     OUTPUT ${file}.gz ${file}.br

@@ -39,3 +39,9 @@ export function startModule(factory, instantiate, settings = {}) {
     factory({...settings, instantiateWasm}).then(resolve, reject);
   });
 }
+
+/** Downloads the WebAssembly file at `url` and starts it with its Emscripten factory. Settings other than `onProgress` go to the factory. */
+export async function loadModule(factory, url, {onProgress, ...settings} = {}) {
+  const compiled = await compile(url, {onProgress});
+  return startModule(factory, (imports) => WebAssembly.instantiate(compiled, imports), settings);
+}

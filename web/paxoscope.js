@@ -4,14 +4,13 @@
 //   const {Simulation} = await createPaxoscope();
 //   const run = Simulation.fromBuiltin('quorum-loss', {seed: 7});
 import createEngine from './engine.mjs';
-import {compile, startModule} from './loader.js';
+import {loadModule} from './loader.js';
 import {simulationClass} from './simulation.js';
 
 export {decodeLink, encodeLink, kLinkVersion} from './link.js';
 
 /** Loads the engine once more; instances share nothing. `onProgress(bytes)` hears the download. */
 export default async function createPaxoscope({onProgress} = {}) {
-  const compiled = await compile(new URL('./engine.wasm', import.meta.url), {onProgress});
-  const module = await startModule(createEngine, (imports) => WebAssembly.instantiate(compiled, imports));
+  const module = await loadModule(createEngine, new URL('./engine.wasm', import.meta.url), {onProgress});
   return {Simulation: simulationClass(module), bench: () => module.bench()};
 }

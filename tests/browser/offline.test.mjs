@@ -71,7 +71,6 @@ test('the second visit needs no network, nor does another scenario', async () =>
     const first = await visit();
     await installed(first);
     assert.equal(await kept(first, '/app.wasm'), true);
-    assert.equal(await kept(first, '/rest.wasm'), true);
     assert.equal(await kept(first, '/scenarios.json'), true);
     await first.close();
     await server.close();

@@ -1,7 +1,5 @@
-"""write_page.py TEMPLATE OUTPUT APP REST EARLY SCENARIO…: index.html with the sizes of the app's two parts, the names of the
-first EARLY scenarios, which need only the first part, the scripts that main.js imports, so that the browser need not read it
-before it asks for them, the titles of all scenarios, and the first of them in words: the others would weigh more on a first visit
-than they tell."""
+"""write_page.py TEMPLATE OUTPUT APP SCENARIO…: writes index.html. It fills in the size of APP for the progress bar, a preload link
+for each script that main.js imports, the titles of all scenarios, and the summaries of the first few."""
 
 import glob
 import hashlib
@@ -46,16 +44,22 @@ def build_id(template: str, files: list[str]) -> str:
     return digest.hexdigest()[:16]
 
 
-def main(template, output, app, rest, early, *scenarios):
+def imported_scripts(folder: str, entry_point: str) -> list[str]:
+    """Returns the scripts that `entry_point` imports, directly or through other scripts in `folder`."""
+    scripts = [entry_point]
+    for name in scripts:
+        path = os.path.join(folder, name)
+        if os.path.exists(path):
+            with open(path, encoding="utf-8") as script:
+                scripts += [found for found in re.findall(r"from '\./([\w-]+\.js)'", script.read()) if found not in scripts]
+    return scripts[1:]
+
+
+def main(template, output, app, *scenarios):
     page = open(template, encoding="utf-8").read()
-    page = page.replace("@BUILD@", build_id(template, [app, rest, *scenarios]))
+    page = page.replace("@BUILD@", build_id(template, [app, *scenarios]))
     page = page.replace("@APP_BYTES@", str(os.path.getsize(app)))
-    page = page.replace("@REST_BYTES@", str(os.path.getsize(rest)))
-    page = page.replace("@EARLY_LESSONS@", " ".join(map(name_of, scenarios[: int(early)])))
-    modules = []
-    for importer in ("parts.js", "library.js", "main.js"):
-        with open(os.path.join(os.path.dirname(template), importer), encoding="utf-8") as script:
-            modules += re.findall(r"from '\./([\w-]+\.m?js)'", script.read())
+    modules = imported_scripts(os.path.dirname(template), "main.js")
     page = page.replace("@MODULES@", "\n".join(f'<link rel="modulepreload" href="{module}">' for module in modules))
     page = page.replace("@SCENARIOS@\n", "".join(entry(path, i < TOLD) for i, path in enumerate(scenarios)))
     with open(output, "w", encoding="utf-8") as file:

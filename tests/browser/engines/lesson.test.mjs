@@ -2,7 +2,6 @@
 // Both need a screen (xvfb-run).
 import assert from 'node:assert/strict';
 import {readdirSync} from 'node:fs';
-import http from 'node:http';
 import {createRequire} from 'node:module';
 import {after, test} from 'node:test';
 import {serve} from '../../../web/serve.mjs';
@@ -11,6 +10,7 @@ import {until} from '../page.mjs';
 import {startBrowser} from './webdriver.mjs';
 
 const kMostSteps = 20;
+const kFirstLesson = '#v1/raft-one-entry/raft';
 const server = await serve(kSite);
 after(() => server.close());
 
@@ -36,23 +36,11 @@ async function startWebKit() {
   return {...browser, press: () => browser.press(' ')};
 }
 
-/** The same site, but the first request for the app's second part is never answered. Resolves to {address, asked(), close()}. */
-async function withSlowRest() {
-  let asked = 0;
-  const proxy = http.createServer((request, response) => {
-    if (request.url === '/rest.wasm' && ++asked === 1) return;
-    http.get(new URL(request.url, server.address), {headers: request.headers},
-      (answer) => answer.pipe(response.writeHead(answer.statusCode, answer.headers))).on('error', () => response.destroy());
-  });
-  await new Promise((resolve) => proxy.listen(0, '127.0.0.1', resolve));
-  return {address: `http://127.0.0.1:${proxy.address().port}/`, asked: () => asked, close: () => proxy.close().closeAllConnections()};
-}
-
 for (const [name, launch] of [['Firefox', startFirefox], ['WebKit', startWebKit]]) {
   test(`the first lesson in ${name}, by Space alone`, async () => {
     const browser = await launch();
     try {
-      await browser.open(server.address);
+      await browser.open(server.address + kFirstLesson);
       const words = () => browser.evaluate("return document.getElementById('mirror').textContent");
       const settled = () => until(() => browser.evaluate('return Boolean(window.paxoscope?.idle())'), 'the page rests', 60_000);
       await settled();
@@ -69,19 +57,16 @@ for (const [name, launch] of [['Firefox', startFirefox], ['WebKit', startWebKit]
     }
   });
 
-  test(`the lab in ${name}, for somebody who is quicker than the app's second part`, async () => {
-    const site = await withSlowRest();
+  test(`from the first lesson to the lab in ${name}`, async () => {
     const browser = await launch();
     try {
-      await browser.open(site.address);
+      await browser.open(server.address + kFirstLesson);
       const has = (label) => browser.evaluate(`return document.querySelector('[aria-label="${label}"]') !== null`);
-      await until(async () => site.asked() === 1 && await has('Open the lab'), 'the lesson begins', 60_000);
+      await until(() => has('Open the lab'), 'the lesson begins', 60_000);
       await browser.evaluate('document.querySelector(\'[aria-label="Open the lab"]\').click()');
       await until(() => has('Step forward'), 'the lab is there', 60_000);
-      assert.ok(site.asked() > 1);
     } finally {
       await browser.close();
-      site.close();
     }
   });
 }
