@@ -7,6 +7,7 @@ import {watchCanvasSize} from './canvas.js';
 import {say, showFailure, showProgress, startScreen} from './cards.js';
 import {answerParent} from './embed.js';
 import {createFrames} from './frames.js';
+import {drawGlyph} from './glyphs.js';
 import {keepWhenUnloaded} from './keep.js';
 import {listenToKeys} from './keyboard.js';
 import {createLecture} from './lecture.js';
@@ -40,7 +41,7 @@ async function start() {
   // depth nor stencil.
   canvas.getContext('webgl2', {alpha: false, antialias: false, depth: false, stencil: false});
   const app = await loadModule(createApp, new URL('./app.wasm', import.meta.url), {
-    onProgress: showProgress,
+    onProgress: showProgress, drawGlyph,
     onCopy: copyToClipboard, onScenario: (id) => address.openScenario(id),
     onExam: (exam) => drawAhead(exam), onSearch: (order) => startSearch(order, () => frames.wake()),
     onTextsWanted: () => library.supplyTexts().then(() => frames.wake()),

@@ -3,12 +3,14 @@ import {keyNumber, modifiers, moveFocus} from './keyboard.js';
 
 const kEditing = new Set(['Backspace', 'Delete', 'ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown', 'Home', 'End']);
 const kEditingWithControl = new Set(['a', 'c', 'x', 'z', 'y']);
+// The key code of a key that an input method has consumed. Safari sends the Enter that ends a composition after its end.
+const kInputMethodKey = 229;
 
 export function createTextField(app, canvas, wake) {
   const field = document.getElementById('field');
 
   function type(text) {
-    for (const character of text) app._ui_char(character.codePointAt(0));
+    for (const character of text.normalize('NFC')) app._ui_char(character.codePointAt(0));
     wake();
   }
   function takeTyped() {
@@ -21,13 +23,24 @@ export function createTextField(app, canvas, wake) {
     app._ui_key(0, 0, 0);
     wake();
   }
+  /** An input method opens its list of candidates beside the field, so the field follows the app's caret. */
+  function followCaret() {
+    const scale = canvas.clientWidth / canvas.width;
+    field.style.setProperty('--caret-x', `${app._ui_caret_x() * scale}px`);
+    field.style.setProperty('--caret-y', `${app._ui_caret_y() * scale}px`);
+  }
 
   field.addEventListener('input', (event) => {
     if (!event.isComposing) takeTyped();
   });
-  field.addEventListener('compositionend', takeTyped);
+  // Text that is still being composed shows in the field itself, at the app's caret.
+  field.addEventListener('compositionstart', () => field.classList.add('composing'));
+  field.addEventListener('compositionend', () => {
+    field.classList.remove('composing');
+    takeTyped();
+  });
   field.addEventListener('keydown', (event) => {
-    if (event.isComposing || event.key === 'Tab') return;
+    if (event.isComposing || event.keyCode === kInputMethodKey || event.key === 'Tab') return;
     const control = event.ctrlKey || event.metaKey;
     const letter = event.key.toLowerCase();
     if (event.key.length > 1 || (control && kEditingWithControl.has(letter))) press(event);
@@ -42,6 +55,7 @@ export function createTextField(app, canvas, wake) {
   return {
     update() {
       const wanted = Boolean(app._ui_wants_text());
+      if (wanted) followCaret();
       if (wanted && document.activeElement === canvas) {
         field.value = '';
         field.hidden = false;

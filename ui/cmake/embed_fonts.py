@@ -1,7 +1,8 @@
 """embed_fonts.py THEME_H OUTPUT_FOLDER NAME=FONT…: subset fonts as C++ byte arrays (font_data.h, font_data.cpp).
 
-Text faces keep Latin and the signs the screen uses; the icon face keeps the icons that THEME_H names in its
-`namespace icon`. Outlines are rounded to a grid that is finer than a twentieth of a pixel at the largest size on the densest
+Text faces keep the alphabets of Europe's Latin, Greek and Cyrillic scripts, and the signs the screen uses; the icon face keeps
+the icons that THEME_H names in its `namespace icon`.
+Outlines are rounded to a grid that is finer than a twentieth of a pixel at the largest size on the densest
 screen; what only font menus and layout engines read is left out.
 """
 
@@ -17,10 +18,11 @@ from fontTools.pens.transformPen import TransformPen
 from fontTools.ttLib import TTFont
 from fontTools.ttLib.scaleUpem import scale_upem
 
-TEXT = (
-    [*range(0x20, 0x7F), *range(0xA0, 0x100)]
-    + [ord(c) for c in "–—−·•…→←↑↓↔≤≥≠×✓‘’“”ŁłŃńŚśŠšŽžČčĆćŐőŰűĞğİıŞş∅∈∞≈√⊥"]
-)
+LATIN = [*range(0x20, 0x7F), *range(0xA0, 0x180), *map(ord, "ȘșȚțƏəẞ")]
+GREEK = [0x37E, *range(0x384, 0x3CF)]
+CYRILLIC = [*range(0x400, 0x460), *map(ord, "Ґґ")]
+SIGNS = [*map(ord, "‐‑–—−•…‘’‚“”„‹›′‰€₴₽№™→←↑↓↔⇒≤≥≠✓✗∅∈∞≈√⊥∧∨")]
+TEXT = LATIN + GREEK + CYRILLIC + SIGNS
 
 # The grid of each face: a fraction of its own, so that stems stay even.
 UNITS_PER_EM = {"inter_regular": 704, "inter_semibold": 704, "jetbrains_mono": 500, "font_awesome": 448}
@@ -36,6 +38,7 @@ struct FontData {
   const unsigned char* bytes;
   unsigned size;
   float ascent, descent, units_per_em;
+  const unsigned short* ranges;  ///< The characters that it has, as pairs of first and last code point. Ends with 0.
 };
 
 %s
@@ -76,9 +79,9 @@ def round_outlines(font, units_per_em):
 
 
 def forget_names(font):
-    """Gives the glyphs of a CFF font the names that need no spelling out, and drops the font's own."""
+    """Gives the glyphs of a CFF font the names that need no spelling out, then short ones, and drops the font's own."""
     order = font.getGlyphOrder()
-    new = dict(zip(order, [".notdef", *cffStandardStrings[1 : len(order)]]))
+    new = dict(zip(order, [*cffStandardStrings, *(f"g{number}" for number in range(len(order)))]))
     top = font["CFF "].cff.topDictIndex[0]
     top.CharStrings.charStrings = {new[name]: glyph for name, glyph in top.CharStrings.charStrings.items()}
     top.charset = [new[name] for name in top.charset]
@@ -114,6 +117,17 @@ def subset_bytes(path, points, units_per_em):
     return out.getvalue()
 
 
+def ranges_of(points):
+    """Returns the first and last code point of each run of consecutive `points`, in one flat list."""
+    bounds = []
+    for point in sorted(points):
+        if bounds and bounds[-1] == point - 1:
+            bounds[-1] = point
+        else:
+            bounds += [point, point]
+    return bounds
+
+
 def main(theme_header, folder, *fonts):
     os.makedirs(folder, exist_ok=True)
     declared, defined = "", ""
@@ -133,7 +147,10 @@ def main(theme_header, folder, *fonts):
         )
         declared += f"extern const FontData {name};\n"
         defined += f"static const unsigned char {name}_bytes[] = {{\n{rows}\n}};\n"
-        defined += f"const FontData {name} = {{{name}_bytes, {len(data)}u, {metrics[0]}, {metrics[1]}, {metrics[2]}}};\n\n"
+        ranges = ", ".join(map(hex, [*ranges_of(font.getBestCmap()), 0]))
+        defined += f"static const unsigned short {name}_ranges[] = {{{ranges}}};\n"
+        fields = f"{name}_bytes, {len(data)}u, {metrics[0]}, {metrics[1]}, {metrics[2]}, {name}_ranges"
+        defined += f"const FontData {name} = {{{fields}}};\n\n"
     with open(f"{folder}/font_data.h", "w", encoding="utf-8") as out:
         out.write(HEADER % declared)
     with open(f"{folder}/font_data.cpp", "w", encoding="utf-8") as out:

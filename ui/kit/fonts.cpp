@@ -1,34 +1,40 @@
-// The atlas: four faces at the sizes the type scale uses, at the current scale. Drawing all glyphs at all sizes takes a third of
-// the time that a page needs to start, so an atlas may begin with what a lesson shows, and grow by what is asked for.
+// The atlas: four faces at the sizes of the type scale, at the current scale. Rasterizing every glyph at every size would
+// dominate the page's start, so each font begins with ASCII and common signs, and gains other characters when text needs them.
+#include "ui/kit/fonts.h"
+
+#include <algorithm>
 #include <cmath>
 #include <cstdint>
+#include <iterator>
 
+#include "imgui_internal.h"
 #include "ui/font_data.h"
-#include "ui/kit/fonts.h"
+#include "ui/kit/glyph_cache.h"
 #include "ui/kit/theme.h"
 
 namespace paxoscope::ui {
 namespace {
 
-constexpr int kMaxSizes = 10;
+constexpr int kFaceCount = 4;
+constexpr int kMaxSizes = 14;
 constexpr float kLargeFrom = 14.5f;  ///< CSS pixels; below, other sizes than the atlas has would be blurred
-
-/// What an atlas has whatever was asked for.
-enum Atlas { lesson, lesson_on_phone, all };
+constexpr float kDefaultSize = 13;
+/// Unicode's planes 0 to 3 hold every script and emoji. ImGui keeps a dense table up to a font's highest character.
+constexpr char32_t kLastCharacter = 0x3FFFF;
 
 struct Face {
   float css_sizes[kMaxSizes];  ///< ascending; 0 ends the list
-  uint32_t had[3];             ///< a bit per size, by Atlas
+  float largest_standing;      ///< Larger sizes are built only on demand, even by `build_fonts`.
   uint32_t wanted;             ///< a bit per size that was asked for and missing
   ImFont* fonts[kMaxSizes];    ///< null: not in the atlas yet
 };
 
 // By Font: regular, semibold, mono, icon.
-Face faces[4] = {
-    {{11, 12, 13, 14, 16, 20, 23}, {0x2c, 0x16, ~0u}, 0, {}},
-    {{11, 12, 13, 14, 16, 18, 20, 22, 24, 36}, {0x274, 0x17c, ~0u}, 0, {}},
-    {{11, 12, 13, 14, 16, 18, 22, 30}, {0x7c, 0x1f, ~0u}, 0, {}},
-    {{11, 12, 13, 14, 16, 22}, {0x35, 0x08, ~0u}, 0, {}},
+Face faces[kFaceCount] = {
+    {{11, 12, 13, 14, 16, 18, 20, 23, 30, 40}, 23, 0, {}},
+    {{11, 12, 13, 14, 16, 18, 20, 22, 24, 28, 36, 40, 48, 64}, 36, 0, {}},
+    {{11, 12, 13, 14, 16, 18, 22, 30, 40}, 30, 0, {}},
+    {{11, 12, 13, 14, 16, 22, 32}, 22, 0, {}},
 };
 
 const FontData& data_of(Font face) {
@@ -41,32 +47,52 @@ const FontData& data_of(Font face) {
   }
 }
 
-// Pairs of first and last code point; glyphs that a face lacks are skipped.
-constexpr ImWchar kTextRanges[] = {0x20,   0x7E,   0xA0,   0x17F,  0x2010, 0x203A,
-                                   0x2190, 0x2199, 0x2200, 0x2265, 0};
+// What every font has from the start, as pairs of first and last code point. Glyphs that a face lacks are skipped.
+constexpr ImWchar kTextRanges[] = {0x20,   0x7E,   0xA0,   0xA0,   0xB7,   0xB7,   0xD7,   0xD7,   0x2013, 0x2026,
+                                   0x2190, 0x2194, 0x2212, 0x2212, 0x2260, 0x2265, 0x2713, 0x2713, 0};
 constexpr ImWchar kIconRanges[] = {0xF000, 0xF2E0, 0};
 
-// Without letters that have accents: few texts need them.
-constexpr ImWchar kPlainRanges[] = {0x20,   0x7E,   0xA0,   0xBF,   0xD7,   0xD7,  0x2010, 0x203A,
-                                    0x2190, 0x2199, 0x2200, 0x2265, 0x2713, 0x2713, 0};
-
 float built_scale = 0;
-bool accents_wanted = false, accents_built = false, due = false;
+bool due = false;
+GlyphCache glyph_cache;
+GlyphRasterizer glyph_rasterizer = nullptr;
+/// The ranges of each font in the atlas: from its own face, and from `second_choice`. ImGui keeps pointers to them.
+struct FontRanges {
+  std::vector<ImWchar> own, borrowed;
+};
+FontRanges font_ranges[kFaceCount * kMaxSizes];
 
-ImFont* add_font(ImFontAtlas& atlas, Font face, float css_size) {
+/// The embedded face that fills the gaps of `face`.
+Font second_choice(Font face) { return face == Font::mono ? Font::regular : Font::mono; }
+
+/// Whether zero-terminated pairs of first and last code point contain `character`.
+template <class Code>
+bool in_ranges(const Code* ranges, char32_t character) {
+  for (; *ranges != 0; ranges += 2)
+    if (character >= ranges[0] && character <= ranges[1]) return true;
+  return false;
+}
+
+float em_of(float css_size) { return std::round(css_size * built_scale); }
+
+/// ImGui's size reaches from ascender to descender, CSS's is the em.
+float imgui_size(Font face, float css_size) {
+  const FontData& data = data_of(face);
+  return em_of(css_size) * (std::fabs(data.ascent) + std::fabs(data.descent)) / data.units_per_em;
+}
+
+ImFont* add_font(ImFontAtlas& atlas, Font face, float css_size, const ImWchar* ranges, bool merge = false) {
   const FontData& data = data_of(face);
   ImFontConfig config;
   config.FontDataOwnedByAtlas = false;
+  config.MergeMode = merge;
   // Spacing stays true when glyphs may start between pixels; in large type and from 1.5 on whole pixels are fine enough.
   const bool fine = face != Font::icon && scale() < 1.5f && css_size < 20;
   config.OversampleH = fine ? 2 : 1;
   config.OversampleV = 1;
   config.PixelSnapH = !fine;
-  // ImGui's size reaches from ascender to descender, CSS's is the em.
-  const float em = std::round(css_size * scale());
-  const float size = em * (std::fabs(data.ascent) + std::fabs(data.descent)) / data.units_per_em;
-  return atlas.AddFontFromMemoryTTF(const_cast<unsigned char*>(data.bytes), static_cast<int>(data.size), size,
-                                    &config, face == Font::icon ? kIconRanges : accents_built ? kTextRanges : kPlainRanges);
+  return atlas.AddFontFromMemoryTTF(const_cast<unsigned char*>(data.bytes), static_cast<int>(data.size),
+                                    imgui_size(face, css_size), &config, ranges);
 }
 
 /// The font at this place of its face's sizes, or the nearest one that the atlas has by now.
@@ -79,57 +105,162 @@ ImFont* built(Face& face, int wanted) {
       if (i >= 0 && i < kMaxSizes && face.fonts[i] != nullptr) return face.fonts[i];
   return ImGui::GetIO().Fonts->Fonts[0];
 }
-void build(Atlas kind) {
+
+int nearest_size(const Face& face, float css_size) {
+  int best = 0;
+  for (int i = 1; i < kMaxSizes && face.css_sizes[i] > 0; ++i)
+    if (std::fabs(face.css_sizes[i] - css_size) < std::fabs(face.css_sizes[best] - css_size)) best = i;
+  return best;
+}
+
+/// The index of a text font, `face * kMaxSizes + size`, or -1 for an icon font.
+int index_of_font(const ImFont* font) {
+  for (int index = 0; index < static_cast<int>(Font::icon) * kMaxSizes; ++index)
+    if (faces[index / kMaxSizes].fonts[index % kMaxSizes] == font) return index;
+  return -1;
+}
+
+/// A glyph from the platform, and the rectangle that the atlas reserves for it.
+struct PlatformGlyph {
+  GlyphCache::Key key;
+  const GlyphImage* image;
+  int rectangle;
+};
+
+/// Adds each cached character to its font's ranges if an embedded face has it, and otherwise has the platform draw it.
+std::vector<PlatformGlyph> request_cached_glyphs(ImFontAtlas& atlas) {
+  const float area = glyph_cache.admit(built_scale);
+  atlas.TexDesiredWidth = area > 1e6f ? 4096 : area > 2e5f ? 2048 : 0;  // ImGui's own choice ignores reserved rectangles
+  for (FontRanges& ranges : font_ranges) ranges = {};
+  std::vector<PlatformGlyph> glyphs;
+  for (auto& [key, entry] : glyph_cache.entries()) {
+    if (!entry.admitted) continue;
+    const auto [index, character] = key;
+    const auto face = static_cast<Font>(index / kMaxSizes);
+    faces[index / kMaxSizes].wanted |= 1u << index % kMaxSizes;
+    const bool own = in_ranges(data_of(face).ranges, character);
+    if (own || in_ranges(data_of(second_choice(face)).ranges, character)) {
+      std::vector<ImWchar>& ranges = own ? font_ranges[index].own : font_ranges[index].borrowed;
+      ranges.insert(ranges.end(), 2, static_cast<ImWchar>(character));
+    } else if (glyph_rasterizer != nullptr) {
+      if (!entry.image) entry.image = glyph_rasterizer(character, face, em_of(entry.css_size));
+      const GlyphImage& image = *entry.image;
+      glyphs.push_back({key, &image, atlas.AddCustomRectRegular(std::max(image.width, 1), std::max(image.height, 1))});
+    }
+  }
+  return glyphs;
+}
+
+/// Whether a pixel has a colour of its own. The colour of a faint pixel is unreliable.
+bool is_coloured(uint32_t pixel) { return (pixel >> IM_COL32_A_SHIFT) > 128 && (pixel & 0xE0E0E0) != 0xE0E0E0; }
+
+/// Copies a glyph's image into the built atlas and adds the glyph to its font.
+void place_glyph(ImFontAtlas& atlas, const PlatformGlyph& glyph) {
+  const GlyphImage& image = *glyph.image;
+  const ImFontAtlasCustomRect& rectangle = *atlas.GetCustomRectByIndex(glyph.rectangle);
+  if (!rectangle.IsPacked()) return;
+  const bool coloured = std::any_of(image.pixels.begin(), image.pixels.end(), is_coloured);
+  unsigned char* bytes = nullptr;
+  atlas.GetTexDataAsRGBA32(&bytes, nullptr, nullptr);  // makes TexPixelsRGBA32, which the back ends upload
+  auto pixel = image.pixels.begin();
+  for (int y = 0; y < image.height; ++y)
+    for (int x = 0; x < image.width; ++x, ++pixel)
+      atlas.TexPixelsRGBA32[(rectangle.Y + y) * atlas.TexWidth + rectangle.X + x] = coloured ? *pixel : *pixel | 0xFFFFFF;
+
+  const auto [index, character] = glyph.key;
+  ImFont& font = *faces[index / kMaxSizes].fonts[index % kMaxSizes];
+  const ImVec2 min{static_cast<float>(image.left), std::round(font.Ascent) - static_cast<float>(image.top)};
+  ImVec2 uv_min, uv_max;
+  atlas.CalcCustomRectUV(&rectangle, &uv_min, &uv_max);
+  font.AddGlyph(nullptr, static_cast<ImWchar>(character), min.x, min.y, min.x + static_cast<float>(image.width),
+                min.y + static_cast<float>(image.height), uv_min.x, uv_min.y, uv_max.x, uv_max.y, image.advance);
+  font.Glyphs.back().Colored = coloured;
+}
+
+void build_atlas(bool all_standing_sizes) {
+  ImFontAtlas& atlas = *ImGui::GetIO().Fonts;
+  if (atlas.Fonts.empty()) {  // a new ImGui context
+    glyph_cache = {};
+    for (Face& face : faces) face.wanted = 0;
+  }
+  if (built_scale != scale()) glyph_cache.drop_images();
   built_scale = scale();
   due = false;
-  accents_built = kind == all || accents_wanted;
-  ImFontAtlas& atlas = *ImGui::GetIO().Fonts;
   atlas.Clear();
   atlas.Flags |= ImFontAtlasFlags_NoPowerOfTwoHeight;
-  for (int face = 0; face < 4; ++face) {
-    Face& sizes = faces[face];
-    for (int i = 0; i < kMaxSizes && sizes.css_sizes[i] > 0; ++i)
-      sizes.fonts[i] = ((sizes.had[kind] | sizes.wanted) >> i & 1) != 0 ? add_font(atlas, static_cast<Font>(face), sizes.css_sizes[i]) : nullptr;
+  const std::vector<PlatformGlyph> platform_glyphs = request_cached_glyphs(atlas);
+  for (int index = 0; index < kFaceCount * kMaxSizes; ++index) {
+    const auto face = static_cast<Font>(index / kMaxSizes);
+    Face& sizes = faces[index / kMaxSizes];
+    const int at = index % kMaxSizes;
+    const float css_size = sizes.css_sizes[at];
+    const bool standing = all_standing_sizes ? css_size <= sizes.largest_standing : css_size == kDefaultSize;
+    sizes.fonts[at] = nullptr;
+    if (css_size == 0 || (!standing && (sizes.wanted >> at & 1) == 0)) continue;
+    auto& [own, borrowed] = font_ranges[index];
+    own.insert(own.end(), std::begin(kTextRanges), std::end(kTextRanges));
+    sizes.fonts[at] = add_font(atlas, face, css_size, face == Font::icon ? kIconRanges : own.data());
+    if (borrowed.empty()) continue;
+    borrowed.push_back(0);
+    add_font(atlas, second_choice(face), css_size, borrowed.data(), true);
   }
   atlas.Build();
-  ImGui::GetIO().FontDefault = font(Font::regular, 13);
+  for (const PlatformGlyph& glyph : platform_glyphs) place_glyph(atlas, glyph);
+  for (ImFont* grown : atlas.Fonts)
+    if (grown->DirtyLookupTables) grown->BuildLookupTable();
+  ImGui::GetIO().FontDefault = font(Font::regular, kDefaultSize);
 }
+
 }  // namespace
 
 float fonts_scale() { return built_scale; }
-void build_fonts() { build(all); }
-void build_needed_fonts(bool phone) { build(phone ? lesson_on_phone : lesson); }
+void build_fonts() { build_atlas(true); }
+void build_needed_fonts() { build_atlas(false); }
 bool fonts_due() { return due; }
 
-void use_accents() {
-  accents_wanted = true;
-  due |= !accents_built;
+void set_glyph_rasterizer(GlyphRasterizer rasterizer) {
+  glyph_rasterizer = rasterizer;
+  glyph_cache.drop_images();
 }
 
-void use_letters(std::string_view text) {
-  if (accents_built) return;
-  for (size_t i = 0; i + 1 < text.size(); ++i) {
-    const auto lead = static_cast<unsigned char>(text[i]), next = static_cast<unsigned char>(text[i + 1]);
-    if (lead >= 0xC3 && lead <= 0xC5 && !(lead == 0xC3 && next == 0x97)) return use_accents();  // U+00C0 to U+017F but for ×
+void use_letters(const ImFont* font, std::string_view text) {
+  const char* const end = text.data() + text.size();
+  for (const char* at = text.data(); at < end;) {
+    if (static_cast<unsigned char>(*at) < 0x80) {
+      ++at;
+      continue;
+    }
+    unsigned character = 0;
+    at += std::max(ImTextCharFromUtf8(&character, at, end), 1);
+    if (character > kLastCharacter) continue;
+    const int index = index_of_font(font);
+    if (index < 0) return;
+    const FontData& data = data_of(static_cast<Font>(index / kMaxSizes));
+    if (in_ranges(kTextRanges, character) && in_ranges(data.ranges, character)) continue;
+    const float css_size = faces[index / kMaxSizes].css_sizes[index % kMaxSizes];
+    due |= glyph_cache.use({index, character}, css_size, ImGui::GetFrameCount());
   }
 }
 
+void use_letters(std::string_view text) { use_letters(ImGui::GetFont(), text); }
+
 ImFont* font(Font face, float css_size) {
   Face& sizes = faces[static_cast<int>(face)];
-  int best = 0;
-  for (int i = 1; i < kMaxSizes && sizes.css_sizes[i] > 0; ++i)
-    if (std::fabs(sizes.css_sizes[i] - css_size) < std::fabs(sizes.css_sizes[best] - css_size)) best = i;
-  return built(sizes, best);
+  return built(sizes, nearest_size(sizes, css_size));
 }
 
 SizedFont sized_font(Font face, float css_size) {
   Face& sizes = faces[static_cast<int>(face)];
-  if (css_size < kLargeFrom) return {font(face, css_size), font(face, css_size)->FontSize};
   int at = 0;
-  while (at + 1 < kMaxSizes && sizes.css_sizes[at + 1] > 0 && sizes.css_sizes[at] < css_size * 0.97f) ++at;
-  ImFont* chosen = built(sizes, at);
-  const float factor = css_size / sizes.css_sizes[at];
-  return {chosen, chosen->FontSize * (std::fabs(factor - 1) < 0.03f ? 1 : factor)};
+  float factor = 1;
+  if (css_size < kLargeFrom) {
+    at = nearest_size(sizes, css_size);
+  } else {
+    while (at + 1 < kMaxSizes && sizes.css_sizes[at + 1] > 0 && sizes.css_sizes[at] < css_size * 0.97f) ++at;
+    factor = css_size / sizes.css_sizes[at];
+  }
+  // A font that stands in for a missing one is scaled to the right size, so the layout of that frame is nearly final.
+  return {built(sizes, at), imgui_size(face, sizes.css_sizes[at]) * (std::fabs(factor - 1) < 0.03f ? 1 : factor)};
 }
 
 }  // namespace paxoscope::ui

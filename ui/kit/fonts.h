@@ -1,17 +1,35 @@
-// An atlas that begins small and grows: for backends that must start quickly. `build_fonts` (theme.h) builds all at once.
+// The font atlas grows on demand: a size or a character enters it after a frame has used it. A back end therefore checks
+// `fonts_due` after each frame. `font`, `sized_font` and `build_fonts` are declared in theme.h.
 #pragma once
 
+#include <cstdint>
 #include <string_view>
+#include <vector>
+
+#include "ui/kit/theme.h"
 
 namespace paxoscope::ui {
 
-/// Like build_fonts, with what a lesson shows (on a phone it is less) and what has been asked for since.
-void build_needed_fonts(bool phone);
-/// Something was drawn with another size, or without its accents: the atlas is to be built anew, and the frame drawn again.
+/// Like `build_fonts`, but starts with one size per face, for back ends that must start quickly.
+void build_needed_fonts();
+/// Whether a frame used a size or a character that the atlas lacks. If so, rebuild the atlas and draw the frame again.
 bool fonts_due();
-/// `text` is about to be drawn. What the screen itself says has no accents.
+/// Notes that `text` is measured or drawn in `font`. Without this call, only ASCII and common signs are certain to show.
+void use_letters(const ImFont* font, std::string_view text);
+/// The same for ImGui's current font. Call it for text that ImGui draws itself, such as the content of an input field.
 void use_letters(std::string_view text);
-/// Somebody types letters with accents.
-void use_accents();
+
+/// One character as the platform draws it. All lengths are in device pixels.
+struct GlyphImage {
+  float advance = 0;
+  int left = 0;  ///< From the pen position to the image's left edge.
+  int top = 0;   ///< From the baseline up to the image's top edge.
+  int width = 0, height = 0;
+  std::vector<uint32_t> pixels;  ///< Rows of ImU32 colours: white with coverage as alpha, or an emoji's own colours.
+};
+/// Draws a character at a font size of `em` device pixels.
+using GlyphRasterizer = GlyphImage (*)(char32_t character, Font face, float em);
+/// Sets the source of characters that the embedded fonts lack. Without one, they show as "?".
+void set_glyph_rasterizer(GlyphRasterizer rasterizer);
 
 }  // namespace paxoscope::ui

@@ -1,7 +1,7 @@
 // What the page calls on every event and frame: plain C functions, no conversions. public/*.js are the callers.
 #include <emscripten/emscripten.h>
 
-#include "ui/kit/fonts.h"
+#include "imgui_internal.h"
 #include "web/app/screen.h"
 
 #define PAXO_EXPORT extern "C" EMSCRIPTEN_KEEPALIVE
@@ -34,10 +34,7 @@ PAXO_EXPORT void ui_move(float x, float y) { input().move(x, y), app().wake(); }
 PAXO_EXPORT void ui_button(int which, int down) { input().button(which, down != 0), app().wake(); }
 PAXO_EXPORT void ui_wheel(float x, float y) { input().wheel(x, y), app().wake(); }
 PAXO_EXPORT void ui_key(int key, int down, int modifiers) { input().key(key, down != 0, modifiers), app().wake(); }
-PAXO_EXPORT void ui_char(unsigned code_point) {
-  if (code_point >= 0xC0) paxoscope::ui::use_accents();
-  input().character(code_point), app().wake();
-}
+PAXO_EXPORT void ui_char(unsigned code_point) { input().character(code_point), app().wake(); }
 PAXO_EXPORT void ui_fingers(float ax, float ay, float bx, float by) { app().fingers().put({ax, ay}, {bx, by}), app().wake(); }
 PAXO_EXPORT void ui_fingers_up() { app().fingers().lift(), app().wake(); }
 PAXO_EXPORT void ui_zoom(float x, float y, float factor) { app().fingers().zoom({x, y}, factor), app().wake(); }
@@ -47,6 +44,8 @@ PAXO_EXPORT void ui_blur() { input().release_keys(), app().wake(); }
 PAXO_EXPORT int ui_cursor() { return ImGui::GetMouseCursor(); }
 PAXO_EXPORT int ui_letter_keys() { return app().letter_keys(); }
 PAXO_EXPORT int ui_wants_text() { return ImGui::GetIO().WantTextInput; }
+PAXO_EXPORT float ui_caret_x() { return GImGui->PlatformImePos.x; }  // the top of the text caret, in device pixels
+PAXO_EXPORT float ui_caret_y() { return GImGui->PlatformImePos.y; }
 PAXO_EXPORT int ui_wants_wheel() { return app().wants_wheel(); }
 PAXO_EXPORT int ui_wants_zoom() { return app().wants_zoom(); }
 

@@ -10,6 +10,7 @@
 #include "imgui_internal.h"
 #include "ui/kit/fonts.h"
 #include "ui/kit/theme.h"
+#include "web/app/glyphs.h"
 #include "web/app/work.h"
 
 // Implemented by the page (Module.onCopy); without it the text stays inside.
@@ -76,6 +77,7 @@ Screen::ImGuiOwner::ImGuiOwner() {
   };
   io.GetClipboardTextFn = [](void*) { return clipboard().c_str(); };
   InputQueue::map_keys(io);
+  ui::set_glyph_rasterizer(draw_glyph_in_browser);
 }
 
 Screen::Screen() {
@@ -131,7 +133,7 @@ void Screen::set_textual(bool on) {
 
 void Screen::rebuild_fonts() {
   ui::set_scale(app_.drawn_scale());
-  ui::build_needed_fonts(static_cast<float>(width_) < 600 * scale_);
+  ui::build_needed_fonts();
   if (!fonts_uploaded_) return;  // the backend uploads them itself with its first frame
   ImGui_ImplOpenGL3_DestroyFontsTexture();
   ImGui_ImplOpenGL3_CreateFontsTexture();

@@ -5,7 +5,6 @@
 
 #include "scenarios/builtin.h"
 #include "tests/ui/shown.h"
-#include "ui/kit/fonts.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -72,25 +71,6 @@ TEST_SUITE("lesson screen") {
     (*moment)->seek(5);
     pupil.app.open(std::move(*moment));
     CHECK_FALSE(pupil.app.lesson_screen().in_front());
-  }
-
-  TEST_CASE("the small atlas has what a lesson needs; the lab and accents ask for more, and get it") {
-    for (const bool phone : {false, true}) {
-      Pupil pupil("raft-one-entry", phone ? 390 : 1440, 844);
-      const auto lacks = [&](auto&& act) {
-        act();
-        const bool lacked = fonts_due();
-        build_needed_fonts(phone);
-        pupil.settle();
-        return lacked || fonts_due();
-      };
-      build_needed_fonts(phone);
-      CHECK_FALSE(lacks([&] { pupil.next(4); }));
-      CHECK(lacks([&] { pupil.press("Open the lab"); }));
-      CHECK_FALSE(lacks([&] { use_letters("2 \xc3\x97 3"); }));
-      if (!phone) CHECK(lacks([&] { use_letters("caf\xc3\xa9"); }));
-      CHECK_FALSE(lacks([&] { use_letters("caf\xc3\xa9"); }));
-    }
   }
 
   TEST_CASE("Space alone leads through the whole lesson, and so does a presenter's remote") {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "ui/kit/fonts.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/cluster/network_card.h"
 #include "ui/views/menus/menu_choices.h"
@@ -68,6 +69,7 @@ int text_card(Context& context, ImVec2 at, std::string_view title, const char* h
   bool done = false;
   if (ImGui::Begin("##card", nullptr, kFlags)) {
     ImGui::PushFont(font(Font::semibold, 13));
+    use_letters(title);
     ImGui::TextUnformatted(title.data(), title.data() + title.size());
     ImGui::PopFont();
     ImGui::PushFont(font(Font::mono, 13));
@@ -75,6 +77,7 @@ int text_card(Context& context, ImVec2 at, std::string_view title, const char* h
     ImGui::SetNextItemWidth(-1);
     done = ImGui::InputText("##words", words, size,
                             ImGuiInputTextFlags_EnterReturnsTrue | ImGuiInputTextFlags_AutoSelectAll);
+    use_letters(words);
     ImGui::PopFont();
     ImGui::PushFont(font(Font::regular, 12));
     ImGui::TextDisabled("%s", hint);
