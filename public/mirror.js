@@ -17,6 +17,12 @@ const kSeparator = 7;
 const kMovingFrames = 30;
 const kMovingMs = 250;
 
+// The **bold** and `code` marks of captions, which only the canvas interprets. Marks inside a word, as in a user's value
+// x=a**b**, are text.
+const kMarked = /(^|[\s(“"–—/])(\*\*|`)(\S.*?)\2/gsu;
+const withoutMarks = (text) =>
+  text.replace(kMarked, (_all, before, mark, inner) => before + (mark === '`' ? inner : withoutMarks(inner)));
+
 function element(role) {
   const tag = role === kHeading ? 'h2' : role === kText ? 'p' : role === kSlider || role >= kRegion ? 'div' : 'button';
   const made = document.createElement(tag);
@@ -66,7 +72,7 @@ export function createMirror(app, canvas, wake, textual) {
   let round = 0;
 
   // Memory may grow between calls: views are taken anew each time.
-  const textAt = (from, length) => decoder.decode(app.HEAPU8.subarray(from, from + length));
+  const textAt = (from, length) => withoutMarks(decoder.decode(app.HEAPU8.subarray(from, from + length)));
 
   function place(item, at, scale) {
     const [x, y, width, height] = app.HEAP32.subarray(at + 4, at + 8);

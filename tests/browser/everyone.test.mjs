@@ -3,9 +3,8 @@ import assert from 'node:assert/strict';
 import {readFileSync, writeFileSync} from 'node:fs';
 import {createRequire} from 'node:module';
 import {after, test} from 'node:test';
-import {start, stop, until, withPage} from './page.mjs';
+import {stop, until, withPage} from './page.mjs';
 
-await start();
 after(stop);
 
 const kTranscript = new URL('quorum-loss.transcript.txt', import.meta.url);
@@ -28,7 +27,8 @@ test('the Text view shows and does what the canvas does, and leads back', async 
     }
     await page.getByRole('button', {name: 'Answer: A', exact: true}).click();
     await settled();
-    assert.match(await page.locator('#mirror').textContent(), /Correct.*Only A is quorum-connected/);
+    assert.match(await page.locator('#mirror').textContent(), /Outcome: Correct\. .*Only A is quorum-connected/);
+    assert.doesNotMatch(await page.locator('#mirror').textContent(), /\*\*|`/, 'the marks for bold and code are not read out');
     const here = await event();
     await page.getByRole('button', {name: 'Text view'}).click();
     await settled();
