@@ -263,14 +263,10 @@ page_suites() {
   meanwhile suite manual "build/site build/native/paxoscope README.md web/docs core/examples tests/docs" python_tests tests/docs
   meanwhile suite module "build/site build/native/paxoscope build/native/replay build/asan/replay tests/node tests/compat scenarios" \
     node_tests tests/node/*.test.mjs
-  timed="tests/browser/cost.test.mjs tests/browser/start.test.mjs"
-  # shellcheck disable=SC2046
-  suite browser "build/site tests/browser package-lock.json" node_tests --test-concurrency="$browsers" \
-    $(for file in tests/browser/*.test.mjs; do case $timed in *$file*) ;; *) echo "$file" ;; esac; done)
+  suite browser "build/site tests/browser package-lock.json" node_tests --test-concurrency="$browsers" tests/browser/shards/*.test.mjs
   wait_for_groups
-  # shellcheck disable=SC2086
-  suite browser-times "build/site tests/browser package-lock.json" node_tests --test-concurrency=1 $timed
   [ -n "$deep" ] || return 0
+  suite page-benchmark "build/site tests/bench/page.mjs tests/browser/page.mjs" expect_exit 0 node tests/bench/page.mjs build/site
   screen="xvfb-run -a" suite engines "build/site tests/browser package-lock.json" node_tests tests/browser/engines/*.test.mjs
 }
 

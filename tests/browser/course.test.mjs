@@ -1,7 +1,8 @@
 // The map of all lessons: finding one, and being where one was, after a reload and on another device.
 import assert from 'node:assert/strict';
+import {readFileSync} from 'node:fs';
 import {after, test} from 'node:test';
-import {stop, until, withPage} from './page.mjs';
+import {kFirstLesson, stop, until, withPage} from './page.mjs';
 
 after(stop);
 
@@ -16,7 +17,7 @@ async function leaveFirstLesson(page, {settled, press}) {
 const onward = (page) => page.getByRole('button', {name: /^Continue: /});
 
 test('the map finds lessons by their words and by rules', async () => {
-  await withPage({hash: ''}, async (page, {press, search, button}) => {
+  await withPage({hash: kFirstLesson}, async (page, {press, search, button}) => {
     await press('Lesson');
     assert.equal(await button('The election restriction').count(), 1);
     await search('split votes');
@@ -26,17 +27,46 @@ test('the map finds lessons by their words and by rules', async () => {
 });
 
 test('the search fetches the captions, and opens a lesson at the matching step', async () => {
-  await withPage({hash: ''}, async (page, {press, search, button}) => {
+  await withPage({hash: kFirstLesson}, async (page, {press, search, button}) => {
     await search('the logs converge');
     await until(async () => await button('Leader election').count() === 1, 'the caption is found');
     await press('Leader election');
-    await until(async () => /The logs converge/.test(await page.locator('body').textContent()), 'the step is shown');
+    await page.getByRole('heading', {name: 'The logs converge'}).waitFor();
+  });
+});
+
+test('a word that only a caption has is found, and opens its lesson at that step', async () => {
+  await withPage({hash: kFirstLesson}, async (page, {press, search, position}) => {
+    await search('reloads');
+    await press('Leader election');
+    await page.getByRole('heading', {name: 'The old leader restarts'}).waitFor();
+    assert.match(await page.locator('#mirror').textContent(), /reloads/);
+    assert.equal((await position()).scenario, 'raft-leader-gone');
+  });
+});
+
+test('a reference sheet is saved from the page as a document that prints', async () => {
+  await withPage({hash: kFirstLesson}, async (page, {button, search}) => {
+    await search('nextIndex');
+    await page.getByRole('button', {name: /^nextIndex/}).first().click();
+    // The sheet opens at that variable; the keyboard's focus scrolls back to the button.
+    const [download] = await Promise.all([page.waitForEvent('download'), button('Save a printable copy').press('Enter')]);
+    assert.equal(download.suggestedFilename(), 'reference-raft.html');
+    const sheet = await page.context().newPage();
+    await sheet.setContent(readFileSync(await download.path(), 'utf8'));
+    await sheet.emulateMedia({media: 'print'});
+    assert.match(await sheet.getByRole('heading', {level: 1}).textContent(), /Raft/);
+    for (const term of ['currentTerm', 'RequestVote', 'AppendEntries']) assert.ok(await sheet.getByText(term).first().isVisible(), term);
+    await sheet.setViewportSize({width: 700, height: 1000});  // the printable width of A4 and Letter
+    assert.ok(await sheet.evaluate(() => document.documentElement.scrollWidth <= innerWidth), 'nothing is cut off');
+    const pages = (await sheet.pdf({format: 'A4'})).toString('latin1').match(/\/Type \/Page\b/g).length;
+    assert.ok(pages >= 1 && pages <= 4, `${pages} pages`);
   });
 });
 
 test('progress is there after a reload, and on another device by its link', async () => {
   let link;
-  await withPage({hash: '', permissions: ['clipboard-read', 'clipboard-write']}, async (page, tools) => {
+  await withPage({hash: kFirstLesson, permissions: ['clipboard-read', 'clipboard-write']}, async (page, tools) => {
     await leaveFirstLesson(page, tools);
     assert.equal(await onward(page).count(), 1);
     await page.reload();

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import {readFileSync} from 'node:fs';
 import {after, test} from 'node:test';
-import {stop, until, withPage} from './page.mjs';
+import {kFirstLesson, stop, until, withPage} from './page.mjs';
 
 after(stop);
 
@@ -39,7 +39,7 @@ for (const [what, hash, presses] of [
 }
 
 test('from the first lesson, the questions on the map are reached by wheel, keys and search', async () => {
-  await withPage({hash: '', size: [1280, 720]}, async (page, {settled, button, press, search}) => {
+  await withPage({hash: kFirstLesson, size: [1280, 720]}, async (page, {settled, button, press, search}) => {
     const inSight = async () => (await settled(), await button('Level: hard').count() === 1);
     await press('Lesson');
     await page.mouse.move(640, 400);

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import {readFileSync, writeFileSync} from 'node:fs';
 import {after, test} from 'node:test';
-import {stop, until, withPage} from './page.mjs';
+import {kFirstLesson, stop, until, withPage} from './page.mjs';
 
 after(stop);
 
@@ -22,7 +22,7 @@ async function goThrough(page, {settled, button}, advance) {
 
 for (const [what, key] of [['Space', 'Space'], ['a presenter\'s remote', 'PageDown']]) {
   test(`a whole lesson by ${what} alone`, async () => {
-    await withPage({hash: ''}, async (page, tools) => {
+    await withPage({hash: kFirstLesson}, async (page, tools) => {
       const read = await goThrough(page, tools, () => page.keyboard.press(key));
       assert.match(read[0], /Replicas must never disagree like this/);
       assert.ok(read.some((words) => /Step 4 of 8/.test(words)));
@@ -31,7 +31,7 @@ for (const [what, key] of [['Space', 'Space'], ['a presenter\'s remote', 'PageDo
 }
 
 test('a whole lesson by touch alone, on a phone', async () => {
-  await withPage({hash: '', size: [390, 844], hasTouch: true, isMobile: true}, async (page, tools) => {
+  await withPage({hash: kFirstLesson, size: [390, 844], hasTouch: true, isMobile: true}, async (page, tools) => {
     await goThrough(page, tools, async () => {
       const next = page.locator('#mirror').getByRole('button', {name: /^(Next|Show what happens|Show the answer)$/}).first();
       await next.tap();
@@ -136,7 +136,7 @@ test('a lecture fills the screen until it ends, and its code opens the very step
 });
 
 test('what a screen reader says in the first lesson', async () => {
-  await withPage({hash: ''}, async (page, {settled, button}) => {
+  await withPage({hash: kFirstLesson}, async (page, {settled, button}) => {
     const live = () => page.locator('#live').textContent();
     let text = `${await live()}\n`;
     while (await button('Next lesson').count() === 0) {

@@ -15,6 +15,7 @@ const kArguments = ['--host-resolver-rules=MAP *.test 127.0.0.1', '--disable-qui
   '--enable-gpu', '--ignore-gpu-blocklist'];
 
 export {effort};
+export const kFirstLesson = '#v1/raft-one-entry/raft';
 
 // Without a graphics card, pixels are half of a test's work. So where a test looks at none, the usual run takes a browser that
 // skips GL's drawing, and has no windows either if there is such a one.
@@ -27,16 +28,22 @@ const kNotPainting = {
 
 let server;
 const browsers = new Map();
-/** Browser and server, started once per test file. `pixels`: the test looks at what is drawn, or times the drawing. */
+/** Pages that a test has left in a clean state, by their context's settings. Reusing one halves the cost of a test's start. */
+const sparePages = new Map();
+
+/** Browser and server, started once per process. `pixels`: the test looks at what is drawn, or times the drawing. */
 export async function start({pixels = false} = {}) {
   const kind = effort(true, pixels) ? kPainting : kNotPainting;
-  server ??= await serve(kSite);
-  if (!browsers.has(kind)) browsers.set(kind, await chromium.launch(kind));
-  return {server, browser: browsers.get(kind)};
+  server ??= serve(kSite);
+  if (!browsers.has(kind)) browsers.set(kind, chromium.launch(kind));
+  return {server: await server, browser: await browsers.get(kind)};
 }
 export async function stop() {
-  for (const browser of browsers.values()) await browser.close();
-  await server?.close();
+  const running = [...browsers.values(), server];
+  browsers.clear();
+  sparePages.clear();
+  server = undefined;
+  for (const one of running) await (await one)?.close();
 }
 
 /** Polls until `condition()` gives something true; the page's policy forbids Playwright's own waitForFunction. */
@@ -50,49 +57,101 @@ export async function until(condition, what, timeoutMs = 20_000) {
   }
 }
 
+async function newPage(browser, settings, pixels) {
+  const context = await browser.newContext(settings);
+  const page = await context.newPage();
+  page.setDefaultTimeout(20_000);
+  if (!pixels) page.screenshot = () => Promise.reject(new Error('A picture needs withPage({pixels: true}).'));
+  await page.addInitScript(() => {
+    globalThis.violations = [];
+    document.addEventListener('securitypolicyviolation', (event) => {
+      globalThis.violations.push(`${event.violatedDirective} ${event.blockedURI}`);
+    });
+  });
+  // A service worker would fetch and keep the whole page for a visit that never comes; offline.test.mjs always has one.
+  if (effort(false, true)) await page.addInitScript(() => { delete Navigator.prototype.serviceWorker; });
+  return page;
+}
+
+/** Returns a list that collects the page's console errors, uncaught errors and requests to other hosts. */
+function watchProblems(page, address) {
+  const problems = [];
+  page.on('console', (message) => {
+    if (['error', 'warning'].includes(message.type())) problems.push(`console: ${message.text()}`);
+  });
+  page.on('pageerror', (error) => problems.push(`page error: ${error.message}`));
+  page.on('request', (request) => {
+    if (!/^(data|blob):/.test(request.url()) && !request.url().startsWith(address)) problems.push(`request to ${request.url()}`);
+  });
+  return problems;
+}
+
+/** Leaves the app and forgets all that it stored. The page stays on the app's origin, and so keeps its process and compiled code. */
+async function resetPage(page, address) {
+  for (const event of ['console', 'pageerror', 'request']) page.removeAllListeners(event);
+  await page.goto(`${address}icon.svg`);
+  await page.mouse.move(-1, -1);
+  await page.evaluate(() => {
+    localStorage.clear();
+    sessionStorage.clear();
+  });
+}
+
 /**
- * Opens the page with a hash, without one in the lab (the bare address, '', begins with a lesson). `body(page, tools)` runs, then everything is closed. Unless `faults` is true, console
- * errors, policy violations and requests to other hosts fail the test. `host`: a name in .test stands for a server in the network.
- * `elsewhere`: the address of another built page, in place of this one.
+ * Opens the page with a hash, by default in the lab ('' is the home screen), and runs `body(page, tools)`. Unless `faults` is true,
+ * console errors, policy violations and requests to other hosts fail the test. `host`: a name in .test stands for a server in the
+ * network. `elsewhere`: the address of another built page, in place of this one.
+ *
+ * The usual run hands the page on to a later test, unless this one fails or may have changed more than the document: through
+ * `before`, permissions or `page.context()`. The deep run starts every test in a new browser context.
  */
 export async function withPage({hash = '#v1/steady-replication/omnipaxos', faults = false, ready = true, before, size = [1440, 900], ratio = 1, host,
-  elsewhere, pixels = false, ...settings}, body) {
+  elsewhere, pixels = false, colorScheme = 'dark', reducedMotion = 'reduce', ...settings}, body) {
   const {server, browser} = await start({pixels});
   const address = elsewhere ?? (host ? server.address.replace('127.0.0.1', host) : server.address);
-  const context = await browser.newContext({
-    viewport: {width: size[0], height: size[1]}, deviceScaleFactor: ratio, colorScheme: 'dark',
-    reducedMotion: 'reduce', ...settings,
-  });
-  const problems = [];
+  const viewport = {width: size[0], height: size[1]};
+  const key = JSON.stringify([address, ratio, pixels, settings]);
+  let reusable = effort(false, !before && !host && !settings.permissions);
+  let page = reusable && sparePages.get(key);
+  if (page) {
+    sparePages.delete(key);
+    await page.setViewportSize(viewport);
+    await page.emulateMedia({colorScheme, reducedMotion});
+  } else {
+    page = await newPage(browser, {viewport, deviceScaleFactor: ratio, colorScheme, reducedMotion, ...settings}, pixels);
+  }
+  const context = page.context();
   try {
-    const page = await context.newPage();
-    if (!pixels) page.screenshot = () => Promise.reject(new Error('A picture needs withPage({pixels: true}).'));
-    page.on('console', (message) => {
-      if (['error', 'warning'].includes(message.type())) problems.push(`console: ${message.text()}`);
-    });
-    page.on('pageerror', (error) => problems.push(`page error: ${error.message}`));
-    page.on('request', (request) => {
-      if (!/^(data|blob):/.test(request.url()) && !request.url().startsWith(address)) {
-        problems.push(`request to ${request.url()}`);
-      }
-    });
-    await page.addInitScript(() => {
-      globalThis.violations = [];
-      document.addEventListener('securitypolicyviolation', (event) => {
-        globalThis.violations.push(`${event.violatedDirective} ${event.blockedURI}`);
-      });
-    });
-    // A service worker would fetch and keep the whole page for a visit that never comes; offline.test.mjs always has one.
-    if (effort(false, true)) await page.addInitScript(() => { delete Navigator.prototype.serviceWorker; });
+    const problems = watchProblems(page, address);
     await before?.(page);
     await page.goto(address + hash);
     const tools = pageTools(page, address);
     if (ready) await tools.ready();
-    await body(page, tools);
+    if (settings.permissions?.includes('clipboard-write')) await page.evaluate(() => navigator.clipboard.writeText(''));
+    const watched = new Proxy(page, {get(_, name) {
+      if (name === 'context') reusable = false;
+      return typeof page[name] === 'function' ? page[name].bind(page) : page[name];
+    }});
+    await body(watched, tools);
     for (const violation of await page.evaluate(() => globalThis.violations)) problems.push(`policy: ${violation}`);
     if (!faults && problems.length) throw new Error(problems.join('\n'));
+    if (reusable) {
+      await resetPage(page, address);
+      sparePages.set(key, page);
+    }
   } finally {
-    await context.close();
+    if (sparePages.get(key) !== page) await context.close();
+  }
+}
+
+/** Runs in the page. Resolves once no frame has been drawn or requested for a moment. */
+async function rest(timeoutMs) {
+  const {frames, idle} = window.paxoscope;
+  const end = performance.now() + timeoutMs;
+  for (let drawn = -1; !idle() || drawn !== frames();) {
+    if (performance.now() > end) throw new Error('Waited in vain: the page rests');
+    drawn = idle() ? frames() : -1;
+    await new Promise((resolve) => setTimeout(resolve, 15));
   }
 }
 
@@ -106,13 +165,7 @@ function pageTools(page, address) {
     observe: () => page.evaluate(() => window.paxoscope.simulation.observe()),
     frames: () => page.evaluate(() => window.paxoscope.frames()),
     /** No frame is wanted any more. */
-    settled: async () => {
-      await until(async () => {
-        const first = await tools.frames();
-        await new Promise((resolve) => setTimeout(resolve, 120));
-        return first === await tools.frames() && await page.evaluate(() => window.paxoscope.idle());
-      }, 'the page rests');
-    },
+    settled: () => page.evaluate(rest, 20_000),
     button: (name) => page.getByRole('button', {name, exact: true}),
     /** Clicks a mirrored button with the mouse, where it is on the canvas. */
     press: async (name, options) => {
@@ -121,25 +174,15 @@ function pageTools(page, address) {
     },
     /** Middle of a mirrored item in CSS pixels, once it stands still: the first frames arrange themselves. */
     middle: async (name) => {
-      const look = async () => {
-        const box = await tools.button(name).boundingBox();
-        return {x: box.x + box.width / 2, y: box.y + box.height / 2};
-      };
-      let last = await look();
-      await until(async () => {
-        await new Promise((resolve) => setTimeout(resolve, 150));
-        const before = last;
-        last = await look();
-        return last.x === before.x && last.y === before.y;
-      }, `${name} stands still`);
-      return last;
+      await tools.settled();
+      const box = await tools.button(name).boundingBox();
+      return {x: box.x + box.width / 2, y: box.y + box.height / 2};
     },
     event: async () => (await tools.position()).event,
     /** Opens the search and types into it. */
     search: async (words) => {
       await tools.press('Search');
-      await tools.settled();
-      await page.keyboard.type(words, {delay: 20});
+      await page.keyboard.type(words);
       await tools.settled();
     },
   };

@@ -7,11 +7,11 @@ import {after, test} from 'node:test';
 import {pathToFileURL} from 'node:url';
 import {deflateSync} from 'node:zlib';
 import {kRoot, kSite, replay, runCommand} from '../node/native.mjs';
-import {effort, start, stop, until, withPage} from './page.mjs';
+import {effort, kFirstLesson, start, stop, until, withPage} from './page.mjs';
 
 after(stop);
 
-test('text is there before the WebAssembly, with progress of real bytes', async () => {
+test('the headline is there before the WebAssembly, with progress of real bytes', async () => {
   let release;
   const held = new Promise((resolve) => { release = resolve; });
   await withPage({
@@ -21,7 +21,7 @@ test('text is there before the WebAssembly, with progress of real bytes', async 
       await route.continue();
     }),
   }, async (page, {ready}) => {
-    assert.ok(await page.getByRole('heading', {name: 'Paxoscope', level: 1}).isVisible());
+    assert.ok(await page.getByRole('heading', {name: 'See how consensus algorithms work, one message at a time', level: 1}).isVisible());
     const scenarios = readdirSync(path.join(kRoot, 'scenarios')).filter((name) => name.endsWith('.toml'));
     assert.equal(await page.locator('#intro dt').count(), scenarios.length);
     assert.ok(await page.locator('#progress').isVisible());
@@ -35,6 +35,17 @@ test('text is there before the WebAssembly, with progress of real bytes', async 
       return bar.value === bar.max && bar.max > 1000;
     }), true);
   });
+});
+
+test('the app is one download, and no later screen waits for more code', async () => {
+  const modules = [];
+  const before = (page) => page.on('request', (request) => request.url().endsWith('.wasm') && modules.push(path.basename(request.url())));
+  await withPage({hash: kFirstLesson, before}, async (page, {press, event}) => {
+    await press('Open the lab');
+    await page.evaluate(() => { location.hash = '#v1/quorum-loss/omnipaxos?seed=1&at=929'; });
+    await until(async () => await event() === 929, 'another protocol runs');
+  });
+  assert.deepEqual(modules, ['app.wasm']);
 });
 
 test('the policy is strict, in the page and in the header', async () => {
@@ -157,8 +168,8 @@ test('a link to a moment of a lesson shows the run of the lesson, not its openin
   });
 });
 
-test('a first visitor meets a lesson, which leads on by Space and to the lab by one button', async () => {
-  await withPage({hash: ''}, async (page, {press, position, settled, button}) => {
+test('a lesson leads on by Space and to the lab by one button', async () => {
+  await withPage({hash: kFirstLesson}, async (page, {press, position, settled, button}) => {
     assert.equal((await position()).scenario, 'raft-one-entry');
     const words = () => page.locator('#mirror').textContent();
     const first = await words();
@@ -182,7 +193,7 @@ test('a scenario is chosen from the list', async () => {
 });
 
 test('once somebody uses the page, a scenario can be chosen without a network', async () => {
-  await withPage({hash: '', faults: true}, async (page, {press, search, position, settled}) => {
+  await withPage({hash: kFirstLesson, faults: true}, async (page, {press, search, position, settled}) => {
     const text = (id) => page.evaluate((name) => window.paxoscope.Simulation.builtin()
       .find((scenario) => scenario.id === name).toml, id);
     assert.equal(await text('quorum-loss'), '');

@@ -1,9 +1,8 @@
 // What a person chose is there at the next visit; nonsense in the storage does no harm.
 import assert from 'node:assert/strict';
 import {after, test} from 'node:test';
-import {start, stop, withPage} from './page.mjs';
+import {stop, withPage} from './page.mjs';
 
-await start();
 after(stop);
 
 test('a chosen theme survives a reload and a change of the system\'s', async () => {

@@ -32,10 +32,11 @@ endif()
 add_library(imgui STATIC ${imgui_dir}/imgui.cpp ${imgui_dir}/imgui_draw.cpp ${imgui_dir}/imgui_tables.cpp
                          ${imgui_dir}/imgui_widgets.cpp)
 target_include_directories(imgui SYSTEM PUBLIC ${imgui_dir} ${imgui_dir}/backends)
-# 32-bit indexes: WebGL 2 has no vertex offset, and a busy frame passes 65,535 vertices.
+# 32-bit indexes: WebGL 2 has no vertex offset, and a busy frame passes 65,535 vertices. 32-bit characters: emoji and some
+# Chinese characters lie beyond U+FFFF.
 target_compile_definitions(imgui PUBLIC "ImDrawIdx=unsigned int" IMGUI_DISABLE_DEMO_WINDOWS
   IMGUI_DISABLE_METRICS_WINDOW IMGUI_DISABLE_OBSOLETE_FUNCTIONS IMGUI_DISABLE_DEFAULT_SHELL_FUNCTIONS
-  IMGUI_DISABLE_FILE_FUNCTIONS)
+  IMGUI_DISABLE_FILE_FUNCTIONS IMGUI_USE_WCHAR32)
 
 # The OpenGL 3 backend, apart: tests draw without any GL.
 add_library(imgui_gl STATIC ${imgui_dir}/backends/imgui_impl_opengl3.cpp)

@@ -20,6 +20,7 @@
 #include "ui/desktop/files.h"
 #include "ui/desktop/options.h"
 #include "ui/desktop/sharing.h"
+#include "ui/kit/fonts.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -62,9 +63,9 @@ Surface surface_of(GLFWwindow* window, const DesktopOptions& options) {
   return surface;
 }
 
-/// Rebuilds the atlas and its texture when the scale changed; outside a frame.
+/// Rebuilds the atlas and its texture when the scale changed or a frame lacked a glyph; outside a frame.
 void fit_fonts(const App& app) {
-  if (fonts_scale() == app.drawn_scale()) return;
+  if (fonts_scale() == app.drawn_scale() && !fonts_due()) return;
   if (fonts_scale() > 0) ImGui_ImplOpenGL3_DestroyFontsTexture();
   set_scale(app.drawn_scale());
   build_fonts();
@@ -91,7 +92,7 @@ bool draw(App& app, GLFWwindow* window, const Surface& surface, double now_s, co
   glClearColor(0, 0, 0, 1);
   glClear(GL_COLOR_BUFFER_BIT);
   ImGui_ImplOpenGL3_RenderDrawData(ImGui::GetDrawData());
-  return more;
+  return more || fonts_due();
 }
 
 /// Fills the App as the options say. Returns false with a line on stderr.

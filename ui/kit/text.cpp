@@ -12,7 +12,7 @@ constexpr std::string_view kEllipsis = "\xe2\x80\xa6";
 
 float width_of(const SizedFont& font, std::string_view what) {
   if (what.empty()) return 0;
-  use_letters(what);
+  use_letters(font.face, what);
   return font.face->CalcTextSizeA(font.size, 1e9f, 0, what.data(), what.data() + what.size()).x;
 }
 

@@ -6,11 +6,10 @@ import {createRequire} from 'node:module';
 import {after, test} from 'node:test';
 import {serve} from '../../../web/serve.mjs';
 import {kSite} from '../../node/native.mjs';
-import {until} from '../page.mjs';
+import {kFirstLesson, until} from '../page.mjs';
 import {startBrowser} from './webdriver.mjs';
 
 const kMostSteps = 20;
-const kFirstLesson = '#v1/raft-one-entry/raft';
 const server = await serve(kSite);
 after(() => server.close());
 

@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <cmath>
 
+#include "imgui_internal.h"
 #include "ui/chrome/marks.h"
+#include "ui/kit/fonts.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -59,10 +61,10 @@ void SearchField::take_early_characters() {
   ImGuiIO& io = ImGui::GetIO();
   for (const ImWchar character : io.InputQueueCharacters) {
     const size_t length = content().size();
-    if (character >= ' ' && character <= '~' && length + 1 < buffer_.size()) {
-      buffer_[length] = static_cast<char>(character);
-      buffer_[length + 1] = 0;
-    }
+    char encoded[5];
+    const std::string_view bytes = ImTextCharToUtf8(encoded, character);
+    if (character >= ' ' && character != 0x7F && length + bytes.size() < buffer_.size())
+      buffer_[length + bytes.copy(&buffer_[length], bytes.size())] = 0;
     wants_focus_ = true;
   }
   io.InputQueueCharacters.resize(0);
@@ -91,6 +93,7 @@ void SearchField::edit(const Rect& line) {
     ImGui::InputText("##query", buffer_.data(), buffer_.size(),
                      focusing ? ImGuiInputTextFlags_CallbackAlways : ImGuiInputTextFlags_None,
                      &move_cursor_to_end);
+    use_letters(content());
     active_ = ImGui::IsItemActive();
     if (active_) wants_focus_ = false;
     ImGui::PopID();

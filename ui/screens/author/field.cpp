@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "base/text.h"
+#include "ui/kit/fonts.h"
 #include "ui/kit/widgets.h"
 
 namespace paxoscope::ui {
@@ -64,6 +65,7 @@ bool text_field(Context& context, std::string_view key, const Rect& rect, std::s
       ImGui::SetNextItemWidth(rect.width());
       entered = ImGui::InputText("##text", typed.data(), typed.size(), ImGuiInputTextFlags_EnterReturnsTrue);
     }
+    use_letters(typed.data());
     ImGui::PopFont();
   }
   ImGui::End();

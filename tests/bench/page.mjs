@@ -1,0 +1,195 @@
+// Benchmarks the page in headless Chromium: the start of each entry point at 10 Mbit/s, and the cost of frames and of seeking.
+//
+//   node tests/bench/page.mjs SITE [OTHER_SITE] [--visits N] [--only start|frames]
+//
+// A site is a directory that `cmake --install build/web` wrote. Two sites are measured alternately, so that both see the same load.
+import assert from 'node:assert/strict';
+import {parseArgs} from 'node:util';
+import {deflateSync} from 'node:zlib';
+import {serve} from '../../web/serve.mjs';
+import {kFirstLesson, start, stop, withPage} from '../browser/page.mjs';
+
+const kLab = '#v1/steady-replication/omnipaxos';
+const kEntryPoints = [
+  ['the bare address', ''],
+  ['the first lesson', kFirstLesson],
+  ['a later lesson', '#v1/omni-links-fail/omnipaxos'],
+  ['the lab', kLab],
+  ['an exam', '#v1/exam-9-1-2'],
+  ['the lab, CPU 4 times slower', kLab, 4],
+];
+const kNetwork = {offline: false, latency: 20, downloadThroughput: 10e6 / 8, uploadThroughput: 10e6 / 8};
+
+const {values: options, positionals: folders} = parseArgs({
+  allowPositionals: true, options: {visits: {type: 'string', default: '5'}, only: {type: 'string'}},
+});
+const visits = Number(options.visits);
+if (folders.length < 1 || folders.length > 2 || !(visits >= 1) || ![undefined, 'start', 'frames'].includes(options.only)) {
+  console.error('usage: node tests/bench/page.mjs SITE [OTHER_SITE] [--visits N] [--only start|frames]');
+  process.exit(2);
+}
+
+const quantile = (values, share) => [...values].sort((a, b) => a - b)[Math.min(values.length - 1, Math.floor(values.length * share))];
+const median = (values) => quantile(values, 0.5);
+const spread = (ms) => `${median(ms).toFixed(2)} ms, p99 ${quantile(ms, 0.99).toFixed(2)} ms`;
+const printRow = (name, cells) => console.log([name.padEnd(44), ...cells.map((cell) => cell.padEnd(40))].join(' ').trimEnd());
+const linkTo = (toml) => `#v1/~/omnipaxos?seed=1&s=${deflateSync(toml).toString('base64url')}`;
+
+/** Returns a function that reads the main thread's CPU time in ms, which other programs on the machine hardly change. */
+async function mainThreadClock(devtools) {
+  await devtools.send('Performance.enable', {timeDomain: 'threadTicks'});
+  return async () => 1000 * (await devtools.send('Performance.getMetrics')).metrics.find(({name}) => name === 'TaskDuration').value;
+}
+
+/** Measures a first visit, from the navigation until the first picture is drawn and the main thread is free. */
+async function firstVisit(address, slowdown) {
+  const {browser} = await start({pixels: true});
+  const context = await browser.newContext({viewport: {width: 1440, height: 900}, colorScheme: 'dark'});
+  try {
+    const page = await context.newPage();
+    const devtools = await context.newCDPSession(page);
+    let bytes = 0;
+    devtools.on('Network.loadingFinished', ({encodedDataLength}) => { bytes += encodedDataLength; });
+    await devtools.send('Network.enable');
+    await devtools.send('Network.emulateNetworkConditions', kNetwork);
+    await devtools.send('Emulation.setCPUThrottlingRate', {rate: slowdown});
+    const cpuTime = await mainThreadClock(devtools);
+    await page.addInitScript(() => {
+      const {prototype} = WebGL2RenderingContext;
+      const {drawElements} = prototype;
+      globalThis.firstPicture = new Promise((resolve) => {
+        prototype.drawElements = function(...given) {
+          prototype.drawElements = drawElements;
+          setTimeout(() => resolve(performance.now()));
+          drawElements.apply(this, given);
+        };
+      });
+    });
+    await page.goto(address, {waitUntil: 'commit'});
+    const ms = await page.evaluate(() => Promise.race([globalThis.firstPicture, new Promise((resolve) => setTimeout(resolve, 60_000))]));
+    assert.ok(ms, `${address} draws nothing`);
+    return {ms, bytes, cpuMs: await cpuTime()};
+  } finally {
+    await context.close();
+  }
+}
+
+async function benchmarkStart(sites) {
+  for (const [name, hash, slowdown = 1] of kEntryPoints) {
+    const samples = sites.map(() => []);
+    for (let visit = 0; visit < visits; ++visit) {
+      for (const [i, {address}] of sites.entries()) samples[i].push(await firstVisit(address + hash, slowdown));
+    }
+    printRow(`start: ${name}`, samples.map((site) => {
+      const [ms, cpuMs, bytes] = ['ms', 'cpuMs', 'bytes'].map((field) => median(site.map((sample) => sample[field])));
+      return `${ms.toFixed(0)} ms, CPU ${cpuMs.toFixed(0)} ms, ${(bytes / 1000).toFixed(0)} KB`;
+    }));
+  }
+}
+
+/** The main thread's CPU time per frame while a run plays, including the accessibility mirror and the calls to WebGL. */
+async function playing(page, {button}) {
+  const cpuTime = await mainThreadClock(await page.context().newCDPSession(page));
+  await button('Play').click();
+  const costs = [];
+  for (let sample = 0; sample < 20; ++sample) {
+    const before = await cpuTime();
+    const drawn = await page.evaluate(async () => {
+      const first = window.paxoscope.frames();
+      for (let frame = 0; frame < 10; ++frame) await new Promise(requestAnimationFrame);
+      return window.paxoscope.frames() - first;
+    });
+    assert.ok(drawn >= 5, `${drawn} frames of 10 were drawn`);
+    costs.push((await cpuTime() - before) / drawn);
+  }
+  assert.ok(await button('Pause').count(), 'the run still plays');
+  return spread(costs);
+}
+
+async function framesWhileIdle(page, {frames}) {
+  const before = await frames();
+  await page.waitForTimeout(2000);
+  return `${await frames() - before} frames`;
+}
+
+/** The time to lay out a frame and build its draw list. Fewer samples would measure code that the browser has not yet optimized. */
+async function frameCost(page) {
+  return spread(await page.evaluate(async () => {
+    const costs = [];
+    for (let frame = 0; frame < 105; ++frame) {
+      await new Promise(requestAnimationFrame);
+      costs.push(window.paxoscope.frameCost());
+    }
+    return costs.slice(5);
+  }));
+}
+
+function crowded(clients, every, messageCount) {
+  const client = `[[client]]\nserver = "A"\nloop = "open"\nevery = "${every}"\noutstanding = 64\ntimeout = "10s"\n`;
+  const hash = linkTo(`title = "Crowded"\nduration = "20s"\n[cluster]\nservers = 9\nfirst_leader = "A"\nelection_timeout = "2s"
+[network]\nlatency = ["300ms", "400ms"]\n${client.repeat(clients)}`);
+  return [`frame: 9 servers, ${messageCount} messages`, {hash}, async (page, {settled, observe}) => {
+    await page.evaluate(() => window.paxoscope.simulation.runUntil(5_000_000));
+    await settled();
+    assert.ok((await observe()).messages.length >= messageCount);
+    return frameCost(page);
+  }];
+}
+
+const kLongRun = linkTo(`title = "Long"\nduration = "60s"\n[cluster]\nservers = 3\nfirst_leader = "A"\n[network]\nlatency = "1ms"
+${'[[client]]\nserver = "A"\nloop = "open"\nevery = "1ms"\noutstanding = 64\n'.repeat(4)}`);
+
+async function runToEvent(page, {settled, event}, wanted) {
+  await page.evaluate((last) => {
+    const {simulation} = window.paxoscope;
+    for (let us = 0; simulation.position().event < last && us < 60_000_000; us += 100_000) simulation.runUntil(us);
+  }, wanted);
+  await settled();
+  assert.ok(await event() >= wanted);
+}
+
+async function longLogs(page, tools) {
+  await runToEvent(page, tools, 100_000);
+  assert.ok((await tools.observe()).servers.every((server) => server.logLength >= 14_000));
+  return frameCost(page);
+}
+
+async function seeking(page, tools) {
+  await runToEvent(page, tools, 100_000);
+  return spread(await page.evaluate(() => Array.from({length: 60}, (_, i) => {
+    const before = performance.now();
+    window.paxoscope.simulation.seek((i + 1) * 61_803 % 100_000);
+    return performance.now() - before;
+  })));
+}
+
+async function benchmarkFrames(sites) {
+  for (const [name, settings, measure] of [
+    ['main thread per frame while playing', {hash: kLab, pixels: true, reducedMotion: 'no-preference'}, playing],
+    ['2 s idle in the lab', {hash: kLab, reducedMotion: 'no-preference'}, framesWhileIdle],
+    ['frame: 5 servers', {hash: '#v1/quorum-loss/omnipaxos?seed=1&at=936'}, frameCost],
+    crowded(4, '3ms', 1000),
+    crowded(8, '2ms', 2000),
+    ['frame: 14,000 log entries', {hash: kLongRun}, longLogs],
+    ['seek in 100,000 events', {hash: kLongRun}, seeking],
+  ]) {
+    const cells = [];
+    for (const {address} of sites) {
+      await withPage({...settings, elsewhere: address}, async (page, tools) => {
+        await tools.settled();
+        cells.push(await measure(page, tools));
+      });
+    }
+    printRow(name, cells);
+  }
+}
+
+const sites = await Promise.all(folders.map((folder) => serve(folder)));
+try {
+  printRow('medians', folders);
+  if (options.only !== 'frames') await benchmarkStart(sites);
+  if (options.only !== 'start') await benchmarkFrames(sites);
+} finally {
+  await stop();
+  for (const site of sites) await site.close();
+}

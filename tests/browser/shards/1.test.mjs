@@ -1,0 +1,3 @@
+import {runShard} from './shard.mjs';
+
+await runShard(import.meta.url);
