@@ -20,6 +20,7 @@ Checker::Checker(const World& world, bool live)
 void Checker::after_event(const World& world) {
   const ServerId touched = world.touched();
   if (touched == 0) return;
+  if (seen_.size() < world.hosts().size()) seen_.resize(world.hosts().size());  // A spare server was added.
   if (const World::Host* host = world.host(touched)) check_server(world, *host, seen_[static_cast<size_t>(host - world.hosts().data())]);
   if (!world.told().empty()) check_told(world);
   if (protocol_->traits.has_log && looked_at_ < world.history().length()) check_failed(world);

@@ -16,6 +16,7 @@ ChosenLog::ChosenLog(const World& world) : servers_(world.hosts().size()) {
 
 void ChosenLog::look(const World& world) {
   if (world.touched() == 0) return;
+  if (servers_.size() < world.hosts().size()) servers_.resize(world.hosts().size());  // A spare server was added.
   for (size_t i = 0; i < servers_.size(); ++i)
     if (world.hosts()[i].id == world.touched()) look_at(world, i);
 }

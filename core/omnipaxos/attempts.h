@@ -10,7 +10,7 @@ namespace paxoscope::omnipaxos {
 
 /// Names one attempt to get an entry decided; `tag` is the ballot that its proposer had promised.
 struct Attempt {
-  ServerId proposer = 0;  ///< 0: no shadow entry
+  ServerId proposer = 0;  ///< 0: no shadow entry, or one that has been released (F8)
   uint32_t incarnation = 0;
   uint64_t counter = 0;
   Ballot tag;
@@ -40,6 +40,14 @@ struct AttemptRun {
   }
 };
 
+}  // namespace paxoscope::omnipaxos
+
+/// Clean-up keeps the shadow log short and rebuilds it often, so large blocks would be mostly empty.
+template <>
+inline constexpr uint32_t paxoscope::kSequenceBlockEntries<paxoscope::omnipaxos::AttemptRun> = 32;
+
+namespace paxoscope::omnipaxos {
+
 /// The runs of a message's entries; the common single run needs no allocation.
 struct AttemptRuns {
   AttemptRun head;
@@ -60,6 +68,8 @@ template <class A> void fields(A& a, AttemptRuns& m) { a(m.head, m.rest); }
 class AttemptLog {
  public:
   LogIndex length() const { return open_.first + open_.count - 1; }
+  /// Returns how many runs are held, which determines the memory that the log takes.
+  uint64_t run_count() const { return closed_.length() - closed_.trimmed_to() + (open_.count != 0 ? 1 : 0); }
 
   void append(const Attempt& attempt) {
     if (open_.continued_by(attempt)) {

@@ -69,6 +69,7 @@ Result<void> validate(const Config& config) {
   if (Result<void> valid = validate_members(config); !valid) return valid;
   if (config.election_ticks == 0 || config.resend_ticks == 0 || config.batch_ticks == 0) return fail("every timeout must be at least one tick");
   if (config.max_waiting == 0) return fail("max_waiting must be at least 1");
+  if (config.mark_step == 0) return fail("mark_step must be at least 1");
   if (config.relay_hops > 7) return fail("relay_hops must be at most 7");
   if (Result<void> valid = validate_quorums(config); !valid) return valid;
   return validate_named_leader(config);

@@ -36,6 +36,10 @@ struct Config {
   bool explain = true;           ///< an observer that keeps notes is told them
   Logger* logger = nullptr;      ///< not owned; null: silent
   std::string log_file_path;     ///< for the native library's file logger; the core opens nothing
+  /// The low-water mark moves in steps of this size, ≥ 1 (F8). Larger steps let a batch of proposals share one record,
+  /// and leave up to that many settled shadow entries per proposer in memory.
+  uint32_t mark_step = 64;
+  uint32_t cleanup_batch = 64;  ///< Settled shadow entries are released after at least this many runs are decided.
 
   /// A server's configuration with what has no default, checked. `peers` in any order.
   static Result<Config> with(ConfigurationId configuration, ServerId pid, std::vector<ServerId> peers,

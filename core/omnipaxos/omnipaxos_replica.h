@@ -135,6 +135,7 @@ class BasicOmniPaxosReplica
       news.ballot = epoch_of(how.attempt.tag, configuration);
       news.ended_by = epoch_of(how.ballot, configuration);
       news.reason = kReasons[static_cast<size_t>(how.reason)];
+      news.rule = settling_rule(how);
     }
     settled_.clear();
   }
@@ -205,6 +206,7 @@ class BasicOmniPaxosReplica
   Result<void> compact(LogIndex index, Compaction how) override {
     return how == Compaction::trim ? server_.trim(index) : server_.snapshot(index, how == Compaction::here);
   }
+  void set_resubmit(bool resubmit) override { server_.set_resubmit(resubmit); }
 
  private:
   using Base::server_;
@@ -218,14 +220,28 @@ class BasicOmniPaxosReplica
     const bool resend = running->config().resend_ticks - running->resend_elapsed_ticks() == ticks;
     return resend || !running->paxos().holds_back() ? "resend" : "batch";
   }
+  /// Returns the rule that settled an attempt, or the disabled switch that let it be cancelled too early.
+  const char* settling_rule(const omnipaxos::Settled& how) const {
+    using omnipaxos::CancelReason, omnipaxos::Switch;
+    static constexpr const char* kRules[] = {"F3", "F4", "F5", "F5b", "F1.only-tells"};  // by CancelReason
+    const auto* running = server_.instance();
+    if (how.reason == CancelReason::sync_decided && running != nullptr && !running->paxos().sync_decided()) {
+      const SwitchSet& switches = server_.config().switches;
+      if (running->paxos().leading() && !on(switches, Switch::F5_own)) return "F5.own";
+      if (!on(switches, Switch::F5_sync)) return "F5.sync";
+      if (!on(switches, Switch::F5_field)) return "F5.field";
+    }
+    return kRules[static_cast<size_t>(how.reason)];
+  }
   /// Without an index: it is in no log here.
   void tell_placed(std::vector<News<T>>& news) const {
     if (server_.proposer().unsettled() > this->kMostPlaced) return;
-    server_.proposer().each([&](uint64_t, const auto& waiting) {
+    server_.proposer().each([&](uint64_t counter, const auto& waiting) {
       News<T>& one = news.emplace_back();
       one.number = waiting.future;
       one.fate = Fate::placed;
       one.index = waiting.index;
+      one.attempt = name_of(server_.proposer().attempt_at(counter));
       one.ballot = epoch_of(waiting.tag, server_.configuration());
     });
   }
@@ -249,7 +265,7 @@ class BasicOmniPaxosProtocol
         "Segment", "Snapshot", "Compact", "Trim", "Relay", "Report"};
     static const ProtocolInfo kInfo{.id = "omnipaxos",
                                     .name = "OmniPaxos",
-                                    .traits = {},
+                                    .traits = {.has_shadow_log = true, .has_ballot_election = true},
                                     .words = {},
                                     .rules = omnipaxos::rules(),
                                     .switches = omnipaxos::switches(),
@@ -294,6 +310,8 @@ class BasicOmniPaxosProtocol
     own.batch_entries = options.batch_entries;
     own.batch_ticks = options.batch_ticks;
     if (!options.relay) own.relay_hops = 0;
+    own.mark_step = options.mark_step;
+    own.cleanup_batch = options.cleanup_batch;
     own.switches = start.switches;
     own.explain = start.explain;
     const omnipaxos::Storage<T>& kept = static_cast<const BasicOmniPaxosDurable<T>&>(durable).storage();

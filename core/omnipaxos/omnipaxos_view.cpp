@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "omnipaxos/factory.h"
 #include "omnipaxos/omnipaxos_replica.h"
+#include "omnipaxos/view/describe.h"
 #include "view/describe_text.h"
 #include "view/observation.h"
 #include "view/shown_fields.h"
@@ -33,10 +34,14 @@ void describe_log(const omnipaxos::Storage<T>& storage, const LogWindow& window,
   view.trimmed_to = storage.log.trimmed_to();
   view.snapshot_to = storage.snapshot && storage.snapshot->has_state ? storage.snapshot->index : 0;
   view.decided_index = storage.state.values().decided;
+  const omnipaxos::LowWaterMarks marks = omnipaxos::decided_marks(storage);
+  for (const auto& row : marks.rows()) view.shadow_log.marks.push_back({row.proposer, row.incarnation, row.mark});
   show_log(window, view, [&](LogIndex index, LogCell& cell) {
     const T& entry = storage.log.at(index);
     cell.label = std::string(entry.label());
-    cell.epoch = epoch_of(storage.attempts.at(index).tag, configuration_of(index));
+    const omnipaxos::Attempt attempt = storage.attempts.at(index);
+    cell.epoch = epoch_of(attempt.tag, configuration_of(index));
+    omnipaxos::describe_shadow_entry(attempt, marks, cell);
     cell.state = is_stop(index)                ? CellState::stop_sign
                  : index <= view.decided_index ? CellState::decided
                                                : CellState::accepted;
@@ -77,6 +82,7 @@ void BasicOmniPaxosReplica<T>::describe_idle(const LogWindow& window, ServerView
     uint64_t fetched = 0;
     std::vector<ServerId> donors;
     view.joining = joining->next.configuration;
+    omnipaxos::describe_fetched<T>(*joining, window, view);
     for (const auto& piece : joining->migration.pieces()) {
       view.catch_up.push_back({piece.from, piece.to, piece.donor, piece.done});
       if (piece.done) fetched += piece.to - piece.from;
@@ -103,7 +109,9 @@ void BasicOmniPaxosReplica<T>::describe_idle(const LogWindow& window, ServerView
 
 template <class T>
 void BasicOmniPaxosReplica<T>::describe(const LogWindow& window, ServerView& view) const {
+  omnipaxos::describe_proposer(server_, view.shadow_log);
   if (server_.instance() == nullptr) return describe_idle(window, view);
+  view.election = omnipaxos::describe_election(*server_.instance());
   const auto& paxos = server_.instance()->paxos();
   const auto& election = server_.instance()->election();
   const omnipaxos::Config& config = server_.instance()->config();

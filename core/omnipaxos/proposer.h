@@ -231,6 +231,10 @@ class Proposer {
   uint32_t incarnation() const { return incarnation_; }
   /// F8: every counter below is settled, and this proposer has seen it. Moves in steps, so that runs of attempts stay long.
   uint64_t mark() const { return base_ / kMarkEvery * kMarkEvery; }
+  /// The same with steps of `step` counters.
+  uint64_t mark(uint32_t step) const { return step == kMarkEvery ? mark() : base_ / step * step; }
+  /// Sets whether attempts that are cancelled from now on are proposed again.
+  void set_resubmit(bool resubmit) { resubmit_ = resubmit; }
   ServerId pid() const { return pid_; }
 
   /// The attempt with this counter if it is not settled; null otherwise. A log entry of this proposer and incarnation is

@@ -18,6 +18,7 @@ SequencePaxos<T, State>::SequencePaxos(const Config& config, StorageType storage
   session_ = {on(Switch::P2_incarnation) ? values.incarnation : 0, 0};
   learned_decided_ = values.decided;
   durable_log_length_ = storage_.log.length();
+  cleanup_.count(storage_.attempts.run_count());
   promise_write_ = start_write_ = storage_.state.commit();
   durable_seen_ = storage_.state.durable();
 }
@@ -29,6 +30,7 @@ SequencePaxos<T, State>::SequencePaxos(const Config& config, StorageType storage
   session_ = {on(Switch::P2_incarnation) ? values().incarnation : 0, 0};
   learned_decided_ = values().decided;
   if (values().promised && values().accepted == values().promised) phase_ = Phase::accept;  // C6: from the start
+  cleanup_.count(storage_.attempts.run_count());
   durable_seen_ = storage_.state.durable();
   commit_log();
   promise_write_ = start_write_ = storage_.state.written();

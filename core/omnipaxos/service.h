@@ -74,6 +74,11 @@ class Service {
   /// asks for the current configuration and for an AcceptSync. Its incarnation must exceed all earlier ones. Losing
   /// promises is unsafe (C8): this is for simulators, and a real cluster replaces the server.
   void recover_from_lost_disk() { lost_disk_ = true; }
+  /// Changes Options::resubmit for attempts that are cancelled from now on.
+  void set_resubmit(bool resubmit) {
+    options_.resubmit = resubmit;
+    (instance_ ? instance_->paxos().proposer() : *idle_proposer_).set_resubmit(resubmit);
+  }
 
   /// The configuration that runs here; 0: none.
   ConfigurationId configuration() const { return values().configuration; }

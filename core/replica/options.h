@@ -54,6 +54,8 @@ struct ReplicaOptions {
   bool resubmit = true;            ///< what was cancelled is proposed again; false: who asked is told
   bool sessions = true;            ///< a register stores what a client repeats once
   bool one_at_a_time = false;      ///< a coordinator of a register works on one request, the others wait
+  uint32_t mark_step = 64;         ///< As omnipaxos::Config::mark_step.
+  uint32_t cleanup_batch = 64;     ///< As omnipaxos::Config::cleanup_batch.
 };
 
 struct QuorumSizes {

@@ -30,6 +30,9 @@ struct ProtocolTraits {
   bool keeps_disks = true;       ///< false: a crash loses all but a count of starts, and who returns needs a majority
   bool reconfigures = true;
   bool compacts = true;
+  bool has_shadow_log = false;       ///< Each entry has a shadow entry, and each future ends for certain (OmniPaxos).
+  bool has_ballot_election = false;  ///< Leaders come from ballot leader election: ServerView::election.
+  bool has_learners = false;  ///< Members can receive the log without a vote: Replica::set_learners.
 };
 
 /// The settings (ReplicaOptions) and calls that have an effect on a protocol, so that a host can warn about the others.

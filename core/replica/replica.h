@@ -92,6 +92,8 @@ struct News {
   const char* reason = "";     ///< never, unknown: "its configuration ended without it"
   WriteStamp stamp = {};       ///< a register: of what was read or written…
   std::optional<T> value = {}; ///< …and what wrote it
+  /// With a shadow log: the rule that settled it ("F5"), or the disabled switch that let it end too early ("F5.sync").
+  const char* rule = "";
 };
 
 /// What a server has to say after an event.
@@ -154,6 +156,12 @@ class Replica {
   virtual Result<uint64_t> reconfigure(const T&, ServerSet, ServerId) { return fail("this protocol does not support reconfiguration"); }
   /// `index` 0: as far as it can.
   virtual Result<void> compact(LogIndex, Compaction) { return fail("this protocol has no log to compact"); }
+  /// Changes ReplicaOptions::resubmit while the server runs.
+  virtual void set_resubmit(bool) {}
+  /// Returns the servers that receive the log without a vote, in the newest configuration.
+  virtual ServerSet learners() const { return 0; }
+  /// At the leader: adds and removes learners until they are exactly these. None of them may be a voter.
+  virtual Result<void> set_learners(ServerSet) { return fail("this protocol does not support learners"); }
 };
 
 struct Start {

@@ -8,13 +8,17 @@
 
 namespace paxoscope {
 
+/// How many entries a MemorySequence allocates at a time. Specialize it for a type whose sequences stay short.
+template <class T>
+inline constexpr uint32_t kSequenceBlockEntries = 256;
+
 /// The log as a value. Indexes are 1-based; entries up to trimmed_to() are gone. Copies may diverge: whoever writes
 /// behind a shared point first keeps the block, the other copies it.
 template <class T>
 class MemorySequence {
  public:
   using Entry = T;
-  static constexpr uint32_t kBlockEntries = 256;
+  static constexpr uint32_t kBlockEntries = kSequenceBlockEntries<T>;
 
   /// Index of the last entry; counts trimmed entries.
   LogIndex length() const { return length_; }

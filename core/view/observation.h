@@ -10,6 +10,8 @@
 #include "base/epoch.h"
 #include "base/types.h"
 #include "replica/protocol_words.h"
+#include "view/election.h"
+#include "view/shadow_log.h"
 
 namespace paxoscope {
 
@@ -82,6 +84,10 @@ struct LogCell {
   bool awaited = false;          ///< a future of this very server stands behind it…
   FutureState future = FutureState::pending;  ///< …in this state
   uint64_t attempt_id = 0;       ///< same number for the same proposal in every log; ties views together
+  ShadowEntry shadow = {};       ///< None without a shadow log, and once its memory has been released.
+  uint64_t low_water_mark = 0;   ///< The proposer's mark that travels with the shadow entry.
+  bool cleaned_up = false;       ///< A decided entry carries the proposer's low-water mark past the shadow entry (F8).
+  ServerId fetched_from = 0;     ///< Not 0: a joining server got it from this donor, and has not installed it yet.
 };
 
 /// A register as one server holds it.
@@ -151,6 +157,8 @@ struct ServerView {
   std::vector<LogCell> cells;  ///< the requested window of the log, ascending; nothing for an empty place
   std::vector<RegisterCell> registers;  ///< ascending by key, where there is no log
   std::vector<RoundView> rounds;        ///< that it coordinates, in the order in which they came
+  ShadowLogView shadow_log = {};              ///< Empty unless Observation::has_shadow_log.
+  std::optional<ElectionView> election = {};  ///< Only while it takes part in ballot leader election.
 
   /// The next field. `durable`: a crash leaves it.
   void show(std::string name, FieldValue value, bool durable = false) {
@@ -350,6 +358,10 @@ struct Observation {
   LogIndex chosen_length = 0;             ///< what no server needs to know: so many entries are chosen
   std::vector<ChosenView> chosen;         ///< those in the window; without a log one for each register, ascending by key
   std::vector<StoreView> stores;          ///< ascending by server; servers that are down have none
+  bool has_shadow_log = false;
+  bool has_ballot_election = false;
+  bool retries = true;                 ///< With a shadow log: a cancelled proposal is proposed again automatically.
+  std::vector<FutureLife> lives = {};  ///< Of the open futures and the latest settled ones, oldest first.
 };
 
 /// "sealed", "running", "joint, not committed": how a configuration stands.

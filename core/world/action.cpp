@@ -39,6 +39,7 @@ enum class Shape : uint8_t {
   server_disk,      // A full
   server_index,     // A 20, A, all 20, all
   client,           // add A closed 50ms put 1, get 1; remove k2
+  on_off,           // on, off
 };
 
 struct Verb {
@@ -77,6 +78,8 @@ constexpr Verb kVerbs[] = {
     {"trim", ActionKind::trim, Shape::server_index, "trim all 20"},
     {"disk", ActionKind::set_disk, Shape::server_disk, "disk A full"},
     {"client", ActionKind::add_client, Shape::client, "client add A closed 50ms put 1"},
+    {"retry", ActionKind::set_retry, Shape::on_off, "retry off"},
+    {"spare", ActionKind::add_spare, Shape::server, "spare F"},
 };
 
 const Verb* find_verb(std::string_view name) {
@@ -362,6 +365,11 @@ Result<void> parse_subject(Shape shape, std::string_view& rest, Action& action) 
       return parse_links(take_word(rest), true, action);
     case Shape::client:
       return parse_client_change(rest, action);
+    case Shape::on_off: {
+      const std::string_view word = take_word(rest);
+      action.amount = word == "on" ? 1 : 0;
+      return word == "on" || word == "off" ? Result<void>{} : fail(quote(word) + " is not a setting; use on or off");
+    }
     case Shape::message:
     case Shape::message_name:
     case Shape::message_by_time: {
@@ -516,6 +524,7 @@ std::string format_action(const Action& action) {
     case Shape::server_index:
       return text + (action.a == 0 ? "all" : letter(action.a)) +
              (action.amount == 0 ? "" : " " + std::to_string(action.amount));
+    case Shape::on_off: return text + (action.amount != 0 ? "on" : "off");
     case Shape::client:
       if (action.kind == ActionKind::remove_client) return concat(text, "remove k", action.amount);
       return concat(text, "add ", letter(action.a), action.open_loop ? " open " : " closed ", duration_text(action.amount),

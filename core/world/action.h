@@ -15,6 +15,8 @@
 //   reconfigure A,B,D                       reconfigure A,B,D lead B
 //   snapshot A     snapshot A 20            snapshot all     trim all 20    (no index: as far as it can)
 //   client add A closed 50ms put 1          client add A open 20ms put 1, get 1                   client remove k2
+//   retry off      retry on                 (whether servers propose a cancelled entry again)
+//   spare F                                 (starts one more server, which a reconfiguration can make a member)
 #pragma once
 
 #include <cstdint>
@@ -37,6 +39,7 @@ enum class ActionKind : uint8_t {
   set_latency, set_loss, set_duplication, set_clock, set_rate,
   reconfigure, snapshot, trim, set_disk,
   add_client, remove_client,
+  set_retry, add_spare,
 };
 
 /// A link, both ways or from `a` to `b` only.
@@ -53,7 +56,8 @@ struct Action {
   bool directed = false;
   uint64_t message_id = 0;
   int64_t amount = 0;         ///< us, permille or ppm, by kind; log index for snapshot and trim (0: as far as it can);
-                              ///< add_client: us from one operation to the next; remove_client: its number
+                              ///< add_client: us from one operation to the next; remove_client: its number;
+                              ///< set_retry: 1 for on, 0 for off
   std::vector<LinkEnds> more = {};  ///< further links; each pair of servers stands once, except one way and the other
   std::vector<ServerSet> groups = {};  ///< partition; reconfigure: groups[0] = the new members
   std::string text = {};      ///< propose: the command; fire: the timer's id; disk: "full", "lies" or "ok"; drop and delay

@@ -131,6 +131,8 @@ std::string describe_action(const Action& action) {
     case ActionKind::add_client:
       return concat("new client at ", letter(action.a), ": ", mix_shares(action.mix), ", every ", duration_text(action.amount));
     case ActionKind::remove_client: return concat("client k", action.amount, " is removed");
+    case ActionKind::add_spare: return concat("spare server ", letter(action.a), " starts");
+    case ActionKind::set_retry: return concat("automatic retry is turned ", action.amount != 0 ? "on" : "off");
   }
   return {};
 }

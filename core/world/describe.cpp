@@ -6,6 +6,7 @@
 #include "view/describe_text.h"
 #include "view/difference.h"
 #include "world/describe_clients.h"
+#include "world/describe_lives.h"
 
 namespace paxoscope {
 
@@ -125,6 +126,9 @@ Observation describe(const World& world, const LogWindow& window) {
   seen.words = protocol.words;
   seen.has_log = protocol.traits.has_log;
   seen.decides_one_value = protocol.traits.decides_one_value;
+  seen.has_shadow_log = protocol.traits.has_shadow_log;
+  seen.has_ballot_election = protocol.traits.has_ballot_election;
+  seen.retries = world.config().resubmit;
   seen.time_us = world.now_us();
   seen.window_first = window.first;
   for (const auto& host : world.hosts()) {
@@ -142,6 +146,7 @@ Observation describe(const World& world, const LogWindow& window) {
     view.deliver_us = std::max(flight->info.due_us(), world.now_us());
   }
   seen.futures = describe_futures(world.futures(), protocol, world.now_us());
+  seen.lives = describe_lives(world, seen);
   seen.operations = describe_operations(world.history());
   for (const auto& client : world.clients()) {
     const ClientConfig& config = client.config;

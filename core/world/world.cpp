@@ -66,6 +66,9 @@ Start World::start_of(uint32_t position) {
   options.resubmit = config_.resubmit;
   options.sessions = config_.sessions;
   options.one_at_a_time = config_.buffer;
+  // Simulated runs are short, so marks are exact and batches small: clean-up must happen where users and the fuzzer see it.
+  options.mark_step = 1;
+  options.cleanup_batch = 8;
   return start;
 }
 
@@ -222,6 +225,7 @@ void World::pump(uint32_t position, Recorder* recorder) {
   const bool moved = before != std::pair(host.facts.runs, host.facts.joins);
   if (moved && !traits().timers_restart) host.tick_base_us = now_us_;  // timers that have just started count from here
   schedule_timer(host, position);
+  if (explain_) lives_.observe(*this, host.id, output_);
   for (const News<Command>& news : output_.news)
     if (news.fate == Fate::placed) note_placed(host, news);
   if (host.applied < host.facts.decided) apply_decided(host);
@@ -381,6 +385,7 @@ uint64_t World::state_hash() const {
     for (const ShortText& seen : client.seen) hasher.add(seen.view());
     if (client.gone) hasher.add(1);
   }
+  if (!config_.resubmit) hasher.add(2);
   // Those that the configuration does not know were added on the way.
   for (size_t i = config_.clients.size(); i < clients_.size(); ++i) {
     const ClientConfig& added = clients_[i].config;

@@ -20,6 +20,7 @@
 #include "view/observation.h"
 #include "world/action.h"
 #include "world/disk.h"
+#include "world/future_lives.h"
 #include "world/recorder.h"
 #include "world/world_config.h"
 
@@ -149,6 +150,8 @@ class World {
   /// What clients and persons asked and saw.
   const History& history() const { return history_; }
   const FutureTable& futures() const { return futures_; }
+  /// Empty unless the world explains its steps and the protocol has a shadow log.
+  const FutureLives& lives() const { return lives_; }
   /// What became of proposals and reads during the last event.
   const std::vector<Told>& told() const { return told_; }
   const std::vector<ReadAt>& reads() const { return reads_; }
@@ -254,6 +257,7 @@ class World {
     history_.add({kind, server, command, text, now_us_, event_});
   }
   void boot(Host& host, uint32_t position, bool first);
+  void add_spare(ServerId id, Recorder* recorder);
   Start start_of(uint32_t position);
 
   Result<void> act_on_server(const Action& action, Recorder* recorder);
@@ -294,6 +298,7 @@ class World {
   std::vector<ReadAt> reads_;
   History history_;
   FutureTable futures_;
+  FutureLives lives_;
 };
 
 }  // namespace paxoscope

@@ -18,6 +18,7 @@ Result<void> World::check_action(const Action& action) const {
   const auto sorry = [this](const char* what) { return fail(concat(protocol_->info().name, " does not support ", what)); };
   switch (action.kind) {
     case ActionKind::heal_all:
+    case ActionKind::set_retry:
       return {};
     case ActionKind::cut:
     case ActionKind::heal:
@@ -49,6 +50,13 @@ Result<void> World::check_action(const Action& action) const {
         return fail(concat("there is no client k", action.amount));
       if (clients_[static_cast<size_t>(action.amount) - 1].gone) return fail(concat("client k", action.amount, " has already been removed"));
       return {};
+    case ActionKind::add_spare: {
+      if (!traits().reconfigures) return sorry("reconfiguration");
+      const ServerId next = hosts_.back().id + 1;
+      if (next > kMaxServers) return fail(concat("a cluster can have at most ", kMaxServers, " servers"));
+      if (action.a != next) return fail(concat("the next server must be named ", server_label(next)));
+      return {};
+    }
     case ActionKind::partition:
       for (ServerSet group : action.groups)
         for (ServerId id : servers_in(group))
@@ -154,6 +162,14 @@ Result<void> World::perform(const Action& action, EventKind kind, Recorder* reco
     case ActionKind::remove_client:
       remove_client(static_cast<uint32_t>(action.amount - 1));
       return {};
+    case ActionKind::add_spare:
+      add_spare(action.a, recorder);
+      return {};
+    case ActionKind::set_retry:
+      config_.resubmit = action.amount != 0;
+      for (Host& host : hosts_)
+        if (host.server) host.server->set_resubmit(config_.resubmit);
+      return {};
     case ActionKind::reconfigure:
     case ActionKind::snapshot:
     case ActionKind::trim: {
@@ -167,6 +183,21 @@ Result<void> World::perform(const Action& action, EventKind kind, Recorder* reco
     default:
       return act_on_server(action, recorder);
   }
+}
+
+/// Starts a server that is in no configuration, with working links to all others.
+void World::add_spare(ServerId id, Recorder* recorder) {
+  if (config_.members.empty()) config_.members = config_.servers;
+  const auto position = static_cast<uint32_t>(hosts_.size());
+  const size_t count = position + size_t{1};
+  std::vector<Link> links(count * count, Link{true, config_.latency, config_.loss_permille, config_.duplication_permille});
+  for (size_t from = 0; from < position; ++from)
+    for (size_t to = 0; to < position; ++to) links[from * count + to] = links_[from * position + to];
+  links_ = std::move(links);
+  config_.servers.push_back(id);
+  positions_[id - 1] = static_cast<int8_t>(position);
+  boot(hosts_.emplace_back(id, protocol_->empty()), position, false);
+  pump(position, recorder);
 }
 
 /// What the server that an action speaks to may refuse. Then it is as if nobody had asked, also for its clock.

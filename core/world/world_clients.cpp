@@ -91,6 +91,7 @@ void World::add_future(Host& host, uint64_t number, const Command& command, bool
   record.made_us = now_us_;
   record.made_event = event_;
   host.futures.push_back({number, futures_.add(record), command, !operation});
+  if (explain_ && traits().has_shadow_log) lives_.begin(*this, futures_.made(), host.id, command);
 }
 
 void World::note_placed(const Host& host, const News<Command>& news) {
@@ -169,6 +170,7 @@ void World::future_cancelled(const Host& host, const OpenFuture& future) {
 
 /// A server that crashes forgets what it was asked for (F7).
 void World::lose_futures(Host& host) {
+  lives_.lose(*this, host.id);
   for (const OpenFuture& future : host.futures) {
     futures_.settle(future.record, FutureState::unknown, now_us_, event_);
     if (future.command.client == 0 && !future.answered) record(HistoryEventKind::unknown, host.id, future.command);

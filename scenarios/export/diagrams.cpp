@@ -36,10 +36,18 @@ struct Line {
   std::string text;
 };
 
+/// Returns the scenario's servers, and the spare ones that the user added.
+std::vector<ServerId> diagram_servers(const Run& run) {
+  std::vector<ServerId> servers = run.scenario().world.servers;
+  for (const JournalEntry& entry : run.journal())
+    if (entry.action.kind == ActionKind::add_spare) servers.push_back(entry.action.a);
+  return servers;
+}
+
 std::vector<Line> diagram_lines(const Run& run, TimeUs from_us, TimeUs to_us, size_t* left_out) {
   std::vector<Line> lines;
   size_t messages = 0;
-  const std::string last = server_label(run.scenario().world.servers.back());
+  const std::string last = server_label(diagram_servers(run).back());
   for (const ArrowRecord& arrow : run.timeline().arrows) {
     const bool ends = arrow.fate != MessageFate::flying && arrow.end_us >= from_us && arrow.end_us <= to_us;
     if (arrow.family == MessageFamily::heartbeat || !ends) continue;
@@ -99,7 +107,7 @@ std::string clock_text(const Clock& clock) {
 
 std::string mermaid_diagram(const Run& run, TimeUs from_us, TimeUs to_us) {
   std::string text = "sequenceDiagram\n";
-  for (ServerId id : run.scenario().world.servers) text += concat("  participant ", server_label(id), "\n");
+  for (ServerId id : diagram_servers(run)) text += concat("  participant ", server_label(id), "\n");
   size_t left_out = 0;
   for (const Line& line : diagram_lines(run, from_us, to_us, &left_out)) text += concat("  ", line.text, "\n");
   if (left_out > 0) text += concat("  %% ", left_out, " later messages are omitted\n");

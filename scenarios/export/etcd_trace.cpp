@@ -90,19 +90,24 @@ class Tracer final : public Recorder {
   // --- what is written
   void start(const World& world) {
     world_ = &world;
-    servers_.resize(world.hosts().size());
-    for (size_t i = 0; i < servers_.size(); ++i) {
-      const auto& host = world.hosts()[i];
+    introduce_servers();
+    for (const auto* flight : world.flights()) sent(flight->info, flight->message);
+    event_ends();
+  }
+  /// Writes the initial state of each server that has none yet: all at first, and later a spare that was added.
+  void introduce_servers() {
+    for (size_t i = servers_.size(); i < world_->hosts().size(); ++i) {
+      servers_.emplace_back();
+      const auto& host = world_->hosts()[i];
       servers_[i].state.voters = raft_of(host).values().initial->voters;
       servers_[i].state.founded = !servers_[i].state.voters.empty();
       if (servers_[i].state.founded) founders_ = servers_[i].state.voters;
       servers_[i].ready = servers_[i].state;
       lines_.write("InitState", host.id, servers_[i].state);
     }
-    for (const auto* flight : world.flights()) sent(flight->info, flight->message);
-    event_ends();
   }
   void event_ends() {
+    introduce_servers();
     for (size_t i = 0; i < servers_.size(); ++i) {
       const auto& host = world_->hosts()[i];
       for (const Sent& sent : sent_)

@@ -281,6 +281,7 @@ uint8_t after_event(RunState& state, const RunRecorder& recorder) {
   const size_t violations_before = state.checker.violations().size();
   state.checker.after_event(world);
   state.chosen.look(world);
+  state.known.resize(world.hosts().size());  // An action may have added a spare server.
   uint8_t flags = 0;
   const EventInfo& info = recorder.info();
   for (size_t i = 0; i < world.hosts().size(); ++i)

@@ -40,7 +40,7 @@ void add_more(Action& action) {
 /// Any action that the grammar can say.
 Action any_action() {
   Action action;
-  action.kind = static_cast<ActionKind>(*rc::gen::inRange(0, static_cast<int>(ActionKind::remove_client) + 1));
+  action.kind = static_cast<ActionKind>(*rc::gen::inRange(0, static_cast<int>(ActionKind::add_spare) + 1));
   switch (action.kind) {
     case ActionKind::heal_all:
       break;
@@ -115,6 +115,9 @@ Action any_action() {
       action.amount = *rc::gen::inRange<int64_t>(100, 3'600'000'001);
       for (uint16_t& weight : action.mix) weight = *rc::gen::inRange<uint16_t>(0, 1001);
       action.mix[0] += action.mix == OperationMix{};
+      break;
+    case ActionKind::set_retry:
+      action.amount = *rc::gen::inRange<int64_t>(0, 2);
       break;
     case ActionKind::remove_client:
       action.amount = *rc::gen::inRange<int64_t>(1, kMaxClients + 1);

@@ -1,0 +1,223 @@
+#include "world/describe_lives.h"
+
+#include <string_view>
+
+#include "base/text.h"
+#include "view/describe_text.h"
+#include "view/lookup.h"
+#include "world/world.h"
+
+namespace paxoscope {
+
+namespace {
+
+/// Returns "A", "A and D" or "A, B and D".
+std::string list_in_words(ServerSet servers) {
+  std::string text = labels_of(servers);
+  if (const size_t comma = text.rfind(", "); comma != std::string::npos) text.replace(comma, 2, " and ");
+  return text;
+}
+
+/// Writes the text about one attempt.
+class AttemptText {
+ public:
+  AttemptText(const World& world, const AttemptRecord& attempt)
+      : attempt_(attempt),
+        name_(shadow_name(attempt.entry)),
+        proposer_(server_label(attempt.entry.proposer)),
+        quorum_(world.config().write_quorum == 0 ? "majority" : "quorum") {}
+
+  LifeAttempt stages() const {
+    LifeAttempt view{attempt_.entry, {}};
+    for (const StageRecord& stage : attempt_.stages) {
+      const bool first = view.stages.empty();
+      view.stages.push_back(
+          {stage.kind, stage.event, stage.time_us, stage.index, title(stage, first), detail(stage, first)});
+    }
+    return view;
+  }
+
+  /// Fills in the verdict of `life`, whose last attempt this is.
+  void explain(const ServerView& proposer, FutureLife& life) const {
+    const StageRecord& last = attempt_.stages.back();
+    if (last.kind == LifeStageKind::resolved) {
+      explain_resolved(last, life);
+    } else if (last.kind == LifeStageKind::cancelled) {
+      explain_cancelled(last, life);
+    } else if (last.kind == LifeStageKind::lost) {
+      life.rule = "F7";
+      life.why = concat("Server ", proposer_,
+                        " crashed, and its futures were lost with it. Another server may hold ", name_,
+                        " and decide it, so the client must treat the outcome as unknown.");
+    } else {
+      explain_waiting(last, proposer, life);
+    }
+  }
+
+ private:
+  static std::string title(const StageRecord& stage, bool first) {
+    switch (stage.kind) {
+      case LifeStageKind::pending:
+        return first ? "Pending" : "Pending again";
+      case LifeStageKind::accepted:
+        return concat("Accepted at ", stage.index);
+      case LifeStageKind::overwritten:
+        return "Overwritten";
+      case LifeStageKind::resolved:
+        return "Resolved";
+      case LifeStageKind::cancelled:
+        return "Cancelled";
+      case LifeStageKind::lost:
+        return "Unknown";
+    }
+    return {};
+  }
+
+  std::string detail(const StageRecord& stage, bool first) const {
+    const Epoch& sent_in = attempt_.entry.ballot;
+    const std::string cause = epoch_label(stage.ballot);
+    const std::string_view rule = stage.rule;
+    switch (stage.kind) {
+      case LifeStageKind::pending:
+        if (!first) return "outcome unknown";
+        if (!sent_in) return "waiting for a leader";
+        return sent_in.owner == attempt_.entry.proposer
+                   ? "proposed at the leader"
+                   : concat("forwarded to ", server_label(sent_in.owner));
+      case LifeStageKind::accepted:
+        if (count_of(stage.holders) >= stage.quorum) return concat("on ", list_in_words(stage.holders));
+        return concat("on ", list_in_words(stage.holders), " only: no ", quorum_);
+      case LifeStageKind::overwritten:
+        if (!stage.ballot) return "by the sealed log";
+        if (stage.ballot.owner == attempt_.entry.proposer) return concat("by the log adopted for ", cause);
+        return concat("by AcceptSync ", cause, " from ", server_label(stage.ballot.owner));
+      case LifeStageKind::resolved:
+        return concat("decided at index ", stage.index);
+      case LifeStageKind::cancelled:
+        if (rule == "F4") return "a later proposal was decided first";
+        if (rule == "F5") return concat("ballot ", cause, "'s sync is decided without it");
+        return rule == "F5b" ? "its configuration ended without it"
+                             : concat("too early: ", rule, " is disabled");
+      case LifeStageKind::lost:
+        return concat("server ", proposer_, " crashed");
+    }
+    return {};
+  }
+
+  void explain_resolved(const StageRecord& stage, FutureLife& life) const {
+    life.certain = true;
+    life.rule = "F3";
+    const std::string where = concat(name_, " at index ", stage.index);
+    std::string reason =
+        concat("a ", quorum_, " has accepted ", where, ", and every later leader must keep it there");
+    if (stage.evidence == Evidence::snapshot) {
+      reason = concat("the snapshot that ", proposer_, " installed records ", where,
+                      ", and snapshots hold only decided entries");
+    } else if (stage.evidence == Evidence::relay) {
+      life.rule = "F9";
+      reason = concat("a relay has reported ", where, " as decided, and relays report only what is certain");
+    }
+    life.why = concat("It is certain now because ", reason, ".");
+    life.earlier = concat("One step earlier, ", proposer_,
+                          " could not rule out that a new leader would adopt a log without it.");
+  }
+
+  void explain_cancelled(const StageRecord& stage, FutureLife& life) const {
+    const std::string cause = epoch_label(stage.ballot);
+    life.rule = stage.rule;
+    life.certain = true;
+    std::string reason;
+    std::string risk;
+    if (life.rule == "F4") {
+      reason = concat("a later proposal by ", proposer_, " was decided in ballot ", cause, " without ", name_,
+                      " before it, and no leader may append ", name_, " after it");
+      risk = concat(name_, " would be decided first");
+    } else if (life.rule == "F5") {
+      reason = concat("a ", quorum_, " has accepted ballot ", cause, "'s log without ", name_,
+                      ", and every later leader must start from that log");
+      risk = concat("ballot ", cause, " would fail first, and that a new leader would adopt a log with ",
+                    name_, " and decide it");
+    } else if (life.rule == "F5b") {
+      reason = concat("the stop-sign is decided and the sealed log does not contain ", name_,
+                      ", and nothing is decided after a stop-sign");
+      risk = concat(name_, " would be decided before the configuration ended");
+    } else {
+      life.certain = false;
+      life.why = concat("It is not certain. With ", life.rule, " disabled, ", proposer_, " cancelled ", name_,
+                        " before it knew that a ", quorum_,
+                        " had accepted a log without it. A later leader may still decide it.");
+      life.rule.resize(life.rule.find('.'));
+      return;
+    }
+    life.why = concat("It is certain now because ", reason, ".");
+    life.earlier = concat("One step earlier, ", proposer_, " could not rule out that ", risk, ".");
+  }
+
+  void explain_waiting(const StageRecord& stage, const ServerView& proposer, FutureLife& life) const {
+    const Epoch& sent_in = attempt_.entry.ballot;
+    const std::string promised = epoch_label(proposer.epoch);
+    life.rule = "F3";
+    if (stage.kind == LifeStageKind::accepted) {
+      life.why = concat(name_, " is at index ", stage.index, " in ", proposer_, "'s log, but ", proposer_,
+                        " has not learned that this index is decided. A new leader could still keep the "
+                        "entry or overwrite it.");
+    } else if (!sent_in) {
+      life.rule = "F1";
+      life.why = concat(
+          "Server ", proposer_, " has not sent ", name_,
+          " yet. The entry gets its ballot when it is sent to a leader, and only that leader may append it.");
+    } else if (proposer.epoch <= sent_in) {
+      life.why =
+          concat("Server ", proposer_, " has sent ", name_, " to the leader of ballot ", epoch_label(sent_in),
+                 " and has not seen it come back. It may be lost, or it may be in the leader's log, so a "
+                 "timeout proves nothing.");
+    } else if (!proposer.shadow_log.synchronized) {
+      life.rule = "F5";
+      life.why = concat("Server ", proposer_, " has promised the higher ballot ", promised,
+                        " but does not have that ballot's log yet. That log may contain ", name_, ".");
+    } else {
+      life.rule = "F6";
+      life.why =
+          concat("Ballot ", promised, "'s log does not contain ", name_, ", but ", proposer_,
+                 " does not know that a ", quorum_,
+                 " has accepted that log. If its leader fails first, a new leader may adopt a log with ",
+                 name_, " and decide it.");
+    }
+  }
+
+  const AttemptRecord& attempt_;
+  std::string name_;
+  std::string proposer_;
+  const char* quorum_;
+};
+
+/// Returns the first disabled rule on which safety depends, or null.
+const char* disabled_safety_rule(const World& world) {
+  const auto& switches = world.protocol().info().switches;
+  for (size_t i = 0; i < switches.size(); ++i)
+    if (switches[i].kind == SwitchKind::safety && !world.switches().on(static_cast<uint8_t>(i)))
+      return switches[i].id;
+  return nullptr;
+}
+
+}  // namespace
+
+std::vector<FutureLife> describe_lives(const World& world, const Observation& seen) {
+  std::vector<FutureLife> lives;
+  const char* disabled = disabled_safety_rule(world);
+  for (const LifeRecord* record : world.lives().all()) {
+    FutureLife& life = lives.emplace_back();
+    life.id = operation_id(record->command.client, record->command.number);
+    life.command = std::string(record->command.label());
+    life.server = record->server;
+    life.attempt_id = record->command.identity();
+    for (const AttemptRecord& attempt : record->attempts)
+      life.attempts.push_back(AttemptText(world, attempt).stages());
+    AttemptText(world, record->attempts.back()).explain(*server_of(seen, record->server), life);
+    if (life.certain && disabled != nullptr)
+      life.earlier = concat("With ", disabled, " disabled, this argument may not hold.");
+  }
+  return lives;
+}
+
+}  // namespace paxoscope
