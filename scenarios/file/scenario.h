@@ -97,6 +97,10 @@ struct Question {
   std::vector<std::string> tells = {};  ///< phrases that would answer it
 };
 
+/// What a lesson shows below the cluster.
+enum class StepView : uint8_t { logs, shadow_log, election, configurations };
+inline constexpr std::string_view kStepViewNames[] = {"logs", "shadow log", "election", "configurations"};
+
 /// One step: at a time, or a time after the step before, and when a condition holds; actions; a narration. Steps are
 /// reached in order; in a lesson each by an event of its own, also when nothing happens at its time.
 struct ScenarioStep {
@@ -111,6 +115,8 @@ struct ScenarioStep {
   std::vector<Expectation> shows = {};  ///< what its text says, and the run must show at this moment
   uint32_t seeds = 0;     ///< it is told of seeds 1 to this one alone; 0: of all
   Side side = Side::both; ///< of two runs: where its actions are done; the other one reaches it without them
+  std::optional<StepView> view = {};  ///< Shown from this step on. None: the earlier step's view stays.
+  std::string future = {};            ///< The future whose life is shown from this step on: "op#2". May be empty.
 };
 
 // --- lessons
@@ -187,6 +193,14 @@ struct Scenario {
   std::optional<Lesson> lesson;  ///< it keeps the rules of lesson_check.h
   std::optional<RightSide> right;
 };
+
+/// The view that a step shows, and the future that is selected in it.
+struct StepFocus {
+  StepView view = StepView::logs;
+  std::string future = {};  ///< Empty: none.
+};
+/// Returns what `steps[position]` shows. A `view` holds until the next one, and a `future` until the next of either.
+StepFocus step_focus(const std::vector<ScenarioStep>& steps, size_t position);
 
 /// Reads one condition in the form above, or says in a sentence what is wrong.
 Result<Condition> parse_condition(std::string_view text);

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "base/text.h"
+#include "scenarios/file/omnipaxos_claim.h"
 #include "scenarios/run/analysis/outlook.h"
 #include "scenarios/run/run_state.h"
 
@@ -25,7 +26,9 @@ constexpr Verb kVerbs[] = {
     {"role", StateKind::role},         {"in flight", StateKind::in_flight}, {"promised", StateKind::promised},
     {"refused", StateKind::refused},   {"can lead", StateKind::can_lead}, {"can choose", StateKind::can_choose},
     {"no leader in term", StateKind::no_leader},
-    {"cut", StateKind::cut},
+    {"cut", StateKind::cut},           {"shadow", StateKind::shadow},     {"cleaned", StateKind::cleaned},
+    {"life", StateKind::life},         {"heard", StateKind::heard},       {"elected", StateKind::elected},
+    {"fetched", StateKind::fetched},
 };
 
 const Verb* take_verb(WordReader& words) {
@@ -167,6 +170,19 @@ Result<void> read_rest(WordReader& words, StateClaim& claim) {
     case StateKind::can_lead: return servers();
     case StateKind::no_leader: return read_number_of(words.take(), kMaxSpokenTerm, claim);
     case StateKind::cut: return read_links(words.take(), claim);
+    case StateKind::shadow:
+    case StateKind::cleaned:
+      done = read_shadow_name(words.take(), claim);
+      if (done && !words.take("at")) return fail("expected 'at' and servers after the shadow entry, as in 'B#2 at A,C'");
+      return done ? servers() : done;
+    case StateKind::life: return read_life(words, claim);
+    case StateKind::heard:
+      done = put(parse_server(words.take()), claim.from);
+      return done ? servers() : done;
+    case StateKind::elected:
+      done = servers();
+      return done ? read_ballot(words.take(), claim) : done;
+    case StateKind::fetched: return read_fetched(words, claim);
     case StateKind::none: break;
   }
   return {};
@@ -354,6 +370,12 @@ bool holds(const StateClaim& claim, const World& world, const ChosenLog& chosen,
     case StateKind::can_choose: return choosable(world, chosen) == values_of(claim.text);
     case StateKind::no_leader: return term_without_leader(world, progress, claim.number);
     case StateKind::cut: return are_cut(world, *parse_action("cut " + claim.text));
+    case StateKind::shadow:
+    case StateKind::cleaned:
+    case StateKind::elected: return each([&](const World::Host& host) { return holds_at_server(claim, view_of(host)); });
+    case StateKind::heard:
+    case StateKind::fetched: return world.host(claim.from) != nullptr && holds_at_server(claim, view_of(*world.host(claim.from)));
+    case StateKind::life: return life_matches(claim, world.lives());
   }
   return false;
 }

@@ -34,6 +34,13 @@ enum class StateKind : uint8_t {
   can_choose, ///< where one value is chosen: exactly these can still be
   no_leader,  ///< term `number` has begun, nobody has led it, and no vote for it is on its way
   cut,        ///< the links `text` are cut, as actions name them: "A-B,C>D"
+  // OmniPaxos only: see omnipaxos_claim.h.
+  shadow,     ///< each of `servers` holds the shadow entry `number` of `from`, and has not cleaned it up
+  cleaned,    ///< each of them has a low-water mark of `from` that is past it
+  life,       ///< the future `text` has gone through exactly these `stages`
+  heard,      ///< `from` heard exactly `servers` in its last heartbeat round, itself included
+  elected,    ///< each of `servers` has elected the ballot `number` of `to`
+  fetched,    ///< `from` is joining, and has fetched at least `number` entries
 };
 
 struct StateClaim {
@@ -45,6 +52,8 @@ struct StateClaim {
   std::vector<uint64_t> terms = {};
   std::string text = {};
   std::string written = {};           ///< the whole claim, as it was read
+  uint32_t incarnation = 1;           ///< For shadow and cleaned.
+  std::string stages = {};            ///< For life: "pending,accepted,resolved".
 
   bool operator==(const StateClaim&) const = default;
 };

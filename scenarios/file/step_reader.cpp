@@ -1,8 +1,10 @@
 #include "scenarios/file/step_reader.h"
 
+#include <algorithm>
 #include <numeric>
 
 #include "base/text.h"
+#include "scenarios/file/omnipaxos_claim.h"
 
 namespace paxoscope {
 
@@ -54,7 +56,7 @@ void StepReader::check_registers(const TomlNode& node, const char* what) {
 ScenarioStep StepReader::read_step(const TomlNode& table) {
   reader_.check_keys(table, "in [[step]]",
                      {"at", "after", "when", "then", "do", "side", "say", "text", "shows", "seeds", "ask", "answers", "judged",
-                      "tells"});
+                      "tells", "view", "future"});
   ScenarioStep step;
   reader_.duration(table, "at", step.at_us, 0, kMaxScenarioDurationUs);
   reader_.duration(table, "after", step.after_us, 0, kMaxScenarioDurationUs);
@@ -76,14 +78,43 @@ ScenarioStep StepReader::read_step(const TomlNode& table) {
   if (!table.contains("say") && table.contains("text")) reader_.report(*table.get("text"), "'text' requires 'say'");
   for (const auto& [key, other] : {std::pair{"then", "when"}, std::pair{"side", "do"}, std::pair{"shows", "say"}, std::pair{"ask", "say"},
                                    std::pair{"ask", "answers"}, std::pair{"answers", "ask"}, std::pair{"judged", "ask"},
-                                   std::pair{"tells", "ask"}})
+                                   std::pair{"tells", "ask"}, std::pair{"view", "say"}, std::pair{"future", "say"}})
     if (table.contains(key) && !table.contains(other))
       reader_.report(*table.get(key), concat("'", key, "' requires '", other, "'"));
+  read_focus(table, step);
   step.shows = read_expectations(table, "shows");
   step.question = read_question(table);
   for (const Answer& answer : step.question.answers)
     if (answer.right) reader_.report(*table.get("answers"), "do not mark the correct answer; give a condition that holds if it is correct");
   return step;
+}
+
+void StepReader::read_focus(const TomlNode& table, ScenarioStep& step) {
+  const bool has_shadow_log = any_protocol([](const ProtocolInfo& p) { return p.traits.has_shadow_log; });
+  if (const auto name = reader_.string(table, "view")) {
+    const auto* known = std::find(std::begin(kStepViewNames), std::end(kStepViewNames), name->text);
+    if (known == std::end(kStepViewNames))
+      return reader_.report(*name->node, "'view' must be \"logs\", \"shadow log\", \"election\" or \"configurations\"");
+    step.view = static_cast<StepView>(known - std::begin(kStepViewNames));
+    if ((step.view == StepView::shadow_log || step.view == StepView::election) && !has_shadow_log)
+      reader_.report(*name->node, concat("the view ", quote(name->text), " applies only to OmniPaxos"));
+  }
+  if (const auto id = reader_.string(table, "future")) {
+    const auto future = reader_.take(parse_future_id(id->text), *id->node);
+    if (!future) return;
+    check_claim(*future, *id->node);
+    if (!has_shadow_log) reader_.report(*id->node, "'future' applies only to OmniPaxos");
+    step.future = operation_id(future->client, future->number);
+  }
+}
+
+StepFocus step_focus(const std::vector<ScenarioStep>& steps, size_t position) {
+  StepFocus focus;
+  for (size_t i = 0; i <= position && i < steps.size(); ++i) {
+    if (steps[i].view) focus = {steps[i].view.value_or(StepView::logs)};
+    if (!steps[i].future.empty()) focus.future = steps[i].future;
+  }
+  return focus;
 }
 
 std::optional<Side> StepReader::read_side(const TomlNode& table) {
@@ -162,6 +193,8 @@ void StepReader::check_claim(const Claim& claim, const TomlNode& node) {
 
 void StepReader::check_state(const StateClaim& claim, const TomlNode& node) {
   check_servers(named_servers(claim), node);
+  if (is_omnipaxos_claim(claim.kind) && !any_protocol([](const ProtocolInfo& p) { return p.traits.has_shadow_log; }))
+    reader_.report(node, quote(claim.written) + " applies only to OmniPaxos");
   const bool leads = claim.kind == StateKind::can_lead, chooses = claim.kind == StateKind::can_choose;
   if (!leads && !chooses) return;
   const auto has = [&](const ProtocolInfo& p) { return leads ? p.traits.leader_per_number : p.traits.decides_one_value; };

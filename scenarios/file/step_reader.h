@@ -22,6 +22,7 @@ class StepReader {
 
   ScenarioStep read_step(const TomlNode& table);
   /// With `answers`, and without what only steps have.
+  void read_focus(const TomlNode& table, ScenarioStep& step);
   Question read_question(const TomlNode& table);
   void read_action(const TomlString& text, std::vector<Action>& actions);
   std::vector<Expectation> read_expectations(const TomlNode& table, std::string_view key);

@@ -224,6 +224,8 @@ class Writer {
     if (step.side != Side::both) side(step.side);
     if (!step.title.empty()) text("say", step.title);
     if (!step.text.empty()) text("text", step.text);
+    if (step.view) text("view", std::string(kStepViewNames[static_cast<size_t>(*step.view)]));
+    if (!step.future.empty()) text("future", step.future);
     claims("shows", step.shows);
     if (step.seeds != 0) key("seeds", std::to_string(step.seeds));
     write_question(step.question);

@@ -71,6 +71,7 @@ struct LessonStep {
   uint64_t event = 0;       ///< the event that reached it, if it was reached in the computed run
   bool reached = false;     ///< in the computed run (it may lie after the present moment)
   const Question* question = nullptr;  ///< of the run's scenario; null: nothing is asked
+  StepFocus focus = {};     ///< What is shown below the cluster during this step.
 };
 
 struct ExpectationResult {

@@ -159,6 +159,7 @@ std::vector<LessonStep> Run::lesson() const {
     LessonStep view;
     view.title = step.title;
     view.text = step.text;
+    view.focus = step_focus(scenario_.steps, i);
     if (!step.question.words.empty()) view.question = &step.question;
     view.reached = i < reached.size();
     if (view.reached) view.event = reached[i];
