@@ -63,6 +63,96 @@ export interface EventDescription {
   notes: Note[];
 }
 
+/** OmniPaxos: identifies one attempt to get an entry decided. */
+export interface ShadowEntry {
+  /** "D#4", or "D.2#4" from the second incarnation on. */
+  name: string;
+  proposer: ServerLabel;
+  incarnation: number;
+  counter: number;
+  /** Only this ballot's leader may append it. Empty until it is sent. */
+  ballot: EpochLabel;
+}
+
+/** OmniPaxos: a server's shadow log, apart from the entries under its log cells. */
+export interface ShadowLog {
+  /** The oldest 16 of its own unsettled entries that have no index. */
+  pending: {entry: ShadowEntry; label: string; status: string; attemptId: number}[];
+  pendingCount: number;
+  /** From its decided log: each proposer has seen all its counters below `counter` settled. */
+  marks: {proposer: ServerLabel; incarnation: number; counter: number}[];
+  /** The low-water mark that its next proposal carries. */
+  ownMark: number;
+  nextCounter: number;
+  /** It holds the log of the ballot that it has promised. */
+  synchronized: boolean;
+  /** It knows that a quorum has accepted that log. */
+  syncDecided: boolean;
+}
+
+export interface LifeStage {
+  kind: 'pending' | 'accepted' | 'overwritten' | 'resolved' | 'cancelled' | 'lost';
+  /** The event that began the stage. */
+  event: number;
+  timeUs: number;
+  /** For accepted, overwritten and resolved; otherwise 0. */
+  index: number;
+  title: string;
+  detail: string;
+}
+
+/** OmniPaxos: a future from its proposal until now. */
+export interface FutureLife {
+  id: string;
+  command: string;
+  server: ServerLabel;
+  attemptId: number;
+  /** Each automatic retry adds one. */
+  attempts: {entry: ShadowEntry; stages: LifeStage[]}[];
+  certain: boolean;
+  /** The rule that settled it, or that it waits for: "F5". */
+  rule: string;
+  /** Why the outcome is certain, or why it is not. */
+  why: string;
+  /** If certain: what the proposer could not rule out one step before. */
+  earlier: string;
+}
+
+export interface HeartbeatReply {
+  from: ServerLabel;
+  /** The sender's own ballot. */
+  ballot: EpochLabel;
+  /** Breaks ties between ballots with the same number. */
+  priority: number;
+  quorumConnected: boolean;
+}
+
+/** OmniPaxos: a server's part in ballot leader election. */
+export interface Election {
+  /** How many heartbeat rounds have ended. */
+  round: number;
+  /** How many servers it must hear, including itself. */
+  quorum: number;
+  ballot: EpochLabel;
+  quorumConnected: boolean;
+  elected: EpochLabel;
+  promised: EpochLabel;
+  /** How far Sequence Paxos has acted on the elected ballot. */
+  handOver: 'none' | 'preparing' | 'leading' | 'awaiting-prepare' | 'awaiting-sync' | 'following' | 'preempted';
+  lastRound: HeartbeatReply[];
+  openRound: HeartbeatReply[];
+}
+
+export interface Configuration {
+  id: number;
+  members: ServerLabel[];
+  learners: ServerLabel[];
+  joint: boolean;
+  sealed: boolean;
+  /** Once sealed: the index of its last entry, which in OmniPaxos is the stop-sign. */
+  sealedLength: number;
+}
+
 export interface LogCell {
   /** 1-based. */
   index: number;
@@ -75,6 +165,14 @@ export interface LogCell {
   future?: FutureState;
   /** The same for one proposal in every log, message, future and operation. */
   attemptId: number;
+  /** OmniPaxos. Missing once its memory has been released. */
+  shadow?: ShadowEntry;
+  /** The proposer's low-water mark that travels with `shadow`. */
+  lowWaterMark?: number;
+  /** A decided entry carries the proposer's low-water mark past this shadow entry. */
+  cleanedUp?: boolean;
+  /** A joining server has fetched the entry from this donor, and has not installed it yet. */
+  fetchedFrom?: ServerLabel;
 }
 
 export interface Server {
@@ -104,6 +202,16 @@ export interface Server {
   registers: {key: string; value: string; timestamp: EpochLabel; durable: boolean; changed: boolean}[];
   /** Without a log: the operations that it coordinates. */
   rounds: Round[];
+  /** The configuration that it runs, or 0. */
+  configuration: number;
+  /** The configuration for which it fetches the log, or 0. */
+  joining: number;
+  /** While joining: the parts of the log that it needs. `donor` is empty until one is asked. */
+  segments: {first: number; last: number; donor: ServerLabel; fetched: boolean}[];
+  /** OmniPaxos only. */
+  shadowLog?: ShadowLog;
+  /** OmniPaxos only, while the server runs a configuration. */
+  election?: Election;
 }
 
 /** A client's operation at the coordinator of a register. */
@@ -255,6 +363,10 @@ export interface Observation {
   checks: Check[];
   /** By the order of their making. */
   futures: Future[];
+  /** OmniPaxos only: the open futures and the latest settled ones, oldest first. */
+  lives: FutureLife[];
+  /** Ascending by ID. */
+  configurations: Configuration[];
   /** The history, by invocation. */
   operations: Operation[];
   stores: Store[];

@@ -134,11 +134,88 @@ val event_value(const EventView& event) {
   return object.set("notes", list(event.notes, note_value));
 }
 
+val labels_value(const std::vector<ServerId>& servers) {
+  return list(servers, [](ServerId id) { return server_label(id); });
+}
+
+val shadow_entry_value(const ShadowEntry& entry) {
+  Object object;
+  object.set("name", shadow_name(entry)).set("proposer", server_label(entry.proposer));
+  object.set("incarnation", entry.incarnation).number("counter", entry.counter);
+  return object.set("ballot", epoch_text(entry.ballot));
+}
+
+val shadow_log_value(const ShadowLogView& shadow) {
+  const auto pending = [](const PendingEntry& each) -> val {
+    Object object;
+    object.set("entry", shadow_entry_value(each.entry)).set("label", each.label).set("status", each.status);
+    return object.number("attemptId", each.attempt_id);
+  };
+  const auto mark = [](const LowWaterMark& each) -> val {
+    Object object;
+    object.set("proposer", server_label(each.proposer)).set("incarnation", each.incarnation);
+    return object.number("counter", each.counter);
+  };
+  Object object;
+  object.set("pending", list(shadow.pending, pending)).number("pendingCount", shadow.pending_count);
+  object.set("marks", list(shadow.marks, mark)).number("ownMark", shadow.own_mark);
+  object.number("nextCounter", shadow.next_counter);
+  return object.set("synchronized", shadow.synchronized).set("syncDecided", shadow.sync_decided);
+}
+
+val life_value(const FutureLife& life) {
+  const auto stage = [](const LifeStage& each) -> val {
+    Object object;
+    object.set("kind", std::string(stage_name(each.kind))).number("event", each.event).number("timeUs", each.time_us);
+    return object.number("index", each.index).set("title", each.title).set("detail", each.detail);
+  };
+  const auto attempt = [&](const LifeAttempt& each) -> val {
+    Object object;
+    return object.set("entry", shadow_entry_value(each.entry)).set("stages", list(each.stages, stage));
+  };
+  Object object;
+  object.set("id", life.id).set("command", life.command).set("server", server_label(life.server));
+  object.number("attemptId", life.attempt_id).set("attempts", list(life.attempts, attempt));
+  return object.set("certain", life.certain).set("rule", life.rule).set("why", life.why).set("earlier", life.earlier);
+}
+
+val election_value(const ElectionView& election) {
+  static constexpr const char* kHandOvers[] = {"none",          "preparing", "leading",  "awaiting-prepare",
+                                               "awaiting-sync", "following", "preempted"};
+  const auto reply = [](const HeartbeatReplyView& each) -> val {
+    Object object;
+    object.set("from", server_label(each.from)).set("ballot", epoch_text(each.ballot)).set("priority", each.ballot.priority);
+    return object.set("quorumConnected", each.quorum_connected);
+  };
+  Object object;
+  object.set("round", election.round).set("quorum", election.quorum).set("ballot", epoch_text(election.ballot));
+  object.set("quorumConnected", election.quorum_connected);
+  object.set("elected", epoch_text(election.elected)).set("promised", epoch_text(election.promised));
+  object.set("handOver", std::string(kHandOvers[static_cast<size_t>(election.hand_over)]));
+  return object.set("lastRound", list(election.last_round, reply)).set("openRound", list(election.open_round, reply));
+}
+
+val segment_value(const CatchUpPiece& piece) {
+  Object object;
+  object.number("first", piece.from).number("last", piece.to - 1);
+  return object.set("donor", label_or_none(piece.donor)).set("fetched", piece.done);
+}
+
+val configuration_value(const ConfigurationView& configuration) {
+  Object object;
+  object.set("id", configuration.id).set("members", labels_value(configuration.members));
+  object.set("learners", labels_value(configuration.learners)).set("joint", configuration.joint);
+  return object.set("sealed", configuration.sealed).number("sealedLength", configuration.sealed_length);
+}
+
 val cell_value(const LogCell& cell) {
   Object object;
   object.number("index", cell.index).set("label", cell.label).set("epoch", epoch_text(cell.epoch));
   object.set("state", std::string(name_of(cell.state))).set("durable", cell.durable).set("changed", cell.changed);
   if (cell.awaited) object.set("future", std::string(name_of(cell.future)));
+  if (cell.shadow) object.set("shadow", shadow_entry_value(cell.shadow)).number("lowWaterMark", cell.low_water_mark);
+  if (cell.cleaned_up) object.set("cleanedUp", true);
+  if (cell.fetched_from != 0) object.set("fetchedFrom", server_label(cell.fetched_from));
   return object.number("attemptId", cell.attempt_id);
 }
 
@@ -163,7 +240,7 @@ val timer_value(const TimerView& timer) {
       .number("periodUs", timer.period_us);
 }
 
-val server_value_of(const ServerView& server) {
+val server_value_of(const ServerView& server, bool has_shadow_log) {
   Object object;
   object.set("id", server.id).set("label", server_label(server.id)).set("status", std::string(name_of(server.status)));
   object.set("stateLost", server.state_lost);
@@ -176,6 +253,10 @@ val server_value_of(const ServerView& server) {
   object.number("trimmedTo", server.trimmed_to).number("snapshotTo", server.snapshot_to);
   object.set("timers", list(server.timers, timer_value)).set("fields", fields_value(server.fields));
   object.set("registers", list(server.registers, register_value)).set("rounds", list(server.rounds, round_value));
+  object.set("configuration", server.configuration).set("joining", server.joining);
+  object.set("segments", list(server.catch_up, segment_value));
+  if (has_shadow_log) object.set("shadowLog", shadow_log_value(server.shadow_log));
+  if (server.election) object.set("election", election_value(*server.election));
   return object.set("cells", list(server.cells, cell_value));
 }
 
@@ -262,11 +343,15 @@ val to_value(const Observation& observation) {
   object.set("protocol", observation.protocol).number("timeUs", observation.time_us);
   object.set("event", event_value(observation.event));
   object.number("windowFirst", observation.window_first);
-  object.set("servers", list(observation.servers, server_value_of));
+  object.set("servers", list(observation.servers, [&](const ServerView& server) {
+               return server_value_of(server, observation.has_shadow_log);
+             }));
+  object.set("configurations", list(observation.configurations, configuration_value));
   object.set("links", list(observation.links, link_value));
   object.set("messages", list(observation.messages, message_value));
   object.set("checks", list(observation.checks, check_value));
   object.set("futures", list(observation.futures, future_value));
+  object.set("lives", list(observation.lives, life_value));
   object.set("operations", list(observation.operations, operation_value));
   object.set("clients", list(observation.clients, client_value));
   return object.set("stores", list(observation.stores, store_value));
