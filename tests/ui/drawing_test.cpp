@@ -8,14 +8,16 @@
 namespace paxoscope::ui {
 namespace {
 
-ImDrawList& list() {
+Canvas& list() {
   ImGui::NewFrame();
-  return *ImGui::GetBackgroundDrawList();
+  return canvas();
 }
+
+const ImVector<ImDrawVert>& vertices() { return ImGui::GetBackgroundDrawList()->VtxBuffer; }
 
 TEST_CASE("text that is too long is cut with an ellipsis and fits") {
   Screen screen;
-  ImDrawList& canvas = list();
+  Canvas& canvas = list();
   const std::string_view words =
       "A raises its ballot to 5\xc2\xb7"
       "A and sends Prepare";
@@ -33,11 +35,11 @@ TEST_CASE("capitals are centred on the middle") {
   for (float factor : {1.0f, 1.5f, 2.0f}) {
     CAPTURE(factor);
     Screen screen(factor);
-    ImDrawList& canvas = list();
-    const int before = canvas.VtxBuffer.Size;
+    Canvas& canvas = list();
+    const int before = vertices().Size;
     text(canvas, {100, 200}, Align::left, Font::semibold, 22, ink.text, "H");
-    REQUIRE(canvas.VtxBuffer.Size == before + 4);
-    const float top = canvas.VtxBuffer[before].pos.y, bottom = canvas.VtxBuffer[before + 2].pos.y;
+    REQUIRE(vertices().Size == before + 4);
+    const float top = vertices()[before].pos.y, bottom = vertices()[before + 2].pos.y;
     // The quad has a pixel of air around the letter.
     CHECK(std::fabs((top + bottom) / 2 - 200) <= 1.5f);
     CHECK(bottom - top == doctest::Approx(22 * factor * 0.726).epsilon(0.15));
@@ -47,13 +49,13 @@ TEST_CASE("capitals are centred on the middle") {
 
 TEST_CASE("alignment places the whole word") {
   Screen screen;
-  ImDrawList& canvas = list();
+  Canvas& canvas = list();
   const auto left_edge = [&](Align align) {
-    const int before = canvas.VtxBuffer.Size;
+    const int before = vertices().Size;
     text(canvas, {500, 20}, align, Font::mono, 12, ink.text,
          "5\xc2\xb7"
          "A");
-    return canvas.VtxBuffer[before].pos.x;
+    return vertices()[before].pos.x;
   };
   const float width = text_width(Font::mono, 12,
                                  "5\xc2\xb7"
@@ -66,7 +68,7 @@ TEST_CASE("alignment places the whole word") {
 
 TEST_CASE("paragraphs wrap, and measuring equals drawing") {
   Screen screen;
-  ImDrawList& canvas = list();
+  Canvas& canvas = list();
   const std::string_view words =
       "A **still** hears a majority and picks ballot `5\xc2\xb7"
       "A`, above `4\xc2\xb7"
@@ -77,7 +79,7 @@ TEST_CASE("paragraphs wrap, and measuring equals drawing") {
   CHECK(narrow >= 60);
   CHECK(paragraph(&canvas, {10, 10}, 120, 13, 20, ink.body, words) == narrow);
   // Nothing is drawn to the right of the column.
-  for (const ImDrawVert& vertex : canvas.VtxBuffer) CHECK(vertex.pos.x <= 10 + 120 + 1);
+  for (const ImDrawVert& vertex : vertices()) CHECK(vertex.pos.x <= 10 + 120 + 1);
   CHECK(paragraph(nullptr, {0, 0}, 2000, 13, 20, ink.body, "one\ntwo") == 40);
   CHECK(paragraph(nullptr, {0, 0}, 2000, 13, 20, ink.body, "") == 0);
   ImGui::EndFrame();
@@ -85,11 +87,11 @@ TEST_CASE("paragraphs wrap, and measuring equals drawing") {
 
 TEST_CASE("marks of **bold** and `code` are not drawn") {
   Screen screen;
-  ImDrawList& canvas = list();
+  Canvas& canvas = list();
   const auto glyphs = [&](std::string_view words) {
-    const int before = canvas.VtxBuffer.Size;
+    const int before = vertices().Size;
     paragraph(&canvas, {0, 0}, 1000, 13, 20, ink.body, words);
-    return (canvas.VtxBuffer.Size - before) / 4;
+    return (vertices().Size - before) / 4;
   };
   CHECK(glyphs("**A** is `5`, ok") == 7);
   ImGui::EndFrame();

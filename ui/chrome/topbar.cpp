@@ -221,7 +221,7 @@ void share_menu(Context& context, const Rect& whole, float top, TopBarView& view
 }  // namespace
 
 void draw_logo(ImVec2 centre) {
-  ImDrawList& list = canvas();
+  Canvas& list = canvas();
   const float s = scale();
   ImVec2 at[5];
   for (int i = 0; i < 5; ++i) {

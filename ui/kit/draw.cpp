@@ -12,28 +12,8 @@ bool visible(ImU32 colour) {
   return (colour & IM_COL32_A_MASK) != 0;
 }
 
-/// Walks a path and draws its dashes, also around corners.
-void dash_path(ImDrawList& list, const std::vector<ImVec2>& points, ImU32 colour, float thickness, float on,
-               float off) {
-  const float period = on + off;
-  if (period <= 0) return;
-  float phase = 0;  // how far into the present dash or gap
-  for (size_t i = 1; i < points.size(); ++i) {
-    const ImVec2 a = points[i - 1], b = points[i];
-    const float length = std::hypot(b.x - a.x, b.y - a.y);
-    float at = 0;
-    while (at < length) {
-      const bool drawing = phase < on;
-      const float run = std::max(std::min((drawing ? on : period) - phase, length - at), 0.01f);
-      if (drawing) {
-        const float from = at / length, to = (at + run) / length;
-        list.AddLine({a.x + (b.x - a.x) * from, a.y + (b.y - a.y) * from},
-                     {a.x + (b.x - a.x) * to, a.y + (b.y - a.y) * to}, colour, thickness);
-      }
-      at += run;
-      phase = std::fmod(phase + run, period);
-    }
-  }
+void dash_path(Canvas& list, const std::vector<ImVec2>& points, ImU32 colour, float thickness, float on, float off) {
+  list.AddDashedPolyline(points.data(), static_cast<int>(points.size()), colour, thickness, on, off);
 }
 
 void add_arc_points(std::vector<ImVec2>& points, ImVec2 centre, float radius, float from, float to) {
@@ -51,7 +31,7 @@ float eased(double share) {
   return static_cast<float>(1 - left * left * left);
 }
 
-void hairline(ImDrawList& list, ImVec2 a, ImVec2 b, ImU32 colour) {
+void hairline(Canvas& list, ImVec2 a, ImVec2 b, ImU32 colour) {
   const float thick = std::max(1.0f, std::floor(line_width(1) + 0.125f));
   if (std::fabs(a.y - b.y) < 0.5f) {
     const float y = std::floor(a.y);
@@ -66,11 +46,12 @@ void hairline(ImDrawList& list, ImVec2 a, ImVec2 b, ImU32 colour) {
   }
 }
 
-void dashed_line(ImDrawList& list, ImVec2 a, ImVec2 b, ImU32 colour, float thickness, float on, float off) {
-  dash_path(list, {a, b}, colour, thickness, on, off);
+void dashed_line(Canvas& list, ImVec2 a, ImVec2 b, ImU32 colour, float thickness, float on, float off) {
+  const ImVec2 ends[] = {a, b};
+  list.AddDashedPolyline(ends, 2, colour, thickness, on, off);
 }
 
-void dashed_rect(ImDrawList& list, ImVec2 min, ImVec2 max, float radius, ImU32 colour, float thickness,
+void dashed_rect(Canvas& list, ImVec2 min, ImVec2 max, float radius, ImU32 colour, float thickness,
                  float on, float off) {
   const float half = thickness / 2;
   const ImVec2 a{min.x + half, min.y + half}, b{max.x - half, max.y - half};
@@ -88,7 +69,7 @@ void dashed_rect(ImDrawList& list, ImVec2 min, ImVec2 max, float radius, ImU32 c
   dash_path(list, points, colour, thickness, on, off);
 }
 
-void dashed_circle(ImDrawList& list, ImVec2 centre, float radius, ImU32 colour, float thickness, float on,
+void dashed_circle(Canvas& list, ImVec2 centre, float radius, ImU32 colour, float thickness, float on,
                    float off) {
   // Whole periods, so that the ring closes without a short dash.
   const float around = 2 * kPi * radius;
@@ -98,21 +79,21 @@ void dashed_circle(ImDrawList& list, ImVec2 centre, float radius, ImU32 colour, 
   dash_path(list, points, colour, thickness, on * fit, off * fit);
 }
 
-void arc(ImDrawList& list, ImVec2 centre, float radius, float from_turn, float to_turn, ImU32 colour,
+void arc(Canvas& list, ImVec2 centre, float radius, float from_turn, float to_turn, ImU32 colour,
          float thickness) {
   if (to_turn - from_turn < 0.002f) return;
   const float from = (from_turn - 0.25f) * 2 * kPi, to = (to_turn - 0.25f) * 2 * kPi;
-  // With automatic segments ImGui doubles the first point at twelve o'clock and thick arcs get a barb.
   const int count = std::max(6, static_cast<int>(std::ceil((to - from) * std::sqrt(radius) * 1.6f)));
   if (to_turn - from_turn > 0.998f) {
     list.AddCircle(centre, radius, colour, count, thickness);
     return;
   }
-  list.PathArcTo(centre, radius, from, to, count);
-  list.PathStroke(colour, ImDrawFlags_None, thickness);
+  std::vector<ImVec2> points;
+  add_arc_points(points, centre, radius, from, to);
+  list.AddPolyline(points.data(), static_cast<int>(points.size()), colour, ImDrawFlags_None, thickness);
 }
 
-void rounded_rect(ImDrawList& list, ImVec2 min, ImVec2 max, float radius, ImU32 fill, ImU32 stroke,
+void rounded_rect(Canvas& list, ImVec2 min, ImVec2 max, float radius, ImU32 fill, ImU32 stroke,
                   float thickness) {
   const float r = std::min({radius, (max.x - min.x) / 2, (max.y - min.y) / 2});
   const bool outlined = visible(stroke) && thickness > 0;
@@ -123,38 +104,28 @@ void rounded_rect(ImDrawList& list, ImVec2 min, ImVec2 max, float radius, ImU32 
   }
   if (outlined) {
     const float in = thickness / 2;
-    list.PathRect({min.x + in, min.y + in}, {max.x - in, max.y - in}, std::max(0.0f, r - in));
-    list.PathStroke(stroke, ImDrawFlags_Closed, thickness);
+    list.AddRectOutline(grown({min, max}, -in), stroke, std::max(0.0f, r - in), thickness);
   }
 }
 
-void hatch(ImDrawList& list, const Rect& rect, ImU32 colour, float gap) {
+void hatch(Canvas& list, const Rect& rect, ImU32 colour, float gap) {
   list.PushClipRect(rect.min, rect.max, true);
   for (float x = rect.min.x - rect.height(); x < rect.max.x; x += std::max(gap, 2.0f))
     list.AddLine({x, rect.max.y}, {x + rect.height(), rect.min.y}, colour, px(1));
   list.PopClipRect();
 }
 
-void crown(ImDrawList& list, ImVec2 centre, float width, ImU32 colour, bool filled) {
+void crown(Canvas& list, ImVec2 centre, float width, ImU32 colour, bool filled) {
   const float h = width / 2;
   const auto at = [&](float x, float y) { return ImVec2{centre.x + x * h, centre.y + y * h}; };
   const ImVec2 outline[] = {at(-1, -.471f), at(-.46f, 0),   at(0, -.719f),  at(.46f, 0),
                             at(1, -.471f),  at(.76f, .62f), at(-.76f, .62f)};
-  if (filled) {
-    // Convex pieces without smoothed edges; the outline smooths the whole.
-    const ImDrawListFlags flags = list.Flags;
-    list.Flags &= ~ImDrawListFlags_AntiAliasedFill;
-    list.AddQuadFilled(outline[1], outline[3], outline[5], outline[6], colour);
-    list.AddTriangleFilled(outline[0], outline[1], outline[6], colour);
-    list.AddTriangleFilled(outline[1], outline[2], outline[3], colour);
-    list.AddTriangleFilled(outline[3], outline[4], outline[5], colour);
-    list.Flags = flags;
-  }
+  if (filled) list.AddStarPolyFilled(at(0, .4f), outline, 7, colour);
   const float thickness = filled ? std::max(1.0f, scale()) : 1.5f * scale();
   list.AddPolyline(outline, 7, colour, ImDrawFlags_Closed, thickness);
 }
 
-void octagon(ImDrawList& list, ImVec2 centre, float radius, ImU32 fill, ImU32 stroke, float thickness) {
+void octagon(Canvas& list, ImVec2 centre, float radius, ImU32 fill, ImU32 stroke, float thickness) {
   ImVec2 points[8];
   for (int i = 0; i < 8; ++i) {
     const float angle = (static_cast<float>(i) + 0.5f) * kPi / 4;
@@ -164,33 +135,47 @@ void octagon(ImDrawList& list, ImVec2 centre, float radius, ImU32 fill, ImU32 st
   if (visible(stroke)) list.AddPolyline(points, 8, stroke, ImDrawFlags_Closed, thickness);
 }
 
-void disk(ImDrawList& list, ImVec2 c, ImU32 colour) {
+void disk(Canvas& list, ImVec2 c, ImU32 colour) {
   const float s = scale();
+  std::vector<ImVec2> path;
   const auto bow = [&](float y, float from, float to) {  // half an ellipse, or all of it
     for (int i = 0; i <= 12; ++i) {
       const float angle = (from + (to - from) * static_cast<float>(i) / 12) * kPi;
-      list.PathLineTo({c.x + 5 * s * std::cos(angle), c.y + y * s + 2 * s * std::sin(angle)});
+      path.push_back({c.x + 5 * s * std::cos(angle), c.y + y * s + 2 * s * std::sin(angle)});
     }
   };
   bow(-4, 0, 2);
-  list.PathStroke(colour, ImDrawFlags_Closed, 1.25f * s);
-  list.PathLineTo({c.x + 5 * s, c.y - 4 * s});
+  list.AddPolyline(path.data(), static_cast<int>(path.size()), colour, ImDrawFlags_Closed, 1.25f * s);
+  path = {{c.x + 5 * s, c.y - 4 * s}};
   bow(4, 0, 1);
-  list.PathLineTo({c.x - 5 * s, c.y - 4 * s});
-  list.PathStroke(colour, ImDrawFlags_None, 1.25f * s);
+  path.push_back({c.x - 5 * s, c.y - 4 * s});
+  list.AddPolyline(path.data(), static_cast<int>(path.size()), colour, ImDrawFlags_None, 1.25f * s);
 }
 
-void tick(ImDrawList& list, ImVec2 c, ImU32 colour, float half, float thickness) {
+void clock_symbol(Canvas& list, ImVec2 centre, float radius, ImU32 colour) {
+  const float thickness = std::max(1.25f * scale(), radius * 0.2f);
+  const ImVec2 hands[] = {{centre.x, centre.y - radius * 0.6f}, centre, {centre.x + radius * 0.5f, centre.y + radius * 0.2f}};
+  list.AddCircle(centre, radius, colour, 0, thickness);
+  list.AddPolyline(hands, 3, colour, ImDrawFlags_None, thickness);
+}
+
+void person_symbol(Canvas& list, ImVec2 centre, float size, ImU32 colour) {
+  list.AddCircleFilled({centre.x, centre.y - size * 0.25f}, size * 0.24f, colour);
+  list.AddRectFilled({centre.x - size * 0.4f, centre.y + size * 0.06f}, {centre.x + size * 0.4f, centre.y + size * 0.5f}, colour,
+                     size * 0.2f);
+}
+
+void tick(Canvas& list, ImVec2 c, ImU32 colour, float half, float thickness) {
   const ImVec2 points[] = {{c.x - half, c.y}, {c.x - half / 4, c.y + half * 0.75f}, {c.x + half, c.y - half * 0.75f}};
   list.AddPolyline(points, 3, colour, ImDrawFlags_None, thickness);
 }
 
-void cross(ImDrawList& list, ImVec2 centre, float half, ImU32 colour, float thickness) {
+void cross(Canvas& list, ImVec2 centre, float half, ImU32 colour, float thickness) {
   list.AddLine({centre.x - half, centre.y - half}, {centre.x + half, centre.y + half}, colour, thickness);
   list.AddLine({centre.x - half, centre.y + half}, {centre.x + half, centre.y - half}, colour, thickness);
 }
 
-void arrow_head(ImDrawList& list, ImVec2 tip, ImVec2 direction, float length, ImU32 colour) {
+void arrow_head(Canvas& list, ImVec2 tip, ImVec2 direction, float length, ImU32 colour) {
   const float norm = std::hypot(direction.x, direction.y);
   if (norm < 1e-4f) return;
   const ImVec2 d{direction.x / norm, direction.y / norm};
@@ -200,24 +185,11 @@ void arrow_head(ImDrawList& list, ImVec2 tip, ImVec2 direction, float length, Im
                          {back.x + d.y * half, back.y - d.x * half}, colour);
 }
 
-void wedge(ImDrawList& list, ImVec2 tip, ImVec2 base, float half, ImU32 colour) {
-  const float length = std::hypot(base.x - tip.x, base.y - tip.y);
-  if (length < 1e-3f) return;
-  const ImVec2 across{-(base.y - tip.y) / length, (base.x - tip.x) / length};
-  const ImVec2 white = ImGui::GetFontTexUvWhitePixel();
-  const auto first = static_cast<ImDrawIdx>(list._VtxCurrentIdx);
-  // Beside it a fringe of one pixel fades out, or the long edges would be steps.
-  list.PrimReserve(9, 5);
-  for (const ImDrawIdx corner : {0, 1, 2, 0, 1, 3, 0, 2, 4}) list.PrimWriteIdx(static_cast<ImDrawIdx>(first + corner));
-  const auto corner = [&](float way, ImU32 shade) { list.PrimWriteVtx({base.x + across.x * way, base.y + across.y * way}, white, shade); };
-  list.PrimWriteVtx(tip, white, with_alpha(colour, 0));
-  corner(half, colour);
-  corner(-half, colour);
-  corner(half + 1, with_alpha(colour, 0));
-  corner(-half - 1, with_alpha(colour, 0));
+void wedge(Canvas& list, ImVec2 tip, ImVec2 base, float half, ImU32 colour) {
+  if (distance(tip, base) >= 1e-3f) list.AddFade(base, half, tip, 0, colour);
 }
 
-void quorum_mark(ImDrawList& list, ImVec2 centre, float css_radius, bool good) {
+void quorum_mark(Canvas& list, ImVec2 centre, float css_radius, bool good) {
   const float r = css_radius * scale();
   const ImU32 colour = good ? ink.ok : ink.danger;
   list.AddCircleFilled(centre, r, mix(ink.bg0, colour, 0.2f));
@@ -226,7 +198,7 @@ void quorum_mark(ImDrawList& list, ImVec2 centre, float css_radius, bool good) {
   else list.AddLine({centre.x - r * .43f, centre.y}, {centre.x + r * .43f, centre.y}, colour, 1.8f * scale());
 }
 
-float epoch_chip(ImDrawList* list, float x_left, float middle_y, const Epoch& epoch,
+float epoch_chip(Canvas* list, float x_left, float middle_y, const Epoch& epoch,
                  const Timeline& timeline) {
   const std::string label = epoch_label(epoch);
   const float width = std::ceil(text_width(Font::mono, 12, label) + 2 * px(7));
@@ -238,7 +210,7 @@ float epoch_chip(ImDrawList* list, float x_left, float middle_y, const Epoch& ep
   return width;
 }
 
-float server_badge(ImDrawList* list, float x_left, float middle_y, ServerId id) {
+float server_badge(Canvas* list, float x_left, float middle_y, ServerId id) {
   const float r = px(11);
   if (list == nullptr) return 2 * r;
   const ImVec2 centre{x_left + r, middle_y};

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "ui/kit/layout_recorder.h"
 #include "ui/kit/widgets.h"
 
 namespace paxoscope::ui {
@@ -24,6 +25,7 @@ void Scroll::begin(Context& context, const Rect& area, float content_height, boo
   }
   offset_ = std::round(std::clamp(offset_, 0.0f, most));
   at_end_ = offset_ >= most - 1;
+  register_scroll_area(area);
   canvas().PushClipRect(area.min, area.max, true);
 }
 

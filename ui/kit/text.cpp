@@ -1,4 +1,4 @@
-// Text on a draw list: single lines centred on their capitals, and wrapped paragraphs with **bold** and
+// Text on a canvas: single lines centred on their capitals, and wrapped paragraphs with **bold** and
 // `code`.
 #include <cmath>
 
@@ -16,25 +16,8 @@ float width_of(const SizedFont& font, std::string_view what) {
   return font.face->CalcTextSizeA(font.size, 1e9f, 0, what.data(), what.data() + what.size()).x;
 }
 
-/// The longest beginning that fits together with the ellipsis; never cuts inside a character.
-std::string shortened(const SizedFont& face, std::string_view what, float max_width) {
-  const float room = max_width - width_of(face, kEllipsis);
-  size_t length = what.size();
-  while (length > 0 && width_of(face, what.substr(0, length)) > room) {
-    do --length;
-    while (length > 0 && (static_cast<unsigned char>(what[length]) & 0xC0) == 0x80);
-  }
-  while (length > 0 && what[length - 1] == ' ') --length;
-  return std::string(what.substr(0, length)) + std::string(kEllipsis);
-}
-
-void draw_line(ImDrawList& list, const SizedFont& font, float x, float middle_y, float css_size, ImU32 colour,
-               std::string_view what) {
-  // Capitals are 0.726 em high: half of that below the middle is the baseline, on a whole pixel.
-  const float baseline = std::round(middle_y + 0.363f * css_size * scale());
-  const float ascent = std::round(font.face->Ascent * font.size / font.face->FontSize);
-  list.AddText(font.face, font.size, {std::round(x), baseline - ascent}, colour, what.data(), what.data() + what.size());
-}
+/// Capitals are 0.726 em high: half of that below the middle is the baseline, on a whole pixel.
+float baseline_of(float middle_y, float css_size) { return std::round(middle_y + 0.363f * css_size * scale()); }
 
 /// A part of a word in one face.
 struct Piece {
@@ -46,7 +29,7 @@ struct Piece {
 /// Lays words out from left to right; draws unless `list` is null.
 class Setter {
  public:
-  Setter(ImDrawList* list, ImVec2 top_left, float width, float css_size, float css_line, ImU32 colour)
+  Setter(Canvas* list, ImVec2 top_left, float width, float css_size, float css_line, ImU32 colour)
       : list_(list),
         top_left_(top_left),
         width_(width),
@@ -68,8 +51,8 @@ class Setter {
     for (const Piece& piece : word_) {
       if (list_ != nullptr) {
         const ImU32 colour = piece.face == Font::regular ? colour_ : ink.text;
-        draw_line(*list_, sized_font(piece.face, size_of(piece.face)), top_left_.x + x_,
-                  top_left_.y + y_ + line_ / 2, css_size_, colour, piece.what);
+        list_->AddText({piece.what, piece.face, size_of(piece.face), colour, top_left_.x + x_,
+                        baseline_of(top_left_.y + y_ + line_ / 2, css_size_), piece.width});
       }
       x_ += piece.width;
     }
@@ -85,7 +68,7 @@ class Setter {
  private:
   float size_of(Font face) const { return face == Font::mono ? css_size_ - 0.5f : css_size_; }
 
-  ImDrawList* list_;
+  Canvas* list_;
   ImVec2 top_left_;
   float width_, css_size_, line_;
   ImU32 colour_;
@@ -95,29 +78,48 @@ class Setter {
 
 }  // namespace
 
-float text_width(Font face, float css_size, std::string_view what) {
-  return width_of(sized_font(face, css_size), what);
+float Canvas::TextWidth(Font face, float css_size, std::string_view text) {
+  return width_of(sized_font(face, css_size), text);
 }
 
-float text(ImDrawList& list, ImVec2 at_x_middle_y, Align align, Font face, float css_size, ImU32 colour,
+std::string shortened(Font face, float css_size, std::string_view what, float max_width) {
+  const SizedFont glyphs = sized_font(face, css_size);
+  if (width_of(glyphs, what) <= max_width) return std::string(what);
+  const float room = max_width - width_of(glyphs, kEllipsis);
+  size_t length = what.size();
+  while (length > 0 && width_of(glyphs, what.substr(0, length)) > room) {
+    do --length;  // never inside a character
+    while (length > 0 && (static_cast<unsigned char>(what[length]) & 0xC0) == 0x80);
+  }
+  while (length > 0 && what[length - 1] == ' ') --length;
+  return std::string(what.substr(0, length)) + std::string(kEllipsis);
+}
+
+float fitting_size(Font face, float css_size, float min_css_size, std::string_view what, float max_width) {
+  float size = css_size;
+  while (size > min_css_size && text_width(face, size, what) > max_width) size = std::max(min_css_size, std::ceil(size) - 1);
+  return size;
+}
+
+float text(Canvas& list, ImVec2 at_x_middle_y, Align align, Font face, float css_size, ImU32 colour,
            std::string_view what, float max_width) {
   if (what.empty()) return 0;
   const SizedFont glyphs = sized_font(face, css_size);
   float width = width_of(glyphs, what);
   std::string cut;
   if (max_width > 0 && width > max_width) {
-    cut = shortened(glyphs, what, max_width);
+    cut = shortened(face, css_size, what, max_width);
     what = cut;
     width = width_of(glyphs, what);
   }
   float x = at_x_middle_y.x;
   if (align == Align::centre) x -= width / 2;
   if (align == Align::right) x -= width;
-  draw_line(list, glyphs, x, at_x_middle_y.y, css_size, colour, what);
+  list.AddText({what, face, css_size, colour, x, baseline_of(at_x_middle_y.y, css_size), width, align, !cut.empty()});
   return width;
 }
 
-float paragraph(ImDrawList* list, ImVec2 top_left, float width, float css_size, float css_line, ImU32 colour,
+float paragraph(Canvas* list, ImVec2 top_left, float width, float css_size, float css_line, ImU32 colour,
                 std::string_view what) {
   if (what.empty()) return 0;
   Setter setter(list, top_left, width, css_size, css_line, colour);

@@ -10,7 +10,7 @@
 namespace paxoscope::ui {
 namespace {
 
-float badges(ImDrawList* list, float x, float middle_y, const std::vector<ServerId>& ids, float max_width) {
+float badges(Canvas* list, float x, float middle_y, const std::vector<ServerId>& ids, float max_width) {
   const auto count = static_cast<float>(ids.size());
   // Many badges move closer together and overlap a little.
   float pitch = px(26);
@@ -29,7 +29,7 @@ float badges(ImDrawList* list, float x, float middle_y, const std::vector<Server
 }
 
 /// Badges, and the text behind them when it says more than their letters ("4 of 4").
-float badges_and_count(ImDrawList* list, float x, float middle_y, const FieldValue& value, float max_width) {
+float badges_and_count(Canvas* list, float x, float middle_y, const FieldValue& value, float max_width) {
   const bool counted = value.text.find_first_of("0123456789") != std::string::npos;
   const float words = counted ? px(12) + text_width(Font::mono, 12, value.text) : 0;
   const float width =
@@ -39,7 +39,7 @@ float badges_and_count(ImDrawList* list, float x, float middle_y, const FieldVal
   return width + words;
 }
 
-float boolean_mark(ImDrawList* list, float x, float middle_y, const FieldValue& value, ImU32 colour,
+float boolean_mark(Canvas* list, float x, float middle_y, const FieldValue& value, ImU32 colour,
                    float css_size) {
   const float r = 7 * scale(), indent = px(22);
   if (list != nullptr) {
@@ -51,7 +51,7 @@ float boolean_mark(ImDrawList* list, float x, float middle_y, const FieldValue& 
 
 }  // namespace
 
-float draw_value(ImDrawList* list, const Context& context, float x, float middle_y, const FieldValue& value,
+float draw_value(Canvas* list, const Context& context, float x, float middle_y, const FieldValue& value,
                  ImU32 colour, float css_size, float max_width) {
   switch (value.kind) {
     case FieldKind::epoch:
@@ -76,7 +76,7 @@ std::string seconds(TimeUs time_us) {
   return words;
 }
 
-float draw_arrow(ImDrawList& list, float x, float middle_y) {
+float draw_arrow(Canvas& list, float x, float middle_y) {
   const ImU32 colour = ink.accent;
   const float y = std::round(middle_y), s = scale();
   list.AddLine({x, y}, {x + 12 * s, y}, colour, 1.5f * s);

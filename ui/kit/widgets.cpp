@@ -15,6 +15,7 @@ const Rect* only_within = nullptr;
 std::string tooltip_words;
 
 bool free_at(ImVec2 point) {
+  if (!drawing_on_screen()) return false;
   if (on_top_depth > 0) return true;
   if (ImGui::GetIO().WantCaptureMouse || (only_within != nullptr && !only_within->contains(point))) return false;
   return std::none_of(covers_now.begin(), covers_now.end(), [&](const Rect& r) { return r.contains(point); });
@@ -53,7 +54,7 @@ ButtonColours button_colours(ButtonStyle style, bool hot, bool held, bool select
 }
 
 void draw_menu_entry(const MenuEntry& entry, const Rect& row, bool hot) {
-  ImDrawList& list = overlay();
+  Canvas& list = overlay();
   if (hot) list.AddRectFilled(row.min, row.max, ink.bg3, px(4));
   const ImU32 colour = !entry.enabled ? ink.text3 : entry.danger ? ink.danger : ink.text;
   const float middle = row.middle().y;
@@ -78,11 +79,12 @@ float menu_width(std::string_view title, const std::vector<MenuEntry>& entries, 
 
 }  // namespace
 
-ImDrawList& canvas() {
-  return *ImGui::GetBackgroundDrawList();
-}
-ImDrawList& overlay() {
-  return *ImGui::GetForegroundDrawList();
+float elided_text(ImVec2 at, Font face, float css_size, ImU32 colour, std::string_view what, float max_width, Align align) {
+  const std::string shown = shortened(face, css_size, what, max_width);
+  const float width = text(canvas(), at, align, face, css_size, colour, shown);
+  const float middle = at.x + (align == Align::left ? width / 2 : align == Align::right ? -width / 2 : 0);
+  if (shown != what && hovered(around({middle, at.y}, width / 2, px(css_size * 0.7f)))) tooltip(what);
+  return width;
 }
 
 bool hovered(const Rect& rect) {
@@ -110,7 +112,7 @@ void hand_cursor() {
 }
 
 bool key_pressed(int imgui_key, bool repeat) {
-  if (ImGui::GetIO().WantTextInput) return false;
+  if (ImGui::GetIO().WantTextInput || !drawing_on_screen()) return false;
   const int index = ImGui::GetKeyIndex(imgui_key);
   return index >= 0 && ImGui::IsKeyPressed(index, repeat);
 }
@@ -156,7 +158,7 @@ void perform(Context& context, Action action) {
 bool button(Context& context, std::string_view key, const Rect& rect, ButtonStyle style,
             std::string_view label, std::string_view word, const char* icon_text, bool enabled,
             bool selected) {
-  ImDrawList& list = on_top_depth > 0 ? overlay() : canvas();
+  Canvas& list = on_top_depth > 0 ? overlay() : canvas();
   const bool over = enabled && hovered(rect);
   const bool held = over && ImGui::GetIO().MouseDown[0] && rect.contains(ImGui::GetIO().MouseClickedPos[0]);
   const ButtonColours colours = button_colours(style, over, held, selected);

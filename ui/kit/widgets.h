@@ -11,15 +11,15 @@
 
 namespace paxoscope::ui {
 
-/// The draw list of the frame; views draw on nothing else (menus and cards on top: `overlay()`).
-ImDrawList& canvas();
-/// Drawn above all views.
-ImDrawList& overlay();
-
 /// Words on the canvas that begin at `at`. Returns their width; `max_width` as above.
 inline float text(ImVec2 at, Font face, float css_size, ImU32 colour, std::string_view what, float max_width = 0) {
   return text(canvas(), at, Align::left, face, css_size, colour, what, max_width);
 }
+
+/// Draws text of unbounded length, such as a title or a value from a scenario. If it is wider than `max_width`, it is
+/// shortened and a tooltip shows the whole. Returns its width.
+float elided_text(ImVec2 at, Font face, float css_size, ImU32 colour, std::string_view what, float max_width,
+                  Align align = Align::left);
 
 /// Asks the App for what a number says: an event, a server, a tab…
 void ask(Context& context, Command::Kind kind, uint64_t number = 0);

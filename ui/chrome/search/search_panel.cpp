@@ -40,7 +40,7 @@ const char* group_icon(ResultGroup group) {
 }
 
 /// Draws one selectable line and returns its height. If `list` is null, it only measures.
-float search_item(ImDrawList* list, ImVec2 at, float width, const SearchModel::Item& item, bool selected) {
+float search_item(Canvas* list, ImVec2 at, float width, const SearchModel::Item& item, bool selected) {
   const float left = at.x + px(48), right = at.x + width - px(10);
   if (item.result == nullptr) {
     const float height = px(phone() ? 44 : 28);
@@ -225,7 +225,7 @@ float SearchPanel::draw_results(Context* context, ImVec2 at, float width) {
 float SearchPanel::draw_no_results(Context* context, ImVec2 at, float width) {
   static const std::vector<std::string> kExamples = {"Leader election", "Quorum", "RequestVote", "Shadow log",
                                                      "F5"};
-  ImDrawList* list = context != nullptr ? &canvas() : nullptr;
+  Canvas* list = context != nullptr ? &canvas() : nullptr;
   const bool searched = !model_.query().empty();
   const bool has_suggestions = !model_.suggestions().empty();
   const std::string heading =

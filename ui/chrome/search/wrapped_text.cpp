@@ -33,7 +33,7 @@ size_t fitting_length(std::string_view content, float width, const TextStyle& st
 }
 
 /// Draws the bytes of `content` in `line`, starting at `at`, whose y is the middle of the line.
-void draw_highlighted_line(ImDrawList& list, ImVec2 at, const TextStyle& style, std::string_view content,
+void draw_highlighted_line(Canvas& list, ImVec2 at, const TextStyle& style, std::string_view content,
                            reference::TextRange line, const std::vector<reference::TextRange>& matches) {
   const auto is_match = [&](size_t position) {
     return std::any_of(matches.begin(), matches.end(), [&](reference::TextRange match) {
@@ -55,7 +55,7 @@ void draw_highlighted_line(ImDrawList& list, ImVec2 at, const TextStyle& style, 
 
 }  // namespace
 
-float wrapped_text(ImDrawList* list, ImVec2 top_left, float width, const TextStyle& style,
+float wrapped_text(Canvas* list, ImVec2 top_left, float width, const TextStyle& style,
                    std::string_view content, const std::vector<reference::TextRange>& matches) {
   const float line_height = px(style.line_height);
   float height = 0;

@@ -19,7 +19,7 @@ struct TextStyle {
 
 /// Draws `content` within `width` and returns its height, which is 0 for empty text. If `list` is null, it
 /// only measures. The byte ranges in `matches` are drawn in the accent colour and underlined.
-float wrapped_text(ImDrawList* list, ImVec2 top_left, float width, const TextStyle& style,
+float wrapped_text(Canvas* list, ImVec2 top_left, float width, const TextStyle& style,
                    std::string_view content, const std::vector<reference::TextRange>& matches = {});
 
 }  // namespace paxoscope::ui

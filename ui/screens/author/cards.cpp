@@ -12,7 +12,7 @@ namespace {
 
 /// Who leads, who is down, which links are cut, and what is on its way.
 void draw_small_stage(const Rect& area, const Observation& seen, const Timeline& timeline) {
-  ImDrawList& list = canvas();
+  Canvas& list = canvas();
   const ImVec2 middle{area.middle().x, area.middle().y + px(7)};
   const size_t count = seen.servers.size();
   const float radius = std::min(px(10), area.height() * (count > 5 ? 0.09f : 0.13f)), high = area.height() / 2 - radius - px(7);

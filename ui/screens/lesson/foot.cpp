@@ -63,7 +63,7 @@ Rect place_next(const Rect& area, const LessonLook& look, BigButton& next) {
 float width_of(const BigButton& what, float css_room) { return std::ceil(content_width(what)) + 2 * px(css_room); }
 
 bool big_button(Context& context, const Rect& rect, const BigButton& what) {
-  ImDrawList& list = canvas();
+  Canvas& list = canvas();
   const bool over = what.enabled && hovered(rect);
   const ImU32 fill = what.primary ? over ? mix(ink.accent, ink.text, 0.15f) : ink.accent : over ? ink.bg2 : 0u;
   rounded_rect(list, rect, px(8), fill, what.primary ? 0u : ink.line2, px(1));

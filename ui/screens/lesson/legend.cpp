@@ -38,7 +38,7 @@ std::vector<Sign> signs_of(const LessonLook& look) {
   const EpochColours colours = colours_of({}, look.timeline);  // a sign means the same in every colour
   const ProtocolWords& words = look.seen.words;
   const bool brief = look.form == LessonForm::phone || look.form == LessonForm::small;
-  ImDrawList& list = canvas();
+  Canvas& list = canvas();
   std::vector<Sign> signs;
   const auto sign = [&](bool there, std::string what, float width, std::function<void(const Rect&)> draw) {
     if (there) signs.push_back({std::move(what), width, std::move(draw)});

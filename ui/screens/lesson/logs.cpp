@@ -132,7 +132,7 @@ void draw_boundary(const Table& table, LessonLook& look) {
 
 void draw_entry(const Rect& rect, const LogCell& cell, bool final, const LessonLook& look, bool with_term) {
   const LessonSizes& s = look.sizes;
-  ImDrawList& list = canvas();
+  Canvas& list = canvas();
   const EpochColours colours = colours_of(cell.epoch, look.timeline);
   const float weight = line_width(2 * px(s.held.y) / px(34)), radius = px(rect.height() > px(40) ? 6 : 4);
   if (final) {

@@ -101,7 +101,7 @@ struct WordSpot {
   Rect rect;
 };
 /// Returns the height used. `list` may be null to measure; then `spots` stays as it is.
-float sentence(ImDrawList* list, ImVec2 top_left, float width, const SentenceStyle& style, std::string_view words,
+float sentence(Canvas* list, ImVec2 top_left, float width, const SentenceStyle& style, std::string_view words,
                std::vector<WordSpot>* spots = nullptr);
 /// Returns `style`, made smaller if necessary (by at most a third) so that `words` are at most `max_height` high.
 SentenceStyle fitted(SentenceStyle style, float width, float max_height, std::string_view words);

@@ -201,7 +201,7 @@ bool place(LessonMessage& capsule, const StagePlaces& stage, const LessonLook& l
 }
 
 void draw_capsule(const LessonMessage& capsule, const EpochColours& colours, const LessonLook& look) {
-  ImDrawList& list = canvas();
+  Canvas& list = canvas();
   const Rect box = box_of(capsule, look);
   const float size = label_size(look), unit = px(look.sizes.capsule) / px(32);
   const float edge = reach(capsule.half, box.height() / 2, capsule.unit);

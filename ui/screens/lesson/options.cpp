@@ -48,7 +48,7 @@ void draw_hands(Context& context, const Rect& rect, size_t number, const LessonL
 }
 
 bool draw_option(Context& context, const Rect& rect, size_t number, const LessonLook& look, Asked& asked) {
-  ImDrawList& list = canvas();
+  Canvas& list = canvas();
   const bool lecture = look.form == LessonForm::lecture, right = asked.right == number, given = asked.given == number;
   const bool wrong = given && asked.right && !right, over = asked.open && hovered(rect), typing = asked.typing == number;
   const Asked::Option& option = asked.options[number];
@@ -91,7 +91,7 @@ bool draw_option(Context& context, const Rect& rect, size_t number, const Lesson
 float margin_of(const LessonLook& look) { return look.form == LessonForm::phone ? px(16) : 0; }
 
 /// Draws the question unless `list` is null; returns its height.
-float question(ImDrawList* list, const Rect& area, const LessonLook& look, const Asked& asked) {
+float question(Canvas* list, const Rect& area, const LessonLook& look, const Asked& asked) {
   if (look.form == LessonForm::lecture || asked.words.empty()) return 0;
   const float css = look.sizes.option_words + 2;
   const SentenceStyle style{css, css * 1.3f, ink.text, true, ink.line2, Align::left};

@@ -96,7 +96,7 @@ void break_at_sentence(const std::vector<Word>& words, float space, float width,
   }
 }
 
-void draw_piece(ImDrawList& list, float x, float middle, const Piece& piece, const SentenceStyle& style) {
+void draw_piece(Canvas& list, float x, float middle, const Piece& piece, const SentenceStyle& style) {
   const float shown = style.stale ? 0.4f : 1;
   if (!piece.cell) {
     const ImU32 colour = with_alpha(piece.face == Font::regular ? style.colour : ink.text, shown);
@@ -127,7 +127,7 @@ void note_spot(const Word& word, float x, float middle, const SentenceStyle& sty
 
 }  // namespace
 
-float sentence(ImDrawList* list, ImVec2 top_left, float width, const SentenceStyle& style, std::string_view marked,
+float sentence(Canvas* list, ImVec2 top_left, float width, const SentenceStyle& style, std::string_view marked,
                std::vector<WordSpot>* spots) {
   const std::string words = typeset(marked);
   const std::vector<Word> all = split(words, style);

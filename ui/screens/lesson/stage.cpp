@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "ui/kit/draw.h"
+#include "ui/kit/layout_recorder.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lesson/look.h"
 #include "ui/screens/lesson/messages.h"
@@ -73,7 +74,7 @@ float strength_of(const LinkPair& pair, const LessonLook& look, const std::vecto
   return counts ? 1 : look.seen.servers.size() > 5 ? 0 : kIdleLink;  // of seven servers the rest would be a tangle
 }
 
-void draw_bars(ImDrawList& list, ImVec2 middle, ImVec2 unit, float size) {
+void draw_bars(Canvas& list, ImVec2 middle, ImVec2 unit, float size) {
   const ImVec2 across{-unit.y * size * 0.6f, unit.x * size * 0.6f};
   list.AddLine(along(middle, unit, -size), along(middle, unit, size), ink.bg0, size);
   for (const float way : {-0.35f, 0.35f}) {
@@ -114,7 +115,7 @@ void draw_link(Context& context, const LinkPair& pair, float strength, const Sta
   const ImVec2 from = along(a->centre, unit, stage.radius * 1.21f), to = along(b->centre, unit, -stage.radius * 1.21f);
   const ImVec2 middle = lerp(from, to, 0.5f);
   const float weight = stage.radius / px(42);
-  ImDrawList& list = canvas();
+  Canvas& list = canvas();
   if (pair.cut()) {
     look.drawn.cut = true;
     dashed_line(list, from, to, with_alpha(ink.danger, 0.55f), line_width(2 * weight), 4 * scale(), 8 * scale());
@@ -157,7 +158,7 @@ void draw_timer(const ServerView& server, const ServerPlace& place, float radius
 }
 
 void draw_server(const ServerView& server, const ServerPlace& place, const StagePlaces& stage, LessonLook& look) {
-  ImDrawList& list = canvas();
+  Canvas& list = canvas();
   const float r = stage.radius, weight = r / px(42), letter = r / scale() * 0.786f;
   const EpochColours colours = colours_of(server.epoch, look.timeline);
   list.AddCircleFilled(place.centre, r * 1.18f, ink.bg0);
@@ -344,9 +345,8 @@ void draw_lesson_stage(Context& context, const Rect& area, LessonLook& look) {
   for (const ServerView& server : look.seen.servers)
     if (const ServerPlace* place = stage.find(server.id); place != nullptr && leads(server))
       taken.push_back(around({place->centre.x, place->centre.y - stage.radius * 1.536f}, stage.radius * 0.45f, stage.radius * 0.35f));
-  // Servers and clients lie above links and messages, but have their places first: messages step aside.
-  canvas().ChannelsSplit(2);
-  canvas().ChannelsSetCurrent(1);
+  // Servers and clients have their places first: messages step aside.
+  register_cluster(area, stage.radius);
   for (const ServerView& server : look.seen.servers) {
     const ServerPlace* place = stage.find(server.id);
     if (place == nullptr) continue;
@@ -355,7 +355,6 @@ void draw_lesson_stage(Context& context, const Rect& area, LessonLook& look) {
     offer_server(context, server, place->centre, stage.radius, look);
   }
   if (look.clients) draw_clients(context, stage, taken, look);
-  canvas().ChannelsSetCurrent(0);
   const std::vector<LessonMessage> messages = place_lesson_messages(stage, look, taken);
   std::vector<LinkPair> pairs;
   merge_links(look.seen.links, pairs);
@@ -367,7 +366,8 @@ void draw_lesson_stage(Context& context, const Rect& area, LessonLook& look) {
       if (strength > 0) draw_link(context, pair, strength, stage, messages, look);
     }
   draw_lesson_messages(context, messages, look);
-  canvas().ChannelsMerge();
+  for (const ServerView& server : look.seen.servers)
+    if (const ServerPlace* place = stage.find(server.id)) register_server(place->centre, stage.radius);
 }
 
 }  // namespace paxoscope::ui

@@ -7,7 +7,7 @@
 namespace paxoscope::ui {
 
 void draw_stations(Context& context, const Rect& row, const LessonLook& look, const ToolBox& box, bool reached) {
-  ImDrawList& list = canvas();
+  Canvas& list = canvas();
   const bool phone = look.form == LessonForm::phone;
   const float radius = px(8), gap = px(8), way = px(phone ? 20 : 36), middle = std::round(row.middle().y);
   const auto words_of = [&](const LessonPlay::Station& station) { return station.passed && !phone ? station.words : std::string(); };

@@ -37,7 +37,7 @@ Grid make_grid(const Rect& area, const LessonLook& look, const Sheet& sheet) {
 }
 
 void draw_cell(const Rect& rect, const LogCell& cell, bool final, const LessonLook& look) {
-  ImDrawList& list = canvas();
+  Canvas& list = canvas();
   const EpochColours colours = colours_of(cell.epoch, look.timeline);
   const float middle = (rect.min.y + rect.max.y) / 2, centre = (rect.min.x + rect.max.x) / 2, height = rect.height() / scale();
   rounded_rect(list, rect.min, rect.max, px(6), final ? colours.fill : ink.bg0, final ? 0 : colours.stroke, line_width(2.5f));

@@ -15,7 +15,7 @@ namespace {
 using reference::SectionKind;
 
 /// Draws a row inside its padding and returns its height. If `list` is null, it only measures.
-float reference_row(ImDrawList* list, ImVec2 at, float width, SectionKind kind, const reference::Row& row) {
+float reference_row(Canvas* list, ImVec2 at, float width, SectionKind kind, const reference::Row& row) {
   const bool is_rule = kind == SectionKind::rules;
   const bool is_identifier = kind == SectionKind::state || kind == SectionKind::messages;
   const bool stacked = !is_rule && width < px(560);

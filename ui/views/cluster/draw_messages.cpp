@@ -20,7 +20,7 @@ bool is_lit(const Selection& selection, const MessageView& message) {
   return selection.menu == self || selection.lit(self) || carries_lit(selection, message);
 }
 
-void draw_trail(ImDrawList& list, const Capsule& capsule, ImU32 colour) {
+void draw_trail(Canvas& list, const Capsule& capsule, ImU32 colour) {
   const float length = std::min(58 * scale(), std::max(capsule.behind, 0.0f));
   if (length > 4 * scale())
     wedge(list, along(capsule.centre, capsule.unit, -length), capsule.centre, 4 * scale(), colour);
@@ -30,7 +30,7 @@ void draw_trail(ImDrawList& list, const Capsule& capsule, ImU32 colour) {
              colour);
 }
 
-void draw_words(ImDrawList& list, const MessageView& message, const Capsule& capsule, const Rect& rect) {
+void draw_words(Canvas& list, const MessageView& message, const Capsule& capsule, const Rect& rect) {
   const float middle = rect.middle().y, gap = 5 * scale();
   float x = rect.min.x + 10 * scale();
   if (message.family == MessageFamily::refusal) {
@@ -50,13 +50,13 @@ void draw_words(ImDrawList& list, const MessageView& message, const Capsule& cap
 }
 
 /// A small clock at a capsule's corner.
-void draw_held(ImDrawList& list, ImVec2 at) {
+void draw_held(Canvas& list, ImVec2 at) {
   list.AddCircleFilled(at, px(8), ink.bg0, 20);
   text(list, at, Align::centre, Font::icon, 13, ink.text, icon::clock);
 }
 
 void draw_capsule(const Context& context, const MessageView& message, const Capsule& capsule) {
-  ImDrawList& list = canvas();
+  Canvas& list = canvas();
   const EpochColours colours = message.family == MessageFamily::transfer
                                    ? ink.neutral
                                    : colours_of(message.epoch, context.frame.timeline);

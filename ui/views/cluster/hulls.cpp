@@ -30,7 +30,7 @@ void draw_name(const HullPlace& hull, float room, std::string state) {
 }  // namespace
 
 void draw_hulls(const Observation& observation, const StageLayout& layout) {
-  ImDrawList& list = canvas();
+  Canvas& list = canvas();
   for (const HullPlace& hull : layout.hulls) {
     const ImU32 tint = hull.sealed ? with_alpha(ink.text2, 0.05f) : with_alpha(ink.accent, 0.08f);
     const float radius = std::min(px(24), hull.rect.height() / 4);

@@ -26,7 +26,7 @@ LinkPair& pair_of(std::vector<LinkPair>& pairs, ServerId a, ServerId b) {
 }
 
 /// Two short bars across the line.
-void cut_bars(ImDrawList& list, ImVec2 at, ImVec2 unit, ImU32 colour) {
+void cut_bars(Canvas& list, ImVec2 at, ImVec2 unit, ImU32 colour) {
   const float apart = 4 * scale(), half = 6 * scale();
   for (float side : {-apart, apart}) {
     const ImVec2 c = along(at, unit, side);
@@ -46,12 +46,12 @@ Rect tag_box(ImVec2 at, std::string_view words) {
   return around({std::round(at.x), std::round(at.y)}, std::ceil(text_width(Font::mono, 12, words) / 2) + px(6), px(9));
 }
 
-void draw_tag(ImDrawList& list, const Rect& box, std::string_view words) {
+void draw_tag(Canvas& list, const Rect& box, std::string_view words) {
   rounded_rect(list, box, px(4), ink.bg0, ink.line2, px(1));
   text(list, box.middle(), Align::centre, Font::mono, 12, ink.text, words);
 }
 
-void draw_cut(ImDrawList& list, const LinkPlace& place, float share, bool lit) {
+void draw_cut(Canvas& list, const LinkPlace& place, float share, bool lit) {
   const ImVec2 unit = direction(place.from, place.to), mark = lerp(place.from, place.to, share);
   const ImU32 colour = with_alpha(ink.danger, lit ? 1.0f : kCutAlpha);
   const float gap = 10 * scale(), thick = line_width(lit ? 2 : 1.25f);
@@ -62,7 +62,7 @@ void draw_cut(ImDrawList& list, const LinkPlace& place, float share, bool lit) {
 }
 
 /// The half at the sender is solid and ends in a head; the other half is cut.
-void draw_one_way(ImDrawList& list, const LinkPlace& place, const LinkPair& pair, ImU32 colour, float thick) {
+void draw_one_way(Canvas& list, const LinkPlace& place, const LinkPair& pair, ImU32 colour, float thick) {
   const ImVec2 from = pair.up_ab ? place.from : place.to, to = pair.up_ab ? place.to : place.from;
   const float share = pair.up_ab ? place.mark_share : 1 - place.mark_share;
   const ImVec2 unit = direction(from, to), middle = lerp(from, to, share);
@@ -128,7 +128,7 @@ float kinship(const Observation& observation, ServerId a, ServerId b) {
 
 /// `share`: where its mark stands.
 void draw_link(const Context& context, const LinkPlace& place, const LinkPair& pair, float share) {
-  ImDrawList& list = canvas();
+  Canvas& list = canvas();
   const Item self{Item::Kind::link, pair.a, pair.b, 0};
   const bool lit = context.selection.hovered == self || context.selection.menu == self;
   if (pair.cut()) return draw_cut(list, place, share, lit);

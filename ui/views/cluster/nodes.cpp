@@ -51,7 +51,7 @@ const TimerView* shown_timer(const ServerView& server) {
 }
 
 void draw_timer(const Context& context, const ServerView& server, ImVec2 centre, float ring, float thick) {
-  ImDrawList& list = canvas();
+  Canvas& list = canvas();
   list.AddCircle(centre, ring, ink.line, 0, thick);
   if (const RoundView* round = running_round(server)) {
     arc(list, centre, ring, 0, round_share(*round), colours_of(round->stamp, context.frame.timeline).stroke, thick);
@@ -99,7 +99,7 @@ void draw_highlight(const Context& context, const StageLayout& layout, const Nod
 
 void draw_node(const Context& context, const StageLayout& layout, const NodePlace& place,
                const ServerView& server, float ring_share) {
-  ImDrawList& list = canvas();
+  Canvas& list = canvas();
   const float r = layout.radius, s = r / 28;  // rings grow with the disc
   const ImVec2 c = place.centre;
   const Paint paint = paint_of(server, context.frame.timeline);

@@ -114,13 +114,13 @@ std::string words_of(const ClientView& client) {
 
 /// From full colour to nothing.
 void fade(ImVec2 min, ImVec2 max, ImU32 colour) {
-  const ImU32 clear = with_alpha(colour, 0);
-  canvas().AddRectFilledMultiColor(min, max, colour, clear, clear, colour);
+  const float middle = (min.y + max.y) / 2, half = (max.y - min.y) / 2;
+  canvas().AddFade({min.x, middle}, half, {max.x, middle}, half, colour);
 }
 
 /// The bar's shape says how the operation ended.
 void draw_bar(const Rect& bar, OperationEnd end, bool wrong, bool lit) {
-  ImDrawList& list = canvas();
+  Canvas& list = canvas();
   const ImU32 edge = lit ? ink.text : wrong ? ink.danger : ink.neutral.stroke;
   const float thick = px(lit || wrong ? 2 : 1);
   switch (end) {

@@ -39,7 +39,7 @@ std::string words_of(const LegendEntry& entry, const Observation& seen) {
 }
 
 float draw_sample(Sample sample, float x, float middle, const EpochColours& colours) {
-  ImDrawList& list = canvas();
+  Canvas& list = canvas();
   const ImVec2 min{x, middle - px(8)}, max{x + px(24), middle + px(8)};
   switch (sample) {
     case Sample::decided:
@@ -167,7 +167,7 @@ const char* words_of(const StageEntry& entry, const Observation& seen) {
 }
 
 void draw_mark(Mark mark, float x, float y, float width) {
-  ImDrawList& list = canvas();
+  Canvas& list = canvas();
   const EpochColours& colours = mark == Mark::transfer ? ink.neutral : ink.epochs[0];
   const Rect capsule{{x, y - px(7)}, {x + width, y + px(7)}};
   const ImVec2 middle{x + width / 2, y};

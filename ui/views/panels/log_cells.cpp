@@ -29,7 +29,7 @@ void underline(const Rect& rect, ImU32 colour) {
 }
 
 void draw_decided(const Rect& rect, const LogCell& cell, const EpochColours& colours, float share) {
-  ImDrawList& list = canvas();
+  Canvas& list = canvas();
   if (share < 1) rounded_rect(list, rect, px(4), ink.bg0, colours.stroke, line_width(1.5f));
   const float right = rect.min.x + rect.width() * share;
   list.PushClipRect(rect.min, {right, rect.max.y}, true);
@@ -40,7 +40,7 @@ void draw_decided(const Rect& rect, const LogCell& cell, const EpochColours& col
 }
 
 void draw_accepted(const Rect& rect, const LogCell& cell, const EpochColours& colours) {
-  ImDrawList& list = canvas();
+  Canvas& list = canvas();
   if (cell.will_be_overwritten) {
     rounded_rect(list, rect, px(4), ink.bg0, 0, 0);
     hatch(list, rect, with_alpha(colours.stroke, 0.35f), px(6));
@@ -52,7 +52,7 @@ void draw_accepted(const Rect& rect, const LogCell& cell, const EpochColours& co
 }
 
 /// Two sheets, one behind the other.
-void sheets(ImDrawList& list, ImVec2 at, ImU32 colour, ImU32 ground) {
+void sheets(Canvas& list, ImVec2 at, ImU32 colour, ImU32 ground) {
   const float s = scale();
   rounded_rect(list, {at.x - 2 * s, at.y - 6 * s}, {at.x + 5 * s, at.y + 3 * s}, s, ground, colour, 1.25f * s);
   rounded_rect(list, {at.x - 5 * s, at.y - 3 * s}, {at.x + 2 * s, at.y + 6 * s}, s, ground, colour, 1.25f * s);
@@ -76,7 +76,7 @@ void draw_awaited(const Rect& rect, FutureState state, const EpochColours& colou
 void draw_log_cell(const Context& context, const Rect& rect, const LogCell& cell, bool decided, bool lit,
                    float fill_share) {
   const EpochColours colours = colours_of(cell.epoch, context.frame.timeline);
-  ImDrawList& list = canvas();
+  Canvas& list = canvas();
   switch (cell.state) {
     case CellState::decided:
       draw_decided(rect, cell, colours, fill_share);
@@ -113,7 +113,7 @@ void draw_missing_cell(const Rect& rect) {
 }
 
 void draw_gone_cell(const Rect& rect, LogIndex last, bool snapshot) {
-  ImDrawList& list = canvas();
+  Canvas& list = canvas();
   const ImVec2 c = middle_of(rect);
   const std::string words = concat("up to ", last);
   const float width = text_width(Font::mono, 12, words);
@@ -131,7 +131,7 @@ void draw_gone_cell(const Rect& rect, LogIndex last, bool snapshot) {
 }
 
 void draw_folded_cell(const Rect& rect, LogIndex entries, LogIndex gone, bool decided, bool hot) {
-  ImDrawList& list = canvas();
+  Canvas& list = canvas();
   rounded_rect(list, {rect.min.x + px(4), rect.min.y - px(2)}, {rect.max.x + px(4), rect.max.y - px(3)},
                px(4), 0, with_alpha(ink.neutral.stroke, 0.5f), px(1));
   const ImU32 stroke = hot ? ink.text : ink.neutral.stroke;

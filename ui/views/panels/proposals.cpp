@@ -23,7 +23,7 @@ const char* future_word(FutureState state) {
 }
 
 void draw_future_mark(ImVec2 c, float radius, FutureState state, ImU32 ground, ImU32 ballot) {
-  ImDrawList& list = canvas();
+  Canvas& list = canvas();
   const float s = radius / 8, thick = std::max(1.5f * s, scale());
   const ImU32 colour = state == FutureState::resolved    ? ink.ok
                        : state == FutureState::cancelled ? ink.danger

@@ -110,7 +110,7 @@ TimeUs tick_distance(TimeUs least_us) {
 
 void draw_timeline(Context& context, const Rect& area) {
   TimelineView& view = context.timeline_view;
-  ImDrawList& list = canvas();
+  Canvas& list = canvas();
   list.AddRectFilled(area.min, area.max, ink.bg1);
   hairline(list, area.min, {area.max.x, area.min.y}, ink.line);
   const Lanes lanes(context.frame, area, view, context.memory.of<Folds>(kFolds));

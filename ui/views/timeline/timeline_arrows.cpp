@@ -32,7 +32,7 @@ Stroke stroke_of(const Timeline& timeline, const Lanes& lanes, const ArrowRecord
 }
 
 void draw_arrow(const Lanes& lanes, const Frame& frame, const ArrowRecord& arrow, bool lit) {
-  ImDrawList& list = canvas();
+  Canvas& list = canvas();
   Stroke stroke = stroke_of(frame.timeline, lanes, arrow);
   const uint64_t now = frame.observation.event.number;
   const bool present = now != 0 && (arrow.sent_event == now || arrow.end_event == now);
