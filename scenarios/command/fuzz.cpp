@@ -14,6 +14,7 @@
 #include "base/text.h"
 #include "protocols.h"
 #include "scenarios/command/command.h"
+#include "scenarios/command/ordered_jobs.h"
 #include "scenarios/file/writer.h"
 #include "swarm/shrink.h"
 #include "swarm/swarm.h"
@@ -91,14 +92,15 @@ class Fuzzer {
 
   int run() {
     std::signal(SIGINT, on_interrupt);
+    OrderedJobs<Result<PlayedCase>> runs(arguments_.seeds, arguments_.jobs, [this](uint64_t i) { return play_seed(arguments_.first_seed + i); });
     for (uint64_t i = 0; i < arguments_.seeds && interrupted == 0; ++i) {
-      auto drawn = draw_case(arguments_.first_seed + i, arguments_.profile, options_);
-      if (!drawn) return bad_input(drawn.error().text);
-      const SwarmResult result = play_(*drawn);
+      const auto played = runs.next();
+      if (!played) return bad_input(played.error().text);
+      const auto& [drawn, result] = *played;
       totals_.add(result);
       progress_.update(totals_);
       if (!result.failure || (result.failure->stall && arguments_.violations_only)) continue;
-      if (!report(*drawn, result)) return kBadInput;
+      if (!report(drawn, result)) return kBadInput;
       if (!arguments_.keep_going) break;
     }
     progress_.clear();
@@ -108,6 +110,16 @@ class Fuzzer {
   }
 
  private:
+  using PlayedCase = std::pair<SwarmCase, SwarmResult>;
+
+  /// Runs on any thread.
+  Result<PlayedCase> play_seed(uint64_t seed) const {
+    auto drawn = draw_case(seed, arguments_.profile, options_);
+    if (!drawn) return tl::unexpected<Error>(drawn.error());
+    SwarmResult result = play_(*drawn);
+    return PlayedCase(std::move(*drawn), std::move(result));
+  }
+
   /// The rule that the quorums of both phases meet is off, whatever the protocol calls it.
   bool quorums_may_miss() const {
     return std::any_of(arguments_.without.begin(), arguments_.without.end(),

@@ -4,6 +4,7 @@
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
+#include <filesystem>
 #include <fstream>
 
 #include "base/text.h"
@@ -14,7 +15,12 @@
 namespace paxoscope::command {
 
 Result<std::string> read_scenario_file(const std::string& path) {
+  std::error_code ignored;
+  const bool is_file = std::filesystem::exists(path, ignored) && !std::filesystem::is_directory(path, ignored);
+  if (!is_file && !builtin_text(path).empty()) return std::string(builtin_text(path));
   std::ifstream file(path, std::ios::binary);
+  if (!file && errno == ENOENT && path.find_first_of("./") == std::string::npos)
+    return fail(concat("there is no file or built-in scenario named ", quote(path), " (see paxoscope list)"));
   if (!file) return fail(concat("cannot open ", path, ": ", std::strerror(errno)));
   std::string text(kMaxScenarioBytes + 1, '\0');
   file.read(text.data(), static_cast<std::streamsize>(text.size()));

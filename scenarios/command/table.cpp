@@ -8,6 +8,7 @@
 
 #include "base/text.h"
 #include "scenarios/command/command.h"
+#include "scenarios/command/ordered_jobs.h"
 #include "scenarios/file/scenario.h"
 #include "scenarios/file/words.h"
 #include "scenarios/link/link.h"
@@ -42,8 +43,10 @@ Cell play_cell(const Protocol<Command>& protocol, const std::string& text, const
   std::vector<std::pair<TimeUs, uint64_t>> downtimes;
   std::vector<uint32_t> changes;
   uint64_t asked = 0, answered = 0;
+  OrderedJobs<Survived> runs(arguments.seeds, arguments.jobs,
+                             [&](uint64_t i) { return play_survival(protocol, scenario, arguments.first_seed + i); });
   for (uint64_t seed = arguments.first_seed; seed < arguments.first_seed + arguments.seeds; ++seed) {
-    const Survived one = play_survival(protocol, scenario, seed);
+    const Survived one = runs.next();
     cell.recovers += one.recovers ? 1 : 0;
     downtimes.emplace_back(one.downtime_us, seed);
     changes.push_back(one.leader_changes);

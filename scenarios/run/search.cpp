@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <future>
 #include <thread>
 
 #include "base/text.h"
@@ -83,9 +84,10 @@ Spread spread_over(uint32_t threads) {
     const auto work = [&] {
       for (size_t i = next++; i < count; i = next++) job(i);
     };
-    std::vector<std::jthread> others;
-    while (others.size() + 1 < std::min<size_t>(threads, count)) others.emplace_back(work);
+    std::vector<std::future<void>> others;  // Their destructors wait, like std::jthread, which older libc++ lacks.
+    while (others.size() + 1 < std::min<size_t>(threads, count)) others.push_back(std::async(std::launch::async, work));
     work();
+    for (std::future<void>& other : others) other.get();
   };
 }
 #endif

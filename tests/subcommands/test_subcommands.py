@@ -22,6 +22,8 @@ from cluster import free_ports  # noqa: E402
 # The arguments of each subcommand that ends by itself, and its exit code.
 FINITE = {
     "run": ("SOURCE/scenarios/quorum-loss.toml --print-link --trace trace.jsonl", 0),
+    "list": ("", 0),
+    "open": ("no-such-scenario", 2),  # test_open.py lets it serve.
     "fuzz": ("--seeds 1", 0),
     "explore": ("SOURCE/scenarios/raft-one-entry.toml --goal violation --without R1.once --until 1ms --timers 2", 0),
     "exam": ("--count 2 --sheet exam.html", 0),

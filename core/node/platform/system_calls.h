@@ -1,0 +1,74 @@
+// The system calls that differ between Linux and macOS. Unless noted, each returns 0, or -1 with errno set.
+#pragma once
+
+#include <fcntl.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+#include <sys/random.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstddef>
+#include <ctime>
+
+namespace paxoscope::native::platform {
+
+#ifdef __APPLE__
+
+/// On macOS this clock includes the time that the machine sleeps.
+inline constexpr clockid_t kBootClock = CLOCK_MONOTONIC;
+
+/// On macOS, fsync leaves the data in the drive's volatile cache. A file system without F_FULLFSYNC cannot
+/// promise durability, so its error is passed on.
+inline int sync_data(int file) {
+  return ::fcntl(file, F_FULLFSYNC) == -1 ? -1 : 0;
+}
+
+inline int sync_directory(int directory) {
+  return sync_data(directory);
+}
+
+inline int preallocate(int file, off_t bytes) {
+  struct stat status {};
+  if (::fstat(file, &status) != 0) return -1;
+  if (status.st_size >= bytes) return 0;
+  fstore_t request{F_ALLOCATEALL, F_PEOFPOSMODE, 0, bytes - status.st_size, 0};
+  return ::fcntl(file, F_PREALLOCATE, &request) == -1 ? -1 : ::ftruncate(file, bytes);
+}
+
+inline int set_retransmission_timeout(int socket, unsigned milliseconds) {
+  const int seconds = static_cast<int>((milliseconds + 999) / 1000);
+  return ::setsockopt(socket, IPPROTO_TCP, TCP_RXT_CONNDROPTIME, &seconds, sizeof seconds);
+}
+
+#else
+
+/// A monotonic clock that keeps running while the machine sleeps.
+inline constexpr clockid_t kBootClock = CLOCK_BOOTTIME;
+
+/// Makes a file's contents and length durable.
+inline int sync_data(int file) {
+  return ::fdatasync(file);
+}
+
+/// Makes a directory's entries durable.
+inline int sync_directory(int directory) {
+  return ::fsync(directory);
+}
+
+/// Extends a shorter file to `bytes` with zeros, and reserves the disk space for them.
+inline int preallocate(int file, off_t bytes) {
+  errno = ::posix_fallocate(file, 0, bytes);
+  return errno == 0 ? 0 : -1;
+}
+
+/// Closes a TCP connection whose data stays unacknowledged for this long.
+inline int set_retransmission_timeout(int socket, unsigned milliseconds) {
+  return ::setsockopt(socket, IPPROTO_TCP, TCP_USER_TIMEOUT, &milliseconds, sizeof milliseconds);
+}
+
+#endif
+
+}  // namespace paxoscope::native::platform

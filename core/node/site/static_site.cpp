@@ -1,0 +1,129 @@
+#include "node/site/static_site.h"
+
+#include <charconv>
+#include <fstream>
+#include <optional>
+
+namespace paxoscope::native {
+
+namespace {
+
+// The same policy as in web/serve.mjs. tests/subcommands compares the two servers' headers.
+constexpr const char* kSitePolicy =
+    "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' data:; "
+    "font-src 'self'; connect-src 'self'; worker-src 'self'; manifest-src 'self'; base-uri 'none'; "
+    "form-action 'none'; require-trusted-types-for 'script'; trusted-types paxoscope";
+constexpr std::string_view kSitePlainText = "text/plain; charset=utf-8";
+
+constexpr std::pair<std::string_view, std::string_view> kSiteMediaTypes[] = {
+    {".html", "text/html; charset=utf-8"},
+    {".js", "text/javascript"},
+    {".mjs", "text/javascript"},
+    {".css", "text/css"},
+    {".wasm", "application/wasm"},
+    {".svg", "image/svg+xml"},
+    {".png", "image/png"},
+    {".gif", "image/gif"},
+    {".json", "application/json"},
+    {".jsonl", "application/jsonl"},
+    {".webmanifest", "application/manifest+json"},
+    {".txt", kSitePlainText},
+    {".ts", kSitePlainText},
+    {".toml", kSitePlainText},
+};
+
+/// Content codings and the suffixes of their precompressed files, the best one first.
+constexpr std::pair<std::string_view, const char*> kSiteEncodings[] = {{"br", ".br"}, {"gzip", ".gz"}};
+
+/// Returns an empty string for a file that is not part of a site.
+std::string_view site_media_type(const std::filesystem::path& file) {
+  for (const auto& [suffix, type] : kSiteMediaTypes)
+    if (file.extension() == suffix) return type;
+  return {};
+}
+
+/// Returns the file that a request path names, relative to the site. Refuses paths that could leave the site.
+std::optional<std::filesystem::path> site_relative_path(std::string_view path) {
+  path = path.substr(0, path.find('?'));
+  if (!path.starts_with('/')) return std::nullopt;
+  std::string name;
+  for (size_t i = 0; i < path.size(); ++i) {
+    unsigned byte = static_cast<unsigned char>(path[i]);
+    if (path[i] == '%') {
+      if (i + 3 > path.size()) return std::nullopt;
+      const char* end = path.data() + i + 3;
+      if (std::from_chars(path.data() + i + 1, end, byte, 16).ptr != end) return std::nullopt;
+      i += 2;
+    }
+    if (byte == 0) return std::nullopt;
+    name += static_cast<char>(byte);
+  }
+  if (name.ends_with('/')) name += "index.html";
+  const std::filesystem::path relative = std::filesystem::path(name).relative_path();
+  for (const std::filesystem::path& part : relative)
+    if (part == "..") return std::nullopt;
+  return relative;
+}
+
+struct SiteFile {
+  std::filesystem::path path;
+  std::filesystem::file_time_type modified;
+  uintmax_t size = 0;
+};
+
+/// Returns nothing unless `path` is a regular file.
+std::optional<SiteFile> stat_site_file(const std::filesystem::path& path) {
+  std::error_code time_error, size_error;
+  SiteFile file{path, std::filesystem::last_write_time(path, time_error),
+                std::filesystem::file_size(path, size_error)};
+  if (time_error || size_error) return std::nullopt;
+  return file;
+}
+
+SiteResponse site_not_found() {
+  return {404, {{"Content-Type", "text/plain"}}, "Not found\n"};
+}
+
+}  // namespace
+
+SiteResponse StaticSite::get(const SiteRequest& request) const {
+  const auto relative = site_relative_path(request.path);
+  const std::string_view type = relative ? site_media_type(*relative) : std::string_view();
+  if (type.empty()) return site_not_found();
+  auto file = stat_site_file(root_ / *relative);
+  if (!file) return site_not_found();
+
+  const auto modified = static_cast<long long>(file->modified.time_since_epoch().count());
+  const std::string etag = "W/\"" + std::to_string(modified) + "-" + std::to_string(file->size) + "\"";
+  SiteResponse response;
+  response.headers = {{"Content-Type", std::string(type)},
+                      {"Content-Security-Policy", kSitePolicy},
+                      {"X-Content-Type-Options", "nosniff"},
+                      {"Referrer-Policy", "no-referrer"},
+                      {"Cache-Control", "no-cache"},
+                      {"Vary", "accept-encoding"},
+                      {"ETag", etag}};
+  // A sandboxed iframe fetches the site cross-origin. Plain text is left out, because a build directory has
+  // text files that name local paths.
+  if (type != kSitePlainText) response.headers.emplace_back("Access-Control-Allow-Origin", "*");
+  if (request.if_none_match == etag) {
+    response.status = 304;
+    return response;
+  }
+
+  for (const auto& [encoding, suffix] : kSiteEncodings) {
+    if (request.accept_encoding.find(encoding) == std::string_view::npos) continue;
+    auto compressed = stat_site_file(file->path.string() + suffix);
+    if (!compressed || compressed->modified < file->modified) continue;
+    file = std::move(compressed);
+    response.headers.emplace_back("Content-Encoding", encoding);
+    break;
+  }
+  response.body.resize(file->size);
+  std::ifstream stream(file->path, std::ios::binary);
+  if (!stream.read(response.body.data(), static_cast<std::streamsize>(file->size))) return site_not_found();
+  response.status = 200;
+  return response;
+}
+
+}  // namespace paxoscope::native

@@ -1,0 +1,92 @@
+#include "scenarios/command/open.h"
+
+#include "scenarios/command/command.h"
+
+#ifdef PAXOSCOPE_SERVERS
+
+#include <algorithm>
+#include <filesystem>
+
+#include "node/site/site_server.h"
+#include "scenarios/command/browser.h"
+#include "scenarios/command/installation.h"
+#include "scenarios/command/open_run.h"
+#include "scenarios/link/link.h"
+
+namespace paxoscope::command {
+
+namespace {
+
+// Browsers keep a learner's progress per port, so this is the port that web/run.sh and the npm package use.
+constexpr uint16_t kFirstSitePort = 8080;
+constexpr uint16_t kLastSitePort = 8100;
+
+/// Checks a shared link and returns its fragment. The page reports on fragments that do not name a run.
+Result<std::string> fragment_of_link(std::string_view link) {
+  const std::string_view fragment = link.substr(link.find('#'));
+  if (!std::all_of(fragment.begin(), fragment.end(), [](char c) { return c > ' ' && c <= '~'; }))
+    return fail("the link contains a space or another character that a URL cannot contain");
+  if (fragment.starts_with("#v"))
+    if (const auto decoded = decode_link(fragment); !decoded) return tl::unexpected<Error>(decoded.error());
+  return std::string(fragment);
+}
+
+/// Checks a scenario and returns a fragment that names it if it is built in, and contains it otherwise.
+Result<std::string> fragment_of_scenario(const std::string& id_or_file) {
+  AskedRun asked;
+  asked.file = id_or_file;
+  asked.seed = "1";
+  const auto opened = open_file(asked);
+  if (!opened) return tl::unexpected<Error>(opened.error());
+  Link link;
+  link.name = opened->run->scenario().id;
+  link.protocol = opened->run->options().protocol;
+  if (builtin_text(link.name) != opened->source) link.source = opened->source;
+  return encode_link(link);
+}
+
+/// Returns the part of the page's URL from '#' on that shows `target`.
+Result<std::string> fragment_of_target(const std::string& target) {
+  if (target.empty()) return std::string();
+  std::error_code ignored;
+  const bool is_link = target.find('#') != std::string::npos && !std::filesystem::exists(target, ignored);
+  return is_link ? fragment_of_link(target) : fragment_of_scenario(target);
+}
+
+Result<std::string> listen_for_browser(native::SiteServer& server, std::optional<uint16_t> port) {
+  auto url = server.listen(port.value_or(kFirstSitePort));
+  for (uint16_t next = kFirstSitePort + 1; !url && !port && next <= kLastSitePort; ++next)
+    url = server.listen(next);
+  return url;
+}
+
+}  // namespace
+
+int open_visualizer(const OpenArguments& arguments) {
+  const auto fragment = fragment_of_target(arguments.target);
+  if (!fragment) return bad_input(fragment.error().text);
+  const auto directory = find_site();
+  if (!directory) return bad_input(directory.error().text);
+
+  const native::StaticSite site(*directory);
+  native::SiteServer server([&site](const native::SiteRequest& request) { return site.get(request); });
+  const auto origin = listen_for_browser(server, arguments.port);
+  if (!origin) return bad_input(origin.error().text + "; choose another port with --port");
+
+  const std::string url = *origin + *fragment;
+  say("Paxoscope is running at ", url, "   (press Ctrl-C to stop)");
+  if (!arguments.no_browser && !launch_browser(url))
+    print_safe_line(stderr, "paxoscope: no browser could be started; open the URL above in one");
+  server.run();
+  return kHeld;
+}
+
+}  // namespace paxoscope::command
+
+#else
+
+int paxoscope::command::open_visualizer(const OpenArguments&) {
+  return bad_input("this program was built without Boost, xxHash or OpenSSL, so it cannot serve the site");
+}
+
+#endif

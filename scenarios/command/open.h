@@ -1,0 +1,19 @@
+// paxoscope open
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+namespace paxoscope::command {
+
+struct OpenArguments {
+  std::string target;            ///< A built-in scenario's id, a file or a link. Empty: the start page.
+  std::optional<uint16_t> port;  ///< Unset: the first free port from 8080. 0: any free port.
+  bool no_browser = false;
+};
+
+/// Serves the site on loopback and shows the target in a browser. Returns on SIGINT or SIGTERM.
+int open_visualizer(const OpenArguments& arguments);
+
+}  // namespace paxoscope::command
