@@ -1,23 +1,46 @@
 # One build for both worlds: native (headless command, desktop window, tests) and the web page. Each room builds itself; its
-# sources are found per folder, so a new .cpp needs no edit here. Presets: native, asan, fuzz, web.
+# sources are found per folder, so a new .cpp needs no edit here. Presets: native, release, asan, fuzz, web.
 cmake_minimum_required(VERSION 3.25)
-project(paxoscope VERSION 0.1.0 LANGUAGES C CXX)
 
-list(APPEND CMAKE_MODULE_PATH ${PROJECT_SOURCE_DIR}/core/cmake ${PROJECT_SOURCE_DIR}/ui/cmake)
+# package.json is the one place that holds the version number.
+file(READ ${CMAKE_CURRENT_LIST_DIR}/package.json manifest)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS package.json)
+string(JSON PAXOSCOPE_VERSION GET "${manifest}" version)
+string(JSON description GET "${manifest}" description)
+string(REGEX MATCH "^[0-9.]+" numeric_version ${PAXOSCOPE_VERSION})  # without a suffix such as -rc.1
+project(paxoscope VERSION ${numeric_version} DESCRIPTION "${description}" LANGUAGES CXX)
+
+set(default_parts library)
+if(PROJECT_IS_TOP_LEVEL)
+  set(default_parts all)
+  enable_language(C)
+  enable_testing()
+endif()
+set(PAXOSCOPE_PARTS ${default_parts} CACHE STRING "all, programs (everything but the tests) or library")
+if(NOT PAXOSCOPE_PARTS MATCHES "^(all|programs|library)$")
+  message(FATAL_ERROR "PAXOSCOPE_PARTS is '${PAXOSCOPE_PARTS}', but must be all, programs or library.")
+endif()
+option(PAXOSCOPE_INSTALL "Generate install rules" ${PROJECT_IS_TOP_LEVEL})
+
+list(PREPEND CMAKE_MODULE_PATH ${PROJECT_SOURCE_DIR}/core/cmake ${PROJECT_SOURCE_DIR}/ui/cmake)
 include(Settings)  # language level, warnings, ccache
 include(Packages)  # header-only libraries as targets
-enable_testing()
 
 # In the order of their dependencies.
 add_subdirectory(core)
-set(PAXOSCOPE_PARTS all CACHE STRING "all, or library: what other programs link, without scenarios, screen and tests")
 if(PAXOSCOPE_PARTS STREQUAL "library")
   return()
 endif()
+include(Python)
+include(Download)
+include(Notices)
 add_subdirectory(scenarios)
 add_subdirectory(ui)
 if(EMSCRIPTEN)
   add_subdirectory(web)
-else()
+  return()
+endif()
+include(Programs)
+if(PAXOSCOPE_PARTS STREQUAL "all")
   add_subdirectory(tests)
 endif()

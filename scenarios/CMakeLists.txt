@@ -1,9 +1,4 @@
 # The scenarios: their files as byte arrays, what loads and plays them, and the command.
-# fonttools is a Debian module: it belongs to the system's python, not to whichever comes first on the path.
-find_program(PAXOSCOPE_PYTHON NAMES python3 PATHS /usr/bin NO_DEFAULT_PATH NO_CMAKE_FIND_ROOT_PATH)
-if(NOT PAXOSCOPE_PYTHON)
-  find_program(PAXOSCOPE_PYTHON NAMES python3 REQUIRED NO_CMAKE_FIND_ROOT_PATH)
-endif()
 
 # First the lessons, in the order in which they are taught; then what a newcomer to the lab should meet; then whatever else is there.
 set(first_scenarios raft-one-entry raft-leader-gone raft-two-candidates raft-five-logs raft-figure-7 raft-figure-8
@@ -54,7 +49,7 @@ paxoscope_without_exceptions(paxoscope_scenarios)
 target_link_libraries(paxoscope_scenarios PUBLIC paxoscope_core)
 
 # Readers for recorded client histories. Built only for the programs that link them.
-paxoscope_header_library(header_json nlohmann nlohmann-json3-dev)
+paxoscope_require_headers(header_json nlohmann-json nlohmann-json3-dev nlohmann_json)
 file(GLOB history_sources CONFIGURE_DEPENDS history/*.cpp)
 paxoscope_join_folders(history_sources history)
 paxoscope_library(paxoscope_histories ${history_sources})
@@ -73,26 +68,21 @@ target_link_libraries(paxoscope_scenarios PUBLIC Threads::Threads)
 # Permalinks, which the page reads and writes in JavaScript.
 find_package(ZLIB QUIET)
 if(NOT ZLIB_FOUND)
-  message(FATAL_ERROR "zlib was not found (apt-get install zlib1g-dev)")
+  message(FATAL_ERROR "zlib was not found. Install zlib1g-dev (apt) or zlib (conda-forge).")
 endif()
 file(GLOB link_sources CONFIGURE_DEPENDS link/*.cpp)
 paxoscope_join_folders(link_sources link)
 paxoscope_library(paxoscope_link ${link_sources})
 target_link_libraries(paxoscope_link PUBLIC paxoscope_scenarios PRIVATE ZLIB::ZLIB)
 
-foreach(header nlohmann/json.hpp=nlohmann-json3-dev CLI/CLI.hpp=libcli11-dev)
-  string(REGEX MATCH "(.*)=(.*)" parts ${header})
-  find_path(found_${CMAKE_MATCH_2} ${CMAKE_MATCH_1})
-  if(NOT found_${CMAKE_MATCH_2})
-    message(FATAL_ERROR "${CMAKE_MATCH_1} was not found (apt-get install ${CMAKE_MATCH_2})")
-  endif()
-endforeach()
+paxoscope_find_headers(header_cli11 CLI CLI11 CLI11::CLI11)
+paxoscope_require_headers(header_cli11 CLI11 libcli11-dev cli11)
 file(GLOB command_sources CONFIGURE_DEPENDS command/*.cpp)
 paxoscope_join_folders(command_sources command)
 # A library, main() included: the tests link it with a table of protocols of their own.
 paxoscope_library(paxoscope_command ${command_sources})
 paxoscope_small(paxoscope_command)
-target_link_libraries(paxoscope_command PUBLIC paxoscope_link paxoscope_histories)
+target_link_libraries(paxoscope_command PUBLIC paxoscope_link paxoscope_histories header_json PRIVATE header_cli11)
 if(TARGET paxoscope_node)
   target_link_libraries(paxoscope_command PUBLIC paxoscope_node)
   target_compile_definitions(paxoscope_command PRIVATE PAXOSCOPE_SERVERS)

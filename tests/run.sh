@@ -5,10 +5,11 @@
 #   tests/run.sh          skips a suite that has already passed here with the same inputs
 #   tests/run.sh --all    skips nothing
 #   tests/run.sh --deep   runs everything at full size, for an hour or more: all graphs, long randomized runs, mutation tests,
-#                         libFuzzer, and all suites with and without sanitizers (including UBSan's pointer checks)
+#                         libFuzzer, packages, other systems, and all suites with and without sanitizers (including UBSan's pointer checks)
 set -u
 cd "$(dirname "$0")/.."
 . core/cmake/install-packages.sh
+. tests/packages/dependencies.sh
 
 all='' deep=''
 case ${1:-} in
@@ -17,12 +18,11 @@ case ${1:-} in
   --deep) all=1 deep=1 ;;
   *) sed -n '2,8s/^# \{0,1\}//p' "$0"; exit 2 ;;
 esac
-export NODE_PATH=/usr/share/nodejs
 export RC_PARAMS="seed=20261121"  # property tests draw the same cases every time
 [ -z "$deep" ] || export PAXOSCOPE_DEEP=1
 # The usual run's AddressSanitizer watches freed memory less long, and remembers fewer callers of each allocation.
 [ -n "$deep" ] || export ASAN_OPTIONS="quarantine_size_mb=32:malloc_context_size=6:${ASAN_OPTIONS:-}"
-jobs=${PAXOSCOPE_JOBS:-$(nproc)}
+jobs=${PAXOSCOPE_JOBS:-$(processor_count)}
 # What only computes gives way to real servers, whose elections go by the clock.
 politely=nice
 longest_s=${deep:+14400}
@@ -123,9 +123,9 @@ script() {
   take_counts $code "$(echo "$line" | sed -n 's/^\([0-9]*\) passed.*/\1/p')" "$(echo "$line" | sed -n 's/.* \([0-9]*\) failed$/\1/p')"
 }
 
-# python_tests DIRECTORY: its test_*.py, with the system's Python, which has Debian's modules.
+# python_tests DIRECTORY: its test_*.py, with the Python that has the installed modules.
 python_tests() {
-  $politely timeout "$longest_s" /usr/bin/python3 -B -m unittest discover --verbose --start-directory "$1"
+  $politely timeout "$longest_s" "$python" -B -m unittest discover --verbose --start-directory "$1"
   code=$?
   ran=$(sed -n 's/^Ran \([0-9]*\) tests\{0,1\} in .*/\1/p' "$log")
   bad=$(sed -n 's/^\(FAIL\|ERROR\): \([^ ]*\) .*/\2/p' "$log" | sort -u | wc -l)
@@ -215,7 +215,7 @@ server_suite() (
 # It starts real servers, so it does not give way to the builds.
 subcommands_sanitized() (
   politely=''
-  suite subcommands-sanitized "build/asan/paxoscope scenarios tests/subcommands tests/compat/cluster.py" python_tests tests/subcommands
+  suite subcommands-sanitized "build/asan/paxoscope scenarios tests/subcommands tests/compat/cluster.py web/serve.mjs package.json" python_tests tests/subcommands
 )
 
 sanitized_suites() {
@@ -232,14 +232,19 @@ native_suites() {
   suite ui "build/native/test-ui tests/compat" doctest build/native/test-ui
   suite toy "build/native/test-toy build/native/paxoscope-toy" doctest build/native/test-toy
   suite scenario-runs "build/native/paxoscope scenarios" scenario_runs build/native/paxoscope
-  suite desktop build/native/paxoscope-desktop desktop_window
-  suite pictures "build/native/paxoscope-pictures tests/pictures.sh scenarios" \
-    script xvfb-run -a -s "-screen 0 2600x1600x24" tests/pictures.sh "$every_picture"
+  if can_run "desktop and pictures" xvfb-run; then
+    suite desktop build/native/paxoscope-desktop desktop_window
+    suite pictures "build/native/paxoscope-pictures tests/pictures.sh scenarios" \
+      script xvfb-run -a -s "-screen 0 2600x1600x24" tests/pictures.sh "$every_picture"
+  fi
   counting "fuzz seeds" suite swarm build/native/paxoscope swarm "$swarm_seeds" omnipaxos raft raft-prevote raft-checkquorum raft-both paxos register ${deep:+multipaxos vr}
   counting "$mutation_checks" suite mutations "core tests/mutations" script tests/mutations/run.py $mutations
-  suite lint "$all_code" script /usr/bin/python3 -B tests/lint/lint.py
-  suite unique-names "core scenarios ui web tests/unique_names.py" script /usr/bin/python3 tests/unique_names.py
-  suite lint-can-fail "tests/lint .clang-tidy .clang-format eslint.config.mjs ruff.toml package-lock.json" python_tests tests/lint
+  if can_run lint clang-format-14 clang-tidy-14 shellcheck mypy; then
+    suite lint "$all_code" script "$python" -B tests/lint/lint.py
+    suite lint-can-fail "tests/lint .clang-tidy .clang-format eslint.config.mjs ruff.toml package-lock.json" python_tests tests/lint
+  fi
+  suite build-scripts "CMakeLists.txt core ui/cmake web/run.sh tests/packages" python_tests tests/packages
+  suite unique-names "core scenarios ui web tests/unique_names.py" script "$python" tests/unique_names.py
   politely=''
   suite compatibility "build/native/paxoscope build/native/paxoscope-desktop core tests/compat" python_tests tests/compat
   suite library "build/native/paxoscope core tests/library.sh" script tests/library.sh
@@ -263,6 +268,7 @@ page_suites() {
   meanwhile suite manual "build/site build/native/paxoscope README.md web/docs core/examples tests/docs" python_tests tests/docs
   meanwhile suite module "build/site build/native/paxoscope build/native/replay build/asan/replay tests/node tests/compat scenarios" \
     node_tests tests/node/*.test.mjs
+  can_run browser "$(browser_program)" || { wait_for_groups; return; }
   suite browser "build/site tests/browser package-lock.json" node_tests --test-concurrency="$browsers" tests/browser/shards/*.test.mjs
   wait_for_groups
   [ -n "$deep" ] || return 0
@@ -270,20 +276,15 @@ page_suites() {
   screen="xvfb-run -a" suite engines "build/site tests/browser package-lock.json" node_tests tests/browser/engines/*.test.mjs
 }
 
-# shellcheck disable=SC2086
-packages_to_compile() {
-  install_packages $build_packages g++ gcc lld libcpp-hocon-dev libleatherman-dev libboost-dev libboost-regex-dev libxxhash-dev \
-    libssl-dev zlib1g-dev doctest-dev librapidcheck-dev libtomlplusplus-dev libcli11-dev nlohmann-json3-dev libglfw3-dev \
-    libgl1-mesa-dev ${deep:+libbenchmark-dev}
-}
-
-# shellcheck disable=SC2046,SC2086
-other_packages() {
-  install_packages $web_packages $(missing_node) $(missing_npm) redis-tools python3-redis curl xvfb xauth libgl1-mesa-dri libegl1 \
-    libegl-mesa0 libgles2 chromium chromium-headless-shell openssl clang-format-14 clang-tidy-14 shellcheck mypy \
-    ${deep:+clang-14 libclang-rt-14-dev firefox-esr webkit2gtk-driver} || return
-  cmp -s package-lock.json node_modules/.paxoscope-lock ||
-    { npm ci --no-audit --no-fund --ignore-scripts --loglevel=error && cp package-lock.json node_modules/.paxoscope-lock; }
+# The slow checks of building and installing, which belong to the deep run.
+package_suites() {
+  suite installs "$all_code" script tests/packages/installs.sh
+  suite unjoined "$all_code" script tests/packages/unjoined.sh
+  conda=$(conda_program) || conda=micromamba
+  can_run "workflow and other-systems" "$conda" debootstrap || return 0
+  suite workflow .github script tests/packages/workflow.sh
+  if [ "$(id -u)" = 0 ]; then set -- bookworm trixie conda; else set -- conda; echo "The clean Debian roots are left out: they need root."; fi
+  suite other-systems "$all_code" script tests/packages/systems.sh "$@"
 }
 
 # provide NAME COMMAND: packages that cannot be installed are a failed test.
@@ -336,4 +337,5 @@ site_built=$?
 wait_for_groups
 # Last: the browser draws by software, on all processors.
 [ $site_built != 0 ] || page_suites
+[ -z "$deep" ] || package_suites
 finish

@@ -4,7 +4,6 @@ include(Fonts)
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 list(FILTER sources EXCLUDE REGEX "/ui/(desktop|cmake)/")
-set(imgui_dir ${imgui_dir} PARENT_SCOPE)  # whose terms the page ships
 # The table of panels stays apart: a program can bring another one.
 list(FILTER sources EXCLUDE REGEX "/panels/panels\\.cpp$")
 # Each folder is compiled as one unit.

@@ -1,7 +1,7 @@
 # The static site: two modules (`app` with the screen, `engine` without), the page, the loader and the typings. All of it
 # lies in the build folder, among the objects; `cmake --install` copies the site alone.
 set(web_link_options -sMODULARIZE -sEXPORT_ES6 -sENVIRONMENT=web,worker -sDYNAMIC_EXECUTION=0 -sFILESYSTEM=0
-  -sALLOW_MEMORY_GROWTH -sEXPORTED_FUNCTIONS=_main,_malloc,_free --bind
+  -sALLOW_MEMORY_GROWTH -sEXPORTED_FUNCTIONS=_main,_malloc,_free -lembind
   -sINCOMING_MODULE_JS_API=instantiateWasm -sTEXTDECODER=2  # no glue for settings that nobody passes, or for browsers of 2016
   -fno-exceptions -fno-rtti  # also picks the matching build of the Embind library
   # Browsers compile a function when it is first called: one that has swallowed all that only it calls costs a start the most.
@@ -19,7 +19,9 @@ paxoscope_join_folders(app_sources app)
 file(GLOB engine_sources CONFIGURE_DEPENDS engine/*.cpp)
 
 # Embind's thread-local variable is plain only without -mbulk-memory.
-set_source_files_properties(values.cpp PROPERTIES COMPILE_OPTIONS -mno-bulk-memory)
+if(EMSCRIPTEN_VERSION VERSION_LESS 4)
+  set_source_files_properties(values.cpp PROPERTIES COMPILE_OPTIONS -mno-bulk-memory)
+endif()
 
 add_library(paxoscope_bindings OBJECT ${binding_sources})
 target_link_libraries(paxoscope_bindings PUBLIC paxoscope_scenarios)
@@ -57,9 +59,12 @@ foreach(file ${page_files} ${script_files} ${PAXOSCOPE_PAGE_SCENARIOS})
 endforeach()
 
 # --- codes for phones: a plain script, which becomes a module
-find_file(PAXOSCOPE_QRCODE qrcode.js PATHS /usr/share/nodejs/qrcode-generator NO_DEFAULT_PATH NO_CMAKE_FIND_ROOT_PATH)
+find_file(PAXOSCOPE_QRCODE qrcode.js PATH_SUFFIXES qrcode-generator PATHS ${system_node_modules} ENV NODE_PATH NO_DEFAULT_PATH
+          NO_CMAKE_FIND_ROOT_PATH)
 if(NOT PAXOSCOPE_QRCODE)
-  message(FATAL_ERROR "qrcode-generator was not found (apt-get install node-qrcode-generator)")
+  paxoscope_npm_package(qrcode_directory qrcode-generator@1.4.4 ab6ed47d378877441deae95972e07b2716c26545a735a23aa6b9d442b33026ed
+                        "install node-qrcode-generator (apt), or pass -DPAXOSCOPE_QRCODE=<its qrcode.js>")
+  set(PAXOSCOPE_QRCODE ${qrcode_directory}/qrcode.js)
 endif()
 set(qrcode ${PROJECT_BINARY_DIR}/qrcode.js)
 file(READ ${PAXOSCOPE_QRCODE} qrcode_source)
@@ -77,12 +82,10 @@ add_custom_command(
 
 # --- what the page ships of others, with their terms
 set(notices ${PROJECT_BINARY_DIR}/notices.txt)
-add_custom_command(
-  OUTPUT ${notices}
-  COMMAND ${PAXOSCOPE_PYTHON} ${CMAKE_CURRENT_LIST_DIR}/cmake/write_notices.py ${notices} ${PROJECT_SOURCE_DIR}/LICENSE
-          ${imgui_dir}
-  DEPENDS ${CMAKE_CURRENT_LIST_DIR}/cmake/write_notices.py ${PROJECT_SOURCE_DIR}/LICENSE
-  COMMENT "Writing notices.txt" VERBATIM)
+paxoscope_add_notice("QR Code Generator for JavaScript" "MIT License" ${PAXOSCOPE_QRCODE} node-qrcode-generator)
+paxoscope_add_notice("Emscripten runtime with musl, libc++ and compiler-rt" "MIT License and the Apache License 2.0 with LLVM exceptions"
+                     ${EMSCRIPTEN_ROOT_PATH} emscripten ${EMSCRIPTEN_ROOT_PATH}/LICENSE)
+paxoscope_write_notices(${notices})
 
 # --- the service worker knows every file of the page by its content
 set(first_files ${page} ${app_files})

@@ -1,21 +1,51 @@
-# Header-only libraries as targets. A cross compiler must never see /usr/include as a whole, so for the web exactly the
-# folders that are needed are linked into the build folder.
-set(PAXOSCOPE_HEADERS /usr/include CACHE PATH "Where tl and tsl are installed")
+# Header-only libraries as targets.
+set(PAXOSCOPE_HEADERS "" CACHE PATH "A directory to search first for header-only libraries")
 
-function(paxoscope_header_library target folder)
-  find_path(${target}_dir ${folder} PATHS ${PAXOSCOPE_HEADERS} NO_CMAKE_FIND_ROOT_PATH)
-  if(NOT ${target}_dir)
-    message(FATAL_ERROR "${folder} was not found. On Debian: apt-get install ${ARGN}. Elsewhere: -DPAXOSCOPE_HEADERS=…")
+# paxoscope_find_headers(TARGET ENTRY [PACKAGE IMPORTED_TARGET])
+# Defines TARGET if the library is found. ENTRY is the file or directory that the library puts on the include path, such as "tl".
+# The search order is: a parent project's IMPORTED_TARGET, PAXOSCOPE_HEADERS, find_package(PACKAGE), the usual directories.
+function(paxoscope_find_headers target entry)
+  if(TARGET ${target})
+    return()
   endif()
+  set(hints ${PAXOSCOPE_HEADERS})
+  if(ARGC EQUAL 4)
+    if(TARGET ${ARGV3} AND NOT PROJECT_IS_TOP_LEVEL)
+      add_library(${target} INTERFACE)
+      target_link_libraries(${target} INTERFACE $<BUILD_INTERFACE:${ARGV3}>)
+      return()
+    endif()
+    # Headers are the same for every target platform, so Emscripten may use the host's.
+    find_package(${ARGV2} CONFIG QUIET NO_CMAKE_FIND_ROOT_PATH)
+    if(TARGET ${ARGV3})
+      get_target_property(directories ${ARGV3} INTERFACE_INCLUDE_DIRECTORIES)
+      list(APPEND hints ${directories})
+    endif()
+  endif()
+  find_path(${target}_dir ${entry} HINTS ${hints} PATHS /usr/include NO_CMAKE_FIND_ROOT_PATH)
+  set(directory ${${target}_dir})
+  if(NOT directory)
+    return()
+  endif()
+
   add_library(${target} INTERFACE)
   if(EMSCRIPTEN)
-    set(links ${PROJECT_BINARY_DIR}/headers)
-    file(MAKE_DIRECTORY ${links})
-    file(CREATE_LINK ${${target}_dir}/${folder} ${links}/${folder} SYMBOLIC)
-    target_include_directories(${target} SYSTEM INTERFACE ${links})
-  elseif(NOT ${target}_dir STREQUAL "/usr/include")
-    target_include_directories(${target} SYSTEM INTERFACE ${${target}_dir})
+    # A cross compiler must not see the host's other headers, so it gets a directory of links.
+    set(directory ${PROJECT_BINARY_DIR}/headers)
+    file(MAKE_DIRECTORY ${directory})
+    file(CREATE_LINK ${${target}_dir}/${entry} ${directory}/${entry} SYMBOLIC)
+  endif()
+  target_include_directories(${target} SYSTEM INTERFACE $<BUILD_INTERFACE:${directory}>)
+endfunction()
+
+# Stops the configuration unless paxoscope_find_headers has defined TARGET.
+function(paxoscope_require_headers target name debian_package conda_package)
+  if(NOT TARGET ${target})
+    message(FATAL_ERROR "${name} was not found. Install ${debian_package} (apt) or ${conda_package} (conda-forge), or pass "
+                        "-DPAXOSCOPE_HEADERS=<the directory with its headers>.")
   endif()
 endfunction()
 
-paxoscope_header_library(header_expected tl libexpected-dev)
+paxoscope_find_headers(header_expected tl tl-expected tl::expected)
+paxoscope_require_headers(header_expected tl::expected libexpected-dev cpp-expected)
+paxoscope_find_headers(header_json nlohmann nlohmann_json nlohmann_json::nlohmann_json)

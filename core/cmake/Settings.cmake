@@ -9,7 +9,8 @@ option(PAXOSCOPE_JOIN "Compile the files of a folder as one; OFF suits tools tha
 option(PAXOSCOPE_WERROR "Treat compiler warnings as errors, as tests/run.sh does" OFF)
 option(PAXOSCOPE_FUZZ "Build the libFuzzer targets (clang only)" OFF)
 
-if(NOT CMAKE_BUILD_TYPE)
+# The build type, the compiler cache and the linker are a parent project's to choose.
+if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_BUILD_TYPE)
   set(CMAKE_BUILD_TYPE Release CACHE STRING "Release or Debug" FORCE)
 endif()
 set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG")
@@ -22,7 +23,7 @@ set(CMAKE_C_FLAGS_DEBUG "-Og -g1")
 set(rare_collections --param=ggc-min-heapsize=786432)
 add_compile_options($<$<COMPILE_LANG_AND_ID:CXX,GNU>:${rare_collections}>)
 
-if(NOT CMAKE_CXX_COMPILER_LAUNCHER)
+if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
   find_program(CCACHE ccache)
   if(CCACHE)
     # Paths below the sources count as relative, so that one checkout profits from what another has compiled. What is new is
@@ -36,7 +37,7 @@ endif()
 
 # LLVM's linker takes a fraction of the time of GNU's.
 find_program(PAXOSCOPE_LLD ld.lld)
-if(PAXOSCOPE_LLD AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
+if(PROJECT_IS_TOP_LEVEL AND PAXOSCOPE_LLD AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
   add_link_options(-fuse-ld=lld)
 endif()
 
@@ -53,6 +54,7 @@ if(PAXOSCOPE_FUZZ)
   add_compile_options(-fsanitize=fuzzer-no-link)
 endif()
 if(EMSCRIPTEN)
+  include(EmscriptenVersions)
   # What every browser with WebGL 2 has by now: conversions to whole numbers, sign extension and copies in one instruction.
   add_compile_options(-fno-exceptions -fno-rtti -mnontrapping-fptoint -msign-ext -mbulk-memory)
   add_compile_definitions(PAXOSCOPE_ASSERT=0 EMSCRIPTEN_HAS_UNBOUND_TYPE_NAMES=0)
@@ -128,7 +130,7 @@ endfunction()
 
 # Programs stand at the top of the build folder, whichever room they come from.
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
-set(CMAKE_FIND_PACKAGE_TARGETS_GLOBAL TRUE)
+set(CMAKE_FIND_PACKAGE_TARGETS_GLOBAL ${PROJECT_IS_TOP_LEVEL})
 set(PAXOSCOPE_GENERATED_DIR ${PROJECT_BINARY_DIR}/generated)
 # The compiler cache names a folder that does not exist yet differently, and would miss all that a fresh build compiles.
 file(MAKE_DIRECTORY ${PAXOSCOPE_GENERATED_DIR})

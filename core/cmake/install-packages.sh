@@ -1,41 +1,160 @@
-# Sourced by web/run.sh and tests/run.sh: installs the Debian packages that are missing, and says so.
-#   install_packages NAME…
+# Sourced by web/run.sh and tests/run.sh, from the project's root. Installs what is missing with apt or from conda-forge, and says
+# so. PAXOSCOPE_PACKAGES chooses the source: apt, conda, or none (use what the machine has).
+
+has_command() {
+  command -v "$1" >/dev/null 2>&1
+}
+
+processor_count() {
+  nproc 2>/dev/null || getconf _NPROCESSORS_ONLN
+}
+
+# --- apt
 
 as_root() {
   if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi
 }
 
-install_packages() {
-  missing=""
+# Distributions with glibc 2.36 or later (Debian 12, Ubuntu 24.04) also have a CMake, Python and Emscripten that are new enough.
+apt_is_recent() {
+  has_command apt-get && has_command dpkg && dpkg --compare-versions "$(getconf GNU_LIBC_VERSION | cut -d ' ' -f 2)" ge 2.36
+}
+
+# Prints those of the packages that are not installed, each after a space.
+not_installed() {
   for package in "$@"; do
-    state=$(dpkg-query -W -f '${db:Status-Status}' "$package" 2>/dev/null || true)
-    [ "$state" = installed ] || missing="$missing $package"
+    [ "$(dpkg-query -W -f '${db:Status-Status}' "$package" 2>/dev/null || true)" = installed ] || printf ' %s' "$package"
   done
+}
+
+apt_offers() {
+  LC_ALL=C apt-cache policy "$1" 2>/dev/null | grep -q 'Candidate: [^(]'
+}
+
+# install_packages NAME…
+install_packages() {
+  missing=$(not_installed "$@")
   [ -n "$missing" ] || return 0
-  if ! command -v apt-get >/dev/null; then
-    echo "This script installs with apt-get, which is missing here. Needed:$missing" >&2
-    return 1
-  fi
-  if [ "$(id -u)" != 0 ] && ! command -v sudo >/dev/null; then
+  if [ "$(id -u)" != 0 ] && ! has_command sudo; then
     echo "Please install as root, then run this again: apt-get install$missing" >&2
+    echo "Without root, install micromamba or conda and set PAXOSCOPE_PACKAGES=conda." >&2
     return 1
   fi
   echo "== Installing:$missing"
-  as_root apt-get -qq update
+  as_root apt-get -qq update || echo "Some package lists could not be updated; trying with those that are there." >&2
   # shellcheck disable=SC2086
   as_root env DEBIAN_FRONTEND=noninteractive apt-get -qq -o Dpkg::Use-Pty=0 -o Acquire::Retries=3 \
-    install --no-install-recommends -y $missing >/dev/null
+    install --no-install-recommends -y $missing >/dev/null && return
+  echo "apt could not install these packages:$missing" >&2
+  echo "On Ubuntu, enable the universe repository. To use conda-forge instead, set PAXOSCOPE_PACKAGES=conda." >&2
+  return 1
+}
+
+# install_offered_packages NAME…: leaves out, and names, the packages that this distribution does not have.
+install_offered_packages() {
+  offered=''
+  for package in $(not_installed "$@"); do
+    if apt_offers "$package"; then offered="$offered $package"; else echo "== This distribution has no package $package"; fi
+  done
+  # shellcheck disable=SC2086
+  install_packages $offered
 }
 
 # A Node.js of another source than Debian's is as good, from version 18 on; it brings npm.
 missing_node() {
-  command -v node >/dev/null && [ "$(node -p 'process.versions.node.split(".")[0]')" -ge 18 ] || echo nodejs
+  has_command node && [ "$(node -p 'process.versions.node.split(".")[0]')" -ge 18 ] || echo nodejs
 }
 missing_npm() {
-  command -v npm >/dev/null || echo npm
+  has_command npm || echo npm
+}
+missing_emscripten() {
+  [ -n "${EMSDK:-}" ] || has_command emcmake || echo emscripten
 }
 
 # Dear ImGui's source comes packed by xz. Without munkres, fonttools brings SciPy and its compilers along.
 build_packages="cmake ninja-build ccache python3 python3-munkres python3-fonttools ca-certificates xz-utils libexpected-dev
-  python3-markdown fonts-inter fonts-jetbrains-mono fonts-font-awesome"
-web_packages="emscripten node-qrcode-generator"
+  nlohmann-json3-dev python3-markdown fonts-inter fonts-jetbrains-mono fonts-font-awesome"
+web_packages="node-qrcode-generator"
+native_packages="g++ gcc lld libboost-dev libxxhash-dev libssl-dev zlib1g-dev libcli11-dev libglfw3-dev libgl1-mesa-dev"
+
+# --- conda-forge
+
+conda_program() {
+  for program in "${MAMBA_EXE:-micromamba}" micromamba mamba "${CONDA_EXE:-conda}" conda; do
+    if has_command "$program"; then echo "$program" && return; fi
+  done
+  return 1
+}
+
+# create_conda_environment DIRECTORY FILE: does nothing if the directory was created from a file with the same content.
+create_conda_environment() {
+  cmp -s "$2" "$1/paxoscope.yml" && return
+  conda=$(conda_program) || {
+    echo "Neither micromamba, mamba nor conda was found. Install one of them, for example with Miniforge." >&2
+    return 1
+  }
+  if [ -d "$1" ] && [ ! -d "$1/conda-meta" ] && [ -n "$(ls -A "$1")" ]; then
+    echo "$1 exists, but is not a conda environment. Move it, or set PAXOSCOPE_CONDA_DIR to another directory." >&2
+    return 1
+  fi
+  echo "== Creating the conda-forge environment $1"
+  rm -rf "$1"
+  CONDA_ALWAYS_YES=true MAMBA_ALWAYS_YES=true "$conda" env create --quiet --prefix "$1" --file "$2" && cp "$2" "$1/paxoscope.yml"
+}
+
+# The environments are shared by all checkouts, including the temporary one that npm makes for a git URL.
+use_conda_environment() {
+  environments=${PAXOSCOPE_CONDA_DIR:-${XDG_CACHE_HOME:-$HOME/.cache}/paxoscope/conda}
+  create_conda_environment "$environments/build" environment.yml || return
+  create_conda_environment "$environments/binaryen" core/cmake/binaryen.yml || return
+  export PATH="$environments/build/bin:$PATH"
+  export CMAKE_PREFIX_PATH="$environments/build${CMAKE_PREFIX_PATH:+:$CMAKE_PREFIX_PATH}"
+  [ -n "${EMSDK:-}" ] || export EM_BINARYEN_ROOT="$environments/binaryen"
+}
+
+# --- any system
+
+# Sets package_source.
+choose_package_source() {
+  package_source=${PAXOSCOPE_PACKAGES:-}
+  case $package_source in
+    apt | conda | none) ;;
+    '') if apt_is_recent; then package_source=apt; elif conda_program >/dev/null; then package_source=conda; else package_source=none; fi ;;
+    *) echo "PAXOSCOPE_PACKAGES is '$package_source', but must be apt, conda or none." >&2 && return 1 ;;
+  esac
+}
+
+# require_commands NAME…: names all that are missing. CMake does the same for libraries.
+require_commands() {
+  absent=''
+  for program in "$@"; do has_command "$program" || absent="$absent $program"; done
+  [ -n "$absent" ] || return 0
+  echo "These programs are needed, but were not found:$absent" >&2
+  [ "$package_source" = conda ] ||
+    echo "Install micromamba, mamba or conda, and this script gets everything but a C++ compiler from conda-forge." >&2
+  echo "To install them yourself, see Dependencies in web/docs/installing.md." >&2
+  return 1
+}
+
+# Everything that the site's build needs.
+provide_site_tools() {
+  choose_package_source || return
+  # shellcheck disable=SC2046,SC2086
+  case $package_source in
+    apt) install_packages $build_packages $web_packages $(missing_emscripten) $(missing_node) || return ;;
+    conda) use_conda_environment || return ;;
+  esac
+  # shellcheck disable=SC2046
+  require_commands cmake ninja python3 node $([ -n "${EMSDK:-}" ] || echo emcmake)
+}
+
+# Everything that the programs' build needs.
+provide_native_tools() {
+  choose_package_source || return
+  # shellcheck disable=SC2086
+  case $package_source in
+    apt) install_packages $build_packages $native_packages || return ;;
+    conda) use_conda_environment || return ;;
+  esac
+  require_commands cmake ninja python3 g++
+}

@@ -3,29 +3,45 @@ find_path(HOCON_DIR hocon/config.hpp)
 find_library(HOCON_LIBRARY cpp-hocon)
 find_path(LEATHERMAN_DIR leatherman/locale/locale.hpp)
 find_library(BOOST_REGEX_LIBRARY boost_regex)
-if(HOCON_DIR AND HOCON_LIBRARY AND LEATHERMAN_DIR AND BOOST_REGEX_LIBRARY)
-  file(GLOB configuration_sources CONFIGURE_DEPENDS configuration/*.cpp)
+paxoscope_find_headers(header_boost boost Boost Boost::headers)
+option(PAXOSCOPE_HOCON "Read HOCON configuration files if cpp-hocon is found; TOML is always read" ON)
+file(GLOB configuration_sources CONFIGURE_DEPENDS configuration/*.cpp)
+if(PAXOSCOPE_HOCON AND HOCON_DIR AND HOCON_LIBRARY AND LEATHERMAN_DIR AND BOOST_REGEX_LIBRARY AND TARGET header_boost)
   paxoscope_join_folders(configuration_sources configuration)
   paxoscope_library(paxoscope_native ${configuration_sources})
+  target_include_directories(paxoscope_native SYSTEM PRIVATE ${HOCON_DIR} ${LEATHERMAN_DIR})
   # cpp-hocon's headers format their messages with Boost's regular expressions.
-  target_link_libraries(paxoscope_native PUBLIC paxoscope_core PRIVATE ${HOCON_LIBRARY} ${BOOST_REGEX_LIBRARY})
+  target_link_libraries(paxoscope_native PRIVATE ${HOCON_LIBRARY} ${BOOST_REGEX_LIBRARY} $<BUILD_INTERFACE:header_boost>)
+  set_target_properties(paxoscope_native PROPERTIES PAXOSCOPE_HAS_HOCON ON)
 else()
-  message(STATUS "paxoscope_native is left out: cpp-hocon was not found (apt-get install libcpp-hocon-dev "
-                 "libleatherman-dev libboost-dev libboost-regex-dev)")
+  if(PAXOSCOPE_HOCON)
+    message(STATUS "HOCON files cannot be read: cpp-hocon was not found (apt: libcpp-hocon-dev libleatherman-dev libboost-dev "
+                   "libboost-regex-dev)")
+  endif()
+  list(FILTER configuration_sources EXCLUDE REGEX "/hocon[^/]*$")
+  paxoscope_join_folders(configuration_sources configuration)
+  paxoscope_library(paxoscope_native ${configuration_sources} configuration/fallback/without_hocon.cpp)
 endif()
+target_link_libraries(paxoscope_native PUBLIC paxoscope_core)
 
 # Real servers of any protocol.
 find_package(Threads QUIET)
-find_path(ASIO_DIR boost/asio.hpp)
-find_path(XXHASH_DIR xxhash.h)
-find_path(NLOHMANN_DIR nlohmann/json.hpp)
 find_package(OpenSSL QUIET)
-if(ASIO_DIR AND XXHASH_DIR AND NLOHMANN_DIR AND Threads_FOUND AND OPENSSL_FOUND)
-  file(GLOB sources CONFIGURE_DEPENDS *.cpp files/*.cpp clients/*.cpp)
+paxoscope_find_headers(header_xxhash xxhash.h xxHash xxHash::xxhash)
+if(TARGET header_boost AND TARGET header_xxhash AND TARGET header_json AND Threads_FOUND AND OPENSSL_FOUND)
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
+  list(FILTER sources EXCLUDE REGEX "/core/node/configuration/")
   paxoscope_join(sources node "/core/node/")
   paxoscope_library(paxoscope_node ${sources})
-  target_link_libraries(paxoscope_node PUBLIC paxoscope_core Threads::Threads OpenSSL::SSL)
+  target_link_libraries(paxoscope_node PUBLIC paxoscope_core Threads::Threads OpenSSL::SSL $<BUILD_INTERFACE:header_boost>
+                        $<BUILD_INTERFACE:header_xxhash> $<BUILD_INTERFACE:header_json>)
+
+  # The HTTP register server of release 9676fd3.
+  file(GLOB http_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/core/compat/native/http/*.cpp)
+  paxoscope_library(paxoscope_http ${http_sources})
+  target_link_libraries(paxoscope_http PUBLIC paxoscope_node)
 else()
-  message(STATUS "serve is left out: Boost.Asio, xxHash, nlohmann-json or OpenSSL was not found "
-                 "(apt-get install libboost-dev libxxhash-dev nlohmann-json3-dev libssl-dev)")
+  message(STATUS "serve and open are left out: Boost's headers, xxHash, nlohmann-json or OpenSSL was not found "
+                 "(apt: libboost-dev libxxhash-dev nlohmann-json3-dev libssl-dev; "
+                 "conda-forge: libboost-headers xxhash nlohmann_json openssl)")
 endif()

@@ -4,12 +4,14 @@
 #include <cstdint>
 #include <ctime>
 
+#include "node/platform/system_calls.h"
+
 namespace paxoscope::native {
 
 /// Since the machine was started. It goes on while the machine sleeps, so that nobody's lease outlives the night.
 inline int64_t now_ms() {
   timespec now{};
-  ::clock_gettime(CLOCK_BOOTTIME, &now);
+  ::clock_gettime(platform::kBootClock, &now);
   return int64_t{now.tv_sec} * 1000 + now.tv_nsec / 1'000'000;
 }
 

@@ -15,6 +15,7 @@
 #include "node/listen.h"
 #include "node/files/records.h"
 #include "replica/codec.h"
+#include "node/platform/system_calls.h"
 
 namespace paxoscope::native {
 
@@ -103,7 +104,7 @@ class Peers::Sender : public std::enable_shared_from_this<Sender> {
       error_code ignored;
       used->socket().set_option(tcp::no_delay(true), ignored);
       // Otherwise a connection over a link that was broken for long would sleep on for as long.
-      ::setsockopt(used->socket().native_handle(), IPPROTO_TCP, TCP_USER_TIMEOUT, &kDeadLinkMs, sizeof kDeadLinkMs);
+      platform::set_retransmission_timeout(used->socket().native_handle(), kDeadLinkMs);
       used->greet(self->to_.host, [self, used](error_code failed) {
         if (used != self->socket_) return;
         if (failed) self->problem_ = "TLS handshake failed: " + used->describe(failed);

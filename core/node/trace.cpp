@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "view/notes.h"
+#include "node/platform/system_calls.h"
 
 namespace paxoscope::native {
 
@@ -35,7 +36,7 @@ Result<std::unique_ptr<Trace>> Trace::open(const std::string& path, const Protoc
 void Trace::line(const char* kind, const std::string& rest) {
   if (bytes_ > kMostBytes) return;
   timespec now{};
-  ::clock_gettime(CLOCK_BOOTTIME, &now);
+  ::clock_gettime(platform::kBootClock, &now);
   std::string text = concat("{\"s\":", own_, ",\"n\":", ++lines_, ",\"t\":", int64_t{now.tv_sec} * 1'000'000 + now.tv_nsec / 1'000, ",\"k\":\"", kind, "\"", rest, "}\n");
   bytes_ += text.size();
   if (bytes_ > kMostBytes) text = concat("{\"s\":", own_, ",\"n\":", lines_, ",\"k\":\"gap\"}\n");

@@ -41,6 +41,7 @@ struct FuzzArguments {
   bool violations_only = false;
   std::string out = ".";
   bool json = false;
+  uint32_t jobs = 0;  ///< Number of threads. 0: one per core.
 };
 int fuzz(const FuzzArguments& arguments);
 
@@ -80,6 +81,7 @@ struct TableArguments {
   uint64_t first_seed = 1;
   bool json = false;
   std::string shard = "1/1";  ///< "I/N": compute only the I-th of N consecutive parts of the table.
+  uint32_t jobs = 0;          ///< Number of threads. 0: one per core.
 };
 /// Who survives partial connectivity?
 int table(const TableArguments& arguments);
@@ -144,7 +146,7 @@ struct CertificatesArguments {
 };
 int certificates(const CertificatesArguments& arguments);
 
-/// The file's bytes, or a sentence. Reads no more than the loader would take.
+/// The file's bytes, or the built-in scenario with this id if there is no such file. Reads no more than the loader would take.
 Result<std::string> read_scenario_file(const std::string& path);
 /// Prints one line on standard output, with control characters escaped.
 template <class... Pieces>

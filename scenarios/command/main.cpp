@@ -7,6 +7,9 @@
 #include <CLI/CLI.hpp>
 
 #include "scenarios/command/command.h"
+#include "scenarios/command/installation.h"
+#include "scenarios/command/list.h"
+#include "scenarios/command/open.h"
 #include "swarm/swarm_case.h"
 
 namespace paxoscope::command {
@@ -18,7 +21,8 @@ int bad_input(const std::string& text) {
 
 namespace {
 
-constexpr const char* kScenarioFileHelp = "Scenario file (TOML).";
+constexpr const char* kScenarioFileHelp = "Scenario file (TOML), or the id of a built-in scenario (see 'paxoscope list').";
+constexpr const char* kJobsHelp = "Number of threads. Default: one per core. The results do not depend on it.";
 constexpr const char* kScenarioProtocolHelp = "Protocol id, such as raft or omnipaxos. Default: the scenario's first protocol.";
 constexpr const char* kSeedHelp = "Random seed. The same seed always gives the same run.";
 constexpr const char* kWithoutHelp = "Disable a rule, such as P5.session (see 'paxoscope rules'). May be repeated.";
@@ -49,6 +53,15 @@ void add_serve_options(CLI::App& command, ServeArguments& arguments) {
       ->capture_default_str();
 }
 
+void describe_open(CLI::App& command, OpenArguments& to) {
+  command.add_option("TARGET", to.target, "A built-in scenario's id, a scenario file or a shared link. Default: the start page.");
+  command.add_option("--port", to.port, "Port on loopback, or 0 for any free port. Default: the first free port from 8080.")
+      ->check(CLI::Range(0, 65535));
+  command.add_flag("--no-browser", to.no_browser, "Print the URL without starting a browser.");
+}
+
+void describe_list(CLI::App& command, ListArguments& to) { command.add_flag("--json", to.json, "Print one JSON line per scenario."); }
+
 void describe_run(CLI::App& command, RunArguments& to) {
   command.add_option("FILE", to.file, kScenarioFileHelp);
   CLI::Option* link = command.add_option("--link", to.link,
@@ -77,6 +90,7 @@ void describe_fuzz(CLI::App& command, FuzzArguments& to) {
   command.add_flag("--keep-going", to.keep_going, "Continue after a failure instead of stopping at the first one.");
   command.add_flag("--violations-only", to.violations_only, "Fail only on safety violations. Stalls are counted but not reported.");
   command.add_option("--out", to.out, "Directory for the minimized scenarios that reproduce failures.")->capture_default_str();
+  command.add_option("--jobs", to.jobs, kJobsHelp)->check(CLI::Range(1, 1024));
   command.add_flag("--json", to.json, "Print JSON lines: one per failure, then a summary.");
   command.footer("Exit code: 0 if no run fails, 1 if one does, 2 for invalid input.");
 }
@@ -121,6 +135,7 @@ void describe_table(CLI::App& command, TableArguments& to) {
   command.add_option("--first-seed", to.first_seed, "Seed of each row's first run.")->capture_default_str();
   command.add_option("--shard", to.shard, "Compute only part I of N, written I/N. Parts 1 to N, joined in order, are the whole table.")
       ->capture_default_str();
+  command.add_option("--jobs", to.jobs, kJobsHelp)->check(CLI::Range(1, 1024));
   command.add_flag("--json", to.json, "Print one JSON line per row.");
 }
 
@@ -214,10 +229,13 @@ void add(CLI::App& app, int& code, const char* name, const char* what, int (*run
 }
 
 int dispatch(int argc, char** argv) {
-  CLI::App app{"Paxoscope: simulate, test and run consensus protocols from the command line.", "paxoscope"};
+  CLI::App app{"Paxoscope: visualize, simulate, test and run consensus protocols.", "paxoscope"};
   app.require_subcommand(1);
+  app.set_version_flag("--version", concat("paxoscope ", program_version()), "Print the version number and exit");
   app.failure_message([](const CLI::App*, const CLI::Error& error) { return std::string(error.what()); });
   int code = kBadInput;
+  add(app, code, "open", "Serve the visualizer on loopback and show it in a browser", open_visualizer, describe_open);
+  add(app, code, "list", "List the built-in scenarios", list_scenarios, describe_list);
   add(app, code, "run", "Simulate a scenario and check its expectations and the protocol's invariants", run, describe_run);
   add(app, code, "fuzz", "Test a protocol under randomized faults", fuzz, describe_fuzz);
   add(app, code, "explore", "Model-check a scenario: find a shortest run that reaches a goal", explore, describe_explore);
@@ -238,7 +256,8 @@ int dispatch(int argc, char** argv) {
     return app.exit(help);
   } catch (const CLI::ParseError& error) {
     const std::vector<CLI::App*> chosen = app.get_subcommands();
-    if (chosen.empty() && argc > 1) return bad_input(concat("unknown subcommand ", quote(argv[1]), " (see paxoscope --help)"));
+    if (chosen.empty() && argc > 1)
+      return bad_input(concat(argv[1][0] == '-' ? "unknown option " : "unknown subcommand ", quote(argv[1]), " (see paxoscope --help)"));
     return bad_input(concat(error.what(), " (see paxoscope ", chosen.empty() ? "" : chosen.front()->get_name() + " ", "--help)"));
   } catch (const std::bad_alloc&) {
     return bad_input("out of memory");

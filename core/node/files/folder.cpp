@@ -10,6 +10,8 @@
 #include <cstring>
 #include <mutex>
 
+#include "node/platform/system_calls.h"
+
 namespace paxoscope::native {
 
 namespace {
@@ -80,7 +82,7 @@ class RealFolder final : public Folder {
     return names;
   }
   Outcome<void> sync_names() override {
-    if (::fsync(descriptor_) != 0) return failed("sync the directory " + path_);
+    if (platform::sync_directory(descriptor_) != 0) return failed("sync the directory " + path_);
     return {};
   }
   Outcome<void> remove(const std::string& name) override {
@@ -94,8 +96,7 @@ class RealFolder final : public Folder {
     return file;
   }
   Outcome<void> reserve(File file, uint64_t bytes) override {
-    if (const int error = ::posix_fallocate(file, 0, static_cast<off_t>(bytes)); error != 0) {
-      errno = error;
+    if (platform::preallocate(file, static_cast<off_t>(bytes)) != 0) {
       return failed("reserve " + std::to_string(bytes >> 20) + " MiB in " + path_);
     }
     return {};
@@ -111,7 +112,7 @@ class RealFolder final : public Folder {
     return {};
   }
   Outcome<void> sync(File file) override {
-    if (::fdatasync(file) != 0) return failed("sync a file in " + path_);
+    if (platform::sync_data(file) != 0) return failed("sync a file in " + path_);
     return {};
   }
   void close(File file) override {
@@ -179,7 +180,7 @@ Result<std::unique_ptr<Folder>, StorageError> open_folder(const std::string& pat
   if (descriptor < 0) return failed("open the directory " + path);
   if (made) {  // its own name must survive, too
     const int parent = ::openat(descriptor, "..", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    const bool synced = parent >= 0 && ::fsync(parent) == 0;
+    const bool synced = parent >= 0 && platform::sync_directory(parent) == 0;
     if (parent >= 0) ::close(parent);
     if (!synced) return failed("sync the parent directory of " + path);
   }

@@ -30,8 +30,8 @@ uint64_t masked(uint64_t number, uint64_t seed) { return number ^ (seed * 0x9e37
 }  // namespace
 
 uint64_t draw_seed() {
-  // getrandom needs no file descriptor, which std::random_device may.
-  if (uint64_t seed = 0; ::getrandom(&seed, sizeof seed, 0) == sizeof seed) return seed;
+  // getentropy needs no file descriptor, which std::random_device may.
+  if (uint64_t seed = 0; ::getentropy(&seed, sizeof seed) == 0) return seed;
   std::random_device random;
   const uint64_t high = random();
   return high << 32 | random();

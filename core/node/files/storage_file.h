@@ -23,6 +23,7 @@
 #include "base/result.h"
 #include "node/files/storage_recovery.h"
 #include "omnipaxos/sequence_paxos.h"
+#include "node/platform/system_calls.h"
 
 namespace paxoscope::native {
 
@@ -189,7 +190,7 @@ class StorageFile {
   static Result<void> sync_folder_of(const std::string& path) {
     const std::string folder = std::filesystem::path(path).parent_path().string();
     const int descriptor = ::open(folder.empty() ? "." : folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    const bool synced = descriptor >= 0 && ::fsync(descriptor) == 0;
+    const bool synced = descriptor >= 0 && platform::sync_directory(descriptor) == 0;
     const int error = errno;
     if (descriptor >= 0) ::close(descriptor);
     if (!synced) return fail("cannot sync the directory of " + path + ": " + std::strerror(error));
@@ -264,7 +265,7 @@ class StorageFile {
     if (::ftruncate(descriptor_, static_cast<off_t>(at)) != 0 || ::lseek(descriptor_, 0, SEEK_END) < 0)
       return fail("cannot truncate the torn last record of " + path + ": " + std::strerror(errno));
     // A process that was killed before its sync leaves a record that is readable but not yet durable.
-    if (::fdatasync(descriptor_) != 0) return fail("cannot sync " + path + ": " + std::strerror(errno));
+    if (platform::sync_data(descriptor_) != 0) return fail("cannot sync " + path + ": " + std::strerror(errno));
     return {};
   }
 
@@ -286,7 +287,7 @@ class StorageFile {
       if (wrote < 0) return fail(std::string("cannot write the storage file: ") + std::strerror(errno));
       at += static_cast<size_t>(wrote);
     }
-    if (::fdatasync(descriptor_) != 0) return fail(std::string("cannot sync the storage file: ") + std::strerror(errno));
+    if (platform::sync_data(descriptor_) != 0) return fail(std::string("cannot sync the storage file: ") + std::strerror(errno));
     return {};
   }
 

@@ -1,0 +1,43 @@
+# Offers the library to other projects, with the same targets (paxoscope::core, paxoscope::node, paxoscope::native) and the same
+# <paxoscope/…> headers by find_package as by FetchContent or add_subdirectory. Included from core/CMakeLists.txt.
+include(GNUInstallDirs)
+include(CMakePackageConfigHelpers)
+
+target_compile_features(paxoscope_core INTERFACE cxx_std_20)
+if(NOT PROJECT_IS_TOP_LEVEL)
+  file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/include)
+  file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/include/paxoscope SYMBOLIC)
+  target_include_directories(paxoscope_core INTERFACE $<BUILD_INTERFACE:${PROJECT_BINARY_DIR}/include>
+                                                      $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}/compat>)
+endif()
+
+set(components "")
+foreach(component core node native http)
+  if(TARGET paxoscope_${component})
+    list(APPEND components ${component})
+    add_library(paxoscope::${component} ALIAS paxoscope_${component})
+    set_target_properties(paxoscope_${component} PROPERTIES EXPORT_NAME ${component})
+  endif()
+endforeach()
+
+if(NOT PAXOSCOPE_INSTALL OR EMSCRIPTEN OR PAXOSCOPE_FUZZ)
+  return()
+endif()
+
+set(package ${CMAKE_INSTALL_LIBDIR}/cmake/paxoscope)
+target_include_directories(paxoscope_core INTERFACE $<INSTALL_INTERFACE:include> $<INSTALL_INTERFACE:include/paxoscope>)
+if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/compat)
+  target_include_directories(paxoscope_core INTERFACE $<INSTALL_INTERFACE:include/paxoscope/compat>)
+endif()
+install(TARGETS header_expected EXPORT core COMPONENT library)
+foreach(component ${components})
+  install(TARGETS paxoscope_${component} EXPORT ${component} COMPONENT library)
+  install(EXPORT ${component} NAMESPACE paxoscope:: DESTINATION ${package} FILE paxoscope-${component}.cmake COMPONENT library)
+endforeach()
+install(DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/ DESTINATION include/paxoscope COMPONENT library FILES_MATCHING PATTERN "*.h")
+
+configure_file(${CMAKE_CURRENT_LIST_DIR}/paxoscope-config.cmake.in paxoscope-config.cmake @ONLY)
+# A release keeps everything that earlier ones offered, so any newer version will do.
+write_basic_package_version_file(paxoscope-config-version.cmake COMPATIBILITY AnyNewerVersion)
+install(FILES ${CMAKE_CURRENT_BINARY_DIR}/paxoscope-config.cmake ${CMAKE_CURRENT_BINARY_DIR}/paxoscope-config-version.cmake
+        DESTINATION ${package} COMPONENT library)

@@ -1,0 +1,32 @@
+# Build tools and libraries from conda-forge, for systems without a recent apt. web/run.sh and tests/run.sh create this environment,
+# and the one in core/cmake/binaryen.yml, with micromamba, mamba or conda. The native C++ compiler is the system's.
+name: paxoscope
+channels:
+  - conda-forge
+  - nodefaults
+dependencies:
+  # Build tools
+  - cmake >=3.25
+  - ninja
+  - ccache
+  - emscripten 4.0.9
+  - nodejs >=20
+  - python >=3.11
+  - fonttools
+  - brotli-python
+  - markdown
+  # Libraries
+  - cpp-expected
+  - nlohmann_json
+  - cli11 <2.5  # later versions change the layout of --help, which the tests read
+  - zlib
+  - libboost-headers
+  - openssl
+  - xxhash
+  - glfw
+  # Tests
+  - doctest
+  - rapidcheck
+  - tomlplusplus
+  - redis-server
+  - redis-py

@@ -1,0 +1,45 @@
+# shellcheck shell=bash
+# Sourced by the scripts in this directory, from the project's root.
+passed=0 failed=0
+
+# check DESCRIPTION COMMAND…
+check() {
+  if "${@:2}"; then
+    passed=$((passed + 1))
+  else
+    failed=$((failed + 1))
+    echo "-- failed: $1"
+    return 1
+  fi
+}
+
+# Prints the counts, and fails if a check has failed.
+finish() {
+  echo "$passed passed, $failed failed"
+  [ "$failed" = 0 ]
+}
+
+# Sets $scratch. If PAXOSCOPE_SCRATCH names a directory, it is used and kept, so that an interrupted run can resume.
+make_scratch() {
+  scratch=${PAXOSCOPE_SCRATCH:-}
+  if [ -z "$scratch" ]; then
+    scratch=$(mktemp -d)
+    trap 'rm -rf "$scratch"' EXIT
+  fi
+  mkdir -p "$scratch"
+}
+
+# copy_source DIRECTORY: copies what a clone would contain, with uncommitted changes.
+copy_source() {
+  mkdir -p "$1"
+  git ls-files -z --cached --others --exclude-standard | tar --null --ignore-failed-read -T - -cf - | tar -xf - -C "$1"
+}
+
+# make_repository DIRECTORY: the same as a git repository with the branch main.
+make_repository() {
+  [ -d "$1/.git" ] && return
+  copy_source "$1" &&
+    git -C "$1" init --quiet --initial-branch=main &&
+    git -C "$1" add --all &&
+    git -C "$1" -c user.name=test -c user.email=test@example.invalid -c commit.gpgsign=false commit --quiet --message=Snapshot
+}

@@ -1,0 +1,85 @@
+#!/bin/bash
+# Installs each package in an empty directory outside the checkout, runs a scenario, and opens the visualizer in Chromium.
+#   tests/packages/installs.sh [deb] [tar] [npm] [git] [cmake]      default: all
+# The packages are built by web/package.sh, unless PAXOSCOPE_BUILT_PACKAGES names a directory that holds them.
+set -u
+cd "$(dirname "$0")/../.." || exit
+. tests/packages/checks.sh
+make_scratch
+source=$PWD
+packages=${PAXOSCOPE_BUILT_PACKAGES:-$source/build/packages}
+version=$(node -p 'require("./package.json").version')
+kinds=("$@")
+[ $# != 0 ] || kinds=(deb tar npm git cmake)
+
+prints() {
+  [ "$("${@:2}")" = "$1" ]
+}
+
+# The site that the test helpers would otherwise choose must not stand in for the installed one.
+visit() {
+  env -u PAXOSCOPE_SITE node "$source/tests/packages/visit.mjs" quorum-loss "$@" quorum-loss --port 0 --no-browser
+}
+
+# check_prefix KIND PREFIX
+check_prefix() {
+  check "$1: --version" prints "paxoscope $version" "$2/bin/paxoscope" --version
+  check "$1: runs a scenario" "$2/bin/paxoscope" run quorum-loss
+  check "$1: shows the visualizer" visit "$2/bin/paxoscope" open
+  check "$1: the desktop program draws" xvfb-run -a "$2/bin/paxoscope-desktop" quorum-loss --screenshot desktop.png
+  check "$1: has its licence" test -s "$2/share/doc/paxoscope/LICENSE"
+  check "$1: has the third-party licences" grep -q CLI11 "$2/share/doc/paxoscope/notices.txt"
+}
+
+# check_npm KIND WHAT_TO_INSTALL
+check_npm() {
+  echo '{"type": "module"}' >package.json
+  check "$1: installs" npm install --no-audit --no-fund --loglevel=error "$2" || return
+  cat >use.js <<'END'
+import createPaxoscope from 'paxoscope';
+const {Simulation} = await createPaxoscope();
+const run = Simulation.fromBuiltin('quorum-loss');
+run.runToEnd();
+/** @type {boolean} */
+const held = run.summary().expectations.length > 0 && run.summary().expectations.every((expectation) => expectation.held);
+console.log(held);
+END
+  check "$1: runs a scenario" prints true node use.js
+  check "$1: has typings" "$source/node_modules/.bin/tsc" --allowJs --checkJs --strict --noEmit --target es2022 --module nodenext use.js
+  check "$1: --version" prints "paxoscope $version" npx --no -- paxoscope --version
+  check "$1: shows the visualizer" visit npx --no -- paxoscope
+}
+
+# The package is unpacked rather than installed, so that the test leaves the machine alone.
+install_deb() {
+  check "deb: apt can satisfy its dependencies" apt-get -qq --simulate install "$packages"/paxoscope_*.deb
+  check "deb: unpacks" dpkg-deb --extract "$packages"/paxoscope_*.deb root && check_prefix deb "$PWD/root/usr"
+}
+
+install_tar() {
+  check "tar: unpacks" tar -xzf "$packages"/paxoscope-*.tar.gz && check_prefix tar "$PWD"/paxoscope-*
+}
+
+install_npm() {
+  check_npm npm "$packages/paxoscope-$version.tgz"
+}
+
+install_git() {
+  (cd "$source" && make_repository "$scratch/repository")
+  check_npm git "git+file://$scratch/repository"
+}
+
+install_cmake() {
+  (cd "$source" && make_repository "$scratch/repository")
+  cp -p "$source/core/examples/tutorial.cpp" "$source/tests/packages/fetch_content/CMakeLists.txt" .
+  check "cmake: FetchContent configures" cmake -G Ninja -B build "-DPAXOSCOPE_REPOSITORY=file://$scratch/repository" &&
+    check "cmake: the example builds" cmake --build build --parallel "${PAXOSCOPE_JOBS:-$(nproc)}" &&
+    check "cmake: the example was linked" test -x build/tutorial
+}
+
+[ -n "${PAXOSCOPE_BUILT_PACKAGES:-}" ] || check "web/package.sh" web/package.sh || { finish; exit; }
+for kind in "${kinds[@]}"; do
+  mkdir -p "$scratch/$kind"
+  cd "$scratch/$kind" && "install_$kind"
+done
+finish

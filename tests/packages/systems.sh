@@ -1,0 +1,53 @@
+#!/bin/bash
+# Runs `web/run.sh --build` on other systems, and compares the state hashes of the built-in scenarios between them.
+#   tests/packages/systems.sh [bookworm] [trixie] [conda]      default: all three
+# bookworm and trixie are clean roots of Debian 12 and 13, and need root. conda needs micromamba, mamba or conda.
+set -u
+cd "$(dirname "$0")/../.." || exit
+. tests/packages/checks.sh
+make_scratch
+systems=("$@")
+[ $# != 0 ] || systems=(bookworm trixie conda)
+
+# in_root ROOT COMMAND…: the mounts exist only in a private namespace, so they end with the command.
+in_root() {
+  # shellcheck disable=SC2016
+  unshare --mount sh -ec 'mount -t proc proc "$1/proc"; mount --rbind /dev "$1/dev"; exec chroot "$@"' sh "$1" \
+    env -i -C /src HOME=/root LANG=C.UTF-8 PATH=/usr/sbin:/usr/bin:/sbin:/bin ${http_proxy:+"http_proxy=$http_proxy"} "${@:2}"
+}
+
+build_in_root() {
+  local root=$scratch/$1
+  [ -d "$root/src" ] || [ -x "$root/usr/bin/apt-get" ] || debootstrap --variant=minbase "$1" "$root" >/dev/null || return
+  copy_source "$root/src" && in_root "$root" web/run.sh --build
+}
+
+build_with_conda() {
+  copy_source "$scratch/conda/src"
+  # The empty font directory makes the build take its fonts from npm, as on a machine without them.
+  mkdir -p "$scratch/conda/fonts"
+  PAXOSCOPE_PACKAGES=conda PAXOSCOPE_CONDA_DIR=$scratch/conda/environments PAXOSCOPE_FONTS=$scratch/conda/fonts EMSDK='' \
+    "$scratch/conda/src/web/run.sh" --build &&
+    grep -q '^PAXOSCOPE_EMSCRIPTEN:PATH=.*/emscripten-4\.' "$scratch/conda/src/build/web/CMakeCache.txt"
+}
+
+record_hashes() {
+  node tests/packages/state_hashes.mjs "$scratch/$1/src/build/web" >"$scratch/$1.hashes" &&
+    [ "$(wc -l <"$scratch/$1.hashes")" = $((2 * $(find scenarios -maxdepth 1 -name '*.toml' | wc -l))) ]
+}
+
+# The glue between JavaScript and WebAssembly differs between versions of Emscripten, and only a browser runs all of it.
+shows_visualizer() {
+  node tests/packages/visit.mjs quorum-loss node web/serve.mjs "$scratch/$1/src/build/web" 0
+}
+
+for system in "${systems[@]}"; do
+  build=build_in_root
+  [ "$system" != conda ] || build=build_with_conda
+  check "$system: web/run.sh --build" "$build" "$system" || continue
+  check "$system: every built-in scenario runs" record_hashes "$system"
+  check "$system: the page shows the visualizer" shows_visualizer "$system"
+  [ "$system" = "${systems[0]}" ] ||
+    check "$system has the same state hashes as ${systems[0]}" diff "$scratch/${systems[0]}.hashes" "$scratch/$system.hashes"
+done
+finish

@@ -1,0 +1,108 @@
+"""Checks of the build scripts that compile nothing. The other scripts in this directory belong to the deep run."""
+
+import os
+import re
+import shutil
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+SOURCE = Path(__file__).resolve().parents[2]
+IMGUI = SOURCE / "build/fetched/imgui-1.86"
+
+
+class ScratchTest(unittest.TestCase):
+    def setUp(self):
+        self.directory = Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def output(self, *command, succeeds=True, **options):
+        """Returns a command's output with its white space collapsed, because CMake wraps its messages."""
+        options.setdefault("cwd", self.directory)
+        result = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, **options)
+        self.assertEqual(result.returncode == 0, succeeds, result.stdout)
+        return " ".join(result.stdout.split())
+
+
+class SubprojectTest(ScratchTest):
+    def test_builds_only_the_library_and_leaves_the_parent_alone(self):
+        (self.directory / "main.cpp").write_text("#include <paxoscope/protocols.h>\n")
+        (self.directory / "CMakeLists.txt").write_text(f"""
+            cmake_minimum_required(VERSION 3.25)
+            project(parent CXX)
+            add_subdirectory("{SOURCE}" paxoscope)
+            add_executable(parent main.cpp)
+            target_link_libraries(parent paxoscope::core paxoscope::node paxoscope::native)""")
+        self.output("cmake", "-G", "Ninja", "-B", "build", "-DPAXOSCOPE_HOCON=OFF")
+        self.assertRegex((self.directory / "build/CMakeCache.txt").read_text(), r"(?m)^CMAKE_BUILD_TYPE:STRING=$")
+        targets = self.output("ninja", "-C", "build", "-t", "targets", "all")
+        libraries = re.findall(r"libpaxoscope_(\w+)\.a: CXX_STATIC", targets)
+        self.assertCountEqual(libraries, ["core", "node", "native", "http"])
+        self.assertEqual(re.findall(r"(\S+): CXX_EXECUTABLE", targets), ["parent"])
+        self.assertNotIn("Installing", self.output("cmake", "--install", "build", "--prefix", "prefix"))
+
+        command = self.output("ninja", "-C", "build", "-t", "commands", "CMakeFiles/parent.dir/main.cpp.o").split()
+        self.assertNotIn(f"-I{SOURCE}", command)
+        self.assertEqual([word for word in command if word.startswith(("-O", "-W", "-f", "-D"))], [])
+        self.output(*command, "-E", cwd=self.directory / "build")
+
+
+@unittest.skipUnless(IMGUI.is_dir(), "the build did not download Dear ImGui")
+class ImGuiTest(ScratchTest):
+    def setUp(self):
+        super().setUp()
+        self.copy = self.directory / "imgui-copy"
+        shutil.copytree(IMGUI, self.copy, ignore=shutil.ignore_patterns("examples", "docs", "misc"))
+        (self.directory / "CMakeLists.txt").write_text(f"""
+            cmake_minimum_required(VERSION 3.25)
+            project(fetch NONE)
+            set(CMAKE_MODULE_PATH "{SOURCE}/core/cmake" "{SOURCE}/ui/cmake")
+            include(Download)
+            include(Notices)
+            include(ImGuiSource)""")
+
+    def configure(self, option, succeeds=True):
+        return self.output("cmake", "-G", "Ninja", "-B", "build", option, succeeds=succeeds)
+
+    def download(self, succeeds=True):
+        self.output("tar", "-czf", "imgui.tar.gz", self.copy.name)
+        return self.configure(f"-DPAXOSCOPE_IMGUI_URL=file://{self.directory}/imgui.tar.gz", succeeds)
+
+    def test_a_download_is_unpacked(self):
+        self.download()
+        self.assertTrue((self.directory / "build/fetched/imgui-1.86/imgui.cpp").is_file())
+
+    def test_a_changed_file_is_an_error_in_a_download_and_a_warning_in_a_given_directory(self):
+        with (self.copy / "imgui_draw.cpp").open("a") as file:
+            file.write("\n")
+        self.assertIn("checksums of Dear ImGui 1.86: imgui_draw.cpp.", self.download(succeeds=False))
+        warnings = self.configure(f"-DPAXOSCOPE_IMGUI_DIR={self.copy}")
+        self.assertIn("differ from Dear ImGui 1.86: imgui_draw.cpp", warnings)
+
+    def test_a_failed_download_names_the_alternative(self):
+        errors = self.configure(f"-DPAXOSCOPE_IMGUI_URL=file://{self.directory}/none", succeeds=False)
+        self.assertIn("-DPAXOSCOPE_IMGUI_DIR", errors)
+
+
+class MissingToolsTest(ScratchTest):
+    def run_script(self, **variables):
+        """Runs web/run.sh on a machine that has neither a package manager nor build tools."""
+        if not (self.directory / "dirname").exists():
+            (self.directory / "dirname").symlink_to(shutil.which("dirname"))
+        environment = {"PATH": str(self.directory), "HOME": str(self.directory), **variables}
+        return self.output(SOURCE / "web/run.sh", "--build", succeeds=False, env=environment)
+
+    def test_every_missing_program_is_named_with_a_remedy(self):
+        self.assertRegex(self.run_script(), "not found: cmake ninja python3 node emcmake Install micromamba")
+        self.assertNotIn("emcmake", self.run_script(EMSDK="emsdk"))
+        self.assertIn("Neither micromamba, mamba nor conda was found", self.run_script(PAXOSCOPE_PACKAGES="conda"))
+        self.assertIn("must be apt, conda or none", self.run_script(PAXOSCOPE_PACKAGES="dnf"))
+
+    def test_emsdk_is_used_or_reported(self):
+        script = ("cmake", "-P", SOURCE / "core/cmake/EmscriptenToolchain.cmake")
+        environment = {**os.environ, "EMSDK": str(self.directory)}
+        self.assertIn("Emscripten was not found", self.output(*script, succeeds=False, env=environment))
+        toolchain = self.directory / "upstream/emscripten/cmake/Modules/Platform/Emscripten.cmake"
+        toolchain.parent.mkdir(parents=True)
+        toolchain.write_text("message(loaded)")
+        self.assertEqual(self.output(*script, env=environment), "loaded")

@@ -1,0 +1,123 @@
+#!/usr/bin/env node
+// `npx paxoscope`: serves the visualizer on loopback and opens it in a browser, like the native `paxoscope open`.
+import {spawn} from 'node:child_process';
+import {existsSync, readFileSync, statSync} from 'node:fs';
+import {fileURLToPath} from 'node:url';
+import {parseArgs} from 'node:util';
+
+import {kMaxSourceBytes} from '../link.js';
+import {serve} from '../serve.mjs';
+
+const kSite = new URL('../../build/npm/', import.meta.url);
+const kDefaultPort = 8080;
+const kUsage = `Usage: paxoscope [open] [SCENARIO|FILE|LINK] [--port PORT] [--no-browser]
+
+Serves the Paxoscope visualizer on loopback and shows a built-in scenario, a scenario file or a shared link.
+
+  --port PORT    Use this port, or the next free one. Default: ${kDefaultPort}.
+  --no-browser   Print the URL without starting a browser.
+  --version      Print the version number and exit.
+
+The other subcommands, such as run, fuzz and serve, belong to the native program (.deb or .tar.gz).`;
+
+/**
+ * Prints a line with its control characters escaped, because it may quote a user's file.
+ * @param {NodeJS.WriteStream} stream
+ * @param {string} text
+ */
+function printLine(stream, text) {
+  const escape = (/** @type {string} */ character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  stream.write(`${text.replace(/[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu, escape)}\n`);
+}
+
+/**
+ * Checks a scenario id, file or link, and returns the part of the page's URL from '#' on that shows it.
+ * @param {string} target
+ * @returns {Promise<string>}
+ */
+async function fragmentOf(target) {
+  /** @type {typeof import('../paxoscope.js')} */
+  const engine = await import(new URL('paxoscope.js', kSite).href);
+  const file = existsSync(target) ? statSync(target) : undefined;
+  if (!file && target.includes('#')) {
+    const fragment = target.slice(target.indexOf('#'));
+    if (/[^!-~]/.test(fragment)) throw new Error('the link contains a space or another character that a URL cannot contain');
+    if (fragment.startsWith('#v')) await engine.decodeLink(fragment);
+    return fragment;
+  }
+  const {Simulation} = await engine.default();
+  if (file?.isFile()) {
+    if (file.size > kMaxSourceBytes) throw new Error(`${target} is longer than ${kMaxSourceBytes} bytes`);
+    const source = readFileSync(target, 'utf8');
+    return engine.encodeLink({source, protocol: Simulation.fromScenario(source, {name: target}).position().protocol});
+  }
+  if (!Simulation.builtin().some(({id}) => id === target)) {
+    throw new Error(`there is no file or built-in scenario named '${target}' (see paxoscope --help)`);
+  }
+  return engine.encodeLink({scenario: target, protocol: Simulation.fromBuiltin(target).position().protocol});
+}
+
+/** @returns {string[][]} The commands to try, in order. The URL is appended to each. */
+function browserCommands() {
+  const {BROWSER, DISPLAY, WAYLAND_DISPLAY, WSL_DISTRO_NAME} = process.env;
+  const windows = ['rundll32.exe', 'url.dll,FileProtocolHandler'];
+  if (process.platform === 'win32') return BROWSER ? [[BROWSER], windows] : [windows];
+  const commands = (BROWSER ?? '').split(':').filter(Boolean).map((program) => [program]);
+  if (process.platform === 'darwin') commands.push(['open']);
+  if (WSL_DISTRO_NAME) commands.push(['wslview'], windows);
+  // Without a display, xdg-open would start a text-mode browser.
+  if (DISPLAY || WAYLAND_DISPLAY) commands.push(['xdg-open']);
+  return commands;
+}
+
+/**
+ * Resolves to false if no program could be started.
+ * @param {string} url
+ */
+async function launchBrowser(url) {
+  for (const [program, ...words] of browserCommands()) {
+    /** @type {boolean} */
+    const started = await new Promise((resolve) => {
+      const child = spawn(program, [...words, url], {detached: true, stdio: 'ignore'});
+      child.once('spawn', () => resolve(true)).once('error', () => resolve(false)).unref();
+    }).catch(() => false);
+    if (started) return true;
+  }
+  return false;
+}
+
+async function main() {
+  const {values, positionals} = parseArgs({
+    allowPositionals: true,
+    options: {
+      'port': {type: 'string'},
+      'no-browser': {type: 'boolean'},
+      'version': {type: 'boolean'},
+      'help': {type: 'boolean', short: 'h'},
+    },
+  });
+  if (values.help) return console.log(kUsage);
+  if (values.version) {
+    const {version} = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8'));
+    return console.log(`paxoscope ${version}`);
+  }
+  const targets = positionals[0] === 'open' ? positionals.slice(1) : positionals;
+  if (targets.length > 1) throw new Error('the npm package only opens one scenario, file or link (see paxoscope --help)');
+  const port = values.port ?? String(kDefaultPort);
+  if (!/^\d+$/.test(port) || Number(port) > 65535) throw new Error('--port must be a number from 0 to 65535');
+  if (!existsSync(new URL('index.html', kSite))) {
+    throw new Error('the site is missing, because npm did not run this package\'s prepare script; install without --ignore-scripts');
+  }
+
+  const fragment = targets.length ? await fragmentOf(targets[0]) : '';
+  const {address} = await serve(fileURLToPath(kSite), Number(port));
+  printLine(process.stdout, `Paxoscope is running at ${address}${fragment}   (press Ctrl-C to stop)`);
+  if (!values['no-browser'] && !await launchBrowser(address + fragment)) {
+    printLine(process.stderr, 'paxoscope: no browser could be started; open the URL above in one');
+  }
+}
+
+main().catch((error) => {
+  printLine(process.stderr, `paxoscope: ${error.message}`);
+  process.exitCode = 2;
+});
