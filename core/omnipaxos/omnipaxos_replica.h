@@ -225,11 +225,13 @@ class BasicOmniPaxosReplica
     using omnipaxos::CancelReason, omnipaxos::Switch;
     static constexpr const char* kRules[] = {"F3", "F4", "F5", "F5b", "F1.only-tells"};  // by CancelReason
     const auto* running = server_.instance();
-    if (how.reason == CancelReason::sync_decided && running != nullptr && !running->paxos().sync_decided()) {
+    if (how.reason == CancelReason::sync_decided && running != nullptr &&
+        (!running->paxos().sync_decided() || how.ballot != server_.values().promised)) {
       const SwitchSet& switches = server_.config().switches;
       if (running->paxos().leading() && !on(switches, Switch::F5_own)) return "F5.own";
       if (!on(switches, Switch::F5_sync)) return "F5.sync";
       if (!on(switches, Switch::F5_field)) return "F5.field";
+      if (running->paxos().route().next != 0) return "F9";
     }
     return kRules[static_cast<size_t>(how.reason)];
   }

@@ -39,7 +39,8 @@ class AttemptText {
 
   /// Fills in the verdict of `life`, whose last attempt this is.
   void explain(const ServerView& proposer, FutureLife& life) const {
-    const StageRecord& last = attempt_.stages.back();
+    const bool overwritten_afterwards = attempt_.stages.back().kind == LifeStageKind::overwritten;
+    const StageRecord& last = attempt_.stages[attempt_.stages.size() - (overwritten_afterwards ? 2 : 1)];
     if (last.kind == LifeStageKind::resolved) {
       explain_resolved(last, life);
     } else if (last.kind == LifeStageKind::cancelled) {
@@ -96,6 +97,7 @@ class AttemptText {
       case LifeStageKind::cancelled:
         if (rule == "F4") return "a later proposal was decided first";
         if (rule == "F5") return concat("ballot ", cause, "'s sync is decided without it");
+        if (rule == "F9") return concat("a relay reports ", cause, "'s sync decided without it");
         return rule == "F5b" ? "its configuration ended without it"
                              : concat("too early: ", rule, " is disabled");
       case LifeStageKind::lost:
@@ -132,9 +134,10 @@ class AttemptText {
       reason = concat("a later proposal by ", proposer_, " was decided in ballot ", cause, " without ", name_,
                       " before it, and no leader may append ", name_, " after it");
       risk = concat(name_, " would be decided first");
-    } else if (life.rule == "F5") {
-      reason = concat("a ", quorum_, " has accepted ballot ", cause, "'s log without ", name_,
-                      ", and every later leader must start from that log");
+    } else if (life.rule == "F5" || life.rule == "F9") {
+      reason =
+          concat(life.rule == "F9" ? "a relay has reported that a " : "a ", quorum_, " has accepted ballot ",
+                 cause, "'s log without ", name_, ", and every later leader must start from that log");
       risk = concat("ballot ", cause, " would fail first, and that a new leader would adopt a log with ",
                     name_, " and decide it");
     } else if (life.rule == "F5b") {

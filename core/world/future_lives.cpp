@@ -1,6 +1,8 @@
 #include "world/future_lives.h"
 
 #include <algorithm>
+#include <string_view>
+#include <utility>
 
 #include "world/world.h"
 
@@ -43,11 +45,13 @@ void add_accepted(const World& world, AttemptRecord& attempt, LogIndex index) {
     if (holds_attempt(host, index, attempt.entry)) stage.holders |= server_bit(host.id);
 }
 
+/// Records that the proposer's log has lost the entry that the attempt's last stage speaks of.
 void add_overwritten(const World& world, AttemptRecord& attempt) {
   const Facts& facts = world.host(attempt.entry.proposer)->facts;
-  StageRecord& stage = add_stage(world, attempt, LifeStageKind::overwritten, accepted_index(attempt));
+  const bool waiting = attempt.stages.back().kind == LifeStageKind::accepted;
+  StageRecord& stage = add_stage(world, attempt, LifeStageKind::overwritten, attempt.stages.back().index);
   if (facts.runs == attempt.entry.ballot.configuration) stage.ballot = facts.promised;
-  add_stage(world, attempt, LifeStageKind::pending);
+  if (waiting) add_stage(world, attempt, LifeStageKind::pending);
 }
 
 bool is_routine(const LifeRecord& life) {
@@ -64,8 +68,11 @@ void FutureLives::begin(const World& world, uint64_t record, ServerId server, co
 }
 
 void FutureLives::observe(const World& world, ServerId server, const Output<Command>& output) {
+  if (std::exchange(writes_[server - 1], output.write) != output.write) {
+    note_holder(world, server);
+    note_late_overwrites(world, server);
+  }
   if (open_->empty()) return;
-  if (std::exchange(writes_[server - 1], output.write) != output.write) note_holder(world, server);
   // Outcomes come first, because a retry is reported in the same event as the cancellation that caused it.
   for (const bool outcomes : {true, false})
     for (const News<Command>& news : output.news) {
@@ -142,7 +149,7 @@ void FutureLives::settle(const World& world, size_t position, const News<Command
                                                                                        : Evidence::snapshot;
   } else {
     if (index != 0 && !holds_attempt(host, index, attempt.entry)) add_overwritten(world, attempt);
-    StageRecord& stage = add_stage(world, attempt, LifeStageKind::cancelled);
+    StageRecord& stage = add_stage(world, attempt, LifeStageKind::cancelled, accepted_index(attempt));
     stage.ballot = news.ended_by;
     stage.rule = news.rule;
   }
@@ -169,6 +176,25 @@ void FutureLives::note_holder(const World& world, ServerId server) {
       continue;
     open_.own()[position].own().attempts.back().stages.back().holders |= server_bit(server);
   }
+}
+
+/// A relay can report a cancellation before the new leader's AcceptSync arrives (F9).
+void FutureLives::note_late_overwrites(const World& world, ServerId server) {
+  const World::Host& host = *world.host(server);
+  for (Shared<Lives>* group : {&open_, &notable_})
+    for (size_t position = 0; position < (*group)->size(); ++position) {
+      if ((**group)[position]->server != server) continue;
+      for (size_t number = 0; number < (**group)[position]->attempts.size(); ++number) {
+        const AttemptRecord& attempt = (**group)[position]->attempts[number];
+        const StageRecord& last = attempt.stages.back();
+        if (last.kind != LifeStageKind::cancelled || last.index == 0) continue;
+        // An entry that a disabled rule cancelled may be decided instead, and is not overwritten by its
+        // clean-up.
+        const bool too_early = std::string_view(last.rule).find('.') != std::string_view::npos;
+        if (too_early || holds_attempt(host, last.index, attempt.entry)) continue;
+        add_overwritten(world, group->own()[position].own().attempts[number]);
+      }
+    }
 }
 
 }  // namespace paxoscope

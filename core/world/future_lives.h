@@ -22,11 +22,11 @@ struct StageRecord {
   LifeStageKind kind = LifeStageKind::pending;
   uint64_t event = 0;
   TimeUs time_us = 0;
-  LogIndex index = 0;
-  Epoch ballot = {};      ///< Overwritten or cancelled: the ballot that caused it, or none if a seal did.
-  ServerSet holders = 0;  ///< Accepted: every server that held the entry during this stage.
-  uint32_t quorum = 0;    ///< Accepted: how many must hold it.
-  const char* rule = "";  ///< Cancelled: as News::rule.
+  LogIndex index = 0;  ///< As in LifeStage. Cancelled: where the proposer's log still holds the entry, or 0.
+  Epoch ballot = {};   ///< Overwritten or cancelled: the ballot that caused it, or none if a seal did.
+  ServerSet holders = 0;                  ///< Accepted: every server that held the entry during this stage.
+  uint32_t quorum = 0;                    ///< Accepted: how many must hold it.
+  const char* rule = "";                  ///< Cancelled: as News::rule.
   Evidence evidence = Evidence::own_log;  ///< For resolved.
 };
 
@@ -73,12 +73,13 @@ class FutureLives {
   void settle(const World& world, size_t position, const News<Command>& news);
   void close(size_t position);
   void note_holder(const World& world, ServerId server);
+  void note_late_overwrites(const World& world, ServerId server);
 
   Shared<Lives> open_;  ///< Ascending by record.
   Shared<Lives> routine_;
   Shared<Lives> notable_;
-  std::array<uint64_t, kMaxServers>
-      writes_{};  ///< Each server's newest write: its log changes only with that.
+  /// Each server's newest write. Its log changes only when that does.
+  std::array<uint64_t, kMaxServers> writes_{};
 };
 
 }  // namespace paxoscope

@@ -18,8 +18,8 @@ namespace {
 /// A world that explains its steps, driven by actions in their written form.
 class Explained {
  public:
-  explicit Explained(uint32_t servers, const SwitchSet& switches = {})
-      : world(config_of(servers), switches, 1, true) {
+  explicit Explained(uint32_t servers, const SwitchSet& switches = {}, bool relay = true)
+      : world(config_of(servers, relay), switches, 1, true) {
     run_for(5);
   }
   void act(const char* text) { REQUIRE_MESSAGE(world.perform(parse_action(text).value()), text); }
@@ -32,9 +32,10 @@ class Explained {
   PlainWorld world;
 
  private:
-  static WorldConfig config_of(uint32_t servers) {
+  static WorldConfig config_of(uint32_t servers, bool relay) {
     WorldConfig config = small_world(servers, 1);
     config.clients.clear();
+    config.relay = relay;
     return config;
   }
 };
@@ -155,10 +156,11 @@ class Comparison {
           log.attempt(last.index).counter == entry.counter)
         REQUIRE(last.detail.find(server_label(other.id)) != std::string::npos);
     }
-    uint64_t event = 0;
     for (const LifeAttempt& attempt : life.attempts) {
+      uint64_t event = 0;
       REQUIRE(attempt.stages.front().kind == LifeStageKind::pending);
-      if (&attempt != &life.attempts.back()) REQUIRE(attempt.stages.back().kind == LifeStageKind::cancelled);
+      if (&attempt != &life.attempts.back())
+        REQUIRE(titles_of(attempt).find("Cancelled") != std::string::npos);
       for (const LifeStage& stage : attempt.stages) {
         REQUIRE(stage.event >= std::exchange(event, stage.event));
         met_["overwritten"] += stage.kind == LifeStageKind::overwritten ? 1 : 0;
@@ -172,8 +174,8 @@ class Comparison {
 }  // namespace
 
 TEST_SUITE("observing OmniPaxos") {
-  TEST_CASE("a proposal in the minority is accepted there, and cancelled after the partition heals") {
-    Explained run(5);
+  TEST_CASE("a proposal in the minority is pending, accepted, overwritten and cancelled") {
+    Explained run(5, {}, false);
     run.act("retry off");
     propose_on_both_sides(run);
     CHECK(titles_of(run.life(0).attempts.at(0)) == "Pending, Accepted at 1");
@@ -185,8 +187,22 @@ TEST_SUITE("observing OmniPaxos") {
     const FutureLife life = run.life(0);
     REQUIRE(life.attempts.size() == 1);
     CHECK(shadow_label(life.attempts[0].entry) == "B#1 · 1·A");
+    CHECK(titles_of(life.attempts[0]) == "Pending, Accepted at 1, Overwritten, Pending again, Cancelled");
     CHECK(life.certain);
     CHECK(life.rule == "F5");
+  }
+
+  TEST_CASE("a relay can cancel a future before its entry is overwritten") {
+    Explained run(5);
+    run.act("retry off");
+    propose_on_both_sides(run);
+    run.act("heal all");
+    run.run_for(10);
+    const FutureLife life = run.life(0);
+    CHECK(titles_of(life.attempts.at(0)) == "Pending, Accepted at 1, Cancelled, Overwritten");
+    CHECK_FALSE(life.waiting());
+    CHECK(life.certain);
+    CHECK(life.rule == "F9");
   }
 
   TEST_CASE("an automatic retry adds a second attempt to the same future") {
@@ -196,7 +212,7 @@ TEST_SUITE("observing OmniPaxos") {
     run.run_for(10);
     const FutureLife life = run.life(0);
     REQUIRE(life.attempts.size() == 2);
-    CHECK(life.attempts[0].stages.back().kind == LifeStageKind::cancelled);
+    CHECK(titles_of(life.attempts[0]).find("Cancelled") != std::string::npos);
     CHECK(shadow_name(life.attempts[1].entry) == "B#2");
     CHECK(titles_of(life.attempts[1]) == "Pending, Accepted at 2, Resolved");
   }
@@ -260,7 +276,7 @@ TEST_SUITE("observing OmniPaxos") {
       REQUIRE_FALSE(played.failure);
       World world(protocol, drawn.world, {}, drawn.world_seed, true);
       Comparison comparison(met);
-      const uint64_t every = 1 + played.events / 300;
+      const uint64_t every = 1 + played.events / effort(300, 120, 120);
       for (const TimedAction& timed : played.actions) {
         while (world.next_event_us() >= 0 && world.next_event_us() <= timed.at_us) {
           world.step();
