@@ -5,11 +5,11 @@ set -eu
 cd "$(dirname "$0")/.."
 . core/cmake/install-packages.sh
 
+# shellcheck disable=SC2119
 provide_site_tools
-provide_native_tools
 # CPack needs dpkg-dev and file to work out the .deb's dependencies.
 # shellcheck disable=SC2046
-[ "$package_source" != apt ] || install_packages dpkg-dev file $(missing_npm)
+provide_native_tools dpkg-dev file $(missing_npm)
 require_commands npm
 
 packages=$PWD/build/packages

@@ -41,7 +41,9 @@ install_packages() {
     return 1
   fi
   echo "== Installing:$missing"
-  as_root apt-get -qq update || echo "Some package lists could not be updated; trying with those that are there." >&2
+  [ -n "${lists_updated:-}" ] || as_root apt-get -qq update ||
+    echo "Some package lists could not be updated; trying with those that are there." >&2
+  lists_updated=1
   # shellcheck disable=SC2086
   as_root env DEBIAN_FRONTEND=noninteractive apt-get -qq -o Dpkg::Use-Pty=0 -o Acquire::Retries=3 \
     install --no-install-recommends -y $missing >/dev/null && return
@@ -136,24 +138,24 @@ require_commands() {
   return 1
 }
 
-# Everything that the site's build needs.
+# provide_site_tools [APT_PACKAGE…]: everything that the site's build needs. With apt, the arguments are installed in the same step.
 provide_site_tools() {
   choose_package_source || return
   # shellcheck disable=SC2046,SC2086
   case $package_source in
-    apt) install_packages $build_packages $web_packages $(missing_emscripten) $(missing_node) || return ;;
+    apt) install_packages $build_packages $web_packages $(missing_emscripten) $(missing_node) "$@" || return ;;
     conda) use_conda_environment || return ;;
   esac
   # shellcheck disable=SC2046
   require_commands cmake ninja python3 node $([ -n "${EMSDK:-}" ] || echo emcmake)
 }
 
-# Everything that the programs' build needs.
+# provide_native_tools [APT_PACKAGE…]: the same for the programs' build.
 provide_native_tools() {
   choose_package_source || return
   # shellcheck disable=SC2086
   case $package_source in
-    apt) install_packages $build_packages $native_packages || return ;;
+    apt) install_packages $build_packages $native_packages "$@" || return ;;
     conda) use_conda_environment || return ;;
   esac
   require_commands cmake ninja python3 g++

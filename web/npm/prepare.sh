@@ -6,6 +6,7 @@ cd "$(dirname "$0")/../.."
 
 # The standard output of `npm pack` is the tarball's name, which scripts read.
 exec >&2
+# shellcheck disable=SC2119
 provide_site_tools
 web/run.sh --build
 rm -rf build/npm
