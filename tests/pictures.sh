@@ -1,33 +1,26 @@
 #!/bin/sh
 # Writes pictures of the screen into build/screens: every state of the design, in dark and light and on a phone, and each
-# scenario's decisive moment. They are for people to look at. The last line is "N passed, N failed": a picture has passed
-# if it was written, has its size and more than one colour's worth of content.
+# scenario's decisive moment. They are for people to look at; the layout test in tests/ui/layout is what checks the screens.
 #   tests/pictures.sh [EVERY]   only every so many-th of them
 set -u
 cd "$(dirname "$0")/.."
 program=build/native/paxoscope-pictures
-every=${1:-1} number=0 names=' '
+every=${1:-1} number=0
 out=build/screens
 mkdir -p "$out"
 rm -f "$out"/*.png
-passed=0 failed=0
+failed=0
 
 # picture NAME SIZE OPTION…
 picture() {
   name=$1 size=$2
   shift 2
-  names="$names$name "
   number=$((number + 1))
   [ $((number % every)) = 0 ] || return 0
-  "$program" "$@" --size "$size" --scale 1 --screenshot "$out/$name.png" >"$out/log" 2>&1 </dev/null
-  bytes=$(stat -c %s "$out/$name.png" 2>/dev/null || echo 0)
-  if [ "$bytes" -gt 8000 ]; then
-    passed=$((passed + 1))
-  else
-    failed=$((failed + 1))
-    echo "-- $name: $bytes bytes"
-    tail -n 3 "$out/log"
-  fi
+  "$program" "$@" --size "$size" --scale 1 --screenshot "$out/$name.png" >"$out/log" 2>&1 </dev/null && return 0
+  failed=$((failed + 1))
+  echo "-- $name could not be taken"
+  tail -n 3 "$out/log"
 }
 
 # at NAME SIZE SCENARIO STEPS OPTION…: after so many steps of the scenario's lesson
@@ -151,12 +144,5 @@ picture lecture 1280x720 raft-one-entry --step 2 --press Lecture
 picture lecture-question 1280x720 raft-one-entry --step 3 --press Lecture
 picture lecture-answer 1280x720 raft-one-entry --step 3 --press Lecture --press "Show what happens"
 
-for file in scenarios/*.toml; do
-  scenario=$(basename "$file" .toml)
-  case $names in *" scenario-$scenario "*) continue ;; esac
-  failed=$((failed + 1))
-  echo "-- $scenario has no picture: its decisive step is missing in tests/pictures.sh"
-done
 rm -f "$out/log"
-echo "$passed passed, $failed failed"
 [ "$failed" = 0 ]

@@ -232,10 +232,8 @@ native_suites() {
   suite ui "build/native/test-ui tests/compat" doctest build/native/test-ui
   suite toy "build/native/test-toy build/native/paxoscope-toy" doctest build/native/test-toy
   suite scenario-runs "build/native/paxoscope scenarios" scenario_runs build/native/paxoscope
-  if can_run "desktop and pictures" xvfb-run; then
+  if can_run desktop xvfb-run; then
     suite desktop build/native/paxoscope-desktop desktop_window
-    suite pictures "build/native/paxoscope-pictures tests/pictures.sh scenarios" \
-      script xvfb-run -a -s "-screen 0 2600x1600x24" tests/pictures.sh "$every_picture"
   fi
   counting "fuzz seeds" suite swarm build/native/paxoscope swarm "$swarm_seeds" omnipaxos raft raft-prevote raft-checkquorum raft-both paxos register ${deep:+multipaxos vr}
   counting "$mutation_checks" suite mutations "core tests/mutations" script tests/mutations/run.py $mutations
@@ -309,10 +307,9 @@ native_programs="paxoscope paxoscope-desktop paxoscope-pictures test-ui test-toy
 sanitized_programs="paxoscope test-core test-scenarios test-native samples replay"
 swarm_seeds=500
 browsers=4  # at a time: one that does not paint waits half of its time
-every_picture=8  # only so many-th
 mutations=--check mutation_checks='mutants that still apply'
 if [ -n "$deep" ]; then
-  native_programs=all sanitized_programs=all swarm_seeds=20000 browsers=2 every_picture=1 mutations='' mutation_checks='mutants caught'
+  native_programs=all sanitized_programs=all swarm_seeds=20000 browsers=2 mutations='' mutation_checks='mutants caught'
 fi
 provide "packages to compile" packages_to_compile || finish
 # Installing waits for the disk most of its time, so the first build runs beside it. The build is the one in the background,

@@ -3,7 +3,7 @@
 
 #include "base/text.h"
 #include "tests/ui/shown.h"
-#include "ui/kit/svg.h"
+#include "ui/kit/svg/svg.h"
 
 namespace paxoscope::ui {
 namespace {

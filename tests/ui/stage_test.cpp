@@ -248,6 +248,22 @@ TEST_CASE("heartbeats are dots and never join capsules") {
   CHECK(scene.capsules[2].others == 0);
 }
 
+TEST_CASE("a broadcast has one label that counts its messages, and the others are dots") {
+  Screen screen;
+  Scene scene;
+  scene.layout = lay_out_stage({{0, 0}, {816, 384}}, first_servers(5), 1);
+  for (ServerId from = 1; from <= 5; ++from)
+    for (ServerId to = from + 1; to <= 5; ++to) {
+      scene.observation.messages.push_back(message(scene.observation.messages.size() + 1, from, to, "Accepted", 0, 10'000));
+      scene.observation.messages.back().value = "7";
+    }
+  scene.place(0);
+  REQUIRE(scene.capsules.size() == 10);
+  const auto is_labelled = [](const Capsule& capsule) { return capsule.form != CapsuleForm::dot; };
+  REQUIRE(std::count_if(scene.capsules.begin(), scene.capsules.end(), is_labelled) == 1);
+  CHECK(capsule_suffix(*std::find_if(scene.capsules.begin(), scene.capsules.end(), is_labelled)) == "\u00d710");
+}
+
 TEST_CASE("a thousand messages are grouped into few capsules") {
   Screen screen;
   Scene scene;

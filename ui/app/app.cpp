@@ -11,7 +11,7 @@
 #include "ui/screens/lesson/steps.h"
 #include "ui/views/cluster/stage.h"
 #include "ui/views/menus/menus.h"
-#include "ui/views/panels/legend.h"
+#include "ui/views/legend/lab_legend.h"
 #include "ui/views/panels/logs.h"
 #include "ui/views/panels/panels.h"
 #include "view/lookup.h"

@@ -108,6 +108,18 @@ void rounded_rect(Canvas& list, ImVec2 min, ImVec2 max, float radius, ImU32 fill
   }
 }
 
+void cut_line(Canvas& list, ImVec2 from, ImVec2 to, float share, float weight, float alpha) {
+  const ImVec2 unit = direction(from, to), across{-unit.y, unit.x}, mark = lerp(from, to, share);
+  const float size = weight * scale(), gap = 10 * size;
+  for (const float way : {-1.0f, 1.0f}) {
+    // Dashes start at the gap, so that both sides look the same.
+    const ImVec2 end = way < 0 ? from : to, bar = along(mark, unit, way * 4 * size);
+    if (distance(mark, end) > gap)
+      dashed_line(list, along(mark, unit, way * gap), end, with_alpha(ink.danger, alpha), line_width(1.25f * weight), 4 * size, 5 * size);
+    list.AddLine(along(bar, across, 7 * size), along(bar, across, -7 * size), ink.danger, std::min(line_width(2), 2.4f * scale()) * weight);
+  }
+}
+
 void hatch(Canvas& list, const Rect& rect, ImU32 colour, float gap) {
   list.PushClipRect(rect.min, rect.max, true);
   for (float x = rect.min.x - rect.height(); x < rect.max.x; x += std::max(gap, 2.0f))
@@ -199,8 +211,8 @@ void quorum_mark(Canvas& list, ImVec2 centre, float css_radius, bool good) {
 }
 
 float epoch_chip(Canvas* list, float x_left, float middle_y, const Epoch& epoch,
-                 const Timeline& timeline) {
-  const std::string label = epoch_label(epoch);
+                 const Timeline& timeline, std::string_view prefix) {
+  const std::string label = std::string(prefix) + epoch_label(epoch);
   const float width = std::ceil(text_width(Font::mono, 12, label) + 2 * px(7));
   if (list == nullptr) return width;
   const EpochColours colours = colours_of(epoch, timeline);

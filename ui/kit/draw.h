@@ -39,6 +39,9 @@ void rounded_rect(Canvas& list, ImVec2 min, ImVec2 max, float radius, ImU32 fill
 inline void rounded_rect(Canvas& list, const Rect& rect, float radius, ImU32 fill, ImU32 stroke, float thickness) {
   rounded_rect(list, rect.min, rect.max, radius, fill, stroke, thickness);
 }
+/// Draws a cut link: a dashed line with two bars across it at `share` of its length. `weight` scales the whole, and `alpha` fades
+/// the dashes.
+void cut_line(Canvas& list, ImVec2 from, ImVec2 to, float share, float weight, float alpha);
 void hatch(Canvas& list, const Rect& rect, ImU32 colour, float gap);
 void crown(Canvas& list, ImVec2 centre, float width, ImU32 colour, bool filled);
 void octagon(Canvas& list, ImVec2 centre, float radius, ImU32 fill, ImU32 stroke, float thickness);
@@ -56,8 +59,10 @@ void wedge(Canvas& list, ImVec2 tip, ImVec2 base, float half, ImU32 colour);
 /// Ringed tick (ok) or ringed dash (danger), radius in CSS pixels.
 void quorum_mark(Canvas& list, ImVec2 centre, float css_radius, bool good);
 
-/// Chip 20 high with "5·A". Returns its width; `list` null measures only. `x_left` is its left edge.
-float epoch_chip(Canvas* list, float x_left, float middle_y, const Epoch& epoch, const Timeline& timeline);
+/// Chip 20 high with "5·A". Returns its width; `list` null measures only. `x_left` is its left edge. `prefix` precedes the
+/// label, as in "term 3".
+float epoch_chip(Canvas* list, float x_left, float middle_y, const Epoch& epoch, const Timeline& timeline,
+                 std::string_view prefix = {});
 /// Small ringed server letter. Returns its width.
 float server_badge(Canvas* list, float x_left, float middle_y, ServerId id);
 

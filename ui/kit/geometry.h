@@ -13,6 +13,7 @@ struct Rect {
   float width() const { return max.x - min.x; }
   float height() const { return max.y - min.y; }
   ImVec2 middle() const { return {(min.x + max.x) / 2, (min.y + max.y) / 2}; }
+  bool operator==(const Rect& o) const { return min.x == o.min.x && min.y == o.min.y && max.x == o.max.x && max.y == o.max.y; }
   bool contains(ImVec2 p) const { return p.x >= min.x && p.x < max.x && p.y >= min.y && p.y < max.y; }
 };
 
@@ -38,6 +39,11 @@ inline Rect grown(const Rect& rect, float by) {
 }
 inline bool overlap(const Rect& a, const Rect& b) {
   return a.min.x < b.max.x && b.min.x < a.max.x && a.min.y < b.max.y && b.min.y < a.max.y;
+}
+/// Returns the area that both rectangles cover.
+inline float common_area(const Rect& a, const Rect& b) {
+  return std::max(0.0f, std::min(a.max.x, b.max.x) - std::max(a.min.x, b.min.x)) *
+         std::max(0.0f, std::min(a.max.y, b.max.y) - std::max(a.min.y, b.min.y));
 }
 inline bool inside(const Rect& inner, const Rect& outer) {
   return inner.min.x >= outer.min.x && inner.max.x <= outer.max.x && inner.min.y >= outer.min.y &&

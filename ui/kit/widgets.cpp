@@ -151,6 +151,11 @@ void ask_time(Context& context, TimeUs time_us) {
   context.commands.push_back({.kind = Command::Kind::seek_time, .time_us = time_us});
 }
 
+void open_menu(Context& context, const Item& item, ImVec2 at) {
+  context.memory.of<MenuRequest>(kMenuRequest) = {at, true};
+  context.commands.push_back({.kind = Command::Kind::open_menu, .item = item});
+}
+
 void perform(Context& context, Action action) {
   context.commands.push_back({.kind = Command::Kind::perform, .action = std::move(action)});
 }

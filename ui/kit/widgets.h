@@ -95,6 +95,15 @@ void tooltip(std::string_view words);
 /// For the App, at the end of the frame: draws the tooltip asked for in this frame.
 void draw_tooltip(const Rect& view);
 
+/// Where a view has asked for a context menu. The menus take it from `Context::memory` when they open.
+struct MenuRequest {
+  ImVec2 at;
+  bool pending = false;
+};
+inline constexpr char kMenuRequest[] = "menu request";
+/// Asks for the menu of an item at this place. A server with id 0: the faults of the whole world.
+void open_menu(Context& context, const Item& item, ImVec2 at);
+
 struct MenuEntry {
   std::string label = {};
   std::string hint = {};  ///< right side, small: a key or a value

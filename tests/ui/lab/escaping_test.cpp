@@ -1,6 +1,6 @@
 // Exported drawings stay well-formed XML whatever a scenario's text contains.
 #include "tests/ui/shown.h"
-#include "ui/kit/svg.h"
+#include "ui/kit/svg/svg.h"
 #include "ui/views/print/sheet.h"
 
 namespace paxoscope::ui::escaping_test {

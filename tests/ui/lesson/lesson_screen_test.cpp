@@ -365,8 +365,10 @@ TEST_SUITE("lesson screen") {
       Pupil pupil(id, 390, 844);
       for (int step = 0; step < 10 && pupil.count("Answer: ") == 0; ++step) pupil.next();
       CHECK(pupil.count("Answer: ") >= 3);
+      REQUIRE(pupil.find("Show what happens") != nullptr);
+      const int foot = pupil.find("Show what happens")->y - 12;
       for (const SemanticItem& item : pupil.app.semantics().items())
-        if (label_of(pupil.app.semantics(), item).starts_with("Answer: ")) CHECK(item.y + item.height <= 844 - 100 - 8);
+        if (label_of(pupil.app.semantics(), item).starts_with("Answer: ")) CHECK(item.y + item.height <= foot - 8);
     }
   }
 

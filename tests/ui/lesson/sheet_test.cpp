@@ -1,7 +1,7 @@
 // What is printed and saved: the sheet of a lesson, and the drawings.
 #include "scenarios/builtin.h"
 #include "tests/ui/shown.h"
-#include "ui/kit/svg.h"
+#include "ui/kit/svg/svg.h"
 #include "ui/views/print/sheet.h"
 
 namespace paxoscope::ui {

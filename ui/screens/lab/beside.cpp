@@ -14,6 +14,8 @@
 #include "ui/screens/lesson/steps.h"
 #include "ui/views/cluster/stage.h"
 #include "ui/views/menus/menus.h"
+#include "ui/views/panels/logs.h"
+#include "ui/views/panels/registers.h"
 #include "view/describe_text.h"
 #include "view/lookup.h"
 
@@ -25,6 +27,17 @@ constexpr float kLaneLeft = 56, kLaneRight = 16;  ///< as the timeline has them
 
 /// What both sides have, whatever their messages and ballots are called.
 bool is_shared(const Item& item) { return item.kind == Item::Kind::server || item.kind == Item::Kind::link; }
+
+/// The two logs may differ in length, so each side is observed at the end of its own.
+Observation observe_newest(const Run& side, const Observation& seen) {
+  constexpr uint32_t kEntries = 24;
+  const LogIndex longest = longest_log(seen);
+  return side.observe({longest > kEntries ? longest - kEntries + 1 : 1, kEntries});
+}
+
+void draw_side_logs(Context& context, const Rect& area) {
+  if (area.width() > 0) context.frame.observation.has_log ? draw_newest_entries(context, area) : draw_registers(context, area);
+}
 
 /// One number of both sides as bars; the better one stands out.
 struct Measure {
@@ -48,7 +61,7 @@ void draw_measure(Context& context, const Rect& card, const Measure& measure, co
     const float y = card.min.y + px(50 + 28 * static_cast<float>(i));
     const double mine = measure.values[i], other = measure.values[1 - i];
     const bool better = measure.more_is_better ? mine > other : mine < other;
-    text({left, y}, Font::regular, 13, ink.text2, names[i], name - px(8));
+    elided_text({left, y}, Font::regular, 13, ink.text2, names[i], name - px(8));
     const Rect bar{{left + name, y - px(5)}, {right - number, y + px(5)}};
     canvas().AddRectFilled(bar.min, bar.max, ink.bg0, px(2));
     const float length = bar.width() * static_cast<float>(mine / most);
@@ -69,11 +82,15 @@ BesideLayout lay_out_beside(const Rect& area, size_t servers) {
   layout.headline = {area.min, {area.max.x, area.min.y + px(48)}};
   Rect rest{{area.min.x, layout.headline.max.y}, {area.max.x, layout.transport.min.y}};
   const float lanes = px(34 + 26 * static_cast<float>(std::clamp<size_t>(servers, 2, 7))), waits = px(34);
-  if (!layout.stacked && rest.height() > px(330 + 112) + lanes + waits) {
+  // The clusters take their space first. The other parts follow in this order, each if it still fits.
+  float spare = (layout.stacked ? rest.height() / 2 : rest.height()) - px(270);
+  const auto fits = [&](float height) { return height <= spare && (spare -= height, true); };
+  const float logs = px(30 + 24 * static_cast<float>(servers));
+  const bool has_logs = fits(logs), timelines = !layout.stacked && fits(lanes + waits);
+  if (!layout.stacked && fits(px(112))) {
     layout.standings = {{rest.min.x, rest.max.y - px(112)}, rest.max};
     rest.max.y = layout.standings.min.y;
   }
-  const bool timelines = !layout.stacked && rest.height() > px(300) + lanes + waits;
   for (size_t i = 0; i < 2; ++i) {
     Rect side = rest;
     const auto at = static_cast<float>(i);
@@ -82,10 +99,12 @@ BesideLayout lay_out_beside(const Rect& area, size_t servers) {
     else side.min.x = rest.min.x + half * at, side.max.x = i == 0 ? side.min.x + half : rest.max.x;
     BesideLayout::Part& part = layout.parts[i];
     part.stage = side;
-    if (!timelines) continue;
-    part.waits = {{side.min.x, side.max.y - waits}, side.max};
-    part.timeline = {{side.min.x, part.waits.min.y - lanes}, {side.max.x, part.waits.min.y}};
-    part.stage.max.y = part.timeline.min.y;
+    const auto take_bottom = [&](float height) {
+      part.stage.max.y -= height;
+      return Rect{{side.min.x, part.stage.max.y}, {side.max.x, part.stage.max.y + height}};
+    };
+    if (timelines) part.waits = take_bottom(waits), part.timeline = take_bottom(lanes);
+    if (has_logs) part.logs = take_bottom(logs);
   }
   return layout;
 }
@@ -101,8 +120,8 @@ void BesideLab::read(const Run& run, const Observation& left, const LogWindow& w
   const Run& right = *run.beside();
   names_ = {name_of_side(run, right), name_of_side(right, run)};
   if (names_[0] == names_[1]) names_ = {concat(names_[0], ", left"), concat(names_[1], ", right")};
-  left_ = left;
-  right_ = right.observe(window);
+  left_ = observe_newest(run, left);
+  right_ = observe_newest(right, right.observe({window.first, 1}));
   standings_ = {standing_of(run, left_, run.now_us()), standing_of(right, right_, run.now_us())};
   for (size_t i = 0; i < 2; ++i) {
     EventView& event = i == 0 ? left_.event : right_.event;
@@ -123,6 +142,7 @@ void BesideLab::draw(Context& context, const Rect& area, float speed, RunMenu& m
   Context one = context.with(left);
   context.semantics.name_side(kPlaces[0]);
   draw_stage(one, layout.parts[0].stage);
+  draw_side_logs(one, layout.parts[0].logs);
   if (layout.parts[0].timeline.width() > 0) draw_timeline(one, layout.parts[0].timeline);
   draw_waits(one, layout.parts[0].waits, 0);
   context.semantics.name_side(kPlaces[1]);
@@ -131,7 +151,7 @@ void BesideLab::draw(Context& context, const Rect& area, float speed, RunMenu& m
 
   const Rect& stage = layout.parts[1].stage;
   if (layout.stacked) hairline(canvas(), stage.min, {stage.max.x, stage.min.y}, ink.line2);
-  else hairline(canvas(), stage.min, {stage.min.x, std::max(stage.max.y, layout.parts[1].waits.max.y)}, ink.line2);
+  else hairline(canvas(), stage.min, {stage.min.x, std::max({stage.max.y, layout.parts[1].logs.max.y, layout.parts[1].waits.max.y})}, ink.line2);
   if (layout.standings.width() > 0) draw_standings(context, layout.standings);
   if (phone()) draw_phone_transport(context, layout.transport);
   else draw_transport(context, layout.transport, speed, menu);
@@ -160,10 +180,10 @@ void BesideLab::draw_headline(Context& context, const Rect& row) {
   }
   const float left = row.min.x + px(16);
   const std::string title = step == 0 ? context.frame.scenario.title : lesson[step - 1].title;
-  const float used = text({left, middle}, Font::semibold, 16, ink.text, title, right - left - px(8));
+  const float used = elided_text({left, middle}, Font::semibold, 16, ink.text, title, right - left - px(8));
   const std::string told = step == 0 ? "" : spoken(lesson[step - 1].text);
   if (left + used + px(160) < right)
-    text({left + used + px(16), middle}, Font::regular, 13, ink.text2, told, right - left - used - px(32));
+    elided_text({left + used + px(16), middle}, Font::regular, 13, ink.text2, told, right - left - used - px(32));
   context.semantics.add("beside headline", SemanticRole::heading, title, told, {left, row.min.y}, {right, row.max.y});
 }
 
@@ -183,6 +203,7 @@ void BesideLab::draw_right(Context& context, const BesideLayout::Part& part) {
   timeline_.to_us = context.timeline_view.to_us;
   Context right{frame, selection_, timeline_, memory_, context.semantics, commands, context.animating};
   draw_stage(right, part.stage);
+  draw_side_logs(right, part.logs);
   if (part.timeline.width() > 0) draw_timeline(right, part.timeline);
   draw_waits(right, part.waits, 1);
   draw_menus(right);

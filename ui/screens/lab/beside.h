@@ -1,4 +1,4 @@
-// Two runs under one clock in the lab: a stage and a timeline each, and how far both have come. What is done on either side is
+// Two runs under one clock in the lab: a stage, logs and a timeline each, and how far both have come. What is done on either side is
 // done on both.
 #pragma once
 
@@ -16,7 +16,7 @@ namespace paxoscope::ui {
 /// Where its parts stand, device pixels; width 0: there is no room for it.
 struct BesideLayout {
   struct Part {
-    Rect stage, timeline, waits;
+    Rect stage, logs, timeline, waits;
   };
   Rect headline, standings, transport;
   std::array<Part, 2> parts;

@@ -80,7 +80,7 @@ void draw_row(Context& context, const Columns& columns, float middle, const Serv
   } else {
     draw_value(value, server.cells.front(), false, look, columns.css_size);
   }
-  look.drawn.stored |= !server.cells.empty();
+  look.drawn.add(Symbol::accepted, !server.cells.empty());
   const std::string held =
       server.cells.empty() ? "no value" : concat(server.cells.front().label, ", ", look.seen.words.epoch, " ", epoch_label(server.cells.front().epoch));
   context.semantics.add(concat("log ", server.id), SemanticRole::text, concat(server_label(server.id), "'s state"),

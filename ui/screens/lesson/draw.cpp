@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "ui/kit/widgets.h"
+#include "ui/screens/lesson/bare_comparison.h"
 #include "ui/screens/lesson/look.h"
 #include "ui/screens/lesson/screen.h"
 #include "ui/screens/lesson/sides.h"
@@ -220,22 +221,6 @@ FootLook LessonScreen::foot(const std::string& next_title) const {
   return foot;
 }
 
-/// Where the stage is drawn while it makes room for options and tools, or takes it back: eyes can follow the servers.
-Rect LessonScreen::glide(Context& context, const Rect& wanted, LessonForm form) {
-  const auto passed = static_cast<float>(std::clamp(now_s_ - stage_s_, 0.0, 0.05));
-  const bool jumps = still_ || stage_.width() <= 0 || form != stage_form_ || now_s_ - stage_s_ > 0.5;
-  const float share = jumps ? 1 : 1 - std::exp(-14 * passed);
-  const auto nearer = [&](float& from, float to) {
-    from = std::fabs(to - from) < 0.5f ? to : from + (to - from) * share;
-    if (from != to) context.animating = true;
-  };
-  nearer(stage_.min.x, wanted.min.x), nearer(stage_.min.y, wanted.min.y);
-  nearer(stage_.max.x, wanted.max.x), nearer(stage_.max.y, wanted.max.y);
-  stage_form_ = form;
-  stage_s_ = now_s_;
-  return stage_;
-}
-
 void LessonScreen::draw_black(Context& context, const Rect& view) {
   canvas().AddRectFilled(view.min, view.max, IM_COL32_BLACK);
   if (hot_area(context, "black screen", view, "Show the lesson again", "")) black_ = false;
@@ -273,10 +258,8 @@ Rect LessonScreen::draw_both(Context& context, const Rect& area, const LessonLoo
   const float wanted = side_height(look, area),
               width = phone ? area.width() : std::min(area.width() - px(48), px(told_.place == LessonPlace::end ? 640 : 1392));
   // The question, and its options in one row or in two.
-  // In a lecture the question is the heading, and the options are made low to leave room for both pictures.
-  const bool lecture = look.form == LessonForm::lecture;
-  const float question = phone ? wanted - px(look.sizes.option_pitch) * static_cast<float>(asked_.options.size()) : px(lecture ? 0 : 44);
-  const float options = question + px(lecture ? 54 : look.sizes.option_pitch) * (width > px(1000) ? 1.0f : 2.0f);
+  const float question = phone ? wanted - px(look.sizes.option_pitch) * static_cast<float>(asked_.options.size()) : px(44);
+  const float options = question + px(look.sizes.option_pitch) * (width > px(1000) ? 1.0f : 2.0f);
   const float strip = told_.place == LessonPlace::end ? wanted : std::clamp(options, 0.0f, wanted);
   const float left = std::round((area.min.x + area.max.x - width) / 2);
   const Rect above{area.min, {area.max.x, area.max.y - strip}};
@@ -286,10 +269,76 @@ Rect LessonScreen::draw_both(Context& context, const Rect& area, const LessonLoo
   LessonLook one = look_of(seen_, run.timeline(), form, side_sizes(look.form)),
              other = look_of(*beside_, run.beside()->timeline(), form, side_sizes(look.form));
   one.clients = other.clients = false;  // the bands speak of them
-  std::string told;
-  for (size_t i = 0; i <= told_.step; ++i) told += run.lesson()[i].text;
-  draw_sides(context, lay_out_sides(look.form, above, seen_.servers.size()), side_names(seen_, *beside_, told), {&one, &other});
+  draw_sides(context, lay_out_sides(look.form, above, seen_.servers.size()), names_of_sides(), {&one, &other});
   return strip > 0 ? Rect{{left, above.max.y}, {left + width, area.max.y}} : Rect{};
+}
+
+std::array<std::string, 2> LessonScreen::names_of_sides() const {
+  std::string told;
+  for (size_t i = 0; i <= told_.step; ++i) told += play_->run().lesson()[i].text;
+  return side_names(seen_, *beside_, told);
+}
+
+bool LessonScreen::shows_bare_sides(LessonForm form) const {
+  const bool has_own_layout = told_.place == LessonPlace::last_question || told_.place == LessonPlace::task || told_.place == LessonPlace::end;
+  return beside_ && !has_own_layout && (form == LessonForm::lecture || form == LessonForm::phone);
+}
+
+LessonScreen::Wish LessonScreen::draw_bare_comparison(Context& context, const Rect& view, TopBarView& bar, const std::string& next_title) {
+  const LessonForm form = lecture_ ? LessonForm::lecture : LessonForm::phone;
+  const Run& run = play_->run();
+  LessonLook left = look_of(seen_, run.timeline(), form, bare_comparison_sizes(form));
+  LessonLook right = look_of(*beside_, run.beside()->timeline(), form, bare_comparison_sizes(form));
+  left.clients = right.clients = false;  // the corners speak of them
+  const bool asks = asked_.open && !asked_.words.empty();
+  BareComparison shown{asks ? asked_.words : heading(), verdict(), names_of_sides(), {&left, &right}, foot(next_title), foot_faded()};
+  if (side_height(left, view) > 0) shown.asked = &asked_;
+  if (left.rests && !lecture_ && !said_.words.empty()) {
+    shown.verdict = [&](ImVec2 at) { draw_verdict(context, at, left); };
+    if (!said_.right && !said_.because.empty()) shown.because = concat("**", said_.words, "?** ", said_.because);
+  }
+  const BarePress press = ui::draw_bare_comparison(context, view, shown, terms_);
+  if (press.option) choose(*press.option);
+  Wish wish = take_press(press.foot);
+  if (form == LessonForm::phone && draw_lesson_bar(context, press.bar, left, play_->lesson().track, bar) == BarPress::lab) wish = Wish::lab;
+  return wish;
+}
+
+LessonScreen::Wish LessonScreen::take_press(FootPress press) {
+  switch (press) {
+    case FootPress::none: break;
+    case FootPress::next: return press_next();
+    case FootPress::back: go_back(); break;
+    case FootPress::again: go_again(); break;
+    case FootPress::code: return Wish::code;
+    case FootPress::exit: set_lecture(false); break;
+  }
+  return Wish::none;
+}
+
+float LessonScreen::foot_faded() const { return static_cast<float>(std::clamp((now_s_ - pointer_s_ - kFootStays) / 0.4, 0.0, 1.0)); }
+
+Figure LessonScreen::figure() const {
+  const size_t servers = seen_.servers.size();
+  const LessonSizes& sizes = beside_ ? side_sizes(LessonForm::wide) : sizes_of(LessonForm::wide, servers);
+  const float logs = sizes.header + (one_value(seen_) ? 56 : sizes.pitch.y) * static_cast<float>(servers) + sizes.count;
+  Figure figure{spoken(heading()), "", verdict(), spoken(verdict()), {beside_ ? 1400.0f : 1000.0f, 400 + logs}, sizes.legend, {}};
+  figure.draw = [this, &sizes, logs, servers](Context& context, const Rect& area) {
+    const Run& run = play_->run();
+    LessonLook look = look_of(seen_, run.timeline(), beside_ ? LessonForm::low : LessonForm::wide, sizes);
+    if (beside_) {
+      LessonLook other = look_of(*beside_, run.beside()->timeline(), look.form, sizes);
+      look.clients = other.clients = false;
+      draw_sides(context, lay_out_sides(LessonForm::wide, area, servers, false), names_of_sides(), {&look, &other});
+      look.drawn.bits |= other.drawn.bits;
+    } else {
+      const float split = area.max.y - px(logs), margin = one_value(seen_) ? area.width() / 4 : 0;
+      draw_lesson_stage(context, {area.min, {area.max.x, split}}, look);
+      draw_lesson_logs(context, {{area.min.x + margin, split}, {area.max.x - margin, area.max.y}}, look);
+    }
+    return look.drawn;
+  };
+  return figure;
 }
 
 Rect LessonScreen::draw_ending(Context& context, const Rect& area, const LessonLook& look) {
@@ -307,9 +356,13 @@ Rect LessonScreen::draw_ending(Context& context, const Rect& area, const LessonL
   return wanted > 0 ? Rect{{split + px(24), std::round(top)}, {left + width, area.max.y}} : Rect{};
 }
 
-LessonScreen::Wish LessonScreen::draw(Context& context, const Rect& view, TopBarView& bar, const std::string& next_title) {
+LessonScreen::Wish LessonScreen::draw(Context& outer, const Rect& view, TopBarView& bar, const std::string& next_title) {
+  Frame timed = outer.frame;
+  timed.now_s = now_s_;
+  Context context = outer.with(timed);
   if (black_) return draw_black(context, view), Wish::none;
   const LessonForm form = form_of(view.width() / scale(), view.height() / scale(), lecture_);
+  if (shows_bare_sides(form)) return draw_bare_comparison(context, view, bar, next_title);
   LessonLook look = look_of(seen_, play_->run().timeline(), form, sizes_of(form, seen_.servers.size()));
 
   const float head = draw_head(context, head_of(form, view, true), look);
@@ -354,23 +407,16 @@ LessonScreen::Wish LessonScreen::draw(Context& context, const Rect& view, TopBar
   } else if (beside_) {
     layout.side = draw_both(context, {{view.min.x, head + px(8)}, {view.max.x, layout.foot.min.y - px(form == LessonForm::phone ? 12 : form == LessonForm::lecture ? 6 : 0)}}, look);
   } else {
-    if (layout.stage.width() > 0) draw_lesson_stage(context, glide(context, layout.stage, form), look);
+    if (layout.stage.width() > 0) draw_lesson_stage(context, layout.stage, look);
     if (disks) draw_memory_and_disk(context, layout.logs, look);
-    else if (layout.logs.width() > 0)
-      one_value(seen_) ? draw_acceptors(context, layout.logs, look) : draw_lesson_logs(context, layout.logs, look);
+    else if (layout.logs.width() > 0) draw_lesson_logs(context, layout.logs, look);
     if (single && seen_.has_log && !look.hides && layout.side.width() <= 0) draw_chosen_value(context, below, look);
-    draw_lesson_legend(layout.legend, look);
+    draw_lesson_legend(context, layout.legend, look);
   }
   // What is pressed may change the run that this frame is drawn from: presses come after the picture.
   const bool lecture = lecture_;
   if (layout.side.width() > 0) wish = draw_side(context, layout, look);
-  switch (draw_foot(context, layout.foot, look, foot(next_title))) {
-    case FootPress::none: break;
-    case FootPress::next: wish = press_next(); break;
-    case FootPress::back: go_back(); break;
-    case FootPress::again: go_again(); break;
-    case FootPress::code: wish = Wish::code; break;
-  }
+  if (const Wish asked = take_press(draw_foot(context, layout.foot, look, foot(next_title))); asked != Wish::none) wish = asked;
   draw_terms(context, view, look, terms_);
   if (!lecture) {
     const BarPress pressed = draw_lesson_bar(context, layout.bar, look, play_->lesson().track, bar);
@@ -378,7 +424,7 @@ LessonScreen::Wish LessonScreen::draw(Context& context, const Rect& view, TopBar
     if (pressed == BarPress::lab) wish = Wish::lab;
     return wish;
   }
-  const auto faded = static_cast<float>(std::clamp((now_s_ - pointer_s_ - kFootStays) / 0.4, 0.0, 1.0));
+  const float faded = foot_faded();
   if (faded > 0)
     canvas().AddRectFilled({layout.foot.min.x, layout.foot.min.y + px(6)}, layout.foot.max, with_alpha(ink.bg0, faded));
   return wish;

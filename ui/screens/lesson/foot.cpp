@@ -17,21 +17,6 @@ float content_width(const BigButton& what) {
          (what.cap.empty() ? 0 : cap_width(what) + px(what.css_size * 0.6f));
 }
 
-/// One bar for each step: done, present, to come.
-void draw_steps(const Rect& area, const LessonLook& look, const FootLook& foot) {
-  const float height = px(look.form == LessonForm::lecture ? 5 : 4), gap = px(3);
-  const auto count = static_cast<float>(std::max(foot.steps, 1));
-  const float width = (area.width() - gap * (count - 1)) / count;
-  for (int i = 0; i < foot.steps; ++i) {
-    const float x = area.min.x + (width + gap) * static_cast<float>(i);
-    canvas().AddRectFilled({x, area.min.y}, {x + width, area.min.y + height},
-                           i < foot.step    ? (ink.name == ThemeName::projector ? ink.line2 : ink.text2)
-                           : i == foot.step ? ink.accent
-                                            : ink.bg3,
-                           height / 2);
-  }
-}
-
 Rect beside(const Rect& rect, float width, float gap) {
   return gap > 0 ? Rect{{rect.max.x + gap, rect.min.y}, {rect.max.x + gap + width, rect.max.y}}
                  : Rect{{rect.min.x + gap - width, rect.min.y}, {rect.min.x + gap, rect.max.y}};
@@ -47,10 +32,6 @@ Rect place_next(const Rect& area, const LessonLook& look, BigButton& next) {
   switch (look.form) {
     case LessonForm::phone: return rect(area.min.x + px(96), area.width() - px(96 + 16));
     case LessonForm::small: return rect(area.min.x + px(112), std::max(width_of(next, 24), px(136)));
-    case LessonForm::lecture: {
-      const float width = width_of(next, look.sizes.next_words * 1.17f);
-      return rect(area.max.x - px(33) - width, width);
-    }
     default:
       next.cap = "Space";
       const float width = std::max(width_of(next, 32), px(224));
@@ -89,27 +70,59 @@ bool big_button(Context& context, const Rect& rect, const BigButton& what) {
   return hot_area(context, what.key, rect, label, "", SemanticRole::button, 0, 8);
 }
 
+void draw_progress(const Rect& area, const LessonLook& look, const FootLook& foot) {
+  const float height = px(look.form == LessonForm::lecture ? 5 : 4), gap = px(3);
+  const auto count = static_cast<float>(std::max(foot.steps, 1));
+  const float width = (area.width() - gap * (count - 1)) / count;
+  for (int i = 0; i < foot.steps; ++i) {
+    const float x = area.min.x + (width + gap) * static_cast<float>(i);
+    canvas().AddRectFilled({x, area.min.y}, {x + width, area.min.y + height},
+                           i < foot.step    ? (ink.name == ThemeName::projector ? ink.line2 : ink.text2)
+                           : i == foot.step ? ink.accent
+                                            : ink.bg3,
+                           height / 2);
+  }
+}
+
+FootPress draw_lecture_buttons(Context& context, const Rect& row, const FootLook& foot, float css_size, float faded, Rect& between) {
+  const BigButton next{"lesson next", foot.next, nullptr, css_size, true};
+  const BigButton code{"lesson code", "", icon::qrcode, css_size * 0.85f, false, true, {}, "Show a QR code for this step"};
+  const BigButton exit{"lesson exit", "Exit (Esc)", nullptr, std::min(css_size, 18.0f), false, true, {}, "Exit the lecture"};
+  const Rect next_at{{row.max.x - width_of(next, css_size * 0.8f), row.min.y}, row.max};
+  const Rect code_at = beside(next_at, row.height(), -px(10)), exit_at{row.min, {row.min.x + width_of(exit, 12), row.max.y}};
+  FootPress press = FootPress::none;
+  // Readers and the keyboard come to Next first.
+  if (big_button(context, next_at, next)) press = FootPress::next;
+  if (big_button(context, code_at, code)) press = FootPress::code;
+  if (big_button(context, exit_at, exit)) press = FootPress::exit;
+  for (const Rect& rect : {next_at, code_at, exit_at}) rounded_rect(canvas(), grown(rect, px(1)), 0, with_alpha(ink.bg0, faded), 0, 0);
+  between = {{exit_at.max.x + px(16), row.min.y}, {code_at.min.x - px(16), row.max.y}};
+  return press;
+}
+
 FootPress draw_foot(Context& context, const Rect& area, const LessonLook& look, const FootLook& foot) {
   const bool phone = look.form == LessonForm::phone, lecture = look.form == LessonForm::lecture,
              small = look.form == LessonForm::small;
   canvas().AddRectFilled(area.min, area.max, lecture ? ink.bg0 : ink.bg1);
-  draw_steps(area, look, foot);
+  draw_progress(area, look, foot);
+  const std::string count = concat("Step ", foot.step + 1, " of ", foot.steps);
+  const std::string note = foot.note.empty() ? count : foot.note;
+  const float css = lecture ? 16.4f : 14;
+  if (lecture) {
+    const float height = px(look.sizes.next_height), top = std::round((area.min.y + px(4) + area.max.y - height) / 2);
+    Rect rest;
+    const FootPress pressed =
+        draw_lecture_buttons(context, {{area.min.x + px(33), top}, {area.max.x - px(33), top + height}}, foot, look.sizes.next_words, 0, rest);
+    elided_text({rest.min.x, rest.middle().y}, Font::regular, css, ink.text2, note, rest.width());
+    context.semantics.add("lesson count", SemanticRole::text, note, "", rest);
+    return pressed;
+  }
   BigButton next{"lesson next", foot.next, nullptr, look.sizes.next_words, true};
   const Rect place = place_next(area, look, next);
   FootPress press = FootPress::none;
-  const float middle = place.middle().y, css = lecture ? 16.4f : 14;
+  const float middle = place.middle().y;
   // Readers and the keyboard come to it first.
   if (big_button(context, place, next)) press = FootPress::next;
-  const std::string count = concat("Step ", foot.step + 1, " of ", foot.steps);
-  const std::string note = foot.note.empty() ? count : foot.note;
-  if (lecture) {
-    const BigButton code{"lesson code", "", icon::qrcode, css, false, true, {}, "Show a QR code for this step"};
-    const Rect at = beside(place, place.height(), -px(10));
-    if (big_button(context, at, code)) press = FootPress::code;
-    text({area.min.x + px(33), middle}, Font::regular, css, ink.text2, note, at.min.x - area.min.x - px(50));
-    context.semantics.add("lesson count", SemanticRole::text, note, "", {area.min.x, place.min.y}, {at.min.x, place.max.y});
-    return press;
-  }
   const Rect back = phone ? Rect{{area.min.x + px(16), place.min.y}, {area.min.x + px(88), place.max.y}}
                           : beside(place, px(small ? 88 : 104), -px(small ? 8 : 12));
   if (big_button(context, back,

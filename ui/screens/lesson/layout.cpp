@@ -7,30 +7,26 @@
 namespace paxoscope::ui {
 namespace {
 
-/// A lecture is designed in pixels of a 1280 × 720 picture. Its title of 44 is drawn with the type that a lesson has for
-/// its title of 36, so that one atlas serves both.
-constexpr float kLecture = 36.0f / 44;
 constexpr float of(float lecture_pixels) { return lecture_pixels * kLecture; }
 
-const LessonSizes kWide = {36, 44, 20, 28,             42, 18, 32, {68, 34}, 14,  //
-                               {96, 30}, {104, 38},        16, 13.5f, 34, 34,         //
+const LessonSizes kWide = {36, 44, 20, 28,             42, 18,  //
+                               30, {104, 38},        16, 13.5f, 34, 34,         //
                                14, 40,   64, 76, 18,       72, 48, 20};
-const LessonSizes kSmall = {24, 32, 16, 22,            31, 15, 27, {56, 28}, 12,  //
-                                {52, 26}, {58, 34},        13, 12, 28, 28,            //
+const LessonSizes kSmall = {24, 32, 16, 22,            31, 15,  //
+                                26, {58, 34},        13, 12, 28, 28,            //
                                 13, 36,   44, 52, 16,      64, 40, 16};
-const LessonSizes kPhone = {24, 32, 16, 22,            31, 14, 25, {48, 26}, 8,   //
-                                {52, 26}, {58, 34},        13, 11.8f, 28, 28,         //
+const LessonSizes kPhone = {24, 32, 16, 22,            31, 14,  //
+                                26, {58, 34},        13, 11.8f, 28, 28,         //
                                 12, 40,   52, 60, 16,      100, 56, 20};
 const LessonSizes kForLecture = {
-    of(44), of(54), of(28), of(36), of(44.8f), of(24), of(43), {of(76), of(44)}, of(11),  //
-    {of(88), of(52)}, {of(96), of(68)}, of(26), of(21.5f), of(48), of(58),                //
+    of(44), of(54), of(28), of(36), of(44.8f), of(24),  //
+    of(52), {of(96), of(68)}, of(26), of(21.5f), of(48), of(58),                //
     of(22), of(64), of(108), of(120), of(32), of(68), of(48), of(24)};
 
 /// Many servers leave their messages less room.
 LessonSizes crowded(LessonSizes s, float share) {
-  s.words *= share, s.capsule *= share;
+  s.words = std::round(s.words * share);
   s.radius *= (1 + share) / 2;
-  s.held.x *= 0.85f, s.held.y *= 0.85f;
   return s;
 }
 const LessonSizes kCrowded = crowded(kWide, 0.78f), kCrowdedLecture = crowded(kForLecture, 0.78f),
@@ -92,8 +88,10 @@ LessonLayout lay_out_lesson(LessonForm form, const Rect& view, float head, size_
     return layout;
   }
   if (form == LessonForm::wide) {
-    layout.stage.max.y = bottom - table - px(4);
-    layout.logs = {{left, bottom - table}, {view.max.x, bottom}};
+    // The cluster takes its space first, as long as the rows of the logs stay legible.
+    const float logs = std::clamp(bottom - top - px(300), px(s.header + 26 * static_cast<float>(rows) + s.count), table);
+    layout.stage.max.y = bottom - logs - px(4);
+    layout.logs = {{left, bottom - logs}, {view.max.x, bottom}};
     if (side <= 0) return layout;
     const float split = left + std::round(width * 0.6f);
     layout.side = {{split, middle(top, layout.stage.height(), side)}, {view.max.x - px(48), layout.stage.max.y}};

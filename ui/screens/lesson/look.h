@@ -9,6 +9,9 @@
 
 #include "ui/kit/draw.h"
 #include "ui/kit/view.h"
+#include "ui/views/cluster/cluster_view.h"
+#include "ui/views/logs/entry_focus.h"
+#include "ui/views/logs/log_view.h"
 
 namespace paxoscope::ui {
 
@@ -22,10 +25,9 @@ enum class LessonForm : uint8_t {
 
 struct LessonSizes {
   float title, title_line, text, text_line;
-  float radius, words, capsule;    ///< a server; what stands at servers and links; height of messages
-  ImVec2 held;                     ///< the cell at a server
-  float beside;                    ///< from the server to it
-  ImVec2 cell, pitch;              ///< of logs
+  float radius, words;  ///< a server; what stands at servers
+  float cell_height;    ///< of logs
+  ImVec2 pitch;
   float cell_words, badge, header, count;
   float legend, legend_row;
   float option, option_pitch, option_words;
@@ -33,6 +35,9 @@ struct LessonSizes {
 };
 const LessonSizes& sizes_of(LessonForm form, size_t servers = 3);
 LessonForm form_of(float css_width, float css_height, bool lecture);
+/// A lecture is designed in pixels of a 1280 × 720 picture. Its title of 44 is drawn with the type that a lesson has for
+/// its title of 36, so that one atlas serves both.
+inline constexpr float kLecture = 36.0f / 44;
 /// Device pixels per CSS pixel with which a lecture fills such a view.
 float lecture_scale(float width, float height);
 
@@ -43,28 +48,6 @@ struct LessonLayout {
 LessonLayout lay_out_lesson(LessonForm form, const Rect& view, float head, size_t rows, float side);
 /// Where the title begins, and the width of title and text.
 Rect head_of(LessonForm form, const Rect& view, bool with_text);
-
-/// The entry that the picture is about: the first that not every server knows to be final, else the last.
-struct EntryInQuestion {
-  LogIndex index = 0;     ///< 0: there is none
-  uint64_t attempt = 0;   ///< 0: servers hold different entries there
-  uint32_t held = 0;      ///< by so many servers
-};
-EntryInQuestion entry_in_question(const Observation& seen);
-/// The one that these words name, "What becomes of y=1?"; index 0: none, or several.
-EntryInQuestion entry_named(const Observation& seen, std::string_view words);
-/// Two servers hold different entries in one place: a question is then about logs.
-bool logs_differ(const Observation& seen);
-
-/// What is drawn in this frame, for the legend.
-struct Drawn {
-  bool leader, request, answer, final, stored, missing, cut, down, boundary, term, replaced, target;
-  /// The label of a request and of a reply whose capsules had no room for it; empty if there is none.
-  std::string unlabelled_request = {}, unlabelled_reply = {};
-};
-
-/// What a tool in the hand can be used on.
-enum class Aim : uint8_t { nothing, server, running_server, down_server, link, message };
 
 /// One frame of a lesson, as plain values.
 struct LessonLook {
@@ -82,7 +65,7 @@ struct LessonLook {
   Aim aim = Aim::nothing;
   bool no_stage = false;  ///< the rows of the logs stand for the servers
   bool links = false;     ///< those that work are drawn, also where nothing is on them, and no others
-  Drawn drawn = {};
+  SymbolSet drawn = {};   ///< in this frame, for the legend
   std::optional<Item> picked = {};  ///< what the tool was used on in this frame
 };
 
@@ -108,24 +91,21 @@ SentenceStyle fitted(SentenceStyle style, float width, float max_height, std::st
 /// What readers hear: the words without their marks.
 std::string spoken(std::string_view words);
 
+/// Returns the frame from which the views draw this look.
+Frame frame_of(const Context& context, const LessonLook& look);
+ClusterStyle cluster_style_of(const LessonLook& look);
+/// Draws the cluster view, and notes in `look` what was drawn and picked.
+void draw_lesson_cluster(Context& context, const Rect& area, const ClusterStyle& style, LessonLook& look);
+/// The same in the look's own style.
 void draw_lesson_stage(Context& context, const Rect& area, LessonLook& look);
-/// What readers hear of a server, and where the tool in the hand can be used on it.
-void offer_server(Context& context, const ServerView& server, ImVec2 centre, float radius, LessonLook& look);
-/// One log cell in these colours: filled and underlined when it is final, else outlined.
-void draw_entry(const Rect& rect, const LogCell& cell, bool final, const LessonLook& look, bool with_term);
+/// Draws what the servers hold: their logs, or their one value.
 void draw_lesson_logs(Context& context, const Rect& area, LessonLook& look);
 /// The same where a task is about disks: each log twice, as the server knows it and as its disk has it.
 void draw_memory_and_disk(Context& context, const Rect& area, LessonLook& look);
-/// "leader", "candidate"; where nobody is elected "primary" and "next primary"; otherwise nothing.
-std::string role_word(const ServerView& server);
-/// Servers keep one value instead of a log.
-bool one_value(const Observation& seen);
-/// Registers as cells, so that the stage shows them as it shows entries.
-void show_registers(Observation& seen);
 void draw_acceptors(Context& context, const Rect& area, LessonLook& look);
 /// What a majority has accepted, whether anybody knows it or not.
 void draw_chosen_value(Context& context, const Rect& area, const LessonLook& look);
-void draw_lesson_legend(const Rect& row, const LessonLook& look);
+void draw_lesson_legend(Context& context, const Rect& row, const LessonLook& look);
 
 /// Words that the glossary explains. One that is pointed at, has the keyboard or was pressed says its sentence in place.
 struct Terms {

@@ -9,6 +9,9 @@
 namespace paxoscope::ui {
 namespace {
 
+/// The space beside an option's text, as multiples of the text size: for its number, and for its count of hands.
+constexpr float kNumberRoom = 2.95f, kHandsRoom = 2.7f;
+
 /// Words in as few lines as the option has room for, smaller where they are long.
 void draw_words(const Rect& room, float css_size, ImU32 colour, std::string_view words) {
   SentenceStyle style{css_size, css_size * 1.25f, colour, false, 0, Align::left};
@@ -24,22 +27,15 @@ void draw_words(const Rect& room, float css_size, ImU32 colour, std::string_view
 
 /// A hand and its count, or a dashed box while nobody is counted.
 void draw_hands(Context& context, const Rect& rect, size_t number, const LessonLook& look, Asked& asked) {
-  const float unit = px(look.sizes.option_words), middle = rect.middle().y, right = rect.max.x - unit * 0.85f;
+  const float css = look.sizes.option_words, unit = px(css);
   const uint32_t hands = asked.options[number].hands;
   const bool typing = asked.typing == number;
-  const Rect count{{right - unit * 1.9f, middle - unit}, {right, middle + unit}};
-  if (asked.open)
-    text(canvas(), {count.min.x - unit * 0.6f, middle}, Align::centre, Font::icon, look.sizes.option_words * 0.88f,
-         hands > 0 ? ink.text2 : ink.line2, icon::hand);
-  if (hands > 0 || (!asked.open && asked.all_hands() > 0))
-    text(canvas(), {right, middle}, Align::right, Font::mono, look.sizes.option_words * 1.12f, asked.open ? ink.text : ink.text2,
-         concat(hands));
-  else if (!typing && asked.open)
-    dashed_rect(canvas(), {right - unit * 1.5f, middle - unit * 0.75f}, {right, middle + unit * 0.75f}, px(6), ink.line2,
-                px(1.5f), px(5), px(4));
-  if (typing)
-    canvas().AddRectFilled({right + unit * 0.2f, middle - unit * 0.65f}, {right + unit * 0.3f, middle + unit * 0.65f},
-                           ink.accent);
+  const Rect count = around({rect.max.x - unit * 1.4f, rect.middle().y}, unit * 0.95f, unit * 0.85f);
+  if (asked.open) dashed_rect(canvas(), count, px(6), typing ? ink.accent : ink.line2, px(1.5f), px(5), px(4));
+  if (hands > 0 || typing || (!asked.open && asked.all_hands() > 0))
+    text(canvas(), count.middle(), Align::centre, Font::mono, hands > 99 ? css * 0.9f : css, asked.open ? ink.text : ink.text2, concat(hands));
+  else if (asked.open)
+    text(canvas(), count.middle(), Align::centre, Font::icon, css * 0.88f, ink.line2, icon::hand);
   if (!asked.open) return;
   const std::string key = concat("hands ", number);
   if (hot_area(context, key, count, concat("Votes for ", asked.options[number].words), concat(hands), SemanticRole::button,
@@ -69,7 +65,7 @@ bool draw_option(Context& context, const Rect& rect, size_t number, const Lesson
     text(list, {box.middle().x, middle}, Align::centre, Font::semibold, look.sizes.option_words, ink.text,
          concat(number + 1));
   }
-  const float inner = rect.max.x - px(look.sizes.option_words * (lecture ? 3.9f : 0.8f));
+  const float inner = rect.max.x - px(look.sizes.option_words * (lecture ? kHandsRoom : 0.8f));
   draw_words({{asked.numbered() ? box.max.x + px(look.sizes.option_words * 0.62f) : box.min.x + px(6), rect.min.y + px(4)},
               {inner, rect.max.y - px(4)}},
              look.sizes.option_words, asked.open || right || given ? ink.text : ink.text2, option.words);
@@ -126,6 +122,30 @@ std::optional<size_t> draw_options(Context& context, const Rect& area, const Les
     const Rect rect{{left, std::round(y)}, {std::round(left + cell), std::round(y + pitch - gap)}};
     if (draw_option(context, rect, i, look, asked)) pressed = i;
     if (i % across == across - 1) y += pitch;
+  }
+  return pressed;
+}
+
+std::optional<size_t> draw_option_row(Context& context, const Rect& row, const LessonLook& look, Asked& asked) {
+  const size_t count = asked.options.size();
+  const float css = look.sizes.option_words, gap = px(10), frame = px(css * (kNumberRoom + kHandsRoom)) + px(3);
+  std::vector<float> widths;
+  for (const Asked::Option& option : asked.options) widths.push_back(text_width(Font::semibold, css, spoken(option.words)));
+  // Short texts get their whole width. Longer ones share what is left, and wrap.
+  float room = row.width() + gap - (frame + gap) * static_cast<float>(count);
+  std::vector<float> ascending = widths;
+  std::sort(ascending.begin(), ascending.end());
+  float widest = 0;
+  for (size_t i = 0; i < count; ++i) {
+    widest = std::min(ascending[i], room / static_cast<float>(count - i));
+    room -= widest;
+  }
+  std::optional<size_t> pressed;
+  float x = row.min.x;
+  for (size_t i = 0; i < count; ++i) {
+    const float width = frame + std::min(widths[i], widest) + room / static_cast<float>(count);
+    if (draw_option(context, {{std::round(x), row.min.y}, {std::round(x + width), row.max.y}}, i, look, asked)) pressed = i;
+    x += width + gap;
   }
   return pressed;
 }

@@ -62,6 +62,9 @@ float options_height(const LessonLook& look, const Asked& asked, float width);
 /// Returns the option that was pressed. A press on a count of a lecture sets `typing`.
 std::optional<size_t> draw_options(Context& context, const Rect& area, const LessonLook& look, Asked& asked);
 
+/// Draws the options in one row that fills `row`, each as wide as its text needs.
+std::optional<size_t> draw_option_row(Context& context, const Rect& row, const LessonLook& look, Asked& asked);
+
 /// Tools, what they are used on, and what is free.
 struct ToolBox {
   std::vector<LessonPlay::ToolLeft> tools;
@@ -94,8 +97,12 @@ struct FootLook {
   int minutes_left = -1;
   bool can_back = false, can_again = false;
 };
-enum class FootPress : uint8_t { none, next, back, again, code };
+enum class FootPress : uint8_t { none, next, back, again, code, exit };
 FootPress draw_foot(Context& context, const Rect& area, const LessonLook& look, const FootLook& foot);
+/// Draws one bar for each step along the top of `area`.
+void draw_progress(const Rect& area, const LessonLook& look, const FootLook& foot);
+/// Draws a lecture's buttons at both ends of `row`, faded by the share `faded`. `between` receives the space that they leave.
+FootPress draw_lecture_buttons(Context& context, const Rect& row, const FootLook& foot, float css_size, float faded, Rect& between);
 
 /// What a person may do beside going on, each with a sentence.
 struct Offer {

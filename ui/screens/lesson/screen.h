@@ -2,6 +2,7 @@
 // the same run when it is opened from here.
 #pragma once
 
+#include <array>
 #include <memory>
 #include <optional>
 #include <string>
@@ -10,6 +11,7 @@
 
 #include "scenarios/lesson/play.h"
 #include "ui/screens/lesson/parts.h"
+#include "ui/views/print/figure.h"
 
 namespace paxoscope::ui {
 
@@ -53,6 +55,8 @@ class LessonScreen {
   enum class Wish : uint8_t { none, lab, next_lesson, code, sheet, scorm };
   /// `next_title`: of the lesson after this one; empty: there is none.
   Wish draw(Context& context, const Rect& view, TopBarView& bar, const std::string& next_title);
+  /// Returns the current step as a figure for `figure_svg`. It is valid until the lesson moves on.
+  Figure figure() const;
   /// A question is open: nothing on the screen, the lab's parts included, may answer it.
   bool hides() const { return started() && play_->hides(); }
   /// Named keys of this frame, and characters. Signs that do nothing here are left to the App: false.
@@ -104,7 +108,12 @@ class LessonScreen {
   LessonLook look_of(const Observation& seen, const Timeline& timeline, LessonForm form, const LessonSizes& sizes) const;
   Rect draw_both(Context& context, const Rect& area, const LessonLook& look);
   float side_height(const LessonLook& look, const Rect& view) const;
-  Rect glide(Context& context, const Rect& wanted, LessonForm form);
+  /// Whether a lecture or a phone gives its whole screen to the two clusters.
+  bool shows_bare_sides(LessonForm form) const;
+  Wish draw_bare_comparison(Context& context, const Rect& view, TopBarView& bar, const std::string& next_title);
+  std::array<std::string, 2> names_of_sides() const;
+  Wish take_press(FootPress press);
+  float foot_faded() const;
   void draw_black(Context& context, const Rect& view);
   Wish press_next();
 
@@ -117,9 +126,6 @@ class LessonScreen {
   std::optional<Observation> beside_;  ///< the right side
   TimeUs shown_us_ = 0;
   double now_s_ = 0, pointer_s_ = 0;  ///< when the pointer moved last
-  Rect stage_{};
-  LessonForm stage_form_ = LessonForm::wide;
-  double stage_s_ = 0;
   Asked asked_;                       ///< no options: nothing is asked or revealed
   struct Said {
     std::string words, because;

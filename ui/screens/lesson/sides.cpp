@@ -11,12 +11,14 @@
 namespace paxoscope::ui {
 namespace {
 
-const LessonSizes kBeside = {36, 44, 20, 28,             35, 16, 28, {60, 30}, 11,  //
-                                 {92, 26}, {100, 31},        14, 12.5f, 30, 34,         //
+const LessonSizes kBeside = {36, 44, 20, 28,             35, 16,  //
+                                 26, {100, 31},        14, 12.5f, 30, 34,         //
                                  13, 36,   64, 76, 18,       72, 48, 20};
-const LessonSizes kTight = {24, 32, 16, 22,             26, 14, 24, {50, 26}, 8,   //
-                                {52, 22}, {58, 26},         13, 11, 24, 26,            //
+const LessonSizes kTight = {24, 32, 16, 22,             28, 14,  //
+                                22, {58, 26},         13, 11, 24, 26,            //
                                 12, 30,   44, 52, 16,       64, 40, 16};
+
+constexpr const char* kPlaces[] = {"Left", "Right"};
 
 /// What was asked last, and what has become of it.
 const OperationView* asked_last(const LessonLook& look) {
@@ -94,7 +96,8 @@ void draw_band(Context& context, const Rect& band, const std::string& name, cons
     const Rect box{{std::round(x - cell), middle - px(14 * unit)}, {std::round(x), middle + px(14 * unit)}};
     bool final = false;
     const LogCell* entry = cell_of(*operation, look.seen, &final);
-    if (entry != nullptr) draw_entry(box, *entry, final, look, false);
+    const Frame frame = frame_of(context, look);
+    if (entry != nullptr) draw_log_cell(context.with(frame), box, *entry, final, {.text_size = look.sizes.words, .shows_epoch = false, .details = false});
     else {
       rounded_rect(canvas(), box, px(4), ink.bg0, ink.line2, px(1));
       text(canvas(), {box.middle().x, middle}, Align::centre, Font::mono, look.sizes.words, ink.text, operation->command);
@@ -107,6 +110,67 @@ void draw_band(Context& context, const Rect& band, const std::string& name, cons
   context.semantics.add("side", SemanticRole::heading, name,
                         concat("Client at ", server_label(operation->server), ", ", operation->command, ": ",
                                answer.word, " ", answer.time), band);
+}
+
+/// A side's name in the upper left corner of its cluster: the protocol, its addition, and a line for the client's status.
+class Corner {
+ public:
+  Corner(const Rect& area, const std::string& name, bool lecture)
+      : name_(name), protocol_(name.substr(0, name.find(" with "))), addition_(name.substr(std::min(name.size(), protocol_.size() + 1))),
+        size_(lecture ? 18 : 13), title_size_(lecture ? 23 : 15), line_(px(size_ * 1.3f)), width_(std::round(area.width() * 0.39f)),
+        at_{area.min.x + px(12), area.min.y} {
+    title_size_ = fitting_size(Font::semibold, title_size_, size_, protocol_, width_);
+    title_width_ = text_width(Font::semibold, title_size_, protocol_);
+    one_line_ = title_width_ + px(6) + text_width(Font::regular, size_, addition_) <= width_;
+  }
+
+  /// The space that it takes with a status.
+  Rect rect() const {
+    const float addition = one_line_ ? 0 : sentence(nullptr, at_, width_, style(), addition_);
+    return {at_, {at_.x + width_, at_.y + px(title_size_ * 1.25f) + addition + line_}};
+  }
+
+  /// `operation` null: there is no status.
+  void draw(Context& context, const OperationView* operation, const LessonLook& look) const {
+    const float title_line = px(title_size_ * 1.25f);
+    text({at_.x, at_.y + title_line / 2}, Font::semibold, title_size_, ink.text, protocol_);
+    if (one_line_ && operation != nullptr) text({at_.x + title_width_ + px(6), at_.y + title_line / 2 + px(1)}, Font::regular, size_, ink.text2, addition_);
+    else sentence(&canvas(), {at_.x, at_.y + title_line}, width_, style(), addition_);
+    std::string status;
+    if (operation != nullptr) {
+      const Answer answer = answer_of(*operation, look);
+      const float radius = size_ * 0.45f, left = at_.x + px(2 * radius + 6);
+      const ImVec2 mark{at_.x + px(radius), rect().max.y - line_ / 2};
+      if (answer.colour == ink.line2) waiting_mark(mark, px(radius - 1));
+      else quorum_mark(canvas(), mark, radius, answer.colour == ink.ok);
+      const std::string whole = concat(operation->command, ": ", answer.word);
+      const bool fits = left + text_width(Font::regular, size_, whole) <= at_.x + width_;
+      elided_text({left, mark.y}, Font::regular, size_, ink.text, fits ? whole : answer.word, at_.x + width_ - left);
+      status = concat("Client at ", server_label(operation->server), ", ", whole, " ", answer.time);
+    }
+    context.semantics.add("side", SemanticRole::heading, name_, status, rect());
+  }
+
+ private:
+  SentenceStyle style() const { return {size_, size_ * 1.3f, ink.text2, false, 0, Align::left}; }
+
+  std::string name_, protocol_, addition_;
+  float size_, title_size_, line_, width_;
+  ImVec2 at_;
+  float title_width_ = 0;
+  bool one_line_ = false;  ///< the addition fits after the protocol
+};
+
+bool mentions_any(std::string_view text, std::initializer_list<std::string_view> words) {
+  return std::any_of(words.begin(), words.end(), [&](std::string_view word) { return text.find(word) != std::string_view::npos; });
+}
+
+/// Leaves in the picture only what an open question is about.
+void focus_on_question(std::string_view question, const Observation& seen, ClusterStyle& style) {
+  const auto is_named = [&](const MessageView& message) { return mentions_any(question, {message.name}); };
+  style.messages = mentions_any(question, {"message", "reply"}) || std::any_of(seen.messages.begin(), seen.messages.end(), is_named);
+  if (!mentions_any(question, {"timeout", "timer", "times out"})) style.timers = ClusterStyle::Timers::none;
+  if (!mentions_any(question, {" log", "index"}) && entry_named(seen, question).index == 0 && !logs_differ(seen)) style.entry_index = 0;
 }
 
 void draw_clock(Context& context, const SidesLayout& layout, TimeUs shown_us) {
@@ -126,7 +190,7 @@ const LessonSizes& side_sizes(LessonForm form) {
   return form == LessonForm::wide || form == LessonForm::lecture ? kBeside : kTight;
 }
 
-SidesLayout lay_out_sides(LessonForm form, const Rect& area, size_t rows) {
+SidesLayout lay_out_sides(LessonForm form, const Rect& area, size_t rows, bool legends) {
   const LessonSizes& s = side_sizes(form);
   SidesLayout layout;
   layout.stacked = form == LessonForm::phone || (area.width() < px(900) && area.height() > area.width() * 0.7f);
@@ -145,10 +209,10 @@ SidesLayout lay_out_sides(LessonForm form, const Rect& area, size_t rows) {
     part.band = {{side.min.x + left, side.min.y}, {side.max.x - right, side.min.y + band}};
     part.stage = {{part.band.min.x, part.band.max.y + px(4)}, {part.band.max.x, side.max.y}};
     if (layout.stacked) continue;
-    part.legend = {{part.band.min.x, side.max.y - px(s.legend_row)}, {part.band.max.x, side.max.y}};
+    part.legend = {{part.band.min.x, side.max.y - px(legends ? s.legend_row : 0)}, {part.band.max.x, side.max.y}};
     part.stage.max.y = part.legend.min.y;
     if (!logs) continue;
-    const bool below = part.stage.height() - table > px(230);
+    const bool below = part.stage.height() - table > px(240);
     part.logs = part.stage;
     if (below) {
       part.logs.min.y = part.stage.max.y = part.stage.max.y - table;
@@ -179,19 +243,51 @@ std::array<std::string, 2> side_names(const Observation& left, const Observation
 
 void draw_sides(Context& context, const SidesLayout& layout, const std::array<std::string, 2>& names,
                 const std::array<LessonLook*, 2>& looks) {
-  constexpr const char* kPlaces[] = {"Left", "Right"};
   for (size_t i = 0; i < 2; ++i) {
     LessonLook& look = *looks[i];
     const SidesLayout::Part& part = layout.parts[i];
     context.semantics.name_side(kPlaces[i]);
     draw_band(context, part.band, names[i], look);
-    draw_lesson_stage(context, part.stage, look);
-    if (part.logs.width() > 0)
-      one_value(look.seen) ? draw_acceptors(context, part.logs, look) : draw_lesson_logs(context, part.logs, look);
-    if (part.legend.width() > 0) draw_lesson_legend(part.legend, look);
+    ClusterStyle style = cluster_style_of(look);
+    style.instance = static_cast<int>(i) + 1;
+    style.min_radius = std::max(style.min_radius, 23.5f);
+    // Beside the logs the cluster has no room for cells, and needs none.
+    if (part.logs.width() > 0 && part.logs.min.x > part.stage.min.x) style.cell_count = 0;
+    draw_lesson_cluster(context, part.stage, style, look);
+    if (part.logs.width() > 0) draw_lesson_logs(context, part.logs, look);
+    if (part.legend.height() > 0) draw_lesson_legend(context, part.legend, look);
   }
   context.semantics.name_side({});
   draw_clock(context, layout, looks[0]->shown_us);
+}
+
+bool draw_bare_sides(Context& context, const std::array<Rect, 2>& areas, const std::array<std::string, 2>& names,
+                     const std::array<LessonLook*, 2>& looks, std::string_view question) {
+  const bool lecture = looks[0]->form == LessonForm::lecture;
+  const bool with_status = question.empty() || mentions_any(question, {"client"});
+  const std::array<Corner, 2> corners{Corner(areas[0], names[0], lecture), Corner(areas[1], names[1], lecture)};
+  // Both sides keep the same corner free, so that their servers stand alike.
+  const float corner_height = std::max(corners[0].rect().height(), corners[1].rect().height());
+  for (size_t i = 0; i < 2; ++i) {
+    LessonLook& look = *looks[i];
+    ClusterStyle style = cluster_style_of(look);
+    style.instance = static_cast<int>(i) + 1;
+    style.crown_in_label = true;
+    style.keep_clear = {areas[i].min, {corners[i].rect().max.x, areas[i].min.y + corner_height}};
+    style.cell_count = 1;
+    style.max_radius = lecture ? 44 * kLecture : 22;
+    style.min_radius = lecture ? 40 * kLecture : 16;
+    style.label_size = lecture ? 18 : 12;
+    style.message_size = lecture ? 18 : 11;
+    style.cell = {style.label_size * 4.6f, std::round(style.label_size * 1.6f)};
+    if (lecture) style.links = ClusterStyle::Links::bold;
+    if (!question.empty()) focus_on_question(question, look.seen, style);
+    context.semantics.name_side(kPlaces[i]);
+    corners[i].draw(context, with_status ? asked_last(look) : nullptr, look);
+    draw_lesson_cluster(context, areas[i], style, look);
+  }
+  context.semantics.name_side({});
+  return with_status;
 }
 
 }  // namespace paxoscope::ui

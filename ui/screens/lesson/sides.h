@@ -18,7 +18,7 @@ struct SidesLayout {
   bool stacked = false;  ///< one above the other
 };
 /// Between `area.min.y` and `area.max.y`; `rows`: servers.
-SidesLayout lay_out_sides(LessonForm form, const Rect& area, size_t rows);
+SidesLayout lay_out_sides(LessonForm form, const Rect& area, size_t rows, bool legends = true);
 /// How the parts of one side are drawn in this form.
 const LessonSizes& side_sizes(LessonForm form);
 
@@ -28,5 +28,11 @@ std::array<std::string, 2> side_names(const Observation& left, const Observation
 /// `looks`: left and right.
 void draw_sides(Context& context, const SidesLayout& layout, const std::array<std::string, 2>& names,
                 const std::array<LessonLook*, 2>& looks);
+
+/// Draws only the two clusters, each with its name and its client's status in its corner: for a lecture or a phone, where they
+/// need all the space. While `question` is open, it hides whatever the question is not about. Returns whether it shows the
+/// clients' status.
+bool draw_bare_sides(Context& context, const std::array<Rect, 2>& areas, const std::array<std::string, 2>& names,
+                     const std::array<LessonLook*, 2>& looks, std::string_view question);
 
 }  // namespace paxoscope::ui

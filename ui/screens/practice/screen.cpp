@@ -268,6 +268,7 @@ void ExamScreen::draw_question(Context& context, const Rect& view, LessonForm fo
   const LessonSizes& sizes = sizes_of(wide ? LessonForm::wide : form);
   LessonLook look{seen_, run_->timeline(), shown_us_, movement_.length_s <= 0, wide ? LessonForm::low : form, sizes, {}};
   look.links = true;
+  look.rests = movement_.length_s <= 0;
   look.hides = open;
   look.clients = !open && (!seen_.has_log || question.kind == kReads);
   const float y = draw_head(context, head_of(form, view, true), wide ? LessonForm::wide : form);
@@ -304,10 +305,9 @@ void ExamScreen::draw_question(Context& context, const Rect& view, LessonForm fo
     if (one_value(seen_)) draw_acceptors(context, area, held);
     else pressed = draw_exam_logs(context, area, held, sheet);
     side.min.y = area.max.y + px(12);
-    look.drawn.final = std::any_of(held.seen.servers.begin(), held.seen.servers.end(), [](const ServerView& server) { return server.decided_index > 0; });
-    look.drawn.stored = look.drawn.term = !one_value(seen_);
+    look.drawn.bits |= held.drawn.bits;
   }
-  if (legend) draw_lesson_legend({{view.min.x, foot.min.y - px(40)}, {view.max.x, foot.min.y}}, look);
+  if (legend) draw_lesson_legend(context, {{view.min.x, foot.min.y - px(40)}, {view.max.x, foot.min.y}}, look);
   if (!rows) {
     Asked asked;
     asked.open = open;

@@ -1,12 +1,13 @@
 // Drawing messages in flight and reacting to the pointer on them.
+#include <algorithm>
 #include <string>
 
 #include "base/text.h"
 #include "ui/kit/draw.h"
+#include "ui/kit/layout_recorder.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/cluster/messages.h"
-#include "ui/views/menus/menus.h"
-#include "ui/views/panels/proposals.h"
+#include "ui/views/logs/proposals.h"
 #include "ui/views/timeline/in_sight.h"
 
 namespace paxoscope::ui {
@@ -20,62 +21,85 @@ bool is_lit(const Selection& selection, const MessageView& message) {
   return selection.menu == self || selection.lit(self) || carries_lit(selection, message);
 }
 
-void draw_trail(Canvas& list, const Capsule& capsule, ImU32 colour) {
-  const float length = std::min(58 * scale(), std::max(capsule.behind, 0.0f));
-  if (length > 4 * scale())
-    wedge(list, along(capsule.centre, capsule.unit, -length), capsule.centre, 4 * scale(), colour);
+bool is_reply(MessageFamily family) { return family == MessageFamily::reply || family == MessageFamily::refusal; }
+
+/// `unit`: device pixels per pixel of a capsule with text of size 12.
+void draw_trail(Canvas& list, const Capsule& capsule, ImU32 colour, float unit) {
+  if (capsule.in_broadcast) unit *= 0.6f;
+  const float length = std::min(58 * unit, std::max(capsule.behind, 0.0f));
+  if (length > 4 * unit) wedge(list, along(capsule.centre, capsule.unit, -length), capsule.centre, 4 * unit, colour);
   const float edge = reach(capsule.half_width, capsule.half_height, capsule.unit);
-  const float tip = std::min(edge + 18 * scale(), std::max(capsule.ahead, edge + 8 * scale()));
-  arrow_head(list, along(capsule.centre, capsule.unit, tip), capsule.unit, std::min(11 * scale(), tip - edge),
-             colour);
+  const float tip = std::min(edge + 16 * unit, std::max(capsule.ahead, edge + 8 * unit));
+  arrow_head(list, along(capsule.centre, capsule.unit, tip), capsule.unit, std::min(11 * unit, tip - edge), colour);
 }
 
-void draw_words(Canvas& list, const MessageView& message, const Capsule& capsule, const Rect& rect) {
-  const float middle = rect.middle().y, gap = 5 * scale();
-  float x = rect.min.x + 10 * scale();
-  if (message.family == MessageFamily::refusal) {
-    cross(list, {x + 4 * scale(), middle}, 3 * scale(), ink.danger, 1.6f * scale());
-    x += 14 * scale();
-  } else if (message.family == MessageFamily::decision) {
-    tick(list, {x + 4 * scale(), middle}, ink.text);
-    x += 14 * scale();
+/// Draws the cross of a refusal or the tick of a decision. Returns whether the message has one.
+bool draw_outcome_mark(Canvas& list, MessageFamily family, ImVec2 at, float unit) {
+  if (family == MessageFamily::refusal) cross(list, at, 3 * unit, ink.danger, 1.6f * unit);
+  if (family == MessageFamily::decision) tick(list, at, ink.text, 4 * unit, 1.6f * unit);
+  return family == MessageFamily::refusal || family == MessageFamily::decision;
+}
+
+void draw_words(Canvas& list, const MessageView& message, const Capsule& capsule, const Rect& rect, const ClusterStyle& style) {
+  const float size = style.message_size, unit = size / 12 * scale(), gap = 5 * unit, padding = (style.explains_messages ? 8 : 10) * unit;
+  float middle = rect.middle().y, x = rect.min.x + padding;
+  if (draw_outcome_mark(list, message.family, {x + 4 * unit, middle}, unit)) x += 14 * unit;
+  const std::string suffix = capsule_suffix(capsule);
+  const bool two_lines = shows_details(capsule) && style.explains_messages;
+  if (two_lines) {
+    const float centre = (x + rect.max.x - padding) / 2, half_line = px(size * 0.57f);
+    text(list, {centre, middle + half_line}, Align::centre, Font::regular, size, ink.text, capsule.details);
+    x = centre - (text_width(Font::semibold, size, message.name) + (suffix.empty() ? 0 : gap + text_width(Font::mono, size, suffix))) / 2;
+    middle -= half_line;
   }
-  x += text(list, {x, middle}, Align::left, Font::semibold, 12, ink.text, message.name);
-  if (capsule.form == CapsuleForm::full && capsule.same_value && !message.value.empty())
-    x += gap + text(list, {x + gap, middle}, Align::left, Font::mono, 12, ink.text, message.value);
-  if (capsule.same > 1)
-    x += gap + text(list, {x + gap, middle}, Align::left, Font::mono, 12, ink.text, concat("\xc3\x97", capsule.same));
-  if (capsule.others > 0)
-    text(list, {x + gap, middle}, Align::left, Font::mono, 12, ink.text2, concat("+", capsule.others));
+  x += text(list, {x, middle}, Align::left, Font::semibold, size, ink.text, message.name) + gap;
+  if (shows_details(capsule) && !two_lines) x += text(list, {x, middle}, Align::left, Font::mono, size, ink.text, capsule.details) + gap;
+  text(list, {x, middle}, Align::left, Font::mono, size, ink.text, suffix);
 }
 
-/// A small clock at a capsule's corner.
-void draw_held(Canvas& list, ImVec2 at) {
-  list.AddCircleFilled(at, px(8), ink.bg0, 20);
-  text(list, at, Align::centre, Font::icon, 13, ink.text, icon::clock);
-}
-
-void draw_capsule(const Context& context, const MessageView& message, const Capsule& capsule) {
+void draw_capsule(const Context& context, const MessageView& message, const Capsule& capsule, const ClusterStyle& style, bool lit) {
+  const CanvasGroup group([&] { return message_name(message); });
   Canvas& list = canvas();
   const EpochColours colours = message.family == MessageFamily::transfer
                                    ? ink.neutral
                                    : colours_of(message.epoch, context.frame.timeline);
   const Rect rect = capsule_rect(capsule);
-  const bool lit = is_lit(context.selection, message);
+  const float unit = style.message_size / 12 * scale();
   if (capsule.form == CapsuleForm::heartbeat) {
-    list.AddCircleFilled(capsule.centre, (lit ? 4.5f : 3) * scale(), lit ? ink.text : ink.neutral.stroke, 12);
+    list.AddCircleFilled(capsule.centre, (lit ? 4.5f : 3) * unit, lit ? ink.text : ink.neutral.stroke, 12);
     return;
   }
-  const bool outlined = message.family == MessageFamily::reply || message.family == MessageFamily::refusal;
-  if (lit) {
-    const Rect ring = grown(rect, 4 * scale());
-    rounded_rect(list, ring, rect.height(), 0, ink.accent, 2 * scale());
+  if (lit) rounded_rect(list, grown(rect, 4 * scale()), rect.height(), 0, ink.accent, 2 * scale());
+  rounded_rect(list, rect, 12 * unit, is_reply(message.family) ? ink.bg0 : colours.fill, colours.stroke, 1.5f * unit);
+  if (capsule.held) {
+    const ImVec2 corner{rect.max.x - px(2), rect.min.y + px(1)};
+    list.AddCircleFilled(corner, px(8), ink.bg0, 20);
+    clock_symbol(list, corner, px(5.5f), ink.text);
   }
-  rounded_rect(list, rect, rect.height() / 2, outlined ? ink.bg0 : colours.fill, colours.stroke, 1.5f * scale());
-  if (capsule.held) draw_held(list, {rect.max.x - px(2), rect.min.y + px(1)});
-  if (capsule.form != CapsuleForm::dot) return draw_words(list, message, capsule, rect);
-  const std::string count = std::to_string(capsule.same + capsule.others);
-  text(list, rect.middle(), Align::centre, Font::mono, 11, ink.text, count);
+  const uint32_t count = capsule.count() + capsule.others;
+  if (capsule.form != CapsuleForm::dot) {
+    register_label(rect, message.name);
+    draw_words(list, message, capsule, rect, style);
+  } else if (count > 1 && !capsule.covered) {
+    text(list, rect.middle(), Align::centre, Font::mono, style.message_size - (style.message_size > 11 ? 1 : 0), ink.text, std::to_string(count));
+  } else {
+    draw_outcome_mark(list, message.family, rect.middle(), unit * (capsule.in_broadcast ? 0.7f : 1));
+  }
+}
+
+/// Returns the names of the requests or the replies that are only dots, joined by "or".
+std::string unlabelled_names(const std::vector<MessageView>& messages, const std::vector<Capsule>& capsules, bool replies) {
+  std::vector<std::string_view> names;  // those with a label come first
+  std::string unlabelled;
+  for (const bool dots : {false, true})
+    for (const Capsule& capsule : capsules) {
+      const MessageView& message = messages[capsule.message];
+      if (capsule.form == CapsuleForm::heartbeat || (capsule.form == CapsuleForm::dot) != dots || is_reply(message.family) != replies) continue;
+      if (std::find(names.begin(), names.end(), message.name) != names.end()) continue;
+      names.push_back(message.name);
+      if (dots) unlabelled += concat(unlabelled.empty() ? "" : " or ", message.name);
+    }
+  return unlabelled;
 }
 
 /// While playing a delivered capsule stays at its end for 120 ms and fades.
@@ -96,7 +120,7 @@ void draw_delivered(const Context& context, const StageLayout& layout) {
     const ImVec2 at = along(to, direction(to, from), forth ? link->start_at_b : link->start_at_a);
     const float alpha = 1 - static_cast<float>(age) / static_cast<float>(kFadeUs);
     const EpochColours colours = colours_of(arrow->epoch, frame.timeline);
-    const bool outlined = arrow->family == MessageFamily::reply || arrow->family == MessageFamily::refusal;
+    const bool outlined = is_reply(arrow->family);
     const float half = std::ceil(text_width(Font::semibold, 12, arrow->name) / 2) + px(10);
     if (2 * half + px(24) > distance(from, to)) continue;
     const Rect rect = around({std::round(at.x), std::round(at.y)}, half, px(11));
@@ -134,24 +158,33 @@ void draw_lost(const Context& context, const StageLayout& layout) {
 
 }  // namespace
 
-void draw_messages(const Context& context, const StageLayout& layout, const std::vector<Capsule>& capsules) {
+void draw_messages(const Context& context, const StageLayout& layout, const std::vector<Capsule>& capsules, const ClusterStyle& style,
+                   SymbolSet& symbols) {
   const std::vector<MessageView>& messages = context.frame.observation.messages;
-  draw_lost(context, layout);
-  draw_delivered(context, layout);
+  if (!style.explains_messages) {
+    draw_lost(context, layout);
+    draw_delivered(context, layout);
+  }
   for (const Capsule& capsule : capsules) {
     const MessageView& message = messages[capsule.message];
-    if (capsule.form == CapsuleForm::heartbeat) continue;
-    const EpochColours colours = colours_of(message.epoch, context.frame.timeline);
-    draw_trail(canvas(), capsule, colours.stroke);
+    if (capsule.form == CapsuleForm::heartbeat) {
+      symbols.add(Symbol::heartbeat);
+      continue;
+    }
+    symbols.add(is_reply(message.family) ? Symbol::reply : Symbol::request);
+    draw_trail(canvas(), capsule, colours_of(message.epoch, context.frame.timeline).stroke, style.message_size / 12 * scale());
+  }
+  if (style.input != ClusterStyle::Input::all) {
+    symbols.unlabelled_requests = unlabelled_names(messages, capsules, false);
+    symbols.unlabelled_replies = unlabelled_names(messages, capsules, true);
   }
   // Dots lie lowest; a lit capsule is drawn last.
-  for (const bool dots : {true, false})
-    for (const Capsule& capsule : capsules)
-      if ((capsule.form == CapsuleForm::heartbeat) == dots)
-        draw_capsule(context, messages[capsule.message], capsule);
-  for (const Capsule& capsule : capsules)
-    if (is_lit(context.selection, messages[capsule.message]))
-      draw_capsule(context, messages[capsule.message], capsule);
+  for (int layer = 0; layer < 3; ++layer)
+    for (const Capsule& capsule : capsules) {
+      const MessageView& message = messages[capsule.message];
+      const bool lit = style.input == ClusterStyle::Input::all && is_lit(context.selection, message);
+      if (layer == (lit ? 2 : capsule.form >= CapsuleForm::dot ? 0 : 1)) draw_capsule(context, message, capsule, style, lit);
+    }
 }
 
 bool react_to_messages(Context& context, const std::vector<Capsule>& capsules, bool taken) {

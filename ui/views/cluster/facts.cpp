@@ -3,7 +3,6 @@
 #include "ui/kit/draw.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/cluster/nodes.h"
-#include "ui/views/panels/registers.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -24,11 +23,11 @@ class FactRow {
     const float room = right_to_left_ ? at_ - place_.facts.min.x + px(4) : place_.facts.max.x + px(4) - at_;
     if (room < px(12)) return;
     const Align align = right_to_left_ ? Align::right : Align::left;
-    advance(text(canvas(), {at_, middle_}, align, face, size, colour, what, room));
+    advance(elided_text({at_, middle_}, face, fitting_size(face, size, 11, what, room), colour, what, room, align));
   }
-  void chip(const Epoch& epoch, const Timeline& timeline) {
-    const float width = epoch_chip(nullptr, 0, 0, epoch, timeline);
-    epoch_chip(&canvas(), right_to_left_ ? at_ - width : at_, middle_, epoch, timeline);
+  void chip(const Epoch& epoch, const Timeline& timeline, std::string_view prefix = {}) {
+    const float width = epoch_chip(nullptr, 0, 0, epoch, timeline, prefix);
+    epoch_chip(&canvas(), right_to_left_ ? at_ - width : at_, middle_, epoch, timeline, prefix);
     advance(width);
   }
   void mark(bool good) {
@@ -58,18 +57,34 @@ bool is_outside(const ServerView& server) {
   return server.status != ServerStatus::down && (server.role == Role::learner || server.role == Role::retired);
 }
 
-void name_row(const Context& context, const NodePlace& place, const ServerView& server, float y,
-              bool with_role) {
+/// A bare number does not say what it is, so a term's or view's chip carries the word. A ballot such as "5·A" needs none.
+std::string chip_prefix(const Observation& seen, const Epoch& epoch) {
+  const bool bare = epoch_label(epoch).find_first_not_of("0123456789") == std::string::npos;
+  return bare ? concat(seen.words.epoch, " ") : "";
+}
+
+/// The role, after the chip of its ballot if `with_chip`.
+void name_row(const Context& context, const NodePlace& place, const ServerView& server, float y, bool with_chip) {
   FactRow row(place, y);
+  const Timeline& timeline = context.frame.timeline;
   const std::string words = role_words(server);
-  const bool with_chip = server.epoch && !is_outside(server);
-  const float chip = with_chip ? epoch_chip(nullptr, 0, 0, server.epoch, context.frame.timeline) + px(8) : 0;
-  row.centre(chip + (with_role ? text_width(Font::semibold, 13, words) : 0));
+  const float role = text_width(Font::semibold, 13, words);
+  with_chip = with_chip && server.epoch && !is_outside(server);
+  std::string prefix = chip_prefix(context.frame.observation, server.epoch);
+  if (epoch_chip(nullptr, 0, 0, server.epoch, timeline, prefix) + px(4) + role > place.facts.width()) prefix.clear();
+  row.centre(role + (with_chip ? epoch_chip(nullptr, 0, 0, server.epoch, timeline, prefix) + px(8) : 0));
   if (with_chip) {
-    row.chip(server.epoch, context.frame.timeline);
+    row.chip(server.epoch, timeline, prefix);
     row.gap(8);
   }
-  if (with_role) row.words(Font::semibold, 13, server.status == ServerStatus::down ? ink.text2 : ink.text, words);
+  row.words(Font::semibold, 13, server.status == ServerStatus::down ? ink.text2 : ink.text, words);
+}
+
+void term_row(const Context& context, const NodePlace& place, const ServerView& server, float y) {
+  FactRow row(place, y);
+  const std::string prefix = chip_prefix(context.frame.observation, server.epoch);
+  row.centre(epoch_chip(nullptr, 0, 0, server.epoch, context.frame.timeline, prefix));
+  row.chip(server.epoch, context.frame.timeline, prefix);
 }
 
 void quorum_words(FactRow& row, bool good) {
@@ -219,6 +234,11 @@ void draw_facts(const Context& context, const StageLayout& layout, const NodePla
   const bool quorum = server.has_quorum_mark && server.status != ServerStatus::down;
   switch (layout.level) {
     case FactsLevel::full:
+      if (!server.has_quorum_mark && server.heard == 0 && server.epoch && !is_outside(server) && context.frame.observation.has_log) {
+        name_row(context, place, server, top, false);
+        term_row(context, place, server, top + pitch);
+        return decided_row(place, server, top + 2 * pitch, context.frame.observation.words.final, false);
+      }
       name_row(context, place, server, top, true);
       if (is_outside(server)) return outside_rows(context, place, server, top + pitch, pitch, true);
       if (!context.frame.observation.has_log) return register_row(place, server, top + pitch);

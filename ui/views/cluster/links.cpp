@@ -5,8 +5,8 @@
 
 #include "base/text.h"
 #include "ui/kit/draw.h"
+#include "ui/kit/layout_recorder.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/menus/menus.h"
 #include "view/lookup.h"
 
 namespace paxoscope::ui {
@@ -25,16 +25,6 @@ LinkPair& pair_of(std::vector<LinkPair>& pairs, ServerId a, ServerId b) {
   return *pairs.insert(place, pair);
 }
 
-/// Two short bars across the line.
-void cut_bars(Canvas& list, ImVec2 at, ImVec2 unit, ImU32 colour) {
-  const float apart = 4 * scale(), half = 6 * scale();
-  for (float side : {-apart, apart}) {
-    const ImVec2 c = along(at, unit, side);
-    list.AddLine({c.x - unit.y * half, c.y + unit.x * half}, {c.x + unit.y * half, c.y - unit.x * half},
-                 colour, line_width(2));
-  }
-}
-
 /// "180 ms" or "30 %"; empty: the link is like the others.
 std::string tag_words(const LinkPair& pair) {
   if (pair.cut()) return {};
@@ -42,39 +32,24 @@ std::string tag_words(const LinkPair& pair) {
   return pair.slow ? concat((pair.latency_us + 500) / 1000, " ms") : std::string();
 }
 
-Rect tag_box(ImVec2 at, std::string_view words) {
-  return around({std::round(at.x), std::round(at.y)}, std::ceil(text_width(Font::mono, 12, words) / 2) + px(6), px(9));
+Rect tag_box(ImVec2 at, std::string_view words, float size) {
+  return around({std::round(at.x), std::round(at.y)}, std::ceil(text_width(Font::mono, size, words) / 2) + px(6), px(size * 0.75f));
 }
 
-void draw_tag(Canvas& list, const Rect& box, std::string_view words) {
+void draw_tag(Canvas& list, const Rect& box, std::string_view words, float size) {
+  register_label(box, words);
   rounded_rect(list, box, px(4), ink.bg0, ink.line2, px(1));
-  text(list, box.middle(), Align::centre, Font::mono, 12, ink.text, words);
-}
-
-void draw_cut(Canvas& list, const LinkPlace& place, float share, bool lit) {
-  const ImVec2 unit = direction(place.from, place.to), mark = lerp(place.from, place.to, share);
-  const ImU32 colour = with_alpha(ink.danger, lit ? 1.0f : kCutAlpha);
-  const float gap = 10 * scale(), thick = line_width(lit ? 2 : 1.25f);
-  // Dashes start at the gap, so that both sides look the same.
-  dashed_line(list, along(mark, unit, -gap), place.from, colour, thick, 3 * scale(), 6 * scale());
-  dashed_line(list, along(mark, unit, gap), place.to, colour, thick, 3 * scale(), 6 * scale());
-  cut_bars(list, mark, unit, with_alpha(ink.danger, 0.95f));
+  text(list, box.middle(), Align::centre, Font::mono, size, ink.text, words);
 }
 
 /// The half at the sender is solid and ends in a head; the other half is cut.
-void draw_one_way(Canvas& list, const LinkPlace& place, const LinkPair& pair, ImU32 colour, float thick) {
+void draw_one_way(Canvas& list, const LinkPlace& place, const LinkPair& pair, ImU32 colour, float thick, float weight) {
   const ImVec2 from = pair.up_ab ? place.from : place.to, to = pair.up_ab ? place.to : place.from;
-  const float share = pair.up_ab ? place.mark_share : 1 - place.mark_share;
+  const float share = pair.up_ab ? place.mark_share : 1 - place.mark_share, size = weight * scale();
   const ImVec2 unit = direction(from, to), middle = lerp(from, to, share);
-  list.AddLine(from, along(middle, unit, -8 * scale()), colour, thick);
-  arrow_head(list, middle, unit, 11 * scale(), colour);
-  const ImVec2 bars = lerp(middle, to, 0.45f);
-  const float gap = 9 * scale();
-  const ImU32 cut = with_alpha(ink.danger, kCutAlpha);
-  dashed_line(list, along(middle, unit, 4 * scale()), along(bars, unit, -gap), cut, line_width(1.25f),
-              3 * scale(), 6 * scale());
-  dashed_line(list, along(bars, unit, gap), to, cut, line_width(1.25f), 3 * scale(), 6 * scale());
-  cut_bars(list, bars, unit, with_alpha(ink.danger, 0.95f));
+  list.AddLine(from, along(middle, unit, -8 * size), colour, thick);
+  arrow_head(list, middle, unit, std::max(11 * size, thick * 4), colour);
+  cut_line(list, along(middle, unit, 4 * size), to, 0.45f, weight, kCutAlpha);
 }
 
 /// Whether a capsule or its head lies on a place.
@@ -89,14 +64,14 @@ bool under_capsules(const Rect& spot, const std::vector<Capsule>& capsules) {
 
 /// A place on the link that no capsule covers and no server that it passes, from the mark outwards.
 float free_share(const StageLayout& layout, const LinkPlace& place, const LinkPair& pair, const std::vector<Capsule>& capsules,
-                 bool still) {
+                 bool still, float tag_size = 12) {
   if (!still || capsules.size() > 64) return place.mark_share;
   const std::string words = tag_words(pair);
   for (float offset : {0.0f, 0.12f, -0.12f, 0.24f, -0.24f, 0.34f, -0.34f}) {
     const float share = place.mark_share + offset;
     if (share < 0.1f || share > 0.9f) continue;
     const ImVec2 middle = lerp(place.from, place.to, share);
-    const Rect spot = words.empty() ? around(middle, px(9), px(9)) : tag_box(middle, words);
+    const Rect spot = words.empty() ? around(middle, px(9), px(9)) : tag_box(middle, words, tag_size);
     bool covered = under_capsules(spot, capsules);
     for (const NodePlace& node : layout.nodes) {
       const float reach = layout.radius + px(9);
@@ -126,21 +101,36 @@ float kinship(const Observation& observation, ServerId a, ServerId b) {
   return best;
 }
 
+/// How strongly a working link is drawn, from 0 to 1. `most_cut`: what is left is what matters.
+float strength_of(const Observation& seen, const LinkPair& pair, const ClusterStyle& style, bool most_cut) {
+  const bool dead = !is_up(seen, pair.a) || !is_up(seen, pair.b);
+  if (style.links == ClusterStyle::Links::busy) {
+    const float kin = pair.in_use || pair.slow || pair.loss_permille > 0 ? 1 : kinship(seen, pair.a, pair.b);
+    return kin * (dead ? 0.35f : pair.in_use ? 1.0f : 0.55f);
+  }
+  if (style.aim == Aim::link || pair.one_way() || (pair.in_use && style.messages)) return 1;
+  if (dead) return 0;
+  const auto leads = [&](const ServerView& server) { return server.role == Role::leader && (server.id == pair.a || server.id == pair.b); };
+  if (style.links != ClusterStyle::Links::leader || most_cut || std::any_of(seen.servers.begin(), seen.servers.end(), leads)) return 1;
+  return seen.servers.size() > 5 ? 0 : 0.3f;  // all links of seven servers would be a tangle
+}
+
 /// `share`: where its mark stands.
-void draw_link(const Context& context, const LinkPlace& place, const LinkPair& pair, float share) {
+void draw_link(const Context& context, const StageLayout& layout, const LinkPlace& place, const LinkPair& pair, float share,
+               const ClusterStyle& style, bool most_cut) {
+  const CanvasGroup group([&] { return concat(link_name(pair.a, pair.b), ": ", link_state(pair)); });
   Canvas& list = canvas();
   const Item self{Item::Kind::link, pair.a, pair.b, 0};
-  const bool lit = context.selection.hovered == self || context.selection.menu == self;
-  if (pair.cut()) return draw_cut(list, place, share, lit);
-  const bool dead = !is_up(context.frame.observation, pair.a) || !is_up(context.frame.observation, pair.b);
-  const float thick = line_width(lit ? 2.5f : pair.in_use ? 2 : 1.5f);
-  const float kin = lit || pair.in_use || pair.slow || pair.loss_permille > 0
-                        ? 1
-                        : kinship(context.frame.observation, pair.a, pair.b);
-  if (kin <= 0) return;  // drawn when the pointer is on it or something is on its way
-  const ImU32 colour = lit ? ink.text2 : with_alpha(ink.link, kin * (dead ? 0.35f : pair.in_use ? 1.0f : 0.55f));
+  const bool lit = style.input != ClusterStyle::Input::aim && (context.selection.hovered == self || context.selection.menu == self);
+  const bool busy = style.links == ClusterStyle::Links::busy, bold = style.links == ClusterStyle::Links::bold;
+  const float weight = busy ? 1 : std::max(1.0f, layout.radius / px(bold ? 24 : 30));
+  if (pair.cut()) return cut_line(list, place.from, place.to, share, weight * (lit ? 1.3f : 1), lit ? 1.0f : bold ? 0.65f : kCutAlpha);
+  const float strength = lit ? 1 : strength_of(context.frame.observation, pair, style, most_cut);
+  if (strength <= 0) return;
+  const float thick = bold ? layout.radius * 0.136f : line_width(lit ? 2.5f : pair.in_use || !busy ? 2 * weight : 1.5f);
+  const ImU32 colour = lit ? ink.text2 : with_alpha(bold ? ink.text2 : ink.link, strength);
   if (pair.one_way()) {
-    draw_one_way(list, place, pair, colour, thick);
+    draw_one_way(list, place, pair, colour, thick, weight);
   } else if (pair.loss_permille > 0) {
     dashed_line(list, place.from, place.to, colour, thick, 14 * scale(), 5 * scale());
   } else {
@@ -185,31 +175,38 @@ std::string link_state(const LinkPair& pair) {
 }
 
 void draw_links(const Context& context, const StageLayout& layout, const std::vector<LinkPair>& pairs,
-                const std::vector<Capsule>& capsules) {
+                const std::vector<Capsule>& capsules, const ClusterStyle& style, const std::vector<Rect>& obstacles, SymbolSet& symbols) {
   const bool still = !context.frame.playing;
+  const auto cut_count = static_cast<size_t>(std::count_if(pairs.begin(), pairs.end(), [](const LinkPair& pair) { return pair.cut(); }));
   // Cut links first: what still works lies on top.
   for (const bool cut : {true, false})
     for (const LinkPair& pair : pairs) {
       const LinkPlace* place = layout.link(pair.a, pair.b);
-      if (place == nullptr || pair.cut() != cut) continue;
-      draw_link(context, *place, pair, free_share(layout, *place, pair, capsules, still));
+      if (place == nullptr || pair.cut() != cut || (cut && style.links == ClusterStyle::Links::only_working)) continue;
+      symbols.add(Symbol::cut_link, cut || pair.one_way());
+      symbols.add(Symbol::working_link, !cut && cut_count > 0 && style.links == ClusterStyle::Links::bold);
+      draw_link(context, layout, *place, pair, cut ? free_share(layout, *place, pair, capsules, still) : 0, style, cut_count * 2 > pairs.size());
     }
   // Tags lie on all lines. One that would lie on another or under a capsule at rest is left out: the pointer finds it.
   std::vector<Rect> tags;
+  const float size = std::max(12.0f, style.message_size);
   for (const LinkPair& pair : pairs) {
     const LinkPlace* place = layout.link(pair.a, pair.b);
     const std::string words = place == nullptr ? std::string() : tag_words(pair);
     if (words.empty()) continue;
-    const Rect box = tag_box(lerp(place->from, place->to, free_share(layout, *place, pair, capsules, still)), words);
-    const bool taken = std::any_of(tags.begin(), tags.end(), [&](const Rect& other) { return overlap(box, other); });
+    const Rect box = tag_box(lerp(place->from, place->to, free_share(layout, *place, pair, capsules, still, size)), words, size);
+    const auto covers = [&](const Rect& other) { return overlap(box, other); };
+    const auto touches_server = [&](const NodePlace& node) { return distance(node.centre, box) < layout.radius; };
+    const bool taken = std::any_of(tags.begin(), tags.end(), covers) || std::any_of(obstacles.begin(), obstacles.end(), covers) ||
+                       std::any_of(layout.nodes.begin(), layout.nodes.end(), touches_server);
     if (taken || (still && under_capsules(box, capsules))) continue;
-    draw_tag(canvas(), box, words);
+    draw_tag(canvas(), box, words, size);
     tags.push_back(box);
   }
 }
 
 void react_to_links(Context& context, const StageLayout& layout, const std::vector<LinkPair>& pairs,
-                    const std::vector<Capsule>& capsules, bool taken) {
+                    const std::vector<Capsule>& capsules, bool taken, bool has_menu) {
   const ImVec2 pointer = ImGui::GetIO().MousePos;
   const LinkPair* nearest = nullptr;
   float nearest_distance = 8 * scale();
@@ -234,7 +231,7 @@ void react_to_links(Context& context, const StageLayout& layout, const std::vect
   tooltip(concat(link_name(nearest->a, nearest->b), ": ", link_state(*nearest), ". Click to ",
                   nearest->cut() || nearest->one_way() ? "heal" : "cut", "."));
   if (clicked(pointed)) toggle(context, *nearest);
-  if (menu_clicked(pointed)) open_menu(context, context.selection.hovering, pointer);
+  if (has_menu && menu_clicked(pointed)) open_menu(context, context.selection.hovering, pointer);
 }
 
 }  // namespace paxoscope::ui

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "ui/kit/view.h"
+#include "ui/views/cluster/cluster_style.h"
 #include "ui/views/cluster/messages.h"
 #include "ui/views/cluster/stage_layout.h"
 
@@ -31,12 +32,12 @@ std::string link_state(const LinkPair& pair);
 /// "Link A–B"
 std::string link_name(ServerId a, ServerId b);
 
-/// Lines and marks, below the messages; while nothing moves marks keep clear of capsules.
+/// Lines and marks, below the messages; while nothing moves marks keep clear of capsules and `obstacles`.
 void draw_links(const Context& context, const StageLayout& layout, const std::vector<LinkPair>& pairs,
-                const std::vector<Capsule>& capsules);
-/// Registers the links and reacts: a click cuts or heals, a right click opens the menu. `taken`: the pointer
+                const std::vector<Capsule>& capsules, const ClusterStyle& style, const std::vector<Rect>& obstacles, SymbolSet& symbols);
+/// Registers the links and reacts: a click cuts or heals, a right click opens the menu if `has_menu`. `taken`: the pointer
 /// is on something above. Spots keep clear of capsules.
 void react_to_links(Context& context, const StageLayout& layout, const std::vector<LinkPair>& pairs,
-                    const std::vector<Capsule>& capsules, bool taken);
+                    const std::vector<Capsule>& capsules, bool taken, bool has_menu);
 
 }  // namespace paxoscope::ui

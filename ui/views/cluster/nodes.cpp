@@ -2,9 +2,11 @@
 
 #include "base/text.h"
 #include "ui/kit/draw.h"
+#include "ui/kit/layout_recorder.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/menus/menus.h"
-#include "ui/views/panels/registers.h"
+#include "ui/views/logs/chosen.h"
+#include "view/difference.h"
+#include "view/lookup.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -50,14 +52,20 @@ const TimerView* shown_timer(const ServerView& server) {
   return best;
 }
 
-void draw_timer(const Context& context, const ServerView& server, ImVec2 centre, float ring, float thick) {
+void draw_timer(const Context& context, const ServerView& server, ImVec2 centre, float ring, float thick, ClusterStyle::Timers shown) {
   Canvas& list = canvas();
+  const TimerView* timer = shown_timer(server);
+  if (shown == ClusterStyle::Timers::none) return;
+  if (shown == ClusterStyle::Timers::election) {
+    if (timer == nullptr || timer->kind != TimerKind::election || server.status != ServerStatus::up) return;
+    // A full ring on a new candidate would hide that its timeout has just expired.
+    if (server.role == Role::candidate && timer->remaining_us > timer->period_us * 9 / 10) return;
+  }
   list.AddCircle(centre, ring, ink.line, 0, thick);
   if (const RoundView* round = running_round(server)) {
     arc(list, centre, ring, 0, round_share(*round), colours_of(round->stamp, context.frame.timeline).stroke, thick);
     return;
   }
-  const TimerView* timer = shown_timer(server);
   if (timer == nullptr || server.status != ServerStatus::up) return;
   const TimeUs passed = std::max<TimeUs>(context.frame.shown_us - context.frame.observation.time_us, 0);
   const double left =
@@ -68,15 +76,6 @@ void draw_timer(const Context& context, const ServerView& server, ImVec2 centre,
   // The last tenth lights up.
   if (share < 0.1f && context.frame.playing && !context.frame.reduced_motion) colour = ink.text;
   arc(list, centre, ring, 0, share, colour, thick);
-}
-
-void draw_crown(const ServerView& server, const StageLayout& layout, ImVec2 centre,
-                const Timeline& timeline) {
-  if (server.role != Role::leader && server.role != Role::old_leader) return;
-  if (server.status == ServerStatus::down) return;
-  const ImU32 colour = colours_of(server.leads ? server.leads : server.epoch, timeline).stroke;
-  const float r = layout.radius;
-  crown(canvas(), {centre.x, centre.y - r * 1.91f}, r * 0.786f, colour, server.role != Role::old_leader);
 }
 
 const Field* changed_epoch(const ServerView& server) {
@@ -98,7 +97,7 @@ void draw_highlight(const Context& context, const StageLayout& layout, const Nod
 }  // namespace
 
 void draw_node(const Context& context, const StageLayout& layout, const NodePlace& place,
-               const ServerView& server, float ring_share) {
+               const ServerView& server, float ring_share, const ClusterStyle& style) {
   Canvas& list = canvas();
   const float r = layout.radius, s = r / 28;  // rings grow with the disc
   const ImVec2 c = place.centre;
@@ -107,9 +106,10 @@ void draw_node(const Context& context, const StageLayout& layout, const NodePlac
     const float out = r + (7 + 17 * ring_share) * s;
     list.AddCircle(c, out, with_alpha(paint.stroke, 1 - ring_share), 0, line_width(2));
   }
-  draw_highlight(context, layout, place);
-  list.AddCircleFilled(c, r * 1.3f, ink.bg0);  // links and capsules end at the ring
-  draw_timer(context, server, c, r * 1.25f, line_width(3) * s / scale());
+  if (style.input == ClusterStyle::Input::all) draw_highlight(context, layout, place);
+  register_server(c, r);
+  list.AddCircleFilled(c, r * std::min(1.3f, layout.ring * 0.9f), ink.bg0);  // links and capsules end at the ring
+  draw_timer(context, server, c, r * std::min(1.25f, layout.ring * 0.9f + 0.06f), line_width(3) * std::min(s / scale(), 1.15f), style.timers);
   list.AddCircleFilled(c, r - scale() * 0.5f, paint.fill);
   const float ring = line_width(paint.ring) * std::max(s / scale(), 0.5f);
   const float at = r - (paint.ring > 3 ? ring * 0.4f : s);
@@ -117,7 +117,7 @@ void draw_node(const Context& context, const StageLayout& layout, const NodePlac
     dashed_circle(list, c, r - s, paint.stroke, ring, 4 * scale(), 4 * scale());
   else
     list.AddCircle(c, at, with_alpha(paint.stroke, paint.alpha), 0, ring);
-  const float size = r >= 20 * scale() ? 22 : r >= 14 * scale() ? 16 : 12;
+  const float size = r > 32 * scale() ? std::round(r / scale() * 0.786f) : r >= 20 * scale() ? 22 : r >= 14 * scale() ? 16 : 12;
   text(list, c, Align::centre, Font::semibold, size, paint.letter, server_label(server.id));
   if (server.status == ServerStatus::paused) {
     const ImVec2 badge{c.x + r * 0.9f, c.y + r * 0.9f};
@@ -132,8 +132,60 @@ void draw_node(const Context& context, const StageLayout& layout, const NodePlac
 
 void draw_crowns(const Context& context, const StageLayout& layout) {
   for (const ServerView& server : context.frame.observation.servers)
-    if (const NodePlace* place = layout.node(server.id))
-      draw_crown(server, layout, place->centre, context.frame.timeline);
+    if (const NodePlace* place = wears_crown(server) ? layout.node(server.id) : nullptr)
+      draw_crown(server, layout.crown_box(*place).middle(), layout.radius * 0.786f, context.frame.timeline);
+}
+
+bool wears_crown(const ServerView& server) {
+  return (server.role == Role::leader || server.role == Role::old_leader) && server.status != ServerStatus::down;
+}
+
+void draw_crown(const ServerView& server, ImVec2 centre, float width, const Timeline& timeline) {
+  crown(canvas(), centre, width, colours_of(server.leads ? server.leads : server.epoch, timeline).stroke, server.role == Role::leader);
+}
+
+void draw_chosen_rings(const Context& context, const StageLayout& layout) {
+  const ChosenView* chosen = lit_chosen(context);
+  if (chosen == nullptr) return;
+  for (ServerId id : chosen->by)
+    if (const NodePlace* place = layout.node(id))
+      dashed_circle(canvas(), place->centre, layout.radius * 1.62f, ink.accent, line_width(2), px(7), px(4));
+}
+
+void draw_difference_marks(const Context& context, const StageLayout& layout) {
+  const Frame& frame = context.frame;
+  if (frame.marked == nullptr || frame.compared == nullptr) return;
+  const std::vector<Difference> all = differences(frame.marked->seen, *frame.compared);
+  for (const NodePlace& place : layout.nodes) {
+    const ServerView* then = server_of(frame.marked->seen, place.id);
+    const ServerView* now = server_of(*frame.compared, place.id);
+    bool differs = std::any_of(all.begin(), all.end(), [&](const Difference& one) { return one.server == place.id; });
+    if (then != nullptr && now != nullptr) differs = differs || log_difference(*then, *now).first != 0;
+    if (!differs) continue;
+    // Not equal: two bars and a stroke, at the lower left of the disc.
+    const float away = layout.radius * 0.78f;
+    const ImVec2 at{std::round(place.centre.x - away), std::round(place.centre.y + away)};
+    canvas().AddCircleFilled(at, px(9), ink.bg0, 20);
+    canvas().AddCircle(at, px(9), ink.accent, 20, px(1));
+    for (float side : {-2.0f, 2.0f})
+      canvas().AddLine({at.x - px(4), at.y + side * scale()}, {at.x + px(4), at.y + side * scale()}, ink.accent, 1.5f * scale());
+    canvas().AddLine({at.x - px(2), at.y + px(5)}, {at.x + px(2), at.y - px(5)}, ink.accent, 1.5f * scale());
+  }
+}
+
+const char* round_word(RoundPhase phase) {
+  static constexpr const char* kWords[] = {"queued", "query", "write", "write-back"};
+  return kWords[static_cast<size_t>(phase)];
+}
+
+const RoundView* running_round(const ServerView& server) {
+  for (const RoundView& round : server.rounds)
+    if (round.phase != RoundPhase::waiting) return &round;
+  return nullptr;
+}
+
+float round_share(const RoundView& round) {
+  return std::min(1.0f, static_cast<float>(round.answers) / static_cast<float>(std::max(round.needed, 1u)));
 }
 
 std::string server_state(const ServerView& server, const Observation& seen) {

@@ -2,15 +2,23 @@
 #pragma once
 
 #include "ui/kit/view.h"
+#include "ui/views/cluster/cluster_style.h"
 #include "ui/views/cluster/stage_layout.h"
 
 namespace paxoscope::ui {
 
 /// Over the servers; below the messages, which may pass there.
 void draw_crowns(const Context& context, const StageLayout& layout);
+bool wears_crown(const ServerView& server);
+/// Draws a leader's filled crown or an old leader's outlined one.
+void draw_crown(const ServerView& server, ImVec2 centre, float width, const Timeline& timeline);
+/// Marks each server of the quorum that chose the entry that is lit.
+void draw_chosen_rings(const Context& context, const StageLayout& layout);
+/// Marks the servers that differ from the marked moment.
+void draw_difference_marks(const Context& context, const StageLayout& layout);
 /// Disc, rings and timer. `ring_share` ≥ 0: the ring of a ballot raised just now, from 0 to 1.
 void draw_node(const Context& context, const StageLayout& layout, const NodePlace& place,
-               const ServerView& server, float ring_share);
+               const ServerView& server, float ring_share, const ClusterStyle& style);
 void draw_facts(const Context& context, const StageLayout& layout, const NodePlace& place,
                 const ServerView& server);
 /// "Leader", "Leader, paused", "down"…
@@ -19,6 +27,13 @@ std::string role_words(const ServerView& server);
 uint64_t fetched_entries(const ServerView& server, uint64_t* needed);
 /// Registers the servers and reacts; returns whether the pointer is on one.
 bool react_to_nodes(Context& context, const StageLayout& layout);
+
+/// "stores"
+const char* round_word(RoundPhase phase);
+/// The round that a server works on; null: none.
+const RoundView* running_round(const ServerView& server);
+/// How much of its quorum has answered, 0 to 1.
+float round_share(const RoundView& round);
 
 /// Outlines around the members of each configuration, with its name and state.
 void draw_hulls(const Observation& observation, const StageLayout& layout);

@@ -1,4 +1,4 @@
-// The stage: servers with their facts, links, messages in flight, and what just happened in words.
+// The lab's stage: the cluster view under a title that says what just happened, and above its legend.
 #pragma once
 
 #include "ui/kit/view.h"

@@ -2,6 +2,7 @@
 // context.
 #pragma once
 
+#include <array>
 #include <vector>
 
 #include "ui/kit/view.h"
@@ -44,7 +45,10 @@ struct HullPlace {
 };
 
 struct StageLayout {
+  Rect area;
   float radius = 0;  ///< of a server's disc
+  float ring = 1.54f;        ///< As in StageMetrics.
+  bool crowns_above = true;  ///< If false, crowns are part of the labels.
   FactsLevel level = FactsLevel::full;
   std::vector<NodePlace> nodes;  ///< ascending by id
   std::vector<LinkPlace> links;  ///< ascending by (a, b)
@@ -53,21 +57,36 @@ struct StageLayout {
 
   const NodePlace* node(ServerId id) const;
   const LinkPlace* link(ServerId one, ServerId other) const;
+  /// Returns the place of a crown above this server.
+  Rect crown_box(const NodePlace& place) const;
 };
 
-/// Radius of what a server takes besides its facts: disc, timer ring and selection ring. Rings, crown and
-/// gaps grow with the disc.
-float node_clearance(float radius);
-/// CSS size of the facts at this level; a column below a server has room for a third row.
-ImVec2 facts_size(FactsLevel level, bool below = false);
 /// Height of the pane title over the stage, CSS pixels.
 inline constexpr float kStageTitle = 56;
+
+/// The space that a cluster style needs, in CSS pixels. The defaults are the lab's.
+struct StageMetrics {
+  /// If true, servers spread over the whole area, with radii from `max_radius` down. Otherwise they keep the lab's fixed sizes and
+  /// leave room for its status labels on both sides.
+  bool spreads = false;
+  float max_radius = 32;
+  float min_radius = 0;  ///< Smaller servers are a last resort.
+  float ring = 1.54f;    ///< The radius of a server with the rings around it, as a multiple of its disc's.
+  std::array<ImVec2, 3> label_sizes{{{138, 64}, {132, 42}, {76, 20}}};  ///< By FactsLevel.
+  ImVec2 capsule_half{48, 12};  ///< Half the size of a typical message.
+  float title = kStageTitle;
+  bool crown_in_label = false;
+  Rect keep_clear{};  ///< In device pixels.
+
+  bool operator==(const StageMetrics& other) const;
+};
 
 /// Places servers (ascending ids) in `area` (device pixels, title included) as a polygon, the first at the
 /// top. With spare servers or several configurations each of the newest two gets a hull: who is only in the
 /// old one stands left, who is in both in the middle, who is only in the new one right, anybody else outside.
 /// On a phone servers are at most 22 wide and only ballot and quorum mark stand beside or outside below them.
 StageLayout lay_out_stage(const Rect& area, const std::vector<ServerId>& servers, float scale,
-                          const std::vector<ConfigurationView>& configurations = {}, bool phone = false);
+                          const std::vector<ConfigurationView>& configurations = {}, bool phone = false,
+                          const StageMetrics& metrics = {});
 
 }  // namespace paxoscope::ui

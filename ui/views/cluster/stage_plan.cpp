@@ -80,8 +80,8 @@ void place_hulls(const Groups& groups, const Edges& edges, float top, float bott
   add(*groups.new_one, x[1], x[3] - new_in, new_in, true);
 }
 
-StagePlan zones_and_hulls(const Rect& area, const Groups& groups, float scale) {
-  const float top = area.min.y + 60 * scale, bottom = area.max.y - 4 * scale, step = 8 * scale;
+StagePlan zones_and_hulls(const Rect& area, const Groups& groups, float scale, float title) {
+  const float top = area.min.y + (title + 4) * scale, bottom = area.max.y - 4 * scale, step = 8 * scale;
   const float gap = groups.outside == 0 ? 0 : step;
   const Edges edges = zone_edges(area, groups, scale);
   StagePlan plan;
@@ -102,20 +102,20 @@ StagePlan zones_and_hulls(const Rect& area, const Groups& groups, float scale) {
 
 }  // namespace
 
-StagePlan plan_whole(const Rect& area, const std::vector<ServerId>& servers, float scale) {
+StagePlan plan_whole(const Rect& area, const std::vector<ServerId>& servers, float scale, float title) {
   const float edge = 4 * scale;
   StagePlan plan;
   Zone& zone = plan.zones[plan.zone_count++];
-  zone.area = {{area.min.x + edge, area.min.y + kStageTitle * scale}, {area.max.x - edge, area.max.y - edge}};
+  zone.area = {{area.min.x + edge, area.min.y + title * scale}, {area.max.x - edge, area.max.y - edge}};
   zone.servers = set_of(servers);
   return plan;
 }
 
 StagePlan plan_hulls(const Rect& area, const std::vector<ServerId>& servers,
-                     const std::vector<ConfigurationView>& configurations, float scale) {
+                     const std::vector<ConfigurationView>& configurations, float scale, float title) {
   const Groups groups = group_servers(set_of(servers), configurations);
   if (groups.old_one == nullptr && (groups.new_one == nullptr || groups.outside == 0)) return {};
-  return zones_and_hulls(area, groups, scale);
+  return zones_and_hulls(area, groups, scale, title);
 }
 
 }  // namespace paxoscope::ui

@@ -20,10 +20,11 @@ struct StagePlan {
   int hull_count = 0;
 };
 
-StagePlan plan_whole(const Rect& area, const std::vector<ServerId>& servers, float scale);
+/// `title` is the height in CSS pixels that stays free at the top.
+StagePlan plan_whole(const Rect& area, const std::vector<ServerId>& servers, float scale, float title);
 /// Hulls around the newest two configurations, or around one when there are servers outside. No zones: nothing
 /// to tell apart.
 StagePlan plan_hulls(const Rect& area, const std::vector<ServerId>& servers,
-                     const std::vector<ConfigurationView>& configurations, float scale);
+                     const std::vector<ConfigurationView>& configurations, float scale, float title);
 
 }  // namespace paxoscope::ui

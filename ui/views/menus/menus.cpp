@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "ui/kit/fonts.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/cluster/network_card.h"
+#include "ui/views/menus/network_card.h"
 #include "ui/views/menus/menu_choices.h"
 
 namespace paxoscope::ui {
@@ -31,11 +31,16 @@ void start_members(const Observation& observation, Draft& draft) {
   draft.members = set_of(observation.configurations.back().members);
 }
 
-Command menu_command(Memory& memory, const Item& item, ImVec2 at, Page page) {
+void start_page(Memory& memory, ImVec2 at, Page page) {
   MenuPlace& kept = place(memory);
   kept.at = at;
   kept.page = page;
   kept.fresh = true;
+  memory.of<MenuRequest>(kMenuRequest).pending = false;
+}
+
+Command menu_command(Memory& memory, const Item& item, ImVec2 at, Page page) {
+  start_page(memory, at, page);
   return {.kind = Command::Kind::open_menu, .item = item};
 }
 
@@ -103,11 +108,11 @@ Command faults_command(Memory& memory, ImVec2 at, bool network) {
   return menu_command(memory, {Item::Kind::server, 0, 0, 0}, at, network ? Page::network : Page::main);
 }
 
-void open_menu(Context& context, const Item& item, ImVec2 at) { context.commands.push_back(menu_command(context.memory, item, at, Page::main)); }
-
 void draw_menus(Context& context) {
   const Item item = context.selection.menu;
   if (item.kind == Item::Kind::none) return;
+  if (const MenuRequest& request = context.memory.of<MenuRequest>(kMenuRequest); request.pending)
+    start_page(context.memory, request.at, Page::main);
   MenuPlace& kept = place(context.memory);
   if (kept.page == Page::propose) return draw_propose(context, item.a);
   if (kept.page == Page::network || kept.page == Page::sides) {

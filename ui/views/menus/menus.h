@@ -2,11 +2,10 @@
 #pragma once
 
 #include "ui/kit/view.h"
+#include "ui/kit/widgets.h"
 
 namespace paxoscope::ui {
 
-/// Asks for the menu of an item at this place. A server with id 0: the faults of the whole world.
-void open_menu(Context& context, const Item& item, ImVec2 at);
 /// The menu of clients: those that are there, to remove, and one more.
 void open_clients(Context& context, ImVec2 at);
 /// What opens the faults of the whole world, or the sliders of its network. For keys.

@@ -8,13 +8,13 @@
 #include "ui/kit/draw.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/panels/log_cells.h"
+#include "ui/views/logs/log_cells.h"
 #include "view/difference.h"
 
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kCompareHead = 36, kCompareRow = 24, kLetter = 44, kCellPitch = 52, kStop = 124;
+constexpr float kCompareHead = 36, kCompareRow = 24, kLetter = 44, kCellPitch = 76, kStop = 124;
 
 Scroll& compare_scroll(const Context& context) { return context.memory.of<Scroll>("compare"); }
 
@@ -75,20 +75,20 @@ float draw_log_rows(Context& context, const Columns& columns, float top, const S
   std::string spoken;
   for (LogIndex index = range.first; index <= last; ++index) {
     const float x = x0 + px(kCellPitch) * static_cast<float>(index - range.first);
-    text(canvas(), {x + px(24), top + px(8)}, Align::centre, Font::mono, 11, ink.text2, std::to_string(index));
+    text(canvas(), {x + px(36), top + px(8)}, Align::centre, Font::mono, 11, ink.text2, std::to_string(index));
     const LogCell* cells[] = {cell_at(then, index), cell_at(now, index)};
     const bool different = differs(cells[0], cells[1]);
     if (different) spoken += concat(spoken.empty() ? "" : ", ", index);
     for (int side = 0; side < 2; ++side) {
       const float y = top + px(18) + pitch * static_cast<float>(side);
-      const Rect rect{{x, y}, {x + px(48), y + px(24)}};
+      const Rect rect{{x, y}, {x + px(72), y + px(24)}};
       if (cells[side] == nullptr) {
         draw_missing_cell(rect);
         continue;
       }
       LogCell cell = *cells[side];
       cell.changed = different && side == 1;
-      draw_log_cell(context, rect, cell, cell.state == CellState::decided, false, 1);
+      draw_log_cell(context, rect, cell, cell.state == CellState::decided);
     }
   }
   for (int side = 0; side < 2; ++side)
@@ -142,27 +142,6 @@ void draw_compare(Context& context, const Rect& area) {
     context.semantics.add("nothing differs", SemanticRole::text, "No differences", "", {columns.name, start}, {columns.end, y});
   }
   rows.end(y - rows.top());
-}
-
-void draw_difference_marks(const Context& context, const StageLayout& layout) {
-  const Frame& frame = context.frame;
-  if (frame.marked == nullptr || frame.compared == nullptr) return;
-  const std::vector<Difference> all = differences(frame.marked->seen, *frame.compared);
-  for (const NodePlace& place : layout.nodes) {
-    const ServerView* then = server_of(frame.marked->seen, place.id);
-    const ServerView* now = server_of(*frame.compared, place.id);
-    bool differs = std::any_of(all.begin(), all.end(), [&](const Difference& one) { return one.server == place.id; });
-    if (then != nullptr && now != nullptr) differs = differs || log_difference(*then, *now).first != 0;
-    if (!differs) continue;
-    // Not equal: two bars and a stroke, at the lower left of the disc.
-    const float away = layout.radius * 0.78f;
-    const ImVec2 at{std::round(place.centre.x - away), std::round(place.centre.y + away)};
-    canvas().AddCircleFilled(at, px(9), ink.bg0, 20);
-    canvas().AddCircle(at, px(9), ink.accent, 20, px(1));
-    for (float side : {-2.0f, 2.0f})
-      canvas().AddLine({at.x - px(4), at.y + side * scale()}, {at.x + px(4), at.y + side * scale()}, ink.accent, 1.5f * scale());
-    canvas().AddLine({at.x - px(2), at.y + px(5)}, {at.x + px(2), at.y - px(5)}, ink.accent, 1.5f * scale());
-  }
 }
 
 }  // namespace paxoscope::ui

@@ -8,7 +8,7 @@
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/panels/panels.h"
-#include "ui/views/panels/proposals.h"
+#include "ui/views/logs/proposals.h"
 #include "ui/views/timeline/timeline.h"
 #include "view/describe_text.h"
 
@@ -141,7 +141,7 @@ class FuturesView {
     const float chip = future.epoch ? epoch_chip(nullptr, 0, 0, future.epoch, context_.frame.timeline) : 0;
     x += text({x, second}, Font::mono, 13, ink.text, future.command, right - chip - px(8) - x) + px(10);
     const float room = right - chip - px(8) - x;
-    if (below && room > px(24)) text({x, second}, Font::regular, 12, ink.text2, why, room);
+    if (below && room > px(24)) elided_text({x, second}, Font::regular, 12, ink.text2, why, room);
     if (future.epoch) epoch_chip(&canvas(), right - chip, second, future.epoch, context_.frame.timeline);
   }
 
@@ -149,7 +149,7 @@ class FuturesView {
     draw_future_mark({at.x + px(8), at.y}, 8 * scale(), future.state, ink.bg0, ballot);
     float x = at.x + px(24);
     x += text({x, at.y}, Font::semibold, 13, ink.text, future_word(future.state)) + px(10);
-    if (right - x > px(24)) text({x, at.y}, Font::regular, 12, ink.text2, why, right - x);
+    if (right - x > px(24)) elided_text({x, at.y}, Font::regular, 12, ink.text2, why, right - x);
   }
 
   Context& context_;

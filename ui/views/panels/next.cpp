@@ -50,10 +50,15 @@ void draw_words(const Context& context, const Rect& row, const PendingItem& item
   text({left, middle}, Font::mono, 12, ink.text2, due_words(item.due_us, context.frame.observation.time_us));
   const float room = row.max.x - px(item.possible ? kDo + 16 : 16) - left - px(kDue);
   const float reason = item.reason.empty() ? 0 : text_width(Font::regular, 12, item.reason) + px(12);
-  const float used = text({left + px(kDue), middle}, Font::regular, 13,
-                          item.possible ? ink.text : ink.text2, item.text, std::max(room - reason, std::min(room, px(120))));
+  const ImU32 colour = item.possible ? ink.text : ink.text2;
+  // A phone's rows are high enough for two lines.
+  if (phone() && reason == 0 && paragraph(nullptr, {}, room, 13, 17, 0, item.text) == 2 * px(17)) {
+    paragraph(&canvas(), {left + px(kDue), middle - px(17)}, room, 13, 17, colour, item.text);
+    return;
+  }
+  const float used = elided_text({left + px(kDue), middle}, Font::regular, 13, colour, item.text, std::max(room - reason, std::min(room, px(120))));
   if (reason > 0 && room - used > px(40))
-    text({left + px(kDue) + used + px(12), middle}, Font::regular, 12, ink.text2, item.reason, room - used - px(12));
+    elided_text({left + px(kDue) + used + px(12), middle}, Font::regular, 12, ink.text2, item.reason, room - used - px(12));
 }
 
 void draw_row(Context& context, const Rect& row, const PendingItem& item) {

@@ -6,10 +6,11 @@
 #include "base/text.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/panels/chosen.h"
-#include "ui/views/panels/log_cells.h"
+#include "ui/views/logs/chosen.h"
+#include "ui/views/cluster/nodes.h"
+#include "ui/views/logs/log_cells.h"
 #include "ui/views/panels/panels.h"
-#include "ui/views/panels/proposals.h"
+#include "ui/views/logs/proposals.h"
 #include "view/describe_text.h"
 
 namespace paxoscope::ui {
@@ -135,7 +136,7 @@ class RegistersView {
       cell.state = down ? CellState::accepted : CellState::decided;
       cell.durable = found->durable;
       cell.changed = found->changed;
-      draw_log_cell(context_, box, cell, true, false, 1);
+      draw_log_cell(context_, box, cell, !down, {.shows_epoch = false});
       if (chips_) epoch_chip(&canvas(), box.max.x + px(6), middle, found->stamp, context_.frame.timeline);
       words = concat(found->value, ", timestamp ", epoch_label(found->stamp), found->durable ? "" : ", not yet persisted",
                       found->changed ? ", stored by this event" : "");
@@ -232,21 +233,6 @@ class RegistersView {
 };
 
 }  // namespace
-
-const char* round_word(RoundPhase phase) {
-  static constexpr const char* kWords[] = {"queued", "query", "write", "write-back"};
-  return kWords[static_cast<size_t>(phase)];
-}
-
-const RoundView* running_round(const ServerView& server) {
-  for (const RoundView& round : server.rounds)
-    if (round.phase != RoundPhase::waiting) return &round;
-  return nullptr;
-}
-
-float round_share(const RoundView& round) {
-  return std::min(1.0f, static_cast<float>(round.answers) / static_cast<float>(std::max(round.needed, 1u)));
-}
 
 void draw_registers(Context& context, const Rect& area) {
   canvas().PushClipRect(area.min, area.max, true);

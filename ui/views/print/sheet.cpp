@@ -4,7 +4,8 @@
 #include "scenarios/exam/marked_html.h"
 #include "scenarios/export/xml_text.h"
 #include "scenarios/lesson/play.h"
-#include "ui/views/print/pictures.h"
+#include "ui/views/logs/entry_focus.h"
+#include "ui/views/print/figure.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -31,7 +32,7 @@ class Sheet {
     for (size_t step = 0; step < lesson_.size(); ++step) {
       if (!play_to_step(run_, step)) return fail(concat("The step ", quote(lesson_[step].title), " is never reached."));
       run_.seek(run_.lesson()[step].event);
-      html += concat("<section><h2>", step + 1, ". ", marked_html(lesson_[step].title), "</h2>\n<p>", marked_html(lesson_[step].text), "</p>\n", pictures());
+      html += concat("<section><h2>", step + 1, ". ", marked_html(lesson_[step].title), "</h2>\n<p>", marked_html(lesson_[step].text), "</p>\n", pictures(lesson_[step]));
       if (const Question* question = lesson_[step].question) html += asked(*question, run_.right_answer(step));
       html += "</section>\n";
     }
@@ -54,29 +55,26 @@ class Sheet {
   }
 
   /// Of the present moment: one side after the other.
-  std::string pictures() {
+  std::string pictures(const LessonStep& step) {
     std::string html = "<div class=\"pictures\">";
     for (const Run* side : {static_cast<const Run*>(&run_), run_.beside()}) {
       if (side == nullptr) continue;
-      const Observation seen = side->observe(kWindow);
-      FrameSetting setting{scenario_, lesson_, run_.now_us(), run_.end_us()};
-      setting.hidden = &hidden_;
-      const Frame frame{setting, seen, side->timeline()};
-      html += with_own_ids(stage_svg(frame, true)) + with_own_ids(logs_svg(frame, true));
+      Observation seen = side->observe(kWindow);
+      show_registers(seen);
+      const Frame frame{{scenario_, lesson_, run_.now_us(), run_.end_us()}, seen, side->timeline()};
+      ClusterStyle cluster = teaching_cluster_style(31, 14);
+      LogStyle logs = teaching_log_style(seen, 13);
+      cluster.entry_index = entry_in_question(seen).index;
+      // What will be overwritten could give away the answer to a question.
+      cluster.shows_overwritten = logs.cell.shows_overwritten = step.question == nullptr;
+      html += drawing(frame, cluster_figure(frame, cluster, {500, 340}));
+      html += drawing(frame, logs_figure(frame, logs));
     }
     return html + "</div>\n";
   }
 
-  /// A drawing names its title and description, and a document has many drawings.
-  std::string with_own_ids(std::string svg) {
-    const std::string number = std::to_string(++drawings_);
-    for (const std::string_view place : {"\"title about\"", "\"title\"", "\"about\""}) {
-      const size_t at = svg.find(place);
-      if (at == std::string::npos) continue;
-      const bool both = place.size() > 8;
-      svg.replace(at, place.size(), both ? concat("\"title", number, " about", number, "\"") : concat(place.substr(0, place.size() - 1), number, "\""));
-    }
-    return svg;
+  std::string drawing(const Frame& frame, const Figure& figure) {
+    return figure_svg(frame, figure, {.title = false, .legend = false, .id_suffix = std::to_string(++drawings_)});
   }
 
   std::string asked(const Question& question, std::optional<size_t> right) {
@@ -90,7 +88,6 @@ class Sheet {
   Run& run_;
   const Scenario& scenario_;
   const std::vector<LessonStep> lesson_;
-  const std::vector<std::string> hidden_ = {kHeartbeats};
   std::string answers_;
   int drawings_ = 0, questions_ = 0;
 };

@@ -4,7 +4,7 @@
 
 #include "base/text.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/panels/proposals.h"
+#include "ui/views/logs/proposals.h"
 #include "ui/views/timeline/in_sight.h"
 #include "ui/views/timeline/timeline_parts.h"
 

@@ -80,7 +80,7 @@ void draw_cut_labels(Context& context, const Lanes& lanes, Places& places) {
                           "from " + time_label(cuts[i].from_us), {left, lanes.area.min.y},
                           {left + width, lanes.top});
     if (places.take(left, left + width))
-      text({left, middle}, Font::regular, 11, ink.danger, words, room);
+      elided_text({left, middle}, Font::regular, 11, ink.danger, words, room);
   }
 }
 

@@ -1,4 +1,4 @@
-#include "ui/views/cluster/network_card.h"
+#include "ui/views/menus/network_card.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,8 +1,9 @@
-#include "ui/views/panels/chosen.h"
+#include "ui/views/logs/chosen.h"
 
 #include "base/text.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/logs/log_cells.h"
 #include "view/describe_text.h"
 
 namespace paxoscope::ui {
@@ -53,9 +54,9 @@ void draw_chosen_cell(Context& context, const Rect& rect, const ChosenView& chos
   rounded_rect(canvas(), rect, px(4), known ? colours.fill : ink.bg0, 0, 0);
   if (!known) hatch(canvas(), rect, with_alpha(colours.stroke, 0.45f), px(6));
   dashed_rect(canvas(), rect, px(4), colours.stroke, line_width(1.5f), px(4), px(3));
-  const bool stop = chosen.cell.state == CellState::stop_sign;
-  text(canvas(), rect.middle(), Align::centre, Font::mono,
-       rect.height() < px(20) ? 11 : 12, ink.text, stop ? "stop" : chosen.cell.label, rect.width() - px(4));
+  LogCell shown = chosen.cell;
+  if (shown.state == CellState::stop_sign) shown.label = "stop";
+  draw_cell_text(rect, shown, {.shows_epoch = seen.has_log});
   if (chosen.cell.changed)
     canvas().AddRectFilled({rect.min.x - px(3), rect.min.y + px(2)}, {rect.min.x, rect.max.y - px(2)}, ink.accent, px(1.5f));
   if (named && selection.lit(self)) {
@@ -74,17 +75,11 @@ void draw_chosen_cell(Context& context, const Rect& rect, const ChosenView& chos
   }
 }
 
-void draw_chosen_rings(Context& context, const StageLayout& layout) {
-  if (!context.selection.nobody_knows) return;
-  for (const ChosenView& chosen : context.frame.observation.chosen) {
-    if (chosen.cell.attempt_id == 0 || !context.selection.lit(item_of(chosen))) continue;
-    for (ServerId id : chosen.by)
-      if (const NodePlace* place = layout.node(id)) {
-        const float r = layout.radius * 1.62f;
-        dashed_circle(canvas(), place->centre, r, ink.accent, line_width(2), px(7), px(4));
-      }
-    return;
-  }
+const ChosenView* lit_chosen(const Context& context) {
+  if (!context.selection.nobody_knows) return nullptr;
+  for (const ChosenView& chosen : context.frame.observation.chosen)
+    if (chosen.cell.attempt_id != 0 && context.selection.lit(item_of(chosen))) return &chosen;
+  return nullptr;
 }
 
 }  // namespace paxoscope::ui

@@ -1,4 +1,4 @@
-#include "ui/screens/lesson/look.h"
+#include "ui/views/logs/entry_focus.h"
 
 #include <algorithm>
 
@@ -54,14 +54,6 @@ EntryInQuestion entry_named(const Observation& seen, std::string_view words) {
       ++entry.held;
     }
   return entry;
-}
-
-std::string role_word(const ServerView& server) {
-  const bool next = server.role == Role::candidate || server.role == Role::preparing;
-  if (server.role == Role::old_leader) return "old leader";  // another one leads by now
-  if (server.role != Role::leader && !next) return {};
-  if (server.role_text.ends_with("rimary")) return next ? "next primary" : "primary";
-  return next ? "candidate" : "leader";
 }
 
 bool one_value(const Observation& seen) { return !seen.has_log || seen.decides_one_value; }

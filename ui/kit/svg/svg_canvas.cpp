@@ -1,10 +1,10 @@
-#include "ui/kit/svg_canvas.h"
+#include "ui/kit/svg/svg_canvas.h"
 
 #include <cmath>
 #include <cstdlib>
 
 #include "base/text.h"
-#include "ui/kit/svg.h"
+#include "ui/kit/svg/svg.h"
 
 namespace paxoscope::ui {
 namespace {

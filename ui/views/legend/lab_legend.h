@@ -6,8 +6,8 @@
 
 namespace paxoscope::ui {
 
-/// One row, as much of it as fits; `sample` picks the colour of the examples.
-void draw_log_legend(Context& context, const Rect& row, const Epoch& sample);
+/// One row, as much of it as fits.
+void draw_log_legend(Context& context, const Rect& row);
 
 /// What the marks of the stage mean, in one row; those that do not fit stand in the card that its last entry opens.
 void draw_stage_legend(Context& context, const Rect& row);

@@ -5,7 +5,6 @@
 #include <string>
 
 #include "ui/kit/view.h"
-#include "ui/views/cluster/stage_layout.h"
 
 namespace paxoscope::ui {
 
@@ -15,7 +14,7 @@ void draw_chosen_row(Context& context, const Rect& row, const Rect& head);
 void draw_chosen_cell(Context& context, const Rect& rect, const ChosenView& chosen);
 /// "Chosen at 1.234 s by A, C, D in ballot 5·A; A knows it since 1.240 s"
 std::string chosen_words(const ChosenView& chosen, const Observation& seen);
-/// On the stage, around each server of the quorum behind the entry that is lit.
-void draw_chosen_rings(Context& context, const StageLayout& layout);
+/// Returns the chosen entry that is lit, whose quorum the cluster view marks; null if there is none.
+const ChosenView* lit_chosen(const Context& context);
 
 }  // namespace paxoscope::ui

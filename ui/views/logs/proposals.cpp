@@ -1,4 +1,4 @@
-#include "ui/views/panels/proposals.h"
+#include "ui/views/logs/proposals.h"
 
 #include <algorithm>
 #include <cmath>

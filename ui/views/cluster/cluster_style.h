@@ -1,0 +1,71 @@
+// How much the cluster view shows, how large it draws, and what the user can do in it.
+#pragma once
+
+#include <cstdint>
+
+#include "base/types.h"
+#include "ui/kit/geometry.h"
+
+namespace paxoscope::ui {
+
+/// What a lesson's tool can be used on.
+enum class Aim : uint8_t { nothing, server, running_server, down_server, link, message };
+
+/// Sizes are in CSS pixels. The defaults are the lab's.
+struct ClusterStyle {
+  /// What stands beside each server.
+  enum class Labels : uint8_t {
+    status,        ///< Its term, role, quorum and decided index. Configurations are outlined too.
+    one_entry,     ///< Its role unless it is a follower, and its copy of the entry at `entry_index`.
+    last_entries,  ///< Its role and the last `cell_count` entries of its log.
+  };
+  /// Which links stand out.
+  enum class Links : uint8_t {
+    busy,          ///< Those that carry a message.
+    leader,        ///< Those of the leader too. The others are faint.
+    only_working,  ///< All that work. Cut links are left out.
+    bold,          ///< All of them, thick enough to be seen from the back of a room.
+  };
+  enum class Timers : uint8_t { none, election, all };
+  enum class Input : uint8_t {
+    aim,    ///< The user can only pick what `aim` names.
+    links,  ///< A click cuts or heals a link.
+    all,    ///< Selection, menus, gestures and zoom.
+  };
+
+  Labels labels = Labels::status;
+  Links links = Links::busy;
+  Timers timers = Timers::all;
+  Input input = Input::all;
+  Aim aim = Aim::nothing;
+
+  float max_radius = 32;
+  float min_radius = 0;  ///< Labels are dropped before servers get smaller than this.
+  float label_size = 13;
+  float message_size = 12;
+  ImVec2 cell{40, 24};
+  uint32_t cell_count = 0;
+  LogIndex entry_index = 0;  ///< If 0, no cell is drawn, but its space is kept.
+  float top_margin = 0;      ///< The part of the area that the caller's title takes.
+  Rect keep_clear{};  ///< A part of the area, in device pixels, in which the caller draws something else.
+  bool crown_in_label = false;  ///< Saves the height that a crown above the top server would take.
+
+  bool messages = true;
+  bool heartbeats = true;
+  bool decisions = true;
+  /// Labels a message in two lines, its name and then its term and entries, instead of by name and value.
+  bool explains_messages = false;
+  bool clients = false;
+  bool clients_wait = false;  ///< A pending request reads "waiting" instead of "sent".
+  bool shows_overwritten = true;
+
+  bool glides = false;  ///< Servers move smoothly to their new places when the area changes.
+  int instance = 0;     ///< Tells apart several cluster views that share one `Memory`.
+};
+
+/// Returns the style of a lesson, with servers of up to `radius` and labels of `label_size`.
+ClusterStyle teaching_cluster_style(float radius, float label_size);
+/// Returns the style of a self-contained card, in which each server shows the end of its log.
+ClusterStyle card_cluster_style();
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,367 @@
+#include "ui/views/cluster/cluster_view.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+
+#include "base/text.h"
+#include "ui/kit/layout_recorder.h"
+#include "ui/kit/widgets.h"
+#include "ui/views/cluster/clients.h"
+#include "ui/views/cluster/gestures.h"
+#include "ui/views/cluster/links.h"
+#include "ui/views/cluster/messages.h"
+#include "ui/views/cluster/nodes.h"
+#include "ui/views/cluster/server_labels.h"
+#include "ui/views/cluster/stage_zoom.h"
+
+namespace paxoscope::ui {
+namespace {
+
+/// What a cluster view keeps between frames. Losing it costs only a transition.
+struct ClusterMemory {
+  Rect area;
+  float scale = 0;
+  uint64_t membership = 0;
+  StageMetrics metrics;
+  StageLayout layout;
+  StageLayout glide_start;
+  double glide_start_s = -10;
+  StageLayout shown;  ///< The layout while it glides or is zoomed.
+  std::vector<LinkPair> pairs;
+  std::vector<Capsule> capsules;
+  uint64_t event = 0;
+  std::array<Epoch, kMaxServers + 1> epochs;
+  std::array<double, kMaxServers + 1> epoch_raised_s;
+  ClusterMemory() { epoch_raised_s.fill(-10); }
+};
+
+/// Returns a hash that changes with the servers, and with the members and state of the configurations.
+uint64_t hash_membership(const Observation& seen, const std::vector<ConfigurationView>& configurations) {
+  uint64_t hash = 0;
+  const auto add = [&](uint64_t value) { hash = (hash ^ value) * 0x9e3779b97f4a7c15ULL + 1; };
+  for (const ServerView& server : seen.servers) add(server.id);
+  for (const ConfigurationView& configuration : configurations) {
+    add((static_cast<uint64_t>(configuration.id) << 32) | set_of(configuration.members));
+    add(configuration.sealed ? 1 : 0);
+  }
+  return hash;
+}
+
+StageMetrics metrics_of(const ClusterStyle& style) {
+  StageMetrics metrics;
+  metrics.title = style.top_margin;
+  if (style.labels == ClusterStyle::Labels::status) return metrics;
+  metrics.spreads = true;
+  metrics.max_radius = style.max_radius;
+  metrics.min_radius = style.min_radius;
+  metrics.ring = style.crown_in_label ? 1.14f : 1.32f;
+  metrics.crown_in_label = style.crown_in_label;
+  metrics.keep_clear = style.keep_clear;
+  metrics.label_sizes = entry_label_sizes(style);
+  metrics.capsule_half = {style.message_size * 4.4f,
+                          style.message_size * (style.explains_messages ? 1.5f : 1)};
+  return metrics;
+}
+
+/// Recomputes the layout if the area or the membership has changed. It does not depend on what servers do, so
+/// that they stay in place while their labels change.
+void update_layout(const Frame& frame, const Rect& area, const ClusterStyle& style, ClusterMemory& memory) {
+  const Observation& seen = frame.observation;
+  const std::vector<ConfigurationView> none;
+  const auto& configurations = style.labels == ClusterStyle::Labels::status ? seen.configurations : none;
+  const uint64_t membership = hash_membership(seen, configurations);
+  const StageMetrics metrics = metrics_of(style);
+  const bool same_cluster = memory.scale == scale() && memory.membership == membership;
+  if (same_cluster && memory.area == area && memory.metrics == metrics) return;
+  memory.glide_start = std::move(memory.layout);
+  memory.glide_start_s = same_cluster && style.glides && !frame.reduced_motion ? frame.now_s : -10;
+  memory.area = area;
+  memory.scale = scale();
+  memory.membership = membership;
+  memory.metrics = metrics;
+  std::vector<ServerId> servers;
+  servers.reserve(seen.servers.size());
+  for (const ServerView& server : seen.servers) servers.push_back(server.id);
+  memory.layout = lay_out_stage(area, servers, scale(), configurations, phone(), metrics);
+}
+
+/// Returns the layout that lies `share` of the way between two layouts of the same servers.
+StageLayout blend_layouts(const StageLayout& from, StageLayout to, float share) {
+  if (from.nodes.size() != to.nodes.size()) return to;
+  to.radius = from.radius + (to.radius - from.radius) * share;
+  for (size_t i = 0; i < to.nodes.size(); ++i) {
+    NodePlace& node = to.nodes[i];
+    const ImVec2 centre = lerp(from.nodes[i].centre, node.centre, share);
+    const ImVec2 shift{centre.x - node.centre.x, centre.y - node.centre.y};
+    node.facts = {along(node.facts.min, shift, 1), along(node.facts.max, shift, 1)};
+    node.centre = centre;
+  }
+  for (size_t i = 0; i < to.links.size(); ++i) {
+    to.links[i].from = lerp(from.links[i].from, to.links[i].from, share);
+    to.links[i].to = lerp(from.links[i].to, to.links[i].to, share);
+  }
+  return to;
+}
+
+class ClusterPainter {
+ public:
+  ClusterPainter(Context& context, const Rect& area, const ClusterStyle& style)
+      : context_(context),
+        seen_(context.frame.observation),
+        style_(style),
+        memory_(context.memory.of<ClusterMemory>(concat("cluster ", style.instance))),
+        area_(area),
+        field_{{area.min.x, area.min.y + px(style.top_margin)}, area.max},
+        interactive_(style.input == ClusterStyle::Input::all),
+        zoomed_(interactive_ && context.selection.zoom.factor > 1),
+        layout_(current_layout()) {}
+
+  ClusterResult draw() {
+    register_cluster(area_, layout_.radius);
+    watch_epochs();
+    place_parts();
+    if (!interactive_) {
+      paint();
+      offer_parts();
+      return std::move(result_);
+    }
+    const Rect& visible = zoomed_ ? field_ : area_;
+    const Within within(context_, visible);
+    canvas().PushClipRect(visible.min, visible.max, true);
+    paint();
+    canvas().PopClipRect();
+    const bool on_server = react_to_nodes(context_, layout_);
+    const bool on_message = react_to_messages(context_, memory_.capsules, on_server);
+    const bool outside = !visible.contains(ImGui::GetIO().MousePos);
+    react_to_links(context_, layout_, memory_.pairs, memory_.capsules, on_server || on_message || outside,
+                   true);
+    react_to_gestures(context_, field_, layout_, memory_.pairs);
+    react_to_zoom(context_, field_, layout_);
+    return std::move(result_);
+  }
+
+ private:
+  const StageLayout& current_layout() {
+    constexpr double kGlideSeconds = 0.3;
+    update_layout(context_.frame, area_, style_, memory_);
+    const double glided = (context_.frame.now_s - memory_.glide_start_s) / kGlideSeconds;
+    if (zoomed_) {
+      memory_.shown = zoomed(memory_.layout, context_.selection.zoom, field_);
+    } else if (glided >= 0 && glided < 1) {
+      memory_.shown = blend_layouts(memory_.glide_start, memory_.layout, eased(glided));
+      context_.animating = true;
+    } else {
+      return memory_.layout;
+    }
+    return memory_.shown;
+  }
+
+  /// Notes which servers have raised their term since the last frame. A long jump through time raises none.
+  void watch_epochs() {
+    const Frame& frame = context_.frame;
+    const uint64_t event = seen_.event.number;
+    const bool stepped = interactive_ && event - memory_.event <= 400;
+    const bool advanced = event > memory_.event && (frame.playing || stepped);
+    for (const ServerView& server : seen_.servers) {
+      if (server.id > kMaxServers) continue;
+      Epoch& last = memory_.epochs[server.id];
+      if (advanced && server.epoch && !(server.epoch == last))
+        memory_.epoch_raised_s[server.id] = frame.now_s;
+      last = server.epoch;
+    }
+    memory_.event = event;
+  }
+
+  /// Returns how far the ripple around a server that has just raised its term has spread, or -1 if it has
+  /// none.
+  float ripple_of(const ServerView& server) {
+    constexpr double kRippleSeconds = 0.48;
+    if (server.id > kMaxServers || context_.frame.reduced_motion || !drawing_on_screen()) return -1;
+    const double age = context_.frame.now_s - memory_.epoch_raised_s[server.id];
+    if (age < 0 || age >= kRippleSeconds) return -1;
+    context_.animating = true;
+    return eased(age / kRippleSeconds);
+  }
+
+  /// Places labels, then clients, then messages. Each keeps clear of those before it.
+  void place_parts() {
+    const bool status = style_.labels == ClusterStyle::Labels::status;
+    if (style_.keep_clear.width() > 0) obstacles_.push_back(style_.keep_clear);
+    for (const ServerView& server : seen_.servers) {
+      const NodePlace* place = layout_.node(server.id);
+      if (place == nullptr) continue;
+      if (status) {
+        if (place->facts.width() > 0) obstacles_.push_back(place->facts);
+        continue;
+      }
+      if (wears_crown(server) && layout_.crowns_above) obstacles_.push_back(layout_.crown_box(*place));
+      place_entry_label(seen_, server, layout_, *place, style_, label_parts_);
+    }
+    for (const LabelPart& part : label_parts_) obstacles_.push_back(part.rect);
+    if (style_.clients) clients_ = place_clients(context_.frame, layout_, field_, style_, obstacles_);
+    for (const ClientPill& client : clients_) obstacles_.push_back(client.rect);
+    merge_links(seen_.links, memory_.pairs);
+    place_messages(context_.frame, layout_, memory_.capsules, style_, obstacles_);
+    if (interactive_) hold_message(context_, layout_, memory_.capsules);
+  }
+
+  void paint() {
+    const ServerId viewpoint = interactive_ ? context_.selection.eyes : 0;
+    if (style_.labels == ClusterStyle::Labels::status) {
+      draw_hulls(seen_, layout_);
+      speak_configurations(context_, layout_, area_);
+    }
+    draw_links(context_, layout_, memory_.pairs, memory_.capsules, style_, obstacles_, result_.symbols);
+    if (interactive_) {
+      light_gesture(context_, layout_);
+      draw_chosen_rings(context_, layout_);
+    }
+    if (layout_.crowns_above) draw_crowns(context_, layout_);
+    for (const ClientPill& client : clients_) draw_client(context_, client, layout_);
+    draw_messages(context_, layout_, memory_.capsules, style_, result_.symbols);
+    for (const ServerView& server : seen_.servers) {
+      const NodePlace* place = layout_.node(server.id);
+      if (place == nullptr) continue;
+      const CanvasGroup group(
+          [&] { return concat("Server ", server_label(server.id), ": ", server_state(server, seen_)); });
+      draw_node(context_, layout_, *place, server, ripple_of(server), style_);
+      const bool known = viewpoint == 0 || viewpoint == server.id;
+      if (known && style_.labels == ClusterStyle::Labels::status)
+        draw_facts(context_, layout_, *place, server);
+      for (const LabelPart& part : label_parts_)
+        if (part.server == &server) draw_label_part(context_, part, style_, result_.symbols);
+      note_symbols(server);
+    }
+    if (interactive_ && viewpoint == 0) draw_difference_marks(context_, layout_);
+  }
+
+  void note_symbols(const ServerView& server) {
+    SymbolSet& symbols = result_.symbols;
+    const bool down = server.status == ServerStatus::down;
+    symbols.add(Symbol::down, down);
+    symbols.add(Symbol::timer, style_.timers == ClusterStyle::Timers::all);
+    symbols.add(Symbol::quorum, style_.labels == ClusterStyle::Labels::status && server.has_quorum_mark);
+    if (server.role != Role::leader || down) return;
+    symbols.add(Symbol::leader);
+    symbols.leader_name = role_word(server);
+  }
+
+  /// Registers servers, messages and links for screen readers, and offers those that the user can pick.
+  void offer_parts() {
+    for (const ServerView& server : seen_.servers) {
+      if (const NodePlace* place = layout_.node(server.id))
+        offer_server(context_, server, place->centre, layout_.radius, style_.aim, result_);
+    }
+    if (style_.input == ClusterStyle::Input::links) {
+      react_to_links(context_, layout_, memory_.pairs, memory_.capsules, false, false);
+      return;
+    }
+    for (const LinkPair& pair : memory_.pairs) offer_link(pair);
+    for (const Capsule& capsule : memory_.capsules) offer_message(capsule);
+  }
+
+  void offer_link(const LinkPair& pair) {
+    const LinkPlace* place = layout_.link(pair.a, pair.b);
+    if (place == nullptr) return;
+    const ImVec2 mark = lerp(place->from, place->to, place->mark_share);
+    const float radius = std::min(px(18), layout_.radius * 0.6f);
+    const Rect spot = around(mark, radius + px(4), radius + px(4));
+    const std::string key = concat("link ", pair.a, "-", pair.b);
+    if (style_.aim != Aim::link || pair.cut()) {
+      context_.semantics.add(key, SemanticRole::text, link_name(pair.a, pair.b), link_state(pair), spot);
+      return;
+    }
+    result_.symbols.add(Symbol::target);
+    dashed_circle(canvas(), mark, radius, ink.accent, px(2), px(7), px(6));
+    if (hot_area(context_, key, spot, link_name(pair.a, pair.b), link_state(pair), SemanticRole::button, 0,
+                 22))
+      result_.picked = Item{Item::Kind::link, pair.a, pair.b, 0};
+  }
+
+  void offer_message(const Capsule& capsule) {
+    const MessageView& message = seen_.messages[capsule.message];
+    const bool heartbeat = capsule.form == CapsuleForm::heartbeat;
+    const std::string key = concat("message ", message.id);
+    const std::string details =
+        heartbeat || capsule.details.empty() ? "" : concat(" (", capsule.details, ")");
+    const std::string name = concat(heartbeat ? "Heartbeat" : message.name, details, " from ",
+                                    server_label(message.from), " to ", server_label(message.to));
+    const Rect rect = capsule_rect(capsule);
+    if (style_.aim != Aim::message || heartbeat) {
+      context_.semantics.add(key, SemanticRole::text, name, "", rect);
+      return;
+    }
+    result_.symbols.add(Symbol::target);
+    const Rect ring = grown(rect, px(5));
+    dashed_rect(canvas(), ring, std::min(ring.height() / 2, px(20)), ink.accent, px(2), px(7), px(6));
+    if (hot_area(context_, key, ring, name, "", SemanticRole::button, 0, 16))
+      result_.picked = Item{Item::Kind::message, 0, 0, message.id};
+  }
+
+  Context& context_;
+  const Observation& seen_;
+  const ClusterStyle& style_;
+  ClusterMemory& memory_;
+  const Rect area_;
+  const Rect field_;  ///< The area without the caller's title.
+  const bool interactive_;
+  const bool zoomed_;
+  const StageLayout& layout_;
+  std::vector<LabelPart> label_parts_;
+  std::vector<ClientPill> clients_;
+  std::vector<Rect> obstacles_;
+  ClusterResult result_;
+};
+
+}  // namespace
+
+ClusterStyle teaching_cluster_style(float radius, float label_size) {
+  ClusterStyle style;
+  style.labels = ClusterStyle::Labels::one_entry;
+  style.links = ClusterStyle::Links::leader;
+  style.timers = ClusterStyle::Timers::none;
+  style.input = ClusterStyle::Input::aim;
+  style.max_radius = radius;
+  style.min_radius = radius * 0.62f;
+  style.label_size = label_size;
+  style.message_size = label_size >= 18 ? 15 : label_size >= 14 ? 13 : 11;
+  style.cell = {std::round(label_size * 4.2f), std::round(label_size * 1.8f)};
+  style.cell_count = 1;
+  style.heartbeats = false;
+  style.explains_messages = true;
+  return style;
+}
+
+ClusterStyle card_cluster_style() {
+  ClusterStyle style;
+  style.labels = ClusterStyle::Labels::last_entries;
+  style.input = ClusterStyle::Input::links;
+  style.max_radius = 28;
+  style.min_radius = 20;
+  style.cell_count = phone() ? 0 : 3;
+  return style;
+}
+
+ClusterResult draw_cluster(Context& context, const Rect& area, const ClusterStyle& style) {
+  return ClusterPainter(context, area, style).draw();
+}
+
+void offer_server(Context& context, const ServerView& server, ImVec2 centre, float radius, Aim aim,
+                  ClusterResult& result) {
+  const Rect area = around(centre, radius, radius);
+  const std::string key = concat("server ", server.id);
+  const std::string name = "Server " + server_label(server.id);
+  const std::string state = brief_server_state(server, context.frame.observation);
+  const bool down = server.status == ServerStatus::down;
+  if (aim != Aim::server && aim != (down ? Aim::down_server : Aim::running_server)) {
+    context.semantics.add(key, SemanticRole::text, name, state, area);
+    return;
+  }
+  result.symbols.add(Symbol::target);
+  dashed_circle(canvas(), centre, radius * 1.36f, ink.accent, px(2), px(7), px(6));
+  if (hot_area(context, key, area, name, state, SemanticRole::button, 0, 42))
+    result.picked = Item{Item::Kind::server, server.id, 0, 0};
+}
+
+}  // namespace paxoscope::ui

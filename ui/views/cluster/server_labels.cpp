@@ -1,0 +1,215 @@
+#include "ui/views/cluster/server_labels.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "base/text.h"
+#include "ui/kit/widgets.h"
+#include "ui/views/cluster/nodes.h"
+#include "ui/views/logs/entry_focus.h"
+#include "ui/views/logs/log_cells.h"
+#include "view/describe_text.h"
+#include "view/difference.h"
+
+namespace paxoscope::ui {
+namespace {
+
+constexpr float kLabelLine = 1.4f;  ///< A line's height as a multiple of its text size.
+constexpr float kLabelCellGap = 3;
+
+/// Returns the role that a lesson mentions, and nothing for an ordinary follower or acceptor.
+std::string notable_role(const ServerView& server, const Observation& seen) {
+  if (server.status == ServerStatus::down) return "down";
+  if (server.status == ServerStatus::paused) return "paused";
+  if (!seen.decides_one_value) return role_word(server);
+  const auto has_all_roles = [](const ServerView& one) { return one.accepts && one.learns; };
+  if (std::all_of(seen.servers.begin(), seen.servers.end(), has_all_roles))
+    return server.role == Role::candidate ? "proposer" : "";
+  std::string roles = server.role_text;
+  if (!roles.empty()) roles[0] = static_cast<char>(roles[0] | 0x20);
+  return roles;
+}
+
+/// Stacks the rows of one label, and then moves them to the server's side of the reserved box.
+class LabelStack {
+ public:
+  LabelStack(const ServerView& server, const NodePlace& place, const ClusterStyle& style,
+             std::vector<LabelPart>& parts)
+      : server_(server), place_(place), style_(style), parts_(parts), first_(parts.size()) {}
+
+  void add_text(LabelPart::Kind kind, const std::string& words, bool with_crown = false) {
+    if (words.empty()) return;
+    const Font face = kind == LabelPart::Kind::role ? Font::semibold : Font::regular;
+    const float size = fitting_size(face, style_.label_size, 11, words, place_.facts.width());
+    const float width = text_width(face, size, words);
+    const float crown_width = px(style_.label_size * 1.2f);
+    const float crown_room =
+        with_crown && width + crown_width + px(4) <= place_.facts.width() ? crown_width + px(4) : 0;
+    const float left = row_left(width + crown_room);
+    const float bottom = height_ + px(style_.label_size * kLabelLine);
+    if (crown_room > 0)
+      parts_.push_back({LabelPart::Kind::crown, &server_, {{left, height_}, {left + crown_width, bottom}}});
+    parts_.push_back(
+        {kind, &server_, {{left + crown_room, height_}, {left + crown_room + width, bottom}}, words, size});
+    height_ = bottom;
+  }
+
+  /// Adds a crown on a row of its own, centred over a text that is `text_width` wide.
+  void add_crown(float text_width) {
+    const float width = px(style_.label_size * 1.9f);
+    const float left = row_left(text_width) + (text_width - width) / 2;
+    parts_.push_back(
+        {LabelPart::Kind::crown, &server_, {{left, height_}, {left + width, height_ + px(style_.cell.y)}}});
+    height_ += px(style_.cell.y);
+  }
+
+  void add_cells(const std::vector<const LogCell*>& cells) {
+    if (cells.empty()) return;
+    const float pitch = px(style_.cell.x + kLabelCellGap);
+    float x = row_left(pitch * static_cast<float>(cells.size()) - px(kLabelCellGap));
+    cells_top_ = height_;
+    for (const LogCell* cell : cells) {
+      parts_.push_back({LabelPart::Kind::cell,
+                        &server_,
+                        {{x, height_}, {x + px(style_.cell.x), height_ + px(style_.cell.y)}},
+                        {},
+                        0,
+                        cell});
+      x += pitch;
+    }
+    height_ += px(style_.cell.y);
+  }
+
+  /// Beside a server, cells stay `cells_offset` below the top of the box while the text around them changes.
+  /// Above a server, the label is lowered by `drop`.
+  void finish(float cells_offset, float drop) {
+    const Rect& box = place_.facts;
+    float top = cells_top_ >= 0 ? box.min.y + cells_offset - cells_top_ : box.middle().y - height_ / 2;
+    if (place_.side == FactsSide::above) top = box.max.y - height_ + drop;
+    if (place_.side == FactsSide::below) top = box.min.y;
+    for (size_t i = first_; i < parts_.size(); ++i) {
+      parts_[i].rect.min.y += std::round(top);
+      parts_[i].rect.max.y += std::round(top);
+    }
+  }
+
+ private:
+  float row_left(float width) const {
+    if (place_.side == FactsSide::right) return place_.facts.min.x;
+    if (place_.side == FactsSide::left) return std::round(place_.facts.max.x - width);
+    return std::round(place_.facts.middle().x - width / 2);
+  }
+
+  const ServerView& server_;
+  const NodePlace& place_;
+  const ClusterStyle& style_;
+  std::vector<LabelPart>& parts_;
+  const size_t first_;
+  float height_ = 0;
+  float cells_top_ = -1;
+};
+
+std::vector<const LogCell*> label_cells(const ServerView& server, const ClusterStyle& style) {
+  std::vector<const LogCell*> cells;
+  if (style.labels == ClusterStyle::Labels::one_entry) {
+    if (style.entry_index != 0 && style.cell_count > 0) cells.push_back(cell_at(server, style.entry_index));
+    return cells;
+  }
+  const size_t count = std::min<size_t>(server.cells.size(), style.cell_count);
+  for (size_t i = server.cells.size() - count; i < server.cells.size(); ++i)
+    cells.push_back(&server.cells[i]);
+  return cells;
+}
+
+}  // namespace
+
+std::array<ImVec2, 3> entry_label_sizes(const ClusterStyle& style) {
+  const float line = std::ceil(style.label_size * kLabelLine);
+  const float cells =
+      std::max(0.0f, (style.cell.x + kLabelCellGap) * static_cast<float>(style.cell_count) - kLabelCellGap);
+  const float cell_row = style.cell_count > 0 ? style.cell.y : 0;
+  const ImVec2 medium{std::max(cells, std::ceil(style.label_size * (style.crown_in_label ? 5.0f : 5.4f))),
+                      line + cell_row};
+  const bool has_support_row = style.labels == ClusterStyle::Labels::one_entry && !style.crown_in_label;
+  const ImVec2 full = has_support_row
+                          ? ImVec2{std::max(cells, std::ceil(style.label_size * 7.2f)), 2 * line + cell_row}
+                          : medium;
+  return {full, medium, ImVec2{cells, cell_row}};
+}
+
+void place_entry_label(const Observation& seen, const ServerView& server, const StageLayout& layout,
+                       const NodePlace& place, const ClusterStyle& style, std::vector<LabelPart>& parts) {
+  if (place.facts.width() <= 0) return;
+  const std::vector<const LogCell*> cells = label_cells(server, style);
+  const bool teaching = style.labels == ClusterStyle::Labels::one_entry;
+  const float line = px(style.label_size * kLabelLine);
+  const float text_height = place.facts.height() - (cells.empty() ? 0 : px(style.cell.y));
+  const int lines =
+      layout.level == FactsLevel::one && !cells.empty() ? 0 : static_cast<int>((text_height + px(2)) / line);
+  const auto if_fits = [&](const std::string& words, Font face) {
+    return text_width(face, 11, words) <= place.facts.width() ? words : std::string();
+  };
+  const std::string role =
+      if_fits(capital(teaching ? notable_role(server, seen) : role_words(server)), Font::semibold);
+  std::string support = teaching && !style.crown_in_label ? if_fits(server.support, Font::regular) : "";
+  const bool crowned = !layout.crowns_above && wears_crown(server);
+
+  LabelStack stack(server, place, style, parts);
+  if (place.side == FactsSide::below) stack.add_cells(cells);
+  if (crowned && cells.empty())
+    stack.add_crown(std::min(place.facts.width(), text_width(Font::semibold, style.label_size, role)));
+  // With room for one line, "2 of 3 votes" says more than "Candidate".
+  if (lines > 1 || (lines == 1 && support.empty()))
+    stack.add_text(LabelPart::Kind::role, role, crowned && !cells.empty());
+  const bool support_last = lines > 1 && place.side != FactsSide::above;
+  if (lines > 0 && !support_last) stack.add_text(LabelPart::Kind::support, support);
+  if (place.side != FactsSide::below) stack.add_cells(cells);
+  if (support_last) stack.add_text(LabelPart::Kind::support, support);
+  stack.finish(lines > 0 ? line : 0, layout.crowns_above && !wears_crown(server) ? layout.radius * 0.6f : 0);
+}
+
+void draw_label_part(const Context& context, const LabelPart& part, const ClusterStyle& style,
+                     SymbolSet& symbols) {
+  const ServerView& server = *part.server;
+  const ImVec2 middle = part.rect.middle();
+  switch (part.kind) {
+    case LabelPart::Kind::role:
+      text(canvas(), middle, Align::centre, Font::semibold, part.text_size,
+           server.status == ServerStatus::up ? ink.text : ink.text2, part.text);
+      return;
+    case LabelPart::Kind::support:
+      text(canvas(), middle, Align::centre, Font::regular, part.text_size, ink.text2, part.text);
+      return;
+    case LabelPart::Kind::crown:
+      draw_crown(server, middle, part.rect.width(), context.frame.timeline);
+      return;
+    case LabelPart::Kind::cell:
+      break;
+  }
+  if (part.cell == nullptr) return rounded_rect(canvas(), part.rect, px(4), 0, ink.line2, px(1));
+  const bool decided = part.cell->index <= server.decided_index;
+  symbols.add(decided ? Symbol::decided : Symbol::accepted);
+  symbols.add(Symbol::overwritten, part.cell->will_be_overwritten && style.shows_overwritten);
+  draw_log_cell(context, part.rect, *part.cell, decided,
+                {.text_size = style.label_size,
+                 .command_first = true,
+                 .shows_overwritten = style.shows_overwritten,
+                 .details = false});
+}
+
+std::string role_word(const ServerView& server) {
+  const bool aspires = server.role == Role::candidate || server.role == Role::preparing;
+  if (server.role == Role::old_leader) return "old leader";
+  if (server.role != Role::leader && !aspires) return {};
+  if (server.role_text.ends_with("rimary")) return aspires ? "next primary" : "primary";
+  return aspires ? "candidate" : "leader";
+}
+
+std::string brief_server_state(const ServerView& server, const Observation& seen) {
+  std::string state = notable_role(server, seen);
+  if (state.empty()) state = one_value(seen) ? "server" : "follower";
+  if (server.epoch) state += concat(", ", seen.words.epoch, " ", epoch_label(server.epoch));
+  return state;
+}
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,160 @@
+// The lab's History panel: the history view on the timeline's axis, with the zones of register values and the checker's verdict.
+#include <algorithm>
+#include <cmath>
+
+#include "base/text.h"
+#include "ui/kit/draw.h"
+#include "ui/kit/scroll.h"
+#include "ui/kit/widgets.h"
+#include "ui/views/history/history_view.h"
+#include "ui/views/legend/legend.h"
+#include "ui/views/logs/proposals.h"
+#include "ui/views/timeline/timeline_parts.h"
+
+namespace paxoscope::ui {
+namespace {
+
+constexpr float kHistoryPitch = 24, kBar = 18, kGap = 6, kHistoryLegend = 26, kLanesLeast = 90;
+
+Scroll& history_scroll(const Context& context) { return context.memory.of<Scroll>("history"); }
+
+/// One row for each key: the time in which a value must have been the register's, or may have been so for a moment.
+class ZonesView {
+ public:
+  ZonesView(Context& context, const Lanes& times, float top) : context_(context), times_(times), top_(top) {}
+
+  static float height(const std::vector<ZoneView>& zones) {
+    float rows = 0;
+    for (size_t i = 0; i < zones.size(); ++i) rows += i == 0 || zones[i].key != zones[i - 1].key ? px(kHistoryPitch) : 0;
+    return rows == 0 ? 0 : rows + px(kGap);
+  }
+  void draw() {
+    const auto& zones = context_.frame.observation.zones;
+    for (size_t i = 0; i < zones.size(); ++i) {
+      const bool first = i == 0 || zones[i].key != zones[i - 1].key;
+      if (first && i != 0) top_ += px(kHistoryPitch);
+      if (first)
+        text(canvas(), {times_.left - px(12), top_ + px(kHistoryPitch) / 2}, Align::right, Font::mono, 13, ink.text2, zones[i].key);
+      draw(zones[i]);
+    }
+  }
+
+ private:
+  void draw(const ZoneView& zone) {
+    if (!times_.overlaps(zone.from_us, zone.to_us)) return;
+    const float y = top_ + px(3);
+    Rect bar{{std::round(std::max(times_.x_of(zone.from_us), times_.left)), y}, {0, y + px(kBar)}};
+    bar.max.x = std::max(std::round(std::min(times_.x_of(zone.to_us), times_.right)), bar.min.x + px(3));
+    const ImU32 edge = zone.clashes ? ink.danger : ink.accent;
+    if (zone.held)
+      rounded_rect(canvas(), bar, px(4), mix(ink.bg0, edge, 0.25f), edge, px(1));
+    else dashed_rect(canvas(), bar, px(4), edge, px(1), px(4), px(3));
+    if (zone.clashes) hatch(canvas(), bar, with_alpha(ink.danger, 0.45f), px(6));
+    const std::string value = zone.value.empty() ? "nothing" : zone.value;
+    if (text_width(Font::mono, 11, value) + px(8) <= bar.width())
+      text({bar.min.x + px(5), bar.middle().y}, Font::mono, 11, ink.text, value);
+    const std::string words = concat(zone.held ? "must be the value from " : "must be the value at some point from ", time_label(zone.from_us), " to ",
+                                      time_label(zone.to_us), zone.clashes ? ", which conflicts with another value" : "");
+    context_.semantics.add(concat("zone ", zone.key, " ", value), SemanticRole::text, concat(zone.key, " = ", value), words, bar);
+    if (hovered(bar)) tooltip(concat(zone.key, " = ", value, ": ", words));
+  }
+
+  Context& context_;
+  const Lanes& times_;
+  float top_;
+};
+
+/// Says what is wrong, or nothing.
+std::string problem_of(const std::vector<OperationView>& operations) {
+  constexpr int kNamed = 4;
+  std::string names, key;
+  int count = 0;
+  for (const OperationView& operation : operations) {
+    if (!operation.cannot_be_ordered) continue;
+    key = operation.key;
+    if (++count <= kNamed) names += concat(count > 1 ? ", " : "", operation.id, " `", operation_label(operation), "`");
+  }
+  if (count == 0) return {};
+  if (count > kNamed) names += concat(" and ", count - kNamed, " more");
+  return concat("**The history is not linearizable**", key.empty() ? "" : " for `", key, key.empty() ? "" : "`", ". No valid order exists for ",
+                 names, ".");
+}
+
+LegendItem bar_item(OperationEnd end, const char* meaning) {
+  const bool open = end == OperationEnd::open;
+  return {meaning, open ? 2.6f : 2.0f, [end, open](const Context&, const Rect& rect) {
+            draw_operation_bar({rect.min, {open ? rect.min.x + px(8) : rect.max.x, rect.max.y}}, end, false, false, ink.neutral.fill);
+            if (end == OperationEnd::failed) cross(canvas(), {rect.min.x + px(8), rect.middle().y}, px(3), ink.danger, 1.5f * scale());
+          }};
+}
+
+void draw_history_legend(Context& context, const Rect& row) {
+  std::vector<LegendItem> items = {
+      bar_item(OperationEnd::ok, "completed"), bar_item(OperationEnd::open, "pending"), bar_item(OperationEnd::unknown, "unknown"),
+      bar_item(OperationEnd::failed, "failed"),
+      {"linearization point", 0.5f, [](const Context&, const Rect& rect) { draw_linearization_point(rect.middle()); }}};
+  if (!context.frame.observation.zones.empty())
+    items.push_back({"value held throughout", 2, [](const Context&, const Rect& rect) {
+                       rounded_rect(canvas(), rect, px(4), mix(ink.bg0, ink.accent, 0.25f), ink.accent, px(1));
+                     }});
+  draw_legend_row(context, row, std::move(items), 12, Align::left);
+  context.semantics.add("history legend", SemanticRole::text, "Legend",
+                        "Each bar is an operation, from invocation to response. It fades out while the operation is pending, is "
+                        "dashed if the outcome is unknown, and has a cross if it failed. A dot marks a possible "
+                        "linearization point. Operations hatched in red violate linearizability.", row);
+}
+
+void draw_problem(Context& context, const Rect& row, const std::string& problem) {
+  rounded_rect(canvas(), row, px(6), mix(ink.bg0, ink.danger, 0.1f), with_alpha(ink.danger, 0.6f), px(1));
+  quorum_mark(canvas(), {row.min.x + px(16), row.min.y + px(14)}, 7, false);
+  canvas().PushClipRect(row.min, row.max, true);
+  paragraph(&canvas(), {row.min.x + px(32), row.min.y + px(4)}, row.width() - px(40), 12, 18, ink.body, problem);
+  canvas().PopClipRect();
+  if (hovered(row)) tooltip(problem);
+  context.semantics.add("history problem", SemanticRole::text, "Not linearizable", problem, row);
+}
+
+}  // namespace
+
+void draw_history(Context& context, const Rect& area) {
+  const std::vector<OperationView>& operations = context.frame.observation.operations;
+  if (operations.empty())
+    return draw_nothing_yet(context, area, "No operations yet",
+                            "This panel shows each client operation from invocation to response. Add a client or "
+                            "propose a command to fill it.");
+  HistoryView view(context, {});
+  const float zones = ZonesView::height(context.frame.observation.zones), height = zones + view.height();
+  const std::string problem = problem_of(operations);
+  const float said = problem.empty() ? 0 : std::min(paragraph(nullptr, {}, area.width() - px(72), 12, 18, 0, problem), px(54));
+  const float sentence = problem.empty() ? 0 : said + px(12);
+  // A low view needs its height for the lanes.
+  const float legend = px(area.height() - sentence < px(kHistoryLegend + kLanesLeast) ? 6 : kHistoryLegend), below = legend + sentence;
+  const Lanes times(context.frame, {area.min, {area.max.x, area.max.y - below}}, context.timeline_view);
+  const Rect ground{{times.left, times.top}, {times.right, times.bottom}};
+  canvas().PushClipRect({times.left - px(1), area.min.y}, {times.right + px(1), times.area.max.y}, true);
+  draw_grid(times);
+  canvas().PopClipRect();
+
+  Scroll& scroll = history_scroll(context);
+  scroll.begin(context, {{times.area.min.x, times.top}, {times.area.max.x, times.bottom}}, height);
+  ZonesView(context, times, scroll.top() + px(kGap)).draw();
+  const HistoryAxis axis{times.area.min.x, times.left, times.right, [&](TimeUs time_us, uint64_t) { return times.x_of(time_us); }};
+  const bool any = view.draw(axis, scroll.top() + zones, &scroll);
+  scroll.end(height);
+  if (!any)
+    text(canvas(), {(times.left + times.right) / 2, times.bottom - px(18)}, Align::centre, Font::regular, 12,
+         ink.text2, "No operations in this time range", times.right - times.left);
+
+  Places places;
+  keep_off_playhead(context.frame, times, places);
+  draw_ticks(times, places);
+  draw_playhead(context, times);
+  const float left = area.min.x + px(16), right = area.max.x - px(16), foot = area.max.y - legend;
+  if (legend > px(6)) draw_history_legend(context, {{left, foot}, {right, area.max.y}});
+  if (!problem.empty()) draw_problem(context, {{left, area.max.y - below}, {right, foot - px(4)}}, problem);
+  if (context.selection.hovering.kind != Item::Kind::none || !hovered(ground)) return;
+  hand_cursor();
+  if (clicked(ground)) ask_time(context, std::max<TimeUs>(times.time_at(ImGui::GetIO().MousePos.x), 0));
+}
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,278 @@
+#include "ui/views/legend/legend.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "base/text.h"
+#include "ui/kit/widgets.h"
+#include "ui/views/logs/entry_focus.h"
+#include "ui/views/logs/log_cells.h"
+
+namespace paxoscope::ui {
+namespace {
+
+/// Distances as multiples of the text size.
+constexpr float kSampleGap = 0.65f;
+constexpr float kItemGap = 1.7f;
+
+void draw_cell_sample(Symbol symbol, const Context& context, const Rect& rect, const Epoch& epoch) {
+  LogCell cell;
+  cell.epoch = epoch;
+  cell.state = symbol == Symbol::stop_sign ? CellState::stop_sign : CellState::accepted;
+  cell.will_be_overwritten = symbol == Symbol::overwritten;
+  cell.durable = symbol != Symbol::unpersisted;
+  cell.awaited = symbol == Symbol::awaited;
+  cell.future = FutureState::accepted;
+  draw_log_cell(context, rect, cell, symbol == Symbol::decided || symbol == Symbol::stop_sign,
+                {.shows_epoch = false});
+}
+
+void draw_message_sample(Symbol symbol, const Rect& rect, const EpochColours& colours) {
+  const bool outlined = symbol == Symbol::reply || symbol == Symbol::refusal || symbol == Symbol::message_run;
+  const ImVec2 mark{rect.min.x + rect.height() * 0.65f, rect.middle().y};
+  rounded_rect(canvas(), rect, rect.height() / 2, outlined ? ink.bg0 : colours.fill, colours.stroke,
+               line_width(1.5f));
+  if (symbol == Symbol::refusal) cross(canvas(), mark, px(3), ink.danger, 1.6f * scale());
+  if (symbol == Symbol::decision) tick(canvas(), mark, ink.text);
+  if (symbol == Symbol::message_run)
+    text(canvas(), rect.middle(), Align::centre, Font::mono, 11, ink.text, "\u00d79");
+  if (symbol != Symbol::delayed) return;
+  const ImVec2 corner{rect.max.x - px(3), rect.min.y + px(2)};
+  canvas().AddCircleFilled(corner, px(7), ink.bg0);
+  clock_symbol(canvas(), corner, px(5), ink.text);
+}
+
+void draw_symbol(Symbol symbol, const Context& context, const Rect& rect, const Epoch& epoch) {
+  Canvas& list = canvas();
+  const EpochColours colours = colours_of(epoch, context.frame.timeline);
+  const ImVec2 middle = rect.middle();
+  const ImVec2 left{rect.min.x, middle.y};
+  const ImVec2 right{rect.max.x, middle.y};
+  const float radius = rect.width() / 2;
+  switch (symbol) {
+    case Symbol::leader:
+    case Symbol::old_leader:
+      return crown(list, middle, rect.width(), colours.stroke, symbol == Symbol::leader);
+    case Symbol::quorum:
+      return quorum_mark(list, middle, radius / scale(), true);
+    case Symbol::request:
+    case Symbol::reply:
+    case Symbol::refusal:
+    case Symbol::decision:
+    case Symbol::delayed:
+      return draw_message_sample(symbol, rect, colours);
+    case Symbol::transfer:
+    case Symbol::message_run:
+      return draw_message_sample(symbol, rect, ink.neutral);
+    case Symbol::heartbeat:
+      return list.AddCircleFilled(middle, radius, ink.neutral.stroke);
+    case Symbol::lost:
+      return cross(list, middle, radius * 0.8f, ink.danger, line_width(2));
+    case Symbol::timer:
+      list.AddCircle(middle, radius * 0.85f, ink.line, 0, line_width(3));
+      return arc(list, middle, radius * 0.85f, 0, 0.7f, ink.text2, line_width(3));
+    case Symbol::working_link:
+      return list.AddLine(left, right, ink.body, rect.height() * 0.22f);
+    case Symbol::cut_link:
+      return cut_line(list, left, right, 0.5f, rect.height() / px(15), 0.6f);
+    case Symbol::down:
+    case Symbol::target:
+      return dashed_circle(list, middle, radius, symbol == Symbol::down ? ink.line2 : ink.accent,
+                           line_width(1.5f), px(4), px(3));
+    case Symbol::decided_line:
+      return list.AddRectFilled(rect.min, {rect.min.x + line_width(2), rect.max.y}, ink.text);
+    case Symbol::snapshot:
+      return draw_gone_cell(rect, 0, true);
+    case Symbol::missing:
+      return draw_missing_cell(rect);
+    default:
+      return draw_cell_sample(symbol, context, rect, epoch);
+  }
+}
+
+/// Returns the terms or ballots that colour the picture, oldest first, with each label and colour only once.
+std::vector<Epoch> visible_epochs(const Frame& frame) {
+  std::vector<Epoch> all;
+  for (const ServerView& server : frame.observation.servers) {
+    if (server.epoch) all.push_back(server.epoch);
+    for (const LogCell& cell : server.cells) all.push_back(cell.epoch);
+  }
+  std::sort(all.begin(), all.end());
+  all.erase(std::unique(all.begin(), all.end()), all.end());
+  std::vector<Epoch> distinct;
+  for (const Epoch& epoch : all) {
+    const auto looks_alike = [&](const Epoch& other) {
+      return epoch_label(other) == epoch_label(epoch) &&
+             colours_of(other, frame.timeline).stroke == colours_of(epoch, frame.timeline).stroke;
+    };
+    if (std::none_of(distinct.begin(), distinct.end(), looks_alike)) distinct.push_back(epoch);
+  }
+  return distinct;
+}
+
+LegendItem epochs_item(const Frame& frame) {
+  constexpr float kChipGap = 0.3f;
+  const std::vector<Epoch> epochs = visible_epochs(frame);
+  size_t longest = 1;
+  for (const Epoch& epoch : epochs) longest = std::max(longest, epoch_label(epoch).size());
+  const float chip = 0.6f * static_cast<float>(longest) + 0.5f;
+  const float width = (chip + kChipGap) * static_cast<float>(epochs.size()) - kChipGap;
+  const auto same_label = [](const Epoch& a, const Epoch& b) { return epoch_label(a) == epoch_label(b); };
+  const bool contested = std::adjacent_find(epochs.begin(), epochs.end(), same_label) != epochs.end();
+  const auto draw = [epochs, chip, width](const Context& context, const Rect& rect) {
+    const float em = rect.width() / width;
+    float x = rect.min.x;
+    for (const Epoch& epoch : epochs) {
+      const EpochColours colours = colours_of(epoch, context.frame.timeline);
+      const Rect box{{std::round(x), rect.min.y}, {std::round(x + chip * em), rect.max.y}};
+      rounded_rect(canvas(), box, px(4), colours.fill, colours.stroke, line_width(1));
+      text(canvas(), box.middle(), Align::centre, Font::mono, std::round(em / scale()), ink.text,
+           epoch_label(epoch));
+      x += (chip + kChipGap) * em;
+    }
+  };
+  return {concat(frame.observation.words.epoch, contested ? " (one colour per candidate)" : ""), width, draw};
+}
+
+float legend_item_width(const LegendItem& item, float text_size) {
+  return px((item.width + kSampleGap) * text_size) + text_width(Font::regular, text_size, item.meaning);
+}
+
+}  // namespace
+
+void SymbolSet::add_logs(const Observation& seen, bool shows_overwritten) {
+  for (const ServerView& server : seen.servers) {
+    add(Symbol::decided, server.decided_index > 0);
+    add(Symbol::decided_line, server.decided_index > 0);
+    add(Symbol::accepted, server.log_length > server.decided_index);
+    add(Symbol::epochs, server.log_length > 0);
+    add(Symbol::snapshot, server.snapshot_to > 0);
+    for (const LogCell& cell : server.cells) {
+      add(Symbol::overwritten, shows_overwritten && cell.will_be_overwritten);
+      add(Symbol::stop_sign, cell.state == CellState::stop_sign);
+    }
+  }
+}
+
+LegendItem legend_item(Symbol symbol, const Frame& frame, const Epoch& epoch) {
+  const Observation& seen = frame.observation;
+  const auto item = [&](std::string meaning, float width = 2) {
+    const auto draw = [symbol, epoch](const Context& context, const Rect& rect) {
+      draw_symbol(symbol, context, rect, epoch);
+    };
+    return LegendItem{std::move(meaning), width, draw};
+  };
+  switch (symbol) {
+    case Symbol::leader:
+      return item("leader", 1.2f);
+    case Symbol::quorum:
+      return item("quorum-connected (QC)", 1.2f);
+    case Symbol::request:
+      return item("request");
+    case Symbol::reply:
+      return item("reply");
+    case Symbol::decided:
+      return item(seen.words.final);
+    case Symbol::accepted:
+      return item(concat(seen.words.stored, ", not yet ", seen.words.final));
+    case Symbol::overwritten:
+      return item("will be overwritten");
+    case Symbol::epochs:
+      return epochs_item(frame);
+    case Symbol::decided_line:
+      return item(concat(seen.words.final, " up to here"), 0.2f);
+    case Symbol::working_link:
+      return item("working link", 2.8f);
+    case Symbol::cut_link:
+      return item("cut link", 3.2f);
+    case Symbol::down:
+      return item("down", 1.3f);
+    case Symbol::target:
+      return item("select one of these", 1.3f);
+    case Symbol::heartbeat:
+      return item("heartbeat", 0.5f);
+    case Symbol::timer:
+      return item(seen.has_log ? "election timeout" : "quorum progress", 1.2f);
+    case Symbol::refusal:
+      return item("rejection");
+    case Symbol::decision:
+      return item("decision");
+    case Symbol::lost:
+      return item("lost message", 0.85f);
+    case Symbol::transfer:
+      return item("log segment or snapshot");
+    case Symbol::delayed:
+      return item("delayed message", 2.3f);
+    case Symbol::old_leader:
+      return item("old leader", 1.2f);
+    case Symbol::message_run:
+      return item("group of messages (timeline)", 2.3f);
+    case Symbol::unpersisted:
+      return item("not yet persisted");
+    case Symbol::awaited:
+      return item("entry with a future");
+    case Symbol::stop_sign:
+      return item(seen.words.stop_sign, 1.5f);
+    case Symbol::snapshot:
+      return item("snapshot");
+    case Symbol::missing:
+      break;
+  }
+  return item("no entry");
+}
+
+std::vector<LegendItem> legend_items(const SymbolSet& symbols, const Frame& frame, bool brief) {
+  constexpr float kMaxEpochsWidth = 16;
+  std::vector<LegendItem> items;
+  for (int number = 0; number <= static_cast<int>(Symbol::missing); ++number) {
+    const auto symbol = static_cast<Symbol>(number);
+    if (!symbols.has(symbol) || (brief && symbol == Symbol::decided_line)) continue;
+    LegendItem item = legend_item(symbol, frame);
+    if (symbol == Symbol::epochs &&
+        (item.width <= 0 || item.width > kMaxEpochsWidth || (brief && items.size() >= 3)))
+      continue;
+    if (symbol == Symbol::leader) item.meaning = symbols.leader_name;
+    if (symbol == Symbol::request && !symbols.unlabelled_requests.empty())
+      item.meaning = symbols.unlabelled_requests;
+    if (symbol == Symbol::reply && !symbols.unlabelled_replies.empty())
+      item.meaning = symbols.unlabelled_replies;
+    if (symbol == Symbol::accepted && (brief || one_value(frame.observation)))
+      item.meaning = frame.observation.words.stored;
+    items.push_back(std::move(item));
+  }
+  return items;
+}
+
+float legend_width(const std::vector<LegendItem>& items, float text_size) {
+  float width = 0;
+  for (const LegendItem& item : items)
+    width += (width > 0 ? px(kItemGap * text_size) : 0) + legend_item_width(item, text_size);
+  return width;
+}
+
+float draw_legend_sample(const Context& context, ImVec2 at, const LegendItem& item, float text_size) {
+  const float width = px(item.width * text_size);
+  const float half = px(text_size * 0.62f);
+  const ImVec2 start{std::round(at.x), std::round(at.y)};
+  item.draw_sample(context, {{start.x, start.y - half}, {start.x + width, start.y + half}});
+  return width;
+}
+
+float draw_legend_row(const Context& context, const Rect& row, std::vector<LegendItem> items, float text_size,
+                      Align align) {
+  const CanvasGroup group([] { return "Legend"; });
+  while (!items.empty() && legend_width(items, text_size) > row.width()) items.pop_back();
+  const float width = legend_width(items, text_size);
+  const float left = align == Align::centre ? row.middle().x - width / 2 : row.min.x;
+  const float middle = std::round(row.middle().y);
+  float x = left;
+  for (const LegendItem& item : items) {
+    const float sample = draw_legend_sample(context, {x, middle}, item, text_size);
+    text({x + sample + px(kSampleGap * text_size), middle}, Font::regular, text_size, ink.text2,
+         item.meaning);
+    x += legend_item_width(item, text_size) + px(kItemGap * text_size);
+  }
+  return left + width;
+}
+
+}  // namespace paxoscope::ui

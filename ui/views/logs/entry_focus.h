@@ -1,0 +1,28 @@
+// What a lesson's picture concentrates on: one log entry, or the single value that servers hold.
+#pragma once
+
+#include <string_view>
+
+#include "view/observation.h"
+
+namespace paxoscope::ui {
+
+/// The entry that a picture is about.
+struct EntryInQuestion {
+  LogIndex index = 0;    ///< 0 if there is none.
+  uint64_t attempt = 0;  ///< 0 if servers hold different entries at that index.
+  uint32_t held = 0;     ///< The number of servers that hold an entry there.
+};
+
+/// Returns the first entry that not every running server has decided, or else the last entry.
+EntryInQuestion entry_in_question(const Observation& seen);
+/// Returns the entry whose command appears in `words`. Its index is 0 if none or several do.
+EntryInQuestion entry_named(const Observation& seen, std::string_view words);
+/// Returns whether two servers hold different entries at the same index.
+bool logs_differ(const Observation& seen);
+/// Returns whether servers hold one value instead of a log.
+bool one_value(const Observation& seen);
+/// Copies each server's registers into its log cells, so that views can show them like entries.
+void show_registers(Observation& seen);
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,35 @@
+// One cell of a log.
+#pragma once
+
+#include "ui/kit/view.h"
+
+namespace paxoscope::ui {
+
+struct CellStyle {
+  float text_size = 12;           ///< In CSS pixels. Text shrinks to fit the cell.
+  bool shows_epoch = true;        ///< Shows the entry's term or ballot with its command.
+  bool command_first = false;     ///< If only one of the two fits, shows the command instead of the term.
+  bool large_epoch = false;       ///< Puts the term in large type above the command, if the cell is tall enough.
+  bool shows_overwritten = true;  ///< Hatches an entry that contradicts what is decided, which its server cannot know.
+  bool details = true;            ///< Marks entries that are not yet persisted, have a future or have just changed.
+  bool lit = false;
+  float fill = 1;  ///< Below 1 while the entry is being decided and fills from the left.
+};
+
+void draw_log_cell(const Context& context, const Rect& rect, const LogCell& cell, bool decided, const CellStyle& style = {});
+/// Draws only the term and the command, for cells with a frame of their own.
+void draw_cell_text(const Rect& rect, const LogCell& cell, const CellStyle& style);
+/// Returns an entry's term or ballot without its configuration, which the log shows by a boundary.
+std::string cell_epoch_label(const LogCell& cell);
+/// The lower edge of a cell that a crash would lose: dashed.
+void draw_memory_edge(const Rect& rect);
+/// Entries up to `last` that are gone: stacked sheets when a snapshot stands for them, else a dot.
+void draw_gone_cell(const Rect& rect, LogIndex last, bool snapshot);
+/// The corner of a cell that a future of this server stands behind.
+void draw_awaited(const Rect& rect, FutureState state, const EpochColours& colours);
+void draw_missing_cell(const Rect& rect);
+/// A run that is not shown: a wide cell with a second outline behind, and how many entries it stands for; `gone` ≠ 0: the
+/// entries up to there come before them, trimmed or in a snapshot.
+void draw_folded_cell(const Rect& rect, LogIndex entries, LogIndex gone, bool decided, bool hot);
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,318 @@
+#include "ui/views/logs/log_view.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "base/text.h"
+#include "ui/kit/widgets.h"
+#include "ui/views/logs/chosen.h"
+#include "ui/views/logs/proposals.h"
+#include "view/describe_text.h"
+
+namespace paxoscope::ui {
+namespace {
+
+/// When the newest event was first shown, so that the entries it decided can fill from left to right.
+struct FillAnimation {
+  uint64_t event = 0;
+  double start_s = -10;
+};
+
+float advance_fill(Context& context) {
+  constexpr double kFillSeconds = 0.16;
+  const Frame& frame = context.frame;
+  auto& fill = context.memory.of<FillAnimation>("log fill");
+  const uint64_t event = frame.observation.event.number;
+  if (event != fill.event) {
+    fill.start_s = event > fill.event && !frame.reduced_motion ? frame.now_s : -10;
+    fill.event = event;
+  }
+  const double age = frame.now_s - fill.start_s;
+  if (age < 0 || age >= kFillSeconds) return 1;
+  context.animating = true;
+  return static_cast<float>(age / kFillSeconds);
+}
+
+std::string describe_cell(const LogCell& cell, LogIndex decided, const ProtocolWords& words) {
+  std::string result = cell.state == CellState::stop_sign ? capital(words.stop_sign) : cell.label;
+  result +=
+      concat(" at index ", cell.index, ", ", words.stored, " in ", words.epoch, " ", epoch_label(cell.epoch));
+  if (cell.index <= decided) result += concat(", ", words.final);
+  if (cell.fetched_from != 0) result += concat(", fetched from ", server_label(cell.fetched_from));
+  if (!cell.durable) result += ", not yet persisted (a crash now would lose it)";
+  if (cell.awaited) result += concat("; this server's future for it is ", future_word(cell.future));
+  return result;
+}
+
+std::string describe_log(const ServerView& server, const ProtocolWords& words) {
+  std::string entries;
+  const LogIndex gone = std::max(server.trimmed_to, server.snapshot_to);
+  if (gone > 0) entries = concat(server.snapshot_to >= gone ? "snapshot up to " : "trimmed up to ", gone);
+  for (const LogCell& cell : server.cells) {
+    if (cell.index <= gone) continue;
+    entries += concat(entries.empty() ? "" : ", ", cell.index, " ", cell.label);
+    if (!cell.durable) entries += " not yet persisted";
+    if (cell.awaited) entries += concat(", future ", future_word(cell.future));
+  }
+  return concat(entries, entries.empty() ? "" : "; ", words.final, " ", server.decided_index, ", length ",
+                server.log_length);
+}
+
+class LogPainter {
+ public:
+  LogPainter(Context& context, const LogGrid& grid, const LogStyle& style)
+      : context_(context), seen_(context.frame.observation), grid_(grid), style_(style) {}
+
+  void draw() {
+    draw_highlight();
+    draw_header();
+    draw_configuration_ends();
+    const bool all_rows = style_.only_server == 0;
+    if (style_.inspectable && all_rows && context_.selection.nobody_knows) draw_global_row();
+    if (style_.inspectable && all_rows && drawing_on_screen()) fill_ = advance_fill(context_);
+    for (size_t row = 0; row < grid_.servers.size(); ++row) draw_row(row, *grid_.servers[row]);
+    if (style_.decided_line && all_rows) draw_decided_line();
+  }
+
+ private:
+  float half_gap() const { return (grid_.pitch - grid_.cell_width) / 2; }
+  float header_middle() const { return grid_.area.min.y + px(style_.header * 0.5f); }
+
+  Rect folded_cell(size_t row) const {
+    const Rect first = grid_.cell(row, grid_.first);
+    return {{grid_.cells_left, first.min.y}, {grid_.cells_left + grid_.fold_width - px(9), first.max.y}};
+  }
+
+  void draw_highlight() const {
+    const LogIndex index = style_.highlighted_index;
+    if (index < grid_.first || index > grid_.last()) return;
+    const float x = grid_.column_x(index);
+    const float caption = style_.highlight_caption.empty() ? 0 : px(style_.footer) - half_gap();
+    canvas().AddRectFilled({x - half_gap(), grid_.area.min.y},
+                           {x + grid_.pitch - half_gap(), grid_.bottom() + caption},
+                           mix(ink.bg0, ink.accent, 0.1f), px(8));
+    text(canvas(), {x + grid_.cell_width / 2, grid_.bottom() + caption * 0.45f}, Align::centre,
+         Font::semibold, style_.cell.text_size, ink.text, style_.highlight_caption);
+  }
+
+  void draw_header() const {
+    const float middle = header_middle();
+    if (grid_.fold_width > 0) {
+      const Rect fold = folded_cell(0);
+      elided_text({fold.middle().x, middle}, Font::mono, 12, ink.text2, concat("1\u2013", grid_.first - 1),
+                  grid_.fold_width, Align::centre);
+    }
+    const float size =
+        fitting_size(Font::mono, style_.index_size, 11, concat(grid_.last()), grid_.pitch - px(2));
+    for (LogIndex index = grid_.first; index <= grid_.last(); ++index) {
+      text(canvas(), {grid_.column_x(index) + grid_.cell_width / 2, middle}, Align::centre, Font::mono, size,
+           index == style_.highlighted_index ? ink.text : ink.text2, std::to_string(index));
+    }
+    if (style_.totals) draw_totals(middle, Font::regular, 11, seen_.words.final, "length", ink.text2);
+  }
+
+  void draw_totals(float middle, Font face, float size, std::string_view decided, std::string_view length,
+                   ImU32 colour) const {
+    text(canvas(), {grid_.area.max.x - px(68), middle}, Align::right, face, size, colour, decided);
+    text(canvas(), {grid_.area.max.x - px(16), middle}, Align::right, face, size, ink.text2, length);
+  }
+
+  /// Draws a dotted line where a configuration ends, and the name of the next one over its entries.
+  void draw_configuration_ends() {
+    for (const LogIndex end : grid_.configuration_ends) {
+      const float x = std::floor(grid_.column_x(end + 1) - px(kConfigurationGap) + px(4)) + 0.5f;
+      const float top = grid_.area.min.y + px(3);
+      dashed_line(canvas(), {x, top}, {x, grid_.bottom()}, ink.text2, px(1), px(2), px(3));
+      ConfigurationId next = 2;
+      for (const ConfigurationView& configuration : seen_.configurations)
+        if (configuration.sealed && configuration.sealed_length == end) next = configuration.id + 1;
+      const std::string name = concat("config ", next);
+      text({x + px(10), header_middle()}, Font::regular, 12, ink.text2, name);
+      context_.semantics.add(concat("log divider ", end), SemanticRole::text,
+                             concat(name, " begins after index ", end), "", {x, top},
+                             {x + px(kConfigurationGap - 8), grid_.bottom()});
+    }
+  }
+
+  /// Draws the entries that are chosen, above the rows of the servers.
+  void draw_global_row() {
+    const auto raised = [&](Rect rect) {
+      rect.min.y -= grid_.row_height;
+      rect.max.y -= grid_.row_height;
+      return rect;
+    };
+    const Rect row = raised(grid_.row(0));
+    draw_chosen_row(context_, row, {row.min, {grid_.cells_left - px(4), row.max.y}});
+    if (grid_.fold_width > 0 && seen_.chosen_length > 0)
+      draw_folded_cell(raised(folded_cell(0)), std::min(seen_.chosen_length, grid_.first - 1), 0, false,
+                       false);
+    for (const ChosenView& chosen : seen_.chosen) {
+      if (chosen.cell.index >= grid_.first && chosen.cell.index <= grid_.last())
+        draw_chosen_cell(context_, raised(grid_.cell(0, chosen.cell.index)), chosen);
+    }
+    if (style_.totals)
+      draw_totals(std::round(row.middle().y), Font::mono, 13, "", concat(seen_.chosen_length), ink.text);
+  }
+
+  void draw_row(size_t row, const ServerView& server) {
+    const CanvasGroup group(
+        [&] { return concat("Server ", server_label(server.id), ": ", describe_log(server, seen_.words)); });
+    const Rect whole = grid_.row(row);
+    const ImVec2 badge = grid_.badge(row);
+    const Item self{Item::Kind::server, server.id, 0, 0};
+    const bool selected = context_.selection.server == server.id;
+    if (style_.inspectable && (selected || context_.selection.hovered == self))
+      canvas().AddRectFilled(whole.min, whole.max, mix(ink.bg0, ink.accent, selected ? 0.1f : 0.05f), px(6));
+    draw_badge(badge, server);
+    if (style_.inspectable && server.epoch) draw_server_epoch({grid_.left + px(48), badge.y}, server.epoch);
+    if (server.id == style_.hidden_server) {
+      text({grid_.cells_left, badge.y}, Font::regular, 14, ink.text2, "hidden (length unknown)");
+    } else {
+      draw_cells(row, server);
+    }
+    if (style_.totals) {
+      draw_totals(badge.y, Font::mono, 13, server.learns ? concat(server.decided_index) : "\u2013",
+                  concat(server.log_length), ink.text);
+    }
+
+    const std::string key = concat("log ", server.id);
+    const std::string name = server_label(server.id) + "'s log";
+    if (style_.describe) {
+      context_.semantics.add(key, SemanticRole::text, name, style_.describe(server),
+                             {badge.x - grid_.badge_radius, whole.min.y}, {grid_.right(), whole.max.y});
+    } else {
+      context_.semantics.add(key, SemanticRole::text, concat(name, ": ", describe_log(server, seen_.words)),
+                             "", whole);
+    }
+    if (!style_.inspectable || !hovered(whole)) return;
+    if (context_.selection.hovering.kind == Item::Kind::none) context_.selection.hovering = self;
+    const Rect head{whole.min, {grid_.cells_left - px(8), whole.max.y}};
+    if (hovered(head)) hand_cursor();
+    if (clicked(head)) {
+      ask(context_, Command::Kind::select_server, server.id);
+      context_.selection.chosen = {};
+    }
+  }
+
+  void draw_badge(ImVec2 centre, const ServerView& server) const {
+    const float radius = grid_.badge_radius;
+    const bool down = server.status == ServerStatus::down;
+    const bool leader = server.role == Role::leader && !down;
+    const EpochColours colours = colours_of(server.epoch, context_.frame.timeline);
+    if (down) {
+      dashed_circle(canvas(), centre, radius, ink.line2, px(1.5f), px(4), px(3));
+    } else if (style_.coloured_badges) {
+      canvas().AddCircleFilled(centre, radius, colours.fill);
+      canvas().AddCircle(centre, radius, colours.stroke, 0, line_width(leader ? 4 : 1.5f));
+    } else if (radius >= px(9)) {
+      canvas().AddCircle(centre, radius, ink.line2, 0, line_width(1.5f));
+    }
+    text(canvas(), centre, Align::centre, Font::semibold, std::max(12.0f, radius / scale() * 1.1f),
+         down ? ink.text3 : ink.text, server_label(server.id));
+    if (style_.crowns && leader)
+      crown(canvas(), {centre.x - radius - px(15), centre.y + px(1)}, px(21), colours.stroke, true);
+  }
+
+  /// Draws the term that a server has promised: as a chip, or as a dot and a label if the rows are low.
+  void draw_server_epoch(ImVec2 at, const Epoch& epoch) const {
+    if (grid_.row_height >= px(24)) {
+      epoch_chip(&canvas(), at.x, at.y, epoch, context_.frame.timeline);
+      return;
+    }
+    canvas().AddCircleFilled({at.x + px(4), at.y}, 4 * scale(),
+                             colours_of(epoch, context_.frame.timeline).stroke);
+    text({at.x + px(14), at.y}, Font::mono, 11, ink.text, epoch_label(epoch));
+  }
+
+  /// Draws the wide cell that stands for the folded entries, and for a snapshot or trimmed entries that reach
+  /// into the window. Returns the first index that still needs its own cell.
+  LogIndex draw_prefix(size_t row, const ServerView& server) {
+    const bool folded = grid_.fold_width > 0;
+    const LogIndex before = std::min(server.log_length, grid_.first - 1);
+    const LogIndex all_gone = std::max(server.trimmed_to, server.snapshot_to);
+    const LogIndex gone = std::min(all_gone, grid_.last());
+    if (!folded && gone < grid_.first) return grid_.first;
+    Rect rect = folded_cell(row);
+    if (gone >= grid_.first) rect.max.x = grid_.cell(row, gone).max.x;
+    const bool hot = style_.inspectable && hovered(rect);
+    if (gone != 0 && gone >= before) {
+      bool snapshot = server.snapshot_to >= gone;
+      for (const LogCell& cell : server.cells)
+        if (cell.index <= gone) snapshot = cell.state == CellState::snapshot;
+      draw_gone_cell(rect, all_gone, snapshot);
+      if (hot)
+        tooltip(concat(
+            snapshot ? "A snapshot replaces the entries up to index " : "The log is trimmed up to index ",
+            all_gone));
+    } else if (before > 0) {
+      draw_folded_cell(rect, before - gone, gone, server.decided_index >= before, hot);
+    } else {
+      draw_missing_cell(rect);
+    }
+    if (folded && hot) hand_cursor();
+    if (folded && hot && clicked(rect))
+      ask(context_, Command::Kind::scroll_log, grid_.first > grid_.columns ? grid_.first - grid_.columns : 1);
+    return std::max(gone + 1, grid_.first);
+  }
+
+  void draw_cells(size_t row, const ServerView& server) {
+    const LogIndex first_own = draw_prefix(row, server);
+    auto next = server.cells.begin();
+    for (LogIndex index = grid_.first; index <= grid_.last(); ++index) {
+      while (next != server.cells.end() && next->index < index) ++next;
+      const LogCell* cell = next != server.cells.end() && next->index == index ? &*next : nullptr;
+      if (index >= first_own && cell != nullptr) draw_entry(grid_.cell(row, index), server, *cell);
+      if (index >= first_own && cell == nullptr) draw_missing_cell(grid_.cell(row, index));
+      if (style_.draw_band) style_.draw_band(server, index, cell, grid_.band(row, index));
+    }
+  }
+
+  void draw_entry(const Rect& rect, const ServerView& server, const LogCell& cell) {
+    const Item self{Item::Kind::entry, 0, 0, cell.attempt_id};
+    const bool selectable = style_.inspectable && cell.attempt_id != 0;
+    if (selectable && hovered(rect)) context_.selection.hovering = self;
+    CellStyle cell_style = style_.cell;
+    cell_style.lit = selectable && context_.selection.lit(self);
+    cell_style.fill = cell.changed ? fill_ : 1;
+    draw_log_cell(context_, rect, cell,
+                  cell.index <= server.decided_index || cell.state == CellState::decided, cell_style);
+    if (style_.inspectable && hovered(rect)) tooltip(describe_cell(cell, server.decided_index, seen_.words));
+  }
+
+  /// Draws one line that steps down along the right edge of every row's last decided cell.
+  void draw_decided_line() const {
+    const auto has_decided = [](const ServerView* server) { return server->decided_index > 0; };
+    if (std::none_of(grid_.servers.begin(), grid_.servers.end(), has_decided)) return;
+    const float half = line_width(2) / 2;
+    float last_x = -1;
+    for (size_t i = 0; i < grid_.servers.size(); ++i) {
+      const Rect row = grid_.row(i);
+      const LogIndex decided = std::min(grid_.servers[i]->decided_index, grid_.last());
+      const float x = decided >= grid_.first ? grid_.cell(i, decided).max.x + half_gap()
+                      : decided == 0         ? grid_.cells_left - half_gap()
+                                             : grid_.column_x(grid_.first) - half_gap();
+      if (last_x >= 0 && last_x != x) {
+        canvas().AddRectFilled({std::min(last_x, x) - half, row.min.y - half},
+                               {std::max(last_x, x) + half, row.min.y + half}, ink.text);
+      }
+      canvas().AddRectFilled({x - half, row.min.y}, {x + half, row.max.y}, ink.text);
+      last_x = x;
+    }
+  }
+
+  Context& context_;
+  const Observation& seen_;
+  const LogGrid& grid_;
+  const LogStyle& style_;
+  float fill_ = 1;
+};
+
+}  // namespace
+
+void draw_log_view(Context& context, const LogGrid& grid, const LogStyle& style) {
+  canvas().PushClipRect(grid.area.min, grid.area.max, true);
+  LogPainter(context, grid, style).draw();
+  canvas().PopClipRect();
+}
+
+}  // namespace paxoscope::ui

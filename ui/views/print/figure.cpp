@@ -1,0 +1,175 @@
+#include "ui/views/print/figure.h"
+
+#include <algorithm>
+
+#include "base/text.h"
+#include "ui/kit/svg/svg_canvas.h"
+#include "ui/kit/widgets.h"
+#include "ui/views/cluster/cluster_view.h"
+#include "ui/views/cluster/links.h"
+#include "ui/views/cluster/nodes.h"
+#include "ui/views/panels/registers.h"
+#include "ui/views/print/pictures.h"
+
+namespace paxoscope::ui {
+namespace {
+
+constexpr float kFigureMargin = 16;
+
+/// Draws the title, subtitle and caption. Returns their height.
+float draw_figure_heading(const Figure& figure, float width) {
+  const float left = px(kFigureMargin);
+  const float room = width - 2 * left;
+  text({left, px(22)}, Font::semibold, 16, ink.text, figure.title, room);
+  float height = px(36);
+  if (!figure.subtitle.empty()) {
+    text({left, height + px(7)}, Font::regular, 12, ink.text2, figure.subtitle, room);
+    height += px(20);
+  }
+  return height + paragraph(&canvas(), {left, height}, room, 14, 20, ink.body, figure.caption);
+}
+
+std::string describe_cluster(const Frame& frame) {
+  const Observation& seen = frame.observation;
+  std::string words = concat(frame.scenario.title, " at ", time_label(frame.shown_us), ". ");
+  for (const ServerView& server : seen.servers)
+    words += concat(server_label(server.id), ": ", server_state(server, seen), ". ");
+  std::vector<LinkPair> pairs;
+  merge_links(seen.links, pairs);
+  for (const LinkPair& pair : pairs)
+    if (pair.cut() || pair.one_way())
+      words += concat(link_name(pair.a, pair.b), " is ", link_state(pair), ". ");
+  return words;
+}
+
+Figure untitled_logs_figure(const Frame& frame) {
+  Figure figure;
+  figure.title = concat(frame.observation.has_log ? "Logs at " : "Registers at ", time_label(frame.shown_us));
+  figure.subtitle = concat(frame.scenario.title, ", ", frame.observation.protocol);
+  figure.description = frame.scenario.title;
+  return figure;
+}
+
+}  // namespace
+
+std::string figure_svg(const Frame& frame, const Figure& figure, const FigureOptions& options) {
+  SvgCanvas svg(options.id_suffix);
+  const CanvasRedirect redirect(svg);
+  // A figure has the same layout on every device.
+  const bool on_phone = phone();
+  use_phone(false);
+
+  // The views get a context of their own, so that a figure shows no selection and changes nothing on the
+  // screen.
+  Frame still = frame;
+  still.playing = false;
+  still.reduced_motion = false;
+  Selection selection;
+  TimelineView timeline_view;
+  Memory memory;
+  Semantics semantics;
+  std::vector<Command> commands;
+  bool animating = false;
+  Context context{still, selection, timeline_view, memory, semantics, commands, animating};
+  const float width = px(figure.size.x);
+  const float top = options.title ? draw_figure_heading(figure, width) : 0;
+  float bottom = top + px(figure.size.y);
+  const SymbolSet symbols = figure.draw(context, {{0, top}, {width, bottom}});
+  if (options.legend && symbols.bits != 0) {
+    const Rect row{{px(kFigureMargin), bottom},
+                   {width - px(kFigureMargin), bottom + px(figure.legend_size * 3)}};
+    draw_legend_row(context, row, legend_items(symbols, still), figure.legend_size, Align::left);
+    bottom = row.max.y;
+  }
+  use_phone(on_phone);
+  return svg.document({{0, 0}, {width, bottom}}, ink.bg0, figure.title, figure.description);
+}
+
+Figure cluster_figure(const Frame& frame, const ClusterStyle& style, ImVec2 size) {
+  const Observation& seen = frame.observation;
+  Figure figure;
+  figure.title = seen.event.title.empty() ? frame.scenario.title : seen.event.title;
+  figure.subtitle = concat(frame.scenario.title, ", ", seen.protocol, ", ", time_label(frame.shown_us));
+  figure.description = describe_cluster(frame);
+  figure.size = size;
+  ClusterStyle passive = style;
+  passive.input = ClusterStyle::Input::aim;
+  figure.draw = [passive](Context& context, const Rect& area) {
+    SymbolSet symbols = draw_cluster(context, area, passive).symbols;
+    symbols.add(Symbol::epochs);
+    return symbols;
+  };
+  return figure;
+}
+
+Figure logs_figure(const Frame& frame, const LogStyle& style) {
+  const auto rows = static_cast<float>(frame.observation.servers.size());
+  Figure figure = untitled_logs_figure(frame);
+  figure.size = {
+      style.head_width + style.pitch.x * static_cast<float>(style.columns) + style.right_margin + 1,
+      style.header + (style.pitch.y + style.band_height) * rows + style.footer + 1};
+  figure.draw = [style](Context& context, const Rect& area) {
+    draw_log_view(context, lay_out_logs(context, area, style), style);
+    SymbolSet symbols;
+    symbols.add_logs(context.frame.observation, style.cell.shows_overwritten);
+    return symbols;
+  };
+  return figure;
+}
+
+Figure logs_figure(const Frame& frame) {
+  const Observation& seen = frame.observation;
+  if (!seen.has_log) {
+    Figure figure = untitled_logs_figure(frame);
+    figure.size = {960, 80 + 32 * static_cast<float>(seen.servers.size())};
+    figure.draw = [](Context& context, const Rect& area) {
+      draw_registers(context, area);
+      return SymbolSet();
+    };
+    return figure;
+  }
+  LogIndex last_observed = seen.window_first;
+  for (const ServerView& server : seen.servers)
+    if (!server.cells.empty()) last_observed = std::max(last_observed, server.cells.back().index);
+  LogStyle style = lab_log_style({{0, 0}, {px(960), 0}});
+  style.head_width = 112;
+  style.columns = static_cast<uint32_t>(std::clamp<LogIndex>(last_observed + 1 - seen.window_first, 6, 12));
+  return logs_figure(frame, style);
+}
+
+Figure timeline_figure(const Frame& frame, const TimelineView& visible) {
+  Figure figure;
+  figure.title = frame.scenario.title;
+  figure.description =
+      concat("Messages from ", time_label(visible.from_us), " to ", time_label(visible.to_us));
+  figure.size = {1200, 36 + 44 * static_cast<float>(frame.observation.servers.size())};
+  figure.draw = [visible](Context& context, const Rect& area) {
+    context.timeline_view = visible;
+    draw_timeline(context, area);
+    SymbolSet symbols;
+    symbols.add(Symbol::leader, !context.frame.timeline.leaders.empty());
+    symbols.add(Symbol::epochs);
+    symbols.add(Symbol::lost);
+    return symbols;
+  };
+  return figure;
+}
+
+std::string stage_svg(const Frame& frame) {
+  return figure_svg(frame, cluster_figure(frame));
+}
+
+std::string logs_svg(const Frame& frame) {
+  return figure_svg(frame, logs_figure(frame));
+}
+
+std::string timeline_svg(const Observation& observation, const Timeline& timeline, const std::string& title,
+                         const TimelineView& sight) {
+  Scenario scenario;
+  scenario.title = title;
+  const std::vector<LessonStep> steps;
+  const Frame frame{{scenario, steps, observation.time_us, timeline.last_time_us}, observation, timeline};
+  return figure_svg(frame, timeline_figure(frame, sight));
+}
+
+}  // namespace paxoscope::ui
