@@ -7,6 +7,7 @@
 #include "screen.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/fonts.h"
+#include "ui/screens/lesson/look.h"
 
 using namespace paxoscope::ui;
 
@@ -143,6 +144,24 @@ TEST_SUITE("fonts") {
         CHECK(colour_of(*glyph) == (character == U'😀' ? IM_COL32(255, 0, 0, 255) : IM_COL32_WHITE));
       }
     }
+  }
+
+  TEST_CASE("Chinese wraps between characters, but not before closing punctuation") {
+    const SquareGlyphs platform;
+    Screen screen;
+    lacks(Font::regular, 16, "一二三四五六七八。");
+    build_fonts();
+    const SentenceStyle style{.css_size = 16, .css_line = 20, .colour = 0};
+    const auto check_lines = [&](std::string_view text, float lines) {
+      CAPTURE(text);
+      CHECK(paragraph(nullptr, {0, 0}, 4 * 16, 16, 20, 0, text) == lines * 20);
+      CHECK(sentence(nullptr, {0, 0}, 4 * 16, style, text) == lines * 20);
+    };
+    check_lines("一二三四", 1);
+    check_lines("一二 三四", 2);
+    check_lines("一二三四五六七八", 2);
+    check_lines("一二三四。五六七", 3);
+    check_lines("unbreakable-word", 1);
   }
 
   TEST_CASE("characters that nothing can draw, and invalid UTF-8, cause one rebuild at most") {

@@ -6,10 +6,11 @@
 #include <cmath>
 #include <cstdint>
 #include <iterator>
+#include <vector>
 
 #include "imgui_internal.h"
 #include "ui/font_data.h"
-#include "ui/kit/glyph_cache.h"
+#include "ui/kit/glyphs/glyph_cache.h"
 #include "ui/kit/theme.h"
 
 namespace paxoscope::ui {

@@ -2,10 +2,9 @@
 // `fonts_due` after each frame. `font`, `sized_font` and `build_fonts` are declared in theme.h.
 #pragma once
 
-#include <cstdint>
 #include <string_view>
-#include <vector>
 
+#include "ui/kit/glyphs/glyph_image.h"
 #include "ui/kit/theme.h"
 
 namespace paxoscope::ui {
@@ -19,14 +18,6 @@ void use_letters(const ImFont* font, std::string_view text);
 /// The same for ImGui's current font. Call it for text that ImGui draws itself, such as the content of an input field.
 void use_letters(std::string_view text);
 
-/// One character as the platform draws it. All lengths are in device pixels.
-struct GlyphImage {
-  float advance = 0;
-  int left = 0;  ///< From the pen position to the image's left edge.
-  int top = 0;   ///< From the baseline up to the image's top edge.
-  int width = 0, height = 0;
-  std::vector<uint32_t> pixels;  ///< Rows of ImU32 colours: white with coverage as alpha, or an emoji's own colours.
-};
 /// Draws a character at a font size of `em` device pixels.
 using GlyphRasterizer = GlyphImage (*)(char32_t character, Font face, float em);
 /// Sets the source of characters that the embedded fonts lack. Without one, they show as "?".

@@ -4,6 +4,7 @@
 
 #include "ui/kit/draw.h"
 #include "ui/kit/fonts.h"
+#include "ui/kit/glyphs/line_breaks.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -46,8 +47,10 @@ class Setter {
   }
   void end_word() {
     if (word_.empty()) return;
-    if (x_ > 0 && x_ + space_ + word_width_ > width_) new_line();
-    if (x_ > 0) x_ += space_;
+    const float gap = spaced_ ? space_ : 0;
+    if (x_ > 0 && x_ + gap + word_width_ > width_) new_line();
+    if (x_ > 0) x_ += gap;
+    spaced_ = false;
     for (const Piece& piece : word_) {
       if (list_ != nullptr) {
         const ImU32 colour = piece.face == Font::regular ? colour_ : ink.text;
@@ -59,6 +62,7 @@ class Setter {
     word_.clear();
     word_width_ = 0;
   }
+  void add_space() { spaced_ = true; }
   void new_line() {
     x_ = 0;
     y_ += line_;
@@ -73,6 +77,7 @@ class Setter {
   float width_, css_size_, line_;
   ImU32 colour_;
   float space_, x_ = 0, y_ = 0, word_width_ = 0;
+  bool spaced_ = false;  ///< whether a space precedes the word
   std::vector<Piece> word_;
 };
 
@@ -130,11 +135,16 @@ float paragraph(Canvas* list, ImVec2 top_left, float width, float css_size, floa
     const bool end = i == what.size();
     const bool star = !end && !code && what.substr(i, 2) == "**";
     const bool tick = !end && what[i] == '`';
+    if (!star && !tick && breaks_without_space(what, i)) {
+      setter.add(face(), what.substr(from, i - from));
+      setter.end_word();
+      from = i;
+    }
     if (!end && !star && !tick && what[i] != ' ' && what[i] != '\n') continue;
     setter.add(face(), what.substr(from, i - from));
     if (star) bold = !bold;
     if (tick) code = !code;
-    if (!star && !tick) setter.end_word();
+    if (!star && !tick) setter.end_word(), setter.add_space();
     if (!end && what[i] == '\n') setter.new_line();
     if (star) ++i;
     from = i + 1;

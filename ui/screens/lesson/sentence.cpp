@@ -1,6 +1,7 @@
 // Words of a lesson: as few lines as fit, all of them about as long.
 #include <algorithm>
 
+#include "ui/kit/glyphs/line_breaks.h"
 #include "ui/screens/lesson/look.h"
 
 namespace paxoscope::ui {
@@ -15,6 +16,7 @@ struct Piece {
 struct Word {
   std::vector<Piece> pieces;
   float width = 0;
+  bool spaced = true;  ///< False if it follows the previous word directly, as in Chinese.
 };
 
 float size_of(const Piece& piece, const SentenceStyle& style) {
@@ -54,7 +56,8 @@ std::vector<Word> split(std::string_view words, const SentenceStyle& style) {
     const bool star = !end && !code && words.substr(i, 2) == "**", tick = !end && words[i] == '`';
     const bool number = i + 1 < words.size() && words[i + 1] >= '0' && words[i + 1] <= '9';
     const bool blank = !end && !code && words[i] == ' ' && !number;
-    if (!end && !star && !tick && !blank) continue;
+    const bool joint = !star && !tick && !code && breaks_without_space(words, i);
+    if (!end && !star && !tick && !blank && !joint) continue;
     add_piece(all.back(),
               code                  ? Font::mono
               : bold || style.title ? Font::semibold
@@ -62,8 +65,8 @@ std::vector<Word> split(std::string_view words, const SentenceStyle& style) {
               words.substr(from, i - from), style);
     if (star) bold = !bold, ++i;
     if (tick) code = !code;
-    if (blank && !all.back().pieces.empty()) all.emplace_back();
-    from = i + 1;
+    if ((blank || joint) && !all.back().pieces.empty()) all.emplace_back().spaced = blank;
+    from = joint ? i : i + 1;
   }
   if (all.back().pieces.empty()) all.pop_back();
   return all;
@@ -74,8 +77,9 @@ std::vector<size_t> broken(const std::vector<Word>& words, float space, float wi
   std::vector<size_t> ends;
   float x = 0;
   for (size_t i = 0; i < words.size(); ++i) {
-    if (x > 0 && x + space + words[i].width > width) ends.push_back(i), x = 0;
-    x += (x > 0 ? space : 0) + words[i].width;
+    const float gap = words[i].spaced ? space : 0;
+    if (x > 0 && x + gap + words[i].width > width) ends.push_back(i), x = 0;
+    x += (x > 0 ? gap : 0) + words[i].width;
   }
   ends.push_back(words.size());
   return ends;
@@ -149,8 +153,8 @@ float sentence(Canvas* list, ImVec2 top_left, float width, const SentenceStyle& 
   float middle = top_left.y + line / 2;
   size_t at = 0;
   for (size_t end : ends) {
-    float used = -space;
-    for (size_t i = at; i < end; ++i) used += space + all[i].width;
+    float used = 0;
+    for (size_t i = at; i < end; ++i) used += (i > at && all[i].spaced ? space : 0) + all[i].width;
     float x = top_left.x + (style.align == Align::centre ? (width - used) / 2 : 0);
     for (; at < end; ++at) {
       if (spots != nullptr) note_spot(all[at], x, middle, style, *spots);
@@ -158,7 +162,7 @@ float sentence(Canvas* list, ImVec2 top_left, float width, const SentenceStyle& 
         draw_piece(*list, x, middle, piece, style);
         x += piece.width;
       }
-      x += space;
+      if (at + 1 < end && all[at + 1].spaced) x += space;
     }
     middle += line;
   }

@@ -1,4 +1,4 @@
-#include "ui/kit/glyph_cache.h"
+#include "ui/kit/glyphs/glyph_cache.h"
 
 #include <algorithm>
 #include <vector>

@@ -6,7 +6,7 @@
 #include <optional>
 #include <utility>
 
-#include "ui/kit/fonts.h"
+#include "ui/kit/glyphs/glyph_image.h"
 
 namespace paxoscope::ui {
 
