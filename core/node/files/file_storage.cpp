@@ -29,8 +29,8 @@ Result<void, StorageError> FileStorage::load(const std::function<Result<void>(st
 
 void FileStorage::begin(std::string everything, Done done) {
   used_ = record_bytes(everything.size()) + record_bytes(64);
-  reserved_ = log_reservation(everything.size(), file_bytes_);
-  worker_([disk = disk_, everything = std::move(everything), done = std::move(done), reserve = reserved_, usual = file_bytes_] {
+  reserved_ = growing_log_reservation(everything.size(), file_bytes_);
+  worker_([disk = disk_, everything = std::move(everything), done = std::move(done), reserve = reserved_, usual = std::min(reserved_, file_bytes_)] {
     done(disk->logs.begin(everything, reserve));
     disk->logs.prepare(usual);
   });

@@ -23,7 +23,7 @@ class FileStorage final : public Storage {
   /// Does jobs in their order, on another thread or at once.
   using Worker = std::function<void(std::function<void()> job)>;
 
-  /// `file_bytes`: reserved for each log, more only where everything needs more.
+  /// `file_bytes`: logs grow with the state up to this size, and beyond it only where everything needs more.
   FileStorage(std::unique_ptr<Folder> folder, Worker worker, uint64_t file_bytes = kFileBytes);
   ~FileStorage() override;
 

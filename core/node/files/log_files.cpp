@@ -50,6 +50,12 @@ uint64_t log_reservation(size_t everything_bytes, uint64_t file_bytes) {
   return std::max<uint64_t>(file_bytes, 2 * (record_bytes(everything_bytes) + record_bytes(64)));
 }
 
+uint64_t growing_log_reservation(size_t everything_bytes, uint64_t file_bytes) {
+  // Each new log repeats the whole state, so the factor keeps that to an eighth of what is written.
+  constexpr uint64_t kSmallestLogBytes = 1u << 20, kGrowthFactor = 8;
+  return log_reservation(everything_bytes, std::min(file_bytes, std::max(kSmallestLogBytes, kGrowthFactor * everything_bytes)));
+}
+
 std::string NumberedFile::name(const char* ending) const { return hex16(number) + "-" + hex16(seed) + ending; }
 
 Result<std::vector<NumberedFile>, StorageError> numbered_files(Folder& folder, const char* ending) {
@@ -102,7 +108,8 @@ Result<void, StorageError> LogFiles::load(const Visit& visit) {
     const auto size = folder_.size(name);
     if (!size) return tl::unexpected<StorageError>(size.error());
     const bool ends_cleanly = *size >= content.end + kRecordHeadBytes && bytes->find_first_not_of('\0', content.end) == std::string::npos;
-    if (file_bytes_ != 0 && *size < log_reservation(content.records[1].payload.size(), file_bytes_) && !ends_cleanly)
+    const auto reservation = content.records[0].payload == kFirstLogVersion ? log_reservation : growing_log_reservation;
+    if (file_bytes_ != 0 && *size < reservation(content.records[1].payload.size(), file_bytes_) && !ends_cleanly)
       return damaged(": it was truncated to " + std::to_string(*size) + " bytes, so acknowledged writes may be missing");
     for (size_t i = 1; i < content.records.size(); ++i) {
       const Record& record = content.records[i];

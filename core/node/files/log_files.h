@@ -22,13 +22,15 @@ Result<std::vector<NumberedFile>, StorageError> numbered_files(Folder& folder, c
 
 /// Returns how many bytes to reserve for a log whose first write has `everything_bytes`.
 uint64_t log_reservation(size_t everything_bytes, uint64_t file_bytes);
+/// Like log_reservation(), but a small state gets a small log: eight times its size, and at least 1 MiB.
+uint64_t growing_log_reservation(size_t everything_bytes, uint64_t file_bytes);
 
 class LogFiles {
  public:
   using Visit = std::function<Result<void>(std::string_view bytes, bool everything)>;
 
   explicit LogFiles(Folder& folder) : folder_(folder) {}
-  /// `file_bytes`: the least that begin() has ever reserved for a log. With it, load() detects a truncated log.
+  /// `file_bytes`: as given to growing_log_reservation() for each log. With it, load() detects a truncated log.
   LogFiles(Folder& folder, uint64_t file_bytes) : folder_(folder), file_bytes_(file_bytes) {}
   LogFiles(const LogFiles&) = delete;
   LogFiles& operator=(const LogFiles&) = delete;

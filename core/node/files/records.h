@@ -21,6 +21,7 @@ enum class RecordKind : uint32_t {
   ask,         ///< for a state
   answer,
   welcome,     ///< Accepts a hello. Sent only to servers that announce data format 2.
+  gossip,      ///< The addresses of servers that have moved. Sent only after a welcome.
 };
 
 struct Record {
