@@ -110,6 +110,7 @@ void Loop::end(uint64_t id, Kind kind, std::string text) {
   if (call.ordered && (kind == Kind::done || kind == Kind::unknown)) newest_effective_write_ = std::max(newest_effective_write_, id);
   if (call.ordered && numbering_ && kind == Kind::unknown) newest_abandoned_write_ = std::max(newest_abandoned_write_, id);
   if (call.stream != 0 && call.number != 0) stalled_streams_[call.stream] = call.number;
+  ++metrics_.requests[static_cast<size_t>(kind)];
   ends_.push_back({calls_.end(id), {kind, std::move(text)}});
 }
 
@@ -210,6 +211,7 @@ void Loop::write() {
     changes(identity_changed_);
     if (identity_changed_) changes(identity_);
     changes.value(now.changes(*kept_));
+    if (identity_changed_ && !contacts_.empty()) changes(contacts_);
   }
   const bool anew = !kept_ || changes.bytes().size() > storage_->room();
   if (anew) {
@@ -217,7 +219,10 @@ void Loop::write() {
     everything.value(now.bytes());
     everything.value(tls_ != nullptr);
     everything.value(older_format_);
+    if (!contacts_.empty()) everything(contacts_);
   }
+  metrics_.wal_bytes += (anew ? everything : changes).bytes().size();
+  write_began_ = std::chrono::steady_clock::now();
   grown_bytes_ = kept_ ? grown_bytes_ + changes.bytes().size() : everything.bytes().size();
   identity_changed_ = false;
   kept_ = now.copy();
@@ -240,13 +245,18 @@ void Loop::written(uint64_t write, const Result<void, StorageError>& how) {
   if (how) {
     if (full_ms_ != 0) options_.tell("the log can be written again; resuming");
     full_ms_ = 0;
+    const auto took = std::chrono::duration_cast<std::chrono::microseconds>(std::chrono::steady_clock::now() - write_began_);
+    metrics_.wal_writes.add(static_cast<uint64_t>(took.count()));
     rests_ms_ = now_ms() + kRestMs;
     tell_time();
     replica_->completed(write);
     if (trace_) trace_->write("durable", write);
     drop_older_states();
     // Not before: others hold a server to the folder that it names.
-    if (!std::exchange(connects_, true)) peers_->connect(hello(), addresses());
+    if (!std::exchange(connects_, true)) {
+      peers_->connect(hello(), addresses());
+      gossip();
+    }
   } else if (how.error().full) {
     if (full_ms_ == 0) options_.tell(how.error().text + "; pausing until the log can be written");
     full_reason_ = how.error().text;
@@ -279,6 +289,8 @@ void Loop::send() {
     bytes.number(++sent_, 8);
     peers_->send(message.to, bytes.take() + protocol_->bytes(message));
     if (trace_) trace_->message("send", message, sent_);
+    if (gateway_ == nullptr) continue;
+    if (const Identity::Server* to = identity_.find(message.to); to != nullptr && to->folder == 0) gateway_->send(to->address, message);
   }
   peers_->flush();
   if (trace_) trace_->flush();
@@ -315,16 +327,20 @@ void Loop::apply() {
 
 std::string Loop::apply(LogIndex index, std::string_view entry) {
   const std::string_view content = entry.substr(1);
-  if (entry.front() == kHostEntry) {
-    machine_used_ = true;
-    Result<std::string> answer = machine_.try_apply(identity_.positions_from + index, content);
-    if (answer) return std::move(*answer);
-    stop_with({concat("cannot apply log entry ", index, ": ", answer.error().text), true});
-    return {};
-  }
+  if (entry.front() == kHostEntry) return apply_to_machine(index, content);
+  if (entry.front() == kNewSession || entry.front() == kSessionEntry) return apply_in_session(index, entry);
   if (entry.front() == kBrought) return take_brought_part(content);
   if (entry.front() == kWish) take_wish(content);
-  if (entry.front() == kNewcomer) take_up(content);
+  if (entry.front() == kNewcomer || entry.front() == kNewLearner) take_up(content, entry.front() == kNewLearner);
+  if (entry.front() == kLearnerChange) apply_learner_change(content);
+  return {};
+}
+
+std::string Loop::apply_to_machine(LogIndex index, std::string_view entry) {
+  machine_used_ = true;
+  Result<std::string> answer = machine_.try_apply(identity_.positions_from + index, entry);
+  if (answer) return std::move(*answer);
+  stop_with({concat("cannot apply log entry ", index, ": ", answer.error().text), true});
   return {};
 }
 
@@ -363,6 +379,7 @@ void Loop::tell_leader() {
   const Epoch epoch = facts_.leads ? facts_.leads : replica_->aims().follows;
   if (!epoch || epoch == told_leader_) return;
   told_leader_ = epoch;
+  ++metrics_.leader_changes;
   const ServerId leader = epoch.owner;
   options_.tell(concat(leader == identity_.id ? "this server" : concat("server ", leader), " is the leader in ",
                        protocol_->info().words.epoch, " ", epoch.number));
@@ -386,13 +403,25 @@ NodeStatus Loop::status() const {
   status.all_upgraded = !has_log || may_number_writes();
   const ServerSet members = has_log ? replica_->durable().facts().members : identity_.first;
   status.older_member = !status.all_upgraded && (older_format_ & (members | identity_.wanted)) != 0;
-  for (const Identity::Server& server : identity_.servers)
+  const ServerSet learners = wanted_learners_ & replica_->learners();
+  for (const Identity::Server& server : identity_.servers) {
     if (contains(members, server.address.id)) status.members.push_back(status_of(server.address));
+    if (contains(learners, server.address.id)) status.learners.push_back(status_of(server.address));
+  }
+  status.restored = identity_.positions_from != 0;
   return status;
+}
+
+NodeMetrics Loop::metrics() const {
+  NodeMetrics metrics = metrics_;
+  metrics.disk_full = full_ms_ != 0;
+  for (const ServerId id : servers_in(identity_.wanted & ~server_bit(identity_.id))) metrics.peers[id] = peers_->traffic(id);
+  return metrics;
 }
 
 Result<void, NodeFailure> Loop::run() {
   context_.run();
+  futures_.close();
   if (failure_) return tl::unexpected<NodeFailure>(*failure_);
   return {};
 }
@@ -402,6 +431,12 @@ void Loop::stop() {
 }
 
 void Loop::post(std::function<void()> job) { boost::asio::post(context_, std::move(job)); }
+
+std::future<Ending> Loop::submit(std::function<void(Done)> start) {
+  auto open = futures_.add();
+  post([start = std::move(start), done = std::move(open.second)] { start(done); });
+  return std::move(open.first);
+}
 
 void Loop::stop_with(NodeFailure failure) {
   failure_ = std::move(failure);

@@ -8,6 +8,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/steady_timer.hpp>
 
+#include <chrono>
 #include <deque>
 #include <map>
 #include <memory>
@@ -17,6 +18,9 @@
 #include <vector>
 
 #include "node/calls.h"
+#include "node/cluster/address_book.h"
+#include "node/cluster/open_futures.h"
+#include "node/cluster/session_table.h"
 #include "node/node.h"
 #include "node/peers.h"
 #include "node/trace.h"
@@ -60,6 +64,20 @@ inline constexpr char kWish = 'w';
 inline constexpr char kNewcomer = 'n';
 inline constexpr char kBrought = 'b';
 inline constexpr char kNumberedEntry = 'o';  ///< Followed by a WriteHeader, then by a host entry or a read mark.
+inline constexpr char kNewLearner = 'l';     ///< Like kNewcomer, for a server that joins without a vote.
+inline constexpr char kLearnerChange = 'p';  ///< Followed by a LearnerChange.
+inline constexpr char kNewSession = 's';
+inline constexpr char kSessionEntry = 'x';   ///< Followed by a CommandId, then by the state machine's entry.
+
+/// Ends a server's time as a learner.
+struct LearnerChange {
+  ServerId server = 0;
+  bool promote = false;  ///< True: it becomes a voter. False: it is removed.
+};
+template <class A>
+void fields(A& a, LearnerChange& m) {
+  a.id(m.server)(m.promote);
+}
 
 /// These are to be the members. Or, with a leader: that one is to lead them, as they are.
 struct Wish {
@@ -77,6 +95,9 @@ struct HostPart {
   LogIndex positions_from = 0;  ///< as in Identity, likewise the others
   ServerSet wanted = 0;
   std::vector<Identity::Server> servers;
+  // Only format 3 stores these two.
+  ServerSet learners = 0;     ///< Those of `wanted` that have no vote.
+  bool has_sessions = false;  ///< The next parts are a SessionTable.
 };
 template <class A>
 void fields(A& a, HostPart& m) {
@@ -84,9 +105,9 @@ void fields(A& a, HostPart& m) {
 }
 
 /// Encodes the first part of a snapshot. While no numbered write has been applied, the result is format 1, which older servers
-/// can read; format 2 appends its version and `writes`.
+/// can read; format 2 appends its version and `writes`, and format 3 also learners and sessions, if there are any.
 std::string write_snapshot_header(const HostPart& host, const AppliedWrites& writes);
-/// Decodes either format. Returns false if the bytes are something else.
+/// Decodes any format. Returns false if the bytes are something else.
 bool read_snapshot_header(std::string_view bytes, HostPart& host, AppliedWrites& writes);
 
 class Loop final : public NodeCore {
@@ -110,6 +131,14 @@ class Loop final : public NodeCore {
   void bring_state(std::shared_ptr<Parts> parts, Done done) override;
   NodeStatus status() const override;
   void propose_in_order(uint64_t stream, std::string_view entry, Done done) override;
+  void open_session(Done done) override;
+  void propose_once(CommandId id, std::string_view entry, Done done) override;
+  void promote_learner(ServerId id, Done done) override { change_learner({id, true}, std::move(done)); }
+  void remove_learner(ServerId id, Done done) override { change_learner({id, false}, std::move(done)); }
+  std::future<Ending> submit(std::function<void(Done)> start) override;
+  NodeMetrics metrics() const override;
+  void set_gateway(PeerGateway* gateway) override { gateway_ = tls_ ? nullptr : gateway; }
+  bool deliver_from_gateway(Envelope message) override;
 
  private:
   using Kind = Ending::Kind;
@@ -127,6 +156,7 @@ class Loop final : public NodeCore {
   std::vector<ServerAddress> addresses() const;
   Result<void, NodeFailure> check_tls_is_kept() const;
   void warn_of_ignored_options() const;
+  void settle_own_address();
 
   // loop_peers.cpp
   std::string refuse(const Hello& hello);
@@ -136,6 +166,7 @@ class Loop final : public NodeCore {
   bool may_dial(const ServerAddress& address) const;
   void refused(ServerId by, const std::string& reason);
   NodeStatus::Member status_of(const ServerAddress& member) const;
+  void gossip();
 
   // loop_writes.cpp
   bool may_number_writes() const;
@@ -147,13 +178,19 @@ class Loop final : public NodeCore {
   void apply_numbered(LogIndex index, std::string_view entry);
   void end_writes_in_snapshot();
   void start_in_stream(uint64_t stream, std::string entry, Done done);
+  std::optional<Ending> refuse_sessions() const;
+  std::string apply_in_session(LogIndex index, std::string_view entry);
 
   // loop_members.cpp
   struct Wished {
     Wish wish;
     Done done;
     int64_t until_ms;
+    LearnerChange learner = {};  ///< If it names a server, this is awaited instead of `wish`.
   };
+  bool has_come_true(const Wished& wished, const DiskFacts& facts) const;
+  void change_learner(LearnerChange change, Done done);
+  void apply_learner_change(std::string_view entry);
   void wish(const Wish& wish, Done done);
   void take_wish(std::string_view entry);
   void look_at_wishes();
@@ -163,7 +200,7 @@ class Loop final : public NodeCore {
   void leave();
   void take_newcomer(const Hello& hello, std::function<void(RecordKind, std::string_view)> answer);
   uint32_t ids_left() const;
-  void take_up(std::string_view entry);
+  void take_up(std::string_view entry, bool learner);
   void know(const Identity::Server& server);
 
   // loop_states.cpp
@@ -218,6 +255,7 @@ class Loop final : public NodeCore {
   void send();
   void apply();
   std::string apply(LogIndex index, std::string_view entry);
+  std::string apply_to_machine(LogIndex index, std::string_view entry);
   void hear(const News<Payload>& news);
   void answer(uint64_t call, LogIndex index);
   void end(uint64_t call, Kind kind, std::string text = {});
@@ -239,6 +277,13 @@ class Loop final : public NodeCore {
   std::unique_ptr<Peers> peers_;
   Identity identity_;
   bool identity_changed_ = false;
+  std::vector<raft::Contact> contacts_;  ///< The servers that have moved. Stored with `identity_`.
+  std::optional<ServerAddress> previous_address_;  ///< This server's address in the data directory, if that is not new.
+  std::optional<AddressBook> address_book_;
+  boost::asio::steady_timer gossip_timer_{context_};
+  PeerGateway* gateway_ = nullptr;
+  NodeMetrics metrics_;
+  OpenFutures futures_;
 
   std::unique_ptr<Replica<Payload>> replica_;
   Facts facts_ = {};
@@ -257,6 +302,7 @@ class Loop final : public NodeCore {
   std::unique_ptr<Durable<Payload>> kept_;  ///< as of the newest write that has begun; null: the next one begins with everything
   uint64_t begun_ = 0;                      ///< its number
   bool writing_ = false;
+  std::chrono::steady_clock::time_point write_began_;
   bool connects_ = false;                   ///< to the other servers: once it has written something
   int64_t rests_ms_ = 0;                    ///< when the storage is told that nothing was written for a while; 0: it knows
   int64_t full_ms_ = 0;                     ///< when the disk was found full; 0: there is room
@@ -268,6 +314,8 @@ class Loop final : public NodeCore {
   Calls calls_;
   std::deque<uint64_t> unasked_;  ///< calls of which the replica does not know yet
   std::vector<Wished> wishes_;
+  ServerSet wanted_learners_ = 0;  ///< Those of `identity_.wanted` that have no vote, according to the applied log.
+  SessionTable sessions_;
   Epoch led_;                       ///< in which it leads, or has led last
   LogIndex knows_wishes_from_ = 0;  ///< as a leader: once this is applied
   int64_t looks_ms_ = 0;            ///< when it looks at the members again

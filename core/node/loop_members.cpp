@@ -38,9 +38,11 @@ void Loop::change_members(const std::vector<ServerId>& members, Done done) {
   for (const ServerId id : members)
     if (identity_.find(id) == nullptr)
       return done({Kind::refused, "there is no server " + std::to_string(id) + "; start a new server with --join, and the cluster assigns its ID"});
-  if (members.size() > kMaxServers) return done({Kind::refused, kNoRoom});
+  for (const ServerId id : members)
+    if (contains(wanted_learners_, id)) return done({Kind::refused, concat("server ", id, " is a learner; promote it instead")});
+  if (members.size() + count_of(wanted_learners_) > kMaxServers) return done({Kind::refused, kNoRoom});
   // The caller cannot see servers that are still joining. They stay if they are alive; otherwise their join is abandoned.
-  ServerSet wanted = set_of(members);
+  ServerSet wanted = set_of(members) | wanted_learners_;
   for (const ServerId id : servers_in(identity_.wanted & ~replica_->durable().facts().members))
     if ((id == identity_.id || peers_->accepted(id)) && count_of(wanted) < kMaxServers) wanted |= server_bit(id);
   wish({wanted, 0}, std::move(done));
@@ -69,6 +71,7 @@ void Loop::take_wish(std::string_view entry) {
   if (!in.done()) return;
   if (wish.leader == 0) {
     identity_.wanted = wish.members;
+    wanted_learners_ &= wish.members;
     identity_changed_ = true;
   } else if (facts_.leads && facts_.leads.owner != wish.leader) {
     if (const auto taken = replica_->reconfigure(Payload(), wish.members, wish.leader); !taken)
@@ -76,11 +79,46 @@ void Loop::take_wish(std::string_view entry) {
   }
 }
 
+void Loop::change_learner(LearnerChange change, Done done) {
+  const ServerId id = change.server;
+  if (identity_.find(id) == nullptr || !contains(wanted_learners_, id)) return done({Kind::refused, concat("server ", id, " is not a learner")});
+  if (change.promote && id != identity_.id && !peers_->accepted(id))
+    return done({Kind::never, concat("server ", id, " is unreachable; start it before you promote it")});
+  ByteWriter entry;
+  entry.value(change);
+  call(kLearnerChange + entry.bytes(), [this, change, done = std::move(done)](Ending ending) {
+    if (ending.kind != Kind::done) return done(std::move(ending));
+    wishes_.push_back({{}, done, now_ms() + kPatienceMs, change});
+    wake();
+  });
+}
+
+void Loop::apply_learner_change(std::string_view entry) {
+  LearnerChange change;
+  Reader in(entry);
+  in.value(change);
+  if (!in.done() || change.server == 0 || !contains(wanted_learners_, change.server)) return;
+  wanted_learners_ &= ~server_bit(change.server);
+  if (change.promote) return;
+  identity_.wanted &= ~server_bit(change.server);
+  identity_changed_ = true;
+}
+
+bool Loop::has_come_true(const Wished& wished, const DiskFacts& facts) const {
+  if (facts.next != 0) return false;
+  if (const ServerId id = wished.learner.server; id != 0) {
+    if (wished.learner.promote) return contains(facts.members, id);
+    // The leader stops replicating to a removed learner, so the learner itself never sees the new configuration.
+    return id == identity_.id || !contains(facts.members | replica_->learners(), id);
+  }
+  return facts.members == (wished.wish.members & ~wanted_learners_) && (wished.wish.leader == 0 || leader() == wished.wish.leader);
+}
+
 void Loop::look_at_wishes() {
   if (wishes_.empty()) return;
   const DiskFacts facts = replica_->durable().facts();
   std::erase_if(wishes_, [&](Wished& wished) {
-    const bool come_true = facts.members == wished.wish.members && facts.next == 0 && (wished.wish.leader == 0 || leader() == wished.wish.leader);
+    const bool come_true = has_come_true(wished, facts);
     if (!come_true && now_ms() < wished.until_ms) return false;
     if (come_true)
       ends_.push_back({std::move(wished.done), {Kind::done, text_of(facts.members)}});
@@ -101,7 +139,10 @@ void Loop::look_at_members() {
   looks_ms_ = now_ms() + kLookMs;
   const DiskFacts disk = replica_->durable().facts();
   if (disk.next != 0) return;
-  ServerSet members = identity_.wanted;
+  // A server that is to vote stays a learner until it has caught up.
+  const ServerSet learners = (wanted_learners_ | replica_->learners()) & identity_.wanted & ~disk.members;
+  if (learners != replica_->learners() && replica_->set_learners(learners)) return wake();
+  ServerSet members = identity_.wanted & ~wanted_learners_;
   for (ServerId id : servers_in(members & ~disk.members))
     if (!peers_->connected(id)) members &= ~server_bit(id);
   if (members != disk.members && members != 0) {
@@ -137,13 +178,17 @@ void Loop::leave() {
 // --- newcomers
 
 void Loop::take_newcomer(const Hello& hello, std::function<void(RecordKind, std::string_view)> answer) {
-  if (hello.version != Hello::kVersion) return answer(RecordKind::refusal, "the two servers run incompatible versions");
+  const bool learner = hello.version == Hello::kJoinAsLearner;
+  if (hello.version != Hello::kVersion && !learner) return answer(RecordKind::refusal, "the two servers run incompatible versions");
+  if (learner && !protocol_->info().traits.has_learners)
+    return answer(RecordKind::refusal, identity_.protocol + " does not support learners; omit --learner");
+  if (learner && status().older_member) return answer(RecordKind::refusal, "learners are unavailable until every member has been upgraded");
   if (!protocol_->info().traits.reconfigures) return answer(RecordKind::refusal, identity_.protocol + " does not support membership changes");
   if (upgraded_ && !hello.has_format_2()) return answer(RecordKind::refusal, concat("the new server ", kTooOld));
   if (!may_dial(hello.address)) return answer(RecordKind::refusal, "a cluster without TLS accepts only loopback addresses");
   ByteWriter entry;
   entry.value(Newcomer{{hello.address, hello.folder}});
-  call(kNewcomer + entry.bytes(), [this, folder = hello.folder, answer = std::move(answer)](const Ending& ending) {
+  call((learner ? kNewLearner : kNewcomer) + entry.bytes(), [this, folder = hello.folder, answer = std::move(answer)](const Ending& ending) {
     const auto known = std::find_if(identity_.servers.begin(), identity_.servers.end(), [&](const auto& one) { return one.folder == folder; });
     if (ending.kind != Ending::Kind::done) return answer(RecordKind::refusal, ending.text);
     if (known == identity_.servers.end())
@@ -161,7 +206,8 @@ void Loop::take_newcomer(const Hello& hello, std::function<void(RecordKind, std:
 uint32_t Loop::ids_left() const { return kMaxServerId - identity_.servers.back().address.id; }
 
 /// An entry of the log: the next id that nobody has had, and a place among the members.
-void Loop::take_up(std::string_view entry) {
+void Loop::take_up(std::string_view entry, bool learner) {
+  if (learner) mark_upgraded();
   Newcomer newcomer;
   Reader in(entry);
   in.value(newcomer);
@@ -170,9 +216,13 @@ void Loop::take_up(std::string_view entry) {
   server.address.id = 0;
   for (const Identity::Server& known : identity_.servers)
     if (known.folder == server.folder) server.address.id = known.address.id;
+  // After a restart the entry is applied again, and `identity_` may already reflect later ones.
+  const bool replayed = server.address.id != 0;
   if (server.address.id == 0 && ids_left() != 0) server.address.id = identity_.servers.back().address.id + 1;
   const ServerSet wanted = identity_.wanted | server_bit(server.address.id);
-  if (server.address.id == 0 || count_of(wanted) > kMaxServers) return;
+  const bool fits = server.address.id != 0 && count_of(wanted) <= kMaxServers;
+  if (learner && (fits || replayed)) wanted_learners_ |= server_bit(server.address.id);
+  if (!fits) return;
   identity_.wanted = wanted;
   know(server);
 }

@@ -1,5 +1,6 @@
 // Decides which servers may connect, and reports refusals in both directions.
 #include "base/text.h"
+#include "node/clock.h"
 #include "node/loop.h"
 
 namespace paxoscope::native {
@@ -77,6 +78,36 @@ void Loop::refused(ServerId by, const std::string& reason) {
   if (!contains(identity_.wanted, by)) return;
   if (std::exchange(refusals_[by], reason) != reason)
     options_.tell(concat("the connection to server ", by, " was refused: ", reason));
+}
+
+/// Spreads the addresses of servers that have moved, and follows them. It repeats until the server stops.
+void Loop::gossip() {
+  const std::string message = address_book_->gossip();
+  for (Identity::Server& server : identity_.servers) {
+    const ServerId id = server.address.id;
+    if (id == identity_.id) continue;
+    if (!message.empty()) peers_->send_gossip(id, message);
+    const auto address = address_book_->reroute(server.address, peers_->accepted(id), now_ms());
+    if (!address || !may_dial(*address) || !contains(identity_.wanted, id)) continue;
+    options_.tell(concat("server ", id, " does not answer at ", native::text_of(server.address), "; trying ",
+                         native::text_of(*address)));
+    server.address = *address;
+    identity_changed_ = true;
+    peers_->connect(hello(), addresses());
+    wake();
+  }
+  gossip_timer_.expires_after(std::chrono::milliseconds(AddressBook::kGossipIntervalMs));
+  gossip_timer_.async_wait([this](boost::system::error_code error) {
+    if (!error && !finished_) gossip();
+  });
+}
+
+bool Loop::deliver_from_gateway(Envelope message) {
+  const Identity::Server* sender = identity_.find(message.from);
+  if (gateway_ == nullptr || sender == nullptr || sender->folder != 0 || message.from == identity_.id) return false;
+  received_.push_back({std::move(message), 0});
+  wake();
+  return true;
 }
 
 NodeStatus::Member Loop::status_of(const ServerAddress& member) const {

@@ -37,10 +37,13 @@ void Loop::bring_state(std::shared_ptr<Parts> parts, Done done) {
 void Loop::bring_part(std::shared_ptr<Parts> parts, uint64_t number, Done done) {
   std::string bytes = parts->next();
   if (parts->broke_off()) return done({Ending::Kind::never, "the snapshot is incomplete"});
-  // The old cluster's write numbers mean nothing here, and without them every release can read the header.
+  // The old cluster's write numbers, learners and sessions mean nothing here, and without them every release can read the header.
   HostPart host;
   AppliedWrites writes;
-  if (number == 0 && read_snapshot_header(bytes, host, writes)) bytes = write_snapshot_header(host, {});
+  if (number == 0 && read_snapshot_header(bytes, host, writes)) {
+    if (host.has_sessions && !SessionTable().restore(*parts)) return done({Ending::Kind::never, "the snapshot is incomplete"});
+    bytes = write_snapshot_header({host.position, host.positions_from, host.wanted, host.servers}, {});
+  }
   ByteWriter entry;
   entry.value(BroughtPart{number, bytes});
   propose_part(kBrought + entry.bytes(), [this, parts, number, last = bytes.empty(), done = std::move(done)](Ending ending) {

@@ -65,6 +65,7 @@ Result<void, NodeFailure> Loop::start(Protocols protocols) {
   }
   if (auto loaded = load(protocols); !loaded) return loaded;
   if (auto identified = identify(protocols); !identified) return identified;
+  settle_own_address();
   if (auto secure = check_tls_is_kept(); !secure) return secure;
   warn_of_ignored_options();
   if (auto started = start_replica(); !started) return started;
@@ -82,6 +83,7 @@ Result<void, NodeFailure> Loop::load(Protocols protocols) {
     // Format 1 ends here. A server that wrote it had peers of the same release, as far as it knew.
     if (everything && in.done()) older_format_ = identity_.wanted & ~server_bit(identity_.id);
     if (everything && !in.done()) in(used_tls_, older_format_);
+    if (of_itself && !in.done()) in(contacts_);
     if (!in.done()) return fail("a record cannot be decoded");
     if (!everything) return kept_ ? kept_->apply(of_replica) : fail("its first record is missing");
     protocol_ = find_in(protocols, identity_.protocol);
@@ -99,6 +101,7 @@ Result<void, NodeFailure> Loop::load(Protocols protocols) {
 Result<void, NodeFailure> Loop::identify(Protocols protocols) {
   std::sort(options_.servers.begin(), options_.servers.end(), [](const auto& a, const auto& b) { return a.id < b.id; });
   if (kept_) {
+    previous_address_ = identity_.find(identity_.id)->address;
     const std::string own = "the data directory " + options_.data + " belongs to " + name_of(identity_.id);
     if (options_.id != 0 && options_.id != identity_.id) return bad_input(own + ", not to " + name_of(options_.id) + "; correct or omit --id");
     if (!options_.protocol.empty() && options_.protocol != identity_.protocol)
@@ -121,6 +124,7 @@ Result<void, NodeFailure> Loop::begin_cluster(Protocols protocols) {
     for (const Protocol<Payload>* protocol : protocols) choices += concat(choices.empty() ? "" : ", ", protocol->info().id);
     return bad_input(concat("--protocol: real servers cannot run ", quote(id), "; choose one of ", choices));
   }
+  if (options_.learner) return bad_input("--learner requires --join, because a learner joins a running cluster");
   const auto self = std::find_if(options_.servers.begin(), options_.servers.end(), [&](const auto& one) { return one.id == options_.id; });
   if (options_.id == 0 || options_.servers.empty())
     return bad_input("the data directory " + options_.data + " is new; give --id and --peers to create a cluster, or --join and --at to join one");
@@ -143,6 +147,7 @@ Result<void, NodeFailure> Loop::join_cluster(Protocols protocols) {
   Hello hello;
   hello.folder = draw_seed();
   hello.address = options_.at;
+  if (options_.learner) hello.version = Hello::kJoinAsLearner;
   if (options_.number_writes) hello.incarnation = Hello::kFormat2;
   const Result<std::string> answer = ask_to_join(options_.join, hello, tls_);
   if (!answer) return bad_input(answer.error().text);
@@ -200,6 +205,14 @@ Result<void, NodeFailure> Loop::start_peers() {
     wake();
   };
   host.hear_apart = [this](ServerId from, RecordKind kind, std::string_view bytes) { hear_apart(from, kind, bytes); };
+  host.gossip = [this](std::string_view message) {
+    if (!address_book_->receive(message)) return;
+    contacts_ = address_book_->contacts();
+    identity_changed_ = true;
+    wake();
+  };
+  host.takes_http = [this] { return gateway_ != nullptr; };
+  host.http = [this](int socket, std::string_view received) { gateway_->adopt(socket, received); };
   host.join = [this](const Hello& hello, auto answer) { take_newcomer(hello, std::move(answer)); };
   host.connected = [this](ServerId other) {
     replica_->reconnected(other);
@@ -250,9 +263,18 @@ Result<void, NodeFailure> Loop::check_tls_is_kept() const {
 }
 
 void Loop::warn_of_ignored_options() const {
-  if (kept_ && (options_.join.port != 0 || options_.at.port != 0))
-    options_.warn(concat("--join and --at are ignored: the data directory ", options_.data, " already belongs to ", name_of(identity_.id), " at ",
-                         native::text_of(identity_.find(identity_.id)->address), ". To change an address, use --peers."));
+  // A server that joined may keep --join on its command line. For a founding member it suggests a wrong directory.
+  if (kept_ && options_.join.port != 0 && contains(identity_.first, identity_.id))
+    options_.warn(concat("--join is ignored: the data directory ", options_.data, " already belongs to ", name_of(identity_.id),
+                         ", a founding member of its cluster"));
+}
+
+void Loop::settle_own_address() {
+  ServerAddress& own = identity_.find(identity_.id)->address;
+  const ServerAddress known_to_peers = previous_address_.value_or(own);
+  if (options_.at.port != 0) own = {identity_.id, options_.at.host, options_.at.port};
+  address_book_.emplace(own, own != known_to_peers, contacts_);
+  contacts_ = address_book_->contacts();
 }
 
 }  // namespace native

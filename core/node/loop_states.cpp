@@ -15,7 +15,7 @@ namespace {
 
 constexpr uint64_t kStateEvery = 24u << 20;  ///< bytes of changes
 constexpr uint64_t kStaying = 8u << 20;      ///< of newer changes, whose entries slow followers may still need
-constexpr uint32_t kSnapshotFormat = 2;
+constexpr uint32_t kSnapshotFormat = 2, kExtendedSnapshotFormat = 3;
 constexpr int64_t kFetchPatienceMs = 2'000;  ///< for a part
 
 /// "Part `number` of the state after entry `position`", which may be replaced by a newer one.
@@ -42,7 +42,10 @@ void fields(A& a, PartAnswer& m) {
 std::string write_snapshot_header(const HostPart& host, const AppliedWrites& writes) {
   ByteWriter out;
   out.value(host);
-  if (!writes.newest.empty()) out(kSnapshotFormat, writes);
+  if (host.learners != 0 || host.has_sessions)
+    out(kExtendedSnapshotFormat, writes, host.learners, host.has_sessions);
+  else if (!writes.newest.empty())
+    out(kSnapshotFormat, writes);
   return out.take();
 }
 
@@ -52,7 +55,10 @@ bool read_snapshot_header(std::string_view bytes, HostPart& host, AppliedWrites&
   writes = {};
   uint32_t format = kSnapshotFormat;
   if (!in.done()) in(format, writes);
-  return in.done() && format == kSnapshotFormat;
+  host.learners = 0;
+  host.has_sessions = false;
+  if (format == kExtendedSnapshotFormat) in(host.learners, host.has_sessions);
+  return in.done() && (format == kSnapshotFormat || format == kExtendedSnapshotFormat);
 }
 
 // --- the own ones
@@ -81,8 +87,10 @@ void Loop::save_state(Done done) {
 
 void Loop::begin_state() {
   own_state_ = OwnState{last_entry_, machine_.snapshot(), {}};
+  if (!sessions_.empty()) own_state_->parts = sessions_.snapshot_before(std::move(own_state_->parts));
   grown_bytes_ = 0;
-  write_state(write_snapshot_header({applied_, identity_.positions_from, identity_.wanted, identity_.servers}, applied_writes_));
+  write_state(write_snapshot_header({applied_, identity_.positions_from, identity_.wanted, identity_.servers, wanted_learners_, !sessions_.empty()},
+                                    applied_writes_));
 }
 
 void Loop::write_state(std::string part) {
@@ -99,6 +107,7 @@ void Loop::state_written(bool last, const Result<void, StorageError>& how) {
   const OwnState written = std::move(*own_state_);
   own_state_.reset();
   if (how) states_.insert(newest_state_ = written.position);
+  if (how) ++metrics_.snapshots;
   if (!how) options_.tell("snapshot postponed: " + how.error().text);
   if (written.done && how) written.done({Kind::done, storage_->path_of_state(written.position)});
   if (written.done && !how) written.done({Kind::full, how.error().text});
@@ -123,7 +132,8 @@ Result<void, NodeFailure> Loop::restore_state(LogIndex position) {
   auto parts = storage_->read_state(position);
   if (!parts) return tl::unexpected<NodeFailure>({parts.error().text, true});
   HostPart first;
-  const bool has_header = read_snapshot_header((*parts)->next(), first, applied_writes_);
+  sessions_ = {};
+  const bool has_header = read_snapshot_header((*parts)->next(), first, applied_writes_) && (!first.has_sessions || sessions_.restore(**parts));
   const Result<void> restored = has_header ? machine_.restore(**parts) : fail("its header has an unknown format");
   if (!restored || (*parts)->broke_off())
     return tl::unexpected<NodeFailure>({"cannot read the snapshot at index " + std::to_string(position) + ": " +
@@ -133,9 +143,10 @@ Result<void, NodeFailure> Loop::restore_state(LogIndex position) {
   applied_ = std::max(applied_, first.position);
   last_entry_ = std::max(last_entry_, position);
   identity_.wanted = first.wanted;
+  wanted_learners_ = first.learners;
   identity_.positions_from = first.positions_from;
   machine_used_ = true;
-  if (!applied_writes_.newest.empty()) mark_upgraded();
+  if (!applied_writes_.newest.empty() || first.learners != 0 || first.has_sessions) mark_upgraded();
   for (const Identity::Server& server : first.servers) know(server);
   return {};
 }

@@ -130,6 +130,66 @@ void Loop::end_writes_in_snapshot() {
   }
 }
 
+// --- sessions
+
+namespace {
+
+/// The first byte of the answer to a session entry tells a reply from a refusal.
+constexpr char kSessionReply = '+', kSessionRefusal = '-';
+
+NodeCore::Done decoding_session_answer(NodeCore::Done done) {
+  return [done = std::move(done)](Ending ending) {
+    if (ending.kind == Ending::Kind::done) {
+      if (!ending.text.starts_with(kSessionReply)) ending.kind = Ending::Kind::refused;
+      ending.text.erase(0, 1);
+    }
+    done(std::move(ending));
+  };
+}
+
+}  // namespace
+
+std::optional<Ending> Loop::refuse_sessions() const {
+  if (!protocol_->info().traits.has_log) return Ending{Kind::refused, identity_.protocol + " has no log, so it has no sessions"};
+  if (status().older_member) return Ending{Kind::never, "sessions are unavailable until every member has been upgraded"};
+  return std::nullopt;
+}
+
+void Loop::open_session(Done done) {
+  if (const auto refusal = refuse_sessions()) return post([done = std::move(done), refusal] { done(*refusal); });
+  call(std::string(1, kNewSession), decoding_session_answer(std::move(done)), true);
+}
+
+void Loop::propose_once(CommandId id, std::string_view entry, Done done) {
+  std::optional<Ending> refusal = refuse_sessions();
+  if (id.sequence == 0) refusal = Ending{Kind::refused, "sequence numbers start at 1"};
+  if (!machine_.is_well_formed(entry)) refusal = Ending{Kind::refused, "the state machine cannot decode this entry"};
+  if (refusal) return post([done = std::move(done), refusal] { done(*refusal); });
+  ByteWriter bytes;
+  bytes(id, entry);
+  call(kSessionEntry + bytes.bytes(), decoding_session_answer(std::move(done)), true);
+}
+
+/// A session's id is the position of the entry that opened it, so no id is used twice.
+std::string Loop::apply_in_session(LogIndex index, std::string_view entry) {
+  mark_upgraded();
+  if (entry.front() == kNewSession) {
+    sessions_.put({identity_.positions_from + index, 0, {}});
+    return kSessionReply + std::to_string(identity_.positions_from + index);
+  }
+  CommandId id;
+  std::string_view command;
+  Reader in(entry.substr(1));
+  in(id, command);
+  const SessionTable::Session* session = in.done() ? sessions_.find(id.session) : nullptr;
+  if (session == nullptr) return kSessionRefusal + concat("session ", id.session, " has expired or does not exist; open a new one");
+  if (id.sequence < session->sequence)
+    return kSessionRefusal + concat("sequence number ", id.sequence, " is stale: the session has already applied number ", session->sequence);
+  const std::string reply = id.sequence == session->sequence ? session->reply : apply_to_machine(index, command);
+  sessions_.put({id.session, id.sequence, reply});
+  return kSessionReply + reply;
+}
+
 // --- without a log
 
 void Loop::propose_in_order(uint64_t stream, std::string_view entry, Done done) {

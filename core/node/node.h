@@ -3,11 +3,13 @@
 //   auto node = Node<Entry>::open(server_protocols(), options, machine);    // protocols.h
 //   (*node)->run();    // until stop(), or until the disk fails
 //
-// Everything but stop() and post() is called on the thread of run(), or before it; and so is what a node calls.
+// Everything but stop(), post() and the calls that return a future is called on the thread of run(), or before it; and so is what
+// a node calls.
 #pragma once
 
 #include <cstdint>
 #include <functional>
+#include <future>
 #include <memory>
 #include <span>
 #include <string>
@@ -17,6 +19,7 @@
 
 #include "base/result.h"
 #include "node/address.h"
+#include "node/monitoring/node_metrics.h"
 #include "node/storage.h"
 #include "node/whole_state.h"
 #include "replica/codec.h"
@@ -63,13 +66,23 @@ struct Ending {
   std::string text;  ///< done: the machine's answer; otherwise the reason, for a person
 };
 
+/// Names one command of a client, so that it takes effect at most once however often it is proposed.
+struct CommandId {
+  uint64_t session = 0;   ///< From Node::open_session().
+  uint64_t sequence = 0;  ///< 1, 2, 3… within the session. Propose a number only after the previous one has ended.
+};
+template <class A>
+void fields(A& a, CommandId& m) {
+  a(m.session, m.sequence);
+}
+
 /// The data folder keeps protocol, id and servers of its first start: later ones may leave them out.
 struct NodeOptions {
   std::string protocol;                ///< empty: the folder's, or "raft-both"
   ServerId id = 0;
   std::vector<ServerAddress> servers;  ///< the first members, this one included
   ServerAddress join;                  ///< port ≠ 0: of a server whose cluster a new one joins, in place of `id` and `servers`…
-  ServerAddress at;                    ///< …and where others will reach it
+  ServerAddress at;                    ///< …and where others will reach it. Another address at a restart moves the server.
   std::string data;                    ///< a folder, made if it is not there
   std::string tls;                     ///< a folder with ca.pem, cert.pem and key.pem; empty: servers talk in plain text
   std::string trace;                   ///< a file for what this server does (trace.h); empty: none
@@ -85,6 +98,8 @@ struct NodeOptions {
   bool allow_tls_downgrade = false;
   /// Offer to number the writes in the log (write_order.h). One server that does not keeps a new cluster from numbering them.
   bool number_writes = true;
+  /// With `join`: become a learner, which receives the log but does not vote until it is promoted. Raft only.
+  bool learner = false;
 };
 
 struct NodeStatus {
@@ -109,6 +124,18 @@ struct NodeStatus {
   bool all_upgraded = true;
   /// True if a member ran such a release when it was last seen. A member that has never been seen does not count.
   bool older_member = false;
+  std::vector<Member> learners = {};  ///< The non-voting members, ascending by id. They are not in `members`.
+  bool restored = false;              ///< The cluster began with another cluster's snapshot (bring_state).
+};
+
+/// Connects a node to programs that use its peer port but not the peer protocol. It is not used with TLS.
+class PeerGateway {
+ public:
+  virtual ~PeerGateway() = default;
+  /// Takes over a connection that began with an HTTP request: its file descriptor and the bytes read so far.
+  virtual void adopt(int socket, std::string_view received) = 0;
+  /// Receives a copy of each message for a member that has never connected with the peer protocol.
+  virtual void send(const ServerAddress& to, const Envelope& message) = 0;
 };
 
 /// Why a server cannot start or go on.
@@ -142,6 +169,28 @@ class NodeCore {
   /// Like propose(), but proposals with the same `stream` take effect in the order of the calls even if the protocol has no log.
   /// There, each one starts when the previous one has finished, and its timeout starts then.
   virtual void propose_in_order(uint64_t /*stream*/, std::string_view entry, Done done) { propose(entry, std::move(done)); }
+
+  /// Done: the text is the new session's id, in decimal.
+  virtual void open_session(Done done) { done({Ending::Kind::refused, kUnsupported}); }
+  /// Like propose(), but a repeat of `id` gets the first reply and is not applied again.
+  virtual void propose_once(CommandId /*id*/, std::string_view /*entry*/, Done done) { done({Ending::Kind::refused, kUnsupported}); }
+  virtual void promote_learner(ServerId, Done done) { done({Ending::Kind::refused, kUnsupported}); }
+  virtual void remove_learner(ServerId, Done done) { done({Ending::Kind::refused, kUnsupported}); }
+  /// From any thread: runs `start` on the thread of run(). The future resolves when `start` calls its argument, or when run() returns.
+  virtual std::future<Ending> submit(std::function<void(Done)> start) {
+    const auto promise = std::make_shared<std::promise<Ending>>();
+    post([promise, start = std::move(start)] { start([promise](Ending ending) { promise->set_value(std::move(ending)); }); });
+    return promise->get_future();
+  }
+  virtual NodeMetrics metrics() const { return {}; }
+  /// `gateway` must stay alive until run() returns.
+  virtual void set_gateway(PeerGateway* /*gateway*/) {}
+  /// Delivers a message that came through the gateway. Returns false unless its sender is a member that has never connected with the
+  /// peer protocol, whose checks it would bypass.
+  virtual bool deliver_from_gateway(Envelope /*message*/) { return false; }
+
+ private:
+  static constexpr const char* kUnsupported = "this node does not support the request";
 };
 
 /// A server whose log has entries of type T.
@@ -190,6 +239,42 @@ class Node {
   /// All servers begin with a state that others have saved (open_saved_state in state_files.h). Ends as `refused` if they reject it.
   void bring_state(std::shared_ptr<Parts> parts, Done done) { core_->bring_state(std::move(parts), std::move(done)); }
   NodeStatus status() const { return core_->status(); }
+  /// Makes a learner a voter once it has caught up with the log. Done: it votes.
+  void promote_learner(ServerId id, Done done) { core_->promote_learner(id, std::move(done)); }
+  /// Done: the learner has left the cluster.
+  void remove_learner(ServerId id, Done done) { core_->remove_learner(id, std::move(done)); }
+
+  // --- From any thread. Never wait for one of these futures on the thread of run(), which has to resolve it.
+
+  /// Replicates a command. Done: it was applied, and the text is the state machine's reply.
+  std::future<Ending> propose_command(T command) {
+    return core_->submit([this, command = std::move(command)](Done done) { propose(command, std::move(done)); });
+  }
+  /// Replicates a command that takes effect at most once: a retry with the same `id`, at any server, gets the first reply. Refused:
+  /// the session has expired or has applied a later command, so this attempt had no effect.
+  std::future<Ending> propose_command(CommandId id, const T& command) {
+    ByteWriter bytes;
+    bytes.value(command);
+    return core_->submit([this, id, entry = bytes.take()](Done done) { core_->propose_once(id, entry, std::move(done)); });
+  }
+  /// Starts a session. Done: the text is its id, in decimal. Beyond 10,000 sessions or 16 MiB of remembered replies, the least recently
+  /// used session expires.
+  std::future<Ending> open_session() {
+    return core_->submit([this](Done done) { core_->open_session(std::move(done)); });
+  }
+  /// Takes a snapshot of everything applied so far. Done: it is durable, and the text is its path.
+  std::future<Ending> perform_snapshot() {
+    return core_->submit([this](Done done) { save_state(std::move(done)); });
+  }
+  /// A linearizable read. `query` runs on the thread of run() once the state is up to date. Done: the text is its result.
+  std::future<Ending> query(std::function<std::string()> query) {
+    return core_->submit([this, query = std::move(query)](Done done) {
+      read([query, done = std::move(done)](Ending ending) {
+        if (ending.kind == Ending::Kind::done) ending.text = query();
+        done(std::move(ending));
+      });
+    });
+  }
 
  private:
   /// Reads the entries out of their bytes.

@@ -40,6 +40,12 @@ std::string record_of(uint64_t seed, uint64_t number, RecordKind kind, std::stri
   return record;
 }
 
+/// A hello starts with a checksum over a random seed. About one in 10^8 looks like "GET /"; its sender then tries again with another.
+bool starts_like_http(std::string_view bytes) {
+  const size_t method = bytes.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ");
+  return method >= 3 && method <= 7 && (bytes.substr(method).starts_with(" /") || bytes.substr(method).starts_with(" http"));
+}
+
 }  // namespace
 
 /// To one other server, again and again.
@@ -52,6 +58,8 @@ class Peers::Sender : public std::enable_shared_from_this<Sender> {
 
   const ServerAddress& to() const { return to_; }
   bool up() const { return up_; }
+  bool welcomed() const { return welcomed_; }
+  const PeerTraffic& traffic() const { return traffic_; }
   bool accepted() const { return up_ && (welcomed_ || now_ms() >= greeted_ms_ + kRefusalWaitMs); }
   std::string problem() const { return accepted() ? "" : problem_; }
 
@@ -76,7 +84,8 @@ class Peers::Sender : public std::enable_shared_from_this<Sender> {
   }
 
   void send(std::string_view message) {
-    if (!up_ || queued_.size() + round_.size() > kMostQueuedBytes) return;
+    if (!up_ || queued_.size() + round_.size() > kMostQueuedBytes) return (void)++traffic_.dropped;
+    ++traffic_.sent;
     for (size_t i = 0; i < kSizeBytes; ++i) round_.push_back(static_cast<char>(message.size() >> 8 * i & 0xff));
     round_.append(message);
   }
@@ -184,6 +193,7 @@ class Peers::Sender : public std::enable_shared_from_this<Sender> {
   std::chrono::milliseconds pause_ = kFirstRetry;
   bool up_ = false;
   bool welcomed_ = false;
+  PeerTraffic traffic_;
   int64_t greeted_ms_ = 0;
   std::string problem_;  ///< Why the last attempt that reached the server failed.
   bool writing_ = false;
@@ -236,8 +246,20 @@ class Peers::Receiver : public std::enable_shared_from_this<Receiver> {
       if (!self->socket_.is_open()) return;
       if (error) return self->end();
       self->end_ += bytes;
-      if (self->take_records()) self->read();
+      if (!self->hand_over_http() && self->take_records()) self->read();
     });
+  }
+  /// Returns true if the connection now belongs to the host.
+  bool hand_over_http() {
+    if (records_ != 0) return false;
+    const auto parts = parts_.lock();
+    const std::string_view received(in_.data(), end_);
+    if (!parts || parts->tls || !parts->host.takes_http || !parts->host.takes_http() || !starts_like_http(received)) return false;
+    error_code error;
+    const int socket = socket_.socket().release(error);
+    if (!error) parts->host.http(socket, received);
+    end();
+    return true;
   }
   /// False: nothing more is to be read.
   bool take_records() {
@@ -299,6 +321,10 @@ class Peers::Receiver : public std::enable_shared_from_this<Receiver> {
     const auto parts = parts_.lock();
     if (parts && (record.kind == RecordKind::ask || record.kind == RecordKind::answer)) {
       parts->host.hear_apart(from(), record.kind, record.payload);
+      return true;
+    }
+    if (parts && record.kind == RecordKind::gossip) {
+      if (parts->host.gossip) parts->host.gossip(record.payload);
       return true;
     }
     if (!parts || record.kind != RecordKind::messages) return false;
@@ -392,6 +418,17 @@ void Peers::flush() {
 void Peers::send_apart(ServerId to, RecordKind kind, std::string_view payload) {
   for (const auto& sender : parts_->senders)
     if (sender->to().id == to) sender->send_apart(kind, payload);
+}
+
+void Peers::send_gossip(ServerId to, std::string_view message) {
+  for (const auto& sender : parts_->senders)
+    if (sender->to().id == to && sender->welcomed()) sender->send_apart(RecordKind::gossip, message);
+}
+
+PeerTraffic Peers::traffic(ServerId to) const {
+  for (const auto& sender : parts_->senders)
+    if (sender->to().id == to) return sender->traffic();
+  return {};
 }
 
 void Peers::hang_up(ServerId from) {

@@ -19,12 +19,15 @@
 #include "node/address.h"
 #include "node/channel.h"
 #include "node/files/records.h"
+#include "node/monitoring/node_metrics.h"
 
 namespace paxoscope::native {
 
 /// The first thing that a server says on a connection.
 struct Hello {
   static constexpr uint32_t kVersion = 1;  ///< of all that servers say to each other
+  /// The `version` of a request to join as a learner. An older server refuses it, instead of admitting a voter.
+  static constexpr uint32_t kJoinAsLearner = 2;
   /// Set in `incarnation` by a server that supports data format 2. Older servers insist on the version and the length of a hello,
   /// but ignore that field.
   static constexpr uint32_t kFormat2 = 1u << 31;
@@ -66,6 +69,11 @@ class Peers {
     std::function<std::string(const Hello&)> host_of = {};
     /// Reports that a connection claiming to be server `id` (0 for a new server) was refused for its certificate. Optional.
     std::function<void(ServerId id, const std::string& reason)> rejected = {};
+    /// Receives what send_gossip() sent. Optional.
+    std::function<void(std::string_view message)> gossip = {};
+    /// If this is set and returns true, `http` takes over each plain-text connection that begins with an HTTP request.
+    std::function<bool()> takes_http = {};
+    std::function<void(int socket, std::string_view received)> http = {};
   };
 
   /// `tls` null: in plain text.
@@ -82,6 +90,9 @@ class Peers {
   void flush();
   /// A record of its own, which is no message of the protocol.
   void send_apart(ServerId to, RecordKind kind, std::string_view payload);
+  /// Does nothing unless that server has shown that it understands gossip.
+  void send_gossip(ServerId to, std::string_view message);
+  PeerTraffic traffic(ServerId to) const;
   /// What this server has sent before is dropped, and it has to say anew who it is.
   void hang_up(ServerId from);
   bool connected(ServerId to) const;

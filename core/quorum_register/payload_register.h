@@ -81,7 +81,7 @@ class PayloadRegisterReplica final
   void reconnected(ServerId) override { server_.fire_resend(); }
 };
 
-class PayloadRegisterProtocol final : public CodedProtocol<Payload, PayloadRegisterMessage, PayloadRegisterDurable, PayloadRegisterStorage> {
+class PayloadRegisterProtocol : public CodedProtocol<Payload, PayloadRegisterMessage, PayloadRegisterDurable, PayloadRegisterStorage> {
  public:
   const ProtocolInfo& info() const override {
     static constexpr const char* kTimers[] = {"resend"};
@@ -105,6 +105,7 @@ class PayloadRegisterProtocol final : public CodedProtocol<Payload, PayloadRegis
     own.explain = start.explain;
     PayloadRegisterStorage storage(start.synchronous);
     storage.edit() = static_cast<const PayloadRegisterDurable&>(durable).storage().values();
+    prepare(own, storage.edit());
     auto server = PayloadRegisterReplica::Register::with(own, std::move(storage));
     if (!server) return tl::unexpected<Error>(server.error());
     return std::make_unique<PayloadRegisterReplica>(std::move(*server), start);
@@ -114,6 +115,10 @@ class PayloadRegisterProtocol final : public CodedProtocol<Payload, PayloadRegis
     return {{}, kNames[message.kind], {}};
   }
   void describe(const Envelope&, MessageView&) const override {}
+
+ protected:
+  /// Lets a subclass change the settings and the stored values with which a server starts.
+  virtual void prepare(quorum_register::Config&, quorum_register::RegisterValues<std::string, std::string>&) const {}
 };
 
 }  // namespace paxoscope

@@ -188,6 +188,16 @@ class BasicRaftReplica final
       return tl::unexpected<Error>(taken.error());
     return 0;
   }
+  ServerSet learners() const override { return set_of(raft().membership()->learners); }
+  Result<void> set_learners(ServerSet wanted) override {
+    const ServerSet removed = learners() & ~wanted;
+    std::vector<raft::Change> changes;
+    for (ServerId id : servers_in(removed)) changes.push_back({raft::ChangeKind::remove, id});
+    for (ServerId id : servers_in(wanted & ~learners())) changes.push_back({raft::ChangeKind::add_learner, id});
+    // A reconfiguration that waits for a removed learner would add it again, so it is abandoned.
+    if ((aims().wants & removed) != 0) (void)server_.server().reconfigure(raft().membership()->voters);
+    return server_.server().change_membership(changes);
+  }
   Result<void> compact(LogIndex index, Compaction how) override {
     if (how == Compaction::trim) return fail("Raft cannot trim its log without a snapshot; take a snapshot instead");
     if (how == Compaction::everywhere) return fail("in Raft each server takes its own snapshots; name one server instead of 'all'");
@@ -251,7 +261,8 @@ class BasicRaftProtocol final : public CodedProtocol<T, raft::Message<T>, BasicR
                          .removed_must_stop = true,
                          .flexible_quorums = false,
                          .seals_logs = false,
-                         .reads_beside_log = true},
+                         .reads_beside_log = true,
+                         .has_learners = true},
               .words = {"term", "configuration", "joined", "follows", "superseded", "commit", "committed", "stored", "vote"},
               .rules = raft::rules(),
               .switches = raft::switches(),

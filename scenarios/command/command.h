@@ -120,6 +120,18 @@ struct CheckHistoryArguments {
 };
 int check_history(const CheckHistoryArguments& arguments);
 
+/// The options that only serve-register has.
+struct ServeRegisterArguments {
+  std::string file;  ///< Empty: paxoscope-register-ID.json.
+  uint32_t io_timeout_ms = 10'000;
+  uint32_t read_quorum = 0;  ///< 0: a majority, as for `write_quorum`.
+  uint32_t write_quorum = 0;
+  bool read_local = false;
+  bool one_at_a_time = false;
+
+  bool operator==(const ServeRegisterArguments&) const = default;
+};
+
 struct ServeArguments {
   uint32_t id = 0;         ///< 0: the data folder knows
   std::string peers;       ///< likewise, where it is empty
@@ -135,6 +147,10 @@ struct ServeArguments {
   std::string reads;       ///< Empty if --reads is not given, which means "quorum".
   uint32_t election_ms = 300;
   uint32_t timeout_ms = 2000;
+  std::string config;   ///< The configuration file, whose values are already in the other fields.
+  std::string metrics;  ///< "HOST:PORT" for /health and /metrics alone. Empty: no such port.
+  bool learner = false;
+  std::optional<ServeRegisterArguments> register_options;  ///< Set for serve-register.
 };
 /// Serves until SIGINT or SIGTERM; kNotHeld: its disk failed or is damaged.
 int serve(const ServeArguments& arguments);

@@ -239,7 +239,7 @@ void fill_disk(Cluster& servers, Recorder& recorder, const SmallDisk& disk) {
     for (std::string line; (line = servers[1].line()).find(words) == std::string::npos;) REQUIRE(!line.empty());
   };
   servers.kill(1);
-  disk.leave_room(1);
+  disk.leave_room(0);
   servers.launch(1);
   wait_until_said("pausing until");
   recorder.wait_for(20);

@@ -134,9 +134,20 @@ TEST_SUITE("serve members") {
     CHECK(ask(others.port(1), {"MGET", "x", "y"}) == "1 2");
     CHECK(std::stoul(ask(others.port(1), {"SESSION"}).substr(1)) > std::stoul(session.substr(1)));
     others.kill(1);
-    others.launch(1);  // its folder is no new one any more
-    others.ready(1);
-    CHECK(others[1].wait() == 2);
+    for (const bool file_is_gone : {false, true}) {  // An unchanged command line restarts the server and keeps later writes.
+      if (file_is_gone) std::filesystem::remove(saved);
+      others.start(1);
+      CHECK(others[1].line_with("--restore is ignored") != "");
+      CHECK(ask(others.port(1), {"INCR", "y"}) == (file_is_gone ? ":4" : ":3"));
+      others.kill(1);
+    }
+    Cluster used(1, {"--timeout-ms", "50000"});
+    CHECK(ask(used.port(1), {"SET", "x", "own"}) == "+OK");
+    std::filesystem::copy(ask(used.port(1), {"SNAPSHOT"}), saved);
+    used.kill(1);
+    std::vector<std::string> restoring = used.arguments(1);
+    restoring.insert(restoring.end(), {"--restore", saved});
+    CHECK(Process(restoring).wait() == 2);  // It holds data that did not come from a snapshot.
   }
 }
 

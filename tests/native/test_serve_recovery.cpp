@@ -99,7 +99,7 @@ TEST_SUITE("serve recovery") {
     Cluster used(1, {"--timeout-ms", "50000"});
     CHECK(ask(used.port(1), {"SET", "x", "1"}) == "+OK");
     used.kill(1);
-    CHECK(has(warnings_of(used.folder(1), {"--join", port, "--at", port}), "--at are ignored"));
+    CHECK(has(warnings_of(used.folder(1), {"--join", port, "--at", port}), "--join is ignored"));
   }
 
   TEST_CASE("SNAPSHOT names an intact file") {

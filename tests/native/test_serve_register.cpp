@@ -1,6 +1,8 @@
 // `paxoscope serve-register`: registers on real servers, and one of them over HTTP.
 #ifdef PAXOSCOPE_SERVERS
 
+#include <regex>
+
 #include "serve_processes.h"
 
 using namespace paxoscope::test;
@@ -65,7 +67,8 @@ TEST_SUITE("serve-register") {
     const auto shows = [&](const std::string& peers) {
       const auto deadline = std::chrono::steady_clock::now() + kBound;
       while (std::chrono::steady_clock::now() < deadline) {
-        if (has(http(servers.page(1), "GET /status?pretty"), peers)) return true;
+        const std::regex counters(R"re(,"(lost|sent)":\d+)re");
+        if (has(std::regex_replace(http(servers.page(1), "GET /status?pretty"), counters, ""), peers)) return true;
         ::usleep(20'000);
       }
       return false;
@@ -83,6 +86,7 @@ TEST_SUITE("serve-register") {
       CHECK(answer.substr(0, 3) == status);
       CHECK(has(answer, "{\"error\":\""));
     };
+    refused("404", http(page, "GET /other"));
     refused("405", http(page, "DELETE /register"));
     refused("405", http(page, "PUT /status", "{}", kJson));
     refused("405", http(page, "OPTIONS /register"));

@@ -294,6 +294,8 @@ Clients::~Clients() {
   parts_->connections.clear();
 }
 
+const ClientCounts& Clients::counts() const { return *parts_->counts; }
+
 Result<void> Clients::listen(const ServerAddress& at) {
   if (auto listens = native::listen(parts_->acceptor, at); !listens) return listens;
   parts_->counts->limit = std::min(kMostClients, connection_limits().clients);

@@ -22,6 +22,7 @@ class Clients {
 
   /// Clients may connect from now on.
   Result<void> listen(const ServerAddress& at);
+  const ClientCounts& counts() const;
 
  private:
   class Connection;

@@ -277,7 +277,7 @@ constexpr ClientCommand kCommands[] = {
     {"READONLY", "", 1, 1, 0, 0, 0, nullptr, nullptr, "Allows stale local reads on this connection"},
     {"READWRITE", "", 1, 1, 0, 0, 0, nullptr, nullptr, "Restores linearizable reads on this connection"},
     {"INFO", "[section ...]", 1, kMany, 0, 0, 0, nullptr, nullptr, "Returns the server's status"},
-    {"MEMBERS", "[ADD|REMOVE id]", 1, 3, 0, 0, 0, nullptr, nullptr, "Lists or changes the cluster's members"},
+    {"MEMBERS", "[ADD|REMOVE|PROMOTE id]", 1, 3, 0, 0, 0, nullptr, nullptr, "Lists or changes the cluster's members"},
     {"LEAD", "id", 2, 2, 0, 0, 0, nullptr, nullptr, "Transfers leadership"},
     {"SNAPSHOT", "", 1, 1, 0, 0, 0, nullptr, nullptr, "Writes a snapshot and returns its path"},
     {"SETNX", "key value", 3, 3, 1, 1, 1, nullptr, setnx, "Sets a key unless it exists"},
@@ -302,6 +302,7 @@ constexpr Subcommand kSubcommands[] = {
     {"CLIENT", "ID", 2, 2},       {"CLIENT", "GETNAME", 2, 2}, {"CLIENT", "SETNAME", 3, 3},   {"CLIENT", "SETINFO", 4, 4},
     {"COMMAND", "COUNT", 2, 2},   {"COMMAND", "LIST", 2, 2},   {"COMMAND", "INFO", 2, kMany}, {"COMMAND", "DOCS", 2, kMany},
     {"CONFIG", "GET", 3, kMany},  {"MEMBERS", "ADD", 3, 3},    {"MEMBERS", "REMOVE", 3, 3},
+    {"MEMBERS", "PROMOTE", 3, 3},
 };
 
 /// Fails with an error line if `command` has subcommands and `words` do not name one with the right number of arguments.

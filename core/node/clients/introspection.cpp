@@ -40,6 +40,8 @@ std::string info_members_section(const NodeStatus& status) {
   // Client libraries parse these lines as name=value pairs, and some fail on a bare flag.
   for (const NodeStatus::Member& member : status.members)
     lines += concat("member", member.address.id, ":", describe_member(member, status, "=1"), "\r\n");
+  for (const NodeStatus::Member& member : status.learners)
+    lines += concat("member", member.address.id, ":", describe_member(member, status, "=1"), ",learner=1\r\n");
   return lines;
 }
 
@@ -115,8 +117,10 @@ void reply_to_info(const Client& client, resp::Words words, const Here& here, re
 }
 
 void reply_to_members(const NodeStatus& status, resp::Replies& out) {
-  out.list(status.members.size());
+  out.list(status.members.size() + status.learners.size());
   for (const NodeStatus::Member& member : status.members) out.text(describe_member(member, status, ""));
+  for (const NodeStatus::Member& member : status.learners)
+    out.text(describe_member(member, status, "") + ",learner");
 }
 
 void reply_to_command(resp::Words words, resp::Replies& out) {

@@ -26,6 +26,20 @@ namespace {
 constexpr std::string_view kKeys = "/keys/";
 constexpr std::string_view kKeyMethods = "GET, HEAD, PUT, DELETE";
 constexpr const char* kPlainText = "text/plain; charset=utf-8";
+constexpr const char* kPrometheusText = "text/plain; version=0.0.4; charset=utf-8";
+constexpr const char* kTooManyConnections =
+    "HTTP/1.1 503 Service Unavailable\r\nConnection: close\r\nRetry-After: 1\r\nContent-Type: text/plain\r\n"
+    "Content-Length: 21\r\n\r\ntoo many connections\n";
+
+enum class PageRole : uint8_t { clients, monitoring, peer_port };
+
+bool is_monitoring_path(std::string_view path) { return path == "/health" || path == "/metrics"; }
+
+/// DNS rebinding needs a registered domain, which an IP address or a name without a dot is not.
+bool is_domain_name(std::string_view host) {
+  host = host.substr(0, host.find(':'));
+  return host.find('.') != std::string_view::npos && host.find_first_not_of("0123456789.") != std::string_view::npos;
+}
 
 std::string_view view_of(boost::beast::string_view text) { return {text.data(), text.size()}; }
 
@@ -77,11 +91,23 @@ struct Page::Parts {
   Parts(boost::asio::io_context& context, Commands& carry_out, const RegisterPage* of_registers, std::chrono::milliseconds for_each)
       : commands(carry_out), registers(of_registers), patience(for_each), acceptor(context) {}
 
+  bool accepts_host(std::string_view named) const {
+    if (any_host || (role == PageRole::peer_port && !is_domain_name(named))) return true;
+    return std::any_of(hosts.begin(), hosts.end(), [named](const std::string& host) { return resp::equals_keyword(named, host); });
+  }
+  const char* path_hint() const {
+    if (role == PageRole::monitoring) return "/health or /metrics";
+    return role == PageRole::peer_port ? "/register or /status" : "/keys/NAME";
+  }
+
   Commands& commands;
   const RegisterPage* registers;
   std::chrono::milliseconds patience;
   tcp::acceptor acceptor;
   std::vector<std::string> hosts;
+  bool any_host = false;
+  PageRole role = PageRole::clients;
+  const Monitor* monitor = nullptr;
   size_t limit = kMostConnections;
   std::vector<std::shared_ptr<Connection>> connections;
 };
@@ -89,8 +115,14 @@ struct Page::Parts {
 class Page::Connection : public std::enable_shared_from_this<Connection> {
  public:
   Connection(tcp::socket socket, const std::shared_ptr<Parts>& parts)
-      : stream_(std::move(socket)), parts_(parts), patience_(parts->patience), timer_(stream_.get_executor()) {}
+      : stream_(std::move(socket)), parts_(parts), patience_(parts->patience), timer_(stream_.get_executor()),
+        on_peer_port_(parts->role == PageRole::peer_port), json_errors_(parts->registers != nullptr) {}
 
+  /// Starts with bytes that were read before this object had the socket.
+  void read(std::string_view received) {
+    buffer_.commit(boost::asio::buffer_copy(buffer_.prepare(received.size()), boost::asio::buffer(received.data(), received.size())));
+    read();
+  }
   void read() {
     parser_.emplace();
     parser_->body_limit(kMostValueBytes);
@@ -142,9 +174,15 @@ class Page::Connection : public std::enable_shared_from_this<Connection> {
   void receive() {
     stream_.async_read_some(buffer_.prepare(kReadBytes), [self = shared_from_this()](error_code error, size_t bytes) {
       self->buffer_.commit(bytes);
-      if (self->is_late()) return self->answer(http::status::request_timeout, "timed out waiting for the complete request\n");
+      if (self->is_late()) return self->time_out();
       error ? self->end() : self->parse();
     });
+  }
+  /// On the peer port, as in release 9676fd3, an idle connection just closes and an incomplete header is a bad request.
+  void time_out() {
+    if (on_peer_port_ && !parser_->got_some()) return end();
+    answer(on_peer_port_ && !parser_->is_header_done() ? http::status::bad_request : http::status::request_timeout,
+           "timed out waiting for the complete request\n");
   }
   void refuse(error_code error) {
     if (error == http::error::body_limit) return answer(http::status::payload_too_large, "value is too large: the limit is 1 MiB\n");
@@ -165,16 +203,21 @@ class Page::Connection : public std::enable_shared_from_this<Connection> {
     if (method == http::verb::put && !parser_->content_length() && !parser_->chunked())
       return refused(http::status::length_required, "PUT requires a Content-Length header or chunked encoding");
     const HttpTarget target = http_target_of(request);
-    if (std::none_of(parts->hosts.begin(), parts->hosts.end(), [named = target.host](const std::string& host) { return resp::equals_keyword(named, host); }))
+    if (!parts->accepts_host(target.host))
       return refused(http::status::forbidden, "the Host header does not name this server; use " + parts->hosts.front());
     const std::string_view expectation = view_of(request[http::field::expect]);
     if (!expectation.empty() && !resp::equals_keyword(expectation, "100-continue"))
       return refused(http::status::expectation_failed, "the only supported Expect header is 100-continue");
+    if (parts->monitor != nullptr && is_monitoring_path(target.path)) {
+      allow_ = "GET, HEAD";
+      return method != http::verb::get && method != http::verb::head && refused(http::status::method_not_allowed, "method not allowed; use GET or HEAD");
+    }
     if (parts->registers != nullptr && RegisterPage::has(target.path)) {
       allow_ = RegisterPage::allowed_methods(target.path);
       return false;
     }
-    if (!target.path.starts_with(kKeys) || target.path == kKeys) return refused(http::status::not_found, "no such path; use /keys/NAME");
+    if (parts->role != PageRole::clients || !target.path.starts_with(kKeys) || target.path == kKeys)
+      return refused(http::status::not_found, std::string("no such path; use ") + parts->path_hint());
     if (!unescaped(target.path)) return refused(http::status::bad_request, "invalid percent-encoding in the key; write % as %25");
     // A register cannot be deleted.
     allow_ = parts->registers != nullptr ? std::string_view("GET, HEAD, PUT") : kKeyMethods;
@@ -188,6 +231,7 @@ class Page::Connection : public std::enable_shared_from_this<Connection> {
     if (refuse_header()) return;
     const auto& request = parser_->get();
     const std::string_view path = http_target_of(request).path;
+    if (is_monitoring_path(path)) return ask_monitor(*parts_.lock()->monitor, path);
     if (!path.starts_with(kKeys)) return ask_register(*parts_.lock()->registers, path);
     const std::string key = unescaped(path.substr(kKeys.size())).value_or("");
     switch (request.method()) {
@@ -207,6 +251,13 @@ class Page::Connection : public std::enable_shared_from_this<Connection> {
     });
   }
 
+  void ask_monitor(const Monitor& monitor, std::string_view path) {
+    if (path == "/metrics") return answer(http::status::ok, monitor.metrics(), kPrometheusText);
+    monitor.health([self = shared_from_this()](bool healthy, std::string json) {
+      self->answer(healthy ? http::status::ok : http::status::service_unavailable, std::move(json), "application/json");
+    });
+  }
+
   void ask_register(const RegisterPage& registers, std::string_view path) {
     const auto& request = parser_->get();
     const auto text = [](const auto& view) { return std::string_view(view.data(), view.size()); };
@@ -219,6 +270,10 @@ class Page::Connection : public std::enable_shared_from_this<Connection> {
 
   void answer(http::status status, std::string body, const char* type = kPlainText) {
     const auto& request = parser_->get();
+    if (json_errors_ && std::string_view(type) == kPlainText && !http_target_of(request).path.starts_with(kKeys)) {
+      body = RegisterPage::error_body(body.substr(0, body.find('\n')));
+      type = "application/json";
+    }
     response_ = http::response<http::string_body>(status, 11);
     response_.set(http::field::content_type, type);
     response_.set("X-Content-Type-Options", "nosniff");
@@ -251,6 +306,8 @@ class Page::Connection : public std::enable_shared_from_this<Connection> {
   std::weak_ptr<Parts> parts_;
   std::chrono::milliseconds patience_;
   boost::asio::steady_timer timer_;  ///< of a request that is read
+  bool on_peer_port_;
+  bool json_errors_;  ///< Errors outside /keys are JSON objects.
   Client client_;
   bool expectation_handled_ = false;  ///< The current request's Expect header has been answered.
   std::string_view allow_;            ///< The methods that the current request's path supports.
@@ -274,9 +331,40 @@ Result<void> Page::listen(const ServerAddress& at) {
   parts_->hosts = {text_of(at), "localhost:" + std::to_string(at.port)};
   if (at.port == 80)  // clients omit the default port
     for (const std::string& host : std::vector(parts_->hosts)) parts_->hosts.push_back(host.substr(0, host.rfind(':')));
-  parts_->limit = std::min(kMostConnections, connection_limits().http);
+  parts_->limit = std::min(parts_->limit, connection_limits().http);
   accept(parts_);
   return {};
+}
+
+void Page::set_monitor(const Monitor& monitor) { parts_->monitor = &monitor; }
+
+Result<void> Page::listen_for_monitoring(const ServerAddress& at) {
+  constexpr size_t kMaxMonitoringConnections = 32;
+  parts_->role = PageRole::monitoring;
+  parts_->registers = nullptr;
+  parts_->any_host = true;
+  parts_->limit = kMaxMonitoringConnections;
+  return listen(at);
+}
+
+void Page::share_peer_port(const ServerAddress& at) {
+  parts_->role = PageRole::peer_port;
+  parts_->hosts = {text_of(at)};
+  parts_->any_host = !is_loopback(at.host);
+  parts_->limit = connection_limits().peers;
+}
+
+void Page::adopt(int socket, std::string_view received) {
+  sockaddr_storage local{};
+  socklen_t length = sizeof local;
+  ::getsockname(socket, reinterpret_cast<sockaddr*>(&local), &length);
+  tcp::socket adopted(parts_->acceptor.get_executor());
+  error_code error;
+  adopted.assign(local.ss_family == AF_INET6 ? tcp::v6() : tcp::v4(), socket, error);
+  if (error) return (void)::close(socket);
+  if (parts_->connections.size() >= parts_->limit) return reject_connection(std::move(adopted), kTooManyConnections);
+  parts_->connections.push_back(std::make_shared<Connection>(std::move(adopted), parts_));
+  parts_->connections.back()->read(received);
 }
 
 void Page::accept(const std::shared_ptr<Parts>& parts) {
@@ -289,9 +377,7 @@ void Page::accept(const std::shared_ptr<Parts>& parts) {
       });
     }
     if (parts->connections.size() >= parts->limit) {
-      reject_connection(std::move(socket),
-                        "HTTP/1.1 503 Service Unavailable\r\nConnection: close\r\nRetry-After: 1\r\nContent-Type: text/plain\r\n"
-                        "Content-Length: 21\r\n\r\ntoo many connections\n");
+      reject_connection(std::move(socket), kTooManyConnections);
     } else {
       parts->connections.push_back(std::make_shared<Connection>(std::move(socket), parts));
       parts->connections.back()->read();

@@ -7,6 +7,7 @@
 
 #include "node/address.h"
 #include "node/clients/register_page.h"
+#include "node/monitoring/monitor.h"
 
 namespace paxoscope::native {
 
@@ -21,6 +22,14 @@ class Page {
 
   /// Answers whoever asks for this address by its name: another site's page cannot reach the keys through a name of its own.
   Result<void> listen(const ServerAddress& at);
+  /// Adds /health and /metrics. `monitor` outlives this.
+  void set_monitor(const Monitor& monitor);
+  /// Like listen(), but serves only /health and /metrics, under any host name.
+  Result<void> listen_for_monitoring(const ServerAddress& at);
+  /// Instead of listen(): serves the connections that adopt() brings from the peer port `at`, without /keys.
+  void share_peer_port(const ServerAddress& at);
+  /// Takes over an open socket, from which `received` has been read.
+  void adopt(int socket, std::string_view received);
 
  private:
   class Connection;

@@ -12,7 +12,8 @@ void RegisterRequests::ask_in_order(uint64_t stream, const RegisterRequest& requ
                                     std::function<void(const Ending&, const RegisterAnswer&)> done) {
   ByteWriter bytes;
   bytes.value(request);
-  NodeCore::Done decode = [writes = request.writes, done = std::move(done)](Ending ending) {
+  NodeCore::Done decode = [this, writes = request.writes, done = std::move(done)](Ending ending) {
+    ++answered_;
     if (!writes && ending.kind == Ending::Kind::unknown) ending.kind = Ending::Kind::never;
     RegisterAnswer answer;
     if (ending.kind == Ending::Kind::done) Reader(ending.text).value(answer);

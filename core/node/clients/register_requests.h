@@ -16,12 +16,15 @@ class RegisterRequests final : public Commands {
   void take(Client& client, const ClientCommand& command, resp::Words words, Answer answer) override;
   /// The answer counts where the ending is `done`.
   void ask(const RegisterRequest& request, std::function<void(const Ending&, const RegisterAnswer&)> done);
+  /// Returns how many requests have ended since the start.
+  uint64_t answered() const { return answered_; }
 
  private:
   /// Like ask(), but requests with the same non-zero `stream` take effect in the order of the calls.
   void ask_in_order(uint64_t stream, const RegisterRequest& request, std::function<void(const Ending&, const RegisterAnswer&)> done);
 
   NodeCore& node_;
+  uint64_t answered_ = 0;
 };
 
 }  // namespace paxoscope::native

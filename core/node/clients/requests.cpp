@@ -131,7 +131,7 @@ void Requests::save_state(const Answer& answer) {
   });
 }
 
-/// MEMBERS ADD|REMOVE id, LEAD id
+/// MEMBERS ADD|REMOVE|PROMOTE id, LEAD id
 void Requests::change_members(const ClientCommand& command, resp::Words words, const Answer& answer) {
   ServerId id = 0;
   const std::string_view number = words.back();
@@ -149,8 +149,12 @@ void Requests::change_members(const ClientCommand& command, resp::Words words, c
   };
   const bool transfers = command.name == "LEAD", adds = resp::equals_keyword(words[1], "ADD");
   if (!is_number || id == 0) return refuse(concat(quote(number), " is not a server id; MEMBERS lists the ids"));
+  if (resp::equals_keyword(words[1], "PROMOTE")) return node_.promote_learner(id, done);
+  const NodeStatus status = node_.status();
+  if (std::ranges::any_of(status.learners, [id](const auto& learner) { return learner.address.id == id; }))
+    return transfers || adds ? refuse(concat("server ", id, " is a learner; run MEMBERS PROMOTE ", id)) : node_.remove_learner(id, done);
   std::vector<ServerId> members;
-  for (const NodeStatus::Member& member : node_.status().members) members.push_back(member.address.id);
+  for (const NodeStatus::Member& member : status.members) members.push_back(member.address.id);
   const bool there = std::find(members.begin(), members.end(), id) != members.end();
   if (transfers) return there ? node_.hand_over(id, done) : refuse(concat("server ", id, " is not a member"));
   if (adds == there) return refuse(concat("server ", id, adds ? " is already a member" : " is not a member"));

@@ -1,4 +1,6 @@
 // Configurations in TOML, and in files of either syntax.
+#include <strings.h>
+
 #include <cerrno>
 #include <cstring>
 #include <fstream>
@@ -67,7 +69,7 @@ Result<Setting> read_settings_file(const std::string& path, const IsKey& is_key)
   const Result<std::string> content = read_config_file(path);
   if (!content) return fail(content.error().text);
   const std::string& text = *content;
-  const bool toml = path.size() > 5 && path.compare(path.size() - 5, 5, ".toml") == 0;
+  const bool toml = path.size() > 5 && ::strcasecmp(path.c_str() + path.size() - 5, ".toml") == 0;
   return toml ? settings_from_toml(text, path) : settings_from_hocon(text, path, is_key);
 }
 

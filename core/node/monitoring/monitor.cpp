@@ -1,0 +1,120 @@
+#include "node/monitoring/monitor.h"
+
+#include <array>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/steady_timer.hpp>
+#include <memory>
+#include <nlohmann/json.hpp>
+
+#include "base/text.h"
+
+namespace paxoscope::native {
+
+namespace {
+
+/// Formats 2500 as "0.0025".
+std::string seconds_text(uint64_t microseconds) {
+  constexpr uint64_t kPerSecond = 1'000'000;
+  std::string text = concat(microseconds / kPerSecond, ".");
+  text += std::to_string(kPerSecond + microseconds % kPerSecond).substr(1);
+  text.erase(text.find_last_not_of('0') + 1);
+  if (text.back() == '.') text.pop_back();
+  return text;
+}
+
+void add_status_metrics(const NodeStatus& status, PrometheusText& out) {
+  const auto gauge = [&out](const char* name, const char* help, uint64_t value) {
+    out.metric(name, "gauge", help).sample(value);
+  };
+  out.metric("server_info", "gauge", "The server's id and protocol.")
+      .sample(1, concat("id=\"", status.id, "\",protocol=\"", status.protocol, "\""));
+  gauge("has_leader", "Whether this server knows a leader.", status.leader != 0 ? 1 : 0);
+  gauge("is_leader", "Whether this server is the leader.", status.leader == status.id ? 1 : 0);
+  gauge("term", "The leader's term or ballot number.", status.epoch.number);
+  gauge("applied_index", "The index of the last applied log entry.", status.applied);
+  gauge("last_log_index", "The index of the last log entry.", status.length);
+  gauge("compacted_index", "The index of the last entry that a snapshot replaced.", status.begins);
+  gauge("pending_requests", "Proposals and reads that have not finished.", status.waiting);
+  gauge("voters", "The number of voting members.", status.members.size());
+  gauge("learners", "The number of non-voting members.", status.learners.size());
+  out.metric("peer_connected", "gauge", "Whether this server can send to the peer.");
+  for (const auto* group : {&status.members, &status.learners})
+    for (const NodeStatus::Member& peer : *group)
+      if (peer.address.id != status.id)
+        out.sample(peer.connected ? 1 : 0, concat("peer=\"", peer.address.id, "\""));
+}
+
+void add_counter_metrics(const NodeMetrics& metrics, PrometheusText& out) {
+  constexpr std::array kOutcomes = {"ok", "failed", "unknown", "full", "no_leader", "refused"};
+  out.metric("requests_total", "counter", "Finished proposals and reads, by outcome.");
+  for (size_t kind = 0; kind < kOutcomes.size(); ++kind)
+    out.sample(metrics.requests[kind], concat("outcome=\"", kOutcomes[kind], "\""));
+  out.metric("leader_changes_total", "counter", "Leaders that this server has seen.")
+      .sample(metrics.leader_changes);
+  out.metric("snapshots_total", "counter", "Snapshots that this server has taken.").sample(metrics.snapshots);
+  out.metric("wal_written_bytes_total", "counter", "Bytes written to the write-ahead log.")
+      .sample(metrics.wal_bytes);
+  out.histogram("wal_write_duration_seconds", "Time until a write to the write-ahead log is durable.",
+                metrics.wal_writes);
+  out.metric("disk_full", "gauge", "Whether the server is paused by a full disk.")
+      .sample(metrics.disk_full ? 1 : 0);
+  out.metric("peer_messages_sent_total", "counter", "Protocol messages sent to the peer.");
+  for (const auto& [id, traffic] : metrics.peers) out.sample(traffic.sent, concat("peer=\"", id, "\""));
+  out.metric("peer_messages_dropped_total", "counter",
+             "Protocol messages that could not be sent to the peer.");
+  for (const auto& [id, traffic] : metrics.peers) out.sample(traffic.dropped, concat("peer=\"", id, "\""));
+}
+
+}  // namespace
+
+PrometheusText& PrometheusText::metric(std::string_view name, std::string_view type, std::string_view help) {
+  name_ = concat("paxoscope_", name);
+  text_ += concat("# HELP ", name_, " ", help, "\n# TYPE ", name_, " ", type, "\n");
+  return *this;
+}
+
+void PrometheusText::sample(uint64_t value, std::string_view labels) {
+  text_ += concat(name_, labels.empty() ? std::string() : concat("{", labels, "}"), " ", value, "\n");
+}
+
+void PrometheusText::histogram(std::string_view name, std::string_view help,
+                               const LatencyHistogram& histogram) {
+  metric(name, "histogram", help);
+  const auto& bounds = LatencyHistogram::kBoundsUs;
+  uint64_t count = 0;
+  for (size_t bucket = 0; bucket < histogram.counts.size(); ++bucket) {
+    count += histogram.counts[bucket];
+    const std::string bound = bucket < bounds.size() ? seconds_text(bounds[bucket]) : "+Inf";
+    text_ += concat(name_, "_bucket{le=\"", bound, "\"} ", count, "\n");
+  }
+  text_ += concat(name_, "_sum ", seconds_text(histogram.sum_us), "\n", name_, "_count ", count, "\n");
+}
+
+void Monitor::health(HealthReply reply) const {
+  const auto waiting = std::make_shared<HealthReply>(std::move(reply));
+  const auto timer = std::make_shared<boost::asio::steady_timer>(node_.context(), kHealthTimeout);
+  const auto finish = [&node = node_, waiting, timer](const Ending& ending) {
+    if (!*waiting) return;
+    timer->cancel();
+    const bool healthy = ending.kind == Ending::Kind::done;
+    const NodeStatus status = node.status();
+    nlohmann::json json{{"healthy", healthy}, {"id", status.id}, {"leader", status.leader}};
+    if (!healthy) json["reason"] = ending.text;
+    std::exchange(*waiting, nullptr)(
+        healthy, json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n");
+  };
+  timer->async_wait([finish](boost::system::error_code) {
+    finish({Ending::Kind::never, "no quorum answered within one second"});
+  });
+  check_(finish);
+}
+
+std::string Monitor::metrics() const {
+  PrometheusText out;
+  add_status_metrics(node_.status(), out);
+  add_counter_metrics(node_.metrics(), out);
+  if (more_) more_(out);
+  return out.text();
+}
+
+}  // namespace paxoscope::native

@@ -1,0 +1,44 @@
+// Counters of one server since its start.
+#pragma once
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <map>
+
+#include "base/types.h"
+
+namespace paxoscope {
+
+/// Counts durations by the smallest bound that they do not exceed.
+struct LatencyHistogram {
+  static constexpr std::array<uint64_t, 10> kBoundsUs = {250,    500,    1'000,  2'500,   5'000,
+                                                         10'000, 25'000, 50'000, 250'000, 1'000'000};
+
+  std::array<uint64_t, kBoundsUs.size() + 1> counts = {};  ///< The last bucket has no bound.
+  uint64_t sum_us = 0;
+
+  void add(uint64_t microseconds) {
+    const auto* bound = std::lower_bound(kBoundsUs.begin(), kBoundsUs.end(), microseconds);
+    ++counts[static_cast<size_t>(bound - kBoundsUs.begin())];
+    sum_us += microseconds;
+  }
+};
+
+/// Protocol messages for one peer.
+struct PeerTraffic {
+  uint64_t sent = 0;
+  uint64_t dropped = 0;  ///< Not sent, because there was no connection or its queue was full.
+};
+
+struct NodeMetrics {
+  std::array<uint64_t, 6> requests = {};  ///< Finished proposals and reads, indexed by Ending::Kind.
+  uint64_t leader_changes = 0;
+  uint64_t snapshots = 0;
+  uint64_t wal_bytes = 0;
+  LatencyHistogram wal_writes;  ///< From the start of a write until it is durable.
+  bool disk_full = false;
+  std::map<ServerId, PeerTraffic> peers;
+};
+
+}  // namespace paxoscope
