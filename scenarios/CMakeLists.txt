@@ -77,14 +77,14 @@ target_link_libraries(paxoscope_link PUBLIC paxoscope_scenarios PRIVATE ZLIB::ZL
 
 paxoscope_find_headers(header_cli11 CLI CLI11 CLI11::CLI11)
 paxoscope_require_headers(header_cli11 CLI11 libcli11-dev cli11)
-file(GLOB command_sources CONFIGURE_DEPENDS command/*.cpp)
-paxoscope_join_folders(command_sources command)
+file(GLOB command_sources CONFIGURE_DEPENDS command/*.cpp command/serve/*.cpp)
+paxoscope_join(command_sources scenarios_command "/scenarios/command/")
 # A library, main() included: the tests link it with a table of protocols of their own.
 paxoscope_library(paxoscope_command ${command_sources})
 paxoscope_small(paxoscope_command)
 target_link_libraries(paxoscope_command PUBLIC paxoscope_link paxoscope_histories header_json PRIVATE header_cli11)
 if(TARGET paxoscope_node)
-  target_link_libraries(paxoscope_command PUBLIC paxoscope_node)
+  target_link_libraries(paxoscope_command PUBLIC paxoscope_node paxoscope_native)
   target_compile_definitions(paxoscope_command PRIVATE PAXOSCOPE_SERVERS)
 endif()
 paxoscope_executable(paxoscope ${PROJECT_SOURCE_DIR}/core/cmake/empty.cpp)

@@ -78,7 +78,7 @@ if(TARGET test-toy)
 endif()
 if(TARGET test-native AND TARGET paxoscope_node)  # it starts servers
   add_dependencies(test-native paxoscope)
-  target_link_libraries(test-native PRIVATE paxoscope_node)
+  target_link_libraries(test-native PRIVATE paxoscope_node paxoscope_http)
   target_compile_definitions(test-native PRIVATE PAXOSCOPE_SERVERS)
 endif()
 # These are compiled for longer than they run.

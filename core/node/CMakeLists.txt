@@ -40,6 +40,7 @@ if(TARGET header_boost AND TARGET header_xxhash AND TARGET header_json AND Threa
   file(GLOB http_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/core/compat/native/http/*.cpp)
   paxoscope_library(paxoscope_http ${http_sources})
   target_link_libraries(paxoscope_http PUBLIC paxoscope_node)
+  target_include_directories(paxoscope_http PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/core/compat>)
 else()
   message(STATUS "serve and open are left out: Boost's headers, xxHash, nlohmann-json or OpenSSL was not found "
                  "(apt: libboost-dev libxxhash-dev nlohmann-json3-dev libssl-dev; "

@@ -10,6 +10,7 @@
 #include "scenarios/command/installation.h"
 #include "scenarios/command/list.h"
 #include "scenarios/command/open.h"
+#include "scenarios/command/serve/serve_options.h"
 #include "swarm/swarm_case.h"
 
 namespace paxoscope::command {
@@ -32,25 +33,6 @@ std::string profile_help() {
   std::string text = "Which faults to emphasize:";
   for (const SwarmProfile& profile : swarm_profiles()) text += concat("\n  ", profile.id, ": ", profile.text);
   return text;
-}
-
-/// What servers of all protocols are told.
-void add_serve_options(CLI::App& command, ServeArguments& arguments) {
-  command.add_option("--data", arguments.data, "Data directory for the write-ahead log and snapshots. Created if it does not exist.");
-  command.add_option("--id", arguments.id, "This server's id in --peers. Stored in the data directory on the first start.");
-  command.add_option("--peers", arguments.peers,
-                     "All servers, including this one, separated by commas: ID=HOST:PORT, or ID=PORT for loopback.\n"
-                     "Stored in the data directory on the first start.");
-  command.add_option("--clients", arguments.clients, "Address for Redis clients (HOST:PORT, PORT or off). Default: the peer port plus 1000.");
-  command.add_option("--page", arguments.page,
-                     "Address for HTTP, on loopback only (HOST:PORT, PORT or off). Default: the peer port plus 2000.");
-  command.add_option("--tls", arguments.tls,
-                     "Directory with ca.pem, cert.pem and key.pem for mutual TLS; required for addresses other than loopback.\n"
-                     "Use --tls off to restart a TLS server in plain text.");
-  command.add_option("--trace", arguments.trace, "Write the server's events to this file as JSON lines.");
-  command.add_option("--timeout-ms", arguments.timeout_ms, "Request timeout: a request that reaches no quorum in this time gets an error.")
-      ->check(CLI::Range(1, 600'000))
-      ->capture_default_str();
 }
 
 void describe_open(CLI::App& command, OpenArguments& to) {
@@ -180,42 +162,12 @@ void describe_check_history(CLI::App& command, CheckHistoryArguments& to) {
   command.footer("Exit code: 0 if every history is linearizable, 1 if one is not, 2 for invalid input or an inconclusive search.");
 }
 
-void describe_serve(CLI::App& command, ServeArguments& to) {
-  add_serve_options(command, to);
-  command.get_option("--data")->required();
-  CLI::Option* join = command.add_option("--join", to.join, "Join a running cluster through this member (HOST:PORT or PORT). Requires --at.");
-  command.add_option("--at", to.at, "Address at which peers reach this server (HOST:PORT or PORT). Requires --join.")->needs(join);
-  command.add_option("--restore", to.restore,
-                     "Load a snapshot file, written by the SNAPSHOT command, into a new cluster. Pass it to one server only.");
-  command.add_option("--protocol", to.protocol, "Replication protocol. Default: raft-both (Raft with PreVote and CheckQuorum).");
-  command.add_option("--reads", to.reads,
-                     "How reads are served. quorum: confirmed with a majority (ReadIndex); lease: from a leader lease,\n"
-                     "which assumes a clock drift of at most 5%; log: appended to the log like writes.")
-      ->check(CLI::IsMember({"quorum", "lease", "log"}))->default_str("quorum");
-  command.add_option("--election-ms", to.election_ms, "Election timeout: a leader that is silent for this long is replaced.")
-      ->check(CLI::Range(50, 60'000))->capture_default_str();
-  command.footer("Exit code: 0 after a clean shutdown, 1 if the disk fails or its data is corrupt, 2 for invalid input.");
-}
-
-void describe_serve_register(CLI::App& command, ServeArguments& to) {
-  add_serve_options(command, to);
-  command.get_option("--id")->required();
-}
-
 void describe_certificates(CLI::App& command, CertificatesArguments& to) {
   command.add_option("FOLDER", to.folder, "Directory of the certificate authority. Created if it does not exist.")->required();
   command.add_option("HOST", to.hosts,
                      "A server's host name or IP address, or several separated by commas. Each HOST gets a directory for --tls.");
   command.add_option("--client", to.clients, "Also create a client certificate with this name; it cannot act as a server. May be repeated.")
       ->allow_extra_args(false);
-}
-
-/// Without a folder for its data it gets one named after it.
-int serve_register(const ServeArguments& given) {
-  ServeArguments arguments = given;
-  arguments.protocol = "register";
-  if (arguments.data.empty()) arguments.data = "paxoscope-register-" + std::to_string(arguments.id);
-  return serve(arguments);
 }
 
 /// A subcommand: what `describe` lets a person say of its arguments, `run` is called with; `code` becomes what it returns.
@@ -247,7 +199,7 @@ int dispatch(int argc, char** argv) {
   add(app, code, "check-history", "Check whether a recorded client history is linearizable", check_history, describe_check_history);
   add(app, code, "serve", "Run one server of a replicated key-value store that speaks the Redis protocol", serve, describe_serve);
   add(app, code, "serve-register", "Run one server of a leaderless quorum register (serve --protocol register)",
-      serve_register, describe_serve_register);
+      serve, describe_serve_register);
   add(app, code, "certificates", "Create TLS certificates for servers and clients", certificates, describe_certificates);
   app.footer("Run 'paxoscope SUBCOMMAND --help' for a subcommand's options.");
   try {
