@@ -43,8 +43,10 @@ class Hasher {
       add_text(value);
     else if constexpr (requires { value->add_to(*this); })
       value ? value->add_to(*this) : add_word(0);
-    else if constexpr (std::is_class_v<Value>)
+    else if constexpr (requires { value.add_to(*this); })
       value.add_to(*this);
+    else if constexpr (std::is_class_v<Value>)
+      add_to_hash(*this, value);  // a free function beside the type
     else
       add_word(static_cast<uint64_t>(value));
   }
@@ -73,6 +75,14 @@ uint64_t hash_of(const Values&... values) {
   Hasher hasher;
   hasher.add(values...);
   return hasher.value();
+}
+
+/// Adds a value that has `add_to`, or a pointer to one. A type without that member overloads this function instead.
+template <class Value>
+  requires(requires(const Value& value, Hasher& hasher) { value.add_to(hasher); } ||
+           requires(const Value& value, Hasher& hasher) { value->add_to(hasher); })
+void add_to_hash(Hasher& hasher, const Value& value) {
+  hasher.add(value);
 }
 
 /// 16 lower-case hex digits: the form in which hashes and seeds travel in JSON.

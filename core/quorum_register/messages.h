@@ -44,6 +44,8 @@ struct Message {
   ServerId to = 0;
   uint64_t operation = 0;  ///< of the coordinator: its start << 32 | the request's number there (A3)
   Body<V, K> body;
+
+  void add_to(Hasher& hasher) const { HashWriter(hasher).value(*this); }
 };
 template <class A, class V, class K> void fields(A& a, Message<V, K>& m) { a.id(m.from).id(m.to)(m.operation, m.body); }
 

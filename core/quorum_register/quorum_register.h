@@ -17,11 +17,15 @@ namespace paxoscope::quorum_register {
 
 /// One server. V is the value; V{} stands in a register that was never written. It holds a register for each key K; they have
 /// nothing to do with each other. Copies belong to one thread.
-template <class V, class K>
+/// StateType is a RegisterState. An Observer that is `enabled` receives the notes through add().
+template <class V, class K = OneKey, class StateType = MemoryValues<RegisterValues<V, K>>, class Observer = NoNotes>
 class QuorumRegister {
+  static_assert(RegisterState<StateType, V, K>);
+
  public:
   static constexpr bool kTalksToItself = false;
-  using State = MemoryValues<RegisterValues<V, K>>;
+  using State = StateType;
+  using MessageType = Message<V, K>;
   using RequestType = Request<V, K>;
   using OperationType = Operation<V, K>;
   using Values = RegisterValues<V, K>;
@@ -35,7 +39,7 @@ class QuorumRegister {
   // --- clients
   /// Returns the operation that take_settled() will name. A request that comes while others run waits for nobody, or for
   /// its turn (Config::max_running).
-  Result<uint64_t> request(RequestType request);
+  Result<uint64_t, Refusal> request(RequestType request);
   /// What has come to an end since the last call.
   std::vector<Settled<V>> take_settled() { return std::exchange(settled_, {}); }
 
@@ -72,7 +76,10 @@ class QuorumRegister {
   /// A fact that every rule guarantees and that did not hold; null while all do.
   const char* broken_fact() const { return broken_fact_; }
   /// Which rules moved it since they were last taken.
-  std::vector<Note> take_notes() { return notes_.take(); }
+  std::vector<Note> take_notes() {
+    if constexpr (Observer::enabled) return observer_.take();
+    return notes_.take();
+  }
   void add_to(Hasher& hasher) const;
 
  private:
@@ -120,7 +127,10 @@ class QuorumRegister {
     if (!holds && broken_fact_ == nullptr) broken_fact_ = what;
   }
   void note(Rule rule, const char* sentence, std::initializer_list<NoteValue> values) {
-    if (config_.explain) notes_.add(static_cast<uint8_t>(rule), config_.id, sentence, values);
+    if constexpr (Observer::enabled)
+      observer_.add(static_cast<uint8_t>(rule), config_.id, sentence, values);
+    else if (config_.explain)
+      notes_.add(static_cast<uint8_t>(rule), config_.id, sentence, values);
   }
 
   Config config_;
@@ -136,6 +146,7 @@ class QuorumRegister {
   uint64_t now_ = 0;          ///< ticks since the start
   const char* broken_fact_ = nullptr;
   Notes notes_;
+  [[no_unique_address]] Observer observer_;
 };
 
 }  // namespace paxoscope::quorum_register

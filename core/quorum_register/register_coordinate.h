@@ -4,15 +4,16 @@
 
 namespace paxoscope::quorum_register {
 
-template <class V, class K>
-Result<uint64_t> QuorumRegister<V, K>::request(RequestType request) {
+template <class V, class K, class StateType, class Observer>
+Result<uint64_t, Refusal> QuorumRegister<V, K, StateType, Observer>::request(RequestType request) {
   const bool writes = request.kind == RequestKind::write;
   if (last_number_ == UINT32_MAX)
-    return fail("this server has run out of request ids and must be restarted");
+    return Refusal::of(RefusalKind::numbers_used_up, "this server has run out of request ids and must be restarted");
   if (operations_.size() + settled_.size() >= static_cast<size_t>(config_.max_running) + config_.max_waiting)
-    return fail(std::to_string(operations_.size()) + " requests are already pending; try again later");
+    return Refusal::of(RefusalKind::busy, std::to_string(operations_.size()) + " requests are already pending; try again later");
   if (writes && values().cells.size() >= config_.max_registers && values().find(request.key) == nullptr)
-    return fail("the limit of " + std::to_string(config_.max_registers) + " registers has been reached; write to an existing key");
+    return Refusal::of(RefusalKind::too_many_registers,
+                       "the limit of " + std::to_string(config_.max_registers) + " registers has been reached; write to an existing key");
   const uint64_t id = static_cast<uint64_t>(values().incarnation) << 32 | ++last_number_;
   if (!writes && config_.reads == Reads::local) {
     const Written<V> written = held(request.key);
@@ -27,8 +28,8 @@ Result<uint64_t> QuorumRegister<V, K>::request(RequestType request) {
   return id;
 }
 
-template <class V, class K>
-void QuorumRegister<V, K>::begin_waiting() {
+template <class V, class K, class StateType, class Observer>
+void QuorumRegister<V, K, StateType, Observer>::begin_waiting() {
   // They are begun in the order in which they came, but end in any.
   uint32_t running = 0;
   for (const OperationType& operation : operations_) running += operation.phase != Phase::waiting ? 1 : 0;
@@ -40,8 +41,8 @@ void QuorumRegister<V, K>::begin_waiting() {
   }
 }
 
-template <class V, class K>
-void QuorumRegister<V, K>::begin(OperationType& operation) {
+template <class V, class K, class StateType, class Observer>
+void QuorumRegister<V, K, StateType, Observer>::begin(OperationType& operation) {
   if (operation.request.kind == RequestKind::write && !on(Switch::A2_highest)) {
     operation.written = held(operation.request.key);
     begin_store(operation);
@@ -52,8 +53,8 @@ void QuorumRegister<V, K>::begin(OperationType& operation) {
 }
 
 /// To all who have not answered in this phase, itself included.
-template <class V, class K>
-void QuorumRegister<V, K>::send_round(OperationType& operation) {
+template <class V, class K, class StateType, class Observer>
+void QuorumRegister<V, K, StateType, Observer>::send_round(OperationType& operation) {
   const RequestType& request = operation.request;
   operation.sent_at = now_;
   for (ServerId to : servers_in(config_.members & ~operation.answered)) {
@@ -64,23 +65,23 @@ void QuorumRegister<V, K>::send_round(OperationType& operation) {
   }
 }
 
-template <class V, class K>
-auto QuorumRegister<V, K>::find(uint64_t id, Phase phase) -> OperationType* {
+template <class V, class K, class StateType, class Observer>
+auto QuorumRegister<V, K, StateType, Observer>::find(uint64_t id, Phase phase) -> OperationType* {
   for (OperationType& operation : operations_)
     if (operation.phase == phase && (operation.id == id || !on(Switch::A3_operation))) return &operation;
   return nullptr;
 }
 
 /// A3: each server counts once. True: enough have answered.
-template <class V, class K>
-bool QuorumRegister<V, K>::count(OperationType& operation, ServerId from, uint32_t enough) {
+template <class V, class K, class StateType, class Observer>
+bool QuorumRegister<V, K, StateType, Observer>::count(OperationType& operation, ServerId from, uint32_t enough) {
   if (contains(operation.answered, from) && on(Switch::A3_once)) return false;
   operation.answered |= server_bit(from);
   return ++operation.answers >= enough;
 }
 
-template <class V, class K>
-void QuorumRegister<V, K>::handle_query_answer(const Message<V, K>& m, const QueryAnswer<V>& answer) {
+template <class V, class K, class StateType, class Observer>
+void QuorumRegister<V, K, StateType, Observer>::handle_query_answer(const Message<V, K>& m, const QueryAnswer<V>& answer) {
   OperationType* operation = find(m.operation, Phase::query);
   if (operation == nullptr) return;
   operation->repeated |= answer.repeated;
@@ -93,8 +94,8 @@ void QuorumRegister<V, K>::handle_query_answer(const Message<V, K>& m, const Que
 }
 
 /// A2: above all that a quorum holds, and named by this start and this request.
-template <class V, class K>
-Stamp QuorumRegister<V, K>::next_stamp(const OperationType& operation) const {
+template <class V, class K, class StateType, class Observer>
+Stamp QuorumRegister<V, K, StateType, Observer>::next_stamp(const OperationType& operation) const {
   Stamp stamp;
   stamp.number = operation.written.stamp.number + 1;
   if (on(Switch::A2_server)) stamp.writer.server = config_.id;
@@ -103,8 +104,8 @@ Stamp QuorumRegister<V, K>::next_stamp(const OperationType& operation) const {
   return stamp;
 }
 
-template <class V, class K>
-void QuorumRegister<V, K>::begin_store(OperationType& operation) {
+template <class V, class K, class StateType, class Observer>
+void QuorumRegister<V, K, StateType, Observer>::begin_store(OperationType& operation) {
   const RequestType& request = operation.request;
   if (request.kind == RequestKind::write && !operation.repeated) {
     note(Rule::A2, "{s} picks a timestamp above {0}: that is the highest one reported by a quorum of {1}",
@@ -120,8 +121,8 @@ void QuorumRegister<V, K>::begin_store(OperationType& operation) {
   send_round(operation);
 }
 
-template <class V, class K>
-void QuorumRegister<V, K>::handle_store_answer(const Message<V, K>& m) {
+template <class V, class K, class StateType, class Observer>
+void QuorumRegister<V, K, StateType, Observer>::handle_store_answer(const Message<V, K>& m) {
   OperationType* operation = find(m.operation, Phase::store);
   if (operation == nullptr) return;
   const bool writes = operation->request.kind == RequestKind::write;
@@ -132,8 +133,8 @@ void QuorumRegister<V, K>::handle_store_answer(const Message<V, K>& m) {
   settle(*operation, !writes ? Outcome::read : operation->repeated ? Outcome::repeated : Outcome::written);
 }
 
-template <class V, class K>
-void QuorumRegister<V, K>::settle(OperationType& operation, Outcome outcome) {
+template <class V, class K, class StateType, class Observer>
+void QuorumRegister<V, K, StateType, Observer>::settle(OperationType& operation, Outcome outcome) {
   Settled<V>& settled = settled_.emplace_back();
   settled.operation = operation.id;
   settled.outcome = outcome;
@@ -145,8 +146,8 @@ void QuorumRegister<V, K>::settle(OperationType& operation, Outcome outcome) {
   begin_waiting();
 }
 
-template <class V, class K>
-void QuorumRegister<V, K>::tick(uint32_t ticks) {
+template <class V, class K, class StateType, class Observer>
+void QuorumRegister<V, K, StateType, Observer>::tick(uint32_t ticks) {
   now_ += ticks;
   for (size_t i = 0; config_.give_up_ticks != 0 && i < operations_.size();) {
     if (now_ - operations_[i].asked_at >= config_.give_up_ticks)
@@ -159,15 +160,15 @@ void QuorumRegister<V, K>::tick(uint32_t ticks) {
     if (operation.phase != Phase::waiting && now_ - operation.sent_at >= config_.resend_ticks) send_round(operation);
 }
 
-template <class V, class K>
-void QuorumRegister<V, K>::fire_resend() {
+template <class V, class K, class StateType, class Observer>
+void QuorumRegister<V, K, StateType, Observer>::fire_resend() {
   if (!on(Switch::A3_resend)) return;
   for (OperationType& operation : operations_)
     if (operation.phase != Phase::waiting) send_round(operation);
 }
 
-template <class V, class K>
-uint32_t QuorumRegister<V, K>::ticks_to_next_timer() const {
+template <class V, class K, class StateType, class Observer>
+uint32_t QuorumRegister<V, K, StateType, Observer>::ticks_to_next_timer() const {
   uint64_t least = UINT32_MAX;
   const auto due = [&](uint64_t since, uint32_t after) {
     least = std::min(least, now_ - since >= after ? 1 : since + after - now_);

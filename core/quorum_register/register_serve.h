@@ -3,8 +3,8 @@
 
 namespace paxoscope::quorum_register {
 
-template <class V, class K>
-void QuorumRegister<V, K>::handle(const Message<V, K>& m) {
+template <class V, class K, class StateType, class Observer>
+void QuorumRegister<V, K, StateType, Observer>::handle(const Message<V, K>& m) {
   if (m.to != config_.id || !contains(config_.members, m.from)) return;
   if (const auto* query = std::get_if<Query<K>>(&m.body))
     handle_query(m, *query);
@@ -16,8 +16,8 @@ void QuorumRegister<V, K>::handle(const Message<V, K>& m) {
     handle_store_answer(m);
 }
 
-template <class V, class K>
-void QuorumRegister<V, K>::handle_query(const Message<V, K>& m, const Query<K>& query) {
+template <class V, class K, class StateType, class Observer>
+void QuorumRegister<V, K, StateType, Observer>::handle_query(const Message<V, K>& m, const Query<K>& query) {
   const Cell<V, K>* cell = values().find(query.key);
   QueryAnswer<V> answer;
   if (cell != nullptr) {
@@ -27,16 +27,16 @@ void QuorumRegister<V, K>::handle_query(const Message<V, K>& m, const Query<K>& 
   send(m.from, m.operation, std::move(answer));
 }
 
-template <class V, class K>
-void QuorumRegister<V, K>::handle_store(const Message<V, K>& m, const Store<V, K>& store) {
+template <class V, class K, class StateType, class Observer>
+void QuorumRegister<V, K, StateType, Observer>::handle_store(const Message<V, K>& m, const Store<V, K>& store) {
   if (!hold(store)) return;
   // One commit for all that arrive together; more than these are lost, as on a network.
   if (due_.size() < kMostWaiting) due_.push_back({m.from, m.operation});
 }
 
 /// A3. False: there is no room for another register, so it is not held and not acknowledged.
-template <class V, class K>
-bool QuorumRegister<V, K>::hold(const Store<V, K>& store) {
+template <class V, class K, class StateType, class Observer>
+bool QuorumRegister<V, K, StateType, Observer>::hold(const Store<V, K>& store) {
   const Written<V>& written = store.written;
   if (written.stamp.number == 0) return true;  // a read of what was never written
   const Cell<V, K>* held = values().find(store.key);
@@ -59,8 +59,8 @@ bool QuorumRegister<V, K>::hold(const Store<V, K>& store) {
 
 /// What was stored since the last time becomes one write. A store that changed nothing waits for the newest write, which
 /// holds what was newer.
-template <class V, class K>
-void QuorumRegister<V, K>::commit_stores() {
+template <class V, class K, class StateType, class Observer>
+void QuorumRegister<V, K, StateType, Observer>::commit_stores() {
   if (dirty_) write_ = Write::commit(storage_);
   dirty_ = false;
   for (const DueAnswer& due : due_) send_after(write_, due.to, due.operation, StoreAnswer{});
@@ -68,8 +68,8 @@ void QuorumRegister<V, K>::commit_stores() {
 }
 
 /// A coordinator is one of the servers: what it says to itself never leaves.
-template <class V, class K>
-void QuorumRegister<V, K>::take_outgoing(std::vector<Message<V, K>>& out) {
+template <class V, class K, class StateType, class Observer>
+void QuorumRegister<V, K, StateType, Observer>::take_outgoing(std::vector<Message<V, K>>& out) {
   const auto durable_for = [&](const Message<V, K>& message) {
     const bool answers = std::holds_alternative<StoreAnswer>(message.body);
     return on(answers ? Switch::A2_durable : Switch::A2_start) ? storage_.durable() : storage_.written();
@@ -81,8 +81,8 @@ void QuorumRegister<V, K>::take_outgoing(std::vector<Message<V, K>>& out) {
   take_for_others(config_.id, out, take, [&](const Message<V, K>& message) { handle(message); });
 }
 
-template <class V, class K>
-void QuorumRegister<V, K>::add_to(Hasher& hasher) const {
+template <class V, class K, class StateType, class Observer>
+void QuorumRegister<V, K, StateType, Observer>::add_to(Hasher& hasher) const {
   HashWriter(hasher).value(values());
   hasher.add(storage_.written() - storage_.durable(),
              (static_cast<uint64_t>(last_number_) << 1) | (dirty_ ? 1 : 0), outbox_.at_once.size());

@@ -66,4 +66,22 @@ struct Operation {
   }
 };
 
+/// Why a server did not accept a request.
+enum class RefusalKind : uint8_t {
+  busy,                ///< Config::max_waiting requests are pending.
+  too_many_registers,  ///< The write would exceed Config::max_registers.
+  numbers_used_up,     ///< The server has handled 2^32 - 1 requests since it started.
+};
+
+/// A refused request. It is an Error, so the result of a request converts to a plain Result.
+struct Refusal : Error {
+  Refusal(RefusalKind why, Error cause) : Error(cause), kind(why), reason(std::move(cause)) {}
+  static tl::unexpected<Refusal> of(RefusalKind why, std::string message) {
+    return tl::unexpected<Refusal>(Refusal(why, Error{std::move(message)}));
+  }
+
+  RefusalKind kind;
+  Error reason;  ///< The same message as `text`.
+};
+
 }  // namespace paxoscope::quorum_register

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "base/types.h"
+#include "replica/codec.h"
 #include "storage/storage.h"
 
 namespace paxoscope::quorum_register {
@@ -25,6 +26,7 @@ struct Stamp {
   Writer writer;
 
   auto operator<=>(const Stamp&) const = default;
+  void add_to(Hasher& hasher) const { hasher.add(number, writer.server, writer.incarnation, writer.counter); }
 };
 
 /// A client's request, so that a repeat can be told. A client sends a number once it has an end for all lower ones.
@@ -41,7 +43,15 @@ struct Written {
   Stamp stamp;
   V value{};
   Session session;
+
+  void add_to(Hasher& hasher) const { HashWriter(hasher).value(*this); }
 };
+
+/// The key type of a server that holds a single register.
+struct OneKey {
+  auto operator<=>(const OneKey&) const = default;
+};
+template <class A> void fields(A&, OneKey&) {}
 
 template <class A> void fields(A& a, Writer& m) { a.id(m.server)(m.incarnation, m.counter); }
 template <class A> void fields(A& a, Stamp& m) { a(m.number, m.writer); }
@@ -86,12 +96,16 @@ struct RegisterValues {
     const auto at = cells.begin() + (place(key) - cells.cbegin());
     return at != cells.end() && at->key == key ? *at : *cells.insert(at, Cell<V, K>{key, {}, {}});
   }
+  void add_to(Hasher& hasher) const { HashWriter(hasher).value(*this); }
 
  private:
   auto place(const K& key) const {
     return std::lower_bound(cells.begin(), cells.end(), key, [](const Cell<V, K>& cell, const K& k) { return cell.key < k; });
   }
 };
+
+template <class S, class V, class K>
+concept RegisterState = ValueState<S, RegisterValues<V, K>>;
 
 template <class A, class V, class K> void fields(A& a, Cell<V, K>& m) { a(m.key, m.written, m.sessions); }
 template <class A, class V, class K> void fields(A& a, RegisterValues<V, K>& m) { a(m.incarnation, m.cells); }

@@ -4,6 +4,7 @@
 #include <variant>
 #include <vector>
 
+#include "base/templates/variant_index.h"
 #include "raft/log/storage.h"
 #include "storage/entries.h"
 
@@ -175,5 +176,9 @@ struct Message {
 };
 
 template <class A, class T> void fields(A& a, Message<T>& m) { a.id(m.from).id(m.to)(m.term, m.body); }
+
+/// The position of a body type in Body<T>, for a switch on `body.index()`.
+template <class BodyType, class T>
+inline constexpr size_t kBodyIndex = variant_index<BodyType>(static_cast<const Body<T>*>(nullptr));
 
 }  // namespace paxoscope::raft

@@ -19,6 +19,7 @@
 #include "raft/quorum.h"
 #include "raft/steps.h"
 #include "raft/switched_off.h"
+#include "replica/propose_error.h"
 #include "storage/disk_watchdog.h"
 
 namespace paxoscope::raft {
@@ -42,14 +43,22 @@ struct SnapshotFuture {
   uint64_t write = 0;
 };
 
-/// One server. T is the entry type. Copies belong to one thread.
-template <class T>
+using paxoscope::ProposeError;
+
+/// One server. T is the entry type. Copies belong to one thread. Log is a Sequence<T>, and State is a RaftState. An Observer
+/// receives notes through add() if it is `enabled`, and steps through moved() if it has that member, as Steps does.
+template <class T, class Log = MemorySequence<T>, class State = MemoryRaftState, class Observer = NoNotes>
 class Raft {
+  static_assert(Sequence<Log, T> && RaftState<State>);
+
  public:
+  using Entry = T;
+  using StorageType = Storage<StorageArgument<Log>, State>;
+  using MessageType = Message<T>;
   static constexpr uint32_t kMaxHops = 3;  ///< a forwarded proposal that finds no leader is dropped after so many
 
   /// A server with this storage; storage that was used before makes it a restart.
-  static Result<Raft> with(const Config& config, Storage<T> storage) {
+  static Result<Raft> with(const Config& config, StorageType storage) {
     if (Result<void> valid = validate(config); !valid) return tl::unexpected<Error>(valid.error());
     return Raft(config, std::move(storage));
   }
@@ -73,7 +82,9 @@ class Raft {
   void storage_progress();
 
   // --- clients
-  Result<Placed> propose(const T& entry);
+  Result<Placed, ProposeError<T>> propose(const T& entry);
+  /// At a leader: appends a no-op whose index is a unique id for a new server, once it is committed in this term.
+  Result<Placed> propose_id();
   /// Returns the read's ticket; take_reads() hands it out when it may be answered here.
   Result<uint64_t> read();
   std::vector<ReadReady> take_reads();
@@ -105,6 +116,11 @@ class Raft {
   const RaftValues& values() const { return storage_.state.values(); }
   LogIndex commit_index() const { return values().commit; }
   LogIndex log_length() const { return storage_.log.length(); }
+  /// The committed entries from index `from` on that the log still holds. mark_at() tells commands from placeholders.
+  Entries<T> get_committed_entries(LogIndex from) const {
+    from = std::max(from, storage_.log.trimmed_to() + 1);
+    return from > commit_index() ? Entries<T>{} : storage_.log.slice(from, commit_index() + 1);
+  }
   /// Kind and term of an entry that the log holds.
   const Mark& mark_at(LogIndex index) const { return storage_.marks.at(index); }
   LogIndex flushed_length() const { return std::min(flush_.length(), log_length()); }
@@ -129,8 +145,8 @@ class Raft {
   /// A follower: its log is the leader's up to there, in this term.
   LogIndex agreed() const { return agreed_; }
   const Config& config() const { return config_; }
-  const Storage<T>& storage() const { return storage_; }
-  Storage<T>& storage() { return storage_; }
+  const StorageType& storage() const { return storage_; }
+  StorageType& storage() { return storage_; }
   uint32_t election_elapsed_ticks() const { return election_elapsed_; }
   uint32_t election_timeout_ticks() const { return is_leader() ? config_.election_ticks : election_timeout_; }
   uint32_t heartbeat_elapsed_ticks() const { return heartbeat_elapsed_; }
@@ -142,12 +158,18 @@ class Raft {
   /// A fact that every rule guarantees and that did not hold; null while all do.
   const char* broken_fact() const { return broken_fact_; }
   /// Which rules moved it since they were last taken.
-  std::vector<Note> take_notes() { return notes_.take(); }
+  std::vector<Note> take_notes() {
+    if constexpr (Observer::enabled) return observer_.take();
+    return notes_.take();
+  }
+  const Observer& observer() const { return observer_; }
   /// Config::trace: since it was started.
   const std::vector<Step>& steps() const { return steps_; }
   void add_to(Hasher& hasher) const;
 
  private:
+  friend Steps;
+
   struct Waiting {
     T entry;
     Origin origin;
@@ -160,7 +182,7 @@ class Raft {
     typename StateOf<T>::Type state;
   };
 
-  Raft(const Config& config, Storage<T> storage);
+  Raft(const Config& config, StorageType storage);
 
   // elections: raft_elect.h
   void campaign(bool transfer);
@@ -276,16 +298,20 @@ class Raft {
     return holds;
   }
   void note(Rule rule, const char* sentence, std::initializer_list<NoteValue> values) {
-    if (config_.explain) notes_.add(static_cast<uint8_t>(rule), config_.id, sentence, values);
+    if constexpr (Observer::enabled)
+      observer_.add(static_cast<uint8_t>(rule), config_.id, sentence, values);
+    else if (config_.explain)
+      notes_.add(static_cast<uint8_t>(rule), config_.id, sentence, values);
   }
   /// Where steps are kept. `mark`: of an entry.
   void moved(Move move, const Mark* mark = nullptr) {
     if (config_.trace) steps_.push_back(step(move, mark));
+    if constexpr (requires { observer_.moved(move, *this, mark); }) observer_.moved(move, *this, mark);
   }
   Step step(Move move, const Mark* mark) const;
 
   Config config_;
-  Storage<T> storage_;
+  StorageType storage_;
   Write start_write_;                ///< holds the incarnation
   Write term_write_;                 ///< holds term and vote as they are, unless term_dirty_
   FlushLog flush_;
@@ -340,6 +366,7 @@ class Raft {
   const char* broken_fact_ = nullptr;
   Notes notes_;
   std::vector<Step> steps_;
+  [[no_unique_address]] Observer observer_;
 };
 
 }  // namespace paxoscope::raft

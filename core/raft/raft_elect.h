@@ -3,14 +3,14 @@
 
 namespace paxoscope::raft {
 
-template <class T>
-void Raft<T>::reset_election_timer() {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::reset_election_timer() {
   election_elapsed_ = 0;
   election_timeout_ = config_.election_ticks + static_cast<uint32_t>(rng_.below(config_.election_ticks));
 }
 
-template <class T>
-Servers Raft<T>::others_who_vote() const {
+template <class T, class Log, class State, class Observer>
+Servers Raft<T, Log, State, Observer>::others_who_vote() const {
   Servers others = membership_->voters;
   for (ServerId id : membership_->outgoing) others.add(id);
   others.remove(config_.id);
@@ -18,20 +18,20 @@ Servers Raft<T>::others_who_vote() const {
 }
 
 /// R9: it has heard a leader within the least election timeout, or leads itself.
-template <class T>
-bool Raft<T>::hears_leader() const {
+template <class T, class Log, class State, class Observer>
+bool Raft<T, Log, State, Observer>::hears_leader() const {
   if (role_ == Role::leader || now_ < quiet_until_) return true;
   return role_ == Role::follower && leader_ != 0 && now_ - heard_at_ < config_.election_ticks;
 }
 
-template <class T>
-bool Raft<T>::up_to_date(LogIndex last_index, Term last_term) const {
+template <class T, class Log, class State, class Observer>
+bool Raft<T, Log, State, Observer>::up_to_date(LogIndex last_index, Term last_term) const {
   const Term own = storage_.marks.last_term();
   return last_term != own ? last_term > own : last_index >= log_length();
 }
 
-template <class T>
-void Raft<T>::campaign(bool transfer) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::campaign(bool transfer) {
   reset_election_timer();
   if (!may_campaign()) return;
   if (config_.pre_votes() && !transfer)
@@ -41,8 +41,8 @@ void Raft<T>::campaign(bool transfer) {
 }
 
 /// R8: asks without raising the term.
-template <class T>
-void Raft<T>::pre_campaign() {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::pre_campaign() {
   role_ = Role::pre_candidate;
   leader_ = 0;
   moved(Move::follower);
@@ -58,8 +58,8 @@ void Raft<T>::pre_campaign() {
 }
 
 /// R1: the new term and the vote for itself are one write, and the requests leave after it.
-template <class T>
-void Raft<T>::hold_election(bool transfer) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::hold_election(bool transfer) {
   become_follower(term() + 1, 0);
   role_ = Role::candidate;
   edit().vote = config_.id;
@@ -75,8 +75,8 @@ void Raft<T>::hold_election(bool transfer) {
   count_votes();
 }
 
-template <class T>
-void Raft<T>::count_votes() {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::count_votes() {
   if (role_ != Role::candidate && role_ != Role::pre_candidate) return;
   const bool own_counts =
       role_ == Role::pre_candidate || !on(Switch::R1_durable) || term_write_.done(storage_.state.durable());
@@ -93,8 +93,8 @@ void Raft<T>::count_votes() {
     become_leader();
 }
 
-template <class T>
-void Raft<T>::become_leader() {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::become_leader() {
   role_ = Role::leader;
   leader_ = config_.id;
   election_elapsed_ = heartbeat_elapsed_ = 0;
@@ -113,8 +113,8 @@ void Raft<T>::become_leader() {
 }
 
 /// A newer term, or the end of the own part in this one. `leader`: of that term, if it is known.
-template <class T>
-void Raft<T>::become_follower(Term term, ServerId leader) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::become_follower(Term term, ServerId leader) {
   if (term > values().term) {
     edit().term = term;
     edit().vote = 0;
@@ -147,8 +147,8 @@ void Raft<T>::become_follower(Term term, ServerId leader) {
 }
 
 /// The leader of this term was heard.
-template <class T>
-void Raft<T>::follow(ServerId leader) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::follow(ServerId leader) {
   if (role_ != Role::follower) become_follower(term(), 0);
   if (leader_ != leader) {
     leader_ = leader;
@@ -159,8 +159,8 @@ void Raft<T>::follow(ServerId leader) {
 }
 
 /// What the term of a message means. False: the message is done with.
-template <class T>
-bool Raft<T>::take_term(const Message<T>& m) {
+template <class T, class Log, class State, class Observer>
+bool Raft<T, Log, State, Observer>::take_term(const Message<T>& m) {
   if (m.term == 0) return true;
   const bool pre_vote = std::holds_alternative<PreVoteRequest>(m.body);
   if (m.term > term()) {
@@ -188,8 +188,8 @@ bool Raft<T>::take_term(const Message<T>& m) {
   return false;
 }
 
-template <class T>
-void Raft<T>::handle_pre_vote_request(ServerId from, Term term, const PreVoteRequest& m) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::handle_pre_vote_request(ServerId from, Term term, const PreVoteRequest& m) {
   const bool hears = hears_leader();
   const bool good = up_to_date(m.last_index, m.last_term);
   const bool granted = term > values().term && !hears && good;
@@ -202,15 +202,15 @@ void Raft<T>::handle_pre_vote_request(ServerId from, Term term, const PreVoteReq
   answer.granted = granted;
 }
 
-template <class T>
-void Raft<T>::handle_pre_vote_answer(ServerId from, Term term, const PreVoteAnswer& m) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::handle_pre_vote_answer(ServerId from, Term term, const PreVoteAnswer& m) {
   if (role_ != Role::pre_candidate || (m.granted && term != values().term + 1)) return;
   (m.granted ? granted_ : refused_).add(from);
   count_votes();
 }
 
-template <class T>
-void Raft<T>::handle_vote_request(ServerId from, const VoteRequest& m) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::handle_vote_request(ServerId from, const VoteRequest& m) {
   // R10: whoever asks knows the newer membership; a learner that was promoted may not have heard of it.
   if (!on(Switch::R10_vote) && !membership_->votes(config_.id)) return;
   const bool free = values().vote == from || (values().vote == 0 && leader_ == 0) || !on(Switch::R1_once);
@@ -234,23 +234,23 @@ void Raft<T>::handle_vote_request(ServerId from, const VoteRequest& m) {
   send_after(written_term(), from, VoteAnswer{true});
 }
 
-template <class T>
-void Raft<T>::handle_vote_answer(ServerId from, const VoteAnswer& m) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::handle_vote_answer(ServerId from, const VoteAnswer& m) {
   if (role_ != Role::candidate) return;
   (m.granted ? granted_ : refused_).add(from);
   count_votes();
 }
 
-template <class T>
-void Raft<T>::handle_timeout_now() {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::handle_timeout_now() {
   if (role_ == Role::leader) return;
   note(Rule::R11, "{s} starts an election immediately: the leader sent TimeoutNow to transfer leadership", {note_count("term", term())});
   campaign(true);
 }
 
 /// R9: once per election timeout a leader looks whether it heard a quorum since.
-template <class T>
-void Raft<T>::check_quorum() {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::check_quorum() {
   const bool heard = quorum_vote(*membership_, [&](ServerId id) {
                        const Progress<T>* p = find(id);
                        return id == config_.id || (p != nullptr && p->active) ? Vote::yes : Vote::no;
@@ -268,8 +268,8 @@ void Raft<T>::check_quorum() {
 
 /// R9: with PreVote or CheckQuorum, a follower that hears the leader refuses to vote. A leader that needs its own stalled
 /// disk for a majority would therefore block the healthy servers forever, so it steps down.
-template <class T>
-void Raft<T>::check_disk() {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::check_disk() {
   if (role_ != Role::leader) return;
   const bool stalled = watchdog_.check(config_.election_ticks, storage_.state.written(), storage_.state.durable());
   const bool commits = commit_index() >= std::exchange(length_at_last_check_, log_length());

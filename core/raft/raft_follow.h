@@ -4,8 +4,8 @@
 
 namespace paxoscope::raft {
 
-template <class T>
-void Raft<T>::handle_append(ServerId from, const AppendEntries<T>& m) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::handle_append(ServerId from, const AppendEntries<T>& m) {
   follow(from);
   const MarkLog& marks = storage_.marks;
   const LogIndex length = log_length();
@@ -57,8 +57,8 @@ void Raft<T>::handle_append(ServerId from, const AppendEntries<T>& m) {
 }
 
 /// R15: the newest entry here that may agree with the leader's log: not beyond `previous`, nor of a later term.
-template <class T>
-void Raft<T>::refuse_append(ServerId from, const AppendEntries<T>& m) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::refuse_append(ServerId from, const AppendEntries<T>& m) {
   AppendAnswer answer;
   answer.taken = false;
   answer.previous = m.previous;
@@ -70,15 +70,15 @@ void Raft<T>::refuse_append(ServerId from, const AppendEntries<T>& m) {
 }
 
 /// The last entry at or before `index` whose term is not above `term`; at least the snapshot's.
-template <class T>
-LogIndex Raft<T>::last_agreeing(LogIndex index, Term term) const {
+template <class T, class Log, class State, class Observer>
+LogIndex Raft<T, Log, State, Observer>::last_agreeing(LogIndex index, Term term) const {
   const MarkLog& marks = storage_.marks;
   while (index > marks.base() && marks.at(index).term > term) index = marks.run_begin(index) - 1;
   return index < marks.base() ? marks.base() : index;
 }
 
-template <class T>
-void Raft<T>::handle_heartbeat(ServerId from, const Heartbeat& m) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::handle_heartbeat(ServerId from, const Heartbeat& m) {
   follow(from);
   learn_commit(std::min(m.commit, log_length()));
   if (!m.wants_answer) return;
@@ -92,8 +92,8 @@ void Raft<T>::handle_heartbeat(ServerId from, const Heartbeat& m) {
 
 /// R15: the leader's matchIndex is beyond the end of this log, so the disk has lost entries that were acknowledged. The
 /// leader takes an ordinary rejection at or below matchIndex for a stale one, so this one names the matchIndex it refutes.
-template <class T>
-void Raft<T>::report_lost_entries(ServerId leader, LogIndex match) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::report_lost_entries(ServerId leader, LogIndex match) {
   AppendAnswer answer;
   answer.taken = false;
   answer.match = answer.previous = match;
@@ -102,8 +102,8 @@ void Raft<T>::report_lost_entries(ServerId leader, LogIndex match) {
   if (on(Switch::R15_reset)) send_after(written_term(), leader, answer);
 }
 
-template <class T>
-void Raft<T>::learn_commit(LogIndex commit) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::learn_commit(LogIndex commit) {
   if (commit <= commit_index()) return;
   edit().commit = commit;
   note(Rule::R6, "{s} learns that index {0} is committed", {note_index("commitIndex", commit), note_count("term", term())});
@@ -111,8 +111,8 @@ void Raft<T>::learn_commit(LogIndex commit) {
 }
 
 /// R4: what is durable and the leader's own.
-template <class T>
-void Raft<T>::answer_append() {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::answer_append() {
   if (role_ != Role::follower || leader_ == 0) return;
   const LogIndex durable = on(Switch::R4_durable) ? flushed_length() : log_length();
   const LogIndex match = std::min(agreed_, durable);
@@ -125,8 +125,8 @@ void Raft<T>::answer_append() {
 }
 
 /// Drops what lies behind `length`; a membership that was there is undone (R7).
-template <class T>
-void Raft<T>::cut(LogIndex length) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::cut(LogIndex length) {
   storage_.log.truncate(length);
   storage_.marks.truncate(length);
   log_dirty_ = true;
@@ -138,8 +138,8 @@ void Raft<T>::cut(LogIndex length) {
   }
 }
 
-template <class T>
-void Raft<T>::handle_snapshot(ServerId from, const InstallSnapshot<T>& m) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::handle_snapshot(ServerId from, const InstallSnapshot<T>& m) {
   follow(from);
   if (m.index <= commit_index() && on(Switch::R13_commit)) {
     // R13: it is older than what this server knows committed, and that is in the leader's log too.
@@ -175,8 +175,8 @@ void Raft<T>::handle_snapshot(ServerId from, const InstallSnapshot<T>& m) {
 }
 
 /// Snapshot and log are one write. Entries behind the snapshot stay if they follow it.
-template <class T>
-void Raft<T>::install(SnapshotRef<T> snapshot) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::install(SnapshotRef<T> snapshot) {
   const LogIndex index = snapshot->index;
   const bool keeps = index > storage_.marks.base() && index <= log_length() &&
                      storage_.marks.term_at(index) == snapshot->term;

@@ -3,8 +3,8 @@
 
 namespace paxoscope::raft {
 
-template <class T>
-void Raft<T>::append(const T& entry, const Mark& mark, const Origin& origin) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::append(const T& entry, const Mark& mark, const Origin& origin) {
   moved(Move::entry, &mark);
   storage_.log.append(entry);
   storage_.marks.append(mark, 1);
@@ -12,30 +12,37 @@ void Raft<T>::append(const T& entry, const Mark& mark, const Origin& origin) {
   log_dirty_ = true;
 }
 
-template <class T>
-Result<Placed> Raft<T>::propose(const T& entry) {
+template <class T, class Log, class State, class Observer>
+Result<Placed, ProposeError<T>> Raft<T, Log, State, Observer>::propose(const T& entry) {
   if (role_ == Role::leader && transfer_to_ == 0 && waiting_.empty()) {
     if (log_length() - commit_index() >= config_.max_uncommitted)
-      return fail(std::to_string(config_.max_uncommitted) + " entries are still uncommitted (max_uncommitted); try again later");
+      return fail_proposal(entry, std::to_string(config_.max_uncommitted) + " entries are still uncommitted (max_uncommitted); try again later");
     append(entry, Mark{term(), EntryKind::normal, nullptr}, {config_.id, values().incarnation, ++proposed_});
     return Placed{proposed_, term(), log_length()};
   }
   if (waiting_.size() >= config_.max_waiting)
-    return fail(std::to_string(config_.max_waiting) + " proposals are already waiting for a leader (max_waiting); try again later");
+    return fail_proposal(entry, std::to_string(config_.max_waiting) + " proposals are already waiting for a leader (max_waiting); try again later");
   waiting_.push_back({entry, {config_.id, values().incarnation, ++proposed_}, 0});
   return Placed{proposed_};
 }
 
+template <class T, class Log, class State, class Observer>
+Result<Placed> Raft<T, Log, State, Observer>::propose_id() {
+  if (role_ != Role::leader) return fail("only the leader can assign an id to a new server");
+  append(T{}, Mark{term(), EntryKind::no_op, nullptr});
+  return Placed{0, term(), log_length()};
+}
+
 /// R15: proposals that followers could not place. Who does not lead passes them on, a few times.
-template <class T>
-void Raft<T>::handle_forward(const Forward<T>& m) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::handle_forward(const Forward<T>& m) {
   if (m.hops >= kMaxHops) return;
   for (uint32_t i = 0; i < m.entries.size() && waiting_.size() < config_.max_waiting; ++i)
     waiting_.push_back({m.entries[i], m.origin.after(i), m.hops});
 }
 
-template <class T>
-void Raft<T>::append_waiting() {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::append_waiting() {
   if (transfer_to_ != 0 || waiting_.empty()) return;
   size_t taken = 0;
   const Mark mark{term(), EntryKind::normal, nullptr};
@@ -44,8 +51,8 @@ void Raft<T>::append_waiting() {
   waiting_.erase(waiting_.begin(), waiting_.begin() + static_cast<std::ptrdiff_t>(taken));
 }
 
-template <class T>
-void Raft<T>::forward_waiting() {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::forward_waiting() {
   // Otherwise the next start could give other proposals the same origins.
   if (!start_write_.done(storage_.state.durable())) return;
   for (size_t from = 0; from < waiting_.size();) {
@@ -64,8 +71,8 @@ void Raft<T>::forward_waiting() {
   waiting_.clear();
 }
 
-template <class T>
-void Raft<T>::handle_append_answer(ServerId from, const AppendAnswer& m) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::handle_append_answer(ServerId from, const AppendAnswer& m) {
   if (role_ != Role::leader) return;
   Progress<T>* p = find(from);
   if (p == nullptr) return;
@@ -97,8 +104,8 @@ void Raft<T>::handle_append_answer(ServerId from, const AppendAnswer& m) {
 
 /// R15: a follower has lost entries that it had acknowledged. Lowering matchIndex is always safe, so a duplicate of the
 /// report costs only a probe.
-template <class T>
-void Raft<T>::reset_match(Progress<T>& p, const AppendAnswer& m) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::reset_match(Progress<T>& p, const AppendAnswer& m) {
   if (p.match < m.match) return;
   note(Rule::R15, "{s} resets {0}'s matchIndex: {0} has lost log entries that it had acknowledged",
        {note_server("follower", p.id), note_index("previous matchIndex", p.match), note_index("its log length", m.hint)});
@@ -107,8 +114,8 @@ void Raft<T>::reset_match(Progress<T>& p, const AppendAnswer& m) {
 }
 
 /// R15: the heartbeat was sent after the entries before `next_at_heartbeat`; what the answer lacks of them was lost.
-template <class T>
-void Raft<T>::handle_heartbeat_answer(ServerId from, const HeartbeatAnswer& m) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::handle_heartbeat_answer(ServerId from, const HeartbeatAnswer& m) {
   if (role_ != Role::leader) return;
   Progress<T>* p = find(from);
   if (p == nullptr) return;
@@ -129,8 +136,8 @@ void Raft<T>::handle_heartbeat_answer(ServerId from, const HeartbeatAnswer& m) {
   p->next = had + 1;
 }
 
-template <class T>
-void Raft<T>::handle_snapshot_answer(ServerId from, const SnapshotAnswer& m) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::handle_snapshot_answer(ServerId from, const SnapshotAnswer& m) {
   if (role_ != Role::leader) return;
   Progress<T>* p = find(from);
   if (p == nullptr) return;
@@ -141,8 +148,8 @@ void Raft<T>::handle_snapshot_answer(ServerId from, const SnapshotAnswer& m) {
 }
 
 /// R5: what a quorum holds durably is committed if it is of this term, and all before it.
-template <class T>
-void Raft<T>::advance_commit_index() {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::advance_commit_index() {
   const auto match_of = [&](ServerId id) -> uint64_t {
     if (id == config_.id) return own_match();
     const Progress<T>* p = find(id);
@@ -160,15 +167,15 @@ void Raft<T>::advance_commit_index() {
   after_commit();
 }
 
-template <class T>
-void Raft<T>::collect_leader() {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::collect_leader() {
   for (Progress<T>& p : progress_) collect_to(p);
   if (heartbeat_due_) send_heartbeats();
   if (timeout_now_due_) send_timeout_now();
 }
 
-template <class T>
-void Raft<T>::collect_to(Progress<T>& p) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::collect_to(Progress<T>& p) {
   if (p.paused) return;
   if (p.mode == Mode::snapshot) return send_part(p);
   const LogIndex next = p.next;
@@ -186,8 +193,8 @@ void Raft<T>::collect_to(Progress<T>& p) {
 
 /// R15: as much as the window lets through; a probe sends one message, an empty one if there is nothing to say, or if entries
 /// that may be refused are not worth sending.
-template <class T>
-void Raft<T>::send_entries(Progress<T>& p) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::send_entries(Progress<T>& p) {
   const LogIndex length = log_length();
   const MarkLog& marks = storage_.marks;
   const bool probe = p.mode == Mode::probe;
@@ -225,8 +232,8 @@ void Raft<T>::send_entries(Progress<T>& p) {
 }
 
 /// R13: one part at a time, the next one when it is answered.
-template <class T>
-void Raft<T>::send_part(Progress<T>& p) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::send_part(Progress<T>& p) {
   const Snapshot<T>& whole = *p.snapshot;
   InstallSnapshot<T>& m = send<InstallSnapshot<T>>(p.id);
   m.index = whole.index;
@@ -243,8 +250,8 @@ void Raft<T>::send_part(Progress<T>& p) {
 }
 
 /// R12: heartbeats open a round; what was sent before them is what their answers are held against (R15).
-template <class T>
-void Raft<T>::send_heartbeats() {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::send_heartbeats() {
   heartbeat_due_ = false;
   ++round_;
   round_sent_at_[round_ % kRoundsKept] = now_;

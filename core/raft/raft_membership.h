@@ -5,30 +5,30 @@
 namespace paxoscope::raft {
 
 /// The membership in effect at `upto`, and the entry that it came with (0: it was there first).
-template <class T>
-std::pair<MembershipRef, LogIndex> Raft<T>::membership_at(LogIndex upto) const {
+template <class T, class Log, class State, class Observer>
+std::pair<MembershipRef, LogIndex> Raft<T, Log, State, Observer>::membership_at(LogIndex upto) const {
   if (const LogIndex index = storage_.marks.membership_before(std::min(upto, log_length())); index != 0)
     return {storage_.marks.at(index).membership, index};
   if (storage_.snapshot) return {storage_.snapshot->membership, storage_.snapshot->membership_index};
   return {values().initial, 0};
 }
 
-template <class T>
-void Raft<T>::find_membership(LogIndex upto) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::find_membership(LogIndex upto) {
   std::tie(membership_, membership_index_) = membership_at(upto);
 }
 
 /// R7: also a server that an uncommitted change removes: it may be the only one left with a log that can win.
-template <class T>
-bool Raft<T>::may_campaign() const {
+template <class T, class Log, class State, class Observer>
+bool Raft<T, Log, State, Observer>::may_campaign() const {
   if (membership_->votes(config_.id)) return true;
   if (membership_committed() || membership_index_ <= storage_.marks.base() || !on(Switch::R7_removed)) return false;
   return membership_at(membership_index_ - 1).first->votes(config_.id);
 }
 
 /// R7: one change at a time, and none before an entry of the own term is committed.
-template <class T>
-Result<void> Raft<T>::may_change() const {
+template <class T, class Log, class State, class Observer>
+Result<void> Raft<T, Log, State, Observer>::may_change() const {
   if (role_ != Role::leader) return fail("only the leader can change the membership; ask server " + std::to_string(leader_));
   if (!membership_committed() && on(Switch::R7_one)) return fail("the previous membership change is not committed yet");
   if (!committed_in_term() && on(Switch::R7_own_term))
@@ -37,8 +37,8 @@ Result<void> Raft<T>::may_change() const {
   return {};
 }
 
-template <class T>
-void Raft<T>::append_membership(Membership next) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::append_membership(Membership next) {
   next.number = membership_->number + 1;
   auto shared = std::make_shared<const Membership>(std::move(next));
   append(T{}, Mark{term(), EntryKind::membership, shared});
@@ -51,8 +51,8 @@ void Raft<T>::append_membership(Membership next) {
         note_count("old voters", membership_->outgoing.size())});
 }
 
-template <class T>
-void Raft<T>::refresh_progress() {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::refresh_progress() {
   const Servers all = membership_->everybody();
   std::vector<Progress<T>> kept;
   for (ServerId id : all) {
@@ -71,8 +71,8 @@ void Raft<T>::refresh_progress() {
   progress_ = std::move(kept);
 }
 
-template <class T>
-Result<void> Raft<T>::change_membership(std::span<const Change> changes) {
+template <class T, class Log, class State, class Observer>
+Result<void> Raft<T, Log, State, Observer>::change_membership(std::span<const Change> changes) {
   if (Result<void> may = may_change(); !may) return may;
   for (const Change& change : changes)
     if (change.kind == ChangeKind::add_voter && !membership_->votes(change.server) && !caught_up(change.server))
@@ -88,8 +88,8 @@ Result<void> Raft<T>::change_membership(std::span<const Change> changes) {
   return {};
 }
 
-template <class T>
-Result<void> Raft<T>::reconfigure(const Servers& voters) {
+template <class T, class Log, class State, class Observer>
+Result<void> Raft<T, Log, State, Observer>::reconfigure(const Servers& voters) {
   if (role_ != Role::leader) return fail("only the leader can change the membership; ask server " + std::to_string(leader_));
   if (voters.empty()) return fail("the change would leave no voters");
   if (Result<void> room = room_for(*membership_, voters); !room) return room;
@@ -99,16 +99,16 @@ Result<void> Raft<T>::reconfigure(const Servers& voters) {
 
 /// R10: a learner has caught up when it took no longer than an election timeout to bring it all that the log held then.
 /// Otherwise the next round brings it what was added meanwhile (dissertation §4.2.1).
-template <class T>
-void Raft<T>::follow_round(Progress<T>& p) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::follow_round(Progress<T>& p) {
   if (p.caught_up || p.match < p.round_end) return;
   p.caught_up = p.match >= log_length() || now_ - p.round_began <= config_.election_ticks;
   p.round_end = log_length();
   p.round_began = now_;
 }
 
-template <class T>
-bool Raft<T>::caught_up(ServerId id) const {
+template <class T, class Log, class State, class Observer>
+bool Raft<T, Log, State, Observer>::caught_up(ServerId id) const {
   if (!on(Switch::R10_caught_up) || id == config_.id) return true;
   const Progress<T>* p = find(id);
   return p != nullptr && p->mode == Mode::replicate && p->caught_up;
@@ -116,8 +116,8 @@ bool Raft<T>::caught_up(ServerId id) const {
 
 /// One step on the way to the voters that are wanted: learners, then the joint membership; it leaves itself.
 /// What could fail was asked when they were accepted.
-template <class T>
-void Raft<T>::go_on_reconfiguring() {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::go_on_reconfiguring() {
   if (!wanted_ || membership_->joint() || !may_change()) return;
   std::vector<Change> missing;
   bool waits = false;
@@ -139,8 +139,8 @@ void Raft<T>::go_on_reconfiguring() {
 }
 
 /// The commit index has moved: memberships go on, and reads may be answered.
-template <class T>
-void Raft<T>::after_commit() {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::after_commit() {
   if (role_ != Role::leader) return;
   if (membership_committed()) {
     if (membership_->joint() && membership_->auto_leave) {
@@ -157,8 +157,8 @@ void Raft<T>::after_commit() {
   settle_reads();
 }
 
-template <class T>
-Result<void> Raft<T>::transfer_leadership(ServerId to) {
+template <class T, class Log, class State, class Observer>
+Result<void> Raft<T, Log, State, Observer>::transfer_leadership(ServerId to) {
   if (role_ != Role::leader) return fail("only the leader can transfer leadership; ask server " + std::to_string(leader_));
   if (to == config_.id) return fail("server " + std::to_string(to) + " is already the leader");
   if (!membership_->votes(to)) return fail("server " + std::to_string(to) + " is not a voter, so it cannot become leader");
@@ -171,8 +171,8 @@ Result<void> Raft<T>::transfer_leadership(ServerId to) {
 }
 
 /// R11: once the other one has the whole log. Told again with each heartbeat.
-template <class T>
-void Raft<T>::send_timeout_now() {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::send_timeout_now() {
   const Progress<T>* p = find(transfer_to_);
   if (p == nullptr || p->match < log_length()) return;
   timeout_now_due_ = false;

@@ -3,8 +3,8 @@
 
 namespace paxoscope::raft {
 
-template <class T>
-Result<uint64_t> Raft<T>::read() {
+template <class T, class Log, class State, class Observer>
+Result<uint64_t> Raft<T, Log, State, Observer>::read() {
   if (own_reads_.size() >= config_.max_waiting)
     return fail(std::to_string(config_.max_waiting) + " reads are already pending (max_waiting); try again later");
   const uint64_t ticket = static_cast<uint64_t>(values().incarnation) << 32 | next_read_++;
@@ -12,8 +12,8 @@ Result<uint64_t> Raft<T>::read() {
   return ticket;
 }
 
-template <class T>
-std::vector<ReadReady> Raft<T>::take_reads() {
+template <class T, class Log, class State, class Observer>
+std::vector<ReadReady> Raft<T, Log, State, Observer>::take_reads() {
   std::vector<ReadReady> ready;
   for (; !own_reads_.empty(); own_reads_.pop()) {
     const OwnRead& read = own_reads_.front();
@@ -25,8 +25,8 @@ std::vector<ReadReady> Raft<T>::take_reads() {
 
 /// To the leader, and again after an election timeout without an answer: one request for all reads that are due. What it
 /// brings is true for every read that was asked before it was sent.
-template <class T>
-void Raft<T>::route_reads() {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::route_reads() {
   if (leader_ == 0) return;
   uint64_t newest = 0;
   for (OwnRead& read : own_reads_) {
@@ -41,15 +41,15 @@ void Raft<T>::route_reads() {
     outbox_.send_after(start_write_.number(), {config_.id, leader_, 0, ReadRequest{newest}});
 }
 
-template <class T>
-bool Raft<T>::lease_holds() const {
+template <class T, class Log, class State, class Observer>
+bool Raft<T, Log, State, Observer>::lease_holds() const {
   if (config_.reads != ReadPath::lease || role_ != Role::leader) return false;
   if ((transfer_to_ != 0 || timeout_now_sent_) && on(Switch::R11_lease)) return false;
   return now_ < lease_until_;
 }
 
-template <class T>
-void Raft<T>::accept_read(ServerId from, uint64_t ticket) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::accept_read(ServerId from, uint64_t ticket) {
   if (role_ != Role::leader || pending_reads_.size() >= config_.max_waiting) return;
   for (const PendingRead& read : pending_reads_)
     if (read.from == from && read.ticket == ticket) return;
@@ -64,8 +64,8 @@ void Raft<T>::accept_read(ServerId from, uint64_t ticket) {
 }
 
 /// Answers what can be answered. A read that arrived before the first commit of this term starts its round after it.
-template <class T>
-void Raft<T>::settle_reads() {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::settle_reads() {
   if (pending_reads_.empty()) return;
   const bool may_serve = committed_in_term() || !on(Switch::R12_term);
   const bool leased = may_serve && lease_holds();
@@ -87,8 +87,8 @@ void Raft<T>::settle_reads() {
   });
 }
 
-template <class T>
-void Raft<T>::answer_read(const PendingRead& read) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::answer_read(const PendingRead& read) {
   note(Rule::R12, read.logged ? "{s} answers {1}'s read: the read's log entry, at index {0}, is committed"
                               : "{s} answers {1}'s read: it has confirmed that it is still leader, and the read index is {0}",
        {note_index("index", read.index), note_server("requested by", read.from)});
@@ -101,16 +101,16 @@ void Raft<T>::answer_read(const PendingRead& read) {
   answer.index = read.index;
 }
 
-template <class T>
-void Raft<T>::handle_read_answer(const ReadAnswer& m) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::handle_read_answer(const ReadAnswer& m) {
   if (m.ticket >> 32 != values().incarnation) return;
   for (OwnRead& read : own_reads_)
     if (read.ticket <= m.ticket && read.ready_at == 0) read.ready_at = m.index + 1;
 }
 
 /// R12: the newest round that a quorum has answered. A lease counts from when it was sent.
-template <class T>
-void Raft<T>::confirm_rounds() {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::confirm_rounds() {
   const uint64_t confirmed = quorum_reached(*membership_, [&](ServerId id) -> uint64_t {
     if (id == config_.id) return round_;
     const Progress<T>* p = find(id);

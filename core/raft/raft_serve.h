@@ -15,8 +15,8 @@ Write begin(const Config& config, State& state, LogIndex snapshot_index, LogInde
 }
 }  // namespace detail
 
-template <class T>
-Raft<T>::Raft(const Config& config, Storage<T> storage)
+template <class T, class Log, class State, class Observer>
+Raft<T, Log, State, Observer>::Raft(const Config& config, StorageType storage)
     : config_(config),
       storage_(std::move(storage)),
       start_write_(detail::begin(config_, storage_.state, storage_.log.trimmed_to(), storage_.log.length())),
@@ -31,8 +31,8 @@ Raft<T>::Raft(const Config& config, Storage<T> storage)
   if (used && config_.reads == ReadPath::lease) quiet_until_ = config_.election_ticks;
 }
 
-template <class T>
-void Raft<T>::tick(uint32_t ticks) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::tick(uint32_t ticks) {
   for (; ticks > 0; --ticks) {
     ++now_;
     if (++election_elapsed_ >= election_timeout_ticks()) fire_election();
@@ -40,23 +40,23 @@ void Raft<T>::tick(uint32_t ticks) {
   }
 }
 
-template <class T>
-uint32_t Raft<T>::ticks_to_next_timer() const {
+template <class T, class Log, class State, class Observer>
+uint32_t Raft<T, Log, State, Observer>::ticks_to_next_timer() const {
   const uint32_t timeout = election_timeout_ticks();
   const uint32_t ticks = timeout > election_elapsed_ ? timeout - election_elapsed_ : 1;
   return role_ == Role::leader ? std::min(ticks, config_.heartbeat_ticks - heartbeat_elapsed_) : ticks;
 }
 
-template <class T>
-void Raft<T>::pass_quiet_ticks(uint32_t ticks) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::pass_quiet_ticks(uint32_t ticks) {
   PAXO_ASSERT(ticks < ticks_to_next_timer());
   now_ += ticks;
   election_elapsed_ += ticks;
   if (role_ == Role::leader) heartbeat_elapsed_ += ticks;
 }
 
-template <class T>
-void Raft<T>::fire_election() {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::fire_election() {
   if (role_ != Role::leader) {
     // A timer that somebody else fires keeps no time, and leases rest on followers that do.
     if (config_.reads == ReadPath::lease && config_.sticky() && hears_leader())
@@ -73,16 +73,16 @@ void Raft<T>::fire_election() {
   check_disk();
 }
 
-template <class T>
-void Raft<T>::fire_heartbeat() {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::fire_heartbeat() {
   heartbeat_elapsed_ = 0;
   if (role_ != Role::leader) return;
   heartbeat_due_ = true;
   timeout_now_due_ = transfer_to_ != 0;
 }
 
-template <class T>
-void Raft<T>::handle(const Message<T>& m) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::handle(const Message<T>& m) {
   if (m.to != config_.id || m.from == 0 || m.from == config_.id || !take_term(m)) return;
   std::visit(Overloaded{[&](const AppendEntries<T>& body) { handle_append(m.from, body); },
                         [&](const AppendAnswer& body) { handle_append_answer(m.from, body); },
@@ -103,8 +103,8 @@ void Raft<T>::handle(const Message<T>& m) {
 }
 
 /// Closes one atomic write of log and values.
-template <class T>
-Write Raft<T>::commit_writes() {
+template <class T, class Log, class State, class Observer>
+Write Raft<T, Log, State, Observer>::commit_writes() {
   const Write write = Write::commit(storage_.state);
   if (term_dirty_) term_write_ = write;
   if (log_dirty_) flush_.record(write, log_length(), storage_.state.durable());
@@ -114,19 +114,19 @@ Write Raft<T>::commit_writes() {
 }
 
 /// Everything written up to State::durable() survives a crash now: the own vote and the own copy count.
-template <class T>
-void Raft<T>::absorb_durable() {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::absorb_durable() {
   flush_.reached(storage_.state.durable());
   if (older_snapshot_ && snapshot_write_.done(storage_.state.durable()) && !snapshot_dirty_) older_snapshot_ = nullptr;
   count_votes();
   if (role_ == Role::leader) advance_commit_index();
 }
 
-template <class T>
-void Raft<T>::storage_progress() { absorb_durable(); }
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::storage_progress() { absorb_durable(); }
 
-template <class T>
-void Raft<T>::take_outgoing(std::vector<Message<T>>& out) {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::take_outgoing(std::vector<Message<T>>& out) {
   absorb_durable();
   if (role_ == Role::leader) {
     append_waiting();
@@ -151,8 +151,8 @@ void Raft<T>::take_outgoing(std::vector<Message<T>>& out) {
   });
 }
 
-template <class T>
-Step Raft<T>::step(Move move, const Mark* mark) const {
+template <class T, class Log, class State, class Observer>
+Step Raft<T, Log, State, Observer>::step(Move move, const Mark* mark) const {
   Step step{move, role_, term(), values().vote, commit_index(), log_length()};
   if (mark != nullptr && mark->membership) {
     step.from = membership_;
@@ -164,8 +164,8 @@ Step Raft<T>::step(Move move, const Mark* mark) const {
   return step;
 }
 
-template <class T>
-Result<SnapshotFuture> Raft<T>::perform_snapshot(LogIndex index) {
+template <class T, class Log, class State, class Observer>
+Result<SnapshotFuture> Raft<T, Log, State, Observer>::perform_snapshot(LogIndex index) {
   if (!StateOf<T>::exists) return fail("this entry type does not support snapshots");
   if (index > commit_index())
     return fail("a snapshot can cover only committed entries, which end at index " +
@@ -178,7 +178,7 @@ Result<SnapshotFuture> Raft<T>::perform_snapshot(LogIndex index) {
     return fail("the configuration at index " + std::to_string(upto) +
                 " is not known here; the snapshot must include the entry that added this server");
   keep_durable_snapshot();
-  storage_.snapshot = fold<T>(storage_, upto, std::move(membership), membership_index);
+  storage_.snapshot = fold<T, StorageArgument<Log>, State>(storage_, upto, std::move(membership), membership_index);
   storage_.log.trim(upto);
   storage_.marks.trim(upto);
   log_dirty_ = snapshot_dirty_ = true;
@@ -186,8 +186,8 @@ Result<SnapshotFuture> Raft<T>::perform_snapshot(LogIndex index) {
   return SnapshotFuture{upto, commit_writes().number()};
 }
 
-template <class T>
-void Raft<T>::add_to(Hasher& hasher) const {
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::add_to(Hasher& hasher) const {
   hasher.add(storage_, storage_.state.written() - storage_.state.durable(), flush_, outbox_.at_once.size());
   for (const auto& [write, message] : outbox_.waiting) {
     hasher.add(write, message.body.index(), (static_cast<uint64_t>(message.term) << 32) | message.to);

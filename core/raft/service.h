@@ -13,14 +13,34 @@
 
 namespace paxoscope::raft {
 
-template <class T>
+/// How a proposal or a read ended.
+enum class Outcome : uint8_t {
+  committed,  ///< The entry is committed at `index`.
+  replaced,   ///< The entry can never commit, because a newer term has committed a log without it.
+  unknown,    ///< The entry was forwarded without an answer, or a snapshot covers its index (R15).
+  readable,   ///< The state after entry `index`, or any later state, answers the read.
+};
+
+/// The end of a proposal or a read in Raft's own terms; News says the same for every protocol.
+struct Settled {
+  uint64_t number = 0;  ///< What propose_command or read_command returned.
+  Outcome outcome = Outcome::unknown;
+  Term proposed = 0;    ///< The term of the proposal's entry, or 0 if it is not known.
+  Term term = 0;        ///< The term that committed or replaced the entry, or 0 if it is not known.
+  LogIndex index = 0;
+};
+
+/// The template parameters are those of Raft.
+template <class T, class Log = MemorySequence<T>, class State = MemoryRaftState, class Observer = NoNotes>
 class Service {
  public:
-  using Server = Raft<T>;
+  using Server = Raft<T, Log, State, Observer>;
+  using StorageType = typename Server::StorageType;
+  using MessageType = Message<T>;
   static constexpr bool kTalksToItself = false;
   static constexpr uint32_t kPatience = 4;  ///< election timeouts until a forwarded proposal counts as lost or unknown
 
-  static Result<Service> with(const Config& config, Storage<T> storage) {
+  static Result<Service> with(const Config& config, StorageType storage) {
     Result<Server> server = Server::with(config, std::move(storage));
     if (!server) return tl::unexpected<Error>(server.error());
     return Service(std::move(*server));
@@ -34,7 +54,7 @@ class Service {
     server_.storage().state.set_durable(write);
     server_.storage_progress();
   }
-  const Storage<T>& storage() const { return server_.storage(); }
+  const StorageType& storage() const { return server_.storage(); }
   uint64_t written() const { return storage().state.written(); }
   std::vector<Note> take_notes() { return server_.take_notes(); }
 
@@ -102,6 +122,20 @@ class Service {
         continue;  // the host asked the server itself
       out.push_back({.number = reads_.front().number, .fate = Fate::readable, .index = ready.index});
       reads_.pop();
+    }
+  }
+
+  void take_settled(std::vector<Settled>& out) {
+    std::vector<News<T>> all;
+    take_settled(all);
+    for (const News<T>& news : all) {
+      const Outcome outcome = news.fate == Fate::decided    ? Outcome::committed
+                              : news.fate == Fate::never    ? Outcome::replaced
+                              : news.fate == Fate::readable ? Outcome::readable
+                                                            : Outcome::unknown;
+      const auto proposed = static_cast<Term>(news.ballot.number);
+      const Term term = outcome == Outcome::committed ? proposed : static_cast<Term>(news.ended_by.number);
+      out.push_back({news.number, outcome, proposed, term, news.index});
     }
   }
 

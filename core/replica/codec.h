@@ -90,6 +90,8 @@ class Writing : public Archive<Own> {
     } else if constexpr (detail::kVariant<V>) {
       own().number(v.index(), 1);
       std::visit([&](const auto& one) { value(one); }, v);
+    } else if constexpr (requires { own().hasher(); } && !requires { fields(own(), const_cast<V&>(v)); }) {
+      own().hasher().add(v);  // a value that is only ever hashed needs no `fields`
     } else {
       fields(own(), const_cast<V&>(v));  // which changes nothing where kReads is false
     }
@@ -123,6 +125,7 @@ class HashWriter final : public Writing<HashWriter> {
   explicit HashWriter(Hasher& hasher) : hasher_(hasher) {}
   void number(uint64_t value, size_t) { hasher_.add(value); }
   void text(std::string_view text) { hasher_.add(text); }
+  Hasher& hasher() { return hasher_; }
 
  private:
   Hasher& hasher_;

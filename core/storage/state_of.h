@@ -17,7 +17,9 @@ namespace paxoscope {
 template <class T>
 struct StateOf {
   static constexpr bool exists = false;
-  struct Type {};
+  struct Type {
+    template <class A> friend void fields(A&, Type&) {}
+  };
   static void apply(Type&, LogIndex, const T&) {}
   template <class Visit>
   static Type changes(const Type&, Visit&&) {

@@ -8,6 +8,7 @@
 #include "base/types.h"
 #include "storage/entries.h"
 #include "storage/memory_sequence.h"
+#include "storage/sequence.h"
 #include "storage/stop_sign.h"
 
 namespace paxoscope {
@@ -32,14 +33,17 @@ template <class A> void fields(A& a, PaxosValues& v) {
 /// Keeps the small durable values and numbers atomic writes. Changes made through `edit()` belong to the open
 /// batch; `commit()` closes the batch of everything written since the last commit, in the sequence as well, and returns
 /// its number; `durable()` is the newest write that a crash cannot lose.
-template <class S>
-concept PaxosState = std::copyable<S> && requires(S s, const S c) {
-  { c.values() } -> std::convertible_to<const PaxosValues&>;
-  { s.edit() } -> std::same_as<PaxosValues&>;
+template <class S, class V>
+concept ValueState = std::copyable<S> && requires(S s, const S c) {
+  { c.values() } -> std::convertible_to<const V&>;
+  { s.edit() } -> std::same_as<V&>;
   { s.commit() } -> std::same_as<uint64_t>;
   { c.written() } -> std::same_as<uint64_t>;
   { c.durable() } -> std::same_as<uint64_t>;
 };
+
+template <class S>
+concept PaxosState = ValueState<S, PaxosValues>;
 
 /// Values in memory. Synchronous: a commit is durable at once. Otherwise the host reports with set_durable().
 template <class V>

@@ -192,16 +192,21 @@ TEST_SUITE("config") {
       CHECK(cluster.leader() == first);
     }
   }
-  TEST_CASE("the logger hears of leaders") {
+  TEST_CASE("the logger reports elections, phases and decisions") {
     Lines lines;
     Cluster cluster({A, B}, [&](Config& config) {
       config.configuration = 7;
       if (config.pid == A) config.logger = &lines;
     });
     cluster.run(30);
-    REQUIRE(lines.lines.size() == 1);
-    CHECK(lines.lines[0].first == LogLevel::info);
-    CHECK(lines.lines[0].second == "configuration 7: server 1 follows ballot 1 (priority 0) of server 2");
+    REQUIRE(cluster.at(A).propose_normal('x'));
+    cluster.run(30);
+    const std::vector<std::pair<LogLevel, std::string>> expected = {
+        {LogLevel::info, "configuration 7: server 1 follows ballot 1 (priority 0) of server 2"},
+        {LogLevel::info, "configuration 7: server 1 enters the prepare phase as follower in ballot 1 of server 2"},
+        {LogLevel::info, "configuration 7: server 1 enters the accept phase as follower in ballot 1 of server 2"},
+        {LogLevel::debug, "configuration 7: server 1 has decided the log up to index 1"}};
+    CHECK(lines.lines == expected);
   }
 }
 

@@ -20,6 +20,11 @@ struct RaftValues {
 
 template <class A> void fields(A& a, RaftValues& v) { a(v.term).id(v.vote)(v.commit, v.incarnation, v.initial); }
 
+template <class S>
+concept RaftState = ValueState<S, RaftValues>;
+
+using MemoryRaftState = MemoryValues<RaftValues>;
+
 /// Sums up entries 1..index (R13). Sessions are part of the state (R14).
 template <class T>
 struct Snapshot {
@@ -42,12 +47,19 @@ template <class T>
 using SnapshotRef = std::shared_ptr<const Snapshot<T>>;
 
 /// One commit spans them all. log and marks have the same length and begin at the same place.
-template <class T>
+/// T is the entry type, or a Sequence of entries.
+template <class T, class State = MemoryRaftState>
 struct Storage {
-  MemorySequence<T> log;
+  LogOf<T> log;
   MarkLog marks;
-  MemoryValues<RaftValues> state;
-  SnapshotRef<T> snapshot = {};  ///< of entries 1..log.trimmed_to()
+  State state;
+  SnapshotRef<typename LogOf<T>::Entry> snapshot = {};  ///< of entries 1..log.trimmed_to()
+
+  /// Storage<T> and Storage<MemorySequence<T>> are interchangeable.
+  template <SameLog<T> Other>
+  operator Storage<Other, State>() const {
+    return {log, marks, state, snapshot};
+  }
 
   void add_to(Hasher& hasher) const {
     const RaftValues& values = state.values();
@@ -62,8 +74,8 @@ struct Storage {
 template <class A, class T> void fields(A& a, Storage<T>& s) { a(s.log, s.marks, s.state, s.snapshot); }
 
 /// The snapshot of entries 1..index, from the one before and the log. `membership`: in effect at `index`.
-template <class T>
-SnapshotRef<T> fold(const Storage<T>& storage, LogIndex index, MembershipRef membership, LogIndex membership_index) {
+template <class T, class Log, class State>
+SnapshotRef<T> fold(const Storage<Log, State>& storage, LogIndex index, MembershipRef membership, LogIndex membership_index) {
   auto sum = storage.snapshot ? std::make_shared<Snapshot<T>>(*storage.snapshot) : std::make_shared<Snapshot<T>>();
   PAXO_ASSERT(sum->index == storage.log.trimmed_to() && index <= storage.log.length());
   for (LogIndex i = sum->index + 1; i <= index; ++i)
@@ -73,6 +85,12 @@ SnapshotRef<T> fold(const Storage<T>& storage, LogIndex index, MembershipRef mem
   sum->membership = std::move(membership);
   sum->membership_index = membership_index;
   return sum;
+}
+
+/// The same, with the entry type deduced.
+template <class T>
+SnapshotRef<T> fold(const Storage<T>& storage, LogIndex index, MembershipRef membership, LogIndex membership_index) {
+  return fold<T, T, MemoryRaftState>(storage, index, std::move(membership), membership_index);
 }
 
 /// A state may be cut into parts for sending (R13), if StateOf<T> has beside `merge`:
