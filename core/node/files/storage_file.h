@@ -5,10 +5,12 @@
 
 #include <fcntl.h>
 #include <sys/file.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <cerrno>
+#include <cstdio>
 #include <cstring>
 #include <filesystem>
 #include <memory>
@@ -21,80 +23,33 @@
 
 #include "base/hash.h"
 #include "base/result.h"
+#include "node/files/storage_format.h"
 #include "node/files/storage_recovery.h"
 #include "omnipaxos/sequence_paxos.h"
 #include "node/platform/system_calls.h"
 
 namespace paxoscope::native {
 
-/// Values that are copied byte by byte, into a record and out of it.
-class RecordWriter {
- public:
-  template <class V>
-  void put(const V& value) {
-    static_assert(std::is_trivially_copyable_v<V>);
-    const auto* first = reinterpret_cast<const char*>(&value);
-    bytes_.insert(bytes_.end(), first, first + sizeof value);
-  }
-  template <class V>
-  void put_all(const std::vector<V>& values) {
-    put(static_cast<uint32_t>(values.size()));
-    for (const V& value : values) put(value);
-  }
-  const std::vector<char>& bytes() const { return bytes_; }
-  void clear() { bytes_.clear(); }
-
- private:
-  std::vector<char> bytes_;
-};
-
-class RecordReader {
- public:
-  RecordReader(const char* first, size_t size) : at_(first), end_(first + size) {}
-  /// False: the record is shorter than what it should hold.
-  template <class V>
-  bool take(V& value) {
-    static_assert(std::is_trivially_copyable_v<V>);
-    if (static_cast<size_t>(end_ - at_) < sizeof value) return false;
-    std::memcpy(&value, at_, sizeof value);
-    at_ += sizeof value;
-    return true;
-  }
-  template <class V>
-  bool take_all(std::vector<V>& values) {
-    uint32_t count = 0;
-    if (!take(count) || static_cast<size_t>(end_ - at_) / sizeof(V) < count) return false;
-    values.resize(count);
-    for (V& value : values)
-      if (!take(value)) return false;
-    return true;
-  }
-  /// The number of bytes that have not been read yet.
-  size_t remaining() const { return static_cast<size_t>(end_ - at_); }
-
- private:
-  const char* at_;
-  const char* end_;
-};
-
-/// T: trivially copyable entries. Snapshots are not kept: a storage that begins with one is refused.
+/// T is trivially copyable, or a type that the codec can write, such as a string or a struct with a `fields` function.
+/// Snapshots are not kept: a storage that begins with one is refused.
 template <class T>
 class StorageFile {
  public:
   using StorageType = omnipaxos::Storage<T>;
-  static constexpr uint32_t kMaxRecordBytes = 1u << 30;
-  static constexpr std::string_view kMark = "paxoscope storage 1\n";  ///< a file begins with it
+  static constexpr uint32_t kMaxRecordBytes = kMaxStorageRecordBytes;
+  static constexpr std::string_view kMark = "paxoscope storage 2\n";  ///< a new file begins with it
 
   /// Opens or creates the file and locks it for the lifetime of the result. `storage()` holds all complete records; a torn last
   /// record is truncated. Fails without changing the file if it is locked, or corrupt before its last record.
+  /// A file with 32-bit member sets is rewritten atomically in the current format.
   static Result<StorageFile> open(const std::string& path) {
     StorageFile file;
     file.descriptor_ = ::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0644);
     if (file.descriptor_ < 0) return fail("cannot open " + path + ": " + std::strerror(errno));
-    if (::flock(file.descriptor_, LOCK_EX | LOCK_NB) != 0) {
-      if (errno == EWOULDBLOCK) return fail(path + " is locked by another server; stop that server or use a different file");
-      return fail("cannot lock " + path + ": " + std::strerror(errno));
-    }
+    const bool locked = ::flock(file.descriptor_, LOCK_EX | LOCK_NB) == 0;
+    if (!locked && errno != EWOULDBLOCK) return fail("cannot lock " + path + ": " + std::strerror(errno));
+    if (!locked || file.was_replaced(path))
+      return fail(path + " is locked by another server; stop that server or use a different file");
     if (Result<void> loaded = file.load(path); !loaded) return tl::unexpected<Error>(loaded.error());
     if (Result<void> named = sync_folder_of(path); !named) return tl::unexpected<Error>(named.error());
     return file;
@@ -125,15 +80,7 @@ class StorageFile {
     // Within one accepted ballot a log only grows; otherwise everything that is not decided may differ.
     const bool grows = now.accepted == before.accepted && now.configuration == before.configuration;
     const LogIndex keep = std::min(grows ? kept_.log.length() : before.decided, storage.log.length());
-    record_.clear();
-    put_values(now);
-    record_.put(keep);
-    record_.put(storage.log.length() - keep);
-    for (LogIndex i = keep + 1; i <= storage.log.length(); ++i) record_.put(storage.log.at(i));
-    std::vector<omnipaxos::AttemptRun> runs;
-    storage.attempts.each(keep + 1, storage.log.length() + 1, [&](const omnipaxos::AttemptRun& run) { runs.push_back(run); });
-    record_.put_all(runs);
-    if (Result<void> done = append(); !done) {
+    if (Result<void> done = append(Format::encode(storage, keep, storage.log.length())); !done) {
       failed_ = true;
       return done;
     }
@@ -143,6 +90,9 @@ class StorageFile {
 
  private:
   using Head = StorageRecordHeader;
+  using Format = StorageFormat<T, ServerSet>;
+  using NarrowFormat = StorageFormat<T, uint32_t>;
+  static constexpr std::string_view kFormat1Mark = "paxoscope storage 1\n";
 
   StorageFile() : kept_{{}, {}, MemoryState(false), {}} {}
 
@@ -150,40 +100,6 @@ class StorageFile {
     Hasher hasher;
     hasher.add(std::string_view(first, bytes));
     return hasher.value();
-  }
-
-  void put_values(const PaxosValues& values) {
-    record_.put(values.promised);
-    record_.put(values.accepted);
-    record_.put(values.named);
-    record_.put(values.decided);
-    record_.put(values.incarnation);
-    record_.put(values.configuration);
-    record_.put(values.members);
-    record_.put_all(values.sealed);
-    record_.put(static_cast<uint32_t>(values.stop ? 1 : 0));
-    if (!values.stop) return;
-    record_.put(values.stop->next);
-    record_.put(values.stop->members);
-    record_.put(values.stop->named);
-    record_.put_all(std::vector<char>(values.stop->metadata.begin(), values.stop->metadata.end()));
-  }
-
-  static bool take_values(RecordReader& reader, PaxosValues& values) {
-    uint32_t stops = 0;
-    if (!(reader.take(values.promised) && reader.take(values.accepted) && reader.take(values.named) &&
-          reader.take(values.decided) && reader.take(values.incarnation) && reader.take(values.configuration) &&
-          reader.take(values.members) && reader.take_all(values.sealed) && reader.take(stops)))
-      return false;
-    values.stop = nullptr;
-    if (stops == 0) return true;
-    auto stop = std::make_shared<StopSign>();
-    std::vector<char> metadata;
-    if (!(reader.take(stop->next) && reader.take(stop->members) && reader.take(stop->named) && reader.take_all(metadata)))
-      return false;
-    stop->metadata.assign(metadata.begin(), metadata.end());
-    values.stop = std::move(stop);
-    return true;
   }
 
   /// A new file survives a crash only once its name does.
@@ -197,44 +113,6 @@ class StorageFile {
     return {};
   }
 
-  /// False: not a record that `write` makes.
-  bool replay(const char* first, size_t bytes) {
-    RecordReader reader(first, bytes);
-    LogIndex keep = 0, count = 0;
-    if (!take_values(reader, kept_.state.edit()) || !reader.take(keep) || !reader.take(count)) return false;
-    if (keep > kept_.log.length() || count > bytes / sizeof(T)) return false;
-    kept_.log.truncate(keep);
-    kept_.attempts.truncate(keep);
-    for (; count > 0; --count) {
-      T entry;
-      if (!reader.take(entry)) return false;
-      kept_.log.append(entry);
-    }
-    std::vector<omnipaxos::AttemptRun> runs;
-    if (!reader.take_all(runs)) return false;
-    for (const omnipaxos::AttemptRun& run : runs) {
-      if (run.first != kept_.attempts.length() + 1) return false;
-      kept_.attempts.append(run);
-    }
-    return kept_.attempts.length() == kept_.log.length();
-  }
-
-  /// Follows the counts in a payload without reading its entries. Returns nothing if they are implausible or cut off.
-  static std::optional<StoragePayloadLayout> layout_of(std::string_view payload) {
-    RecordReader reader(payload.data(), payload.size());
-    PaxosValues values;
-    LogIndex keep = 0, count = 0;
-    if (!take_values(reader, values) || !reader.take(keep) || !reader.take(count) || count > kMaxRecordBytes / sizeof(T))
-      return std::nullopt;
-    const size_t entries_end = payload.size() - reader.remaining() + count * sizeof(T);
-    uint32_t runs = 0;
-    const size_t runs_begin = entries_end + sizeof runs;
-    constexpr size_t kRunBytes = sizeof(omnipaxos::AttemptRun);
-    if (runs_begin > payload.size()) return StoragePayloadLayout{entries_end, runs_begin, runs_begin + count * kRunBytes};
-    std::memcpy(&runs, payload.data() + entries_end, sizeof runs);
-    return StoragePayloadLayout{entries_end, runs_begin + runs * kRunBytes, runs_begin + runs * kRunBytes};
-  }
-
   Result<void> load(const std::string& path) {
     std::vector<char> all;
     char part[1 << 16];
@@ -243,30 +121,75 @@ class StorageFile {
       all.insert(all.end(), part, part + got);
     }
     // A file of something else is left alone; the beginning of our own mark is a crash right after the file was made.
-    const size_t seen = std::min(all.size(), kMark.size());
-    if (std::string_view(all.data(), seen) != kMark.substr(0, seen))
-      return fail(path + " is not a Paxoscope storage file; it was left unchanged");
-    if (seen < kMark.size()) return begin();
-    size_t at = kMark.size();
     const std::string_view content(all.data(), all.size());
+    if (content.size() < kMark.size() && (kMark.starts_with(content) || kFormat1Mark.starts_with(content))) return begin();
+    const bool format1 = content.starts_with(kFormat1Mark);
+    if (!format1 && content.starts_with(kMark.substr(0, kMark.rfind(' ') + 1)) && !content.starts_with(kMark))
+      return fail(path + " has a storage format that this version of Paxoscope does not know; it was left unchanged");
+    if (!format1 && !content.starts_with(kMark)) return fail(path + " is not a Paxoscope storage file; it was left unchanged");
+    std::vector<std::string_view> payloads;
+    size_t at = kMark.size();
     while (const std::optional<Head> head = Head::read(content.substr(at))) {
       const std::string_view payload = content.substr(at + sizeof(Head));
       if (!head->matches(payload, head->payload_bytes)) break;
-      if (!replay(payload.data(), head->payload_bytes))
-        return fail(path + ": the record at byte " + std::to_string(at) +
-                    " cannot be decoded; the file may have been written with a different entry type");
+      payloads.push_back(payload.substr(0, head->payload_bytes));
       at += sizeof(Head) + head->payload_bytes;
     }
-    if (!is_torn_write(content.substr(at), layout_of))
+    // Format 1 has two layouts under one mark. The counts in a record add up to its size only in the right one.
+    const bool narrow = format1 && !std::all_of(payloads.begin(), payloads.end(), Format::fits);
+    for (const std::string_view payload : payloads)
+      if (!(narrow ? NarrowFormat::decode(payload, kept_) : Format::decode(payload, kept_)))
+        return fail(path + ": the record at byte " + std::to_string(payload.data() - sizeof(Head) - content.data()) +
+                    " cannot be decoded; the file may have been written with a different entry type");
+    const bool may_be_narrow = narrow || (format1 && payloads.empty());
+    if ((!narrow && !is_torn_write(content.substr(at), Format::layout_of)) ||
+        (may_be_narrow && !is_torn_write(content.substr(at), NarrowFormat::layout_of)))
       return fail(path + " is corrupt: the record at byte " + std::to_string(at) +
                   " is damaged. The file was left unchanged, because truncating it would lose promises and accepted entries. "
                   "Replace this server through a reconfiguration");
     truncated_bytes_ = all.size() - at;
+    if (may_be_narrow) return upgrade(path);
     if (::ftruncate(descriptor_, static_cast<off_t>(at)) != 0 || ::lseek(descriptor_, 0, SEEK_END) < 0)
       return fail("cannot truncate the torn last record of " + path + ": " + std::strerror(errno));
     // A process that was killed before its sync leaves a record that is readable but not yet durable.
     if (platform::sync_data(descriptor_) != 0) return fail("cannot sync " + path + ": " + std::strerror(errno));
     return {};
+  }
+
+  /// Whether another server upgraded the file between our open and our lock.
+  bool was_replaced(const std::string& path) const {
+    struct stat opened = {}, named = {};
+    return ::fstat(descriptor_, &opened) == 0 && ::stat(path.c_str(), &named) == 0 && opened.st_ino != named.st_ino;
+  }
+
+  /// Replaces the file by one that holds `kept_` in the current format. A crash leaves one or the other.
+  Result<void> upgrade(const std::string& path) {
+    std::error_code error;
+    const std::string target = std::filesystem::canonical(path, error).string();
+    const std::string temporary = target + ".upgrade";
+    StorageFile upgraded;
+    const auto failure = [&](const std::string& reason) {
+      if (upgraded.descriptor_ >= 0) ::unlink(temporary.c_str());
+      return fail("cannot upgrade " + path + " to the current format, so it was left unchanged: " + reason);
+    };
+    if (error) return failure(error.message());
+    struct stat original = {};
+    upgraded.descriptor_ = ::open(temporary.c_str(), O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
+    if (upgraded.descriptor_ < 0 || ::flock(upgraded.descriptor_, LOCK_EX | LOCK_NB) != 0 ||
+        ::fstat(descriptor_, &original) != 0 || ::fchmod(upgraded.descriptor_, original.st_mode & 0777) != 0)
+      return failure(std::strerror(errno));
+    if (Result<void> done = upgraded.begin(); !done) return failure(done.error().text);
+    // The last record holds no entries, so that later damage to them is never mistaken for a torn write.
+    const LogIndex per_record = std::max<LogIndex>(1, (kMaxRecordBytes / 16) / (sizeof(T) + sizeof(omnipaxos::AttemptRun)));
+    for (LogIndex keep = 0;;) {
+      const LogIndex last = std::min(keep + per_record, kept_.log.length());
+      if (Result<void> done = upgraded.append(Format::encode(kept_, keep, last)); !done) return failure(done.error().text);
+      if (last == keep) break;
+      keep = last;
+    }
+    if (::rename(temporary.c_str(), target.c_str()) != 0) return failure(std::strerror(errno));
+    std::swap(descriptor_, upgraded.descriptor_);
+    return sync_folder_of(target);
   }
 
   Result<void> begin() {
@@ -275,8 +198,8 @@ class StorageFile {
     return {};
   }
 
-  Result<void> append() {
-    const std::vector<char>& bytes = record_.bytes();
+  Result<void> append(const RecordWriter& record) {
+    const std::vector<char>& bytes = record.bytes();
     if (bytes.size() > kMaxRecordBytes) return fail("a single write to a storage file is limited to 1 GiB");
     const Head head{static_cast<uint32_t>(bytes.size()), 0, sum_of(bytes.data(), bytes.size())};
     std::vector<char> whole(sizeof head + bytes.size());
@@ -293,7 +216,6 @@ class StorageFile {
 
   int descriptor_ = -1;
   StorageType kept_;
-  RecordWriter record_;
   bool failed_ = false;
   size_t truncated_bytes_ = 0;
 };

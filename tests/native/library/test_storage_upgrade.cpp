@@ -1,0 +1,146 @@
+// Storage files that releases 9676fd3 (32-bit member sets) and 94a3fe2 (64-bit) wrote under the same format
+// mark.
+#include <doctest/doctest.h>
+
+#include <filesystem>
+#include <fstream>
+#include <sstream>
+
+#include "node/files/storage_file.h"
+#include "tests/native/processes.h"
+#include "tests/places.h"
+
+namespace test_storage_upgrade {
+
+namespace {
+
+using namespace paxoscope;
+namespace fs = std::filesystem;
+using CharFile = native::StorageFile<char>;
+
+std::string read_file(const std::string& path) {
+  std::ostringstream bytes;
+  bytes << std::ifstream(path, std::ios::binary).rdbuf();
+  return bytes.str();
+}
+
+std::string fixture(const std::string& release) {
+  return read_file(source_path("tests/compat/" + release + "/storage-reconfigured.bin"));
+}
+
+std::string log_of(const CharFile& file) {
+  const Entries<char> entries = file.storage().log.slice(1, file.storage().log.length() + 1);
+  return {entries.begin(), entries.end()};
+}
+
+/// Checks everything that tests/compat/record_storage_file.cpp wrote.
+void check_whole(const Result<CharFile>& file) {
+  REQUIRE_MESSAGE(file, file.error().text);
+  const PaxosValues& values = file->storage().state.values();
+  const Ballot ballot{1, 0, 2};
+  CHECK(log_of(*file) == "ab#c!");
+  CHECK(values.promised == ballot);
+  CHECK(values.accepted == ballot);
+  CHECK(values.named == ballot);
+  CHECK(values.decided == 4);
+  CHECK(values.incarnation == 1);
+  CHECK(values.configuration == 2);
+  CHECK(values.members == set_of({2}));
+  CHECK(values.sealed == std::vector<SealedConfiguration>{{1, set_of({2}), 3, {}}});
+  REQUIRE(values.stop);
+  CHECK(values.stop->next == 3);
+  CHECK(values.stop->members == set_of({2, 5, 16}));
+  CHECK(values.stop->named == Ballot{1, 0, 5});
+  CHECK(values.stop->metadata == "moving");
+  for (LogIndex index = 1; index <= 5; ++index) {
+    CHECK(file->storage().attempts.at(index).proposer == 2);
+    CHECK(file->storage().attempts.at(index).counter == index);
+  }
+}
+
+struct StoredFile {
+  explicit StoredFile(const std::string& bytes) { std::ofstream(path, std::ios::binary) << bytes; }
+  test::Scratch scratch;
+  std::string path = scratch.file("storage");
+};
+
+}  // namespace
+
+TEST_SUITE("library") {
+  TEST_CASE("storage files of both releases open whole, and take further writes") {
+    for (const std::string release : {"9676fd3", "94a3fe2"}) {
+      CAPTURE(release);
+      const StoredFile stored(fixture(release));
+      check_whole(CharFile::open(stored.path));
+      CHECK(read_file(stored.path).starts_with(release == "9676fd3" ? CharFile::kMark : fixture(release)));
+      {
+        auto file = CharFile::open(stored.path);
+        check_whole(file);
+        CharFile::StorageType storage = file->storage();
+        storage.state.edit().members = set_of({2, 64});
+        REQUIRE(file->write(storage));
+      }
+      const auto file = CharFile::open(stored.path);
+      REQUIRE(file);
+      CHECK(file->storage().state.values().members == set_of({2, 64}));
+      CHECK(log_of(*file) == "ab#c!");
+    }
+  }
+
+  TEST_CASE("an upgrade keeps the storage file's lock, permissions and symbolic link") {
+    const StoredFile stored(fixture("9676fd3"));
+    const std::string link = stored.scratch.file("link");
+    fs::create_symlink(stored.path, link);
+    const fs::perms permissions = fs::perms::owner_read | fs::perms::owner_write | fs::perms::group_read;
+    fs::permissions(stored.path, permissions);
+    std::ofstream(stored.path + ".upgrade")
+        << std::string(10'000, 'x');  // Left by a crash during an upgrade.
+    {
+      auto file = CharFile::open(link);
+      check_whole(file);
+      REQUIRE(file->write(file->storage()));
+      CHECK_FALSE(CharFile::open(stored.path));
+    }
+    check_whole(CharFile::open(stored.path));
+    CHECK(fs::is_symlink(link));
+    CHECK(fs::status(stored.path).permissions() == permissions);
+    CHECK_FALSE(fs::exists(stored.path + ".upgrade"));
+  }
+
+  TEST_CASE("an upgrade that cannot be written leaves the storage file unchanged") {
+    const StoredFile stored(fixture("9676fd3"));
+    fs::create_directory(stored.path + ".upgrade");
+    CHECK(CharFile::open(stored.path).error().text.starts_with("cannot upgrade"));
+    CHECK(read_file(stored.path) == fixture("9676fd3"));
+  }
+
+  TEST_CASE("an old storage file loses only a torn last record, and is refused if it is corrupt") {
+    for (const std::string release : {"9676fd3", "94a3fe2"}) {
+      CAPTURE(release);
+      const std::string bytes = fixture(release);
+      const StoredFile torn(bytes.substr(0, bytes.size() - 5));
+      CHECK(log_of(CharFile::open(torn.path).value()) == "ab#c");
+      const StoredFile torn_first(bytes.substr(0, CharFile::kMark.size() + 30));
+      CHECK(CharFile::open(torn_first.path).value().truncated_bytes() == 30);
+      // The first record is the hard case: no complete record has shown which layout the file has.
+      for (size_t at = CharFile::kMark.size(); at < 200; at += 3) {
+        std::string damaged = bytes;
+        damaged[at] = static_cast<char>(damaged[at] ^ 0x40);
+        const StoredFile stored(damaged);
+        if (const auto file = CharFile::open(stored.path))
+          check_whole(file);  // The reserved field of a header holds no data.
+        else
+          CHECK(read_file(stored.path) == damaged);
+      }
+    }
+  }
+
+  TEST_CASE("a storage file of a later format is refused and left unchanged") {
+    const std::string bytes = "paxoscope storage 3\n" + fixture("94a3fe2").substr(CharFile::kMark.size());
+    const StoredFile stored(bytes);
+    CHECK(CharFile::open(stored.path).error().text.find("does not know") != std::string::npos);
+    CHECK(read_file(stored.path) == bytes);
+  }
+}
+
+}  // namespace test_storage_upgrade
