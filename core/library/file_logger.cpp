@@ -17,7 +17,8 @@ class FileLogger : public Logger {
 
   void log(LogLevel level, std::string_view text) override {
     static constexpr const char* kNames[] = {"debug", "info", "warning"};
-    std::fprintf(file_, "%s %.*s\n", kNames[static_cast<size_t>(level)], static_cast<int>(text.size()), text.data());
+    std::fprintf(file_, "%s %.*s\n", kNames[static_cast<size_t>(level)], static_cast<int>(text.size()),
+                 text.data());
     std::fflush(file_);
   }
 

@@ -1,0 +1,73 @@
+// Three replicas, each with a thread, timers and a storage file of its own. Nothing polls: messages and
+// writes leave through callbacks, and append() returns a future. The files are created in the working
+// directory.
+#include <paxoscope/library/driver.h>
+#include <paxoscope/node/files/storage_file.h>
+
+#include <future>
+#include <iostream>
+#include <map>
+#include <mutex>
+
+using namespace paxoscope;
+using namespace paxoscope::omnipaxos;
+using namespace std::chrono_literals;
+
+using Replica = Driver<std::string>;
+
+/// Stands in for sockets: it passes bytes to the replicas that are running.
+class Transport {
+ public:
+  ~Transport() {
+    for (auto& [pid, replica] : replicas_) (void)replica->stop();
+  }
+  Replica& add(ServerId pid, std::unique_ptr<Replica> replica) {
+    const std::lock_guard lock(mutex_);
+    return *(replicas_[pid] = std::move(replica));
+  }
+  void send(ServerId to, std::string message) {
+    const std::lock_guard lock(mutex_);
+    if (replicas_.contains(to)) replicas_.at(to)->receive(std::move(message));
+  }
+
+ private:
+  std::mutex mutex_;
+  std::map<ServerId, std::unique_ptr<Replica>> replicas_;
+};
+
+Replica& start(Transport& network, ServerId pid, const std::vector<ServerId>& peers) {
+  using File = native::StorageFile<std::string>;
+  const auto file = std::make_shared<File>(File::open("replica-" + std::to_string(pid) + ".storage").value());
+  auto storage = file->storage();
+
+  Replica::Callbacks callbacks;
+  callbacks.send = [&network](ServerId to, std::string message) { network.send(to, std::move(message)); };
+  callbacks.write = [file](const auto& current, const auto& done) { done(file->write(current)); };
+
+  const auto election_timeout = 100ms;
+  const Config config = Config::with(1, pid, peers).value();
+  return network.add(pid, Replica::start(config, std::move(storage), election_timeout, callbacks).value());
+}
+
+void run() {
+  Transport network;
+  start(network, 1, {2, 3});
+  Replica& replica = start(network, 2, {1, 3});
+  start(network, 3, {1, 2});
+
+  // Wait for a future...
+  const AppendResult result = replica.append("first").wait();
+  if (result.state == FutureState::resolved)
+    std::cout << "first is decided at index " << result.index << '\n';
+
+  // ...or give it a callback.
+  const auto index = std::make_shared<std::promise<LogIndex>>();
+  replica.append("second").then([index](const AppendResult& second) { index->set_value(second.index); });
+  std::cout << "second is decided at index " << index->get_future().get() << '\n';
+}
+
+int main() try { run(); } catch (const std::exception& failure) {
+  const auto* refused = dynamic_cast<const tl::bad_expected_access<Error>*>(&failure);
+  std::cerr << (refused != nullptr ? refused->error().text : failure.what()) << '\n';
+  return 1;
+}

@@ -1,0 +1,220 @@
+// Runs an OmniPaxos replica on a thread of its own, with real timers. The host supplies callbacks for the
+// network, the disk and decided entries, and never polls.
+#pragma once
+
+#include <algorithm>
+#include <chrono>
+#include <functional>
+#include <latch>
+#include <memory>
+#include <mutex>
+#include <string>
+#include <thread>
+#include <utility>
+#include <vector>
+
+#include "library/append_future.h"
+#include "library/encoding.h"
+#include "library/job_queue.h"
+#include "library/paxos.h"
+#include "omnipaxos/async.h"
+
+namespace paxoscope::omnipaxos {
+
+/// Owns a Paxos<T, Log, State> and its thread. Any thread may call any method. T must be a type that the
+/// codec can write, because messages share memory with the log and can therefore leave the thread only as
+/// bytes.
+template <class T, class Log = MemorySequence<T>, class State = MemoryState>
+class Driver {
+ public:
+  using Replica = Paxos<T, Log, State>;
+  using StorageType = typename Replica::StorageType;
+  /// Reports that a write is durable, or that it failed. Any thread may call it, even after the driver is
+  /// gone.
+  using WriteDone = std::function<void(Result<void>)>;
+
+  /// Callbacks run on the driver's thread, one at a time, and must not throw or destroy the driver.
+  struct Callbacks {
+    /// Sends a message. The receiver passes the bytes to its receive(). Messages may be lost. Required.
+    std::function<void(ServerId to, std::string message)> send = {};
+    /// Receives each decided index once, in order, and before the future of that entry completes.
+    std::function<void(const Decided<T>&)> decided = {};
+    /// Persists the storage, and calls `done` then or later. The next write starts only after that. The
+    /// storage and its copies must stay on this thread. Required with asynchronous storage, such as
+    /// MemoryState(false).
+    std::function<void(const StorageType&, WriteDone done)> write = {};
+  };
+
+  /// Incoming messages are dropped while this many jobs are queued.
+  static constexpr size_t kMaxQueuedJobs = 1 << 16;
+
+  /// Starts a member. `election_timeout` is the duration of `config.election_ticks`, and so sets the length
+  /// of a tick for all timers. Callbacks may run before this returns.
+  static Result<std::unique_ptr<Driver>> start(const Config& config, StorageType storage,
+                                               std::chrono::milliseconds election_timeout,
+                                               Callbacks callbacks, Options options = {}) {
+    options.report_settled = true;
+    return launch(Replica::with(config, std::move(storage), options), election_timeout, std::move(callbacks));
+  }
+
+  /// Starts a replica that waits to be added by a reconfiguration.
+  static Result<std::unique_ptr<Driver>> start_spare(const Config& config, StorageType storage,
+                                                     std::chrono::milliseconds election_timeout,
+                                                     Callbacks callbacks, Options options = {}) {
+    options.report_settled = true;
+    return launch(Replica::spare(config, std::move(storage), options), election_timeout,
+                  std::move(callbacks));
+  }
+
+  Driver(const Driver&) = delete;
+  Driver& operator=(const Driver&) = delete;
+  ~Driver() { (void)stop(); }
+
+  /// Proposes an entry. Entries that one thread appends are proposed in that order.
+  AppendFuture append(T entry) {
+    return propose([this, entry = std::move(entry)] { return async_.append(entry); });
+  }
+
+  /// Proposes that `new_cluster` takes over. The future resolves at the index of the stop-sign.
+  AppendFuture reconfigure(const std::vector<ServerId>& new_cluster) {
+    return propose([this, members = Replica::member_set(new_cluster)]() -> Proposed {
+      if (!members) return tl::unexpected<Error>(members.error());
+      return async_.reconfigure(T{}, *members);
+    });
+  }
+
+  /// Takes the bytes that another driver gave to `send`. Bytes that do not decode are ignored.
+  void receive(std::string message) {
+    queue_->push(
+        [this, bytes = std::move(message)] {
+          if (const auto decoded = from_bytes<Message<T>>(bytes)) async_.handle(*decoded);
+        },
+        kMaxQueuedJobs);
+  }
+
+  /// Runs `job` on the driver's thread, for example to take a snapshot or to ask who leads. Returns false,
+  /// and does not run it, if the driver has stopped.
+  bool post(std::function<void(Replica&)> job) {
+    return queue_->push([this, job = std::move(job)] { job(async_.server()); });
+  }
+
+  /// Stops the driver and waits for its thread, after which every future has completed and no callback runs.
+  /// In a callback it only requests the stop. Returns the error of a failed write, which also stops the
+  /// driver.
+  Result<void> stop() {
+    queue_->close();
+    if (std::this_thread::get_id() != thread_id_) std::call_once(joined_, [this] { thread_.join(); });
+    return write_result_;
+  }
+
+ private:
+  using Clock = std::chrono::steady_clock;
+  using Proposed = Result<typename Async<Replica>::Future>;
+
+  static Result<std::unique_ptr<Driver>> launch(Result<Replica> replica,
+                                                std::chrono::milliseconds election_timeout,
+                                                Callbacks callbacks) {
+    if (!replica) return tl::unexpected<Error>(replica.error());
+    if (election_timeout < std::chrono::milliseconds(1) || election_timeout > std::chrono::hours(1))
+      return fail("the election timeout must be between 1 ms and 1 hour");
+    if (!callbacks.send) return fail("the driver needs a send callback");
+    // Starting a replica always commits a write, which shows how the storage behaves.
+    const bool asynchronous = replica->storage().state.durable() < replica->written();
+    if (asynchronous && !callbacks.write) return fail("asynchronous storage needs a write callback");
+    if (!asynchronous && callbacks.write)
+      return fail(
+          "the write callback would never run, because the storage is synchronous; use MemoryState(false)");
+    Timing timing;
+    const auto timeout_us = static_cast<uint64_t>(std::chrono::microseconds(election_timeout).count());
+    timing.tick_us = std::max<uint64_t>(1, timeout_us / replica->config().election_ticks);
+    return std::unique_ptr<Driver>(new Driver(std::move(*replica), timing, std::move(callbacks)));
+  }
+
+  Driver(Replica replica, const Timing& timing, Callbacks callbacks)
+      : callbacks_(std::move(callbacks)),
+        async_(std::move(replica), timing,
+               {[this](const Message<T>& message) { callbacks_.send(message.to, to_bytes(message)); }, {}}),
+        thread_([this] { run(); }),
+        thread_id_(thread_.get_id()) {
+    constructed_.count_down();
+  }
+
+  AppendFuture propose(std::function<Proposed()> start_proposal) {
+    AppendFuture future(thread_id_);
+    const bool queued = queue_->push([this, future, start_proposal = std::move(start_proposal)] {
+      const Proposed proposed = start_proposal();
+      if (!proposed) {
+        completed_.emplace_back(
+            future, AppendResult{.state = FutureState::cancelled, .refusal = proposed.error().text});
+        return;
+      }
+      proposed->then([this, future](const auto& ended) {
+        completed_.emplace_back(future, AppendResult{ended.state(), ended.index(), ended.reason()});
+      });
+    });
+    if (!queued) future.complete({.state = FutureState::cancelled, .refusal = "this server has stopped"});
+    return future;
+  }
+
+  void run() {
+    constructed_.wait();
+    Clock::time_point last = Clock::now();
+    for (bool running = true; running;) {
+      async_.pump();
+      deliver();
+      start_write();
+      const std::chrono::microseconds until_timer(async_.until_timer_us());
+      const JobQueue::Batch batch = queue_->take(last + until_timer);
+      running = !batch.last;
+      if (!running) async_.stop();
+      for (const JobQueue::Job& job : batch.jobs) job();
+      // At most one timer period passes at a time. After a pause, a burst of heartbeat rounds without time
+      // for replies would look like a lost quorum.
+      const auto elapsed = std::chrono::duration_cast<std::chrono::microseconds>(Clock::now() - last);
+      last += elapsed;
+      async_.pass(static_cast<uint64_t>(std::min(elapsed, until_timer).count()));
+    }
+    deliver();
+  }
+
+  /// Delivers decided entries first, so that whoever waits for a future finds its entry applied.
+  void deliver() {
+    for (const Decided<T>& entry : async_.server().get_decided_entries())
+      if (callbacks_.decided) callbacks_.decided(entry);
+    for (auto& [future, result] : std::exchange(completed_, {})) future.complete(std::move(result));
+  }
+
+  void start_write() {
+    const StorageType& storage = async_.server().storage();
+    if (write_in_flight_ != 0 || storage.state.durable() >= storage.state.written()) return;
+    write_in_flight_ = storage.state.written();
+    // The job uses `this` only if the queue accepts it, and the driver outlives its open queue.
+    callbacks_.write(storage, [this, queue = queue_, write = write_in_flight_](Result<void> result) {
+      queue->push([this, write, result = std::move(result)] { finish_write(write, result); });
+    });
+  }
+
+  void finish_write(uint64_t write, const Result<void>& result) {
+    if (write != write_in_flight_ || !write_result_) return;
+    write_result_ = result;
+    if (!result) return queue_->close();
+    write_in_flight_ = 0;
+    if constexpr (requires(State & state) { state.set_durable(write); })
+      async_.storage_completed(write);
+    else
+      async_.storage_completed();
+  }
+
+  Callbacks callbacks_;
+  std::vector<std::pair<AppendFuture, AppendResult>> completed_;  ///< Waiting for deliver().
+  Async<Replica> async_;
+  uint64_t write_in_flight_ = 0;  ///< The number of the write that the host is persisting, or 0.
+  Result<void> write_result_;
+  std::shared_ptr<JobQueue> queue_ = std::make_shared<JobQueue>();
+  std::latch constructed_{1};
+  std::once_flag joined_;
+  std::thread thread_;
+  std::thread::id thread_id_;  ///< Unlike thread_.get_id(), safe to read while another thread joins.
+};
+
+}  // namespace paxoscope::omnipaxos

@@ -1,0 +1,193 @@
+// The class that an application starts with: one OmniPaxos replica through all its configurations.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "library/decided.h"
+#include "library/log_file.h"
+#include "node/configuration/loaded_config.h"
+#include "omnipaxos/service.h"
+
+namespace paxoscope::omnipaxos {
+
+/// A replica with entries of type T, which must be copyable and default-constructible. The host passes it
+/// messages and ticks, and fetches outgoing messages and decided entries. It inherits tick(),
+/// propose_normal(), completed(), is_leader() and the rest from Service. A replica and its messages belong to
+/// one thread.
+template <class T, Sequence<T> Log = MemorySequence<T>, PaxosState State = MemoryState>
+class Paxos : public Service<T, detail::StateArgument<Log, State>> {
+  using Base = Service<T, detail::StateArgument<Log, State>>;
+
+ public:
+  using typename Base::MessageType;
+  using typename Base::StorageType;
+
+  /// Creates replica `pid` of configuration `config_id`. `peers` are the other members. Storage that was used
+  /// before makes this a restart, in the configuration that the storage records.
+  ///
+  /// `skip_prepare_use_leader` names the first leader, and must be the same on all members. Diagnostics go to
+  /// `logger`, which must outlive the replica, or else to the file `log_file_path`.
+  static Result<Paxos> with(ConfigurationId config_id, ServerId pid, std::vector<ServerId> peers,
+                            StorageType storage, const std::optional<Ballot>& skip_prepare_use_leader = {},
+                            Logger* logger = nullptr, std::string log_file_path = {}) {
+    const Result<Config> config =
+        Config::with(config_id, pid, std::move(peers), skip_prepare_use_leader.value_or(Ballot{}), logger,
+                     std::move(log_file_path));
+    if (!config) return tl::unexpected<Error>(config.error());
+    return with(*config, std::move(storage));
+  }
+
+  /// The same, with every setting available.
+  static Result<Paxos> with(const Config& config, StorageType storage, const Options& options = {}) {
+    return start(config, true, std::move(storage), options);
+  }
+
+  /// The same, with the settings of a configuration file. Programs that call it link
+  /// paxoscope::native.
+  static Result<Paxos> with_hocon(const native::HoconConfig& file, std::vector<ServerId> peers,
+                                  StorageType storage,
+                                  const std::optional<Ballot>& skip_prepare_use_leader = {},
+                                  Logger* logger = nullptr) {
+    Result<Config> config = file.with_peers(std::move(peers));
+    if (!config) return tl::unexpected<Error>(config.error());
+    if (skip_prepare_use_leader) config->skip_prepare_use_leader = *skip_prepare_use_leader;
+    config->logger = logger;
+    return with(*config, std::move(storage));
+  }
+
+  /// Creates a replica that is not a member yet. Once a reconfiguration names it, it fetches the log and
+  /// joins.
+  static Result<Paxos> spare(ServerId pid, StorageType storage) {
+    Config config;
+    config.pid = pid;
+    return spare(config, std::move(storage));
+  }
+  static Result<Paxos> spare(const Config& config, StorageType storage, const Options& options = {}) {
+    return start(config, false, std::move(storage), options);
+  }
+
+  /// Reports the leader that an external election has chosen. Ballots restart with each configuration, so
+  /// report a leader again after a stop-sign. A replica that is not a member ignores the call.
+  void handle_leader(const Ballot& leader) {
+    // The next configuration starts when the last messages of the stopped one have been collected.
+    if (this->instance() != nullptr && this->instance()->paxos().sealed_at() != 0)
+      Base::take_outgoing(outgoing_);
+    if (this->instance() != nullptr) this->instance()->handle_leader(leader);
+  }
+
+  /// Handles a message from another replica.
+  void handle(const MessageType& message) {
+    if (may_compact(message.body)) buffer_decided();
+    Base::handle(message);
+  }
+
+  using Base::propose_reconfiguration;
+  /// Proposes that `new_cluster` takes over. It has succeeded once get_decided_entries() returns the
+  /// stop-sign. If `first_leader` is not 0, that member leads the new configuration without a prepare phase.
+  Result<uint64_t> propose_reconfiguration(const std::vector<ServerId>& new_cluster,
+                                           ServerId first_leader = 0) {
+    const Result<ServerSet> members = member_set(new_cluster);
+    if (!members) return tl::unexpected<Error>(members.error());
+    if (first_leader > kMaxServerId) return fail("the named leader must be a member");
+    return Base::propose_reconfiguration(T{}, *members, first_leader);
+  }
+
+  /// Converts server ids to a set. Fails if an id is out of range or repeated.
+  static Result<ServerSet> member_set(const std::vector<ServerId>& new_cluster) {
+    ServerSet members = 0;
+    for (const ServerId node : new_cluster) {
+      if (node == 0 || node > kMaxServerId)
+        return fail(concat("server ids must be between 1 and ", kMaxServerId, ", not ", node));
+      if (contains(members, node)) return fail(concat("the new cluster lists server ", node, " twice"));
+      members |= server_bit(node);
+    }
+    return members;
+  }
+
+  /// Returns the messages to send. The network may lose, repeat and reorder them.
+  std::vector<MessageType> get_outgoing_msgs() {
+    std::vector<MessageType> out;
+    take_outgoing(out);
+    return out;
+  }
+  void take_outgoing(std::vector<MessageType>& out) {
+    for (MessageType& message : outgoing_) out.push_back(std::move(message));
+    outgoing_.clear();
+    Base::take_outgoing(out);
+  }
+
+  /// Returns what has been decided since the last call, in log order. Each index is returned once, across
+  /// reconfigurations and compaction. Call it regularly: entries stay in memory until it has returned them.
+  std::vector<Decided<T>> get_decided_entries() {
+    buffer_decided();
+    return std::exchange(decided_, {});
+  }
+
+  /// Makes get_decided_entries() continue after `index`. A restarted replica otherwise starts from the
+  /// beginning, which suits an application that rebuilds its state in memory.
+  void resume_after(LogIndex index) {
+    decided_.clear();
+    cursor_ = index;
+  }
+
+  /// Returns indexes [from, to), decided or not, without affecting get_decided_entries().
+  std::vector<LogEntry<T>> read_entries(LogIndex from, LogIndex to) const {
+    return read_log(this->storage(), from, to);
+  }
+
+  /// Compacts the decided entries up to `index`, or all of them if it is 0. T needs a StateOf specialization.
+  /// With `local_only` false, the leader compacts on all members.
+  Result<void> snapshot(LogIndex index = 0, bool local_only = true) {
+    buffer_decided();
+    return Base::snapshot(index, local_only);
+  }
+
+  /// At the leader: discards entries that all members have decided, without a snapshot. No server can be
+  /// added afterwards.
+  Result<void> trim(LogIndex index = 0) {
+    buffer_decided();
+    return Base::trim(index);
+  }
+
+ private:
+  Paxos(Base service, std::shared_ptr<Logger> log_file)
+      : Base(std::move(service)), log_file_(std::move(log_file)) {}
+
+  static Result<Paxos> start(Config config, bool member, StorageType storage, const Options& options) {
+    if (Result<void> valid = validate(config); !valid) return tl::unexpected<Error>(valid.error());
+    if (storage.attempts.length() != storage.log.length())
+      return fail(concat("the log has ", storage.log.length(), " entries, but its shadow log has ",
+                         storage.attempts.length(),
+                         "; a persistent PaxosState must implement set_shadow_log() and shadow_log()"));
+    if (storage.log.trimmed_to() != (storage.snapshot ? storage.snapshot->index : 0))
+      return fail(
+          "the snapshot does not match the compacted part of the log; a persistent PaxosState must "
+          "implement set_snapshot() and snapshot()");
+    Result<std::unique_ptr<Logger>> log_file = open_log_file(config);
+    if (!log_file) return tl::unexpected<Error>(log_file.error());
+    config.explain = false;
+    config.snapshots_skip_stop_signs = true;
+    Result<Base> service = Base::with(config, member, std::move(storage), options);
+    if (!service) return tl::unexpected<Error>(service.error());
+    return Paxos(std::move(*service), std::move(*log_file));
+  }
+
+  /// Whether handling the message can replace decided entries by a snapshot.
+  static bool may_compact(const Body<T>& body) {
+    return std::holds_alternative<Compact>(body) || std::holds_alternative<Promise<T>>(body) ||
+           std::holds_alternative<AcceptSync<T>>(body) || std::holds_alternative<Segment<T>>(body);
+  }
+
+  void buffer_decided() { collect_decided<T>(this->storage(), cursor_, decided_); }
+
+  std::shared_ptr<Logger> log_file_;
+  std::vector<MessageType> outgoing_;
+  std::vector<Decided<T>> decided_;  ///< Not yet returned, and safe from compaction.
+  LogIndex cursor_ = 0;              ///< The last index that has been returned or is in `decided_`.
+};
+
+}  // namespace paxoscope::omnipaxos
