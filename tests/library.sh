@@ -1,6 +1,6 @@
 #!/bin/bash
-# Other programs can use what is built: installs it, builds core/examples by find_package, and runs three processes of each, one of
-# which is killed. The last line is "N passed, N failed".
+# Other programs can use what is built: installs it, builds core/examples by find_package, and runs them: the servers as three processes, one of
+# which is killed, and the others against their output in tests/examples. The last line is "N passed, N failed".
 set -u
 cd "$(dirname "$0")/.."
 build=${1:-build/native}
@@ -39,6 +39,13 @@ run() {  # run PROGRAM LINE ANSWER LINE ANSWER [LINE ANSWER]: one is asked, then
   check "$1, when one is dead: ${6:-$4}" says 3 "${6:-$4}" "${7:-$5}"
   kill -9 "${ids[2]}" "${ids[3]}"
 }
+# prints PROGRAM FILE: run in a directory of its own, the program succeeds and prints what the file holds.
+prints() {
+  local directory
+  directory=$folder/run-$(basename "$1")
+  mkdir "$directory" && cp core/examples/*.conf "$directory" &&
+    (cd "$directory" && timeout 120 "$1" >output) && diff "$2" "$directory/output"
+}
 
 alone() { ! grep -rn --include=*.h --include=*.cpp --exclude-dir=node --exclude-dir=examples '#include <.*[/.]' core | grep -v '<tl/expected.hpp>'; }
 
@@ -49,5 +56,14 @@ check "the examples are built" cmake --build "$folder/build"
 run tutorial color=blue written color blue
 run own_state_machine "12A Ada" "12A is yours" "12A Grace" "12A belongs to Ada"
 run own_storage one "1 one" two "2 two" two "3 two"
+for expected in tests/examples/*.txt; do
+  name=$(basename "$expected" .txt)
+  check "$name prints its expected output" prints "$folder/build/$name" "$expected"
+done
+check "the tutorial's log file reports decisions" grep -q "server 2 has decided the log up to index 2" \
+  "$folder/run-omnipaxos_tutorial/omnipaxos/logs"
+check "a program of 9676fd3 finds the library" cmake -G Ninja -S tests/compat/9676fd3 -B "$folder/first" -DCMAKE_PREFIX_PATH="$folder/prefix"
+check "a program of 9676fd3 is built" cmake --build "$folder/first"
+check "it prints what it printed with 9676fd3" prints "$folder/first/program" tests/compat/9676fd3/program.txt
 echo "$passed passed, $failed failed"
 [ $failed = 0 ]

@@ -245,7 +245,7 @@ native_suites() {
   suite unique-names "core scenarios ui web tests/unique_names.py" script "$python" tests/unique_names.py
   politely=''
   suite compatibility "build/native/paxoscope build/native/paxoscope-desktop core tests/compat" python_tests tests/compat
-  suite library "build/native/paxoscope core tests/library.sh" script tests/library.sh
+  suite library "build/native/paxoscope core tests/library.sh tests/examples tests/compat" script tests/library.sh
 }
 
 start_deep_suites() {
@@ -263,7 +263,7 @@ page_suites() {
   rm -rf build/site
   cmake --install build/web --prefix build/site >"$logs/install-site.log"
   export PAXOSCOPE_SITE="$PWD/build/site"
-  meanwhile suite manual "build/site build/native/paxoscope README.md web/docs core/examples tests/docs" python_tests tests/docs
+  meanwhile suite manual "build/site build/native/paxoscope README.md web/docs core/examples tests" python_tests tests/docs
   meanwhile suite module "build/site build/native/paxoscope build/native/replay build/asan/replay tests/node tests/compat scenarios" \
     node_tests tests/node/*.test.mjs
   can_run browser "$(browser_program)" || { wait_for_groups; return; }

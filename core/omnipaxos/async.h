@@ -146,6 +146,11 @@ class Async {
     server_.storage_progress();
     pump();
   }
+  /// The same for a State that the host reports to, such as MemoryState(false): writes up to `write` are durable.
+  void storage_completed(uint64_t write) {
+    server_.storage().state.set_durable(write);
+    storage_completed();
+  }
   /// Ends here: futures that have not ended become unknown, and their callbacks are called.
   void stop() {
     if (std::exchange(stopped_, true)) return;

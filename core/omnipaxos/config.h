@@ -40,6 +40,7 @@ struct Config {
   /// and leave up to that many settled shadow entries per proposer in memory.
   uint32_t mark_step = 64;
   uint32_t cleanup_batch = 64;  ///< Settled shadow entries are released after at least this many runs are decided.
+  bool snapshots_skip_stop_signs = false;  ///< A snapshot does not apply the placeholders of stop-signs.
 
   /// A server's configuration with what has no default, checked. `peers` in any order.
   static Result<Config> with(ConfigurationId configuration, ServerId pid, std::vector<ServerId> peers,

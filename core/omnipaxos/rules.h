@@ -2,6 +2,9 @@
 // command `paxoscope rules` read this one table.
 #pragma once
 
+#include <optional>
+#include <string_view>
+
 #include "base/rules.h"
 
 namespace paxoscope::omnipaxos {
@@ -36,6 +39,12 @@ enum class Switch : uint8_t {
 std::span<const RuleInfo> rules();
 /// Position = Switch.
 std::span<const SwitchInfo> switches();
+/// Returns the switch with this id, or nothing if there is none.
+inline std::optional<Switch> find_switch(std::string_view id) {
+  for (size_t position = 0; position < switches().size(); ++position)
+    if (id == switches()[position].id) return static_cast<Switch>(position);
+  return std::nullopt;
+}
 
 inline bool on(const SwitchSet& set, Switch which) { return set.on(static_cast<uint8_t>(which)); }
 

@@ -19,7 +19,7 @@ SequencePaxos<T, State>::SequencePaxos(const Config& config, StorageType storage
   learned_decided_ = values.decided;
   durable_log_length_ = storage_.log.length();
   cleanup_.count(storage_.attempts.run_count());
-  promise_write_ = start_write_ = storage_.state.commit();
+  promise_write_ = start_write_ = storage_.commit();
   durable_seen_ = storage_.state.durable();
 }
 
@@ -86,7 +86,7 @@ void SequencePaxos<T, State>::promise_to(const Ballot& ballot) {
   PaxosValues& values = edit();
   if (values.promised != ballot) {
     values.promised = ballot;
-    storage_.state.commit();
+    storage_.commit();
   }
   promise_write_ = storage_.state.written();
   forget_ballot();

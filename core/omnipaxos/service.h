@@ -12,8 +12,12 @@
 
 namespace paxoscope::omnipaxos {
 
-template <class T, PaxosState State = MemoryState>
-class Service {
+/// `Service<T, State>`, or `Service<T, Log, State, Observer>` with a custom Sequence.
+template <class T, class Log = MemoryState, class... Rest>
+class Service;
+
+template <class T, PaxosState State>
+class Service<T, State> {
  public:
   static constexpr bool kTalksToItself = false;
   using Entry = T;
@@ -57,10 +61,10 @@ class Service {
     storage().state.set_durable(write);
     storage_progress();
   }
-  Result<uint64_t> propose_normal(const T& entry);
+  Result<uint64_t, ProposeError<T>> propose_normal(const T& entry);
   /// Proposes that `members` go on alone (C1). `named_leader` ≠ 0: it leads them first, without a prepare (C6).
-  Result<uint64_t> propose_reconfiguration(const T& placeholder, ServerSet members, ServerId named_leader,
-                                           std::string metadata = {});
+  Result<uint64_t, ProposeError<T>> propose_reconfiguration(const T& placeholder, ServerSet members, ServerId named_leader,
+                                                            std::string metadata = {});
   /// As in OmniPaxos; only while a configuration runs here. A log that new members may still have to fetch is not trimmed.
   Result<void> snapshot(LogIndex index, bool local_only);
   Result<void> trim(LogIndex index);
@@ -99,7 +103,14 @@ class Service {
   void take_settled(std::vector<Settled>& into) {
     instance_ ? instance_->take_settled(into) : idle_proposer_->take_settled(into);
   }
+  std::vector<Settled> take_settled() {
+    std::vector<Settled> settled;
+    take_settled(settled);
+    return settled;
+  }
   std::vector<Note> take_notes();
+  Notes& observer() { return notes_; }
+  uint32_t service_elapsed_ticks() const { return elapsed_; }
   const Config& config() const { return config_; }
   const char* broken_fact() const {
     return broken_fact_ != nullptr ? broken_fact_ : instance_ ? instance_->paxos().broken_fact() : nullptr;
@@ -153,6 +164,19 @@ class Service {
   Outbox ready_;
   const char* broken_fact_ = nullptr;
   Notes notes_;
+};
+
+template <class T, class Log, class... Rest>
+class Service : public Service<T, typename detail::LongForm<T, Log, Rest...>::StateType> {
+  using Form = detail::LongForm<T, Log, Rest...>;
+  using Base = Service<T, typename Form::StateType>;
+
+ public:
+  Service(Base server) : Base(std::move(server)) {}
+  static Result<Service> with(const Config& config, bool member, typename Base::StorageType storage,
+                              const Options& options = {}) {
+    return detail::as_subclass<Service>(Base::with(Form::with_observer(config), member, std::move(storage), options));
+  }
 };
 
 }  // namespace paxoscope::omnipaxos

@@ -33,7 +33,7 @@ Service<T, State>::Service(const Config& config, bool member, StorageType storag
   }
   ++values.incarnation;
   const uint32_t incarnation = values.incarnation;
-  complete_write_ = storage.state.commit();
+  complete_write_ = storage.commit();
   idle(std::move(storage), Proposer<T>(config.pid, incarnation, options.resubmit, options.report_settled));
   know_successor(this->values());
 }
@@ -55,7 +55,10 @@ Config Service<T, State>::config_for(ServerSet members, ConfigurationId configur
   config.peers.clear();
   for (ServerId id : servers_in(members))
     if (id != config.pid) config.peers.push_back(id);
-  if (configuration != config_.configuration) config.read_quorum = config.write_quorum = 0;
+  if (configuration != config_.configuration) {
+    config.read_quorum = config.write_quorum = 0;
+    config.skip_prepare_use_leader = {};  // The first configuration's leader may not be a member of this one.
+  }
   return config;
 }
 
@@ -105,7 +108,7 @@ void Service<T, State>::seal(LogIndex sealed_length) {
     proposer.retired();
     values.configuration = 0;
     values.promised = values.accepted = Ballot{};
-    complete_write_ = storage.state.commit();
+    complete_write_ = storage.commit();
     idle(std::move(storage), std::move(proposer));
   }
   joining_.reset();
@@ -206,23 +209,23 @@ void Service<T, State>::handle(const MessageType& message) {
 }
 
 template <class T, PaxosState State>
-Result<uint64_t> Service<T, State>::propose_normal(const T& entry) {
+Result<uint64_t, ProposeError<T>> Service<T, State>::propose_normal(const T& entry) {
   if (instance_) return instance_->propose_normal(entry);
-  if (!joining_) return fail("this server is not a member of any configuration");
-  if (idle_proposer_->unsettled() >= config_.max_waiting) return fail("too many proposals are pending (max_waiting); try again later");
+  if (!joining_) return fail_proposal(entry, "this server is not a member of any configuration");
+  if (idle_proposer_->unsettled() >= config_.max_waiting) return fail_proposal(entry, "too many proposals are pending (max_waiting); try again later");
   return idle_proposer_->add(entry);
 }
 
 template <class T, PaxosState State>
-Result<uint64_t> Service<T, State>::propose_reconfiguration(const T& placeholder, ServerSet members,
-                                                            ServerId named_leader, std::string metadata) {
-  if (!instance_) return fail("this server is not a member of any configuration");
-  if (members == 0 || count_of(members) > kMaxServers) return fail("a configuration must have 1 to 16 members");
-  if (named_leader != 0 && !contains(members, named_leader)) return fail("the named leader must be a member");
-  if (metadata.size() > 256) return fail("metadata is limited to 256 bytes");
+Result<uint64_t, ProposeError<T>> Service<T, State>::propose_reconfiguration(const T& placeholder, ServerSet members,
+                                                                             ServerId named_leader, std::string metadata) {
+  if (!instance_) return fail_proposal(placeholder, "this server is not a member of any configuration");
+  if (members == 0 || count_of(members) > kMaxServers) return fail_proposal(placeholder, "a configuration must have 1 to 16 members");
+  if (named_leader != 0 && !contains(members, named_leader)) return fail_proposal(placeholder, "the named leader must be a member");
+  if (metadata.size() > 256) return fail_proposal(placeholder, "metadata is limited to 256 bytes");
   const bool gone = storage().snapshot && !storage().snapshot->has_state;
   if (gone && (members & ~values().members) != 0)
-    return fail("cannot add a member: the log was trimmed without a snapshot, so a new member could never catch up");
+    return fail_proposal(placeholder, "cannot add a member: the log was trimmed without a snapshot, so a new member could never catch up");
   auto stop = std::make_shared<StopSign>();
   stop->next = configuration() + 1;
   stop->members = members;

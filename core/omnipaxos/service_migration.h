@@ -189,7 +189,7 @@ void Service<T, State>::install() {
     proposer.retired();
     values.configuration = 0;
     values.promised = values.accepted = Ballot{};
-    complete_write_ = storage.state.commit();
+    complete_write_ = storage.commit();
     idle(std::move(storage), std::move(proposer));
   }
   know_successor(this->values());

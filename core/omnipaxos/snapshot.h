@@ -1,6 +1,7 @@
 // What stands for the first entries of a log once they are gone (Sequence Paxos: trim and snapshots; rule F8).
 #pragma once
 
+#include <algorithm>
 #include <memory>
 #include <vector>
 
@@ -36,16 +37,20 @@ using SnapshotRef = std::shared_ptr<const Snapshot<T>>;
 
 /// The snapshot of entries 1..index of a log that begins behind `base`: folds entries (base, index] into it.
 /// `sealed`: the configurations known to have ended.
-template <class T>
-std::shared_ptr<Snapshot<T>> fold(const SnapshotRef<T>& base, const MemorySequence<T>& log,
+template <class T, class Log>
+std::shared_ptr<Snapshot<T>> fold(const SnapshotRef<T>& base, const Log& log,
                                   const AttemptLog& attempts, const std::vector<SealedConfiguration>& sealed,
-                                  LogIndex index, bool keep_state, const SwitchSet& switches = {}) {
+                                  LogIndex index, bool keep_state, const SwitchSet& switches = {},
+                                  bool skip_stop_signs = false) {
   auto sum = base ? std::make_shared<Snapshot<T>>(*base) : std::make_shared<Snapshot<T>>();
   const LogIndex first = sum->index + 1;
   PAXO_ASSERT(first == log.trimmed_to() + 1 && index + 1 >= first && index <= log.length());
   sum->has_state = sum->has_state && keep_state && StateOf<T>::exists;
   if (sum->has_state) {
-    for (LogIndex i = first; i <= index; ++i) StateOf<T>::apply(sum->state, i, log.at(i));
+    for (LogIndex i = first; i <= index; ++i) {
+      const auto ends_here = [i](const SealedConfiguration& ended) { return ended.sealed_length == i; };
+      if (!skip_stop_signs || std::none_of(sealed.begin(), sealed.end(), ends_here)) StateOf<T>::apply(sum->state, i, log.at(i));
+    }
   } else {
     sum->state = {};
   }
@@ -68,8 +73,8 @@ std::shared_ptr<Snapshot<T>> fold(const SnapshotRef<T>& base, const MemorySequen
 
 /// What a server that has decided exactly `from` must add to have the snapshot `complete`, whose entries after `from`
 /// are still in `log`.
-template <class T>
-SnapshotRef<T> delta_of(const Snapshot<T>& complete, const MemorySequence<T>& log, LogIndex from) {
+template <class T, class Log>
+SnapshotRef<T> delta_of(const Snapshot<T>& complete, const Log& log, LogIndex from) {
   auto delta = std::make_shared<Snapshot<T>>(complete);
   delta->from = from;
   delta->state = StateOf<T>::changes(complete.state, [&](auto&& visit) {

@@ -27,10 +27,10 @@ bool is_stop_sign(const Storage<T, State>& storage, LogIndex index) {
 
 /// Returns the decided entries after index `cursor`, and advances `cursor` past them. Entries that have been
 /// compacted are skipped, which shows as a gap in the indexes.
-template <class T, PaxosState State>
-std::vector<DecidedEntry<T>> read_decided(const Storage<T, State>& storage, LogIndex& cursor) {
+template <class T, PaxosState State, class Entry = typename LogOf<T>::Entry>
+std::vector<DecidedEntry<Entry>> read_decided(const Storage<T, State>& storage, LogIndex& cursor) {
   const LogIndex last = std::min(storage.state.values().decided, storage.log.length());
-  std::vector<DecidedEntry<T>> entries;
+  std::vector<DecidedEntry<Entry>> entries;
   for (LogIndex index = std::max(cursor, storage.log.trimmed_to()) + 1; index <= last; ++index)
     entries.push_back({index, storage.log.at(index), is_stop_sign(storage, index)});
   cursor = std::max(cursor, last);

@@ -1,0 +1,4 @@
+// Forwards a header path of release 9676fd3.
+#pragma once
+
+#include "view/futures.h"
