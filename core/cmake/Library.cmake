@@ -1,4 +1,4 @@
-# Offers the library to other projects, with the same targets (paxoscope::core, paxoscope::node, paxoscope::native) and the same
+# Offers the library to other projects, with the same targets (paxoscope::core, paxoscope::node, …) and the same
 # <paxoscope/…> headers by find_package as by FetchContent or add_subdirectory. Included from core/CMakeLists.txt.
 include(GNUInstallDirs)
 include(CMakePackageConfigHelpers)
@@ -25,10 +25,8 @@ if(NOT PAXOSCOPE_INSTALL OR EMSCRIPTEN OR PAXOSCOPE_FUZZ)
 endif()
 
 set(package ${CMAKE_INSTALL_LIBDIR}/cmake/paxoscope)
-target_include_directories(paxoscope_core INTERFACE $<INSTALL_INTERFACE:include> $<INSTALL_INTERFACE:include/paxoscope>)
-if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/compat)
-  target_include_directories(paxoscope_core INTERFACE $<INSTALL_INTERFACE:include/paxoscope/compat>)
-endif()
+target_include_directories(paxoscope_core INTERFACE $<INSTALL_INTERFACE:include> $<INSTALL_INTERFACE:include/paxoscope>
+                                                    $<INSTALL_INTERFACE:include/paxoscope/compat>)
 install(TARGETS header_expected EXPORT core COMPONENT library)
 foreach(component ${components})
   install(TARGETS paxoscope_${component} EXPORT ${component} COMPONENT library)
