@@ -1,19 +1,14 @@
 #include "scenarios/file/state_claim.h"
 
 #include <algorithm>
-#include <set>
 
 #include "base/text.h"
 #include "scenarios/file/omnipaxos_claim.h"
-#include "scenarios/run/analysis/outlook.h"
-#include "scenarios/run/run_state.h"
+#include "world/action.h"
 
 namespace paxoscope {
 
 namespace {
-
-constexpr uint32_t kMostCells = 64;       ///< of a log that a claim can speak of
-constexpr char kGap = '.';                ///< an empty place in a log
 
 struct Verb {
   std::string_view words;
@@ -57,11 +52,11 @@ Result<void> read_log(std::string_view text, StateClaim& claim) {
   claim.committed = bar;
   for (size_t i = 0; i < text.size(); ++i) {
     if (i == bar) continue;
-    if ((text[i] < '1' || text[i] > '9') && text[i] != kGap)
+    if ((text[i] < '1' || text[i] > '9') && text[i] != kLogGap)
       return fail(quote(text) + " is not a valid log; write each entry's term (1 to 9) and one '|', as in 112|2");
-    claim.terms.push_back(text[i] == kGap ? 0 : static_cast<uint64_t>(text[i] - '0'));
+    claim.terms.push_back(text[i] == kLogGap ? 0 : static_cast<uint64_t>(text[i] - '0'));
   }
-  if (claim.terms.size() > kMostCells) return fail(concat("a log in a condition can have at most ", kMostCells, " entries"));
+  if (claim.terms.size() > kMaxClaimedEntries) return fail(concat("a log in a condition can have at most ", kMaxClaimedEntries, " entries"));
   return {};
 }
 
@@ -188,136 +183,6 @@ Result<void> read_rest(WordReader& words, StateClaim& claim) {
   return {};
 }
 
-// --- looking
-
-ServerView view_of(const World::Host& host) {
-  ServerView view;
-  const LogWindow whole{1, kMostCells};
-  if (host.server) host.server->describe(whole, view);
-  else host.storage().describe(whole, view);
-  return view;
-}
-
-/// Whether `name`, as written in a scenario file, refers to this entry. A no-op may also be written "empty".
-bool names_entry(const std::string& name, const LogCell& cell) {
-  return cell.label == name || (name == "empty" && cell.label == kEmptyEntry);
-}
-
-const LogCell* entry_of(const ServerView& view, const std::string& label) {
-  for (const LogCell& cell : view.cells)
-    if (names_entry(label, cell)) return &cell;
-  return nullptr;
-}
-
-/// Without a log its registers are looked at.
-bool has(const World::Host& host, const std::string& label) {
-  const ServerView view = view_of(host);
-  for (const RegisterCell& cell : view.registers)
-    if (concat(cell.key, "=", cell.value) == label) return true;
-  return entry_of(view, label) != nullptr;
-}
-
-bool knows_committed(const World::Host& host, const std::string& label) {
-  const ServerView view = view_of(host);
-  const LogCell* cell = entry_of(view, label);
-  return cell != nullptr && cell->index <= view.decided_index;
-}
-
-bool is_chosen(const World& world, const ChosenLog& chosen, const std::string& label) {
-  for (LogIndex index = 1; index <= chosen.length(); ++index)
-    for (const World::Host& host : world.hosts()) {
-      const Command* entry = host.storage().at(index);
-      if (entry != nullptr && entry->label() == label && host.storage().identity(index) == chosen.at(index).identity)
-        return true;
-    }
-  return false;
-}
-
-std::string log_of(const World::Host& host) {
-  const ServerView view = view_of(host);
-  std::string text;
-  LogIndex next = view.cells.empty() ? 1 : std::min(view.cells.front().index, view.trimmed_to + 1);
-  for (const LogCell& cell : view.cells)
-    for (; next <= cell.index; ++next) {
-      if (next == view.decided_index + 1) text += '|';
-      if (next < cell.index) text += kGap;
-      else text += cell.epoch.number < 10 ? std::to_string(cell.epoch.number) : "?";
-    }
-  return view.decided_index + 1 >= next ? text + "|" : text;
-}
-
-std::string written_log(const StateClaim& claim) {
-  std::string text;
-  for (size_t i = 0; i < claim.terms.size(); ++i) {
-    if (i == claim.committed) text += '|';
-    text += claim.terms[i] == 0 ? std::string(1, kGap) : std::to_string(claim.terms[i]);
-  }
-  return claim.committed == claim.terms.size() ? text + "|" : text;
-}
-
-bool has_role(const World::Host& host, const std::string& role) {
-  if (host.status != ServerStatus::up) return role == (host.status == ServerStatus::down ? "down" : "paused");
-  const Role seen = view_of(host).role;
-  return role == (seen == Role::leader      ? "leader"
-                  : seen == Role::candidate ? "candidate"
-                  : seen == Role::follower  ? "follower"
-                                            : "");
-}
-
-bool is_ballot(const Epoch& epoch, const StateClaim& claim) { return epoch.number == claim.number && epoch.owner == claim.to; }
-
-bool accepted_in(const World::Host& host, const StateClaim& claim) {
-  const ServerView view = view_of(host);
-  return !view.cells.empty() && is_ballot(view.cells.back().epoch, claim);
-}
-
-bool in_flight(const World& world, const StateClaim& claim) {
-  bool found = false;
-  for (const World::Flight* flight : world.flights()) {
-    const MessageLabel label = world.protocol().label(flight->message);
-    if (claim.text.empty()) found = found || label.family != MessageFamily::heartbeat;
-    else
-      found = found ||
-              (claim.text == label.name && (claim.from == 0 || (claim.from == flight->info.from && claim.to == flight->info.to)));
-  }
-  return claim.text.empty() ? !found : found;
-}
-
-bool refuses(const World& world, const StateClaim& claim) {
-  for (const World::Flight* flight : world.flights())
-    if (flight->info.from == claim.from && flight->info.to == claim.to &&
-        world.protocol().label(flight->message).family == MessageFamily::refusal)
-      return true;
-  return false;
-}
-
-bool term_without_leader(const World& world, const Progress& progress, uint64_t term) {
-  if (progress.led(term)) return false;
-  for (const World::Flight* flight : world.flights())
-    if (world.protocol().label(flight->message).epoch.number == term) return false;
-  for (const World::Host& host : world.hosts())
-    if (view_of(host).epoch.number >= term) return true;
-  return false;
-}
-
-bool are_cut(const World& world, const Action& links) {
-  for (const World::Host& from : world.hosts())
-    for (const World::Host& to : world.hosts())
-      if (from.id != to.id && links.names(from.id, to.id) && world.link(from.id, to.id).up) return false;
-  return true;
-}
-
-/// "tea,milk"
-std::set<std::string> values_of(std::string_view text) {
-  std::set<std::string> values;
-  while (true) {
-    const size_t comma = std::min(text.find(','), text.size());
-    values.emplace(text.substr(0, comma));
-    if (comma == text.size()) return values;
-    text.remove_prefix(comma + 1);
-  }
-}
-
 }  // namespace
 
 bool begins_state_claim(WordReader words) { return take_verb(words) != nullptr; }
@@ -334,55 +199,5 @@ Result<StateClaim> parse_state_claim(WordReader& words) {
 }
 
 ServerSet named_servers(const StateClaim& claim) { return claim.servers | server_bit(claim.from) | server_bit(claim.to); }
-
-bool holds(const StateClaim& claim, const RunState& state) { return holds(claim, state.world, state.chosen, state.progress); }
-
-bool holds(const StateClaim& claim, const World& world, const ChosenLog& chosen, const Progress& progress) {
-  const auto each = [&](auto&& is) {
-    for (const World::Host& host : world.hosts())
-      if (contains(claim.servers, host.id) && !is(host)) return false;
-    return true;
-  };
-  const auto any = [&](auto&& is) {
-    for (const World::Host& host : world.hosts())
-      if ((claim.servers == 0 || contains(claim.servers, host.id)) && is(host)) return true;
-    return false;
-  };
-  switch (claim.kind) {
-    case StateKind::none: return true;
-    case StateKind::log: return each([&](const World::Host& host) { return log_of(host) == written_log(claim); });
-    case StateKind::holds: return each([&](const World::Host& host) { return has(host, claim.text); });
-    case StateKind::lacks: return each([&](const World::Host& host) { return !has(host, claim.text); });
-    case StateKind::committed: return any([&](const World::Host& host) { return knows_committed(host, claim.text); });
-    case StateKind::nowhere: return !any([&](const World::Host& host) { return has(host, claim.text); });
-    case StateKind::chosen: return is_chosen(world, chosen, claim.text);
-    case StateKind::ballot: return each([&](const World::Host& host) { return is_ballot(view_of(host).epoch, claim); });
-    case StateKind::accepted: return each([&](const World::Host& host) { return accepted_in(host, claim); });
-    case StateKind::term: return each([&](const World::Host& host) { return view_of(host).epoch.number == claim.number; });
-    case StateKind::role: return each([&](const World::Host& host) { return has_role(host, claim.text); });
-    case StateKind::in_flight: return in_flight(world, claim);
-    case StateKind::promised: {
-      const World::Host* host = world.host(claim.from);
-      return host != nullptr && view_of(*host).epoch.owner == claim.to;
-    }
-    case StateKind::refused: return refuses(world, claim);
-    case StateKind::can_lead: return electable(world) == claim.servers;
-    case StateKind::can_choose: return choosable(world, chosen) == values_of(claim.text);
-    case StateKind::no_leader: return term_without_leader(world, progress, claim.number);
-    case StateKind::cut: return are_cut(world, *parse_action("cut " + claim.text));
-    case StateKind::shadow:
-    case StateKind::cleaned:
-    case StateKind::elected: return each([&](const World::Host& host) { return holds_at_server(claim, view_of(host)); });
-    case StateKind::heard:
-    case StateKind::fetched: return world.host(claim.from) != nullptr && holds_at_server(claim, view_of(*world.host(claim.from)));
-    case StateKind::life: return life_matches(claim, world.lives());
-  }
-  return false;
-}
-
-std::string log_text(const RunState& state, ServerId server) {
-  const World::Host* host = state.world.host(server);
-  return host == nullptr ? std::string() : log_of(*host);
-}
 
 }  // namespace paxoscope

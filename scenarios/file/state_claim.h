@@ -10,11 +10,6 @@
 
 namespace paxoscope {
 
-class ChosenLog;
-class Progress;
-class World;
-struct RunState;
-
 enum class StateKind : uint8_t {
   none,
   log,        ///< the entries of `servers` bear `terms`, and each knows the first `committed` of them to be committed
@@ -61,16 +56,16 @@ struct StateClaim {
 /// Terms up to here can be spoken of by `no leader in term`.
 inline constexpr uint64_t kMaxSpokenTerm = 63;
 
+/// The longest log that a claim can describe.
+inline constexpr uint32_t kMaxClaimedEntries = 64;
+/// Stands for a missing entry in a claimed log.
+inline constexpr char kLogGap = '.';
+
 /// Whether a claim of this kind begins with these words.
 bool begins_state_claim(WordReader words);
 /// Reads all that are left.
 Result<StateClaim> parse_state_claim(WordReader& words);
 /// All servers that it names.
 ServerSet named_servers(const StateClaim& claim);
-
-bool holds(const StateClaim& claim, const RunState& state);
-bool holds(const StateClaim& claim, const World& world, const ChosenLog& chosen, const Progress& progress);
-/// "112|2": the log of `server` as `log` claims write it.
-std::string log_text(const RunState& state, ServerId server);
 
 }  // namespace paxoscope

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "scenarios/run/progress.h"
+#include "scenarios/run/analysis/progress.h"
 #include "view/observation.h"
 #include "world/world.h"
 

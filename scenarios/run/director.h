@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "scenarios/file/scenario.h"
-#include "scenarios/run/progress.h"
+#include "scenarios/run/analysis/progress.h"
 
 namespace paxoscope {
 

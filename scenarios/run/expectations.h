@@ -4,10 +4,12 @@
 #include <vector>
 
 #include "scenarios/file/scenario.h"
-#include "scenarios/run/progress.h"
+#include "scenarios/run/analysis/progress.h"
 #include "scenarios/run/run_types.h"
 
 namespace paxoscope {
+
+struct RunState;  // run_state.h
 
 /// A server that lacks an entry for no longer than this counts as caught up, in election timeouts.
 inline constexpr int64_t kCaughtUpTimeouts = 4;

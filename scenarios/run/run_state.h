@@ -8,9 +8,10 @@
 #include "check/checker.h"
 #include "check/chosen.h"
 #include "scenarios/run/director.h"
+#include "scenarios/run/analysis/claim_check.h"
 #include "scenarios/run/analysis/entry_authors.h"
 #include "scenarios/run/event_text.h"
-#include "scenarios/run/progress.h"
+#include "scenarios/run/analysis/progress.h"
 #include "scenarios/run/run_types.h"
 #include "scenarios/run/timeline_builder.h"
 #include "world/world.h"
@@ -95,6 +96,8 @@ class RunRecorder final : public Recorder {
 bool step_world(RunState& state, RunRecorder& recorder);
 /// World::perform.
 Result<void> act_on_world(RunState& state, const Action& action, RunRecorder& recorder, EventKind kind);
+inline bool holds(const StateClaim& claim, const RunState& state) { return holds(claim, state.world, state.chosen, state.progress); }
+inline std::string log_text(const RunState& state, ServerId server) { return log_text(state.world, server); }
 /// An action that leaves everything as it is: an event of its own, at a time at which nothing else may happen.
 Action idle_action(const World& world);
 /// Plays it.

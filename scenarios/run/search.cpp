@@ -6,7 +6,7 @@
 #include <thread>
 
 #include "base/text.h"
-#include "scenarios/run/progress.h"
+#include "scenarios/run/analysis/claim_check.h"
 
 namespace paxoscope {
 

@@ -70,7 +70,7 @@ TEST_CASE("what is done on the right is done on both sides") {
 TEST_CASE("what stands beside the run is in the file that is saved") {
   Shown shown("quorum-loss", 0, 1440);
   std::string saved;
-  shown.app.on_share = [&](const std::string&, const std::string& text) { saved = text; };
+  shown.app.platform().share = [&](const ShareRequest& request) { saved = request.text; };
   shown.press("Compare side by side");
   shown.press("Raft + PreVote");
   shown.to(1'000'000);

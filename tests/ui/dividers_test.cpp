@@ -103,10 +103,10 @@ TEST_CASE("whatever was chosen once, every window keeps all parts") {
       for (const bool drawer : {false, true}) {
         CAPTURE(size);
         CAPTURE(view.x);
-        Arrangement arrangement{.drawer_open = drawer};
-        const Layout designed = lay_out(view.x, view.y, 5, 9, 4, arrangement);
+        Arrangement arrangement{.drawer_open = drawer, .folds = {.timeline = Fold::open}};
+        const Layout designed = lay_out(view.x, view.y, 5, arrangement);
         arrangement.sizes.fill(size);
-        const Layout layout = lay_out(view.x, view.y, 5, 9, 4, arrangement);
+        const Layout layout = lay_out(view.x, view.y, 5, arrangement);
         CHECK(layout.stage.width() >= std::min(400.0f, designed.stage.width()));
         CHECK(layout.stage.height() >= std::min(160.0f, designed.stage.height()));
         CHECK(layout.logs.height() >= std::min(120.0f, designed.logs.height()));
@@ -126,7 +126,7 @@ TEST_CASE("whatever was chosen once, every window keeps all parts") {
 TEST_CASE("a phone has no boundaries to move") {
   Divided shown(main_fixture(), 390, 844);
   for (const char* label : {kSide, kTabs, kTimeline}) CHECK(shown.find(label) == nullptr);
-  for (const Boundary& boundary : lay_out(390, 844, 5, 9, 4).boundaries) CHECK(boundary.most == 0);
+  for (const Boundary& boundary : lay_out(390, 844, 5).boundaries) CHECK(boundary.most == 0);
 }
 
 TEST_CASE("sizes are remembered; impossible ones are not") {

@@ -27,8 +27,8 @@ bool seen_whole(Shown& shown, std::string_view label, int height, const Size& vi
 
 /// Behind the phone's menu, or a button of its own.
 void open(Shown& shown, std::string_view in_menu, std::string_view button) {
-  const bool menu = shown.find("More") != nullptr;
-  if (menu) shown.press("More");
+  const bool menu = shown.find("Cluster") != nullptr;
+  if (menu) shown.press("Menu");
   shown.press(menu ? in_menu : button);
 }
 

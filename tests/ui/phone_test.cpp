@@ -11,8 +11,7 @@ namespace {
 
 std::vector<Rect> parts_of(const Layout& layout) {
   std::vector<Rect> parts;
-  for (const Rect& rect : {layout.top_bar, layout.stage, layout.logs, layout.inspector, layout.why, layout.checks,
-                           layout.transport, layout.sheet, layout.pages})
+  for (const Rect& rect : {layout.top_bar, layout.stage, layout.logs, layout.inspector, layout.transport, layout.sheet, layout.pages})
     if (rect.width() > 0) parts.push_back(rect);
   return parts;
 }
@@ -24,7 +23,7 @@ Rect rect_of(const SemanticItem& item) {
 
 /// What bars, sheet and pages offer; servers, links and messages are as large as the picture makes them.
 bool is_control(const std::string& label) {
-  for (const char* name : {"Scenario", "Share", "More", "Inject fault", "Step back", "Play", "Step forward", "Position in the run",
+  for (const char* name : {"Scenario", "Share", "Menu", "Inject fault", "Step back", "Play", "Step forward", "Position in the run",
                            "Show all steps", "Hide the steps", "Next step", "Cluster", "Logs", "Registers", "Futures", "Why",
                            "Logs view", "Registers view", "Futures view", "Ballots", "Next", "Key-value", "Timeline",
                            "History", "Cause", "Inspect A", "Inspect C", "Protocol\xe2\x80\xa6", "Branches"})
@@ -48,7 +47,7 @@ void check_items(Shown& shown, float width, float height) {
 
 TEST_CASE("390 x 844 is the phone's picture of the design") {
   set_scale(1);
-  const Layout layout = lay_out(390, 844, 5, 9, 4);
+  const Layout layout = lay_out(390, 844, 5);
   CHECK(layout.phone);
   CHECK(layout.top_bar.max.y == 56);
   CHECK(layout.stage.height() == 330);
@@ -64,7 +63,7 @@ TEST_CASE("the parts of a phone's screen lie inside the view and beside each oth
     for (PhonePage page : {PhonePage::stage, PhonePage::logs, PhonePage::futures, PhonePage::why}) {
       CAPTURE(size.x);
       CAPTURE(static_cast<int>(page));
-      const Layout layout = lay_out(size.x, size.y, 5, 9, 4, {.page = page});
+      const Layout layout = lay_out(size.x, size.y, 5, {.page = page});
       REQUIRE(layout.phone);
       const std::vector<Rect> parts = parts_of(layout);
       for (size_t i = 0; i < parts.size(); ++i) {
@@ -74,13 +73,13 @@ TEST_CASE("the parts of a phone's screen lie inside the view and beside each oth
       }
     }
   }
-  CHECK(!lay_out(768, 1024, 5, 9, 4).phone);
-  CHECK(!lay_out(1440, 460, 5, 9, 4).phone);
+  CHECK(!lay_out(768, 1024, 5).phone);
+  CHECK(!lay_out(1440, 460, 5).phone);
 }
 
 TEST_CASE("a sheet that is up hides stage and transport, and leaves title and pages") {
   set_scale(1);
-  const Layout layout = lay_out(390, 844, 5, 9, 4, {.sheet = 1});
+  const Layout layout = lay_out(390, 844, 5, {.sheet = 1});
   CHECK(layout.stage.width() == 0);
   CHECK(layout.transport.width() == 0);
   CHECK(layout.sheet.min.y > layout.top_bar.max.y);
@@ -100,7 +99,7 @@ TEST_CASE("every item of a phone's screen is inside the view, and controls are a
         shown.press(page);
         check_items(shown, size.x, size.y);
       }
-      shown.press("More");
+      shown.press("Menu");
       check_items(shown, size.x, size.y);
     }
   }
@@ -178,7 +177,7 @@ TEST_CASE("a finger on the strip scrubs, and the menu of a phone goes to start a
   io.MouseDown[0] = false;
   shown.settle();
   CHECK(shown.app.shown_us() > early);
-  shown.press("More");
+  shown.press("Menu");
   shown.press("Jump to start");
   CHECK(shown.app.run()->event() == 0);
 }

@@ -28,12 +28,12 @@ TEST_CASE("not scripted the lesson says whom it was written for") {
 
 TEST_CASE("a phone's bar keeps protocol, theme and help behind one button") {
   Shown shown("raft-quorum-loss", 0, 390);
-  shown.press("More");
+  shown.press("Menu");
   CHECK(shown.value("Protocol\xe2\x80\xa6") == "Raft + both");
   shown.press("Protocol\xe2\x80\xa6");
   shown.press("OmniPaxos");
   CHECK(shown.app.run()->options().protocol == "omnipaxos");
-  shown.press("More");
+  shown.press("Menu");
   shown.press("Light theme");
   CHECK(shown.app.theme_name() == ThemeName::light);
 }

@@ -110,7 +110,7 @@ TEST_CASE("a branch's name is typed in") {
 
 TEST_CASE("a run can start over with another number of servers, and without any action") {
   Shown shown("quorum-loss", 0, 390);
-  shown.press("More");
+  shown.press("Menu");
   shown.press("Branches");
   shown.press("Cluster size\xe2\x80\xa6");
   shown.press("7 servers");
@@ -118,7 +118,7 @@ TEST_CASE("a run can start over with another number of servers, and without any 
   shown.app.run()->run_to_end();
   CHECK(shown.app.run()->violations().empty());
   CHECK(shown.app.run()->summary().servers[6].decided > 10);
-  shown.press("More");
+  shown.press("Menu");
   shown.press("Branches");
   shown.press("Start over without my actions");
   CHECK(shown.app.run()->event() == 0);

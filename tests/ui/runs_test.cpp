@@ -115,7 +115,7 @@ TEST_CASE("heartbeats between two happenings are one bead, which opens and close
 
 /// On a phone it is in the menu.
 void open_legend(Shown& shown) {
-  if (shown.find("More") != nullptr) return shown.press("More"), shown.press("Legend");
+  if (shown.find("Menu") != nullptr) return shown.press("Menu"), shown.press("Legend");
   shown.press("Full legend");
 }
 

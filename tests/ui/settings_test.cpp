@@ -51,6 +51,7 @@ TEST_CASE("a projector's larger type pushes nothing out of the view, and no butt
       for (const SemanticItem& other : items)
         if (item.id < other.id && item.y < 40 && other.y < 40) CHECK(!overlap_each_other(item, other));
     }
+    if (shown.find("Expand the timeline") != nullptr) shown.press("Expand the timeline");
     for (const char* whole : {"Play", "Inject fault", "Server E", "Timeline row for server E"}) {
       CAPTURE(whole);
       CHECK(shown.find(whole)->height >= static_cast<int>(px(16)));

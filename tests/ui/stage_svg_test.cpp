@@ -43,7 +43,7 @@ bool holds(const std::string& text, const std::string& part) { return text.find(
 /// What sharing gives.
 std::string shared(Shown& shown, std::string_view label) {
   std::string given;
-  shown.app.on_share = [&](const std::string&, const std::string& text) { given = text; };
+  shown.app.platform().share = [&](const ShareRequest& request) { given = request.text; };
   shown.press("Share");
   shown.press(label);
   return given;

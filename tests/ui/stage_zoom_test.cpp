@@ -89,7 +89,7 @@ TEST_CASE("two fingers move a stage that is near; so does the wheel, and with Ct
 
 TEST_CASE("what a near stage leaves out of sight is under no pointer, and its neighbours are as before") {
   Touched shown(main_fixture());
-  const Layout layout = lay_out(1440, 900, 5, 9, 4);
+  const Layout layout = lay_out(1440, 900, 5);
   shown.spread({layout.stage.min.x + 10, 300}, 3);
   CHECK(shown.find("Server B")->width == 0);
   int seen = 0;

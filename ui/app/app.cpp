@@ -4,24 +4,13 @@
 #include <cmath>
 
 #include "base/text.h"
-#include "scenarios/builtin.h"
-#include "ui/chrome/tabs.h"
-#include "ui/chrome/transport.h"
+#include "scenarios/exam/question_text.h"
+#include "ui/chrome/navigation.h"
 #include "ui/kit/widgets.h"
-#include "ui/screens/lesson/steps.h"
-#include "ui/views/cluster/stage.h"
-#include "ui/views/menus/menus.h"
-#include "ui/views/legend/lab_legend.h"
-#include "ui/views/panels/logs.h"
-#include "ui/views/panels/panels.h"
-#include "view/lookup.h"
+#include "ui/screens/common/builtins.h"
 
 namespace paxoscope::ui {
 namespace {
-
-const Observation kNoObservation;
-const Timeline kNoTimeline;
-const Scenario kNoScenario;
 
 bool input_arrived(ImVec2& last_pointer) {
   const ImGuiIO& io = ImGui::GetIO();
@@ -33,103 +22,205 @@ bool input_arrived(ImVec2& last_pointer) {
   return arrived;
 }
 
-std::vector<ScenarioChoice> builtin_choices() {
-  std::vector<ScenarioChoice> choices;
-  size_t count = 0;
-  const BuiltinScenario* all = builtin_scenarios(&count);
-  for (size_t i = 0; i < count; ++i) choices.push_back({all[i].id, all[i].title});
-  return choices;
-}
-
-/// What is said of a step that was reached.
-std::string narration(const std::vector<LessonStep>& lesson, size_t step) {
-  const LessonStep& reached = lesson[step - 1];
-  const std::string words = concat(". Step ", step, " of ", lesson.size(), ": ", reached.title, ". ", reached.text);
-  return spoken(reached.question == nullptr ? words : concat(words, " Predict: ", reached.question->words));
-}
-
-/// The entries that the logs want to show.
-LogWindow window_for(const Layout& layout, const Observation& observation, uint64_t asked_first) {
-  LogIndex longest = 0;
-  for (const ServerView& server : observation.servers) longest = std::max(longest, server.log_length);
-  return log_window(layout.logs, longest, asked_first, configuration_ends(observation));
+/// Returns whether the user typed a slash. Whatever follows it in the same frame is left for the query.
+bool take_search_key() {
+  ImGuiIO& io = ImGui::GetIO();
+  if (io.WantTextInput || io.KeyCtrl || io.KeySuper) return false;
+  ImVector<ImWchar>& typed = io.InputQueueCharacters;
+  const ImWchar* slash = typed.find('/');
+  if (slash == typed.end()) return false;
+  typed.erase(typed.begin(), slash + 1);
+  return true;
 }
 
 }  // namespace
 
-App::App() {
-  top_bar_.scenarios = builtin_choices();
-  top_bar_.protocols = known_protocols();
-}
+App::App() = default;
 App::~App() = default;
 
+// --- Frames
+
 void App::set_size(int width_px, int height_px, float scale) {
-  const int width = std::max(width_px, 1), height = std::max(height_px, 1);
+  const ImVec2 size{static_cast<float>(std::max(width_px, 1)), static_cast<float>(std::max(height_px, 1))};
   // The desktop says it before each frame: what stays the same wants no frame.
-  if (width != width_ || height != height_ || scale != scale_) wake();
-  width_ = width;
-  height_ = height;
-  scale_ = scale;
+  if (size.x != shell_.view.max.x || size.y != shell_.view.max.y || scale != display_.device_scale) wake();
+  shell_.view.max = size;
+  display_.device_scale = scale;
   set_scale(drawn_scale());
 }
 
-float App::drawn_scale() const {
-  if (lesson_screen_.lecture()) return lecture_scale(static_cast<float>(width_), static_cast<float>(height_));
-  if (theme_name_ != ThemeName::projector) return scale_;
-  // In eighths, as far as there is room. In a low window every letter is a larger part of the picture anyway.
-  const float room = std::min(static_cast<float>(width_) / 896, static_cast<float>(height_) / 720) / scale_;
-  return std::min(scale_ * std::clamp(std::floor(room * 8) / 8, 1.0f, kProjectorScale), 4.0f);
+float App::drawn_scale() const { return presenting() ? active_->presentation_scale() : display_.scale_for(shell_.view); }
+
+bool App::frame(double now_s) {
+  set_scale(drawn_scale());
+  display_.apply_theme(presenting());
+  ImGuiIO& io = ImGui::GetIO();
+  io.DisplaySize = shell_.view.max;
+  ImGui::NewFrame();
+  if (input_arrived(last_pointer_) || semantics().activation_waiting()) wake();
+  if (io.KeyCtrl && io.MouseWheel != 0) {
+    fingers_.zoom(io.MousePos, std::pow(1.25f, io.MouseWheel));
+    io.MouseWheel = 0;
+  }
+  if (shell_.letter_keys && !search_.is_open() && take_search_key()) open_search();
+
+  shell_.now_s = now_s;
+  shell_.pinch = fingers_.take();
+  shell_.searching = search_.is_open();
+  shell_.can_go_back = behind_page_ != nullptr;
+  shell_.bar.section = active_->section();
+  shell_.bar.lesson_left = lesson_screen().started() || exam_screen().started();
+  begin_pointer_frame();
+  semantics().begin_frame();
+  const bool animating = shell_.searching ? draw_with_search() : active_->draw();
+  semantics().end_frame();
+  ImGui::Render();
+
+  for (const Command& command : std::exchange(shell_.commands, {})) {
+    apply(command);
+    wake();
+  }
+  practice_.report_to_platform();
+  if (frames_wanted_ > 0) --frames_wanted_;
+  return playing() || animating || player().playback().gliding() || frames_wanted_ > 0 || semantics().activation_waiting();
 }
 
-void App::set_theme(ThemeName name) {
-  theme_name_ = name;
+void App::show_error(std::string sentence) {
+  shell_.notice.show_error(std::move(sentence));
   wake();
 }
 
-void App::load(std::unique_ptr<Run> run) {
-  keep_run({});
-  set_run(std::move(run));
-  if (own_run_ && !exam_screen_.started()) show_warnings();  // an exam's scenarios are generated
+// --- Routing
+
+void App::activate(AppScreen& screen) {
+  if (search_.is_open()) search_.close();
+  if (active_ != &screen) {
+    active_->on_hidden();
+    shell_.notice.dismiss_notice();
+  }
+  active_ = &screen;
+  shell_.bar.menu = TopMenu::none;
+  shell_.bar.help_open = false;
+  wake();
 }
 
-void App::close_overlays() {
-  top_bar_.menu = TopMenu::none;
-  top_bar_.help_open = false;
-  run_menu_.page = RunMenu::Page::closed;
-  selection_.menu = {};
-  selection_.legend = 0;
-  phone_.up = false;
-  error_.clear();
+void App::show(PageScreen& page) {
+  activate(page);
+  page_ = &page;
 }
 
-void App::set_run(std::unique_ptr<Run> run) {
-  if (lesson_screen_.started()) lesson_screen_.open_lab();
-  author_.end();
-  exam_screen_.leave();
-  own_run_ = std::move(run);
-  show_run();
+void App::show(AppScreen& screen) {
+  activate(screen);
+  page_ = nullptr;
+  behind_page_ = &screen;
+  if (&screen != &lab_) lab_.end_presentation();
+  if (&screen == &lesson_ || &screen == &practice_) lab_came_from_ = &screen;
+  if (&screen == &practice_) return practice_.exam().come_back();
+  practice_.exam().leave();
+  run_owner_ = &screen;
+  LessonScreen& lesson = lesson_screen();
+  if (&screen != &lesson_ && lesson.started()) lesson.open_lab();
+  if (&screen == &lesson_ && !lesson.in_front()) {
+    lesson.run()->pause_at({});  // Breakpoints are the lab's.
+    lesson.return_to_lesson();
+  }
 }
 
-/// In the lab, from where it stands.
-void App::show_run() {
-  fixed_.reset();
-  observation_ = run() ? run()->observe(window_) : kNoObservation;  // the first frame is laid out by it
-  lesson_.clear();
-  answers_.clear();
-  marked_.reset();
-  beside_ = {};
-  selection_ = {};
-  timeline_view_ = {};
-  log_first_ = 0;
-  memory_.forget();
-  course_.to_top();
-  close_overlays();
-  if (run()) run()->pause_at(run_menu_.pauses);
-  playback_.stop();
-  spoken_event_ = spoken_step_ = 0;
-  run_changed();
-  if (run() && !run()->scenario().world.servers.empty())
-    selection_.server = run()->scenario().world.servers.front();
+void App::apply(const Command& command) {
+  using Kind = Command::Kind;
+  switch (command.kind) {
+    case Kind::navigate: return navigate_to(command.section);
+    case Kind::leave_screen: return leave_screen();
+    case Kind::load_scenario: return choose_scenario(command);
+    case Kind::return_to_lesson: return return_to_lesson();
+    case Kind::make_lesson: return start_authoring();
+    case Kind::open_search: return open_search();
+    case Kind::open_rule: return open_rule(command.text);
+    case Kind::toggle_theme: return display_.cycle_theme(presenting());
+    case Kind::open_reference:
+      reference_.open({reference::find_page(command.text)});
+      return show(reference_);
+    case Kind::try_lesson:
+      if (auto play = author_.play_draft()) start_lesson(std::move(*play), true);
+      else show_error(play.error().text);
+      return;
+    case Kind::open_lab:
+      if (active_ == &practice_) return load(exam::open(exam_screen().moment()));
+      if (active_ == &home_) return load(home_.take_run());
+      prefers_lab_ = true;
+      return open_lab();
+    default: return active_->apply(command);
+  }
+}
+
+/// Each section returns to the run that it has. Without one, or when the user is there already, it offers new ones.
+void App::navigate_to(Section section) {
+  const auto show_course = [&](CoursePage page) {
+    course_.open(page);
+    show(course_);
+  };
+  switch (section) {
+    case Section::home: return show(home_);
+    case Section::course: return show_course(CoursePage::lessons);
+    case Section::reference: return show(reference_);
+    case Section::practice:
+      if (exam_screen().started() && active_ != &practice_) return show(practice_);
+      return show_course(CoursePage::practice);
+    case Section::lab:
+      if (active_ == &lab_) return show_course(CoursePage::experiments);
+      if (author_.run() != nullptr && lesson_.is_draft()) lesson_screen().stop();
+      if (author_.run() != nullptr) return show(author_);
+      if (lab_.borrows() && run_owner_ != &lab_) return open_lab();
+      if (!lab_.player().empty()) return show(lab_);
+      return choose_scenario({.kind = Command::Kind::load_scenario, .text = kEmptyLab});
+  }
+}
+
+void App::leave_screen() {
+  if (page_ != nullptr) return behind_page_ != nullptr ? show(*behind_page_) : show(home_);
+  if (active_ == &author_) return end_authoring();
+  if (active_ == &lesson_ && lesson_.is_draft()) return navigate_to(Section::lab);
+  if (active_ != &practice_) return;
+  practice_.exam().stop();
+  behind_page_ = run_owner_ != &lab_ || !lab_.player().empty() ? run_owner_ : nullptr;
+  navigate_to(Section::practice);
+}
+
+void App::return_to_lesson() {
+  if (exam_screen().started() && (lab_came_from_ == &practice_ || !lesson_screen().started())) return show(practice_);
+  if (!lesson_screen().started()) return;
+  prefers_lab_ = false;
+  show(lesson_);
+}
+
+// --- Opening things
+
+void App::choose_scenario(const Command& command) {
+  prefers_lab_ = false;  // who chooses a lesson wants to see it
+  if (exam::names_plan(command.text)) {
+    if (const auto opened = open_exam(command.text); !opened) show_error(opened.error().text);
+    return;
+  }
+  // Continuing the open lesson keeps its answers and branches.
+  const LessonScreen& lesson = lesson_screen();
+  if (lesson.started() && lesson.scenario().id == command.text && lesson.step() > 0 && command.lesson_step == lesson.step())
+    return show(lesson_);
+  step_to_open_ = command.lesson_step;
+  // The platform may take a while, and what it opens takes over from the run that is shown.
+  if (page_ != nullptr && page_ != &home_ && behind_page_ != nullptr && behind_page_ != &practice_) show(*behind_page_);
+  if (platform().open_scenario && platform().open_scenario(command.text)) return;
+  if (auto run = builtin_run(command.text)) open(std::move(run));
+}
+
+/// Null: there is a card with the reason.
+std::unique_ptr<Run> App::builtin_run(std::string_view id) {
+  const BuiltinScenario* found = find_builtin(id);
+  if (found == nullptr) return show_error(concat("There is no scenario named ", id, ".")), nullptr;
+  const auto scenario = load_scenario({found->toml, found->size}, found->id);
+  if (!scenario) return show_error(scenario.error().text), nullptr;
+  auto run = Run::create(*scenario, {});
+  if (!run) return show_error(run.error().text), nullptr;
+  return std::move(*run);
 }
 
 bool App::load_scenario_by_id(std::string_view id) {
@@ -139,334 +230,212 @@ bool App::load_scenario_by_id(std::string_view id) {
   return worked;
 }
 
-/// Null: there is a card with the reason.
-std::unique_ptr<Run> App::builtin_run(std::string_view id) {
-  size_t count = 0;
-  const BuiltinScenario* all = builtin_scenarios(&count);
-  const auto* found = std::find_if(all, all + count, [&](const BuiltinScenario& s) { return id == s.id; });
-  if (found == all + count) {
-    show_error(concat("There is no scenario named ", id, "."));
-    return nullptr;
+void App::open(std::unique_ptr<Run> run) {
+  if (practice_.is_graded()) practice_.exam().stop();
+  const std::optional<size_t> step = std::exchange(step_to_open_, {});
+  if (run && run->scenario().lesson && run->event() == 0 && run->journal().empty()) {
+    if (auto play = LessonPlay::create(run->scenario(), run->options())) {
+      if (step) (*play)->go_to(*step);
+      start_lesson(std::move(*play), false);
+      if (prefers_lab_) open_lab();
+      return;
+    }
   }
-  const auto scenario = load_scenario({found->toml, found->size}, found->id);
-  if (!scenario) {
-    show_error(scenario.error().text);
-    return nullptr;
-  }
-  auto run = Run::create(*scenario, {});
-  if (run) return std::move(*run);
-  show_error(run.error().text);
-  return nullptr;
+  load(std::move(run));
 }
 
-void App::run_changed() {
-  if (lesson_screen_.in_front()) {
-    if (lesson_screen_.at_its_moment()) return wake();
-    return open_lab();  // a lesson has no other moments
-  }
-  show_moment(false);
-  wake();
+void App::start_lesson(std::unique_ptr<LessonPlay> play, bool draft) {
+  lab_.end_borrowing(run_owner_ == &lab_);
+  shell_.notice.dismiss();
+  lesson_.start(std::move(play), draft);
+  show(lesson_);
 }
 
-void App::show_error(std::string sentence) {
-  error_ = std::move(sentence);
-  error_is_notice_ = false;
-  semantics_.say(error_);
-  wake();
+void App::load(std::unique_ptr<Run> run) {
+  const bool generated = active_ == &practice_;  // an exam's scenarios need no warnings
+  end_authoring();
+  if (run_owner_ != &lab_) lab_.end_borrowing(false);
+  lab_.show(std::move(run));
+  show(lab_);
+  if (!generated) lab_.show_warnings();
+  if (!lab_.player().empty()) return;
+  behind_page_ = nullptr;
+  show(home_);
 }
 
-void App::show_notice(const std::string& message) {
-  show_error(error_.empty() ? message : concat(error_, " ", message));
-  error_is_notice_ = true;
-  if (run()) spoken_event_ = run()->event();  // otherwise the event's title would replace the announcement
+void App::load_source(std::unique_ptr<RunSource> source) {
+  load(nullptr);
+  lab_.show_source(std::move(source));
+  show(lab_);
 }
 
 void App::show_fixed(Fixed fixed) {
-  own_run_.reset();
-  lesson_screen_.stop();
-  memory_.forget();
-  course_.to_top();
-  fixed_ = std::make_unique<Fixed>(std::move(fixed));
-  playback_.show(fixed_->shown_us);
-  timeline_view_ = {};
-  if (fixed_->view_from_us >= 0) {
-    timeline_view_.from_us = fixed_->view_from_us;
-    timeline_view_.to_us = fixed_->view_to_us;
+  load(nullptr);
+  lesson_screen().stop();
+  lab_.show_still(std::move(fixed));
+  show(lab_);
+}
+
+void App::open_lab() {
+  LessonScreen& lesson = lesson_screen();
+  if (!lesson.started()) return;
+  if (lesson_.is_draft()) return navigate_to(Section::lab);
+  end_authoring();
+  show(lab_);
+  lab_.borrow({[&lesson]() -> Run& { return *lesson.run(); }, [&lesson]() -> const Scenario& { return lesson.scenario(); },
+               [&lesson] { return lesson.hides(); }});
+  lab_.show_warnings();
+}
+
+Result<void> App::open_exam(std::string_view id) {
+  const auto plan = exam::read_plan(id);
+  if (!plan) return tl::unexpected<Error>(plan.error());
+  lesson_.end_presentation();
+  shell_.notice.dismiss();
+  practice_.start(*plan);
+  show(practice_);
+  return {};
+}
+
+void App::start_authoring() {
+  auto copy = lab_.copy_for_author();
+  if (!copy) return show_error(copy.error().text);
+  lab_.end_borrowing(false);  // The copy has the user's actions, and trying the draft replaces the lesson.
+  author_.start(std::move(*copy));
+  show(author_);
+}
+
+void App::end_authoring() {
+  if (author_.run() == nullptr) return;
+  lab_.show_copy(author_.finish());
+  if (lesson_.is_draft()) lesson_screen().stop();
+  show(lab_);
+}
+
+// --- The search and the reference
+
+void App::open_search() {
+  if (active_ == &practice_ && practice_.is_graded()) return;
+  search_covers_run_ = page_ == nullptr;
+  if (search_covers_run_) navigate_to(Section::course);
+  shell_.bar.menu = TopMenu::none;
+  search_.open();
+  if (search_.model().lacks_scenario_texts() && platform().fetch_scenario_texts) platform().fetch_scenario_texts();
+}
+
+/// The search is modal: the page under it does not see the pointer, and its semantic items are dropped.
+bool App::draw_with_search() {
+  ImGuiIO& io = ImGui::GetIO();
+  const ImVec2 pointer = std::exchange(io.MousePos, {-1, -1});
+  bool animating = page_->draw();
+  io.MousePos = pointer;
+  semantics().begin_frame();
+  const Frame frame = page_->page_frame();
+  Context context = page_->context_for(frame, animating);
+  const std::optional<reference::SearchTarget> target = search_.draw(context, page_->search_box(), shell_.view);
+  draw_tooltip(shell_.view);
+  if (!target) {
+    if (!search_.is_open() && search_covers_run_) ask(context, Command::Kind::leave_screen);
+  } else if (target->location.page != nullptr) {
+    reference_.open(target->location);
+    navigate(context, Section::reference);
+  } else if (!target->scenario.empty()) {
+    context.commands.push_back({.kind = Command::Kind::load_scenario, .text = target->scenario, .lesson_step = target->step});
+  } else {
+    navigate(context, Section::practice);
   }
-  if (!fixed_->observation.servers.empty()) selection_.server = fixed_->observation.servers.front().id;
+  return animating;
+}
+
+void App::add_scenario_text(std::string_view id, std::string toml) {
+  search_.model().add_scenario_text(id, std::move(toml));
   wake();
 }
 
-Arrangement App::arrangement() const {
-  return {top_bar_.drawer_open, panels()[panel_].below_log, phone_.page, eased(phone_.way), sizes_};
+void App::open_rule(const std::string& code) {
+  const reference::Location rule = reference::find_rule(player().observation().protocol, code);
+  if (rule.page == nullptr) return shell_.notice.add_notice("This protocol has no reference sheet.");
+  reference_.open(rule);
+  show(reference_);
 }
 
-/// Near enough to tell which part is where.
-Layout App::layout_here() const {
-  return lay_out(static_cast<float>(width_), static_cast<float>(height_), static_cast<int>(observation_.servers.size()), 9, 4, arrangement());
+// --- The open run
+
+Run* App::run() const { return run_owner_ == &lesson_ ? lesson_screen().run() : player().simulator(); }
+
+void App::run_changed() {
+  wake();
+  if (run_owner_ != &lesson_) return player().follow_run();
+  if (!lesson_screen().at_its_moment()) open_lab();  // a lesson has no other moments
 }
 
-bool App::wants_zoom() const {
-  if (lesson_screen_.in_front() || exam_screen_.in_front()) return false;
-  const Layout layout = layout_here();
-  const ImVec2 pointer = ImGui::GetIO().MousePos;
-  return layout.stage.contains(pointer) || layout.timeline.contains(pointer);
+void App::play(bool on) {
+  player().play(on && active_ == run_owner_ && active_ != &lesson_);
+  wake();
 }
 
-bool App::wants_wheel() const {
-  if (top_bar_.menu == TopMenu::scenarios) return true;
-  if (lesson_screen_.in_front() || exam_screen_.in_front()) return top_bar_.help_open;
-  const Layout layout = layout_here();
-  const ImVec2 pointer = ImGui::GetIO().MousePos;
-  return top_bar_.help_open || selection_.legend != 0 ||
-         (selection_.zoom.factor > 1 && layout.stage.contains(pointer)) ||
-         layout.timeline.contains(pointer) || layout.logs.contains(pointer) ||
-         layout.lesson.contains(pointer) || layout.inspector.contains(pointer) ||
-         layout.why.contains(pointer) || layout.checks.contains(pointer) || layout.sheet.contains(pointer);
+void App::end_presentation() {
+  active_->end_presentation();
+  wake();
 }
 
-const Timeline& App::timeline() const {
-  return run() ? run()->timeline() : fixed_ ? fixed_->timeline : kNoTimeline;
-}
-TimeUs App::end_us() const {
-  return run() ? run()->end_us() : fixed_ ? fixed_->end_us : 0;
-}
+// --- Lessons and exams
 
-void App::refresh(const Layout& layout) {
-  if (!run()) return;
-  const LogWindow wanted = window_for(layout, observation_, log_first_);
-  if (!stale_ && wanted.first == window_.first && wanted.count == window_.count) return;
-  window_ = wanted;
-  observation_ = run()->observe(window_);
-  // The logs may have grown past the window with this very event.
-  const LogWindow after = window_for(layout, observation_, log_first_);
-  if (after.first != window_.first) {
-    window_ = after;
-    observation_ = run()->observe(window_);
-  }
-  refresh_compared();
-  if (run()->beside() != nullptr) beside_.read(*run(), observation_, window_);
-  lesson_ = run()->lesson();
-  // Titles of later steps would answer a lesson's open question.
-  if (!own_run_ && lesson_screen_.hides())
-    for (LessonStep& step : lesson_)
-      if (step.state == LessonState::to_come) step.title = "\u2026", step.text.clear();
-  mark_answers();
-  violations_ = run()->violations();
-  expectations_ = run()->expectations();
-  stale_ = false;
+std::optional<App::Standing> App::standing() const {
+  if (const ExamScreen& exam = exam_screen(); exam.in_front()) return Standing{exam.id(), exam.memo(), exam.ended(), exam.right_answers(), exam.questions()};
+  const LessonScreen& lesson = lesson_screen();
+  if (!lesson.in_front()) return {};
+  const LessonPlay::Score score = lesson.score();
+  return Standing{lesson.scenario().id, lesson.memo(), !lesson.leads_on(), score.right, score.questions};
 }
 
-void App::speak() {
-  const EventView& event = observation_.event;
-  if (!run() || event.number == spoken_event_ || (playing() && event.heartbeat)) return;
-  spoken_event_ = event.number;
-  std::string words = event.title;
-  if (const auto step = static_cast<size_t>(present_step(lesson_) + 1); step != spoken_step_) {
-    spoken_step_ = step;
-    if (step > 0) words += narration(lesson_, step);
-  }
-  if (!words.empty()) semantics_.say(words);
+void App::recall(std::string_view memo) {
+  if (exam_screen().in_front()) practice_.exam().recall(memo);
+  else if (lesson_screen().in_front()) lesson_screen().recall(memo);
+  wake();
 }
 
-Frame App::make_frame(double now_s) const {
-  const FrameSetting setting{.scenario = fixed_ ? fixed_->scenario : run() ? run()->scenario() : kNoScenario,
-                             .lesson = fixed_ ? fixed_->lesson : lesson_,
-                             .shown_us = shown_us(),
-                             .end_us = end_us(),
-                             .playing = playing(),
-                             .reduced_motion = reduced_motion_,
-                             .now_s = now_s,
-                             .violations = run() ? &violations_ : nullptr,
-                             .expectations = run() ? &expectations_ : nullptr,
-                             .run = run(),
-                             .hidden = &run_menu_.hidden,
-                             .answers = fixed_ ? &fixed_->answers : run() ? &answers_ : nullptr,
-                             .marked = marked_ ? &*marked_ : nullptr,
-                             .compared = marked_ ? &compared_ : nullptr,
-                             .start_search = start_search,
-                             .spread = spread};
-  return {setting, fixed_ ? fixed_->observation : run() ? observation_ : kNoObservation, timeline()};
+void App::take_question(size_t at, std::string_view text) {
+  if (auto question = exam::read_question(text); question && exam_screen().started()) practice_.exam().take_question(at, std::move(*question));
 }
 
-void App::draw_views(Context& context, const Layout& layout) {
-  const Frame& frame = context.frame;
-  if (layout.stage.width() > 0 && playback_.gliding() && before_.event.number < observation_.event.number) {
-    // While messages fly to the new moment the stage still shows the state that they leave.
-    const Frame old = frame.with(before_, frame.timeline);
-    Context past = context.with(old);
-    draw_stage(past, layout.stage);
-  } else if (layout.stage.width() > 0) {
-    draw_stage(context, layout.stage);
-  }
-  if (layout.phone) return draw_phone(context, layout);
-  if (layout.log_strip.height() > 0 && observation_.has_log) draw_log_strip(context, layout.log_strip);
-  draw_panel(context, layout.logs);
-  draw_lesson(context, layout.lesson);
-  if (layout.narrow && layout.drawer.width() > 0)
-    canvas().AddRectFilled(layout.drawer.min, layout.drawer.max, ink.bg1);
-  if (layout.inspector.width() > 0) {
-    draw_inspector(context, layout.inspector);
-    draw_why(context, layout.why);
-    draw_checks(context, layout.checks);
-    hairline(canvas(), layout.inspector.min, {layout.inspector.min.x, layout.checks.max.y}, ink.line);
-  }
-  if (!layout.narrow) {
-    const float x = layout.lesson.max.x - px(1);
-    hairline(canvas(), {x, layout.lesson.min.y}, {x, layout.lesson.max.y}, ink.line);
-  }
-  draw_transport(context, layout.transport, playback_.speed, run_menu_);
-  draw_timeline(context, layout.timeline);
+// --- Preferences
+
+void App::set_theme(ThemeName name) {
+  display_.theme = name;
+  wake();
 }
 
-void App::draw_panel(Context& context, const Rect& area) {
-  const bool there = panels()[panel_].is_there(context.frame);
-  const Panel& shown = there ? panels()[panel_] : *first_panel(context.frame, PhonePage::logs);
-  draw_tabs(context, area, shown);
-  shown.draw(context, below_tabs(area));
+Settings App::settings() const {
+  Settings settings;
+  settings.theme = display_.chosen_theme;
+  settings.letter_keys = shell_.letter_keys;
+  settings.speed = lab_.player().playback().speed;
+  settings.lab = prefers_lab_;
+  settings.hidden = lab_.hidden_messages();
+  settings.sizes = lab_.workspace().sizes;
+  settings.folds = lab_.workspace().folds;
+  settings.progress = shell_.progress;
+  return settings;
 }
 
-void App::draw_phone(Context& context, const Layout& layout) {
-  if (layout.logs.width() > 0) draw_panel(context, layout.logs);
-  if (layout.why.width() > 0) {
-    draw_why(context, layout.why);
-    draw_inspector(context, layout.inspector);
-    draw_checks(context, layout.checks);
-  }
-  if (layout.transport.width() > 0) draw_phone_transport(context, layout.transport);
-  if (layout.sheet.width() > 0) draw_sheet(context, layout.sheet, phone_);
-  draw_phone_pages(context, layout.pages, phone_);
+void App::use(const Settings& settings) {
+  display_.chosen_theme = settings.theme;
+  if (settings.theme) set_theme(*settings.theme);
+  shell_.letter_keys = settings.letter_keys;
+  lab_.player().playback().speed = settings.speed;
+  prefers_lab_ = settings.lab;
+  lab_.hidden_messages() = settings.hidden;
+  lab_.workspace().sizes = settings.sizes;
+  lab_.workspace().folds = settings.folds;
+  shell_.progress = settings.progress;
+  wake();
 }
 
-void App::apply_style() {
-  if (styled_scale_ == scale() && styled_theme_ == drawn_theme()) return;
-  styled_scale_ = scale();
-  styled_theme_ = drawn_theme();
-  ImGuiStyle& style = ImGui::GetStyle();
-  style = ImGuiStyle();
-  style.WindowRounding = style.PopupRounding = 8;
-  style.FrameRounding = 6;
-  style.FramePadding = {8, 7};
-  style.WindowPadding = {12, 12};
-  style.ScaleAllSizes(scale());
-  style.WindowBorderSize = style.PopupBorderSize = style.FrameBorderSize = px(1);
-  const auto set = [&](int which, ImU32 colour) {
-    style.Colors[which] = ImGui::ColorConvertU32ToFloat4(colour);
-  };
-  set(ImGuiCol_Text, ink.text);
-  set(ImGuiCol_TextDisabled, ink.text3);
-  set(ImGuiCol_WindowBg, ink.bg2);
-  set(ImGuiCol_PopupBg, ink.bg2);
-  set(ImGuiCol_Border, ink.line2);
-  for (int which : {ImGuiCol_FrameBg, ImGuiCol_FrameBgHovered, ImGuiCol_FrameBgActive}) set(which, ink.bg0);
-  set(ImGuiCol_Button, ink.bg3);
-  set(ImGuiCol_ButtonHovered, mix(ink.bg3, ink.text, 0.08f));
-  set(ImGuiCol_ButtonActive, ink.line2);
-  set(ImGuiCol_TextSelectedBg, with_alpha(ink.accent, 0.4f));
-  set(ImGuiCol_NavHighlight, ink.accent);
-  ImGui::GetIO().ConfigInputTextCursorBlink = false;
-  ImGui::GetIO().MouseDoubleClickMaxDist = px(12);  // a finger is less exact than a mouse
-}
-
-bool App::frame(double now_s) {
-  set_scale(drawn_scale());
-  use_theme(drawn_theme());
-  apply_style();
-  ImGuiIO& io = ImGui::GetIO();
-  io.DisplaySize = {static_cast<float>(width_), static_cast<float>(height_)};
-  ImGui::NewFrame();
-  if (input_arrived(last_pointer_) || semantics_.activation_waiting()) frames_wanted_ = 3;
-
-  if (io.KeyCtrl && io.MouseWheel != 0) {
-    fingers_.zoom(io.MousePos, std::pow(1.25f, io.MouseWheel));
-    io.MouseWheel = 0;
-  }
-  selection_.pinch = fingers_.take();
-  begin_pointer_frame();
-  semantics_.begin_frame();
-  commands_.clear();
-  take_search_key();
-  const bool animating = top_bar_.menu == TopMenu::scenarios ? draw_course(now_s)
-                         : exam_screen_.in_front()           ? draw_exam_screen(now_s)
-                         : lesson_screen_.in_front()         ? draw_lesson_screen(now_s)
-                         : author_.started()                 ? draw_author(now_s) : draw_lab(now_s);
-  semantics_.end_frame();
-  ImGui::Render();
-
-  const bool changed = !commands_.empty() || !(selection_.hovering == selection_.hovered);
-  const std::vector<Command> commands = std::move(commands_);
-  for (const Command& command : commands) apply(command);
-  tell_exam();
-  if (course_.take_text_request() && on_texts_wanted) on_texts_wanted();
-  if (const auto right = std::exchange(top_bar_.asks_beside, {})) stand_beside(*right);
-  if (changed) frames_wanted_ = std::max(frames_wanted_, 2);
-  if (frames_wanted_ > 0) --frames_wanted_;
-  return playing() || animating || playback_.gliding() || frames_wanted_ > 0 || semantics_.activation_waiting();
-}
-
-/// Plays on up to this frame. Returns whether it was playing.
-bool App::pass_time(double now_s) {
-  const bool played = playing();
-  stale_ |= playback_.advance(run(), now_s);
-  if (played && !playing()) wake();
-  return played;
-}
-
-/// Returns whether something moves.
-bool App::draw_lab(double now_s) {
-  const bool played = pass_time(now_s);
-  const bool empty = !run() && !fixed_;
-  const Observation& known = fixed_ ? fixed_->observation : observation_;
-  const ServerView* selected = server_of(known, selection_.server);
-  const int fields = selected != nullptr ? static_cast<int>(selected->fields.size()) : 9;
-  bool animating = playback_.gliding();
-  sheet_share(phone_, now_s, reduced_motion_, animating);
-  const Layout layout =
-      lay_out(static_cast<float>(width_), static_cast<float>(height_), static_cast<int>(known.servers.size()),
-              fields, static_cast<int>(known.checks.size()), arrangement());
-  use_phone(layout.phone);
-  refresh(layout);
-  speak();
-  offer_previous_run();
-  if (timeline_view_.length_us() <= 0 || played || playback_.gliding())
-    follow_playhead(timeline_view_, shown_us(), end_us());
-
-  animating |= playback_.gliding();
-  const Frame frame = make_frame(now_s);
-  selection_.hovered = selection_.hovering;
-  selection_.hovering = {};
-  selection_.path.clear();
-  Context context{frame, selection_, timeline_view_, memory_, semantics_, commands_, animating};
-  handle_keys();
-  canvas().AddRectFilled(layout.view.min, layout.view.max, ink.bg0);
-  top_bar_.narrow = layout.narrow;
-  if (empty) {
-    draw_empty(layout);
-  } else if (run() && run()->beside() != nullptr) {
-    beside_.draw(context, {{layout.view.min.x, layout.top_bar.max.y}, layout.view.max}, playback_.speed, run_menu_);
-  } else {
-    move_dividers(context, layout, divider_, sizes_);
-    draw_views(context, layout);
-    draw_dividers(context, layout, divider_, sizes_);
-  }
-  top_bar_.lesson_left = lesson_screen_.started() || exam_screen_.started();
-  const Run* right = run() ? run()->beside() : nullptr;
-  top_bar_.beside = right != nullptr ? right->options().protocol : "";
-  top_bar_.beside_off = right != nullptr ? right->options().switches_off : std::vector<std::string>();
-  top_bar_.speed_index = static_cast<int>(std::find(kSpeeds, kSpeeds + kSpeedCount, playback_.speed) - kSpeeds);
-  layout.phone ? draw_phone_bar(context, layout.top_bar, top_bar_) : draw_top_bar(context, layout.top_bar, top_bar_);
-  draw_legend_card(context, layout.view);
-  draw_error(context, layout);
-  draw_help(context, layout);
-  if (!empty) draw_menus(context);
-  draw_run_menu(context, layout.view, run_menu_);
-  draw_top_menu(context, layout.view, layout.top_bar, top_bar_);
-  if (top_bar_.run_page != RunMenu::Page::closed) {
-    run_menu_.open(top_bar_.run_page, {layout.view.max.x, layout.top_bar.max.y});
-    top_bar_.run_page = RunMenu::Page::closed;
-  }
-  draw_tooltip(layout.view);
-  return animating;
+size_t App::take_progress(std::string_view link) {
+  shell_.progress.join(read_progress_link(link));
+  wake();
+  return shell_.progress.done.size();
 }
 
 }  // namespace paxoscope::ui

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 #include <charconv>
+#include <utility>
 
 #include "base/text.h"
-#include "ui/app/app.h"
 #include "ui/chrome/transport.h"
 
 namespace paxoscope::ui {
@@ -12,6 +12,7 @@ namespace {
 
 constexpr std::string_view kThemes[] = {"dark", "light", "projector"};
 constexpr std::string_view kPartKeys[kParts] = {"side-width", "tabs-height", "timeline-height"};
+constexpr std::pair<std::string_view, Fold PartFolds::*> kFoldKeys[] = {{"side-panel", &PartFolds::side}, {"inspector", &PartFolds::inspector}, {"timeline", &PartFolds::timeline}};
 constexpr size_t kMaxKind = 48;
 
 /// The number that `text` is, if it lies in these bounds; else `otherwise`.
@@ -55,6 +56,8 @@ void take(std::string_view key, std::string_view value, Settings& settings) {
   }
   for (size_t part = 0; part < kParts; ++part)
     if (key == kPartKeys[part]) settings.sizes[part] = number(value, kLeastPart, kMostPart, 0);
+  for (const auto& [name, part] : kFoldKeys)
+    if (key == name) settings.folds.*part = value == "open" ? Fold::open : value == "collapsed" ? Fold::collapsed : Fold::automatic;
 }
 
 }  // namespace
@@ -74,6 +77,8 @@ std::string write_settings(const Settings& settings) {
   if (settings.width > 0 && settings.height > 0) text += concat("width=", settings.width, "\nheight=", settings.height, "\n");
   for (size_t part = 0; part < kParts; ++part)
     if (settings.sizes[part] > 0) text += concat(kPartKeys[part], "=", settings.sizes[part], "\n");
+  for (const auto& [name, part] : kFoldKeys)
+    if (settings.folds.*part != Fold::automatic) text += concat(name, settings.folds.*part == Fold::open ? "=open\n" : "=collapsed\n");
   const Progress& progress = settings.progress;
   if (!progress.left.empty()) text += concat("left=", progress.left, " ", progress.step, " ", progress.steps, "\n");
   for (const Review& review : progress.reviews) text += concat("review=", review_text(review), "\n");
@@ -98,36 +103,6 @@ Settings read_settings(std::string_view text) {
   }
   if (settings.width == 0 || settings.height == 0) settings.width = settings.height = 0;
   return settings;
-}
-
-Settings App::settings() const {
-  Settings settings;
-  settings.theme = chosen_theme_;
-  settings.letter_keys = letter_keys_;
-  settings.speed = playback_.speed;
-  settings.lab = prefers_lab_;
-  settings.hidden = run_menu_.hidden;
-  settings.sizes = sizes_;
-  settings.progress = progress_;
-  return settings;
-}
-
-size_t App::take_progress(std::string_view link) {
-  progress_.join(read_progress_link(link));
-  wake();
-  return progress_.done.size();
-}
-
-void App::use(const Settings& settings) {
-  chosen_theme_ = settings.theme;
-  if (chosen_theme_) set_theme(*chosen_theme_);
-  letter_keys_ = settings.letter_keys;
-  playback_.speed = settings.speed;
-  prefers_lab_ = settings.lab;
-  run_menu_.hidden = settings.hidden;
-  sizes_ = settings.sizes;
-  progress_ = settings.progress;
-  wake();
 }
 
 }  // namespace paxoscope::ui

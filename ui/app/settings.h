@@ -9,7 +9,7 @@
 
 #include "ui/chrome/layout.h"
 #include "ui/kit/theme.h"
-#include "ui/screens/course/progress.h"
+#include "ui/screens/common/progress.h"
 
 namespace paxoscope::ui {
 
@@ -22,6 +22,7 @@ struct Settings {
   bool lab = false;                 ///< lessons are opened in the lab
   std::vector<std::string> hidden;  ///< kinds of messages that are not drawn
   PartSizes sizes{};                ///< of the screen's parts
+  PartFolds folds;
   Progress progress;
   int width = 0, height = 0;        ///< the window's in CSS pixels; 0: not known
 };

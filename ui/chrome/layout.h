@@ -22,6 +22,17 @@ struct Boundary {
   int size = 0, least = 0, most = 0;  ///< CSS pixels
 };
 
+/// Whether a part is collapsed. An automatic one collapses when the cluster needs its space.
+enum class Fold : uint8_t { automatic, open, collapsed };
+
+struct PartFolds {
+  Fold side = Fold::automatic, inspector = Fold::automatic, timeline = Fold::automatic;
+  bool operator==(const PartFolds&) const = default;
+};
+
+/// The height that the cluster gets before any other part gets more than its minimum, in CSS pixels.
+inline constexpr float kClusterHeight = 300;
+
 /// What a person has arranged.
 struct Arrangement {
   bool drawer_open = false;  ///< counts only when narrow
@@ -30,6 +41,9 @@ struct Arrangement {
   PhonePage page = PhonePage::stage;
   float sheet = 0;  ///< how far a phone's sheet is up, 0 to 1
   PartSizes sizes{};
+  PartFolds folds = {};
+  bool wide_panel = false;  ///< the panel spans the inspector's column as well
+  float side_width = 0;     ///< what the left column's panel wants, CSS pixels; 0: the usual width
 };
 
 /// Rectangles in device pixels. An empty rectangle (width 0) means the part is not shown.
@@ -40,7 +54,8 @@ struct Layout {
   Rect stage;
   Rect log_strip;  ///< one log, over views that speak of its entries
   Rect logs;       ///< the tabs
-  Rect inspector, why, checks;  ///< right column, or the drawer's parts
+  Rect inspector;  ///< right column, or all of the drawer
+  Rect side_rail, inspector_rail;  ///< what is left of a collapsed column
   Rect drawer;                  ///< narrow: the column that slides over the stage
   Rect transport;
   Rect timeline;              ///< axis and lanes
@@ -53,8 +68,8 @@ struct Layout {
 };
 
 /// Lays out a view of this many device pixels. `servers` decides how many log rows and lanes there are.
-/// `inspector_fields`: rows of the inspector.
-Layout lay_out(float width, float height, int servers, int inspector_fields, int checks,
-               const Arrangement& arrangement = {});
+Layout lay_out(float width, float height, int servers, const Arrangement& arrangement = {});
+/// Lays out presenter mode: the cluster, with the narration above it and the panel beside it if they are wanted.
+Layout lay_out_presenter(float width, float height, bool narration, bool panel);
 
 }  // namespace paxoscope::ui

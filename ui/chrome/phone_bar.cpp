@@ -1,7 +1,6 @@
 // The phone's title, and the menu with what its bars have no room for.
-#include <cmath>
-
 #include "scenarios/run/run.h"
+#include "ui/chrome/navigation.h"
 #include "ui/chrome/phone.h"
 #include "ui/chrome/transport.h"
 #include "ui/kit/widgets.h"
@@ -29,7 +28,7 @@ std::vector<MenuEntry> menu_entries(const Frame& frame, const TopBarView& view) 
   set(kSearch, "Search", icon::book);
   set(kLegend, "Legend", icon::question_circle);
   set(kHelp, "Help and shortcuts", icon::question);
-  entries[kUntil].separator_above = entries[kStart].separator_above = entries[kTheme].separator_above = true;
+  entries[kProtocol].separator_above = entries[kUntil].separator_above = entries[kStart].separator_above = entries[kTheme].separator_above = true;
   return entries;
 }
 
@@ -48,41 +47,29 @@ void speed_menu(Context& context, const Rect& whole, float top, TopBarView& view
 }  // namespace
 
 void draw_phone_bar(Context& context, const Rect& area, TopBarView& view) {
-  canvas().AddRectFilled(area.min, area.max, ink.bg1);
-  hairline(canvas(), {area.min.x, area.max.y - px(1)}, {area.max.x, area.max.y - px(1)}, ink.line);
-  const float middle = std::round(area.middle().y);
-  draw_logo({area.min.x + px(28), middle});
-  const auto square = [&](float right) {
-    return Rect{{area.max.x - px(right), middle - px(22)}, {area.max.x - px(right - 44), middle + px(22)}};
-  };
-  if (button(context, "more", square(50), ButtonStyle::plain, "More", "", icon::bars, true, view.menu == TopMenu::more))
-    view.toggle(TopMenu::more);
-  Rect share = square(102);
-  if (button(context, "share", share, ButtonStyle::plain, "Share", "", icon::share, true, view.menu == TopMenu::share))
+  NavigationBar bar(context, area, view, area.width(), TopMenu::more);
+  if (button(context, "share", bar.take(44), ButtonStyle::plain, "Share", "", icon::share, true, view.menu == TopMenu::share))
     view.toggle(TopMenu::share);
-  if (view.lesson_left) {
-    share = square(154);
-    if (button(context, "back to lesson", share, ButtonStyle::plain, "Back to the lesson", "", icon::book)) ask(context, Command::Kind::return_to_lesson);
-  }
-
-  const std::string& title = context.frame.scenario.title;
-  const float x = area.min.x + px(52);
-  const std::string_view words = title.empty() ? std::string_view("Choose a scenario") : title;
-  const float room = share.min.x - x - px(32);
-  const bool fits = text_width(Font::semibold, 16, words) <= room;
-  const float used = text({x, middle - px(8)}, Font::semibold, fits ? 16 : 13, ink.text, words, room);
-  text(canvas(), {x + used + px(16), middle - px(8)}, Align::centre, Font::icon, 11, ink.text2, icon::chevron_down);
-  const std::string off = rules_off(context.frame), protocol = protocol_name(context.frame.observation.protocol);
-  text({x, middle + px(13)}, Font::regular, 12, off.empty() ? ink.text2 : ink.danger, off.empty() ? protocol : protocol + " without " + off, share.min.x - x);
-  const Rect spot{{area.min.x + px(4), middle - px(22)}, {share.min.x - px(4), middle + px(22)}};
-  if (hot_area(context, "scenario picker", spot, "Scenario", off.empty() ? title : title + ", rule disabled: " + off, SemanticRole::button, view.menu == TopMenu::scenarios))
-    view.toggle(TopMenu::scenarios);
+  if (view.lesson_left && button(context, "back to lesson", bar.take(44), ButtonStyle::plain, "Back to the lesson", "", icon::book))
+    ask(context, Command::Kind::return_to_lesson);
+  draw_scenario_picker(context, bar.remaining());
 }
 
 void draw_phone_menu(Context& context, const Rect& whole, float top, TopBarView& view) {
   if (view.menu == TopMenu::speeds) return speed_menu(context, whole, top, view);
-  const int chosen = popup_menu(context, "more", {whole.max.x, top}, whole, "", menu_entries(context.frame, view), 208);
-  if (chosen == kMenuOpen) return;
+  std::vector<MenuEntry> entries = section_entries(view.section);
+  const auto sections = static_cast<int>(entries.size());
+  std::vector<int> offered;
+  const std::vector<MenuEntry> tools = menu_entries(context.frame, view);
+  for (int tool = 0; tool < kEntries; ++tool) {
+    if (context.frame.read_only && (tool == kProtocol || tool == kBranches)) continue;
+    offered.push_back(tool);
+    entries.push_back(tools[static_cast<size_t>(tool)]);
+  }
+  const int entry = popup_menu(context, "more", {whole.max.x, top}, whole, "", entries, 208);
+  if (entry == kMenuOpen) return;
+  if (entry >= 0 && entry < sections) navigate(context, section_at(static_cast<size_t>(entry)));
+  const int chosen = entry >= sections ? offered[static_cast<size_t>(entry - sections)] : kMenuClosed;
   view.menu = chosen == kProtocol ? TopMenu::protocols : chosen == kSpeed ? TopMenu::speeds : TopMenu::none;
   context.animating = true;
   view.protocol_left = whole.max.x;

@@ -3,13 +3,12 @@
 #include <algorithm>
 #include <cmath>
 
-#include "scenarios/run/run.h"
 #include "ui/chrome/transport.h"
 #include "ui/kit/draw.h"
 
 namespace paxoscope::ui {
 
-bool Playback::advance(Run* run, double now_s) {
+bool Playback::advance(RunSource* run, double now_s) {
   const double passed_s = now_s_ < 0 ? 0 : std::clamp(now_s - now_s_, 0.0, 0.1);
   now_s_ = now_s;
   if (gliding_) {
@@ -30,7 +29,7 @@ bool Playback::advance(Run* run, double now_s) {
   return moved;
 }
 
-void Playback::play(const Run& run) {
+void Playback::play(const RunSource& run) {
   gliding_ = false;
   playing_ = true;
   violated_ = run.violated();

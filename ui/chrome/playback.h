@@ -2,7 +2,7 @@
 // lie between two events.
 #pragma once
 
-#include "scenarios/run/run_types.h"
+#include "scenarios/run/run_source.h"
 
 namespace paxoscope::ui {
 
@@ -10,11 +10,11 @@ class Playback {
  public:
   /// Lets time pass up to the frame at `now_s`, real time in seconds. Playing computes the run on, and ends at a violation, a
   /// pause and the run's end. Returns whether the run came to another event. `run` null: time only passes.
-  bool advance(Run* run, double now_s);
+  bool advance(RunSource* run, double now_s);
   /// Of the last frame.
   double now_s() const { return now_s_; }
 
-  void play(const Run& run);
+  void play(const RunSource& run);
   void stop() { playing_ = gliding_ = false; }
   /// Shows this moment at once.
   void show(TimeUs moment_us);

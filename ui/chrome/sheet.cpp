@@ -6,8 +6,8 @@
 #include "ui/chrome/phone.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
-#include "ui/screens/lesson/predict.h"
-#include "ui/screens/lesson/steps.h"
+#include "ui/views/script/predict.h"
+#include "ui/views/script/steps.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -40,9 +40,21 @@ void draw_epochs(Context& context, const Rect& area, float least_x) {
                         {area.max.x, area.min.y + px(kTabBar)});
 }
 
+void draw_overflow(Context& context, const Rect& area, const std::vector<const Panel*>& hidden) {
+  bool& open = context.memory.of<bool>("more tabs");
+  const Rect rect{{area.max.x - px(48), area.min.y + px(phone() ? -4 : 4)}, {area.max.x - px(4), area.min.y + px(phone() ? 40 : 36)}};
+  if (button(context, "more tabs", rect, ButtonStyle::plain, "More tabs", "", icon::ellipsis, true, open)) open = !open;
+  if (!open) return;
+  std::vector<MenuEntry> entries;
+  for (const Panel* panel : hidden) entries.push_back({.label = name_of(*panel, context.frame.observation)});
+  const int chosen = popup_menu(context, "more tabs", {rect.max.x - px(176), rect.max.y}, {{0, 0}, ImGui::GetIO().DisplaySize}, "", entries, 176);
+  open = chosen == kMenuOpen;
+  if (chosen >= 0) ask(context, Command::Kind::show_panel, position_of(*hidden[static_cast<size_t>(chosen)]));
+}
+
 }  // namespace
 
-void draw_tabs(Context& context, const Rect& area, const Panel& shown) {
+void draw_tabs(Context& context, const Rect& area, const Panel& shown, bool side_column) {
   struct Tab {
     const Panel* panel;
     std::string name, waiting;
@@ -53,7 +65,7 @@ void draw_tabs(Context& context, const Rect& area, const Panel& shown) {
   std::vector<Tab> tabs;
   float words = 0;
   for (const Panel& panel : panels()) {
-    if (!panel.is_there(context.frame) || (phone() && panel.page != shown.page)) continue;
+    if (!applies(panel, context.frame) || (phone() && panel.page != shown.page) || (side_column && panel.place == PanelPlace::side)) continue;
     Tab tab{&panel, name_of(panel, observation), panel.waiting != nullptr ? panel.waiting(observation) : ""};
     tab.word = text_width(tab.panel == &shown ? Font::semibold : Font::regular, 14, tab.name);
     if (!tab.waiting.empty()) tab.badge = std::max(text_width(Font::regular, 12, tab.waiting) + px(12), px(20)) + px(6);
@@ -68,6 +80,15 @@ void draw_tabs(Context& context, const Rect& area, const Panel& shown) {
     const float width = text_width(tab.panel == &shown ? Font::semibold : Font::regular, size, tab.drawn);
     words += width - std::exchange(tab.word, width);
   }
+  std::vector<const Panel*> overflow;
+  const auto fits = [&] { return words + px(16) + px(8) * static_cast<float>(tabs.size()) + px(overflow.empty() ? 0 : 48) <= area.width(); };
+  while (tabs.size() > 1 && !fits()) {
+    const auto last = tabs.end() - (tabs.back().panel == &shown ? 2 : 1);
+    words -= last->word + last->badge;
+    overflow.insert(overflow.begin(), last->panel);
+    tabs.erase(last);
+  }
+  if (!overflow.empty()) words += px(48);
   hairline(canvas(), area.min, {area.max.x, area.min.y}, ink.line);
   hairline(canvas(), {area.min.x, area.min.y + px(kTabBar)}, {area.max.x, area.min.y + px(kTabBar)}, ink.line);
   const float middle = area.min.y + px(20);
@@ -94,7 +115,28 @@ void draw_tabs(Context& context, const Rect& area, const Panel& shown) {
     }
     x += width + gap;
   }
-  if (!phone()) draw_epochs(context, area, x);
+  if (!overflow.empty()) draw_overflow(context, area, overflow);
+  else if (!phone()) draw_epochs(context, area, x);
+}
+
+const Panel* draw_side_tabs(Context& context, const Rect& area, const Panel* shown) {
+  std::vector<const Panel*> tabs = {nullptr};
+  for (const Panel& panel : panels())
+    if (panel.place == PanelPlace::side && applies(panel, context.frame)) tabs.push_back(&panel);
+  const float bottom = area.min.y + px(kTabBar);
+  hairline(canvas(), {area.min.x, bottom}, {area.max.x, bottom}, ink.line);
+  float x = area.min.x + px(6);
+  const Panel* next = shown;
+  for (const Panel* panel : tabs) {
+    const std::string name = panel != nullptr ? name_of(*panel, context.frame.observation) : "Script";
+    const Rect spot{{x, area.min.y}, {x + std::ceil(text_width(Font::semibold, 14, name)) + px(20), bottom}};
+    const bool selected = panel == shown;
+    text(canvas(), spot.middle(), Align::centre, selected ? Font::semibold : Font::regular, 14, selected || hovered(spot) ? ink.text : ink.text2, name);
+    if (selected) canvas().AddRectFilled({spot.min.x + px(10), bottom - px(2)}, {spot.max.x - px(10), bottom}, ink.accent);
+    if (hot_area(context, concat("tab ", name), spot, name, "", SemanticRole::tab, selected)) next = panel;
+    x = spot.max.x;
+  }
+  return next;
 }
 
 }  // namespace paxoscope::ui

@@ -2,36 +2,34 @@
 
 #include <algorithm>
 #include <cmath>
+#include <optional>
+#include <utility>
 
 #include "base/text.h"
 #include "protocols.h"
+#include "scenarios/run/run.h"
 #include "ui/chrome/marks.h"
+#include "ui/chrome/navigation.h"
 #include "ui/chrome/phone.h"
 #include "ui/kit/widgets.h"
 
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kPickerWidth = 248;
+constexpr float kPickerPadding = 62;  ///< its icon and its arrow
 
-float picker_at(const Rect& bar, bool narrow) {
-  return bar.min.x + px(phone() ? 8 : narrow ? 168 : 304);
+std::string picker_title(const Frame& frame) { return frame.scenario.title.empty() ? "Choose a scenario" : frame.scenario.title; }
+
+/// The width of the picker with its title on one line, or on two in smaller type.
+float picker_width(const Frame& frame, bool wrapped) {
+  const std::string off = rules_off(frame);
+  const float title = text_width(Font::semibold, 13, picker_title(frame));
+  if (!off.empty()) return std::ceil(std::max(title, text_width(Font::regular, 12, "Rule disabled: " + off))) + px(kPickerPadding);
+  return std::ceil(wrapped ? std::min(title, title / 2 + px(32)) : title) + px(kPickerPadding);
 }
 
-/// A box that opens a menu.
-void draw_picker(Context& context, const Rect& rect, TopBarView& view) {
-  const bool over = hovered(rect), open = view.menu == TopMenu::scenarios;
-  rounded_rect(canvas(), rect, px(6), ink.bg0, over || open ? ink.line2 : ink.line, px(1));
-  const float middle = rect.middle().y;
-  text(canvas(), {rect.min.x + px(18), middle}, Align::centre, Font::icon, 13, ink.text2, icon::map);
-  const std::string& title = context.frame.scenario.title;
-  const std::string off = rules_off(context.frame);
-  const float left = rect.min.x + px(34), room = rect.width() - px(66);
-  text({left, middle - px(off.empty() ? 0 : 7)}, Font::semibold, 13, ink.text, title.empty() ? "Choose a scenario" : title, room);
-  if (!off.empty()) text({left, middle + px(7)}, Font::regular, 12, ink.danger, "Rule disabled: " + off, room);
-  text(canvas(), {rect.max.x - px(16), middle}, Align::centre, Font::icon, 11, ink.text2, icon::chevron_down);
-  if (hot_area(context, "scenario picker", rect, "Scenario", off.empty() ? title : title + ", rule disabled: " + off, SemanticRole::button, open))
-    view.toggle(TopMenu::scenarios);
+float protocol_box_width(const char* place, const std::string& id) {
+  return std::ceil((*place != 0 ? text_width(Font::regular, 13, place) + px(8) : 0) + text_width(Font::semibold, 13, protocol_name(id))) + px(44);
 }
 
 /// "Raft + both" behind another kind of Raft is "+ both".
@@ -73,7 +71,7 @@ float draw_protocols(Context& context, float x, float right, float top, TopBarVi
     return sum;
   };
   if (x + total() > right) shown.clear();
-  if (current.empty() || x + total() > right) return 0;
+  if (current.empty() || x + total() > right + px(2)) return x;
   rounded_rect(canvas(), {x, top}, {x + total(), top + px(32)}, px(6), ink.bg0, ink.line, px(1));
   x += px(2);
   const auto place = [&](float width) {
@@ -96,13 +94,13 @@ float draw_protocols(Context& context, float x, float right, float top, TopBarVi
 void draw_both_protocols(Context& context, float x, float right, float top, TopBarView& view) {
   const auto box = [&](const char* place, const std::string& id, TopMenu opens) {
     const std::string name = protocol_name(id);
-    const float aside = text_width(Font::regular, 13, place) + px(8), wanted = aside + text_width(Font::semibold, 13, name) + px(44);
-    const Rect rect{{x, top}, {std::min(x + std::ceil(wanted), right), top + px(32)}};
+    const float aside = text_width(Font::regular, 13, place) + px(8);
+    const Rect rect{{x, top}, {std::min(x + protocol_box_width(place, id), right), top + px(32)}};
     if (rect.width() < px(64)) return;
     const float middle = top + px(16);
     rounded_rect(canvas(), rect, px(6), ink.bg0, hovered(rect) || view.menu == opens ? ink.line2 : ink.line, px(1));
     text({x + px(12), middle}, Font::regular, 13, ink.text2, place);
-    text({x + px(12) + aside, middle}, Font::semibold, 13, ink.text, name, rect.max.x - x - aside - px(36));
+    text({x + px(12) + aside, middle}, Font::semibold, 13, ink.text, name, rect.max.x - x - aside - px(34));
     text(canvas(), {rect.max.x - px(14), middle}, Align::centre, Font::icon, 11, ink.text2, icon::chevron_down);
     if (hot_area(context, concat("protocol ", place), rect, concat("Protocol on the ", place), name)) view.toggle(opens);
     (opens == TopMenu::beside ? view.beside_left : view.protocol_left) = x;
@@ -113,17 +111,21 @@ void draw_both_protocols(Context& context, float x, float right, float top, TopB
 }
 
 /// Those that the scenario was written for, then the others.
-std::vector<std::string> ordered_protocols(const TopBarView& view, const Scenario& scenario, size_t* own) {
+std::vector<std::string> ordered_protocols(const Scenario& scenario, size_t* own) {
   std::vector<std::string> ids = scenario.protocols;
   *own = ids.size();
-  for (const std::string& id : view.protocols)
+  for (const std::string& id : known_protocols())
     if (std::find(scenario.protocols.begin(), scenario.protocols.end(), id) == scenario.protocols.end()) ids.push_back(id);
   return ids;
 }
 
+void ask_comparison(Context& context, RightSide right) {
+  context.commands.push_back({.kind = Command::Kind::compare_with, .right = std::move(right)});
+}
+
 void protocol_menu(Context& context, const Rect& whole, float top, TopBarView& view) {
   size_t own = 0;
-  const std::vector<std::string> ids = ordered_protocols(view, context.frame.scenario, &own);
+  const std::vector<std::string> ids = ordered_protocols(context.frame.scenario, &own);
   std::vector<MenuEntry> entries;
   const bool scripted = own > 0 && !context.frame.scenario.steps.empty();
   for (const std::string& id : ids)
@@ -149,7 +151,7 @@ void protocol_menu(Context& context, const Rect& whole, float top, TopBarView& v
 /// What stands on the right: another protocol, or the same without a rule.
 void beside_menu(Context& context, const Rect& whole, float top, TopBarView& view) {
   size_t own = 0;
-  const std::vector<std::string> ids = ordered_protocols(view, context.frame.scenario, &own);
+  const std::vector<std::string> ids = ordered_protocols(context.frame.scenario, &own);
   std::vector<MenuEntry> entries;
   for (const std::string& id : ids)
     entries.push_back({.label = protocol_name(id), .checked = id == view.beside && view.beside_off.empty(),
@@ -164,7 +166,7 @@ void beside_menu(Context& context, const Rect& whole, float top, TopBarView& vie
     view.menu = TopMenu::rules;
     context.animating = true;
   } else if (chosen >= 0) {
-    view.asks_beside = RightSide{chosen > count ? kNobody : ids[static_cast<size_t>(chosen)]};
+    ask_comparison(context, {chosen > count ? kNobody : ids[static_cast<size_t>(chosen)]});
   }
 }
 
@@ -180,42 +182,57 @@ void rules_menu(Context& context, const Rect& whole, float top, TopBarView& view
   if (chosen == kMenuOpen) return;
   view.menu = TopMenu::none;
   if (chosen >= 0)
-    view.asks_beside = RightSide{context.frame.observation.protocol, {protocol->info().switches[static_cast<size_t>(chosen)].id}};
+    ask_comparison(context, {context.frame.observation.protocol, {protocol->info().switches[static_cast<size_t>(chosen)].id}});
 }
 
-struct ShareKind {
-  const char* id;
+struct ShareRow {
+  std::optional<ShareKind> kind;  ///< none: the switch for a white background
   const char* label;
   const char* hint;
+  bool needs_simulator = true;
 };
 
-constexpr ShareKind kShares[] = {
-    {"link", "Copy a link to this moment", ""},  {"report", "Copy a bug report", ""},
-    {"png", "Save a screenshot", "PNG"},   {"stage", "Export the cluster view", "SVG"},
-    {"logs", "Export the logs", "SVG"},    {"svg", "Export the timeline", "SVG"},
-    {"white", "Export on a white background", ""},          {"sheet", "Export a class handout", "HTML"},
-    {"scorm", "Export an LMS package", "SCORM"},
-    {"mermaid", "Export a sequence diagram", "Mermaid"}, {"shiviz", "Export the event log", "ShiViz"},
-    {"trace", "Export a trace of recent events", "JSONL"}, {"toml", "Save this scenario", "TOML"},
-    {"open", "Open a scenario\xe2\x80\xa6", "TOML"},
+constexpr ShareRow kShares[] = {
+    {ShareKind::link, "Copy a link to this moment", ""},
+    {ShareKind::bug_report, "Copy a bug report", ""},
+    {ShareKind::screenshot, "Save a screenshot", "PNG", false},
+    {ShareKind::cluster_svg, "Export the cluster view", "SVG", false},
+    {ShareKind::logs_svg, "Export the logs", "SVG", false},
+    {ShareKind::timeline_svg, "Export the timeline", "SVG", false},
+    {std::nullopt, "Export on a white background", "", false},
+    {ShareKind::handout, "Export a class handout", "HTML"},
+    {ShareKind::lms_package, "Export an LMS package", "SCORM"},
+    {ShareKind::mermaid, "Export a sequence diagram", "Mermaid"},
+    {ShareKind::shiviz, "Export the event log", "ShiViz"},
+    {ShareKind::trace, "Export a trace of recent events", "JSONL"},
+    {ShareKind::scenario_file, "Save this scenario", "TOML"},
+    {ShareKind::open_file, "Open a scenario\xe2\x80\xa6", "TOML", false},
 };
 
 void share_menu(Context& context, const Rect& whole, float top, TopBarView& view) {
   std::vector<MenuEntry> entries;
-  for (const ShareKind& kind : kShares) {
-    const std::string_view id = kind.id;
-    entries.push_back({.label = kind.label,
-                       .hint = kind.hint,
-                       .enabled = (id != "sheet" && id != "scorm") || context.frame.scenario.lesson.has_value(),
-                       .checked = id == "white" && view.on_white,
-                       .separator_above = id == "png" || id == "mermaid" || id == "toml"});
+  std::vector<std::optional<ShareKind>> kinds;
+  for (const auto& [kind, label, hint, needs_simulator] : kShares) {
+    if (needs_simulator && context.frame.read_only) continue;
+    kinds.push_back(kind);
+    const bool begins_group = kind == ShareKind::screenshot || kind == ShareKind::mermaid || kind == ShareKind::scenario_file;
+    entries.push_back({.label = label,
+                       .hint = hint,
+                       .enabled = (kind != ShareKind::handout && kind != ShareKind::lms_package) || context.frame.scenario.lesson.has_value(),
+                       .checked = !kind && view.on_white,
+                       .separator_above = begins_group && !entries.empty()});
   }
   const int chosen = popup_menu(context, "share", {whole.max.x - px(phone() ? 16 : 320), top}, whole, "", entries, 232);
   if (chosen == kMenuOpen) return;
-  const std::string_view what = chosen >= 0 ? kShares[chosen].id : "";
-  if (what == "white") return void(view.on_white = !view.on_white);  // the menu stays, for what is to be drawn
+  if (chosen >= 0 && !kinds[static_cast<size_t>(chosen)]) return void(view.on_white = !view.on_white);  // the menu stays, for what is to be drawn
   view.menu = TopMenu::none;
-  if (chosen >= 0) context.commands.push_back({.kind = Command::Kind::share, .text = std::string(what)});
+  if (chosen >= 0) ask_share(context, *kinds[static_cast<size_t>(chosen)]);
+}
+
+/// A button with only an icon, which its tooltip explains.
+bool bar_icon_button(Context& context, const char* key, const Rect& rect, const char* label, const char* shape, bool selected = false) {
+  if (hovered(rect)) tooltip(label);
+  return button(context, key, rect, ButtonStyle::outline, label, "", shape, true, selected);
 }
 
 }  // namespace
@@ -247,61 +264,89 @@ const char* next_theme_icon(ThemeName present) {
   return kIcons[static_cast<int>(next_theme(present))];
 }
 
-std::string protocol_name(const std::string& id) {
-  const auto* protocol = find_protocol(id);
-  return protocol != nullptr ? protocol->info().name : id;
+void draw_scenario_picker(Context& context, const Rect& rect) {
+  const Frame& frame = context.frame;
+  const std::string off = rules_off(frame), protocol = protocol_name(frame.observation.protocol);
+  const float middle = rect.middle().y;
+  if (phone()) {
+    draw_bar_title(rect, picker_title(frame), off.empty() ? protocol : protocol + " without " + off, off.empty() ? ink.text2 : ink.danger);
+  } else {
+    rounded_rect(canvas(), rect, px(6), ink.bg0, hovered(rect) ? ink.line2 : ink.line, px(1));
+    text(canvas(), {rect.min.x + px(18), middle}, Align::centre, Font::icon, 13, off.empty() ? ink.text2 : ink.danger, icon::map);
+    draw_bar_title({{rect.min.x + px(34), rect.min.y}, {rect.max.x - px(kPickerPadding - 34), rect.max.y}}, picker_title(frame),
+                   off.empty() ? "" : "Rule disabled: " + off, ink.danger);
+    text(canvas(), {rect.max.x - px(16), middle}, Align::centre, Font::icon, 11, ink.text2, icon::chevron_down);
+  }
+  if (hot_area(context, "scenario picker", rect, "Scenario", off.empty() ? frame.scenario.title : frame.scenario.title + ", rule disabled: " + off))
+    navigate(context, Section::course);
 }
 
 void draw_top_bar(Context& context, const Rect& area, TopBarView& view) {
-  canvas().AddRectFilled(area.min, area.max, ink.bg1);
-  hairline(canvas(), {area.min.x, area.max.y - px(1)}, {area.max.x, area.max.y - px(1)}, ink.line);
-  draw_logo({area.min.x + px(28), area.min.y + 24.5f * scale()});
-  const float middle = area.min.y + px(24), top = area.min.y + px(8);
-  text({area.min.x + px(52), middle}, Font::semibold, 16, ink.text, "Paxoscope");
+  const Frame& frame = context.frame;
+  const bool alone = view.beside.empty(), tools = !view.narrow && !frame.read_only;
+  const std::string& protocol = frame.observation.protocol;
+  const float protocols = frame.read_only ? 0
+                          : alone         ? protocol_box_width("", protocol) + px(8)
+                                          : protocol_box_width("left", protocol) + protocol_box_width("right", view.beside) + px(16);
+  // The title is never cut: first the buttons lose their words, then it wraps, and then the sections fold into a menu.
+  const float icons = px(40) * static_cast<float>(5 + (tools ? 2 : 0) + (view.lesson_left ? 1 : 0) + (view.narrow && alone ? 1 : 0));
+  NavigationBar bar(context, area, view, icons + protocols + picker_width(frame, true));
+  float spare = bar.remaining().width() - icons - protocols - picker_width(frame, false);
+  const auto word_fits = [&](float css_width) { return px(css_width - 32) <= spare ? (spare -= px(css_width - 32), true) : false; };
+  const bool back_word = view.lesson_left && word_fits(152), share_word = word_fits(88), drawer_word = view.narrow && alone && word_fits(104);
 
-  float right = area.max.x - px(16);
-  const auto place = [&](float css_width) {
-    const Rect rect{{right - px(css_width), top}, {right, top + px(32)}};
-    right = rect.min.x - px(8);
-    return rect;
-  };
-  if (button(context, "help", place(32), ButtonStyle::outline, "Help and shortcuts", "", icon::question, true, view.help_open))
-    view.help_open = !view.help_open;
-  if (button(context, "theme", place(32), ButtonStyle::outline, next_theme_label(ink.name), "", next_theme_icon(ink.name)))
-    ask(context, Command::Kind::toggle_theme);
-  if (search_button(context, place(32), ButtonStyle::outline)) ask(context, Command::Kind::open_search);
-  if (button(context, "share", place(view.narrow ? 32 : 88), ButtonStyle::filled, "Share", view.narrow ? "" : "Share", icon::share, true,
+  bar.add_help_and_theme();
+  if (button(context, "share", bar.take(share_word ? 88 : 32), ButtonStyle::filled, "Share", share_word ? "Share" : "", icon::share, true,
              view.menu == TopMenu::share))
     view.toggle(TopMenu::share);
-  if (!view.narrow) {
-    if (button(context, "make lesson", place(32), ButtonStyle::outline, "Create a lesson from this run", "", icon::pencil)) ask(context, Command::Kind::make_lesson);
-    const Rect beside = place(32);
-    const bool alone = view.beside.empty();
-    if (button(context, "beside", beside, ButtonStyle::outline, alone ? "Compare side by side" : "Close the comparison", "", icon::columns, true, !alone)) {
-      if (!alone) view.asks_beside = RightSide{kNobody};
+  bar.add_search_button();
+  if (bar_icon_button(context, "present", bar.take(32), "Presenter mode", icon::expand)) ask(context, Command::Kind::toggle_presenter);
+  if (tools) {
+    if (bar_icon_button(context, "make lesson", bar.take(32), "Create a lesson from this run", icon::pencil)) ask(context, Command::Kind::make_lesson);
+    const Rect beside = bar.take(32);
+    if (bar_icon_button(context, "beside", beside, alone ? "Compare side by side" : "Close the comparison", icon::columns, !alone)) {
+      if (!alone) ask_comparison(context, {kNobody});
       else view.toggle(TopMenu::beside), view.beside_left = beside.min.x;
     }
   }
-  if (view.lesson_left && button(context, "back to lesson", place(view.narrow ? 32 : 144), ButtonStyle::outline, "Back to the lesson",
-                                 view.narrow ? "" : "Back to the lesson", icon::book))
+  if (view.lesson_left && button(context, "back to lesson", bar.take(back_word ? 152 : 32), ButtonStyle::outline, "Back to the lesson",
+                                 back_word ? "Back to the lesson" : "", icon::book))
     ask(context, Command::Kind::return_to_lesson);
-  const bool tight = area.width() < px(840);  // the protocols' menu needs the room of the word
-  if (view.narrow && button(context, "inspector drawer", place(tight ? 32 : 104), ButtonStyle::outline,
-                            view.drawer_open ? "Hide inspector" : "Show inspector", tight ? "" : "Inspector", icon::bars, true, view.drawer_open))
+  if (view.narrow && alone && button(context, "inspector drawer", bar.take(drawer_word ? 104 : 32), ButtonStyle::outline,
+                                     view.drawer_open ? "Hide inspector" : "Show inspector", drawer_word ? "Inspector" : "", icon::bars, true, view.drawer_open))
     view.drawer_open = !view.drawer_open;
-  const float left = picker_at(area, view.narrow);
-  const Rect picker{{left, top}, {std::min(left + px(kPickerWidth), right), top + px(32)}};
-  draw_picker(context, picker, view);
-  const float protocols = picker.max.x + px(view.narrow ? 8 : 16);
-  if (view.beside.empty()) view.protocol_left = draw_protocols(context, protocols, right, top, view);
-  else draw_both_protocols(context, protocols, right, top, view);
+  const Rect rest = bar.remaining();
+  const float width = std::min(picker_width(frame, false), std::max(rest.width() - protocols, px(120)));
+  draw_scenario_picker(context, {rest.min, {rest.min.x + width, rest.max.y}});
+  if (frame.read_only) return;
+  if (alone) view.protocol_left = draw_protocols(context, rest.min.x + width + px(8), rest.max.x, rest.min.y, view);
+  else draw_both_protocols(context, rest.min.x + width + px(8), rest.max.x, rest.min.y, view);
+}
+
+void draw_presenter_bar(Context& context, const Rect& area, bool* panel_open) {
+  canvas().AddRectFilled(area.min, area.max, ink.bg1);
+  hairline(canvas(), {area.min.x, area.max.y - px(1)}, {area.max.x, area.max.y - px(1)}, ink.line);
+  const float middle = std::round(area.middle().y);
+  const Rect exit{{area.max.x - px(112), middle - px(16)}, {area.max.x - px(8), middle + px(16)}};
+  if (button(context, "present", exit, ButtonStyle::outline, "Exit presenter mode", "Exit (Esc)", icon::times)) ask(context, Command::Kind::toggle_presenter);
+  const Rect panel{{exit.min.x - px(88), exit.min.y}, {exit.min.x - px(8), exit.max.y}};
+  if (panel_open != nullptr &&
+      button(context, "presenter panel", panel, ButtonStyle::outline, *panel_open ? "Hide the panel" : "Show the panel", "Panel", icon::columns, true, *panel_open))
+    *panel_open = !*panel_open;
+  const std::string off = rules_off(context.frame);
+  const std::string note = panel_open == nullptr ? "" : concat(protocol_name(context.frame.observation.protocol), off.empty() ? "" : " without ", off);
+  const Rect title{{area.min.x + px(16), exit.min.y}, {panel.min.x - px(8), exit.max.y}};
+  // The narration below repeats the title.
+  if (panel_open != nullptr && !context.frame.lesson.empty()) text({title.min.x, middle}, Font::semibold, 14, off.empty() ? ink.text : ink.danger, note, title.width());
+  else draw_bar_title(title, context.frame.scenario.title, note, off.empty() ? ink.text2 : ink.danger);
+  context.semantics.add("presenter title", SemanticRole::heading, picker_title(context.frame), note, title);
 }
 
 void draw_top_menu(Context& context, const Rect& whole, const Rect& bar, TopBarView& view) {
   const float top = bar.max.y - px(4);
   switch (view.menu) {
-    case TopMenu::none:
-    case TopMenu::scenarios: return;  // the course map fills the view
+    case TopMenu::none: return;
+    case TopMenu::sections: return draw_sections_menu(context, whole, top, view);
     case TopMenu::protocols: return protocol_menu(context, whole, top, view);
     case TopMenu::beside: return beside_menu(context, whole, top, view);
     case TopMenu::rules: return rules_menu(context, whole, top, view);

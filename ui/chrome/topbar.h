@@ -1,7 +1,6 @@
-// The bar at the top: name, scenario, protocol, theme, help.
+// The state of the bar at the top, its menus, and the lab's controls in it.
 #pragma once
 
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -10,25 +9,17 @@
 
 namespace paxoscope::ui {
 
-/// One line of the scenario menu.
-struct ScenarioChoice {
-  std::string id;
-  std::string title;
-};
-
-enum class TopMenu : uint8_t { none, scenarios, protocols, beside, rules, more, speeds, share };
+enum class TopMenu : uint8_t { none, sections, protocols, beside, rules, more, speeds, share };
 
 /// What the bar needs beyond the frame and keeps between frames.
 struct TopBarView {
-  std::vector<ScenarioChoice> scenarios;
-  std::vector<std::string> protocols;  ///< ids, in display order
+  Section section = Section::home;     ///< highlighted in the navigation
   TopMenu menu = TopMenu::none;        ///< open
   float protocol_left = 0;             ///< where the protocols' menu stands
   float beside_left = 0;               ///< and that of what stands on the right
   std::string beside;                  ///< the protocol there; empty: the run is alone
   std::vector<std::string> beside_off; ///< the rules that are off there
   bool on_white = false;               ///< drawings that are saved are light, whatever the theme
-  std::optional<RightSide> asks_beside;  ///< to stand there from now on; kNobody: nothing
   bool help_open = false;
   bool drawer_open = false;  ///< narrow screens: the inspector is shown
   bool narrow = false;
@@ -39,7 +30,12 @@ struct TopBarView {
   void toggle(TopMenu which) { menu = menu == which ? TopMenu::none : which; }
 };
 
+/// The lab's bar.
 void draw_top_bar(Context& context, const Rect& area, TopBarView& view);
+/// Replaces it in presenter mode: the title and the way out. Unless `panel_open` is null, it has a toggle for the panel.
+void draw_presenter_bar(Context& context, const Rect& area, bool* panel_open);
+/// The scenario's title, as a button that leads to the course map. It fills `rect`, but has a frame only off phones.
+void draw_scenario_picker(Context& context, const Rect& rect);
 /// The open menu, above everything; call after the views.
 void draw_top_menu(Context& context, const Rect& whole, const Rect& bar, TopBarView& view);
 
@@ -48,8 +44,5 @@ void draw_logo(ImVec2 centre);
 /// What the theme's button leads to.
 const char* next_theme_label(ThemeName present);
 const char* next_theme_icon(ThemeName present);
-
-/// "omnipaxos" → "OmniPaxos".
-std::string protocol_name(const std::string& id);
 
 }  // namespace paxoscope::ui

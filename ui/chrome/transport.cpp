@@ -66,18 +66,18 @@ void draw_speeds(Context& context, const Rect& area, float right, float speed) {
 }
 
 /// Returns where they end.
-float draw_numbers(Context& context, const Rect& area, float right) {
+float draw_numbers(Context& context, const Rect& area, float left, float right) {
   const Frame& frame = context.frame;
   const float middle = area.min.y + px(24);
-  text({area.min.x + px(kNumbers), middle}, Font::regular, 12, ink.text2, "Event");
+  text({left, middle}, Font::regular, 12, ink.text2, "Event");
   const std::string number = std::to_string(frame.observation.event.number);
   const std::string total = concat(" / ", frame.timeline.last_event);
-  float x = area.min.x + px(kNumbers + 40);
+  float x = left + px(40);
   x += text({x, middle}, Font::mono, 14, ink.text, number);
   x += text({x, middle}, Font::mono, 14, ink.text2, total);
   context.semantics.add("event number", SemanticRole::text, "Event", number + total,
-                        {area.min.x + px(kNumbers), area.min.y}, {x, area.max.y});
-  const float time_left = std::max(area.min.x + px(kNumbers + 140), x + px(20));
+                        {left, area.min.y}, {x, area.max.y});
+  const float time_left = std::max(left + px(140), x + px(20));
   if (time_left + px(96) > right) return x;  // the playhead says it too
   text({time_left, middle}, Font::regular, 12, ink.text2, "Time");
   const std::string time = time_label(frame.shown_us);
@@ -157,19 +157,20 @@ void draw_transport(Context& context, const Rect& area, float speed, RunMenu& me
   draw_until_button(context, {{area.min.x + px(232), top}, {area.min.x + px(264), bottom}}, menu);
   float right = area.max.x - px(16);
   if (context.frame.run != nullptr) {
-    const Rect branches{{right - px(area.width() >= px(1200) ? 208 : 32), top}, {right, bottom}};
+    const Rect branches{{right - px(area.width() >= px(1080) ? 208 : 32), top}, {right, bottom}};
     draw_branch_button(context, branches, menu);
     right = branches.min.x - px(8);
   }
   if (context.frame.run != nullptr && (context.frame.run->can_undo() || menu.undo_restores) && area.width() >= px(600)) {
-    const bool wide = area.width() >= px(1200);
+    const bool wide = area.width() >= px(1080);
     const Rect undo{{right - px(wide ? 88 : 32), top}, {right, bottom}};
     if (button(context, "undo", undo, ButtonStyle::outline, undo_label(menu), wide ? "Undo" : "", icon::undo))
       ask(context, Command::Kind::undo);
     right = undo.min.x - px(8);
   }
-  draw_speeds(context, area, right, speed);
-  const float strip_left = draw_numbers(context, area, right) + px(20);
+  const float numbers = std::clamp(right - px(148), area.min.x + px(kSpeedsAt + 62), area.min.x + px(kNumbers));
+  draw_speeds(context, area, std::min(right, numbers - px(16)), speed);
+  const float strip_left = draw_numbers(context, area, numbers, right) + px(20);
   const Rect strip{{std::max(area.min.x + px(kNumbers + 268), strip_left), area.min.y + px(16)}, {right - px(8), area.min.y + px(32)}};
   const Rect grip{{strip.min.x, strip.min.y - px(8)}, {strip.max.x, strip.max.y + px(8)}};
   if (strip.width() > px(80)) draw_overview(context, strip, grip, false);

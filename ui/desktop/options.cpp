@@ -56,7 +56,7 @@ bool take(const std::string& name, const char* value, DesktopOptions& options) {
 
 const char* usage() {
   return "Usage: paxoscope-desktop [LINK|FILE|SCENARIO] [OPTION]...\n"
-         "Opens a link, a scenario file or a built-in scenario in a native window.\n"
+         "Opens a link, a scenario file or a built-in scenario in a native window; without one, the home screen.\n"
          "\n"
          "  --seed N              Random seed of the run (default 1).\n"
          "  --theme NAME          dark, light or projector.\n"

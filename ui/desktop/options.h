@@ -12,7 +12,7 @@
 namespace paxoscope::ui {
 
 struct DesktopOptions {
-  std::string scenario = "raft-one-entry";  ///< a link, a file or the id of a built-in scenario
+  std::string scenario;  ///< a link, a file or the id of a built-in scenario; empty: the home screen
   uint64_t seed = 1;
   std::optional<ThemeName> theme;  ///< nothing: as last time, else dark
   std::string screenshot;          ///< write a picture here and end

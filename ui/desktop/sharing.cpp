@@ -4,11 +4,10 @@
 #include <utility>
 
 #include "base/text.h"
+#include "scenarios/file/writer.h"
 #include "scenarios/link/link.h"
-#include "scenarios/reference/page_html.h"
 #include "scenarios/run/run_inputs.h"
 #include "ui/desktop/files.h"
-#include "ui/desktop/options.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -41,29 +40,16 @@ bool read_file(const std::string& path, std::string& content) {
   return read;
 }
 
-const char* ending_of(const std::string& kind) {
-  if (kind == "svg") return "svg";
-  if (kind == "stage") return "stage.svg";
-  if (kind == "logs") return "logs.svg";
-  if (kind == "sheet") return "html";
-  if (kind == "mermaid") return "mmd";
-  if (kind == "shiviz") return "shiviz.log";
-  if (kind == "trace") return "jsonl";
-  return "toml";
-}
-
 }  // namespace
 
 void Sharing::load(std::unique_ptr<Run> run, std::string source) {
-  source_ = std::move(source);
-  earlier_sources_[run->scenario().id + "\n" + run->scenario().title] = source_;
+  earlier_sources_[run->scenario().id + "\n" + run->scenario().title] = std::move(source);
   app_.open(std::move(run));
 }
 
 std::string Sharing::source() const {
-  if (app_.run() == nullptr) return source_;
   const auto found = earlier_sources_.find(app_.run()->scenario().id + "\n" + app_.run()->scenario().title);
-  return found != earlier_sources_.end() ? found->second : source_;
+  return found != earlier_sources_.end() ? found->second : write_scenario(app_.run()->scenario()).value_or("");
 }
 
 Result<void> Sharing::open_link_text(const std::string& text) {
@@ -82,7 +68,8 @@ Result<void> Sharing::open_link_text(const std::string& text) {
 Result<void> Sharing::open(const std::string& what, uint64_t seed) {
   if (what.find(kProgressLink) != std::string::npos) {
     tell(concat("progress imported, lessons completed: ", app_.take_progress(what)));
-    return open(DesktopOptions().scenario, seed);
+    app_.show_home();
+    return {};
   }
   if (exam::names_plan(what)) return app_.open_exam(what);
   std::string source(builtin_text(what));
@@ -104,7 +91,7 @@ void Sharing::show(const std::string& what) {
   app_.wake();
 }
 
-std::string Sharing::free_name(const std::string& ending) const { return unused_name(app_.run()->scenario().id, ending); }
+std::string Sharing::free_name(const std::string& ending) const { return unused_name(app_.run() != nullptr && !app_.run()->scenario().id.empty() ? app_.run()->scenario().id : "paxoscope", ending); }
 
 void Sharing::save(const std::string& ending, const std::string& text) { save_as(free_name(ending), text); }
 
@@ -113,36 +100,50 @@ void Sharing::save_as(const std::string& name, const std::string& text) {
   app_.show_error("Could not save the file. Check that the directory in which you started Paxoscope is writable.");
 }
 
-void Sharing::share(const std::string& kind, const std::string& text) {
-  if (kind == "scorm") return app_.show_error("LMS packages can only be exported from the web version. Start it with web/run.sh.");
-  if (kind == "sheets") return app_.show_error("To print exam sheets, run: paxoscope exam --sheet exam.html --copies 30");
-  if (kind == "link" && app_.exam_screen().in_front()) {
-    copy_ = link_start() + app_.exam_screen().id();
-    return tell("link copied");
+void Sharing::copy(std::string text, std::string news) {
+  copy_ = std::move(text);
+  tell(std::move(news));
+}
+
+void Sharing::share(const ShareRequest& request) {
+  const std::string& text = request.text;
+  const Run* run = app_.run();
+  switch (request.kind) {
+    case ShareKind::lms_package: return app_.show_error("LMS packages can only be exported from the web version. Start it with web/run.sh.");
+    case ShareKind::exam_sheets: return app_.show_error("To print exam sheets, run: paxoscope exam --sheet exam.html --copies 30");
+    case ShareKind::open_file: return app_.show_error("To open a scenario file, drop it onto this window or pass it on the command line.");
+    case ShareKind::qr_code: return app_.show_error("QR codes are only available in the web version. Start it with web/run.sh --host and this machine's IP address.");
+    case ShareKind::text_view: return app_.show_error("The text-only view is only available in the web version. Start it with web/run.sh.");
+    case ShareKind::manual: return app_.show_error(concat("The manual is part of the web version, at docs/", text, ".html. Its source is web/docs/", text, ".md."));
+    case ShareKind::progress_link: return copy(text, "progress link copied; open it on your other device");
+    case ShareKind::reference_sheet: return save_as(unused_name(share_id(request), "html"), text);
+    case ShareKind::cluster_svg: return save("stage.svg", text);
+    case ShareKind::logs_svg: return save("logs.svg", text);
+    case ShareKind::timeline_svg: return save("svg", text);
+    case ShareKind::handout: return save("html", text);
+    case ShareKind::mermaid: return save("mmd", text);
+    case ShareKind::shiviz: return save("shiviz.log", text);
+    case ShareKind::trace: return save("jsonl", text);
+    case ShareKind::screenshot:
+      picture_frames_ = kFramesToPicture;
+      return app_.wake();
+    case ShareKind::link:
+      if (app_.exam_screen().in_front()) copy(link_start() + app_.exam_screen().id(), "link copied");
+      else if (run != nullptr) copy(encode_link(link_to(*run, source())), "link copied");
+      return;
+    case ShareKind::bug_report:
+      if (run != nullptr) copy(concat(text, "Link: ", encode_link(link_to(*run, source())), "\n"), "report copied");
+      return;
+    case ShareKind::scenario_file:
+      if (run != nullptr) save("toml", text.empty() ? source() : text);
+      return;
+    case ShareKind::lesson_link: {
+      Link link;
+      link.source = text;
+      link.seed = std::to_string(run->options().seed);
+      return copy(encode_link(link), "link to the lesson copied");
+    }
   }
-  if (kind.starts_with(reference::kSharePrefix)) return save_as(unused_name(kind, "html"), text);
-  if (app_.run() == nullptr) return;
-  if (kind == "open") return app_.show_error("To open a scenario file, drop it onto this window or pass it on the command line.");
-  if (kind == "code") return app_.show_error("QR codes are only available in the web version. Start it with web/run.sh --host and this machine's IP address.");
-  if (kind == "png") {
-    picture_frames_ = kFramesToPicture;
-    return app_.wake();
-  }
-  if (kind == "progress") {
-    copy_ = text;
-    return tell("progress link copied; open it on your other device");
-  }
-  if (kind == "lesson") {
-    Link link;
-    link.source = text;
-    link.seed = std::to_string(app_.run()->options().seed);
-    copy_ = encode_link(link);
-    return tell("link to the lesson copied");
-  }
-  if (kind != "link" && kind != "report") return save(ending_of(kind), kind == "toml" && text.empty() ? source() : text);
-  const std::string link = encode_link(link_to(*app_.run(), source()));
-  copy_ = kind == "link" ? link : concat(text, "Link: ", link, "\n");
-  tell(concat(kind, " copied"));
 }
 
 bool Sharing::picture_due() { return picture_frames_ > 0 && --picture_frames_ == 0; }

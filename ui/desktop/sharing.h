@@ -19,8 +19,8 @@ class Sharing {
   /// The same for what a person opens while the window is there: an error is a card.
   void show(const std::string& what);
 
-  /// As App::on_share asks for it. What is saved goes to the folder the program was started in.
-  void share(const std::string& kind, const std::string& text);
+  /// As Platform::share asks for it. What is saved goes to the folder the program was started in.
+  void share(const ShareRequest& request);
   /// True in the frame whose picture is to be saved: the menu that asked is gone.
   bool picture_due();
   /// A name that no file has: "quorum-loss.png", "quorum-loss-2.png", …; empty: there are too many.
@@ -34,6 +34,7 @@ class Sharing {
 
  private:
   Result<void> open_link_text(const std::string& text);
+  void copy(std::string text, std::string news);
   void load(std::unique_ptr<Run> run, std::string source);
   void save(const std::string& ending, const std::string& text);
   void save_as(const std::string& name, const std::string& text);
@@ -42,7 +43,7 @@ class Sharing {
 
   App& app_;
   std::map<std::string, std::string> earlier_sources_;  ///< by scenario id and title
-  std::string source_, news_, copy_;
+  std::string news_, copy_;
   int picture_frames_ = 0;
 };
 

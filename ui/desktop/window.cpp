@@ -108,7 +108,10 @@ bool open_what_is_asked(App& app, Sharing& sharing, const DesktopOptions& option
     if (options.select != 0) app.select_server(options.select);
     return true;
   }
-  if (const auto opened = sharing.open(options.scenario, options.seed); !opened) {
+  // Options that name a moment need a run, so they apply to the first lesson.
+  const bool needs_run = options.step > 0 || options.at_event >= 0 || options.at_us >= 0 || options.select != 0;
+  if (options.scenario.empty() && !needs_run) return true;
+  if (const auto opened = sharing.open(options.scenario.empty() ? "raft-one-entry" : options.scenario, options.seed); !opened) {
     std::fprintf(stderr, "paxoscope-desktop: %s\n", opened.error().text.c_str());
     app.show_error(opened.error().text);
     return false;
@@ -118,6 +121,7 @@ bool open_what_is_asked(App& app, Sharing& sharing, const DesktopOptions& option
     return false;
   }
   if ((options.at_event >= 0 || options.at_us >= 0) && app.lesson_screen().in_front()) app.open_lab();
+  if (app.run() == nullptr) return true;  // an exam, or imported progress
   if (options.at_event >= 0) app.run()->seek(static_cast<uint64_t>(options.at_event));
   if (options.at_us >= 0) app.run()->seek_time(options.at_us);
   if (!app.lesson_screen().in_front()) app.run_changed();
@@ -233,7 +237,7 @@ void remember(const App& app, GLFWwindow* window, std::string& kept) {
 /// A lecture fills the monitor; afterwards the window is where it was.
 void follow_lecture(const App& app, GLFWwindow* window, Rect& before) {
   const bool full = glfwGetWindowMonitor(window) != nullptr;
-  if (app.lesson_screen().lecture() == full) return;
+  if (app.presenting() == full) return;
   if (full) {
     glfwSetWindowMonitor(window, nullptr, static_cast<int>(before.min.x), static_cast<int>(before.min.y), static_cast<int>(before.width()),
                          static_cast<int>(before.height()), GLFW_DONT_CARE);
@@ -303,9 +307,9 @@ int run(DesktopOptions options, const Fixtures& fixtures) {
   {
     App app;
     Sharing sharing(app);
-    app.on_load_scenario = [&](const std::string& id) { return sharing.show(id), true; };
-    app.on_share = [&](const std::string& kind, const std::string& text) { sharing.share(kind, text); };
-    app.spread = spread_over(0);
+    app.platform().open_scenario = [&](const std::string& id) { return sharing.show(id), true; };
+    app.platform().share = [&](const ShareRequest& request) { sharing.share(request); };
+    app.platform().spread = spread_over(0);
     app.use(kept);
     const Surface surface = surface_of(window, options);
     app.set_size(surface.width, surface.height, surface.scale);

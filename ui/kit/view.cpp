@@ -7,6 +7,11 @@
 
 namespace paxoscope::ui {
 
+std::string protocol_name(const std::string& id) {
+  const auto* protocol = find_protocol(id);
+  return protocol != nullptr ? protocol->info().name : id;
+}
+
 std::string rules_off(const Frame& frame) {
   if (frame.run == nullptr) return "";
   std::set<std::string> names(frame.scenario.switches_off.begin(), frame.scenario.switches_off.end());

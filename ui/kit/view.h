@@ -9,6 +9,7 @@
 
 #include "explore/spread.h"
 #include "scenarios/run/run_types.h"
+#include "ui/kit/destinations.h"
 #include "ui/kit/memory.h"
 #include "ui/kit/semantics.h"
 #include "ui/kit/theme.h"
@@ -71,7 +72,7 @@ struct GivenAnswer {
   std::optional<size_t> right;   ///< none: the run does not say
 };
 
-/// What a view asks the App to do.
+/// What a view asks for. The App handles what leads to another screen, and passes the rest to the current one.
 struct Command {
   enum class Kind : uint8_t {
     none,
@@ -84,7 +85,7 @@ struct Command {
     name_branch,         ///< the present one: text
     set_pauses,          ///< the run menu's
     start_over,
-    share,               ///< text: a ShareKind's id
+    share,               ///< share; text: see ShareKind, unless the screen supplies it
     set_servers,         ///< number: how many; the actions are replayed
     answer,              ///< number: lesson step; choice
     mark_moment,         ///< to compare other moments with it; the present branch's
@@ -97,6 +98,13 @@ struct Command {
     restore_run,         ///< return to the run that the present one replaced
     open_search,
     open_rule,           ///< in the reference of the lab's protocol; text: the rule's code
+    open_reference,      ///< text: a page's id
+    navigate,            ///< section
+    leave_screen,        ///< return to where the user came from
+    open_lab,            ///< with the run that the current screen shows
+    try_lesson,          ///< play the author's draft
+    compare_with,        ///< right; the protocol kNobody closes the comparison
+    toggle_presenter,
   } kind;
   Action action = {};
   StepUnit unit = StepUnit::change;
@@ -106,6 +114,10 @@ struct Command {
   float speed = 1;
   Item item = {};
   std::string text = {}; ///< scenario id, protocol id, message name, branch name
+  Section section = Section::home;
+  ShareKind share = ShareKind::link;
+  RightSide right = {};
+  std::optional<size_t> lesson_step = {};  ///< load_scenario: the step to open; none: the lesson's beginning
 };
 
 /// A moment that a person has marked to compare others with it.
@@ -138,6 +150,7 @@ struct FrameSetting {
   const Observation* compared = nullptr; ///< with it: the present moment, of the same part of the logs
   StartSearch start_search = nullptr;    ///< null: a search gets a part of each frame…
   Spread spread = {};                    ///< …on these threads
+  bool read_only = false;                ///< The run cannot be acted on, so views leave out the controls that would.
 };
 
 /// Everything that a frame is drawn from. `shown_us` may lie between events while playing: messages move with it.
@@ -147,6 +160,9 @@ struct Frame : FrameSetting {
   /// The same but for the moment, or what is known of it.
   Frame with(const Observation& seen, const Timeline& of_it) const { return {*this, seen, of_it}; }
 };
+
+/// "omnipaxos" → "OmniPaxos".
+std::string protocol_name(const std::string& id);
 
 /// The rules that the scenario or a person has switched off, as "R1.once, R5.term".
 std::string rules_off(const Frame& frame);

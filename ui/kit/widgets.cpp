@@ -293,7 +293,7 @@ int popup_menu(Context& context, std::string_view key, ImVec2 at, const Rect& vi
   overlay().PushClipRect({card.min.x, top}, {card.max.x, bottom}, true);
   for (size_t i = 0; i < entries.size(); ++i) {
     if (i != 0 && i % grid.rows == 0) corner = {corner.x + width, top};
-    if (entries[i].separator_above) {
+    if (entries[i].separator_above && grid.rows == entries.size()) {  // columns have no room for separators
       hairline(overlay(), {corner.x + px(8), corner.y + px(4)}, {corner.x + width - px(8), corner.y + px(4)}, ink.line2);
       corner.y += px(MenuGrid::kSeparator);
     }

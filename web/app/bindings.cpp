@@ -24,8 +24,10 @@ unsigned lesson_step() {
   return lesson.in_front() ? static_cast<unsigned>(lesson.step()) + 1 : 0;
 }
 void go_to_step(unsigned step) { Screen::instance().app().lesson_screen().go_to(step); }
-bool lecturing() { return Screen::instance().app().lesson_screen().lecture(); }
-void end_lecture() { Screen::instance().app().lesson_screen().set_lecture(false); }
+bool lecturing() { return Screen::instance().app().presenting(); }
+void end_lecture() { Screen::instance().app().end_presentation(); }
+void show_home() { Screen::instance().app().show_home(); }
+bool at_home() { return Screen::instance().app().at_home(); }
 bool teaching() { return Screen::instance().app().lesson_screen().in_front(); }
 /// {id, memo, ended, right, questions} of the lesson or exam that is in front; null: none is.
 emscripten::val standing() {
@@ -82,6 +84,8 @@ EMSCRIPTEN_BINDINGS(paxoscope_app) {
   emscripten::function("lessonLeads", &lesson_leads);
   emscripten::function("lecturing", &lecturing);
   emscripten::function("endLecture", &end_lecture);
+  emscripten::function("showHome", &show_home);
+  emscripten::function("atHome", &at_home);
   emscripten::function("settings", &settings);
   emscripten::function("useSettings", &use_settings);
   emscripten::function("takeProgress", &take_progress);

@@ -81,11 +81,12 @@ Screen::ImGuiOwner::ImGuiOwner() {
 }
 
 Screen::Screen() {
-  app_.on_load_scenario = [](const std::string& id) { return paxoscope_open_scenario(id.c_str()) != 0; };
-  app_.on_exam = [](const std::string& id) { paxoscope_exam(id.c_str()); };
-  app_.on_texts_wanted = [] { paxoscope_texts_wanted(); };
-  app_.start_search = search_in_worker;
-  app_.on_share = [](const std::string& kind, const std::string& text) { paxoscope_share(kind.c_str(), text.c_str()); };
+  ui::Platform& platform = app_.platform();
+  platform.open_scenario = [](const std::string& id) { return paxoscope_open_scenario(id.c_str()) != 0; };
+  platform.exam_changed = [](const std::string& id) { paxoscope_exam(id.c_str()); };
+  platform.fetch_scenario_texts = [] { paxoscope_texts_wanted(); };
+  platform.start_search = search_in_worker;
+  platform.share = [](const ui::ShareRequest& request) { paxoscope_share(ui::share_id(request).c_str(), request.text.c_str()); };
 }
 
 Screen& Screen::instance() {

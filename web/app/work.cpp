@@ -8,7 +8,7 @@
 #include "scenarios/run/journal_text.h"
 #include "scenarios/run/run_inputs.h"
 #include "scenarios/run/search.h"
-#include "ui/screens/practice/lms_package.h"
+#include "ui/chrome/lms_package.h"
 
 namespace paxoscope::web {
 namespace {

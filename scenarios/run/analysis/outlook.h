@@ -4,7 +4,8 @@
 #include <set>
 #include <string>
 
-#include "scenarios/run/run_state.h"
+#include "check/chosen.h"
+#include "world/world.h"
 
 namespace paxoscope {
 

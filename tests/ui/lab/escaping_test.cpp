@@ -20,7 +20,7 @@ TEST_CASE("escaping replaces invalid UTF-8 and the characters that XML forbids")
 TEST_CASE("U+FFFF in a title reaches none of the drawings") {
   Shown shown("title = \"a\\uFFFFz\"\nduration = \"1s\"\n[cluster]\nservers = 3\n");
   std::string drawing;
-  shown.app.on_share = [&](const std::string&, const std::string& text) { drawing = text; };
+  shown.app.platform().share = [&](const ShareRequest& request) { drawing = request.text; };
   for (const char* label : {"Export the cluster view", "Export the logs", "Export the timeline"}) {
     drawing.clear();
     shown.press("Share");

@@ -15,8 +15,8 @@ struct Author : Shown {
   std::string shared;  ///< the lesson's text, as it went into the link
 
   explicit Author(const char* id = "empty-lab", int steps = 0) : Shown(id, steps, 1440) {
-    app.on_share = [this](const std::string& kind, const std::string& text) {
-      if (kind == "lesson" || kind == "toml") shared = text;
+    app.platform().share = [this](const ShareRequest& request) {
+      if (request.kind == ShareKind::lesson_link || request.kind == ShareKind::scenario_file) shared = request.text;
     };
     press("Create a lesson from this run");
   }

@@ -56,7 +56,6 @@ TEST_CASE("the course map shows one protocol alone, or what is not done") {
 
 TEST_CASE("the course map's tabs lead to the experiments and to practice") {
   Shown shown("quorum-loss", 0, 1440);
-  shown.press("Scenario");
   shown.press("Show: Lab");
   CHECK(shown.find("Quorum loss in OmniPaxos") != nullptr);
   CHECK(shown.find("Log replication") == nullptr);
@@ -77,7 +76,7 @@ TEST_CASE("on a phone, only the current track starts expanded") {
 TEST_CASE("the course map goes on where a lesson was left") {
   Shown shown("quorum-loss", 0, 1440);
   shown.app.use(after_two_lessons());
-  shown.app.on_load_scenario = [&](const std::string& id) {
+  shown.app.platform().open_scenario = [&](const std::string& id) {
     size_t count = 0;
     const BuiltinScenario* all = builtin_scenarios(&count);
     for (size_t i = 0; i < count; ++i)
@@ -94,8 +93,7 @@ TEST_CASE("the course map goes on where a lesson was left") {
 TEST_CASE("an empty lab is opened with the protocol and the servers that were chosen") {
   Shown shown("quorum-loss", 0, 1440);
   std::string asked;
-  shown.app.on_load_scenario = [&](const std::string& what) { return asked = what, true; };
-  shown.press("Scenario");
+  shown.app.platform().open_scenario = [&](const std::string& what) { return asked = what, true; };
   shown.press("Show: Lab");
   shown.press("Empty lab with Paxos");
   shown.press("Add a server");
@@ -111,8 +109,8 @@ TEST_CASE("progress goes to another device by a link, and can be cleared") {
   {
     Shown here("quorum-loss", 0, 1440);
     here.app.use(after_two_lessons());
-    here.app.on_share = [&](const std::string& kind, const std::string& text) {
-      if (kind == "progress") link = text;
+    here.app.platform().share = [&](const ShareRequest& request) {
+      if (request.kind == ShareKind::progress_link) link = request.text;
     };
     here.press("Scenario");
     here.press("Export progress");

@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 #include "tests/ui/shown.h"
-#include "ui/screens/practice/lms_package.h"
+#include "ui/chrome/lms_package.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -113,7 +113,7 @@ TEST_CASE("an exam goes on behind what was answered elsewhere") {
 TEST_CASE("questions that were drawn ahead are asked as if the screen had drawn them") {
   Shown shown("quorum-loss", 0, 1440);
   std::vector<std::string> exams;
-  shown.app.on_exam = [&](const std::string& id) { exams.push_back(id); };
+  shown.app.platform().exam_changed = [&](const std::string& id) { exams.push_back(id); };
   REQUIRE(shown.app.open_exam("practice-9-1-3"));
   const exam::Question ahead = exam::make_question(4, 1);  // of another kind, so that it is known by its answers
   shown.app.take_question(1, exam::write_question(ahead));
@@ -179,7 +179,7 @@ TEST_CASE("the map and the end of an exam say what comes again, and start it") {
 TEST_CASE("the lab finds a run in which there are two leaders, and opens it as a branch") {
   Shown shown("raft-one-entry", 0, 1440);
   SUBCASE("on one thread") {}
-  SUBCASE("on three") { shown.app.spread = spread_over(3); }
+  SUBCASE("on three") { shown.app.platform().spread = spread_over(3); }
   shown.press("Model checker");
   shown.press("Find a run in which there are two leaders");
   for (int i = 0; i < 1000 && shown.find("Open as a branch") == nullptr; ++i) shown.settle();

@@ -49,8 +49,8 @@ TEST_CASE("a lesson of two sides has the pictures of both") {
 TEST_CASE("the logs are among the drawings that can be saved, light where that is wanted") {
   Shown shown("quorum-loss", 4, 1440);
   std::string drawing;
-  shown.app.on_share = [&](const std::string& kind, const std::string& text) {
-    if (kind == "logs") drawing = text;
+  shown.app.platform().share = [&](const ShareRequest& request) {
+    if (request.kind == ShareKind::logs_svg) drawing = request.text;
   };
   shown.press("Share");
   shown.press("Export the logs");

@@ -31,7 +31,7 @@ TEST_CASE("search entry: the slash key opens the search, and Escape returns to w
 TEST_CASE("search entry: the lab and lessons have a visible control") {
   for (const int width : {1440, 800, 390}) {
     Shown shown("quorum-loss", 0, width);
-    if (width == 390) shown.press("More");
+    if (width == 390) shown.press("Menu");
     shown.press("Search");
     shown.press("Close the search");
     open_first_lesson(shown);
@@ -73,9 +73,9 @@ TEST_CASE("reference entry: a rule chip opens its rule, and the sheet can be pri
   CHECK(in_view(shown, chip.substr(5)));
 
   std::string kind, html;
-  shown.app.on_share = [&](const std::string& shared_kind, const std::string& text) {
-    kind = shared_kind;
-    html = text;
+  shown.app.platform().share = [&](const ShareRequest& request) {
+    kind = share_id(request);
+    html = request.text;
   };
   shown.press("Save a printable copy");
   CHECK(kind == "reference-omnipaxos");

@@ -7,7 +7,7 @@
 
 #include "tests/places.h"
 #include "ui/app/settings.h"
-#include "ui/screens/course/progress.h"
+#include "ui/screens/common/progress.h"
 
 namespace saved_progress_test {
 

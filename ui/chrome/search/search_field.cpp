@@ -22,7 +22,8 @@ Rect draw_search_box(const Rect& box, bool open) {
 }
 
 void draw_search_hint(const Rect& line) {
-  text({line.min.x, line.middle().y}, Font::regular, 14, ink.text3, kSearchHint, line.width());
+  text({line.min.x, line.middle().y}, Font::regular, 14, ink.text3,
+       text_width(Font::regular, 14, kSearchHint) <= line.width() ? kSearchHint : "Search");
 }
 
 /// ImGui selects all text when code focuses a field, so the next key would replace the query.

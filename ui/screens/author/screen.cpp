@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "base/text.h"
-#include "ui/chrome/marks.h"
+#include "ui/chrome/navigation.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/author/field.h"
 #include "ui/screens/author/moments.h"
@@ -115,31 +115,20 @@ AuthorScreen::Wish AuthorScreen::draw(Context& context, const Rect& view, const 
 }
 
 AuthorScreen::Wish AuthorScreen::draw_bar(Context& context, const Rect& bar, TopBarView& top) {
-  canvas().AddRectFilled(bar.min, bar.max, ink.bg1);
-  hairline(canvas(), {bar.min.x, bar.max.y - px(1)}, {bar.max.x, bar.max.y - px(1)}, ink.line);
-  draw_logo({bar.min.x + px(28), bar.min.y + 24.5f * scale()});
-  const bool narrow = bar.width() < px(1200);
-  if (!narrow) text({bar.min.x + px(52), bar.min.y + px(24)}, Font::semibold, 16, ink.text, "Paxoscope");
-  float right = bar.max.x - px(16);
-  const auto place = [&](float css_width) {
-    const Rect rect{{right - px(css_width), bar.min.y + px(8)}, {right, bar.min.y + px(40)}};
-    right = rect.min.x - px(8);
-    return rect;
-  };
+  NavigationBar navigation(context, bar, top, px(860));
+  const auto place = [&](float css_width) { return navigation.take(css_width); };
   Wish wish = Wish::none;
   const bool ready = std::any_of(draft_->cards.begin(), draft_->cards.end(), [](const DraftCard& card) { return !card.title.empty(); });
-  if (button(context, "help", place(32), ButtonStyle::outline, "Help and shortcuts", "", icon::question, true, top.help_open)) top.help_open = !top.help_open;
-  if (button(context, "theme", place(32), ButtonStyle::outline, next_theme_label(ink.name), "", next_theme_icon(ink.name)))
-    ask(context, Command::Kind::toggle_theme);
-  if (search_button(context, place(32), ButtonStyle::outline)) ask(context, Command::Kind::open_search);
+  navigation.add_help_and_theme();
+  navigation.add_search_button();
   if (button(context, "leave author", place(120), ButtonStyle::outline, "Back to the lab", "Back to the lab", nullptr)) wish = Wish::leave;
   if (button(context, "save lesson", place(80), ButtonStyle::outline, "Save the lesson", "Save", icon::save, ready)) wish = Wish::save;
   if (button(context, "share lesson", place(84), ButtonStyle::outline, "Share the lesson", "Share", icon::share, ready)) wish = Wish::share;
   if (button(context, "try lesson", place(80), ButtonStyle::outline, "Try it", "Try it", icon::play, ready)) wish = Wish::try_it;
   if (button(context, "lesson ending", place(88), ButtonStyle::outline, "Edit the summary", "Summary", nullptr, true, edits_ending_))
     edits_ending_ = !edits_ending_;
-  const float left = bar.min.x + px(narrow ? 52 : 304);
-  const Rect name{{left, bar.min.y + px(8)}, {std::min(left + px(368), right - px(8)), bar.min.y + px(40)}};
+  Rect name = navigation.remaining();
+  name.max.x = std::min(name.min.x + px(368), name.max.x);
   rounded_rect(canvas(), name, px(6), ink.bg0, ink.line2, px(1));
   text(canvas(), {name.min.x + px(16), name.min.y + px(16)}, Align::centre, Font::icon, 12, ink.text2, icon::pencil);
   text_field(context, "lesson name", {{name.min.x + px(28), name.min.y + px(2)}, {name.max.x - px(4), name.max.y}}, "Lesson title", draft_->title,

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <optional>
 
 #include "base/text.h"
 #include "ui/chrome/marks.h"
@@ -24,94 +23,47 @@ size_t column_count(float width, float css_min_column) {
 
 }  // namespace
 
-void CourseMap::to_top() {
+void CourseMap::open(CoursePage page) {
+  page_ = page;
   scroll_.to_top();
-  navigation_.section = CourseSection::course;
-  if (search_.is_open()) search_.close();
 }
 
-void CourseMap::open_search(bool close_on_dismiss) {
-  search_.open();
-  close_on_dismiss_ = close_on_dismiss;
-  wants_texts_ = search_.model().lacks_scenario_texts();
+Section CourseMap::section() const {
+  if (page_ == CoursePage::experiments) return Section::lab;
+  return page_ == CoursePage::practice ? Section::practice : Section::course;
 }
 
-void CourseMap::open_reference(reference::Location location) {
-  reference_.open(location);
-  navigation_.section = CourseSection::reference;
+void CourseMap::apply(const Command& command) {
+  if (command.kind == Command::Kind::share && command.share == ShareKind::progress_link)
+    return shell_.share({ShareKind::progress_link, progress_link(shell_.progress)});
+  PageScreen::apply(command);
 }
 
-void CourseMap::open_result(Context& context, const reference::SearchTarget& target) {
-  if (target.location.page != nullptr) {
-    open_reference(target.location);
-  } else if (!target.scenario.empty()) {
-    context.commands.push_back({.kind = Command::Kind::load_scenario,
-                                .number = target.step.value_or(0),
-                                .choice = target.step ? 1u : 0u,
-                                .text = target.scenario});
-  } else {
-    navigation_.section = CourseSection::practice;
-  }
-  context.animating = true;
-}
-
-bool CourseMap::draw(Context& context, const Rect& view, Progress& progress, uint32_t today) {
-  canvas().AddRectFilled(view.min, view.max, ink.bg0);
-  if (!navigation_.allows_lookup && navigation_.section == CourseSection::reference) to_top();
-  navigation_.searching = search_.is_open();
-  // The open search is modal. The page under it does not see the pointer, and its semantic items are dropped.
-  ImGuiIO& io = ImGui::GetIO();
-  const ImVec2 pointer = io.MousePos;
-  if (navigation_.searching) io.MousePos = {-1, -1};
-  const NavigationRequest request = draw_navigation(context, view, navigation_);
-  if (!navigation_.searching || !phone())
-    draw_section(context, {{view.min.x, view.min.y + navigation_height(view)}, view.max}, progress, today);
-
-  bool close = request == NavigationRequest::close;
-  if (navigation_.searching) {
-    context.semantics.begin_frame();
-    io.MousePos = pointer;
-    const std::optional<reference::SearchTarget> target =
-        search_.draw(context, search_field_rect(view), view);
-    if (target) open_result(context, *target);
-    close = !target && !search_.is_open() && close_on_dismiss_;
-  } else if (request == NavigationRequest::search) {
-    open_search(false);
-  } else {
-    close |= key_pressed(ImGuiKey_Escape);
-  }
-  if (close) navigation_.section = CourseSection::course;
-  draw_tooltip(view);
-  return close;
-}
-
-void CourseMap::draw_section(Context& context, const Rect& area, Progress& progress, uint32_t today) {
-  const CourseSection section = navigation_.section;
-  if (std::exchange(drawn_section_, section) != section) scroll_.to_top();
-  if (section == CourseSection::reference) return reference_.draw(context, area);
-
+void CourseMap::draw_page(Context& context, const Rect& area) {
+  Progress& progress = shell_.progress;
+  const uint32_t today = shell_.today;
   const Within within(context, area);
   scroll_.begin(context, area);
   const float width = std::min(area.width() - px(phone() ? 32 : 48), px(1680));
   const float left = std::round(area.middle().x - width / 2), top = scroll_.top(), gap = px(kCardGap);
   float y = top + px(16);
-  if (section == CourseSection::course) y = draw_lessons(context, {left, y}, width, progress, today);
-  if (section != CourseSection::practice) {
+  if (page_ == CoursePage::lessons) y = draw_lessons(context, {left, y}, width, progress, today);
+  if (page_ != CoursePage::practice) {
     const float height = empty_lab_.height(width);
     empty_lab_.draw(context, {{left, y}, {left + width, y + height}}, scroll_);
     y += height + gap;
   }
   if (const std::vector<uint32_t> due = progress.due(today);
-      section == CourseSection::practice && !due.empty())
+      page_ == CoursePage::practice && !due.empty())
     y += draw_due(context, {left, y}, width, area, due) + gap;
-  if (section != CourseSection::lab) y += draw_exam_offers(context, {left, y}, width, area) + gap;
-  if (section != CourseSection::practice) y = draw_experiments(context, {left, y}, width, progress);
+  if (page_ != CoursePage::experiments) y += draw_exam_offers(context, {left, y}, width, area) + gap;
+  if (page_ != CoursePage::practice) y = draw_experiments(context, {left, y}, width, progress);
   scroll_.end(y + px(8) - top);
   scroll_.handle_keys(context);
 }
 
 std::vector<const BuiltinScenario*> CourseMap::entries(bool lessons, const Progress& progress) const {
-  const size_t filter = drawn_section_ == CourseSection::course ? filter_ : 0;
+  const size_t filter = page_ == CoursePage::lessons ? filter_ : 0;
   size_t count = 0;
   const BuiltinScenario* all = builtin_scenarios(&count);
   std::vector<const BuiltinScenario*> found;
@@ -135,13 +87,11 @@ float CourseMap::draw_lessons(Context& context, ImVec2 at, float width, Progress
   if (!has_side_column) y = filters_bottom + gap;
   if (const std::vector<uint32_t> due = progress.due(today); !due.empty())
     y += draw_due(context, {at.x, y}, main, scroll_.area(), due) + gap;
-  y = TopicCards(context, scroll_, progress, search_.model(), toggled_topics_)
+  y = TopicCards(context, scroll_, progress, search_, toggled_topics_)
           .draw(entries(true, progress), {at.x, y}, main, column_count(main, 280));
 
   const ImVec2 side_at = has_side_column ? ImVec2{at.x + main + gap, filters_bottom + gap} : ImVec2{at.x, y};
-  const SideCards::Outcome outcome = side_cards_.draw(context, scroll_, side_at, side, progress, navigation_);
-  if (outcome.page != nullptr) open_reference({outcome.page});
-  return std::max(y, outcome.bottom);
+  return std::max(y, side_cards_.draw(context, scroll_, side_at, side, progress));
 }
 
 float CourseMap::draw_header(Context& context, ImVec2 at, float width, const Progress& progress) {
@@ -170,8 +120,7 @@ float CourseMap::draw_header(Context& context, ImVec2 at, float width, const Pro
   const Rect rect{{at.x + width - button_width, top},
                   {at.x + width, top + label_height + control_height() - px(18)}};
   if (button(context, "onward", rect, ButtonStyle::primary, label, "", nullptr))
-    context.commands.push_back(
-        {.kind = Command::Kind::load_scenario, .number = resumes ? progress.step : 0, .text = lesson->id});
+    context.commands.push_back(continue_lesson(lesson->id, progress));
   text(canvas(), {rect.min.x + px(22), rect.middle().y}, Align::centre, Font::icon, 12, ink.on_accent,
        icon::play);
   wrapped_text(&canvas(), {rect.min.x + px(38), rect.middle().y - label_height / 2}, button_width - padding,
@@ -205,7 +154,7 @@ float CourseMap::draw_experiments(Context& context, ImVec2 at, float width, cons
                                     {Font::regular, 13, 20, ink.text2}, summary);
   context.semantics.add("experiments", SemanticRole::heading, "Experiments", summary, at,
                         {at.x + width, bottom});
-  return TopicCards(context, scroll_, progress, search_.model(), toggled_topics_)
+  return TopicCards(context, scroll_, progress, search_, toggled_topics_)
       .draw(experiments, {at.x, bottom}, width, column_count(width, 340));
 }
 

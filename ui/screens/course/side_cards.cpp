@@ -4,7 +4,9 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/reference/pages.h"
 #include "ui/chrome/marks.h"
+#include "ui/chrome/navigation.h"
 #include "ui/chrome/search/wrapped_text.h"
 
 namespace paxoscope::ui {
@@ -50,13 +52,12 @@ std::optional<size_t> draw_button_card(Context& context, PageScroll& scroll, ImV
 
 }  // namespace
 
-SideCards::Outcome SideCards::draw(Context& context, PageScroll& scroll, ImVec2 top_left, float width,
-                                   Progress& progress, NavigationState& navigation) {
-  Outcome outcome;
+float SideCards::draw(Context& context, PageScroll& scroll, ImVec2 top_left, float width,
+                      Progress& progress) {
   if (draw_button_card(context, scroll, top_left, width, "Practice and exams",
                        "Questions generated from real runs, at three levels of difficulty.",
                        {{"open practice", "Choose questions", "Choose questions", icon::pencil}}))
-    navigation.section = CourseSection::practice;
+    navigate(context, Section::practice);
 
   if (progress != Progress()) {
     const char* reset = confirming_reset_ ? "Confirm reset" : "Reset progress";
@@ -65,26 +66,24 @@ SideCards::Outcome SideCards::draw(Context& context, PageScroll& scroll, ImVec2 
                          "Progress is stored on this device. Export it as a link to continue on another.",
                          {{"take progress", "Export progress", "Export progress", icon::share},
                           {"clear progress", reset, reset}});
-    if (chosen == 0u) context.commands.push_back({.kind = Command::Kind::share, .text = "progress"});
+    if (chosen == 0u) ask_share(context, ShareKind::progress_link);
     if (chosen == 1u && confirming_reset_) progress = {};
     if (chosen) confirming_reset_ = chosen == 1u && !confirming_reset_;
   }
 
-  if (navigation.allows_lookup) {
-    std::vector<CardButton> buttons;
-    for (const reference::Page& page : reference::pages()) {
-      const char* shape = page.id == reference::kGlossaryPage     ? icon::book
-                          : page.id == reference::kInvariantsPage ? icon::check
-                                                                  : nullptr;
-      buttons.push_back({"open page " + page.id, "Reference: " + page.title, page.title, shape});
-    }
-    if (const auto chosen = draw_button_card(
-            context, scroll, top_left, width, "Reference sheets",
-            "State, messages, rules and invariants, on one printable sheet per protocol.", buttons))
-      outcome.page = &reference::pages()[*chosen];
+  std::vector<CardButton> buttons;
+  for (const reference::Page& page : reference::pages()) {
+    const char* shape = page.id == reference::kGlossaryPage     ? icon::book
+                        : page.id == reference::kInvariantsPage ? icon::check
+                                                                : nullptr;
+    buttons.push_back({"open page " + page.id, "Reference: " + page.title, page.title, shape});
   }
-  outcome.bottom = top_left.y;
-  return outcome;
+  if (const auto chosen = draw_button_card(
+          context, scroll, top_left, width, "Reference sheets",
+          "State, messages, rules and invariants, on one printable sheet per protocol.", buttons))
+    context.commands.push_back(
+        {.kind = Command::Kind::open_reference, .text = reference::pages()[*chosen].id});
+  return top_left.y;
 }
 
 }  // namespace paxoscope::ui

@@ -63,6 +63,12 @@ const BuiltinScenario* current_lesson(const Progress& progress) {
   return next;
 }
 
+Command continue_lesson(const std::string& id, const Progress& progress) {
+  Command command{.kind = Command::Kind::load_scenario, .text = id};
+  if (progress.left == id && progress.step > 0) command.lesson_step = progress.step;
+  return command;
+}
+
 std::string protocol_family(const BuiltinScenario& entry) {
   const std::string_view id = entry.protocol;
   return protocol_name(id.starts_with("multipaxos") ? "paxos" : std::string(id.substr(0, id.find('-'))));

@@ -7,7 +7,7 @@
 #include "scenarios/builtin.h"
 #include "ui/chrome/search/page_scroll.h"
 #include "ui/chrome/search/search_model.h"
-#include "ui/screens/course/progress.h"
+#include "ui/screens/common/progress.h"
 
 namespace paxoscope::ui {
 
@@ -50,6 +50,9 @@ class TopicCards {
 
 /// Returns the unfinished lesson, or else the first one that is not completed. Null if all are completed.
 const BuiltinScenario* current_lesson(const Progress& progress);
+
+/// Returns the command that opens lesson `id` where the user left it, or else at its beginning.
+Command continue_lesson(const std::string& id, const Progress& progress);
 
 /// Returns "Raft" for every Raft variant, and "Paxos" for Multi-Paxos too.
 std::string protocol_family(const BuiltinScenario& entry);

@@ -11,7 +11,7 @@
 #include "ui/kit/values.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lesson/look.h"
-#include "ui/screens/lesson/steps.h"
+#include "ui/views/script/steps.h"
 #include "ui/views/cluster/stage.h"
 #include "ui/views/menus/menus.h"
 #include "ui/views/panels/logs.h"

@@ -8,7 +8,7 @@
 #include "ui/screens/lesson/look.h"
 #include "ui/screens/lesson/screen.h"
 #include "ui/screens/lesson/sides.h"
-#include "ui/screens/practice/lms_package.h"
+#include "ui/chrome/lms_package.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -6,8 +6,10 @@
 #include "base/text.h"
 #include "scenarios/exam/result_code.h"
 #include "ui/kit/draw.h"
+#include "ui/chrome/marks.h"
+#include "ui/chrome/navigation.h"
 #include "ui/kit/widgets.h"
-#include "ui/screens/practice/lms_package.h"
+#include "ui/chrome/lms_package.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -397,11 +399,16 @@ void ExamScreen::draw_code(Context& context, const Rect& row) {
 
 ExamScreen::Wish ExamScreen::draw_bar(Context& context, const Rect& area, TopBarView& view) {
   const bool small = phone();
-  canvas().AddRectFilled(area.min, area.max, ink.bg1);
-  hairline(canvas(), {area.min.x, area.max.y - px(1)}, {area.max.x, area.max.y - px(1)}, ink.line);
   const float middle = std::round((area.min.y + area.max.y) / 2), half = px(small ? 20 : 16);
-  draw_logo({area.min.x + px(28), middle});
-  float right = area.max.x - px(small ? 12 : 16);
+  float left = area.min.x + px(52), right = area.max.x - px(small ? 12 : 16);
+  if (plan_.practice) {
+    const Rect rest = NavigationBar(context, area, view, px(720)).remaining();
+    left = rest.min.x, right = rest.max.x;
+  } else {  // an exam leads nowhere else
+    canvas().AddRectFilled(area.min, area.max, ink.bg1);
+    hairline(canvas(), {area.min.x, area.max.y - px(1)}, {area.max.x, area.max.y - px(1)}, ink.line);
+    draw_logo({area.min.x + px(28), middle});
+  }
   const auto place = [&](float width) {
     const Rect rect{{right - width, middle - half}, {right, middle + half}};
     right = rect.min.x - px(8);
@@ -412,6 +419,7 @@ ExamScreen::Wish ExamScreen::draw_bar(Context& context, const Rect& area, TopBar
     if (button(context, "help", place(px(32)), ButtonStyle::outline, "Help and shortcuts", "", icon::question, true, view.help_open)) view.help_open = !view.help_open;
     if (button(context, "theme", place(px(32)), ButtonStyle::outline, next_theme_label(ink.name), "", next_theme_icon(ink.name)))
       ask(context, Command::Kind::toggle_theme);
+    if (plan_.practice && search_button(context, place(px(32)), ButtonStyle::outline)) ask(context, Command::Kind::open_search);
     if (!in_lms_package() && button(context, "share", place(px(88)), ButtonStyle::outline, "Share", "Share", icon::share, true, view.menu == TopMenu::share))
       view.toggle(TopMenu::share);
   }
@@ -420,10 +428,10 @@ ExamScreen::Wish ExamScreen::draw_bar(Context& context, const Rect& area, TopBar
   const BigButton end{"exam end", small ? "End" : plan_.practice ? "End practice" : "End exam", nullptr, 13};
   if (big_button(context, place(width_of(end, 16)), end)) wish = Wish::end;
   const std::string name = plan_.practice ? "Practice" : "Exam";
-  const float left = area.min.x + px(52);
   const float used = text({left, middle - px(small ? 9 : 0)}, Font::semibold, 16, ink.text, name);
   const ImVec2 subject = small ? ImVec2{left, middle + px(11)} : ImVec2{left + used + px(12), middle};
-  text(subject, Font::regular, small ? 12 : 14, ink.text2, subject_of(plan_), right - subject.x);
+  const std::string topic = subject_of(plan_);
+  if (text_width(Font::regular, small ? 12 : 14, topic) <= right - subject.x) text(subject, Font::regular, small ? 12 : 14, ink.text2, topic);
   return wish;
 }
 

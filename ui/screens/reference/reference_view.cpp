@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/reference/page_html.h"
 #include "ui/chrome/marks.h"
+#include "ui/chrome/navigation.h"
 #include "ui/chrome/search/wrapped_text.h"
 
 namespace paxoscope::ui {
@@ -99,8 +99,7 @@ float ReferenceView::draw_header(Context& context, ImVec2 at, float width) {
   context.semantics.add("reference title", SemanticRole::heading, page_->title, "", at, {print.min.x, y});
   if (button(context, "print reference", print, ButtonStyle::outline, "Save a printable copy",
              phone() ? "Print" : "Printable copy", icon::save))
-    context.commands.push_back(
-        {.kind = Command::Kind::share, .text = concat(reference::kSharePrefix, page_->id)});
+    ask_share(context, ShareKind::reference_sheet, page_->id);
   scroll_.follow_focus(context, "print reference", print);
 
   const float summary_top = y;

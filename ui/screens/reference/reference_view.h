@@ -11,7 +11,7 @@ class ReferenceView {
   /// Shows `location.page`. If the location has a row, scrolls to it, highlights it and announces it.
   void open(reference::Location location);
 
-  /// Fills `area`. Printing is requested with a share command; see reference::kSharePrefix.
+  /// Fills `area`. Printing is requested with a share command whose text is the page's id.
   void draw(Context& context, const Rect& area);
 
  private:

@@ -18,6 +18,7 @@ namespace {
 constexpr float kLegend = 26, kLegendFrom = 330;  ///< a low stage needs its height for the servers
 
 void open_faults(Context& context, const Rect& fault, std::string_view word) {
+  if (context.frame.read_only) return;
   if (button(context, "add fault", fault, ButtonStyle::outline, "Inject fault", word, icon::bolt))
     open_menu(context, {Item::Kind::server, 0, 0, 0}, {fault.min.x, fault.max.y + px(4)});
 }

@@ -1,5 +1,3 @@
-#include "ui/views/panels/panels.h"
-
 #include <cmath>
 
 #include "base/text.h"
@@ -8,13 +6,12 @@
 #include "ui/kit/draw.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/panels/inspector.h"
 
 namespace paxoscope::ui {
 namespace {
 
 constexpr float kChecksHead = 34, kChecksRow = 28, kLine = 18;  ///< kRow: of one line
-
-Scroll& checks_scroll(const Context& context) { return context.memory.of<Scroll>("checks"); }
 
 void draw_state_mark(ImVec2 c, bool holds) {
   const ImU32 colour = holds ? ink.ok : ink.danger;
@@ -35,7 +32,7 @@ float draw_events(Context* context, const Rect& area, float top, const std::stri
     x += width + px(8);
     if (context == nullptr) continue;
     const std::string key = concat("violation ", check, " ", word);
-    const Rect seen = checks_scroll(*context).clipped(box);
+    const Rect seen = inspector_scroll(*context).clipped(box);
     const bool shown = seen.height() > px(8);
     if (shown ? button(*context, key, box, ButtonStyle::outline, word, word, nullptr)
               : context->semantics.add(key, SemanticRole::button, word, "", seen)) {
@@ -86,7 +83,7 @@ float draw_check(Context& context, const Rect& area, float top, const CheckView&
   draw_state_mark({area.min.x + px(24), middle}, check.holds);
   text(canvas(), {area.max.x - px(16), middle}, Align::right, Font::mono, 12, ink.text2, check.detail);
   paragraph(&canvas(), {area.min.x + px(42), top + px((kChecksRow - kLine) / 2)}, room, 13, kLine, check.holds ? ink.text : ink.danger, name);
-  const Rect seen = checks_scroll(context).clipped({{area.min.x, top}, {area.max.x, top + row}});
+  const Rect seen = inspector_scroll(context).clipped({{area.min.x, top}, {area.max.x, top + row}});
   if (hovered(seen))
     if (const std::string statement = statement_of(check, context.frame.observation); !statement.empty()) tooltip(statement);
   context.semantics.add("check " + check.id, SemanticRole::text, check.name,
@@ -96,8 +93,7 @@ float draw_check(Context& context, const Rect& area, float top, const CheckView&
 
 }  // namespace
 
-void draw_checks(Context& context, const Rect& area) {
-  canvas().AddRectFilled(area.min, area.max, ink.bg1);
+float draw_checks(Context& context, const Rect& area) {
   hairline(canvas(), area.min, {area.max.x, area.min.y}, ink.line);
   const std::vector<CheckView>& checks = context.frame.observation.checks;
   size_t hold = 0;
@@ -107,16 +103,14 @@ void draw_checks(Context& context, const Rect& area) {
   text({area.min.x + px(16), middle}, Font::semibold, 14, ink.text, "Invariants");
   text(canvas(), {area.max.x - px(16), middle}, Align::right, Font::regular, 12,
        hold == checks.size() ? ink.text2 : ink.danger, count);
-  context.semantics.add("checks", SemanticRole::heading, "Invariants", count, area.min,
-                        {area.max.x, area.min.y + px(kChecksHead)});
-  Scroll& rows = checks_scroll(context);
-  rows.begin(context, {{area.min.x, area.min.y + px(kChecksHead)}, area.max});
-  float y = rows.top();
+  context.semantics.add("checks", SemanticRole::heading, "Invariants", count,
+                        inspector_scroll(context).clipped({area.min, {area.max.x, area.min.y + px(kChecksHead)}}));
+  float y = area.min.y + px(kChecksHead);
   // What is wrong comes first.
   for (const bool holds : {false, true})
     for (const CheckView& check : checks)
       if (check.holds == holds) y += draw_check(context, area, y, check);
-  rows.end(y - rows.top());
+  return y + px(8);
 }
 
 }  // namespace paxoscope::ui

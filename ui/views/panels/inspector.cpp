@@ -1,9 +1,11 @@
-#include "base/text.h"
-#include "ui/views/panels/panels.h"
+#include "ui/views/panels/inspector.h"
 
 #include <algorithm>
 #include <cmath>
+#include <optional>
+#include <utility>
 
+#include "base/text.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/values.h"
@@ -15,10 +17,16 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kHeader = 57, kInspectorRow = 28, kValueAt = 168;
+constexpr float kHeader = 57, kInspectorRow = 24, kValueAt = 168;
 constexpr float kFingers = 52;  ///< the letters of a phone stand in a row of their own
 
-Scroll& inspector_scroll(const Context& context) { return context.memory.of<Scroll>("inspector"); }
+/// The sections of the column, in the order of the shortcuts at its foot.
+enum InspectorSection : size_t { kStateSection, kWhySection, kInvariantsSection, kSectionCount };
+
+struct InspectorMemory {
+  Scroll scroll;
+  bool violated = false;  ///< In the last frame.
+};
 
 /// The hovered message, else the chosen one; heartbeats only when chosen.
 const MessageView* shown_message(const Context& context) {
@@ -110,14 +118,19 @@ float draw_old(Context& context, float x, float leftmost, float right, float mid
   return x + draw_arrow(canvas(), x, middle) + px(8);
 }
 
-void draw_row(Context& context, const Rect& area, float middle, const Field& field) {
-  const Rect row{{area.min.x + px(8), middle - px(13)}, {area.max.x - px(8), middle + px(13)}};
-  const bool changed = field.old.has_value();
+/// A name or a value that does not fit into its column makes the row two lines high.
+bool needs_two_lines(const Context& context, const Rect& area, const Field& field) {
+  return text_width(Font::regular, 13, field.name) > px(kValueAt - 28) ||
+         draw_value(nullptr, context, 0, 0, field.value, 0, 13) > area.width() - px(kValueAt + 16);
+}
+
+void draw_row(Context& context, const Rect& area, const Rect& row, const Field& field) {
+  const bool changed = field.old.has_value(), two_lines = row.height() > px(kInspectorRow);
   if (changed) draw_change(row);
-  const float right = area.max.x - px(16);
-  const float name = text({row.min.x + px(12), middle}, Font::regular, 13, changed ? ink.text : ink.text2,
-                          field.name, px(kValueAt - 28));
-  float x = area.min.x + px(kValueAt), size = 13;
+  const float right = area.max.x - px(16), middle = row.max.y - px(11);
+  const float used = text({row.min.x + px(12), row.min.y + px(11)}, Font::regular, 13, changed ? ink.text : ink.text2, field.name, right - row.min.x - px(12));
+  const float name = two_lines ? 0 : used;
+  float x = area.min.x + px(two_lines ? 32 : kValueAt), size = 13;
   if (changed) x = draw_old(context, x, row.min.x + px(12) + name + px(12), right, middle, field, size);
   x += draw_value(&canvas(), context, x, middle, field.value, ink.text, size, std::max(right - x, px(24)));
   if (field.on_disk) draw_on_disk(context, x, right, middle, *field.on_disk);
@@ -128,17 +141,18 @@ void draw_row(Context& context, const Rect& area, float middle, const Field& fie
     tooltip("Persistent state: survives a crash");
 }
 
-void draw_fields(Context& context, const Rect& area, const std::vector<Field>& fields) {
-  Scroll& rows = inspector_scroll(context);
-  rows.begin(context, {{area.min.x, area.min.y + px(kHeader) + (phone() ? px(kFingers) : 0)}, area.max});
-  float middle = rows.top() + px(17);
-  for (size_t i = 0; i < fields.size(); ++i, middle += px(kInspectorRow)) {
-    if (rows.visible(middle - px(13), middle + px(13))) draw_row(context, area, middle, fields[i]);
-    const std::string key = concat("field ", i);
-    const Rect seen = rows.clipped({{area.min.x, middle - px(13)}, {area.max.x, middle + px(13)}});
-    context.semantics.add(key, SemanticRole::text, fields[i].name, spoken_value(fields[i]), seen);
+/// Draws the rows from the top of `area`, and returns where they end.
+float draw_fields(Context& context, const Rect& area, const std::vector<Field>& fields) {
+  const Scroll& rows = inspector_scroll(context);
+  float top = area.min.y + px(5);
+  for (size_t i = 0; i < fields.size(); ++i) {
+    const float height = px(kInspectorRow + (needs_two_lines(context, area, fields[i]) ? 18 : 0));
+    const Rect row{{area.min.x + px(8), top}, {area.max.x - px(8), top + height - px(2)}};
+    if (rows.visible(row.min.y, row.max.y)) draw_row(context, area, row, fields[i]);
+    context.semantics.add(concat("field ", i), SemanticRole::text, fields[i].name, spoken_value(fields[i]), rows.clipped(row));
+    top += height;
   }
-  rows.end(px(kInspectorRow) * static_cast<float>(fields.size()) + px(6));
+  return top + px(3);
 }
 
 void draw_server(Context& context, const Rect& area, const ServerView& server) {
@@ -156,7 +170,6 @@ void draw_server(Context& context, const Rect& area, const ServerView& server) {
       server.activity.empty() ? std::string_view(server.role_text) : std::string_view(server.activity);
   if (down) below = server.state_lost ? "Down, disk wiped" : "Down";
   draw_heading(context, area, right, "Server " + server_label(server.id), below);
-  draw_fields(context, area, server.fields);
 }
 
 void draw_message(Context& context, const Rect& area, const MessageView& message) {
@@ -169,16 +182,13 @@ void draw_message(Context& context, const Rect& area, const MessageView& message
   const float right = draw_selector(context, area);
   const std::string below = concat("From ", server_label(message.from), " to ", server_label(message.to), ", arrives at ", time_label(message.deliver_us));
   draw_heading(context, area, right, message.name, below);
-  draw_fields(context, area, message.fields);
 }
 
-}  // namespace
-
-void draw_inspector(Context& context, const Rect& area) {
-  canvas().AddRectFilled(area.min, area.max, ink.bg1);
+/// Draws the header at the top of `area`. Returns the fields of what it names; null if nothing is selected.
+const std::vector<Field>* draw_subject(Context& context, const Rect& area) {
   hairline(canvas(), {area.min.x, area.min.y + px(56)}, {area.max.x, area.min.y + px(56)}, ink.line);
-  if (const MessageView* message = shown_message(context)) return draw_message(context, area, *message);
-  if (const ServerView* server = server_of(context.frame.observation, context.selection.server)) return draw_server(context, area, *server);
+  if (const MessageView* message = shown_message(context)) return draw_message(context, area, *message), &message->fields;
+  if (const ServerView* server = server_of(context.frame.observation, context.selection.server)) return draw_server(context, area, *server), &server->fields;
   const float right = draw_selector(context, area);
   text({area.min.x + px(16), area.min.y + px(20)}, Font::semibold, 16, ink.text,
        "Inspector", right - area.min.x - px(24));
@@ -186,6 +196,66 @@ void draw_inspector(Context& context, const Rect& area) {
        "Select a server or a message", area.width() - px(32));
   context.semantics.add("inspector", SemanticRole::heading, "Inspector", "Select a server or a message",
                         area.min, {right, area.min.y + px(56)});
+  return nullptr;
+}
+
+/// Draws a shortcut to each section, which stays in view while the column scrolls. Returns the section that was chosen.
+std::optional<size_t> draw_section_links(Context& context, const Rect& foot, bool violated) {
+  static constexpr const char* kNames[kSectionCount] = {"State", "Why", "Invariants"};
+  hairline(canvas(), foot.min, {foot.max.x, foot.min.y}, ink.line);
+  std::optional<size_t> chosen;
+  float x = foot.min.x + px(6);
+  for (size_t i = 0; i < kSectionCount; ++i) {
+    const float mark = i == kInvariantsSection ? px(20) : 0;
+    const Rect link{{x, foot.min.y + px(4)}, {x + std::ceil(text_width(Font::regular, 13, kNames[i])) + px(18) + mark, foot.max.y - px(4)}};
+    if (hovered(link)) canvas().AddRectFilled(link.min, link.max, ink.bg2, px(6));
+    text({x + px(9), link.middle().y}, Font::regular, 13, mark > 0 && violated ? ink.danger : ink.text2, kNames[i]);
+    if (mark > 0) quorum_mark(canvas(), {link.max.x - px(15), link.middle().y}, 7, !violated);
+    if (hot_area(context, concat("scroll to ", kNames[i]), link, concat("Scroll to: ", kNames[i]), "")) chosen = i;
+    x = link.max.x;
+  }
+  return chosen;
+}
+
+}  // namespace
+
+Scroll& inspector_scroll(const Context& context) { return context.memory.of<InspectorMemory>("inspector").scroll; }
+
+void draw_inspector(Context& context, const Rect& area) {
+  InspectorMemory& kept = context.memory.of<InspectorMemory>("inspector");
+  canvas().AddRectFilled(area.min, area.max, ink.bg1);
+  // On a phone everything scrolls, and Why comes first because the page is named after it.
+  const std::vector<Field>* fields = phone() ? nullptr : draw_subject(context, area);
+  const Rect column = phone() ? area : Rect{{area.min.x, area.min.y + px(kHeader)}, {area.max.x, area.max.y - px(kInspectorFoot)}};
+  // A phone that is held sideways has the state beside the other sections.
+  const bool beside = phone() && area.width() >= px(560);
+  const float split = beside ? std::round(area.middle().x) : area.max.x;
+  const auto from = [&](float top) { return Rect{{area.min.x, top}, {split, top + area.height()}}; };
+  float tops[kSectionCount] = {};
+  kept.scroll.begin(context, column);
+  float y = kept.scroll.top();
+  {
+    const Within within(context, column);
+    if (phone()) y = draw_why(context, from(tops[kWhySection] = y));
+    Rect state = beside ? Rect{{split, kept.scroll.top()}, area.max} : from(y);
+    tops[kStateSection] = state.min.y;
+    if (phone()) {
+      hairline(canvas(), state.min, beside ? ImVec2{split, area.max.y} : ImVec2{split, y}, ink.line);
+      fields = draw_subject(context, state);
+      state.min.y += px(kHeader + kFingers);
+    }
+    const float state_end = fields != nullptr ? draw_fields(context, state, *fields) : state.min.y;
+    if (!beside) y = state_end;
+    if (!phone()) y = draw_why(context, from(tops[kWhySection] = y));
+    y = std::max(draw_checks(context, from(tops[kInvariantsSection] = y)), state_end);
+  }
+  kept.scroll.end(y - kept.scroll.top());
+
+  const std::vector<CheckView>& checks = context.frame.observation.checks;
+  const bool violated = std::any_of(checks.begin(), checks.end(), [](const CheckView& check) { return !check.holds; });
+  std::optional<size_t> target = phone() ? std::nullopt : draw_section_links(context, {{area.min.x, column.max.y}, area.max}, violated);
+  if (!std::exchange(kept.violated, violated) && violated) target = kInvariantsSection;
+  if (target) kept.scroll.reveal(context, tops[*target], tops[*target] + column.height());
 }
 
 }  // namespace paxoscope::ui

@@ -24,6 +24,7 @@ std::string waiting_futures(const Observation& observation) {
 bool always(const Frame&) { return true; }
 bool has_log(const Frame& frame) { return frame.observation.has_log; }
 bool has_registers(const Frame& frame) { return !frame.observation.has_log; }
+bool can_act(const Frame& frame) { return !frame.read_only; }
 bool has_run(const Frame& frame) { return frame.run != nullptr; }
 bool on_phone(const Frame&) { return phone(); }  // elsewhere the timeline always stands at the foot
 bool is_compared(const Frame& frame) { return frame.marked != nullptr; }
@@ -32,7 +33,7 @@ constexpr Panel kPanels[] = {
     {.name = "Logs", .key = '1', .is_there = has_log, .draw = draw_logs},
     {.name = "Registers", .key = '1', .is_there = has_registers, .draw = draw_registers},
     {.name = nullptr, .key = '4', .is_there = has_log, .draw = draw_ballots},
-    {.name = "Next", .key = '6', .is_there = always, .draw = draw_next},
+    {.name = "Next", .key = '6', .is_there = can_act, .draw = draw_next},
     {.name = "Futures", .key = '2', .is_there = always, .page = PhonePage::futures, .draw = draw_futures, .waiting = waiting_futures, .below_log = true},
     {.name = "History", .key = '5', .is_there = always, .page = PhonePage::futures, .draw = draw_history, .below_log = true},
     {.name = "Key-value", .key = '3', .is_there = has_log, .draw = draw_stores, .below_log = true},

@@ -1,4 +1,4 @@
-// The table of panels: the views that share the place below the stage. A new one is a file in this folder and a row in
+// The table of panels: the views that are tabs of the lab, below the stage or in the left column. A new one is a file in this folder and a row in
 // panels.cpp; tabs, keys, the help card and a phone's pages read the table.
 #pragma once
 
@@ -14,16 +14,32 @@ namespace paxoscope::ui {
 /// What a phone shows between its title and its row of pages.
 enum class PhonePage : uint8_t { stage, logs, futures, why };
 
+/// Where the lab shows a panel.
+enum class PanelPlace : uint8_t {
+  below,  ///< Under the cluster.
+  wide,   ///< Under the cluster and the inspector, with the timeline collapsed.
+  side,   ///< In the left column, beside the Script tab. Where there is no such column, it is a tab under the cluster.
+};
+
 struct Panel {
   const char* name;  ///< of its tab; null: the word for ballots here ("Ballots", "Terms")
   char key = 0;      ///< that opens it, 0: none
-  bool (*is_there)(const Frame&);
+  bool (*is_there)(const Frame&) = nullptr;  ///< null: always; see applies()
   PhonePage page = PhonePage::logs;  ///< whose tab it is on a phone
   /// `area`: the place below the tabs.
   void (*draw)(Context&, const Rect& area);
   std::string (*waiting)(const Observation&) = nullptr;  ///< how much waits there, beside its name; empty: nothing
   bool below_log = false;  ///< it speaks of entries, so that one server's log stands above it where there is room
+  std::string_view protocols = {};  ///< The ids of the protocols that have this panel, separated by spaces; empty: all.
+  PanelPlace place = PanelPlace::below;
+  float side_width = 0;  ///< The width that a side panel wants for its column, in CSS pixels; 0: the usual one.
 };
+
+/// Returns whether the lab offers `panel` for this frame's protocol and run.
+inline bool applies(const Panel& panel, const Frame& frame) {
+  if (panel.is_there != nullptr && !panel.is_there(frame)) return false;
+  return panel.protocols.empty() || (" " + std::string(panel.protocols) + " ").find(" " + frame.observation.protocol + " ") != std::string::npos;
+}
 
 /// In the order of the tabs.
 std::span<const Panel> panels();
@@ -41,18 +57,9 @@ inline size_t panel_named(std::string_view name) {
 /// The one that a phone's page is named after, and first shows; null: the page has no tabs.
 inline const Panel* first_panel(const Frame& frame, PhonePage page) {
   for (const Panel& panel : panels())
-    if (panel.page == page && panel.is_there(frame)) return &panel;
+    if (panel.page == page && panel.place != PanelPlace::side && applies(panel, frame)) return &panel;
   return nullptr;
 }
-
-// What stands beside the stage has places of its own.
-
-/// What must always hold, and whether it does.
-void draw_checks(Context& context, const Rect& area);
-/// Everything a server knows, old values beside new ones; or the fields of a message.
-void draw_inspector(Context& context, const Rect& area);
-/// Why the present event did what it did: the rule, the values it looked at, and the event that caused it.
-void draw_why(Context& context, const Rect& area);
 
 /// Below this width a panel puts below each other what else stands side by side, CSS pixels.
 inline constexpr float kNarrowPanel = 600;

@@ -1,5 +1,3 @@
-#include "ui/views/panels/panels.h"
-
 #include <cmath>
 
 #include "base/text.h"
@@ -7,6 +5,7 @@
 #include "ui/kit/scroll.h"
 #include "ui/kit/values.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/panels/inspector.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -14,8 +13,6 @@ namespace {
 constexpr float kWhyHead = 46;
 
 struct WhyMemory {
-  Scroll scroll;
-  uint64_t event = UINT64_MAX;
   uint64_t unfolded = UINT64_MAX;  ///< the event whose causes are all shown
 };
 
@@ -28,8 +25,8 @@ void draw_head(Context& context, const Rect& area) {
   text({area.min.x + px(36), middle}, Font::semibold, 14, ink.text, "Why");
   const std::string event = concat("event ", context.frame.observation.event.number);
   text(canvas(), {area.max.x - px(16), middle}, Align::right, Font::regular, 12, ink.text2, event);
-  context.semantics.add("why", SemanticRole::heading, "Why", event, area.min,
-                        {area.max.x, area.min.y + px(kWhyHead)});
+  context.semantics.add("why", SemanticRole::heading, "Why", event,
+                        inspector_scroll(context).clipped({area.min, {area.max.x, area.min.y + px(kWhyHead)}}));
 }
 
 /// The rule's name in a box and where it comes from.
@@ -41,7 +38,7 @@ void draw_rule(Context& context, const Rect& area, float middle, const NoteView&
   text(canvas(), {x + width / 2, middle}, Align::centre, Font::mono, 12, ink.text, note.rule);
   text({x + width + px(10), middle}, Font::regular, 12, ink.text2, note.source, area.max.x - px(16) - x - width - px(10));
   const std::string key = concat("rule ", number);
-  const Rect seen = why_memory(context).scroll.clipped({{x, middle - px(10)}, {area.max.x - px(16), middle + px(10)}});
+  const Rect seen = inspector_scroll(context).clipped({{x, middle - px(10)}, {area.max.x - px(16), middle + px(10)}});
   if (hovered(seen)) tooltip("Open this rule in the reference");
   if (hot_area(context, key, seen, "Rule " + note.rule, note.sentence, SemanticRole::button, 0, 4))
     context.commands.push_back({.kind = Command::Kind::open_rule, .text = note.rule});
@@ -74,7 +71,7 @@ float draw_note(Context& context, const Rect& area, float top, const NoteView& n
 /// A row that goes to an event of the chain of causes, and names it if asked to. Returns whether the pointer is on it.
 bool draw_cause_row(Context& context, const Rect& row, std::string_view key, std::string_view label, const char* sign,
                     uint64_t event, std::string_view words, bool named) {
-  const Rect seen = why_memory(context).scroll.clipped(row);
+  const Rect seen = inspector_scroll(context).clipped(row);
   const bool over = hovered(seen);
   rounded_rect(canvas(), row, px(6), over ? ink.bg3 : ink.bg2, ink.line, px(1));
   const float middle = row.middle().y;
@@ -116,7 +113,7 @@ float draw_causes(Context& context, const Rect& area, const float top) {
   size_t lit = 0;  // so many steps are on the path under the pointer
   for (size_t i = 0; i < steps.size(); ++i) {
     if (folded && i == kAtStart) {
-      const Rect seen = why_memory(context).scroll.clipped(row);
+      const Rect seen = inspector_scroll(context).clipped(row);
       const std::string more = concat(hidden, " more");
       text(canvas(), {left + px(16), row.middle().y}, Align::centre, Font::icon, 12, ink.text2, icon::ellipsis);
       text({left + px(30), row.middle().y}, Font::regular, 12, ink.text2, more);
@@ -144,15 +141,10 @@ float draw_causes(Context& context, const Rect& area, const float top) {
 
 }  // namespace
 
-void draw_why(Context& context, const Rect& area) {
-  canvas().AddRectFilled(area.min, area.max, ink.bg1);
+float draw_why(Context& context, const Rect& area) {
   draw_head(context, area);
   const EventView& event = context.frame.observation.event;
-  WhyMemory& kept = why_memory(context);
-  if (kept.event != event.number) kept.scroll.to_top();
-  kept.event = event.number;
-  kept.scroll.begin(context, {{area.min.x, area.min.y + px(kWhyHead)}, area.max});
-  float y = kept.scroll.top();
+  float y = area.min.y + px(kWhyHead);
   if (event.notes.empty()) {
     const std::string_view words =
         event.kind == EventKind::initial
@@ -162,8 +154,8 @@ void draw_why(Context& context, const Rect& area) {
             : std::string_view("No state change.");
     y +=
         paragraph(&canvas(), {area.min.x + px(16), y}, area.width() - px(32), 13, 20, ink.text2, words) + px(8);
-    context.semantics.add("why nothing", SemanticRole::text, words, "", {area.min.x, y - px(28)},
-                          {area.max.x, y});
+    context.semantics.add("why nothing", SemanticRole::text, words, "",
+                          inspector_scroll(context).clipped({{area.min.x, y - px(28)}, {area.max.x, y}}));
   }
   // The cause stays near the first rule, where the eye is; further rules follow.
   for (size_t i = 0; i < event.notes.size(); ++i) {
@@ -176,7 +168,7 @@ void draw_why(Context& context, const Rect& area) {
     }
   }
   if (event.notes.empty()) y += draw_causes(context, area, y);
-  kept.scroll.end(y - kept.scroll.top() + px(4));
+  return y + px(4);
 }
 
 }  // namespace paxoscope::ui

@@ -1,4 +1,4 @@
-#include "scenarios/run/progress.h"
+#include "scenarios/run/analysis/progress.h"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "ui/screens/lesson/predict.h"
+#include "ui/views/script/predict.h"
 
 #include <algorithm>
 

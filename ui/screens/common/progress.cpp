@@ -1,4 +1,4 @@
-#include "ui/screens/course/progress.h"
+#include "ui/screens/common/progress.h"
 
 #include <charconv>
 

@@ -1,4 +1,4 @@
-#include "ui/screens/practice/lms_package.h"
+#include "ui/chrome/lms_package.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -1,20 +1,18 @@
-#include "ui/screens/lesson/steps.h"
+#include "ui/views/script/steps.h"
 
 #include <algorithm>
 #include <cstdio>
 
 #include "base/text.h"
 #include "scenarios/run/run.h"
-#include "ui/chrome/topbar.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
-#include "ui/screens/lesson/predict.h"
+#include "ui/views/script/predict.h"
 
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kHead = 81;
 const ImVec2 kArrow{26, 28};
 
 /// Kept between frames: how far the steps are scrolled, and which step was last brought into view.
@@ -45,16 +43,21 @@ void draw_mark(ImVec2 c, LessonState state) {
   }
 }
 
-void draw_head(Context& context, const Rect& area) {
+/// Returns where it ends.
+float draw_head(Context& context, const Rect& area) {
   const std::string caption = lesson_caption(context.frame);
   const float x = area.min.x + px(16);
   text({x, area.min.y + px(20)}, Font::regular, 12, ink.text2, caption);
   draw_arrows(context, area.max.x - px(8), area.min.y + px(20), kArrow);
-  text({x, area.min.y + px(44)}, Font::semibold, 16, ink.text, context.frame.scenario.title, area.width() - px(32));
-  context.semantics.add("lesson", SemanticRole::heading, context.frame.scenario.title, caption,
-                        {x, area.min.y + px(8)}, {area.max.x - px(64), area.min.y + px(56)});
-  draw_segments({{x, area.min.y + px(62)}, {area.max.x - px(16), area.min.y + px(66)}}, context.frame.lesson);
-  hairline(canvas(), {area.min.x, area.min.y + px(80)}, {area.max.x, area.min.y + px(80)}, ink.line);
+  const std::string& title = context.frame.scenario.title;
+  const float width = area.width() - px(32), top = area.min.y + px(34);
+  float y = top + px(20);
+  if (text_width(Font::semibold, 16, title) <= width) text({x, top + px(10)}, Font::semibold, 16, ink.text, title);
+  else y = top + paragraph(&canvas(), {x, top}, width, 14, 20, ink.text, concat("**", title, "**"));
+  context.semantics.add("lesson", SemanticRole::heading, title, caption, {x, area.min.y + px(8)}, {area.max.x - px(64), y + px(2)});
+  draw_segments({{x, y + px(8)}, {area.max.x - px(16), y + px(12)}}, context.frame.lesson);
+  hairline(canvas(), {area.min.x, y + px(26)}, {area.max.x, y + px(26)}, ink.line);
+  return y + px(27);
 }
 
 /// The current step: a card with its narration. Returns its height with the space below.
@@ -161,7 +164,7 @@ void draw_strip(Context& context, const Rect& area) {
   const std::string caption = lesson_caption(context.frame);
   const float x = area.min.x + px(16), right = area.max.x - px(72);
   const float used = text({x, area.min.y + px(18)}, Font::semibold, 14, ink.text,
-                          context.frame.scenario.title, (right - x) * 0.5f);
+                          context.frame.scenario.title, right - x - text_width(Font::regular, 12, caption) - px(12));
   text({x + used + px(12), area.min.y + px(18)}, Font::regular, 12, ink.text2, caption);
   context.semantics.add("lesson", SemanticRole::heading, context.frame.scenario.title, caption,
                         {x, area.min.y}, {right, area.min.y + px(32)});
@@ -246,8 +249,8 @@ void draw_arrows(Context& context, float right, float middle, ImVec2 css_size) {
 void draw_lesson(Context& context, const Rect& area) {
   canvas().AddRectFilled(area.min, area.max, ink.bg1);
   if (area.height() < px(120)) return draw_strip(context, area);
-  draw_head(context, area);
-  draw_all_steps(context, {{area.min.x, area.min.y + px(kHead)}, area.max});
+  const float top = draw_head(context, area);
+  draw_all_steps(context, {{area.min.x, top}, area.max});
 }
 
 void draw_all_steps(Context& context, const Rect& area) {

@@ -1,0 +1,49 @@
+#include "ui/chrome/notice.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "base/text.h"
+#include "ui/kit/widgets.h"
+
+namespace paxoscope::ui {
+
+void NoticeCard::show_error(std::string message) {
+  message_ = std::move(message);
+  is_error_ = true;
+  semantics_.say(message_);
+}
+
+void NoticeCard::add_notice(const std::string& message) {
+  show_error(message_.empty() ? message : concat(message_, " ", message));
+  is_error_ = false;
+}
+
+void NoticeCard::dismiss_notice() {
+  if (!is_error_) dismiss();
+}
+
+void NoticeCard::draw(Context& context, const Rect& area) {
+  if (!visible()) return;
+  const OnTop on_top;
+  const float width = std::min(px(480), area.width() - px(32)), inner = width - px(16 + 24 + 48);
+  const float height = paragraph(nullptr, {0, 0}, inner, 13, 20, ink.body, message_);
+  const float left = std::round(area.middle().x - width / 2), top = area.min.y + px(16);
+  const Rect card{{left, top}, {left + width, top + height + px(24)}};
+  cover(card);
+  rounded_rect(overlay(), card, px(8), ink.bg2, is_error_ ? ink.danger : ink.accent, px(1));
+  const ImVec2 mark{left + px(24), top + px(22)};
+  if (is_error_)
+    quorum_mark(overlay(), mark, 7, false);
+  else
+    text(overlay(), mark, Align::centre, Font::icon, 13, ink.accent, icon::lightbulb);
+  paragraph(&overlay(), {left + px(40), top + px(12)}, inner, 13, 20, ink.text, message_);
+  context.semantics.add("error", SemanticRole::text, is_error_ ? "Error" : "Notice", message_, card);
+  const Rect close{{card.max.x - px(40), top + px(6)}, {card.max.x - px(8), top + px(38)}};
+  if (button(context, "close error", close, ButtonStyle::plain,
+             is_error_ ? "Dismiss the error" : "Dismiss the notice", "", icon::times))
+    dismiss();
+}
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,42 @@
+// The lesson editor as a screen of the App.
+#pragma once
+
+#include <memory>
+
+#include "scenarios/lesson/play.h"
+#include "ui/screens/author/screen.h"
+#include "ui/screens/common/run_player.h"
+
+namespace paxoscope::ui {
+
+/// Owns the run from which an AuthorScreen makes a lesson, and plays it.
+class AuthorHost final : public AppScreen {
+ public:
+  using AppScreen::AppScreen;
+
+  void start(std::unique_ptr<Run> run);
+  /// Discards the draft and returns the run, with everything that the author did in it.
+  std::unique_ptr<Run> finish();
+  /// Returns null unless a lesson is being written.
+  [[nodiscard]] Run* run() const { return run_.get(); }
+  RunPlayer& player() { return player_; }
+  [[nodiscard]] const RunPlayer& player() const { return player_; }
+  /// Returns the draft, ready to be played from its beginning.
+  [[nodiscard]] Result<std::unique_ptr<LessonPlay>> play_draft() const;
+
+  bool draw() override;
+  void apply(const Command& command) override;
+  void on_hidden() override { player_.play(false); }
+  [[nodiscard]] Section section() const override { return Section::lab; }
+  [[nodiscard]] bool wants_wheel(ImVec2 /*pointer*/) const override { return true; }
+
+ private:
+  [[nodiscard]] HelpWords help(const Frame& frame) const override;
+  void export_draft(ShareKind kind);
+
+  std::unique_ptr<Run> run_;
+  RunPlayer player_;
+  AuthorScreen editor_;
+};
+
+}  // namespace paxoscope::ui

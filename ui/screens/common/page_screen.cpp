@@ -1,0 +1,83 @@
+#include "ui/screens/common/page_screen.h"
+
+#include <algorithm>
+
+#include "ui/chrome/navigation.h"
+#include "ui/chrome/search/search_field.h"
+
+namespace paxoscope::ui {
+
+Frame PageScreen::page_frame() const {
+  static const Scenario kNoScenario;
+  static const std::vector<LessonStep> kNoSteps;
+  static const Observation kNoObservation;
+  static const Timeline kNoTimeline;
+  const FrameSetting setting{.scenario = kNoScenario,
+                             .lesson = kNoSteps,
+                             .reduced_motion = shell_.reduced_motion,
+                             .now_s = shell_.now_s};
+  return {setting, kNoObservation, kNoTimeline};
+}
+
+bool PageScreen::draw() {
+  const Rect& view = shell_.view;
+  use_phone(view.width() < px(600));
+  const Frame frame = page_frame();
+  bool animating = false;
+  Context context = begin_frame(frame, animating);
+  const Rect bar = navigation_area(view), page{{view.min.x, bar.max.y}, view.max};
+  if (shell_.searching && phone()) {  // The search takes the whole screen.
+    canvas().AddRectFilled(bar.min, bar.max, ink.bg1);
+    search_box_ = {{bar.min.x + px(12), bar.min.y + px(6)}, {bar.max.x - px(80), bar.max.y - px(6)}};
+    return animating;
+  }
+  if (!shell_.searching) handle_keys();
+  draw_bar(context, bar);
+  draw_page(context, page);
+  if (!shell_.searching) end_frame(context, page);
+  return animating;
+}
+
+void PageScreen::handle_keys() {
+  if (shell_.bar.menu != TopMenu::none) return;
+  if (key_pressed(ImGuiKey_Escape) && !dismiss_cards() && section() != Section::home)
+    send({.kind = Command::Kind::leave_screen});
+  for (const unsigned character : typed_shortcuts()) handle_common_key(character);
+}
+
+void PageScreen::draw_bar(Context& context, const Rect& area) {
+  NavigationBar bar(context, area, shell_.bar, px(phone() ? 52 : 120) + px(closable() ? 44 : 0));
+  if (closable() &&
+      button(context, "close course", bar.take(phone() ? 44 : 32),
+             phone() ? ButtonStyle::plain : ButtonStyle::outline, "Close the map", "", icon::times))
+    ask(context, Command::Kind::leave_screen);
+  bar.add_help_and_theme();
+  if (bar.remaining().width() >= px(340) &&
+      button(context, "for teachers", bar.take(132), ButtonStyle::outline, "For teachers", "For teachers",
+             icon::graduate))
+    open_teachers_page(context);
+  const Rect rest = bar.remaining();
+  search_box_ = {{std::max(rest.max.x - px(328), area.min.x + px(8)), rest.min.y}, rest.max};
+  if (shell_.searching) return;
+  if (phone() || rest.width() < px(200))
+    bar.add_search_button();
+  else if (SearchField::draw_idle(context, bar.take(200)))
+    ask(context, Command::Kind::open_search);
+}
+
+HelpWords PageScreen::help(const Frame& /*frame*/) const {
+  return {{{"↑  ↓", "scroll"},
+           {"Home  End", "scroll to the top or bottom"},
+           {"/", "search"},
+           {"Esc", "return to the open run"}},
+          "Finding your way",
+          "The course has short lessons, the lab lets you inject faults into a cluster, and practice asks "
+          "exam-style "
+          "questions. Each keeps its run while you visit another section."};
+}
+
+void open_teachers_page(Context& context) {
+  ask_share(context, ShareKind::manual, "teaching");
+}
+
+}  // namespace paxoscope::ui

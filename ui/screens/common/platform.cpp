@@ -1,0 +1,54 @@
+#include "ui/screens/common/platform.h"
+
+#include "base/text.h"
+#include "scenarios/reference/page_html.h"
+
+namespace paxoscope::ui {
+
+std::string share_id(const ShareRequest& request) {
+  switch (request.kind) {
+    case ShareKind::link:
+      return "link";
+    case ShareKind::lesson_link:
+      return "lesson";
+    case ShareKind::progress_link:
+      return "progress";
+    case ShareKind::bug_report:
+      return "report";
+    case ShareKind::screenshot:
+      return "png";
+    case ShareKind::cluster_svg:
+      return "stage";
+    case ShareKind::logs_svg:
+      return "logs";
+    case ShareKind::timeline_svg:
+      return "svg";
+    case ShareKind::handout:
+      return "sheet";
+    case ShareKind::exam_sheets:
+      return "sheets";
+    case ShareKind::reference_sheet:
+      return concat(reference::kSharePrefix, request.name);
+    case ShareKind::lms_package:
+      return "scorm";
+    case ShareKind::mermaid:
+      return "mermaid";
+    case ShareKind::shiviz:
+      return "shiviz";
+    case ShareKind::trace:
+      return "trace";
+    case ShareKind::scenario_file:
+      return "toml";
+    case ShareKind::open_file:
+      return "open";
+    case ShareKind::qr_code:
+      return "code";
+    case ShareKind::text_view:
+      return "text";
+    case ShareKind::manual:
+      return "manual";
+  }
+  return {};
+}
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,37 @@
+// What the application asks of its platform: the web page, the desktop window or a test.
+#pragma once
+
+#include <functional>
+#include <string>
+
+#include "ui/kit/view.h"
+
+namespace paxoscope::ui {
+
+struct ShareRequest {
+  ShareKind kind = ShareKind::link;
+  std::string text = {};  ///< See ShareKind.
+  std::string name = {};  ///< For a reference sheet: the id of its page.
+};
+
+/// Returns the name by which JavaScript knows a request: "link", "svg", "reference-raft".
+std::string share_id(const ShareRequest& request);
+
+/// The platform's callbacks. Any of them may be unset.
+struct Platform {
+  std::function<void(const ShareRequest&)> share;
+  /// Opens the scenario that the user chose, given as an id or a link, by calling App::open() now or later.
+  /// If this is unset or returns false, the App opens the built-in scenario itself.
+  std::function<bool(const std::string& id)> open_scenario;
+  /// Reports that an exam has begun, so that the platform can generate questions ahead for
+  /// App::take_question(). An empty id means that the exam is over.
+  std::function<void(const std::string& id)> exam_changed;
+  /// Asks for the scenario texts that the search lacks. Answer with App::add_scenario_text().
+  std::function<void()> fetch_scenario_texts;
+  /// Runs the model checker in the background. If it is null, the search gets a share of each frame.
+  StartSearch start_search = nullptr;
+  /// Lends threads to a search that runs within frames.
+  Spread spread;
+};
+
+}  // namespace paxoscope::ui

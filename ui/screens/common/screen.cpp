@@ -1,0 +1,88 @@
+#include "ui/screens/common/screen.h"
+
+#include "ui/chrome/navigation.h"
+#include "ui/kit/scroll.h"
+#include "ui/kit/widgets.h"
+
+namespace paxoscope::ui {
+
+void Shell::share(const ShareRequest& request) {
+  if (platform.share)
+    platform.share(request);
+  else
+    notice.show_error("Copying and saving are not available in this window.");
+}
+
+void AppScreen::apply(const Command& command) {
+  if (command.kind == Command::Kind::share) shell_.share({command.share, command.text});
+}
+
+Context AppScreen::begin_frame(const Frame& frame, bool& animating) {
+  selection_.hovered = selection_.hovering;
+  selection_.hovering = {};
+  selection_.path.clear();
+  selection_.pinch = shell_.pinch;
+  canvas().AddRectFilled(shell_.view.min, shell_.view.max, ink.bg0);
+  return context_for(frame, animating);
+}
+
+Context AppScreen::context_for(const Frame& frame, bool& animating) {
+  return {frame, selection_, timeline_view_, memory_, shell_.semantics, shell_.commands, animating};
+}
+
+void AppScreen::end_frame(Context& context, const Rect& notice_area) {
+  const Rect& view = shell_.view;
+  const Rect bar = navigation_area(view);
+  shell_.notice.draw(context, notice_area);
+  if (shell_.bar.help_open) {
+    HelpWords words = help(context.frame);
+    const auto last = words.keys.end() - (words.keys.back().keys == "Esc" ? 1 : 0);
+    words.keys.insert(last, {{"T", "dark, light or projector theme"}, {"O", "text-only view"}});
+    draw_help_card(context, {{view.min.x, bar.max.y}, view.max}, words, shell_.bar, shell_.letter_keys);
+  } else {
+    memory_.of<Scroll>("help").to_top();
+  }
+  if (shell_.bar.menu == TopMenu::sections) draw_top_menu(context, view, bar, shell_.bar);
+  draw_tooltip(view);
+  context.animating |= selection_.hovering != selection_.hovered;
+}
+
+bool AppScreen::handle_common_key(unsigned character) {
+  if (!shell_.letter_keys) return false;
+  switch (character) {
+    case 't':
+    case 'T':
+      send({.kind = Command::Kind::toggle_theme});
+      return true;
+    case 'o':
+    case 'O':
+      send({.kind = Command::Kind::share, .share = ShareKind::text_view});
+      return true;
+    case '?':
+      shell_.bar.help_open = !shell_.bar.help_open;
+      return true;
+    default:
+      return false;
+  }
+}
+
+bool AppScreen::dismiss_cards() {
+  const bool open = shell_.bar.help_open || shell_.notice.visible();
+  shell_.bar.help_open = false;
+  shell_.notice.dismiss();
+  return open;
+}
+
+void AppScreen::reset_views() {
+  selection_ = {};
+  timeline_view_ = {};
+  memory_.forget();
+}
+
+std::vector<unsigned> typed_shortcuts() {
+  const ImGuiIO& io = ImGui::GetIO();
+  if (io.WantTextInput || io.KeyCtrl || io.KeyAlt || io.KeySuper) return {};
+  return {io.InputQueueCharacters.begin(), io.InputQueueCharacters.end()};
+}
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,140 @@
+#include "ui/screens/lab/lab_keys.h"
+
+#include <algorithm>
+#include <cctype>
+
+#include "base/text.h"
+#include "ui/chrome/transport.h"
+#include "ui/kit/widgets.h"
+#include "ui/screens/common/run_player.h"
+#include "ui/views/menus/menus.h"
+#include "ui/views/panels/panels.h"
+#include "ui/views/script/steps.h"
+
+namespace paxoscope::ui {
+namespace {
+
+void change_speed(Context& context, float speed, int direction) {
+  const auto index = static_cast<int>(std::find(kSpeeds, kSpeeds + kSpeedCount, speed) - kSpeeds);
+  context.commands.push_back({.kind = Command::Kind::set_speed,
+                              .speed = kSpeeds[std::clamp(index + direction, 0, kSpeedCount - 1)]});
+}
+
+void change_narration_step(Context& context, int direction) {
+  const int step = present_step(context.frame.lesson) + direction;
+  if (step >= 0 && step < static_cast<int>(context.frame.lesson.size()))
+    ask(context, Command::Kind::lesson_step, static_cast<uint64_t>(step));
+}
+
+/// Returns the keys of the panels that are offered, three to a line.
+std::vector<KeyLine> panel_key_lines(const Frame& frame) {
+  std::vector<KeyLine> lines;
+  size_t count = 0;
+  for (const Panel& panel : panels()) {
+    if (panel.key == 0 || !applies(panel, frame)) continue;
+    if (count++ % 3 == 0) lines.emplace_back();
+    KeyLine& line = lines.back();
+    std::string name = name_of(panel, frame.observation);
+    name[0] = static_cast<char>(std::tolower(name[0]));
+    line.keys += line.keys.empty() ? "" : "  ";
+    line.keys += panel.key;
+    line.what += concat(line.what.empty() ? "" : ", ", name);
+  }
+  return lines;
+}
+
+}  // namespace
+
+void handle_lab_key(Context& context, unsigned character, float speed, RunMenu& menu) {
+  using Kind = Command::Kind;
+  const Frame& frame = context.frame;
+  const unsigned key = character >= 'A' && character <= 'Z' ? character - 'A' + 'a' : character;
+  const TimeUs end_us = std::max(frame.end_us, frame.timeline.last_time_us);
+  const ImVec2 size = ImGui::GetIO().DisplaySize;
+  if (key >= 'a' && key <= 'i') return ask(context, Kind::select_server, key - 'a' + 1);
+  switch (key) {
+    case '[':
+      return change_speed(context, speed, -1);
+    case ']':
+      return change_speed(context, speed, +1);
+    case '+':
+    case '=':
+      return zoom_timeline(context.timeline_view, 1.5f, frame.shown_us, end_us);
+    case '-':
+      return zoom_timeline(context.timeline_view, 1 / 1.5f, frame.shown_us, end_us);
+    case '0':
+      return fit_timeline(context.timeline_view, end_us);
+    case 'm':
+      return menu.open(RunMenu::Page::shown, {px(16), size.y});
+    case 'r':
+      return menu.open(RunMenu::Page::until, {px(16), size.y});
+    case 'j':
+      return ask(context, Kind::return_to_lesson);
+    case 'q':
+      return ask(context, Kind::toggle_presenter);
+    case 'n':
+      return change_narration_step(context, +1);
+    case 'p':
+      return change_narration_step(context, -1);
+    case 'u':
+      return ask(context, Kind::show_chosen);
+    case 'v':
+      return ask(context, frame.marked != nullptr ? Kind::unmark : Kind::mark_moment);
+    case 'y':
+      context.selection.eyes = context.selection.eyes != 0 ? 0 : context.selection.server;
+      return;
+    case 'l':
+    case 'x':
+      if (!frame.read_only)
+        context.commands.push_back(faults_command(context.memory, {size.x / 3, px(112)}, key == 'l'));
+      return;
+    case 'w':
+      if (const uint64_t cause = frame.observation.event.cause_event; cause != 0)
+        ask(context, Kind::seek_event, cause);
+      return;
+    default:
+      for (const Panel& panel : panels())
+        if (static_cast<unsigned char>(panel.key) == key && applies(panel, frame))
+          ask(context, Kind::show_panel, position_of(panel));
+  }
+}
+
+HelpWords lab_help(const Frame& frame) {
+  std::vector<KeyLine> keys = transport_key_lines();
+  const auto add = [&](const std::vector<KeyLine>& lines) {
+    keys.insert(keys.end(), lines.begin(), lines.end());
+  };
+  add({{"[  ]", "play slower or faster"},
+       {"A–I", "select a server"},
+       {"W", "go to the cause of this event"},
+       {"R", "run to an event or set breakpoints"},
+       {"V", "mark this moment to compare"},
+       {"Y", "selected server's point of view"},
+       {"U", "show chosen values (global view)"},
+       {"M", "filter messages"}});
+  if (!frame.read_only)
+    add({{"X", "inject a fault"}, {"L", "network settings"}, {"Ctrl Z", "undo the last action"}});
+  add({{"J", "back to the lesson"}, {"N  P", "next or previous lesson step"}});
+  add(panel_key_lines(frame));
+  add({{"+  -  0", "zoom the timeline in, out or to fit"},
+       {"Q", "presenter mode"},
+       {"/", "search"},
+       {"Esc", "close or deselect"}});
+  if (frame.read_only)
+    return {
+        keys, "Mouse and touch",
+        "Click a server or a message to inspect it. Pinch or Ctrl+scroll to zoom the cluster view and the "
+        "timeline, and double-click the background to reset the zoom."};
+  return {keys, "Mouse and touch",
+          "Click a link to cut or heal it. Click a server to select it; right-click or long-press it to "
+          "crash, restart, "
+          "pause or isolate it. Drag a message along its link to deliver or delay it, or off the link to "
+          "drop it. Draw a "
+          "line across links to cut them (hold Shift to cut one direction only), or circle servers to "
+          "partition the "
+          "network. Pinch or Ctrl+scroll to zoom the cluster view and the timeline, and double-click the "
+          "background to "
+          "reset the zoom."};
+}
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,161 @@
+#include "ui/screens/lab/lab_runs.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/text.h"
+#include "protocols.h"
+#include "scenarios/file/warnings.h"
+#include "ui/kit/view.h"
+#include "ui/screens/common/builtins.h"
+#include "ui/screens/common/simulated_source.h"
+
+namespace paxoscope::ui {
+namespace {
+
+/// Removes the disabled rules that the chosen protocol does not have, and returns a sentence that names them.
+std::string drop_foreign_rules(RunOptions& options) {
+  const auto* protocol = find_protocol(options.protocol);
+  std::string dropped;
+  std::erase_if(options.switches_off, [&](const std::string& rule) {
+    SwitchSet unused;
+    if (protocol == nullptr || protocol->info().turn_off(rule, unused)) return false;
+    dropped += concat(dropped.empty() ? "" : ", ", rule);
+    return true;
+  });
+  return dropped.empty() ? ""
+                         : concat(protocol_name(options.protocol), " has no rule ", dropped, " to disable. ");
+}
+
+std::string replay_summary(size_t total, const std::vector<SkippedAction>& skipped) {
+  constexpr size_t kMaxListed = 3;
+  if (skipped.empty())
+    return total == 1 ? "Replayed your action. " : concat("Replayed your ", total, " actions. ");
+  std::string summary =
+      total == 1 ? "Could not replay your action: "
+                 : concat("Replayed ", total - skipped.size(), " of your ", total, " actions. Skipped: ");
+  for (size_t i = 0; i < std::min(skipped.size(), kMaxListed); ++i) {
+    const SkippedAction& one = skipped[i];
+    summary += concat(i == 0 ? "" : "; ", describe_action(one.action), " at ", time_label(one.time_us), " (",
+                      one.reason, ")");
+  }
+  if (skipped.size() > kMaxListed) summary += concat("; and ", skipped.size() - kMaxListed, " more");
+  return summary + ". ";
+}
+
+bool is_written_for(const Scenario& scenario, const Run* side) {
+  if (side == nullptr) return true;
+  const std::string& protocol = side->options().protocol;
+  return (scenario.right && scenario.right->protocol == protocol) ||
+         std::find(scenario.protocols.begin(), scenario.protocols.end(), protocol) !=
+             scenario.protocols.end();
+}
+
+}  // namespace
+
+std::unique_ptr<RunSource> LabRuns::source() const {
+  if (own_) return std::make_unique<SimulatedSource>(*own_);
+  if (borrowed_) return std::make_unique<SimulatedSource>(borrowed_->run);
+  return nullptr;
+}
+
+void LabRuns::set(std::unique_ptr<Run> run) {
+  borrowed_.reset();
+  own_ = std::move(run);
+}
+
+void LabRuns::keep_current(std::vector<JournalEntry> successor_actions) {
+  if (own_ && has_user_actions(*own_)) {
+    previous_.push(std::move(own_), std::move(successor_actions));
+  } else if (borrowed_ && !current()->journal().empty()) {
+    if (auto kept = copy(current()->options()))
+      previous_.push(std::move(*kept), std::move(successor_actions));
+  }
+}
+
+void LabRuns::replace(std::unique_ptr<Run> run) {
+  keep_current({});
+  set(std::move(run));
+}
+
+void LabRuns::replace_with_copy(std::unique_ptr<Run> run) {
+  if (own_ && (own_->branches().size() > 1 || own_->beside() != nullptr)) keep_current({});
+  set(std::move(run));
+}
+
+void LabRuns::borrow(BorrowedRun lesson) {
+  if (!borrowed_) replace(nullptr);
+  borrowed_ = std::move(lesson);
+}
+
+void LabRuns::end_borrowing(bool keep_actions) {
+  if (!borrowed_) return;
+  std::unique_ptr<Run> kept;
+  if (keep_actions && !current()->journal().empty())
+    if (auto copied = copy(current()->options())) kept = std::move(*copied);
+  set(std::move(kept));
+}
+
+Result<std::unique_ptr<Run>> LabRuns::copy(const RunOptions& options) const {
+  auto run = Run::create(current()->scenario(), options);
+  if (!run) return run;
+  if (const auto loaded = (*run)->load_journal(current()->journal()); !loaded)
+    return tl::unexpected<Error>(loaded.error());
+  (*run)->seek(current()->event());
+  return run;
+}
+
+Result<std::string> LabRuns::start_over(RunOptions options, bool replay) {
+  std::string notice = drop_foreign_rules(options);
+  auto fresh = Run::create(current()->scenario(), options);
+  if (!fresh) return tl::unexpected<Error>(fresh.error());
+  const size_t actions = current()->journal().size();
+  if (replay && actions > 0) notice += replay_summary(actions, (*fresh)->replay_actions_of(*current()));
+  if (own_ ? has_user_actions(*own_) : actions > 0) notice += "Undo restores the previous run.";
+  keep_current((*fresh)->journal());
+  set(std::move(*fresh));
+  return notice;
+}
+
+bool LabRuns::restore_previous() {
+  if (previous_.top() == nullptr) return false;
+  const bool untouched = previous_.undo_restores(*current()) && current()->branches().size() == 1;
+  std::unique_ptr<Run> restored = previous_.pop();
+  if (!untouched) keep_current({});
+  set(std::move(restored));
+  return true;
+}
+
+RunOptions current_options(const Run& run) {
+  RunOptions options = run.options();
+  options.right.reset();
+  if (const Run* right = run.beside())
+    options.right =
+        RightSide{right->options().protocol, right->options().switches_off, right->options().seed};
+  else if (run.scenario().right)
+    options.right = RightSide{kNobody};
+  return options;
+}
+
+std::string run_warnings(const Run& run) {
+  constexpr size_t kMaxListed = 4;
+  Scenario scenario = run.scenario();
+  const Run* right = run.beside();
+  // A built-in scenario for several protocols deliberately sets keys that only some of them use.
+  const BuiltinScenario* builtin = find_builtin(scenario.id);
+  if (builtin != nullptr && builtin->title == scenario.title && is_written_for(scenario, &run) &&
+      is_written_for(scenario, right))
+    return {};
+  scenario.right.reset();
+  if (right != nullptr) scenario.right = RightSide{right->options().protocol, right->options().switches_off};
+  const std::vector<std::string> warnings = scenario_warnings(scenario, run.options().protocol);
+  std::string message;
+  for (size_t i = 0; i < std::min(warnings.size(), kMaxListed); ++i)
+    message += concat(i == 0 ? "" : " ", "Warning: ", warnings[i], ".");
+  if (warnings.size() > kMaxListed)
+    message +=
+        concat(" Save the scenario and use 'paxoscope run' to list all ", warnings.size(), " warnings.");
+  return message;
+}
+
+}  // namespace paxoscope::ui

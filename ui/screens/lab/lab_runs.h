@@ -1,0 +1,65 @@
+// The simulations that the lab owns or borrows, and their replacement without losing the user's actions.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "scenarios/run/run_source.h"
+#include "ui/screens/lab/previous_runs.h"
+
+namespace paxoscope::ui {
+
+/// A run that another screen owns: a lesson's.
+struct BorrowedRun {
+  std::function<Run&()> run;
+  std::function<const Scenario&()> scenario;  ///< The whole lesson, of which the run may be one scene.
+  std::function<bool()> hides_future;         ///< A question is open, which later steps would give away.
+};
+
+/// After any call that changes the current run, the caller must show source() again.
+class LabRuns {
+ public:
+  /// Returns null if there is no simulation.
+  [[nodiscard]] Run* current() const { return own_ ? own_.get() : borrowed_ ? &borrowed_->run() : nullptr; }
+  [[nodiscard]] const BorrowedRun* borrowed() const { return borrowed_ ? &*borrowed_ : nullptr; }
+  [[nodiscard]] std::unique_ptr<RunSource> source() const;
+  [[nodiscard]] const PreviousRuns& previous() const { return previous_; }
+
+  /// Makes `run`, which may be null, the current run. The old one is kept for Undo if the user has acted in
+  /// it.
+  void replace(std::unique_ptr<Run> run);
+  /// Makes `run`, which continues a copy of the current run, the current one. The old one is kept only if it
+  /// has more than the copy had: other branches or a second side.
+  void replace_with_copy(std::unique_ptr<Run> run);
+  void borrow(BorrowedRun lesson);
+  /// Gives a borrowed run back. If the user has acted in it and `keep_actions` is set, a copy becomes the
+  /// current run.
+  void end_borrowing(bool keep_actions);
+
+  /// Returns a copy of the current branch at the current event, with other `options`.
+  [[nodiscard]] Result<std::unique_ptr<Run>> copy(const RunOptions& options) const;
+  /// Restarts the scenario with `options`. With `replay`, the user's actions are repeated in the new run.
+  /// Returns what the user should be told, which may be empty.
+  Result<std::string> start_over(RunOptions options, bool replay);
+  /// Returns to the most recently replaced run. Returns false if there is none.
+  bool restore_previous();
+
+ private:
+  void keep_current(std::vector<JournalEntry> successor_actions);
+  void set(std::unique_ptr<Run> run);
+
+  std::unique_ptr<Run> own_;
+  std::optional<BorrowedRun> borrowed_;
+  PreviousRuns previous_;
+};
+
+/// Returns the options that recreate `run` with whatever it is being compared with now.
+RunOptions current_options(const Run& run);
+
+/// Returns a notice about the scenario keys and actions that the run's protocols ignore; empty if there are
+/// none.
+std::string run_warnings(const Run& run);
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,416 @@
+#include "ui/screens/lab/lab_screen.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "base/text.h"
+#include "ui/chrome/transport.h"
+#include "ui/kit/widgets.h"
+#include "ui/screens/lab/lab_export.h"
+#include "ui/screens/lab/lab_keys.h"
+#include "ui/screens/lesson/look.h"
+#include "ui/views/legend/lab_legend.h"
+#include "ui/views/menus/menus.h"
+#include "ui/views/panels/logs.h"
+#include "ui/views/script/steps.h"
+#include "view/lookup.h"
+
+namespace paxoscope::ui {
+namespace {
+
+/// Presenter mode scales a layout of at least this size, in CSS pixels, to fill the view.
+constexpr float kPresenterWidth = 848, kPresenterHeight = 480;
+
+/// Returns what a screen reader says on reaching `step`, which is counted from 1.
+std::string step_announcement(const std::vector<LessonStep>& steps, size_t step) {
+  const LessonStep& reached = steps[step - 1];
+  const std::string words =
+      concat(". Step ", step, " of ", steps.size(), ": ", reached.title, ". ", reached.text);
+  return spoken(reached.question == nullptr ? words : concat(words, " Predict: ", reached.question->words));
+}
+
+}  // namespace
+
+// --- Choosing what is shown
+
+void LabScreen::show(std::unique_ptr<Run> run) {
+  runs_.replace(std::move(run));
+  start(runs_.source());
+}
+
+void LabScreen::show_source(std::unique_ptr<RunSource> source) {
+  runs_.replace(nullptr);
+  start(std::move(source));
+}
+
+void LabScreen::show_still(StillFrame still) {
+  show(nullptr);
+  if (still.view_from_us >= 0) {
+    timeline_view_.from_us = still.view_from_us;
+    timeline_view_.to_us = still.view_to_us;
+  }
+  followed_us_ = still.shown_us;
+  if (!still.observation.servers.empty()) selection_.server = still.observation.servers.front().id;
+  player_.show_still(std::move(still));
+}
+
+void LabScreen::show_copy(std::unique_ptr<Run> run) {
+  runs_.replace_with_copy(std::move(run));
+  start(runs_.source());
+}
+
+void LabScreen::borrow(BorrowedRun lesson) {
+  runs_.borrow(std::move(lesson));
+  start(runs_.source());
+}
+
+void LabScreen::end_borrowing(bool keep_actions) {
+  if (!borrows()) return;
+  runs_.end_borrowing(keep_actions);
+  start(runs_.source());
+}
+
+Result<std::unique_ptr<Run>> LabScreen::copy_for_author() const {
+  if (runs_.current() == nullptr) return fail("Only a simulated run can be made into a lesson.");
+  RunOptions options = runs_.current()->options();
+  options.right = RightSide{kNobody};
+  return runs_.copy(options);
+}
+
+void LabScreen::start(std::unique_ptr<RunSource> source) {
+  if (source) source->pause_at(run_menu_.pauses);
+  player_.show(std::move(source));
+  reset_views();
+  dismiss_cards();
+  shell_.bar.menu = TopMenu::none;
+  run_menu_.page = RunMenu::Page::closed;
+  workspace_.phone.up = false;
+  comparison_ = {};
+  predictions_ = {};
+  marked_.clear();
+  first_log_index_ = 0;
+  announced_event_ = announced_step_ = 0;
+  if (const auto& servers = player_.observation().servers; !servers.empty())
+    selection_.server = servers.front().id;
+}
+
+void LabScreen::on_hidden() {
+  player_.play(false);
+  run_menu_.page = RunMenu::Page::closed;
+  selection_.menu = {};
+  selection_.legend = 0;
+}
+
+void LabScreen::add_notice(const std::string& message) {
+  if (message.empty()) return;
+  shell_.notice.add_notice(message);
+  announced_event_ =
+      player_.source()->event();  // Otherwise the event's title would replace the announcement.
+}
+
+void LabScreen::show_warnings() {
+  if (const Run* run = player_.simulator()) add_notice(run_warnings(*run));
+}
+
+// --- Drawing
+
+Frame LabScreen::make_frame() const {
+  Frame frame = player_.frame(shell_);
+  frame.hidden = &run_menu_.hidden;
+  if (frame.run != nullptr) frame.answers = &predictions_.answers();
+  marked_.add_to(frame);
+  return frame;
+}
+
+Layout LabScreen::make_layout() const {
+  return workspace_.layout(shell_.view, make_frame(), shell_.bar.drawer_open);
+}
+
+float LabScreen::presentation_scale() const {
+  if (!workspace_.presenting) return 0;
+  const float fitting =
+      std::min(shell_.view.width() / kPresenterWidth, shell_.view.height() / kPresenterHeight);
+  return std::clamp(std::floor(fitting * 8) / 8, 0.5f, 4.0f);  // Eighths keep lines sharp.
+}
+
+bool LabScreen::wants_zoom(ImVec2 pointer) const {
+  const Layout layout = make_layout();
+  return layout.stage.contains(pointer) || layout.timeline.contains(pointer);
+}
+
+bool LabScreen::wants_wheel(ImVec2 pointer) const {
+  const Layout layout = make_layout();
+  const Rect scrolling[] = {layout.timeline, layout.logs, layout.lesson, layout.inspector, layout.sheet};
+  return selection_.legend != 0 || (selection_.zoom.factor > 1 && layout.stage.contains(pointer)) ||
+         std::any_of(std::begin(scrolling), std::end(scrolling),
+                     [&](const Rect& part) { return part.contains(pointer); });
+}
+
+bool LabScreen::draw() {
+  bool animating = player_.advance(shell_.now_s);
+  animating |= workspace_.animate(shell_.now_s, shell_.reduced_motion);
+  const Layout layout = make_layout();
+  use_phone(layout.phone);
+  refresh(layout);
+  announce_event();
+  update_menus(layout);
+  const TimeUs shown_us = player_.playback().shown_us();
+  if (std::exchange(followed_us_, shown_us) != shown_us || timeline_view_.length_us() <= 0)
+    follow_playhead(timeline_view_, shown_us, player_.end_us());
+
+  const Frame frame = make_frame();
+  Context context = begin_frame(frame, animating);
+  handle_keys(context);
+  const Rect body{{layout.view.min.x, layout.top_bar.max.y}, layout.view.max};
+  if (frame.run != nullptr && frame.run->beside() != nullptr)
+    comparison_.draw(context, body, player_.playback().speed, run_menu_);
+  else
+    workspace_.draw(context, layout, player_.cluster_observation(), player_.playback().speed, run_menu_);
+  draw_bar(context, layout);
+  draw_legend_card(context, layout.view);
+  if (frame.read_only) selection_.menu = {};  // Every context menu acts on the simulation.
+  draw_menus(context);
+  draw_run_menu(context, layout.view, run_menu_);
+  if (shell_.bar.menu != TopMenu::sections) draw_top_menu(context, layout.view, layout.top_bar, shell_.bar);
+  if (const RunMenu::Page page = std::exchange(shell_.bar.run_page, RunMenu::Page::closed);
+      page != RunMenu::Page::closed)
+    run_menu_.open(page, {layout.view.max.x, layout.top_bar.max.y});
+  end_frame(context, layout.stage.width() > 0 ? layout.stage : layout.view);
+  return animating;
+}
+
+void LabScreen::draw_bar(Context& context, const Layout& layout) {
+  if (workspace_.presenting)
+    draw_presenter_bar(context, layout.top_bar,
+                       shell_.bar.beside.empty() ? &workspace_.presenter_panel : nullptr);
+  else if (layout.phone)
+    draw_phone_bar(context, layout.top_bar, shell_.bar);
+  else
+    draw_top_bar(context, layout.top_bar, shell_.bar);
+}
+
+void LabScreen::refresh(const Layout& layout) {
+  const bool read = player_.refresh([&](const Observation& last) {
+    LogIndex longest = 0;
+    for (const ServerView& server : last.servers) longest = std::max(longest, server.log_length);
+    return log_window(layout.logs, longest, first_log_index_, configuration_ends(last));
+  });
+  if (!read) return;
+  marked_.refresh(*player_.source());
+  if (const Run* run = player_.simulator()) {
+    if (run->beside() != nullptr) comparison_.read(*run, player_.observation(), player_.window());
+    predictions_.refresh(*run);
+  }
+  if (!borrows() || !runs_.borrowed()->hides_future()) return;
+  for (LessonStep& step : player_.narration()) {
+    if (step.state != LessonState::to_come) continue;
+    step.title = "…";
+    step.text.clear();
+  }
+}
+
+void LabScreen::announce_event() {
+  const EventView& event = player_.observation().event;
+  if (player_.source() == nullptr || event.number == announced_event_ ||
+      (player_.playback().playing() && event.heartbeat))
+    return;
+  announced_event_ = event.number;
+  std::string words = event.title;
+  const int index = present_step(player_.narration());
+  const size_t step = index < 0 ? 0 : static_cast<size_t>(index) + 1;
+  if (std::exchange(announced_step_, step) != step && step > 0)
+    words += step_announcement(player_.narration(), step);
+  if (!words.empty()) shell_.semantics.say(words);
+}
+
+void LabScreen::update_menus(const Layout& layout) {
+  const Run* run = player_.simulator();
+  const Run* previous = run != nullptr ? runs_.previous().top() : nullptr;
+  run_menu_.previous_run = previous == nullptr ? "" : protocol_name(previous->options().protocol);
+  run_menu_.undo_restores = previous != nullptr && runs_.previous().undo_restores(*run);
+  TopBarView& bar = shell_.bar;
+  const Run* right = run != nullptr ? run->beside() : nullptr;
+  bar.narrow = layout.narrow;
+  bar.beside = right != nullptr ? right->options().protocol : "";
+  bar.beside_off = right != nullptr ? right->options().switches_off : std::vector<std::string>();
+  bar.speed_index =
+      static_cast<int>(std::find(kSpeeds, kSpeeds + kSpeedCount, player_.playback().speed) - kSpeeds);
+}
+
+// --- Input
+
+HelpWords LabScreen::help(const Frame& frame) const {
+  return lab_help(frame);
+}
+
+void LabScreen::handle_keys(Context& context) {
+  handle_transport_keys(context);
+  if (key_pressed(ImGuiKey_Escape)) handle_escape();
+  if (!shell_.letter_keys) return;
+  for (const unsigned character : typed_shortcuts())
+    if (!handle_common_key(character))
+      handle_lab_key(context, character, player_.playback().speed, run_menu_);
+}
+
+/// Closes the topmost thing. Menus, the legend and gestures handle the key themselves.
+void LabScreen::handle_escape() {
+  if (selection_.gesture || selection_.menu.kind != Item::Kind::none || shell_.bar.menu != TopMenu::none ||
+      run_menu_.page != RunMenu::Page::closed || selection_.legend != 0 || dismiss_cards())
+    return;
+  if (workspace_.presenting) {
+    send({.kind = Command::Kind::toggle_presenter});
+  } else if (workspace_.phone.up) {
+    workspace_.phone.up = false;
+  } else if (selection_.eyes != 0) {
+    selection_.eyes = 0;
+  } else if (marked_.is_set() && workspace_.shows_panel(panel_named("Compare"))) {
+    send({.kind = Command::Kind::unmark});
+  } else {
+    selection_.server = 0;
+    selection_.chosen = {};
+  }
+}
+
+// --- Commands
+
+void LabScreen::apply(const Command& command) {
+  if (apply_to_view(command)) return;
+  Run* run = player_.simulator();
+  const bool undoes_replacement =
+      command.kind == Command::Kind::undo && run != nullptr && runs_.previous().undo_restores(*run);
+  if (undoes_replacement) return apply_to_simulation({.kind = Command::Kind::restore_run}, *run);
+  if (!player_.apply(command, shell_) && run != nullptr) apply_to_simulation(command, *run);
+}
+
+/// Carries out the commands that need no simulator. Returns false for all others.
+bool LabScreen::apply_to_view(const Command& command) {
+  using Kind = Command::Kind;
+  switch (command.kind) {
+    case Kind::select_server:
+      if (const auto id = static_cast<ServerId>(command.number);
+          id == 0 || server_of(player_.observation(), id) != nullptr) {
+        selection_.server = id;
+        selection_.chosen = {};
+      }
+      break;
+    case Kind::open_menu:
+      selection_.menu = command.item;
+      break;
+    case Kind::show_chosen:
+      selection_.nobody_knows = !selection_.nobody_knows;
+      break;
+    case Kind::scroll_log:
+      first_log_index_ = command.number;
+      break;
+    case Kind::show_stage:
+      workspace_.phone.page = PhonePage::stage;
+      break;
+    case Kind::show_panel:
+      workspace_.show_panel(command.number);
+      break;
+    case Kind::toggle_presenter:
+      workspace_.presenting = !workspace_.presenting && !phone();
+      break;
+    case Kind::share:
+      share(command);
+      break;
+    case Kind::unmark:
+      unmark();
+      break;
+    case Kind::set_pauses:
+      if (player_.source() != nullptr) player_.source()->pause_at(run_menu_.pauses);
+      break;
+    case Kind::mark_moment:
+      if (player_.source() != nullptr) marked_.mark(*player_.source());
+      show_marked_moment();
+      break;
+    default:
+      return false;
+  }
+  return true;
+}
+
+void LabScreen::apply_to_simulation(const Command& command, Run& run) {
+  using Kind = Command::Kind;
+  shell_.notice.dismiss_notice();
+  RunOptions options = current_options(run);
+  switch (command.kind) {
+    case Kind::answer:
+      if (const std::string verdict = predictions_.answer(run, command.number, command.choice);
+          !verdict.empty())
+        shell_.semantics.say(verdict);
+      return;
+    case Kind::mark_branch:
+      marked_.mark_branch(run, command.number);
+      return show_marked_moment();
+    case Kind::compare_with:
+      return compare_with(command.right);
+    case Kind::restore_run:
+      if (runs_.restore_previous()) start(runs_.source());
+      return;
+    case Kind::start_over:
+      return start_over(options, false);
+    case Kind::set_protocol:
+      options.protocol = command.text;
+      return start_over(options, true);
+    case Kind::set_servers:
+      options.servers = static_cast<uint32_t>(command.number);
+      return start_over(options, true);
+    default:
+      return;
+  }
+}
+
+void LabScreen::show_marked_moment() {
+  if (!marked_.is_set()) return;
+  const PhonePage page = workspace_.phone.page;
+  workspace_.show_panel(panel_named("Compare"));
+  workspace_.phone.page = page;  // The cluster view shows the differences too.
+  player_.invalidate();
+}
+
+void LabScreen::unmark() {
+  marked_.clear();
+  workspace_.close_panel(panel_named("Compare"));
+}
+
+void LabScreen::start_over(const RunOptions& options, bool replay) {
+  const auto notice = runs_.start_over(options, replay);
+  if (!notice) return shell_.notice.show_error(notice.error().text);
+  start(runs_.source());
+  add_notice(*notice);
+  if (replay) show_warnings();
+}
+
+void LabScreen::compare_with(const RightSide& right) {
+  if (borrows()) {  // The lesson's own run must stay as it is.
+    auto copy = runs_.copy(runs_.current()->options());
+    if (!copy) return shell_.notice.show_error(copy.error().text);
+    show_copy(std::move(*copy));
+  }
+  Run& run = *player_.simulator();
+  shell_.notice.dismiss();
+  if (right.protocol == kNobody)
+    run.stand_alone();
+  else if (const auto added = run.stand_beside(right); !added)
+    shell_.notice.show_error(added.error().text);
+  else
+    show_warnings();
+  unmark();
+  player_.follow_run();
+}
+
+void LabScreen::share(const Command& command) {
+  if (!command.text.empty()) return AppScreen::apply(command);
+  if (shell_.bar.on_white) use_theme(ThemeName::light);  // The next frame sets its own theme again.
+  const Frame frame = make_frame();
+  const auto text = export_text(command.share, frame, player_.simulator(), timeline_view_,
+                                borrows() ? runs_.borrowed()->scenario() : frame.scenario);
+  if (text)
+    shell_.share({command.share, *text});
+  else
+    shell_.notice.show_error(text.error().text);
+}
+
+}  // namespace paxoscope::ui

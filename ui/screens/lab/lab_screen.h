@@ -1,0 +1,89 @@
+// The lab: a run with all its views, to explore and, if it is simulated, to act on.
+#pragma once
+
+#include <memory>
+#include <string>
+
+#include "ui/screens/common/run_player.h"
+#include "ui/screens/lab/annotations.h"
+#include "ui/screens/lab/beside.h"
+#include "ui/screens/lab/lab_runs.h"
+#include "ui/screens/lab/workspace.h"
+
+namespace paxoscope::ui {
+
+class LabScreen final : public AppScreen {
+ public:
+  using AppScreen::AppScreen;
+
+  // Each of these shows something else, from its current position. See LabRuns for what Undo can bring back.
+  void show(std::unique_ptr<Run> run);
+  /// Shows a run that may have no simulator. The controls that need one are then left out.
+  void show_source(std::unique_ptr<RunSource> source);
+  void show_still(StillFrame still);
+  /// Shows a run that continues the one returned by copy_for_author().
+  void show_copy(std::unique_ptr<Run> run);
+  void borrow(BorrowedRun lesson);
+  /// Must be called before the lender's run is destroyed.
+  void end_borrowing(bool keep_actions);
+  [[nodiscard]] bool borrows() const { return runs_.borrowed() != nullptr; }
+
+  /// Returns a copy of the simulation's current branch without a second side.
+  [[nodiscard]] Result<std::unique_ptr<Run>> copy_for_author() const;
+  /// Shows a notice about what the run's protocols ignore in its scenario, if there is anything.
+  void show_warnings();
+  void select_server(ServerId id) { selection_.server = id; }
+
+  RunPlayer& player() { return player_; }
+  [[nodiscard]] const RunPlayer& player() const { return player_; }
+  Workspace& workspace() { return workspace_; }
+  [[nodiscard]] const Workspace& workspace() const { return workspace_; }
+  /// Holds the names of the messages that the user has filtered out.
+  std::vector<std::string>& hidden_messages() { return run_menu_.hidden; }
+  [[nodiscard]] const std::vector<std::string>& hidden_messages() const { return run_menu_.hidden; }
+
+  bool draw() override;
+  void apply(const Command& command) override;
+  void on_hidden() override;
+  [[nodiscard]] Section section() const override { return Section::lab; }
+  [[nodiscard]] float presentation_scale() const override;
+  void end_presentation() override { workspace_.presenting = false; }
+  [[nodiscard]] bool wants_wheel(ImVec2 pointer) const override;
+  [[nodiscard]] bool wants_zoom(ImVec2 pointer) const override;
+
+ private:
+  [[nodiscard]] HelpWords help(const Frame& frame) const override;
+  /// Shows `source` and resets everything that belongs to the previous run.
+  void start(std::unique_ptr<RunSource> source);
+  [[nodiscard]] Frame make_frame() const;
+  [[nodiscard]] Layout make_layout() const;
+  void refresh(const Layout& layout);
+  void announce_event();
+  void update_menus(const Layout& layout);
+  void handle_keys(Context& context);
+  void handle_escape();
+  void draw_bar(Context& context, const Layout& layout);
+
+  bool apply_to_view(const Command& command);
+  void apply_to_simulation(const Command& command, Run& run);
+  void show_marked_moment();
+  void unmark();
+  void start_over(const RunOptions& options, bool replay);
+  void compare_with(const RightSide& right);
+  void share(const Command& command);
+  void add_notice(const std::string& message);
+
+  LabRuns runs_;
+  RunPlayer player_;
+  Workspace workspace_;
+  BesideLab comparison_;
+  MarkedMoment marked_;
+  Predictions predictions_;
+  RunMenu run_menu_;
+  LogIndex first_log_index_ = 0;  ///< The first entry that the user scrolled to; 0 follows the end.
+  TimeUs followed_us_ = -1;       ///< The playhead's position when the timeline last followed it.
+  uint64_t announced_event_ = 0;
+  size_t announced_step_ = 0;  ///< Counted from 1; 0 before the first step.
+};
+
+}  // namespace paxoscope::ui

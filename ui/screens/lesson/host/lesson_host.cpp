@@ -1,0 +1,97 @@
+#include "ui/screens/lesson/host/lesson_host.h"
+
+#include <string>
+#include <utility>
+
+#include "ui/screens/common/builtins.h"
+#include "ui/views/print/sheet.h"
+
+namespace paxoscope::ui {
+
+void LessonHost::start(std::unique_ptr<LessonPlay> play, bool draft) {
+  reset_views();
+  lesson_.start(std::move(play));
+  draft_ = draft;
+  const BuiltinScenario* current = draft ? nullptr : find_builtin(lesson_.scenario().id);
+  const bool has_next = current != nullptr && current != &all_builtins().back() && current[1].minutes != 0;
+  next_ = has_next ? current + 1 : nullptr;
+}
+
+float LessonHost::presentation_scale() const {
+  return lesson_.lecture() ? lecture_scale(shell_.view.width(), shell_.view.height()) : 0;
+}
+
+bool LessonHost::draw() {
+  handle_keys();
+  bool animating = lesson_.advance(shell_.now_s, shell_.reduced_motion);
+  use_phone(shell_.view.width() < px(600));
+  const std::vector<LessonStep> no_steps;
+  const FrameSetting setting{
+      .scenario = lesson_.scenario(), .lesson = no_steps, .shown_us = lesson_.shown_us()};
+  const Frame frame{setting, lesson_.seen(), lesson_.run()->timeline()};
+  Context context = begin_frame(frame, animating);
+  const LessonScreen::Wish wish =
+      lesson_.draw(context, shell_.view, shell_.bar, next_ != nullptr ? next_->title : "");
+  end_frame(context, shell_.view);
+  // An error is announced instead of the lesson's text, which stays on the screen.
+  if (const std::string news = lesson_.take_news(); !news.empty() && !shell_.notice.visible())
+    shell_.semantics.say(news);
+  if (const std::string& id = lesson_.scenario().id; !id.empty())
+    shell_.progress.note(id, lesson_.step(), lesson_.steps());
+  follow(wish);
+  return animating;
+}
+
+void LessonHost::handle_keys() {
+  if (ImGui::GetIO().WantTextInput || shell_.bar.menu != TopMenu::none) return;
+  LessonScreen::Wish wish = lesson_.take_keys(shell_.bar);
+  for (const unsigned character : typed_shortcuts())
+    if (!lesson_.take_character(character, ImGui::GetIO().KeyShift, shell_.letter_keys, wish))
+      handle_common_key(character);
+  follow(wish);
+}
+
+void LessonHost::follow(LessonScreen::Wish wish) {
+  using Wish = LessonScreen::Wish;
+  if (wish == Wish::none) return;
+  if (draft_) return send({.kind = Command::Kind::leave_screen});
+  if (wish == Wish::next_lesson && next_ != nullptr)
+    return send({.kind = Command::Kind::load_scenario, .text = next_->id});
+  if (wish == Wish::sheet) return export_handout();
+  if (wish == Wish::code) return send({.kind = Command::Kind::share, .share = ShareKind::qr_code});
+  if (wish == Wish::scorm)
+    return send(
+        {.kind = Command::Kind::share, .text = lesson_.scenario().title, .share = ShareKind::lms_package});
+  send({.kind = Command::Kind::open_lab});
+}
+
+void LessonHost::export_handout() {
+  RunOptions options;
+  options.seed = lesson_.run()->options().seed;
+  auto sheet = lesson_sheet(lesson_.scenario(), options);
+  if (!sheet) return shell_.notice.show_error(sheet.error().text);
+  send({.kind = Command::Kind::share, .text = std::move(*sheet), .share = ShareKind::handout});
+}
+
+HelpWords LessonHost::help(const Frame& /*frame*/) const {
+  return {{{"Space", "continue, or skip the animation"},
+           {"PageDown", "continue (also →)"},
+           {"PageUp", "go back (also ←)"},
+           {"Shift Space", "replay the last step"},
+           {"1–6", "answer; in lecture mode, add a vote"},
+           {"Shift 1–6", "remove a vote"},
+           {"J", "switch between lesson and lab"},
+           {"Q", "lecture mode"},
+           {"K", "QR code for this step (lecture mode)"},
+           {".", "blank the screen until a key is pressed"},
+           {"/", "search"},
+           {"Esc", "leave lecture mode, deselect a tool"}},
+          "How lessons work",
+          "The simulation pauses at each step until you continue. Choose an answer, and the run shows "
+          "whether you were "
+          "right. Open the lab to experiment with the same run: your changes go on a separate branch and "
+          "never alter "
+          "the lesson."};
+}
+
+}  // namespace paxoscope::ui

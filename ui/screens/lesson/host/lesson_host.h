@@ -1,0 +1,39 @@
+// The lesson as a screen of the App.
+#pragma once
+
+#include <memory>
+
+#include "scenarios/builtin.h"
+#include "ui/screens/common/screen.h"
+#include "ui/screens/lesson/screen.h"
+
+namespace paxoscope::ui {
+
+/// Connects a LessonScreen to the keyboard, the saved progress and the other screens.
+class LessonHost final : public AppScreen {
+ public:
+  using AppScreen::AppScreen;
+
+  /// Starts `play`. A `draft` is being tried by its author, so every way out leads back to the editor.
+  void start(std::unique_ptr<LessonPlay> play, bool draft);
+  LessonScreen& lesson() { return lesson_; }
+  [[nodiscard]] const LessonScreen& lesson() const { return lesson_; }
+  [[nodiscard]] bool is_draft() const { return draft_ && lesson_.started(); }
+
+  bool draw() override;
+  [[nodiscard]] Section section() const override { return Section::course; }
+  [[nodiscard]] float presentation_scale() const override;
+  void end_presentation() override { lesson_.set_lecture(false); }
+
+ private:
+  [[nodiscard]] HelpWords help(const Frame& frame) const override;
+  void handle_keys();
+  void follow(LessonScreen::Wish wish);
+  void export_handout();
+
+  LessonScreen lesson_;
+  const BuiltinScenario* next_ = nullptr;  ///< The lesson after this one, if any.
+  bool draft_ = false;
+};
+
+}  // namespace paxoscope::ui
