@@ -8,6 +8,7 @@
 
 #include "base/result.h"
 #include "base/text.h"
+#include "scenarios/command/serve/serve_arguments.h"
 #include "scenarios/command/terminal.h"
 
 namespace paxoscope::command {
@@ -120,38 +121,6 @@ struct CheckHistoryArguments {
 };
 int check_history(const CheckHistoryArguments& arguments);
 
-/// The options that only serve-register has.
-struct ServeRegisterArguments {
-  std::string file;  ///< Empty: paxoscope-register-ID.json.
-  uint32_t io_timeout_ms = 10'000;
-  uint32_t read_quorum = 0;  ///< 0: a majority, as for `write_quorum`.
-  uint32_t write_quorum = 0;
-  bool read_local = false;
-  bool one_at_a_time = false;
-
-  bool operator==(const ServeRegisterArguments&) const = default;
-};
-
-struct ServeArguments {
-  uint32_t id = 0;         ///< 0: the data folder knows
-  std::string peers;       ///< likewise, where it is empty
-  std::string join;        ///< "HOST:PORT" of a server; empty: the cluster is new, or the data folder knows it
-  std::string at;          ///< "HOST:PORT" where others reach who joins
-  std::string data;
-  std::string restore;     ///< a saved state that a new cluster begins with; empty: none
-  std::string protocol;    ///< empty: the folder's, or raft-both
-  std::string clients;     ///< "HOST:PORT", or "off"; empty: 1000 above the port for servers
-  std::string page;        ///< likewise, 2000 above
-  std::string trace;       ///< a file for what the server does; empty: none
-  std::string tls;         ///< a folder with certificates; empty: only the loopback is served
-  std::string reads;       ///< Empty if --reads is not given, which means "quorum".
-  uint32_t election_ms = 300;
-  uint32_t timeout_ms = 2000;
-  std::string config;   ///< The configuration file, whose values are already in the other fields.
-  std::string metrics;  ///< "HOST:PORT" for /health and /metrics alone. Empty: no such port.
-  bool learner = false;
-  std::optional<ServeRegisterArguments> register_options;  ///< Set for serve-register.
-};
 /// Serves until SIGINT or SIGTERM; kNotHeld: its disk failed or is damaged.
 int serve(const ServeArguments& arguments);
 

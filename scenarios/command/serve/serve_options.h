@@ -1,7 +1,7 @@
 // The options of `serve` and `serve-register`, from the command line and from a configuration file.
 #pragma once
 
-#include "scenarios/command/command.h"
+#include "scenarios/command/serve/serve_arguments.h"
 
 namespace CLI {
 class App;
