@@ -65,6 +65,30 @@ TEST_SUITE("a panel is a file and a row") {
     shown.type('9');
     CHECK(shown.find("B cannot reach C") != nullptr);
   }
+  TEST_CASE("a side panel is in the left column, or under the cluster where there is none") {
+    ui::Shown shown("quorum-loss", 4, 1440);
+    shown.press("Side cuts");
+    CHECK(shown.find("B cannot reach C")->x == 0);
+    CHECK(shown.find("B cannot reach C")->width == 448);
+    CHECK(shown.find("Logs")->state == 1);
+    shown.press("Script");
+    CHECK(shown.find("B cannot reach C") == nullptr);
+    shown.start(1100, 900);
+    shown.settle();
+    shown.press("Side cuts");
+    CHECK(shown.find("B cannot reach C")->width == 1100);
+  }
+  TEST_CASE("a wide panel spans the inspector's column, and exists only for its protocols") {
+    ui::Shown shown("quorum-loss", 4, 1440);
+    if (shown.find("Wide cuts") == nullptr) shown.press("More tabs");
+    shown.press("Wide cuts");
+    CHECK(shown.find("B cannot reach C")->width == 1440 - 288);
+    CHECK(shown.find("Expand the timeline") != nullptr);
+    REQUIRE(shown.app.load_scenario_by_id("raft-quorum-loss"));
+    shown.settle();
+    CHECK(shown.find("Wide cuts") == nullptr);
+    CHECK(shown.find("Collapse the timeline") != nullptr);
+  }
   TEST_CASE("the help names its key") {
     ui::Shown shown("quorum-loss", 0, 1440);
     shown.press("Help and shortcuts");
@@ -74,6 +98,7 @@ TEST_SUITE("a panel is a file and a row") {
     ui::Shown shown("quorum-loss", 4, 390);
     CHECK(shown.find("Cuts") == nullptr);
     shown.press("Logs");
+    if (shown.find("Cuts") == nullptr) shown.press("More tabs");
     shown.press("Cuts");
     CHECK(shown.find("B cannot reach C") != nullptr);
   }

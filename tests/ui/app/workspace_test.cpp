@@ -60,6 +60,8 @@ TEST_CASE("workspace: the lab plays a run without a simulator, and leaves out th
   CHECK(shown.app.run() == nullptr);
   for (const std::string label : needs_simulator) CHECK_MESSAGE(shown.find(label) == nullptr, label);
 
+  CHECK(shown.find("Link A–B")->role == static_cast<uint32_t>(SemanticRole::text));
+
   shown.press("Step forward");
   CHECK(shown.value("Event") == "1 / 39");
   shown.type('v');
@@ -91,6 +93,18 @@ TEST_CASE(
   CHECK_FALSE(in_view(shown, invariant));
   shown.press("Scroll to: Invariants");
   CHECK(in_view(shown, invariant));
+}
+
+TEST_CASE("workspace: a control in the inspector scrolls into view when it gets the keyboard focus") {
+  Shown shown("quorum-loss", 0, 1440);
+  shown.start(1280, 600);
+  for (int i = 0; i < 50 && shown.count("Rule ") == 0; ++i) press_key(shown, ImGuiKey_RightArrow);
+  const std::string chip = shown.beginning("Rule ");
+  REQUIRE(shown.find(chip) != nullptr);
+  REQUIRE_FALSE(in_view(shown, chip));
+  shown.app.semantics().focus(shown.find(chip)->id);
+  shown.settle();
+  CHECK(in_view(shown, chip));
 }
 
 TEST_CASE("workspace: columns and the timeline collapse, and that is remembered") {

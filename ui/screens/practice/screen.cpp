@@ -428,7 +428,7 @@ ExamScreen::Wish ExamScreen::draw_bar(Context& context, const Rect& area, TopBar
   const BigButton end{"exam end", small ? "End" : plan_.practice ? "End practice" : "End exam", nullptr, 13};
   if (big_button(context, place(width_of(end, 16)), end)) wish = Wish::end;
   const std::string name = plan_.practice ? "Practice" : "Exam";
-  const float used = text({left, middle - px(small ? 9 : 0)}, Font::semibold, 16, ink.text, name);
+  const float used = plan_.practice && !small ? 0 : text({left, middle - px(small ? 9 : 0)}, Font::semibold, 16, ink.text, name);
   const ImVec2 subject = small ? ImVec2{left, middle + px(11)} : ImVec2{left + used + px(12), middle};
   const std::string topic = subject_of(plan_);
   if (text_width(Font::regular, small ? 12 : 14, topic) <= right - subject.x) text(subject, Font::regular, small ? 12 : 14, ink.text2, topic);

@@ -136,7 +136,7 @@ class ClusterPainter {
     const bool outside = !visible.contains(ImGui::GetIO().MousePos);
     react_to_links(context_, layout_, memory_.pairs, memory_.capsules, on_server || on_message || outside,
                    true);
-    react_to_gestures(context_, field_, layout_, memory_.pairs);
+    if (!context_.frame.read_only) react_to_gestures(context_, field_, layout_, memory_.pairs);
     react_to_zoom(context_, field_, layout_);
     return std::move(result_);
   }

@@ -216,7 +216,7 @@ void react_to_links(Context& context, const StageLayout& layout, const std::vect
     const ImVec2 spot = lerp(place->from, place->to, free_share(layout, *place, pair, capsules, !context.frame.playing));
     const Rect area = around(spot, px(12), px(12));
     const std::string key = concat("link ", pair.a, "-", pair.b);
-    if (context.semantics.add(key, SemanticRole::button, link_name(pair.a, pair.b), link_state(pair), area))
+    if (context.semantics.add(key, context.frame.read_only ? SemanticRole::text : SemanticRole::button, link_name(pair.a, pair.b), link_state(pair), area))
       toggle(context, pair);
     if (context.semantics.focused(key)) focus_ring(area, 6);
     // Near its spot a link wins over lines that pass closer.
@@ -226,8 +226,9 @@ void react_to_links(Context& context, const StageLayout& layout, const std::vect
   }
   const Rect pointed = around(pointer, px(10), px(10));  // a press may move a little before its release
   if (nearest == nullptr || taken || !hovered(pointed)) return;
-  hand_cursor();
   context.selection.hovering = {Item::Kind::link, nearest->a, nearest->b, 0};
+  if (context.frame.read_only) return tooltip(concat(link_name(nearest->a, nearest->b), ": ", link_state(*nearest)));
+  hand_cursor();
   tooltip(concat(link_name(nearest->a, nearest->b), ": ", link_state(*nearest), ". Click to ",
                   nearest->cut() || nearest->one_way() ? "heal" : "cut", "."));
   if (clicked(pointed)) toggle(context, *nearest);

@@ -191,7 +191,7 @@ void HistoryView::draw_client_head(const Lane& lane, const HistoryAxis& axis, co
   hairline(canvas(), {head.min.x + px(8), head.max.y + px(2)}, {axis.right, head.max.y + px(2)},
            with_alpha(ink.line, 0.6f));
   const Rect visible = scroll != nullptr ? scroll->clipped(head) : head;
-  if (client == nullptr) {
+  if (client == nullptr || context_.frame.read_only) {
     context_.semantics.add("client " + name, SemanticRole::text, "Client " + name, "", visible);
     return;
   }

@@ -33,6 +33,7 @@ float draw_events(Context* context, const Rect& area, float top, const std::stri
     if (context == nullptr) continue;
     const std::string key = concat("violation ", check, " ", word);
     const Rect seen = inspector_scroll(*context).clipped(box);
+    reveal_when_focused(*context, key, box);
     const bool shown = seen.height() > px(8);
     if (shown ? button(*context, key, box, ButtonStyle::outline, word, word, nullptr)
               : context->semantics.add(key, SemanticRole::button, word, "", seen)) {

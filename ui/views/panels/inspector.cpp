@@ -25,6 +25,7 @@ enum InspectorSection : size_t { kStateSection, kWhySection, kInvariantsSection,
 
 struct InspectorMemory {
   Scroll scroll;
+  std::string focused_key;
   bool violated = false;  ///< In the last frame.
 };
 
@@ -220,6 +221,16 @@ std::optional<size_t> draw_section_links(Context& context, const Rect& foot, boo
 }  // namespace
 
 Scroll& inspector_scroll(const Context& context) { return context.memory.of<InspectorMemory>("inspector").scroll; }
+
+void reveal_when_focused(Context& context, std::string_view key, const Rect& rect) {
+  InspectorMemory& kept = context.memory.of<InspectorMemory>("inspector");
+  if (!context.semantics.focused(key)) {
+    if (kept.focused_key == key) kept.focused_key.clear();
+  } else if (kept.focused_key != key) {
+    kept.focused_key = key;
+    kept.scroll.reveal(context, rect.min.y - px(8), rect.max.y + px(8));
+  }
+}
 
 void draw_inspector(Context& context, const Rect& area) {
   InspectorMemory& kept = context.memory.of<InspectorMemory>("inspector");

@@ -2,6 +2,8 @@
 // and the invariants.
 #pragma once
 
+#include <string_view>
+
 #include "ui/kit/scroll.h"
 
 namespace paxoscope::ui {
@@ -13,6 +15,9 @@ void draw_inspector(Context& context, const Rect& area);
 
 /// Returns the column's scrolling, by which its sections clip what they register.
 Scroll& inspector_scroll(const Context& context);
+
+/// Scrolls `rect` into view in the frame in which the control `key` gets the keyboard focus.
+void reveal_when_focused(Context& context, std::string_view key, const Rect& rect);
 
 // The sections. Each draws from the top of `area` and returns the y at which it ends.
 

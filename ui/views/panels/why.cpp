@@ -39,6 +39,7 @@ void draw_rule(Context& context, const Rect& area, float middle, const NoteView&
   text({x + width + px(10), middle}, Font::regular, 12, ink.text2, note.source, area.max.x - px(16) - x - width - px(10));
   const std::string key = concat("rule ", number);
   const Rect seen = inspector_scroll(context).clipped({{x, middle - px(10)}, {area.max.x - px(16), middle + px(10)}});
+  reveal_when_focused(context, key, {{x, middle - px(10)}, {area.max.x, middle + px(10)}});
   if (hovered(seen)) tooltip("Open this rule in the reference");
   if (hot_area(context, key, seen, "Rule " + note.rule, note.sentence, SemanticRole::button, 0, 4))
     context.commands.push_back({.kind = Command::Kind::open_rule, .text = note.rule});
@@ -72,6 +73,7 @@ float draw_note(Context& context, const Rect& area, float top, const NoteView& n
 bool draw_cause_row(Context& context, const Rect& row, std::string_view key, std::string_view label, const char* sign,
                     uint64_t event, std::string_view words, bool named) {
   const Rect seen = inspector_scroll(context).clipped(row);
+  reveal_when_focused(context, key, row);
   const bool over = hovered(seen);
   rounded_rect(canvas(), row, px(6), over ? ink.bg3 : ink.bg2, ink.line, px(1));
   const float middle = row.middle().y;
@@ -117,6 +119,7 @@ float draw_causes(Context& context, const Rect& area, const float top) {
       const std::string more = concat(hidden, " more");
       text(canvas(), {left + px(16), row.middle().y}, Align::centre, Font::icon, 12, ink.text2, icon::ellipsis);
       text({left + px(30), row.middle().y}, Font::regular, 12, ink.text2, more);
+      reveal_when_focused(context, "more causes", row);
       if (hot_area(context, "more causes", seen, concat(more, " causes"), "")) why_memory(context).unfolded = event.number;
       if (hovered(seen)) lit = kAtStart + hidden;
       i += hidden;
