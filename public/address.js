@@ -6,6 +6,8 @@ const kSettleMs = 300;
 const kStride = 20_000;
 const kProgress = '#progress/';
 const kSayMs = 8000;
+// An embedded page without a link opens the first lesson, so that its parent has a run to drive.
+const kEmbedded = window.parent !== window;
 const kOlderLink = 'This link was made by an older version of Paxoscope. The run may differ, and its actions are replayed only as far as they still apply.';
 
 /**
@@ -16,9 +18,12 @@ export function watchAddress(app, simulation, library, wake) {
   let timer = 0;
   let known = location.hash;  // that was followed or written last; null while one is being opened
   let asked = 0;
+  let atHome = app.atHome();
 
+  /** Opens what a link says, or the home screen for null. */
   async function open(link) {
     const mine = ++asked;
+    if (!link) return app.showHome();
     const older = link.version < kLinkVersion;
     if (/^(exam|practice)-/.test(link.scenario ?? '')) {
       const reason = app.openExam(link.scenario);
@@ -73,18 +78,31 @@ export function watchAddress(app, simulation, library, wake) {
     takeProgress();
     const {hash} = location;
     known = null;
-    await show(async () => kept ?? await decodeLink(hash) ?? plain(library.first));
+    await show(async () => kept ?? await decodeLink(hash) ?? (kEmbedded ? plain(library.first) : null));
     if (hash === location.hash) known = hash;
   }
 
-  async function write() {
+  /** The hash of what is shown: empty on the home screen, null if there is nothing to write. */
+  async function currentHash() {
+    if (app.atHome()) return '';
     const exam = app.examId();
-    if (app.playing() || (!exam && !simulation.position())) return;
-    const hash = exam ? kLinkStart + exam : app.teaching() ? lessonAddress(simulation.position()) : await simulation.permalink();
+    if (app.playing() || (!exam && !simulation.position())) return null;
+    return (exam ? kLinkStart + exam : app.teaching() ? lessonAddress(simulation.position()) : await simulation.permalink()) || null;
+  }
+
+  async function write() {
+    const hash = await currentHash();
     // An address that has come meanwhile is still to be followed: writing over it would lose it.
-    if (!hash || hash === known || location.hash !== known) return;
-    history.replaceState(null, '', hash);
+    if (hash === null || hash === known || location.hash !== known) return;
+    // Leaving or entering the home screen is a step for the browser's Back button; moving within a run is not.
+    const isStep = !kEmbedded && (hash === '' || known === '');
+    history[isStep ? 'pushState' : 'replaceState'](null, '', hash || location.pathname + location.search);
     known = location.hash;
+  }
+
+  function update() {
+    clearTimeout(timer);
+    timer = setTimeout(write, kSettleMs);
   }
 
   /** Names no moment, so that it opens the lesson; one of one's own keeps the address that it came with. */
@@ -104,9 +122,12 @@ export function watchAddress(app, simulation, library, wake) {
     openText: (toml) => show(() => ({...plain(''), source: toml})),
     /** Opens what a person chose: a scenario by id, as its file has it, or what a link says. */
     openScenario: (what) => show(() => what.startsWith('#') ? decodeLink(what) : plain(what)),
-    update() {
-      clearTimeout(timer);
-      timer = setTimeout(write, kSettleMs);
+    update,
+    /** The home screen's animation never rests, so arriving there is noticed after a frame. */
+    afterFrame() {
+      if (atHome === app.atHome()) return;
+      atHome = !atHome;
+      update();
     },
   };
 }

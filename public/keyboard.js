@@ -5,9 +5,9 @@ export const kKeys = {
   ArrowLeft: 2, ArrowRight: 3, ArrowUp: 4, ArrowDown: 5, PageUp: 6, PageDown: 7, Home: 8, End: 9, Insert: 10,
   Delete: 11, Backspace: 12, ' ': 13, Enter: 14, Escape: 15, a: 16, c: 17, v: 18, x: 19, y: 20, z: 21,
 };
-// What the app gives a meaning (ui/app/app_input.cpp). All else is left to the browser, and to a page around this one.
+// What the app gives a meaning. All else is left to the browser, and to a page around this one.
 const kUsed = new Set(['ArrowLeft', 'ArrowRight', 'Home', 'End', 'Escape', ' ']);
-const kUsedInLessons = new Set(['PageUp', 'PageDown', ...'jq789.']);
+const kUsedInLessons = new Set(['PageUp', 'PageDown', ...'j789.']);
 const kUsedOnSliders = new Set(['ArrowUp', 'ArrowDown', 'Delete']);
 const kSliders = '[role=slider], [role=separator]';
 const kNext = new Set(['ArrowRight', 'PageDown', ' ', 'n']), kBack = new Set(['ArrowLeft', 'PageUp', 'p']);
@@ -15,7 +15,7 @@ const kWithControl = new Set(['ArrowLeft', 'ArrowRight', 'z']);
 // Quick find stays the browser's; in a frame of another page so does what opens the map of all lessons.
 const kFramed = window.parent !== window;
 const kBrowserCharacters = new Set(kFramed ? ['/', '\''] : ['\'']);
-const kCharacters = new Set(`abcdefghilmnoprtuvwxy01234567[]+=-?${kFramed ? '' : '/'}`);
+const kCharacters = new Set(`abcdefghilmnopqrtuvwxy01234567[]+=-?${kFramed ? '' : '/'}`);
 
 export function keyNumber(event) {
   return kKeys[event.key.length === 1 ? event.key.toLowerCase() : event.key] ?? 0;

@@ -66,6 +66,7 @@ async function start() {
       theme.update();
       parent.afterFrame();
       lecture.afterFrame();
+      address.afterFrame();
     },
     onIdle() {
       address.update();

@@ -50,6 +50,7 @@ EMSCRIPTEN_BINDINGS(paxoscope) {
       .function("warnings", &Engine::warnings)
       .function("lesson", &Engine::lesson)
       .function("summary", &Engine::summary)
+      .function("script", &Engine::script)
       .function("madeSource", &Engine::made_source)
       .function("position", &Engine::position);
   emscripten::function("builtinScenarios", &builtin);

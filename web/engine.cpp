@@ -75,9 +75,11 @@ Engine::Engine() : place_(std::make_unique<OwnRun>()) {}
 val Engine::load(const std::string& toml, const val& options) {
   auto run = start(toml, options);
   if (!run) return error_value(run.error().text);
-  loaded_script_ = script_of((*run)->scenario());
+  const uint64_t script = script_of((*run)->scenario());
   place_->put(std::move(*run));
-  return moved(true);
+  val result = moved(true);
+  result.set("script", std::to_string(script));
+  return result;
 }
 
 val Engine::moved(bool moved) {
@@ -153,8 +155,10 @@ val Engine::warnings() {
 val Engine::lesson() { return run() ? to_value(run()->lesson()) : val::undefined(); }
 val Engine::summary() { return run() ? to_value(run()->summary()) : val::undefined(); }
 
+std::string Engine::script() { return run() ? std::to_string(script_of(run()->scenario())) : ""; }
+
 std::string Engine::made_source() {
-  if (!run() || place_->teaches() || script_of(run()->scenario()) == loaded_script_) return "";
+  if (!run() || place_->teaches()) return "";
   Scenario made = run()->scenario();
   made.lesson.reset();
   return write_scenario(made).value_or("");

@@ -51,7 +51,9 @@ class Engine {
   emscripten::val summary();
   /// {scenario, protocol, seed, off, event, timeUs, journal, right, rightSeed, rightOff, stateHash}: what a permalink and the page need.
   emscripten::val position();
-  /// The text of the run's scenario where the App has made that itself, for a question or a scene of a lesson. Otherwise empty.
+  /// Identifies the run's scenario, whatever its options; `load` returns the same as `script`. Empty while there is no run.
+  std::string script();
+  /// Writes the run's scenario as text, for one that the App has made itself, such as a question's. Empty during a lesson.
   std::string made_source();
 
  private:
@@ -59,7 +61,6 @@ class Engine {
   emscripten::val moved(bool moved);
 
   std::unique_ptr<RunPlace> place_;
-  uint64_t loaded_script_ = 0;  ///< a hash of the scenario that load() read last
 };
 
 }  // namespace paxoscope::web

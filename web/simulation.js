@@ -1,6 +1,8 @@
 // The public class over the WebAssembly engine: plain objects in and out, an Error where the engine returns a sentence.
 import {encodeLink} from './link.js';
 
+const kMaxSources = 32;
+
 function unwrap(result) {
   if (result?.error !== undefined) throw new Error(result.error);
   return result;
@@ -18,8 +20,9 @@ function seedText(seed) {
 export function simulationClass(module) {
   return class Simulation {
     #engine;
-    #toml = '';
-    #own = true;
+    // The texts that were loaded, newest first, as {script, name, toml, own}. The page's app keeps several runs, such as the lab's
+    // and a lesson's, and switches between them without loading anything.
+    #sources = [];
 
     constructor(engine) {
       this.#engine = engine;
@@ -55,12 +58,13 @@ export function simulationClass(module) {
     /** Replaces the run by another scenario. */
     load(text, {name = '', protocol = '', seed, off = [], servers = 0, journal = '', right = '', rightSeed, rightOff = [], version} = {}) {
       const list = (switches) => (typeof switches === 'string' ? switches : switches.join(','));
-      unwrap(this.#alive.load(text, {
+      const {script} = unwrap(this.#alive.load(text, {
         name, protocol, seed: seedText(seed), off: list(off), servers, journal,
         right, rightSeed: seedText(rightSeed), rightOff: list(rightOff), version,
       }));
-      this.#own = !module.builtinScenarios().some((scenario) => scenario.id === name && scenario.toml === text);
-      this.#toml = text;
+      const own = !module.builtinScenarios().some((scenario) => scenario.id === name && scenario.toml === text);
+      const others = this.#sources.filter((source) => source.script !== script);
+      this.#sources = [{script, name, toml: text, own}, ...others].slice(0, kMaxSources);
       return this;
     }
 
@@ -117,20 +121,34 @@ export function simulationClass(module) {
       return this.#alive.position()?.stateHash;
     }
 
+    /** The loaded text that the run comes from. A lesson's scene has a script of its own, but its lesson's name. */
+    get #source() {
+      const script = this.#alive.script();
+      const name = this.#alive.position()?.scenario;
+      return this.#sources.find((source) => source.script === script) ?? this.#sources.find((source) => source.name === name) ??
+        this.#sources[0] ?? {toml: '', own: true};
+    }
+
+    /** The text of a scenario that the app has made itself; otherwise empty. */
+    get #madeSource() {
+      return this.#source.script === this.#alive.script() ? '' : this.#alive.madeSource();
+    }
+
     /** The text of the run's scenario. */
     toml() {
-      return this.#alive.madeSource() || this.#toml;
+      return this.#madeSource || this.#source.toml;
     }
 
     /** The text that was loaded, whichever of its scenes is shown; null where that is a built-in scenario. */
     ownSource() {
-      return this.#own ? this.#toml : null;
+      const {own, toml} = this.#source;
+      return own ? toml : null;
     }
 
     /** What brings the run back to this very moment, as encodeLink() takes it; nothing without a scenario. */
     place() {
       const position = this.#alive.position();
-      return position && {...position, at: position.event, source: this.#alive.madeSource() || this.ownSource()};
+      return position && {...position, at: position.event, source: this.#madeSource || this.ownSource()};
     }
     /** The URL hash that brings another person there: `#v1/…`. */
     async permalink() {

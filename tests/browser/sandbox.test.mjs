@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import {createServer} from 'node:http';
 import {after, test} from 'node:test';
-import {kFirstLesson, start, stop, until} from './page.mjs';
+import {start, stop, until} from './page.mjs';
 
 after(stop);
 
@@ -27,8 +27,9 @@ async function withSandboxedFrame(hash, body) {
   }
 }
 
-test('a lesson starts, and another scenario opens', async () => {
-  await withSandboxedFrame(kFirstLesson, async (frame) => {
+test('without a link a frame starts with a lesson, and another scenario opens', async () => {
+  await withSandboxedFrame('', async (frame) => {
+    await frame.getByRole('button', {name: 'Open the lab', exact: true}).waitFor();
     await frame.evaluate(() => { location.hash = '#v1/chained/omnipaxos?at=50'; });
     await until(() => frame.evaluate(() => window.paxoscope.simulation.position()?.event === 50), 'the link opens');
   });
