@@ -250,6 +250,7 @@ void draw_sides(Context& context, const SidesLayout& layout, const std::array<st
     draw_band(context, part.band, names[i], look);
     ClusterStyle style = cluster_style_of(look);
     style.instance = static_cast<int>(i) + 1;
+    style.keep_clear = layout.clock;
     style.min_radius = std::max(style.min_radius, 23.5f);
     // Beside the logs the cluster has no room for cells, and needs none.
     if (part.logs.width() > 0 && part.logs.min.x > part.stage.min.x) style.cell_count = 0;

@@ -63,16 +63,17 @@ class Placer {
   float css(float value) const { return value * scale_; }
   float clearance() const { return layout_.radius * layout_.ring; }
 
-  /// How much the links between neighbours lack, on average, of the length that a labelled message needs: 0 to 1.
+  /// How much the links lack, on average, of the length that a labelled message needs: 0 to 1. Of four servers the two in the middle
+  /// can be closest; otherwise only neighbours count.
   float shortage() const {
     const size_t count = layout_.nodes.size();
-    const float wanted = css(metrics_.capsule_half.x * 2.8f);
+    const auto lack = [&](size_t i, size_t j) {
+      const float length = distance(layout_.nodes[i].centre, layout_.nodes[j].centre) - 2 * link_end(clearance());
+      return std::clamp(1 - length / css(metrics_.capsule_half.x * 2.8f), 0.0f, 1.0f);
+    };
     float sum = 0;
-    for (size_t i = 0; i < count && count > 1; ++i) {
-      const float length = distance(layout_.nodes[i].centre, layout_.nodes[(i + 1) % count].centre) - 2 * link_end(clearance());
-      sum += std::clamp(1 - length / wanted, 0.0f, 1.0f) / static_cast<float>(count);
-    }
-    return sum;
+    for (size_t i = 0; i < count && count > 1; ++i) sum += lack(i, (i + 1) % count) / static_cast<float>(count);
+    return count == 4 ? std::max(sum, lack(0, 2)) : sum;
   }
 
   /// Where the polygon of a zone stands: its middle, half its width and height, and its lowest corner as a

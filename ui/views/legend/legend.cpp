@@ -95,7 +95,8 @@ std::vector<Epoch> visible_epochs(const Frame& frame) {
   std::vector<Epoch> all;
   for (const ServerView& server : frame.observation.servers) {
     if (server.epoch) all.push_back(server.epoch);
-    for (const LogCell& cell : server.cells) all.push_back(cell.epoch);
+    for (const LogCell& cell : server.cells)
+      if (cell.epoch) all.push_back(cell.epoch);
   }
   std::sort(all.begin(), all.end());
   all.erase(std::unique(all.begin(), all.end()), all.end());

@@ -102,7 +102,7 @@ void draw_cell_text(const Rect& rect, const LogCell& cell, const CellStyle& styl
       if (term_and_command(rect, term, cell.label, shrunk, text_width(Font::mono, shrunk, cell.label))) return;
   }
   if (style.command_first) return cell_line(rect, middle, size, ink.text, cell.label);
-  if (height >= 29 && rect.width() >= px(26)) {
+  if (height >= 29 && rect.width() >= px(40)) {
     const float upper = style.large_epoch ? std::min(26.0f, height * 0.42f) : std::min(size, height * 0.36f);
     const float lower = std::clamp(std::min(size, height * 0.38f), kMinCellText, style.large_epoch ? 13 : size);
     cell_line(rect, middle - px(lower * 0.56f), std::max(upper, kMinCellText), style.large_epoch ? ink.text : ink.body, term);

@@ -81,7 +81,7 @@ bool draw_cause_row(Context& context, const Rect& row, std::string_view key, std
   float x = row.min.x + px(30);
   const std::string name = named ? concat("Event ", event) : std::string();
   if (named) x += text({x, middle}, Font::mono, 12, ink.text, name) + px(6);
-  text({x, middle}, Font::regular, 12, named ? ink.text2 : ink.text, words, row.max.x - x - px(8));
+  elided_text({x, middle}, Font::regular, 12, named ? ink.text2 : ink.text, words, row.max.x - x - px(8));
   if (hot_area(context, key, seen, label, named ? concat(name, " ", words) : std::string(words)))
     ask(context, Command::Kind::seek_event, event);
   return over;

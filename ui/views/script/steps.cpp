@@ -92,15 +92,18 @@ float draw_step(Context& context, const Rect& area, float top, size_t number) {
       go_to(context, number);
     return height;
   }
-  const float height = px(phone() ? 44 : 32), middle = top + height / 2;
+  const float room = area.width() - px(48 + 16);
+  const bool wraps = text_width(Font::regular, 13, step.title) > room;
+  const float lines = wraps ? paragraph(nullptr, {}, room, 13, 18, 0, step.title) : px(18);
+  const float height = std::max(px(phone() ? 44 : 32), lines + px(14)), middle = top + height / 2;
   const Rect row{{area.min.x + px(8), top}, {area.max.x - px(8), top + height}};
   const Rect seen = memory(context).scroll.clipped(row);
   const bool over = hovered(seen);
   if (over) canvas().AddRectFilled(row.min, row.max, ink.bg2, px(6));
   draw_mark({area.min.x + px(28), middle}, step.state);
-  text({area.min.x + px(48), middle}, Font::regular, 13,
-       over                              ? ink.text : step.state == LessonState::done ? ink.text2 : ink.text3, step.title,
-       area.width() - px(48 + 16));
+  const ImU32 colour = over ? ink.text : step.state == LessonState::done ? ink.text2 : ink.text3;
+  if (wraps) paragraph(&canvas(), {area.min.x + px(48), middle - lines / 2}, room, 13, 18, colour, step.title);
+  else text({area.min.x + px(48), middle}, Font::regular, 13, colour, step.title);
   if (hot_area(context, key, seen, label, state)) go_to(context, number);
   return height;
 }

@@ -1,0 +1,289 @@
+// The layout test: no screen of any lesson, and no panel of the lab, clips text, overlaps labels or controls,
+// or squeezes the cluster.
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <functional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "base/text.h"
+#include "scenarios/builtin.h"
+#include "tests/ui/layout/layout_check.h"
+#include "tests/ui/shown.h"
+#include "ui/kit/widgets.h"
+#include "ui/views/cluster/cluster_view.h"
+#include "ui/views/panels/panels.h"
+
+namespace paxoscope::ui::screens_test {
+
+struct Viewport {
+  int width;
+  int height;
+  bool lecture;
+  ClusterMinimum lesson_cluster;
+  ClusterMinimum compared_cluster;  ///< Each of the two clusters in a lesson that compares runs.
+};
+
+constexpr Viewport kViewports[] = {{1440, 900, false, {240, 24}, {240, 24}},
+                                   {1366, 768, false, {240, 24}, {240, 24}},
+                                   {1280, 720, true, {340, 28}, {400, 40}},
+                                   {390, 844, false, {170, 16}, {150, 16}}};
+
+constexpr ClusterMinimum kLabCluster{240, 12};
+
+std::vector<LayoutBox> record_frame(Shown& shown) {
+  const LayoutRecorder recorder;
+  shown.app.frame(shown.now += 0.02);
+  return recorder.boxes;
+}
+
+size_t count_clusters(const std::vector<LayoutBox>& boxes) {
+  const auto is_cluster = [](const LayoutBox& box) { return box.kind == LayoutBox::Kind::cluster; };
+  return static_cast<size_t>(std::count_if(boxes.begin(), boxes.end(), is_cluster));
+}
+
+/// Goes through a lesson and its task, always choosing the first answer, and calls `check` on each screen.
+void walk_lesson(Shown& shown, bool lecture, const std::function<void(int)>& check) {
+  constexpr int kMaxScreens = 60;
+  int screen = 0;
+  const auto solve_task = [&] {
+    shown.press("Show a solution");
+    check(++screen);
+    shown.press("Back to the lesson");
+  };
+  for (; screen < kMaxScreens && shown.find("Summary") == nullptr; ++screen) {
+    check(screen);
+    const std::string answer = shown.beginning("Answer: ");
+    const bool open = shown.find("Show what happens") != nullptr || shown.find("Show the answer") != nullptr;
+    if (shown.find("Show a solution") != nullptr) {
+      solve_task();
+    } else if (open && !lecture && answer != "nothing") {
+      shown.press(answer);
+    } else {
+      shown.type(' ');
+    }
+  }
+  REQUIRE(screen < kMaxScreens);
+  check(screen);
+  if (shown.find("Your turn") == nullptr) return;
+  shown.press("Your turn");
+  check(++screen);
+  if (shown.find("Show a solution") != nullptr) solve_task();
+}
+
+void open_lesson(Shown& shown, const BuiltinScenario& lesson, bool lecture) {
+  const auto scenario = load_scenario({lesson.toml, lesson.size}, lesson.id);
+  REQUIRE(scenario.has_value());
+  auto run = Run::create(*scenario, {});
+  REQUIRE(run.has_value());
+  shown.app.open(std::move(*run));
+  shown.settle();
+  if (lecture && !shown.app.lesson_screen().lecture()) shown.type('q');
+}
+
+/// Runs `check` in one subcase for each viewport, named by its width.
+void for_each_viewport(const std::function<void(const Viewport&)>& check) {
+  for (const Viewport& view : kViewports) {
+    SUBCASE(std::to_string(view.width).c_str()) {
+      check(view);
+    }
+  }
+}
+
+TEST_CASE("layout: every screen of every lesson") {
+  size_t count = 0;
+  const BuiltinScenario* all = builtin_scenarios(&count);
+  for_each_viewport([&](const Viewport& view) {
+    Shown shown(App::Fixed(), view.width, view.height);
+    for (size_t i = 0; i < count; ++i) {
+      if (all[i].minutes == 0) continue;
+      open_lesson(shown, all[i], view.lecture);
+      size_t clusters = 0;
+      walk_lesson(shown, view.lecture, [&](int screen) {
+        const std::vector<LayoutBox> boxes = record_frame(shown);
+        clusters += count_clusters(boxes);
+        const ClusterMinimum& minimum =
+            count_clusters(boxes) > 1 ? view.compared_cluster : view.lesson_cluster;
+        const std::string faults = layout_faults(boxes, shown.app.semantics(), minimum);
+        CHECK_MESSAGE(faults.empty(),
+                      concat(all[i].id, " at ", view.width, ", screen ", screen, "\n", faults));
+      });
+      CHECK(clusters > 0);
+    }
+  });
+}
+
+/// Returns the names of the panels and of a phone's pages that the current frame offers.
+std::vector<std::string> tab_names(Shown& shown) {
+  std::set<std::string> known = {"Cluster", "Why"};
+  const Observation seen = shown.app.run()->observe({1, 1});
+  for (const Panel& panel : panels()) known.insert(name_of(panel, seen));
+  std::vector<std::string> names;
+  for (const SemanticItem& item : shown.app.semantics().items()) {
+    const std::string label = label_of(shown.app.semantics(), item);
+    if (static_cast<SemanticRole>(item.role) == SemanticRole::tab && known.contains(label))
+      names.push_back(label);
+  }
+  return names;
+}
+
+/// Opens every tab that can be reached from the current frame, and calls `check` on each.
+void visit_tabs(Shown& shown, std::set<std::string>& visited,
+                const std::function<void(const std::string&)>& check) {
+  for (const std::string& name : tab_names(shown)) {
+    if (shown.find(name) == nullptr || !visited.insert(name).second) continue;
+    shown.press(name);
+    check(name);
+    visit_tabs(shown, visited, check);
+  }
+}
+
+struct LabMoment {
+  const char* scenario;
+  int steps;
+};
+
+/// These cover each kind of server state, reconfiguration, snapshots, seven servers and a violated invariant.
+constexpr LabMoment kLabMoments[] = {{"quorum-loss", 4},   {"replace-one", 4},        {"figure-7", 5},
+                                     {"raft-snapshot", 6}, {"register-inversion", 6}, {"paxos-roles", 4}};
+
+TEST_CASE("layout: every panel of the lab") {
+  for (const Viewport& view : kViewports) {
+    Shown shown(App::Fixed(), view.width, view.height);
+    std::set<std::string> all_tabs;
+    for (const LabMoment& moment : kLabMoments) {
+      REQUIRE(shown.app.load_scenario_by_id(moment.scenario));
+      shown.settle();
+      for (int step = 0; step < moment.steps; ++step) shown.press("Next step");
+      std::set<std::string> visited;
+      visit_tabs(shown, visited, [&](const std::string& tab) {
+        const std::vector<LayoutBox> boxes = record_frame(shown);
+        const std::string faults = layout_faults(boxes, shown.app.semantics(), kLabCluster);
+        CHECK_MESSAGE(faults.empty(),
+                      concat(moment.scenario, " at ", view.width, ", tab ", tab, "\n", faults));
+      });
+      all_tabs.merge(visited);
+      if (shown.find("Cluster") != nullptr) shown.press("Cluster");
+      if (!view.lecture) continue;
+      shown.type('q');
+      const std::vector<LayoutBox> boxes = record_frame(shown);
+      const std::string faults = layout_faults(boxes, shown.app.semantics(), view.lesson_cluster);
+      CHECK_MESSAGE(faults.empty(), concat(moment.scenario, " in presenter mode\n", faults));
+      shown.type('q');
+    }
+    for (const char* tab : {"Logs", "Registers", "History"}) CHECK(all_tabs.contains(tab));
+  }
+}
+
+TEST_CASE("layout: the lab's comparison, which shows both sides' logs") {
+  for (const Viewport& view : kViewports) {
+    Shown shown(App::Fixed(), 1440, 900);
+    REQUIRE(shown.app.load_scenario_by_id("quorum-loss"));
+    shown.settle();
+    shown.press("Compare side by side");
+    shown.press("Raft + PreVote");
+    if (shown.find("Dismiss the notice") != nullptr) shown.press("Dismiss the notice");
+    shown.start(view.width, view.height);
+    shown.to(1'250'000);
+    const std::vector<LayoutBox> boxes = record_frame(shown);
+    const std::string faults = layout_faults(boxes, shown.app.semantics(), kLabCluster);
+    CHECK_MESSAGE(faults.empty(), concat("at ", view.width, "\n", faults));
+    CHECK(count_clusters(boxes) == 2);
+    if (view.width >= 1280) CHECK(shown.count("Left: A's log") + shown.count("Right: A's log") == 2);
+  }
+}
+
+TEST_CASE("layout: practice questions, open and explained") {
+  for (const Viewport& view : kViewports) {
+    if (view.lecture) continue;
+    Shown shown(App::Fixed(), view.width, view.height);
+    for (const exam::Kind& kind : exam::kinds()) {
+      REQUIRE(shown.app.open_exam(exam::plan_id({{kind.number}, 2, 1, true})));
+      shown.settle();
+      const auto check = [&](const char* state) {
+        const std::vector<LayoutBox> boxes = record_frame(shown);
+        const std::string faults = layout_faults(boxes, shown.app.semantics(), view.lesson_cluster);
+        CHECK_MESSAGE(faults.empty(), concat(kind.name, " at ", view.width, ", ", state, "\n", faults));
+      };
+      check("open");
+      shown.type('1');
+      shown.press("Check");
+      check("explained");
+    }
+  }
+}
+
+TEST_CASE("layout: the cluster card shows the end of each log, except on a phone") {
+  Shown shown("quorum-loss", 4, 1440);
+  const Run& run = *shown.app.run();
+  const Observation seen = run.observe({1, 64});
+  const std::vector<LessonStep> steps;
+  const Frame frame{{run.scenario(), steps, run.now_us()}, seen, run.timeline()};
+  for (const ImVec2 size : {ImVec2{670, 340}, ImVec2{600, 270}, ImVec2{358, 260}}) {
+    Selection selection;
+    TimelineView timeline_view;
+    Memory memory;
+    Semantics semantics;
+    std::vector<Command> commands;
+    bool animating = false;
+    Context context{frame, selection, timeline_view, memory, semantics, commands, animating};
+    use_phone(size.x < 400);
+    ImGui::NewFrame();
+    semantics.begin_frame();
+    const LayoutRecorder recorder;
+    draw_cluster(context, {{0, 0}, size}, card_cluster_style());
+    ImGui::EndFrame();
+    CHECK(layout_faults(recorder.boxes, semantics, {240, 20}) == "");
+    const auto is_cell = [](const LayoutBox& box) {
+      return box.kind == LayoutBox::Kind::label && box.name.find('=') != std::string::npos;
+    };
+    CHECK(std::count_if(recorder.boxes.begin(), recorder.boxes.end(), is_cell) == (phone() ? 0 : 15));
+  }
+  use_phone(false);
+}
+
+TEST_CASE("layout: the check reports each kind of fault") {
+  const Screen screen;
+  const auto faults_of = [](const std::function<void(Semantics&)>& draw) {
+    ImGui::NewFrame();
+    const LayoutRecorder recorder;
+    Semantics semantics;
+    semantics.begin_frame();
+    draw(semantics);
+    ImGui::EndFrame();
+    return layout_faults(recorder.boxes, semantics, {200, 20});
+  };
+  const auto write = [](float x, float y, float max_width = 0) {
+    text({x, y}, Font::regular, 13, ink.text, "AppendEntries", max_width);
+  };
+  const Rect box{{20, 20}, {80, 60}};
+  const Rect shifted{{60, 30}, {140, 70}};
+
+  CHECK(faults_of([&](Semantics&) { write(20, 20), write(20, 40); }).empty());
+  CHECK(faults_of([&](Semantics&) { write(20, 20), write(60, 24); }).starts_with("overlap"));
+  CHECK(faults_of([&](Semantics&) { write(20, 20, 40); }).starts_with("truncated"));
+  CHECK(faults_of([&](Semantics&) { write(1400, 20); }).starts_with("clipped"));
+  CHECK(
+      faults_of([&](Semantics&) { write(40, 40), register_label(box, "a message"); }).starts_with("overlap"));
+  CHECK(faults_of([&](Semantics&) {
+          register_label(box, "one"), register_label(shifted, "another");
+        }).starts_with("overlap"));
+  CHECK(faults_of([&](Semantics&) {
+          register_label(box, "a message"), register_server({90, 40}, 20);
+        }).starts_with("overlap"));
+  CHECK(faults_of([&](Semantics&) {
+          register_cluster({{0, 0}, {110, 50}}, 20);
+        }).starts_with("cluster too small"));
+  CHECK(faults_of([&](Semantics&) {
+          register_cluster({{0, 0}, {600, 400}}, 8);
+        }).starts_with("cluster too small"));
+  const auto two_buttons = [&](Semantics& semantics) {
+    semantics.add("one", SemanticRole::button, "One", "", box);
+    semantics.add("two", SemanticRole::button, "Two", "", shifted);
+  };
+  CHECK(faults_of(two_buttons).starts_with("controls overlap"));
+}
+
+}  // namespace paxoscope::ui::screens_test
