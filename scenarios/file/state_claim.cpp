@@ -23,7 +23,8 @@ constexpr Verb kVerbs[] = {
     {"no leader in term", StateKind::no_leader},
     {"cut", StateKind::cut},           {"shadow", StateKind::shadow},     {"cleaned", StateKind::cleaned},
     {"life", StateKind::life},         {"heard", StateKind::heard},       {"elected", StateKind::elected},
-    {"fetched", StateKind::fetched},
+    {"fetched", StateKind::fetched},   {"returned", StateKind::returned}, {"nextIndex", StateKind::next_index},
+    {"matchIndex", StateKind::match_index},
 };
 
 const Verb* take_verb(WordReader& words) {
@@ -119,6 +120,23 @@ Result<void> read_ballot(std::string_view text, StateClaim& claim) {
   return {};
 }
 
+/// Reads "op#3 2".
+Result<void> read_returned(WordReader& words, StateClaim& claim) {
+  const Result<Claim> operation = parse_future_id(words.take());
+  if (!operation) return tl::unexpected<Error>(operation.error());
+  claim.text = operation_id(operation->client, operation->number);
+  claim.result = words.take();
+  if (claim.result.empty()) return fail("expected the value that the operation returned, as in 'returned op#3 2'");
+  return {};
+}
+
+Result<void> read_log_index(std::string_view word, StateClaim& claim) {
+  const auto index = read_number(word, UINT32_MAX);
+  if (!index) return fail(quote(word) + " is not a log index; write a number, as in 'nextIndex C 4'");
+  claim.number = *index;
+  return {};
+}
+
 Result<void> read_rest(WordReader& words, StateClaim& claim) {
   const auto servers = [&] { return put(read_servers(words.take()), claim.servers); };
   const auto value = [&]() -> Result<void> {
@@ -178,6 +196,11 @@ Result<void> read_rest(WordReader& words, StateClaim& claim) {
       done = servers();
       return done ? read_ballot(words.take(), claim) : done;
     case StateKind::fetched: return read_fetched(words, claim);
+    case StateKind::returned: return read_returned(words, claim);
+    case StateKind::next_index:
+    case StateKind::match_index:
+      done = servers();
+      return done ? read_log_index(words.take(), claim) : done;
     case StateKind::none: break;
   }
   return {};

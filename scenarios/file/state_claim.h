@@ -36,6 +36,11 @@ enum class StateKind : uint8_t {
   heard,      ///< `from` heard exactly `servers` in its last heartbeat round, itself included
   elected,    ///< each of `servers` has elected the ballot `number` of `to`
   fetched,    ///< `from` is joining, and has fetched at least `number` entries
+  // Any protocol.
+  returned,   ///< the newest operation `text` succeeded with the result `result`
+  // Raft only.
+  next_index,   ///< the leader of the highest term has this nextIndex, `number`, for each of `servers`
+  match_index,  ///< likewise for matchIndex
 };
 
 struct StateClaim {
@@ -49,6 +54,7 @@ struct StateClaim {
   std::string written = {};           ///< the whole claim, as it was read
   uint32_t incarnation = 1;           ///< For shadow and cleaned.
   std::string stages = {};            ///< For life: "pending,accepted,resolved".
+  std::string result = {};            ///< For returned.
 
   bool operator==(const StateClaim&) const = default;
 };

@@ -1,5 +1,7 @@
 #include "scenarios/lesson/check.h"
 
+#include <algorithm>
+
 #include "base/text.h"
 #include "scenarios/file/lesson_text.h"
 #include "scenarios/lesson/play.h"
@@ -17,8 +19,8 @@ std::vector<const Run*> sides_of(const Run& run) {
   return sides;
 }
 
-/// What is drawn: servers, logs, links, and messages but heartbeats.
-std::string picture_of(const Observation& seen) {
+/// What is drawn: servers, logs, links and messages. Heartbeats count only in the election view, which is about them.
+std::string picture_of(const Observation& seen, StepView view) {
   std::string picture;
   for (const ServerView& server : seen.servers) {
     picture += concat(server_label(server.id), static_cast<int>(server.status), server.role_text, server.epoch.number, ":");
@@ -26,7 +28,7 @@ std::string picture_of(const Observation& seen) {
   }
   for (const LinkView& link : seen.links) picture += link.up ? '+' : '-';
   for (const MessageView& message : seen.messages)
-    if (message.family != MessageFamily::heartbeat) picture += concat(" ", message.id);
+    if (message.family != MessageFamily::heartbeat || view == StepView::election) picture += concat(" ", message.id);
   return picture;
 }
 
@@ -44,6 +46,7 @@ void add_visible_names(const Observation& seen, std::set<std::string>& names) {
       names.insert(cell.label);
       add_epoch(cell.epoch);
     }
+    for (const PendingEntry& pending : server.shadow_log.pending) names.insert(std::to_string(pending.entry.counter));
   }
 }
 
@@ -111,6 +114,7 @@ class LessonChecker {
     const std::vector<LessonStep> lesson = run.lesson();
     std::string before;
     TimeUs before_us = -1;
+    StepView view = StepView::logs;
     for (size_t i = 0; i < steps; ++i) {
       const std::string where = step_name(scenario_, i);
       if (!lesson[i].reached) {
@@ -125,7 +129,8 @@ class LessonChecker {
       }
       check_claims(run, where, scenario_.steps[told_[i]].shows);
       std::string picture;
-      for (const Run* side : sides_of(run)) picture += picture_of(side->observe({1, kMostEntries}));
+      view = scenario_.steps[told_[i]].view.value_or(view);
+      for (const Run* side : sides_of(run)) picture += picture_of(side->observe({1, kMostEntries}), view);
       if (picture == before && lesson[i - 1].question == nullptr) say(where, "nothing on screen has changed since the previous step");
       if (lesson[i].question != nullptr) check_question(run, i);
       check_length(run, where);
@@ -167,8 +172,16 @@ class LessonChecker {
                                                                  " entries; the limit in a lesson is ", kMostEntries));
   }
 
+  /// A lesson may show an invariant being violated, provided that `expect` names that invariant.
+  bool is_expected(const Violation& violation) const {
+    return std::any_of(scenario_.expectations.begin(), scenario_.expectations.end(), [&](const Expectation& expected) {
+      return expected.kind == Expectation::Kind::violated && expected.name == violation.check;
+    });
+  }
+
   void check_end(const Run& run) {
-    for (const Violation& violation : run.violations()) say("", concat("an invariant is violated: ", violation.text));
+    for (const Violation& violation : run.violations())
+      if (!is_expected(violation)) say("", concat("an invariant is violated: ", violation.text));
     for (const ExpectationResult& result : run.expectations())
       if (result.known && !result.held) say("", concat("the expectation ", quote(result.text), " does not hold"));
   }

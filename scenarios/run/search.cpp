@@ -45,7 +45,8 @@ Result<ExploreGoal> parse_goal(const std::vector<std::string>& texts) {
     const auto claim = parse_expectation(text, 1);
     if (!claim) return tl::unexpected<Error>(claim.error());
     const bool of_past = claim->kind == Expectation::Kind::state &&
-                         (claim->state.kind == StateKind::no_leader || claim->state.kind == StateKind::life);
+                         (claim->state.kind == StateKind::no_leader || claim->state.kind == StateKind::life ||
+                          claim->state.kind == StateKind::returned);
     if (of_past || (claim->kind != Expectation::Kind::state && claim->kind != Expectation::Kind::violated))
       return fail(concat(quote(text), " is not a property of a single state; the model checker takes goals such as 'violation', 'chosen x=1' or 'nowhere x=1'"));
     claims.push_back(*claim);

@@ -147,6 +147,34 @@ std::set<std::string> values_of(std::string_view text) {
   }
 }
 
+bool has_returned(const History& history, const StateClaim& claim) {
+  for (uint64_t position = history.length(); position > 0; --position) {
+    const HistoryEvent& event = history.at(position);
+    if (operation_id(event.command.client, event.command.number) == claim.text)
+      return event.kind == HistoryEventKind::ok && event.text.view() == claim.result;
+  }
+  return false;
+}
+
+/// Checks a nextIndex or matchIndex claim against what the newest leader shows for `follower`: "3, 4
+/// replicating".
+bool leader_has_index(const World& world, ServerId follower, const StateClaim& claim) {
+  const World::Host* leader = nullptr;
+  for (const World::Host& host : world.hosts())
+    if (host.status != ServerStatus::down && host.facts.leads &&
+        (leader == nullptr || leader->facts.leads < host.facts.leads))
+      leader = &host;
+  if (leader == nullptr) return false;
+  const ServerView view = view_of(*leader);
+  for (const Field& field : view.fields) {
+    if (field.name != "matchIndex, nextIndex " + server_label(follower)) continue;
+    const auto words = split_words(field.value.text);
+    return claim.kind == StateKind::match_index ? words[0] == concat(claim.number, ",")
+                                                : words[1] == concat(claim.number);
+  }
+  return false;
+}
+
 }  // namespace
 
 bool holds(const StateClaim& claim, const World& world, const ChosenLog& chosen, const Progress& progress) {
@@ -208,6 +236,11 @@ bool holds(const StateClaim& claim, const World& world, const ChosenLog& chosen,
       return world.host(claim.from) != nullptr && holds_at_server(claim, view_of(*world.host(claim.from)));
     case StateKind::life:
       return life_matches(claim, world.lives());
+    case StateKind::returned:
+      return has_returned(world.history(), claim);
+    case StateKind::next_index:
+    case StateKind::match_index:
+      return each([&](const World::Host& host) { return leader_has_index(world, host.id, claim); });
   }
   return false;
 }
