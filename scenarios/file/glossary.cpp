@@ -30,7 +30,13 @@ constexpr GlossaryTerm kTerms[] = {
            "The Paxos role that promises ballots, accepts proposals and remembers both on disk. A value is "
            "chosen by a quorum of acceptors.",
            "acceptor acceptors", "paxos multipaxos"),
-    define("Apply", "applied index",
+    define("AcceptSync", "",
+           "The message with which a new OmniPaxos leader makes a follower's log equal to the log that it "
+           "adopted. That log is final only once a majority has accepted it.",
+           "acceptsync", "omnipaxos"),
+    define("Agreement", "Uniform Agreement",
+           "The safety property of consensus that no two servers decide different values."),
+    define("Apply", "applied index, lastApplied",
            "To execute a log entry's command on the state machine. Every server applies committed entries in "
            "index order.",
            "apply applies applied", kLogs),
@@ -54,9 +60,17 @@ constexpr GlossaryTerm kTerms[] = {
            "quorum-connected server with the highest ballot, regardless of its log."),
     define("Batching", "",
            "Putting several entries into one message or one disk write, so that they share its fixed cost."),
-    define("Byzantine fault", "BFT, Byzantine fault tolerance",
-           "A fault in which a server behaves arbitrarily, for example by lying. None of the protocols in "
-           "Paxoscope tolerates Byzantine faults."),
+    define("Broadcast time", "timing requirement, MTBF",
+           "The time that a server takes to send a request to all others and receive their replies. Raft "
+           "needs it to be much shorter than the election timeout, and that to be much shorter than the mean "
+           "time between failures (MTBF)."),
+    define("Byzantine fault", "BFT, Byzantine fault tolerance, PBFT",
+           "A fault in which a server behaves arbitrarily, for example by lying. Tolerating f such servers "
+           "takes 3f + 1 in all, and none of the protocols in Paxoscope does so."),
+    define("Cancellation", "cancelled future",
+           "The guarantee that a proposed entry will never be decided. A proposer may give it once it knows "
+           "that a majority has accepted a higher ballot's log without the entry; a timeout or an AcceptSync "
+           "alone is not enough."),
     define("Candidate", "",
            "A server that is trying to become leader. In Raft, it has incremented its term and is asking the "
            "others for their votes.",
@@ -94,11 +108,15 @@ constexpr GlossaryTerm kTerms[] = {
     define("Configuration", "membership",
            "The set of servers that make up the cluster and count toward its quorums.",
            "configuration configurations membership"),
-    define("Consensus", "agreement, distributed consensus",
+    define("Consensus", "distributed consensus",
            "The problem of getting several servers to agree on one value despite failures. No two servers may "
            "decide differently, the value must have been proposed, and every correct server should eventually "
            "decide.",
            "consensus"),
+    define("Consistency check", "prevLogIndex, prevLogTerm",
+           "A Raft follower accepts AppendEntries only if its log has an entry at prevLogIndex with the term "
+           "prevLogTerm. Otherwise it rejects the request, and the leader lowers nextIndex and retries.",
+           "prevlogindex prevlogterm", "raft"),
     define("Constrained election", "",
            "A partial partition in which the only quorum-connected server has an outdated log. Raft cannot elect "
            "that server; OmniPaxos can."),
@@ -121,6 +139,9 @@ constexpr GlossaryTerm kTerms[] = {
     define("Disruptive server", "",
            "A partitioned or removed Raft server that keeps incrementing its term and deposes a healthy leader "
            "when its messages get through."),
+    define("Donor", "segment",
+           "In log migration, a server that has the sealed log and sends segments of it to a new server.",
+           "donor donors", "omnipaxos"),
     define("Duelling proposers", "livelock",
            "Two proposers that keep pre-empting each other with higher ballots, so that neither completes phase "
            "2. Random backoff or a single leader ends the livelock."),
@@ -145,6 +166,9 @@ constexpr GlossaryTerm kTerms[] = {
     define("Failure detector", "",
            "A component that suspects servers of having crashed, usually when their heartbeats stop. In an "
            "asynchronous system its suspicions can be wrong."),
+    define("Fault model", "failure model",
+           "The faults that an algorithm is designed to survive. Paxos and Raft allow crashes with recovery "
+           "and lost, late, duplicated or reordered messages, but no lost disks and no Byzantine faults."),
     define("Fault tolerance", "",
            "The ability to keep working despite failures. With majority quorums, 2f + 1 servers tolerate f "
            "crashes."),
@@ -168,6 +192,9 @@ constexpr GlossaryTerm kTerms[] = {
     define("Heartbeat", "",
            "A small periodic message that shows that its sender is alive and reachable.",
            "heartbeat heartbeats", kLogs),
+    define("Heartbeat round", "",
+           "One period of ballot leader election, in which a server asks all others for a reply. Each reply "
+           "carries the round number, the sender's own ballot and whether the sender is quorum-connected."),
     define("History", "",
            "A record of client operations, with the time at which each was invoked, the time at which it "
            "returned, and its result.",
@@ -179,6 +206,8 @@ constexpr GlossaryTerm kTerms[] = {
            "A counter on disk that a server increments each time it starts. It distinguishes the server's "
            "current messages from those it sent before a crash.",
            "incarnation"),
+    define("Integrity", "",
+           "The property of consensus that a server decides at most once, and so never changes its decision."),
     define("Invariant", "",
            "A property that must hold in every reachable state. Paxoscope checks its invariants after every "
            "event.",
@@ -210,7 +239,7 @@ constexpr GlossaryTerm kTerms[] = {
            "The guarantee that every operation appears to take effect atomically at some point between its "
            "invocation and its response. Clients cannot tell the cluster from a single server.",
            "linearizable linearizability"),
-    define("Liveness", "progress, termination",
+    define("Liveness", "progress",
            "A property stating that something good eventually happens, for example that every request is "
            "eventually answered.",
            "liveness"),
@@ -272,7 +301,7 @@ constexpr GlossaryTerm kTerms[] = {
     define("Paxos", "single-decree Paxos, basic Paxos, Synod",
            "Lamport's consensus algorithm for choosing a single value. A proposer first collects promises from a "
            "quorum of acceptors, then asks them to accept a value."),
-    define("Persistent state", "stable storage",
+    define("Persistent state", "stable storage, currentTerm, votedFor",
            "State that a server writes to disk and recovers after a crash, such as Raft's currentTerm, votedFor "
            "and log."),
     define("Pipelining", "",
@@ -338,6 +367,10 @@ constexpr GlossaryTerm kTerms[] = {
     define("Replicated state machine", "state machine replication, SMR, RSM",
            "A way to make a service fault-tolerant: every server applies the same deterministic commands in the "
            "same order, and so reaches the same state."),
+    define("Replication progress", "",
+           "A Raft leader's record for each follower. nextIndex is the next entry to send, a guess that is lowered "
+           "on rejection. matchIndex is the highest entry known to be replicated, which counts toward committing.",
+           "nextindex matchindex", "raft"),
     define("Round trip", "RTT",
            "A message and its reply. A stable leader commits an entry in one round trip to a quorum."),
     define("Safety", "",
@@ -349,7 +382,11 @@ constexpr GlossaryTerm kTerms[] = {
     define("Sequential consistency", "",
            "The guarantee that all operations appear to run in one order that respects each client's own order. "
            "Unlike linearizability, it ignores real time between clients."),
-    define("Shadow log", "shadow entry",
+    define("Shadow entry", "",
+           "The record that identifies a proposal in OmniPaxos: its proposer, that proposer's counter and "
+           "the ballot that it had promised. It is pending, with no index, until it is replicated back to "
+           "the proposer."),
+    define("Shadow log", "",
            "Paxoscope's extension of OmniPaxos that records the proposer, counter and ballot of each proposal "
            "beside the log. It tells a proposer whether its entry was decided or never will be."),
     define("Single-server membership change", "",
@@ -382,6 +419,8 @@ constexpr GlossaryTerm kTerms[] = {
            "Raft's logical clock: a numbered period that begins with an election and has at most one leader. A "
            "server that sees a higher term adopts it and becomes a follower.",
            "term terms", "raft"),
+    define("Termination", "",
+           "The liveness property of consensus that every server that keeps running eventually decides."),
     define("Timestamp", "",
            "In a quorum register, the version of a value: a number plus the identity of the writer. Servers keep "
            "the value with the highest timestamp.",
@@ -395,6 +434,8 @@ constexpr GlossaryTerm kTerms[] = {
            "Of two Raft logs, the one whose last entry has the higher term is more up-to-date. If the terms are "
            "equal, the longer log is.",
            "up-to-date", "raft"),
+    define("Validity", "",
+           "The safety property of consensus that the decided value is one that was proposed."),
     define("View", "view number",
            "In Viewstamped Replication, a numbered period with one fixed primary. It corresponds to a term in "
            "Raft.",

@@ -154,9 +154,11 @@ constexpr SheetEntry kRaftMessages[] = {
     {"RequestVote", "term, lastLogIndex, lastLogTerm, transfer",
      "A candidate asks for a vote. The transfer flag marks an election that the leader requested."},
     {"RequestVote reply", "term, voteGranted",
-     "Grants or refuses the vote. It is sent only once the vote is on disk."},
+     "Grants the vote if the term is not outdated, votedFor is empty or this candidate, and the candidate's "
+     "log is at least as up-to-date. It is sent only once the vote is on disk."},
     {"AppendEntries", "term, prevLogIndex, prevLogTerm, entries[], leaderCommit",
-     "The leader replicates the entries that follow prevLogIndex, and announces its commit index."},
+     "The leader replicates the entries that follow prevLogIndex, and announces its commit index. A follower "
+     "rejects it unless its own entry at prevLogIndex has the term prevLogTerm."},
     {"AppendEntries reply", "term, success, matchIndex or hint index and hint term",
      "On success, reports how much of the leader's log is on disk. On failure, suggests where to retry."},
     {"Heartbeat", "term, round, leaderCommit, matchIndex",

@@ -85,6 +85,8 @@ const Planted kPlanted[] = {
      "step 10 (Still): nothing on screen has changed"},
     {"a switch without consequence", "raft-figure-8", "switch = \"R5.term\"", "switch = \"R6.last_new\"",
      "with R6.last_new disabled, the script does not lead to 'violation decided-agree'"},
+    {"a violation that is expected but not named", "cap-theorem", "\"right violation linearizable\", \"operation", "\"right violation\", \"operation",
+     "an invariant is violated: "},
     {"a rule that is broken all the time", "raft-figure-8", "without = [\"R5.noop\"]", "without = [\"R5.noop\", \"R5.term\"]",
      "an invariant is violated: "},
 };

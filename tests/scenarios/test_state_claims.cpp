@@ -43,6 +43,20 @@ TEST_SUITE("claims of a moment") {
     CHECK_FALSE(shown(*run, "nowhere empty"));
   }
 
+  TEST_CASE("a leader's nextIndex and matchIndex, and a read's result, can be claimed") {
+    const auto repairing = at_step("raft-log-repair", 5);
+    for (const char* claim : {"nextIndex C 2", "matchIndex C 0", "matchIndex A 4"}) CHECK_MESSAGE(shown(*repairing, claim), claim);
+    for (const char* claim : {"nextIndex C 0", "matchIndex C 2", "matchIndex A,C 4"}) CHECK_MESSAGE(!shown(*repairing, claim), claim);
+    CHECK_FALSE(shown(*at_step("raft-state", 2), "matchIndex B 2"));  // every server is down
+    CHECK_FALSE(shown(*at_step("replicated-state-machines", 4), "returned op#3 1"));
+    const auto read = at_step("replicated-state-machines", 5);
+    CHECK(shown(*read, "returned op#3 1"));
+    CHECK_FALSE(shown(*read, "returned op#3 2"));
+    CHECK_FALSE(shown(*read, "returned op#9 1"));
+    for (const char* claim : {"nextIndex C", "matchIndex C x", "nextIndex 4", "returned op#3", "returned x 1"})
+      CHECK_MESSAGE(refused(claim) != "", claim);
+  }
+
   TEST_CASE("each kind tells what is from what is not") {
     const auto five = at_step("raft-five-logs", 3);
     for (const char* claim :

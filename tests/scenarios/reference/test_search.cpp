@@ -60,6 +60,10 @@ TEST_CASE("search: the field's standard terms give a fitting first result") {
                        {"reconfiguration", "Glossary: Reconfiguration"},
                        {"joint consensus", "Glossary: Joint consensus"},
                        {"linearizability", "Glossary: Linearizability"},
+                       {"prevLogTerm", "Glossary: Consistency check"},
+                       {"broadcast time", "Glossary: Broadcast time"},
+                       {"shadow entry", "Glossary: Shadow entry"},
+                       {"fault model", "Glossary: Fault model"},
                        {"snapshot", "Glossary: Snapshot"}});
 }
 
@@ -92,7 +96,7 @@ TEST_CASE("search: case, hyphens, plurals, spelling variants and question words 
                        {"stopsigns", "Glossary: Stop-sign"},
                        {"linearisability", "Glossary: Linearizability"},
                        {"dueling proposer", "Glossary: Duelling proposers"},
-                       {"canceling a future", "Lessons: Cancelling a future"},
+                       {"canceling a future", "Lessons: Resolving and cancelling futures"},
                        {"pre-vote", "Glossary: PreVote"},
                        {"append entries", "Messages and variables: AppendEntries"},
                        {"match_index", "Messages and variables: matchIndex[]"},

@@ -119,7 +119,7 @@ TEST_CASE(
   }
   CHECK(visit.find("Play") != nullptr);
   visit.press("Scenario");
-  visit.press("Log replication");
+  visit.press("What is consensus?");
   CHECK(visit.find("Menu") != nullptr);
   visit.start();
   visit.type('q');

@@ -67,7 +67,7 @@ TEST_CASE("the course map's tabs lead to the experiments and to practice") {
 TEST_CASE("on a phone, only the current track starts expanded") {
   Shown shown("quorum-loss", 0, 390);
   shown.press("Scenario");
-  CHECK(shown.find("Log replication") != nullptr);
+  CHECK(shown.find("What is consensus?") != nullptr);
   CHECK(shown.find("Voting twice in a term") == nullptr);
   shown.press("Track: Break it");
   CHECK(shown.find("Voting twice in a term") != nullptr);

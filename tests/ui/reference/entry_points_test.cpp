@@ -9,7 +9,7 @@ namespace paxoscope::ui::reference_test {
 
 void open_first_lesson(Shown& shown) {
   shown.press("Scenario");
-  shown.press("Log replication");
+  shown.press("What is consensus?");
   REQUIRE(shown.app.lesson_screen().in_front());
 }
 
@@ -49,8 +49,8 @@ TEST_CASE("search entry: the caption of a first step skips the lesson's opening 
       std::find_if(steps.begin(), steps.end(), [](const ScenarioStep& step) { return !step.title.empty(); });
   REQUIRE(first != steps.end());
   type_text(shown, "/" + first->text.substr(0, first->text.find(' ', 50)));
-  REQUIRE(shown.value("Log replication").starts_with("Raft. Step 1: "));
-  shown.press("Log replication");
+  REQUIRE(shown.value("What is consensus?").starts_with("Paxos. Step 1: "));
+  shown.press("What is consensus?");
   CHECK(shown.app.lesson_screen().step() == 0);
   CHECK(shown.app.standing()->memo != at_hook);
 }

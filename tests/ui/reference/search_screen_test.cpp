@@ -15,6 +15,7 @@ void search_from_map(Shown& shown, std::string_view query) {
 
 TEST_CASE("search screen: results are grouped, three each, until a group is expanded") {
   Shown shown("quorum-loss", 0, 1440);
+  shown.start(1440, 2000);  // Every group is in sight.
   search_from_map(shown, "shadow log");
   CHECK(shown.value("Search") == "shadow log");
   CHECK(shown.value("Glossary") != "nothing");
@@ -62,7 +63,7 @@ TEST_CASE("search screen: a query without results offers the nearest terms") {
   CHECK(shown.value("Search") == "Quorum");
   CHECK(shown.find("Quorum") != nullptr);
   shown.press("Close the search");
-  CHECK(shown.find("Log replication") != nullptr);
+  CHECK(shown.find("What is consensus?") != nullptr);
 }
 
 TEST_CASE("search screen: a click beside the results closes them and opens nothing") {

@@ -38,13 +38,12 @@ struct HomeTopic {
   TopicPicture* picture;
 };
 constexpr HomeTopic kHomeTopics[] = {
-    {"Ballots", "Why does a higher ballot take over from a lower one?", "paxos-second-proposer",
-     draw_ballots_picture},
+    {"Ballots", "Why does a higher ballot take over from a lower one?", "omni-ballots", draw_ballots_picture},
     {"Leader changes", "Who takes over when the leader crashes or is cut off?", "omni-silence",
      draw_leader_change_picture},
-    {"Replicated logs", "When is an entry committed, and when can it still be lost?", "raft-one-entry",
+    {"Replicated logs", "When is an entry decided, and how do followers catch up?", "omni-sequence-paxos",
      draw_logs_picture},
-    {"Shadow-log futures", "How does a client learn whether its proposal was decided?", "client-no",
+    {"Shadow-log futures", "How does a client learn whether its proposal was decided?", "omni-shadow-log",
      draw_futures_picture},
     {"Reconfiguration", "How do you replace a server while the cluster keeps running?", "members-replace",
      draw_reconfiguration_picture},
