@@ -1,14 +1,17 @@
 # The scenarios: their files as byte arrays, what loads and plays them, and the command.
 
 # First the lessons, in the order in which they are taught; then what a newcomer to the lab should meet; then whatever else is there.
-set(first_scenarios raft-one-entry raft-leader-gone raft-two-candidates raft-five-logs raft-figure-7 raft-figure-8
-    raft-slow-disk raft-full-disk raft-read raft-return raft-one-way raft-log-full
-    paxos-one-value paxos-second-proposer paxos-lost-prepare paxos-three-hold paxos-duel
+set(first_scenarios what-is-consensus replicated-state-machines majorities-and-quorums safety-liveness-flp cap-theorem
+    raft-one-entry raft-leader-gone raft-two-candidates raft-five-logs raft-log-repair raft-figure-7 raft-figure-8
+    raft-request-vote raft-state raft-slow-disk raft-full-disk raft-timing raft-read raft-return raft-one-way raft-lease raft-log-full
+    paxos-one-value paxos-three-roles paxos-second-proposer paxos-highest-ballot paxos-lost-prepare paxos-three-hold paxos-duel
     paxos-one-prepare paxos-figure-8 paxos-quorum-sizes vr-view-change
-    omni-silence omni-links-fail omni-behind omni-chain
-    register-first register-two-readers history-order client-no-answer client-no client-again
-    members-three-to-five members-one-by-one members-replace
+    omni-sequence-paxos omni-ballots omni-election omni-silence omni-links-fail omni-behind omni-chain
+    omni-shadow-log omni-futures client-no omni-cleanup members-replace omni-migration
+    register-first register-two-readers history-order client-no-answer client-again
+    members-three-to-five members-one-by-one
     break-votes break-disk break-longest break-quorums break-no
+    fault-model
     steady-replication leader-crash quorum-loss constrained-election chained snapshot
     replace-one named-leader remove-leader replace-majority replace-all grow-shrink donor-crash joiner-crash old-majority-down
     append-resolve lost-accept lost-decide cancelled resubmit acceptsync-five acceptsync-three own-future travelling-index

@@ -10,17 +10,28 @@ namespace paxoscope::exam {
 
 namespace {
 
+constexpr const char* kQuorums = "Quorums and partitions";
+constexpr const char* kReplication = "Log replication";
+constexpr const char* kLeaderChanges = "Leader changes";
+constexpr const char* kBallots = "Ballots and promises";
+constexpr const char* kFutures = "Shadow-log futures";
+constexpr const char* kConsistency = "Reads and consistency";
+constexpr const char* kTopics[] = {kQuorums, kReplication, kLeaderChanges, kBallots, kFutures, kConsistency};
+
 constexpr Kind kKinds[] = {
-    {1, "Leader election", "Who can win?", "Raft", draw_election},
-    {2, "Uncommitted entries", "Can the entry be lost?", "Raft", draw_lost_entry},
-    {3, "Reads and leases", "Can the leader serve the read?", "Raft", draw_read},
-    {4, "Acceptor replies", "How does the acceptor reply?", "Paxos", draw_acceptor},
-    {5, "Accepted and chosen", "Can the value still be chosen?", "Paxos", draw_old_request},
-    {6, "Linearizability", "Is this history linearizable?", "Quorum register", draw_history},
-    {7, "Log Matching", "Which log is possible?", "Raft", draw_log},
-    {8, "Commit index", "How far can the leader commit?", "Raft", draw_commit},
-    {9, "Quorum sizes", "How many servers may fail?", "Quorum register", draw_quorums},
-    {10, "Network partitions", "Which group can commit?", "Raft", draw_partition},
+    {1, "Leader election", "Who can win?", "Raft", draw_election, kLeaderChanges, "raft-five-logs"},
+    {2, "Uncommitted entries", "Can the entry be lost?", "Raft", draw_lost_entry, kReplication, "raft-figure-8"},
+    {3, "Reads and leases", "Can the leader serve the read?", "Raft", draw_read, kConsistency, "raft-lease"},
+    {4, "Acceptor replies", "How does the acceptor reply?", "Paxos", draw_acceptor, kBallots, "paxos-lost-prepare"},
+    {5, "Accepted and chosen", "Can the value still be chosen?", "Paxos", draw_old_request, kBallots, "paxos-three-hold"},
+    {6, "Linearizability", "Is this history linearizable?", "Quorum register", draw_history, kConsistency, "history-order"},
+    {7, "Log Matching", "Which log is possible?", "Raft", draw_log, kReplication, "raft-log-repair"},
+    {8, "Commit index", "How far can the leader commit?", "Raft", draw_commit, kReplication, "raft-figure-8"},
+    {9, "Quorum sizes", "How many servers may fail?", "Quorum register", draw_quorums, kQuorums, "break-quorums"},
+    {10, "Network partitions", "Which group can commit?", "Raft", draw_partition, kQuorums, "majorities-and-quorums"},
+    {11, "Ballot leader election", "Who is elected?", "OmniPaxos", draw_ballot_election, kLeaderChanges, "omni-election"},
+    {12, "Adopting a log", "Which log is adopted?", "OmniPaxos", draw_adopted_log, kLeaderChanges, "omni-silence"},
+    {13, "Futures", "Resolved, cancelled or open?", "OmniPaxos", draw_future, kFutures, "omni-futures"},
 };
 
 constexpr uint32_t kMostDraws = 200'000;
@@ -34,6 +45,8 @@ constexpr std::string_view kExam = "exam-", kPractice = "practice-";
 }  // namespace
 
 std::span<const Kind> kinds() { return kKinds; }
+
+std::span<const char* const> topics() { return kTopics; }
 
 const Kind* find_kind(uint32_t number) {
   const auto* found = std::find_if(std::begin(kKinds), std::end(kKinds), [&](const Kind& kind) { return kind.number == number; });

@@ -81,11 +81,15 @@ struct Kind {
   const char* protocol;   ///< "Raft"
   /// One draw; nothing: the run makes no good question.
   bool (*draw)(Rng& rng, Level level, Question& question);
+  const char* topic = "";   ///< The heading under which it is listed with related kinds: "Leader changes".
+  const char* lesson = "";  ///< The id of the built-in lesson that teaches the answer.
 };
 
 /// Ascending by number.
 std::span<const Kind> kinds();
 const Kind* find_kind(uint32_t number);
+/// Returns every Kind::topic once, in teaching order.
+std::span<const char* const> topics();
 
 /// `kind` is one of kinds().
 Question make_question(uint32_t kind, uint64_t seed, Level level = Level::medium);

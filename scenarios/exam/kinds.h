@@ -15,5 +15,8 @@ bool draw_log(Rng& rng, Level level, Question& question);           // 7
 bool draw_commit(Rng& rng, Level level, Question& question);        // 8
 bool draw_quorums(Rng& rng, Level level, Question& question);       // 9
 bool draw_partition(Rng& rng, Level level, Question& question);     // 10
+bool draw_ballot_election(Rng& rng, Level level, Question& question);  // 11
+bool draw_adopted_log(Rng& rng, Level level, Question& question);      // 12
+bool draw_future(Rng& rng, Level level, Question& question);           // 13
 
 }  // namespace paxoscope::exam

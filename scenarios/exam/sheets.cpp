@@ -40,7 +40,9 @@ std::string logs(const Observation& seen, ServerId hidden) {
                   : concat("<td", index <= server.decided_index ? " class=\"final\"" : "", ">", epoch_label(cell->epoch), "<small>", xml_escaped(cell->label), "</small></td>");
     }
   }
-  return html + "</tr></table><p><small>Each entry shows its term above its command. Shaded entries are known to be committed.</small></p>";
+  const char* key = seen.has_shadow_log ? "Each entry shows the ballot in which it was first appended. Shaded entries are known to be decided."
+                                        : "Each entry shows its term above its command. Shaded entries are known to be committed.";
+  return concat(html, "</tr></table><p><small>", key, "</small></p>");
 }
 
 std::string acceptors(const Observation& seen) {
@@ -98,7 +100,8 @@ std::string picture(const Question& question) {
     case 5: return acceptors(seen);
     case 6: return history(seen);
     case 9: return "";
-    case 10: return links(seen);
+    case 10:
+    case 11: return links(seen);
     default: return logs(seen, question.hidden);
   }
 }

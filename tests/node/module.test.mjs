@@ -20,7 +20,7 @@ function withRun(id, options, body) {
 }
 
 test('the lessons come first, then the other scenarios', () => {
-  assert.deepEqual(kScenarios.slice(0, 3), ['raft-one-entry', 'raft-leader-gone', 'raft-two-candidates']);
+  assert.deepEqual(kScenarios.slice(0, 3), ['what-is-consensus', 'replicated-state-machines', 'majorities-and-quorums']);
   const lessons = kScenarios.indexOf('steady-replication');
   assert.ok(lessons >= 35);
   assert.ok(kScenarios.slice(lessons).includes('quorum-loss'));

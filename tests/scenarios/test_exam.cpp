@@ -6,6 +6,7 @@
 #include <set>
 
 #include "base/text.h"
+#include "scenarios/builtin.h"
 #include "scenarios/exam/question_text.h"
 #include "scenarios/exam/result_code.h"
 #include "tests/effort.h"
@@ -231,6 +232,43 @@ Right partitions(const Question& question, const Run& run) {
   return right.empty() ? Right{"None of them"} : right;
 }
 
+/// Omni-Paxos, ballot leader election: a quorum-connected server takes over unless it hears a quorum-connected leader.
+Right ballot_elections(const Question&, const Run& run) {
+  const Observation seen = run.observe({1, 1});
+  std::map<ServerId, std::set<ServerId>> neighbours;
+  for (const LinkView& link : seen.links)
+    if (link.up) neighbours[link.from].insert(link.to);
+  const auto connected = [&](ServerId id) { return (neighbours[id].size() + 1) * 2 > seen.servers.size(); };
+  const ServerId leader = seen.servers.front().epoch.owner;
+  Right right;
+  for (const ServerView& server : seen.servers)
+    if (server.id != leader && connected(server.id) && !(connected(leader) && neighbours[server.id].count(leader) != 0))
+      right.insert(server_label(server.id) + " takes over");
+  if (!right.empty()) return right;
+  return {connected(leader) ? server_label(leader) + " stays the leader" : "No server"};
+}
+
+/// Sequence Paxos, prepare phase: the highest (accepted ballot, length), read from the options and the logs on screen.
+Right adopted_logs(const Question& question, const Run& run) {
+  const Observation seen = run.observe({1, 64});
+  std::map<std::pair<std::string, LogIndex>, Right> ranked;
+  for (const Option& option : question.options)
+    ranked[{option.words.substr(option.words.rfind(' ')), seen.servers[option.words[0] - 'A'].log_length}].insert(option.words);
+  return ranked.rbegin()->second;
+}
+
+/// A future is settled once its proposer is among a majority that has accepted the new log, by whether that log has the entry.
+Right futures(const Question& question, const Run& run) {
+  const Observation seen = run.observe({1, 64});
+  const size_t list = question.detail.find("only by ");
+  const std::string accepted = question.detail.substr(list, question.detail.find('.', list) - list);
+  const char proposer = question.detail.front();
+  const auto count = std::count_if(accepted.begin(), accepted.end(), [](char c) { return c >= 'A' && c <= 'Z'; });
+  if (static_cast<size_t>(count) * 2 <= seen.servers.size() || accepted.find(proposer) == std::string::npos) return {"Still open"};
+  const std::vector<LogCell>& log = seen.servers[proposer - 'A'].cells;
+  return {std::any_of(log.begin(), log.end(), [](const LogCell& cell) { return cell.label == "x=1"; }) ? "Resolved" : "Cancelled"};
+}
+
 Right second_way(const Question& question, Run& run) {
   switch (question.kind) {
     case 1: return elections(question, run);
@@ -243,6 +281,9 @@ Right second_way(const Question& question, Run& run) {
     case 8: return commits(question, run);
     case 9: return quorums(question, run);
     case 10: return partitions(question, run);
+    case 11: return ballot_elections(question, run);
+    case 12: return adopted_logs(question, run);
+    case 13: return futures(question, run);
     default: FAIL("no second way for kind ", question.kind);
   }
   return {};
@@ -254,7 +295,7 @@ TEST_SUITE("exam") {
   TEST_CASE("each answer is the one that the papers' rules give") {
     for (const Kind& kind : kinds()) {
       uint64_t draws = 0;
-      const bool searched = kind.number == 2 || kind.number == 3 || kind.number == 5 || kind.number == 7;
+      const bool searched = kind.number == 2 || kind.number == 3 || kind.number == 5 || kind.number == 7 || kind.number >= 11;
       const uint64_t count = kind.number == 9 ? 135 : effort(searched ? 300 : 10'000, 25, 5);
       std::map<std::string, uint64_t> answers;
       for (uint64_t seed = 1; seed <= count; ++seed) {
@@ -298,6 +339,19 @@ TEST_SUITE("exam") {
     CHECK(read_plan("exam-hard-9.1-7-12").value() == Plan{{9, 1}, 7, 12, false, Level::hard});
     CHECK(plan_id({{4}, 1, 10, true, Level::easy}) == "practice-easy-4-1-10");
     CHECK(!read_plan("exam-easy-hard-1-1-10"));
+  }
+
+  TEST_CASE("every kind has a listed topic and names a built-in lesson") {
+    size_t count = 0;
+    const BuiltinScenario* builtins = builtin_scenarios(&count);
+    std::set<std::string> used;
+    for (const Kind& kind : kinds()) {
+      CAPTURE(kind.number);
+      used.insert(kind.topic);
+      CHECK(std::any_of(builtins, builtins + count,
+                        [&](const BuiltinScenario& one) { return one.minutes != 0 && std::string_view(one.id) == kind.lesson; }));
+    }
+    CHECK(used == std::set<std::string>(topics().begin(), topics().end()));
   }
 
   TEST_CASE("quorums that do not meet let a read miss a write, and one failure too many stops everybody") {
@@ -360,7 +414,7 @@ TEST_SUITE("exam") {
     const Plan plan{{9, 1}, 7, 12, false};
     CHECK(plan_id(plan) == "exam-9.1-7-12");
     CHECK(read_plan(plan_id(plan)).value() == plan);
-    for (const char* bad : {"exam", "exam-", "exam-13-1-10", "exam-1-1-0", "exam-1-1-51", "exam-1-x-10", "exam-1-1-10-2", "raft-figure-8"})
+    for (const char* bad : {"exam", "exam-", "exam-14-1-10", "exam-1-1-0", "exam-1-1-51", "exam-1-x-10", "exam-1-1-10-2", "raft-figure-8"})
       CHECK(!read_plan(bad));
     std::vector<Question> asked;
     std::set<std::string> texts;

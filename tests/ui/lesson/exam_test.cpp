@@ -33,6 +33,28 @@ TEST_CASE("every kind of question is asked, answered and explained by a run, on 
     }
 }
 
+TEST_CASE("a wrong practice answer links to the lesson that teaches it, and a right one does not") {
+  const exam::Question question = exam::make_question(13, 2);
+  for (const exam::Option& option : question.options) {
+    Shown shown("quorum-loss", 0, 1440);
+    std::string opened;
+    shown.app.platform().open_scenario = [&](const std::string& id) {
+      opened = id;
+      return true;
+    };
+    REQUIRE(shown.app.open_exam("practice-13-2-2"));
+    shown.settle();
+    const std::string link = "Lesson: Resolving and cancelling futures";
+    shown.press("Answer: " + option.words);
+    CHECK(shown.find(link) == nullptr);
+    shown.press("Check");
+    REQUIRE((shown.find(link) == nullptr) == option.right);
+    if (option.right) continue;
+    shown.press(link);
+    CHECK(opened == "omni-futures");
+  }
+}
+
 TEST_CASE("on a phone two bars of a history overlap only if their operations do, and gaps can be seen") {
   Shown shown("quorum-loss", 0, 390);
   for (uint64_t seed = 1; seed <= 20; ++seed) {

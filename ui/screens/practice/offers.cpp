@@ -20,6 +20,47 @@ void open_plan(Context& context, exam::Plan plan) {
 
 std::string practice_chip_label(const exam::Kind& kind) { return concat(kind.protocol, ": ", kind.asks); }
 
+/// Opens an exam on all kinds. There are more kinds than questions, so the first kind differs from moment to moment.
+void open_mixed_exam(Context& context, exam::Level level) {
+  exam::Plan plan{.level = level};
+  const std::span<const exam::Kind> kinds = exam::kinds();
+  const auto first = static_cast<size_t>(context.frame.now_s * 1000);
+  for (size_t i = 0; i < plan.count; ++i) plan.kinds.push_back(kinds[(first + i) % kinds.size()].number);
+  open_plan(context, plan);
+}
+
+/// Where each topic's heading and each kind's button go.
+struct TopicList {
+  std::vector<std::pair<const char*, ImVec2>> headings;
+  std::vector<std::pair<const exam::Kind*, Rect>> chips;
+  float bottom = 0;
+};
+
+/// Gives each topic a row of buttons, which wraps if necessary. Its heading is beside the row, or above it if `narrow`.
+TopicList lay_out_topics(ImVec2 top_left, float right, float height, bool narrow) {
+  const float gap = px(8), left = top_left.x + (narrow ? 0 : px(176)), heading = narrow ? px(28) : height;
+  TopicList list;
+  float y = top_left.y;
+  for (const char* topic : exam::topics()) {
+    list.headings.emplace_back(topic, ImVec2(top_left.x, y + heading / 2));
+    if (narrow) y += heading;
+    float x = left;
+    for (const exam::Kind& kind : exam::kinds()) {
+      if (std::string_view(kind.topic) != topic) continue;
+      const float width = std::min(text_width(Font::semibold, 13, practice_chip_label(kind)) + px(28), right - left);
+      if (x + width > right && x > left) {
+        x = left;
+        y += height + gap;
+      }
+      list.chips.emplace_back(&kind, Rect{{x, y}, {x + width, y + height}});
+      x += width + gap;
+    }
+    y += height + gap;
+  }
+  list.bottom = y;
+  return list;
+}
+
 /// One button for each level, side by side in `row`.
 void draw_levels(Context& context, const Rect& row, exam::Level& chosen) {
   const float gap = px(4), width = (row.width() - 2 * gap) / 3;
@@ -56,19 +97,10 @@ float draw_due(Context& context, ImVec2 top_left, float width, const Rect& sight
 float draw_exam_offers(Context& context, ImVec2 top_left, float width, const Rect& sight) {
   const float height = px(phone() ? 44 : 32), gap = px(8), left = top_left.x + px(16), right = top_left.x + width - px(16);
   // Where the chips go is known first: the card lies under them.
-  std::vector<Rect> places;
   const bool narrow = width < px(640);  // the levels have a row of their own
-  float x = left, y = top_left.y + px(56) + (narrow ? height + 2 * gap : 0);
+  const TopicList list = lay_out_topics({left, top_left.y + px(56) + (narrow ? height + 2 * gap : 0)}, right, height, narrow);
   exam::Level& level = context.memory.of<exam::Plan>("exam offers").level;
-  exam::Plan all{.level = level};
-  for (const exam::Kind& kind : exam::kinds()) {
-    all.kinds.push_back(kind.number);
-    const float wide = std::min(text_width(Font::semibold, 13, practice_chip_label(kind)) + px(28), right - left);
-    if (x + wide > right && x > left) x = left, y += height + gap;
-    places.push_back({{x, y}, {x + wide, y + height}});
-    x += wide + gap;
-  }
-  const float bottom = y + height + px(16);
+  const float bottom = list.bottom + px(8);
   rounded_rect(canvas(), top_left, {top_left.x + width, bottom}, px(8), ink.bg1, ink.line, px(1));
   const Rect begin{{right - px(148), top_left.y + px(10)}, {right, top_left.y + px(10) + height}};
   const float words = text(canvas(), {left, top_left.y + px(27)}, Align::left, Font::semibold, 16, ink.text, "Practice");
@@ -81,13 +113,12 @@ float draw_exam_offers(Context& context, ImVec2 top_left, float width, const Rec
   const auto seen = [&](const Rect& rect) { return rect.min.y >= sight.min.y && rect.max.y <= sight.max.y; };
   if (seen(levels)) draw_levels(context, levels, level);
   if (seen(begin) && button(context, "exam all", begin, ButtonStyle::primary, "10-question exam", "10-question exam", nullptr))
-    open_plan(context, all);
-  for (size_t i = 0; i < places.size(); ++i) {
-    const exam::Kind& kind = exam::kinds()[i];
-    if (seen(places[i]) && button(context, concat("practice ", kind.number), places[i], ButtonStyle::outline,
-                                  concat("Practice: ", kind.name, ", ", kind.protocol), practice_chip_label(kind), nullptr))
-      open_plan(context, {{kind.number}, 1, 10, true, level});
-  }
+    open_mixed_exam(context, level);
+  for (const auto& [topic, position] : list.headings) text(canvas(), position, Align::left, Font::semibold, 13, ink.text2, topic);
+  for (const auto& [kind, chip] : list.chips)
+    if (seen(chip) && button(context, concat("practice ", kind->number), chip, ButtonStyle::outline,
+                             concat("Practice: ", kind->name, ", ", kind->protocol), practice_chip_label(*kind), nullptr))
+      open_plan(context, {{kind->number}, 1, 10, true, level});
   return bottom - top_left.y;
 }
 

@@ -10,6 +10,7 @@
 #include "ui/chrome/navigation.h"
 #include "ui/kit/widgets.h"
 #include "ui/chrome/lms_package.h"
+#include "ui/screens/practice/lesson_link.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -18,7 +19,7 @@ constexpr LogWindow kWindow{1, 24};
 constexpr double kPlayedPerSecondUs = 12'500, kLeastSeconds = 1, kMostSeconds = 7;
 constexpr uint32_t kElections = 1, kReads = 3, kHistories = 6, kLogs = 7;
 
-bool is_about_sets(const exam::Question& question) { return question.kind == 9 || question.kind == 10; }
+bool is_about_sets(const exam::Question& question) { return question.kind >= 9 && question.kind <= 11; }
 
 /// "Leader election", "Mixed topics, hard"
 std::string subject_of(const exam::Plan& plan) {
@@ -261,6 +262,7 @@ float ExamScreen::draw_head(Context& context, const Rect& head, LessonForm form)
   say("exam title", SemanticRole::heading, fitted(large, head.width(), px(large.css_line) * (phone ? 2.5f : 1.5f), heading), heading);
   y += px(4);
   say("exam text", SemanticRole::text, {sizes_of(form).text, sizes_of(form).text_line, ink.text2, false, 0, align}, open ? question.detail : reason());
+  if (!open && !now().right()) y += draw_lesson_link(context, {head.min.x, y}, head.width(), *exam::find_kind(question.kind));
   return y;
 }
 

@@ -1,0 +1,70 @@
+#include "scenarios/exam/omnipaxos_draft.h"
+
+#include "base/text.h"
+
+namespace paxoscope::exam {
+
+namespace {
+
+/// Long enough for a heartbeat exchange and a whole leader change, at 10 ms per message.
+constexpr TimeUs kRoundUs = 60'000;
+/// A server whose first ballot is too low is refused, and needs further rounds to raise it.
+constexpr int kMaxTakeOverRounds = 5;
+
+void end_round(Draft& run, ServerSet servers) {
+  for (const ServerId id : servers_in(servers)) run.act(concat("fire ", server_label(id), " election"));
+}
+
+}  // namespace
+
+Draft start_omnipaxos(const char* title, uint32_t servers, ServerId leader) {
+  Draft run({title, "omnipaxos", servers, concat("first_leader = \"", server_label(leader), "\"\n"),
+             "[options]\nresubmit = false\nrelay = false\n", "30s"},
+            1);
+  for (int round = 0; round < 2; ++round) run_heartbeat_round(run, all_servers(servers));
+  PAXO_ASSERT(run.host(leader).facts.leads);
+  return run;
+}
+
+void run_heartbeat_round(Draft& run, ServerSet servers) {
+  end_round(run, servers);
+  run.pass(kRoundUs);
+}
+
+void connect_star(Draft& run, ServerId centre, ServerSet group) {
+  const ServerSet others = all_servers(static_cast<uint32_t>(run.world().hosts().size())) & ~group;
+  run.act("heal all");
+  run.act("only " + server_label(centre));
+  for (const ServerId id : servers_in(others & ~server_bit(centre))) run.act("isolate " + server_label(id));
+}
+
+std::optional<Draft> take_over(Draft& run, ServerId leader, ServerSet group) {
+  connect_star(run, leader, group);
+  std::optional<Draft> preparing;
+  Epoch ballot = run.host(leader).facts.promised;
+  const auto note_new_ballot = [&] {
+    if (run.host(leader).facts.promised == ballot) return;
+    ballot = run.host(leader).facts.promised;
+    preparing = run;
+  };
+  for (int round = 0; round < kMaxTakeOverRounds; ++round) {
+    end_round(run, group);
+    note_new_ballot();
+    const TimeUs end_us = run.world().now_us() + kRoundUs;
+    while (run.step(end_us)) {
+      note_new_ballot();
+      if (preparing && run.host(leader).facts.leads == ballot) return preparing;
+    }
+  }
+  return std::nullopt;
+}
+
+Epoch accepted_ballot(const Draft& run, ServerId server) {
+  ServerView view;
+  run.host(server).server->describe({1, 1}, view);
+  for (const Field& field : view.fields)
+    if (field.name == "Accepted ballot") return field.value.epoch;
+  return {};
+}
+
+}  // namespace paxoscope::exam

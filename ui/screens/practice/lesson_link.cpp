@@ -1,0 +1,37 @@
+#include "ui/screens/practice/lesson_link.h"
+
+#include <algorithm>
+#include <cmath>
+#include <span>
+
+#include "base/text.h"
+#include "scenarios/builtin.h"
+#include "ui/chrome/lms_package.h"
+#include "ui/kit/draw.h"
+#include "ui/kit/widgets.h"
+
+namespace paxoscope::ui {
+
+float draw_lesson_link(Context& context, ImVec2 top_left, float width, const exam::Kind& kind) {
+  size_t count = 0;
+  const BuiltinScenario* first = builtin_scenarios(&count);
+  const std::span scenarios(first, count);
+  const auto lesson = std::find_if(scenarios.begin(), scenarios.end(), [&](const BuiltinScenario& one) {
+    return std::string_view(one.id) == kind.lesson;
+  });
+  if (lesson == scenarios.end() || in_lms_package()) return 0;
+
+  const std::string label = concat("Lesson: ", lesson->title);
+  const auto width_for = [](const std::string& word) {
+    return text_width(Font::semibold, 13, word) + px(28);
+  };
+  const std::string word = width_for(label) <= width ? label : "Open the lesson";
+  const float left = phone() ? top_left.x : std::round(top_left.x + (width - width_for(word)) / 2);
+  const float top = top_left.y + px(6), height = px(phone() ? 44 : 28);
+  if (button(context, "exam lesson", {{left, top}, {left + width_for(word), top + height}},
+             ButtonStyle::outline, label, word, nullptr))
+    context.commands.push_back({.kind = Command::Kind::load_scenario, .text = lesson->id});
+  return px(6) + height;
+}
+
+}  // namespace paxoscope::ui

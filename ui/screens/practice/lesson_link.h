@@ -1,0 +1,14 @@
+// The link from a wrong answer to the lesson that teaches the right one.
+#pragma once
+
+#include "scenarios/exam/exam.h"
+#include "ui/kit/view.h"
+
+namespace paxoscope::ui {
+
+/// Draws a button that opens the lesson for questions of `kind`, just below `top_left` and within `width`.
+/// It is centred, except on a phone. Returns the height that it takes, which is 0 inside an LMS package,
+/// where leaving the exam would end the attempt.
+float draw_lesson_link(Context& context, ImVec2 top_left, float width, const exam::Kind& kind);
+
+}  // namespace paxoscope::ui
