@@ -80,7 +80,8 @@ test('progress is there after a reload, and on another device by its link', asyn
   await withPage({hash: new URL(link).hash, size: [390, 844]}, async (page, {press, settled}) => {
     assert.doesNotMatch(page.url(), /#progress/);
     await settled();
-    await press('Lesson');
+    await press('Menu');
+    await press('Show: Course');
     assert.equal(await onward(page).count(), 1);
   });
 });

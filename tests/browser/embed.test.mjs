@@ -123,7 +123,7 @@ test('what it does not understand it answers with one sentence', async () => {
     assert.match((await ask('delete')).error, /no call named 'delete'/);
     assert.match((await ask('constructor')).error, /no call/);
     assert.match((await ask('perform', 'make coffee')).error, /\w/);
-    assert.match((await ask('open', '#v9/x')).error, /newer Paxoscope/);
+    assert.match((await ask('open', '#v9/x')).error, /newer version of Paxoscope/);
     assert.match((await ask('step', 1, 2, 3)).error, /at most 2 /);
     await post({paxoscope: 2, id: 'later', call: 'position'});
     const reply = await until(() => page.evaluate(() => window.heard.find(({id}) => id === 'later')), 'an answer to another version');

@@ -94,7 +94,8 @@ for (const [ratio, size] of kScreens.slice(0, effort(3, 1))) {
   });
 
   test(`ratio ${ratio}: the wheel acts on the timeline and is left to the page elsewhere`, async () => {
-    await open(async (page, {middle, settled}) => {
+    await open(async (page, {button, middle, press, settled}) => {
+      if (await button('Expand the timeline').count()) await press('Expand the timeline');  // a low window starts without it
       await page.evaluate(() => {
         window.wheels = [];
         window.addEventListener('wheel', (event) => window.wheels.push(event.defaultPrevented));

@@ -237,7 +237,7 @@ for (const [name, hash, expected] of [
   ['a damaged link', '#v1/chained/omnipaxos?at=-3', /damaged/],
   ['a bad own scenario', pack('title = 5\n'), /scenario:1:\d+/],
   ['a strange hash', '#hello', /not understood/],
-  ['a link of a newer version', '#v9999/chained/omnipaxos?seed=1', /newer Paxoscope/],
+  ['a link of a newer version', '#v9999/chained/omnipaxos?seed=1', /newer version of Paxoscope/],
   ['a truncated link', pack(kOwnScenario).slice(0, -20), /cannot be unpacked/],
   ['8 KiB of noise', `#v1/~/omnipaxos?s=${noise(6144)}`, /cannot be unpacked/],
   ['8 KiB of noise as actions', `#v1/chained/omnipaxos?d=${noise(6144)}`, /Journal line 1/],
@@ -266,7 +266,7 @@ test('an older link opens as far as its actions apply and says that the run may 
     assert.equal(await button('Open the lab').count(), 1);
     assert.equal(await page.locator('#note').isVisible(), false);
     await page.evaluate((hash) => { location.hash = hash; }, `#v0/chained/omnipaxos?at=50&d=${base64url('5 crash A\n9 deliver 999999\n')}`);
-    await page.getByRole('status').getByText(/older Paxoscope. The run may differ/).waitFor();
+    await page.getByRole('status').getByText(/older version of Paxoscope. The run may differ/).waitFor();
     await until(async () => (await position()).event === 50, 'the moment is shown');
     assert.match((await position()).journal, /^5\S* crash A\n$/);
   });
