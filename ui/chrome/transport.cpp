@@ -157,12 +157,13 @@ void draw_transport(Context& context, const Rect& area, float speed, RunMenu& me
   draw_until_button(context, {{area.min.x + px(232), top}, {area.min.x + px(264), bottom}}, menu);
   float right = area.max.x - px(16);
   if (context.frame.run != nullptr) {
-    const Rect branches{{right - px(area.width() >= px(1080) ? 208 : 32), top}, {right, bottom}};
+    // Buttons lose their labels before the strip loses its place: with the timeline collapsed, only the strip scrubs.
+    const Rect branches{{right - px(area.width() >= px(1160) ? 208 : 32), top}, {right, bottom}};
     draw_branch_button(context, branches, menu);
     right = branches.min.x - px(8);
   }
   if (context.frame.run != nullptr && (context.frame.run->can_undo() || menu.undo_restores) && area.width() >= px(600)) {
-    const bool wide = area.width() >= px(1080);
+    const bool wide = area.width() >= px(1240);
     const Rect undo{{right - px(wide ? 88 : 32), top}, {right, bottom}};
     if (button(context, "undo", undo, ButtonStyle::outline, undo_label(menu), wide ? "Undo" : "", icon::undo))
       ask(context, Command::Kind::undo);
@@ -173,7 +174,7 @@ void draw_transport(Context& context, const Rect& area, float speed, RunMenu& me
   const float strip_left = draw_numbers(context, area, numbers, right) + px(20);
   const Rect strip{{std::max(area.min.x + px(kNumbers + 268), strip_left), area.min.y + px(16)}, {right - px(8), area.min.y + px(32)}};
   const Rect grip{{strip.min.x, strip.min.y - px(8)}, {strip.max.x, strip.max.y + px(8)}};
-  if (strip.width() > px(80)) draw_overview(context, strip, grip, false);
+  if (strip.width() > px(56)) draw_overview(context, strip, grip, false);
 }
 
 }  // namespace paxoscope::ui
