@@ -81,7 +81,7 @@ test('progress is there after a reload, and on another device by its link', asyn
     assert.doesNotMatch(page.url(), /#progress/);
     await settled();
     await press('Menu');
-    await press('Show: Course');
+    await press('Course');
     assert.equal(await onward(page).count(), 1);
   });
 });
