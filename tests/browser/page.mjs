@@ -60,7 +60,7 @@ export async function until(condition, what, timeoutMs = 20_000) {
 async function newPage(browser, settings, pixels) {
   const context = await browser.newContext(settings);
   const page = await context.newPage();
-  page.setDefaultTimeout(Number(process.env.TMO ?? 20_000));
+  page.setDefaultTimeout(20_000);
   if (!pixels) page.screenshot = () => Promise.reject(new Error('A picture needs withPage({pixels: true}).'));
   await page.addInitScript(() => {
     globalThis.violations = [];

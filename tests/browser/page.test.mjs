@@ -216,7 +216,7 @@ test('scenarios that do not arrive give an error card, and the first one goes on
   await withPage({hash: '#v1/chained/omnipaxos', faults: true, before}, async (page, {press, search, position, settled}) => {
     await settled();
     assert.match(await page.locator('#mirror > p', {hasText: /^Error: /}).textContent(), /could not be loaded: 503/);
-    assert.equal((await position()).scenario, 'raft-one-entry');
+    assert.equal((await position()).scenario, 'what-is-consensus');
     await press('Dismiss the error');
     await press('Lesson');
     await search('quorum loss in omnipaxos');
