@@ -5,7 +5,7 @@ import {zip} from './zip.js';
 
 const kFiles = 'files.json';  // the names of all that the page consists of
 const kPage = 'index.html';
-const kPassedAt = 50;  // per cent; a lecturer may change it in the course system
+const kPassedAt = 50;  // per cent, unless the exam's id has a pass mark; a lecturer may change it in the course system
 
 // XML 1.0 forbids these characters even as references: most controls, lone surrogates, U+FFFE and U+FFFF.
 const kNotXml = /[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
@@ -52,5 +52,6 @@ export async function makeScormFile({title, opens, exam}) {
   const page = files.find(({name}) => name === kPage);
   const html = new TextDecoder().decode(page.bytes).replace('<html ', () => `<html data-opens="${escaped(opens)}" `);
   page.bytes = new TextEncoder().encode(html);
-  return zip([{name: 'imsmanifest.xml', bytes: new TextEncoder().encode(manifest(title, exam ? kPassedAt : null, files))}, ...files]);
+  const passedAt = exam ? Number(/-pass(\d+)$/.exec(opens)?.[1] ?? kPassedAt) : null;
+  return zip([{name: 'imsmanifest.xml', bytes: new TextEncoder().encode(manifest(title, passedAt, files))}, ...files]);
 }

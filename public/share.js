@@ -1,12 +1,14 @@
 // What a person takes along: a link, a report, pictures and texts for other tools; and a scenario file they bring.
 import {writeSheets} from './workers.js';
 import {say} from './cards.js';
+import {rasterize} from './rasterize.js';
 import {encodeLink, kLinkStart} from './link.js';
 
 const kTypes = {
   svg: ['svg', 'image/svg+xml'],
   stage: ['stage.svg', 'image/svg+xml'],
   logs: ['logs.svg', 'image/svg+xml'],
+  figure: ['figure.svg', 'image/svg+xml'],
   sheet: ['html', 'text/html'],
   mermaid: ['mmd', 'text/plain'],
   shiviz: ['shiviz.log', 'text/plain'],
@@ -52,21 +54,20 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
 
   const linkTo = async (source) => location.href.replace(/#.*/s, '') + await encodeLink({protocol: '', seed: simulation.position().seed, source});
 
-  /** The whole page, which opens this lesson or exam in a course system. */
-  async function saveScormFile(title) {
+  /** The whole page, which opens this lesson or exam in a course system. `exam`: an exam's id, or '' for the lesson. */
+  async function saveScormFile(title, exam = app.examId()) {
     say('Creating the SCORM package…', 10 * kSayMs);
     try {
       const {makeScormFile} = await import('./scorm-file.js');
-      const {scenario, protocol} = linkToExam() ? {} : simulation.position();
-      const opens = linkToExam() || await encodeLink({scenario, protocol, source: simulation.ownSource()});
-      save(`${app.examId() || scenario || 'lesson'}.zip`, await makeScormFile({title, opens, exam: linkToExam() !== ''}));
+      const {scenario, protocol} = exam ? {} : simulation.position();
+      const opens = exam ? kLinkStart + exam : await encodeLink({scenario, protocol, source: simulation.ownSource()});
+      save(`${exam || scenario || 'lesson'}.zip`, await makeScormFile({title, opens, exam: exam !== ''}));
     } catch (error) {
       say(error.message, 2 * kSayMs);
     }
   }
 
-  async function saveSheets() {
-    const exam = app.examId();
+  async function saveSheets(exam) {
     say(`Generating ${kSheets} exam sheets. You can keep working in the meantime.`, 5 * kSayMs);
     try {
       save(`${exam}-other-questions.html`, new Blob([await writeSheets(exam, kSheets)], {type: 'text/html'}));
@@ -74,6 +75,17 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
       say(error.message, 2 * kSayMs);
     }
   }
+
+  async function saveFigureAsPng(svg) {
+    try {
+      save(name('figure.png'), await rasterize(svg));
+    } catch {
+      say('The browser could not create the PNG. Export the figure as SVG instead.', 2 * kSayMs);
+    }
+  }
+
+  /** Spreadsheets need the byte order mark to recognize UTF-8, and decoding the app's text may have removed it. */
+  const saveResults = (csv) => save('results.csv', new Blob([csv.replace(/^\uFEFF?/, '\uFEFF')], {type: 'text/csv'}));
 
   const openFile = async (file) => openText(await file.slice(0, kMaxFileBytes).text());
 
@@ -101,7 +113,12 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
       else if (kind === 'lesson') await copy(await linkTo(text), 'Lesson link');
       else if (kind === 'report') await copy(`${text}Link: ${await link()}\nBrowser: ${navigator.userAgent}\n`, 'Report');
       else if (kind === 'scorm') await saveScormFile(text);
-      else if (kind === 'sheets') await saveSheets();
+      else if (kind === 'sheets') await saveSheets(text || app.examId());
+      else if (kind === 'assignment-link') await copy(location.href.replace(/#.*/s, '') + kLinkStart + text, 'Link');
+      else if (kind === 'assignment-package' && inLmsPackage) say('An LMS package cannot export another one.', 2 * kSayMs);
+      else if (kind === 'assignment-package') await saveScormFile(`Paxoscope exam (${text})`, text);
+      else if (kind === 'results') saveResults(text);
+      else if (kind === 'figure-png') await saveFigureAsPng(text);
       else if (kind.startsWith('reference-')) save(`${kind}.html`, new Blob([text], {type: 'text/html'}));
       else if (kind === 'manual' && inLmsPackage) say('The manual is not included in an LMS package.', 2 * kSayMs);
       else if (kind === 'manual') window.open(new URL(`docs/${text}.html`, import.meta.url), '_blank', 'noopener');

@@ -5,8 +5,8 @@
 
 #include "base/text.h"
 #include "scenarios/command/command.h"
-#include "scenarios/exam/result_code.h"
 #include "scenarios/exam/sheets.h"
+#include "scenarios/grading/gradebook.h"
 #include "scenarios/link/link.h"
 
 namespace paxoscope::command {
@@ -75,14 +75,20 @@ int write_sheets(const ExamArguments& arguments, const std::vector<uint32_t>& ki
 }
 
 int check(const std::string& code) {
-  const auto result = exam::check_result(code);
-  if (!result) return bad_input(result.error().text);
-  size_t right = 0;
-  for (size_t i = 0; i < result->right.size(); ++i) {
-    right += result->right[i] ? 1 : 0;
-    say("Question ", i + 1, ": ", result->right[i] ? "correct" : "incorrect");
+  const auto student = grading::read_submission(code);
+  if (!student) return bad_input(student.error().text);
+  grading::Gradebook gradebook;
+  if (const auto added = gradebook.add(*student); !added) return bad_input(added.error().text);
+  while (!gradebook.advance()) continue;
+  const grading::Assignment& assignment = student->assignment;
+  if (!student->name.empty()) say("Name: ", student->name);
+  for (size_t i = 0; i < assignment.plan.count; ++i) {
+    const grading::Mark mark = gradebook.mark(*student, i);
+    say("Question ", i + 1, ": ", mark == grading::Mark::correct ? "correct" : mark == grading::Mark::incorrect ? "incorrect" : "unanswered");
   }
-  say(right, " of ", result->right.size(), " correct");
+  const size_t correct = gradebook.correct_answers(*student);
+  say(correct, " of ", assignment.plan.count, " correct");
+  if (assignment.pass_mark) say(grading::outcome_label(assignment, correct), " (pass mark ", *assignment.pass_mark, "%)");
   return kHeld;
 }
 

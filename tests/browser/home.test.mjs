@@ -79,14 +79,16 @@ test('a link cut on the home screen opens in the lab, and the lab\'s address bri
   });
 });
 
-test('axe finds nothing on the home screen, and "For teachers" opens the manual', async () => {
+test('axe finds nothing on the home screen, and "For teachers" leads to the manual', async () => {
   const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
   await withPage({hash: '', bypassCSP: true}, async (page, {address, button, settled}) => {
     await settled();
     await page.addScriptTag({content: axe});
     const {violations} = await page.evaluate(() => globalThis.axe.run());
     assert.deepEqual(violations.map((found) => `${found.id}: ${found.nodes.slice(0, 3).map((node) => node.html)}`), []);
-    const [manual] = await Promise.all([page.context().waitForEvent('page'), button('Open: For teachers').click()]);
+    await button('Open: For teachers').click();
+    await button('Teach a class').click();
+    const [manual] = await Promise.all([page.context().waitForEvent('page'), button('Open the teaching guide').click()]);
     await manual.waitForURL(`${address}docs/teaching.html`);
     assert.ok(await manual.getByRole('heading', {level: 1}).isVisible());
   });

@@ -163,6 +163,7 @@ void App::navigate_to(Section section) {
     case Section::home: return show(home_);
     case Section::course: return show_course(CoursePage::lessons);
     case Section::reference: return show(reference_);
+    case Section::teachers: return show(teachers_);
     case Section::practice:
       if (exam_screen().started() && active_ != &practice_) return show(practice_);
       return show_course(CoursePage::practice);
@@ -288,11 +289,11 @@ void App::open_lab() {
 }
 
 Result<void> App::open_exam(std::string_view id) {
-  const auto plan = exam::read_plan(id);
-  if (!plan) return tl::unexpected<Error>(plan.error());
+  const auto assignment = grading::read_assignment(id);
+  if (!assignment) return tl::unexpected<Error>(assignment.error());
   lesson_.end_presentation();
   shell_.notice.dismiss();
-  practice_.start(*plan);
+  practice_.start(*assignment);
   show(practice_);
   return {};
 }

@@ -22,6 +22,7 @@
 #include "ui/screens/lesson/host/lesson_host.h"
 #include "ui/screens/practice/practice_host.h"
 #include "ui/screens/reference/reference_screen.h"
+#include "ui/screens/teachers/teachers_screen.h"
 #include "ui/views/cluster/fingers.h"
 
 namespace paxoscope::ui {
@@ -162,6 +163,7 @@ class App {
   HomeScreen home_{shell_};
   CourseMap course_{shell_, search_.model()};
   ReferenceScreen reference_{shell_};
+  TeachersScreen teachers_{shell_};
   LessonHost lesson_{shell_};
   PracticeHost practice_{shell_};
   LabScreen lab_{shell_};

@@ -109,6 +109,11 @@ void Sharing::share(const ShareRequest& request) {
   const std::string& text = request.text;
   const Run* run = app_.run();
   switch (request.kind) {
+    case ShareKind::assignment_link: return copy(link_start() + text, "link copied; put your site's URL in front of it");
+    case ShareKind::results_csv: return save_as(unused_name("results", "csv"), text);
+    case ShareKind::figure_svg: return save("figure.svg", text);
+    case ShareKind::figure_png: return app_.show_error("PNG figures can only be exported from the web version. Export the figure as SVG, or start web/run.sh.");
+    case ShareKind::assignment_package:
     case ShareKind::lms_package: return app_.show_error("LMS packages can only be exported from the web version. Start it with web/run.sh.");
     case ShareKind::exam_sheets: return app_.show_error("To print exam sheets, run: paxoscope exam --sheet exam.html --copies 30");
     case ShareKind::open_file: return app_.show_error("To open a scenario file, drop it onto this window or pass it on the command line.");

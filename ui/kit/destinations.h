@@ -6,7 +6,7 @@
 namespace paxoscope::ui {
 
 /// A part of the application that the navigation bar leads to.
-enum class Section : uint8_t { home, course, lab, practice, reference };
+enum class Section : uint8_t { home, course, lab, practice, reference, teachers };
 
 /// Something that only the platform can do, because it leaves the canvas: the clipboard, files, other pages.
 /// Each comment says what the request's text holds; where there is none, the text is empty.
@@ -20,7 +20,7 @@ enum class ShareKind : uint8_t {
   logs_svg,         ///< Text: the figure.
   timeline_svg,     ///< Text: the figure.
   handout,          ///< Text: a lesson as printable HTML.
-  exam_sheets,      ///< Save many exams as printable HTML.
+  exam_sheets,      ///< Save many exams as printable HTML. Text: an exam's id; empty for the open exam.
   reference_sheet,  ///< Text: a page of the reference as printable HTML.
   lms_package,      ///< Save a SCORM package. Text: its title.
   mermaid,          ///< Text: a sequence diagram.
@@ -31,6 +31,11 @@ enum class ShareKind : uint8_t {
   qr_code,          ///< Show or hide a QR code for the lesson's current step.
   text_view,        ///< Switch between the canvas and the text-only view.
   manual,           ///< Open the manual. Text: the name of a page, such as "index".
+  assignment_link,     ///< Copy a link to an exam that need not be open. Text: its id.
+  assignment_package,  ///< Save such an exam as a SCORM package. Text: its id.
+  results_csv,         ///< Text: a class's results.
+  figure_svg,          ///< Text: a lesson's figure.
+  figure_png,          ///< Text: a lesson's figure as SVG, which the platform rasterizes.
 };
 
 }  // namespace paxoscope::ui

@@ -77,7 +77,7 @@ HelpWords PageScreen::help(const Frame& /*frame*/) const {
 }
 
 void open_teachers_page(Context& context) {
-  ask_share(context, ShareKind::manual, "teaching");
+  navigate(context, Section::teachers);
 }
 
 }  // namespace paxoscope::ui

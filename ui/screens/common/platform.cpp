@@ -47,6 +47,16 @@ std::string share_id(const ShareRequest& request) {
       return "text";
     case ShareKind::manual:
       return "manual";
+    case ShareKind::assignment_link:
+      return "assignment-link";
+    case ShareKind::assignment_package:
+      return "assignment-package";
+    case ShareKind::results_csv:
+      return "results";
+    case ShareKind::figure_svg:
+      return "figure";
+    case ShareKind::figure_png:
+      return "figure-png";
   }
   return {};
 }

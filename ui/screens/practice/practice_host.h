@@ -11,7 +11,7 @@ class PracticeHost final : public AppScreen {
  public:
   using AppScreen::AppScreen;
 
-  void start(const exam::Plan& plan);
+  void start(const grading::Assignment& assignment);
   ExamScreen& exam() { return exam_; }
   [[nodiscard]] const ExamScreen& exam() const { return exam_; }
   /// Returns whether an exam, as opposed to practice, has been started. It allows no search and no

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "scenarios/exam/result_code.h"
 #include "ui/kit/draw.h"
+#include "ui/screens/practice/assignment_forms.h"
 #include "ui/chrome/marks.h"
 #include "ui/chrome/navigation.h"
 #include "ui/kit/widgets.h"
@@ -18,6 +19,8 @@ namespace {
 constexpr LogWindow kWindow{1, 24};
 constexpr double kPlayedPerSecondUs = 12'500, kLeastSeconds = 1, kMostSeconds = 7;
 constexpr uint32_t kElections = 1, kReads = 3, kHistories = 6, kLogs = 7;
+/// Precedes a result code in the memo of a named student who has not finished.
+constexpr std::string_view kUnfinishedMemo = "open:";
 
 bool is_about_sets(const exam::Question& question) { return question.kind >= 9 && question.kind <= 11; }
 
@@ -39,12 +42,16 @@ size_t ExamScreen::right_answers() const {
   return static_cast<size_t>(std::count_if(all_.begin(), all_.end(), [](const Given& one) { return one.answered && one.right(); }));
 }
 
-bool ExamScreen::withholds_answers() const { return in_lms_package() && !plan_.practice; }
+bool ExamScreen::withholds_answers() const { return (in_lms_package() || pass_mark_) && !plan_.practice; }
 
 // --- from question to question
 
-void ExamScreen::start(const exam::Plan& plan) {
+void ExamScreen::start(const exam::Plan& plan, std::optional<uint32_t> pass_mark) {
   plan_ = plan;
+  pass_mark_ = pass_mark;
+  student_.clear();
+  asks_name_ = pass_mark && !in_lms_package();  // An LMS knows its students.
+  ended_early_ = false;
   stop();
   away_ = false;
   ask_next();
@@ -96,7 +103,8 @@ void ExamScreen::calm_picture() {
 
 void ExamScreen::say_question() {
   const exam::Question& question = now().question;
-  news_ = place_ == Place::result ? concat(right_answers(), " of ", all_.size(), " correct.")
+  news_ = asks_name_ ? "Enter your name to start the exam."
+          : place_ == Place::result ? concat(right_answers(), " of ", plan_.count, " correct.")
           : place_ == Place::asked
               ? concat("Question ", at_ + 1, " of ", plan_.count, ": ", spoken(question.text), " ", spoken(question.detail))
               : concat(now().right() ? "Correct. " : "Not quite. ", spoken(question.answer), " ", spoken(reason()));
@@ -110,7 +118,7 @@ std::string ExamScreen::reason() const {
 }
 
 void ExamScreen::tick(size_t option) {
-  if (place_ != Place::asked || option >= now().ticked.size()) return;
+  if (asks_name_ || place_ != Place::asked || option >= now().ticked.size()) return;
   const bool on = now().ticked[option];
   if (!now().question.several) std::fill(now().ticked.begin(), now().ticked.end(), false);
   now().ticked[option] = now().question.several ? !on : true;
@@ -123,7 +131,24 @@ void ExamScreen::answer() {
   plan_.practice ? show(at_, Place::explained) : ask_next_or_end();
 }
 
+void ExamScreen::end_early() {
+  ended_early_ = true;
+  show(at_, Place::result);
+}
+
+grading::Submission ExamScreen::submission() const {
+  grading::Submission result{{plan_, pass_mark_}, grading::clean_name(student_), {}};
+  for (const Given& one : all_) {
+    if (!one.answered) break;
+    uint32_t& answer = result.answers.emplace_back();
+    for (size_t i = 0; i < one.ticked.size(); ++i) answer |= one.ticked[i] ? 1U << i : 0;
+  }
+  return result;
+}
+
 std::string ExamScreen::memo() const {
+  // Format 1 has no place for a name, a pass mark or an early end.
+  if (pass_mark_ || ended_early_) return concat(ended() ? "" : kUnfinishedMemo, grading::submission_code(submission()));
   exam::Ticks ticks;
   for (const Given& one : all_)
     if (one.answered) ticks.push_back(one.ticked);
@@ -131,18 +156,24 @@ std::string ExamScreen::memo() const {
 }
 
 void ExamScreen::recall(std::string_view memo) {
-  const auto answers = exam::read_result_code(memo);
-  if (!answers || answers->plan != plan_) return;
-  for (const uint32_t ticked : answers->ticked) {
+  const bool unfinished = memo.starts_with(kUnfinishedMemo);
+  auto saved = grading::read_submission(memo.substr(unfinished ? kUnfinishedMemo.size() : 0));
+  if (const auto answers = exam::read_result_code(memo)) saved = grading::Submission{{answers->plan}, "", answers->ticked};
+  if (!saved || saved->assignment != grading::Assignment{plan_, pass_mark_}) return;
+  student_ = saved->name;
+  asks_name_ = asks_name_ && student_.empty();
+  for (const uint32_t ticked : saved->answers) {
     for (size_t i = 0; i < now().ticked.size(); ++i) now().ticked[i] = (ticked >> i & 1) != 0;
     now().answered = true;
     ask_next_or_end();
   }
+  if (memo.starts_with(grading::kCodeMark) && !ended()) end_early();
 }
 
 void ExamScreen::go_on() {
   if (place_ == Place::asked) return answer();
   if (place_ == Place::result) {
+    if (pass_mark_) return;
     exam::Plan more = plan_;
     for (const Given& one : all_) more.seed = std::max(more.seed, one.question.seed + 1);
     return start(more);
@@ -210,7 +241,7 @@ bool ExamScreen::take_character(unsigned character) {
 
 FootWords ExamScreen::foot() const {
   const std::string count = concat("Question ", at_ + 1, " of ", plan_.count);
-  const std::string score = concat(right_answers(), " of ", std::count_if(all_.begin(), all_.end(), [](const Given& one) { return one.answered; }), " correct");
+  const std::string score = concat(right_answers(), " of ", ended() ? plan_.count : submission().answers.size(), " correct");
   const bool ticked = std::find(now().ticked.begin(), now().ticked.end(), true) != now().ticked.end();
   if (place_ == Place::asked) return {count, "Generated from a simulated run", plan_.practice ? "Check" : ended() || at_ + 1 == plan_.count ? "Finish" : "Submit", "", ticked};
   if (place_ == Place::result) {
@@ -225,6 +256,7 @@ ExamScreen::Wish ExamScreen::draw(Context& context, const Rect& view, TopBarView
   const LessonForm form = form_of(view.width() / scale(), view.height() / scale(), false);
   const bool phone = form == LessonForm::phone;
   const Rect top{view.min, {view.max.x, view.min.y + px(phone ? 56 : 48)}};
+  if (asks_name_ || (pass_mark_ && place_ == Place::result)) return draw_assignment_form(context, view, top, bar);
   const Rect foot_area{{view.min.x, view.max.y - px(phone ? 84 : 72)}, view.max};
   std::vector<ExamMark> marks(plan_.count, ExamMark::to_come);
   for (size_t i = 0; i < all_.size(); ++i) {
@@ -237,11 +269,34 @@ ExamScreen::Wish ExamScreen::draw(Context& context, const Rect& view, TopBarView
   Wish wish = draw_bar(context, top, bar);
   const int pressed = draw_exam_foot(context, foot_area, form, marks, foot());
   if (pressed == 1) go_on();
+  if (bar.menu == TopMenu::more) wish = draw_end_menu(context, view, bar);
   if (bar.menu == TopMenu::share && !in_lms_package()) draw_exam_share(context, view, {view.max.x - px(400), top.max.y - px(4)}, bar);
   if (pressed == 2 && place_ == Place::result) wish = Wish::end;
   else if (pressed == 2 && played_) play_proof(proof_);
   else if (pressed == 2) played_ = true, go_on();
   return wish;
+}
+
+ExamScreen::Wish ExamScreen::draw_assignment_form(Context& context, const Rect& view, const Rect& top, TopBarView& bar) {
+  const Rect area{{view.min.x, top.max.y}, view.max};
+  if (!asks_name_) {
+    draw_receipt(context, area, submission(), right_answers());
+  } else if (draw_name_form(context, area, {plan_, pass_mark_}, student_)) {
+    asks_name_ = false;
+    context.animating = true;
+    say_question();
+  }
+  return draw_bar(context, top, bar);
+}
+
+ExamScreen::Wish ExamScreen::draw_end_menu(Context& context, const Rect& view, TopBarView& bar) {
+  std::vector<MenuEntry> entries = {{.label = "End now and show my score"}, {.label = "Continue the exam"}};
+  if (!pass_mark_) entries.push_back({.label = "Leave without a score"});
+  const ImVec2 corner{view.max.x - px(420), navigation_area(view).max.y};
+  const int chosen = popup_menu(context, "end exam", corner, view, "Unanswered questions count as wrong", entries);
+  if (chosen != kMenuOpen) bar.menu = TopMenu::none;
+  if (chosen == 0) end_early();
+  return chosen == 2 ? Wish::end : Wish::none;
 }
 
 /// The question; once it is answered, small above the answer. Returns where the words end.
@@ -355,7 +410,7 @@ void ExamScreen::draw_proofs(Context& context, const Rect& row) {
 void ExamScreen::draw_result(Context& context, const Rect& area, const std::vector<uint32_t>& due) {
   const bool small = phone();
   const float width = std::min(area.width() - px(32), px(860)), left = std::round((area.min.x + area.max.x - width) / 2);
-  const std::string title = concat(right_answers(), " of ", all_.size(), " correct");
+  const std::string title = concat(right_answers(), " of ", plan_.count, " correct");
   text(canvas(), {(area.min.x + area.max.x) / 2, area.min.y + px(small ? 36 : 56)}, Align::centre, Font::semibold, small ? 24 : 36, ink.text, title);
   context.semantics.add("exam title", SemanticRole::heading, title, "", {left, area.min.y + px(20)}, {left + width, area.min.y + px(80)});
   const float code_row = px(small ? 60 : 44);
@@ -369,7 +424,7 @@ void ExamScreen::draw_result(Context& context, const Rect& area, const std::vect
   if (!due.empty()) top += draw_due(context, {left, top}, width, area, due) + px(12);
   const float pitch = std::min(px(52), (area.max.y - px(12) - code_row - top) / static_cast<float>(all_.size()));
   std::optional<size_t> pressed;
-  for (size_t i = 0; i < all_.size(); ++i) {
+  for (size_t i = 0; i < all_.size() && all_[i].answered; ++i) {
     const Given& one = all_[i];
     const Rect row{{left, top + pitch * static_cast<float>(i)}, {left + width, top + pitch * static_cast<float>(i + 1) - px(4)}};
     const float middle = (row.min.y + row.max.y) / 2;
@@ -392,7 +447,7 @@ void ExamScreen::draw_code(Context& context, const Rect& row) {
   const Rect copy{{row.max.x - width, middle - half}, {row.max.x, middle + half}};
   text(canvas(), {row.min.x, middle - px(9)}, Align::left, Font::mono, 13, ink.text, code, row.width() - width - px(16));
   text(canvas(), {row.min.x, middle + px(9)}, Align::left, Font::regular, 12, ink.text2,
-       phone() ? "Result code for your lecturer" : "Your lecturer can check this result code with \"paxoscope exam --check\". It is not tamper-proof.", row.width() - width - px(16));
+       phone() ? "Result code for your lecturer" : "Your lecturer can read this result code on the page For teachers. It is not tamper-proof.", row.width() - width - px(16));
   if (button(context, "exam code", copy, ButtonStyle::outline, "Copy the result code", "Copy code", nullptr)) {
     ImGui::SetClipboardText(code.c_str());
     news_ = "Copied.";
@@ -422,13 +477,17 @@ ExamScreen::Wish ExamScreen::draw_bar(Context& context, const Rect& area, TopBar
     if (button(context, "theme", place(px(32)), ButtonStyle::outline, next_theme_label(ink.name), "", next_theme_icon(ink.name)))
       ask(context, Command::Kind::toggle_theme);
     if (plan_.practice && search_button(context, place(px(32)), ButtonStyle::outline)) ask(context, Command::Kind::open_search);
-    if (!in_lms_package() && button(context, "share", place(px(88)), ButtonStyle::outline, "Share", "Share", icon::share, true, view.menu == TopMenu::share))
+    if (!in_lms_package() && !pass_mark_ && button(context, "share", place(px(88)), ButtonStyle::outline, "Share", "Share", icon::share, true, view.menu == TopMenu::share))
       view.toggle(TopMenu::share);
   }
   const BigButton lab{"exam lab", small ? "Lab" : "Open the lab", icon::flask, 13, false, true, {}, "Open the lab"};
   if (place_ == Place::explained && big_button(context, place(width_of(lab, 14)), lab)) wish = Wish::lab;
-  const BigButton end{"exam end", small ? "End" : plan_.practice ? "End practice" : "End exam", nullptr, 13};
-  if (big_button(context, place(width_of(end, 16)), end)) wish = Wish::end;
+  const bool running = !plan_.practice && !asks_name_ && !ended();
+  const BigButton end{"exam end", pass_mark_ && !running ? "Close" : small ? "End" : plan_.practice ? "End practice" : "End exam", nullptr, 13};
+  if (big_button(context, place(width_of(end, 16)), end)) {
+    if (running) view.toggle(TopMenu::more);
+    else wish = Wish::end;
+  }
   const std::string name = plan_.practice ? "Practice" : "Exam";
   const float used = plan_.practice && !small ? 0 : text({left, middle - px(small ? 9 : 0)}, Font::semibold, 16, ink.text, name);
   const ImVec2 subject = small ? ImVec2{left, middle + px(11)} : ImVec2{left + used + px(12), middle};

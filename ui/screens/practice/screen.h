@@ -8,13 +8,15 @@
 #include <vector>
 
 #include "scenarios/exam/exam.h"
+#include "scenarios/grading/submission.h"
 #include "ui/screens/practice/parts.h"
 
 namespace paxoscope::ui {
 
 class ExamScreen {
  public:
-  void start(const exam::Plan& plan);
+  /// With a `pass_mark`, the exam asks for the student's name first and withholds its answers.
+  void start(const exam::Plan& plan, std::optional<uint32_t> pass_mark = {});
   void stop() { all_.clear(), ahead_.clear(); }
   /// The question at this position, drawn ahead elsewhere. Without it the screen draws it when it is asked, which may take a second.
   void take_question(size_t at, exam::Question question);
@@ -25,12 +27,13 @@ class ExamScreen {
   void leave() { away_ = true; }
   void come_back() { away_ = false; }
   /// As addresses name it.
-  std::string id() const { return exam::plan_id(plan_); }
+  std::string id() const { return grading::assignment_id({plan_, pass_mark_}); }
+  const exam::Plan& plan() const { return plan_; }
   /// "Exam: Elections"
   std::string name() const;
   size_t questions() const { return plan_.count; }
   size_t right_answers() const;
-  bool ended() const { return all_.size() == plan_.count && all_.back().answered; }
+  bool ended() const { return ended_early_ || (all_.size() == plan_.count && all_.back().answered); }
   /// What was answered so far, as a result's code.
   std::string memo() const;
   /// Goes on behind these answers, in an exam that was just started. A code of another exam changes nothing.
@@ -70,6 +73,10 @@ class ExamScreen {
 
   /// Whether the correct answers stay secret even after the last question.
   bool withholds_answers() const;
+  grading::Submission submission() const;
+  void end_early();
+  Wish draw_end_menu(Context& context, const Rect& view, TopBarView& bar);
+  Wish draw_assignment_form(Context& context, const Rect& view, const Rect& top, TopBarView& bar);
   Given& now() { return all_[at_]; }
   const Given& now() const { return all_[at_]; }
   void show(size_t question, Place place);
@@ -94,6 +101,9 @@ class ExamScreen {
   Wish draw_bar(Context& context, const Rect& bar, TopBarView& view);
 
   exam::Plan plan_;
+  std::optional<uint32_t> pass_mark_;
+  std::string student_;
+  bool asks_name_ = false, ended_early_ = false;
   std::vector<Given> all_;
   std::map<size_t, exam::Question> ahead_;  ///< by position
   size_t at_ = 0;

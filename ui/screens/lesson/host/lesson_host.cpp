@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "ui/screens/common/builtins.h"
+#include "ui/screens/lesson/host/figure_menu.h"
 #include "ui/views/print/sheet.h"
 
 namespace paxoscope::ui {
@@ -32,6 +33,8 @@ bool LessonHost::draw() {
   Context context = begin_frame(frame, animating);
   const LessonScreen::Wish wish =
       lesson_.draw(context, shell_.view, shell_.bar, next_ != nullptr ? next_->title : "");
+  if (shell_.bar.menu == TopMenu::share)
+    draw_figure_menu(context, shell_.view, shell_.bar, lesson_, figure_options_);
   end_frame(context, shell_.view);
   // An error is announced instead of the lesson's text, which stays on the screen.
   if (const std::string news = lesson_.take_news(); !news.empty() && !shell_.notice.visible())

@@ -33,6 +33,7 @@ class LessonHost final : public AppScreen {
 
   LessonScreen lesson_;
   const BuiltinScenario* next_ = nullptr;  ///< The lesson after this one, if any.
+  FigureOptions figure_options_;
   bool draft_ = false;
 };
 

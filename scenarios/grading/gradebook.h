@@ -1,0 +1,68 @@
+// A class's results for one exam.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "scenarios/grading/submission.h"
+
+namespace paxoscope::grading {
+
+inline constexpr size_t kMaxStudents = 1000;
+inline constexpr size_t kMaxPastedBytes = 1'000'000;
+
+/// What became of the text that was given to Gradebook::read_codes().
+struct ImportReport {
+  size_t added = 0;
+  size_t duplicates = 0;  ///< Codes with a name and answers that the table already had.
+  std::vector<size_t> lines_without_code;
+  std::vector<std::string> errors;  ///< One for each rejected code, beginning with its line number.
+  std::string rejected_text;        ///< The lines of the rejected codes, unchanged.
+};
+
+enum class Mark : uint8_t { unanswered, incorrect, correct };
+
+struct QuestionStatistics {
+  size_t correct = 0;
+  size_t unanswered = 0;
+  std::string common_mistake;  ///< The most frequent wrong answer; empty if nobody gave one.
+  size_t common_mistake_count = 0;
+};
+
+/// Collects submissions and marks them by generating the exam's questions again.
+class Gradebook {
+ public:
+  /// Adds the result codes in `text`. An empty gradebook adopts the exam that most of them name; codes of
+  /// other exams are rejected. Fails, and adds nothing, if `text` is longer than kMaxPastedBytes.
+  Result<ImportReport> read_codes(std::string_view text);
+  /// Adds one submission. Fails if it is for another exam or the gradebook is full.
+  Result<void> add(Submission submission);
+
+  [[nodiscard]] const std::vector<Submission>& students() const { return students_; }
+  /// The gradebook must not be empty.
+  [[nodiscard]] const Assignment& assignment() const { return students_.front().assignment; }
+
+  /// Spends a few milliseconds on generating the questions. Returns ready().
+  bool advance();
+  /// Returns whether there are students and all questions have been generated. The functions below need that.
+  [[nodiscard]] bool ready() const;
+
+  [[nodiscard]] const std::vector<exam::Question>& questions() const { return drawer_->asked(); }
+  [[nodiscard]] Mark mark(const Submission& student, size_t question) const;
+  [[nodiscard]] size_t correct_answers(const Submission& student) const;
+  [[nodiscard]] QuestionStatistics statistics(size_t question) const;
+  /// Returns a row per student as RFC 4180 CSV in UTF-8, with a byte order mark. A name that a spreadsheet
+  /// could take for a formula, a number or a date is preceded by an apostrophe.
+  [[nodiscard]] std::string csv() const;
+
+ private:
+  std::vector<Submission> students_;
+  std::optional<exam::Drawer> drawer_;
+};
+
+/// Returns "Passed", "Failed", or an empty text if the exam has no pass mark.
+const char* outcome_label(const Assignment& assignment, size_t correct);
+
+}  // namespace paxoscope::grading

@@ -1,0 +1,187 @@
+#include "scenarios/grading/submission.h"
+
+#include <algorithm>
+
+#include "base/hash.h"
+#include "base/text.h"
+#include "scenarios/exam/result_code.h"
+#include "scenarios/file/words.h"
+
+namespace paxoscope::grading {
+namespace {
+
+constexpr std::string_view kPassPrefix = "-pass";
+constexpr std::string_view kHexDigits = "0123456789ABCDEF";
+constexpr int kChecksumDigits = 6;
+
+std::string to_hex(uint64_t number, int digits) {
+  std::string text;
+  for (int i = digits - 1; i >= 0; --i) text += kHexDigits[number >> (4 * i) & 15];
+  return text;
+}
+
+/// Reads the two hexadecimal digits at `offset`.
+std::optional<uint32_t> hex_byte(std::string_view text, size_t offset) {
+  if (offset + 2 > text.size()) return {};
+  const size_t high = kHexDigits.find(text[offset]);
+  const size_t low = kHexDigits.find(text[offset + 1]);
+  if (high == std::string_view::npos || low == std::string_view::npos) return {};
+  return static_cast<uint32_t>(high << 4 | low);
+}
+
+std::string checksum(std::string_view text) {
+  Hasher hasher;
+  for (const char c : text) hasher.add(static_cast<unsigned char>(c));
+  return to_hex(hasher.value(), kChecksumDigits);
+}
+
+std::string encode_name(std::string_view name) {
+  std::string text;
+  for (const char c : name) {
+    if ((c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9'))
+      text += c;
+    else
+      text += c == ' ' ? "+" : "%" + to_hex(static_cast<unsigned char>(c), 2);
+  }
+  return text;
+}
+
+std::optional<std::string> decode_name(std::string_view text) {
+  std::string name;
+  for (size_t i = 0; i < text.size(); ++i) {
+    if (text[i] != '%') {
+      name += text[i] == '+' ? ' ' : text[i];
+      continue;
+    }
+    const std::optional<uint32_t> byte = hex_byte(text, i + 1);
+    if (!byte) return {};
+    name += static_cast<char>(*byte);
+    i += 2;
+  }
+  return name;
+}
+
+struct Utf8Character {
+  uint32_t code = 0;
+  size_t bytes = 0;  ///< 0 if the sequence is not valid UTF-8.
+};
+
+Utf8Character first_character(std::string_view text) {
+  const uint32_t lead = static_cast<unsigned char>(text.front());
+  if (lead < 0x80) return {lead, 1};
+  const size_t bytes = lead >= 0xf0 ? 4 : lead >= 0xe0 ? 3 : 2;
+  if (lead < 0xc2 || lead > 0xf4 || bytes > text.size()) return {};
+  uint32_t code = lead & (0x7fU >> bytes);
+  for (size_t i = 1; i < bytes; ++i) {
+    const uint32_t next = static_cast<unsigned char>(text[i]);
+    if ((next & 0xc0) != 0x80) return {};
+    code = code << 6 | (next & 0x3f);
+  }
+  const bool overlong = (bytes == 3 && code < 0x800) || (bytes == 4 && code < 0x10000);
+  if (overlong || code > 0x10ffff || (code >= 0xd800 && code <= 0xdfff)) return {};
+  return {code, bytes};
+}
+
+bool is_blank_or_control(uint32_t code) {
+  return code <= 0x20 || (code >= 0x7f && code <= 0xa0) || (code >= 0x2028 && code <= 0x202e) ||
+         (code >= 0x2066 && code <= 0x2069) || code == 0x3000 || code == 0xfeff;
+}
+
+Result<Submission> read_format_1(std::string_view code) {
+  const auto answers = exam::read_result_code(code);
+  if (!answers) return tl::unexpected<Error>(answers.error());
+  if (answers->ticked.size() < answers->plan.count)
+    return fail("This exam is unfinished: the result code covers only some of its questions.");
+  return Submission{{answers->plan}, "", answers->ticked};
+}
+
+Result<Submission> read_format_2(std::string_view code) {
+  const auto damaged = [] {
+    return fail("The result code is incomplete or has a typo. Ask the student to copy it again.");
+  };
+  const size_t dash = code.rfind('-');
+  if (dash == std::string_view::npos || checksum(code.substr(0, dash)) != code.substr(dash + 1))
+    return damaged();
+  const std::string_view body = code.substr(kCodeMark.size(), dash - kCodeMark.size());
+  const size_t first = body.find('~');
+  const size_t last = body.rfind('~');
+  if (first == last) return damaged();
+  const auto assignment = read_assignment(body.substr(0, first));
+  if (!assignment) return tl::unexpected<Error>(assignment.error());
+  const std::optional<std::string> name = decode_name(body.substr(first + 1, last - first - 1));
+  const std::string_view digits = body.substr(last + 1);
+  if (!name || digits.size() > 2 * size_t{assignment->plan.count}) return damaged();
+  Submission submission{*assignment, clean_name(*name), {}};
+  for (size_t i = 0; i < digits.size(); i += 2) {
+    const std::optional<uint32_t> answer = hex_byte(digits, i);
+    if (!answer) return damaged();
+    submission.answers.push_back(*answer);
+  }
+  return submission;
+}
+
+}  // namespace
+
+std::string assignment_id(const Assignment& assignment) {
+  const std::string id = exam::plan_id(assignment.plan);
+  return assignment.pass_mark ? concat(id, kPassPrefix, *assignment.pass_mark) : id;
+}
+
+Result<Assignment> read_assignment(std::string_view id) {
+  const size_t suffix = id.rfind(kPassPrefix);
+  const auto plan = exam::read_plan(id.substr(0, suffix));
+  if (!plan) return tl::unexpected<Error>(plan.error());
+  if (suffix == std::string_view::npos) return Assignment{*plan};
+  const std::optional<uint64_t> mark = read_number(id.substr(suffix + kPassPrefix.size()), 100);
+  if (!mark || plan->practice) {
+    return fail(concat("There is no exam ", quote(id),
+                       ". A pass mark is a percentage from 0 to 100 after an exam's ID, as in "
+                       "exam-1.9-7-10-pass60."));
+  }
+  return Assignment{*plan, static_cast<uint32_t>(*mark)};
+}
+
+uint32_t percent(size_t part, size_t whole) {
+  return static_cast<uint32_t>((200 * part + whole) / (2 * whole));
+}
+
+std::optional<bool> passes(const Assignment& assignment, size_t correct) {
+  if (!assignment.pass_mark) return {};
+  // The rounded percentage counts, because that is what the student sees and what an LMS is told.
+  return percent(correct, assignment.plan.count) >= *assignment.pass_mark;
+}
+
+std::string clean_name(std::string_view name) {
+  std::string cleaned;
+  bool space_pending = false;
+  while (!name.empty()) {
+    const Utf8Character character = first_character(name);
+    const std::string_view bytes = character.bytes == 0 ? "\xef\xbf\xbd" : name.substr(0, character.bytes);
+    name.remove_prefix(std::max<size_t>(character.bytes, 1));
+    if (character.bytes != 0 && is_blank_or_control(character.code)) {
+      space_pending = !cleaned.empty();
+      continue;
+    }
+    if (cleaned.size() + (space_pending ? 1 : 0) + bytes.size() > kMaxNameBytes) break;
+    if (space_pending) cleaned += ' ';
+    space_pending = false;
+    cleaned += bytes;
+  }
+  return cleaned;
+}
+
+std::string submission_code(const Submission& submission) {
+  std::string text =
+      concat(kCodeMark, assignment_id(submission.assignment), "~", encode_name(submission.name), "~");
+  for (const uint32_t answer : submission.answers) text += to_hex(answer, 2);
+  return concat(text, "-", checksum(text));
+}
+
+Result<Submission> read_submission(std::string_view code) {
+  if (code.starts_with(kCodeMark)) return read_format_2(code);
+  if (code.starts_with("PX") && code.find('~') == kCodeMark.size() - 1)
+    return fail("The result code has a format that this version of Paxoscope does not know.");
+  return read_format_1(code);
+}
+
+}  // namespace paxoscope::grading

@@ -1,0 +1,176 @@
+#include "ui/screens/common/form.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "base/text.h"
+#include "ui/chrome/search/wrapped_text.h"
+#include "ui/kit/fonts.h"
+
+namespace paxoscope::ui {
+namespace {
+
+constexpr float kFormGap = 8;
+
+int resize_text_box(ImGuiInputTextCallbackData* data) {
+  auto& value = *static_cast<std::string*>(data->UserData);
+  value.resize(static_cast<size_t>(data->BufTextLen));
+  data->Buf = value.data();
+  return 0;
+}
+
+/// Runs ImGui's text input over the current window.
+bool edit_text_box(std::string& value, const TextBoxOptions& options, ImVec2 size) {
+  ImGuiInputTextFlags flags = 0;
+  if (options.max_bytes == 0)
+    flags |= ImGuiInputTextFlags_CallbackResize;
+  else
+    value.resize(options.max_bytes);
+  bool entered = false;
+  if (options.lines > 1) {
+    ImGui::InputTextMultiline("##text", value.data(), value.size() + 1, size,
+                              flags | ImGuiInputTextFlags_AllowTabInput, resize_text_box, &value);
+  } else {
+    ImGui::SetNextItemWidth(size.x);
+    entered = ImGui::InputText("##text", value.data(), value.size() + 1,
+                               flags | ImGuiInputTextFlags_EnterReturnsTrue, resize_text_box, &value);
+  }
+  value.resize(std::min(value.find('\0'), value.size()));
+  use_letters(value);
+  return entered;
+}
+
+}  // namespace
+
+Form::Form(Context& context, PageScroll& scroll, const Rect& area, float css_width)
+    : context_(context), scroll_(scroll), area_(area), within_(context, area_) {
+  scroll_.begin(context, area);
+  const float column = std::min(area.width() - px(32), px(css_width));
+  left_ = std::round(area.middle().x - column / 2);
+  right_ = left_ + column;
+  bottom_ = scroll_.top() + px(phone() ? 16 : 28);
+}
+
+Form::~Form() {
+  scroll_.end(bottom_ + px(24) - scroll_.top());
+  scroll_.handle_keys(context_);
+}
+
+Rect Form::row(float height) {
+  last_control_ = {};
+  const float top = bottom_;
+  bottom_ += height;
+  return {{left_, top}, {right_, bottom_}};
+}
+
+void Form::add_text(SemanticRole role, Font face, float css_size, ImU32 colour, std::string_view content) {
+  const TextStyle style{face, css_size, std::round(css_size * 1.45f), colour};
+  const Rect rect = row(wrapped_text(&canvas(), {left_, bottom_}, width(), style, content));
+  context_.semantics.add(concat("form text ", ++texts_), role, content, "", rect);
+  space(kFormGap);
+}
+
+void Form::title(std::string_view content) {
+  add_text(SemanticRole::heading, Font::semibold, 24, ink.text, content);
+}
+
+void Form::heading(std::string_view content) {
+  space(kFormGap);
+  add_text(SemanticRole::heading, Font::semibold, 15, ink.text, content);
+}
+
+void Form::paragraph(std::string_view content, ImU32 colour) {
+  add_text(SemanticRole::text, Font::regular, 14, colour, content);
+}
+
+void Form::code(std::string_view label, std::string_view content) {
+  const float padding = px(10);
+  const float line_height = px(20);
+  const float fitting = (width() - 2 * padding) / text_width(Font::mono, 13, "0");
+  const auto columns = static_cast<size_t>(std::max(fitting, 1.0f));
+  const size_t lines = (content.size() + columns - 1) / columns;
+  const Rect box = row(line_height * static_cast<float>(lines) + 2 * padding);
+  rounded_rect(canvas(), box, px(6), ink.bg1, ink.line, px(1));
+  for (size_t i = 0; i < lines; ++i) {
+    const float middle = box.min.y + padding + line_height * (static_cast<float>(i) + 0.5f);
+    text({box.min.x + padding, middle}, Font::mono, 13, ink.text, content.substr(i * columns, columns));
+  }
+  context_.semantics.add(label, SemanticRole::text, label, content, box);
+  space(kFormGap);
+}
+
+Rect Form::place_control(float control_width) {
+  const float height = px(phone() ? 44 : 32);
+  ImVec2 corner{last_control_.max.x + px(kFormGap), last_control_.min.y};
+  if (last_control_.width() <= 0 || corner.x + control_width > right_)
+    corner = row(height + px(kFormGap)).min;
+  last_control_ = {corner, {corner.x + std::ceil(control_width), corner.y + height}};
+  return last_control_;
+}
+
+bool Form::selectable(std::string_view label, std::string_view word, SemanticRole role, bool selected) {
+  // The width is that of the bold word, so that selecting a choice does not move its neighbours.
+  const float padding = px(phone() && role == SemanticRole::tab ? 16 : 28);
+  const Rect rect = place_control(std::max(text_width(Font::semibold, 13, word) + padding, px(44)));
+  const ImU32 fill = selected ? mix(ink.bg1, ink.accent, 0.2f) : hovered(rect) ? ink.bg2 : ink.bg1;
+  rounded_rect(canvas(), rect, px(6), fill, selected ? ink.accent : ink.line, px(selected ? 2 : 1));
+  text(canvas(), rect.middle(), Align::centre, selected ? Font::semibold : Font::regular, 13,
+       selected ? ink.text : ink.text2, word);
+  scroll_.follow_focus(context_, label, rect);
+  return hot_area(context_, label, rect, label, "", role, selected ? 1 : 0);
+}
+
+bool Form::choice(std::string_view group, std::string_view word, bool selected) {
+  return selectable(concat(group, ": ", word), word, SemanticRole::toggle, selected);
+}
+
+bool Form::tab(std::string_view word, bool selected) {
+  return selectable(word, word, SemanticRole::tab, selected);
+}
+
+bool Form::action(std::string_view word, ButtonStyle style, bool enabled) {
+  const Rect rect = place_control(text_width(Font::regular, 13, word) + px(32));
+  scroll_.follow_focus(context_, word, rect);
+  if (!button(context_, word, rect, style, word, word, nullptr, enabled)) return false;
+  ImGui::SetWindowFocus(nullptr);  // An active text box would undo the caller's changes to its value.
+  return true;
+}
+
+bool Form::text_box(std::string_view label, std::string& value, const TextBoxOptions& options) {
+  const Rect box = row(px(24) + px(18) * static_cast<float>(options.lines));
+  space(kFormGap);
+  rounded_rect(canvas(), box, px(6), ink.bg1, ink.line2, px(1));
+  const std::string_view spoken_value = options.lines == 1 ? std::string_view(value) : std::string_view();
+  const bool activated = context_.semantics.add(label, SemanticRole::button, label, spoken_value, box);
+  if (context_.semantics.focused(label)) focus_ring(box, 6);
+  scroll_.follow_focus(context_, label, box);
+  // ImGui's window lies above the canvas and ignores its clip rectangle.
+  const Rect shown = scroll_.clipped(box);
+  if (shown.height() < px(24)) return false;
+
+  ImGui::SetNextWindowPos(shown.min);
+  ImGui::SetNextWindowSize({shown.width(), shown.height()});
+  ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {0, 0});
+  ImGui::PushStyleVar(ImGuiStyleVar_WindowMinSize, {1, 1});
+  ImGui::PushStyleVar(ImGuiStyleVar_WindowBorderSize, 0);
+  ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, 0);
+  ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {px(12), px(12)});
+  ImGui::PushStyleColor(ImGuiCol_FrameBg, 0U);
+  ImGui::PushStyleColor(ImGuiCol_Text, ink.text);
+  constexpr ImGuiWindowFlags kFlags = ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoMove |
+                                      ImGuiWindowFlags_NoSavedSettings | ImGuiWindowFlags_NoNav |
+                                      ImGuiWindowFlags_NoBackground | ImGuiWindowFlags_NoFocusOnAppearing;
+  bool entered = false;
+  if (ImGui::Begin(concat("##", label).c_str(), nullptr, kFlags)) {
+    ImGui::PushFont(options.lines > 1 ? font(Font::mono, 13) : font(Font::regular, 14));
+    if (activated || options.take_focus) ImGui::SetKeyboardFocusHere();
+    entered = edit_text_box(value, options, {shown.width(), shown.height()});
+    ImGui::PopFont();
+  }
+  ImGui::End();
+  ImGui::PopStyleColor(2);
+  ImGui::PopStyleVar(5);
+  return entered;
+}
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,27 @@
+#include "ui/screens/lesson/host/figure_menu.h"
+
+#include "ui/chrome/navigation.h"
+
+namespace paxoscope::ui {
+
+void draw_figure_menu(Context& context, const Rect& view, TopBarView& bar, const LessonScreen& lesson,
+                      FigureOptions& options) {
+  enum Entry : uint8_t { kTitle, kLegend, kSvg, kPng };
+  const std::vector<MenuEntry> entries = {
+      {.label = "Include the title", .checked = options.title},
+      {.label = "Include the legend", .checked = options.legend},
+      {.label = "Export this step as SVG", .separator_above = true},
+      {.label = "Export this step as PNG"},
+  };
+  const ImVec2 corner{view.max.x - px(280), navigation_area(view).max.y - px(4)};
+  const int chosen = popup_menu(context, "figure", corner, view, "", entries, 264);
+  if (chosen == kTitle) options.title = !options.title;
+  if (chosen == kLegend) options.legend = !options.legend;
+  if (chosen == kSvg || chosen == kPng) {
+    ask_share(context, chosen == kSvg ? ShareKind::figure_svg : ShareKind::figure_png,
+              figure_svg(context.frame, lesson.figure(), options));
+  }
+  if (chosen == kMenuClosed || chosen >= kSvg) bar.menu = TopMenu::none;
+}
+
+}  // namespace paxoscope::ui

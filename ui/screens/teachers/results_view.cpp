@@ -1,0 +1,231 @@
+#include "ui/screens/teachers/results_view.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "base/text.h"
+#include "ui/chrome/navigation.h"
+#include "ui/screens/lesson/parts.h"
+
+namespace paxoscope::ui {
+namespace {
+
+constexpr size_t kListedErrors = 20;
+constexpr size_t kListedLines = 12;
+/// Each step takes a few milliseconds at most, so the page stays responsive while it marks.
+constexpr int kMarkingStepsPerFrame = 8;
+
+std::string counted_noun(size_t count, const char* noun) {
+  return concat(count, " ", noun, count == 1 ? "" : "s");
+}
+
+std::string summarize_import(const grading::ImportReport& report) {
+  std::string summary = concat("Added ", counted_noun(report.added, "result"), ".");
+  if (report.duplicates > 0)
+    summary += concat(" Skipped ", counted_noun(report.duplicates, "duplicate"), ".");
+  if (const std::vector<size_t>& lines = report.lines_without_code; !lines.empty()) {
+    summary += lines.size() == 1 ? " Found no code on line " : " Found no code on lines ";
+    for (size_t i = 0; i < std::min(lines.size(), kListedLines); ++i)
+      summary += concat(i == 0 ? "" : ", ", lines[i]);
+    summary += lines.size() > kListedLines ? concat(" and ", lines.size() - kListedLines, " more.") : ".";
+  }
+  if (!report.errors.empty())
+    summary += concat(" Rejected ", counted_noun(report.errors.size(), "code"),
+                      " and left each such line in the box.");
+  return summary;
+}
+
+/// The horizontal positions of the table's columns. A narrow table has no column per question.
+struct ResultColumns {
+  float name;
+  float name_width;
+  float marks;
+  float mark_pitch;  ///< 0 if the marks are not shown.
+  float score;       ///< This and the following are right edges.
+  float percent;
+  float outcome;
+};
+
+ResultColumns result_columns(const Rect& row, size_t questions) {
+  ResultColumns columns{};
+  columns.name = row.min.x + px(8);
+  columns.outcome = row.max.x - px(8);
+  columns.percent = columns.outcome - px(64);
+  columns.score = columns.percent - px(52);
+  const float marks_end = columns.score - px(64);
+  const float pitch = std::min(px(28), (marks_end - columns.name - px(160)) / static_cast<float>(questions));
+  columns.mark_pitch = pitch >= px(17) ? pitch : 0;
+  columns.marks = marks_end - columns.mark_pitch * static_cast<float>(questions);
+  columns.name_width = columns.marks - columns.name - px(4);
+  return columns;
+}
+
+ImVec2 mark_centre(const ResultColumns& columns, size_t question, float y) {
+  return {columns.marks + columns.mark_pitch * (static_cast<float>(question) + 0.5f), y};
+}
+
+void draw_result_mark(ImVec2 centre, grading::Mark mark) {
+  if (mark == grading::Mark::correct) tick(canvas(), centre, ink.ok);
+  if (mark == grading::Mark::incorrect) cross(canvas(), centre, px(3), ink.danger, line_width(1.6f));
+  if (mark == grading::Mark::unanswered)
+    hairline(canvas(), {centre.x - px(3), centre.y}, {centre.x + px(3), centre.y}, ink.text3);
+}
+
+void draw_result_header(const Rect& row, const ResultColumns& columns, size_t questions, bool has_outcome) {
+  const float y = row.middle().y;
+  rounded_rect(canvas(), row, px(6), ink.bg2, 0, 0);
+  text({columns.name, y}, Font::semibold, 12, ink.text2, "Name");
+  for (size_t i = 0; columns.mark_pitch > 0 && i < questions; ++i)
+    text(canvas(), mark_centre(columns, i, y), Align::centre, Font::regular, 11, ink.text2, concat(i + 1));
+  text(canvas(), {columns.score, y}, Align::right, Font::semibold, 12, ink.text2, "Correct");
+  text(canvas(), {columns.percent, y}, Align::right, Font::semibold, 12, ink.text2, "Score");
+  if (has_outcome)
+    text(canvas(), {columns.outcome, y}, Align::right, Font::semibold, 12, ink.text2, "Result");
+}
+
+std::string summarize_class(const grading::Gradebook& gradebook) {
+  const grading::Assignment& assignment = gradebook.assignment();
+  const size_t students = gradebook.students().size();
+  size_t correct = 0;
+  size_t passed = 0;
+  for (const grading::Submission& student : gradebook.students()) {
+    const size_t score = gradebook.correct_answers(student);
+    correct += score;
+    passed += grading::passes(assignment, score).value_or(false) ? 1 : 0;
+  }
+  return concat(
+      counted_noun(students, "student"), ", mean score ",
+      grading::percent(correct, students * assignment.plan.count), "%",
+      assignment.pass_mark ? concat(", ", passed, " passed (pass mark ", *assignment.pass_mark, "%).") : ".");
+}
+
+}  // namespace
+
+void ResultsView::draw(Context& context, Form& form) {
+  draw_input(context, form);
+  if (gradebook_.students().empty()) return;
+  for (int i = 0; i < kMarkingStepsPerFrame; ++i) gradebook_.advance();
+  form.heading("Students");
+  if (!gradebook_.ready()) {
+    form.paragraph("Marking the answers…");
+    context.animating = true;
+    return;
+  }
+  form.paragraph(summarize_class(gradebook_));
+  draw_students(context, form);
+  draw_questions(context, form);
+  form.code("Exam ID", grading::assignment_id(gradebook_.assignment()));
+}
+
+void ResultsView::draw_input(Context& context, Form& form) {
+  form.heading("Result codes");
+  form.paragraph(
+      concat("Paste e-mails or spreadsheet rows that contain the codes, up to 1 MB at a time and ",
+             grading::kMaxStudents,
+             " students in all. Nothing is uploaded or saved, so export the table before you close "
+             "Paxoscope."));
+  form.text_box("Paste result codes", pasted_, {.lines = 5});
+  if (form.action("Read the codes", ButtonStyle::primary)) read_pasted_codes(context);
+  if (form.action("Export as CSV", ButtonStyle::outline, gradebook_.ready()))
+    ask_share(context, ShareKind::results_csv, gradebook_.csv());
+  if (!confirming_clear_) {
+    confirming_clear_ = form.action("Clear the table", ButtonStyle::outline, !gradebook_.students().empty());
+  } else {
+    if (form.action("Keep the table")) confirming_clear_ = false;
+    if (form.action(concat("Remove ", counted_noun(gradebook_.students().size(), "result")))) {
+      gradebook_ = {};
+      summary_.clear();
+      errors_.clear();
+      confirming_clear_ = false;
+    }
+  }
+  if (!summary_.empty()) form.paragraph(summary_);
+  for (const std::string& error : errors_) form.paragraph(error, ink.danger);
+}
+
+void ResultsView::read_pasted_codes(Context& context) {
+  auto report = gradebook_.read_codes(pasted_);
+  if (!report) {
+    summary_.clear();
+    errors_ = {report.error().text};
+    return context.semantics.say(errors_.front());
+  }
+  summary_ = summarize_import(*report);
+  context.semantics.say(summary_);
+  errors_ = std::move(report->errors);
+  // Text without any code stays whole. Otherwise, only the lines that need correcting stay.
+  if (report->added + report->duplicates + errors_.size() > 0) pasted_ = std::move(report->rejected_text);
+  if (errors_.size() <= kListedErrors) return;
+  const size_t unlisted = errors_.size() - kListedErrors;
+  errors_.resize(kListedErrors);
+  errors_.push_back(concat("… and ", unlisted, " more."));
+}
+
+void ResultsView::draw_students(Context& context, Form& form) const {
+  const grading::Assignment& assignment = gradebook_.assignment();
+  const size_t questions = assignment.plan.count;
+  const Rect header = form.row(px(28));
+  const ResultColumns columns = result_columns(header, questions);
+  draw_result_header(header, columns, questions, assignment.pass_mark.has_value());
+  std::map<std::string_view, size_t> results_by_name;
+  size_t number = 0;
+  for (const grading::Submission& student : gradebook_.students()) {
+    const size_t repeat = ++results_by_name[student.name];
+    const std::string name = student.name.empty() ? concat("No name (", repeat, ")")
+                             : repeat > 1         ? concat(student.name, " (result ", repeat, ")")
+                                                  : student.name;
+    const size_t correct = gradebook_.correct_answers(student);
+    const std::string score = concat(correct, " of ", questions);
+    const std::string share = concat(grading::percent(correct, questions), "%");
+    const std::string_view outcome = grading::outcome_label(assignment, correct);
+    const Rect row = form.row(px(32));
+    context.semantics.add(concat("student ", ++number), SemanticRole::text, name,
+                          concat(score, " correct, ", share, outcome.empty() ? "" : ", ", outcome), row);
+    if (!form.visible(row)) continue;
+    const float y = row.middle().y;
+    elided_text({columns.name, y}, Font::regular, 14, ink.text, name, columns.name_width);
+    for (size_t i = 0; columns.mark_pitch > 0 && i < questions; ++i)
+      draw_result_mark(mark_centre(columns, i, y), gradebook_.mark(student, i));
+    text(canvas(), {columns.score, y}, Align::right, Font::regular, 13, ink.text, score);
+    text(canvas(), {columns.percent, y}, Align::right, Font::regular, 13, ink.text, share);
+    text(canvas(), {columns.outcome, y}, Align::right, Font::semibold, 13,
+         grading::passes(assignment, correct).value_or(false) ? ink.ok : ink.danger, outcome);
+    hairline(canvas(), {row.min.x, row.max.y}, row.max, ink.line);
+  }
+  form.space(8);
+}
+
+void ResultsView::draw_questions(Context& context, Form& form) const {
+  const size_t students = gradebook_.students().size();
+  form.heading("Questions");
+  for (size_t i = 0; i < gradebook_.questions().size(); ++i) {
+    const exam::Question& question = gradebook_.questions()[i];
+    const grading::QuestionStatistics statistics = gradebook_.statistics(i);
+    const uint32_t share = grading::percent(statistics.correct, students);
+    const std::string name = concat("Question ", i + 1);
+    const std::string counts =
+        concat(statistics.correct, " of ", students, " correct (", share, "%)",
+               statistics.unanswered > 0 ? concat(", ", statistics.unanswered, " unanswered") : "");
+    const Rect row = form.row(px(34));
+    const float y = row.min.y + px(10);
+    text({row.min.x, y}, Font::semibold, 14, ink.text, name);
+    text(canvas(), {row.max.x, y}, Align::right, Font::regular, 13, ink.text, counts);
+    const Rect bar{{row.min.x, y + px(13)}, {row.max.x, y + px(17)}};
+    canvas().AddRectFilled(bar.min, bar.max, ink.bg3, px(2));
+    if (share > 0) {
+      const float end = bar.min.x + bar.width() * static_cast<float>(share) / 100;
+      canvas().AddRectFilled(bar.min, {end, bar.max.y}, ink.ok, px(2));
+    }
+    context.semantics.add(name, SemanticRole::text, name, counts, row);
+    std::string detail = concat(exam::find_kind(question.kind)->name, ": ", spoken(question.text));
+    if (statistics.common_mistake_count > 0) {
+      detail += concat(" Most common wrong answer: ", spoken(statistics.common_mistake), " (",
+                       counted_noun(statistics.common_mistake_count, "student"), ").");
+    }
+    form.paragraph(detail, ink.text2);
+    form.space(4);
+  }
+}
+
+}  // namespace paxoscope::ui

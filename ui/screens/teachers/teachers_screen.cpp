@@ -1,0 +1,55 @@
+#include "ui/screens/teachers/teachers_screen.h"
+
+#include "ui/chrome/navigation.h"
+
+namespace paxoscope::ui {
+
+void TeachersScreen::draw_page(Context& context, const Rect& area) {
+  const Tab shown = tab_;
+  Form form(context, scroll_, area, 920);
+  form.title("Teaching with Paxoscope");
+  if (form.tab("Set an exam", shown == Tab::exam)) tab_ = Tab::exam;
+  if (form.tab("Read results", shown == Tab::results)) tab_ = Tab::results;
+  if (form.tab("Teach a class", shown == Tab::teaching)) tab_ = Tab::teaching;
+  const Rect rule = form.row(px(12));
+  hairline(canvas(), {rule.min.x, rule.min.y + px(4)}, {rule.max.x, rule.min.y + px(4)}, ink.line);
+  if (shown == Tab::teaching) {
+    draw_teaching(context, form);
+  } else {
+    shown == Tab::exam ? setup_.draw(context, form) : results_.draw(context, form);
+    form.heading("Results can be forged");
+    form.paragraph(
+        "Paxoscope is a static site, so questions are marked in the student's browser. It cannot stop a "
+        "determined student from forging a result code or an LMS score. Use it for homework, and use "
+        "printed sheets under supervision when the grade matters.",
+        ink.text2);
+  }
+  if (tab_ == shown) return;
+  scroll_.to_top();
+  context.animating = true;
+}
+
+void TeachersScreen::draw_teaching(Context& context, Form& form) {
+  form.heading("Lecture mode");
+  form.paragraph(
+      "In any lesson, choose Lecture or press Q to present it full screen. A presentation remote moves "
+      "between steps, the number keys count a show of hands, and K shows a QR code for students' phones.");
+  if (form.action("Choose a lesson to present")) navigate(context, Section::course);
+  form.heading("Figures");
+  form.paragraph(
+      "The camera button in a lesson exports the current step as SVG or PNG, with or without its title and "
+      "legend. In the lab, Share exports the cluster, the logs and the timeline.");
+  if (form.action("Choose a lesson to export")) navigate(context, Section::course);
+  if (form.action("Build a figure in the lab")) navigate(context, Section::lab);
+  form.heading("Homework");
+  form.paragraph(
+      "Send students a link to an exam and collect their result codes. A lesson's last screen exports it "
+      "as a handout or an LMS package, and you can turn any run of the lab into a lesson of your own.");
+  if (form.action("Set homework")) tab_ = Tab::exam;
+  if (form.action("Read about writing lessons")) ask_share(context, ShareKind::manual, "authoring");
+  form.heading("Course plans");
+  form.paragraph("The teaching guide lists the lessons in teaching order, with the time that each takes.");
+  if (form.action("Open the teaching guide")) ask_share(context, ShareKind::manual, "teaching");
+}
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,28 @@
+// The page for teachers: setting an exam, reading its results, and teaching with lessons.
+#pragma once
+
+#include "ui/screens/common/page_screen.h"
+#include "ui/screens/teachers/exam_setup.h"
+#include "ui/screens/teachers/results_view.h"
+
+namespace paxoscope::ui {
+
+class TeachersScreen final : public PageScreen {
+ public:
+  using PageScreen::PageScreen;
+
+  [[nodiscard]] Section section() const override { return Section::teachers; }
+
+ private:
+  enum class Tab : uint8_t { exam, results, teaching };
+
+  void draw_page(Context& context, const Rect& area) override;
+  void draw_teaching(Context& context, Form& form);
+
+  Tab tab_ = Tab::exam;
+  PageScroll scroll_;
+  ExamSetup setup_;
+  ResultsView results_;
+};
+
+}  // namespace paxoscope::ui
