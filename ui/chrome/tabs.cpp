@@ -108,7 +108,7 @@ void draw_tabs(Context& context, const Rect& area, const Panel& shown, bool side
     if (selected)
       canvas().AddRectFilled({x, area.min.y + px(kTabBar - 2)}, {x + width, area.min.y + px(kTabBar)}, ink.accent);
     // A phone's page is called like its first panel, and leads to it from elsewhere.
-    const bool doubled = phone() && &tab == &tabs.front();
+    const bool doubled = phone() && tab.panel == first_panel(context.frame, shown.page);
     if (hot_area(context, concat("tab ", tab.name), spot, doubled ? concat(tab.name, " view") : tab.name,
                  tab.waiting.empty() ? "" : concat(tab.waiting, " pending"), SemanticRole::tab, selected)) {
       ask(context, Command::Kind::show_panel, position_of(*tab.panel));

@@ -216,7 +216,7 @@ void share_menu(Context& context, const Rect& whole, float top, TopBarView& view
     if (needs_simulator && context.frame.read_only) continue;
     kinds.push_back(kind);
     const bool begins_group = kind == ShareKind::screenshot || kind == ShareKind::mermaid || kind == ShareKind::scenario_file;
-    entries.push_back({.label = label,
+    entries.push_back({.label = kind == ShareKind::logs_svg ? concat("Export the ", kStepViewNames[static_cast<size_t>(view.figure)]) : label,
                        .hint = hint,
                        .enabled = (kind != ShareKind::handout && kind != ShareKind::lms_package) || context.frame.scenario.lesson.has_value(),
                        .checked = !kind && view.on_white,

@@ -20,6 +20,7 @@ struct TopBarView {
   std::string beside;                  ///< the protocol there; empty: the run is alone
   std::vector<std::string> beside_off; ///< the rules that are off there
   bool on_white = false;               ///< drawings that are saved are light, whatever the theme
+  StepView figure = StepView::logs;    ///< What the Share menu exports as "the logs": the open tab's view.
   bool help_open = false;
   bool drawer_open = false;  ///< narrow screens: the inspector is shown
   bool narrow = false;

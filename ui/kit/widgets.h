@@ -99,6 +99,7 @@ void draw_tooltip(const Rect& view);
 struct MenuRequest {
   ImVec2 at;
   bool pending = false;
+  bool proposes = false;  ///< It asks for the menu of the Propose button, not for an item's.
 };
 inline constexpr char kMenuRequest[] = "menu request";
 /// Asks for the menu of an item at this place. A server with id 0: the faults of the whole world.

@@ -39,6 +39,11 @@ std::vector<LayoutBox> record_frame(Shown& shown) {
   return recorder.boxes;
 }
 
+StepView first_step_view(Shown& shown) {
+  const std::vector<LessonStep> steps = shown.app.run()->lesson();
+  return steps.empty() ? StepView::logs : steps.front().focus.view;
+}
+
 size_t count_clusters(const std::vector<LayoutBox>& boxes) {
   const auto is_cluster = [](const LayoutBox& box) { return box.kind == LayoutBox::Kind::cluster; };
   return static_cast<size_t>(std::count_if(boxes.begin(), boxes.end(), is_cluster));
@@ -100,6 +105,7 @@ TEST_CASE("layout: every screen of every lesson") {
     for (size_t i = 0; i < count; ++i) {
       if (all[i].minutes == 0) continue;
       open_lesson(shown, all[i], view.lecture);
+      const StepView first_view = first_step_view(shown);
       size_t clusters = 0;
       walk_lesson(shown, view.lecture, [&](int screen) {
         const std::vector<LayoutBox> boxes = record_frame(shown);
@@ -110,7 +116,11 @@ TEST_CASE("layout: every screen of every lesson") {
         CHECK_MESSAGE(faults.empty(),
                       concat(all[i].id, " at ", view.width, ", screen ", screen, "\n", faults));
       });
-      CHECK(clusters > 0);
+      // In a lecture and on a phone, a shadow log that is shown from the first step may take the cluster's
+      // place.
+      const bool may_replace_cluster =
+          (view.lecture || view.width < 600) && first_view == StepView::shadow_log;
+      CHECK_MESSAGE((clusters > 0 || may_replace_cluster), concat(all[i].id, " at ", view.width));
     }
   });
 }

@@ -7,8 +7,10 @@
 #include "scenarios/file/writer.h"
 #include "scenarios/run/played.h"
 #include "scenarios/run/run_inputs.h"
+#include "ui/views/print/focus_figure.h"
 #include "ui/views/print/pictures.h"
 #include "ui/views/print/sheet.h"
+#include "ui/views/shadow/shadow_panel.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -68,6 +70,11 @@ Result<std::string> export_text(ShareKind kind, const Frame& frame, Run* run, co
     return timeline_svg(frame.observation, frame.timeline, frame.scenario.title, sight);
   if (run == nullptr) return std::string();
   return export_simulation(kind, *run, sight, lesson);
+}
+
+std::string export_view(const Frame& frame, StepView view, const Selection& selection) {
+  const FutureLife* life = selected_life(frame.observation, selection);
+  return figure_svg(frame, focus_figure(frame, {.focus = {view, life != nullptr ? life->id : ""}}));
 }
 
 }  // namespace paxoscope::ui

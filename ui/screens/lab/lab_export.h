@@ -12,5 +12,7 @@ namespace paxoscope::ui {
 /// scenario from which a handout is made.
 Result<std::string> export_text(ShareKind kind, const Frame& frame, Run* run, const TimelineView& sight,
                                 const Scenario& lesson);
+/// Returns the shadow log, with the life of the selected future, or the election as an SVG document.
+std::string export_view(const Frame& frame, StepView view, const Selection& selection);
 
 }  // namespace paxoscope::ui

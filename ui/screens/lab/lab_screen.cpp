@@ -172,6 +172,7 @@ bool LabScreen::draw() {
   if (frame.read_only) selection_.menu = {};  // Every context menu acts on the simulation.
   draw_menus(context);
   draw_run_menu(context, layout.view, run_menu_);
+  shell_.bar.figure = workspace_.open_panel(frame, !layout.narrow).figure;
   if (shell_.bar.menu != TopMenu::sections) draw_top_menu(context, layout.view, layout.top_bar, shell_.bar);
   if (const RunMenu::Page page = std::exchange(shell_.bar.run_page, RunMenu::Page::closed);
       page != RunMenu::Page::closed)
@@ -405,6 +406,8 @@ void LabScreen::share(const Command& command) {
   if (!command.text.empty()) return AppScreen::apply(command);
   if (shell_.bar.on_white) use_theme(ThemeName::light);  // The next frame sets its own theme again.
   const Frame frame = make_frame();
+  if (command.share == ShareKind::logs_svg && shell_.bar.figure != StepView::logs)
+    return shell_.share({command.share, export_view(frame, shell_.bar.figure, selection_)});
   const auto text = export_text(command.share, frame, player_.simulator(), timeline_view_,
                                 borrows() ? runs_.borrowed()->scenario() : frame.scenario);
   if (text)

@@ -27,9 +27,9 @@ class Workspace {
   PartFolds folds;
   bool presenting = false;
   bool presenter_panel = false;  ///< Presenter mode shows the panel beside the cluster.
+  [[nodiscard]] const Panel& open_panel(const Frame& frame, bool has_side_column) const;
 
  private:
-  [[nodiscard]] const Panel& open_panel(const Frame& frame, bool has_side_column) const;
   [[nodiscard]] const Panel* open_side_panel(const Frame& frame) const;
   void draw_panel(Context& context, const Layout& layout) const;
   void draw_side_column(Context& context, const Layout& layout);

@@ -5,10 +5,12 @@
 #include "base/text.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lesson/bare_comparison.h"
+#include "ui/screens/lesson/focus_layout.h"
 #include "ui/screens/lesson/look.h"
 #include "ui/screens/lesson/screen.h"
 #include "ui/screens/lesson/sides.h"
 #include "ui/chrome/lms_package.h"
+#include "ui/views/print/focus_figure.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -323,6 +325,22 @@ Figure LessonScreen::figure() const {
   const LessonSizes& sizes = beside_ ? side_sizes(LessonForm::wide) : sizes_of(LessonForm::wide, servers);
   const float logs = sizes.header + (one_value(seen_) ? 56 : sizes.pitch.y) * static_cast<float>(servers) + sizes.count;
   Figure figure{spoken(heading()), "", verdict(), spoken(verdict()), {beside_ ? 1400.0f : 1000.0f, 400 + logs}, sizes.legend, {}};
+  const LessonLook present = look_of(seen_, play_->run().timeline(), LessonForm::wide, sizes);
+  if (const FocusStyle focus = focus_style_of(*play_, present); !beside_ && has_focus_view(seen_, focus.focus)) {
+    const std::vector<LessonStep> steps;
+    const Figure view = focus_figure({{play_->scenario(), steps, shown_us_}, seen_, play_->run().timeline()}, focus);
+    figure.size = {view.size.x, 400 + view.size.y};
+    figure.draw = [this, &sizes, focus](Context& context, const Rect& area) {
+      LessonLook look = look_of(seen_, play_->run().timeline(), LessonForm::wide, sizes);
+      const float split = area.min.y + px(400);
+      draw_lesson_stage(context, {area.min, {area.max.x, split}}, look);
+      const Frame frame = frame_of(context, look);
+      Context of_look = context.with(frame);
+      look.drawn.bits |= draw_focus_view(of_look, {{area.min.x, split}, area.max}, focus).bits;
+      return look.drawn;
+    };
+    return figure;
+  }
   figure.draw = [this, &sizes, logs, servers](Context& context, const Rect& area) {
     const Run& run = play_->run();
     LessonLook look = look_of(seen_, run.timeline(), beside_ ? LessonForm::low : LessonForm::wide, sizes);
@@ -406,6 +424,10 @@ LessonScreen::Wish LessonScreen::draw(Context& outer, const Rect& view, TopBarVi
     layout.side = draw_ending(context, {{view.min.x, head + px(12)}, {view.max.x, layout.foot.min.y - px(8)}}, look);
   } else if (beside_) {
     layout.side = draw_both(context, {{view.min.x, head + px(8)}, {view.max.x, layout.foot.min.y - px(form == LessonForm::phone ? 12 : form == LessonForm::lecture ? 6 : 0)}}, look);
+  } else if (const FocusStyle focus = focus_style_of(*play_, look); has_focus_view(seen_, focus.focus)) {
+    const float wanted = form == LessonForm::phone ? layout.side.height() : side;
+    layout.side = draw_focused_picture(context, {{view.min.x, head + px(8)}, {view.max.x, layout.legend.min.y}}, wanted, focus, look);
+    draw_lesson_legend(context, layout.legend, look);
   } else {
     if (layout.stage.width() > 0) draw_lesson_stage(context, layout.stage, look);
     if (disks) draw_memory_and_disk(context, layout.logs, look);

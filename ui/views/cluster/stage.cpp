@@ -23,6 +23,18 @@ void open_faults(Context& context, const Rect& fault, std::string_view word) {
     open_menu(context, {Item::Kind::server, 0, 0, 0}, {fault.min.x, fault.max.y + px(4)});
 }
 
+/// Draws the Propose button to the left of `fault`, and returns its place.
+Rect open_proposers(Context& context, const Rect& fault) {
+  if (context.frame.read_only) return fault;
+  const float gap = px(phone() ? 4 : 8), width = px(phone() ? 44 : 96);
+  const Rect rect{{fault.min.x - gap - width, fault.min.y}, {fault.min.x - gap, fault.max.y}};
+  if (button(context, "propose", rect, ButtonStyle::outline, "Propose", phone() ? "" : "Propose", icon::plus)) {
+    open_menu(context, {Item::Kind::server, 0, 0, 0}, {rect.min.x, rect.max.y + px(4)});
+    context.memory.of<MenuRequest>(kMenuRequest).proposes = true;
+  }
+  return rect;
+}
+
 /// Left of the faults, where there is no row for the legend.
 Rect open_legend(Context& context, const Rect& fault) {
   const Rect rect{{fault.min.x - px(80), fault.min.y}, {fault.min.x - px(8), fault.max.y}};
@@ -44,7 +56,7 @@ float open_whole(Context& context, const Rect& area, float right) {
 /// A phone has room for the event alone, in up to two lines.
 void draw_phone_title(Context& context, const Rect& area, std::string_view title) {
   const Rect fault{{area.max.x - px(52), area.min.y + px(4)}, {area.max.x - px(8), area.min.y + px(48)}};
-  const float x = area.min.x + px(16), room = open_whole(context, area, fault.min.x) - x - px(8);
+  const float x = area.min.x + px(16), room = open_whole(context, area, open_proposers(context, fault).min.x) - x - px(8);
   const std::string bold = concat("**", title, "**");
   const float height = paragraph(nullptr, {0, 0}, room, 14, 20, 0, bold);
   if (height > px(44))
@@ -63,7 +75,8 @@ void draw_title(Context& context, const Rect& area, bool has_legend) {
   const float width = px(120), x = area.min.x + px(16);
   const Rect fault{{area.max.x - px(16) - width, area.min.y + px(8)},
                    {area.max.x - px(16), area.min.y + px(40)}};
-  const float room = open_whole(context, area, (has_legend ? fault : open_legend(context, fault)).min.x) - x - px(16);
+  const Rect propose = open_proposers(context, fault);
+  const float room = open_whole(context, area, (has_legend ? propose : open_legend(context, propose)).min.x) - x - px(16);
   const bool fits = text_width(Font::semibold, 16, title) <= room;
   elided_text({x, area.min.y + px(20)}, Font::semibold, fits ? 16 : 14, ink.text, title, room);
   elided_text({x, area.min.y + px(43)}, Font::regular, 12, ink.text2, event.subtitle, room);

@@ -21,14 +21,24 @@ LogIndex first_hole(const Observation& seen) {
 
 }  // namespace
 
+LogIndex newest_stop_sign(const Observation& seen) {
+  LogIndex newest = 0;
+  for (const ServerView& server : seen.servers)
+    for (const LogCell& cell : server.cells)
+      if (cell.state == CellState::stop_sign) newest = std::max(newest, cell.index);
+  return newest;
+}
+
 EntryInQuestion entry_in_question(const Observation& seen) {
   LogIndex last = 0, final = UINT64_MAX;
   for (const ServerView& server : seen.servers) {
     last = std::max(last, server.log_length);
-    if (server.status != ServerStatus::down) final = std::min(final, server.decided_index);
+    if (server.status != ServerStatus::down && server.configuration != 0) final = std::min(final, server.decided_index);
   }
   EntryInQuestion entry;
-  const LogIndex hole = first_hole(seen);
+  const bool joins = std::any_of(seen.servers.begin(), seen.servers.end(), [](const ServerView& server) { return server.joining != 0; });
+  // The gaps between a joining server's fetched segments are not holes in a log.
+  const LogIndex hole = joins ? newest_stop_sign(seen) : first_hole(seen);
   entry.index = hole != 0 ? hole : std::min(last, std::max<LogIndex>(std::min(final, last) + 1, 1));
   bool empty = true;
   for (const ServerView& server : seen.servers) {

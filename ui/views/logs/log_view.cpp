@@ -51,6 +51,7 @@ std::string describe_log(const ServerView& server, const ProtocolWords& words) {
   for (const LogCell& cell : server.cells) {
     if (cell.index <= gone) continue;
     entries += concat(entries.empty() ? "" : ", ", cell.index, " ", cell.label);
+    if (cell.fetched_from != 0) entries += concat(" fetched from ", server_label(cell.fetched_from));
     if (!cell.durable) entries += " not yet persisted";
     if (cell.awaited) entries += concat(", future ", future_word(cell.future));
   }

@@ -61,6 +61,10 @@ Choices member_choices(const Observation& observation, const Draft& draft) {
     choices.push_back({.entry = {.label = "Member " + server_label(server.id), .hint = hint, .checked = contains(draft.members, server.id)},
                        .toggles = server.id});
   }
+  if (const ServerId spare = observation.servers.back().id + 1; spare <= kMaxServers) {
+    choices.push_back(row("Add a spare server", make(ActionKind::add_spare, spare), icon::plus));
+    choices.back().stays_open = true;
+  }
   const std::string lead = draft.lead == 0 ? "by election" : server_label(draft.lead);
   choices.push_back({.entry = {.label = "First leader", .hint = lead, .separator_above = true}, .moves_lead = true});
   choices.push_back(row(concat("Propose {", labels_of(draft.members, ","), "}"),
@@ -194,6 +198,38 @@ Choices client_choices(const Observation& observation) {
   return choices;
 }
 
+/// Returns a write that the user has not proposed before, so that it can be told apart in the logs: x=1, y=2, z=3, x=4.
+std::string next_write(const Observation& observation) {
+  uint32_t proposed = 0;
+  for (const OperationView& operation : observation.operations)
+    if (operation.client == 0) proposed = std::max(proposed, operation.number);
+  return concat(std::string(1, "xyz"[proposed % 3]), "=", proposed + 1);
+}
+
+/// Offers the next write at every server, a command of the user's own at `selected`, and automatic retry.
+Choices proposer_choices(const Observation& observation, ServerId selected) {
+  Choices choices;
+  const std::string write = next_write(observation);
+  for (const ServerView& server : observation.servers) {
+    choices.push_back(row("At server " + server_label(server.id), {.kind = ActionKind::propose, .a = server.id, .text = write}));
+    choices.back().entry.hint = server.status == ServerStatus::paused ? "Paused" : server.role_text;
+    choices.back().entry.enabled = server.status == ServerStatus::up;
+  }
+  if (const ServerView* server = server_of(observation, selected)) {
+    choices.push_back({.entry = {.label = concat("Type a command for ", server_label(selected), "…"),
+                                 .icon = icon::pencil,
+                                 .enabled = server->status == ServerStatus::up,
+                                 .separator_above = true},
+                       .types_at = selected});
+  }
+  if (observation.has_shadow_log) {
+    choices.push_back({.entry = {.label = "Retry automatically", .checked = observation.retries, .separator_above = true},
+                       .action = {.kind = ActionKind::set_retry, .amount = observation.retries ? 0 : 1},
+                       .stays_open = true});
+  }
+  return choices;
+}
+
 Choices each_server(const Observation& observation, ActionKind kind) {
   Choices choices;
   for (const ServerView& server : observation.servers) {
@@ -211,6 +247,10 @@ ServerId next_lead(ServerSet members, ServerId lead) {
 
 Choices choices_of(const Observation& observation, const Item& item, Page page, const Draft& draft,
                    std::string& title) {
+  if (page == Page::proposers) {
+    title = "Propose " + next_write(observation);
+    return proposer_choices(observation, draft.proposer);
+  }
   if (item.kind == Item::Kind::server && item.a == 0) {
     title = page == Page::crash      ? "Crash"
             : page == Page::isolate  ? "Isolate"

@@ -9,12 +9,13 @@
 
 namespace paxoscope::ui {
 
-enum class Page : uint8_t { main, delay, propose, isolate, crash, members, snapshot, disk, network, sides, clients, client_kind };
+enum class Page : uint8_t { main, delay, propose, isolate, crash, members, snapshot, disk, network, sides, clients, client_kind, proposers };
 
 /// A configuration while a person puts it together.
 struct Draft {
   ServerSet members = 0;
   ServerId lead = 0;  ///< who leads it first; 0: an election
+  ServerId proposer = 0;  ///< On the page of proposers: the server for which a command can be typed.
 };
 
 /// A row and what choosing it does: an action, another page, or a change of the configuration put together.
@@ -25,6 +26,8 @@ struct Choice {
   ServerId toggles = 0;     ///< takes this server into the configuration, or out of it
   ServerId eyes = 0;        ///< shows what this server can know
   bool moves_lead = false;  ///< the next member leads first
+  bool stays_open = false;  ///< The menu stays open after `action`.
+  ServerId types_at = 0;    ///< Opens the field in which a command for this server is typed.
 };
 
 using Choices = std::vector<Choice>;

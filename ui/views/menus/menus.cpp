@@ -112,8 +112,9 @@ void draw_menus(Context& context) {
   const Item item = context.selection.menu;
   if (item.kind == Item::Kind::none) return;
   if (const MenuRequest& request = context.memory.of<MenuRequest>(kMenuRequest); request.pending)
-    start_page(context.memory, request.at, Page::main);
+    start_page(context.memory, request.at, request.proposes ? Page::proposers : Page::main);
   MenuPlace& kept = place(context.memory);
+  kept.draft.proposer = context.selection.server;
   if (kept.page == Page::propose) return draw_propose(context, item.a);
   if (kept.page == Page::network || kept.page == Page::sides) {
     const bool fresh = std::exchange(kept.fresh, false);
@@ -143,9 +144,13 @@ void draw_menus(Context& context) {
     return close(context);
   }
   if (choice.moves_lead) return void(kept.draft.lead = next_lead(kept.draft.members, kept.draft.lead));
+  if (choice.types_at != 0) {
+    context.commands.push_back(menu_command(context.memory, {Item::Kind::server, choice.types_at, 0, 0}, kept.at, Page::propose));
+    return;
+  }
   if (choice.next == Page::main) {
     perform(context, choice.action);
-    return close(context);
+    return choice.stays_open ? void() : close(context);
   }
   kept.page = choice.next;
   kept.fresh = true;

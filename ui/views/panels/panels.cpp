@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "ui/views/election/election_view.h"
+#include "ui/views/shadow/shadow_panel.h"
 #include "ui/views/timeline/timeline.h"
 #include "view/describe_text.h"
 
@@ -24,6 +26,8 @@ std::string waiting_futures(const Observation& observation) {
 bool always(const Frame&) { return true; }
 bool has_log(const Frame& frame) { return frame.observation.has_log; }
 bool has_registers(const Frame& frame) { return !frame.observation.has_log; }
+bool has_shadow_log(const Frame& frame) { return frame.observation.has_shadow_log; }
+bool has_ballot_election(const Frame& frame) { return frame.observation.has_ballot_election; }
 bool can_act(const Frame& frame) { return !frame.read_only; }
 bool has_run(const Frame& frame) { return frame.run != nullptr; }
 bool on_phone(const Frame&) { return phone(); }  // elsewhere the timeline always stands at the foot
@@ -32,6 +36,10 @@ bool is_compared(const Frame& frame) { return frame.marked != nullptr; }
 constexpr Panel kPanels[] = {
     {.name = "Logs", .key = '1', .is_there = has_log, .draw = draw_logs},
     {.name = "Registers", .key = '1', .is_there = has_registers, .draw = draw_registers},
+    {.name = "Shadow log", .key = '8', .is_there = has_shadow_log, .page = PhonePage::futures, .draw = draw_shadow_log,
+     .place = PanelPlace::wide, .figure = StepView::shadow_log},
+    {.name = "Election", .key = '9', .is_there = has_ballot_election, .page = PhonePage::futures, .draw = draw_election,
+     .place = PanelPlace::wide, .figure = StepView::election},
     {.name = nullptr, .key = '4', .is_there = has_log, .draw = draw_ballots},
     {.name = "Next", .key = '6', .is_there = can_act, .draw = draw_next},
     {.name = "Futures", .key = '2', .is_there = always, .page = PhonePage::futures, .draw = draw_futures, .waiting = waiting_futures, .below_log = true},

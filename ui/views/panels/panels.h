@@ -33,6 +33,7 @@ struct Panel {
   std::string_view protocols = {};  ///< The ids of the protocols that have this panel, separated by spaces; empty: all.
   PanelPlace place = PanelPlace::below;
   float side_width = 0;  ///< The width that a side panel wants for its column, in CSS pixels; 0: the usual one.
+  StepView figure = StepView::logs;  ///< What the Share menu exports in place of the logs while this panel is open.
 };
 
 /// Returns whether the lab offers `panel` for this frame's protocol and run.
@@ -57,7 +58,7 @@ inline size_t panel_named(std::string_view name) {
 /// The one that a phone's page is named after, and first shows; null: the page has no tabs.
 inline const Panel* first_panel(const Frame& frame, PhonePage page) {
   for (const Panel& panel : panels())
-    if (panel.page == page && panel.place != PanelPlace::side && applies(panel, frame)) return &panel;
+    if (panel.page == page && panel.place == PanelPlace::below && applies(panel, frame)) return &panel;
   return nullptr;
 }
 

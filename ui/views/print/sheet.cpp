@@ -5,7 +5,7 @@
 #include "scenarios/export/xml_text.h"
 #include "scenarios/lesson/play.h"
 #include "ui/views/logs/entry_focus.h"
-#include "ui/views/print/figure.h"
+#include "ui/views/print/focus_figure.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -68,7 +68,8 @@ class Sheet {
       // What will be overwritten could give away the answer to a question.
       cluster.shows_overwritten = logs.cell.shows_overwritten = step.question == nullptr;
       html += drawing(frame, cluster_figure(frame, cluster, {500, 340}));
-      html += drawing(frame, logs_figure(frame, logs));
+      const FocusStyle focus{.focus = step.focus, .hides = step.question != nullptr, .verdict = step.question == nullptr};
+      html += drawing(frame, has_focus_view(seen, step.focus) ? focus_figure(frame, focus) : logs_figure(frame, logs));
     }
     return html + "</div>\n";
   }

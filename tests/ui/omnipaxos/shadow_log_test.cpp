@@ -1,0 +1,233 @@
+// The shadow log, the election and reconfiguration on the screen, driven by clicks from the empty lab.
+#include <string>
+
+#include "tests/ui/layout/layout_check.h"
+#include "tests/ui/shown.h"
+
+namespace paxoscope::ui::shadow_log_test {
+namespace {
+
+constexpr char kEmptyOmniPaxos[] = R"(
+title = "Empty lab"
+protocols = ["omnipaxos"]
+duration = "1min"
+[cluster]
+servers = 5
+first_leader = "A"
+election_timeout = "400ms"
+[network]
+latency = "10ms"
+)";
+
+constexpr char kFocusedLesson[] = R"(
+title = "Three views"
+protocols = ["omnipaxos"]
+duration = "3s"
+[cluster]
+servers = 4
+members = ["A", "B", "C"]
+first_leader = "A"
+[lesson]
+track = "Test"
+minutes = 1
+learnt = "Which views are there?"
+answer = "Three."
+[[step]]
+when = "leader A"
+do = "propose B x=1"
+say = "Elected"
+view = "election"
+[[step]]
+when = "life op#1 pending,accepted"
+say = "Accepted"
+view = "shadow log"
+future = "op#1"
+ask = "Is it certain?"
+answers = ["Yes | cleaned B#1 at A | No.", "No | | Not yet."]
+[[step]]
+when = "future op#1 resolved"
+do = "reconfigure A,B,D"
+say = "Resolved"
+[[step]]
+when = "fetched D 1"
+say = "Migration"
+view = "configurations"
+)";
+
+bool contains_text(const std::string& text, const char* part) {
+  return text.find(part) != std::string::npos;
+}
+
+void run_until(Shown& shown, const char* what) {
+  shown.press("Run until");
+  shown.press(what);
+}
+
+void propose_at(Shown& shown, const char* server) {
+  shown.press("Propose");
+  shown.press(std::string("At server ") + server);
+}
+
+/// Server B proposes beside the old leader in the minority, and C in the majority, whose entry is then
+/// decided.
+void propose_on_both_sides(Shown& shown, bool retry) {
+  run_until(shown, "A leader is elected");
+  propose_at(shown, "A");
+  run_until(shown, "A future settles");
+  for (const char* label : {"Inject fault", "Partition…", "A on the other side", "B on the other side",
+                            "Partition A, B from C, D, E"})
+    shown.press(label);
+  shown.press("Propose");
+  if (!retry) shown.press("Retry automatically");
+  shown.press("At server B");
+  run_until(shown, "A leader is elected");
+  propose_at(shown, "C");
+  run_until(shown, "A future settles");
+  shown.press("Shadow log");
+}
+
+/// Returns the file that a row of the Share menu saves.
+std::string exported(Shown& shown, const char* row) {
+  std::string saved;
+  shown.app.platform().share = [&](const ShareRequest& request) { saved = request.text; };
+  shown.press("Share");
+  shown.press(row);
+  shown.app.platform().share = nullptr;
+  return saved;
+}
+
+void heal_and_settle(Shown& shown) {
+  shown.press("Inject fault");
+  shown.press("Heal all links");
+  run_until(shown, "A future settles");
+}
+
+}  // namespace
+
+TEST_CASE("a proposal in the minority reads pending, accepted, overwritten and cancelled") {
+  Shown shown(kEmptyOmniPaxos);
+  propose_on_both_sides(shown, false);
+  CHECK(contains_text(shown.value("Selected future"), "z=3"));
+  shown.press("B#1 at index 2 on A");
+  CHECK(shown.value("Selected future") == "op#2 y=2, shadow entry B#1 · 1·A");
+  CHECK(shown.value("B#1 stage 2: Accepted at 2").starts_with("on A and B only: no majority"));
+  CHECK(contains_text(shown.value("Why not yet?"), "has not learned that this index is decided"));
+
+  heal_and_settle(shown);
+  for (const char* stage :
+       {"1: Pending", "2: Accepted at 2", "3: Overwritten", "4: Pending again", "5: Cancelled"})
+    CHECK_MESSAGE(shown.find(std::string("B#1 stage ") + stage) != nullptr, std::string(stage));
+  CHECK(contains_text(shown.value("Why now?"), "every later leader must start from that log"));
+  CHECK(shown.value("Cancelled shadow entry B#1 · 1·A") == "y=2, will never be decided");
+
+  const std::string figure = exported(shown, "Export the shadow log");
+  CHECK(contains_text(figure, ">Overwritten<"));
+  CHECK(contains_text(figure, ">B#1 · 1·A<"));
+
+  shown.press("B#1 stage 2: Accepted at 2");
+  CHECK(shown.count("B#1 stage ") == 2);
+}
+
+TEST_CASE("with automatic retry the future gets a second line") {
+  Shown shown(kEmptyOmniPaxos);
+  propose_on_both_sides(shown, true);
+  heal_and_settle(shown);
+  CHECK(shown.find("B#1 stage 5: Cancelled") != nullptr);
+  CHECK(shown.value("Retry 1").starts_with("op#2 y=2, shadow entry B#2"));
+  CHECK(shown.find("B#2 stage 3: Resolved") != nullptr);
+}
+
+TEST_CASE("a shadow entry fades once a later decided entry carries the mark past it") {
+  Shown shown(kEmptyOmniPaxos);
+  run_until(shown, "A leader is elected");
+  shown.press("Shadow log");
+  for (int proposal = 0; proposal < 2; ++proposal) {
+    propose_at(shown, "B");
+    run_until(shown, "A future settles");
+    CHECK(contains_text(shown.value("B#1 at index 1 on B"), "cleaned up") == (proposal == 1));
+  }
+  CHECK_FALSE(contains_text(shown.value("B#2 at index 2 on B"), "cleaned up"));
+  CHECK(shown.value("Low-water marks at A") == "B#2");
+}
+
+TEST_CASE("the election view says what each server heard and elected") {
+  Shown shown(kEmptyOmniPaxos);
+  propose_on_both_sides(shown, false);
+  shown.to(shown.app.run()->now_us() +
+           800'000);  // Rounds are not synchronized, so A needs two more of its own.
+  shown.press("Election");
+  const std::string minority = shown.value("Election at A");
+  CHECK(minority.starts_with("Its replies carry ballot 1·A, not quorum-connected"));
+  CHECK(contains_text(minority, "it heard B with ballot 1·B"));
+  CHECK_FALSE(contains_text(minority, "C with"));
+  CHECK(contains_text(shown.value("Election at C"), "Sequence Paxos: "));
+  CHECK(contains_text(shown.value("Explanation"), "neither elects a leader nor can be elected"));
+}
+
+TEST_CASE("Raft's lab has neither tab, and no retry switch") {
+  std::string raft = kEmptyOmniPaxos;
+  raft.replace(raft.find("omnipaxos"), 9, "raft");
+  Shown shown(raft.c_str());
+  CHECK(shown.find("Shadow log") == nullptr);
+  CHECK(shown.find("Election") == nullptr);
+  shown.press("Propose");
+  CHECK(shown.find("At server A") != nullptr);
+  CHECK(shown.find("Retry automatically") == nullptr);
+}
+
+TEST_CASE("a spare is added from the menu, replaces a member, and fills its row with fetched segments") {
+  Shown shown(kEmptyOmniPaxos);
+  run_until(shown, "A leader is elected");
+  for (int entry = 0; entry < 5; ++entry) propose_at(shown, "A");
+  for (const char* label :
+       {"Inject fault", "Reconfigure…", "Add a spare server", "Member F", "Member E", "Propose {A,B,C,D,F}"})
+    shown.press(label);
+  for (int event = 0; event < 200 && !contains_text(shown.beginning("F's log"), "fetched from"); ++event) {
+    shown.app.run()->step(StepUnit::change);
+    shown.app.run_changed();
+    shown.settle();
+  }
+  CHECK(contains_text(shown.beginning("F's log"), " fetched from "));
+  CHECK(contains_text(shown.beginning("A's log"), "6 stop"));
+}
+
+TEST_CASE("both tabs are laid out without clipped or overlapping text on every screen") {
+  Shown shown(kEmptyOmniPaxos);
+  propose_on_both_sides(shown, true);
+  heal_and_settle(shown);
+  for (int proposal = 0; proposal < 3; ++proposal) propose_at(shown, "D");
+  shown.press("B#2 at index 3 on B");
+  for (const ImVec2 size : {ImVec2{1440, 900}, ImVec2{1280, 720}, ImVec2{390, 844}}) {
+    shown.start(static_cast<int>(size.x), static_cast<int>(size.y));
+    shown.settle();
+    for (const char* tab : {"Election", "Shadow log"}) {
+      shown.type(tab[0] == 'E' ? '9' : '8');
+      const LayoutRecorder recorder;
+      shown.app.frame(shown.now += 0.02);
+      const std::string faults = layout_faults(recorder.boxes, shown.app.semantics(), {});
+      CHECK_MESSAGE(faults.empty(), std::string(tab), " at width ", size.x, ":\n", faults);
+    }
+    CHECK(shown.find("Selected future") != nullptr);
+  }
+}
+
+TEST_CASE("a lesson's steps choose their views, and an open question hides the verdict") {
+  for (const int width : {1440, 390}) {
+    CAPTURE(width);
+    Shown shown(kEmptyOmniPaxos);
+    shown.start(width, width < 600 ? 844 : 900);
+    shown.app.open(Run::create(load_scenario(kFocusedLesson, "views").value(), {}).value());
+    shown.settle();
+    CHECK(contains_text(shown.value("Election at B"), "Its replies carry ballot 1·B"));
+    shown.press("Next");
+    CHECK(shown.find("B#1 stage 2: Accepted at 1") != nullptr);
+    CHECK(shown.find("Why not yet?") == nullptr);
+    shown.press("Answer: No");
+    CHECK(shown.find("Why now?") != nullptr);
+    shown.press("Next");
+    CHECK(shown.value("Configuration 1: A, B, C") == "sealed by the stop-sign at index 2");
+    CHECK(shown.value("Configuration 2: A, B, D") == "D has fetched 1 of 2 entries");
+  }
+}
+
+}  // namespace paxoscope::ui::shadow_log_test

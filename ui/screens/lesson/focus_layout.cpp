@@ -1,0 +1,162 @@
+#include "ui/screens/lesson/focus_layout.h"
+
+#include <algorithm>
+#include <cmath>
+#include <vector>
+
+#include "ui/kit/scroll.h"
+#include "ui/kit/widgets.h"
+
+namespace paxoscope::ui {
+namespace {
+
+/// One way to share the picture's area.
+struct FocusPlan {
+  enum class Cluster : uint8_t { above, beside, hidden };
+  Cluster cluster = Cluster::hidden;
+  Rect room;  ///< The most that the view may take.
+};
+
+/// Returns the plans for this form, best first. The last one always leaves the view some room.
+std::vector<FocusPlan> focus_plans(const Rect& body, float side_height, LessonForm form) {
+  using Cluster = FocusPlan::Cluster;
+  if (form == LessonForm::phone) {
+    const Rect above_side{body.min, {body.max.x, body.max.y - side_height}};
+    return {{Cluster::above, {{body.min.x, body.min.y + px(190)}, above_side.max}},
+            {Cluster::hidden, above_side}};
+  }
+  const float margin = std::max(px(20), (body.width() - px(1240)) / 2);
+  const Rect whole{{body.min.x + margin, body.min.y}, {body.max.x - margin, body.max.y}};
+  const float split = body.min.x + std::round(body.width() * (side_height > 0 ? 0.62f : 0.38f));
+  std::vector<FocusPlan> plans = {
+      {Cluster::above, {{whole.min.x, body.min.y + std::max(px(270), side_height + px(8))}, whole.max}}};
+  if (side_height > 0) {
+    plans.push_back({Cluster::hidden, {{body.min.x + px(12), body.min.y}, {split - px(8), body.max.y}}});
+  } else {
+    plans.push_back({Cluster::beside, {{split, body.min.y}, {body.max.x - px(20), body.max.y}}});
+    plans.push_back({Cluster::hidden, whole});
+  }
+  return plans;
+}
+
+/// Lowers `style.zoom` from `largest` to `smallest` until the view fits into `room`. Returns whether it does.
+bool fit_zoom(const Context& context, const Rect& room, float smallest, float largest, FocusStyle& style) {
+  constexpr float kStep = 1.0f / 12;  // Body text has 12 pixels, so each step is a whole font size.
+  const auto steps = static_cast<int>(std::lround((largest - smallest) / kStep));
+  for (int step = steps; step >= 0; --step) {
+    style.zoom = smallest + kStep * static_cast<float>(step);
+    if (focus_view_height(context, room.width(), style) <= room.height()) return true;
+  }
+  return false;
+}
+
+/// Returns `style`, followed by versions of it that leave out more and more.
+std::vector<FocusStyle> reduced_styles(FocusStyle style, LessonForm form, bool last_resort, bool has_side) {
+  std::vector<FocusStyle> styles = {style};
+  if (style.focus.view != StepView::shadow_log || form == LessonForm::phone) return styles;
+  style.legend = false;
+  styles.push_back(style);
+  style.verdict = false;
+  styles.push_back(style);
+  if (!last_resort) return styles;
+  style.life = has_side ? FocusStyle::Life::hidden : FocusStyle::Life::beside;
+  styles.push_back(style);
+  return styles;
+}
+
+/// Returns the first plan into which the view fits legibly, and adjusts `style` to it. If there is none, the
+/// view takes the cluster's place at the smallest size, and scrolls.
+FocusPlan choose_plan(const Context& context, const Rect& body, float side_height, LessonForm form,
+                      FocusStyle& style) {
+  const bool lecture = form == LessonForm::lecture;
+  const float largest = lecture ? 1.5f : form == LessonForm::phone ? 1 : 7.0f / 6;
+  const std::vector<FocusPlan> plans = focus_plans(body, side_height, form);
+  const FocusStyle whole = style;
+  for (const FocusPlan& plan : plans) {
+    std::vector<FocusStyle> styles = reduced_styles(whole, form, &plan == &plans.back(), side_height > 0);
+    // Above the view, the cluster is not worth leaving anything out for: it can stand beside it instead.
+    if (plan.cluster == FocusPlan::Cluster::above) styles.resize(1);
+    for (const FocusStyle& reduced : styles) {
+      style = reduced;
+      if (fit_zoom(context, plan.room, lecture ? 1.25f : 1, largest, style)) return plan;
+    }
+  }
+  fit_zoom(context, plans.back().room, 1, largest, style);
+  return plans.back();
+}
+
+/// Draws the cluster without log cells, which the view shows, and smaller where it has little room.
+void draw_focus_cluster(Context& context, const Rect& stage, LessonLook& look) {
+  ClusterStyle cluster = cluster_style_of(look);
+  cluster.cell_count = 0;
+  if (look.form != LessonForm::phone && look.form != LessonForm::lecture &&
+      (stage.width() < px(640) || stage.height() < px(320))) {
+    const ClusterStyle small = teaching_cluster_style(30, 14);
+    cluster.max_radius = small.max_radius;
+    cluster.min_radius = small.min_radius;
+    cluster.label_size = small.label_size;
+    cluster.message_size = small.message_size;
+  }
+  draw_lesson_cluster(context, stage, cluster, look);
+}
+
+}  // namespace
+
+FocusStyle focus_style_of(const LessonPlay& play, const LessonLook& look) {
+  FocusStyle style{.focus = {}, .hides = look.hides, .verdict = !play.hides()};
+  const LessonPlace place = play.place();
+  if (place == LessonPlace::task || place == LessonPlace::hook || place == LessonPlace::hook_again)
+    return style;
+  const std::vector<ScenarioStep>& steps = play.scenario().steps;
+  size_t told = 0;
+  for (size_t position = 0; position < steps.size(); ++position)
+    if (!steps[position].title.empty() && told++ == play.step()) style.focus = step_focus(steps, position);
+  return style;
+}
+
+Rect draw_focused_picture(Context& context, const Rect& body, float side_height, FocusStyle style,
+                          LessonLook& look) {
+  using Cluster = FocusPlan::Cluster;
+  const Frame frame = frame_of(context, look);
+  Context of_look = context.with(frame);
+  const bool lecture = look.form == LessonForm::lecture;
+  const bool on_phone = look.form == LessonForm::phone;
+  // In a lecture the step's own text says why, and the room goes to larger type.
+  style.verdict = style.verdict && !lecture;
+  const FocusPlan plan = choose_plan(of_look, body, side_height, look.form, style);
+
+  const float height = focus_view_height(of_look, plan.room.width(), style);
+  const float spare = std::max(0.0f, plan.room.height() - height);
+  Rect view = plan.room;
+  view.min.y += std::round(plan.cluster == Cluster::above ? spare : spare / 2);
+  Rect stage{body.min, plan.cluster == Cluster::beside ? ImVec2{view.min.x, body.max.y}
+                                                       : ImVec2{body.max.x, view.min.y - px(4)}};
+  Rect side{};
+  if (side_height > 0 && on_phone) {
+    side = {{body.min.x, body.max.y - side_height}, body.max};
+  } else if (side_height > 0) {
+    const float bottom = plan.cluster == Cluster::above ? stage.max.y : body.max.y;
+    stage.max.x = body.min.x + std::round(body.width() * 0.62f);
+    side = {{stage.max.x, body.min.y + std::max(0.0f, (bottom - body.min.y - side_height) / 2)},
+            {body.max.x - px(32), bottom}};
+  }
+  if (plan.cluster != Cluster::hidden) {
+    draw_focus_cluster(context, stage, look);
+  } else if (side_height > 0 && !on_phone && body.height() - side_height >= px(270)) {
+    // Short options leave room for the cluster above them.
+    side.min.y = body.max.y - side_height;
+    draw_focus_cluster(context, {{side.min.x, body.min.y}, {body.max.x - px(12), side.min.y - px(8)}}, look);
+  }
+  auto& scroll = context.memory.of<Scroll>("lesson focus");
+  scroll.begin(context, view, height);
+  {
+    const Within within(context, view);
+    look.drawn.bits |=
+        draw_focus_view(of_look, {{view.min.x, scroll.top()}, {view.max.x, scroll.top() + height}}, style)
+            .bits;
+  }
+  scroll.end(height);
+  return side;
+}
+
+}  // namespace paxoscope::ui

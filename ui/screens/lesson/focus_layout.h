@@ -1,0 +1,20 @@
+// Where a lesson puts the shadow log, the election or the configurations, which need more room than plain
+// logs.
+#pragma once
+
+#include "scenarios/lesson/play.h"
+#include "ui/screens/lesson/look.h"
+#include "ui/views/focus/focus_view.h"
+
+namespace paxoscope::ui {
+
+/// Returns the view of the place at which `play` stands. Tasks and hooks keep the plain logs.
+FocusStyle focus_style_of(const LessonPlay& play, const LessonLook& look);
+
+/// Draws the cluster and the step's view into `body`. The view stands below the cluster, or beside it, or
+/// takes its place: the first of these that is legible. `side_height` is what options or tools need, or 0.
+/// Returns their area. The zoom in `style` is ignored.
+Rect draw_focused_picture(Context& context, const Rect& body, float side_height, FocusStyle style,
+                          LessonLook& look);
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,106 @@
+#include "ui/views/election/election_text.h"
+
+#include <algorithm>
+
+#include "base/text.h"
+#include "view/describe_text.h"
+
+namespace paxoscope::ui {
+namespace {
+
+std::string reply_words(const Epoch& ballot, bool quorum_connected) {
+  return concat("ballot ", epoch_label(ballot),
+                quorum_connected ? ", quorum-connected" : ", not quorum-connected");
+}
+
+std::string code(const Epoch& ballot) {
+  return concat("`", epoch_label(ballot), "`");
+}
+
+/// Says how the round's replies led to the elected ballot, at a quorum-connected server.
+std::string choice_words(const ElectionView& election) {
+  const Epoch& elected = election.elected;
+  const Epoch highest = highest_candidate(election);
+  if (!elected) return "It has no candidate to elect.";
+  if (highest != elected)
+    return concat("No reply carried a ballot above ", code(elected), ", so it keeps that leader for now.");
+  const bool won_by_priority = std::any_of(
+      election.last_round.begin(), election.last_round.end(), [&](const HeartbeatReplyView& reply) {
+        return reply.ballot.number == elected.number && reply.ballot.priority < elected.priority;
+      });
+  return concat("It elects ", code(elected), ", the highest ballot of a quorum-connected server",
+                won_by_priority ? " (its priority breaks the tie)." : ".");
+}
+
+std::string hand_over_words(const ElectionView& election) {
+  switch (election.hand_over) {
+    case HandOver::none:
+      return {};
+    case HandOver::preparing:
+      return " Sequence Paxos has taken over, and collects promises.";
+    case HandOver::leading:
+      return concat(" Sequence Paxos leads with ", code(election.promised), ".");
+    case HandOver::awaiting_prepare:
+      return " Sequence Paxos waits for a Prepare.";
+    case HandOver::awaiting_sync:
+      return concat(" Sequence Paxos has promised ", code(election.promised), ", and waits for its log.");
+    case HandOver::following:
+      return concat(" Sequence Paxos follows ", code(election.promised), ".");
+    case HandOver::preempted:
+      return " Sequence Paxos has stepped down, because a follower promised a higher ballot.";
+  }
+  return {};
+}
+
+}  // namespace
+
+Epoch highest_candidate(const ElectionView& election) {
+  if (election.round == 0 || !election.quorum_connected) return {};
+  Epoch highest = election.ballot.number > 0 ? election.ballot : Epoch{};
+  for (const HeartbeatReplyView& reply : election.last_round)
+    if (reply.quorum_connected && reply.ballot.number > 0 && (!highest || reply.ballot > highest))
+      highest = reply.ballot;
+  return highest;
+}
+
+std::string election_summary(const ServerView& server) {
+  if (!server.election) return concat(server.role_text, ": it takes no part in the election");
+  const ElectionView& election = *server.election;
+  std::string words =
+      concat("Its replies carry ", reply_words(election.ballot, election.quorum_connected), ". ");
+  if (election.round > 0) {
+    words += concat("In round ", election.round, " it heard ", election.last_round.empty() ? "nobody" : "");
+    for (const HeartbeatReplyView& reply : election.last_round)
+      words += concat(&reply == &election.last_round.front() ? "" : "; ", server_label(reply.from), " with ",
+                      reply_words(reply.ballot, reply.quorum_connected));
+    words += ". ";
+  }
+  return concat(words, "Round ", election.round + 1, " has ", election.open_round.size(), " of ",
+                count_of(election.peers),
+                " replies. Elected: ", election.elected ? epoch_label(election.elected) : "nobody",
+                ". Sequence Paxos: ", hand_over_text(election), ".");
+}
+
+std::string election_explanation(const ServerView& server) {
+  const std::string name = concat("Server **", server_label(server.id), "**");
+  if (!server.election)
+    return concat(name, server.status == ServerStatus::down ? " is down" : " runs no configuration",
+                  ", so it takes no part in the election.");
+  const ElectionView& election = *server.election;
+  if (election.round == 0)
+    return concat(name,
+                  " has asked its peers for heartbeats. Each reply carries the sender's own ballot and "
+                  "whether the sender is "
+                  "quorum-connected. It elects a leader when the round ends.");
+  ServerSet heard = 0;
+  for (const HeartbeatReplyView& reply : election.last_round) heard |= server_bit(reply.from);
+  const std::string count =
+      concat(name, " heard ", heard == 0 ? "nobody" : labels_of(heard), " in round ", election.round,
+             ". Counting itself, that is ", count_of(heard) + 1, ", and a quorum is ", election.quorum);
+  if (!election.quorum_connected)
+    return concat(count, ", so it is not quorum-connected: it neither elects a leader nor can be elected.",
+                  hand_over_words(election));
+  return concat(count, ", so it is quorum-connected. ", choice_words(election), hand_over_words(election));
+}
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,19 @@
+// Explains one server's last heartbeat round in words, for the election view and for screen readers.
+#pragma once
+
+#include <string>
+
+#include "view/observation.h"
+
+namespace paxoscope::ui {
+
+/// Returns the highest ballot that the server could elect after its last round (B2), or none.
+Epoch highest_candidate(const ElectionView& election);
+
+/// Lists what `server` sends, each reply that it received, and what it elected.
+std::string election_summary(const ServerView& server);
+
+/// Says why `server` elected what it did. The result uses the markup of paragraph().
+std::string election_explanation(const ServerView& server);
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,48 @@
+#include "ui/views/print/focus_figure.h"
+
+#include <string>
+#include <vector>
+
+#include "base/text.h"
+#include "ui/views/election/election_text.h"
+
+namespace paxoscope::ui {
+namespace {
+
+std::string focus_description(const Observation& seen, const StepFocus& focus) {
+  std::string words;
+  if (focus.view == StepView::election)
+    for (const ServerView& server : seen.servers)
+      words += concat(server_label(server.id), ": ", election_summary(server), " ");
+  if (const FutureLife* life = focus.view == StepView::shadow_log ? focused_life(seen, focus) : nullptr)
+    for (const LifeAttempt& attempt : life->attempts)
+      for (const LifeStage& stage : attempt.stages)
+        words += concat(shadow_name(attempt.entry), ": ", stage.title, ", ", stage.detail, ". ");
+  return words;
+}
+
+}  // namespace
+
+Figure focus_figure(const Frame& frame, const FocusStyle& style) {
+  constexpr float kWidth = 1000;
+  // Measuring draws nothing, so the context's outputs are thrown away.
+  Selection selection;
+  TimelineView timeline_view;
+  Memory memory;
+  Semantics semantics;
+  std::vector<Command> commands;
+  bool animating = false;
+  const Context measuring{frame, selection, timeline_view, memory, semantics, commands, animating};
+  const char* name = style.focus.view == StepView::election     ? "Ballot leader election"
+                     : style.focus.view == StepView::shadow_log ? "Shadow log"
+                                                                : "Configurations";
+  Figure figure;
+  figure.title = concat(name, " at ", time_label(frame.shown_us));
+  figure.subtitle = frame.scenario.title;
+  figure.description = concat(figure.title, ". ", focus_description(frame.observation, style.focus));
+  figure.size = {kWidth, focus_view_height(measuring, px(kWidth), style) / scale() + 8};
+  figure.draw = [style](Context& context, const Rect& area) { return draw_focus_view(context, area, style); };
+  return figure;
+}
+
+}  // namespace paxoscope::ui
