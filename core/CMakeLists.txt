@@ -4,7 +4,7 @@ list(FILTER sources EXCLUDE REGEX "/core/(node|examples)/")
 if(EMSCRIPTEN)
   list(FILTER sources EXCLUDE REGEX "/core/(swarm|library)/")
 endif()
-paxoscope_join_folders(sources base+replica+view quorum_register paxos multipaxos vr world history+check explore swarm)
+paxoscope_join_folders(sources base+replica+view quorum_register paxos multipaxos vr two_phase_commit world history+check explore swarm)
 # The views of these make the protocol's templates, each a part of them: they stay apart.
 foreach(protocol omnipaxos raft)
   paxoscope_join(sources core_${protocol} "/core/${protocol}/(log/.*|[a-z]+|ballot_.*|${protocol}_view)\\.cpp$")

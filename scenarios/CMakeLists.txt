@@ -11,7 +11,7 @@ set(first_scenarios what-is-consensus replicated-state-machines majorities-and-q
     register-first register-two-readers history-order client-no-answer client-again
     members-three-to-five members-one-by-one
     break-votes break-disk break-longest break-quorums break-no
-    fault-model
+    two-phase-commit fault-model
     steady-replication leader-crash quorum-loss constrained-election chained snapshot
     replace-one named-leader remove-leader replace-majority replace-all grow-shrink donor-crash joiner-crash old-majority-down
     append-resolve lost-accept lost-decide cancelled resubmit acceptsync-five acceptsync-three own-future travelling-index

@@ -235,7 +235,7 @@ native_suites() {
   if can_run desktop xvfb-run; then
     suite desktop build/native/paxoscope-desktop desktop_window
   fi
-  counting "fuzz seeds" suite swarm build/native/paxoscope swarm "$swarm_seeds" omnipaxos raft raft-prevote raft-checkquorum raft-both paxos register ${deep:+multipaxos vr}
+  counting "fuzz seeds" suite swarm build/native/paxoscope swarm "$swarm_seeds" omnipaxos raft raft-prevote raft-checkquorum raft-both paxos register ${deep:+multipaxos vr 2pc}
   counting "$mutation_checks" suite mutations "core tests/mutations" script tests/mutations/run.py $mutations
   if can_run lint clang-format-14 clang-tidy-14 shellcheck mypy; then
     suite lint "$all_code" script "$python" -B tests/lint/lint.py

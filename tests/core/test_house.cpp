@@ -59,7 +59,7 @@ TEST_CASE("core's rooms depend one way, and no protocol on another one") {
 TEST_CASE("the screen includes no protocol, and scenarios no screen") {
   each_include("ui", [](const std::string& file, const std::string& included) {
     CAPTURE(file);
-    CHECK_FALSE(std::regex_search(included, std::regex("^(omnipaxos|raft|quorum_register|paxos|multipaxos|vr|world|swarm|web)/")));
+    CHECK_FALSE(std::regex_search(included, std::regex("^(omnipaxos|raft|quorum_register|paxos|multipaxos|vr|two_phase_commit|world|swarm|web)/")));
   });
   each_include("scenarios", [](const std::string& file, const std::string& included) {
     CAPTURE(file);
