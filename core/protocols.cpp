@@ -5,6 +5,7 @@
 #include "paxos/factory.h"
 #include "quorum_register/factory.h"
 #include "raft/factory.h"
+#include "two_phase_commit/factory.h"
 #include "vr/factory.h"
 
 namespace paxoscope {
@@ -23,6 +24,7 @@ std::span<const Protocol<Command>* const> protocols() {
       new_vr("vr-diskless", "VR without disks", false),
       new_register("register", "Register", false),
       new_register("register-local", "Register + local reads", true),
+      new_two_phase_commit(),
   };
   return kAll;
 }

@@ -1,6 +1,7 @@
 // Checker: what servers say of their logs, against each other and against their disks.
 #include <algorithm>
 
+#include "check/atomic_commit.h"
 #include "check/checker.h"
 #include "check/invariant_text.h"
 
@@ -9,6 +10,13 @@ namespace paxoscope {
 /// How a sentence about an entry that `host` holds begins.
 static std::string decided_at(const World::Host& host, LogIndex index) {
   return concat(entry_words(*host.storage().at(index)), " at index ", index, " is decided on ", server_label(host.id));
+}
+
+/// Describes a transaction whose outcome at `host` contradicts an earlier one.
+static std::string both_outcomes(const World::Host& host, LogIndex index) {
+  const bool aborted = host.storage().at(index)->label().empty();
+  return concat(server_label(host.id), aborted ? " aborted" : " committed", " transaction ", index, ", which had already ",
+                aborted ? "committed" : "aborted");
 }
 
 Checker::Checker(const World& world, bool live)
@@ -95,7 +103,8 @@ void Checker::check_decided(const World& world, const World::Host& host,
     const Chosen& chosen = chosen_.at(index);
     if (log.identity(index) != chosen.identity)
       report(CheckId::decided_agree,
-             concat(decided_at(host, index), ", but a different entry was already decided at that index"),
+             is_atomic_commit(*protocol_) ? both_outcomes(host, index)
+                                          : concat(decided_at(host, index), ", but a different entry was already decided at that index"),
              {chosen.event, world.event()});
   }
 }
@@ -147,8 +156,10 @@ void Checker::choose(const World& world, const World::Host& host,
   for (const auto& [members, count] : {std::pair(quorum.members, quorum.count), std::pair(quorum.outgoing, quorum.outgoing_count)})
     if (const uint32_t holders = durable_holders(world, members, index, identity); holders < count && protocol_->traits.keeps_disks)
       report(CheckId::decided_durable,
-             concat(decided_at(host, index), ", but too few servers have it on disk (", holders, " of ", count,
-                    " required)"),
+             is_atomic_commit(*protocol_)
+                 ? concat(server_label(host.id), " committed transaction ", index, ", but only ", holders, " of ", count,
+                          " servers have prepared it on disk")
+                 : concat(decided_at(host, index), ", but too few servers have it on disk (", holders, " of ", count, " required)"),
              {world.event()});
   if (protocol_->traits.leader_per_number && quorum.outgoing == 0) check_kept(world, host, quorum.members, index, identity);
   chosen_.append({*command, identity, world.event(), state_.digest, seen_ballot});
@@ -215,7 +226,7 @@ std::vector<CheckView> Checker::describe() const {
   std::vector<CheckView> views;
   for (size_t i = 0; i < kCheckCount; ++i) {
     const CheckInfo& info = check_info(static_cast<CheckId>(i));
-    if (!applies(static_cast<CheckId>(i), protocol_->traits)) continue;
+    if (!invariant_applies(static_cast<CheckId>(i), *protocol_)) continue;
     CheckView view{info.id, invariant_text(static_cast<CheckId>(i), *protocol_).label, {}, true, {}};
     switch (static_cast<CheckId>(i)) {
       case CheckId::decided_agree:

@@ -2,6 +2,8 @@
 
 #include <iterator>
 
+#include "check/atomic_commit.h"
+
 namespace paxoscope {
 namespace {
 
@@ -34,9 +36,28 @@ constexpr const char* kInvariantDescriptions[] = {
 };
 static_assert(std::size(kInvariantDescriptions) == kCheckCount);
 
+/// An invariant that has its own name and meaning when the log holds the outcomes of transactions.
+struct CommitInvariant {
+  CheckId id;
+  const char* title;
+  const char* summary;
+  const char* description;
+};
+
+constexpr CommitInvariant kCommitInvariants[] = {
+    {CheckId::decided_agree, "Atomicity", "no transaction both commits and aborts",
+     "No transaction commits on one server and aborts on another."},
+    {CheckId::decided_durable, "Unanimity", "a commit needs every server's Yes",
+     "A transaction commits only if every server has prepared it on disk, which is what a Yes vote promises."},
+    {CheckId::decided_grow, "Stability", "outcomes survive crashes",
+     "A server never loses an outcome that it has persisted, even in a crash."},
+};
+
 }  // namespace
 
 InvariantText invariant_text(CheckId id, const ProtocolInfo& protocol) {
+  for (const CommitInvariant& own : kCommitInvariants)
+    if (own.id == id && is_atomic_commit(protocol)) return {own.title, concat(own.title, ": ", own.summary), own.description};
   const std::string name = protocol.words.say(check_info(id).name);
   const size_t colon = name.find(':');
   // The Raft paper has its own name for agreement.

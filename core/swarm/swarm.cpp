@@ -1,6 +1,7 @@
 #include "swarm/swarm.h"
 
 #include "base/text.h"
+#include "check/atomic_commit.h"
 #include "swarm/schedules.h"
 #include "swarm/swarm_play.h"
 
@@ -36,7 +37,10 @@ SwarmResult SwarmPlay::play() {
   if (case_.liveness && !result_.failure) {
     calm();
     Rng rng(case_.heal_draw);
-    if (!traits().has_log) {
+    const bool atomic_commit = is_atomic_commit(world_.protocol().info());
+    if (atomic_commit) {
+      finish_transactions(rng);
+    } else if (!traits().has_log) {
       if (!case_.quiet || rng.chance_permille(500)) serve_somewhere(rng);
       if (!result_.failure) serve_everywhere();
     } else if (!result_.failure && !(case_.quiet && rng.chance_permille(500))) {
@@ -44,7 +48,7 @@ SwarmResult SwarmPlay::play() {
       if (!result_.failure && newest().open) hand_over();
       if (!result_.failure) decide_somewhere(rng);
     }
-    if (!result_.failure && traits().has_log) settle_everywhere();
+    if (!result_.failure && traits().has_log && !atomic_commit) settle_everywhere();
   }
   if (!result_.failure) {
     checker_.at_end(world_, {.steps = 300'000, .cache_bytes = 8u << 20});

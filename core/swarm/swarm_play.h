@@ -102,6 +102,10 @@ class SwarmPlay {
   bool rounds_end(ServerSet servers, uint64_t last);
   void ask_for_round(ServerSet servers);
 
+  // --- liveness of atomic commit
+  /// Checks that participants block only when they must, and that a healed cluster commits again.
+  void finish_transactions(Rng& rng);
+
   // --- liveness
   /// From now on nothing is lost or slow; what is cut or down stays so, and what is repeated hurts nobody.
   void calm();

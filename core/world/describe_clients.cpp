@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "check/atomic_commit.h"
 
 namespace paxoscope {
 
@@ -16,7 +17,8 @@ std::string with_ballot(std::string_view text, const Epoch& ballot) {
 }
 
 /// What the state, the ballot and the index do not say already.
-std::string reason_of(const FutureRecord& record, const ProtocolTraits& traits) {
+std::string reason_of(const FutureRecord& record, const ProtocolInfo& protocol) {
+  const ProtocolTraits& traits = protocol.traits;
   std::string before =
       record.again == 0 ? "" : concat("after ", record.again, record.again == 1 ? " retry" : " retries");
   if (record.state == FutureState::resolved) return before;
@@ -28,6 +30,7 @@ std::string reason_of(const FutureRecord& record, const ProtocolTraits& traits) 
   }
   if (!traits.has_log) return "waiting for a quorum";
   if (record.index != 0) return "not decided yet" + before;
+  if (is_atomic_commit(protocol)) return "waiting for the coordinator";
   if (record.epoch) return "proposed, not yet in this server's log" + before;
   if (traits.reads_beside_log && parse_operation(record.command.label()).kind == OperationKind::get)
     return "read waiting for the leader's confirmation" + before;
@@ -58,7 +61,7 @@ std::vector<FutureView> describe_futures(const FutureTable& futures, const Proto
     const bool in_log = record.state == FutureState::pending && record.index != 0;
     view.state = in_log ? FutureState::accepted : record.state;
     view.index = record.index;
-    view.reason = protocol.words.say(reason_of(record, protocol.traits));
+    view.reason = protocol.words.say(reason_of(record, protocol));
     view.age_us = (record.settled_us < 0 ? now_us : record.settled_us) - record.made_us;
     view.accepted_after_us = record.accepted_us < 0 ? -1 : record.accepted_us - record.made_us;
     view.attempt_id = record.command.identity();

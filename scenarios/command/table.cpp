@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "base/text.h"
+#include "check/atomic_commit.h"
 #include "scenarios/command/command.h"
 #include "scenarios/command/ordered_jobs.h"
 #include "scenarios/file/scenario.h"
@@ -119,7 +120,8 @@ std::vector<TableRow> table_rows(const std::string& only_protocol) {
   for (const SurvivalScript& script : survival_scripts())
     for (const Protocol<Command>* protocol : protocols()) {
       const ProtocolInfo& info = protocol->info();
-      const bool replicates = info.traits.has_log && !info.traits.decides_one_value && info.traits.keeps_disks;
+      const bool replicates = info.traits.has_log && !info.traits.decides_one_value && info.traits.keeps_disks &&
+                              !is_atomic_commit(info);
       if (!replicates || (!only_protocol.empty() && only_protocol != info.id)) continue;
       for (const uint32_t servers : script.servers)
         if (servers != 0) rows.push_back({&script, protocol, servers});

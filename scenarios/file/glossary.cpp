@@ -45,6 +45,9 @@ constexpr GlossaryTerm kTerms[] = {
     define("Asynchronous system", "asynchrony",
            "A system model with no bound on message delays or processing speed. In it, a crashed server cannot "
            "be distinguished from a slow one."),
+    define("Atomic commit", "atomic commitment, atomicity",
+           "The problem of making a transaction commit on all of its servers or on none. Unlike consensus, it "
+           "lets every server veto: commit is allowed only if all vote Yes."),
     define("Availability", "",
            "The ability to keep serving requests. A majority-based protocol is available only while a majority "
            "of its servers is running and sufficiently connected."),
@@ -60,6 +63,10 @@ constexpr GlossaryTerm kTerms[] = {
            "quorum-connected server with the highest ballot, regardless of its log."),
     define("Batching", "",
            "Putting several entries into one message or one disk write, so that they share its fixed cost."),
+    define("Blocking", "blocked",
+           "In two-phase commit, the state of participants that are all in doubt and cannot reach the "
+           "coordinator. They can neither commit nor abort, and they keep their locks.",
+           "blocks blocked blocking", "2pc"),
     define("Broadcast time", "timing requirement, MTBF",
            "The time that a server takes to send a request to all others and receive their replies. Raft "
            "needs it to be much shorter than the election timeout, and that to be much shorter than the mean "
@@ -105,6 +112,9 @@ constexpr GlossaryTerm kTerms[] = {
            "An entry is committed once it is guaranteed to be in the log of every future leader, so it is safe "
            "to apply. The commit index is the highest index that a server knows to be committed.",
            "commit commits committed", "raft vr"),
+    define("Commit record", "commit point",
+           "The coordinator's note on disk that a transaction has committed. Writing it is the moment at which "
+           "two-phase commit decides."),
     define("Configuration", "membership",
            "The set of servers that make up the cluster and count toward its quorums.",
            "configuration configurations membership"),
@@ -120,9 +130,13 @@ constexpr GlossaryTerm kTerms[] = {
     define("Constrained election", "",
            "A partial partition in which the only quorum-connected server has an outdated log. Raft cannot elect "
            "that server; OmniPaxos can."),
+    define("Cooperative termination", "termination protocol",
+           "A participant that is in doubt asks the other participants for the outcome. This helps unless all of "
+           "those that it reaches are in doubt too."),
     define("Coordinator", "",
-           "In a quorum register, the server that receives a client's request and runs its two phases.",
-           "coordinator coordinators", "register"),
+           "In two-phase commit, the server that collects the votes and decides each transaction. In a quorum "
+           "register, the server that receives a client's request and runs its two phases.",
+           "coordinator coordinators", "register 2pc"),
     define("Counterexample", "",
            "A concrete sequence of events that ends in the violation of an invariant."),
     define("Crash", "crash-recovery, crash-stop, crash fault",
@@ -202,6 +216,10 @@ constexpr GlossaryTerm kTerms[] = {
     define("Idempotence", "idempotent",
            "An operation is idempotent if performing it twice has the same effect as performing it once. Setting "
            "x to 1 is idempotent; incrementing x is not."),
+    define("In doubt", "uncertain, prepared",
+           "The state of a participant that has voted Yes and does not know the outcome yet. It may neither commit "
+           "nor abort on its own.",
+           "doubt", "2pc"),
     define("Incarnation", "",
            "A counter on disk that a server increments each time it starts. It distinguishes the server's "
            "current messages from those it sent before a crash.",
@@ -298,6 +316,10 @@ constexpr GlossaryTerm kTerms[] = {
     define("Partial synchrony", "",
            "A system model in which message delays are eventually bounded. Paxos and Raft need this assumption "
            "for liveness, but not for safety."),
+    define("Participant", "cohort, resource manager",
+           "In two-phase commit, a server that votes on a transaction and then carries out the coordinator's "
+           "decision.",
+           "participant participants", "2pc"),
     define("Paxos", "single-decree Paxos, basic Paxos, Synod",
            "Lamport's consensus algorithm for choosing a single value. A proposer first collects promises from a "
            "quorum of acceptors, then asks them to accept a value."),
@@ -309,6 +331,9 @@ constexpr GlossaryTerm kTerms[] = {
     define("Prepare phase", "phase 1",
            "The first phase of Paxos, in which a proposer collects promises for its ballot and learns which "
            "values may already have been chosen."),
+    define("Presumed abort", "",
+           "The convention that a transaction without a commit record has aborted. The coordinator then need not "
+           "persist an abort or collect acknowledgements for it."),
     define("PreVote", "",
            "A Raft extension in which a server checks that a majority would vote for it before incrementing its "
            "term. A server that cannot win then cannot depose the leader.",
@@ -427,6 +452,12 @@ constexpr GlossaryTerm kTerms[] = {
            "timestamp timestamps", "register"),
     define("Total order broadcast", "atomic broadcast",
            "Delivering the same messages to all servers in the same order. It is equivalent to consensus."),
+    define("Transaction", "",
+           "A unit of work that takes effect either completely (it commits) or not at all (it aborts).",
+           "transaction transactions", "2pc"),
+    define("Two-phase commit", "2PC",
+           "An atomic commit protocol: a coordinator collects every participant's vote, then announces the outcome. "
+           "Unlike consensus, it needs all servers rather than a majority, and blocks if the coordinator fails."),
     define("Unknown outcome", "indeterminate result",
            "The result of a request that timed out. The operation may have taken effect, may take effect later, "
            "or may never take effect."),

@@ -42,6 +42,7 @@ const std::vector<Vocabulary>& vocabularies() {
       {"paxos", {"ballot", "ballots"}},
       {"multipaxos", {"ballot", "ballots"}},
       {"vr", {"commit", "commits", "committed"}},
+      {"2pc", {"commit", "commits", "committed"}},
   };
   return kAll;
 }

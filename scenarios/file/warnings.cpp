@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "check/atomic_commit.h"
 #include "protocols.h"
 #include "world/action_text.h"
 
@@ -67,6 +68,11 @@ class SupportCheck {
   void check_quorums() {
     const uint32_t servers = count_of(voters());
     const uint32_t majority = servers / 2 + 1;
+    if (is_atomic_commit(protocol_)) {
+      ignores(world_.read_quorum != 0, "read_quorum", "it needs every server's vote");
+      ignores(world_.write_quorum != 0, "write_quorum", "it needs every server's vote");
+      return;
+    }
     if (!protocol_.traits.flexible_quorums) {
       const std::string instead = concat("it always uses a majority (", majority, " of ", servers, ")");
       ignores(world_.read_quorum != 0 && world_.read_quorum != majority, "read_quorum", instead);
@@ -154,7 +160,8 @@ class SupportCheck {
     ignores(world_.disk.max_us != 0 && !traits.keeps_disks, "latency",
             "it has no disk, so [disk] does not apply");
     ignores(world_.disk.torn && !traits.keeps_disks, "torn", "it has no disk");
-    ignores(world_.disk.values_first && (!traits.keeps_disks || !traits.has_log || traits.decides_one_value),
+    ignores(world_.disk.values_first && (!traits.keeps_disks || !traits.has_log || traits.decides_one_value ||
+                                         is_atomic_commit(protocol_)),
             "values_first", "it stores no decided index");
   }
 
@@ -185,7 +192,8 @@ class SupportCheck {
 
   /// A step whose condition cannot hold also blocks every step after it.
   void check_condition(const Condition& when) {
-    const bool has_leader = protocol_.traits.has_log && !protocol_.traits.decides_one_value;
+    const bool has_leader =
+        protocol_.traits.has_log && !protocol_.traits.decides_one_value && !is_atomic_commit(protocol_);
     bool impossible = false;
     switch (when.kind) {
       case ConditionKind::message:

@@ -459,6 +459,53 @@ constexpr SheetEntry kRegisterDifferences[] = {
      "stale reads."},
 };
 
+constexpr SheetEntry kTwoPhaseCommitState[] = {
+    {"outcomes[]", kPersistent, "For each finished transaction, its command if it committed, or an abort."},
+    {"prepared transaction", kPersistent,
+     "The transaction that holds this server's lock. A participant is in doubt until it learns the outcome."},
+    {"aborted through", "Persistent, participant",
+     "The participant never votes Yes on another transaction up to this number."},
+    {"commit record", "Persistent, coordinator",
+     "The committed transaction that some participant has yet to acknowledge. Writing it is the commit point."},
+    {"incarnation, newest Forward", kPersistent,
+     "They number forwarded requests, so that the coordinator runs each at most once."},
+    {"votes, acknowledgements", "Volatile, coordinator", "The participants that have sent Yes, and Done."},
+    {"queue", "Volatile, coordinator", "The requests that wait for the running transaction to end."},
+};
+
+constexpr SheetEntry kTwoPhaseCommitMessages[] = {
+    {"Prepare", "t, command", "Phase 1. The coordinator asks a participant to vote on transaction t."},
+    {"Yes", "t", "The participant has t on disk, and promises to commit it if told to."},
+    {"No", "t", "The participant has aborted t."},
+    {"Commit", "t", "Phase 2, or an answer to Ask: t has committed."},
+    {"Abort", "t", "Phase 2, or an answer to Ask: t has aborted. It is not acknowledged."},
+    {"Done", "t", "The participant has the commit on disk, so it will never ask about t again."},
+    {"Ask", "t", "A participant that is in doubt asks the coordinator and the other participants for the outcome."},
+    {"InDoubt", "t", "Answers Ask: this participant has voted Yes and does not know the outcome either."},
+    {"Forward", "request ID, command", "A participant passes a client's request to the coordinator."},
+};
+
+constexpr RuleTitle kTwoPhaseCommitRuleTitles[] = {
+    {"T1", "Voting"},
+    {"T2", "The coordinator's decision"},
+    {"T3", "Presumed abort"},
+    {"T4", "Cooperative termination and blocking"},
+};
+
+constexpr SheetEntry kTwoPhaseCommitDifferences[] = {
+    {"One lock", "",
+     "A transaction is one command that every server applies, and it locks the whole store. Transactions "
+     "therefore run one at a time, and a participant votes No only after a timeout or an Ask."},
+    {"The coordinator prepares too", "",
+     "It holds a copy of the store, and persists each transaction before it sends Prepare. This write also "
+     "keeps it from reusing a transaction's number."},
+    {"Aborts appear in the log", "",
+     "Every server lists aborted transactions so that you can compare outcomes. The coordinator's Abort does "
+     "not wait for that write, and its answers to Ask depend only on the commit record."},
+    {"InDoubt is a message", "",
+     "In the textbook, an uncertain participant stays silent. Here it answers, which makes blocking visible."},
+};
+
 constexpr ProtocolSheet kProtocolSheets[] = {
     {"omnipaxos", "OmniPaxos",
      "Ballot leader election picks a quorum-connected leader, Sequence Paxos replicates the log, and a "
@@ -498,6 +545,12 @@ constexpr ProtocolSheet kProtocolSheets[] = {
      "Attiya, Bar-Noy and Dolev, Sharing Memory Robustly in Message-Passing Systems (1995)", kRegisterState,
      "Every message also carries its sender and receiver.", kRegisterMessages, kRegisterRuleTitles,
      kRegisterDifferences},
+    {"2pc", "Two-phase commit",
+     "Atomic commit, not consensus: a transaction commits only if every server votes Yes, and participants "
+     "that have voted can block while the coordinator is down.",
+     "Bernstein, Hadzilacos and Goodman, Concurrency Control and Recovery in Database Systems (1987), chapter 7",
+     kTwoPhaseCommitState, "Every message also carries its sender and receiver. t is a transaction's number.",
+     kTwoPhaseCommitMessages, kTwoPhaseCommitRuleTitles, kTwoPhaseCommitDifferences},
 };
 
 }  // namespace

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "check/atomic_commit.h"
 #include "base/assert.h"
 #include "base/text.h"
 #include "replica/configurations.h"
@@ -151,7 +152,9 @@ uint8_t notice_server(RunState& state, size_t position, TimelineBuilder* timelin
       flags |= kFlagDecided;
       if (timeline != nullptr) timeline->mark(MarkKind::decided, host.id, std::to_string(decided));
     }
-    state.progress.decided(state.world.now_us(), host.id, decided, shown(promised));
+    // A new transaction is not a leader change.
+    const Epoch ballot = is_atomic_commit(state.world.protocol().info()) ? Epoch{} : shown(promised);
+    state.progress.decided(state.world.now_us(), host.id, decided, ballot);
   }
   if (decided != known.decided) flags |= kFlagChange;
   known.decided = decided;

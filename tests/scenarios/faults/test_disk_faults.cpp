@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "check/atomic_commit.h"
 #include "protocols.h"
 #include "tests/effort.h"
 #include "tests/scenarios/faults/scripted_run.h"
@@ -20,6 +21,7 @@ std::vector<std::string> log_protocols(bool with_disks_only) {
   std::vector<std::string> ids;
   for (const Protocol<Command>* protocol : protocols()) {
     const ProtocolTraits& traits = protocol->info().traits;
+    if (is_atomic_commit(protocol->info())) continue;  // It needs every server, not a majority.
     if (traits.has_log && !traits.decides_one_value && (traits.keeps_disks || !with_disks_only))
       ids.emplace_back(protocol->info().id);
   }

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "check/atomic_commit.h"
 #include "protocols.h"
 #include "scenarios/file/warnings.h"
 #include "tests/scenarios/faults/scripted_run.h"
@@ -97,8 +98,11 @@ TEST_CASE("warnings: each key changes the run of each protocol, or a warning nam
 
 TEST_CASE("warnings: a scenario that a protocol obeys in full has none") {
   const std::string toml = "duration = \"1s\"\n[cluster]\nwrite_quorum = 2\n" + step_at("1ms", {"crash A"});
-  for (const Protocol<Command>* protocol : protocols())
-    CHECK(warnings_for(toml, protocol->info().id).empty());
+  for (const Protocol<Command>* protocol : protocols()) {
+    // Atomic commit has no quorums, so it cannot obey write_quorum.
+    const size_t expected = is_atomic_commit(protocol->info()) ? 1 : 0;
+    CHECK(warnings_for(toml, protocol->info().id).size() == expected);
+  }
 }
 
 TEST_CASE("warnings: actions, conditions, disabled rules and settings that override each other") {
@@ -115,6 +119,8 @@ TEST_CASE("warnings: actions, conditions, disabled rules and settings that overr
       {"raft", "without = [\"P1.order\"]\n", "it has no rule 'P1.order'"},
       {"raft", "[[step]]\nwhen = \"rule B3\"\ndo = \"crash A\"\n", "'rule B3' never holds in raft"},
       {"paxos", "[[step]]\nwhen = \"leader\"\ndo = \"crash A\"\n", "'leader' never holds in paxos"},
+      {"2pc", "[[step]]\nwhen = \"leader\"\ndo = \"crash A\"\n", "'leader' never holds in 2pc"},
+      {"2pc", "[cluster]\nwrite_quorum = 2\n", "it needs every server's vote"},
       {"paxos", "[options]\nreads = \"log\"\n", "paxos ignores 'reads'"},
       {"paxos", "[disk]\nlatency = \"1ms\"\nvalues_first = true\n", "paxos ignores 'values_first'"},
       {"vr-diskless", "[disk]\nlatency = \"1ms\"\n", "vr-diskless ignores 'latency'"},

@@ -51,6 +51,7 @@ TEST_CASE("reference: a sheet lists exactly its protocol's message types, under 
       {"raft", "core/raft/raft_message_view.cpp"},
       {"paxos", "core/paxos/paxos_view.cpp"},
       {"multipaxos", "core/multipaxos/multipaxos_view.cpp"},
+      {"2pc", "core/two_phase_commit/views.h"},
       {"vr", "core/vr/vr_view.cpp"},
       {"register", "core/quorum_register/register_view.cpp"}};
   for (const auto& source : name_sources) {

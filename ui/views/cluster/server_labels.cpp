@@ -198,6 +198,10 @@ void draw_label_part(const Context& context, const LabelPart& part, const Cluste
 }
 
 std::string role_word(const ServerView& server) {
+  // Two-phase commit has no leader, and its participants have states that are worth naming.
+  if (server.role_text == "Coordinator") return "coordinator";
+  if (server.role_text == "In doubt") return "in doubt";
+  if (server.role_text == "Blocked") return "blocked";
   const bool aspires = server.role == Role::candidate || server.role == Role::preparing;
   if (server.role == Role::old_leader) return "old leader";
   if (server.role != Role::leader && !aspires) return {};
@@ -207,6 +211,7 @@ std::string role_word(const ServerView& server) {
 
 std::string brief_server_state(const ServerView& server, const Observation& seen) {
   std::string state = notable_role(server, seen);
+  if (server.role_text == "Participant" && state.empty()) state = "participant";
   if (state.empty()) state = one_value(seen) ? "server" : "follower";
   if (server.epoch) state += concat(", ", seen.words.epoch, " ", epoch_label(server.epoch));
   return state;

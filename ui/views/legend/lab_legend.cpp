@@ -26,12 +26,12 @@ bool stands(Symbol symbol, const Observation& seen) {
     case Symbol::quorum:
       // They count whom they hear, though none may have come to the end of it.
       return std::any_of(seen.servers.begin(), seen.servers.end(), [](const ServerView& server) { return server.heard > 0; });
-    case Symbol::leader:
     case Symbol::old_leader:
     case Symbol::heartbeat:
+    case Symbol::transfer: return seen.has_log && seen.protocol != "2pc";
+    case Symbol::leader:
     case Symbol::refusal:
-    case Symbol::decision:
-    case Symbol::transfer: return seen.has_log;
+    case Symbol::decision: return seen.has_log;
     default:
       return true;
   }
@@ -124,7 +124,9 @@ void draw_stage_legend(Context& context, const Rect& row) {
   const Observation& seen = context.frame.observation;
   const float end = draw_row_with_more(context, row, cluster_items(context.frame), "show legend");
   context.semantics.add("stage legend", SemanticRole::text, "Cluster view legend",
-                        concat(seen.has_log ? "A crown marks the leader. QC means quorum-connected. Dots are heartbeats. " : "",
+                        concat(seen.protocol == "2pc" ? "A crown marks the coordinator. "
+                               : seen.has_log         ? "A crown marks the leader. QC means quorum-connected. Dots are heartbeats. "
+                                                      : "",
                                 "Filled capsules are requests and outlined capsules are replies. The colour indicates the ", seen.words.epoch, "."),
                         row.min, {end, row.max.y});
 }

@@ -165,7 +165,7 @@ LegendItem legend_item(Symbol symbol, const Frame& frame, const Epoch& epoch) {
   };
   switch (symbol) {
     case Symbol::leader:
-      return item("leader", 1.2f);
+      return item(seen.protocol == "2pc" ? "coordinator" : "leader", 1.2f);
     case Symbol::quorum:
       return item("quorum-connected (QC)", 1.2f);
     case Symbol::request:
@@ -193,6 +193,7 @@ LegendItem legend_item(Symbol symbol, const Frame& frame, const Epoch& epoch) {
     case Symbol::heartbeat:
       return item("heartbeat", 0.5f);
     case Symbol::timer:
+      if (seen.protocol == "2pc") return item("timeout", 1.2f);
       return item(seen.has_log ? "election timeout" : "quorum progress", 1.2f);
     case Symbol::refusal:
       return item("rejection");

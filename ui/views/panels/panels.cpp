@@ -25,6 +25,7 @@ std::string waiting_futures(const Observation& observation) {
 
 bool always(const Frame&) { return true; }
 bool has_log(const Frame& frame) { return frame.observation.has_log; }
+bool has_ballots(const Frame& frame) { return has_log(frame) && frame.observation.protocol != "2pc"; }
 bool has_registers(const Frame& frame) { return !frame.observation.has_log; }
 bool has_shadow_log(const Frame& frame) { return frame.observation.has_shadow_log; }
 bool has_ballot_election(const Frame& frame) { return frame.observation.has_ballot_election; }
@@ -40,7 +41,7 @@ constexpr Panel kPanels[] = {
      .place = PanelPlace::wide, .figure = StepView::shadow_log},
     {.name = "Election", .key = '9', .is_there = has_ballot_election, .page = PhonePage::futures, .draw = draw_election,
      .place = PanelPlace::wide, .figure = StepView::election},
-    {.name = nullptr, .key = '4', .is_there = has_log, .draw = draw_ballots},
+    {.name = nullptr, .key = '4', .is_there = has_ballots, .draw = draw_ballots},
     {.name = "Next", .key = '6', .is_there = can_act, .draw = draw_next},
     {.name = "Futures", .key = '2', .is_there = always, .page = PhonePage::futures, .draw = draw_futures, .waiting = waiting_futures, .below_log = true},
     {.name = "History", .key = '5', .is_there = always, .page = PhonePage::futures, .draw = draw_history, .below_log = true},

@@ -37,7 +37,7 @@ struct Search {
 std::vector<Sought> sought_in(const Observation& seen) {
   std::vector<Sought> aims = {{"an invariant is violated", "violation"}};
   if (!seen.has_log) return aims;
-  if (!seen.decides_one_value) aims.push_back({"there are two leaders", "two leaders"});
+  if (!seen.decides_one_value && seen.protocol != "2pc") aims.push_back({"there are two leaders", "two leaders"});
   std::vector<std::string> labels;
   for (const ServerView& server : seen.servers)
     for (size_t i = server.cells.size(); i-- > 0;) {

@@ -1,0 +1,153 @@
+// Two-phase commit behind the interface of all protocols. The simulator sees a log with one entry per
+// transaction: its command if it is prepared or committed, and a no-op if it has aborted.
+#include "two_phase_commit/factory.h"
+
+#include "replica/coded.h"
+#include "two_phase_commit/views.h"
+
+namespace paxoscope::two_phase_commit {
+namespace {
+
+/// Differs from every command's identity, so that logs with different outcomes disagree.
+constexpr uint64_t kAbortedIdentity = UINT64_MAX;
+
+class CommitDurable final : public CodedDurable<Command, CommitDurable, Storage> {
+ public:
+  using CodedDurable::CodedDurable;
+  const PersistentState& state() const { return storage().values(); }
+
+  DiskFacts facts() const override {
+    return {.promised = transaction_epoch(state().length()),
+            .last = {},
+            .decided = state().outcomes.length(),
+            .length = state().length(),
+            .gone = 0,
+            .runs = 1,
+            .holds = 1,
+            .members = state().members,
+            .next = 0,
+            .incarnation = state().incarnation};
+  }
+  const Command* at(LogIndex index) const override {
+    if (index == 0 || index > state().length()) return nullptr;
+    return state().is_prepared(index) ? &state().prepared_command : &state().outcomes.at(index).command;
+  }
+  uint64_t identity(LogIndex index) const override {
+    const Command* command = at(index);
+    if (command == nullptr) return 0;
+    return state().is_prepared(index) || state().has_committed(index) ? command->identity()
+                                                                      : kAbortedIdentity;
+  }
+  AttemptName attempt(LogIndex) const override { return {}; }
+  Snapshot snapshot() const override { return {}; }
+  AcceptedLog accepted() const override { return {}; }
+  /// An outcome is final as soon as one disk holds it. Being prepared, even everywhere, settles nothing.
+  Epoch accepted_in(LogIndex index) const override {
+    return index <= state().outcomes.length() ? transaction_epoch(index) : Epoch();
+  }
+  void configurations(std::vector<Configuration>& out) const override {
+    if (state().members != 0) out.push_back({1, state().members, 0, 0, 0, true});
+  }
+  void registers(std::vector<HeldValue>&) const override {}
+  void describe(const LogWindow& window, ServerView& view) const override {
+    describe_disk(state(), window, view);
+  }
+  void add_to(Hasher& hasher) const override { HashWriter(hasher).value(storage()); }
+  void learn_decided(const Durable&) override {}
+};
+
+class CommitReplica final : public CodedReplica<Command, CommitReplica, Server, Message, CommitDurable> {
+ public:
+  using CodedReplica::CodedReplica;
+
+  Result<uint64_t> propose(const Command& entry) override { return server_.propose(entry); }
+  void take(Output<Command>& out) override {
+    CodedReplica::take(out);
+    server_.take_results(out.news);
+  }
+  Facts facts() const override {
+    const Site& site = server_.site();
+    return {.promised = transaction_epoch(site.state().length()),
+            .leads = {},
+            .decided = site.decided(),
+            .length = site.state().length(),
+            .runs = 1,
+            .joins = 0,
+            .standing = Standing::member,
+            .left = 0,
+            .timer_ticks = server_.ticks_to_next_timer(),
+            .waiting = server_.pending_requests(),
+            .broken = nullptr};
+  }
+  Aims aims() const override {
+    return {.stands = {}, .follows = {}, .place = 1, .wants = 0, .timer = kTimerName};
+  }
+  /// A commit needs the transaction on every disk, whereas one server is enough to abort.
+  Quorum quorum(LogIndex index) const override {
+    const PersistentState& state = server_.site().state();
+    const bool needs_all = index > state.outcomes.length() || state.has_committed(index);
+    return {1, state.members, needs_all ? count_of(state.members) : 1, 0, 0};
+  }
+  void describe(const LogWindow& window, ServerView& view) const override {
+    describe_server(server_, tick_us_, window, view);
+  }
+  void fire(std::string_view) override { server_.fire_timer(); }
+};
+
+class CommitProtocol final : public CodedProtocol<Command, Message, CommitDurable, Storage> {
+ public:
+  const ProtocolInfo& info() const override {
+    static constexpr const char* kTimers[] = {kTimerName};
+    static const ProtocolInfo kInfo{
+        .id = "2pc",
+        .name = "Two-phase commit",
+        .traits = {.timers_restart = true,
+                   .elections_hurry = true,  // A vote, like an election, must finish within one timeout.
+                   .decides_once = false,    // Every abort is the same no-op.
+                   .tells_outcome = false,
+                   .hub_suffices = false,
+                   .flexible_quorums = false,
+                   .has_gaps = true,  // Each transaction is settled on its own.
+                   .reconfigures = false,
+                   .compacts = false},
+        .words = {.epoch = "transaction", .joined = "reached", .stored = "prepared", .promise = "vote"},
+        .rules = rules(),
+        .switches = switches(),
+        .timers = kTimers,
+        .message_kinds = std::variant_size_v<Body>,
+        .message_names = kMessageNames,
+        .supports = {.election_timeout = true, .resend = true, .log_reads = true}};
+    return kInfo;
+  }
+  std::unique_ptr<Durable<Command>> empty() const override {
+    return std::make_unique<CommitDurable>(Storage());
+  }
+  Result<std::unique_ptr<Replica<Command>>> start(const Start& start,
+                                                  const Durable<Command>& durable) const override {
+    if (!contains(start.members, start.id))
+      return fail("in two-phase commit every server must be a member from the start");
+    const Config config{.id = start.id,
+                        .members = start.members,
+                        .timeout_ticks = start.options.election_ticks,
+                        .resend_ticks = start.options.resend_ticks,
+                        .forgotten_starts = start.forgotten_starts,
+                        .switches = start.switches,
+                        .explain = start.explain};
+    Storage storage(start.synchronous);
+    storage.edit() = static_cast<const CommitDurable&>(durable).state();
+    return std::make_unique<CommitReplica>(Server(config, std::move(storage)), start);
+  }
+  MessageLabel label(const Envelope& message) const override {
+    return message_label(message.letter.as<Message>().body);
+  }
+  void describe(const Envelope& message, MessageView& view) const override {
+    describe_message(message.letter.as<Message>().body, view);
+  }
+};
+
+}  // namespace
+}  // namespace paxoscope::two_phase_commit
+
+const paxoscope::Protocol<paxoscope::Command>* paxoscope::new_two_phase_commit() {
+  return new two_phase_commit::CommitProtocol();
+}

@@ -1,0 +1,12 @@
+// Two-phase commit's entry in the table of protocols.
+#pragma once
+
+#include "replica/key_value.h"
+#include "replica/replica.h"
+
+namespace paxoscope {
+
+/// Returns the protocol `2pc`. The object is never deleted.
+const Protocol<Command>* new_two_phase_commit();
+
+}  // namespace paxoscope

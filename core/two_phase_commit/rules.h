@@ -1,0 +1,18 @@
+// The rule catalogue of two-phase commit.
+#pragma once
+
+#include "base/rules.h"
+
+namespace paxoscope::two_phase_commit {
+
+enum class Rule : uint8_t { T1, T2, T3, T4, count };
+
+/// The parts of the rules that can be disabled.
+enum class Switch : uint8_t { T1_durable, T1_alone, T2_all, T2_durable, T3_done, T4_first, T4_guess, count };
+
+/// Returns the rules, indexed by Rule.
+std::span<const RuleInfo> rules();
+/// Returns the switches, indexed by Switch.
+std::span<const SwitchInfo> switches();
+
+}  // namespace paxoscope::two_phase_commit

@@ -1,0 +1,95 @@
+#include "two_phase_commit/site.h"
+
+#include <algorithm>
+
+namespace paxoscope::two_phase_commit {
+
+Site::Site(const Config& config, Storage storage)
+    : config_(config), storage_(std::move(storage)), decided_(storage_.values().outcomes.length()) {
+  edit().members = config.members;
+  edit().incarnation = std::max(state().incarnation, config.forgotten_starts) + 1;
+}
+
+PersistentState& Site::edit() {
+  dirty_ = true;
+  return storage_.edit();
+}
+
+void Site::prepare(const Command& command) {
+  PAXO_ASSERT(!state().prepared);
+  edit().prepared = true;
+  edit().prepared_command = command;
+}
+
+void Site::finish(bool committed) {
+  PersistentState& next = edit();
+  PAXO_ASSERT(next.prepared);
+  next.outcomes.append(Outcome{committed, committed ? next.prepared_command : Command()});
+  next.prepared = false;
+  next.prepared_command = {};
+  abort_unprepared(next.aborted_through);
+}
+
+void Site::abort_unprepared(TransactionId last) {
+  if (last <= state().length()) return;
+  PersistentState& next = edit();
+  next.aborted_through = std::max(next.aborted_through, last);
+  // The log has no gaps, so these outcomes are appended only after that of the prepared transaction.
+  while (!next.prepared && next.outcomes.length() < last) next.outcomes.append(Outcome());
+}
+
+void Site::send(ServerSet receivers, const Body& body) {
+  for (const ServerId to : servers_in(receivers)) outbox_.at_once.push_back({config_.id, to, body});
+}
+
+void Site::send_when_durable(ServerSet receivers, const Body& body) {
+  for (const ServerId to : servers_in(receivers)) outbox_.send_after(newest_write(), {config_.id, to, body});
+}
+
+void Site::send_when_durable(ServerSet receivers, const Body& body, Switch rule) {
+  if (enabled(rule))
+    send_when_durable(receivers, body);
+  else
+    send(receivers, body);
+}
+
+void Site::completed(uint64_t write) {
+  storage_.set_durable(write);
+  advance_decided();
+}
+
+void Site::flush(std::vector<Message>& out) {
+  if (std::exchange(dirty_, false)) pending_writes_.push_back({storage_.commit(), state().outcomes.length()});
+  advance_decided();
+  outbox_.release(out, [this](const Message&) { return storage_.durable(); });
+}
+
+void Site::advance_decided() {
+  auto write = pending_writes_.begin();
+  for (; write != pending_writes_.end() && write->number <= storage_.durable(); ++write)
+    decided_ = write->outcomes;
+  pending_writes_.erase(pending_writes_.begin(), write);
+}
+
+void Site::note(Rule rule, const char* sentence, TransactionId transaction) {
+  if (config_.explain)
+    notes_.add(static_cast<uint8_t>(rule), config_.id, sentence, {note_count("Transaction", transaction)});
+}
+
+void Site::add_to(Hasher& hasher) const {
+  HashWriter writer(hasher);
+  writer(dirty_, decided_, outbox_.at_once);
+  for (const PendingWrite& write : pending_writes_)
+    hasher.add(write.number - storage_.durable(), write.outcomes);
+  for (const auto& waiting : outbox_.waiting) {
+    hasher.add(waiting.write - storage_.durable());
+    writer(waiting.message);
+  }
+}
+
+void Site::add_deadline(Hasher& hasher, uint64_t deadline) const {
+  hasher.add(deadline != kNoDeadline);
+  if (deadline != kNoDeadline) hasher.add_clock(deadline - now_);
+}
+
+}  // namespace paxoscope::two_phase_commit

@@ -1,0 +1,99 @@
+// What the coordinator and a participant have in common: a log of outcomes, a disk, a clock and an outbox.
+#pragma once
+
+#include <utility>
+#include <vector>
+
+#include "storage/outbox.h"
+#include "storage/storage.h"
+#include "two_phase_commit/messages.h"
+#include "two_phase_commit/rules.h"
+
+namespace paxoscope::two_phase_commit {
+
+using Storage = MemoryValues<PersistentState>;
+
+/// The deadline of a timer that is not running.
+inline constexpr uint64_t kNoDeadline = UINT64_MAX;
+
+struct Config {
+  ServerId id = 0;
+  ServerSet members = 0;
+  uint32_t timeout_ticks = 100;   ///< How long a server waits for the votes, or for the outcome.
+  uint32_t resend_ticks = 250;    ///< How often the coordinator repeats Commit.
+  uint32_t forgotten_starts = 0;  ///< See Start::forgotten_starts.
+  SwitchSet switches = {};
+  bool explain = false;
+
+  /// The member with the lowest ID is the coordinator, permanently.
+  ServerId coordinator() const { return first_of(members); }
+  ServerSet participants() const { return members & ~server_bit(coordinator()); }
+};
+
+/// One server's resources, on which its role acts.
+class Site {
+ public:
+  Site(const Config& config, Storage storage);
+
+  const Config& config() const { return config_; }
+  bool enabled(Switch rule) const { return config_.switches.on(static_cast<uint8_t>(rule)); }
+
+  uint64_t now() const { return now_; }
+  void advance_clock(uint32_t ticks) { now_ += ticks; }
+
+  const Storage& storage() const { return storage_; }
+  const PersistentState& state() const { return storage_.values(); }
+  /// Returns the state for modification. The change is part of the next write.
+  PersistentState& edit();
+  /// Returns the number of the write that holds every change so far.
+  uint64_t newest_write() const { return storage_.written() + (dirty_ ? 1 : 0); }
+  /// Returns how many outcomes are on disk. Only these are applied or reported to clients.
+  TransactionId decided() const { return decided_; }
+
+  /// Takes the lock for the next transaction. No transaction may be prepared.
+  void prepare(const Command& command);
+  /// Records the outcome of the prepared transaction and releases the lock.
+  void finish(bool committed);
+  /// Aborts every transaction up to `last` that is neither prepared nor finished here.
+  void abort_unprepared(TransactionId last);
+
+  /// Sends a message without waiting for the disk.
+  void send(ServerSet receivers, const Body& body);
+  /// Sends a message once every change so far is on disk.
+  void send_when_durable(ServerSet receivers, const Body& body);
+  /// Waits for the disk like `send_when_durable`, unless `rule` is disabled.
+  void send_when_durable(ServerSet receivers, const Body& body, Switch rule);
+
+  /// Reports that the disk holds this write and all earlier ones.
+  void completed(uint64_t write);
+  /// Starts a write if the state has changed, and appends the messages that may be sent to `out`.
+  void flush(std::vector<Message>& out);
+
+  /// Explains a step to the user. In `sentence`, {s} is this server and {0} is the transaction.
+  void note(Rule rule, const char* sentence, TransactionId transaction);
+  std::vector<Note> take_notes() { return notes_.take(); }
+
+  /// Hashes the volatile state.
+  void add_to(Hasher& hasher) const;
+  /// Hashes a deadline as the time that remains.
+  void add_deadline(Hasher& hasher, uint64_t deadline) const;
+
+ private:
+  struct PendingWrite {
+    uint64_t number;
+    TransactionId outcomes;
+  };
+
+  void advance_decided();
+
+  Config config_;
+  Storage storage_;
+  bool dirty_ = false;
+  uint64_t now_ = 0;
+  TransactionId decided_;
+  std::vector<PendingWrite> pending_writes_;
+  Outbox<Message, 1024> outbox_;
+  Notes notes_;
+};
+
+}  // namespace paxoscope::two_phase_commit

@@ -1,0 +1,20 @@
+// How the servers and messages of two-phase commit appear on screen.
+#pragma once
+
+#include "two_phase_commit/server.h"
+
+namespace paxoscope::two_phase_commit {
+
+/// The names of the messages, in the order of Body's alternatives.
+inline constexpr const char* kMessageNames[] = {"Forward", "Prepare", "Yes", "No",     "Commit",
+                                                "Abort",   "Done",    "Ask", "InDoubt"};
+/// The name of a server's only timer, as used by the `fire` action.
+inline constexpr const char* kTimerName = "transaction";
+
+MessageLabel message_label(const Body& body);
+void describe_message(const Body& body, MessageView& view);
+/// Describes a server that is down by the contents of its disk.
+void describe_disk(const PersistentState& state, const LogWindow& window, ServerView& view);
+void describe_server(const Server& server, TimeUs tick_us, const LogWindow& window, ServerView& view);
+
+}  // namespace paxoscope::two_phase_commit
