@@ -74,7 +74,7 @@ void RegisterChecks::look_at_end(ServerId server, const Ended& ended, uint64_t e
   };
   if (operation.kind == OperationKind::put && ended.holders < ended.needed)
     problems_.push_back({RegisterCheck::acknowledged_held,
-                         concat(what(), "too few servers have that or a newer one on disk (", ended.holders, " of ",
+                         concat(what(), "too few servers have that timestamp or a newer one on disk (", ended.holders, " of ",
                                 ended.needed, " required)"),
                          {event}});
   if (operation.kind == OperationKind::get)

@@ -27,7 +27,7 @@ constexpr RuleInfo kRules[] = {
      "entry.",
      "Paxos Made Simple §3"},
     {"M5",
-     "Leaders and, by default, candidates send heartbeats. Followers time out in rank order and run for leader; a rejected "
+     "Leaders and, by default, candidates send heartbeats. Followers time out one after another, in a fixed order, and run for leader; a rejected "
      "server steps down.",
      "Omni-Paxos §7 (Multi-Paxos baseline)"},
     {"M6", "A snapshot replaces a prefix of decided slots. It never replaces a longer decided log.", "Paxos Made Live §5.5"},

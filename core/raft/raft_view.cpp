@@ -90,7 +90,7 @@ void BasicRaftReplica<T>::describe_role(ServerView& view) const {
   } else if (now.listens(self)) {
     view.role = Role::learner;
     view.role_text = "Learner";
-    view.activity = "Learner, receiving the log without a vote";
+    view.activity = "Learner (non-voting), receiving the log";
   } else if (now.voters.empty()) {
     view.role = Role::learner;
     view.role_text = "Spare";

@@ -32,7 +32,7 @@ constexpr RuleInfo kRules[] = {
     {"R8", "PreVote: before it increments its term, a server checks that a majority would vote for it.", "Raft dissertation §9.6"},
     {"R9",
      "CheckQuorum: a leader steps down if it does not hear from a majority, or if its stalled disk keeps it from "
-     "committing. A server that hears from a leader ignores RequestVote.",
+     "committing. A server that has recently heard from a leader ignores RequestVote.",
      "Raft dissertation §4.2.3, §6.2"},
     {"R10",
      "Learners receive the log but do not count toward any majority. They are promoted to voters once they have caught up.",
@@ -71,7 +71,7 @@ constexpr SwitchInfo kSwitches[] = {
     {"R3.conflict", kSafety, "Every AppendEntries truncates the log after its last entry, even if nothing conflicts."},
     {"R4.durable", kSafety, "A follower acknowledges entries before persisting them."},
     {"R4.own", kSafety, "The leader counts itself toward the majority before its own write is durable."},
-    {"R4.number", kSafety, "A completed disk write acknowledges its indexes even if those entries have since been overwritten."},
+    {"R4.number", kSafety, "When a disk write completes, its entries are acknowledged even if they have since been overwritten."},
     {"R5.term", kSafety, "A leader commits entries from earlier terms by counting replicas."},
     {"R5.noop", kLiveness, "A new leader does not append a no-op."},
     {"R6.last_new", kSafety, "A follower commits up to the leader's commitIndex, even where its log may not match."},

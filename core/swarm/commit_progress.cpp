@@ -47,7 +47,7 @@ void SwarmPlay::finish_transactions(Rng& rng) {
   const auto is_idle = [](const Host& host) { return !is_in_doubt(host) && host.facts.waiting == 0; };
   if (!wait(bound, [&] { return std::all_of(hosts.begin(), hosts.end(), is_idle); }))
     return fail(kStallSettle,
-                healed_but_within(bound) + "not every transaction ended: " + describe_servers());
+                healed_but_within(bound) + "some transactions did not finish: " + describe_servers());
   if (result_.failure) return;
 
   const LogIndex from = checker_.chosen_length();

@@ -371,7 +371,7 @@ const FaultInfo& fault_info(FaultKind kind) {
       {"cut-link", "A link is cut for a while.", 450, 10, 200},
       {"cut-one-way", "A link is cut in one direction for a while.", 400, 10, 200},
       {"isolate", "A server is isolated from all others for a while.", 450, 20, 240},
-      {"only-hub", "All links except those of one server are cut for a while.", 350, 20, 240},
+      {"only-hub", "For a while, all links are cut except those to one server.", 350, 20, 240},
       {"partition", "The network is partitioned for a while.", 450, 20, 240},
       {"crash", "A server crashes and restarts later.", 550, 10, 200},
       {"pause", "A server is paused for a while.", 400, 15, 200},

@@ -122,12 +122,12 @@ void Coordinator::handle_ask(Site& site, ServerId from, TransactionId transactio
 
 void Coordinator::expire(Site& site, uint64_t time) {
   if (resend_deadline_ <= time) {
-    site.note(Rule::T3, "{s} repeats Commit for transaction {0} because a Done is missing.",
+    site.note(Rule::T3, "{s} resends Commit for transaction {0} because a participant has not replied Done.",
               site.state().commit_record);
     send_commit(site);
   }
   if (vote_deadline_ <= time)
-    abort(site, "{s} aborts transaction {0} because a vote is missing at the timeout.");
+    abort(site, "{s} aborts transaction {0} because it timed out waiting for a vote.");
 }
 
 void Coordinator::add_to(const Site& site, Hasher& hasher) const {

@@ -68,7 +68,8 @@ void Participant::handle_ask(Site& site, ServerId from, TransactionId transactio
   if (transaction <= state.outcomes.length()) {
     site.note(Rule::T4, "{s} knows the outcome of transaction {0} and reports it.", transaction);
   } else if (site.enabled(Switch::T4_first)) {
-    site.note(Rule::T4, "{s} has not voted Yes on transaction {0}, so it aborts and says so.", transaction);
+    site.note(Rule::T4, "{s} has not voted Yes on transaction {0}, so it aborts and answers Abort.",
+              transaction);
     site.abort_unprepared(transaction);
   }
   site.send_when_durable(

@@ -12,15 +12,15 @@ constexpr RuleInfo kRules[] = {
      "Bernstein, Hadzilacos and Goodman, chapter 7"},
     {"T2",
      "The coordinator commits only if every participant votes Yes, and it persists a commit record before it "
-     "sends Commit. One No, or a missing vote at the timeout, aborts the transaction.",
+     "sends Commit. A single No vote, or a timeout while waiting for votes, aborts the transaction.",
      "Bernstein, Hadzilacos and Goodman, chapter 7"},
     {"T3",
      "Presumed abort: a transaction without a commit record has aborted. The coordinator therefore keeps the "
-     "record, and repeats Commit, until every participant has replied Done.",
+     "record, and resends Commit, until every participant has replied Done.",
      "Mohan, Lindsay and Obermarck, presumed abort"},
     {"T4",
      "A participant that is in doubt keeps its locks and asks the other servers. One that knows the outcome "
-     "reports it, and one that has not voted aborts first. If all are in doubt, they block.",
+     "reports it, and one that has not voted aborts and then answers Abort. If all are in doubt, they block.",
      "Bernstein, Hadzilacos and Goodman, chapter 7"},
 };
 static_assert(std::size(kRules) == static_cast<size_t>(Rule::count));

@@ -83,7 +83,7 @@ void describe_participant(const Server& server, ServerView& view) {
   view.activity = "Participant, no locks held";
   if (server.participant().is_blocked(server.site())) {
     view.role_text = "Blocked";
-    view.activity = "Blocked, needs the coordinator";
+    view.activity = "Blocked, waiting for the coordinator";
   } else if (server.site().state().prepared) {
     view.role_text = "In doubt";
     view.activity = "In doubt, holding its lock";

@@ -15,7 +15,7 @@ std::string hand_over_text(const ElectionView& election) {
     case HandOver::leading:
       return concat("leads with ", promised);
     case HandOver::awaiting_prepare:
-      return "waits for Prepare";
+      return "waiting for Prepare";
     case HandOver::awaiting_sync:
       return concat("promised ", promised);
     case HandOver::following:

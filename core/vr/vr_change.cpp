@@ -61,7 +61,7 @@ void Vr::start_view() {
   const From<DoViewChange> best = *std::max_element(told_.begin(), told_.end(), newer);
   LogIndex commit = 0;
   for (const auto& told : told_) commit = std::max(commit, told.answer.commit);
-  note(Rule::V4, "{s} starts view {0} with {1}'s log: of the {4} logs received it is the most recent (last normal view {3}, op-number {2})",
+  note(Rule::V4, "{s} starts view {0} with {1}'s log: it is the most recent of the {4} logs received (last normal view {3}, op-number {2})",
        {note_count("view", values().view), note_server("server", best.server), note_count("operations", best.answer.log.length()),
         note_count("last normal view", best.answer.last_normal), note_count("logs", told_.size())});
   enter(values().view, best.answer.log, commit);

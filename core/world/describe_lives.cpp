@@ -96,8 +96,8 @@ class AttemptText {
         return concat("decided at index ", stage.index);
       case LifeStageKind::cancelled:
         if (rule == "F4") return "a later proposal was decided first";
-        if (rule == "F5") return concat("ballot ", cause, "'s sync is decided without it");
-        if (rule == "F9") return concat("a relay reports ", cause, "'s sync decided without it");
+        if (rule == "F5") return concat("ballot ", cause, "'s log is decided without it");
+        if (rule == "F9") return concat("a relay reports ", cause, "'s log was decided without it");
         return rule == "F5b" ? "its configuration ended without it"
                              : concat("too early: ", rule, " is disabled");
       case LifeStageKind::lost:
@@ -170,10 +170,10 @@ class AttemptText {
           "Server ", proposer_, " has not sent ", name_,
           " yet. The entry gets its ballot when it is sent to a leader, and only that leader may append it.");
     } else if (proposer.epoch <= sent_in) {
-      life.why =
-          concat("Server ", proposer_, " has sent ", name_, " to the leader of ballot ", epoch_label(sent_in),
-                 " and has not seen it come back. It may be lost, or it may be in the leader's log, so a "
-                 "timeout proves nothing.");
+      life.why = concat(
+          "Server ", proposer_, " has sent ", name_, " to the leader of ballot ", epoch_label(sent_in),
+          " and has not yet seen it in its own log. It may be lost, or it may be in the leader's log, so a "
+          "timeout proves nothing.");
     } else if (!proposer.shadow_log.synchronized) {
       life.rule = "F5";
       life.why = concat("Server ", proposer_, " has promised the higher ballot ", promised,

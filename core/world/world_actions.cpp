@@ -101,7 +101,7 @@ Result<void> World::check_action(const Action& action) const {
     case ActionKind::set_disk:
       if (config_.disk.max_us == 0 && action.text != "ok")
         return fail(traits().keeps_disks ? "disk faults need a disk latency; set 'latency' in [disk]"
-                                         : concat(protocol_->info().name, " has no disks that could fail"));
+                                         : concat(protocol_->info().name, " does not use disks, so disk faults do not apply"));
       return {};
     case ActionKind::crash:
     case ActionKind::pause:

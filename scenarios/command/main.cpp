@@ -37,7 +37,7 @@ std::string profile_help() {
 
 void describe_open(CLI::App& command, OpenArguments& to) {
   command.add_option("TARGET", to.target, "A built-in scenario's id, a scenario file or a shared link. Default: the start page.");
-  command.add_option("--port", to.port, "Port on loopback, or 0 for any free port. Default: the first free port from 8080.")
+  command.add_option("--port", to.port, "Port to listen on (localhost only), or 0 for any free port. Default: the first free port from 8080.")
       ->check(CLI::Range(0, 65535));
   command.add_flag("--no-browser", to.no_browser, "Print the URL without starting a browser.");
 }
@@ -138,7 +138,7 @@ void describe_bench(CLI::App& command, BenchArguments& to) {
   command.add_flag("--json", to.json, kJsonHelp);
   command.add_option("--files", to.files,
                      "Also measure with every write synced to disk, using three temporary files in this directory.");
-  command.add_flag("--quick", to.quick, "Do one hundredth of the work: a smoke test, too short for measuring.");
+  command.add_flag("--quick", to.quick, "Do one hundredth of the work: a smoke test, too short for reliable timings.");
 }
 
 void describe_check_history(CLI::App& command, CheckHistoryArguments& to) {
@@ -153,7 +153,7 @@ void describe_check_history(CLI::App& command, CheckHistoryArguments& to) {
       ->check(CLI::IsMember({"auto", "yes", "no"}))->capture_default_str();
   command.add_option("--null-reads", to.null_reads, "What a read of null means: the key is absent, or it may hold any value (as in Knossos).")
       ->check(CLI::IsMember({"absent", "any"}))->capture_default_str();
-  command.add_option("--failed-cas", to.failed_cas, "Whether to ignore a failed cas, or to take it as a mismatch with the expected value.")
+  command.add_option("--failed-cas", to.failed_cas, "Whether to ignore a failed cas, or to treat it as a mismatch with the expected value.")
       ->check(CLI::IsMember({"ignore", "mismatch"}))->capture_default_str();
   command.add_option("--steps", to.steps, "Maximum number of search steps per file. Default: 50 million, more for long histories.");
   command.add_option("--memory", to.memory_mib, "Maximum size of the search cache in MiB. Default: 96, more for long histories.")
@@ -186,7 +186,7 @@ int dispatch(int argc, char** argv) {
   app.set_version_flag("--version", concat("paxoscope ", program_version()), "Print the version number and exit");
   app.failure_message([](const CLI::App*, const CLI::Error& error) { return std::string(error.what()); });
   int code = kBadInput;
-  add(app, code, "open", "Serve the visualizer on loopback and show it in a browser", open_visualizer, describe_open);
+  add(app, code, "open", "Serve the visualizer on localhost and open it in a browser", open_visualizer, describe_open);
   add(app, code, "list", "List the built-in scenarios", list_scenarios, describe_list);
   add(app, code, "run", "Simulate a scenario and check its expectations and the protocol's invariants", run, describe_run);
   add(app, code, "fuzz", "Test a protocol under randomized faults", fuzz, describe_fuzz);

@@ -87,7 +87,7 @@ Result<NodeOptions> node_options(const ServeArguments& arguments, bool trusted_n
     if (!local && !trusted_network) return tl::unexpected<Error>(local.error());
     if (!local) options.require_tls = false;
   }
-  if (!options.require_tls) warn_operator("there is no TLS, so anyone who reaches a peer port can read and write the register");
+  if (!options.require_tls) warn_operator("there is no TLS, so anyone who can reach a peer port can read and write the register");
   return options;
 }
 

@@ -80,9 +80,9 @@ bool draw_adopted_log(Rng& rng, Level level, Question& question) {
   question.text = concat("Which log does the new OmniPaxos leader, **", name, "**, adopt?");
   question.detail = concat(name, " has sent Prepare for ballot ", epoch_label(run.host(leader).facts.leads),
                            ". Its majority consists of ", listed(group), ".");
-  question.answer = concat(
-      "**", server_label(source),
-      "**'s: ", tied ? "the longest log of the highest ballot." : "it was accepted in the highest ballot.");
+  question.answer = concat("**", server_label(source), "**'s: ",
+                           tied ? "it is the longest log accepted in the highest ballot."
+                                : "it was accepted in the highest ballot.");
   question.rule =
       "The leader compares the promises by the ballot in which each log was accepted, and only then by "
       "length.";

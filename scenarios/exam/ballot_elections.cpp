@@ -82,7 +82,7 @@ std::string why_not_elected(const ConnectivityGraph& graph, ServerId id, ServerI
   if (!graph.quorum_connected(id))
     return concat(name, " reaches only ", in_words(count_of(graph.reached[id])), " of ",
                   in_words(graph.servers), ", counting itself.");
-  return id == leader ? concat(name, "'s ballot is overtaken.") : concat(name, " still hears the leader.");
+  return id == leader ? concat(name, "'s ballot is superseded.") : concat(name, " still hears the leader.");
 }
 
 }  // namespace

@@ -31,7 +31,7 @@ constexpr Kind kKinds[] = {
     {10, "Network partitions", "Which group can commit?", "Raft", draw_partition, kQuorums, "majorities-and-quorums"},
     {11, "Ballot leader election", "Who is elected?", "OmniPaxos", draw_ballot_election, kLeaderChanges, "omni-election"},
     {12, "Adopting a log", "Which log is adopted?", "OmniPaxos", draw_adopted_log, kLeaderChanges, "omni-silence"},
-    {13, "Futures", "Resolved, cancelled or open?", "OmniPaxos", draw_future, kFutures, "omni-futures"},
+    {13, "Futures", "Resolved, cancelled or pending?", "OmniPaxos", draw_future, kFutures, "omni-futures"},
 };
 
 constexpr uint32_t kMostDraws = 200'000;

@@ -57,7 +57,7 @@ bool draw_future(Rng& rng, Level level, Question& question) {
   const ServerSet synchronized =
       server_bit(second) | (only_minority ? pick_set(rng, voters, rng.below(majority - 1)) : voters);
 
-  Draft run = start_omnipaxos("Resolved, cancelled or open?", servers, first);
+  Draft run = start_omnipaxos("Resolved, cancelled or pending?", servers, first);
   for (uint64_t earlier = rng.below(4); earlier > 0; --earlier)
     run.act(concat("propose ", server_label(first), " y=", earlier));
   run.settle();
@@ -79,7 +79,7 @@ bool draw_future(Rng& rng, Level level, Question& question) {
                       {"Still open", outcome == FutureOutcome::open}};
   question.at = run.moment();
   if (outcome == FutureOutcome::open) {
-    question.answer = "The future is still open.";
+    question.answer = "The future is still pending.";
     question.rule = why_open(name, contains(synchronized, proposer));
     heal_and_settle(run, second, all);
   } else if (outcome == FutureOutcome::resolved) {

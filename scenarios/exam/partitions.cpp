@@ -78,7 +78,7 @@ bool draw_partition(Rng& rng, Level level, Question& question) {
 
   question.options.push_back({"None of them", right == groups.size(), 0, largest});
   if (right != groups.size()) question.options[right].right = true, question.options.back().proof = right;
-  question.text = "Which group can have a Raft leader that commits a new entry?";  // over a one-way link others learn of the commit, too
+  question.text = "In which group can a Raft leader commit a new entry?";  // over a one-way link others learn of the commit, too
   question.detail = concat("Before the partition, ", server_label(leader), " was the leader of all ", in_words(servers), " servers. ",
                            down == 0 ? "" : concat(listed(down), count_of(down) == 1 ? " is" : " are", " down. "), links);
   const std::string needed = in_words(servers / 2 + 1);

@@ -88,7 +88,7 @@ bool draw_quorums(Rng&, Level level, Question& question) {
   const Draft start(setting_of(servers, asked, stored), 1);
   if (!safe) question.proofs.push_back(old_value(start, readers, writers));
   if (safe) question.proofs = {with_down(start, fail), with_down(start, std::min(fail + 1, servers - 1))};
-  question.text = concat("A quorum register reads from ", asked, " of ", servers, " servers and writes to ", stored, ". How many may fail?");
+  question.text = concat("A quorum register reads from ", asked, " of ", servers, " servers and writes to ", stored, ". How many server failures can it tolerate?");
   question.detail = "Every read must return the latest completed write, and both reads and writes must remain available.";
   question.options.push_back({"These quorums are unsafe", !safe, 0, 0});
   // One too many, and what comes of exchanging the two or of asking for majorities.

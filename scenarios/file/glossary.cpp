@@ -69,13 +69,13 @@ constexpr GlossaryTerm kTerms[] = {
            "blocks blocked blocking", "2pc"),
     define("Broadcast time", "timing requirement, MTBF",
            "The time that a server takes to send a request to all others and receive their replies. Raft "
-           "needs it to be much shorter than the election timeout, and that to be much shorter than the mean "
+           "needs it to be much shorter than the election timeout, which in turn must be much shorter than the mean "
            "time between failures (MTBF)."),
     define("Byzantine fault", "BFT, Byzantine fault tolerance, PBFT",
            "A fault in which a server behaves arbitrarily, for example by lying. Tolerating f such servers "
-           "takes 3f + 1 in all, and none of the protocols in Paxoscope does so."),
+           "takes 3f + 1 in all. None of the protocols in Paxoscope tolerates them."),
     define("Cancellation", "cancelled future",
-           "The guarantee that a proposed entry will never be decided. A proposer may give it once it knows "
+           "The guarantee that a proposed entry will never be decided. A proposer may give this guarantee once it knows "
            "that a majority has accepted a higher ballot's log without the entry; a timeout or an AcceptSync "
            "alone is not enough."),
     define("Candidate", "",
@@ -104,7 +104,7 @@ constexpr GlossaryTerm kTerms[] = {
            "recognize a retry and not apply it twice.",
            "session sessions"),
     define("Clock drift", "clock skew",
-           "Drift is a difference in the rates of two clocks; skew is the resulting difference in their "
+           "Drift is a difference in the rates of two clocks; skew is the difference in their "
            "readings. Leases are safe only if drift is bounded."),
     define("Cluster", "",
            "The group of servers that run a protocol together."),
@@ -145,7 +145,7 @@ constexpr GlossaryTerm kTerms[] = {
            "crash crashes crashed"),
     define("Decided", "decide, decided index",
            "An entry is decided once a quorum has accepted it in one ballot, so it can never change. A server's "
-           "decided index is how far it knows this. This is the Paxos counterpart of Raft's committed.",
+           "decided index is the highest index that it knows to be decided. This is the Paxos counterpart of Raft's committed.",
            "decide decides decided", "omnipaxos multipaxos"),
     define("Deterministic simulation", "simulator, seed",
            "Running a whole cluster in one process with a simulated clock, network and disks. The same scenario "

@@ -143,7 +143,8 @@ class SupportCheck {
             "only a register's coordinator queues requests");
     const bool leases = world_.reads == ReadPath::lease;
     ignores(leases && !supports.lease_reads, "reads", "leases require Raft with CheckQuorum");
-    ignores(world_.reads == ReadPath::log && !supports.log_reads, "reads", "it has no log to read through");
+    ignores(world_.reads == ReadPath::log && !supports.log_reads, "reads",
+            "it has no log, so reads cannot go through one");
     ignores(
         world_.clock_drift_permille != defaults_.clock_drift_permille && !(leases && supports.lease_reads),
         "clock_drift", "it applies only to lease reads");

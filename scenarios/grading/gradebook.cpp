@@ -27,7 +27,7 @@ std::string most_frequent_exam(const std::vector<PastedCode>& codes) {
 
 std::string other_exam_error(const std::string& id, const std::string& expected) {
   return concat("The result code is for ", id, ", but the table is for ", expected,
-                ". Clear the table to read it.");
+                ". Clear the table to import this code.");
 }
 
 std::string describe_answer(const exam::Question& question, uint32_t answer) {
@@ -59,7 +59,8 @@ std::string csv_name(std::string_view name) {
 
 Result<ImportReport> Gradebook::read_codes(std::string_view text) {
   if (text.size() > kMaxPastedBytes)
-    return fail("The text is longer than the limit of 1 MB, so nothing was read. Paste it in smaller parts.");
+    return fail(
+        "The text is longer than the limit of 1 MB, so nothing was imported. Paste it in smaller parts.");
   PastedCodes found = find_codes(text);
   const std::string expected =
       students_.empty() ? most_frequent_exam(found.codes) : assignment_id(assignment());
@@ -95,7 +96,7 @@ Result<ImportReport> Gradebook::read_codes(std::string_view text) {
 Result<void> Gradebook::add(Submission submission) {
   if (students_.size() >= kMaxStudents) {
     return fail(concat("The table is at its limit of ", kMaxStudents,
-                       " students. Export it, clear it, and read the remaining codes."));
+                       " students. Export it, clear it, and import the remaining codes."));
   }
   if (students_.empty())
     drawer_.emplace(submission.assignment.plan);

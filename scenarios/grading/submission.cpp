@@ -180,7 +180,7 @@ std::string submission_code(const Submission& submission) {
 Result<Submission> read_submission(std::string_view code) {
   if (code.starts_with(kCodeMark)) return read_format_2(code);
   if (code.starts_with("PX") && code.find('~') == kCodeMark.size() - 1)
-    return fail("The result code has a format that this version of Paxoscope does not know.");
+    return fail("The result code is in a format that this version of Paxoscope does not recognize.");
   return read_format_1(code);
 }
 

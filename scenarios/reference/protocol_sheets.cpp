@@ -176,7 +176,7 @@ constexpr SheetEntry kRaftMessages[] = {
     {"Refused", "term", "Tells a leader from an older term about the newer term."},
     {"Forward", "entries[], origin, hops", "Carries a follower's proposals to the leader."},
     {"ReadIndex", "read ID",
-     "A follower asks the leader which index it must apply before it answers a read."},
+     "A follower asks the leader how far it must apply the log before it answers a read."},
     {"ReadIndex reply", "read ID, read index",
      "Returns that index once the leader has confirmed its leadership."},
 };
@@ -320,7 +320,8 @@ constexpr SheetEntry kMultiPaxosMessages[] = {
     {"Learnt", "first slot, entries, decided index, snapshot",
      "Returns those entries, or a snapshot if they have been compacted."},
     {"Forward", "origin, entry", "Carries a follower's proposal to the leader."},
-    {"Read", "read ID", "A follower asks the leader which slot it must apply before it answers a read."},
+    {"Read", "read ID",
+     "A follower asks the leader up to which slot it must apply the log before it answers a read."},
     {"Read reply", "read ID, index", "Returns that slot once the leader has confirmed its leadership."},
 };
 
@@ -341,7 +342,8 @@ constexpr RuleTitle kMultiPaxosRuleTitles[] = {
 
 constexpr SheetEntry kMultiPaxosDifferences[] = {
     {"Leader election", "",
-     "The paper does not specify leader election. Here followers time out in rank order and run phase 1. By default "
+     "The paper does not specify leader election. Here followers time out one after another, in a fixed "
+     "order, and run phase 1. By default "
      "candidates send heartbeats too; in the variant with quiet candidates only leaders do (M5)."},
     {"The leader is the distinguished learner", "",
      "Acceptors send Accepted only to the leader, which announces its decided index. A follower fetches any "
@@ -453,7 +455,7 @@ constexpr SheetEntry kRegisterDifferences[] = {
     {"Lossy links", "", "The coordinator retransmits unanswered messages, and counts each reply once (A3)."},
     {"Many registers", "", "Each key is an independent register."},
     {"Configurable quorums", "",
-     "Read and write quorums may have any sizes that intersect, not only majorities (A4)."},
+     "Read and write quorums need not be majorities, as long as they intersect (A4)."},
     {"Local reads", "",
      "One variant answers reads from a single server. It is not linearizable, and exists to demonstrate "
      "stale reads."},
@@ -466,7 +468,8 @@ constexpr SheetEntry kTwoPhaseCommitState[] = {
     {"aborted through", "Persistent, participant",
      "The participant never votes Yes on another transaction up to this number."},
     {"commit record", "Persistent, coordinator",
-     "The committed transaction that some participant has yet to acknowledge. Writing it is the commit point."},
+     "The committed transaction that some participant has yet to acknowledge. Writing it is the commit "
+     "point."},
     {"incarnation, newest Forward", kPersistent,
      "They number forwarded requests, so that the coordinator runs each at most once."},
     {"votes, acknowledgements", "Volatile, coordinator", "The participants that have sent Yes, and Done."},
@@ -480,7 +483,8 @@ constexpr SheetEntry kTwoPhaseCommitMessages[] = {
     {"Commit", "t", "Phase 2, or an answer to Ask: t has committed."},
     {"Abort", "t", "Phase 2, or an answer to Ask: t has aborted. It is not acknowledged."},
     {"Done", "t", "The participant has the commit on disk, so it will never ask about t again."},
-    {"Ask", "t", "A participant that is in doubt asks the coordinator and the other participants for the outcome."},
+    {"Ask", "t",
+     "A participant that is in doubt asks the coordinator and the other participants for the outcome."},
     {"InDoubt", "t", "Answers Ask: this participant has voted Yes and does not know the outcome either."},
     {"Forward", "request ID, command", "A participant passes a client's request to the coordinator."},
 };
@@ -503,7 +507,8 @@ constexpr SheetEntry kTwoPhaseCommitDifferences[] = {
      "Every server lists aborted transactions so that you can compare outcomes. The coordinator's Abort does "
      "not wait for that write, and its answers to Ask depend only on the commit record."},
     {"InDoubt is a message", "",
-     "In the textbook, an uncertain participant stays silent. Here it answers, which makes blocking visible."},
+     "In the textbook, an uncertain participant stays silent. Here it answers, which makes blocking "
+     "visible."},
 };
 
 constexpr ProtocolSheet kProtocolSheets[] = {
@@ -548,7 +553,8 @@ constexpr ProtocolSheet kProtocolSheets[] = {
     {"2pc", "Two-phase commit",
      "Atomic commit, not consensus: a transaction commits only if every server votes Yes, and participants "
      "that have voted can block while the coordinator is down.",
-     "Bernstein, Hadzilacos and Goodman, Concurrency Control and Recovery in Database Systems (1987), chapter 7",
+     "Bernstein, Hadzilacos and Goodman, Concurrency Control and Recovery in Database Systems (1987), "
+     "chapter 7",
      kTwoPhaseCommitState, "Every message also carries its sender and receiver. t is a transaction's number.",
      kTwoPhaseCommitMessages, kTwoPhaseCommitRuleTitles, kTwoPhaseCommitDifferences},
 };

@@ -139,7 +139,7 @@ TEST_SUITE("HOCON") {
     CHECK(error_in("peers = [2").starts_with("part.conf:1: a bracket is not closed"));
     CHECK(error_in("peers = = 2").starts_with("part.conf"));
     CHECK(error_in("\npeers =\n") == "part.conf:2: 'peers' has no value");
-    CHECK(error_in("\nlog_file_path = \"x\n") == "part.conf:2: a string lacks its closing quote");
+    CHECK(error_in("\nlog_file_path = \"x\n") == "part.conf:2: a string is missing its closing quote");
     CHECK(error_in("\nlog_file_path = \"raw\ttab\"").starts_with("part.conf:2: "));
     CHECK(error_in("# old Mac\rpeers = [2, 3]\r").find("line endings") != std::string::npos);
     CHECK(error_in("[2, 3]") == "part.conf:1: the file must contain an object, not an array");

@@ -29,14 +29,14 @@ TEST_SUITE("exam") {
       CHECK(occurrences_in_sheets(own, question.text) == 1);
       CHECK(occurrences_in_sheets(other, question.text) == 0);
     }
-    CHECK(occurrences_in_sheets(other, "How many may fail?") == 60);
+    CHECK(occurrences_in_sheets(other, "How many server failures can it tolerate?") == 60);
     CHECK(occurrences_in_sheets(other.substr(other.find("<h1>Answers")), "<li>") == 60);
     CHECK(occurrences_in_sheets(other, "exam-") == 0);
   }
 
   TEST_CASE("a sheet says so if the exam leaves no other question") {
     const std::string html = write_other_sheets({{9}, 1, kMostQuestions, false, Level::easy}, 1);
-    CHECK(occurrences_in_sheets(html, "How many may fail?") == 0);
+    CHECK(occurrences_in_sheets(html, "How many server failures can it tolerate?") == 0);
     CHECK(occurrences_in_sheets(html, "There are no other questions") == 1);
   }
 

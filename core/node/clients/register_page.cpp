@@ -42,7 +42,7 @@ std::string RegisterPage::error_body(const std::string& reason) { return refusal
 PageAnswer RegisterPage::post_messages(const PageRequest& request) const {
   if (request.method != "POST") return refusal(405, "method not allowed; use POST");
   if (!has_json_type(request)) return refusal(415, "Content-Type must be application/json");
-  const Result<void> taken = hooks_.post_messages ? hooks_.post_messages(request.body) : fail("this server takes no messages over HTTP");
+  const Result<void> taken = hooks_.post_messages ? hooks_.post_messages(request.body) : fail("this server does not accept peer messages over HTTP");
   return taken ? answer_of(200, Json::object()) : refusal(400, taken.error().text);
 }
 

@@ -156,7 +156,7 @@ class FileExpander {
       return {};
     }
     if (length < 2 || !token.ends_with('"') || token.find('\n') != std::string_view::npos)
-      return error("a string lacks its closing quote");
+      return error("a string is missing its closing quote");
     output() += parseable_string(token);
     skip(length);
     return {};
@@ -228,7 +228,7 @@ class FileExpander {
     copy(rest_.starts_with("${?") ? 3 : 2);
     const size_t end = rest_.find_first_of("}\n");
     if (end == std::string_view::npos || rest_[end] != '}')
-      return error("a substitution lacks its closing '}'");
+      return error("a substitution is missing its closing '}'");
     const std::string path = bare_path(rest_.substr(0, end));
     expansion_.substitutions.push_back({output().size(), path, scopes_.front().prefix});
     if (++field_substitutions_ > 1)

@@ -33,7 +33,7 @@ Result<omnipaxos::Config> HoconConfig::with_peers(std::vector<ServerId> peers) c
   Result<omnipaxos::Config> config = config_of(root, path_);
   if (config && config->peers != peers)
     return setting_error(path_, 0,
-                         "'peers' differs from the peers that the program passes; remove or correct it");
+                         "'peers' differs from the peers passed in by the program; remove or correct it");
   return config;
 }
 

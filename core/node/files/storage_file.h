@@ -125,7 +125,7 @@ class StorageFile {
     if (content.size() < kMark.size() && (kMark.starts_with(content) || kFormat1Mark.starts_with(content))) return begin();
     const bool format1 = content.starts_with(kFormat1Mark);
     if (!format1 && content.starts_with(kMark.substr(0, kMark.rfind(' ') + 1)) && !content.starts_with(kMark))
-      return fail(path + " has a storage format that this version of Paxoscope does not know; it was left unchanged");
+      return fail(path + " has a storage format that this version of Paxoscope does not recognize; it was left unchanged");
     if (!format1 && !content.starts_with(kMark)) return fail(path + " is not a Paxoscope storage file; it was left unchanged");
     std::vector<std::string_view> payloads;
     size_t at = kMark.size();

@@ -28,7 +28,7 @@ void add_status_metrics(const NodeStatus& status, PrometheusText& out) {
   };
   out.metric("server_info", "gauge", "The server's id and protocol.")
       .sample(1, concat("id=\"", status.id, "\",protocol=\"", status.protocol, "\""));
-  gauge("has_leader", "Whether this server knows a leader.", status.leader != 0 ? 1 : 0);
+  gauge("has_leader", "Whether this server knows of a leader.", status.leader != 0 ? 1 : 0);
   gauge("is_leader", "Whether this server is the leader.", status.leader == status.id ? 1 : 0);
   gauge("term", "The leader's term or ballot number.", status.epoch.number);
   gauge("applied_index", "The index of the last applied log entry.", status.applied);

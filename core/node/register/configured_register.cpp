@@ -49,7 +49,7 @@ Result<void> ConfiguredRegister::read_json_file() {
   const uintmax_t size = std::filesystem::file_size(path, error);
   if (error == std::errc::no_such_file_or_directory) return {};
   if (error) return fail(concat("cannot read ", path, ": ", error.message()));
-  if (size > kMaxFileBytes) return fail(path + " was left as it is: it is too large to be a register file");
+  if (size > kMaxFileBytes) return fail(path + " was left unchanged: it is too large to be a register file");
   std::string text(size, '\0');
   if (!std::ifstream(path, std::ios::binary).read(text.data(), static_cast<std::streamsize>(size)))
     return fail("cannot read " + path);

@@ -100,7 +100,8 @@ Result<void> apply_config_file(CLI::App& command, const std::string& path) {
     CLI::Option* option = option_for_key(command, setting.key);
     if (option == nullptr)
       return error(concat("unknown key ", quote(setting.key), "; the keys are ", list_config_keys(command)));
-    if (!seen.insert(option).second) return error(quote(setting.key) + " is set twice, in two spellings");
+    if (!seen.insert(option).second)
+      return error(quote(setting.key) + " is set twice, under different spellings");
     if (setting.is_null) continue;
     if (const Result<void> applied = apply_setting(setting, *option, path); !applied)
       return error(concat(quote(setting.key), ": ", applied.error().text));

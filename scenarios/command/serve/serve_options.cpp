@@ -39,7 +39,7 @@ void add_common_serve_options(CLI::App& command, ServeArguments& to, uint32_t ma
   command.add_option("--trace", to.trace, "Write the server's events to this file as JSON lines.");
   command
       .add_option("--timeout-ms", to.timeout_ms,
-                  "Request timeout: a request that reaches no quorum in this time gets an error.")
+                  "Request timeout: a request that does not reach a quorum in this time gets an error.")
       ->check(CLI::Range(1U, max_timeout_ms))
       ->capture_default_str();
 }
@@ -63,7 +63,7 @@ void describe_serve(CLI::App& command, ServeArguments& to) {
                      "Join a running cluster through this member (HOST:PORT or PORT). Requires --at.\n"
                      "Ignored once the server has joined.");
   command.add_flag("--learner", to.learner,
-                   "With --join: receive the log without a vote until MEMBERS PROMOTE. Raft only.");
+                   "With --join: join as a non-voting learner until MEMBERS PROMOTE. Raft only.");
   command.add_option(
       "--restore", to.restore,
       "Load a snapshot file, written by the SNAPSHOT command, into a new cluster. Pass it to one "
@@ -92,10 +92,10 @@ void describe_serve(CLI::App& command, ServeArguments& to) {
 void describe_serve_register(CLI::App& command, ServeArguments& to) {
   add_common_serve_options(command, to, UINT32_MAX);
   ServeRegisterArguments& own = to.register_options.emplace();
-  command.add_option(
-      "--file", own.file,
-      "A register file of release 9676fd3, which is imported if it exists. Without --data, it also\n"
-      "names the data directory, FILE.d. Default: paxoscope-register-ID.json.");
+  command.add_option("--file", own.file,
+                     "A register file written by an older release (9676fd3), imported if it exists. Without "
+                     "--data, it also\n"
+                     "names the data directory, FILE.d. Default: paxoscope-register-ID.json.");
   command.add_option("--io-timeout-ms", own.io_timeout_ms, "How long an HTTP request may take to arrive.")
       ->check(CLI::Range(1U, UINT32_MAX))
       ->capture_default_str();
@@ -108,7 +108,7 @@ void describe_serve_register(CLI::App& command, ServeArguments& to) {
   command.add_flag("--one-at-a-time", own.one_at_a_time,
                    "Buffer each request until the earlier ones have finished.");
   command.add_flag("--drop-repeats",
-                   "Store a write that has a client and a number only once. This is always on.");
+                   "Deduplicate writes by client ID and sequence number. This is always on.");
   command.footer("--id is required, as a flag or in the --config file.");
   read_config_after_flags(command, to, "--id");
 }

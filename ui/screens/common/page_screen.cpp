@@ -70,10 +70,10 @@ HelpWords PageScreen::help(const Frame& /*frame*/) const {
            {"Home  End", "scroll to the top or bottom"},
            {"/", "search"},
            {"Esc", "return to the open run"}},
-          "Finding your way",
+          "Getting around",
           "The course has short lessons, the lab lets you inject faults into a cluster, and practice asks "
           "exam-style "
-          "questions. Each keeps its run while you visit another section."};
+          "questions. Each section keeps your place when you switch to another."};
 }
 
 void open_teachers_page(Context& context) {

@@ -174,7 +174,7 @@ void HomeDemo::draw_caption(Context& context, const Rect& row) const {
                icon::again))
       ask(context, Command::Kind::start_over);
     right = replay.min.x - px(8);
-    if (!phone()) words = "**The script has stopped.** The network is yours.";
+    if (!phone()) words = "**The script has stopped.** You are now in control.";
   }
   const float left = toggle.max.x + px(12), height = paragraph(nullptr, {}, right - left, 13, 18, 0, words);
   if (!words.empty())

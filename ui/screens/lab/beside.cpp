@@ -265,7 +265,7 @@ void BesideLab::draw_waits(Context& context, const Rect& row, size_t side) const
   const float middle = row.min.y + px(23);
   float x = left;
   canvas().AddRectFilled({x, middle - px(4)}, {x + px(16), middle + px(4)}, with_alpha(ink.ok, 0.55f), px(2));
-  x += px(22) + text({x + px(22), middle}, Font::regular, 11, ink.text2, "prompt responses") + px(20);
+  x += px(22) + text({x + px(22), middle}, Font::regular, 11, ink.text2, "responding promptly") + px(20);
   hatch(canvas(), {{x, middle - px(4)}, {x + px(16), middle + px(4)}}, ink.danger, px(4));
   text({x + px(22), middle}, Font::regular, 11, ink.text2, "a client is kept waiting");
   context.semantics.add("waits", SemanticRole::text, "Clients were kept waiting", concat(waits.size(), waits.size() == 1 ? " time" : " times"), row);

@@ -108,7 +108,7 @@ HelpWords lab_help(const Frame& frame) {
        {"A–I", "select a server"},
        {"W", "go to the cause of this event"},
        {"R", "run to an event or set breakpoints"},
-       {"V", "mark this moment to compare"},
+       {"V", "mark this moment for comparison"},
        {"Y", "selected server's point of view"},
        {"U", "show chosen values (global view)"},
        {"M", "filter messages"}});

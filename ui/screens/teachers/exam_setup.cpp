@@ -102,7 +102,7 @@ void ExamSetup::draw_exports(Context& context, Form& form) {
     preview.practice = true;
     context.commands.push_back({.kind = Command::Kind::load_scenario, .text = exam::plan_id(preview)});
   }
-  if (form.action("Draw new questions")) plan.seed = next_exam_seed(plan.seed, context.frame.now_s);
+  if (form.action("Generate new questions")) plan.seed = next_exam_seed(plan.seed, context.frame.now_s);
   form.paragraph(
       "The link and the package give every student the same questions. The printed sheets have other "
       "questions on these topics, and come with answer keys.",

@@ -32,7 +32,7 @@ std::string summarize_import(const grading::ImportReport& report) {
   }
   if (!report.errors.empty())
     summary += concat(" Rejected ", counted_noun(report.errors.size(), "code"),
-                      " and left each such line in the box.");
+                      ". Lines without a code remain in the box.");
   return summary;
 }
 

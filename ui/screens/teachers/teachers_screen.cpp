@@ -44,7 +44,7 @@ void TeachersScreen::draw_teaching(Context& context, Form& form) {
   form.heading("Homework");
   form.paragraph(
       "Send students a link to an exam and collect their result codes. A lesson's last screen exports it "
-      "as a handout or an LMS package, and you can turn any run of the lab into a lesson of your own.");
+      "as a handout or an LMS package, and you can turn any run in the lab into a lesson of your own.");
   if (form.action("Set homework")) tab_ = Tab::exam;
   if (form.action("Read about writing lessons")) ask_share(context, ShareKind::manual, "authoring");
   form.heading("Course plans");

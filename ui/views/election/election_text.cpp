@@ -37,17 +37,18 @@ std::string hand_over_words(const ElectionView& election) {
     case HandOver::none:
       return {};
     case HandOver::preparing:
-      return " Sequence Paxos has taken over, and collects promises.";
+      return " Sequence Paxos has taken over and is collecting promises.";
     case HandOver::leading:
-      return concat(" Sequence Paxos leads with ", code(election.promised), ".");
+      return concat(" In Sequence Paxos, it is the leader in ballot ", code(election.promised), ".");
     case HandOver::awaiting_prepare:
-      return " Sequence Paxos waits for a Prepare.";
+      return " In Sequence Paxos, it is waiting for a Prepare.";
     case HandOver::awaiting_sync:
-      return concat(" Sequence Paxos has promised ", code(election.promised), ", and waits for its log.");
+      return concat(" In Sequence Paxos, it has promised ", code(election.promised),
+                    " and is waiting for the leader's log.");
     case HandOver::following:
-      return concat(" Sequence Paxos follows ", code(election.promised), ".");
+      return concat(" In Sequence Paxos, it follows ", code(election.promised), ".");
     case HandOver::preempted:
-      return " Sequence Paxos has stepped down, because a follower promised a higher ballot.";
+      return " In Sequence Paxos, it has stepped down, because a follower promised a higher ballot.";
   }
   return {};
 }
@@ -69,7 +70,8 @@ std::string election_summary(const ServerView& server) {
   std::string words =
       concat("Its replies carry ", reply_words(election.ballot, election.quorum_connected), ". ");
   if (election.round > 0) {
-    words += concat("In round ", election.round, " it heard ", election.last_round.empty() ? "nobody" : "");
+    words +=
+        concat("In round ", election.round, " it heard from ", election.last_round.empty() ? "nobody" : "");
     for (const HeartbeatReplyView& reply : election.last_round)
       words += concat(&reply == &election.last_round.front() ? "" : "; ", server_label(reply.from), " with ",
                       reply_words(reply.ballot, reply.quorum_connected));
@@ -84,7 +86,7 @@ std::string election_summary(const ServerView& server) {
 std::string election_explanation(const ServerView& server) {
   const std::string name = concat("Server **", server_label(server.id), "**");
   if (!server.election)
-    return concat(name, server.status == ServerStatus::down ? " is down" : " runs no configuration",
+    return concat(name, server.status == ServerStatus::down ? " is down" : " is not in any configuration",
                   ", so it takes no part in the election.");
   const ElectionView& election = *server.election;
   if (election.round == 0)
@@ -98,7 +100,7 @@ std::string election_explanation(const ServerView& server) {
       concat(name, " heard ", heard == 0 ? "nobody" : labels_of(heard), " in round ", election.round,
              ". Counting itself, that is ", count_of(heard) + 1, ", and a quorum is ", election.quorum);
   if (!election.quorum_connected)
-    return concat(count, ", so it is not quorum-connected: it neither elects a leader nor can be elected.",
+    return concat(count, ", so it is not quorum-connected: it can neither elect a leader nor be elected.",
                   hand_over_words(election));
   return concat(count, ", so it is quorum-connected. ", choice_words(election), hand_over_words(election));
 }

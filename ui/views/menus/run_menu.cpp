@@ -121,7 +121,7 @@ std::vector<Row> branch_rows(const RunMenu& menu, const Frame& frame, bool shows
   if (!menu.previous_run.empty() && !menu.undo_restores)
     rows.push_back(asking("Restore the previous run", Command::Kind::restore_run, 0, menu.previous_run));
   const bool marked = frame.marked != nullptr;
-  rows.push_back(asking(marked ? "Stop comparing" : "Mark this moment to compare",
+  rows.push_back(asking(marked ? "Stop comparing" : "Mark this moment for comparison",
                         marked ? Command::Kind::unmark : Command::Kind::mark_moment, 0, "V"));
   rows.back().entry.separator_above = true;
   for (size_t i = 0; i < frame.run->branches().size() && !marked; ++i)
