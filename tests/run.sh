@@ -66,7 +66,7 @@ build() {
   preset=$1 start=$(date +%s) log=$logs/build-$1.log
   shift
   if cmake --preset "$preset" -DPAXOSCOPE_WERROR=ON -DPAXOSCOPE_POINTER_CHECKS="${deep:-0}" -DPAXOSCOPE_OPTIMISE_TESTS="${deep:-0}" >"$log" 2>&1 &&
-    $politely cmake --build --preset "$preset" -j "$jobs" --target "$@" >>"$log" 2>&1; then
+    $politely cmake --build --preset "$preset" -j "$jobs" --target "$@" -- -k 0 >>"$log" 2>&1; then
     printf '%-24s built %27d s\n' "$preset" $(($(date +%s) - start))
   else
     report "build $preset" 0 1 "$start" "$log"
@@ -235,7 +235,7 @@ native_suites() {
   if can_run desktop xvfb-run; then
     suite desktop build/native/paxoscope-desktop desktop_window
   fi
-  counting "fuzz seeds" suite swarm build/native/paxoscope swarm "$swarm_seeds" omnipaxos raft raft-prevote raft-checkquorum raft-both paxos register ${deep:+multipaxos vr 2pc}
+  counting "fuzz seeds" suite swarm build/native/paxoscope swarm "$swarm_seeds" omnipaxos raft raft-prevote raft-checkquorum raft-both paxos register 2pc ${deep:+multipaxos vr 2pc}
   counting "$mutation_checks" suite mutations "core tests/mutations" script tests/mutations/run.py $mutations
   if can_run lint clang-format-14 clang-tidy-14 shellcheck mypy; then
     suite lint "$all_code" script "$python" -B tests/lint/lint.py
