@@ -101,7 +101,7 @@ void MultiPaxos<T>::lead() {
   role_ = Role::leader;
   election_at_ = kNever;
   taken_over_ = std::max(decided(), found_from_ + found_.size() - 1);
-  note(Rule::M2, "{s} becomes leader with ballot {0}: it has {1} promises, and proposes again any slots that they report as undecided",
+  note(Rule::M2, "{s} becomes leader with ballot {0}: it has {1} promises, and re-proposes the entries that they report for undecided slots",
        {note_ballot("ballot", ballot_), note_count("promises", count_of(promised_by_)), note_index("first undecided slot", decided() + 1),
         note_index("last reported slot", taken_over_)});
   for (LogIndex slot = decided() + 1; slot <= taken_over_; ++slot) {

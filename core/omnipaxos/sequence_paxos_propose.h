@@ -67,7 +67,7 @@ template <class T, PaxosState State>
 void SequencePaxos<T, State>::handle_forward(ServerId from, const Forward<T>& m) {
   if (!leading_ || m.tag > leader_.ballot) return;
   if (m.tag < leader_.ballot && on(Switch::F1_tag)) {
-    note(Rule::F1, "{s} rejects {0}'s proposal: it was made for ballot {1}, and the current ballot is {2}",
+    note(Rule::F1, "{s} rejects {0}'s proposal: it is tagged with ballot {1}, and the current ballot is {2}",
          {note_server("proposer", m.proposer), note_ballot("proposal's ballot", m.tag), note_ballot("ballot", leader_.ballot)});
     send_to<Rejected>(ready_, from, m.tag, leader_.ballot, m.counter);
     return;

@@ -139,7 +139,7 @@ void SequencePaxos<T, State>::handle_report(const Report& m) {
   const uint64_t settled = proposer_.ended() - before;
   if (settled != 0)
     note(Rule::F9, settled == 1 ? "{s} learns the outcome of a proposal from a relay"
-                                : "{s} learns the outcome of {0} proposals from a relay",
+                                : "{s} learns the outcomes of {0} proposals from a relay",
          {note_count("settled", settled), note_index("relay's decided index", m.decided),
           note_ballot("its ballot", m.synced)});
 }

@@ -217,7 +217,7 @@ void Raft<T, Log, State, Observer>::handle_vote_request(ServerId from, const Vot
   const bool good = up_to_date(m.last_index, m.last_term) || !on(Switch::R2_uptodate);
   if (!free || !good) {
     note(good ? Rule::R1 : Rule::R2,
-         good ? "{s} refuses to vote for {0}: it has already voted, or knows the leader, in term {1}"
+         good ? "{s} refuses to vote for {0}: it has already voted, or knows of a leader, in term {1}"
               : "{s} refuses to vote for {0}: its own log is more up-to-date",
          {note_server("candidate", from), note_count("term", term()), note_index("candidate's last index", m.last_index),
           note_index("own last index", log_length())});

@@ -119,7 +119,7 @@ class AttemptText {
       life.rule = "F9";
       reason = concat("a relay has reported ", where, " as decided, and relays report only what is certain");
     }
-    life.why = concat("It is certain now because ", reason, ".");
+    life.why = concat("The outcome is now certain because ", reason, ".");
     life.earlier = concat("One step earlier, ", proposer_,
                           " could not rule out that a new leader would adopt a log without it.");
   }
@@ -146,13 +146,13 @@ class AttemptText {
       risk = concat(name_, " would be decided before the configuration ended");
     } else {
       life.certain = false;
-      life.why = concat("It is not certain. With ", life.rule, " disabled, ", proposer_, " cancelled ", name_,
-                        " before it knew that a ", quorum_,
+      life.why = concat("The outcome is not certain. With ", life.rule, " disabled, ", proposer_,
+                        " cancelled ", name_, " before it knew that a ", quorum_,
                         " had accepted a log without it. A later leader may still decide it.");
       life.rule.resize(life.rule.find('.'));
       return;
     }
-    life.why = concat("It is certain now because ", reason, ".");
+    life.why = concat("The outcome is now certain because ", reason, ".");
     life.earlier = concat("One step earlier, ", proposer_, " could not rule out that ", risk, ".");
   }
 

@@ -76,7 +76,7 @@ bool draw_future(Rng& rng, Level level, Question& question) {
              ". No messages are in flight.");
   question.options = {{"Resolved", outcome == FutureOutcome::resolved},
                       {"Cancelled", outcome == FutureOutcome::cancelled},
-                      {"Still open", outcome == FutureOutcome::open}};
+                      {"Still pending", outcome == FutureOutcome::open}};
   question.at = run.moment();
   if (outcome == FutureOutcome::open) {
     question.answer = "The future is still pending.";

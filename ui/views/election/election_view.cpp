@@ -121,7 +121,7 @@ class ElectionTable {
     label(replies_x_, first, "Replies in its last round", ink.text2, heard_x_ - replies_x_ - size(8));
     for (const ServerId sender : servers_in(senders_))
       label(column_x(sender), second, concat("from ", server_label(sender)));
-    label(heard_x_, first, "Heard, with");
+    label(heard_x_, first, "Heard from");
     label(heard_x_, second, "itself");
     label(elects_x_, second, "Elected");
     label(elects_x_ + chip_width_ + size(30), second, "Sequence Paxos");

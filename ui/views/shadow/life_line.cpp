@@ -143,8 +143,8 @@ class LifeCard {
   }
 
   float verdict(float top) {
-    std::string sentences =
-        with_bold_lead(life_.why, life_.certain ? "It is certain now" : "It is not certain.");
+    std::string sentences = with_bold_lead(
+        life_.why, life_.certain ? "The outcome is now certain" : "The outcome is not certain.");
     if (!life_.earlier.empty()) sentences += " " + with_bold_lead(life_.earlier, "One step earlier,");
     const float middle = top + size(vertical_ ? 24 : 18);
     const ImVec2 at = vertical_ ? ImVec2{left_, top + size(44)} : ImVec2{left_ + name_width_, top + size(8)};
