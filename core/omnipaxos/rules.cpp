@@ -66,7 +66,7 @@ constexpr RuleInfo kRules[] = {
      "Paxoscope shadow log"},
     {"F7", "A restart discards the futures of the previous incarnation, so their outcome is unknown.",
      "Paxoscope shadow log"},
-    {"F8", "Logs and snapshots keep a shadow entry until a decided entry advances its proposer's low-water mark beyond it.",
+    {"F8", "The shadow log keeps each shadow entry until a decided entry advances its proposer's low-water mark beyond it.",
      "Paxoscope shadow log"},
     {"F9",
      "A server that cannot reach the leader sends its proposals through a relay that can. The relay reports their outcome.",

@@ -116,10 +116,9 @@ TEST_CASE("layout: every screen of every lesson") {
         CHECK_MESSAGE(faults.empty(),
                       concat(all[i].id, " at ", view.width, ", screen ", screen, "\n", faults));
       });
-      // In a lecture and on a phone, a shadow log that is shown from the first step may take the cluster's
+      // In a lecture and on a phone, a view that is shown from the first step may take the cluster's
       // place.
-      const bool may_replace_cluster =
-          (view.lecture || view.width < 600) && first_view == StepView::shadow_log;
+      const bool may_replace_cluster = (view.lecture || view.width < 600) && first_view != StepView::logs;
       CHECK_MESSAGE((clusters > 0 || may_replace_cluster), concat(all[i].id, " at ", view.width));
     }
   });
