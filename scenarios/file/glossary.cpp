@@ -407,11 +407,7 @@ constexpr GlossaryTerm kTerms[] = {
     define("Sequential consistency", "",
            "The guarantee that all operations appear to run in one order that respects each client's own order. "
            "Unlike linearizability, it ignores real time between clients."),
-    define("Shadow entry", "",
-           "The record that identifies a proposal in OmniPaxos: its proposer, that proposer's counter and "
-           "the ballot that it had promised. It is pending, with no index, until it is replicated back to "
-           "the proposer."),
-    define("Shadow log", "",
+    define("Shadow log", "shadow entry",
            "Paxoscope's extension of OmniPaxos that records the proposer, counter and ballot of each proposal "
            "beside the log. It tells a proposer whether its entry was decided or never will be."),
     define("Single-server membership change", "",

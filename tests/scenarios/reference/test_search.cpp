@@ -62,7 +62,7 @@ TEST_CASE("search: the field's standard terms give a fitting first result") {
                        {"linearizability", "Glossary: Linearizability"},
                        {"prevLogTerm", "Glossary: Consistency check"},
                        {"broadcast time", "Glossary: Broadcast time"},
-                       {"shadow entry", "Glossary: Shadow entry"},
+                       {"shadow entry", "Glossary: Shadow log"},
                        {"fault model", "Glossary: Fault model"},
                        {"snapshot", "Glossary: Snapshot"}});
 }

@@ -15,7 +15,6 @@ void search_from_map(Shown& shown, std::string_view query) {
 
 TEST_CASE("search screen: results are grouped, three each, until a group is expanded") {
   Shown shown("quorum-loss", 0, 1440);
-  shown.start(1440, 2000);  // Every group is in sight.
   search_from_map(shown, "shadow log");
   CHECK(shown.value("Search") == "shadow log");
   CHECK(shown.value("Glossary") != "nothing");

@@ -340,7 +340,7 @@ void ExamScreen::draw_question(Context& context, const Rect& view, LessonForm fo
   Rect picture{{view.min.x + (history ? margin : 0), y + px(12)}, {split, bottom - proofs}};
   Rect side{{split + px(24), y + px(16)}, {view.max.x - margin, bottom}};
   if (!wide) {
-    const float share = rows ? (open ? 0.0f : 0.42f) : !table ? 0.45f : open ? 0.0f : 0.36f;
+    const float share = rows ? (open ? 0.0f : 0.42f) : !table ? 0.45f : open ? 0.0f : 0.4f;
     const float middle = y + px(8) + (bottom - proofs - y) * share;
     picture = {{view.min.x + (history ? margin : 0), y + px(8)}, {view.max.x - (history ? margin : 0), middle}};
     side = {{view.min.x + margin, middle + proofs + px(8)}, {view.max.x - margin, bottom}};
