@@ -385,7 +385,7 @@ uint64_t World::state_hash() const {
     for (const ShortText& seen : client.seen) hasher.add(seen.view());
     if (client.gone) hasher.add(1);
   }
-  if (!config_.resubmit) hasher.add(2);
+  if (!config_.resubmit && protocol_->info().supports.resubmit) hasher.add(2);
   // Those that the configuration does not know were added on the way.
   for (size_t i = config_.clients.size(); i < clients_.size(); ++i) {
     const ClientConfig& added = clients_[i].config;

@@ -186,7 +186,7 @@ TEST_SUITE("loader") {
     CHECK(error_after_head("[network]\nlatency = \"0ms\"\n") == "x.toml:4:11: '0ms' must be between 100us and 60s");
     CHECK(error_after_head("[disk]\ntorn = true\n") ==
           "x.toml:3:1: 'torn' and 'values_first' need a disk 'latency'; without one, writes are durable immediately");
-    CHECK(error_after_head("expect = \"wins\"\n").substr(0, 50) ==
+    CHECK(error_after_head("expect = \"wins\"\n").substr(0, 51) ==
           "x.toml:3:10: cannot parse the expectation 'wins'; e");
   }
 
