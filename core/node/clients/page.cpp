@@ -21,6 +21,8 @@ namespace http = boost::beast::http;
 using boost::asio::ip::tcp;
 using boost::system::error_code;
 
+enum class PageRole : uint8_t { clients, monitoring, peer_port };
+
 namespace {
 
 constexpr std::string_view kKeys = "/keys/";
@@ -30,8 +32,6 @@ constexpr const char* kPrometheusText = "text/plain; version=0.0.4; charset=utf-
 constexpr const char* kTooManyConnections =
     "HTTP/1.1 503 Service Unavailable\r\nConnection: close\r\nRetry-After: 1\r\nContent-Type: text/plain\r\n"
     "Content-Length: 21\r\n\r\ntoo many connections\n";
-
-enum class PageRole : uint8_t { clients, monitoring, peer_port };
 
 bool is_monitoring_path(std::string_view path) { return path == "/health" || path == "/metrics"; }
 

@@ -7,17 +7,13 @@
 
 namespace paxoscope {
 
-namespace {
-
 /// A register has no log, so its node never calls the state machine.
-class UnusedMachine final : public NodeCore::Machine {
+class UnusedRegisterMachine final : public NodeCore::Machine {
  public:
   std::string apply(LogIndex, const std::string_view&) override { return {}; }
   std::unique_ptr<Parts> snapshot() override { return parts_of(std::string()); }
   Result<void> restore(Parts&) override { return fail("a register has no snapshots"); }
 };
-
-}  // namespace
 
 struct RegisterNode::State {
   std::future<Ending> ask(RegisterRequest request) {
@@ -30,7 +26,7 @@ struct RegisterNode::State {
     });
   }
 
-  UnusedMachine machine;
+  UnusedRegisterMachine machine;
   std::unique_ptr<native::ConfiguredRegister> protocol;
   std::unique_ptr<NodeCore> node;
   std::optional<native::Monitor> monitor;
