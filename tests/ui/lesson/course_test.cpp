@@ -22,7 +22,7 @@ TEST_CASE("the course map has all lessons by track, and marks those that are don
   CHECK(shown.find("Log migration: a donor crashes") == nullptr);  // its topic is collapsed
   shown.press("Show all 16: Reconfiguration");
   CHECK(shown.find("Log migration: a donor crashes") != nullptr);
-  shown.press("Close the map");
+  shown.press("Close this page");
   CHECK(shown.find("Play") != nullptr);
 }
 

@@ -69,7 +69,7 @@ TEST_CASE("search screen: a click beside the results closes them and opens nothi
   Shown shown("quorum-loss", 0, 1440);
   search_from_map(shown, "ballot");
   click_at(shown, {150, 200});
-  CHECK(shown.find("Close the map") != nullptr);
+  CHECK(shown.find("Close this page") != nullptr);
   CHECK_FALSE(shown.app.lesson_screen().in_front());
 }
 

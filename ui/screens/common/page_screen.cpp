@@ -49,7 +49,7 @@ void PageScreen::draw_bar(Context& context, const Rect& area) {
   NavigationBar bar(context, area, shell_.bar, px(phone() ? 52 : 120) + px(closable() ? 44 : 0));
   if (closable() &&
       button(context, "close course", bar.take(phone() ? 44 : 32),
-             phone() ? ButtonStyle::plain : ButtonStyle::outline, "Close the map", "", icon::times))
+             phone() ? ButtonStyle::plain : ButtonStyle::outline, "Close this page", "", icon::times))
     ask(context, Command::Kind::leave_screen);
   bar.add_help_and_theme();
   if (bar.remaining().width() >= px(340) &&

@@ -204,7 +204,7 @@ std::string off_script(const Frame& frame) {
     return "**Off script.** Your actions have changed the run, so some steps may never be reached.";
   const std::vector<std::string>& own = frame.scenario.protocols;
   const std::string& running = frame.observation.protocol;
-  if (own.empty() || running.empty() || std::find(own.begin(), own.end(), running) != own.end()) return {};
+  if (frame.lesson.empty() || own.empty() || running.empty() || std::find(own.begin(), own.end(), running) != own.end()) return {};
   std::string names;
   for (size_t i = 0; i < own.size(); ++i)
     names += concat(i == 0 ? "" : i + 1 == own.size() ? " and " : ", ", protocol_name(own[i]));
