@@ -14,7 +14,7 @@ DrawPanel draw_cuts;
 std::span<const Panel> panels() {
   static const std::vector<Panel> kAll = [] {
     std::vector<Panel> all(usual_panels().begin(), usual_panels().end());
-    all.push_back({.name = "Cuts", .key = '9', .is_there = always, .draw = draw_cuts});
+    all.push_back({.name = "Cuts", .key = ';', .is_there = always, .draw = draw_cuts});
     all.push_back({.name = "Side cuts", .draw = draw_cuts, .place = PanelPlace::side, .side_width = 448});
     all.push_back({.name = "Wide cuts", .draw = draw_cuts, .protocols = "omnipaxos", .place = PanelPlace::wide});
     return all;

@@ -62,7 +62,7 @@ TEST_SUITE("a panel is a file and a row") {
     CHECK(shown.find("B cannot reach C") != nullptr);
     shown.press("Next");
     CHECK(shown.find("B cannot reach C") == nullptr);
-    shown.type('9');
+    shown.type(';');
     CHECK(shown.find("B cannot reach C") != nullptr);
   }
   TEST_CASE("a side panel is in the left column, or under the cluster where there is none") {
@@ -92,7 +92,7 @@ TEST_SUITE("a panel is a file and a row") {
   TEST_CASE("the help names its key") {
     ui::Shown shown("quorum-loss", 0, 1440);
     shown.press("Help and shortcuts");
-    CHECK(shown.value("model checker, cuts") == "7  9");
+    CHECK(shown.value("cuts") == ";");
   }
   TEST_CASE("a phone has it on its page") {
     ui::Shown shown("quorum-loss", 4, 390);

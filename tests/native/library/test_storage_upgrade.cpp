@@ -138,7 +138,7 @@ TEST_SUITE("library") {
   TEST_CASE("a storage file of a later format is refused and left unchanged") {
     const std::string bytes = "paxoscope storage 3\n" + fixture("94a3fe2").substr(CharFile::kMark.size());
     const StoredFile stored(bytes);
-    CHECK(CharFile::open(stored.path).error().text.find("does not know") != std::string::npos);
+    CHECK(CharFile::open(stored.path).error().text.find("does not recognize") != std::string::npos);
     CHECK(read_file(stored.path) == bytes);
   }
 }

@@ -158,10 +158,10 @@ TEST_CASE("the election view says what each server heard and elected") {
   shown.press("Election");
   const std::string minority = shown.value("Election at A");
   CHECK(minority.starts_with("Its replies carry ballot 1·A, not quorum-connected"));
-  CHECK(contains_text(minority, "it heard B with ballot 1·B"));
+  CHECK(contains_text(minority, "it heard from B with ballot 1·B"));
   CHECK_FALSE(contains_text(minority, "C with"));
   CHECK(contains_text(shown.value("Election at C"), "Sequence Paxos: "));
-  CHECK(contains_text(shown.value("Explanation"), "neither elects a leader nor can be elected"));
+  CHECK(contains_text(shown.value("Explanation"), "can neither elect a leader nor be elected"));
 }
 
 TEST_CASE("Raft's lab has neither tab, and no retry switch") {
