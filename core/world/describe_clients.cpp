@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "check/atomic_commit.h"
 
 namespace paxoscope {
 
@@ -30,7 +29,7 @@ std::string reason_of(const FutureRecord& record, const ProtocolInfo& protocol) 
   }
   if (!traits.has_log) return "waiting for a quorum";
   if (record.index != 0) return "not decided yet" + before;
-  if (is_atomic_commit(protocol)) return "waiting for the coordinator";
+  if (protocol.has_rule("T1")) return "waiting for the coordinator";  // two-phase commit has no leader
   if (record.epoch) return "proposed, not yet in this server's log" + before;
   if (traits.reads_beside_log && parse_operation(record.command.label()).kind == OperationKind::get)
     return "read waiting for the leader's confirmation" + before;

@@ -236,7 +236,7 @@ for (const [name, hash, expected] of [
   ['an unknown protocol', '#v1/chained/nonsense', /nonsense/],
   ['a damaged link', '#v1/chained/omnipaxos?at=-3', /damaged/],
   ['a bad own scenario', pack('title = 5\n'), /scenario:1:\d+/],
-  ['a strange hash', '#hello', /not understood/],
+  ['a strange hash', '#hello', /not valid/],
   ['a link of a newer version', '#v9999/chained/omnipaxos?seed=1', /newer version of Paxoscope/],
   ['a truncated link', pack(kOwnScenario).slice(0, -20), /cannot be unpacked/],
   ['8 KiB of noise', `#v1/~/omnipaxos?s=${noise(6144)}`, /cannot be unpacked/],
