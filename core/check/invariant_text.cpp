@@ -48,7 +48,8 @@ constexpr CommitInvariant kCommitInvariants[] = {
     {CheckId::decided_agree, "Atomicity", "no transaction both commits and aborts",
      "No transaction commits on one server and aborts on another."},
     {CheckId::decided_durable, "Unanimity", "a commit needs every server's Yes",
-     "A transaction commits only if every server has prepared it on disk, which is what a Yes vote promises."},
+     "A transaction commits only if every server has prepared it on disk, which is what a Yes vote "
+     "promises."},
     {CheckId::decided_grow, "Stability", "outcomes survive crashes",
      "A server never loses an outcome that it has persisted, even in a crash."},
 };
@@ -57,7 +58,8 @@ constexpr CommitInvariant kCommitInvariants[] = {
 
 InvariantText invariant_text(CheckId id, const ProtocolInfo& protocol) {
   for (const CommitInvariant& own : kCommitInvariants)
-    if (own.id == id && is_atomic_commit(protocol)) return {own.title, concat(own.title, ": ", own.summary), own.description};
+    if (own.id == id && is_atomic_commit(protocol))
+      return {own.title, concat(own.title, ": ", own.summary), own.description};
   const std::string name = protocol.words.say(check_info(id).name);
   const size_t colon = name.find(':');
   // The Raft paper has its own name for agreement.

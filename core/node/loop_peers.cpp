@@ -104,7 +104,8 @@ void Loop::gossip() {
 
 bool Loop::deliver_from_gateway(Envelope message) {
   const Identity::Server* sender = identity_.find(message.from);
-  if (gateway_ == nullptr || sender == nullptr || sender->folder != 0 || message.from == identity_.id) return false;
+  if (gateway_ == nullptr || sender == nullptr || sender->folder != 0 || message.from == identity_.id)
+    return false;
   received_.push_back({std::move(message), 0});
   wake();
   return true;

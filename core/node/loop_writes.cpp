@@ -150,20 +150,24 @@ NodeCore::Done decoding_session_answer(NodeCore::Done done) {
 }  // namespace
 
 std::optional<Ending> Loop::refuse_sessions() const {
-  if (!protocol_->info().traits.has_log) return Ending{Kind::refused, identity_.protocol + " has no log, so it has no sessions"};
-  if (status().older_member) return Ending{Kind::never, "sessions are unavailable until every member has been upgraded"};
+  if (!protocol_->info().traits.has_log)
+    return Ending{Kind::refused, identity_.protocol + " has no log, so it has no sessions"};
+  if (status().older_member)
+    return Ending{Kind::never, "sessions are unavailable until every member has been upgraded"};
   return std::nullopt;
 }
 
 void Loop::open_session(Done done) {
-  if (const auto refusal = refuse_sessions()) return post([done = std::move(done), refusal] { done(*refusal); });
+  if (const auto refusal = refuse_sessions())
+    return post([done = std::move(done), refusal] { done(*refusal); });
   call(std::string(1, kNewSession), decoding_session_answer(std::move(done)), true);
 }
 
 void Loop::propose_once(CommandId id, std::string_view entry, Done done) {
   std::optional<Ending> refusal = refuse_sessions();
   if (id.sequence == 0) refusal = Ending{Kind::refused, "sequence numbers start at 1"};
-  if (!machine_.is_well_formed(entry)) refusal = Ending{Kind::refused, "the state machine cannot decode this entry"};
+  if (!machine_.is_well_formed(entry))
+    refusal = Ending{Kind::refused, "the state machine cannot decode this entry"};
   if (refusal) return post([done = std::move(done), refusal] { done(*refusal); });
   ByteWriter bytes;
   bytes(id, entry);
@@ -182,10 +186,13 @@ std::string Loop::apply_in_session(LogIndex index, std::string_view entry) {
   Reader in(entry.substr(1));
   in(id, command);
   const SessionTable::Session* session = in.done() ? sessions_.find(id.session) : nullptr;
-  if (session == nullptr) return kSessionRefusal + concat("session ", id.session, " has expired or does not exist; open a new one");
+  if (session == nullptr)
+    return kSessionRefusal + concat("session ", id.session, " has expired or does not exist; open a new one");
   if (id.sequence < session->sequence)
-    return kSessionRefusal + concat("sequence number ", id.sequence, " is stale: the session has already applied number ", session->sequence);
-  const std::string reply = id.sequence == session->sequence ? session->reply : apply_to_machine(index, command);
+    return kSessionRefusal + concat("sequence number ", id.sequence,
+                                    " is stale: the session has already applied number ", session->sequence);
+  const std::string reply =
+      id.sequence == session->sequence ? session->reply : apply_to_machine(index, command);
   sessions_.put({id.session, id.sequence, reply});
   return kSessionReply + reply;
 }

@@ -96,9 +96,10 @@ Page glossary_page() {
     const std::string initial(term.term.substr(0, 1));
     if (page.sections.empty() || page.sections.back().title != initial)
       page.sections.push_back({SectionKind::terms, initial, ""});
-    page.sections.back().rows.push_back({std::string(term.term), std::string(term.sentence),
-                                         term.synonyms.empty() ? "" : concat("Related terms: ", term.synonyms),
-                                         split_at(term.synonyms, ", ")});
+    page.sections.back().rows.push_back(
+        {std::string(term.term), std::string(term.sentence),
+         term.synonyms.empty() ? "" : concat("Related terms: ", term.synonyms),
+         split_at(term.synonyms, ", ")});
   }
   return page;
 }

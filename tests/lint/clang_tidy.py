@@ -74,7 +74,12 @@ def emscripten_flags() -> list[str]:
 
 def check(files: list[str], root: Path, build: Path) -> str:
     """Returns clang-tidy's findings in `files` (paths relative to `root`); empty if there are none."""
-    flags = ["-std=c++20", "-w", *build_flags(build)]
+    # The examples include headers by their installed names, <paxoscope/...>.
+    installed = build / "lint-include/paxoscope"
+    installed.parent.mkdir(exist_ok=True)
+    if not installed.is_symlink():
+        installed.symlink_to(root / "core")
+    flags = ["-std=c++20", "-w", *build_flags(build), f"-I{installed.parent}"]
     only_these = "(" + "|".join(re.escape(file) for file in files) + ")$"
 
     def run(tool: list[str], units: list[list[str]]) -> subprocess.CompletedProcess[str]:

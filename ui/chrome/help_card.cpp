@@ -47,7 +47,8 @@ void draw_help_words(Context& context, const HelpPlan& plan, const Scroll& scrol
   };
   const std::vector<KeyLine>& keys = plan.help.keys;
   for (int i = 0; i < static_cast<int>(keys.size()); ++i) {
-    const ImVec2 at{left + plan.column * static_cast<float>(i / plan.rows),
+    const int column = i / plan.rows;
+    const ImVec2 at{left + plan.column * static_cast<float>(column),
                     top + px(kKeyRow) * static_cast<float>(i % plan.rows)};
     const float middle = at.y + px(kKeyRow / 2);
     text({at.x + px(16), middle}, Font::mono, 12, ink.text, keys[i].keys);

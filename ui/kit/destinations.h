@@ -11,26 +11,26 @@ enum class Section : uint8_t { home, course, lab, practice, reference, teachers 
 /// Something that only the platform can do, because it leaves the canvas: the clipboard, files, other pages.
 /// Each comment says what the request's text holds; where there is none, the text is empty.
 enum class ShareKind : uint8_t {
-  link,             ///< Copy a link to the current moment or exam.
-  lesson_link,      ///< Copy a link to an authored lesson. Text: its scenario file.
-  progress_link,    ///< Copy a link with the user's progress. Text: the URL fragment.
-  bug_report,       ///< Text: the report, to which the platform adds a link.
-  screenshot,       ///< Save the next frame as a PNG.
-  cluster_svg,      ///< Text: the figure.
-  logs_svg,         ///< Text: the figure.
-  timeline_svg,     ///< Text: the figure.
-  handout,          ///< Text: a lesson as printable HTML.
-  exam_sheets,      ///< Save many exams as printable HTML. Text: an exam's id; empty for the open exam.
-  reference_sheet,  ///< Text: a page of the reference as printable HTML.
-  lms_package,      ///< Save a SCORM package. Text: its title.
-  mermaid,          ///< Text: a sequence diagram.
-  shiviz,           ///< Text: the event log.
-  trace,            ///< Text: recent events as JSON lines.
-  scenario_file,    ///< Text: the scenario with the user's changes; empty if there are none.
-  open_file,        ///< Ask the user for a scenario file.
-  qr_code,          ///< Show or hide a QR code for the lesson's current step.
-  text_view,        ///< Switch between the canvas and the text-only view.
-  manual,           ///< Open the manual. Text: the name of a page, such as "index".
+  link,                ///< Copy a link to the current moment or exam.
+  lesson_link,         ///< Copy a link to an authored lesson. Text: its scenario file.
+  progress_link,       ///< Copy a link with the user's progress. Text: the URL fragment.
+  bug_report,          ///< Text: the report, to which the platform adds a link.
+  screenshot,          ///< Save the next frame as a PNG.
+  cluster_svg,         ///< Text: the figure.
+  logs_svg,            ///< Text: the figure.
+  timeline_svg,        ///< Text: the figure.
+  handout,             ///< Text: a lesson as printable HTML.
+  exam_sheets,         ///< Save many exams as printable HTML. Text: an exam's id; empty for the open exam.
+  reference_sheet,     ///< Text: a page of the reference as printable HTML.
+  lms_package,         ///< Save a SCORM package. Text: its title.
+  mermaid,             ///< Text: a sequence diagram.
+  shiviz,              ///< Text: the event log.
+  trace,               ///< Text: recent events as JSON lines.
+  scenario_file,       ///< Text: the scenario with the user's changes; empty if there are none.
+  open_file,           ///< Ask the user for a scenario file.
+  qr_code,             ///< Show or hide a QR code for the lesson's current step.
+  text_view,           ///< Switch between the canvas and the text-only view.
+  manual,              ///< Open the manual. Text: the name of a page, such as "index".
   assignment_link,     ///< Copy a link to an exam that need not be open. Text: its id.
   assignment_package,  ///< Save such an exam as a SCORM package. Text: its id.
   results_csv,         ///< Text: a class's results.

@@ -41,7 +41,8 @@ std::string info_members_section(const NodeStatus& status) {
   for (const NodeStatus::Member& member : status.members)
     lines += concat("member", member.address.id, ":", describe_member(member, status, "=1"), "\r\n");
   for (const NodeStatus::Member& member : status.learners)
-    lines += concat("member", member.address.id, ":", describe_member(member, status, "=1"), ",learner=1\r\n");
+    lines +=
+        concat("member", member.address.id, ":", describe_member(member, status, "=1"), ",learner=1\r\n");
   return lines;
 }
 

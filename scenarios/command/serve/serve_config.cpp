@@ -48,7 +48,7 @@ Result<std::string> peers_setting_text(const Setting& peers) {
   if (peers.items.empty()) return scalar_setting_text(peers);
   std::string text;
   for (const Setting& peer : peers.items) {
-    const Result<std::string> address = scalar_setting_text(peer);
+    Result<std::string> address = scalar_setting_text(peer);
     if (!address) return address;
     text += concat(text.empty() ? "" : ",", peer.key, peer.key.empty() ? "" : "=", *address);
   }

@@ -13,7 +13,7 @@ namespace {
 std::string svg_number(float value) {
   const long hundredths = std::lround(value * 100);
   const long fraction = std::labs(hundredths) % 100;
-  const std::string whole = concat(hundredths < 0 ? "-" : "", std::labs(hundredths) / 100);
+  std::string whole = concat(hundredths < 0 ? "-" : "", std::labs(hundredths) / 100);
   if (fraction == 0) return whole;
   return fraction % 10 == 0 ? concat(whole, ".", fraction / 10)
                             : concat(whole, fraction < 10 ? ".0" : ".", fraction);

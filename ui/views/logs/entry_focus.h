@@ -16,8 +16,8 @@ struct EntryInQuestion {
 
 /// Returns the index of the newest stop-sign that an observed log holds, or 0.
 LogIndex newest_stop_sign(const Observation& seen);
-/// Returns the first entry that not every running member has decided, or else the last entry. While a server joins, it
-/// returns the stop-sign.
+/// Returns the first entry that not every running member has decided, or else the last entry. While a server
+/// joins, it returns the stop-sign.
 EntryInQuestion entry_in_question(const Observation& seen);
 /// Returns the entry whose command appears in `words`. Its index is 0 if none or several do.
 EntryInQuestion entry_named(const Observation& seen, std::string_view words);
