@@ -92,3 +92,6 @@ if(TARGET paxoscope_node)
 endif()
 paxoscope_executable(paxoscope ${PROJECT_SOURCE_DIR}/core/cmake/empty.cpp)
 target_link_libraries(paxoscope PRIVATE paxoscope_command)
+if(TARGET paxoscope_http)  # so that `cmake --install` works after building only the program
+  add_dependencies(paxoscope paxoscope_http)
+endif()
