@@ -9,7 +9,7 @@ after(stop);
 test('a link fixes an exam: its questions are asked, answered and explained by a run', async () => {
   await withPage({hash: '#v1/practice-9-1-2'}, async (page, {press, settled, button}) => {
     const text = () => page.locator('#mirror').textContent();
-    await until(async () => /How many may fail\?/.test(await text()), 'a question is asked');
+    await until(async () => /How many server failures can it tolerate\?/.test(await text()), 'a question is asked');
     assert.equal(await button('See it happen').count(), 0);
     await press('Answer: These quorums are unsafe');
     await press('Check');

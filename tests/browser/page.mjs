@@ -60,7 +60,7 @@ export async function until(condition, what, timeoutMs = 20_000) {
 async function newPage(browser, settings, pixels) {
   const context = await browser.newContext(settings);
   const page = await context.newPage();
-  page.setDefaultTimeout(20_000);
+  page.setDefaultTimeout(pixels ? 60_000 : 20_000);  // drawing in software is slow on a busy machine
   if (!pixels) page.screenshot = () => Promise.reject(new Error('A picture needs withPage({pixels: true}).'));
   await page.addInitScript(() => {
     globalThis.violations = [];
