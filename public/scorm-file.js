@@ -5,7 +5,7 @@ import {zip} from './zip.js';
 
 const kFiles = 'files.json';  // the names of all that the page consists of
 const kPage = 'index.html';
-const kPassedAt = 50;  // per cent, unless the exam's id has a pass mark; a lecturer may change it in the course system
+const kPassedAt = 50;  // The default pass mark in per cent. An exam's id or the LMS can override it.
 
 // XML 1.0 forbids these characters even as references: most controls, lone surrogates, U+FFFE and U+FFFF.
 const kNotXml = /[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;

@@ -54,7 +54,7 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
 
   const linkTo = async (source) => location.href.replace(/#.*/s, '') + await encodeLink({protocol: '', seed: simulation.position().seed, source});
 
-  /** The whole page, which opens this lesson or exam in a course system. `exam`: an exam's id, or '' for the lesson. */
+  /** Saves a SCORM package that opens this lesson or exam in an LMS. `exam` is an exam's id, or '' for the lesson. */
   async function saveScormFile(title, exam = app.examId()) {
     say('Creating the SCORM package…', 10 * kSayMs);
     try {

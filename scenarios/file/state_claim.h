@@ -40,7 +40,7 @@ enum class StateKind : uint8_t {
   returned,   ///< the newest operation `text` succeeded with the result `result`
   // Raft only.
   next_index,   ///< the leader of the highest term has this nextIndex, `number`, for each of `servers`
-  match_index,  ///< likewise for matchIndex
+  match_index,  ///< The leader of the highest term has `number` as matchIndex for each of `servers`.
 };
 
 struct StateClaim {
