@@ -6,18 +6,18 @@
 #include <initializer_list>
 #include <vector>
 
-/// How many cases to play: `deep` of them in the deep run, otherwise `usual`. Sanitizers make each some ten times slower, so
-/// under them the usual run plays `sanitized` cases and the deep run `usual` ones.
-inline uint64_t effort([[maybe_unused]] uint64_t deep, uint64_t usual, [[maybe_unused]] uint64_t sanitized) {
-  const bool all = std::getenv("PAXOSCOPE_DEEP") != nullptr;
+/// Returns how many cases to play: `usual` in the usual run, and `deep` in the deep run. Sanitizers make each case some ten times
+/// slower, so under them the deep run plays `deep_sanitized`.
+inline uint64_t effort([[maybe_unused]] uint64_t deep, [[maybe_unused]] uint64_t deep_sanitized, uint64_t usual) {
+  if (std::getenv("PAXOSCOPE_DEEP") == nullptr) return usual;
 #ifdef __SANITIZE_ADDRESS__
-  return all ? usual : sanitized;
+  return deep_sanitized;
 #else
-  return all ? deep : usual;
+  return deep;
 #endif
 }
 
-/// Where each of many cases needs a search of its own: all of them, but in the usual run under sanitizers every fifth.
+/// Where each of many cases needs a search of its own: all of them, but in the usual run every fifth.
 template <class Item, class Cases = std::initializer_list<Item>>
 std::vector<Item> some_of(const Cases& cases) {
   std::vector<Item> some;

@@ -53,6 +53,8 @@ check "without servers the library needs tl::expected and no other package" alon
 check "the library is installed" cmake --install "$build" --prefix "$folder/prefix"
 check "the examples find it" cmake -G Ninja -S core/examples -B "$folder/build" -DCMAKE_PREFIX_PATH="$folder/prefix"
 check "the examples are built" cmake --build "$folder/build"
+# Without the programs, each check below would wait minutes for an answer.
+[ $failed = 0 ] || { echo "$passed passed, $failed failed"; exit 1; }
 run tutorial color=blue written color blue
 run own_state_machine "12A Ada" "12A is yours" "12A Grace" "12A belongs to Ada"
 run own_storage one "1 one" two "2 two" two "3 two"

@@ -2,25 +2,27 @@
 # Installs what the tests need, builds everything, runs every suite and reports how long each took. The last line,
 # "N passed, N failed, N skipped", counts test cases. The exit code is not 0 if anything failed. Logs: build/logs/.
 #
-#   tests/run.sh          skips a suite that has already passed here with the same inputs
-#   tests/run.sh --all    skips nothing
-#   tests/run.sh --deep   runs everything at full size, for an hour or more: all graphs, long randomized runs, mutation tests,
-#                         libFuzzer, packages, other systems, and all suites with and without sanitizers (including UBSan's pointer checks)
+#   tests/run.sh             skips a suite that has already passed here with the same inputs
+#   tests/run.sh --all       skips nothing
+#   tests/run.sh --sanitize  runs only the C++ suites, with all code built under AddressSanitizer and UBSan
+#   tests/run.sh --deep      runs everything at full size, for an hour or more: all graphs, long randomized runs, mutation tests,
+#                            libFuzzer, packages, other systems, and the suites with and without sanitizers
 set -u
 cd "$(dirname "$0")/.."
 . core/cmake/install-packages.sh
 . tests/packages/dependencies.sh
 
-all='' deep=''
+all='' sanitize='' deep=''
 case ${1:-} in
   '') ;;
   --all) all=1 ;;
-  --deep) all=1 deep=1 ;;
-  *) sed -n '2,8s/^# \{0,1\}//p' "$0"; exit 2 ;;
+  --sanitize) sanitize=1 ;;
+  --deep) all=1 sanitize=1 deep=1 ;;
+  *) sed -n '2,9s/^# \{0,1\}//p' "$0"; exit 2 ;;
 esac
 export RC_PARAMS="seed=20261121"  # property tests draw the same cases every time
 [ -z "$deep" ] || export PAXOSCOPE_DEEP=1
-# The usual run's AddressSanitizer watches freed memory less long, and remembers fewer callers of each allocation.
+# Outside the deep run, AddressSanitizer watches freed memory less long, and remembers fewer callers of each allocation.
 [ -n "$deep" ] || export ASAN_OPTIONS="quarantine_size_mb=32:malloc_context_size=6:${ASAN_OPTIONS:-}"
 jobs=${PAXOSCOPE_JOBS:-$(processor_count)}
 # What only computes gives way to real servers, whose elections go by the clock.
@@ -186,9 +188,9 @@ desktop_window() {
   expect_exit 0 xvfb-run -a -s "-screen 0 1600x1000x24" build/native/paxoscope-desktop --screenshot "$picture" '#v1/exam-1-7-3'
 }
 
-# Every fuzz target's corpus and damaged copies of it.
+# input_samples BUILD: every fuzz target's corpus and damaged copies of it.
 input_samples() {
-  for program in build/asan/sample-*; do
+  for program in "$1"/sample-*; do
     target=${program##*/sample-}
     expect_exit 0 "$program" "tests/fuzz/corpus/$target" 200
   done
@@ -212,16 +214,17 @@ server_suite() (
   suite "$name" "$folder/test-native $folder/paxoscope tests/native tests/compat package-lock.json" doctest "$folder/test-native" "$@"
 )
 
-# It starts real servers, so it does not give way to the builds.
-subcommands_sanitized() (
+# subcommands NAME BUILD: it starts real servers, so it does not give way to the builds.
+subcommands() (
   politely=''
-  suite subcommands-sanitized "build/asan/paxoscope scenarios tests/subcommands tests/compat/cluster.py web/serve.mjs package.json" python_tests tests/subcommands
+  export PAXOSCOPE_PROGRAM="build/$2/paxoscope"
+  suite "$1" "$PAXOSCOPE_PROGRAM scenarios tests/subcommands tests/compat/cluster.py web/serve.mjs package.json" python_tests tests/subcommands
 )
 
 sanitized_suites() {
   suite scenarios-sanitized "build/asan/test-scenarios build/asan/paxoscope scenarios" doctest build/asan/test-scenarios
-  suite inputs-sanitized "build/asan/sample-history build/asan/sample-link build/asan/sample-resp build/asan/sample-scenario build/asan/sample-servers tests/fuzz/corpus" input_samples
-  subcommands_sanitized
+  suite inputs-sanitized "build/asan/sample-* tests/fuzz/corpus" input_samples build/asan
+  subcommands subcommands-sanitized asan
   [ -n "$deep" ] || return 0
   suite ui-sanitized build/asan/test-ui doctest build/asan/test-ui
   suite scenario-runs-sanitized "build/asan/paxoscope scenarios" scenario_runs build/asan/paxoscope
@@ -229,6 +232,10 @@ sanitized_suites() {
 
 # shellcheck disable=SC2086
 native_suites() {
+  suite core "build/native/test-core scenarios tests/fuzz/corpus" doctest build/native/test-core
+  suite scenarios "build/native/test-scenarios build/native/paxoscope scenarios" doctest build/native/test-scenarios
+  suite inputs "build/native/sample-* tests/fuzz/corpus" input_samples build/native
+  subcommands subcommands native
   suite ui "build/native/test-ui tests/compat" doctest build/native/test-ui
   suite toy "build/native/test-toy build/native/paxoscope-toy" doctest build/native/test-toy
   suite scenario-runs "build/native/paxoscope scenarios" scenario_runs build/native/paxoscope
@@ -248,9 +255,8 @@ native_suites() {
   suite library "build/native/paxoscope core tests/library.sh tests/examples tests/compat" script tests/library.sh
 }
 
-start_deep_suites() {
-  meanwhile suite core "build/native/test-core scenarios tests/fuzz/corpus" doctest build/native/test-core
-  meanwhile suite scenarios "build/native/test-scenarios build/native/paxoscope scenarios" doctest build/native/test-scenarios
+start_server_suites() {
+  [ -n "$deep" ] || { meanwhile server_suite native native; return; }
   meanwhile server_suite native native --test-suite-exclude='serve chaos'
   # 2,500 faults each, most of which is waiting for elections.
   for protocol in Raft OmniPaxos Multi-Paxos Registers; do
@@ -264,7 +270,7 @@ page_suites() {
   cmake --install build/web --prefix build/site >"$logs/install-site.log"
   export PAXOSCOPE_SITE="$PWD/build/site"
   meanwhile suite manual "build/site build/native/paxoscope README.md web/docs core/examples tests" python_tests tests/docs
-  meanwhile suite module "build/site build/native/paxoscope build/native/replay build/asan/replay tests/node tests/compat scenarios" \
+  meanwhile suite module "build/site build/native/paxoscope build/*/replay tests/node tests/compat scenarios" \
     node_tests tests/node/*.test.mjs
   can_run browser "$(browser_program)" || { wait_for_groups; return; }
   suite browser "build/site tests/browser package-lock.json" node_tests --test-concurrency="$browsers" tests/browser/shards/*.test.mjs
@@ -303,30 +309,37 @@ wait_for_groups() {
   groups=''
 }
 all_code="core scenarios ui web public tests .ci .clang-tidy .clang-format eslint.config.mjs ruff.toml package-lock.json"
-native_programs="paxoscope paxoscope-desktop paxoscope-pictures test-ui test-toy replay"
+native_programs="paxoscope paxoscope-desktop paxoscope-pictures test-core test-scenarios test-native test-ui test-toy samples replay"
 sanitized_programs="paxoscope test-core test-scenarios test-native samples replay"
 swarm_seeds=500
 browsers=4  # at a time: one that does not paint waits half of its time
 mutations=--check mutation_checks='mutants that still apply'
 if [ -n "$deep" ]; then
-  native_programs=all sanitized_programs=all swarm_seeds=20000 browsers=2 mutations='' mutation_checks='mutants caught'
+  native_programs='all samples' sanitized_programs='all samples' swarm_seeds=20000 browsers=2 mutations='' mutation_checks='mutants caught'
 fi
 provide "packages to compile" packages_to_compile || finish
 # Installing waits for the disk most of its time, so the first build runs beside it. The build is the one in the background,
 # because sudo may ask for a password.
 # shellcheck disable=SC2086
-build asan $sanitized_programs &
-sanitized_build=$!
+if [ -n "$sanitize" ]; then build asan $sanitized_programs; else build native $native_programs; fi &
+first_build=$!
 provide "other packages" other_packages || { wait; finish; }
-if wait $sanitized_build; then
-  meanwhile suite core-sanitized "build/asan/test-core scenarios tests/fuzz/corpus" doctest build/asan/test-core
-  meanwhile server_suite native-sanitized asan
-  meanwhile sanitized_suites
+wait $first_build
+built=$?
+if [ -n "$sanitize" ]; then
+  if [ $built = 0 ]; then
+    meanwhile suite core-sanitized "build/asan/test-core scenarios tests/fuzz/corpus" doctest build/asan/test-core
+    meanwhile server_suite native-sanitized asan
+    meanwhile sanitized_suites
+  fi
+  [ -n "$deep" ] || { wait_for_groups; finish; }
+  # shellcheck disable=SC2086
+  build native $native_programs
+  built=$?
 fi
-# shellcheck disable=SC2086
-if build native $native_programs; then
+if [ $built = 0 ]; then
   meanwhile native_suites
-  [ -z "$deep" ] || start_deep_suites
+  start_server_suites
 fi
 [ -z "$deep" ] || { build fuzz fuzzers replay && meanwhile suite fuzzing "build/fuzz tests/fuzz/corpus" fuzzing; }
 build web site

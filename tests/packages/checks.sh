@@ -29,9 +29,11 @@ make_scratch() {
   mkdir -p "$scratch"
 }
 
-# copy_source DIRECTORY: copies what a clone would contain, with uncommitted changes.
+# copy_source DIRECTORY: copies what a clone would contain, with uncommitted changes. An earlier copy is replaced, because the build
+# would compile its deleted files too; only its build directory is kept.
 copy_source() {
   mkdir -p "$1"
+  find "$1" -mindepth 1 -maxdepth 1 ! -name build -exec rm -rf {} +
   git ls-files -z --cached --others --exclude-standard | tar --null --ignore-failed-read -T - -cf - | tar -xf - -C "$1"
 }
 

@@ -1,4 +1,4 @@
-"""`paxoscope open`, on a small stand-in for the site. Needs build/asan/paxoscope."""
+"""`paxoscope open`, on a small stand-in for the site. Runs $PAXOSCOPE_PROGRAM, or build/native/paxoscope."""
 
 import http.client
 import json
@@ -16,7 +16,7 @@ from pathlib import Path
 from urllib.parse import urlsplit
 
 SOURCE = Path(__file__).resolve().parents[2]
-PROGRAM = SOURCE / "build/asan/paxoscope"
+PROGRAM = SOURCE / os.environ.get("PAXOSCOPE_PROGRAM", "build/native/paxoscope")
 OPENERS = ("BROWSER", "DISPLAY", "WAYLAND_DISPLAY", "WSL_DISTRO_NAME")
 
 

@@ -1,9 +1,10 @@
-"""Runs every subcommand once under AddressSanitizer and UBSan. Needs build/asan/paxoscope.
+"""Runs every subcommand once, with $PAXOSCOPE_PROGRAM or build/native/paxoscope.
 
 The test programs link only parts of the command, so they cannot show faults that arise from linking all of it, such as
 two types of the same name.
 """
 
+import os
 import re
 import signal
 import socket
@@ -14,7 +15,7 @@ import unittest
 from pathlib import Path
 
 SOURCE = Path(__file__).resolve().parents[2]
-PROGRAM = SOURCE / "build/asan/paxoscope"
+PROGRAM = SOURCE / os.environ.get("PAXOSCOPE_PROGRAM", "build/native/paxoscope")
 sys.path.append(str(SOURCE / "tests/compat"))
 
 from cluster import free_ports  # noqa: E402
