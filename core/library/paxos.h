@@ -101,7 +101,7 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
     ServerSet members = 0;
     for (const ServerId node : new_cluster) {
       if (node == 0 || node > kMaxServerId)
-        return fail(concat("server ids must be between 1 and ", kMaxServerId, ", not ", node));
+        return fail(concat("server IDs must be between 1 and ", kMaxServerId, ", not ", node));
       if (contains(members, node)) return fail(concat("the new cluster lists server ", node, " twice"));
       members |= server_bit(node);
     }

@@ -65,7 +65,7 @@ Result<Config> Config::with(ConfigurationId configuration, ServerId pid, std::ve
 }
 
 Result<void> validate(const Config& config) {
-  if (config.configuration == 0) return fail("configuration ids start at 1");
+  if (config.configuration == 0) return fail("configuration IDs start at 1");
   if (Result<void> valid = validate_members(config); !valid) return valid;
   if (config.election_ticks == 0 || config.resend_ticks == 0 || config.batch_ticks == 0) return fail("every timeout must be at least one tick");
   if (config.max_waiting == 0) return fail("max_waiting must be at least 1");

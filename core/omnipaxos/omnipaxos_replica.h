@@ -116,8 +116,8 @@ class BasicOmniPaxosReplica
     static constexpr const char* kReasons[] = {
         "",
         "a later proposal from the same server was decided first, in ballot {0}",
-        "a log without it was decided in ballot {0}",
-        "its configuration ended without it",
+        "a log without the entry was decided in ballot {0}",
+        "the configuration was sealed without the entry",
         "a leader rejected its ballot {0}, and the rejection was treated as final",
     };
     Base::take(out);

@@ -171,7 +171,7 @@ void BasicOmniPaxosReplica<T>::describe(const LogWindow& window, ServerView& vie
   view.show("Heard from", servers_value(heard));
   view.show("Own ballot", epoch_value(epoch(election.ballot())));
   view.show("Phase", text_value(phase_text(paxos.phase())));
-  view.show("Sync decided", boolean_value(paxos.sync_decided()));
+  view.show("Quorum synchronized", boolean_value(paxos.sync_decided()));
   view.show("Pending proposals", count_value(static_cast<int64_t>(paxos.proposer().unsettled())));
   view.show("Session", text_value(concat(paxos.session().incarnation, ".", paxos.session().counter)));
   view.show("Incarnation", count_value(values.incarnation), true);

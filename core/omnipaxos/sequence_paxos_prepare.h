@@ -234,9 +234,9 @@ void SequencePaxos<T, State>::adopt() {
   if (on(Switch::P3_accepted)) values.accepted = leader_.ballot;
   phase_ = Phase::accept;
   note(Rule::P3,
-       leader_.base_ballot        ? "{s} adopts the log accepted in ballot {1}, up to index {2}: a quorum promised {0}"
-       : leader_.base_length != 0 ? "{s} adopts the log up to index {2}: a quorum promised {0}"
-                                  : "{s} starts with an empty log: a quorum promised {0}",
+       leader_.base_ballot        ? "{s} adopts the log accepted in ballot {1}, up to index {2}: a quorum promised ballot {0}"
+       : leader_.base_length != 0 ? "{s} adopts the log up to index {2}: a quorum promised ballot {0}"
+                                  : "{s} starts with an empty log: a quorum promised ballot {0}",
        {note_ballot("ballot", leader_.ballot), note_ballot("log accepted in", leader_.base_ballot),
         note_index("log length", leader_.base_length), note_count("promises", leader_.promises())});
   best_ = Promise<T>{};

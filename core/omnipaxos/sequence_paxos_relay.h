@@ -140,7 +140,7 @@ void SequencePaxos<T, State>::handle_report(const Report& m) {
   if (settled != 0)
     note(Rule::F9, settled == 1 ? "{s} learns the outcome of a proposal from a relay"
                                 : "{s} learns the outcomes of {0} proposals from a relay",
-         {note_count("settled", settled), note_index("relay's decided index", m.decided),
+         {note_count("outcomes", settled), note_index("relay's decided index", m.decided),
           note_ballot("its ballot", m.synced)});
 }
 

@@ -4,7 +4,7 @@ namespace paxoscope::quorum_register {
 
 Result<void> validate(const Config& config) {
   if (config.id == 0 || config.id > kMaxServerId)
-    return fail("server ids must be between 1 and " + std::to_string(kMaxServerId) + ", not " + std::to_string(config.id));
+    return fail("server IDs must be between 1 and " + std::to_string(kMaxServerId) + ", not " + std::to_string(config.id));
   if (count_of(config.members) > kMaxServers) return fail("at most " + std::to_string(kMaxServers) + " servers can be members");
   if (!contains(config.members, config.id)) return fail("server " + std::to_string(config.id) + " must be one of the members");
   const uint32_t servers = count_of(config.members);

@@ -8,7 +8,7 @@ template <class V, class K, class StateType, class Observer>
 Result<uint64_t, Refusal> QuorumRegister<V, K, StateType, Observer>::request(RequestType request) {
   const bool writes = request.kind == RequestKind::write;
   if (last_number_ == UINT32_MAX)
-    return Refusal::of(RefusalKind::numbers_used_up, "this server has run out of request ids and must be restarted");
+    return Refusal::of(RefusalKind::numbers_used_up, "this server has run out of request IDs and must be restarted");
   if (operations_.size() + settled_.size() >= static_cast<size_t>(config_.max_running) + config_.max_waiting)
     return Refusal::of(RefusalKind::busy, std::to_string(operations_.size()) + " requests are already pending; try again later");
   if (writes && values().cells.size() >= config_.max_registers && values().find(request.key) == nullptr)

@@ -17,7 +17,7 @@ Result<void> validate_membership(const Config& config) {
 }  // namespace
 
 Result<void> validate(const Config& config) {
-  if (config.id == 0) return fail("server ids start at 1");
+  if (config.id == 0) return fail("server IDs start at 1");
   if (Result<void> valid = validate_membership(config); !valid) return valid;
   if (config.election_ticks == 0 || config.heartbeat_ticks == 0) return fail("every timeout must be at least one tick");
   if (config.heartbeat_ticks >= config.election_ticks && config.election_ticks > 1)

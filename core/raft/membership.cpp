@@ -7,7 +7,7 @@ namespace paxoscope::raft {
 namespace {
 
 Result<void> apply(Membership& to, const Change& change) {
-  if (change.server == 0) return fail("a membership change must name a server; ids start at 1");
+  if (change.server == 0) return fail("a membership change must name a server; IDs start at 1");
   const ServerId id = change.server;
   if (!to.has(id) && change.kind != ChangeKind::remove && to.everybody().full())
     return fail("a configuration can have at most " + std::to_string(kMaxServers) + " servers; remove one first");

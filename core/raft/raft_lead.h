@@ -28,7 +28,7 @@ Result<Placed, ProposeError<T>> Raft<T, Log, State, Observer>::propose(const T& 
 
 template <class T, class Log, class State, class Observer>
 Result<Placed> Raft<T, Log, State, Observer>::propose_id() {
-  if (role_ != Role::leader) return fail("only the leader can assign an id to a new server");
+  if (role_ != Role::leader) return fail("only the leader can assign an ID to a new server");
   append(T{}, Mark{term(), EntryKind::no_op, nullptr});
   return Placed{0, term(), log_length()};
 }
@@ -130,7 +130,7 @@ void Raft<T, Log, State, Observer>::handle_heartbeat_answer(ServerId from, const
   p->paused = false;
   const LogIndex had = std::max(p->match, std::min(m.agreed, log_length()));
   if (p->mode != Mode::replicate || had + 1 >= p->next_at_heartbeat || had + 1 >= p->next) return;
-  note(Rule::R15, "{s} resends the entries after index {0} to {1}: its heartbeat reply shows that it lacks them",
+  note(Rule::R15, "{s} resends the entries after index {0} to {1}: the heartbeat reply shows that they are missing",
        {note_index("follower's last index", had), note_server("follower", from)});
   p->narrow(config_.max_message_entries);
   p->next = had + 1;

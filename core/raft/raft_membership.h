@@ -45,7 +45,7 @@ void Raft<T, Log, State, Observer>::append_membership(Membership next) {
   membership_ = std::move(shared);
   membership_index_ = log_length();
   refresh_progress();
-  note(Rule::R7, membership_->joint() ? "{s} appends a joint configuration at index {0}: a commit needs a majority of the old voters and of the new"
+  note(Rule::R7, membership_->joint() ? "{s} appends a joint configuration at index {0}: a commit needs both the old and the new majority"
                                       : "{s} appends a new configuration at index {0}",
        {note_index("configuration entry", membership_index_), note_count("voters", membership_->voters.size()),
         note_count("old voters", membership_->outgoing.size())});
@@ -127,7 +127,7 @@ void Raft<T, Log, State, Observer>::go_on_reconfiguring() {
   }
   if (!missing.empty() && on(Switch::R10_caught_up)) {
     Result<Membership> next = simple_change(*membership_, missing);
-    if (fact(next.has_value(), "an accepted membership change has room for its learners"))
+    if (fact(next.has_value(), "an accepted membership change stays within the server limit"))
       append_membership(std::move(*next));
     return;
   }

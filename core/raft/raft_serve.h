@@ -60,7 +60,7 @@ void Raft<T, Log, State, Observer>::fire_election() {
   if (role_ != Role::leader) {
     // A timer that somebody else fires keeps no time, and leases rest on followers that do.
     if (config_.reads == ReadPath::lease && config_.sticky() && hears_leader())
-      return note(Rule::R12, "{s} does not start an election: the leader's lease depends on it waiting for a full election timeout", {});
+      return note(Rule::R12, "{s} does not start an election: the leader's lease requires it to wait a full election timeout", {});
     return campaign(false);
   }
   election_elapsed_ = 0;

@@ -242,7 +242,7 @@ class Service {
     } else {
       News<T>& news = out.emplace_back(end_of(proposal, Fate::never));
       news.ended_by = term_epoch(there, 0);
-      news.reason = "a log without it was committed in term {0}";
+      news.reason = "a log without the entry was committed in term {0}";
     }
     return true;
   }

@@ -98,7 +98,7 @@ class AttemptText {
         if (rule == "F4") return "a later proposal was decided first";
         if (rule == "F5") return concat("ballot ", cause, "'s log is decided without it");
         if (rule == "F9") return concat("a relay reports ", cause, "'s log was decided without it");
-        return rule == "F5b" ? "its configuration ended without it"
+        return rule == "F5b" ? "the configuration was sealed without the entry"
                              : concat("too early: ", rule, " is disabled");
       case LifeStageKind::lost:
         return concat("server ", proposer_, " crashed");

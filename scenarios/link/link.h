@@ -17,7 +17,7 @@ inline constexpr size_t kMaxLinkBytes = 640 * 1024;
 
 /// For whoever opens a link whose version is below kLinkVersion.
 inline constexpr char kOlderLink[] =
-    "This link was made by an older Paxoscope. The run may differ, and its actions are replayed only as far as they still apply.";
+    "This link was made by an older version of Paxoscope. The run may differ, and its actions are replayed only as far as they still apply.";
 
 /// What makes the run, of a scenario that comes with the program and is called `name`, or of one's own.
 struct Link : RunInputs {

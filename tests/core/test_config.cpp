@@ -111,7 +111,7 @@ TEST_SUITE("config") {
   }
   TEST_CASE("each wrong setting is refused with its own sentence") {
     CHECK(refused(three(A)) == "");
-    CHECK(refused_with([](Config& c) { c.configuration = 0; }) == "configuration ids start at 1");
+    CHECK(refused_with([](Config& c) { c.configuration = 0; }) == "configuration IDs start at 1");
     CHECK(refused_with([](Config& c) { c.pid = 0; }) == "pid must be between 1 and 64, not 0");
     CHECK(refused_with([](Config& c) { c.pid = 65; }) == "pid must be between 1 and 64, not 65");
     CHECK(refused_with([](Config& c) { c.peers = {0, B}; }) == "peers must be between 1 and 64, not 0");

@@ -456,7 +456,7 @@ TEST_SUITE("raft 10: flow") {
       const Result<void> valid = validate(wrong);
       return valid ? std::string() : valid.error().text;
     };
-    CHECK(says([](Config& c) { c.id = 0; }) == "server ids start at 1");
+    CHECK(says([](Config& c) { c.id = 0; }) == "server IDs start at 1");
     CHECK(says([](Config& c) { c.initial.learners = {2}; }) == "server 2 cannot be both a voter and a learner");
     CHECK(says([](Config& c) { c.initial.outgoing = {2}; }) == "the initial configuration cannot be a joint configuration");
     CHECK(says([](Config& c) { c.heartbeat_ticks = 10; }).find("heartbeat_ticks must be less") == 0);

@@ -249,8 +249,8 @@ TEST_SUITE("library") {
     Replica& replica = cluster.at(1);
     CHECK(error_of(replica.propose_reconfiguration({1, 2, 2})) == "the new cluster lists server 2 twice");
     CHECK(error_of(replica.propose_reconfiguration({1, 65})) ==
-          "server ids must be between 1 and 64, not 65");
-    CHECK(error_of(replica.propose_reconfiguration({1, 0})) == "server ids must be between 1 and 64, not 0");
+          "server IDs must be between 1 and 64, not 65");
+    CHECK(error_of(replica.propose_reconfiguration({1, 0})) == "server IDs must be between 1 and 64, not 0");
     CHECK(error_of(replica.propose_reconfiguration({})) == "a configuration must have 1 to 16 members");
     CHECK(error_of(replica.propose_reconfiguration({1, 2}, 65)) == "the named leader must be a member");
   }
