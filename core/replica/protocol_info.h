@@ -67,6 +67,8 @@ struct ProtocolInfo {
   uint8_t message_kinds;                ///< heartbeats come first
   std::span<const char* const> message_names = {};  ///< Every name that Protocol::label can return; empty if not listed.
   SupportedOptions supports = {};
+  const char* pseudo_code = "";    ///< In the format of view/pseudo_code.h; read it with pseudo_code_of().
+  const char* code_features = "";  ///< Selects this variant's lines of the pseudo-code: "prevote checkquorum".
 
   bool has_timer(std::string_view timer) const {
     for (const char* one : timers)

@@ -13,6 +13,7 @@
 #include "base/rules.h"
 #include "replica/envelope.h"
 #include "replica/facts.h"
+#include "replica/line_tracer.h"
 #include "replica/options.h"
 #include "replica/protocol_info.h"
 #include "storage/state_of.h"
@@ -158,6 +159,8 @@ class Replica {
   virtual Result<void> compact(LogIndex, Compaction) { return fail("this protocol has no log to compact"); }
   /// Changes ReplicaOptions::resubmit while the server runs.
   virtual void set_resubmit(bool) {}
+  /// Reports executed pseudo-code lines to `tracer` from here on, in place of Start::lines.
+  virtual void trace_lines(LineTracer) {}
   /// Returns the servers that receive the log without a vote, in the newest configuration.
   virtual ServerSet learners() const { return 0; }
   /// At the leader: adds and removes learners until they are exactly these. None of them may be a voter.
@@ -175,6 +178,7 @@ struct Start {
   /// How often this server had started when it last lost its disk; 0 if it never did. Its incarnation continues from
   /// there, so that its new proposals and sessions are not mistaken for old ones. Its votes and promises stay lost.
   uint32_t forgotten_starts = 0;
+  LineTracer lines = {};  ///< Receives the pseudo-code lines that the server executes, including those of its start.
 };
 
 /// What is said of a message in a timeline: cheap enough for every one.

@@ -43,6 +43,7 @@ Start World::start_of(uint32_t position) {
   if (traits().draws_timeouts) start.seed = rng_.next();
   start.synchronous = config_.disk.max_us == 0;
   start.explain = explain_;
+  start.lines = LineTracer(line_recorder_, start.id);
   start.forgotten_starts = hosts_[position].forgotten_starts;
   start.switches = switches_;
   ReplicaOptions& options = start.options;
@@ -84,6 +85,12 @@ void World::boot(Host& host, uint32_t position, bool first) {
   const TimeUs spread = config_.election_timeout_us / 2;
   host.tick_base_us = now_us_ + (first && spread > 0 ? rng_.between(0, spread) : 0);
   host.timer_due_us = -1;
+}
+
+void World::trace_lines(LineRecorder* recorder) {
+  line_recorder_ = recorder;
+  for (Host& host : hosts_)
+    if (host.server) host.server->trace_lines(LineTracer(recorder, host.id));
 }
 
 void World::push(TimeUs time_us, KeyKind kind, uint32_t where, uint64_t generation) {

@@ -119,6 +119,9 @@ class World {
   bool step(Recorder* recorder = nullptr);
   /// A person's (or a script's) action, as an event of its own at the present time. Errors change nothing.
   Result<void> perform(const Action& action, EventKind kind = EventKind::action, Recorder* recorder = nullptr);
+  /// Servers report the pseudo-code lines that they execute to `recorder` until this is called with null. Copies made in
+  /// between report to it too. Tracing changes no run.
+  void trace_lines(LineRecorder* recorder);
   /// Lets virtual time pass up to `time_us`, before the next event.
   void advance_to(TimeUs time_us) {
     PAXO_ASSERT(time_us >= now_us_);
@@ -273,6 +276,7 @@ class World {
   WorldConfig config_;
   SwitchSet switches_;
   bool explain_;
+  LineRecorder* line_recorder_ = nullptr;
   Rng rng_;
   TimeUs now_us_ = 0;
   uint64_t event_ = 0;

@@ -40,8 +40,10 @@ Result<Stop> parse_stop(std::string_view text) {
   constexpr std::string_view kMessage = "message ";
   if (text.starts_with(kMessage) && text.size() > kMessage.size())
     return Stop(StepUnit::message, std::string(text.substr(kMessage.size())));
+  constexpr std::string_view kLine = "line ";
+  if (text.starts_with(kLine) && text.size() > kLine.size()) return Stop(StepUnit::line, std::string(text.substr(kLine.size())));
   return fail(concat("unknown step unit ", quote(text),
-                     "; expected event, delivery, change, decided, leader, narration, settled, violation or message NAME"));
+                     "; expected event, delivery, change, decided, leader, narration, settled, violation, message NAME or line ID"));
 }
 
 std::vector<std::string> known_protocols() {

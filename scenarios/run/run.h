@@ -13,6 +13,7 @@
 #include "scenarios/run/expectations.h"
 #include "scenarios/run/run_state.h"
 #include "scenarios/run/run_types.h"
+#include "view/line_recorder.h"
 
 namespace paxoscope {
 
@@ -86,6 +87,13 @@ class Run {
 
   // --- looking
   Observation observe(const LogWindow& window) const;
+  /// Returns the pseudo-code of this run's protocol.
+  const PseudoCode& pseudo_code() const;
+  /// Returns the pseudo-code lines that the present event executed, in order; there are none at event 0.
+  /// The result is valid until the run moves or is asked about another event.
+  const std::vector<ExecutedLine>& executed_lines() const { return executed_lines(event()); }
+  /// As above, for any event up to `timeline().last_event`. Consecutive events are the cheapest to ask for.
+  const std::vector<ExecutedLine>& executed_lines(uint64_t event) const;
   const Timeline& timeline() const { return timeline_.timeline(); }
   std::vector<LessonStep> lesson() const;
   /// Which answers of the question of `lesson()[step]` are right: found by playing a copy of the run on to where it is
@@ -127,6 +135,11 @@ class Run {
     std::optional<State> before = {};  ///< none for event 0
     EventParts parts = {};
   };
+  /// An event that was replayed with tracing on, and the state after it.
+  struct TracedEvent {
+    State state;
+    std::vector<ExecutedLine> lines;
+  };
   static constexpr size_t kMaxCheckpoints = 200;
   static constexpr uint64_t kFirstInterval = 32;
 
@@ -167,6 +180,7 @@ class Run {
   void go_to(uint64_t event);
   bool violation_at(uint64_t event) const { return (flags_[event] & kFlagViolation) != 0; }
   bool meets(const Stop& stop, uint64_t event) const;
+  bool executes(std::string_view line_id, uint64_t event) const;
   bool pauses(uint64_t event) const {
     return std::any_of(pauses_.begin(), pauses_.end(), [&](const Stop& stop) { return meets(stop, event); });
   }
@@ -230,6 +244,8 @@ class Run {
   std::vector<Stop> pauses_;
   std::optional<State> previous_;  ///< the moment before the last single event: saves a replay
   mutable std::optional<Detail> detail_;
+  mutable std::optional<TracedEvent> traced_;
+  mutable std::optional<PseudoCode> pseudo_code_;
   std::unique_ptr<Run> beside_;     ///< on the right; null: nothing
   std::vector<TimedAction> done_beside_;   ///< there, of what was done here
 };

@@ -23,6 +23,7 @@ void Run::truncate_to_now() {
   ended_ = false;
   previous_.reset();
   detail_.reset();
+  traced_.reset();
   flags_.resize(here + 1);
   timeline_.truncate(here);
   while (checkpoints_.back().world.event() > here) checkpoints_.pop_back();

@@ -15,6 +15,7 @@ void Run::start() {
   ended_ = false;
   previous_.reset();
   detail_.reset();
+  traced_.reset();
   flags_.clear();
   checkpoints_.clear();
   interval_ = kFirstInterval;
@@ -143,7 +144,8 @@ uint8_t flags_of(StepUnit unit) {
     case StepUnit::narration: return kFlagNarration;
     case StepUnit::settled: return kFlagSettled;
     case StepUnit::violation: return kFlagViolation;
-    case StepUnit::message: return 0;
+    case StepUnit::message:
+    case StepUnit::line: return 0;
   }
   return 0xff;
 }
@@ -152,6 +154,7 @@ uint8_t flags_of(StepUnit unit) {
 
 bool Run::meets(const Stop& stop, uint64_t event) const {
   if (stop.unit == StepUnit::event) return true;
+  if (stop.unit == StepUnit::line) return executes(stop.message, event);
   if (stop.unit != StepUnit::message) return (flags_[event] & flags_of(stop.unit)) != 0;
   const auto& arrows = timeline().arrows;  // ascending by the event that sent them
   auto arrow = std::partition_point(arrows.begin(), arrows.end(),

@@ -16,16 +16,17 @@ namespace paxoscope {
 
 class Run;  // run.h
 
-enum class StepUnit : uint8_t { event, delivery, change, decided, leader, narration, settled, violation, message };
+enum class StepUnit : uint8_t { event, delivery, change, decided, leader, narration, settled, violation, message, line };
 
 /// What a step goes to, and what a run may be told to pause at.
 struct Stop {
   Stop(StepUnit which, std::string name = {}) : unit(which), message(std::move(name)) {}
   StepUnit unit;
-  std::string message;  ///< unit message: one of this name is sent
+  std::string message;  ///< unit message: one of this name is sent; unit line: the pseudo-code line with this id runs
   bool operator==(const Stop&) const = default;
 };
-/// "event", "delivery", "change", "decided", "leader", "narration", "settled" (a future), "violation", "message Prepare"
+/// "event", "delivery", "change", "decided", "leader", "narration", "settled" (a future), "violation", "message Prepare",
+/// "line vote.log-term"
 Result<Stop> parse_stop(std::string_view text);
 
 struct RunOptions {

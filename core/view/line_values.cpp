@@ -1,0 +1,83 @@
+// LineTracer: formats the values of a hook and hands the line to the recorder.
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "base/assert.h"
+#include "base/text.h"
+#include "replica/command.h"
+#include "replica/line_tracer.h"
+#include "view/line_recorder.h"
+#include "view/observation.h"
+
+namespace paxoscope {
+
+namespace {
+
+std::string line_value_text(const LineValue& value) {
+  switch (value.kind) {
+    case LineValue::Kind::number:
+      return concat(value.number);
+    case LineValue::Kind::boolean:
+      return value.number != 0 ? "true" : "false";
+    case LineValue::Kind::text:
+      return static_cast<const char*>(value.pointer);
+    case LineValue::Kind::server:
+      return value.number == 0 ? "null" : server_label(static_cast<ServerId>(value.number));
+    case LineValue::Kind::servers: {
+      std::string names;
+      for (ServerId id : servers_in(value.number))
+        names += concat(names.empty() ? "" : ", ", server_label(id));
+      return concat("{", names, "}");
+    }
+    case LineValue::Kind::ballot: {
+      const Ballot& ballot = *static_cast<const Ballot*>(value.pointer);
+      return ballot ? epoch_value(epoch_of(ballot)).text : "none";
+    }
+    case LineValue::Kind::command: {
+      const std::string_view label = static_cast<const Command*>(value.pointer)->label();
+      return std::string(label.empty() ? "no-op" : label);
+    }
+  }
+  return {};
+}
+
+ExecutedLine executed_line(const char* id, ServerId server, std::string_view format,
+                           LineTracer::Values values) {
+  ExecutedLine line;
+  line.id = id;
+  line.server = server;
+  for (const LineValue& value : values) {
+    const size_t slot = format.find("{}");
+    PAXO_ASSERT(slot != std::string_view::npos);
+    line.values += concat(format.substr(0, slot), line_value_text(value));
+    format.remove_prefix(slot + 2);
+  }
+  line.values += format;
+  return line;
+}
+
+}  // namespace
+
+void LineTracer::statement(const char* id, const char* format, Values values) const {
+  recorder_->add(executed_line(id, server_, format, values));
+}
+
+bool LineTracer::condition(const char* id, bool enabled, bool holds, const char* format,
+                           Values values) const {
+  ExecutedLine line = executed_line(id, server_, format, values);
+  line.condition = holds;
+  line.disabled = !enabled;
+  line.would_change = !enabled && holds;
+  recorder_->add(std::move(line));
+  return enabled && holds;
+}
+
+void LineTracer::skipped(const char* id, bool matters, const char* format, Values values) const {
+  ExecutedLine line = executed_line(id, server_, format, values);
+  line.disabled = true;
+  line.would_change = matters;
+  recorder_->add(std::move(line));
+}
+
+}  // namespace paxoscope

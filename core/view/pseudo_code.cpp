@@ -1,0 +1,161 @@
+#include "view/pseudo_code.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/assert.h"
+#include "base/text.h"
+#include "replica/protocol_info.h"
+
+namespace paxoscope {
+
+namespace {
+
+std::string_view without_spaces(std::string_view text) {
+  while (text.starts_with(' ')) text.remove_prefix(1);
+  while (text.ends_with(' ')) text.remove_suffix(1);
+  return text;
+}
+
+/// Removes the text up to the next `separator` from `text`, and returns it.
+std::string_view take_until(std::string_view& text, char separator) {
+  const size_t end = std::min(text.find(separator), text.size());
+  const std::string_view taken = text.substr(0, end);
+  text.remove_prefix(std::min(end + 1, text.size()));
+  return taken;
+}
+
+/// Removes a trailing "?feature" from `row`. Returns false if the row belongs to other variants.
+bool take_feature(std::string_view& row, std::string_view features) {
+  const size_t mark = row.rfind(" ?");
+  if (mark == std::string_view::npos) return true;
+  std::string_view wanted = row.substr(mark + 2);
+  if (wanted.empty() || wanted.find(' ') != std::string_view::npos) return true;
+  row = row.substr(0, mark);
+  const bool negated = wanted.starts_with('!');
+  if (negated) wanted.remove_prefix(1);
+  while (!features.empty())
+    if (take_until(features, ' ') == wanted) return !negated;
+  return negated;
+}
+
+/// Makes `line` a continuation of `statement`.
+void continue_statement(const CodeLine& statement, CodeLine& line) {
+  line.kind = CodeLineKind::continuation;
+  line.id = statement.id;
+  line.switch_id = statement.switch_id;
+}
+
+/// Ties a "then" or "else" line to its condition. Returns false if there is none.
+bool attach_branch(const std::vector<CodeLine>& above, std::string_view branch, CodeLine& line) {
+  if (branch == "else" && !above.empty() && above.back().id.ends_with(".else") &&
+      above.back().indent <= line.indent) {
+    continue_statement(above.back(), line);
+    return true;
+  }
+  for (auto other = above.rbegin(); other != above.rend(); ++other) {
+    if (other->kind != CodeLineKind::statement || other->indent > line.indent) continue;
+    const bool is_condition = other->text.starts_with("if ") || other->text.starts_with("else if ");
+    if (branch == "then" ? other->indent == line.indent : !is_condition) continue;
+    line.id = concat(other->id, ".", branch);
+    if (branch == "then") line.switch_id = other->switch_id;
+    if (above.back().id == line.id) line.kind = CodeLineKind::continuation;
+    return true;
+  }
+  return false;
+}
+
+/// Reads what follows a line's id: `R2`, or `R2.uptodate "would have refused"`.
+void read_rule(std::string_view annotation, CodeLine& line) {
+  const std::string_view rule = take_until(annotation, ' ');
+  line.rule = rule.substr(0, rule.find('.'));
+  if (line.rule.size() == rule.size()) return;
+  line.switch_id = rule;
+  line.checkbox = true;
+  take_until(annotation, '"');
+  line.effect = take_until(annotation, '"');
+}
+
+/// Appends a comment, a statement or a continuation line to the last handler.
+Result<void> add_code_line(PseudoCode& code, std::string_view row) {
+  if (code.handlers.empty()) return fail("it comes before the first handler");
+  std::vector<CodeLine>& lines = code.handlers.back().lines;
+  const size_t mark = row.find(" @ ");
+  CodeLine line;
+  line.indent = static_cast<uint32_t>(row.find_first_not_of(' '));
+  line.text = without_spaces(row.substr(0, mark));
+  if (line.text.starts_with("# ")) {
+    line.kind = CodeLineKind::comment;
+    line.text.erase(0, 2);
+  } else if (mark == std::string_view::npos) {
+    if (lines.empty() || lines.back().kind == CodeLineKind::comment)
+      return fail("it has no id and continues nothing");
+    continue_statement(lines.back(), line);
+  } else {
+    std::string_view annotation = without_spaces(row.substr(mark + 3));
+    const std::string_view id = take_until(annotation, ' ');
+    if (id == "then" || id == "else") {
+      if (!attach_branch(lines, id, line)) return fail("there is no condition above it");
+    } else {
+      line.id = id;
+    }
+    if (line.id.empty()) return fail("its id is empty");
+    if (line.kind == CodeLineKind::statement && code.find(line.id) != nullptr)
+      return fail("its id is already in use");
+    read_rule(annotation, line);
+  }
+  if (line.kind != CodeLineKind::comment) {
+    for (const CodeLine& other : lines) line.number = std::max(line.number, other.number);
+    ++line.number;
+  }
+  lines.push_back(std::move(line));
+  return {};
+}
+
+}  // namespace
+
+const CodeLine* PseudoCode::find(std::string_view id, CodePosition* position) const {
+  for (uint32_t handler = 0; handler < handlers.size(); ++handler) {
+    const std::vector<CodeLine>& lines = handlers[handler].lines;
+    for (uint32_t line = 0; line < lines.size(); ++line) {
+      if (lines[line].kind != CodeLineKind::statement || lines[line].id != id) continue;
+      if (position != nullptr) *position = {handler, line};
+      return &lines[line];
+    }
+  }
+  return nullptr;
+}
+
+Result<PseudoCode> parse_pseudo_code(std::string_view text, std::string_view features) {
+  PseudoCode code;
+  bool handler_kept = true;
+  bool statement_kept = true;
+  for (uint32_t number = 1; !text.empty(); ++number) {
+    std::string_view row = take_until(text, '\n');
+    bool kept = take_feature(row, features);
+    if (without_spaces(row).empty()) continue;
+    if (row.starts_with("== ")) {
+      handler_kept = kept;
+      statement_kept = true;
+      if (kept) code.handlers.push_back({std::string(without_spaces(row.substr(3))), {}});
+      continue;
+    }
+    if (row.find(" @ ") != std::string_view::npos)
+      statement_kept = kept;
+    else if (!without_spaces(row).starts_with("# "))
+      kept = kept && statement_kept;
+    if (!handler_kept || !kept) continue;
+    if (const Result<void> added = add_code_line(code, row); !added)
+      return fail(
+          concat("pseudo-code line ", number, ", ", quote(without_spaces(row)), ": ", added.error().text));
+  }
+  return code;
+}
+
+PseudoCode pseudo_code_of(const ProtocolInfo& protocol) {
+  Result<PseudoCode> code = parse_pseudo_code(protocol.pseudo_code, protocol.code_features);
+  PAXO_ASSERT(code.has_value());
+  return std::move(*code);
+}
+
+}  // namespace paxoscope

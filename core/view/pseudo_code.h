@@ -1,0 +1,75 @@
+// A protocol's pseudo-code as plain data, and the text format in which it is written.
+//
+//     == RequestVote handler
+//     on RequestVote(term, candidateId,     @ vote.on
+//             lastLogIndex, lastLogTerm):
+//     # Compare terms
+//     if term < currentTerm:                @ vote.stale R1
+//       refuse and return                   @ then
+//     if lastLogTerm < log.last.term:       @ vote.log-term R2.uptodate "would have refused"
+//       refuse and return                   @ then
+//
+// "== " starts a handler and "# " is a comment. After " @ " come the line's id, then optionally a rule code
+// or a switch id, and for a switch what the line would have done. A line without "@" continues the statement
+// above it. The id "then" or "else" needs no hook: such a line runs whenever the nearest condition above it
+// with less indentation is true or false ("else" may also have the same indentation). Any line may end with
+// "?feature" or "?!feature", which keeps it (with its continuation lines, or its whole handler) only in
+// variants that have or lack that feature.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/result.h"
+
+namespace paxoscope {
+
+struct ProtocolInfo;  // replica/protocol_info.h
+
+/// The widest line, in characters and with its indentation, that fits the Algorithm panel.
+inline constexpr size_t kMaxCodeColumns = 44;
+
+enum class CodeLineKind : uint8_t { comment, statement, continuation };
+
+struct CodeLine {
+  CodeLineKind kind = CodeLineKind::statement;
+  uint32_t number = 0;  ///< From 1 within its handler; 0 for a comment.
+  uint32_t indent = 0;  ///< In spaces.
+  std::string text;     ///< Without indentation.
+  std::string
+      id;  ///< "vote.log-term", or "vote.log-term.then". Continuation lines share it; comments have none.
+  std::string rule;  ///< "R2", or empty.
+  std::string
+      switch_id;  ///< The switch that disables this line, or empty. Continuation and "then" lines inherit it.
+  bool checkbox = false;  ///< This line names the switch itself, so it shows the checkbox.
+  std::string effect;     ///< With a checkbox: "would have refused".
+};
+
+struct CodeHandler {
+  std::string title;  ///< "RequestVote handler"
+  std::vector<CodeLine> lines;
+};
+
+/// A line's place: `handlers[handler].lines[line]`.
+struct CodePosition {
+  uint32_t handler = 0;
+  uint32_t line = 0;
+  bool operator==(const CodePosition&) const = default;
+};
+
+struct PseudoCode {
+  std::vector<CodeHandler> handlers;
+
+  const CodeLine& at(CodePosition position) const { return handlers[position.handler].lines[position.line]; }
+  /// Returns the first line of the statement with this id, or null. Sets `*position` if it is given.
+  const CodeLine* find(std::string_view id, CodePosition* position = nullptr) const;
+};
+
+/// Parses the format above. `features` is a space-separated list. An error names the offending line.
+Result<PseudoCode> parse_pseudo_code(std::string_view text, std::string_view features = {});
+/// Returns the protocol's pseudo-code, which is empty if it has none. Each call parses it again.
+PseudoCode pseudo_code_of(const ProtocolInfo& protocol);
+
+}  // namespace paxoscope
