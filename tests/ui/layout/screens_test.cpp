@@ -204,6 +204,29 @@ TEST_CASE("layout: the lab's comparison, which shows both sides' logs") {
   }
 }
 
+TEST_CASE("layout: the course map, where each track's heading keeps clear of its count") {
+  constexpr float kMinGap = 10;
+  for (const Viewport& view : kViewports) {
+    Shown shown("quorum-loss", 0, 1440);
+    shown.press("Scenario");
+    shown.start(view.width, view.height);
+    shown.settle();
+    const std::vector<LayoutBox> boxes = record_frame(shown);
+    const std::string faults = layout_faults(boxes, shown.app.semantics(), {});
+    CHECK_MESSAGE(faults.empty(), concat("at ", view.width, "\n", faults));
+    size_t counts = 0;
+    for (const LayoutBox& count : boxes) {
+      if (!count.name.starts_with("0 of ") || count.name.ends_with("completed")) continue;
+      ++counts;
+      const Rect gap{{count.rect.min.x - kMinGap, count.rect.min.y}, {count.rect.min.x, count.rect.max.y}};
+      for (const LayoutBox& other : boxes)
+        if (&other != &count && other.kind == LayoutBox::Kind::text)
+          CHECK_MESSAGE(!overlap(other.rect, gap), concat(other.name, " at ", view.width));
+    }
+    CHECK(counts >= 3);
+  }
+}
+
 TEST_CASE("layout: practice questions, open and explained") {
   for (const Viewport& view : kViewports) {
     if (view.lecture) continue;

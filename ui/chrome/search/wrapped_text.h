@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "scenarios/reference/text_match.h"
+#include "ui/kit/canvas.h"
 #include "ui/kit/theme.h"
 
 namespace paxoscope::ui {

@@ -13,6 +13,8 @@ namespace {
 
 /// A topic shows this many experiments until the user expands it.
 constexpr size_t kCollapsedExperiments = 5;
+/// The least space between a topic's heading and its count.
+constexpr float kCountGap = 12;
 
 void draw_progress_mark(ImVec2 centre, bool completed, bool current) {
   if (completed) {
@@ -166,16 +168,16 @@ float TopicCards::draw_heading(bool visible, ImVec2 at, float width, const Card&
   const bool collapsible = phone() && card.has_lessons();
   const float top = at.y + px(collapsible ? 17 : 12), middle = top + px(11);
   const float left = at.x + px(16), right = at.x + width - px(collapsible ? 40 : 16);
-  const float title = wrapped_text(visible ? &canvas() : nullptr, {left, top},
-                                   right - left - px(card.has_lessons() ? 52 : 28),
-                                   {Font::semibold, 16, 22, ink.text}, card.topic);
-  const Rect rect{at, {at.x + width, top + title + px(collapsible ? 17 : 6)}};
-  if (!visible) return rect.height();
   const auto completed =
       std::count_if(card.entries.begin(), card.entries.end(),
                     [&](const BuiltinScenario* entry) { return progress_.has(entry->id); });
   const std::string count =
       card.has_lessons() ? concat(completed, " of ", card.entries.size()) : concat(card.entries.size());
+  const float title = wrapped_text(visible ? &canvas() : nullptr, {left, top},
+                                   right - left - text_width(Font::mono, 12, count) - px(kCountGap),
+                                   {Font::semibold, 16, 22, ink.text}, card.topic);
+  const Rect rect{at, {at.x + width, top + title + px(collapsible ? 17 : 6)}};
+  if (!visible) return rect.height();
   text(canvas(), {right, middle}, Align::right, Font::mono, 12, ink.text2, count);
   if (collapsible) {
     text(canvas(), {right + px(20), middle}, Align::centre, Font::icon, card.shown > 0 ? 11 : 16, ink.text2,
