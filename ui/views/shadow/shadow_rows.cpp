@@ -389,8 +389,9 @@ class ShadowRows {
              words);
       };
     };
-    std::vector<LegendItem> items = {{"proposer, counter, ballot", 6, sample("D#4 · 1·A", false)},
-                                     {"cleaned up", 2, sample("B#2", true)}};
+    // The samples name the parts of an entry. Sample values would read as part of the run's state.
+    std::vector<LegendItem> items = {{"shadow entry", 16, sample("proposer#counter · ballot", false)},
+                                     {"cleaned up", 3.5f, sample("faded", true)}};
     // A lesson has a legend of its own for the symbols of the logs.
     if (style_.inspectable)
       for (const Symbol symbol : {Symbol::overwritten, Symbol::decided_line})
