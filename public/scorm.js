@@ -66,7 +66,7 @@ export function joinCourse(app) {
     set('suspend_data', told);
     if (standing.ended) report(standing);
     ended ||= standing.ended;
-    if (String(api.LMSCommit('')) !== 'true') say('The LMS did not accept your result. Please tell your lecturer.', kSayMs);
+    if (String(api.LMSCommit('')) !== 'true') say('The LMS did not accept your result. Please tell your teacher.', kSayMs);
   }
 
   window.addEventListener('pagehide', () => {

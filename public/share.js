@@ -30,7 +30,7 @@ function save(name, blob) {
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
   // A sandboxed iframe drops a download silently unless it has the allow-downloads permission.
   const sandboxed = self.origin === 'null';
-  say(sandboxed ? `Saving ${name}. If no file appears, open Paxoscope in a tab of its own.` : `Saved as ${name}`, kSayMs);
+  say(sandboxed ? `Saving ${name}. If no file appears, open Paxoscope in its own tab.` : `Saved as ${name}`, kSayMs);
 }
 
 async function copy(text, what) {

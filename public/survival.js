@@ -2,6 +2,16 @@
 
 const kUsual = 5;  // servers; a script that makes no sense with so many stands there with its own number
 
+/** Column headings, by the ID that `paxoscope table` gives each scenario. Any other ID is shown as it is. */
+const kHeadings = new Map([
+  ['quorum-loss', 'quorum loss'],
+  ['constrained', 'constrained election'],
+  ['half-deaf leader', 'leader cannot receive'],
+  ['mute leader', 'leader cannot send'],
+  ['rejoin', 'follower rejoins'],
+  ['line of five', 'chain of five'],
+]);
+
 function element(name, text, ...children) {
   const made = document.createElement(name);
   made.textContent = text;
@@ -31,7 +41,8 @@ function tableOf(title, cells) {
   const protocols = new Map(cells.map((cell) => [cell.protocol, cell.name]));
   const head = element('tr', '', element('td', ''));
   for (const [script, {text, servers}] of scripts) {
-    const column = element('th', servers === kUsual || title !== '' ? script : `${script} (${servers} servers)`);
+    const heading = kHeadings.get(script) ?? script;
+    const column = element('th', servers === kUsual || title !== '' ? heading : `${heading} (${servers} servers)`);
     column.scope = 'col';
     column.append(element('small', text));
     head.append(column);

@@ -35,7 +35,7 @@ export function startSearch(order, wake) {
 /** An HTML document with so many different exams, and their answers apart. */
 export function writeSheets(exam, sheets) {
   return new Promise((resolve, reject) => {
-    const failure = 'The exam sheets could not be generated. Reload Paxoscope in a tab of its own and try again.';
+    const failure = 'The exam sheets could not be generated. Reload Paxoscope in its own tab and try again.';
     startWorker({exam, sheets}, resolve, () => reject(new Error(failure)));
   });
 }

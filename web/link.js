@@ -20,7 +20,7 @@ function fromBase64Url(text) {
   try {
     return Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (char) => char.charCodeAt(0));
   } catch {
-    throw new Error('The link is damaged: its data is cut off. Check that you copied the whole link.');
+    throw new Error('The link is damaged: its data is truncated. Check that you copied the whole link.');
   }
 }
 

@@ -13,7 +13,7 @@ void Checker::check_told(const World& world) {
       if (news.attempt.incarnation > world.disk_of(*world.host(server)).facts().incarnation) continue;
       if (index != nullptr)
         report(CheckId::cancelled_never,
-               concat(server_label(server), " cancelled a future whose entry is decided at index ", *index),
+               concat("server ", server_label(server), " cancelled a future whose entry is decided at index ", *index),
                {chosen_.at(*index).event, world.event()});
       cancelled_attempts_.set(news.attempt.key(), world.event());
       cancelled_sum_ += hash_of(news.attempt.key());
@@ -24,7 +24,7 @@ void Checker::check_told(const World& world) {
     if (news.attempt.proposer == 0) continue;  // a read, which is in no log
     if (index != nullptr && *index == news.index) continue;
     report(CheckId::resolved_decided,
-           concat(server_label(server), " resolved a future at index ", news.index,
+           concat("server ", server_label(server), " resolved a future at index ", news.index,
                   index == nullptr ? ", but its entry is not decided" : ", but its entry is decided at index " + std::to_string(*index)),
            {world.event()});
   }
@@ -122,7 +122,7 @@ void Checker::check_store(const World& world, const World::Host& host, Seen& see
   const Chosen& last = chosen_.at(host.applied);
   if (host.store->digest == last.digest) return;
   report(CheckId::stores_agree,
-         concat(server_label(host.id), "'s state machine at index ", host.applied,
+         concat("server ", server_label(host.id), "'s state machine at index ", host.applied,
                  " does not match the decided log"),
          {last.event, world.event()});
 }

@@ -8,14 +8,16 @@
 namespace paxoscope {
 
 /// How a sentence about an entry that `host` holds begins.
-static std::string decided_at(const World::Host& host, LogIndex index) {
-  return concat(entry_words(*host.storage().at(index)), " at index ", index, " is decided on ", server_label(host.id));
+static std::string decided_at(const ProtocolInfo& protocol, const World::Host& host, LogIndex index) {
+  const std::string entry = entry_words(*host.storage().at(index));
+  if (protocol.traits.decides_one_value) return concat("server ", server_label(host.id), " learned ", entry);
+  return concat("server ", server_label(host.id), " decided ", entry, " at index ", index);
 }
 
 /// Describes a transaction whose outcome at `host` contradicts an earlier one.
 static std::string both_outcomes(const World::Host& host, LogIndex index) {
   const bool aborted = host.storage().at(index)->label().empty();
-  return concat(server_label(host.id), aborted ? " aborted" : " committed", " transaction ", index, ", which had already ",
+  return concat("server ", server_label(host.id), aborted ? " aborted" : " committed", " transaction ", index, ", which had already ",
                 aborted ? "committed" : "aborted");
 }
 
@@ -48,7 +50,7 @@ void Checker::check_server(const World& world, const World::Host& host,
   const DiskFacts durable = world.disk_of(host).facts();
   const auto promise = durable.promised <=> seen.promised;
   if (durable.promised.configuration != 0 && promise < 0) {
-    report(CheckId::promises_grow, server_label(host.id) + " went back to an older ballot or retracted its promise",
+    report(CheckId::promises_grow, concat("server ", server_label(host.id), " returned to an older ballot or retracted its promise"),
            {seen.promised_event, world.event()});
   } else if (promise > 0) {
     seen.promised_event = world.event();
@@ -56,7 +58,7 @@ void Checker::check_server(const World& world, const World::Host& host,
   }
   if (durable.decided < seen.decided)
     report(CheckId::decided_grow,
-           concat(server_label(host.id), "'s decided index decreased from ", seen.decided, " to ", durable.decided),
+           concat("server ", server_label(host.id), "'s decided index decreased from ", seen.decided, " to ", durable.decided),
            {seen.decided_event, world.event()});
   if (durable.decided > seen.decided) seen.decided_event = world.event();
   seen.decided = durable.decided;
@@ -84,8 +86,8 @@ void Checker::check_leaving(const World& world, const World::Host& host) {
     holders += contains(next.members, other.id) && world.disk_of(other).facts().holds >= left ? 1 : 0;
   if (holders < next.count)
     report(CheckId::sealed_kept,
-           concat(server_label(host.id), " considers it safe to shut down, but too few members have the log of configuration ", left,
-                  " (", holders, " of ", next.count, " required)"),
+           concat("server ", server_label(host.id), " considers it safe to shut down, but too few of the new members have ",
+                  "the log up to the reconfiguration (found ", holders, ", need ", next.count, ")"),
            {world.event()});
 }
 
@@ -104,7 +106,9 @@ void Checker::check_decided(const World& world, const World::Host& host,
     if (log.identity(index) != chosen.identity)
       report(CheckId::decided_agree,
              is_atomic_commit(*protocol_) ? both_outcomes(host, index)
-                                          : concat(decided_at(host, index), ", but a different entry was already decided at that index"),
+                                          : concat(decided_at(*protocol_, host, index), protocol_->traits.decides_one_value
+                                                       ? ", but a different value had already been chosen"
+                                                       : ", but a different entry had already been decided there"),
              {chosen.event, world.event()});
   }
 }
@@ -116,13 +120,13 @@ void Checker::check_snapshot(const World& world, const World::Host& host,
   if (found.index == seen.snapshot || found.state == nullptr) return;
   seen.snapshot = found.index;
   if (found.index > chosen_.length()) {
-    report(CheckId::snapshots_agree, concat(server_label(host.id), "'s snapshot extends past the end of the decided log"),
+    report(CheckId::snapshots_agree, concat("server ", server_label(host.id), "'s snapshot extends past the end of the decided log"),
            {world.event()});
     return;
   }
   if (found.state->digest == chosen_.at(found.index).digest) return;
   report(CheckId::snapshots_agree,
-         concat(server_label(host.id), "'s snapshot at index ", found.index,
+         concat("server ", server_label(host.id), "'s snapshot at index ", found.index,
                  " does not match the decided log"),
          {chosen_.at(found.index).event, world.event()});
 }
@@ -140,7 +144,7 @@ void Checker::choose(const World& world, const World::Host& host,
                                 : Epoch{quorum.configuration, UINT64_MAX, UINT32_MAX, UINT32_MAX};
   if (command == nullptr) {
     report(CheckId::decided_agree,
-           concat(server_label(host.id), " considers index ", index, " decided but has no entry there"),
+           concat("server ", server_label(host.id), " considers index ", index, " decided but has no entry there"),
            {world.event()});
     chosen_.append({{}, 0, world.event(), state_.digest, seen_ballot});
     return;
@@ -149,7 +153,7 @@ void Checker::choose(const World& world, const World::Host& host,
                                              : command->client <= world.clients().size() &&
                                                    command->number <= world.clients()[command->client - 1].number;
   if (!proposed)
-    report(CheckId::decided_proposed, concat(decided_at(host, index), ", but no client proposed it"),
+    report(CheckId::decided_proposed, concat(decided_at(*protocol_, host, index), ", but no client proposed it"),
            {world.event()});
   check_chosen(world, host, index, *command);
   const uint64_t identity = log.identity(index);
@@ -157,9 +161,9 @@ void Checker::choose(const World& world, const World::Host& host,
     if (const uint32_t holders = durable_holders(world, members, index, identity); holders < count && protocol_->traits.keeps_disks)
       report(CheckId::decided_durable,
              is_atomic_commit(*protocol_)
-                 ? concat(server_label(host.id), " committed transaction ", index, ", but only ", holders, " of ", count,
+                 ? concat("server ", server_label(host.id), " committed transaction ", index, ", but only ", holders, " of ", count,
                           " servers have prepared it on disk")
-                 : concat(decided_at(host, index), ", but too few servers have it on disk (", holders, " of ", count, " required)"),
+                 : concat(decided_at(*protocol_, host, index), ", but too few servers have it on disk (found ", holders, ", need ", count, ")"),
              {world.event()});
   if (protocol_->traits.leader_per_number && quorum.outgoing == 0) check_kept(world, host, quorum.members, index, identity);
   chosen_.append({*command, identity, world.event(), state_.digest, seen_ballot});
@@ -180,7 +184,7 @@ void Checker::check_kept(const World& world, const World::Host& host, ServerSet 
     }
     if (votes <= count_of(members) / 2) continue;
     report(CheckId::leader_complete,
-           concat(decided_at(host, index), ", but ", server_label(candidate.id),
+           concat(decided_at(*protocol_, host, index), ", but ", server_label(candidate.id),
                   " is missing it and could still be elected"),
            {world.event()});
     return;
@@ -207,7 +211,10 @@ void Checker::check_leader(const World& world, const World::Host& host,
   const bool goes_on = ballot.is_term && !protocol_->traits.leader_per_number && led->second.server == host.id;
   if (!fresh && !goes_on)
     report(CheckId::one_leader,
-           server_label(host.id) + " became leader in a ballot that " + server_label(led->second.server) + " had already led",
+           led->second.server == host.id
+               ? concat("server ", server_label(host.id), " became leader twice in the same ballot")
+               : concat("servers ", server_label(led->second.server), " and ", server_label(host.id),
+                        " both became leader in the same ballot"),
            {led->second.event, world.event()});
   const Durable<Command>& log = host.storage();
   const LogIndex gone = log.facts().gone;
@@ -216,7 +223,7 @@ void Checker::check_leader(const World& world, const World::Host& host,
     if (chosen_.at(index).ballot >= ballot) continue;
     if (log.identity(index) == chosen_.at(index).identity) continue;
     report(CheckId::leader_complete,
-           concat("the new leader ", server_label(host.id), " is missing the decided entry at index ", index),
+           concat("the new leader, ", server_label(host.id), ", is missing the decided entry at index ", index),
            {chosen_.at(index).event, world.event()});
     return;
   }
@@ -242,7 +249,7 @@ std::vector<CheckView> Checker::describe() const {
         break;
       case CheckId::linearizable:
         view.detail = concat(history_.operations(), history_.operations() == 1 ? " operation" : " operations");
-        if (history_.verdict() == Linearizable::undecided) view.detail += ", some unchecked";
+        if (history_.verdict() == Linearizable::undecided) view.detail += ", not all checked";
         break;
       case CheckId::stamps_unique:
         view.detail = concat(registers_.writes(), registers_.writes() == 1 ? " write" : " writes");

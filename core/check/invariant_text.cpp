@@ -14,12 +14,12 @@ constexpr const char* kInvariantDescriptions[] = {
     "A proposal appears at most once in the decided log.",
     "Every decided command was proposed by a client.",
     "An entry is decided only after a quorum has written it to disk.",
-    "At most one server becomes leader in any ballot.",
+    "At most one leader is elected in any ballot: no two servers win it, and no server wins it twice.",
     "A new leader's log contains every entry that was decided in an earlier ballot.",
     "A server never returns to an older ballot or retracts a promise, even after a crash.",
     "The conditions that the protocol's code relies on, and asserts, are true at every step.",
-    "A removed server shuts down only after a quorum of the new configuration has the old configuration's "
-    "log.",
+    "A removed server shuts down only after a quorum of the new configuration has the log up to the "
+    "reconfiguration.",
     "A snapshot equals the state produced by applying the decided log up to the snapshot's index.",
     "If a future resolves at an index, its entry is decided at that index.",
     "If a future is cancelled, its entry is never decided.",

@@ -70,12 +70,12 @@ void RegisterChecks::look_at_end(ServerId server, const Ended& ended, uint64_t e
   const Operation operation = parse_operation(ended.command.label());
   const ShortText key(operation.key);
   const auto what = [&] {
-    return concat(server_label(server), " completed ", ended.command.label(), " with timestamp ", stamp_label(ended.stamp), ", but ");
+    return concat("server ", server_label(server), " completed ", ended.command.label(), " with timestamp ", stamp_label(ended.stamp), ", but ");
   };
   if (operation.kind == OperationKind::put && ended.holders < ended.needed)
     problems_.push_back({RegisterCheck::acknowledged_held,
-                         concat(what(), "too few servers have that timestamp or a newer one on disk (", ended.holders, " of ",
-                                ended.needed, " required)"),
+                         concat(what(), "too few servers have that timestamp or a newer one on disk (found ", ended.holders, ", need ",
+                                ended.needed, ")"),
                          {event}});
   if (operation.kind == OperationKind::get)
     applied.set(operation_key(ended.command.client, ended.command.number), applied_at(place_of(ended.stamp), true));

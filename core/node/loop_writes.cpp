@@ -75,7 +75,7 @@ bool Loop::settle_proposed_writes() {
     const Calls::Call* call = calls_.find(id);
     if (call == nullptr) continue;
     if (!numbering_ && id < newest_effective_write_) {
-      end(id, Kind::never, "the leader changed and a later write overtook this one");
+      end(id, Kind::never, "the leader changed, and a later write was applied before this one");
       continue;
     }
     calls_.take_number(call->number);  // Reports about the earlier copy must not cause another retry.

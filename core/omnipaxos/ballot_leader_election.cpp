@@ -61,7 +61,7 @@ std::optional<Ballot> BallotLeaderElection::end_round(const Ballot& promised, No
   if (top == leader_) return std::nullopt;
   leader_ = top;
   tell("follows ballot ", leader_);
-  note(Rule::B4, "{s} elects the owner of ballot {0}: that ballot is the highest among the quorum-connected servers",
+  note(Rule::B4, "{s} elects the owner of ballot {0}: it is the highest ballot among the quorum-connected servers",
        {note_ballot("leader", leader_), note_ballot("own ballot", ballot_), note_count("servers heard from", heard_count_)});
   return leader_;
 }

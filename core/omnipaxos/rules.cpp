@@ -14,10 +14,10 @@ constexpr RuleInfo kRules[] = {
      "neither is a server whose disk has stalled.",
      "Omni-Paxos §5.2"},
     {"B3",
-     "If all candidates are lower than the leader's ballot, the leader has failed or lost its quorum. The server raises its own "
+     "If every candidate ballot is lower than the leader's, the leader has failed or lost its quorum. The server raises its own "
      "ballot above the leader's and takes over.",
      "Omni-Paxos §5.2"},
-    {"B4", "If the highest candidate is higher than the leader's ballot, its owner becomes the leader.", "Omni-Paxos §5.2"},
+    {"B4", "If the highest candidate ballot is higher than the leader's, its owner becomes the leader.", "Omni-Paxos §5.2"},
     {"B5", "A heartbeat reply never reveals which leader its sender follows.", "Omni-Paxos §2, §5"},
     {"P1",
      "A server never promises a ballot lower than one it has already promised, and it persists the promise before sending it.",

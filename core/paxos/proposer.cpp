@@ -13,7 +13,7 @@ void Paxos::begin_ballot() {
   answered_ = 0;
   highest_ = {};
   bound_ = false;
-  note(Rule::S1, "{s} sends Prepare for ballot {0}: that is higher than any ballot it has seen", {note_ballot("ballot", ballot_)});
+  note(Rule::S1, "{s} sends Prepare for ballot {0}, which is higher than any ballot it has seen", {note_ballot("ballot", ballot_)});
   send_phase();
 }
 

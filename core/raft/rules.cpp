@@ -84,7 +84,7 @@ constexpr SwitchInfo kSwitches[] = {
     {"R7.step_down", kLiveness, "A removed leader never steps down."},
     {"R7.removed", kLiveness, "A removed server never starts an election, even while its removal is uncommitted."},
     {"R8.prevote", kLiveness, "Servers start elections without a PreVote round."},
-    {"R9.quorum", kLiveness, "A leader stays in office even if it cannot hear from a majority."},
+    {"R9.quorum", kLiveness, "A leader does not step down even if it does not hear from a majority."},
     {"R9.sticky", kLiveness, "Servers grant votes even while they are hearing from a leader."},
     {"R9.free", kLiveness, "A server does not tell a leader from an older term about its newer term."},
     {"R10.caught_up", kLiveness, "Learners are promoted before they have caught up."},

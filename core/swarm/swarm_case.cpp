@@ -427,7 +427,7 @@ std::vector<std::pair<std::string, std::string>> describe_case(const SwarmCase& 
   add("latency", range_label(world.latency.min_us, world.latency.max_us));
   add("disk", world.disk.max_us == 0 ? "instant" : range_label(world.disk.min_us, world.disk.max_us));
   if (world.disk.torn) add("torn writes", "yes");
-  if (world.disk.values_first) add("values first", "yes");
+  if (world.disk.values_first) add("decided index written first", "yes");
   add("loss", std::to_string(world.loss_permille) + " per mille");
   add("duplication", std::to_string(world.duplication_permille) + " per mille");
   add("datagram", world.datagram ? "yes" : "no");
@@ -460,7 +460,7 @@ std::vector<std::pair<std::string, std::string>> describe_case(const SwarmCase& 
   if (!world.resubmit) add("resubmit", "no");
   if (!world.relay) add("relay", "no");
   add("reads", read_path_name(world.reads));
-  if (world.delta_after != 0) add("delta after", std::to_string(world.delta_after) + " entries");
+  if (world.delta_after != 0) add("delta snapshot after", std::to_string(world.delta_after) + " entries");
   if (world.message_entries != 0) add("message", std::to_string(world.message_entries) + " entries");
   if (world.empty_probes) add("probes", "empty");
   if (world.batch_entries > 1)

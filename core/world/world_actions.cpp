@@ -400,7 +400,7 @@ Result<void> World::act_on_server(const Action& action, Recorder* recorder) {
       if (counts_ticks()) account_ticks(host);
       const Command command = persons(action.text);
       record(HistoryEventKind::invoked, host.id, command);
-      if (!propose_at(host, command)) record(HistoryEventKind::failed, host.id, command, ShortText("not taken"));
+      if (!propose_at(host, command)) record(HistoryEventKind::failed, host.id, command, ShortText("refused"));
       pump(position, recorder);
       return {};
     }

@@ -39,7 +39,7 @@ void print_scenario_table(BuiltinScenarios scenarios) {
         say("  ", column(scenario.id, id_width), column(scenario.protocol, protocol_width), scenario.title);
     say();
   }
-  say("Show one with 'paxoscope open ID', or simulate it with 'paxoscope run ID'.");
+  say("View one with 'paxoscope open ID', or simulate it with 'paxoscope run ID'.");
 }
 
 void print_scenario_lines(BuiltinScenarios scenarios) {

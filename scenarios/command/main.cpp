@@ -22,9 +22,9 @@ int bad_input(const std::string& text) {
 
 namespace {
 
-constexpr const char* kScenarioFileHelp = "Scenario file (TOML), or the id of a built-in scenario (see 'paxoscope list').";
+constexpr const char* kScenarioFileHelp = "Scenario file (TOML), or the ID of a built-in scenario (see 'paxoscope list').";
 constexpr const char* kJobsHelp = "Number of threads. Default: one per core. The results do not depend on it.";
-constexpr const char* kScenarioProtocolHelp = "Protocol id, such as raft or omnipaxos. Default: the scenario's first protocol.";
+constexpr const char* kScenarioProtocolHelp = "Protocol ID, such as raft or omnipaxos. Default: the scenario's first protocol.";
 constexpr const char* kSeedHelp = "Random seed. The same seed always gives the same run.";
 constexpr const char* kWithoutHelp = "Disable a rule, such as P5.session (see 'paxoscope rules'). May be repeated.";
 constexpr const char* kJsonHelp = "Print the result as one JSON object.";
@@ -36,7 +36,7 @@ std::string profile_help() {
 }
 
 void describe_open(CLI::App& command, OpenArguments& to) {
-  command.add_option("TARGET", to.target, "A built-in scenario's id, a scenario file or a shared link. Default: the start page.");
+  command.add_option("TARGET", to.target, "A built-in scenario's ID, a scenario file or a shared link. Default: the start page.");
   command.add_option("--port", to.port, "Port to listen on (localhost only), or 0 for any free port. Default: the first free port from 8080.")
       ->check(CLI::Range(0, 65535));
   command.add_flag("--no-browser", to.no_browser, "Print the URL without starting a browser.");
@@ -92,7 +92,7 @@ void describe_explore(CLI::App& command, ExploreArguments& to) {
   command.add_option("--timers", to.timers, "Maximum number of timeouts in a run.")->capture_default_str();
   command.add_option("--crashes", to.crashes, "Maximum number of crashes in a run. A crashed server may restart.")->capture_default_str();
   command.add_option("--repeats", to.repeats, "Maximum number of duplicated messages in a run.")->capture_default_str();
-  command.add_option("--threads", to.threads, "Number of threads. Default: one per processor.")->check(CLI::Range(1, 256));
+  command.add_option("--threads", to.threads, "Number of threads. Default: one per core.")->check(CLI::Range(1, 256));
   command.add_option("--states", to.situations, "Maximum number of distinct states to visit.")
       ->check(CLI::Range(1, 50'000'000))->capture_default_str();
   command.add_flag("--json", to.json, kJsonHelp);

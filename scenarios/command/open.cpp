@@ -76,7 +76,7 @@ int open_visualizer(const OpenArguments& arguments) {
   const std::string url = *origin + *fragment;
   say("Paxoscope is running at ", url, "   (press Ctrl-C to stop)");
   if (!arguments.no_browser && !launch_browser(url))
-    print_safe_line(stderr, "paxoscope: no browser could be started; open the URL above in one");
+    print_safe_line(stderr, "paxoscope: could not start a browser; open the URL above yourself");
   server.run();
   return kHeld;
 }

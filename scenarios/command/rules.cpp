@@ -47,7 +47,7 @@ void print_rules(const ProtocolInfo& protocol) {
 std::string page_of(const ProtocolInfo& protocol) {
   std::string page = concat("# ", protocol.name, " rules\n\n",
                             "`paxoscope rules --pages core/rules` generates this page from the rule catalogue in the code. A switch disables "
-                            "part of a rule, so that you can see why it is needed: pass its id to `--without`. For most switches, "
+                            "part of a rule, so that you can see why it is needed: pass its ID to `--without`. For most switches, "
                             "[scenarios/broken](../../scenarios/broken) has a minimal failing run with the same name.\n");
   for (const RuleInfo& rule : protocol.rules) {
     page += concat("\n## ", rule.id, "\n\n", rule.text, " (", rule.source, ")\n");

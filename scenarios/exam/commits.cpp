@@ -91,7 +91,7 @@ bool draw_commit(Rng& rng, Level level, Question& question) {
     if (end <= length) question.options.push_back({end == before ? "No further than before" : concat("Up to index ", end), end == right});
   question.text = concat(server_label(slow), " acknowledges entries up to index ", copied, ". How far can Raft leader ", name, " commit?");
   question.detail = concat("The current term is ", own.facts.promised.number, ". Filled entries are those that each server knows to be committed.");
-  question.answer = older ? concat("No further: only entries from earlier terms are on a majority.")
+  question.answer = older ? concat("No further: only entries from earlier terms are stored on a majority.")
                           : concat("Up to index ", right, ": a majority stores an entry from term ", own.facts.promised.number, ".");
   question.rule = "A leader commits by counting replicas only for entries from its current term. Committing such an entry also commits all earlier ones.";
   question.at = now.moment();

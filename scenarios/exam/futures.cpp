@@ -38,7 +38,7 @@ std::string why_open(const std::string& proposer, bool synchronized) {
   return synchronized
              ? "Only a minority has accepted the new log, so a later leader may still adopt a different one."
              : concat(proposer,
-                      " has not received the new log. Whatever the others know, it has no proof yet.");
+                      " has not received the new log. Regardless of what the others know, it has no proof yet.");
 }
 
 }  // namespace

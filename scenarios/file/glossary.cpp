@@ -113,7 +113,7 @@ constexpr GlossaryTerm kTerms[] = {
            "to apply. The commit index is the highest index that a server knows to be committed.",
            "commit commits committed", "raft vr"),
     define("Commit record", "commit point",
-           "The coordinator's note on disk that a transaction has committed. Writing it is the moment at which "
+           "The coordinator's durable record that a transaction has committed. Writing it is the moment at which "
            "two-phase commit decides."),
     define("Configuration", "membership",
            "The set of servers that make up the cluster and count toward its quorums.",
@@ -131,8 +131,8 @@ constexpr GlossaryTerm kTerms[] = {
            "A partial partition in which the only quorum-connected server has an outdated log. Raft cannot elect "
            "that server; OmniPaxos can."),
     define("Cooperative termination", "termination protocol",
-           "A participant that is in doubt asks the other participants for the outcome. This helps unless all of "
-           "those that it reaches are in doubt too."),
+           "A participant that is in doubt asks the other participants for the outcome. This resolves the doubt "
+           "unless every participant that it reaches is in doubt too."),
     define("Coordinator", "",
            "In two-phase commit, the server that collects the votes and decides each transaction. In a quorum "
            "register, the server that receives a client's request and runs its two phases.",
@@ -145,19 +145,19 @@ constexpr GlossaryTerm kTerms[] = {
            "crash crashes crashed"),
     define("Decided", "decide, decided index",
            "An entry is decided once a quorum has accepted it in one ballot, so it can never change. A server's "
-           "decided index is the highest index that it knows to be decided. This is the Paxos counterpart of Raft's committed.",
+           "decided index is the highest index that it knows to be decided. It is the Paxos counterpart of a committed entry in Raft.",
            "decide decides decided", "omnipaxos multipaxos"),
     define("Deterministic simulation", "simulator, seed",
            "Running a whole cluster in one process with a simulated clock, network and disks. The same scenario "
            "and random seed always produce the same run."),
     define("Disruptive server", "",
-           "A partitioned or removed Raft server that keeps incrementing its term and deposes a healthy leader "
+           "An isolated or removed Raft server that keeps incrementing its term and deposes a healthy leader "
            "when its messages get through."),
     define("Donor", "segment",
            "In log migration, a server that has the sealed log and sends segments of it to a new server.",
            "donor donors", "omnipaxos"),
     define("Duelling proposers", "livelock",
-           "Two proposers that keep pre-empting each other with higher ballots, so that neither completes phase "
+           "Two proposers that keep preempting each other with higher ballots, so that neither completes phase "
            "2. Random backoff or a single leader ends the livelock."),
     define("Durability", "durable, fsync, flush",
            "Data is durable once it has been flushed to disk, so that it survives a crash. A server must make a "
@@ -167,7 +167,7 @@ constexpr GlossaryTerm kTerms[] = {
            "Raft's rule that a server votes only for a candidate whose log is at least as up-to-date as its own. "
            "It ensures Leader Completeness."),
     define("Election Safety", "",
-           "The invariant that at most one leader is elected in any term."),
+           "The invariant that at most one leader is elected in any term. A server that crashes and wins the same term again violates it too."),
     define("Election timeout", "election timer, randomized timeout",
            "How long a follower waits without hearing from a leader before it starts an election. Raft "
            "randomizes it to make split votes unlikely."),
@@ -194,11 +194,11 @@ constexpr GlossaryTerm kTerms[] = {
            "an asynchronous system if even one server may crash. Practical protocols are always safe, and rely "
            "on timing for progress."),
     define("Follower", "",
-           "A server that accepts entries from the leader and does not order any itself.",
+           "A server that accepts entries from the leader and does not order commands itself.",
            "follower followers", kLogs),
-    define("Future", "",
+    define("Future", "settled, pending future",
            "A handle for the outcome of a proposal. It resolves when the entry is decided, and is cancelled only "
-           "when the entry can never be decided.",
+           "when the entry can never be decided. Either way it is then settled. Until then it is pending, or accepted once the entry is in its proposer's own log.",
            "future futures", "omnipaxos"),
     define("Fuzzing", "randomized fault testing, swarm testing",
            "Running many simulations with randomly generated faults and checking the invariants after every "
@@ -282,7 +282,7 @@ constexpr GlossaryTerm kTerms[] = {
            "Making a follower's log match the leader's, by finding the last entry on which they agree and "
            "replacing everything after it."),
     define("Log replication", "",
-           "The leader's normal work: it appends each command to its log, sends the entry to the followers, and "
+           "The leader's main task: it appends each command to its log, sends the entry to the followers, and "
            "commits it once a quorum has stored it."),
     define("Low-water mark", "",
            "In the shadow log, a counter below which a proposer knows the outcome of all its proposals. Servers "
@@ -384,8 +384,8 @@ constexpr GlossaryTerm kTerms[] = {
            "consensus.",
            "register registers", "register"),
     define("Relay", "",
-           "A server that passes proposals on to the OmniPaxos leader for a server that cannot reach the leader "
-           "itself."),
+           "In OmniPaxos, a server that forwards proposals to the leader on behalf of a server that cannot reach "
+           "it."),
     define("Replica", "server, node",
            "One of the machines that each hold a copy of the data and run the protocol.",
            "replica replicas"),

@@ -32,7 +32,7 @@ Result<std::string> read_bytes(std::string_view query, const char* name) {
   bool cut_off = false;
   auto bytes = from_base64url(query_value(query, name).value_or(""), &cut_off);
   if (bytes) return std::move(*bytes);
-  return fail(cut_off ? "The link is damaged: its data is cut off. Check that you copied the whole link." : "The link is damaged: its data is not base64url.");
+  return fail(cut_off ? "The link is damaged: its data is truncated. Check that you copied the whole link." : "The link is damaged: its data is not base64url.");
 }
 
 Result<std::string> read_part(std::string_view text) {
@@ -46,7 +46,7 @@ Result<uint32_t> take_version(std::string_view& text) {
   const size_t end = text.find_first_not_of("0123456789", 1);
   if (!text.starts_with('v') || end < 2 || end > kMaxVersionDigits + 1 || text[end] != '/') return not_understood();
   const auto version = read_number(text.substr(1, end - 1), kLinkVersion);
-  if (!version) return fail("This link requires a newer Paxoscope release. Upgrade to open it.");
+  if (!version) return fail("This link requires a newer version of Paxoscope. Upgrade to open it.");
   text.remove_prefix(end + 1);
   return static_cast<uint32_t>(*version);
 }

@@ -72,12 +72,12 @@ constexpr SheetEntry kOmniPaxosMessages[] = {
 
 constexpr RuleTitle kOmniPaxosRuleTitles[] = {
     {"B1", "Quorum connectivity"},
-    {"B2", "Who is a candidate"},
+    {"B2", "Eligible candidates"},
     {"B3", "Taking over from a failed leader"},
     {"B4", "The highest ballot wins"},
     {"B5", "No gossip about the leader"},
     {"P1", "Promising a ballot"},
-    {"P2", "What a promise carries"},
+    {"P2", "Contents of a promise"},
     {"P3", "Adopting the most recent log"},
     {"P4", "Synchronizing the followers"},
     {"P5", "Applying an AcceptSync"},
@@ -205,7 +205,7 @@ constexpr SheetEntry kRaftDifferences[] = {
      "It is saved along with the next disk write, so a restarted server resumes from it. This is an "
      "optimization; safety does not depend on it."},
     {"Separate heartbeats", "",
-     "The paper uses an empty AppendEntries as its heartbeat. Here Heartbeat is a message of its own, and "
+     "The paper uses an empty AppendEntries as its heartbeat. Here Heartbeat is a separate message, and "
      "its commit index never exceeds the follower's matchIndex (R6)."},
     {"Messages instead of RPCs", "",
      "Requests and replies are independent messages, so a reply states the index that it refers to. The "
@@ -252,8 +252,8 @@ constexpr SheetEntry kPaxosMessages[] = {
     {"Refused", "n, promised ballot",
      "Rejects a Prepare or an Accept because the acceptor has promised a higher ballot."},
     {"Query", "",
-     "A learner asks which value was chosen. A server that does not know repeats its Accepted, if it has "
-     "one."},
+     "A learner asks which value was chosen. A server that does not know resends its last Accepted message, "
+     "if any."},
     {"Decided", "v", "Reports the chosen value."},
 };
 
@@ -270,7 +270,7 @@ constexpr RuleTitle kPaxosRuleTitles[] = {
 constexpr SheetEntry kPaxosDifferences[] = {
     {"No distinguished proposer", "",
      "The paper elects one proposer to ensure progress. Here any proposer may start a ballot, and random "
-     "backoff ends duels (S6)."},
+     "backoff resolves contention between proposers (S6)."},
     {"Explicit rejection", "",
      "The paper lets an acceptor ignore a lower ballot and mentions rejection as an optimization. Here the "
      "acceptor replies with Refused."},
@@ -321,7 +321,7 @@ constexpr SheetEntry kMultiPaxosMessages[] = {
      "Returns those entries, or a snapshot if they have been compacted."},
     {"Forward", "origin, entry", "Carries a follower's proposal to the leader."},
     {"Read", "read ID",
-     "A follower asks the leader up to which slot it must apply the log before it answers a read."},
+     "A follower asks the leader how far it must apply the log before it answers a read."},
     {"Read reply", "read ID, index", "Returns that slot once the leader has confirmed its leadership."},
 };
 
@@ -466,19 +466,19 @@ constexpr SheetEntry kTwoPhaseCommitState[] = {
     {"prepared transaction", kPersistent,
      "The transaction that holds this server's lock. A participant is in doubt until it learns the outcome."},
     {"aborted through", "Persistent, participant",
-     "The participant never votes Yes on another transaction up to this number."},
+     "The participant will not vote Yes on any further transaction up to this number."},
     {"commit record", "Persistent, coordinator",
      "The committed transaction that some participant has yet to acknowledge. Writing it is the commit "
      "point."},
     {"incarnation, newest Forward", kPersistent,
-     "They number forwarded requests, so that the coordinator runs each at most once."},
-    {"votes, acknowledgements", "Volatile, coordinator", "The participants that have sent Yes, and Done."},
-    {"queue", "Volatile, coordinator", "The requests that wait for the running transaction to end."},
+     "These identify forwarded requests, so that the coordinator runs each at most once."},
+    {"votes, acknowledgements", "Volatile, coordinator", "The participants that have voted Yes, and those that have replied Done."},
+    {"queue", "Volatile, coordinator", "Requests that are waiting for the current transaction to end."},
 };
 
 constexpr SheetEntry kTwoPhaseCommitMessages[] = {
     {"Prepare", "t, command", "Phase 1. The coordinator asks a participant to vote on transaction t."},
-    {"Yes", "t", "The participant has t on disk, and promises to commit it if told to."},
+    {"Yes", "t", "The participant has t on disk and promises to commit it if the coordinator decides so."},
     {"No", "t", "The participant has aborted t."},
     {"Commit", "t", "Phase 2, or an answer to Ask: t has committed."},
     {"Abort", "t", "Phase 2, or an answer to Ask: t has aborted. It is not acknowledged."},

@@ -49,7 +49,7 @@ test('a lesson of six steps with a question is made by hand, and its link is gon
     await write('Question', 'Which servers can win the next Raft election?');
     await answer(1, 'Only B', 'only B can win an election');
     await answer(2, 'Only C', 'only C can win an election');
-    await use('Fire a timeout', 'Server B');
+    await use('Trigger a timeout', 'Server B');
     await capture(5, 'B asks', 'B asks C for its vote.');
     for (let i = 0; i < 3; ++i) await press('Step');
     await capture(6, 'B leads', 'B has x=1 and leads term 2.');

@@ -9,7 +9,7 @@ test('every figure of the table opens its run', async () => {
   await withPage({hash: 'survival.html', ready: false}, async (page, tools) => {
     const row = page.getByRole('row', {name: /^OmniPaxos/}).first();
     await row.waitFor();
-    assert.equal(await page.getByRole('columnheader', {name: /quorum-loss/}).first().isVisible(), true);
+    assert.equal(await page.getByRole('columnheader', {name: /quorum loss/}).first().isVisible(), true);
     assert.equal(await page.getByRole('row', {name: /^Raft \+ PreVote/}).first().getByRole('link').first().textContent(), 'stuck');
     await row.getByRole('link').first().click();
     await tools.ready();

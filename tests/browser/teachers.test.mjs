@@ -73,7 +73,7 @@ test('a teacher sets an exam on two topics, three students take it, and their co
 
     await press('Close');
     await press('For teachers');
-    await press('Read results');
+    await press('View results');
     const [first, second, third] = results.map(({code}) => code);
     const pasted = `Hello,\n> my code is ${first}.\n42\t${second}\n${third.slice(0, -1)}\n\n${third}\n`;
     await page.evaluate((text) => navigator.clipboard.writeText(text), pasted);
@@ -81,7 +81,7 @@ test('a teacher sets an exam on two topics, three students take it, and their co
     await textBoxFocused(page);
     await page.keyboard.press('Control+v');
     await settled();
-    await press('Read the codes');
+    await press('Import the codes');
     await button('Export as CSV').waitFor();
     const table = await screenText(page);
     assert.match(table, /3 students, mean score/);

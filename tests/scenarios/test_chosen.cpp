@@ -31,7 +31,7 @@ size_t holders(const Observation& seen, LogIndex index, const std::string& label
 TEST_SUITE("chosen") {
   TEST_CASE("figure 8: an entry of an older term on a majority is not chosen") {
     const auto run = start(load_file("figure-8"));
-    Observation seen = at_step(*run, "On a majority, but not committed");
+    Observation seen = at_step(*run, "Stored on a majority, but not committed");
     CHECK(holders(seen, 2, "x=1") == 3);
     CHECK(seen.chosen_length == 1);
     run->run_to_end();

@@ -340,8 +340,8 @@ TEST_CASE("with Shift, or the card's toggle, a line cuts one direction") {
   CHECK(shown.value("Link A" + std::string(kDash) + "B") == "one-way from B to A");
   shown.press("Inject fault");
   shown.press("Network" + std::string(kMore));
-  shown.press("Drawn lines cut one direction only");
-  CHECK(shown.find("Drawn lines cut one direction only")->state == 1);
+  shown.press("Drawn lines cut links in one direction only");
+  CHECK(shown.find("Drawn lines cut links in one direction only")->state == 1);
   shown.press("Close");
   std::vector<ImVec2> back = shown.across("Server A", "Server B");
   std::swap(back.front(), back.back());

@@ -30,7 +30,7 @@ TEST_CASE("run until: to a kind of event, to a kind of message, and back") {
   shown.press("Run until");
   shown.press("A leader is elected");
   CHECK(shown.beginning("Run until") == "Run until");
-  CHECK(shown.find("A future settles") == nullptr);  // the menu is closed
+  CHECK(shown.find("A future is resolved or cancelled") == nullptr);  // the menu is closed
   const uint64_t elected = shown.app.run()->event();
   CHECK(elected > 0);
   shown.press("Run until");
@@ -52,7 +52,7 @@ TEST_CASE("playing pauses where a person marked it, also after another scenario 
   shown.press("Run until");
   shown.press("Breakpoints\xe2\x80\xa6");
   shown.press("A leader is elected");
-  CHECK(shown.find("A future settles") != nullptr);  // several may be chosen
+  CHECK(shown.find("A future is resolved or cancelled") != nullptr);  // several may be chosen
   for (const char* id : {"quorum-loss", "leader-crash"}) {
     REQUIRE(shown.app.load_scenario_by_id(id));
     shown.settle();
@@ -157,14 +157,14 @@ TEST_CASE("keys of one letter can be switched off; Space still plays") {
   type('r');
   type('?');
   CHECK(shown.find("Close help") == nullptr);
-  CHECK(shown.find("A future settles") == nullptr);
+  CHECK(shown.find("A future is resolved or cancelled") == nullptr);
   type(' ');
   CHECK(shown.app.playing());
   type(' ');
   shown.press("Help and shortcuts");
   shown.press("Single-key shortcuts");
   type('r');
-  CHECK(shown.find("A future settles") != nullptr);
+  CHECK(shown.find("A future is resolved or cancelled") != nullptr);
 }
 
 }  // namespace

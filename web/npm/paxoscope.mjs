@@ -113,7 +113,7 @@ async function main() {
   const {address} = await serve(fileURLToPath(kSite), Number(port));
   printLine(process.stdout, `Paxoscope is running at ${address}${fragment}   (press Ctrl-C to stop)`);
   if (!values['no-browser'] && !await launchBrowser(address + fragment)) {
-    printLine(process.stderr, 'paxoscope: no browser could be started; open the URL above in one');
+    printLine(process.stderr, 'paxoscope: could not start a browser; open the URL above yourself');
   }
 }
 

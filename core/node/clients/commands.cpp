@@ -231,7 +231,7 @@ void session(StoreState& state, Words, Replies& out) {
 void once(StoreState& state, Words words, Replies& out) {
   const auto id = number_of<uint64_t>(words[1]), number = number_of<uint64_t>(words[2]);
   const Result<const ClientCommand*> command = find_logged_command(words.subspan(3), state.entry_version);
-  if (!id || !number || *number == 0) return out.error("ERR ONCE requires a session id from SESSION and a sequence number of at least 1");
+  if (!id || !number || *number == 0) return out.error("ERR ONCE requires a session ID from SESSION and a sequence number of at least 1");
   if (!command) return out.error(command.error().text);
   if ((*command)->write == nullptr || (*command)->write == once || (*command)->write == session)
     return out.error(concat("ERR ONCE applies only to commands that write keys, not to ", (*command)->name));

@@ -148,7 +148,7 @@ void Requests::change_members(const ClientCommand& command, resp::Words words, c
     answer(std::move(reply));
   };
   const bool transfers = command.name == "LEAD", adds = resp::equals_keyword(words[1], "ADD");
-  if (!is_number || id == 0) return refuse(concat(quote(number), " is not a server id; MEMBERS lists the ids"));
+  if (!is_number || id == 0) return refuse(concat(quote(number), " is not a server ID; MEMBERS lists the IDs"));
   if (resp::equals_keyword(words[1], "PROMOTE")) return node_.promote_learner(id, done);
   const NodeStatus status = node_.status();
   if (std::ranges::any_of(status.learners, [id](const auto& learner) { return learner.address.id == id; }))

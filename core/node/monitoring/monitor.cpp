@@ -26,7 +26,7 @@ void add_status_metrics(const NodeStatus& status, PrometheusText& out) {
   const auto gauge = [&out](const char* name, const char* help, uint64_t value) {
     out.metric(name, "gauge", help).sample(value);
   };
-  out.metric("server_info", "gauge", "The server's id and protocol.")
+  out.metric("server_info", "gauge", "The server's ID and protocol.")
       .sample(1, concat("id=\"", status.id, "\",protocol=\"", status.protocol, "\""));
   gauge("has_leader", "Whether this server knows of a leader.", status.leader != 0 ? 1 : 0);
   gauge("is_leader", "Whether this server is the leader.", status.leader == status.id ? 1 : 0);

@@ -140,7 +140,7 @@ Result<std::vector<KeyedRegisterMessage>> parse_json_batch(std::string_view body
   const auto json = nlohmann::json::parse(body, nullptr, /*allow_exceptions=*/false);
   ServerId from = 0;
   if (!read_json_number(json, "from", from, kMaxServerId) || from == 0 || from == to)
-    return fail("the body must be a JSON object whose \"from\" is the id of another server");
+    return fail("the body must be a JSON object whose \"from\" is the ID of another server");
   if (json.contains(kPeerProtocolMark)) return fail("the sender must use the peer protocol");
   const nlohmann::json& list = json_member(json, "messages");
   if (!list.is_array()) return fail("\"messages\" must be a list");

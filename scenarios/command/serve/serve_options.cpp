@@ -15,7 +15,7 @@ void add_common_serve_options(CLI::App& command, ServeArguments& to, uint32_t ma
   command.add_option("--data", to.data,
                      "Data directory for the write-ahead log and snapshots. Created if it does not exist.");
   command.add_option("--id", to.id,
-                     "This server's id in --peers. Stored in the data directory on the first start.");
+                     "This server's ID in --peers. Stored in the data directory on the first start.");
   command.add_option(
       "--peers", to.peers,
       "All servers, including this one, separated by commas: ID=HOST:PORT, or ID=PORT for loopback.\n"

@@ -78,7 +78,7 @@ std::string make_lesson() {
   author.press("Condition for answer 2");
   author.press("only C can win an election");
   CHECK(author.find("Answer 1 is not checked yet") != nullptr);
-  author.use("Fire a timeout", "Server B");
+  author.use("Trigger a timeout", "Server B");
   author.say("B asks", "B asks C for its vote.");
   author.steps(3);
   CHECK(author.app.run()->observe({1, 1}).servers[1].role == Role::leader);

@@ -73,7 +73,7 @@ void propose_at(Shown& shown, const char* server) {
 void propose_on_both_sides(Shown& shown, bool retry) {
   run_until(shown, "A leader is elected");
   propose_at(shown, "A");
-  run_until(shown, "A future settles");
+  run_until(shown, "A future is resolved or cancelled");
   for (const char* label : {"Inject fault", "Partition…", "A on the other side", "B on the other side",
                             "Partition A, B from C, D, E"})
     shown.press(label);
@@ -82,7 +82,7 @@ void propose_on_both_sides(Shown& shown, bool retry) {
   shown.press("At server B");
   run_until(shown, "A leader is elected");
   propose_at(shown, "C");
-  run_until(shown, "A future settles");
+  run_until(shown, "A future is resolved or cancelled");
   shown.press("Shadow log");
 }
 
@@ -99,7 +99,7 @@ std::string exported(Shown& shown, const char* row) {
 void heal_and_settle(Shown& shown) {
   shown.press("Inject fault");
   shown.press("Heal all links");
-  run_until(shown, "A future settles");
+  run_until(shown, "A future is resolved or cancelled");
 }
 
 }  // namespace
@@ -111,13 +111,13 @@ TEST_CASE("a proposal in the minority reads pending, accepted, overwritten and c
   shown.press("B#1 at index 2 on A");
   CHECK(shown.value("Selected future") == "op#2 y=2, shadow entry B#1 · 1·A");
   CHECK(shown.value("B#1 stage 2: Accepted at 2").starts_with("on A and B only: no majority"));
-  CHECK(contains_text(shown.value("Why not yet?"), "has not learned that this index is decided"));
+  CHECK(contains_text(shown.value("Why is there no outcome yet?"), "has not learned that this index is decided"));
 
   heal_and_settle(shown);
   for (const char* stage :
        {"1: Pending", "2: Accepted at 2", "3: Overwritten", "4: Pending again", "5: Cancelled"})
     CHECK_MESSAGE(shown.find(std::string("B#1 stage ") + stage) != nullptr, std::string(stage));
-  CHECK(contains_text(shown.value("Why now?"), "every later leader must start from that log"));
+  CHECK(contains_text(shown.value("Why is the outcome certain?"), "every later leader must start from that log"));
   CHECK(shown.value("Cancelled shadow entry B#1 · 1·A") == "y=2, will never be decided");
 
   const std::string figure = exported(shown, "Export the shadow log");
@@ -143,7 +143,7 @@ TEST_CASE("a shadow entry fades once a later decided entry carries the mark past
   shown.press("Shadow log");
   for (int proposal = 0; proposal < 2; ++proposal) {
     propose_at(shown, "B");
-    run_until(shown, "A future settles");
+    run_until(shown, "A future is resolved or cancelled");
     CHECK(contains_text(shown.value("B#1 at index 1 on B"), "cleaned up") == (proposal == 1));
   }
   CHECK_FALSE(contains_text(shown.value("B#2 at index 2 on B"), "cleaned up"));
@@ -221,9 +221,9 @@ TEST_CASE("a lesson's steps choose their views, and an open question hides the v
     CHECK(contains_text(shown.value("Election at B"), "Its replies carry ballot 1·B"));
     shown.press("Next");
     CHECK(shown.find("B#1 stage 2: Accepted at 1") != nullptr);
-    CHECK(shown.find("Why not yet?") == nullptr);
+    CHECK(shown.find("Why is there no outcome yet?") == nullptr);
     shown.press("Answer: No");
-    CHECK(shown.find("Why now?") != nullptr);
+    CHECK(shown.find("Why is the outcome certain?") != nullptr);
     shown.press("Next");
     CHECK(shown.value("Configuration 1: A, B, C") == "sealed by the stop-sign at index 2");
     CHECK(shown.value("Configuration 2: A, B, D") == "D has fetched 1 of 2 entries");

@@ -32,10 +32,10 @@ struct Visitor : Shown {
     settle();
   }
   void read_codes(const std::string& text) {
-    press("Read results");
+    press("View results");
     press("Paste result codes");
     enter(text);
-    press("Read the codes");
+    press("Import the codes");
     for (int i = 0; i < 100 && find("Marking the answers…") != nullptr; ++i) settle();
   }
   const ShareRequest& share(std::string_view button) {
@@ -130,7 +130,7 @@ TEST_CASE("teachers: an exam on two topics is taken by three students and read i
         "\"李明\",2,3,67,Passed,1,0,1\r\n\"'=1+1\",1,3,33,Failed,1,,\r\n");
 
   // Only the bad line is left in the box, and the table survives reading it again.
-  visitor.press("Read the codes");
+  visitor.press("Import the codes");
   CHECK(visitor.count("Added 0 results. Rejected 1 code") == 1);
   CHECK(visitor.count("3 students") == 1);
   visitor.press("Clear the table");

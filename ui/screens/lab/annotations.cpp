@@ -51,7 +51,7 @@ std::string Predictions::answer(const Run& run, size_t step, size_t choice) {
   const std::optional<size_t> right = run.right_answer(step);
   answers_.push_back({step, choice, right});
   judged_journal_ = run.journal();
-  if (!right) return "This run does not settle the question.";
+  if (!right) return "This run does not answer the question.";
   const Answer& correct = run.lesson()[step].question->answers[*right];
   return *right == choice ? "Correct. " + correct.because
                           : concat("Not quite. The answer is ", correct.words, ". ", correct.because);

@@ -21,7 +21,7 @@ const ToolWords& words_of(ToolKind kind) {
       {"Cut a link", "Now select a link", icon::scissors, Aim::link, ActionKind::cut},
       {"Isolate a server", "Now select a server", icon::isolate, Aim::server, ActionKind::isolate},
       {"Crash a server", "Now select a server", icon::power, Aim::running_server, ActionKind::crash},
-      {"Fire a timeout", "Now select a server", icon::hourglass, Aim::running_server, ActionKind::fire, "election"},
+      {"Trigger a timeout", "Now select a server", icon::hourglass, Aim::running_server, ActionKind::fire, "election"},
       {"Send a write", "Now select a server", icon::plus, Aim::running_server, ActionKind::propose},
       {"Drop a message", "Now select a message", icon::bin, Aim::message, ActionKind::drop},
       {"Delay a message", "Now select a message", icon::clock, Aim::message, ActionKind::delay},

@@ -447,7 +447,7 @@ void ExamScreen::draw_code(Context& context, const Rect& row) {
   const Rect copy{{row.max.x - width, middle - half}, {row.max.x, middle + half}};
   text(canvas(), {row.min.x, middle - px(9)}, Align::left, Font::mono, 13, ink.text, code, row.width() - width - px(16));
   text(canvas(), {row.min.x, middle + px(9)}, Align::left, Font::regular, 12, ink.text2,
-       phone() ? "Result code for your lecturer" : "Your lecturer can read this result code on the page For teachers. It is not tamper-proof.", row.width() - width - px(16));
+       phone() ? "Result code for your teacher" : "Your teacher can import this result code on the “For teachers” page. It is not tamper-proof.", row.width() - width - px(16));
   if (button(context, "exam code", copy, ButtonStyle::outline, "Copy the result code", "Copy code", nullptr)) {
     ImGui::SetClipboardText(code.c_str());
     news_ = "Copied.";

@@ -104,7 +104,7 @@ void ExamSetup::draw_exports(Context& context, Form& form) {
   }
   if (form.action("Generate new questions")) plan.seed = next_exam_seed(plan.seed, context.frame.now_s);
   form.paragraph(
-      "The link and the package give every student the same questions. The printed sheets have other "
+      "The link and the package give every student the same questions. The printed sheets have different "
       "questions on these topics, and come with answer keys.",
       ink.text2);
 }

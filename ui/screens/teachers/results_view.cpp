@@ -126,7 +126,7 @@ void ResultsView::draw_input(Context& context, Form& form) {
              " students in all. Nothing is uploaded or saved, so export the table before you close "
              "Paxoscope."));
   form.text_box("Paste result codes", pasted_, {.lines = 5});
-  if (form.action("Read the codes", ButtonStyle::primary)) read_pasted_codes(context);
+  if (form.action("Import the codes", ButtonStyle::primary)) read_pasted_codes(context);
   if (form.action("Export as CSV", ButtonStyle::outline, gradebook_.ready()))
     ask_share(context, ShareKind::results_csv, gradebook_.csv());
   if (!confirming_clear_) {

@@ -9,7 +9,7 @@ void TeachersScreen::draw_page(Context& context, const Rect& area) {
   Form form(context, scroll_, area, 920);
   form.title("Teaching with Paxoscope");
   if (form.tab("Set an exam", shown == Tab::exam)) tab_ = Tab::exam;
-  if (form.tab("Read results", shown == Tab::results)) tab_ = Tab::results;
+  if (form.tab("View results", shown == Tab::results)) tab_ = Tab::results;
   if (form.tab("Teach a class", shown == Tab::teaching)) tab_ = Tab::teaching;
   const Rect rule = form.row(px(12));
   hairline(canvas(), {rule.min.x, rule.min.y + px(4)}, {rule.max.x, rule.min.y + px(4)}, ink.line);
@@ -43,8 +43,8 @@ void TeachersScreen::draw_teaching(Context& context, Form& form) {
   if (form.action("Build a figure in the lab")) navigate(context, Section::lab);
   form.heading("Homework");
   form.paragraph(
-      "Send students a link to an exam and collect their result codes. A lesson's last screen exports it "
-      "as a handout or an LMS package, and you can turn any run in the lab into a lesson of your own.");
+      "Send students a link to an exam and collect their result codes. You can export a lesson as a handout "
+      "or an LMS package from its last screen, and turn any run in the lab into a lesson of your own.");
   if (form.action("Set homework")) tab_ = Tab::exam;
   if (form.action("Read about writing lessons")) ask_share(context, ShareKind::manual, "authoring");
   form.heading("Course plans");

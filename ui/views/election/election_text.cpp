@@ -21,7 +21,7 @@ std::string code(const Epoch& ballot) {
 std::string choice_words(const ElectionView& election) {
   const Epoch& elected = election.elected;
   const Epoch highest = highest_candidate(election);
-  if (!elected) return "It has no candidate to elect.";
+  if (!elected) return "There is no candidate for it to elect.";
   if (highest != elected)
     return concat("No reply carried a ballot above ", code(elected), ", so it keeps that leader for now.");
   const bool won_by_priority = std::any_of(
@@ -37,7 +37,7 @@ std::string hand_over_words(const ElectionView& election) {
     case HandOver::none:
       return {};
     case HandOver::preparing:
-      return " Sequence Paxos has taken over and is collecting promises.";
+      return " In Sequence Paxos, it is collecting promises.";
     case HandOver::leading:
       return concat(" In Sequence Paxos, it is the leader in ballot ", code(election.promised), ".");
     case HandOver::awaiting_prepare:
@@ -97,8 +97,8 @@ std::string election_explanation(const ServerView& server) {
   ServerSet heard = 0;
   for (const HeartbeatReplyView& reply : election.last_round) heard |= server_bit(reply.from);
   const std::string count =
-      concat(name, " heard ", heard == 0 ? "nobody" : labels_of(heard), " in round ", election.round,
-             ". Counting itself, that is ", count_of(heard) + 1, ", and a quorum is ", election.quorum);
+      concat(name, " heard from ", heard == 0 ? "nobody" : labels_of(heard), " in round ", election.round,
+             ". Counting itself, that makes ", count_of(heard) + 1, ", and a quorum is ", election.quorum);
   if (!election.quorum_connected)
     return concat(count, ", so it is not quorum-connected: it can neither elect a leader nor be elected.",
                   hand_over_words(election));

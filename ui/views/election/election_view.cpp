@@ -122,7 +122,7 @@ class ElectionTable {
     for (const ServerId sender : servers_in(senders_))
       label(column_x(sender), second, concat("from ", server_label(sender)));
     label(heard_x_, first, "Heard from");
-    label(heard_x_, second, "itself");
+    label(heard_x_, second, "(incl. itself)");
     label(elects_x_, second, "Elected");
     label(elects_x_ + chip_width_ + size(30), second, "Sequence Paxos");
   }
@@ -233,7 +233,7 @@ class ElectionTable {
     float x = own_x_ + chip_width_ + size(32);
     x += label(x, middle, "round") + size(6);
     x += draw_round(x, middle, election) + size(10);
-    if (election.round > 0) label(x, middle, concat("heard ", heard_words(election)), ink.text, right_ - x);
+    if (election.round > 0) label(x, middle, concat("reached ", heard_words(election)), ink.text, right_ - x);
     uint32_t position = 0;
     for (const ServerId peer : servers_in(election.peers)) {
       const uint32_t column = position++ % replies_per_line();

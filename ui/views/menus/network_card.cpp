@@ -139,7 +139,7 @@ bool draw_network_card(Context& context, const Item& item, ImVec2 at, bool fresh
   draw_scale(context, card.row(y, kSliderRow), kLoss, loss, named);
   draw_scale(context, card.row(y, kSliderRow), kDuplication, duplication, named);
   bool& one_way = context.selection.one_way_lines;
-  if (all && toggle_row(context, "one way lines", card.row(y, kToggle), "Drawn lines cut one direction only", one_way))
+  if (all && toggle_row(context, "one way lines", card.row(y, kToggle), "Drawn lines cut links in one direction only", one_way))
     one_way = !one_way, context.animating = true;
   return !card.closes;
 }

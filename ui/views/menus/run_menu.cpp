@@ -28,8 +28,8 @@ struct StopName {
 
 constexpr StopName kStops[] = {
     {StepUnit::leader, "A leader is elected"},    {StepUnit::decided, "An entry is decided"},
-    {StepUnit::settled, "A future settles"},      {StepUnit::violation, "An invariant is violated"},
-    {StepUnit::delivery, "A message arrives"},    {StepUnit::narration, "The lesson reaches a step"},
+    {StepUnit::settled, "A future is resolved or cancelled"},      {StepUnit::violation, "An invariant is violated"},
+    {StepUnit::delivery, "A message arrives"},    {StepUnit::narration, "The next lesson step is reached"},
 };
 constexpr size_t kMostNames = 24;
 

@@ -236,15 +236,15 @@ void draw_legend(Context& context, const Rect& row) {
   rounded_rect(canvas(), {x, y - px(7)}, {x + px(24), y + px(7)}, px(4), colours.fill, colours.stroke, px(1));
   const Observation& seen = context.frame.observation;
   const std::string_view epoch = seen.words.epoch;
-  words(32, concat(epoch, " it has ", seen.words.joined).c_str(), seen.words.joined);
+  words(32, concat(seen.words.joined, " ", epoch).c_str(), seen.words.joined);
   canvas().AddTriangleFilled({x, y + px(3)}, {x + px(7), y + px(3)}, {x + px(3.5f), y - px(3)}, ink.text);
-  words(14, concat("raises its ", epoch).c_str(), concat("new ", epoch).c_str());
+  words(14, concat(epoch, " raised").c_str(), concat("new ", epoch).c_str());
   crown(canvas(), {x + px(5), y}, px(10), colours.stroke, true);
   canvas().AddRectFilled({x + px(14), y - px(1)}, {x + px(30), y + px(1)}, colours.stroke);
-  words(38, concat("leader it ", seen.words.chosen).c_str(), seen.words.chosen);
+  words(38, "the server's leader", "leader");
   context.semantics.add("ballots legend", SemanticRole::text, "Legend",
                         concat("A bar shows the ", epoch, " that a server has ", seen.words.joined, ". A triangle marks where it raises its ", epoch,
-                                ". A crown and the line under the bar show the leader it ", seen.words.chosen, "."), row);
+                                ". A crown and the line under the bar show the leader that it ", seen.words.chosen, "."), row);
 }
 
 }  // namespace

@@ -53,7 +53,7 @@ std::string as_sentence(std::string text) {
 /// Empty until an answer is given.
 std::string outcome(const Question& question, const GivenAnswer* mine) {
   if (mine == nullptr) return {};
-  if (!mine->right) return "This run does not settle the question.";
+  if (!mine->right) return "This run does not answer the question.";
   const Answer& right = question.answers[*mine->right];
   const std::string start = *mine->right == mine->chosen ? "**Correct.**" : concat("**Not quite.** The answer is: ", right.words, ".");
   return right.because.empty() ? start : concat(start, " ", as_sentence(right.because));

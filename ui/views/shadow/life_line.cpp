@@ -40,7 +40,7 @@ std::string with_bold_lead(const std::string& sentence, std::string_view lead) {
 }
 
 const char* verdict_heading(const FutureLife& life) {
-  return life.waiting() ? "Why not yet?" : life.certain ? "Why now?" : "Why not?";
+  return life.waiting() ? "Why is there no outcome yet?" : life.certain ? "Why is the outcome certain?" : "Why is the outcome uncertain?";
 }
 
 /// Lays out a card from the top down. With a context it also draws it; without one it only measures.
