@@ -51,6 +51,11 @@ struct Field {
   std::optional<FieldValue> old = {};
   std::optional<FieldValue> on_disk = {};  ///< what the disk still holds, when it differs
   bool durable = false;  ///< survives a crash
+  std::string variable = {};  ///< Its name in the paper and the pseudo-code, if that differs from `name`.
+  bool leader_only = false;   ///< Only a leader, proposer or coordinator has it.
+  bool optional_on_disk = false;  ///< Volatile in the paper, and stored only as an optimization.
+  ServerId peer = 0;          ///< Not 0: the element for this server of the array `variable`.
+  bool summary = false;       ///< Repeats what ServerView::details holds, so the inspector leaves it out.
 };
 
 enum class Role : uint8_t { follower, leader, old_leader, candidate, preparing, recovering, learner, retired };
@@ -159,6 +164,8 @@ struct ServerView {
   std::vector<RoundView> rounds;        ///< that it coordinates, in the order in which they came
   ShadowLogView shadow_log = {};              ///< Empty unless Observation::has_shadow_log.
   std::optional<ElectionView> election = {};  ///< Only while it takes part in ballot leader election.
+  std::vector<Field> details = {};    ///< Further variables of the paper, which only the inspector shows.
+  std::vector<Field> discarded = {};  ///< Fields and details that the last event removed, or that the server lost in its crash.
 
   /// The next field. `durable`: a crash leaves it.
   void show(std::string name, FieldValue value, bool durable = false) {

@@ -185,6 +185,8 @@ class World {
   void push(TimeUs time_us, KeyKind kind, uint32_t where, uint64_t generation);
   bool stale(const Key& key) const;
   void drop_stale();
+  /// Advances the time by `duration_us` and postpones everything that is scheduled by as much.
+  void hold(TimeUs duration_us);
 
   void deliver(uint32_t slot, Recorder* recorder);
   void fire_timer(uint32_t position, Recorder* recorder);

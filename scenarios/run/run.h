@@ -3,6 +3,7 @@
 #pragma once
 
 #include <algorithm>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -45,6 +46,10 @@ class Run {
   }
   /// True when the present event meets one of them.
   bool at_pause() const { return pauses(event()) || (beside_ && beside_->at_pause()); }
+  /// Returns whether `event`, which must have been computed, meets `stop`.
+  bool meets(const Stop& stop, uint64_t event) const;
+  /// Executes the present event once more on a copy, and calls `before` immediately before it. The run does not change.
+  void repeat_event(const std::function<void()>& before) const;
 
   uint64_t event() const { return now_.world.event(); }
   TimeUs now_us() const { return beside_ ? std::max(own_us(), beside_->own_us()) : own_us(); }
@@ -63,7 +68,7 @@ class Run {
 
   // --- acting. In the past it starts a new branch: what came after stays in the branch that was left.
   Result<void> perform(const Action& action) { return perform_at(action, now_us()); }
-  bool can_undo() const { return !journal_.empty(); }
+  bool can_undo() const { return !journal_.empty() || undo_restores_rules(); }
   /// Takes the present branch's last action back; a branch that has no other ends, and the one it left is present again.
   bool undo();
   /// The first is "main".
@@ -84,6 +89,9 @@ class Run {
   /// and then moves to `source`'s present time. The runs may differ in protocol and size. Returns the actions that
   /// could not be applied here. `source` is computed up to its last action but stays where it is.
   std::vector<SkippedAction> replay_actions_of(Run& source);
+  /// Replays the run up to the present time on a new branch called `name`, with `switches_off` in place of
+  /// options().switches_off. Returns the actions that could not be repeated. An error changes nothing.
+  Result<std::vector<SkippedAction>> branch_with_rules(std::vector<std::string> switches_off, std::string_view name);
 
   // --- looking
   Observation observe(const LogWindow& window) const;
@@ -179,7 +187,7 @@ class Run {
   State state_at(uint64_t event) const;
   void go_to(uint64_t event);
   bool violation_at(uint64_t event) const { return (flags_[event] & kFlagViolation) != 0; }
-  bool meets(const Stop& stop, uint64_t event) const;
+  bool violates(std::string_view check_id, uint64_t event) const;
   bool executes(std::string_view line_id, uint64_t event) const;
   bool pauses(uint64_t event) const {
     return std::any_of(pauses_.begin(), pauses_.end(), [&](const Stop& stop) { return meets(stop, event); });
@@ -212,6 +220,10 @@ class Run {
   /// Goes on with another journal, computed up to `last_event`, at `event`. What both have in common stays.
   void take_journal(std::vector<JournalEntry> journal, uint64_t last_event, uint64_t event);
   void remove_branch(size_t branch);
+  /// Returns whether the present branch differs from its parent by its rules, and has no later action of its own.
+  bool undo_restores_rules() const;
+  /// Starts again at event 0 if `switches_off`, which must be valid, differs from the present rules.
+  void take_rules(const std::vector<std::string>& switches_off);
 
   // --- describing
   const Detail& detail() const;
@@ -229,8 +241,8 @@ class Run {
 
   const Protocol<Command>& protocol_;
   const Scenario scenario_;
-  const RunOptions options_;
-  const SwitchSet switches_;
+  RunOptions options_;
+  SwitchSet switches_;
   State now_;
   std::optional<State> tip_;  ///< the state at tip_event(), when that is not the present moment
   bool ended_ = false;        ///< nothing comes after tip_event()

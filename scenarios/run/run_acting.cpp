@@ -66,7 +66,13 @@ Result<void> Run::perform_at(const Action& action, TimeUs at_us) {
   return {};
 }
 
+bool Run::undo_restores_rules() const {
+  const Branch& own = branches_[branch_];
+  return branch_ != 0 && journal_.size() <= own.inherited && branches_[own.parent].switches_off != options_.switches_off;
+}
+
 bool Run::undo() {
+  if (undo_restores_rules()) return delete_branch(branch_);
   if (journal_.empty()) return false;
   const uint64_t event = journal_.back().after_event;
   std::vector<JournalEntry> before(journal_.begin(), journal_.end() - 1);
@@ -104,6 +110,7 @@ std::vector<PerformedAction> Run::deeds() const {
 void Run::leave_branch() {
   Branch& left = branches_[branch_];
   left.journal = journal_;
+  left.switches_off = options_.switches_off;
   left.event = event();
   left.last_event = tip_event();
 }

@@ -22,11 +22,12 @@ enum class StepUnit : uint8_t { event, delivery, change, decided, leader, narrat
 struct Stop {
   Stop(StepUnit which, std::string name = {}) : unit(which), message(std::move(name)) {}
   StepUnit unit;
-  std::string message;  ///< unit message: one of this name is sent; unit line: the pseudo-code line with this id runs
+  std::string message;  ///< unit message: one of this name is sent; unit line: the pseudo-code line with this id runs;
+                        ///< unit violation: the invariant with this id is violated (empty: any)
   bool operator==(const Stop&) const = default;
 };
 /// "event", "delivery", "change", "decided", "leader", "narration", "settled" (a future), "violation", "message Prepare",
-/// "line vote.log-term"
+/// "line vote.log-term", "invariant leader-complete"
 Result<Stop> parse_stop(std::string_view text);
 
 struct RunOptions {
@@ -59,6 +60,7 @@ struct Branch {
   size_t inherited = 0;       ///< so many entries of the journal are its parent's
   uint64_t event = 0;         ///< where it stood
   uint64_t last_event = 0;    ///< how far it was computed
+  std::vector<std::string> switches_off = {};  ///< Its RunOptions::switches_off.
 };
 inline constexpr size_t kMaxBranches = 32;
 inline constexpr size_t kMaxBranchName = 40;  ///< bytes

@@ -105,6 +105,12 @@ struct Command {
     try_lesson,          ///< play the author's draft
     compare_with,        ///< right; the protocol kNobody closes the comparison
     toggle_presenter,
+    toggle_rule,         ///< text: a switch id
+    toggle_breakpoint,   ///< text: as parse_stop() reads it
+    toggle_trap,         ///< whether breakpoints trap into an attached debugger
+    find_counterexample,    ///< for the disabled rules; text: the switch whose line asked
+    cancel_counterexample,
+    show_code_line,      ///< in the Algorithm tab; text: a line id, a switch id or a rule code
   } kind;
   Action action = {};
   StepUnit unit = StepUnit::change;
@@ -132,6 +138,8 @@ using SearchApart = std::function<bool(Exploration& so_far)>;
 /// Has the platform do what search_from() does.
 using StartSearch = SearchApart (*)(const Run& run, const std::string& claim);
 
+struct DebugState;  // ui/views/algorithm/debug_state.h
+
 /// All of a frame but the moment: whoever shows another moment, or what one server knows of it, hands this on as it is.
 struct FrameSetting {
   const Scenario& scenario;
@@ -151,6 +159,7 @@ struct FrameSetting {
   StartSearch start_search = nullptr;    ///< null: a search gets a part of each frame…
   Spread spread = {};                    ///< …on these threads
   bool read_only = false;                ///< The run cannot be acted on, so views leave out the controls that would.
+  const DebugState* debug = nullptr;     ///< Breakpoints and the search for a counterexample; null outside the lab.
 };
 
 /// Everything that a frame is drawn from. `shown_us` may lie between events while playing: messages move with it.

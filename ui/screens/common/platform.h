@@ -6,7 +6,16 @@
 
 #include "ui/kit/view.h"
 
+namespace paxoscope {
+struct CounterexampleQuery;     // scenarios/debug/counterexample.h
+struct CounterexampleProgress;  // likewise
+}  // namespace paxoscope
+
 namespace paxoscope::ui {
+
+/// Polls a background search, which ends when the last copy of this is destroyed. Returns false if the
+/// platform could not run it.
+using CounterexamplePoll = std::function<bool(CounterexampleProgress& progress)>;
 
 struct ShareRequest {
   ShareKind kind = ShareKind::link;
@@ -32,6 +41,10 @@ struct Platform {
   StartSearch start_search = nullptr;
   /// Lends threads to a search that runs within frames.
   Spread spread;
+  /// Searches for a counterexample in the background. If it is unset, the search gets a share of each frame.
+  std::function<CounterexamplePoll(const CounterexampleQuery&)> find_counterexample;
+  /// Stops in an attached debugger, and does nothing if there is none. `reason` names the breakpoint.
+  std::function<void(const std::string& reason)> trap;
 };
 
 }  // namespace paxoscope::ui
