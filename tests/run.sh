@@ -287,7 +287,7 @@ package_suites() {
   conda=$(conda_program) || conda=micromamba
   can_run "workflow and other-systems" "$conda" debootstrap || return 0
   suite workflow .github script tests/packages/workflow.sh
-  if [ "$(id -u)" = 0 ]; then set -- bookworm trixie conda; else set -- conda; echo "The clean Debian roots are left out: they need root."; fi
+  if [ "$(id -u)" = 0 ]; then set -- bookworm trixie conda; else set -- conda; echo "Skipping the builds in clean Debian roots, because they require root privileges."; fi
   suite other-systems "$all_code" script tests/packages/systems.sh "$@"
 }
 

@@ -36,13 +36,13 @@ install_packages() {
   missing=$(not_installed "$@")
   [ -n "$missing" ] || return 0
   if [ "$(id -u)" != 0 ] && ! has_command sudo; then
-    echo "Please install as root, then run this again: apt-get install$missing" >&2
+    echo "Run this command as root, then try again: apt-get install$missing" >&2
     echo "Without root, install micromamba or conda and set PAXOSCOPE_PACKAGES=conda." >&2
     return 1
   fi
   echo "== Installing:$missing"
   [ -n "${lists_updated:-}" ] || as_root apt-get -qq update ||
-    echo "Some package lists could not be updated; trying with those that are there." >&2
+    echo "Some package lists could not be updated; continuing with the existing ones." >&2
   lists_updated=1
   # shellcheck disable=SC2086
   as_root env DEBIAN_FRONTEND=noninteractive apt-get -qq -o Dpkg::Use-Pty=0 -o Acquire::Retries=3 \

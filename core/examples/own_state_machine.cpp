@@ -29,7 +29,7 @@ class Seats final : public paxoscope::StateMachine<Booking> {
   }
   paxoscope::Result<void> restore(paxoscope::Parts& parts) override {
     std::vector<Booking> all;
-    if (!paxoscope::read_parts(parts, all)) return paxoscope::fail("these are no seats");
+    if (!paxoscope::read_parts(parts, all)) return paxoscope::fail("the snapshot does not contain seat bookings");
     names_.clear();
     for (const Booking& booking : all) names_.emplace(booking.seat, booking.name);
     return {};

@@ -62,7 +62,7 @@ struct Lines final : paxoscope::StateMachine<std::string> {
   std::string apply(paxoscope::LogIndex, const std::string& line) override { return std::to_string(++count) + " " + line; }
   std::unique_ptr<paxoscope::Parts> snapshot() override { return paxoscope::parts_of(count); }
   paxoscope::Result<void> restore(paxoscope::Parts& parts) override {
-    return paxoscope::read_parts(parts, count) ? paxoscope::Result<void>() : paxoscope::fail("this is no number");
+    return paxoscope::read_parts(parts, count) ? paxoscope::Result<void>() : paxoscope::fail("the snapshot does not contain a number");
   }
   uint64_t count = 0;
 };

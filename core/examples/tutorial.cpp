@@ -30,7 +30,7 @@ class Store final : public paxoscope::StateMachine<Write> {
   }
   paxoscope::Result<void> restore(paxoscope::Parts& parts) override {
     std::vector<Write> all;
-    if (!paxoscope::read_parts(parts, all)) return paxoscope::fail("this is no state of a store");
+    if (!paxoscope::read_parts(parts, all)) return paxoscope::fail("the snapshot does not contain a key-value store");
     values.clear();
     for (const Write& write : all) values[write.key] = write.value;
     return {};

@@ -96,7 +96,7 @@ class AttemptText {
         return concat("decided at index ", stage.index);
       case LifeStageKind::cancelled:
         if (rule == "F4") return "a later proposal was decided first";
-        if (rule == "F5") return concat("ballot ", cause, "'s log is decided without it");
+        if (rule == "F5") return concat("ballot ", cause, "'s log was decided without it");
         if (rule == "F9") return concat("a relay reports ", cause, "'s log was decided without it");
         return rule == "F5b" ? "the configuration was sealed without the entry"
                              : concat("too early: ", rule, " is disabled");

@@ -72,7 +72,7 @@ void print_text(const Scenario& scenario, const RunSummary& summary) {
   for (const Violation& violation : summary.violations)
     say("  VIOLATION ", violation.check, " at event ", violation.events.empty() ? 0 : violation.events.back(), ": ", violation.text);
   for (const ExpectationResult& result : summary.expectations)
-    say("  ", !result.known ? "open    " : result.held ? "held    " : "NOT HELD", "  ", result.text);
+    say("  ", !result.known ? "pending " : result.held ? "met     " : "NOT MET ", "  ", result.text);
 }
 
 /// Violations count against a run unless it expects them.
