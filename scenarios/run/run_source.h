@@ -9,6 +9,8 @@
 
 namespace paxoscope {
 
+class Recording;  // scenarios/recording/recording.h
+
 /// A sequence of events with a current position. Moving the position never changes the events.
 class RunSource {
  public:
@@ -49,6 +51,8 @@ class RunSource {
 
   /// Returns the simulation behind this source, which accepts actions; null if there is none.
   [[nodiscard]] virtual Run* simulator() const { return nullptr; }
+  /// Returns the recording that this source is; null if it is none.
+  [[nodiscard]] virtual const Recording* recording() const { return nullptr; }
 };
 
 }  // namespace paxoscope

@@ -17,6 +17,7 @@
 
 namespace paxoscope {
 struct Exploration;  // explore/explorer.h
+class Recording;     // scenarios/recording/recording.h
 }
 
 namespace paxoscope::ui {
@@ -105,6 +106,7 @@ struct Command {
     try_lesson,          ///< play the author's draft
     compare_with,        ///< right; the protocol kNobody closes the comparison
     toggle_presenter,
+    choose_files,        ///< let the user pick traces or a history to open
     toggle_rule,         ///< text: a switch id
     toggle_breakpoint,   ///< text: as parse_stop() reads it
     toggle_trap,         ///< whether breakpoints trap into an attached debugger
@@ -160,6 +162,7 @@ struct FrameSetting {
   Spread spread = {};                    ///< …on these threads
   bool read_only = false;                ///< The run cannot be acted on, so views leave out the controls that would.
   const DebugState* debug = nullptr;     ///< Breakpoints and the search for a counterexample; null outside the lab.
+  const Recording* recording = nullptr;  ///< The recorded run that is shown; null for a simulation.
 };
 
 /// Everything that a frame is drawn from. `shown_us` may lie between events while playing: messages move with it.

@@ -39,6 +39,8 @@ struct Platform {
   std::function<void()> fetch_scenario_texts;
   /// Runs the model checker in the background. If it is null, the search gets a share of each frame.
   StartSearch start_search = nullptr;
+  /// Lets the user pick files, and passes them to App::open_files().
+  std::function<void()> choose_files;
   /// Lends threads to a search that runs within frames.
   Spread spread;
   /// Searches for a counterexample in the background. If it is unset, the search gets a share of each frame.
