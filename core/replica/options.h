@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <optional>
 
 #include "base/types.h"
 
@@ -56,6 +57,9 @@ struct ReplicaOptions {
   bool one_at_a_time = false;      ///< a coordinator of a register works on one request, the others wait
   uint32_t mark_step = 64;         ///< As omnipaxos::Config::mark_step.
   uint32_t cleanup_batch = 64;     ///< As omnipaxos::Config::cleanup_batch.
+  uint32_t heartbeat_ticks = 0;    ///< A leader's heartbeat interval; 0: derived from election_ticks.
+  std::optional<bool> pre_vote = {};  ///< Overrides whether this Raft server uses PreVote.
+  ServerSet learners = 0;          ///< The servers that receive the log without a vote in the first configuration.
 };
 
 struct QuorumSizes {

@@ -54,6 +54,9 @@ struct SupportedOptions {
   bool lease_reads = false;  ///< Includes the allowance for clock drift.
   bool one_at_a_time = false;
   bool reconnect = false;  ///< Replica::reconnected does something.
+  bool heartbeat = false;
+  bool pre_vote = false;
+  bool initial_logs = false;  ///< Protocol::preloaded returns a disk.
 };
 
 struct ProtocolInfo {

@@ -25,6 +25,8 @@ struct LogWindow;    // view/observation.h
 struct MessageView;
 struct ServerView;
 enum class MessageFamily : uint8_t;
+template <class T>
+struct InitialState;  // replica/initial_state.h
 
 /// What a crash leaves of a server. Copies share structure. T: an entry of the log.
 template <class T>
@@ -207,6 +209,8 @@ class Protocol {
   virtual Result<Envelope> read_message(std::string_view bytes) const = 0;
   /// What Durable::bytes gave.
   virtual Result<std::unique_ptr<Durable<T>>> read(std::string_view bytes) const = 0;
+  /// Returns a disk that holds the given log, or null if the protocol cannot start from one.
+  virtual std::unique_ptr<Durable<T>> preloaded(const InitialState<T>&) const { return nullptr; }
 
  protected:
   ~Protocol() = default;

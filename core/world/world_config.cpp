@@ -16,4 +16,10 @@ Result<ReadPath> parse_read_path(std::string_view text) {
   return fail("unknown read mode " + quote(text) + "; use read-index, lease or log");
 }
 
+bool WorldConfig::writes_take_time() const {
+  for (const ServerSettings& server : server_settings)
+    if (server.disk_latency && server.disk_latency->max_us > 0) return true;
+  return disk.max_us > 0;
+}
+
 }  // namespace paxoscope

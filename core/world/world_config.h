@@ -1,6 +1,7 @@
 // How a world starts: servers, timing, network, clients. A plain value; every number is bounded by the loader.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -49,6 +50,36 @@ struct DiskConfig {
   bool values_first = false;  ///< the decided index is in a small file of its own, on the disk at once
 };
 
+/// Which links exist. A missing link starts out cut, and only a `heal` that names it brings it up.
+enum class Topology : uint8_t {
+  mesh,   ///< Every pair of servers is linked.
+  chain,  ///< Each server is linked to the one before it and the one after it.
+  star,   ///< Only the first server is linked to the others.
+};
+
+/// A group of servers in one place. Links within it have WorldConfig::latency.
+struct Region {
+  std::string name;
+  ServerSet servers = 0;
+  std::vector<TimeUs> latency_us = {};  ///< The one-way latency to each earlier region, by its position.
+};
+
+/// The settings in which one server differs from the cluster.
+struct ServerSettings {
+  ServerId id = 0;
+  std::optional<LatencyConfig> disk_latency = {};
+  TimeUs election_timeout_us = 0;  ///< 0: the cluster's.
+  std::optional<bool> pre_vote = {};
+  bool learner = false;  ///< The server receives the log but has no vote in the first configuration.
+};
+
+/// The log that a server holds when the run begins.
+struct InitialLog {
+  ServerId server = 0;
+  std::vector<uint32_t> terms = {};  ///< The term, ballot number or view of each entry, from index 1.
+  bool operator==(const InitialLog&) const = default;
+};
+
 struct WorldConfig {
   std::vector<ServerId> servers;       ///< ascending, unique, 1..kMaxServers
   std::vector<ServerId> members;       ///< of the first configuration; empty = all servers, the others are spare
@@ -77,6 +108,15 @@ struct WorldConfig {
   bool sessions = true;                ///< a command that arrives twice acts once (R14)
   bool buffer = false;                 ///< a coordinator of a register works on one request at a time, the others wait
   bool resubmit = true;                ///< a server proposes again what was cancelled; false: it tells who asked
+  TimeUs heartbeat_us = 0;             ///< A leader's heartbeat interval; 0: the protocol derives it from the election timeout.
+  uint32_t jitter_permille = 0;        ///< Widens each link's latency range by this share in both directions.
+  Topology topology = Topology::mesh;
+  std::vector<Region> regions = {};    ///< Empty, or every server is in exactly one.
+  std::vector<ServerSettings> server_settings = {};  ///< At most one for each server.
+  std::vector<InitialLog> initial_logs = {};         ///< At most one for each server; the others start empty.
+
+  /// Returns whether any server has a disk latency.
+  bool writes_take_time() const;
 };
 
 }  // namespace paxoscope

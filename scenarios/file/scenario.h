@@ -192,6 +192,7 @@ struct Scenario {
   std::vector<Expectation> expectations;
   std::optional<Lesson> lesson;  ///< it keeps the rules of lesson_check.h
   std::optional<RightSide> right;
+  std::string edited_source = {};  ///< The scenario's TOML text if the user changed its setup, so that links store it.
 };
 
 /// The view that a step shows, and the future that is selected in it.

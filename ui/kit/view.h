@@ -106,6 +106,8 @@ struct Command {
     try_lesson,          ///< play the author's draft
     compare_with,        ///< right; the protocol kNobody closes the comparison
     toggle_presenter,
+    apply_setup,         ///< text: the TOML of the scenario to run instead; the actions are replayed
+    extend_run,          ///< double the scenario's duration and keep playing
     choose_files,        ///< let the user pick traces or a history to open
     toggle_rule,         ///< text: a switch id
     toggle_breakpoint,   ///< text: as parse_stop() reads it
