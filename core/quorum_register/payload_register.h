@@ -77,7 +77,15 @@ class PayloadRegisterReplica final
   }
   Aims aims() const override { return {.stands = {}, .follows = {}, .place = 1, .wants = 0, .timer = "resend"}; }
   Quorum quorum(LogIndex) const override { return {1, server_.config().members, server_.config().to_write(), 0, 0}; }
-  void describe(const LogWindow&, ServerView&) const override {}
+  /// Shows the beginning of each value, which can have 64 KiB.
+  void describe(const LogWindow&, ServerView& view) const override {
+    constexpr size_t kShownBytes = 32;
+    view.role_text = "Server";
+    for (const auto& cell : server_.values().cells) {
+      const quorum_register::Stamp& stamp = cell.written.stamp;
+      view.registers.push_back({cell.key, cell.written.value.substr(0, kShownBytes), {1, stamp.number, 0, stamp.writer.server}});
+    }
+  }
   void reconnected(ServerId) override { server_.fire_resend(); }
 };
 
