@@ -111,6 +111,9 @@ void Sharing::share(const ShareRequest& request) {
   switch (request.kind) {
     case ShareKind::assignment_link: return copy(link_start() + text, "link copied; put your site's URL in front of it");
     case ShareKind::results_csv: return save_as(unused_name("results", "csv"), text);
+    case ShareKind::metrics_csv: return save("metrics.csv", text);
+    case ShareKind::history_html: return save_as(unused_name("history", "html"), text);
+    case ShareKind::connectivity_table: return app_.show_error("To compute the partial-connectivity table, run: paxoscope table. The web version shows it at survival.html.");
     case ShareKind::figure_svg: return save("figure.svg", text);
     case ShareKind::figure_png: return app_.show_error("PNG figures can only be exported from the web version. Export the figure as SVG, or start web/run.sh.");
     case ShareKind::assignment_package:

@@ -36,6 +36,9 @@ enum class ShareKind : uint8_t {
   results_csv,         ///< Text: a class's results.
   figure_svg,          ///< Text: a lesson's figure.
   figure_png,          ///< Text: a lesson's figure as SVG, which the platform rasterizes.
+  metrics_csv,         ///< Text: latency and throughput over time.
+  connectivity_table,  ///< Open the table of how the protocols cope with partial connectivity.
+  history_html,        ///< Text: the picture of a recorded history.
 };
 
 }  // namespace paxoscope::ui

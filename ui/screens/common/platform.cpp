@@ -57,6 +57,12 @@ std::string share_id(const ShareRequest& request) {
       return "figure";
     case ShareKind::figure_png:
       return "figure-png";
+    case ShareKind::metrics_csv:
+      return "metrics";
+    case ShareKind::connectivity_table:
+      return "connectivity-table";
+    case ShareKind::history_html:
+      return "history";
   }
   return {};
 }
