@@ -94,6 +94,7 @@ struct Command {
     unmark,
     show_stage,          ///< on a phone, where other pages hide it
     show_chosen,         ///< or hide it
+    toggle_attached,     ///< Stop recording a live cluster, or start again.
     return_to_lesson,    ///< from the lab
     make_lesson,         ///< of the run
     restore_run,         ///< return to the run that the present one replaced
@@ -143,6 +144,7 @@ using SearchApart = std::function<bool(Exploration& so_far)>;
 using StartSearch = SearchApart (*)(const Run& run, const std::string& claim);
 
 struct DebugState;  // ui/views/algorithm/debug_state.h
+struct LiveView;  // ui/views/live/live_view.h
 
 /// All of a frame but the moment: whoever shows another moment, or what one server knows of it, hands this on as it is.
 struct FrameSetting {
@@ -165,6 +167,7 @@ struct FrameSetting {
   bool read_only = false;                ///< The run cannot be acted on, so views leave out the controls that would.
   const DebugState* debug = nullptr;     ///< Breakpoints and the search for a counterexample; null outside the lab.
   const Recording* recording = nullptr;  ///< The recorded run that is shown; null for a simulation.
+  const LiveView* live = nullptr;        ///< Null unless the run is being recorded from a live cluster.
 };
 
 /// Everything that a frame is drawn from. `shown_us` may lie between events while playing: messages move with it.
