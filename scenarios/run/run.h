@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -229,6 +230,7 @@ class Run {
   const Detail& detail() const;
   void name_clients(Detail& detail) const;
   void mark_changes(Observation& seen, const Observation& before) const;
+  void mark_lost(Observation& seen) const;
   void mark_doomed(Observation& seen) const;
   uint64_t cause_of_timer(const EventParts& parts, std::string* text) const;
   uint64_t cause_of_restarted_timer(const EventParts& parts, const Observation& before, std::string* text) const;
@@ -257,6 +259,7 @@ class Run {
   std::optional<State> previous_;  ///< the moment before the last single event: saves a replay
   mutable std::optional<Detail> detail_;
   mutable std::optional<TracedEvent> traced_;
+  mutable std::map<uint64_t, ServerView> before_crash_;  ///< [the event of a crash]: the server just before it
   mutable std::optional<PseudoCode> pseudo_code_;
   std::unique_ptr<Run> beside_;     ///< on the right; null: nothing
   std::vector<TimedAction> done_beside_;   ///< there, of what was done here

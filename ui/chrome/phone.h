@@ -10,7 +10,7 @@ namespace paxoscope::ui {
 /// Kept between frames.
 struct PhoneView {
   PhonePage page = PhonePage::stage;
-  size_t panels[4] = {};  ///< what each page showed last
+  size_t panels[5] = {};  ///< what each page showed last
   bool up = false;       ///< the sheet shows all steps
   bool held = false;     ///< a finger has it
   float way = 0;         ///< from 0, down, to 1, up
@@ -24,7 +24,7 @@ void draw_phone_bar(Context& context, const Rect& area, TopBarView& view);
 void draw_phone_menu(Context& context, const Rect& whole, float top, TopBarView& view);
 /// Two rows, or one where there is width.
 void draw_phone_transport(Context& context, const Rect& area);
-/// A row of four at the foot, or a column at the left.
+/// A row of pages at the foot, or a column at the left.
 void draw_phone_pages(Context& context, const Rect& area, PhoneView& view);
 
 /// The sheet's narration: grip, step, title and text; up, all steps.

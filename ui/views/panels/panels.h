@@ -12,7 +12,7 @@
 namespace paxoscope::ui {
 
 /// What a phone shows between its title and its row of pages.
-enum class PhonePage : uint8_t { stage, logs, futures, why };
+enum class PhonePage : uint8_t { stage, logs, futures, why, algorithm };
 
 /// Where the lab shows a panel.
 enum class PanelPlace : uint8_t {
@@ -58,7 +58,7 @@ inline size_t panel_named(std::string_view name) {
 /// The one that a phone's page is named after, and first shows; null: the page has no tabs.
 inline const Panel* first_panel(const Frame& frame, PhonePage page) {
   for (const Panel& panel : panels())
-    if (panel.page == page && panel.place == PanelPlace::below && applies(panel, frame)) return &panel;
+    if (panel.page == page && (panel.place == PanelPlace::below || page == PhonePage::algorithm) && applies(panel, frame)) return &panel;
   return nullptr;
 }
 
