@@ -70,7 +70,8 @@ void RegisterChecks::look_at_end(ServerId server, const Ended& ended, uint64_t e
   const Operation operation = parse_operation(ended.command.label());
   const ShortText key(operation.key);
   const auto what = [&] {
-    return concat("server ", server_label(server), " completed ", ended.command.label(), " with timestamp ", stamp_label(ended.stamp), ", but ");
+    return concat("server ", server_label(server), " completed ", ended.command.label(), " with ",
+                  ended.stamp.number == 0 ? "the initial timestamp" : "timestamp " + stamp_label(ended.stamp), ", but ");
   };
   if (operation.kind == OperationKind::put && ended.holders < ended.needed)
     problems_.push_back({RegisterCheck::acknowledged_held,

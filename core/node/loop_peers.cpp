@@ -11,7 +11,8 @@ std::string Loop::refuse(const Hello& hello) {
   // A server that was looking for another one, such as this server's predecessor, is not at fault.
   if (hello.to != identity_.id) return reason;
   if (reason.empty()) {
-    if (rejections_.erase(hello.id) != 0) options_.tell(concat("accepting connections from server ", hello.id, " again"));
+    if (rejections_.erase(hello.id) != 0)
+      options_.tell(concat("accepting connections from server ", hello.id, " again"));
     return reason;
   }
   const bool will_be_known = hello.cluster == identity_.cluster && identity_.find(hello.id) == nullptr;

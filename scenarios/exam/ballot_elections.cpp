@@ -73,7 +73,8 @@ std::string election_answer(Connectivity situation, const std::string& leader, c
   if (situation == Connectivity::no_quorum) return "None: no server is quorum-connected.";
   return concat(
       "**", winner, "** takes over, because ",
-      situation == Connectivity::chained ? "it cannot reach " + leader : leader + " has lost its quorum", ".");
+      situation == Connectivity::chained ? "it cannot reach " + leader : leader + " has lost its quorum",
+      ".");
 }
 
 /// Explains why `id` does not end up leading.
@@ -82,7 +83,8 @@ std::string why_not_elected(const ConnectivityGraph& graph, ServerId id, ServerI
   if (!graph.quorum_connected(id))
     return concat(name, " reaches only ", in_words(count_of(graph.reached[id])), " of ",
                   in_words(graph.servers), ", counting itself.");
-  return id == leader ? concat(name, "'s ballot is superseded.") : concat(name, " still hears from the leader.");
+  return id == leader ? concat(name, "'s ballot is superseded.")
+                      : concat(name, " still hears from the leader.");
 }
 
 }  // namespace

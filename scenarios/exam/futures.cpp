@@ -37,8 +37,9 @@ void heal_and_settle(Draft& run, ServerId leader, ServerSet all) {
 std::string why_open(const std::string& proposer, bool synchronized) {
   return synchronized
              ? "Only a minority has accepted the new log, so a later leader may still adopt a different one."
-             : concat(proposer,
-                      " has not received the new log. Regardless of what the others know, it has no proof yet.");
+             : concat(
+                   proposer,
+                   " has not received the new log. Regardless of what the others know, it has no proof yet.");
 }
 
 }  // namespace

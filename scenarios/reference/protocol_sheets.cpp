@@ -320,8 +320,7 @@ constexpr SheetEntry kMultiPaxosMessages[] = {
     {"Learnt", "first slot, entries, decided index, snapshot",
      "Returns those entries, or a snapshot if they have been compacted."},
     {"Forward", "origin, entry", "Carries a follower's proposal to the leader."},
-    {"Read", "read ID",
-     "A follower asks the leader how far it must apply the log before it answers a read."},
+    {"Read", "read ID", "A follower asks the leader how far it must apply the log before it answers a read."},
     {"Read reply", "read ID, index", "Returns that slot once the leader has confirmed its leadership."},
 };
 
@@ -472,7 +471,8 @@ constexpr SheetEntry kTwoPhaseCommitState[] = {
      "point."},
     {"incarnation, newest Forward", kPersistent,
      "These identify forwarded requests, so that the coordinator runs each at most once."},
-    {"votes, acknowledgements", "Volatile, coordinator", "The participants that have voted Yes, and those that have replied Done."},
+    {"votes, acknowledgements", "Volatile, coordinator",
+     "The participants that have voted Yes, and those that have replied Done."},
     {"queue", "Volatile, coordinator", "Requests that are waiting for the current transaction to end."},
 };
 

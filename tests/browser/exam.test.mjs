@@ -62,7 +62,7 @@ test('an exam that does not exist is explained, and the page can be used', async
 test('what was answered wrongly comes again the next day', async () => {
   const day = 24 * 60 * 60 * 1000, begin = Date.UTC(2027, 2, 1, 12);
   await withPage({hash: '#v1/practice-9-1-1', before: (page) => page.clock.setFixedTime(begin)}, async (page, {press, settled, button, ready}) => {
-    const kReview = 'Review: 1 topic is due';
+    const kReview = 'Review: 1 topic is due for review';
     await press('Answer: These quorums are unsafe');
     await press('Check');
     await press('End practice');

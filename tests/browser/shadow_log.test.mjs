@@ -23,7 +23,7 @@ test('a proposal in the minority is pending, accepted, overwritten and cancelled
 
     await pressAll('Inject fault', 'Heal all links', 'Run until', 'A future is resolved or cancelled');
     assert.deepEqual(await stages(), ['Pending', 'Accepted at 2', 'Overwritten', 'Pending again', 'Cancelled']);
-    assert.match(await page.locator('#mirror').textContent() ?? '', /Why is the outcome certain\?.*every later leader must start from that log/);
+    assert.match(await page.locator('#mirror').textContent() ?? '', /Final outcome.*every later leader must start from that log/);
 
     const {lives, servers} = await observe();
     assert.deepEqual(lives[1].attempts[0].stages.map((/** @type {{kind: string}} */ stage) => stage.kind),

@@ -54,7 +54,9 @@ Result<void> RegisterFrontend::receive_batch(std::string_view body) {
   letters.hand_out(envelopes);
   for (const Envelope& envelope : envelopes)
     if (!node_.deliver_from_gateway(envelope))
-      return fail(concat("server ", envelope.from, " is not a member, or is not one of the older servers (release 9676fd3) that send peer messages over HTTP"));
+      return fail(concat("server ", envelope.from,
+                         " is not a member, or is not one of the older servers (release 9676fd3) that send "
+                         "peer messages over HTTP"));
   return {};
 }
 

@@ -187,12 +187,12 @@ TEST_CASE("the map and the end of an exam say what comes again, and start it") {
     shown.press("Answer: These quorums are unsafe");
     shown.press("Check");
     shown.press("Show results");
-    CHECK(shown.find("Review: 1 topic is due") == nullptr);
+    CHECK(shown.find("Review: 1 topic is due for review") == nullptr);
     shown.app.set_today(101);
     shown.settle();
-    CHECK(shown.find("Review: 1 topic is due") != nullptr);
+    CHECK(shown.find("Review: 1 topic is due for review") != nullptr);
     shown.press("Close");  // leads to the map
-    shown.press("Review: 1 topic is due");
+    shown.press("Review: 1 topic is due for review");
     CHECK(shown.find("Question 1 of 1") != nullptr);
     CHECK(shown.app.exam_screen().id().starts_with("practice-9-"));
   }

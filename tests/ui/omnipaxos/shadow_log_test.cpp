@@ -111,13 +111,13 @@ TEST_CASE("a proposal in the minority reads pending, accepted, overwritten and c
   shown.press("B#1 at index 2 on A");
   CHECK(shown.value("Selected future") == "op#2 y=2, shadow entry B#1 · 1·A");
   CHECK(shown.value("B#1 stage 2: Accepted at 2").starts_with("on A and B only: no majority"));
-  CHECK(contains_text(shown.value("Why is there no outcome yet?"), "has not learned that this index is decided"));
+  CHECK(contains_text(shown.value("No outcome yet"), "has not learned that this index is decided"));
 
   heal_and_settle(shown);
   for (const char* stage :
        {"1: Pending", "2: Accepted at 2", "3: Overwritten", "4: Pending again", "5: Cancelled"})
     CHECK_MESSAGE(shown.find(std::string("B#1 stage ") + stage) != nullptr, std::string(stage));
-  CHECK(contains_text(shown.value("Why is the outcome certain?"), "every later leader must start from that log"));
+  CHECK(contains_text(shown.value("Final outcome"), "every later leader must start from that log"));
   CHECK(shown.value("Cancelled shadow entry B#1 · 1·A") == "y=2, will never be decided");
 
   const std::string figure = exported(shown, "Export the shadow log");
@@ -221,9 +221,9 @@ TEST_CASE("a lesson's steps choose their views, and an open question hides the v
     CHECK(contains_text(shown.value("Election at B"), "Its replies carry ballot 1·B"));
     shown.press("Next");
     CHECK(shown.find("B#1 stage 2: Accepted at 1") != nullptr);
-    CHECK(shown.find("Why is there no outcome yet?") == nullptr);
+    CHECK(shown.find("No outcome yet") == nullptr);
     shown.press("Answer: No");
-    CHECK(shown.find("Why is the outcome certain?") != nullptr);
+    CHECK(shown.find("Final outcome") != nullptr);
     shown.press("Next");
     CHECK(shown.value("Configuration 1: A, B, C") == "sealed by the stop-sign at index 2");
     CHECK(shown.value("Configuration 2: A, B, D") == "D has fetched 1 of 2 entries");

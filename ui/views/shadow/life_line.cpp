@@ -40,7 +40,7 @@ std::string with_bold_lead(const std::string& sentence, std::string_view lead) {
 }
 
 const char* verdict_heading(const FutureLife& life) {
-  return life.waiting() ? "Why is there no outcome yet?" : life.certain ? "Why is the outcome certain?" : "Why is the outcome uncertain?";
+  return life.waiting() ? "No outcome yet" : life.certain ? "Final outcome" : "Uncertain";
 }
 
 /// Lays out a card from the top down. With a context it also draws it; without one it only measures.
@@ -147,11 +147,14 @@ class LifeCard {
         life_.why, life_.certain ? "The outcome is now certain" : "The outcome is not certain.");
     if (!life_.earlier.empty()) sentences += " " + with_bold_lead(life_.earlier, "One step earlier,");
     const float middle = top + size(vertical_ ? 24 : 18);
-    const ImVec2 at = vertical_ ? ImVec2{left_, top + size(44)} : ImVec2{left_ + name_width_, top + size(8)};
+    const float chip_width = text_width(Font::mono, type(12), life_.rule) + size(14);
+    const float heading_width =
+        chip_width + text_width(Font::semibold, type(13), verdict_heading(life_)) + size(20);
+    const ImVec2 at = vertical_ ? ImVec2{left_, top + size(44)}
+                                : ImVec2{left_ + std::max(name_width_, heading_width), top + size(8)};
     const float bottom = at.y + wrapped(at, right_ - at.x, 13, 20, ink.body, sentences) + size(2);
     if (context_ == nullptr) return bottom;
     hairline(canvas(), {left_, top + size(2)}, {right_, top + size(2)}, ink.line2);
-    const float chip_width = text_width(Font::mono, type(12), life_.rule) + size(14);
     const Rect chip{{left_, middle - size(10)}, {left_ + chip_width, middle + size(10)}};
     rounded_rect(canvas(), chip, size(4), mix(ink.bg2, ink.accent, 0.12f), ink.accent, px(1));
     text(canvas(), chip.middle(), Align::centre, Font::mono, type(12), ink.text, life_.rule);

@@ -30,8 +30,8 @@ bool entry_is_selected(const Observation& seen, const Selection& selection) {
 /// What stands in place of a life.
 const char* hint_for(const Observation& seen) {
   if (!seen.lives.empty())
-    return "This entry's future was resolved or cancelled long ago, so its history is no longer available. Rewind to see "
-           "it.";
+    return "This entry's future was resolved or cancelled long ago, so its history is no longer available. "
+           "Rewind to see it.";
   return "Choose **Propose** to add an entry. Its server creates a shadow entry, which records the proposer, "
          "a counter and a ballot, and returns a future. The future's lifecycle appears here.";
 }
