@@ -132,7 +132,7 @@ TEST_SUITE("link") {
     const std::string packed = deflate_text(builtin_text("chained"));
     const auto with_journal = [](const std::string& journal) { return "#v1/chained/omnipaxos?at=9&d=" + to_base64url(journal); };
     const std::pair<std::string, std::string> links[] = {
-        {link_start(kLinkVersion + 1) + "chained/omnipaxos?seed=1", "newer Paxoscope"},
+        {link_start(kLinkVersion + 1) + "chained/omnipaxos?seed=1", "newer version of Paxoscope"},
         {"#v/chained/omnipaxos", "not valid"},
         {"#v1", "not valid"},
         {"#v1x/chained/omnipaxos", "not valid"},
@@ -153,7 +153,7 @@ TEST_SUITE("link") {
         {"#v1/chained/omnipaxos?at=99999999999999999999", "'at' is not a whole number"},
         {"#v1/chained/omnipaxos?n=x", "'n' is not a whole number"},
         {"#v1/chained/omnipaxos?n=17", "at most"},
-        {"#v1/chained/omnipaxos?d=a", "cut off"},
+        {"#v1/chained/omnipaxos?d=a", "truncated"},
         {"#v1/chained/omnipaxos?d=a*aa", "not base64url"},
         {"#v1/chained/omnipaxos?d=" + to_base64url("\xff\xfe"), "not valid text"},
         {with_journal("x"), "line 1"},
