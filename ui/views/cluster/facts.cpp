@@ -94,7 +94,7 @@ void quorum_words(FactRow& row, bool good) {
 
 void quorum_row(const NodePlace& place, const ServerView& server, float y, bool with_count) {
   FactRow row(place, y);
-  const std::string heard = concat("reaches ", server.heard, " of ", server.members);
+  const std::string heard = concat("reached ", server.heard, " of ", server.members);
   const char* word = server.quorum_connected ? "QC" : "no QC";
   row.centre(16 * scale() + 4 * scale() + text_width(Font::semibold, 12, word) + 8 * scale() +
              text_width(Font::regular, 12, heard));
