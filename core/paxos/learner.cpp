@@ -8,7 +8,8 @@ namespace paxoscope::paxos {
 /// S5: a quorum that accepted the same ballot makes its value the chosen one.
 void Paxos::handle_accepted(ServerId from, const Accepted& accepted) {
   if (phase_ == Phase::accepting && accepted.ballot == ballot_) answered_ |= server_bit(from);
-  if (values().decided) return;
+  PAXO_LINE(lines(), "learn.on", "{}, {}, {}", accepted.ballot, accepted.value, line_server(from));
+  if (PAXO_IF(lines(), "learn.known", values().decided, "")) return;
   ask_at_ = now_ + 2 * config_.resend_ticks;
   const auto same = [&](const Tally& tally) {
     return tally.ballot == accepted.ballot && tally.value.identity() == accepted.value.identity();
@@ -19,9 +20,20 @@ void Paxos::handle_accepted(ServerId from, const Accepted& accepted) {
     at = tallies_.insert(at, {accepted.ballot, accepted.value});
   }
   at->by |= server_bit(from);
-  const ServerSet by = on(Switch::S5_across) ? at->by : acceptors_in_any_ballot(accepted.value);
+  PAXO_LINE(lines(), "learn.add", "{}", line_servers(at->by));
+  const bool same_ballot = PAXO_STEP(
+      lines(), "learn.ballot", on(Switch::S5_across),
+      count_of(at->by) < config_.accepts && count_of(acceptors_in_any_ballot(accepted.value)) >= config_.accepts, "{}",
+      line_servers(at->by));
+  const ServerSet by = same_ballot ? at->by : acceptors_in_any_ballot(accepted.value);
   if (tallies_.size() > kMostBallots) tallies_.erase(tallies_.begin());
-  if (count_of(by) < (on(Switch::S5_one) ? config_.accepts : 1)) return;
+  if (PAXO_RULE(lines(), "learn.quorum", on(Switch::S5_one), count_of(by) < config_.accepts, "{} < {}", count_of(by), config_.accepts))
+    return;
+  // The quorum sizes were settled when the server started.
+  (void)PAXO_STEP(lines(), "learn.intersect", on(Switch::S5_intersect),
+                  config_.promises + config_.accepts <= count_of(config_.acceptors()), "{} + {} > {}", config_.promises,
+                  config_.accepts, count_of(config_.acceptors()));
+  PAXO_LINE(lines(), "learn.decide", "{}", accepted.value);
   note(Rule::S5, "{s} learns the chosen value: {1} acceptors have accepted it in ballot {0}",
        {note_ballot("ballot", accepted.ballot), note_count("servers", count_of(by))});
   decide(accepted.value);
@@ -35,9 +47,10 @@ bool Paxos::wonders() const {
 
 /// S6.
 void Paxos::handle_query(ServerId from) {
-  if (values().decided)
+  PAXO_LINE(lines(), "query.on", "from {}", line_server(from));
+  if (PAXO_IF(lines(), "query.learned", values().decided, ""))
     send(from, Decided{values().decision});
-  else if (values().accepted)
+  else if (PAXO_IF(lines(), "query.accepted", static_cast<bool>(values().accepted), "{}", values().accepted))
     send_durable(from, Accepted{values().accepted, values().value}, Switch::S4_durable);
 }
 

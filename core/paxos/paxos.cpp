@@ -8,16 +8,19 @@ Paxos::Paxos(const Config& config, State storage) : config_(config), storage_(st
   edit().id = config.id;
   edit().members = config.members;
   edit().roles = config.roles;
-  if (on(Switch::S1_restart)) seen_ = std::max(values().number, values().promised.n);
+  PAXO_LINE(lines(), "start.on", "\n{}\n{}, {}", values().promised, values().accepted, accepted_value());
+  const uint32_t round = std::max(values().number, values().promised.n);
+  if (PAXO_STEP(lines(), "start.round", on(Switch::S1_restart), round != 0, "{}", round)) seen_ = round;
   ask_at_ = 2 * config_.resend_ticks;
 }
 
 uint64_t Paxos::request(Request request) {
   request.number = next_request_++;
+  PAXO_LINE(lines(), "request.on", "{}", request.reads ? LineValue("read") : LineValue(request.value));
   requests_.push_back(std::move(request));
-  if (values().decided)
+  if (PAXO_IF(lines(), "request.learned", values().decided, ""))
     decide(values().decision);
-  else if (phase_ == Phase::idle)
+  else if (!PAXO_IF(lines(), "request.busy", phase_ != Phase::idle, ""))
     begin_ballot();
   return next_request_ - 1;
 }
@@ -25,7 +28,10 @@ uint64_t Paxos::request(Request request) {
 void Paxos::handle(const Message& message) {
   if (message.to != config_.id || !contains(config_.members, message.from)) return;
   if (std::holds_alternative<Query>(message.body)) handle_query(message.from);
-  if (const auto* decided = std::get_if<Decided>(&message.body)) decide(decided->value);
+  if (const auto* decided = std::get_if<Decided>(&message.body)) {
+    PAXO_LINE(lines(), "query.decided", "{}", decided->value);
+    decide(decided->value);
+  }
   if (const auto* prepare = std::get_if<Prepare>(&message.body)) handle_prepare(message.from, *prepare);
   if (const auto* promise = std::get_if<Promise>(&message.body)) handle_promise(message.from, *promise);
   if (const auto* accept = std::get_if<Accept>(&message.body)) handle_accept(message.from, *accept);
@@ -38,15 +44,18 @@ void Paxos::handle(const Message& message) {
 void Paxos::tick(uint32_t ticks) {
   now_ += ticks;
   if (phase_ != Phase::idle && now_ >= due_at_) fire_timer();
-  if (!wonders() || now_ < ask_at_ || !on(Switch::S6_resend)) return;
+  if (!wonders() || now_ < ask_at_ || !PAXO_STEP(lines(), "query.send", on(Switch::S6_resend), true, "")) return;
   ask_at_ = now_ + 2 * config_.resend_ticks;
   for (ServerId to : servers_in(config_.members))
     if (to != config_.id) send(to, Query{});
 }
 
 void Paxos::fire_timer() {
-  if (phase_ == Phase::refused) return begin_ballot();
-  if (phase_ != Phase::idle && on(Switch::S6_resend)) send_phase();
+  if (phase_ == Phase::idle) return;
+  PAXO_LINE(lines(), "timer.on", "{}", ballot_);
+  if (PAXO_IF(lines(), "timer.retry", phase_ == Phase::refused, "")) return begin_ballot();
+  if (PAXO_STEP(lines(), "timer.resend", on(Switch::S6_resend), true, "\n{}", line_servers(config_.acceptors() & ~answered_)))
+    send_phase();
 }
 
 uint32_t Paxos::ticks_to_next_timer() const {

@@ -25,6 +25,7 @@ struct Config {
   uint64_t seed = 0;
   SwitchSet switches = {};
   bool explain = false;
+  LineTracer lines = {};
 
   ServerSet acceptors() const { return members & roles.acceptors; }
   bool on(Switch which) const { return switches.on(static_cast<uint8_t>(which)); }
@@ -58,7 +59,12 @@ class Paxos {
   uint32_t ticks_to_next_timer() const;
   /// The proposer's timer ends now: it sends again, or tries a higher ballot.
   void fire_timer();
-  void completed(uint64_t write) { storage_.set_durable(write); }
+  void completed(uint64_t write) {
+    PAXO_LINE(lines(), "disk.on", "write {}", write);
+    storage_.set_durable(write);
+  }
+  /// Reports executed pseudo-code lines to `tracer` from here on.
+  void trace_lines(LineTracer tracer) { config_.lines = tracer; }
   /// Commits what was written, and adds what may leave now.
   void take_outgoing(std::vector<Message>& out);
 
@@ -110,6 +116,11 @@ class Paxos {
   void send(ServerId to, Body body) { outbox_.at_once.push_back({config_.id, to, std::move(body)}); }
   /// What it says rests on what is written by now; switched off, it does not wait for the disk.
   void send_durable(ServerId to, Body body, Switch waits);
+  /// Returns whether a message sent with send_durable() would have to wait for the disk.
+  bool has_unwritten_changes() const { return storage_.written() > storage_.durable() || (dirty_ && !storage_.synchronous()); }
+  const LineTracer& lines() const { return config_.lines; }
+  /// Returns the accepted value for a hook.
+  LineValue accepted_value() const { return values().accepted ? LineValue(values().value) : LineValue("none"); }
   Values& edit() {
     dirty_ = true;
     return storage_.edit();

@@ -83,6 +83,7 @@ class PaxosReplica final : public CodedReplica<Command, PaxosReplica, paxos::Pax
   Quorum quorum(LogIndex) const override { return {1, server_.config().acceptors(), server_.config().accepts, 0, 0}; }
   void describe(const LogWindow& window, ServerView& view) const override;
   void fire(std::string_view) override { server_.fire_timer(); }
+  void trace_lines(LineTracer tracer) override { server_.trace_lines(tracer); }
 
  private:
   static constexpr size_t kMostRequests = 1024;
@@ -113,7 +114,8 @@ class PaxosProtocol final : public CodedProtocol<Command, paxos::Message, PaxosD
                                     .timers = kTimers,
                                     .message_kinds = std::variant_size_v<paxos::Body>,
                                     .message_names = kMessages,
-                                    .supports = {.roles = true, .election_timeout = true, .resend = true}};
+                                    .supports = {.roles = true, .election_timeout = true, .resend = true},
+                                    .pseudo_code = paxos::pseudo_code()};
     return kInfo;
   }
   std::unique_ptr<Durable<Command>> empty() const override { return std::make_unique<PaxosDurable>(paxos::Paxos::State()); }
@@ -127,6 +129,7 @@ class PaxosProtocol final : public CodedProtocol<Command, paxos::Message, PaxosD
     own.seed = start.seed;
     own.switches = start.switches;
     own.explain = start.explain;
+    own.lines = start.lines;
     const QuorumSizes sizes = quorum_sizes(start.options, count_of(own.acceptors()), own.on(paxos::Switch::S5_intersect));
     own.promises = sizes.read;
     own.accepts = sizes.write;

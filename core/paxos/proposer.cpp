@@ -8,7 +8,10 @@ namespace paxoscope::paxos {
 /// S1: above all that it has heard of, and never used before.
 void Paxos::begin_ballot() {
   ballot_ = {++seen_, 0, on(Switch::S1_server) ? config_.id : 0};
-  if (on(Switch::S1_restart)) edit().number = seen_;
+  PAXO_LINE(lines(), "ballot.round", "{}", seen_);
+  (void)PAXO_STEP(lines(), "ballot.unique", on(Switch::S1_server), count_of(config_.members & config_.roles.proposers) > 1, "{}", ballot_);
+  if (PAXO_STEP(lines(), "ballot.persist", on(Switch::S1_restart), true, "{}", seen_)) edit().number = seen_;
+  PAXO_LINE(lines(), "ballot.prepare", "{}", ballot_);
   phase_ = Phase::preparing;
   answered_ = 0;
   highest_ = {};
@@ -29,15 +32,23 @@ void Paxos::send_phase() {
 }
 
 void Paxos::handle_promise(ServerId from, const Promise& promise) {
-  if (phase_ != Phase::preparing || promise.ballot != ballot_) return;
+  PAXO_LINE(lines(), "promise.on", "{}, {}, {}", promise.ballot, promise.accepted,
+            promise.accepted ? LineValue(promise.value) : LineValue("none"));
+  if (PAXO_IF(lines(), "promise.stale", phase_ != Phase::preparing || promise.ballot != ballot_, "")) return;
   answered_ |= server_bit(from);
+  PAXO_LINE(lines(), "promise.add", "{}", line_servers(answered_));
   hear_of(promise);
-  if (count_of(answered_) >= (on(Switch::S3_quorum) ? config_.promises : 1)) bind_value();
+  if (!PAXO_RULE(lines(), "promise.quorum", on(Switch::S3_quorum), count_of(answered_) < config_.promises, "{} < {}",
+                 count_of(answered_), config_.promises))
+    bind_value();
 }
 
 void Paxos::hear_of(const Promise& promise) {
-  const bool newer = promise.accepted > highest_ && (!bound_ || on(Switch::S3_highest));
-  if (!promise.accepted || !newer) return;
+  // Without S3.highest, the first reported value is adopted all the same.
+  if (!PAXO_RULE(lines(), "promise.higher", !bound_ || on(Switch::S3_highest), promise.accepted && promise.accepted > highest_,
+                 "{} > {}", promise.accepted, highest_))
+    return;
+  PAXO_LINE(lines(), "promise.adopt", "{}, {}", promise.accepted, promise.value);
   highest_ = promise.accepted;
   value_ = promise.value;
   bound_ = true;
@@ -46,8 +57,10 @@ void Paxos::hear_of(const Promise& promise) {
 /// S3: from here on the ballot has one value, for good.
 void Paxos::bind_value() {
   const auto own = std::find_if(requests_.begin(), requests_.end(), [](const Request& request) { return !request.reads; });
-  if (!on(Switch::S3_own) && own != requests_.end()) bound_ = false;
-  if (!bound_ && own == requests_.end()) {  // nothing was chosen below this ballot, and nothing will be
+  // Without S3.own, a proposer that has no value of its own still uses the reported one.
+  bound_ = PAXO_RULE(lines(), "value.reported", on(Switch::S3_own) || own == requests_.end(), bound_, "{}",
+                     bound_ ? LineValue(value_) : LineValue("none"));
+  if (!bound_ && PAXO_IF(lines(), "value.none", own == requests_.end(), "")) {  // nothing was chosen below this ballot, and nothing will be
     phase_ = Phase::idle;
     for (const Request& read : std::exchange(requests_, {})) settled_.push_back({.number = read.number, .fate = Fate::readable});
     return;
@@ -55,12 +68,15 @@ void Paxos::bind_value() {
   if (bound_) {
     note(Rule::S3, "{s} must propose the value accepted in ballot {0}: that value may already be chosen",
          {note_ballot("accepted ballot", highest_), note_count("promises", count_of(answered_))});
-    if (!on(Switch::S7_read) && requests_.front().reads) return decide(value_);
+    if (!requests_.empty() && requests_.front().reads && !PAXO_STEP(lines(), "value.read", on(Switch::S7_read), true, ""))
+      return decide(value_);
   } else {
     value_ = own->value;
+    PAXO_LINE(lines(), "value.own", "{}", value_);
     note(Rule::S3, "{s} may propose its own value in ballot {0}: none of the {1} promises reports an accepted value",
          {note_ballot("ballot", ballot_), note_count("promises", count_of(answered_))});
   }
+  PAXO_LINE(lines(), "value.accept", "{}, {}", ballot_, value_);
   phase_ = Phase::accepting;
   answered_ = 0;
   send_phase();
@@ -69,11 +85,12 @@ void Paxos::bind_value() {
 /// S6: two that try again at once would overtake each other for ever.
 void Paxos::handle_refused(const Refused& refused) {
   const bool running = phase_ == Phase::preparing || phase_ == Phase::accepting;
-  if (!running || refused.ballot != ballot_) return;
+  PAXO_LINE(lines(), "refused.on", "{}, {}", refused.ballot, refused.promised);
+  if (PAXO_IF(lines(), "refused.stale", !running || refused.ballot != ballot_, "")) return;
   seen_ = std::max(seen_, refused.promised.n);
   note(Rule::S6, "{s} abandons ballot {0}: an acceptor has promised the higher ballot {1}",
        {note_ballot("ballot", ballot_), note_ballot("promised", refused.promised)});
-  if (!on(Switch::S6_backoff)) return begin_ballot();
+  if (!PAXO_STEP(lines(), "refused.backoff", on(Switch::S6_backoff), true, "")) return begin_ballot();
   const uint64_t longest = static_cast<uint64_t>(config_.retry_ticks) << std::min(refusals_++, 6u);
   phase_ = Phase::refused;
   due_at_ = now_ + 1 + rng_.below(longest);

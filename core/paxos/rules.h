@@ -23,5 +23,7 @@ enum class Switch : uint8_t {
 std::span<const RuleInfo> rules();
 /// Position = Switch.
 std::span<const SwitchInfo> switches();
+/// Returns the pseudo-code, in the format of view/pseudo_code.h.
+const char* pseudo_code();
 
 }  // namespace paxoscope::paxos

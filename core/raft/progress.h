@@ -33,6 +33,7 @@ struct Progress {
   bool caught_up = false;            ///< a round took less than an election timeout
   SnapshotRef<T> snapshot;           ///< on its way
   uint32_t part = 0;                 ///< of it, to be sent next
+  LogIndex next_at_newest_heartbeat = 1;  ///< Only for the pseudo-code: it decides nothing and is not hashed.
 
   /// R15: entries on their way were lost, so half as many are sent ahead; each that arrives lets one more through.
   void narrow(LogIndex least) { window = std::max((next - 1 - match) / 2, least); }

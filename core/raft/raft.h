@@ -13,6 +13,7 @@
 #include "base/overloaded.h"
 #include "base/rng.h"
 #include "raft/config.h"
+#include "raft/line_hooks.h"
 #include "raft/log/flush_log.h"
 #include "raft/messages.h"
 #include "raft/progress.h"
@@ -166,6 +167,12 @@ class Raft {
   /// Config::trace: since it was started.
   const std::vector<Step>& steps() const { return steps_; }
   void add_to(Hasher& hasher) const;
+  /// Reports executed pseudo-code lines to `tracer` from here on. Only the simulator's entry type is traced.
+  void trace_lines(LineTracer tracer) { lines_ = tracer; }
+  /// Reports the state that this server started with.
+  void trace_start() const {
+    PAXO_LINE(lines_, "start.on", "\n{}, {}\nup to {}", term(), line_server(values().vote), log_length());
+  }
 
  private:
   friend Steps;
@@ -188,11 +195,16 @@ class Raft {
   void campaign(bool transfer);
   void pre_campaign();
   void hold_election(bool transfer);
-  void count_votes();
+  /// `after_reply`: a vote has just arrived. Other calls only poll, and report no lines unless the election ends.
+  void count_votes(bool after_reply = false);
   void become_leader();
   void become_follower(Term term, ServerId leader);
   void follow(ServerId leader);
   bool hears_leader() const;
+  bool ends_in_older_term(Term last_term) const { return last_term < storage_.marks.last_term(); }
+  bool is_shorter_in_same_term(LogIndex last_index, Term last_term) const {
+    return last_term == storage_.marks.last_term() && last_index < log_length();
+  }
   bool up_to_date(LogIndex last_index, Term last_term) const;
   void handle_pre_vote_request(ServerId from, Term term, const PreVoteRequest& m);
   void handle_pre_vote_answer(ServerId from, Term term, const PreVoteAnswer& m);
@@ -224,7 +236,14 @@ class Raft {
   void handle_forward(const Forward<T>& m);
   void append(const T& entry, const Mark& mark, const Origin& origin = {});
   void append_waiting();
-  void advance_commit_index();
+  /// `after_reply`: as for count_votes.
+  void advance_commit_index(bool after_reply = false);
+  /// Returns the highest index that a majority has stored if the leader has stored `own`.
+  LogIndex majority_index(LogIndex own, bool voters_only) const;
+  /// Returns whether R5 lets the leader commit up to `index`, and that would advance commitIndex.
+  bool would_commit(LogIndex index) const {
+    return index > commit_index() && index <= log_length() && (mark_at(index).term == term() || !on(Switch::R5_term));
+  }
   LogIndex last_agreeing(LogIndex index, Term term) const;
   void collect_leader();
   void collect_to(Progress<T>& p);
@@ -251,7 +270,8 @@ class Raft {
   void after_commit();
   void go_on_reconfiguring();
   void follow_round(Progress<T>& p);
-  bool caught_up(ServerId id) const;
+  bool has_caught_up(ServerId id) const;
+  bool caught_up(ServerId id) const { return !on(Switch::R10_caught_up) || has_caught_up(id); }
   void send_timeout_now();
 
   // reads: raft_read.h
@@ -367,6 +387,7 @@ class Raft {
   Notes notes_;
   std::vector<Step> steps_;
   [[no_unique_address]] Observer observer_;
+  [[no_unique_address]] LineTracerFor<T> lines_;
 };
 
 }  // namespace paxoscope::raft

@@ -26,15 +26,17 @@ bool Raft<T, Log, State, Observer>::hears_leader() const {
 
 template <class T, class Log, class State, class Observer>
 bool Raft<T, Log, State, Observer>::up_to_date(LogIndex last_index, Term last_term) const {
-  const Term own = storage_.marks.last_term();
-  return last_term != own ? last_term > own : last_index >= log_length();
+  return !ends_in_older_term(last_term) && !is_shorter_in_same_term(last_index, last_term);
 }
 
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::campaign(bool transfer) {
   reset_election_timer();
+  PAXO_LINE(lines_, "timeout.restart", "{} ms", election_timeout_);
   if (!may_campaign()) return;
-  if (config_.pre_votes() && !transfer)
+  if (config_.pre_vote && !transfer &&
+      PAXO_STEP(lines_, "timeout.prevote", on(Switch::R8_prevote), true, "{}, {}\n{}, {}", term() + 1,
+                line_server(config_.id), log_length(), storage_.marks.last_term()))
     pre_campaign();
   else
     hold_election(transfer);
@@ -60,6 +62,8 @@ void Raft<T, Log, State, Observer>::pre_campaign() {
 /// R1: the new term and the vote for itself are one write, and the requests leave after it.
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::hold_election(bool transfer) {
+  PAXO_LINE(lines_, "elect.term", "{} → {}", term(), term() + 1);
+  PAXO_LINE(lines_, "elect.vote", "{} → {}", line_server(values().vote), line_server(config_.id));
   become_follower(term() + 1, 0);
   role_ = Role::candidate;
   edit().vote = config_.id;
@@ -70,13 +74,16 @@ void Raft<T, Log, State, Observer>::hold_election(bool transfer) {
        {note_count("term", term()), note_index("log length", log_length()),
         note_count("last term", storage_.marks.last_term())});
   const Write write = commit_writes();
+  (void)PAXO_STEP(lines_, "elect.persist", on(Switch::R1_durable), !write.done(storage_.state.durable()), "{}, {}", term(),
+                  line_server(values().vote));
+  PAXO_LINE(lines_, "elect.send", "{}, {}\n{}, {}", term(), line_server(config_.id), log_length(), storage_.marks.last_term());
   for (ServerId peer : others_who_vote())
     send_after(write, peer, VoteRequest{log_length(), storage_.marks.last_term(), transfer});
   count_votes();
 }
 
 template <class T, class Log, class State, class Observer>
-void Raft<T, Log, State, Observer>::count_votes() {
+void Raft<T, Log, State, Observer>::count_votes(bool after_reply) {
   if (role_ != Role::candidate && role_ != Role::pre_candidate) return;
   const bool own_counts =
       role_ == Role::pre_candidate || !on(Switch::R1_durable) || term_write_.done(storage_.state.durable());
@@ -84,10 +91,10 @@ void Raft<T, Log, State, Observer>::count_votes() {
     if (id == config_.id && !own_counts) return Vote::missing;
     return granted_.contains(id) ? Vote::yes : refused_.contains(id) ? Vote::no : Vote::missing;
   });
-  if (result == VoteResult::pending) return;
-  if (result == VoteResult::lost)
-    become_follower(term(), 0);
-  else if (role_ == Role::pre_candidate)
+  if (result == VoteResult::pending && !after_reply) return;
+  if (PAXO_IF(lines_, "tally.lost", result == VoteResult::lost, "{}", line_value(refused_))) return become_follower(term(), 0);
+  if (PAXO_IF(lines_, "tally.pending", result == VoteResult::pending, "{}", line_value(granted_))) return;
+  if (PAXO_IF(lines_, "tally.prevote", role_ == Role::pre_candidate, ""))
     hold_election(false);
   else
     become_leader();
@@ -109,7 +116,9 @@ void Raft<T, Log, State, Observer>::become_leader() {
   moved(Move::leader);
   note(Rule::R1, "{s} becomes leader in term {0}: a majority voted for it",
        {note_count("term", term()), note_count("votes", granted_.size())});
-  if (on(Switch::R5_noop)) append(T{}, Mark{term(), EntryKind::no_op, nullptr});
+  PAXO_LINE(lines_, "lead.become", "term {}\n{}", term(), log_length() + 1);
+  if (PAXO_STEP(lines_, "lead.no-op", on(Switch::R5_noop), true, "index {}", log_length() + 1))
+    append(T{}, Mark{term(), EntryKind::no_op, nullptr});
 }
 
 /// A newer term, or the end of the own part in this one. `leader`: of that term, if it is known.
@@ -162,28 +171,33 @@ void Raft<T, Log, State, Observer>::follow(ServerId leader) {
 template <class T, class Log, class State, class Observer>
 bool Raft<T, Log, State, Observer>::take_term(const Message<T>& m) {
   if (m.term == 0) return true;
-  const bool pre_vote = std::holds_alternative<PreVoteRequest>(m.body);
-  if (m.term > term()) {
-    const auto* granted = std::get_if<PreVoteAnswer>(&m.body);
-    if (pre_vote || (granted != nullptr && granted->granted)) return true;
+  if (std::holds_alternative<PreVoteRequest>(m.body)) {
+    if (m.term >= term()) return true;
+    (void)PAXO_IF(lines_, "prevote.stale", true, "{} ≤ {}", m.term, term());
+    send<PreVoteAnswer>(m.from).granted = false;
+    return false;
+  }
+  if (!PAXO_IF(lines_, term_lines(m).stale, m.term < term(), "{} < {}", m.term, term())) {
+    if (!PAXO_IF(lines_, term_lines(m).newer, m.term > term(), "{} > {}", m.term, term())) return true;
+    const auto* answer = std::get_if<PreVoteAnswer>(&m.body);
+    if (answer != nullptr && PAXO_IF(lines_, "term.prevote", answer->granted, "")) return true;
     if (const auto* request = std::get_if<VoteRequest>(&m.body);
-        request != nullptr && !request->transfer && config_.sticky() && hears_leader()) {
+        request != nullptr && !request->transfer && config_.check_quorum &&
+        PAXO_RULE(lines_, "vote.sticky", on(Switch::R9_sticky), hears_leader(), "{}", line_server(leader_))) {
       note(Rule::R9, "{s} ignores {0}'s RequestVote: it has recently heard from the leader of term {1}",
            {note_server("candidate", m.from), note_count("term", term())});
       return false;
     }
+    PAXO_LINE(lines_, term_lines(m).adopt, "{} → {}\n{} → null", term(), m.term, line_server(values().vote));
     become_follower(m.term, 0);
     return true;
   }
-  if (m.term == term()) return true;
-  if (pre_vote) {
-    send<PreVoteAnswer>(m.from).granted = false;
-  } else if (std::holds_alternative<VoteRequest>(m.body)) {
+  if (std::holds_alternative<VoteRequest>(m.body)) {
     send_after(written_term(), m.from, VoteAnswer{false});
   } else if (std::holds_alternative<AppendEntries<T>>(m.body) || std::holds_alternative<Heartbeat>(m.body) ||
              std::holds_alternative<InstallSnapshot<T>>(m.body)) {
     // R9: otherwise a server whose term ran ahead would neither follow nor be voted for.
-    if (on(Switch::R9_free)) send<Refused>(m.from);
+    if (PAXO_STEP(lines_, term_lines(m).refuse, on(Switch::R9_free), true, "{}", term())) send<Refused>(m.from);
   }
   return false;
 }
@@ -192,7 +206,10 @@ template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::handle_pre_vote_request(ServerId from, Term term, const PreVoteRequest& m) {
   const bool hears = hears_leader();
   const bool good = up_to_date(m.last_index, m.last_term);
-  const bool granted = term > values().term && !hears && good;
+  const bool granted = !PAXO_IF(lines_, "prevote.stale", term <= values().term, "{} ≤ {}", term, values().term) &&
+                       !PAXO_IF(lines_, "prevote.leader", hears, "{}", line_server(leader_)) &&
+                       !PAXO_IF(lines_, "prevote.log", !good, "{}, {}", log_length(), storage_.marks.last_term());
+  if (granted) PAXO_LINE(lines_, "prevote.grant", "{}, true", term);
   if (hears || !good)
     note(hears ? Rule::R8 : Rule::R2,
          hears ? "{s} rejects {0}'s PreVote: it has recently heard from the leader of term {1}"
@@ -204,18 +221,25 @@ void Raft<T, Log, State, Observer>::handle_pre_vote_request(ServerId from, Term 
 
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::handle_pre_vote_answer(ServerId from, Term term, const PreVoteAnswer& m) {
-  if (role_ != Role::pre_candidate || (m.granted && term != values().term + 1)) return;
+  if (PAXO_IF(lines_, "tally.role", role_ != Role::pre_candidate || (m.granted && term != values().term + 1), "")) return;
   (m.granted ? granted_ : refused_).add(from);
-  count_votes();
+  count_votes(true);
 }
 
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::handle_vote_request(ServerId from, const VoteRequest& m) {
   // R10: whoever asks knows the newer membership; a learner that was promoted may not have heard of it.
-  if (!on(Switch::R10_vote) && !membership_->votes(config_.id)) return;
-  const bool free = values().vote == from || (values().vote == 0 && leader_ == 0) || !on(Switch::R1_once);
+  if (!membership_->votes(config_.id) && !PAXO_STEP(lines_, "vote.learner", on(Switch::R10_vote), true, "")) return;
+  const bool free = values().vote == from || (values().vote == 0 && leader_ == 0);
   const bool good = up_to_date(m.last_index, m.last_term) || !on(Switch::R2_uptodate);
-  if (!free || !good) {
+  const Term own_term = storage_.marks.last_term();
+  // Disabling R1.once changes nothing for a candidate that the election restriction refuses.
+  if (PAXO_RULE(lines_, "vote.once", on(Switch::R1_once), !free && (on(Switch::R1_once) || good), "{}\n{}",
+                line_server(values().vote), line_server(leader_)) ||
+      PAXO_RULE(lines_, "vote.log-term", on(Switch::R2_uptodate), ends_in_older_term(m.last_term), "{} < {}", m.last_term,
+                own_term) ||
+      PAXO_RULE(lines_, "vote.log-index", on(Switch::R2_uptodate), is_shorter_in_same_term(m.last_index, m.last_term),
+                "{} = {}\n{} < {}", m.last_term, own_term, m.last_index, log_length())) {
     note(good ? Rule::R1 : Rule::R2,
          good ? "{s} refuses to vote for {0}: it has already voted, or knows of a leader, in term {1}"
               : "{s} refuses to vote for {0}: its own log is more up-to-date",
@@ -224,6 +248,7 @@ void Raft<T, Log, State, Observer>::handle_vote_request(ServerId from, const Vot
     send_after(written_term(), from, VoteAnswer{false});
     return;
   }
+  PAXO_LINE(lines_, "vote.grant", "{} → {}", line_server(values().vote), line_server(from));
   if (values().vote != from) {
     edit().vote = from;
     term_dirty_ = true;
@@ -231,20 +256,25 @@ void Raft<T, Log, State, Observer>::handle_vote_request(ServerId from, const Vot
   if (role_ == Role::pre_candidate) role_ = Role::follower;
   reset_election_timer();
   note(Rule::R1, "{s} votes for {0} in term {1}", {note_server("candidate", from), note_count("term", term())});
-  send_after(written_term(), from, VoteAnswer{true});
+  const Write write = written_term();
+  (void)PAXO_STEP(lines_, "vote.persist", on(Switch::R1_durable), !write.done(storage_.state.durable()), "{}, {}", term(),
+                  line_server(from));
+  PAXO_LINE(lines_, "vote.reply", "{}, true", term());
+  send_after(write, from, VoteAnswer{true});
 }
 
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::handle_vote_answer(ServerId from, const VoteAnswer& m) {
-  if (role_ != Role::candidate) return;
+  if (PAXO_IF(lines_, "tally.role", role_ != Role::candidate, "")) return;
   (m.granted ? granted_ : refused_).add(from);
-  count_votes();
+  count_votes(true);
 }
 
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::handle_timeout_now() {
   if (role_ == Role::leader) return;
   note(Rule::R11, "{s} starts an election immediately: the leader sent TimeoutNow to transfer leadership", {note_count("term", term())});
+  PAXO_LINE(lines_, "transfer.elect", "");
   campaign(true);
 }
 
@@ -260,7 +290,9 @@ void Raft<T, Log, State, Observer>::check_quorum() {
   // Who is new counts as active until the next check, answered or not.
   for (const Progress<T>& p : progress_) heard_count_ += p.active && p.acked_round != 0 && voters.contains(p.id) ? 1 : 0;
   for (Progress<T>& p : progress_) p.active = false;
-  if (heard || !config_.check_quorum || !on(Switch::R9_quorum)) return;
+  if (!config_.check_quorum ||
+      !PAXO_RULE(lines_, "check.quorum", on(Switch::R9_quorum), !heard, "{} of {}", heard_count_, voters.size()))
+    return;
   note(Rule::R9, "{s} steps down in term {0}: it has not heard from a majority for an election timeout (CheckQuorum)",
        {note_count("term", term()), note_boolean("quorum-connected", false)});
   become_follower(term(), 0);
@@ -273,8 +305,9 @@ void Raft<T, Log, State, Observer>::check_disk() {
   if (role_ != Role::leader) return;
   const bool stalled = watchdog_.check(config_.election_ticks, storage_.state.written(), storage_.state.durable());
   const bool commits = commit_index() >= std::exchange(length_at_last_check_, log_length());
-  if (!stalled || commits || !(config_.pre_votes() || config_.sticky()) || !on(Switch::R9_disk)) return;
-  if (others_who_vote().size() < 2) return;  // there is no majority without this server
+  if (!config_.pre_votes() && !config_.sticky()) return;
+  // With fewer than two other voters, there is no majority without this server.
+  if (!PAXO_RULE(lines_, "check.disk", on(Switch::R9_disk), stalled && !commits && others_who_vote().size() >= 2, "")) return;
   note(Rule::R9, "{s} steps down in term {0}: it cannot commit because its own disk has stalled",
        {note_count("term", term()), note_index("commitIndex", commit_index()), note_index("log length", log_length())});
   become_follower(term(), 0);

@@ -7,35 +7,44 @@ namespace paxoscope::raft {
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::handle_append(ServerId from, const AppendEntries<T>& m) {
   follow(from);
+  PAXO_LINE(lines_, "append.follow", "leader {}", line_server(from));
   const MarkLog& marks = storage_.marks;
   const LogIndex length = log_length();
   const LogIndex last_new = m.previous + m.entries.size();
-  if (last_new < marks.base() || (m.previous < marks.base() && m.entries.empty())) {
+  if (PAXO_IF(lines_, "append.covered", last_new < marks.base() || (m.previous < marks.base() && m.entries.empty()), "")) {
     // All of it is in the snapshot, which is committed and so the leader's too.
     agreed_ = std::max(agreed_, marks.base());
     answer_due_ = true;
     return;
   }
   const LogIndex previous = std::max(m.previous, marks.base());
-  const bool agrees = m.previous < marks.base() || !on(Switch::R3_previous) ||
-                      (m.previous <= length && marks.term_at(m.previous) == m.previous_term);
-  if (!agrees || m.previous > length) return refuse_append(from, m);
+  if (PAXO_IF(lines_, "append.gap", m.previous > length, "{} > {}", m.previous, length)) return refuse_append(from, m);
+  if (m.previous >= marks.base() &&
+      PAXO_RULE(lines_, "append.prev-term", on(Switch::R3_previous), marks.term_at(m.previous) != m.previous_term, "{} ≠ {}",
+                marks.term_at(m.previous), m.previous_term))
+    return refuse_append(from, m);
 
   // The first entry of the message that this log does not hold.
   LogIndex first = previous + 1;
+  PAXO_LINE(lines_, "append.first", "{}", first);
   m.for_each_run([&](const Mark& mark, LogIndex begin, LogIndex end) {
     while (first >= begin && first < end && first <= length && marks.at(first).term == mark.term)
       first = std::min(marks.run_end(first) + 1, end);
   });
-  if (!on(Switch::R3_conflict)) first = previous + 1;
+  // Without the rule, the entries after the message's last one are lost unless they had to go anyway.
+  if (!PAXO_STEP(lines_, "append.skip", on(Switch::R3_conflict), first > last_new && length > last_new, "{} → {}", previous + 1,
+                 first))
+    first = previous + 1;
   const bool conflict = first <= length && (first <= last_new || !on(Switch::R3_conflict));
-  if (conflict) {
+  if (PAXO_IF(lines_, "append.conflict", conflict, "")) {
     if (!fact(first > commit_index(), "a committed entry is never truncated")) return;
     note(Rule::R3, "{s} truncates its log after index {0}: entry {1} conflicts with the leader's, which has a different term",
          {note_index("kept", first - 1), note_index("conflict", first)});
+    PAXO_LINE(lines_, "append.truncate", "{} to {}", first, length);
     cut(first - 1);
   }
   if (first <= last_new) {
+    PAXO_LINE(lines_, "append.append", "{} to {}", first, last_new);
     storage_.log.append(m.entries, static_cast<uint32_t>(first - m.previous - 1));
     bool memberships = false;
     m.for_each_run([&](const Mark& mark, LogIndex begin, LogIndex end) {
@@ -53,7 +62,12 @@ void Raft<T, Log, State, Observer>::handle_append(ServerId from, const AppendEnt
   }
   if (last_new > agreed_) agreed_ = last_new;
   answer_due_ = true;
-  learn_commit(std::min(m.commit, on(Switch::R6_last_new) ? last_new : log_length()));
+  const LogIndex before = commit_index();
+  PAXO_LINE(lines_, "append.leader-commit", "{}", m.commit);
+  const bool capped = PAXO_STEP(lines_, "append.cap", on(Switch::R6_last_new),
+                                std::min(m.commit, log_length()) > std::max(last_new, before), "min({}, {})", m.commit, last_new);
+  learn_commit(std::min(m.commit, capped ? last_new : log_length()));
+  PAXO_LINE(lines_, "append.commit", "{} → {}", before, commit_index());
 }
 
 /// R15: the newest entry here that may agree with the leader's log: not beyond `previous`, nor of a later term.
@@ -80,9 +94,14 @@ LogIndex Raft<T, Log, State, Observer>::last_agreeing(LogIndex index, Term term)
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::handle_heartbeat(ServerId from, const Heartbeat& m) {
   follow(from);
+  PAXO_LINE(lines_, "heartbeat.follow", "leader {}", line_server(from));
+  const LogIndex before = commit_index();
   learn_commit(std::min(m.commit, log_length()));
-  if (!m.wants_answer) return;
-  if (m.match > log_length()) report_lost_entries(from, m.match);
+  PAXO_LINE(lines_, "heartbeat.commit", "{} → {}", before, commit_index());
+  if (PAXO_IF(lines_, "heartbeat.notice", !m.wants_answer, "")) return;
+  if (PAXO_RULE(lines_, "heartbeat.lost", on(Switch::R15_reset), m.match > log_length(), "{} > {}", m.match, log_length()))
+    report_lost_entries(from, m.match);
+  PAXO_LINE(lines_, "heartbeat.reply", "{}, {}\n{}", term(), m.round, agreed_);
   // An answer of ours was lost.
   if (m.match < std::min(agreed_, flushed_length())) reported_ = m.match;
   HeartbeatAnswer& answer = send<HeartbeatAnswer>(from);
@@ -99,7 +118,7 @@ void Raft<T, Log, State, Observer>::report_lost_entries(ServerId leader, LogInde
   answer.match = answer.previous = match;
   answer.hint = log_length();
   answer.hint_term = storage_.marks.last_term();
-  if (on(Switch::R15_reset)) send_after(written_term(), leader, answer);
+  send_after(written_term(), leader, answer);
 }
 
 template <class T, class Log, class State, class Observer>
@@ -116,7 +135,13 @@ void Raft<T, Log, State, Observer>::answer_append() {
   if (role_ != Role::follower || leader_ == 0) return;
   const LogIndex durable = on(Switch::R4_durable) ? flushed_length() : log_length();
   const LogIndex match = std::min(agreed_, durable);
-  if (!(answer_due_ && durable >= agreed_) && match <= reported_) return;
+  if (!(answer_due_ && durable >= agreed_) && match <= reported_) {
+    if (answer_due_) PAXO_LINE(lines_, "append.persist", "waiting for the disk");
+    return;
+  }
+  (void)PAXO_STEP(lines_, "append.persist", on(Switch::R4_durable),
+                  match > flushed_length() || !term_write_.done(storage_.state.durable()), "up to {}", flushed_length());
+  PAXO_LINE(lines_, "append.reply", "{}, true, {}", term(), match);
   AppendAnswer answer;
   answer.match = match;
   send_after(Write::later(term_write_, flush_.write()), leader_, answer);
@@ -130,8 +155,10 @@ void Raft<T, Log, State, Observer>::cut(LogIndex length) {
   storage_.log.truncate(length);
   storage_.marks.truncate(length);
   log_dirty_ = true;
-  if (on(Switch::R4_number)) flush_.cut(length);
-  if (membership_index_ > length && on(Switch::R7_restore)) {
+  if (PAXO_STEP(lines_, "append.unpersist", on(Switch::R4_number),
+                writes_take_time(storage_.state) && flush_.covers_beyond(length), ""))
+    flush_.cut(length);
+  if (membership_index_ > length && PAXO_STEP(lines_, "append.restore", on(Switch::R7_restore), true, "index {}", membership_index_)) {
     find_membership(length);
     note(Rule::R7, "{s} reverts to the configuration at index {0}: the newer one was truncated",
          {note_index("configuration entry", membership_index_)});
@@ -141,7 +168,11 @@ void Raft<T, Log, State, Observer>::cut(LogIndex length) {
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::handle_snapshot(ServerId from, const InstallSnapshot<T>& m) {
   follow(from);
-  if (m.index <= commit_index() && on(Switch::R13_commit)) {
+  // Installing the same snapshot again changes nothing if no entry follows it.
+  if (!on(Switch::R13_commit))
+    PAXO_SKIPPED(lines_, "install.old", m.index <= commit_index() && (m.parts > 1 || m.index != log_length() || m.index != storage_.marks.base()),
+                 "{} ≤ {}", m.index, commit_index());
+  if (on(Switch::R13_commit) && PAXO_IF(lines_, "install.old", m.index <= commit_index(), "{} ≤ {}", m.index, commit_index())) {
     // R13: it is older than what this server knows committed, and that is in the leader's log too.
     if (commit_index() > agreed_) agreed_ = commit_index();
     answer_due_ = true;
@@ -156,7 +187,7 @@ void Raft<T, Log, State, Observer>::handle_snapshot(ServerId from, const Install
       StateOf<T>::merge(incoming_->state, *m.state);
     ++incoming_->next;
   }
-  if (incoming_->next < m.parts) {
+  if (PAXO_IF(lines_, "install.chunk", incoming_->next < m.parts, "{} of {}", incoming_->next, m.parts)) {
     SnapshotAnswer& answer = send<SnapshotAnswer>(from);
     answer.index = m.index;
     answer.next = incoming_->next;
@@ -185,7 +216,7 @@ void Raft<T, Log, State, Observer>::install(SnapshotRef<T> snapshot) {
        {note_index("snapshot", index), note_index("commitIndex", commit_index())});
   keep_durable_snapshot();
   storage_.snapshot = std::move(snapshot);
-  if (keeps) {
+  if (PAXO_IF(lines_, "install.keep", keeps, "")) {
     storage_.log.trim(index);
     storage_.marks.trim(index);
   } else {
@@ -194,7 +225,9 @@ void Raft<T, Log, State, Observer>::install(SnapshotRef<T> snapshot) {
     flush_.cut(0);
     find_membership(index);
   }
-  edit().commit = keeps ? std::max(commit_index(), index) : index;
+  const LogIndex before = commit_index();
+  edit().commit = keeps ? std::max(before, index) : index;
+  PAXO_LINE(lines_, "install.commit", "{} → {}", before, commit_index());
   log_dirty_ = snapshot_dirty_ = true;
   after_commit();
 }

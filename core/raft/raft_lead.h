@@ -14,10 +14,13 @@ void Raft<T, Log, State, Observer>::append(const T& entry, const Mark& mark, con
 
 template <class T, class Log, class State, class Observer>
 Result<Placed, ProposeError<T>> Raft<T, Log, State, Observer>::propose(const T& entry) {
-  if (role_ == Role::leader && transfer_to_ == 0 && waiting_.empty()) {
+  PAXO_LINE(lines_, "request.on", "{}", entry);
+  if (!PAXO_IF(lines_, "request.role", role_ != Role::leader, "leader {}", line_server(leader_)) && transfer_to_ == 0 &&
+      waiting_.empty()) {
     if (log_length() - commit_index() >= config_.max_uncommitted)
       return fail_proposal(entry, std::to_string(config_.max_uncommitted) + " entries are still uncommitted (max_uncommitted); try again later");
     append(entry, Mark{term(), EntryKind::normal, nullptr}, {config_.id, values().incarnation, ++proposed_});
+    PAXO_LINE(lines_, "request.append", "index {}", log_length());
     return Placed{proposed_, term(), log_length()};
   }
   if (waiting_.size() >= config_.max_waiting)
@@ -37,6 +40,7 @@ Result<Placed> Raft<T, Log, State, Observer>::propose_id() {
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::handle_forward(const Forward<T>& m) {
   if (m.hops >= kMaxHops) return;
+  (void)PAXO_IF(lines_, "request.role", role_ != Role::leader, "leader {}", line_server(leader_));
   for (uint32_t i = 0; i < m.entries.size() && waiting_.size() < config_.max_waiting; ++i)
     waiting_.push_back({m.entries[i], m.origin.after(i), m.hops});
 }
@@ -48,6 +52,7 @@ void Raft<T, Log, State, Observer>::append_waiting() {
   const Mark mark{term(), EntryKind::normal, nullptr};
   for (; taken < waiting_.size() && log_length() - commit_index() < config_.max_uncommitted; ++taken)
     append(waiting_[taken].entry, mark, waiting_[taken].origin);
+  if (taken > 0) PAXO_LINE(lines_, "request.append", "index {}", log_length());
   waiting_.erase(waiting_.begin(), waiting_.begin() + static_cast<std::ptrdiff_t>(taken));
 }
 
@@ -73,18 +78,19 @@ void Raft<T, Log, State, Observer>::forward_waiting() {
 
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::handle_append_answer(ServerId from, const AppendAnswer& m) {
-  if (role_ != Role::leader) return;
-  Progress<T>* p = find(from);
-  if (p == nullptr) return;
+  Progress<T>* p = role_ == Role::leader ? find(from) : nullptr;
+  if (PAXO_IF(lines_, "ack.role", p == nullptr, "")) return;
   p->active = true;
-  if (!m.taken) {
-    if (m.match != 0) return reset_match(*p, m);
+  if (PAXO_IF(lines_, "ack.lost", !m.taken && m.match != 0, "")) return reset_match(*p, m);
+  if (PAXO_IF(lines_, "ack.rejected", !m.taken, "")) {
     // An answer to something older says nothing new.
     if (p->mode == Mode::snapshot || m.previous <= p->match) return;
     if (p->mode == Mode::probe && m.previous + 1 != p->next) return;
     const LogIndex agreeing = last_agreeing(std::min(m.hint, log_length()), m.hint_term);
     if (p->mode == Mode::replicate) p->narrow(config_.max_message_entries);
-    p->probe_from(std::max(p->match, std::min(agreeing, m.previous - 1)) + 1);
+    const LogIndex next = std::max(p->match, std::min(agreeing, m.previous - 1)) + 1;
+    PAXO_LINE(lines_, "ack.back", "{} → {}", p->next, next);
+    p->probe_from(next);
     return;
   }
   if (!fact(m.match <= log_length(), "matchIndex never exceeds the leader's log length")) return;
@@ -94,12 +100,14 @@ void Raft<T, Log, State, Observer>::handle_append_answer(ServerId from, const Ap
   }
   p->mode = Mode::replicate;
   p->paused = false;
-  if (m.match <= p->match) return;
+  if (PAXO_IF(lines_, "ack.old", m.match <= p->match, "{} ≤ {}", m.match, p->match)) return;
+  const LogIndex before = p->match;
   p->widen(m.match - p->match, config_.window_entries);
   p->match = m.match;
   follow_round(*p);
   if (p->next <= m.match) p->next = m.match + 1;
-  advance_commit_index();
+  PAXO_LINE(lines_, "ack.match", "{} → {}\n{}", before, p->match, p->next);
+  advance_commit_index(true);
 }
 
 /// R15: a follower has lost entries that it had acknowledged. Lowering matchIndex is always safe, so a duplicate of the
@@ -109,6 +117,7 @@ void Raft<T, Log, State, Observer>::reset_match(Progress<T>& p, const AppendAnsw
   if (p.match < m.match) return;
   note(Rule::R15, "{s} resets {0}'s matchIndex: {0} has lost log entries that it had acknowledged",
        {note_server("follower", p.id), note_index("previous matchIndex", p.match), note_index("its log length", m.hint)});
+  PAXO_LINE(lines_, "ack.reset", "{} → 0", p.match);
   p.match = p.commit_sent = 0;
   p.probe_from(last_agreeing(std::min(m.hint, log_length()), m.hint_term) + 1);
 }
@@ -116,20 +125,23 @@ void Raft<T, Log, State, Observer>::reset_match(Progress<T>& p, const AppendAnsw
 /// R15: the heartbeat was sent after the entries before `next_at_heartbeat`; what the answer lacks of them was lost.
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::handle_heartbeat_answer(ServerId from, const HeartbeatAnswer& m) {
-  if (role_ != Role::leader) return;
-  Progress<T>* p = find(from);
-  if (p == nullptr) return;
+  Progress<T>* p = role_ == Role::leader ? find(from) : nullptr;
+  if (PAXO_IF(lines_, "beat-reply.role", p == nullptr, "")) return;
   p->active = true;
   if (m.round > p->acked_round && m.round <= round_) {
     p->acked_round = m.round;
     confirm_rounds();
   }
   // Answers may take longer than the next heartbeat: one of them at a time is held against what was sent before it.
-  if (!on(Switch::R15_window) || p->heartbeat_round == 0 || m.round < p->heartbeat_round) return;
+  if (p->heartbeat_round == 0 || m.round < p->heartbeat_round) return;
+  const LogIndex had = std::max(p->match, std::min(m.agreed, log_length()));
+  const auto misses_entries_before = [&](LogIndex next) { return p->mode == Mode::replicate && had + 1 < std::min(next, p->next); };
+  if (!on(Switch::R15_window))
+    return PAXO_SKIPPED(lines_, "beat-reply.missing",
+                        m.round == round_ && (p->paused || misses_entries_before(p->next_at_newest_heartbeat)), "has {}", had);
   p->heartbeat_round = 0;
   p->paused = false;
-  const LogIndex had = std::max(p->match, std::min(m.agreed, log_length()));
-  if (p->mode != Mode::replicate || had + 1 >= p->next_at_heartbeat || had + 1 >= p->next) return;
+  if (!PAXO_IF(lines_, "beat-reply.missing", misses_entries_before(p->next_at_heartbeat), "has {}", had)) return;
   note(Rule::R15, "{s} resends the entries after index {0} to {1}: the heartbeat reply shows that they are missing",
        {note_index("follower's last index", had), note_server("follower", from)});
   p->narrow(config_.max_message_entries);
@@ -147,18 +159,32 @@ void Raft<T, Log, State, Observer>::handle_snapshot_answer(ServerId from, const 
   p->paused = false;
 }
 
-/// R5: what a quorum holds durably is committed if it is of this term, and all before it.
 template <class T, class Log, class State, class Observer>
-void Raft<T, Log, State, Observer>::advance_commit_index() {
+LogIndex Raft<T, Log, State, Observer>::majority_index(LogIndex own, bool voters_only) const {
   const auto match_of = [&](ServerId id) -> uint64_t {
-    if (id == config_.id) return own_match();
+    if (id == config_.id) return own;
     const Progress<T>* p = find(id);
     return p == nullptr ? 0 : p->match;
   };
-  const LogIndex reached =
-      on(Switch::R7_members) ? quorum_reached(*membership_, match_of) : reached_with_outsider(*membership_, config_.id, match_of);
-  if (reached <= commit_index() || reached > log_length()) return;
-  if (storage_.marks.at(reached).term != term() && on(Switch::R5_term)) return;
+  return voters_only ? quorum_reached(*membership_, match_of) : reached_with_outsider(*membership_, config_.id, match_of);
+}
+
+/// R5: what a quorum holds durably is committed if it is of this term, and all before it.
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::advance_commit_index(bool after_reply) {
+  const LogIndex reached = majority_index(own_match(), on(Switch::R7_members));
+  if (reached <= commit_index() && !(after_reply && PAXO_TRACING(lines_))) return;
+  if (reached > log_length()) return;
+  (void)PAXO_STEP(lines_, "commit.own", on(Switch::R4_own),
+                  would_commit(reached) && majority_index(flushed_length(), on(Switch::R7_members)) < reached, "{}",
+                  flushed_length());
+  (void)PAXO_STEP(lines_, "commit.voter", on(Switch::R7_members),
+                  would_commit(reached) && majority_index(own_match(), true) < reached, "{}", membership_->votes(config_.id));
+  PAXO_LINE(lines_, "commit.majority", "{}", reached);
+  if (PAXO_IF(lines_, "commit.old", reached <= commit_index(), "{} ≤ {}", reached, commit_index())) return;
+  if (PAXO_RULE(lines_, "commit.term", on(Switch::R5_term), mark_at(reached).term != term(), "{} ≠ {}", mark_at(reached).term, term()))
+    return;
+  PAXO_LINE(lines_, "commit.advance", "{} → {}", commit_index(), reached);
   edit().commit = reached;
   commit_membership_ = membership_;
   moved(Move::commit);
@@ -186,7 +212,11 @@ void Raft<T, Log, State, Observer>::collect_to(Progress<T>& p) {
   p.commit_sent = commit;
   Heartbeat& news = send<Heartbeat>(p.id);
   news.round = round_;
-  news.commit = on(Switch::R6_heartbeat) ? commit : commit_index();
+  PAXO_LINE(lines_, "send.commit", "{}", commit_index());
+  const bool capped =
+      PAXO_STEP(lines_, "send.cap", on(Switch::R6_heartbeat), commit < commit_index(), "min({}, {})", commit_index(), p.match);
+  news.commit = capped ? commit : commit_index();
+  PAXO_LINE(lines_, "send.notice", "{}, {} to {}", term(), news.commit, line_server(p.id));
   news.match = p.match;
   news.wants_answer = false;
 }
@@ -201,7 +231,7 @@ void Raft<T, Log, State, Observer>::send_entries(Progress<T>& p) {
   const LogIndex window_end = p.match + std::min<LogIndex>(p.window, config_.window_entries);
   while (probe || (p.next <= length && p.next <= window_end)) {
     const LogIndex previous = p.next - 1;
-    if (previous < marks.base()) {
+    if (PAXO_IF(lines_, "send.compacted", previous < marks.base(), "{} ≤ {}", p.next, marks.base())) {
       if (!fact(storage_.snapshot != nullptr, "a snapshot covers every compacted entry")) return;
       p.mode = Mode::snapshot;
       p.snapshot = storage_.snapshot;
@@ -222,6 +252,8 @@ void Raft<T, Log, State, Observer>::send_entries(Progress<T>& p) {
     m.previous = previous;
     m.previous_term = marks.term_at(previous);
     m.commit = commit_index();
+    PAXO_LINE(lines_, "send.entries", "f = {}\n{}\n{}\n{}, {}\n{} {}, {}", line_server(p.id), previous, term(), previous,
+              m.previous_term, m.entries.size(), entries_noun(m.entries.size()), m.commit);
     p.commit_sent = std::max(p.commit_sent, std::min(p.match, commit_index()));
     if (probe) {
       p.paused = true;
@@ -244,6 +276,7 @@ void Raft<T, Log, State, Observer>::send_part(Progress<T>& p) {
   m.part = p.part < m.parts ? p.part : m.parts - 1;
   m.state = state_part<T>(p.snapshot, m.part, config_.chunk_items);
   p.paused = true;
+  PAXO_LINE(lines_, "send.snapshot", "{} of {}", m.part + 1, m.parts);
   if (m.part == 0)
     note(Rule::R13, "{s} sends InstallSnapshot to {1}: the entries up to index {0} have been compacted",
          {note_index("snapshot", whole.index), note_server("follower", p.id)});
@@ -254,6 +287,7 @@ template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::send_heartbeats() {
   heartbeat_due_ = false;
   ++round_;
+  PAXO_LINE(lines_, "beat.round", "{} → {}", round_ - 1, round_);
   round_sent_at_[round_ % kRoundsKept] = now_;
   for (Progress<T>& p : progress_) {
     if (p.heartbeat_round == 0) {
@@ -263,8 +297,13 @@ void Raft<T, Log, State, Observer>::send_heartbeats() {
     p.commit_sent = std::min(p.match, commit_index());
     Heartbeat& heartbeat = send<Heartbeat>(p.id);
     heartbeat.round = round_;
-    heartbeat.commit = on(Switch::R6_heartbeat) ? p.commit_sent : commit_index();
+    PAXO_LINE(lines_, "beat.each", "{}\n{}", line_server(p.id), commit_index());
+    const bool capped = PAXO_STEP(lines_, "beat.cap", on(Switch::R6_heartbeat), p.commit_sent < commit_index(), "min({}, {})",
+                                  commit_index(), p.match);
+    heartbeat.commit = capped ? p.commit_sent : commit_index();
     heartbeat.match = p.match;
+    PAXO_LINE(lines_, "beat.send", "{}, {}\n{}, {}", term(), heartbeat.commit, round_, p.match);
+    if constexpr (LineTracerFor<T>::kCompiled) p.next_at_newest_heartbeat = p.next;
   }
   confirm_rounds();
 }

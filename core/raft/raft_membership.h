@@ -21,17 +21,19 @@ void Raft<T, Log, State, Observer>::find_membership(LogIndex upto) {
 /// R7: also a server that an uncommitted change removes: it may be the only one left with a log that can win.
 template <class T, class Log, class State, class Observer>
 bool Raft<T, Log, State, Observer>::may_campaign() const {
-  if (membership_->votes(config_.id)) return true;
-  if (membership_committed() || membership_index_ <= storage_.marks.base() || !on(Switch::R7_removed)) return false;
-  return membership_at(membership_index_ - 1).first->votes(config_.id);
+  if (!PAXO_IF(lines_, "timeout.voter", !membership_->votes(config_.id), "{}", line_value(membership_->voters))) return true;
+  const bool being_removed = !membership_committed() && membership_index_ > storage_.marks.base() &&
+                             membership_at(membership_index_ - 1).first->votes(config_.id);
+  return PAXO_RULE(lines_, "timeout.removed", on(Switch::R7_removed), being_removed, "");
 }
 
 /// R7: one change at a time, and none before an entry of the own term is committed.
 template <class T, class Log, class State, class Observer>
 Result<void> Raft<T, Log, State, Observer>::may_change() const {
   if (role_ != Role::leader) return fail("only the leader can change the membership; ask server " + std::to_string(leader_));
-  if (!membership_committed() && on(Switch::R7_one)) return fail("the previous membership change is not committed yet");
-  if (!committed_in_term() && on(Switch::R7_own_term))
+  if (on(Switch::R7_one) && PAXO_IF(lines_, "change.one", !membership_committed(), "{} > {}", membership_index_, commit_index()))
+    return fail("the previous membership change is not committed yet");
+  if (on(Switch::R7_own_term) && PAXO_IF(lines_, "change.term", !committed_in_term(), ""))
     return fail("the leader has not yet committed an entry in its term; try again in a moment");
   if (transfer_to_ != 0) return fail("a leadership transfer is in progress; ask the new leader");
   return {};
@@ -39,6 +41,9 @@ Result<void> Raft<T, Log, State, Observer>::may_change() const {
 
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::append_membership(Membership next) {
+  // Skipping a check of may_change() has an effect only when a configuration is appended.
+  if (!on(Switch::R7_one)) PAXO_SKIPPED(lines_, "change.one", !membership_committed(), "{} > {}", membership_index_, commit_index());
+  if (!on(Switch::R7_own_term)) PAXO_SKIPPED(lines_, "change.term", !committed_in_term(), "");
   next.number = membership_->number + 1;
   auto shared = std::make_shared<const Membership>(std::move(next));
   append(T{}, Mark{term(), EntryKind::membership, shared});
@@ -83,7 +88,8 @@ Result<void> Raft<T, Log, State, Observer>::change_membership(std::span<const Ch
   if (!next) return tl::unexpected<Error>(next.error());
   if (wanted_)
     if (Result<void> room = room_for(*next, *wanted_); !room) return room;
-  if (next->joint() && !on(Switch::R7_joint)) next = leave_joint(*next);
+  const bool joint = PAXO_RULE(lines_, "change.joint", on(Switch::R7_joint), next->joint(), "{}", line_value(next->voters));
+  if (next->joint() && !joint) next = leave_joint(*next);
   append_membership(std::move(*next));
   return {};
 }
@@ -93,6 +99,7 @@ Result<void> Raft<T, Log, State, Observer>::reconfigure(const Servers& voters) {
   if (role_ != Role::leader) return fail("only the leader can change the membership; ask server " + std::to_string(leader_));
   if (voters.empty()) return fail("the change would leave no voters");
   if (Result<void> room = room_for(*membership_, voters); !room) return room;
+  PAXO_LINE(lines_, "change.on", "{}", line_value(voters));
   wanted_ = voters;
   return {};
 }
@@ -108,8 +115,8 @@ void Raft<T, Log, State, Observer>::follow_round(Progress<T>& p) {
 }
 
 template <class T, class Log, class State, class Observer>
-bool Raft<T, Log, State, Observer>::caught_up(ServerId id) const {
-  if (!on(Switch::R10_caught_up) || id == config_.id) return true;
+bool Raft<T, Log, State, Observer>::has_caught_up(ServerId id) const {
+  if (id == config_.id) return true;
   const Progress<T>* p = find(id);
   return p != nullptr && p->mode == Mode::replicate && p->caught_up;
 }
@@ -123,15 +130,15 @@ void Raft<T, Log, State, Observer>::go_on_reconfiguring() {
   bool waits = false;
   for (ServerId id : *wanted_) {
     if (!membership_->has(id)) missing.push_back({ChangeKind::add_learner, id});
-    waits = waits || (!membership_->votes(id) && !caught_up(id));
+    waits = waits || (!membership_->votes(id) && !has_caught_up(id));
   }
-  if (!missing.empty() && on(Switch::R10_caught_up)) {
+  if (PAXO_RULE(lines_, "change.catch-up", on(Switch::R10_caught_up), waits || !missing.empty(), "")) {
+    if (missing.empty()) return;
     Result<Membership> next = simple_change(*membership_, missing);
     if (fact(next.has_value(), "an accepted membership change stays within the server limit"))
       append_membership(std::move(*next));
     return;
   }
-  if (waits) return;
   const std::vector<Change> changes = changes_to(*membership_, *wanted_);
   wanted_.reset();
   if (!changes.empty())
@@ -144,8 +151,10 @@ void Raft<T, Log, State, Observer>::after_commit() {
   if (role_ != Role::leader) return;
   if (membership_committed()) {
     if (membership_->joint() && membership_->auto_leave) {
+      PAXO_LINE(lines_, "change.leave", "index {}\n{}", membership_index_, line_value(membership_->voters));
       append_membership(*leave_joint(*membership_));
-    } else if (!membership_->joint() && !membership_->votes(config_.id) && on(Switch::R7_step_down)) {
+    } else if (!membership_->joint() && !membership_->votes(config_.id) &&
+               PAXO_STEP(lines_, "change.step-down", on(Switch::R7_step_down), true, "index {}", membership_index_)) {
       note(Rule::R7, "{s} steps down: its removal is committed at index {0}", {note_index("configuration entry", membership_index_)});
       // The others learn of the commit before they miss their leader.
       for (Progress<T>& p : progress_) send_entries(p);
@@ -163,6 +172,7 @@ Result<void> Raft<T, Log, State, Observer>::transfer_leadership(ServerId to) {
   if (to == config_.id) return fail("server " + std::to_string(to) + " is already the leader");
   if (!membership_->votes(to)) return fail("server " + std::to_string(to) + " is not a voter, so it cannot become leader");
   if (transfer_to_ != 0) return fail("leadership is already being transferred to server " + std::to_string(transfer_to_));
+  PAXO_LINE(lines_, "transfer.on", "{}", line_server(to));
   transfer_to_ = to;
   timeout_now_due_ = true;
   election_elapsed_ = 0;
@@ -174,7 +184,7 @@ Result<void> Raft<T, Log, State, Observer>::transfer_leadership(ServerId to) {
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::send_timeout_now() {
   const Progress<T>* p = find(transfer_to_);
-  if (p == nullptr || p->match < log_length()) return;
+  if (p == nullptr || !PAXO_IF(lines_, "transfer.ready", p->match >= log_length(), "{} = {}", p->match, log_length())) return;
   timeout_now_due_ = false;
   timeout_now_sent_ = true;
   send<TimeoutNow>(transfer_to_);

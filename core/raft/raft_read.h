@@ -8,6 +8,7 @@ Result<uint64_t> Raft<T, Log, State, Observer>::read() {
   if (own_reads_.size() >= config_.max_waiting)
     return fail(std::to_string(config_.max_waiting) + " reads are already pending (max_waiting); try again later");
   const uint64_t ticket = static_cast<uint64_t>(values().incarnation) << 32 | next_read_++;
+  PAXO_LINE(lines_, "read.on", "");
   own_reads_.push({ticket, 0, 0});
   return ticket;
 }
@@ -18,6 +19,7 @@ std::vector<ReadReady> Raft<T, Log, State, Observer>::take_reads() {
   for (; !own_reads_.empty(); own_reads_.pop()) {
     const OwnRead& read = own_reads_.front();
     if (read.ready_at == 0 || read.ready_at > commit_index() + 1) break;
+    PAXO_LINE(lines_, "read.answer", "{}", read.ready_at - 1);
     ready.push_back({read.ticket, read.ready_at - 1});
   }
   return ready;
@@ -35,7 +37,7 @@ void Raft<T, Log, State, Observer>::route_reads() {
     newest = read.ticket;
   }
   if (newest == 0) return;
-  if (role_ == Role::leader)
+  if (!PAXO_IF(lines_, "read.role", role_ != Role::leader, "leader {}", line_server(leader_)))
     accept_read(config_.id, newest);
   else
     outbox_.send_after(start_write_.number(), {config_.id, leader_, 0, ReadRequest{newest}});
@@ -54,7 +56,7 @@ void Raft<T, Log, State, Observer>::accept_read(ServerId from, uint64_t ticket) 
   for (const PendingRead& read : pending_reads_)
     if (read.from == from && read.ticket == ticket) return;
   PendingRead read{from, ticket, 0, 0, false};
-  if (config_.reads == ReadPath::log) {
+  if (PAXO_IF(lines_, "read.log", config_.reads == ReadPath::log, "")) {
     append(T{}, Mark{term(), EntryKind::no_op, nullptr});
     read.logged = true;
     read.index = log_length();
@@ -67,20 +69,24 @@ void Raft<T, Log, State, Observer>::accept_read(ServerId from, uint64_t ticket) 
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::settle_reads() {
   if (pending_reads_.empty()) return;
-  const bool may_serve = committed_in_term() || !on(Switch::R12_term);
-  const bool leased = may_serve && lease_holds();
+  const bool leased = lease_holds();
   std::erase_if(pending_reads_, [&](PendingRead& read) {
     if (read.logged) {
       if (read.index > commit_index()) return false;
     } else {
-      if (!may_serve) return false;
+      if (PAXO_RULE(lines_, "read.term", on(Switch::R12_term), !committed_in_term(), "")) return false;
+      if (config_.reads == ReadPath::lease && (transfer_to_ != 0 || timeout_now_sent_))
+        (void)PAXO_STEP(lines_, "read.transfer", on(Switch::R11_lease), leased, "");
       if (read.round == 0) {
         read.index = commit_index();
+        PAXO_LINE(lines_, "read.index", "{}", read.index);
         // R12: heartbeats that left before the read may have been answered before another leader took over.
         read.round = on(Switch::R12_round) ? round_ + 1 : round_;
-        if (!leased && on(Switch::R12_round)) heartbeat_due_ = true;
+        if (!leased && PAXO_STEP(lines_, "read.round", on(Switch::R12_round), true, "{}", round_ + 1)) heartbeat_due_ = true;
       }
-      if (!leased && confirmed_round_ < read.round) return false;
+      if (!PAXO_IF(lines_, "read.lease", leased, "") &&
+          PAXO_IF(lines_, "read.confirm", confirmed_round_ < read.round, "{} < {}", confirmed_round_, read.round))
+        return false;
     }
     answer_read(read);
     return true;
@@ -92,6 +98,7 @@ void Raft<T, Log, State, Observer>::answer_read(const PendingRead& read) {
   note(Rule::R12, read.logged ? "{s} answers {1}'s read: the read's log entry, at index {0}, is committed"
                               : "{s} answers {1}'s read: it has confirmed that it is still leader, and the read index is {0}",
        {note_index("index", read.index), note_server("requested by", read.from)});
+  PAXO_LINE(lines_, "read.reply", "{} to {}", read.index, line_server(read.from));
   if (read.from == config_.id) {
     handle_read_answer({read.ticket, read.index});
     return;
@@ -116,11 +123,20 @@ void Raft<T, Log, State, Observer>::confirm_rounds() {
     const Progress<T>* p = find(id);
     return p == nullptr ? 0 : p->acked_round;
   });
-  if (confirmed <= confirmed_round_ || confirmed > round_) return;
+  if (!PAXO_IF(lines_, "round.new", confirmed > confirmed_round_ && confirmed <= round_, "")) return;
+  PAXO_LINE(lines_, "round.confirm", "{} → {}", confirmed_round_, confirmed);
   confirmed_round_ = confirmed;
   if (round_ - confirmed < kRoundsKept) {
-    const uint64_t since = on(Switch::R12_send) ? round_sent_at_[confirmed % kRoundsKept] : now_;
+    const uint64_t sent_at = round_sent_at_[confirmed % kRoundsKept];
+    const uint64_t since = on(Switch::R12_send) ? sent_at : now_;
     lease_until_ = std::max(lease_until_, since + config_.lease_ticks());
+    if (PAXO_TRACING(lines_) && config_.reads == ReadPath::lease) {
+      (void)PAXO_STEP(lines_, "lease.start", on(Switch::R12_send), since != sent_at, "{} ms", sent_at);
+      PAXO_LINE(lines_, "lease.length", "{} ms", config_.election_ticks);
+      (void)PAXO_STEP(lines_, "lease.drift", on(Switch::R12_drift), config_.clock_drift_permille != 0, "{} → {}",
+                      config_.election_ticks, config_.lease_ticks());
+      PAXO_LINE(lines_, "lease.extend", "{} ms", lease_until_);
+    }
   }
   settle_reads();
 }

@@ -188,6 +188,7 @@ class BasicRaftReplica final
       return tl::unexpected<Error>(taken.error());
     return 0;
   }
+  void trace_lines(LineTracer tracer) override { server_.server().trace_lines(tracer); }
   ServerSet learners() const override { return set_of(raft().membership()->learners); }
   Result<void> set_learners(ServerSet wanted) override {
     const ServerSet removed = learners() & ~wanted;
@@ -270,7 +271,12 @@ class BasicRaftProtocol final : public CodedProtocol<T, raft::Message<T>, BasicR
               .message_kinds = std::variant_size_v<raft::Body<T>>,
               .message_names = kMessages,
               .supports = {.first_leader = true, .election_timeout = true, .message_entries = true, .empty_probes = true,
-                           .log_reads = true, .lease_reads = check_quorum}},
+                           .log_reads = true, .lease_reads = check_quorum},
+              .pseudo_code = raft::pseudo_code(),
+              .code_features = pre_vote && check_quorum ? "prevote checkquorum loyal-followers"
+                               : pre_vote               ? "prevote loyal-followers"
+                               : check_quorum           ? "checkquorum loyal-followers"
+                                                        : ""},
         pre_vote_(pre_vote) {}
   /// The same, whose servers keep their steps: BasicRaftReplica::raft().steps().
   BasicRaftProtocol traced() const {
@@ -309,6 +315,8 @@ class BasicRaftProtocol final : public CodedProtocol<T, raft::Message<T>, BasicR
     auto service = BasicRaftReplica<T>::Service::with(own, std::move(storage));
     if (!service) return tl::unexpected<Error>(service.error());
     auto replica = std::make_unique<BasicRaftReplica<T>>(std::move(*service), start);
+    replica->trace_lines(start.lines);
+    replica->raft().trace_start();
     if (fresh && start.options.leads_first) replica->fire("election");
     return replica;
   }

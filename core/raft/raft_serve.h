@@ -58,13 +58,15 @@ void Raft<T, Log, State, Observer>::pass_quiet_ticks(uint32_t ticks) {
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::fire_election() {
   if (role_ != Role::leader) {
+    PAXO_LINE(lines_, "timeout.on", "term {}", term());
     // A timer that somebody else fires keeps no time, and leases rest on followers that do.
-    if (config_.reads == ReadPath::lease && config_.sticky() && hears_leader())
+    if (PAXO_IF(lines_, "timeout.lease", config_.reads == ReadPath::lease && config_.sticky() && hears_leader(), ""))
       return note(Rule::R12, "{s} does not start an election: the leader's lease requires it to wait a full election timeout", {});
     return campaign(false);
   }
   election_elapsed_ = 0;
-  if (transfer_to_ != 0 && on(Switch::R11_abort)) {
+  PAXO_LINE(lines_, "check.on", "term {}", term());
+  if (PAXO_RULE(lines_, "check.transfer", on(Switch::R11_abort), transfer_to_ != 0, "{}", line_server(transfer_to_))) {
     note(Rule::R11, "{s} aborts the leadership transfer: {0} did not take over in time", {note_server("to", transfer_to_)});
     transfer_to_ = 0;
     timeout_now_due_ = false;
@@ -77,13 +79,17 @@ template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::fire_heartbeat() {
   heartbeat_elapsed_ = 0;
   if (role_ != Role::leader) return;
+  PAXO_LINE(lines_, "beat.on", "term {}", term());
   heartbeat_due_ = true;
   timeout_now_due_ = transfer_to_ != 0;
 }
 
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::handle(const Message<T>& m) {
-  if (m.to != config_.id || m.from == 0 || m.from == config_.id || !take_term(m)) return;
+  if (m.to != config_.id || m.from == 0 || m.from == config_.id) return;
+  if constexpr (LineTracerFor<T>::kCompiled)
+    if (PAXO_TRACING(lines_)) trace_arrival(lines_, m);
+  if (!take_term(m)) return;
   std::visit(Overloaded{[&](const AppendEntries<T>& body) { handle_append(m.from, body); },
                         [&](const AppendAnswer& body) { handle_append_answer(m.from, body); },
                         [&](const Heartbeat& body) { handle_heartbeat(m.from, body); },
@@ -123,7 +129,10 @@ void Raft<T, Log, State, Observer>::absorb_durable() {
 }
 
 template <class T, class Log, class State, class Observer>
-void Raft<T, Log, State, Observer>::storage_progress() { absorb_durable(); }
+void Raft<T, Log, State, Observer>::storage_progress() {
+  PAXO_LINE(lines_, "disk.on", "write {}", storage_.state.durable());
+  absorb_durable();
+}
 
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::take_outgoing(std::vector<Message<T>>& out) {
@@ -177,6 +186,7 @@ Result<SnapshotFuture> Raft<T, Log, State, Observer>::perform_snapshot(LogIndex 
   if (membership->voters.empty())
     return fail("the configuration at index " + std::to_string(upto) +
                 " is not known here; the snapshot must include the entry that added this server");
+  PAXO_LINE(lines_, "snapshot.take", "{}", upto);
   keep_durable_snapshot();
   storage_.snapshot = fold<T, StorageArgument<Log>, State>(storage_, upto, std::move(membership), membership_index);
   storage_.log.trim(upto);

@@ -92,6 +92,7 @@ class CommitReplica final : public CodedReplica<Command, CommitReplica, Server, 
     describe_server(server_, tick_us_, window, view);
   }
   void fire(std::string_view) override { server_.fire_timer(); }
+  void trace_lines(LineTracer tracer) override { server_.trace_lines(tracer); }
 };
 
 class CommitProtocol final : public CodedProtocol<Command, Message, CommitDurable, Storage> {
@@ -116,7 +117,8 @@ class CommitProtocol final : public CodedProtocol<Command, Message, CommitDurabl
         .timers = kTimers,
         .message_kinds = std::variant_size_v<Body>,
         .message_names = kMessageNames,
-        .supports = {.election_timeout = true, .resend = true, .log_reads = true}};
+        .supports = {.election_timeout = true, .resend = true, .log_reads = true},
+        .pseudo_code = pseudo_code()};
     return kInfo;
   }
   std::unique_ptr<Durable<Command>> empty() const override {
@@ -132,7 +134,8 @@ class CommitProtocol final : public CodedProtocol<Command, Message, CommitDurabl
                         .resend_ticks = start.options.resend_ticks,
                         .forgotten_starts = start.forgotten_starts,
                         .switches = start.switches,
-                        .explain = start.explain};
+                        .explain = start.explain,
+                        .lines = start.lines};
     Storage storage(start.synchronous);
     storage.edit() = static_cast<const CommitDurable&>(durable).state();
     return std::make_unique<CommitReplica>(Server(config, std::move(storage)), start);

@@ -14,5 +14,7 @@ enum class Switch : uint8_t { T1_durable, T1_alone, T2_all, T2_durable, T3_done,
 std::span<const RuleInfo> rules();
 /// Returns the switches, indexed by Switch.
 std::span<const SwitchInfo> switches();
+/// Returns the pseudo-code, in the format of view/pseudo_code.h.
+const char* pseudo_code();
 
 }  // namespace paxoscope::two_phase_commit

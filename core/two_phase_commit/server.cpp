@@ -15,7 +15,8 @@ Result<uint64_t> Server::propose(const Command& command) {
   if (requests_.size() >= kMaxRequests || (is_coordinator() && !coordinator_.submit(command)))
     return fail("too many transactions are waiting at this server; try again later");
   Request& request = requests_.emplace_back(Request{next_request_++, command.identity()});
-  if (!is_coordinator()) {
+  PAXO_LINE(site_.lines(), "request.on", "{}", command);
+  if (PAXO_IF(site_.lines(), "request.role", !is_coordinator(), "")) {
     // The incarnation must be on disk first, or a restart could reuse this ID.
     const ForwardId id{site_.state().incarnation, request.number};
     site_.send_when_durable(server_bit(config().coordinator()), Forward{id, command});

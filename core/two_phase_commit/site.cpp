@@ -54,6 +54,7 @@ void Site::send_when_durable(ServerSet receivers, const Body& body, Switch rule)
 }
 
 void Site::completed(uint64_t write) {
+  PAXO_LINE(lines(), "disk.on", "write {}", write);
   storage_.set_durable(write);
   advance_decided();
 }

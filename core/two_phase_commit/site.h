@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "replica/line_tracer.h"
 #include "storage/outbox.h"
 #include "storage/storage.h"
 #include "two_phase_commit/messages.h"
@@ -24,6 +25,7 @@ struct Config {
   uint32_t forgotten_starts = 0;  ///< See Start::forgotten_starts.
   SwitchSet switches = {};
   bool explain = false;
+  LineTracer lines = {};
 
   /// The member with the lowest ID is the coordinator, permanently.
   ServerId coordinator() const { return first_of(members); }
@@ -38,6 +40,10 @@ class Site {
   const Config& config() const { return config_; }
   bool enabled(Switch rule) const { return config_.switches.on(static_cast<uint8_t>(rule)); }
 
+  /// Returns the tracer that receives the executed lines of pseudo_code.cpp.
+  const LineTracer& lines() const { return config_.lines; }
+  void trace_lines(LineTracer tracer) { config_.lines = tracer; }
+
   uint64_t now() const { return now_; }
   void advance_clock(uint32_t ticks) { now_ += ticks; }
 
@@ -47,6 +53,10 @@ class Site {
   PersistentState& edit();
   /// Returns the number of the write that holds every change so far.
   uint64_t newest_write() const { return storage_.written() + (dirty_ ? 1 : 0); }
+  /// Returns whether `send_when_durable` would have to wait for the disk.
+  bool has_unwritten_changes() const {
+    return !storage_.synchronous() && newest_write() > storage_.durable();
+  }
   /// Returns how many outcomes are on disk. Only these are applied or reported to clients.
   TransactionId decided() const { return decided_; }
 

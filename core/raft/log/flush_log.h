@@ -26,6 +26,12 @@ class FlushLog {
     else
       pending_.back() = {write, length};  // the later write covers the earlier one
   }
+  /// Returns whether any write, durable or pending, covers entries after index `length`.
+  bool covers_beyond(LogIndex length) const {
+    for (const Flush& flush : pending_)
+      if (flush.length > length) return true;
+    return last_.length > length;
+  }
   void cut(LogIndex length) {
     if (last_.length > length) last_.length = length;
     for (Flush& flush : pending_)

@@ -1,0 +1,316 @@
+// Raft's pseudo-code, in the format of view/pseudo_code.h. The hooks with these ids are in the raft_*.h
+// files.
+#include "raft/rules.h"
+
+namespace paxoscope::raft {
+
+const char* pseudo_code() {
+  return R"code(
+== Election timeout
+on election timeout:                         @ timeout.on R1
+if the leader's lease may rely on me:        @ timeout.lease R12 ?checkquorum
+  return                                     @ then ?checkquorum
+restart the election timer                   @ timeout.restart
+# Only voters start elections
+if I am not a voter:                         @ timeout.voter R7
+  if my removal is uncommitted:              @ timeout.removed R7.removed "would have started an election"
+    act as a voter                           @ then
+  else: return                               @ else
+# First check that I could win ?prevote
+send PreVote(currentTerm + 1, me,            @ timeout.prevote R8.prevote "would have sent PreVote first" ?prevote
+    log.last.index, log.last.term)
+become pre-candidate and return
+# Start an election
+currentTerm ← currentTerm + 1                @ elect.term R1
+votedFor ← me; become candidate              @ elect.vote R1
+persist(currentTerm, votedFor)               @ elect.persist R1.durable "would have waited for the disk"
+send RequestVote(currentTerm, me,            @ elect.send R1
+    log.last.index, log.last.term)
+
+== PreVote handler ?prevote
+on PreVote(term, candidateId,                @ prevote.on R8
+    lastLogIndex, lastLogTerm):
+# A pre-vote changes neither currentTerm nor votedFor
+if term ≤ currentTerm:                       @ prevote.stale R8
+  refuse and return                          @ then
+if I heard from a leader recently:           @ prevote.leader R8
+  refuse and return                          @ then
+if my log is more up-to-date:                @ prevote.log R2
+  refuse and return                          @ then
+reply(term, voteGranted = true)              @ prevote.grant R8
+
+== RequestVote handler
+on RequestVote(term, candidateId,            @ vote.on
+    lastLogIndex, lastLogTerm):
+# Compare terms
+if term < currentTerm:                       @ vote.stale R1
+  refuse and return                          @ then
+if term > currentTerm:                       @ vote.newer R1
+  if I heard from a leader recently:         @ vote.sticky R9.sticky "would have ignored the request" ?checkquorum
+    ignore the request and return            @ then ?checkquorum
+  currentTerm ← term                         @ vote.adopt
+  votedFor ← null; become follower
+answer even if I am only a learner           @ vote.learner R10.vote "would have answered"
+# At most one vote per term
+if votedFor not in {null, candidateId}       @ vote.once R1.once "would have refused"
+    or this term has a leader:
+  refuse and return                          @ then
+# Is the candidate's log at least as up-to-date?
+if lastLogTerm < log.last.term:              @ vote.log-term R2.uptodate "would have refused"
+  refuse and return                          @ then
+if lastLogTerm = log.last.term and           @ vote.log-index R2.uptodate "would have refused"
+    lastLogIndex < log.last.index:
+  refuse and return                          @ then
+# Grant the vote
+votedFor ← candidateId                       @ vote.grant R1
+restart the election timer
+persist(currentTerm, votedFor)               @ vote.persist R1.durable "would have waited for the disk"
+reply(currentTerm, voteGranted = true)       @ vote.reply
+
+== RequestVote reply handler
+on RequestVote reply(term, granted):         @ tally.on
+checkTerm(term)
+on PreVote reply(term, granted):             @ tally.prevote-on R8 ?prevote
+checkTerm(term)
+if I am not awaiting it: return              @ tally.role
+# Count the votes; mine counts once it is persisted
+if too many voters have refused:             @ tally.lost R1
+  become follower and return                 @ then
+if no majority has granted: return           @ tally.pending R1
+if I am a pre-candidate:                     @ tally.prevote R8 ?prevote
+  start an election and return               @ then ?prevote
+# Take office
+become leader                                @ lead.become R1
+nextIndex[] ← log.last.index + 1
+matchIndex[] ← 0
+append a no-op in currentTerm                @ lead.no-op R5.noop "would have appended a no-op"
+
+== Client request and replication
+on client request(command):                  @ request.on
+on Forward(commands):                        @ request.forwarded R15
+if I am not the leader:                      @ request.role R15
+  forward to the leader, once known          @ then
+# A leader that is handing over holds commands back
+append (command, currentTerm) to log         @ request.append R3
+# The leader sends each follower f what it lacks
+if nextIndex[f] has been compacted:          @ send.compacted R13
+  send InstallSnapshot, chunk by chunk       @ send.snapshot R13
+else:                                        @ send.entries R3
+  prev ← nextIndex[f] − 1
+  send AppendEntries(currentTerm,
+      prev, log[prev].term,
+      log[prev + 1 ..], commitIndex)
+# With no entries to send, it announces new commits
+c ← commitIndex                              @ send.commit R6
+c ← min(c, matchIndex[f])                    @ send.cap R6.heartbeat "would have sent a lower index"
+send Heartbeat(currentTerm, c) to f          @ send.notice R6
+
+== AppendEntries handler
+on AppendEntries(term, prevLogIndex,         @ append.on
+    prevLogTerm, entries, leaderCommit):
+# Compare terms
+if term < currentTerm:                       @ append.stale R1
+  reply Refused(currentTerm)                 @ append.refuse R9.free "would have told the old leader"
+  return                                     @ then
+if term > currentTerm:                       @ append.newer R1
+  currentTerm ← term                         @ append.adopt
+  votedFor ← null; become follower
+restart the election timer                   @ append.follow
+if my snapshot covers entries: return        @ append.covered R13
+# Consistency check
+if prevLogIndex > log.last.index:            @ append.gap R3
+  reject with a hint and return              @ then
+if log[prevLogIndex].term ≠ prevLogTerm:     @ append.prev-term R3.previous "would have rejected the entries"
+  reject with a hint and return              @ then
+# Delete only entries that conflict
+i ← prevLogIndex + 1                         @ append.first R3
+advance i past matching entries              @ append.skip R3.conflict "would have kept the matching entries"
+if log[i] is to be replaced:                 @ append.conflict R3
+  delete log[i ..]                           @ append.truncate R3
+  stop counting log[i ..] as persisted       @ append.unpersist R4.number "would have waited for the new entries' write"
+  undo any deleted configuration             @ append.restore R7.restore "would have restored the older configuration"
+append the entries from index i on           @ append.append R3
+# Commit only what is known to match the leader's log
+N ← leaderCommit                             @ append.leader-commit R6
+N ← min(N, index of last new entry)          @ append.cap R6.last_new "would have committed less"
+commitIndex ← max(commitIndex, N)            @ append.commit R6
+persist(log)                                 @ append.persist R4.durable "would have waited for the disk"
+reply(currentTerm, success, index)           @ append.reply R4
+
+== AppendEntries reply handler
+on AppendEntries reply(term, success,        @ ack.on
+    index) from follower f:
+checkTerm(term)
+if I am not f's leader: return               @ ack.role
+if f reports that it lost entries:           @ ack.lost R15
+  matchIndex[f] ← 0; start again             @ ack.reset R15
+if not success:                              @ ack.rejected R3
+  move nextIndex[f] back to f's hint         @ ack.back R3
+  return                                     @ then
+if index ≤ matchIndex[f]: return             @ ack.old
+matchIndex[f] ← index                        @ ack.match R4
+nextIndex[f] ← at least index + 1
+# Count replicas; this also follows my own disk writes
+count my log only once it is persisted       @ commit.own R4.own "would not have committed yet"
+count myself only if I am a voter            @ commit.voter R7.members "would not have committed yet"
+N ← highest index on a majority              @ commit.majority R5
+if N ≤ commitIndex: return                   @ commit.old R5
+# Only entries of this term commit by counting
+if log[N].term ≠ currentTerm:                @ commit.term R5.term "would not have committed"
+  return                                     @ then
+commitIndex ← N                              @ commit.advance R5
+
+== Heartbeat timer
+on heartbeat timer, at the leader:           @ beat.on
+round ← round + 1                            @ beat.round R12
+for each follower f:                         @ beat.each
+  c ← commitIndex
+  c ← min(c, matchIndex[f])                  @ beat.cap R6.heartbeat "would have sent a lower index"
+  send Heartbeat(currentTerm, c,             @ beat.send R6
+      round, matchIndex[f]) to f
+
+== Heartbeat handler
+on Heartbeat(term, leaderCommit,             @ heartbeat.on
+    round, matchIndex):
+checkTerm(term)
+restart the election timer                   @ heartbeat.follow
+commitIndex ← max(commitIndex,               @ heartbeat.commit R6
+    min(leaderCommit, log.last.index))
+if it only announces a commit: return        @ heartbeat.notice
+# My disk may have lost entries that I acknowledged
+if matchIndex > log.last.index:              @ heartbeat.lost R15.reset "would have reported the loss"
+  report the loss to the leader              @ then
+reply(currentTerm, round,                    @ heartbeat.reply R12
+    last index known to match)
+
+== Heartbeat reply handler
+on Heartbeat reply(term, round, index)       @ beat-reply.on
+    from follower f:
+checkTerm(term)
+if I am not f's leader: return               @ beat-reply.role
+# A majority confirms that I am still the leader
+if a majority has answered a new round:      @ round.new R12
+  confirmedRound ← that round                @ round.confirm R12
+  # With lease reads, extend the lease ?checkquorum
+  start ← when that round was sent           @ lease.start R12.send "would have ended the lease earlier" ?checkquorum
+  length ← minimum election timeout          @ lease.length R12 ?checkquorum
+  shorten length for clock drift             @ lease.drift R12.drift "would have ended the lease earlier" ?checkquorum
+  leaseEnd ← start + length                  @ lease.extend R12 ?checkquorum
+# Retransmit what was sent before the heartbeat and lost
+if f is missing such entries:                @ beat-reply.missing R15.window "would have sent them again"
+  nextIndex[f] ← index + 1                   @ then
+
+== Term check
+checkTerm(term):                             @ term.on R1
+if term < currentTerm:                       @ term.stale R1
+  send an old leader Refused(currentTerm)    @ term.refuse R9.free "would have told the old leader"
+  drop the message                           @ then
+if term > currentTerm:                       @ term.newer R1
+  if it grants a pre-vote: return            @ term.prevote R8 ?prevote
+  currentTerm ← term                         @ term.adopt R1
+  votedFor ← null; become follower
+# Refused carries nothing but a newer term
+on Refused(term):                            @ term.refused R9
+checkTerm(term)
+
+== Leader's election timer
+on election timeout, at the leader:          @ check.on
+if a transfer is still in progress:          @ check.transfer R11.abort "would have abandoned the transfer"
+  abandon the transfer                       @ then
+# CheckQuorum ?checkquorum
+if no majority has replied since the         @ check.quorum R9.quorum "would have stepped down" ?checkquorum
+    last election timeout:
+  become follower                            @ then ?checkquorum
+# Followers that hear from me will not replace me ?loyal-followers
+if my stalled disk blocks commits:           @ check.disk R9.disk "would have stepped down" ?loyal-followers
+  become follower                            @ then ?loyal-followers
+
+== Read request
+on read request:                             @ read.on R12
+if I am not the leader:                      @ read.role R12
+  send ReadIndex to the leader               @ then
+on ReadIndex, at the leader:                 @ read.forwarded R12
+if reads go through the log:                 @ read.log R12
+  append a no-op; reply once it commits      @ then
+# A new leader does not know commitIndex yet
+if nothing of currentTerm is committed:      @ read.term R12.term "would have waited"
+  wait                                       @ then
+ignore my lease during a transfer            @ read.transfer R11.lease "would not have used the lease" ?checkquorum
+readIndex ← commitIndex                      @ read.index R12
+# Confirm that I am still the leader
+if my lease holds: reply at once             @ read.lease R12 ?checkquorum
+start a new heartbeat round                  @ read.round R12.round "would have waited for a new round"
+if confirmedRound < that round: wait         @ read.confirm R12
+reply(readIndex)                             @ read.reply R12
+# At the server that the client asked
+on ReadIndex reply(readIndex):               @ read.reply-on R12
+answer once readIndex is applied             @ read.answer R12
+
+== Membership change
+on reconfigure(voters), at the leader:       @ change.on R7
+# One change at a time
+if the last change is uncommitted:           @ change.one R7.one "would have waited"
+  wait                                       @ then
+if nothing of currentTerm is committed:      @ change.term R7.own_term "would have waited"
+  wait                                       @ then
+# New servers catch up as learners
+if a new voter has not caught up:            @ change.catch-up R10.caught_up "would have waited"
+  add it as a learner and wait               @ then
+# A configuration takes effect when it is appended
+if more than one voter changes:              @ change.joint R7.joint "would have used joint consensus"
+  append C(old,new) to log                   @ then
+else: append C(new) to log                   @ else
+once C(old,new) is committed:                @ change.leave R7
+  append C(new) to log
+once a C(new) without me is committed:       @ change.step-down R7.step_down "would have stepped down"
+  become follower
+
+== Leadership transfer
+on transfer to f, at the leader:             @ transfer.on R11
+stop appending commands
+if matchIndex[f] = log.last.index:           @ transfer.ready R11
+  send TimeoutNow(currentTerm) to f          @ then
+# At the new leader
+on TimeoutNow(term):                         @ transfer.timeout-now R11
+checkTerm(term)
+start an election at once                    @ transfer.elect R11
+
+== Snapshots
+on take snapshot(index):                     @ snapshot.take R13
+replace log[.. index] with a snapshot
+# At a follower that needs compacted entries
+on InstallSnapshot(term, chunk,              @ install.on R13
+    lastIncludedIndex, lastIncludedTerm):
+checkTerm(term)
+if lastIncludedIndex ≤ commitIndex:          @ install.old R13.commit "would have ignored the snapshot"
+  reply success and return                   @ then
+if more chunks are to come:                  @ install.chunk R13
+  ask for the next one and return            @ then
+if log has the last included entry:          @ install.keep R13
+  keep only the entries after it             @ then
+else: discard the entire log                 @ else
+commitIndex ← lastIncludedIndex              @ install.commit R13
+# At the leader
+on InstallSnapshot reply(term, chunk):       @ install.reply-on R13
+checkTerm(term)
+
+== State machine
+while lastApplied < commitIndex:             @ apply.next
+  lastApplied ← lastApplied + 1
+  # Client sessions filter out retries
+  if log[lastApplied] is a duplicate:        @ apply.duplicate R14
+    repeat its first result                  @ then
+  else: apply it to the state machine        @ else
+
+== Disk and restart
+on disk write completed:                     @ disk.on R4
+send the messages that waited for it
+# A new server waits until a leader adds it
+on start or restart:                         @ start.on R16
+load currentTerm, votedFor
+load the snapshot and log
+become follower
+)code";
+}
+
+}  // namespace paxoscope::raft
