@@ -17,11 +17,29 @@ dl > div { margin: .3em 0; break-inside: avoid }
 dt { display: inline; font-weight: 600; margin-right: .5em }
 dd { display: inline; margin: 0 }
 small { display: block; color: #505d6a; font-size: .9em }
+.code dt, .code dd { display: block }
+.code table { border-collapse: collapse; width: 100%; font: .9em/1.35 ui-monospace, monospace }
+.code td { padding: 0; white-space: pre; vertical-align: top }
+.code td:first-child, .code td:last-child { color: #505d6a; text-align: right; width: 2em; padding-right: .8em }
+.code .comment { font-family: system-ui, sans-serif; font-style: italic; color: #505d6a; white-space: normal }
 @media print { body { font-size: 8pt; line-height: 1.25; max-width: none; margin: 0; padding: 0 } }
 )";
 
 std::string html_element(std::string_view tag, std::string_view text) {
   return text.empty() ? "" : concat("<", tag, ">", xml_escaped(text), "</", tag, ">");
+}
+
+/// Returns a table with a line's number, text and rule code in each row, or nothing if there are no lines.
+std::string code_html(const std::vector<CodeLine>& lines) {
+  if (lines.empty()) return "";
+  std::string html = "<table>\n";
+  for (const CodeLine& line : lines) {
+    const bool comment = line.kind == CodeLineKind::comment;
+    html += concat("<tr><td>", comment ? std::string() : concat(line.number),
+                   comment ? "<td class=\"comment\">" : "<td>", std::string(line.indent, ' '),
+                   xml_escaped(line.text), "<td>", xml_escaped(line.rule), "\n");
+  }
+  return html + "</table>";
 }
 
 }  // namespace
@@ -34,11 +52,13 @@ std::string page_html(const Page& page) {
   html += concat("<header>", html_element("h1", page.title), html_element("p", page.summary),
                  html_element("small", page.source), "</header>\n<main>\n");
   for (const Section& section : page.sections) {
-    html += concat(html_element("h2", section.title), html_element("small", section.note), "\n<dl>\n");
+    html += concat(html_element("h2", section.title), html_element("small", section.note),
+                   section.kind == SectionKind::pseudo_code ? "\n<dl class=\"code\">\n" : "\n<dl>\n");
     for (const Row& row : section.rows)
       html += concat("<div>",
                      html_element("dt", row.heading.empty() ? row.name : concat(row.name, " ", row.heading)),
-                     " <dd>", xml_escaped(row.text), html_element("small", row.detail), "</dd></div>\n");
+                     " <dd>", xml_escaped(row.text), code_html(row.code), html_element("small", row.detail),
+                     "</dd></div>\n");
     html += "</dl>\n";
   }
   return html + "</main>\n</html>\n";

@@ -7,6 +7,7 @@
 #include "check/invariant_text.h"
 #include "protocols.h"
 #include "scenarios/file/glossary.h"
+#include "scenarios/reference/code_section.h"
 #include "scenarios/reference/protocol_sheets.h"
 
 namespace paxoscope::reference {
@@ -81,6 +82,8 @@ Page protocol_page(const ProtocolSheet& sheet, const ProtocolInfo& protocol) {
                                         sheet.state));
   page.sections.push_back(
       sheet_section(SectionKind::messages, "Messages", sheet.message_note, sheet.messages));
+  if (Section code = code_section(sheet.protocol); !code.rows.empty())
+    page.sections.push_back(std::move(code));
   page.sections.push_back(rule_section(protocol, sheet.rule_titles));
   page.sections.push_back(invariant_section(protocol));
   page.sections.push_back(

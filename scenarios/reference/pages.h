@@ -7,12 +7,14 @@
 #include <string_view>
 #include <vector>
 
+#include "view/pseudo_code.h"
+
 namespace paxoscope::reference {
 
 inline constexpr std::string_view kGlossaryPage = "glossary";
 inline constexpr std::string_view kInvariantsPage = "invariants";
 
-enum class SectionKind : uint8_t { terms, state, messages, rules, invariants, differences };
+enum class SectionKind : uint8_t { terms, state, messages, rules, invariants, differences, pseudo_code };
 
 /// One item of a section. All fields are plain text.
 struct Row {
@@ -21,6 +23,7 @@ struct Row {
   std::string detail;  ///< A second line: synonyms, storage class, fields or source. May be empty.
   std::vector<std::string> aliases = {};  ///< Other names under which the search finds the row.
   std::string heading = {};               ///< A rule's short title. Empty for other rows.
+  std::vector<CodeLine> code = {};        ///< A handler's pseudo-code. Empty for other rows.
 };
 
 struct Section {

@@ -34,6 +34,7 @@ ResultGroup group_of(SectionKind kind) {
     case SectionKind::invariants:
       return ResultGroup::rules;
     case SectionKind::differences:
+    case SectionKind::pseudo_code:
       break;
   }
   return ResultGroup::sheets;

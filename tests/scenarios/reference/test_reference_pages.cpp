@@ -83,6 +83,24 @@ TEST_CASE("reference: the messages that real runs send are on their protocol's s
   }
 }
 
+TEST_CASE("reference: a sheet shows and prints every pseudo-code line of every variant") {
+  for (const auto* protocol : protocols()) {
+    const Page& page = *find_page(protocol->info().id);
+    const std::string html = page_html(page);
+    std::set<std::string> shown;
+    for (const Section& section : page.sections)
+      for (const Row& row : section.rows)
+        for (const CodeLine& line : row.code) shown.insert(line.id + line.text);
+    for (const CodeHandler& handler : pseudo_code_of(protocol->info()).handlers)
+      for (const CodeLine& line : handler.lines) {
+        CHECK_MESSAGE(shown.count(line.id + line.text) == 1, line.text);
+        CHECK_MESSAGE(html.find(xml_escaped(line.text)) != std::string::npos, line.text);
+      }
+  }
+  CHECK(page_html(*find_page("raft")).find("Only in Raft + PreVote and Raft + both: lines 9–11.") !=
+        std::string::npos);
+}
+
 TEST_CASE("reference: the printable page has every row, and text stays text") {
   for (const Page& page : pages()) {
     const std::string html = page_html(page);

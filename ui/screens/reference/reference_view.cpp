@@ -14,11 +14,43 @@ namespace {
 
 using reference::SectionKind;
 
+/// Draws numbered lines of pseudo-code, each with its rule code, and returns their height. If `list` is null,
+/// it only measures.
+float reference_code(Canvas* list, ImVec2 at, float width, const std::vector<CodeLine>& lines) {
+  // On a phone the code takes the whole width, so the line numbers are smaller and the rule codes are left
+  // out.
+  const bool narrow = width < px(440);
+  const float size = narrow ? 12 : 13, line_height = px(20), gutter = px(narrow ? 20 : 30);
+  float y = at.y;
+  for (const CodeLine& line : lines) {
+    if (line.kind == CodeLineKind::comment) {
+      const float left = gutter + px(8) * static_cast<float>(line.indent);
+      y += wrapped_text(list, {at.x + left, y}, width - left, {Font::regular, 12, 20, ink.text2}, line.text);
+      continue;
+    }
+    if (list != nullptr) {
+      const float middle = y + line_height / 2;
+      text({at.x, middle}, Font::mono, 12, ink.text2, concat(line.number < 10 ? " " : "", line.number));
+      text({at.x + gutter, middle}, Font::mono, size, ink.text, std::string(line.indent, ' ') + line.text);
+      if (!narrow) text({at.x + px(400), middle}, Font::mono, 12, ink.text2, line.rule);
+    }
+    y += line_height;
+  }
+  return y - at.y;
+}
+
+/// Returns what a screen reader says after a row's name.
+std::string spoken_row(const reference::Row& row) {
+  std::string spoken = concat(row.heading, row.heading.empty() ? "" : ". ", row.text);
+  for (const CodeLine& line : row.code) spoken += concat(line.text, "\n");
+  return concat(spoken, row.detail.empty() ? "" : " ", row.detail);
+}
+
 /// Draws a row inside its padding and returns its height. If `list` is null, it only measures.
 float reference_row(Canvas* list, ImVec2 at, float width, SectionKind kind, const reference::Row& row) {
   const bool is_rule = kind == SectionKind::rules;
   const bool is_identifier = kind == SectionKind::state || kind == SectionKind::messages;
-  const bool stacked = !is_rule && width < px(560);
+  const bool stacked = !is_rule && width < px(row.code.empty() ? 560 : 660);
   const float indent = stacked ? 0 : px(is_rule ? 52 : 208);
   float name_height = px(20);
   if (!is_rule) {
@@ -31,6 +63,7 @@ float reference_row(Canvas* list, ImVec2 at, float width, SectionKind kind, cons
   y +=
       wrapped_text(list, {at.x + indent, y}, width - indent, {Font::semibold, 14, 20, ink.text}, row.heading);
   y += wrapped_text(list, {at.x + indent, y}, width - indent, {Font::regular, 14, 20, ink.body}, row.text);
+  y += reference_code(list, {at.x + indent, y}, width - indent, row.code);
   y += wrapped_text(list, {at.x + indent, y}, width - indent, {Font::regular, 12, 20, ink.text2}, row.detail);
   return std::max(name_height, y - at.y);
 }
@@ -153,9 +186,7 @@ float ReferenceView::draw_section(Context& context, ImVec2 at, float width,
       reference_row(&canvas(), {left, y + row_padding}, inner, section.kind, row);
     }
     context.semantics.add(concat("reference row ", section.title, i), SemanticRole::text, row.name,
-                          concat(row.heading, row.heading.empty() ? "" : ". ", row.text,
-                                 row.detail.empty() ? "" : " ", row.detail),
-                          rect);
+                          spoken_row(row), rect);
     if (&row == highlighted_ && std::exchange(scroll_to_highlighted_, false)) {
       scroll_.scroll_by(context, rect.min.y - scroll_.area().min.y - scroll_.area().height() / 4);
       context.semantics.say(concat(page_->title, ", ", row.name, ": ", row.text));
