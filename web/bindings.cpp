@@ -46,6 +46,8 @@ EMSCRIPTEN_BINDINGS(paxoscope) {
       .function("undo", &Engine::undo)
       .function("observe", &Engine::observe)
       .function("pending", &Engine::pending)
+      .function("pseudoCode", &Engine::pseudo_code)
+      .function("executedLines", &Engine::executed_lines)
       .function("violations", &Engine::violations)
       .function("warnings", &Engine::warnings)
       .function("lesson", &Engine::lesson)

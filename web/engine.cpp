@@ -143,6 +143,8 @@ val Engine::observe(double first_index, double count) {
 }
 
 val Engine::pending() { return run() ? to_value(run()->pending()) : val::undefined(); }
+val Engine::pseudo_code() { return run() ? to_value(run()->pseudo_code()) : val::undefined(); }
+val Engine::executed_lines() { return run() ? to_value(run()->executed_lines(), run()->pseudo_code()) : val::undefined(); }
 val Engine::violations() { return run() ? to_value(run()->violations()) : val::undefined(); }
 val Engine::warnings() {
   val sentences = val::array();

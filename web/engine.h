@@ -44,6 +44,9 @@ class Engine {
   // Undefined while there is no run.
   emscripten::val observe(double first_index, double count);
   emscripten::val pending();
+  emscripten::val pseudo_code();
+  /// The pseudo-code lines that the present event executed, in order.
+  emscripten::val executed_lines();
   emscripten::val violations();
   /// One sentence for each key or action of the scenario that the run's protocol ignores.
   emscripten::val warnings();

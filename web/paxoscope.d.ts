@@ -1,7 +1,8 @@
 // Typings of the headless module, for browsers, Workers and Node. Times are virtual microseconds; events are numbered
 // from 0 (the initial state); seeds and hashes are strings, because 64 bits do not fit a number.
 
-export type StepUnit = 'event' | 'delivery' | 'change' | 'decided' | 'leader' | 'narration' | 'settled' | 'violation' | `message ${string}`;
+export type StepUnit = 'event' | 'delivery' | 'change' | 'decided' | 'leader' | 'narration' | 'settled' | 'violation' | `message ${string}` |
+  `line ${string}`;
 /** "A", "B", … */
 export type ServerLabel = string;
 /** A ballot such as "5·A"; "" where there is none. */
@@ -383,6 +384,44 @@ export interface Pending {
   dueUs: number;
 }
 
+export interface CodeLine {
+  kind: 'comment' | 'statement' | 'continuation';
+  /** From 1 within its handler; 0 for a comment. */
+  number: number;
+  /** In spaces. */
+  indent: number;
+  text: string;
+  /** "vote.log-term". Continuation lines share their statement's id; comments have none. */
+  id: string;
+  /** "R2", or empty. */
+  rule: string;
+  /** The switch that disables the line, "R2.uptodate", or empty. */
+  switch: string;
+}
+
+export interface CodeHandler {
+  title: string;
+  lines: CodeLine[];
+}
+
+/** One execution of a pseudo-code statement. */
+export interface ExecutedLine {
+  id: string;
+  server: string;
+  /** The handler's title, and the number and text of the statement's first line. */
+  handler: string;
+  number: number;
+  text: string;
+  /** "4 < 3". A newline separates the values of continuation lines. */
+  values: string;
+  /** The result of a condition; null for any other statement. */
+  condition: boolean | null;
+  /** The server reached the line, but its switch is off. */
+  disabled: boolean;
+  /** The line is disabled, and running it would have changed the outcome of this event. */
+  wouldChange: boolean;
+}
+
 export interface LessonStep {
   title: string;
   text: string;
@@ -454,6 +493,10 @@ export declare class Simulation {
 
   observe(window?: {first?: number; count?: number}): Observation;
   pending(): Pending[];
+  /** The pseudo-code of the run's protocol. */
+  pseudoCode(): CodeHandler[];
+  /** The pseudo-code lines that the present event executed, in order. `step("line ID")` goes to an event that executes one. */
+  executedLines(): ExecutedLine[];
   violations(): Violation[];
   /** One sentence for each key or action of the scenario that the chosen protocol ignores. */
   warnings(): string[];
@@ -517,7 +560,7 @@ export interface EmbedRequest {
   id: number | string;
   /** `open` takes a link's hash, `play` a boolean; the others are those of Simulation. */
   call: 'open' | 'play' | 'step' | 'stepBack' | 'runUntil' | 'seek' | 'runToEnd' | 'perform' | 'undo' | 'observe' | 'pending' |
-    'violations' | 'lesson' | 'summary' | 'position' | 'permalink';
+    'pseudoCode' | 'executedLines' | 'violations' | 'lesson' | 'summary' | 'position' | 'permalink';
   arguments?: unknown[];
 }
 

@@ -101,6 +101,14 @@ export function simulationClass(module) {
     pending() {
       return this.#alive.pending();
     }
+    /** @returns {import('./paxoscope.js').CodeHandler[]} */
+    pseudoCode() {
+      return this.#alive.pseudoCode();
+    }
+    /** @returns {import('./paxoscope.js').ExecutedLine[]} */
+    executedLines() {
+      return this.#alive.executedLines();
+    }
     violations() {
       return this.#alive.violations();
     }

@@ -368,6 +368,40 @@ val to_value(const std::vector<PendingItem>& pending) {
   });
 }
 
+val to_value(const PseudoCode& code) {
+  const auto line_value = [](const CodeLine& line) -> val {
+    const char* kind = line.kind == CodeLineKind::comment     ? "comment"
+                       : line.kind == CodeLineKind::statement ? "statement"
+                                                              : "continuation";
+    return Object()
+        .set("kind", std::string(kind))
+        .set("number", line.number)
+        .set("indent", line.indent)
+        .set("text", line.text)
+        .set("id", line.id)
+        .set("rule", line.rule)
+        .set("switch", line.switch_id);
+  };
+  return list(code.handlers, [&](const CodeHandler& handler) -> val {
+    return Object().set("title", handler.title).set("lines", list(handler.lines, line_value));
+  });
+}
+
+val to_value(const std::vector<ExecutedLine>& lines, const PseudoCode& code) {
+  return list(lines, [&](const ExecutedLine& line) -> val {
+    return Object()
+        .set("id", line.id)
+        .set("server", server_label(line.server))
+        .set("handler", code.handlers[line.position.handler].title)
+        .set("number", code.at(line.position).number)
+        .set("text", code.at(line.position).text)
+        .set("values", line.values)
+        .set("condition", line.condition ? val(*line.condition) : val::null())
+        .set("disabled", line.disabled)
+        .set("wouldChange", line.would_change);
+  });
+}
+
 val to_value(const std::vector<Violation>& violations) { return list(violations, violation_value); }
 
 val to_value(const std::vector<LessonStep>& lesson) {

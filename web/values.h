@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "scenarios/run/run_types.h"
+#include "view/line_recorder.h"
 
 namespace paxoscope::web {
 
@@ -15,6 +16,9 @@ emscripten::val to_value(const Observation& observation);
 emscripten::val to_value(const std::vector<PendingItem>& pending);
 emscripten::val to_value(const std::vector<Violation>& violations);
 emscripten::val to_value(const std::vector<LessonStep>& lesson);
+emscripten::val to_value(const PseudoCode& code);
+/// `lines` must have been located in `code`.
+emscripten::val to_value(const std::vector<ExecutedLine>& lines, const PseudoCode& code);
 /// With the keys that `paxoscope run --json` prints.
 emscripten::val to_value(const RunSummary& summary);
 

@@ -22,6 +22,9 @@ void World::apply_decided(Host& host) {
       continue;
     }
     const Effect done = apply_command(host.store.own(), host.applied, *command);
+    const LineTracer lines(line_recorder_, host.id);
+    PAXO_LINE(lines, "apply.next", "{} < {}\n{}", host.applied - 1, decided, host.applied);
+    (void)PAXO_IF(lines, "apply.duplicate", !done.fresh, "{}", *command);
     answer(host, *command, done.result);
   }
 }

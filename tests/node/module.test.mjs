@@ -168,6 +168,20 @@ test('what is pending can be made to happen', () => {
   });
 });
 
+test('the pseudo-code lines of an event are available, and a step can go to a line', () => {
+  withRun('raft-leader-gone', {}, (run) => {
+    assert.deepEqual(run.executedLines(), []);
+    assert.ok(run.step('line vote.grant'));
+    const before = run.stateHash();
+    const newer = run.executedLines().find((line) => line.id === 'vote.newer');
+    assert.deepEqual([newer.handler, newer.values, newer.condition, newer.disabled], ['RequestVote handler', '1 > 0', true, false]);
+    const {lines} = run.pseudoCode().find((handler) => handler.title === newer.handler);
+    assert.equal(lines.find((line) => line.number === newer.number).text, 'if term > currentTerm:');
+    assert.equal(lines.find((line) => line.id === 'vote.log-term').switch, 'R2.uptodate');
+    assert.equal(run.stateHash(), before);
+  });
+});
+
 test('acting in the past replaces what came after, and undo brings it back', () => {
   withRun('steady-replication', {}, (run) => {
     run.seek(40);
