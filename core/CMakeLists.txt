@@ -1,5 +1,5 @@
 # The library, a folder per room. node/ needs files and sockets, and the page has no use for the swarm.
-file(GLOB sources CONFIGURE_DEPENDS *.cpp */*.cpp raft/log/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS *.cpp */*.cpp omnipaxos/view/*.cpp raft/log/*.cpp)
 list(FILTER sources EXCLUDE REGEX "/core/(node|examples)/")
 if(EMSCRIPTEN)
   list(FILTER sources EXCLUDE REGEX "/core/(swarm|library)/")
@@ -7,7 +7,7 @@ endif()
 paxoscope_join_folders(sources base+replica+view quorum_register paxos multipaxos vr two_phase_commit world history+check explore swarm)
 # The views of these make the protocol's templates, each a part of them: they stay apart.
 foreach(protocol omnipaxos raft)
-  paxoscope_join(sources core_${protocol} "/core/${protocol}/(log/.*|[a-z]+|ballot_.*|${protocol}_view)\\.cpp$")
+  paxoscope_join(sources core_${protocol} "/core/${protocol}/(log/.*|view/.*|[a-z]+|ballot_.*|${protocol}_view)\\.cpp$")
 endforeach()
 paxoscope_library(paxoscope_core ${sources})
 paxoscope_without_exceptions(paxoscope_core)

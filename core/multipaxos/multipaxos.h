@@ -100,6 +100,8 @@ class MultiPaxos {
   uint32_t ticks_to_heartbeat() const { return left(beat_at_); }
   uint32_t heartbeat_ticks() const { return std::max<uint32_t>(config_.election_ticks / 5, 1); }
   std::vector<Note> take_notes() { return notes_.take(); }
+  /// Reports executed pseudo-code lines to `lines`.
+  void trace_lines(LineTracer lines) { lines_ = lines; }
   void add_to(Hasher& hasher) const;
 
  private:
@@ -207,6 +209,7 @@ class MultiPaxos {
 
   Outbox<Message<T>, 4096> outbox_;  ///< each one waits for a write, be it an old one
   Notes notes_;
+  [[no_unique_address]] LineTracerFor<T> lines_;
 };
 
 template <class T>
@@ -222,11 +225,16 @@ void MultiPaxos<T>::handle(const Message<T>& message) {
   if (message.to != config_.id || !contains(config_.members, from)) return;
   const Body<T>& body = message.body;
   if (const auto* beat = std::get_if<Heartbeat>(&body)) {
+    PAXO_LINE(lines_, "beat.on", "{}, {}, {}", beat->ballot, beat->decided, beat->round);
+    PAXO_LINE(lines_, "beat.learn", "");
     hear(beat->ballot);
-    if (beat->round != 0 && beat->ballot >= values().promised) send(from, HeartbeatAnswer{beat->ballot, beat->round});
+    if (PAXO_IF(lines_, "beat.confirm", beat->round != 0 && beat->ballot >= values().promised, ""))
+      send(from, HeartbeatAnswer{beat->ballot, beat->round});
     believe(from, beat->ballot, beat->decided);
   }
   if (const auto* decide = std::get_if<Decide>(&body)) {
+    PAXO_LINE(lines_, "decide.on", "{}, {}", decide->ballot, decide->decided);
+    PAXO_LINE(lines_, "decide.learn", "");
     hear(decide->ballot);
     believe(from, decide->ballot, decide->decided);
   }
@@ -236,12 +244,19 @@ void MultiPaxos<T>::handle(const Message<T>& message) {
   if (const auto* accept = std::get_if<Accept<T>>(&body)) handle_accept(from, *accept);
   if (const auto* accepted = std::get_if<Accepted>(&body)) handle_accepted(from, *accepted);
   if (const auto* refused = std::get_if<Refused>(&body)) handle_refused(*refused);
-  if (const auto* learn = std::get_if<Learn>(&body); learn != nullptr && learn->from <= decided())
-    send(from, Learnt<T>{report(learn->from, std::min(decided(), learn->from + kMostLearnt - 1))});
-  if (const auto* learnt = std::get_if<Learnt<T>>(&body)) adopt(learnt->report);
+  if (const auto* learn = std::get_if<Learn>(&body)) {
+    PAXO_LINE(lines_, "fetch.on", "{}", learn->from);
+    if (PAXO_IF(lines_, "fetch.known", learn->from <= decided(), "{} ≤ {}", learn->from, decided()))
+      send(from, Learnt<T>{report(learn->from, std::min(decided(), learn->from + kMostLearnt - 1))});
+  }
+  if (const auto* learnt = std::get_if<Learnt<T>>(&body)) {
+    PAXO_LINE(lines_, "fetched.on", "");
+    adopt(learnt->report);
+  }
   if (const auto* forward = std::get_if<Forward<T>>(&body)) handle_forward(*forward);
   if (const auto* read = std::get_if<Read>(&body)) handle_read(from, *read);
   if (const auto* answer = std::get_if<ReadAnswer>(&body)) {
+    PAXO_LINE(lines_, "readable.on", "{}\n{} ≤ {}", answer->index, answer->index, decided());
     for (Request& request : requests_)
       if (answer->name == name_of(request)) request.readable = answer->index;
     settle_reads();
@@ -272,13 +287,17 @@ const char* MultiPaxos<T>::next_timer() const {
 /// Whatever had no answer for so long may be lost.
 template <class T>
 void MultiPaxos<T>::repair() {
+  PAXO_LINE(lines_, "resend.on", "");
   repair_at_ = kNever;
   const auto late = [&](uint64_t sent_at) { return sent_at + config_.resend_ticks <= now_; };
   give_up([&](const Request& request) { return request.offered_to != config_.id && late(request.sent_at + kPatience * config_.resend_ticks); });
   for (size_t i = 0; i < answers_.size(); ++i)
     if (late(answers_[i].sent_at)) send_accept(decided() + 1 + i);
-  for (Request& request : requests_)
-    if (late(request.sent_at)) offer(request);
+  for (Request& request : requests_) {
+    if (!late(request.sent_at)) continue;
+    PAXO_LINE(lines_, "resend.request", "{}", request.number);
+    offer(request);
+  }
   if (!answers_.empty() || !requests_.empty()) expect_answers();
 }
 

@@ -8,8 +8,12 @@ namespace paxoscope::multipaxos {
 /// A sign of life. Nobody asks whether its sender has a quorum.
 template <class T>
 void MultiPaxos<T>::hear(const Ballot& ballot) {
-  if (ballot < heard_ || ballot.server == config_.id) return;
-  if (role_ == Role::follower || ballot > ballot_)
+  if (ballot.server == config_.id) return;
+  PAXO_LINE(lines_, "hear.on", "{}", ballot);
+  if (PAXO_IF(lines_, "hear.lower", ballot < heard_, "{} < {}", ballot, heard_)) return;
+  const bool follows = PAXO_IF(lines_, "hear.follow", role_ == Role::follower || ballot > ballot_, "");
+  PAXO_LINE(lines_, "hear.leader", "{} → {}", heard_, ballot);
+  if (follows)
     follow(ballot);
   else
     heard_ = ballot;
@@ -53,6 +57,10 @@ template <class T>
 void MultiPaxos<T>::campaign() {
   ballot_ = {std::max({values().number, values().promised.n, heard_.n}) + 1, 0, config_.id};
   edit().number = ballot_.n;
+  PAXO_LINE(lines_, "campaign.on", "");
+  PAXO_LINE(lines_, "campaign.ballot", "{}", ballot_);
+  PAXO_LINE(lines_, "campaign.persist", "");
+  PAXO_LINE(lines_, "campaign.role", "");
   ballot_write_ = this_write();
   role_ = Role::candidate;
   if (config_.candidates_beat) heard_ = ballot_;
@@ -70,6 +78,8 @@ void MultiPaxos<T>::campaign() {
 template <class T>
 void MultiPaxos<T>::prepare() {
   election_at_ = now_ + config_.election_ticks;
+  PAXO_LINE(lines_, "campaign.prepare", "{}, {}\n{}", ballot_, found_from_,
+            line_servers(config_.members & ~promised_by_));
   send_to(config_.members & ~promised_by_, Prepare{ballot_, found_from_}, ballot_write_);
 }
 
@@ -77,22 +87,33 @@ template <class T>
 void MultiPaxos<T>::beat() {
   const bool heard = leads() || (role_ == Role::candidate && config_.candidates_beat);
   beat_at_ = heard ? now_ + heartbeat_ticks() : kNever;
-  if (heard) send_to(others(), Heartbeat{ballot_, decided(), readers_.empty() ? 0 : round_}, ballot_write_);
+  if (!heard) return;
+  const uint64_t round = readers_.empty() ? 0 : round_;
+  PAXO_LINE(lines_, "beat.send", "{}, {}, {}", ballot_, decided(), round);
+  send_to(others(), Heartbeat{ballot_, decided(), round}, ballot_write_);
 }
 
 template <class T>
 void MultiPaxos<T>::handle_promise(ServerId from, const Promise<T>& promise) {
-  if (role_ != Role::candidate || promise.ballot != ballot_) return;
+  PAXO_LINE(lines_, "promise.on", "{}, length {}", promise.ballot, promise.report.slots.size());
+  if (PAXO_IF(lines_, "promise.stale", role_ != Role::candidate || promise.ballot != ballot_, "")) return;
+  PAXO_LINE(lines_, "promise.adopt", "");
   const Report<T>& told = promise.report;
   adopt(told);
   for (uint32_t i = 0; i < told.slots.size(); ++i) {
     if (told.from + i < found_from_ || told.from + i > decided() + kWindow) continue;
     const size_t at = told.from + i - found_from_;
     if (found_.size() <= at) found_.resize(at + 1);
-    if (told.slots[i].ballot > found_[at].ballot) found_[at] = told.slots[i];
+    PAXO_LINE(lines_, "promise.each", "{}, {}, {}", told.slots[i].ballot, told.slots[i].value, told.from + i);
+    if (PAXO_IF(lines_, "promise.highest", told.slots[i].ballot > found_[at].ballot, "{} > {}",
+                told.slots[i].ballot, found_[at].ballot))
+      found_[at] = told.slots[i];
   }
   promised_by_ |= server_bit(from);
-  if (count_of(promised_by_) >= config_.promises) lead();
+  PAXO_LINE(lines_, "promise.count", "{}", line_servers(promised_by_));
+  if (!PAXO_IF(lines_, "promise.quorum", count_of(promised_by_) < config_.promises, "{} < {}",
+               count_of(promised_by_), config_.promises))
+    lead();
 }
 
 /// S3, M2: whatever may be chosen is proposed again. Where nobody knows of anything, nothing is chosen.
@@ -101,12 +122,16 @@ void MultiPaxos<T>::lead() {
   role_ = Role::leader;
   election_at_ = kNever;
   taken_over_ = std::max(decided(), found_from_ + found_.size() - 1);
+  PAXO_LINE(lines_, "lead.role", "");
+  PAXO_LINE(lines_, "lead.inherited", "{}", taken_over_);
   note(Rule::M2, "{s} becomes leader with ballot {0}: it has {1} promises, and re-proposes the entries that they report for undecided slots",
        {note_ballot("ballot", ballot_), note_count("promises", count_of(promised_by_)), note_index("first undecided slot", decided() + 1),
         note_index("last reported slot", taken_over_)});
   for (LogIndex slot = decided() + 1; slot <= taken_over_; ++slot) {
     const Slot<T> found = found_[slot - found_from_];
-    if (found || on(Switch::M2_gaps))
+    PAXO_LINE(lines_, "lead.each", "{}", slot);
+    if (PAXO_IF(lines_, "lead.found", bool(found), "") ||
+        PAXO_STEP(lines_, "lead.gap", on(Switch::M2_gaps), true, "{}", slot))
       propose_in(slot, found.origin, found.value);
     else
       answers_.emplace_back();
@@ -119,7 +144,11 @@ void MultiPaxos<T>::lead() {
 
 template <class T>
 void MultiPaxos<T>::handle_refused(const Refused& refused) {
-  if (role_ == Role::follower || refused.ballot != ballot_ || refused.promised <= ballot_) return;
+  PAXO_LINE(lines_, "refused.on", "{}, {}", refused.ballot, refused.promised);
+  if (PAXO_IF(lines_, "refused.stale", role_ == Role::follower || refused.ballot != ballot_, "") ||
+      refused.promised <= ballot_)
+    return;
+  PAXO_LINE(lines_, "refused.follow", "\n{} → {}", heard_, std::max(heard_, refused.promised));
   note(Rule::M5, "{s} abandons ballot {0}: an acceptor has promised the higher ballot {1}",
        {note_ballot("ballot", ballot_), note_ballot("promised", refused.promised)});
   follow(std::max(heard_, refused.promised));

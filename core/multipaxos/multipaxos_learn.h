@@ -10,13 +10,21 @@ namespace paxoscope::multipaxos {
 template <class T>
 void MultiPaxos<T>::believe(ServerId from, const Ballot& ballot, LogIndex decided) {
   if (leads()) return;
+  PAXO_LINE(lines_, "learn.on", "{}, {}", ballot, decided);
   while (this->decided() < decided && !storage_.open.empty()) {
     const Slot<T> next = storage_.open.front();
-    if (!next || (next.ballot != ballot && on(Switch::M4_ballot))) break;
+    if (!next) break;
+    PAXO_LINE(lines_, "learn.each", "{}", this->decided() + 1);
+    if (PAXO_RULE(lines_, "learn.ballot", on(Switch::M4_ballot), next.ballot != ballot, "{} ≠ {}",
+                  next.ballot, ballot))
+      break;
+    PAXO_LINE(lines_, "learn.decide", "{} → {}", this->decided(), this->decided() + 1);
     decide(next);
   }
   settle_reads();
-  if (this->decided() >= decided || now_ < learn_at_) return;
+  if (!PAXO_IF(lines_, "learn.missing", this->decided() < decided && now_ >= learn_at_, "{} < {}",
+               this->decided(), decided))
+    return;
   learn_at_ = now_ + config_.resend_ticks;
   note(Rule::M4, "{s} requests slots {1} to {2} from {0}: they are decided, but it has not accepted them in ballot {3}",
        {note_server("leader", from), note_index("first", this->decided() + 1), note_index("last", decided),
@@ -29,7 +37,9 @@ template <class T>
 void MultiPaxos<T>::adopt(const Report<T>& report) {
   if (leads()) return;
   const LogIndex before = decided();
-  if (report.snapshot && report.snapshot->index > decided()) {
+  PAXO_LINE(lines_, "adopt.on", "");
+  if (PAXO_IF(lines_, "adopt.snapshot", report.snapshot && report.snapshot->index > decided(), "{} > {}",
+              report.snapshot ? report.snapshot->index : 0, decided())) {
     const LogIndex index = report.snapshot->index;
     const auto passed = [&](size_t size) { return static_cast<std::ptrdiff_t>(std::min<uint64_t>(size, index - before)); };
     storage_.open.erase(storage_.open.begin(), storage_.open.begin() + passed(storage_.open.size()));
@@ -42,6 +52,7 @@ void MultiPaxos<T>::adopt(const Report<T>& report) {
   }
   while (decided() < report.decided && decided() + 1 >= report.from && decided() + 1 < report.from + report.slots.size())
     decide(report.slots[static_cast<uint32_t>(decided() + 1 - report.from)]);
+  PAXO_LINE(lines_, "adopt.slots", "{} → {}", before, decided());
   if (decided() != before) learn_at_ = now_;  // there may be more
   settle_reads();
 }
@@ -81,6 +92,9 @@ Result<void> MultiPaxos<T>::compact(LogIndex index) {
   if (index <= gone) return fail("nothing has been decided since the last snapshot");
   auto snapshot = storage_.snapshot ? std::make_shared<Snapshot<T>>(*storage_.snapshot) : std::make_shared<Snapshot<T>>();
   for (LogIndex slot = gone + 1; slot <= index; ++slot) StateOf<T>::apply(snapshot->state, slot, storage_.decided.at(slot).value);
+  PAXO_LINE(lines_, "compact.on", "{}", index);
+  PAXO_LINE(lines_, "compact.state", "");
+  PAXO_LINE(lines_, "compact.drop", "{}..{}", gone + 1, index);
   snapshot->index = index;
   storage_.snapshot = std::move(snapshot);
   storage_.decided.trim(index);

@@ -8,6 +8,8 @@ namespace paxoscope::multipaxos {
 template <class T>
 Result<uint64_t> MultiPaxos<T>::request(bool reads, const T& value) {
   if (requests_.size() >= kMostRequests) return fail("too many proposals are pending at this server; try again later");
+  reads ? PAXO_LINE(lines_, "request.on", "read") : PAXO_LINE(lines_, "request.on", "{}", value);
+  PAXO_LINE(lines_, "request.keep", "{}", next_request_);
   requests_.push_back({next_request_, reads, value});
   offer(requests_.back());
   return next_request_++;
@@ -20,11 +22,11 @@ void MultiPaxos<T>::offer(Request& request) {
   if (once && request.offered_to != 0) return;
   request.sent_at = now_;
   expect_answers();
-  if (leader() == 0) return;
+  if (PAXO_IF(lines_, "offer.leaderless", leader() == 0, "{}", line_server(leader()))) return;
   request.offered_to = leader();
   const Origin name = name_of(request);
   constexpr uint64_t kFirst = 1;  // the write that makes this start's number durable, so that no later one uses the name
-  if (request.reads && !config_.reads_in_log)
+  if (PAXO_IF(lines_, "offer.read", request.reads && !config_.reads_in_log, ""))
     send(leader(), Read{name}, kFirst);
   else
     send(leader(), Forward<T>{name, request.value}, kFirst);
@@ -51,12 +53,17 @@ void MultiPaxos<T>::offer_all() {
 template <class T>
 void MultiPaxos<T>::handle_forward(const Forward<T>& forward) {
   const auto same = [&](const auto& other) { return other.origin == forward.origin; };
-  if (role_ == Role::follower || std::any_of(queue_.begin(), queue_.end(), same)) return;
-  if (leads() && std::any_of(storage_.open.begin(), storage_.open.end(), same)) return;
-  if (!leads() || answers_.size() >= kWindow || !queue_.empty()) {
+  PAXO_LINE(lines_, "forward.on", "{}.{}, {}", line_server(forward.origin.server), forward.origin.number,
+            forward.value);
+  if (PAXO_IF(lines_, "forward.follower", role_ == Role::follower, "")) return;
+  const bool known = std::any_of(queue_.begin(), queue_.end(), same) ||
+                     (leads() && std::any_of(storage_.open.begin(), storage_.open.end(), same));
+  if (PAXO_IF(lines_, "forward.repeat", known, "")) return;
+  if (PAXO_IF(lines_, "forward.wait", !leads() || answers_.size() >= kWindow || !queue_.empty(), "")) {
     if (queue_.size() < kMostRequests) queue_.push_back(forward);
     return;
   }
+  PAXO_LINE(lines_, "forward.propose", "");
   propose_in(decided() + answers_.size() + 1, forward.origin, forward.value);
 }
 
@@ -66,6 +73,9 @@ void MultiPaxos<T>::propose_in(LogIndex slot, const Origin& origin, const T& val
   answers_.push_back({0, now_});
   expect_answers();
   const Accept<T> accept{{ballot_, origin, value}, slot, decided()};
+  PAXO_LINE(lines_, "propose.on", "{}, {}", slot, value);
+  PAXO_LINE(lines_, "propose.reset", "");
+  PAXO_LINE(lines_, "propose.accept", "{}, {}, {}, {}", ballot_, slot, value, decided());
   handle_accept(config_.id, accept);
   send_to(others(), accept);
 }
@@ -77,19 +87,29 @@ void MultiPaxos<T>::send_accept(LogIndex slot) {
   const Slot<T>* entry = storage_.at(slot);
   if (entry == nullptr || entry->ballot != ballot_) return;
   answers.sent_at = now_;
+  PAXO_LINE(lines_, "resend.accept", "slot {}\n{}", slot, line_servers(config_.members & ~answers.by));
   send_to(config_.members & ~answers.by, Accept<T>{*entry, slot, decided()});
 }
 
 /// S5, M3: chosen in any order, decided in order.
 template <class T>
 void MultiPaxos<T>::handle_accepted(ServerId from, const Accepted& accepted) {
-  if (!leads() || accepted.ballot != ballot_ || accepted.slot <= decided() || accepted.slot > decided() + answers_.size()) return;
+  PAXO_LINE(lines_, "accepted.on", "{}, {}", accepted.ballot, accepted.slot);
+  if (PAXO_IF(lines_, "accepted.stale", !leads() || accepted.ballot != ballot_ || accepted.slot <= decided(),
+              "\n{} ≤ {}", accepted.slot, decided()))
+    return;
+  if (accepted.slot > decided() + answers_.size()) return;
   answers_[accepted.slot - decided() - 1].by |= server_bit(from);
+  PAXO_LINE(lines_, "accepted.count", "{}", line_servers(accepted_by(accepted.slot)));
   const LogIndex before = decided();
   const auto& open = storage_.open;
-  while (!answers_.empty() && count_of(answers_.front().by) >= config_.accepts && !open.empty() && open.front().ballot == ballot_)
+  while (!answers_.empty() && !open.empty() && open.front().ballot == ballot_ &&
+         PAXO_IF(lines_, "accepted.quorum", count_of(answers_.front().by) >= config_.accepts, "\n{} ≥ {}",
+                 count_of(answers_.front().by), config_.accepts)) {
+    PAXO_LINE(lines_, "accepted.decide", "{} → {}", decided(), decided() + 1);
     decide(Slot<T>(open.front()));
-  if (decided() == before) return;
+  }
+  if (!PAXO_IF(lines_, "accepted.grown", decided() != before, "")) return;
   note(Rule::S5, "{s} decides the slots up to {0}: {1} acceptors have accepted each of them in ballot {2}",
        {note_index("decided", decided()), note_count("servers", config_.accepts), note_ballot("ballot", ballot_)});
   send_to(others(), Decide{ballot_, decided()});
@@ -105,8 +125,17 @@ void MultiPaxos<T>::handle_accepted(ServerId from, const Accepted& accepted) {
 template <class T>
 void MultiPaxos<T>::handle_read(ServerId from, const Read& read) {
   const auto asked = [&](const Reader& reader) { return reader.name == read.name; };
-  if (!leads() || readers_.size() >= kMostRequests || std::any_of(readers_.begin(), readers_.end(), asked)) return;
-  readers_.push_back({from, read.name, on(Switch::M7_read) ? std::max(decided(), taken_over_) : decided(), ++round_});
+  PAXO_LINE(lines_, "read.on", "{}.{}", line_server(read.name.server), read.name.number);
+  if (PAXO_IF(lines_, "read.follower", !leads() || std::any_of(readers_.begin(), readers_.end(), asked), ""))
+    return;
+  if (readers_.size() >= kMostRequests) return;
+  LogIndex index = decided();
+  PAXO_LINE(lines_, "read.index", "{}", index);
+  if (PAXO_STEP(lines_, "read.inherited", on(Switch::M7_read), taken_over_ > index, "{}, {}", index,
+                taken_over_))
+    index = std::max(index, taken_over_);
+  PAXO_LINE(lines_, "read.round", "{} → {}", round_, round_ + 1);
+  readers_.push_back({from, read.name, index, ++round_});
   beat();
   answer_readers();
 }
@@ -114,6 +143,7 @@ void MultiPaxos<T>::handle_read(ServerId from, const Read& read) {
 template <class T>
 void MultiPaxos<T>::handle_heartbeat_answer(ServerId from, const HeartbeatAnswer& answer) {
   if (!leads() || answer.ballot != ballot_) return;
+  PAXO_LINE(lines_, "confirm.on", "{}, {}\n{}", answer.ballot, answer.round, line_server(from));
   uint64_t& heard_in = heard_in_[place_in(config_.members, from)];
   heard_in = std::max(heard_in, answer.round);
   answer_readers();
@@ -127,6 +157,7 @@ void MultiPaxos<T>::answer_readers() {
   std::erase_if(readers_, [&](const Reader& reader) {
     const auto follows = std::count_if(heard_in_.begin(), heard_in_.end(), [&](uint64_t round) { return round >= reader.round; });
     if (reader.index > decided() || static_cast<uint32_t>(follows) < config_.accepts) return false;
+    PAXO_LINE(lines_, "read.reply", "{} ≥ {}\n{} ≤ {}", follows, config_.accepts, reader.index, decided());
     send(reader.from, ReadAnswer{reader.name, reader.index});
     return true;
   });

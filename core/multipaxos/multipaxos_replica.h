@@ -121,6 +121,7 @@ class BasicMultiPaxosReplica final
     timer == "heartbeat" ? server_.beat() : server_.repair();
   }
   void reconnected(ServerId peer) override { server_.reconnected(peer); }
+  void trace_lines(LineTracer lines) override { server_.trace_lines(lines); }
   Result<void> compact(LogIndex index, Compaction how) override {
     if (how == Compaction::trim) return fail("Multi-Paxos cannot trim its log without a snapshot; take a snapshot instead");
     if (how == Compaction::everywhere) return fail("in Multi-Paxos each server takes its own snapshots; name one server instead of 'all'");
@@ -170,8 +171,13 @@ class BasicMultiPaxosProtocol final
               .timers = kTimers,
               .message_kinds = std::variant_size_v<multipaxos::Body<T>>,
               .message_names = kMessages,
-              .supports = {.first_leader = true, .election_timeout = true, .resend = true, .log_reads = true,
-                           .reconnect = !kActsOnce}},
+              .supports = {.first_leader = true,
+                           .election_timeout = true,
+                           .resend = true,
+                           .log_reads = true,
+                           .reconnect = !kActsOnce},
+              .pseudo_code = multipaxos::pseudo_code(),
+              .code_features = candidates_beat ? "candidates-beat" : ""},
         candidates_beat_(candidates_beat) {}
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<T>> empty() const override {
@@ -198,6 +204,7 @@ class BasicMultiPaxosProtocol final
     storage.state = MemoryValues<multipaxos::Values>(start.synchronous);
     storage.state.edit() = kept;
     auto replica = std::make_unique<BasicMultiPaxosReplica<T>>(multipaxos::MultiPaxos<T>(own, std::move(storage)), start);
+    replica->trace_lines(start.lines);
     if (kept.incarnation == 0 && start.options.leads_first) replica->fire("election");
     return replica;
   }

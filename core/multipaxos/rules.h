@@ -14,5 +14,7 @@ enum class Switch : uint8_t { M1_dropped, M2_gaps, M4_ballot, M7_read, count };
 std::span<const RuleInfo> rules();
 /// Position = Switch.
 std::span<const SwitchInfo> switches();
+/// Returns the text for ProtocolInfo::pseudo_code.
+const char* pseudo_code();
 
 }  // namespace paxoscope::multipaxos

@@ -1,5 +1,7 @@
 #include "omnipaxos/ballot_leader_election.h"
 
+#include <algorithm>
+
 #include "base/text.h"
 
 namespace paxoscope::omnipaxos {
@@ -27,11 +29,15 @@ std::optional<Ballot> BallotLeaderElection::end_round(const Ballot& promised, No
   const bool was_connected = quorum_connected_;
   heard_count_ = 1;
   for (const Heard& heard : this_round_) heard_count_ += heard.replied ? 1 : 0;
-  quorum_connected_ = heard_count_ >= config_.election_quorum() || !on(Switch::B1_quorum);
   std::swap(last_round_, this_round_);
   for (Heard& heard : this_round_) heard = Heard{};
+  PAXO_LINE(lines_, "round.next", "{} → {}", round_, round_ + 1);
   ++round_;
+  PAXO_LINE(lines_, "round.request", "{}", round_);
   request_due_ = true;
+  quorum_connected_ =
+      !PAXO_RULE(lines_, "round.quorum", on(Switch::B1_quorum), heard_count_ < config_.election_quorum(),
+                 "{} < {}", heard_count_, config_.election_quorum());
   if (quorum_connected_ != was_connected)
     note(Rule::B1, quorum_connected_ ? "{s} is quorum-connected: it reached {0} servers in this heartbeat round, including itself"
                                      : "{s} is not quorum-connected: it reached only {0} of the {1} servers needed, including itself",
@@ -39,18 +45,29 @@ std::optional<Ballot> BallotLeaderElection::end_round(const Ballot& promised, No
           note_boolean("quorum-connected", quorum_connected_)});
   if (!quorum_connected_) return std::nullopt;
 
-  raise_leader(floor);
+  if (PAXO_STEP(lines_, "round.promised", on(Switch::P9_promise), promised_before_ > leader_, "{}, {}",
+                leader_, promised_before_))
+    raise_leader(floor);
+  PAXO_LINE(lines_, "round.refused", "{}, {}", leader_, refused_);
   raise_leader(refused_);
   Ballot top = ballot_.n > 0 && !disk_stalled_ ? ballot_ : Ballot{};
+  Ballot gossip;
   for (const Heard& heard : last_round_) {
     if (heard.replied && heard.quorum_connected && heard.ballot.n > 0 && heard.ballot > top) top = heard.ballot;
-    if (!on(Switch::B5_gossip)) raise_leader(heard.gossip);
+    gossip = std::max(gossip, heard.gossip);
   }
-  if (!top || top < leader_) {
-    if (disk_stalled_ || !on(Switch::B3_raise)) return std::nullopt;
-    if (config_.calm_takeover && neighbour_hears_leader()) return std::nullopt;
+  if (!PAXO_STEP(lines_, "round.gossip", on(Switch::B5_gossip), gossip > leader_, "")) raise_leader(gossip);
+  PAXO_LINE(lines_, "round.top", "{}", top);
+  if (PAXO_IF(lines_, "round.lost", !top || top < leader_, "{} < {}", top, leader_)) {
+    if (PAXO_IF(lines_, "round.wait", disk_stalled_ || (config_.calm_takeover && neighbour_hears_leader()),
+                ""))
+      return std::nullopt;
+    const Ballot raised{leader_.n + 1, config_.priority, config_.pid};
+    if (!PAXO_STEP(lines_, "round.raise", on(Switch::B3_raise), true, "{} → {}", ballot_, raised))
+      return std::nullopt;
+    PAXO_LINE(lines_, "round.take-over", "{} → {}", leader_, raised);
     const Ballot gone = leader_;
-    ballot_ = Ballot{leader_.n + 1, config_.priority, config_.pid};
+    ballot_ = raised;
     leader_ = ballot_;
     tell("has lost the leader and takes over with ballot ", ballot_);
     note(Rule::B3, "{s} raises its ballot to {0}: the leader of ballot {1} is unreachable or not quorum-connected",
@@ -58,7 +75,8 @@ std::optional<Ballot> BallotLeaderElection::end_round(const Ballot& promised, No
           note_ballot("highest candidate", top), note_count("servers heard from", heard_count_)});
     return leader_;
   }
-  if (top == leader_) return std::nullopt;
+  if (!PAXO_IF(lines_, "round.higher", top > leader_, "{} > {}", top, leader_)) return std::nullopt;
+  PAXO_LINE(lines_, "round.elect", "{} → {}", leader_, top);
   leader_ = top;
   tell("follows ballot ", leader_);
   note(Rule::B4, "{s} elects the owner of ballot {0}: it is the highest ballot among the quorum-connected servers",
@@ -114,7 +132,11 @@ void BallotLeaderElection::tell(const char* what, const Ballot& ballot) const {
 
 void BallotLeaderElection::handle_reply(ServerId from, const HeartbeatReply& reply) {
   const int position = position_of(from);
-  if (position < 0 || reply.round != round_) return;
+  PAXO_LINE(lines_, "heartbeat-reply.on", "{}, {}, {}", reply.round, reply.ballot, reply.quorum_connected);
+  if (position < 0 ||
+      PAXO_IF(lines_, "heartbeat-reply.late", reply.round != round_, "{} ≠ {}", reply.round, round_))
+    return;
+  PAXO_LINE(lines_, "heartbeat-reply.keep", "{}", line_server(from));
   this_round_[static_cast<size_t>(position)] = {true,        reply.ballot, reply.quorum_connected, reply.gossip,
                                                reply.hears, reply.path,   reply.path_hops};
 }

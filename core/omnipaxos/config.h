@@ -9,6 +9,7 @@
 #include "base/result.h"
 #include "base/rules.h"
 #include "base/types.h"
+#include "replica/line_tracer.h"
 
 namespace paxoscope::omnipaxos {
 
@@ -41,6 +42,7 @@ struct Config {
   uint32_t mark_step = 64;
   uint32_t cleanup_batch = 64;  ///< Settled shadow entries are released after at least this many runs are decided.
   bool snapshots_skip_stop_signs = false;  ///< A snapshot does not apply the placeholders of stop-signs.
+  LineTracer lines = {};  ///< Receives executed pseudo-code lines until trace_lines() replaces it.
 
   /// A server's configuration with what has no default, checked. `peers` in any order.
   static Result<Config> with(ConfigurationId configuration, ServerId pid, std::vector<ServerId> peers,

@@ -207,6 +207,7 @@ class BasicOmniPaxosReplica
     return how == Compaction::trim ? server_.trim(index) : server_.snapshot(index, how == Compaction::here);
   }
   void set_resubmit(bool resubmit) override { server_.set_resubmit(resubmit); }
+  void trace_lines(LineTracer lines) override { server_.trace_lines(lines); }
 
  private:
   using Base::server_;
@@ -274,10 +275,18 @@ class BasicOmniPaxosProtocol
                                     .timers = kTimers,
                                     .message_kinds = std::variant_size_v<omnipaxos::Body<T>>,
                                     .message_names = kMessages,
-                                    .supports = {.first_leader = true, .election_timeout = true, .resend = true,
-                                                 .priorities = true, .calm_takeover = true, .delta_after = true,
-                                                 .batching = true, .relay = true, .resubmit = true, .log_reads = true,
-                                                 .reconnect = true}};
+                                    .supports = {.first_leader = true,
+                                                 .election_timeout = true,
+                                                 .resend = true,
+                                                 .priorities = true,
+                                                 .calm_takeover = true,
+                                                 .delta_after = true,
+                                                 .batching = true,
+                                                 .relay = true,
+                                                 .resubmit = true,
+                                                 .log_reads = true,
+                                                 .reconnect = true},
+                                    .pseudo_code = omnipaxos::pseudo_code()};
     return kInfo;
   }
   std::unique_ptr<Durable<T>> empty() const override {
@@ -316,6 +325,7 @@ class BasicOmniPaxosProtocol
     own.cleanup_batch = options.cleanup_batch;
     own.switches = start.switches;
     own.explain = start.explain;
+    own.lines = start.lines;
     const omnipaxos::Storage<T>& kept = static_cast<const BasicOmniPaxosDurable<T>&>(durable).storage();
     omnipaxos::Storage<T> storage{kept.log, kept.attempts, MemoryState(start.synchronous), kept.snapshot};
     storage.state.edit() = kept.state.values();

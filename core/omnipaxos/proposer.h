@@ -8,6 +8,7 @@
 #include "omnipaxos/attempts.h"
 #include "omnipaxos/proposer_table.h"
 #include "omnipaxos/rules.h"
+#include "replica/line_tracer.h"
 #include "storage/stop_sign.h"
 
 namespace paxoscope::omnipaxos {
@@ -94,7 +95,9 @@ class Proposer {
   /// pending again or, by F4, cancelled.
   void installed(const ProposerTable& table, const SwitchSet& switches) {
     cut(0);
+    PAXO_LINE(lines_, "install.resolve", "");
     for (const AttemptRun& run : table.records()) decided(run, switches);
+    PAXO_LINE(lines_, "install.cancel", "");
     for (const ProposerRow& row : table.rows()) {
       if (row.proposer != pid_ || row.incarnation != incarnation_) continue;
       for (uint64_t counter = base_; counter < row.last && counter < end_counter(); ++counter) {
@@ -109,6 +112,12 @@ class Proposer {
   void decided(const AttemptRun& run, const SwitchSet& switches) {
     if (run.start.proposer != pid_ || run.start.incarnation != incarnation_) return;
     const uint64_t end = run.start.counter + run.count;
+    for (uint64_t i = 0; PAXO_TRACING(lines_) && i < run.count; ++i) {
+      const Waiting* waiting = find(run.start.counter + i);
+      if (waiting == nullptr) continue;
+      PAXO_LINE(lines_, "settle.on", "{}", waiting->entry);
+      PAXO_LINE(lines_, "settle.resolve", "{}", run.first + i);
+    }
     if (run.start.counter == base_ && end <= end_counter() && unsettled_ == waiting_.size() - head_)
       return resolve_first(run);
     for (uint64_t i = 0; i < run.count; ++i)
@@ -118,7 +127,11 @@ class Proposer {
     for (uint64_t counter = base_; counter < end && counter < end_counter(); ++counter) {
       const Waiting& earlier = slot(counter);
       if (earlier.settled) continue;
-      if (on(switches, Switch::F4_tag) && !(earlier.tag && earlier.tag <= run.start.tag)) continue;
+      PAXO_LINE(lines_, "settle.earlier", "{}", earlier.entry);
+      if (PAXO_RULE(lines_, "settle.newer", on(switches, Switch::F4_tag),
+                    !earlier.tag || earlier.tag > run.start.tag, "\n{} > {}", earlier.tag, run.start.tag))
+        continue;
+      PAXO_LINE(lines_, "settle.cancel", "");
       cancel(counter, CancelReason::overtaken, run.start.tag);
     }
     drop_settled();
@@ -126,10 +139,14 @@ class Proposer {
 
   /// The sync of `ballot` was decided and this server is in phase accept of it: F5.
   void sync_decided(const Ballot& ballot) {
+    PAXO_LINE(lines_, "missing.on", "{}", ballot);
     const uint64_t end = end_counter();
     for (uint64_t counter = base_; counter < end; ++counter) {
       const Waiting& waiting = slot(counter);
-      if (!waiting.settled && waiting.tag && waiting.tag < ballot && waiting.index == 0)
+      if (waiting.settled) continue;
+      PAXO_LINE(lines_, "missing.each", "{}", waiting.entry);
+      if (PAXO_IF(lines_, "missing.absent", waiting.tag && waiting.tag < ballot && waiting.index == 0,
+                  "{} < {}", waiting.tag, ballot))
         cancel(counter, CancelReason::sync_decided, ballot);
     }
     drop_settled();
@@ -157,7 +174,8 @@ class Proposer {
       bool stands = false;
       for (const AttemptRun& run : standing)
         stands |= counter >= run.start.counter && counter < run.start.counter + run.count;
-      if (!stands) cancel(counter, CancelReason::sync_decided, synced);
+      PAXO_LINE(lines_, "report.each", "{}", waiting.entry);
+      if (PAXO_IF(lines_, "report.absent", !stands, "")) cancel(counter, CancelReason::sync_decided, synced);
     }
     drop_settled();
   }
@@ -192,7 +210,10 @@ class Proposer {
   /// A leader refused the tag: with F1.only-tells off this is taken for a cancellation (which is wrong).
   void rejected(const Ballot& tag, uint64_t counter, const SwitchSet& switches) {
     if (tag > rejected_tag_) rejected_tag_ = tag;
-    if (on(switches, Switch::F1_only_tells)) return;
+    PAXO_LINE(lines_, "rejected.stop", "{}", tag);
+    if (PAXO_STEP(lines_, "rejected.pending", on(switches, Switch::F1_only_tells), find(counter) != nullptr,
+                  ""))
+      return;
     if (find(counter) != nullptr) cancel(counter, CancelReason::switched_rule, tag);
     drop_settled();
   }
@@ -236,6 +257,7 @@ class Proposer {
   /// Sets whether attempts that are cancelled from now on are proposed again.
   void set_resubmit(bool resubmit) { resubmit_ = resubmit; }
   ServerId pid() const { return pid_; }
+  void trace_lines(LineTracer lines) { lines_ = lines; }
 
   /// The attempt with this counter if it is not settled; null otherwise. A log entry of this proposer and incarnation is
   /// awaited by `waiting_at(its counter)->future`.
@@ -285,7 +307,9 @@ class Proposer {
   }
 
   void cancel(uint64_t counter, CancelReason reason, const Ballot& ballot) {
-    if (!resubmit_) return settle(counter, Outcome::cancelled, 0, reason, ballot);
+    PAXO_LINE(lines_, "cancel.on", "{}", slot(counter).entry);
+    if (!PAXO_IF(lines_, "cancel.resubmit", resubmit_, ""))
+      return settle(counter, Outcome::cancelled, 0, reason, ballot);
     // Cancellation is certain, so the same future may go on under a new attempt: it is decided once.
     Waiting& waiting = slot(counter);
     waiting.settled = true;
@@ -341,6 +365,7 @@ class Proposer {
   uint32_t incarnation_;
   bool resubmit_;
   bool report_;
+  [[no_unique_address]] LineTracerFor<T> lines_;
   std::vector<Waiting> waiting_;  ///< from head_ on: counter base_, base_ + 1…
   size_t head_ = 0;
   uint64_t base_ = 1;

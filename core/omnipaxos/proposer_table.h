@@ -1,6 +1,7 @@
 // What a snapshot keeps of the attempts it sums up (rule F8): a function of the decided prefix alone.
 #pragma once
 
+#include <algorithm>
 #include <vector>
 
 #include "base/hash.h"
@@ -57,6 +58,18 @@ class ProposerTable {
   const std::vector<ProposerRow>& rows() const { return rows_; }
   /// Ascending by index.
   const std::vector<AttemptRun>& records() const { return records_; }
+  /// Returns whether both tables record the same indexes.
+  bool same_records(const ProposerTable& other) const {
+    const auto same = [](const AttemptRun& a, const AttemptRun& b) {
+      return a.first == b.first && a.count == b.count;
+    };
+    return std::equal(records_.begin(), records_.end(), other.records_.begin(), other.records_.end(), same);
+  }
+  /// Returns whether both tables have the same last counter for each proposer.
+  bool same_last_counters(const ProposerTable& other) const {
+    const auto same = [](const ProposerRow& a, const ProposerRow& b) { return a.last == b.last; };
+    return std::equal(rows_.begin(), rows_.end(), other.rows_.begin(), other.rows_.end(), same);
+  }
 
   void add_to(Hasher& hasher) const {
     for (const ProposerRow& row : rows_)

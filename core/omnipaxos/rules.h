@@ -39,6 +39,8 @@ enum class Switch : uint8_t {
 std::span<const RuleInfo> rules();
 /// Position = Switch.
 std::span<const SwitchInfo> switches();
+/// Returns the text for ProtocolInfo::pseudo_code.
+const char* pseudo_code();
 /// Returns the switch with this id, or nothing if there is none.
 inline std::optional<Switch> find_switch(std::string_view id) {
   for (size_t position = 0; position < switches().size(); ++position)

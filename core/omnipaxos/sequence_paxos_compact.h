@@ -43,8 +43,10 @@ Result<void> SequencePaxos<T, State>::compact_everywhere(LogIndex index, bool ke
 template <class T, PaxosState State>
 void SequencePaxos<T, State>::handle_compact(const Compact& m) {
   // Between a promise and its AcceptSync, what the promise said of the own log still has to be true.
-  if (phase_ == Phase::prepare) return;
+  PAXO_LINE(lines_, "compact-request.on", "{}", m.index);
+  if (PAXO_IF(lines_, "compact-request.phase", phase_ == Phase::prepare, "{}", phase_name(phase_))) return;
   const LogIndex upto = std::min(m.index, decided_before_stop());
+  PAXO_LINE(lines_, "compact-request.compact", "{}", upto);
   if (upto > storage_.log.trimmed_to()) compact(upto, m.keep_state);
 }
 
@@ -54,7 +56,12 @@ void SequencePaxos<T, State>::compact(LogIndex index, bool keep_state) {
   PAXO_ASSERT(index <= values().decided && index > storage_.log.trimmed_to());
   stirred_ = true;
   // What has a state keeps it.
-  storage_.snapshot = summed_up(index, keep_state || storage_.snapshot);
+  SnapshotRef<T> snapshot = summed_up(index, keep_state || storage_.snapshot);
+  PAXO_LINE(lines_, "compact.on", "{}", index);
+  PAXO_LINE(lines_, "compact.state", snapshot->has_state ? "snapshot" : "trimmed");
+  if (PAXO_TRACING(lines_)) trace_records(snapshot->proposers, index);
+  PAXO_LINE(lines_, "compact.drop", "{}..{}", storage_.log.trimmed_to() + 1, index);
+  storage_.snapshot = std::move(snapshot);
   storage_.log.trim(index);
   storage_.attempts.trim(index);
   note(Rule::P11, storage_.snapshot->has_state ? "{s} compacts its log up to index {0} into a snapshot"
@@ -69,11 +76,16 @@ template <class T, PaxosState State>
 bool SequencePaxos<T, State>::install(const SnapshotRef<T>& snapshot) {
   PaxosValues& values = edit();
   SnapshotRef<T> complete = snapshot;
-  if (snapshot->is_delta()) {
+  PAXO_LINE(lines_, "install.on", "up to {}", snapshot->index);
+  if (PAXO_IF(lines_, "install.delta", snapshot->is_delta(), "")) {
     if (!fact(snapshot->from == values.decided && has_state(), "a delta snapshot starts at the decided index given in the Promise"))
       return false;
     complete = merged(*summed_up(values.decided, true), *snapshot, config_.switches);
+    (void)PAXO_STEP(lines_, "install.records", on(Switch::F8_merge),
+                    !complete->proposers.same_records(snapshot->proposers), "");
   }
+  PAXO_LINE(lines_, "install.drop", "length {}", storage_.log.length());
+  PAXO_LINE(lines_, "install.decided", "{}, {}", values.decided, complete->index);
   storage_.snapshot = complete;
   storage_.log.reset_to(complete->index);
   storage_.attempts.reset_to(complete->index);

@@ -16,6 +16,13 @@ SequencePaxos<T, State>::SequencePaxos(const Config& config, StorageType storage
   request_due_ = values.incarnation != 0;
   ++values.incarnation;
   session_ = {on(Switch::P2_incarnation) ? values.incarnation : 0, 0};
+  proposer_.trace_lines(config.lines);
+  if (request_due_) {
+    PAXO_LINE(lines_, "restart.incarnation", "{} → {}", values.incarnation - 1, values.incarnation);
+    (void)PAXO_STEP(lines_, "restart.session", on(Switch::P2_incarnation), true, "{}.0", values.incarnation);
+    PAXO_LINE(lines_, "restart.state", "");
+    PAXO_LINE(lines_, "restart.request", "{}", values.promised);
+  }
   learned_decided_ = values.decided;
   durable_log_length_ = storage_.log.length();
   cleanup_.count(storage_.attempts.run_count());
@@ -28,6 +35,7 @@ SequencePaxos<T, State>::SequencePaxos(const Config& config, StorageType storage
     : config_(config), storage_(std::move(storage)), proposer_(std::move(proposer)) {
   PAXO_ASSERT(storage_.attempts.length() == storage_.log.length());
   session_ = {on(Switch::P2_incarnation) ? values().incarnation : 0, 0};
+  proposer_.trace_lines(config.lines);
   learned_decided_ = values().decided;
   if (values().promised && values().accepted == values().promised) phase_ = Phase::accept;  // C6: from the start
   cleanup_.count(storage_.attempts.run_count());
@@ -40,6 +48,7 @@ SequencePaxos<T, State>::SequencePaxos(const Config& config, StorageType storage
 template <class T, PaxosState State>
 void SequencePaxos<T, State>::lead_without_prepare() {
   PAXO_ASSERT(values().promised.server == config_.pid && values().promised == values().accepted);
+  PAXO_LINE(lines_, "start.lead", "{}", values().promised);
   stirred_ = true;
   leading_ = true;
   phase_ = Phase::accept;
@@ -63,7 +72,12 @@ void SequencePaxos<T, State>::lead_without_prepare() {
 
 template <class T, PaxosState State>
 void SequencePaxos<T, State>::lead(const Ballot& ballot) {
-  if (ballot.server != config_.pid || ballot <= values().promised) return;
+  PAXO_LINE(lines_, "lead.on", "{}", ballot);
+  if (PAXO_IF(lines_, "lead.other", ballot.server != config_.pid || ballot <= values().promised, "{}, {}",
+              ballot, values().promised))
+    return;
+  PAXO_LINE(lines_, "lead.state", "");
+  PAXO_LINE(lines_, "lead.promise", "{} → {}", values().promised, ballot);
   stirred_ = true;
   become_follower(Phase::prepare);
   leading_ = true;
@@ -77,6 +91,7 @@ void SequencePaxos<T, State>::lead(const Ballot& ballot) {
   note(Rule::P1, "{s} becomes leader with ballot {0} and sends Prepare",
        {note_ballot("promised", ballot), note_ballot("accepted", values().accepted),
         note_index("log length", storage_.log.length()), note_index("decided index", values().decided)});
+  PAXO_LINE(lines_, "lead.adopt", "");
   adopt_if_promised();
 }
 
@@ -127,8 +142,11 @@ void SequencePaxos<T, State>::handle_prepare(ServerId from, const Prepare& m) {
   const bool again = m.ballot == values().promised;
   const Ballot before = values().promised;
   become_follower(Phase::prepare);
+  PAXO_LINE(lines_, "prepare.state", "");
+  PAXO_LINE(lines_, "prepare.promise", "{} → {}", before, m.ballot);
   promise_to(m.ballot);
   ++session_.counter;
+  PAXO_LINE(lines_, "prepare.session", "{}.{}", session_.incarnation, session_.counter);
   last_prepare_ = m;
   promise_due_ = true;
   note(Rule::P1,
@@ -145,9 +163,11 @@ void SequencePaxos<T, State>::send_promise() {
   const Prepare& m = last_prepare_;
   const LogIndex length = storage_.log.length();
   LogIndex from = length + 1;
-  if (values().accepted > m.accepted || !on(Switch::P3_order))
+  if (!on(Switch::P3_order) || PAXO_IF(lines_, "prepare.newer", values().accepted > m.accepted, "{} > {}",
+                                       values().accepted, m.accepted))
     from = m.decided + 1;
-  else if (values().accepted == m.accepted)
+  else if (PAXO_IF(lines_, "prepare.same", values().accepted == m.accepted, "{} = {}", values().accepted,
+                   m.accepted))
     from = m.length + 1;
   if (from > length + 1) from = length + 1;
   SnapshotRef<T> snapshot;
@@ -157,24 +177,36 @@ void SequencePaxos<T, State>::send_promise() {
     if (has_state()) snapshot = storage_.snapshot;
     from = storage_.log.trimmed_to() + 1;
   }
+  PAXO_LINE(lines_, "prepare.reply", "{}, {}.{}, {}\n{}, {}, length {}", m.ballot, session_.incarnation,
+            session_.counter, values().accepted, length, values().decided, length + 1 - from);
   send_to<Promise<T>>(ready_, m.ballot.server, m.ballot, session_, values().accepted, length, values().decided, from,
                       storage_.log.slice(from, length + 1), storage_.attempts.slice(from, length + 1),
                       stop_in(from, length + 1), std::move(snapshot), has_state());
 }
 
+/// Returns whether log a is more recent than log b (P3), and reports the ranking as the pseudo-code line
+/// `line`.
 template <class T, PaxosState State>
-bool SequencePaxos<T, State>::better(const Ballot& ballot_a, LogIndex length_a, const Ballot& ballot_b,
-                                     LogIndex length_b) const {
-  if (on(Switch::P3_order)) return std::pair(ballot_a, length_a) > std::pair(ballot_b, length_b);
-  return std::pair(length_a, ballot_a) > std::pair(length_b, ballot_b);
+bool SequencePaxos<T, State>::better(const char* line, const Ballot& ballot_a, LogIndex length_a,
+                                     const Ballot& ballot_b, LogIndex length_b) const {
+  const bool by_ballot = std::pair(ballot_a, length_a) > std::pair(ballot_b, length_b);
+  const bool by_length = std::pair(length_a, ballot_a) > std::pair(length_b, ballot_b);
+  const bool ballot_first = PAXO_STEP(lines_, line, on(Switch::P3_order), by_ballot != by_length,
+                                      "({}, {}), ({}, {})", ballot_a, length_a, ballot_b, length_b);
+  return ballot_first ? by_ballot : by_length;
 }
 
 template <class T, PaxosState State>
 void SequencePaxos<T, State>::handle_promise(ServerId from, const Promise<T>& m) {
-  if (!leading_ || m.ballot != leader_.ballot) return;
+  PAXO_LINE(lines_, "promise.on", "{}, {}.{}, {}\n{}, {}, length {}", m.ballot, m.session.incarnation,
+            m.session.counter, m.accepted, m.length, m.decided, m.suffix.size());
+  if (PAXO_IF(lines_, "promise.stale", !leading_ || m.ballot != leader_.ballot, "{} ≠ {}", m.ballot,
+              leader_.ballot))
+    return;
   Follower* follower = leader_.find(from);
   if (follower == nullptr) return;
-  if (follower->promised && m.session <= follower->session) return;
+  if (PAXO_IF(lines_, "promise.repeat", follower->promised && m.session <= follower->session, "")) return;
+  PAXO_LINE(lines_, "promise.keep", "{}", line_server(from));
   if (follower->has_accepted && m.accepted != leader_.ballot) {
     // It accepted in this ballot and has no record of that, so it has lost its disk: its acknowledgements are void.
     follower->has_accepted = false;
@@ -190,13 +222,15 @@ void SequencePaxos<T, State>::handle_promise(ServerId from, const Promise<T>& m)
   follower->sync_decided_known = false;
   follower->prepare_due = false;
   follower->synced = follower->sync_answered = false;
-  if (phase_ == Phase::accept) {
+  if (PAXO_IF(lines_, "promise.late", phase_ == Phase::accept, "{}", phase_name(phase_))) {
     follower->sync_due = true;
     note(Rule::P4, "{s} sends AcceptSync to {0}: its Promise for ballot {1} arrived after the prepare phase",
          {note_server("follower", from), note_ballot("ballot", m.ballot), note_index("its log length", m.length)});
     return;
   }
-  if (!has_best_ || better(m.accepted, m.length, best_.accepted, best_.length)) {
+  if (PAXO_IF(lines_, "promise.better",
+              !has_best_ || better("promise.rank", m.accepted, m.length, best_.accepted, best_.length),
+              has_best_ ? "" : "first")) {
     best_ = m;
     has_best_ = true;
   }
@@ -204,14 +238,25 @@ void SequencePaxos<T, State>::handle_promise(ServerId from, const Promise<T>& m)
   note(Rule::P2, "{s} has {0} of the {1} promises it needs for ballot {2}",
        {note_count("promises", promises), note_count("needed", config_.prepare_quorum()),
         note_ballot("ballot", m.ballot), note_server("promised by", from)});
+  PAXO_LINE(lines_, "promise.adopt", "");
   adopt_if_promised();
 }
 
 /// The leader's own promise counts once it is durable.
 template <class T, PaxosState State>
 void SequencePaxos<T, State>::adopt_if_promised() {
-  if (leading_ && phase_ == Phase::prepare && promise_durable() && leader_.promises() >= config_.prepare_quorum())
-    adopt();
+  if (!leading_ || phase_ != Phase::prepare) return;
+  PAXO_LINE(lines_, "adopt.on", "");
+  const uint32_t promises = leader_.promises();
+  if (PAXO_IF(lines_, "adopt.quorum", promises < config_.prepare_quorum(), "{} < {}", promises,
+              config_.prepare_quorum()))
+    return;
+  if (!await_promise("adopt.wait")) return;
+  // The rule acts on the quorum sizes, when the server starts.
+  (void)PAXO_STEP(lines_, "adopt.intersect", on(Switch::P3_intersect),
+                  promises + config_.accept_quorum() <= config_.members(), "{} + {} > {}", promises,
+                  config_.accept_quorum(), config_.members());
+  adopt();
 }
 
 /// P3: the best log of a quorum becomes the leader's, with its own ballot as accepted, in one write.
@@ -220,7 +265,9 @@ void SequencePaxos<T, State>::adopt() {
   PaxosValues& values = edit();
   leader_.base_ballot = values.accepted;
   const LogIndex own_length = storage_.log.length();
-  if (has_best_ && better(best_.accepted, best_.length, values.accepted, own_length)) {
+  if (PAXO_IF(lines_, "adopt.better",
+              has_best_ && better("adopt.rank", best_.accepted, best_.length, values.accepted, own_length),
+              "")) {
     leader_.base_ballot = best_.accepted;
     const LogIndex keep = best_.suffix_from - 1;
     const bool holds = (best_.snapshot || keep <= own_length) && keep >= values.decided;
@@ -231,7 +278,10 @@ void SequencePaxos<T, State>::adopt() {
   }
   leader_.base_length = storage_.log.length();
   leader_.chosen = values.decided;
-  if (on(Switch::P3_accepted)) values.accepted = leader_.ballot;
+  if (PAXO_STEP(lines_, "adopt.accepted", on(Switch::P3_accepted), true, "{} → {}", values.accepted,
+                leader_.ballot))
+    values.accepted = leader_.ballot;
+  PAXO_LINE(lines_, "adopt.phase", "");
   phase_ = Phase::accept;
   note(Rule::P3,
        leader_.base_ballot        ? "{s} adopts the log accepted in ballot {1}, up to index {2}: a quorum promised ballot {0}"
@@ -242,11 +292,16 @@ void SequencePaxos<T, State>::adopt() {
   best_ = Promise<T>{};
   has_best_ = false;
   for (Follower& follower : leader_.followers) follower.sync_due = follower.promised;
+  PAXO_LINE(lines_, "adopt.sync", "");
+  const uint64_t ended = proposer_.ended();
   if (!on(Switch::F5_own)) proposer_.sync_decided(leader_.ballot);
+  (void)PAXO_STEP(lines_, "adopt.futures", on(Switch::F5_own), proposer_.ended() != ended, "");
   learn_incarnations();
   for (const Forward<T>& forward : buffered_) append_forward(forward);
   buffered_.clear();
   append_own();
+  PAXO_LINE(lines_, "adopt.append", "{} appended", storage_.log.length() - leader_.base_length);
+  PAXO_LINE(lines_, "adopt.persist", "length {}, {}", storage_.log.length(), values.accepted);
   commit_log();
   count_acceptances();
 }
@@ -254,10 +309,14 @@ void SequencePaxos<T, State>::adopt() {
 /// A leader asks a server that lost touch to promise again; another server says what it has promised (P9, P10).
 template <class T, PaxosState State>
 void SequencePaxos<T, State>::handle_prepare_request(ServerId from, const PrepareRequest& m) {
-  if (!leading_ || m.promised > leader_.ballot) return;
+  PAXO_LINE(lines_, "request.on", "{}", m.promised);
+  if (PAXO_IF(lines_, "request.follower", !leading_ || m.promised > leader_.ballot, "{} > {}", m.promised,
+              leader_.ballot))
+    return;
   Follower* follower = leader_.find(from);
   if (follower == nullptr) return;
   follower->prepare_due = true;
+  PAXO_LINE(lines_, "request.prepare", "{}", line_server(from));
   note(Rule::P10, "{s} answers {1}'s PrepareRequest with a Prepare for ballot {0}",
        {note_ballot("ballot", leader_.ballot), note_server("requested by", from)});
 }
@@ -265,7 +324,8 @@ void SequencePaxos<T, State>::handle_prepare_request(ServerId from, const Prepar
 template <class T, PaxosState State>
 void SequencePaxos<T, State>::reconnected(ServerId peer) {
   stirred_ = true;
-  if (leading_) {
+  PAXO_LINE(lines_, "reconnect.on", "{}", line_server(peer));
+  if (PAXO_IF(lines_, "reconnect.leader", leading_, "")) {
     if (Follower* follower = leader_.find(peer)) follower->prepare_due = true;
     return;
   }

@@ -7,15 +7,24 @@ namespace paxoscope::omnipaxos {
 template <class T, PaxosState State>
 uint64_t SequencePaxos<T, State>::propose(const T& entry) {
   stirred_ = true;
-  if (!leading_ || phase_ != Phase::accept || stopped()) return proposer_.add(entry);
+  PAXO_LINE(lines_, "propose.on", "{}", entry);
+  PAXO_LINE(lines_, "propose.shadow", "{}, {}\n{}", line_server(config_.pid), proposer_.incarnation(),
+            proposer_.end_counter());
+  if (PAXO_IF(lines_, "propose.pending", !leading_ || phase_ != Phase::accept || stopped(), "{}, {}",
+              leading_ ? "leader" : "follower", phase_name(phase_)))
+    return proposer_.add(entry);
   if (offered_tag_ != leader_.ballot || offered_to_ != proposer_.end_counter()) append_own();
   const LogIndex index = storage_.log.length() + 1;
+  PAXO_LINE(lines_, "propose.ballot", "{}", leader_.ballot);
+  if (PAXO_TRACING(lines_)) trace_mark("propose.mark");
+  PAXO_LINE(lines_, "propose.append", "index {}", index);
   append_entry(entry, {config_.pid, proposer_.incarnation(), offered_to_, leader_.ballot, mark()}, nullptr);
   const uint64_t future = proposer_.add(entry, leader_.ballot, index);
   offered_to_ = proposer_.end_counter();
   if (config_.explain)
     note(Rule::F1, "{s} appends its own proposal at index {0} in ballot {1}",
          {note_index("index", index), note_ballot("ballot", leader_.ballot)});
+  PAXO_LINE(lines_, "propose.persist", "");
   commit_log();
   return future;
 }
@@ -56,6 +65,7 @@ void SequencePaxos<T, State>::append_own() {
     ++appended;
   });
   offered_to_ = proposer_.end_counter();
+  if (appended != 0) PAXO_LINE(lines_, "pending.own", "{} pending\n{}", appended, ballot);
   if (appended != 0)
     note(Rule::F1, appended == 1 ? "{s} appends its own proposal in ballot {1}"
                                  : "{s} appends {0} of its own proposals in ballot {1}",
@@ -65,20 +75,26 @@ void SequencePaxos<T, State>::append_own() {
 
 template <class T, PaxosState State>
 void SequencePaxos<T, State>::handle_forward(ServerId from, const Forward<T>& m) {
-  if (!leading_ || m.tag > leader_.ballot) return;
-  if (m.tag < leader_.ballot && on(Switch::F1_tag)) {
+  PAXO_LINE(lines_, "forward.on", "{}, {}, {}, length {}", m.tag, line_server(m.proposer), m.counter,
+            m.entries.size());
+  if (PAXO_IF(lines_, "forward.follower", !leading_ || m.tag > leader_.ballot, "{} > {}", m.tag,
+              leader_.ballot))
+    return;
+  if (PAXO_RULE(lines_, "forward.old", on(Switch::F1_tag), m.tag < leader_.ballot, "{} < {}", m.tag,
+                leader_.ballot)) {
     note(Rule::F1, "{s} rejects {0}'s proposal: it is tagged with ballot {1}, and the current ballot is {2}",
          {note_server("proposer", m.proposer), note_ballot("proposal's ballot", m.tag), note_ballot("ballot", leader_.ballot)});
     send_to<Rejected>(ready_, from, m.tag, leader_.ballot, m.counter);
     return;
   }
-  if (phase_ != Phase::accept) {
+  if (PAXO_IF(lines_, "forward.buffer", phase_ != Phase::accept, "{}", phase_name(phase_))) {
     if (buffered_.size() < kMaxBufferedForwards) buffered_.push_back(m);
     return;
   }
   const LogIndex before = storage_.log.length();
   append_forward(m);
   if (storage_.log.length() == before) return;
+  PAXO_LINE(lines_, "forward.persist", "");
   const uint64_t appended = storage_.log.length() - before;
   note(Rule::F2, appended == 1 ? "{s} appends a proposal forwarded by {1}" : "{s} appends {0} proposals forwarded by {1}",
        {note_count("appended", appended), note_server("proposer", m.proposer),
@@ -121,13 +137,22 @@ template <class T, PaxosState State>
 void SequencePaxos<T, State>::append_forward(const Forward<T>& m) {
   if (m.proposer == 0 || m.proposer > kMaxServerId) return;
   Stream& stream = stream_of(m.proposer, m.incarnation);
-  if (m.incarnation < stream.incarnation && on(Switch::F2_incarnation)) return;
+  if (PAXO_RULE(lines_, "forward.incarnation", on(Switch::F2_incarnation), m.incarnation < stream.incarnation,
+                "{} < {}", m.incarnation, stream.incarnation))
+    return;
   for (uint32_t i = 0; i < m.entries.size(); ++i) {
     const uint64_t counter = m.counter + i;
     const uint64_t previous = i == 0 ? m.previous : counter - 1;
-    if (on(Switch::F2_repeat) && appended_before(stream, {m.proposer, m.incarnation, counter, m.tag, 0})) continue;
-    if (previous > stream.last && on(Switch::F2_gap)) return;
-    if (stopped()) return;
+    PAXO_LINE(lines_, "forward.each", "{}", m.entries[i]);
+    if (PAXO_RULE(lines_, "forward.repeat", on(Switch::F2_repeat),
+                  appended_before(stream, {m.proposer, m.incarnation, counter, m.tag, 0}), "{} ≤ {}", counter,
+                  stream.last))
+      continue;
+    if (PAXO_RULE(lines_, "forward.gap", on(Switch::F2_gap), previous > stream.last, "{} > {}", previous,
+                  stream.last))
+      return;
+    if (PAXO_IF(lines_, "forward.stopped", stopped(), "")) return;
+    PAXO_LINE(lines_, "forward.append", "index {}", storage_.log.length() + 1);
     append_entry(m.entries[i], {m.proposer, m.incarnation, counter, m.tag, m.mark},
                  i + 1 == m.entries.size() ? m.stop : StopSignRef{});
     proposer_.placed({storage_.log.length(), 1, {m.proposer, m.incarnation, counter, m.tag, m.mark}});
@@ -138,6 +163,7 @@ void SequencePaxos<T, State>::append_forward(const Forward<T>& m) {
 template <class T, PaxosState State>
 void SequencePaxos<T, State>::handle_rejected(const Rejected& m) {
   if (m.promised <= m.tag) return;
+  PAXO_LINE(lines_, "rejected.on", "{}, {}, {}", m.tag, m.promised, m.counter);
   proposer_.rejected(m.tag, m.counter, config_.switches);
 }
 
@@ -166,7 +192,13 @@ void SequencePaxos<T, State>::collect_forwards(Outbox& out) {
     Forward<T> forward{tag, config_.pid, proposer_.incarnation(), first, first_previous,
                        Entries<T>::copy_of(entries.begin(), entries.end()),
                        proposer_.stop_at(first + entries.size() - 1), mark()};
-    if (relayed)
+    PAXO_LINE(lines_, "pending.on", "{}", entries.size());
+    PAXO_LINE(lines_, "pending.ballot", "{}", tag);
+    PAXO_LINE(lines_, "pending.tag", "");
+    if (PAXO_TRACING(lines_)) trace_mark("pending.mark");
+    PAXO_LINE(lines_, "pending.message", "{}, {}, {}, {}\n{}", tag, line_server(config_.pid), first,
+              forward.mark, entries.front());
+    if (PAXO_IF(lines_, "pending.relayed", relayed, "{}", line_server(relayed ? route_.next : 0)))
       send_relay(out, forward);
     else
       send_to<Forward<T>>(out, tag.server, std::move(forward));

@@ -37,25 +37,34 @@ void SequencePaxos<T, State>::send_relay(Outbox& out, const Forward<T>& forward)
 /// Passes it on as it came. The origin will be told what becomes of its attempts, as far as it is known here.
 template <class T, PaxosState State>
 void SequencePaxos<T, State>::handle_relay(ServerId from, const Relay<T>& m) {
+  PAXO_LINE(lines_, "relay.on", "{}, {}, length {}", m.forward.tag, line_server(m.forward.proposer),
+            m.forward.entries.size());
   const ServerId origin = m.forward.proposer;
   if (origin == 0 || origin > kMaxServerId || origin == config_.pid || detail::trail_holds(m.trail, config_.pid)) return;
   Guest* guest = guest_of(origin, m.forward.incarnation);
   if (guest == nullptr) return;
   *guest = {origin, m.forward.incarnation, from, m.trail, m.known, 0, true};
-  if (leading_) {
+  PAXO_LINE(lines_, "relay.remember", "{}", line_server(origin));
+  if (PAXO_IF(lines_, "relay.leader", leading_, "")) {
     if (!m.forward.entries.empty()) handle_forward(from, m.forward);
     return;
   }
   const ServerId next = route_.next;
-  if (next != 0) {
+  if (PAXO_IF(lines_, "relay.further", next != 0, "{}", line_server(next))) {
     const bool back = next == from || next == origin || detail::trail_holds(m.trail, next);
     if (m.hops > 0 && !back) send_to<Relay<T>>(ready_, next, m.forward, m.known, m.hops - 1, m.trail << 8 | from);
     return;
   }
-  if (m.forward.entries.empty() || phase_ == Phase::recover || values().promised.server == config_.pid) return;
+  const bool knows_leader = phase_ != Phase::recover && values().promised.server != config_.pid;
+  if (PAXO_IF(lines_, "relay.empty", m.forward.entries.empty() || !knows_leader, "")) return;
   Forward<T> forward = m.forward;
-  if (!on(Switch::F9_tag)) forward.tag = values().promised;
-  if (forward.tag != values().promised) return;
+  if (!PAXO_STEP(lines_, "relay.ballot", on(Switch::F9_tag), forward.tag != values().promised, "{}",
+                 forward.tag))
+    forward.tag = values().promised;
+  if (PAXO_IF(lines_, "relay.other", forward.tag != values().promised, "{} ≠ {}", forward.tag,
+              values().promised))
+    return;
+  PAXO_LINE(lines_, "relay.send", "{}", line_server(values().promised.server));
   note(Rule::F9, forward.entries.size() == 1 ? "{s} relays {1}'s proposal to the leader of ballot {2}"
                                              : "{s} relays {0} of {1}'s proposals to the leader of ballot {2}",
        {note_count("proposals", forward.entries.size()), note_server("proposer", origin),
@@ -90,7 +99,11 @@ Report SequencePaxos<T, State>::report_for(const Guest& guest) const {
   Report report{guest.origin, guest.incarnation, guest.known, std::min(values().decided, storage_.log.length()), {}, {},
                 guest.trail};
   if (phase_ == Phase::accept && sync_decided_) report.synced = values().promised;
-  if (!on(Switch::F9_certain)) report_accepted_as_decided(report);
+  PAXO_LINE(lines_, "report.when", "{}", line_server(guest.origin));
+  if (!PAXO_STEP(lines_, "report.certain", on(Switch::F9_certain),
+                 report.decided < storage_.log.length() || (phase_ == Phase::accept && !sync_decided_),
+                 "{}, {}", report.decided, bool(report.synced)))
+    report_accepted_as_decided(report);
   const bool in_line = bool(report.synced);
   std::vector<AttemptRun> runs;
   const auto add = [&](const AttemptRun& run) {
@@ -117,13 +130,15 @@ void SequencePaxos<T, State>::collect_reports(Outbox& out) {
     if (report.decided > guest.known) guest.known = report.decided;
     const ServerId back = guest.back;
     if (report.runs.rest.empty() && !report.synced) continue;
+    PAXO_LINE(lines_, "report.send", "{}, {}", report.decided, report.synced);
     send_to<Report>(out, back, std::move(report));
   }
 }
 
 template <class T, PaxosState State>
 void SequencePaxos<T, State>::handle_report(const Report& m) {
-  if (m.proposer != config_.pid) {
+  PAXO_LINE(lines_, "report.on", "{}, {}, {}", line_server(m.proposer), m.decided, m.synced);
+  if (PAXO_IF(lines_, "report.further", m.proposer != config_.pid, "")) {
     const auto next = static_cast<ServerId>(m.trail & 0xff);
     if (next == 0 || next > kMaxServerId || next == config_.pid) return;
     Report further = m;
@@ -132,7 +147,10 @@ void SequencePaxos<T, State>::handle_report(const Report& m) {
     return;
   }
   // What lies between must come first: it may hold attempts that this report does not name.
-  if (m.incarnation != proposer_.incarnation() || m.after > known_decided()) return;
+  if (PAXO_IF(lines_, "report.stale", m.incarnation != proposer_.incarnation() || m.after > known_decided(),
+              ""))
+    return;
+  PAXO_LINE(lines_, "report.settle", "{}", m.decided);
   const uint64_t before = proposer_.ended();
   proposer_.reported(m.runs, m.decided, m.synced, config_.switches);
   if (m.decided > reported_to_) reported_to_ = m.decided;

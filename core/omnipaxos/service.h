@@ -110,6 +110,11 @@ class Service<T, State> {
   }
   std::vector<Note> take_notes();
   Notes& observer() { return notes_; }
+  /// Reports executed pseudo-code lines to `lines`, in this configuration and in later ones.
+  void trace_lines(LineTracer lines) {
+    lines_ = config_.lines = lines;
+    instance_ ? instance_->trace_lines(lines) : idle_proposer_->trace_lines(lines);
+  }
   uint32_t service_elapsed_ticks() const { return elapsed_; }
   const Config& config() const { return config_; }
   const char* broken_fact() const {
@@ -139,6 +144,8 @@ class Service<T, State> {
   std::vector<Note> take_instance_notes();
   void answer_complete(ServerId to, ConfigurationId configuration) { complete_due_.push_back({to, configuration}); }
   bool active() const;
+  bool successor_has_quorum() const;
+  void resend_migration();
   ServerSet unfinished() const;
   bool on(Switch which) const { return omnipaxos::on(config_.switches, which); }
   template <class BodyType>
@@ -150,6 +157,7 @@ class Service<T, State> {
   }
 
   Config config_;
+  [[no_unique_address]] LineTracerFor<T> lines_ = config_.lines;
   Options options_;
   std::optional<Instance> instance_;
   std::optional<StorageType> idle_storage_;    ///< while no configuration runs here

@@ -14,19 +14,23 @@ template <class T, PaxosState State>
 Service<T, State>::Service(const Config& config, bool member, StorageType storage, const Options& options)
     : config_(config), options_(options) {
   PaxosValues& values = storage.state.edit();
+  const bool restarted = values.incarnation != 0;
+  if (restarted) PAXO_LINE(lines_, "restart.on", "");
   if (values.incarnation == 0 && member) {
     values.configuration = config.configuration;
     values.members = server_bit(config.pid);
     for (ServerId peer : config.peers) values.members |= server_bit(peer);
   }
   if (values.configuration != 0) {
-    const bool named_again = !on(Switch::C6_once) && values.named && values.named == values.promised &&
-                             values.named.server == config.pid && values.incarnation != 0;
+    const bool was_named =
+        values.named && values.named == values.promised && values.named.server == config.pid;
     Result<Instance> instance =
         Instance::with(config_for(values.members, values.configuration), std::move(storage), options);
     PAXO_ASSERT(instance.has_value());
     instance_.emplace(std::move(*instance));
-    if (named_again) instance_->paxos().lead_without_prepare();
+    if (restarted && !PAXO_STEP(lines_, "restart.designated", on(Switch::C6_once), was_named, "") &&
+        was_named)
+      instance_->paxos().lead_without_prepare();
     complete_write_ = instance_->paxos().storage().state.written();
     know_successor(this->values());
     return;
@@ -67,16 +71,18 @@ void Service<T, State>::idle(StorageType storage, Proposer<T> proposer) {
   instance_.reset();
   idle_storage_.emplace(std::move(storage));
   idle_proposer_.emplace(std::move(proposer));
+  idle_proposer_->trace_lines(config_.lines);
 }
 
 /// What the sealed configuration still has to say leaves first: its followers learn that the stop-sign is decided.
 template <class T, PaxosState State>
 void Service<T, State>::seal_if_stopped(Outbox& out) {
-  if (!instance_) return;
-  LogIndex sealed = instance_->paxos().sealed_at();
-  if (sealed == 0 && !on(Switch::C1_decided) && values().stop) sealed = log_length();
-  if (sealed == 0) return;
-  seal(sealed);
+  if (!instance_ || !values().stop) return;
+  PAXO_LINE(lines_, "seal.on", "index {}", log_length());
+  if (PAXO_RULE(lines_, "seal.undecided", on(Switch::C1_decided), instance_->paxos().sealed_at() == 0,
+                "{} < {}", decided_index(), log_length()))
+    return;
+  seal(log_length());
   if (instance_) instance_->take_outgoing(out);
 }
 
@@ -94,6 +100,8 @@ void Service<T, State>::seal(LogIndex sealed_length) {
   values.sealed.push_back({values.configuration, old_members, sealed_length, values.named});
   values.decided = sealed_length;
   values.stop = nullptr;
+  PAXO_LINE(lines_, "seal.seal", "{}, {}", values.configuration, sealed_length);
+  PAXO_LINE(lines_, "seal.cancel", "");
   proposer.configuration_sealed();
 
   values.members = stop->members;
@@ -102,7 +110,8 @@ void Service<T, State>::seal(LogIndex sealed_length) {
   const NewConfiguration next = successor_->next;
   note(Rule::C1, "{s} seals configuration {0}: its stop-sign is decided at index {1}",
        {note_count("configuration", stop->next - 1), note_index("sealed length", sealed_length)});
-  if (contains(stop->members, config_.pid)) {
+  if (PAXO_IF(lines_, "seal.member", contains(stop->members, config_.pid), "{}",
+              line_servers(stop->members))) {
     start(next, std::move(storage), std::move(proposer));
   } else {
     proposer.retired();
@@ -112,6 +121,7 @@ void Service<T, State>::seal(LogIndex sealed_length) {
     idle(std::move(storage), std::move(proposer));
   }
   joining_.reset();
+  PAXO_LINE(lines_, "seal.announce", "{}", line_servers(next.members & ~old_members));
   // Old members are about to learn it from the sealed configuration itself.
   announce(next.members & ~old_members);
 }
@@ -124,7 +134,12 @@ void Service<T, State>::start(const NewConfiguration& next, StorageType storage,
   values.members = next.members;
   values.named = next.named;
   values.promised = values.accepted = next.named;
-  const bool forgets = !on(Switch::C6_all) && next.named && next.named.server != config_.pid;
+  PAXO_LINE(lines_, "start.on", "{}", next.configuration);
+  PAXO_LINE(lines_, "start.reset", "");
+  const bool follows = next.named.server != config_.pid;
+  const bool forgets = PAXO_IF(lines_, "start.designated", bool(next.named), "{}", next.named) &&
+                       !PAXO_STEP(lines_, "start.promise", on(Switch::C6_all), follows, "{}", next.named) &&
+                       follows;
   if (forgets) values.promised = values.accepted = Ballot{};
   // A snapshot brought entries of this configuration that a higher ballot decided: they are not accepted in the named one.
   const bool beyond = storage.log.length() > next.sealed_length;
@@ -134,6 +149,7 @@ void Service<T, State>::start(const NewConfiguration& next, StorageType storage,
   values.stop = nullptr;
   idle_storage_.reset();
   idle_proposer_.reset();
+  PAXO_LINE(lines_, "start.persist", "length {}", storage.log.length());
   instance_.emplace(Instance::next_configuration(config_for(next.members, next.configuration), std::move(storage),
                                                  std::move(proposer), next.named && !forgets && !needs_sync, options_));
   instance_->set_read_index(read_index_);
@@ -145,27 +161,34 @@ void Service<T, State>::start(const NewConfiguration& next, StorageType storage,
 template <class T, PaxosState State>
 bool Service<T, State>::may_stop() const {
   if (!successor_ || contains(successor_->next.members, config_.pid)) return false;
-  const uint32_t complete = count_of(successor_->complete & successor_->next.members);
-  const uint32_t quorum = count_of(successor_->next.members) / 2 + 1;
-  return complete >= (on(Switch::C5_quorum) ? quorum : 1);
+  return on(Switch::C5_quorum) ? successor_has_quorum()
+                               : (successor_->complete & successor_->next.members) != 0;
+}
+
+/// Returns whether a majority of the next configuration is known to hold the sealed log. Requires a
+/// successor.
+template <class T, PaxosState State>
+bool Service<T, State>::successor_has_quorum() const {
+  return count_of(successor_->complete & successor_->next.members) > count_of(successor_->next.members) / 2;
 }
 
 template <class T, PaxosState State>
 void Service<T, State>::tick(uint32_t ticks) {
   for (; ticks > 0; --ticks) {
     if (instance_) instance_->tick();
-    if (active() && ++elapsed_ >= config_.resend_ticks) {
-      elapsed_ = 0;
-      if (joining_) joining_->migration.resend();
-      ask_donors();
-      announce(unfinished());
-    }
+    if (active() && ++elapsed_ >= config_.resend_ticks) resend_migration();
   }
 }
 
 template <class T, PaxosState State>
 void Service<T, State>::fire_resend() {
   if (instance_) instance_->fire_resend();
+  resend_migration();
+}
+
+template <class T, PaxosState State>
+void Service<T, State>::resend_migration() {
+  if (active()) PAXO_LINE(lines_, "fetch.resend", "");
   elapsed_ = 0;
   if (joining_) joining_->migration.resend();
   ask_donors();
@@ -200,6 +223,7 @@ void Service<T, State>::handle(const MessageType& message) {
   } else if (instance_ && message.configuration == configuration()) {
     instance_->handle(message);
   } else if (successor_ && message.configuration < successor_->next.configuration) {
+    PAXO_LINE(lines_, "seal.late", "{} < {}", message.configuration, successor_->next.configuration);
     announce(server_bit(message.from));  // C2: what it talks about has ended
   } else if (lost_disk_ && !joining_ && message.configuration > config_.configuration &&
              std::holds_alternative<HeartbeatRequest>(message.body) && values().sealed.empty()) {
@@ -231,6 +255,8 @@ Result<uint64_t, ProposeError<T>> Service<T, State>::propose_reconfiguration(con
   stop->members = members;
   if (named_leader != 0) stop->named = Ballot{1, 0, named_leader};
   stop->metadata = std::move(metadata);
+  PAXO_LINE(lines_, "reconfigure.on", "{}", line_servers(members));
+  PAXO_LINE(lines_, "reconfigure.propose", "{}", stop->next);
   return instance_->propose_stop(placeholder, std::move(stop));
 }
 

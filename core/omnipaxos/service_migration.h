@@ -28,11 +28,13 @@ void Service<T, State>::announce(ServerSet to) {
 template <class T, PaxosState State>
 void Service<T, State>::handle_new_configuration(ServerId from, const NewConfiguration& m) {
   const bool held = !values().sealed.empty() && values().sealed.back().id + 1 >= m.configuration;
-  if (held) {
+  PAXO_LINE(lines_, "announce.on", "{}, {}\n{}, {}", m.configuration, line_servers(m.members),
+            m.sealed_length, line_servers(m.donors));
+  if (PAXO_IF(lines_, "announce.held", held, "")) {
     answer_complete(from, m.configuration);
     return;
   }
-  if (joining_) {
+  if (PAXO_IF(lines_, "announce.fetching", joining_.has_value(), "")) {
     if (m.configuration > joining_->newest.configuration) joining_->newest = m;
     joining_->migration.add_donors(m.donors & ~server_bit(config_.pid));
     ask_donors();
@@ -64,14 +66,18 @@ template <class T, PaxosState State>
 void Service<T, State>::join(const NewConfiguration& newest, ConfigurationId at_least) {
   const NewConfiguration m = next_step(newest, at_least);
   LogIndex first = log_length() + 1;
-  if (on(Switch::C4_pull) && values().decided < log_length()) first = values().decided + 1;
+  PAXO_LINE(lines_, "fetch.first", "{}", first);
+  if (PAXO_STEP(lines_, "fetch.decided", on(Switch::C4_pull), values().decided < log_length(), "{}, {}",
+                first, values().decided + 1))
+    first = std::min(first, values().decided + 1);
   joining_.emplace(Joining{m, Migration<T>(first, m.sealed_length + 1 > first ? m.sealed_length + 1 : first,
                                            m.donors & ~server_bit(config_.pid), m.named.server),
                            newest});
   note(Rule::C4, "{s} fetches entries {1} to {2} to join configuration {0}",
        {note_count("configuration", m.configuration), note_index("first missing", first),
         note_index("sealed length", m.sealed_length)});
-  if (joining_->migration.complete() || !on(Switch::C7_whole))
+  if (!PAXO_RULE(lines_, "fetch.missing", on(Switch::C7_whole), !joining_->migration.complete(), "{} ≤ {}",
+                 first, m.sealed_length))
     install();
   else
     ask_donors();
@@ -82,6 +88,7 @@ void Service<T, State>::ask_donors() {
   if (!joining_) return;
   const ConfigurationId configuration = joining_->next.configuration;
   joining_->migration.ask([&](ServerId donor, LogIndex from, LogIndex to) {
+    PAXO_LINE(lines_, "fetch.request", "{}\n{}, {}, {}", line_server(donor), configuration, from, to - 1);
     send_to(donor, configuration, SegmentRequest{configuration, from, to});
   });
 }
@@ -91,24 +98,32 @@ template <class T, PaxosState State>
 void Service<T, State>::handle_segment_request(ServerId from, const SegmentRequest& m) {
   const StorageType& own = storage();
   LogIndex known = own.log.length();
-  if (on(Switch::C4_donate) && values().decided < known) known = values().decided;
+  PAXO_LINE(lines_, "donate.on", "{}, {}, {}", m.configuration, m.from, m.to - 1);
+  if (PAXO_STEP(lines_, "donate.decided", on(Switch::C4_donate),
+                std::max(m.from, values().decided + 1) < std::min(m.to, known + 1), "{}, {}", m.to - 1,
+                values().decided))
+    known = std::min(known, values().decided);
   LogIndex to = m.to < known + 1 ? m.to : known + 1;
   if (successor_ && m.configuration < successor_->next.configuration) announce(server_bit(from));
   if (m.from == 0 || m.from > m.to) return;
-  if (m.from <= own.log.trimmed_to()) {
+  if (PAXO_IF(lines_, "donate.compacted", m.from <= own.log.trimmed_to(), "{} ≤ {}", m.from,
+              own.log.trimmed_to())) {
     if (own.snapshot->has_state)
       send_to(from, m.configuration, Segment<T>{m.configuration, own.snapshot->index + 1, {}, {}, own.snapshot});
     return;
   }
-  if (m.from >= to) return;
+  if (PAXO_IF(lines_, "donate.nothing", m.from >= to, "{} > {}", m.from, to - 1)) return;
   if (to - m.from > Migration<T>::kMaxPiece) to = m.from + Migration<T>::kMaxPiece;
+  PAXO_LINE(lines_, "donate.reply", "{}..{}", m.from, to - 1);
   send_to(from, m.configuration,
           Segment<T>{m.configuration, m.from, own.log.slice(m.from, to), own.attempts.slice(m.from, to), nullptr});
 }
 
 template <class T, PaxosState State>
 void Service<T, State>::handle_segment(ServerId from, const Segment<T>& m) {
-  if (!joining_ || m.configuration != joining_->next.configuration) return;
+  PAXO_LINE(lines_, "segment.on", "{}, {}, length {}", m.configuration, m.from, m.entries.size());
+  if (PAXO_IF(lines_, "segment.stale", !joining_ || m.configuration != joining_->next.configuration, ""))
+    return;
   const ConfigurationId ended = m.snapshot && !m.snapshot->sealed.empty() ? m.snapshot->sealed.back().id : 0;
   if (ended >= joining_->next.configuration) {
     // It reaches past the end of the configuration to be joined: there is nothing left to vote on before a later one,
@@ -116,11 +131,12 @@ void Service<T, State>::handle_segment(ServerId from, const Segment<T>& m) {
     if (ended < joining_->newest.configuration) join(NewConfiguration(joining_->newest), ended + 1);
     return;
   }
+  PAXO_LINE(lines_, "segment.keep", "from {}", line_server(from));
   if (m.snapshot)
     joining_->migration.take_snapshot(m.snapshot);
   else
     joining_->migration.take(m.from, m.entries, m.attempts, from);
-  if (joining_->migration.complete())
+  if (PAXO_IF(lines_, "segment.complete", joining_->migration.complete(), ""))
     install();
   else
     ask_donors();
@@ -173,7 +189,9 @@ void Service<T, State>::install() {
   }
   StorageType storage = std::move(*idle_storage_);
   Proposer<T> proposer = std::move(*idle_proposer_);
+  PAXO_LINE(lines_, "join.on", "{}", joined.next.configuration);
   append_fetched(joined.migration, storage, proposer);
+  PAXO_LINE(lines_, "join.log", "length {}", storage.log.length());
   proposer.configuration_sealed();
   PaxosValues& values = storage.state.edit();
   values.sealed = joined.next.sealed;
@@ -183,7 +201,8 @@ void Service<T, State>::install() {
   // A snapshot may reach past the sealed log: what is decided in the configuration that starts here.
   values.decided = std::max(std::min(storage.log.length(), joined.next.sealed_length), storage.log.trimmed_to());
   const bool member = contains(joined.next.members, config_.pid);
-  if (member) {
+  PAXO_LINE(lines_, "join.decided", "{}", values.decided);
+  if (PAXO_IF(lines_, "join.member", member, "{}", line_servers(joined.next.members))) {
     start(joined.next, std::move(storage), std::move(proposer));
   } else {
     proposer.retired();
@@ -193,6 +212,7 @@ void Service<T, State>::install() {
     idle(std::move(storage), std::move(proposer));
   }
   know_successor(this->values());
+  PAXO_LINE(lines_, "join.complete", "{}", line_servers(joined.next.donors & ~server_bit(config_.pid)));
   for (ServerId id : servers_in(joined.next.donors))
     if (id != config_.pid) answer_complete(id, joined.next.configuration);
   if (joined.newest.configuration > joined.next.configuration) join(joined.newest);
@@ -201,8 +221,17 @@ void Service<T, State>::install() {
 /// C5: who holds the sealed log durably.
 template <class T, PaxosState State>
 void Service<T, State>::handle_complete(ServerId from, const Complete& m) {
+  PAXO_LINE(lines_, "complete.on", "{}", m.configuration);
   if (!successor_ || m.configuration < successor_->next.configuration) return;
   if (contains(successor_->next.members, from)) successor_->complete |= server_bit(from);
+  PAXO_LINE(lines_, "complete.keep", "{}", line_servers(successor_->complete));
+  // The host asks may_stop(); these lines show its answer.
+  if (!PAXO_TRACING(lines_) ||
+      !PAXO_IF(lines_, "complete.removed", !contains(successor_->next.members, config_.pid), ""))
+    return;
+  (void)PAXO_STEP(lines_, "complete.quorum", on(Switch::C5_quorum), may_stop() && !successor_has_quorum(),
+                  "{} of {}", count_of(successor_->complete), count_of(successor_->next.members));
+  if (may_stop()) PAXO_LINE(lines_, "complete.stop", "");
 }
 
 }  // namespace paxoscope::omnipaxos

@@ -28,8 +28,12 @@ void SequencePaxos<T, State>::take_decided_as_told(LogIndex decided) {
 
 /// Without F5.sync every AcceptSync cancels the attempts that it lacks; without F5.field each one with a decided index does.
 template <class T, PaxosState State>
-bool SequencePaxos<T, State>::trusts_sync_too_early(const AcceptSync<T>& m) const {
-  return !on(Switch::F5_sync) || (!on(Switch::F5_field) && m.decided > 0);
+void SequencePaxos<T, State>::cancel_if_sync_is_trusted(const AcceptSync<T>& m) {
+  const uint64_t before = proposer_.ended();
+  if (!on(Switch::F5_sync) || (!on(Switch::F5_field) && m.decided > 0)) proposer_.sync_decided(m.ballot);
+  const bool cancelled = proposer_.ended() != before;
+  if (PAXO_STEP(lines_, "accept-sync.futures", on(Switch::F5_sync), cancelled, ""))
+    (void)PAXO_STEP(lines_, "accept-sync.field", on(Switch::F5_field), cancelled, "{}", m.decided);
 }
 
 /// Without P7.own a leader counts its log in memory; without P7.own-ballot what is durable of an older ballot. Nothing: the rules hold.

@@ -11,9 +11,20 @@
 #include "quorum_register/config.h"
 #include "quorum_register/messages.h"
 #include "quorum_register/request.h"
+#include "replica/line_tracer.h"
 #include "storage/outbox.h"
 
 namespace paxoscope::quorum_register {
+
+/// Returns the value as the pseudo-code shows it. A value type can overload this in its own namespace.
+template <class V>
+const char* traced_value(const V&) {
+  return "value";
+}
+/// Returns a timestamp's number and writer, which the pseudo-code shows like a ballot.
+inline Ballot traced_stamp(const Stamp& stamp) {
+  return {static_cast<uint32_t>(stamp.number), 0, stamp.writer.server};
+}
 
 /// One server. V is the value; V{} stands in a register that was never written. It holds a register for each key K; they have
 /// nothing to do with each other. Copies belong to one thread.
@@ -80,6 +91,8 @@ class QuorumRegister {
     if constexpr (Observer::enabled) return observer_.take();
     return notes_.take();
   }
+  /// Reports executed pseudo-code lines to `lines`.
+  void trace_lines(LineTracer lines) { lines_ = lines; }
   void add_to(Hasher& hasher) const;
 
  private:
@@ -101,13 +114,15 @@ class QuorumRegister {
   void handle_store(const Message<V, K>& m, const Store<V, K>& store);
   bool hold(const Store<V, K>& store);
   void commit_stores();
+  void trace_waiting() const;
 
   // coordinator: register_coordinate.h
   void begin_waiting();
   void begin(OperationType& operation);
   void handle_query_answer(const Message<V, K>& m, const QueryAnswer<V>& answer);
   void handle_store_answer(const Message<V, K>& m);
-  bool count(OperationType& operation, ServerId from, uint32_t enough);
+  bool count(const char* line, OperationType& operation, ServerId from);
+  void resend(OperationType& operation);
   void begin_store(OperationType& operation);
   void send_round(OperationType& operation);
   /// Forgets it, and another one may have its turn.
@@ -146,6 +161,7 @@ class QuorumRegister {
   uint64_t now_ = 0;          ///< ticks since the start
   const char* broken_fact_ = nullptr;
   Notes notes_;
+  LineTracer lines_;
   [[no_unique_address]] Observer observer_;
 };
 

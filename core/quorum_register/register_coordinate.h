@@ -15,7 +15,10 @@ Result<uint64_t, Refusal> QuorumRegister<V, K, StateType, Observer>::request(Req
     return Refusal::of(RefusalKind::too_many_registers,
                        "the limit of " + std::to_string(config_.max_registers) + " registers has been reached; write to an existing key");
   const uint64_t id = static_cast<uint64_t>(values().incarnation) << 32 | ++last_number_;
-  if (!writes && config_.reads == Reads::local) {
+  writes ? PAXO_LINE(lines_, "request.on", "write {}", traced_value(request.value))
+         : PAXO_LINE(lines_, "request.on", "read");
+  PAXO_LINE(lines_, "request.id", "{}, {}", values().incarnation, last_number_);
+  if (config_.reads == Reads::local && PAXO_IF(lines_, "request.local", !writes, "")) {
     const Written<V> written = held(request.key);
     settled_.push_back({id, Outcome::read, written.stamp, written.value, false});
     return id;
@@ -43,12 +46,15 @@ void QuorumRegister<V, K, StateType, Observer>::begin_waiting() {
 
 template <class V, class K, class StateType, class Observer>
 void QuorumRegister<V, K, StateType, Observer>::begin(OperationType& operation) {
-  if (operation.request.kind == RequestKind::write && !on(Switch::A2_highest)) {
+  const bool writes = operation.request.kind == RequestKind::write;
+  PAXO_LINE(lines_, "request.start", "");
+  if (!PAXO_STEP(lines_, "request.query", on(Switch::A2_highest), writes, "") && writes) {
     operation.written = held(operation.request.key);
     begin_store(operation);
     return;
   }
   operation.phase = Phase::query;
+  PAXO_LINE(lines_, "request.send", "{}", line_servers(config_.members));
   send_round(operation);
 }
 
@@ -72,25 +78,48 @@ auto QuorumRegister<V, K, StateType, Observer>::find(uint64_t id, Phase phase) -
   return nullptr;
 }
 
-/// A3: each server counts once. True: enough have answered.
+/// A3: each server counts once. Returns whether the answer counted, and reports the test as the pseudo-code
+/// line `line`.
 template <class V, class K, class StateType, class Observer>
-bool QuorumRegister<V, K, StateType, Observer>::count(OperationType& operation, ServerId from, uint32_t enough) {
-  if (contains(operation.answered, from) && on(Switch::A3_once)) return false;
+bool QuorumRegister<V, K, StateType, Observer>::count(const char* line, OperationType& operation,
+                                                      ServerId from) {
+  if (PAXO_RULE(lines_, line, on(Switch::A3_once), contains(operation.answered, from), "{}, {}",
+                line_server(from), line_servers(operation.answered)))
+    return false;
   operation.answered |= server_bit(from);
-  return ++operation.answers >= enough;
+  ++operation.answers;
+  return true;
 }
 
 template <class V, class K, class StateType, class Observer>
 void QuorumRegister<V, K, StateType, Observer>::handle_query_answer(const Message<V, K>& m, const QueryAnswer<V>& answer) {
   OperationType* operation = find(m.operation, Phase::query);
-  if (operation == nullptr) return;
+  const Stamp& stamp = answer.written.stamp;
+  PAXO_LINE(lines_, "found.on", "{}, {}, {}", static_cast<uint32_t>(m.operation), traced_stamp(stamp),
+            traced_value(answer.written.value));
+  (void)PAXO_STEP(lines_, "found.operation", on(Switch::A3_operation),
+                  operation != nullptr && operation->id != m.operation, "");
+  if (PAXO_IF(lines_, "found.none", operation == nullptr, "")) return;
   operation->repeated |= answer.repeated;
-  if (answer.written.stamp > operation->written.stamp || !on(Switch::A1_highest)) operation->written = answer.written;
-  if (!count(*operation, m.from, config_.to_read())) return;
-  if (operation->request.kind == RequestKind::read && !on(Switch::A1_write_back))
-    settle(*operation, Outcome::read);
-  else
+  const Stamp& highest = operation->written.stamp;
+  if (PAXO_IF(lines_, "found.newer", stamp > highest, "{} > {}", traced_stamp(stamp),
+              traced_stamp(highest)) ||
+      !PAXO_STEP(lines_, "found.older", on(Switch::A1_highest), stamp < highest, ""))
+    operation->written = answer.written;
+  if (!count("found.repeat", *operation, m.from)) return;
+  const uint32_t answers = operation->answers;
+  PAXO_LINE(lines_, "found.count", "{}", answers);
+  if (PAXO_IF(lines_, "found.quorum", answers < config_.to_read(), "{} < {}", answers, config_.to_read()))
+    return;
+  // The rule acts on the quorum sizes, when the server starts.
+  (void)PAXO_STEP(lines_, "found.intersect", on(Switch::A4_intersect),
+                  answers + config_.to_write() <= count_of(config_.members), "{} + {} > {}", answers,
+                  config_.to_write(), count_of(config_.members));
+  if (PAXO_IF(lines_, "found.write", operation->request.kind == RequestKind::write, "") ||
+      PAXO_STEP(lines_, "found.write-back", on(Switch::A1_write_back), true, ""))
     begin_store(*operation);
+  else
+    settle(*operation, Outcome::read);
 }
 
 /// A2: above all that a quorum holds, and named by this start and this request.
@@ -98,19 +127,26 @@ template <class V, class K, class StateType, class Observer>
 Stamp QuorumRegister<V, K, StateType, Observer>::next_stamp(const OperationType& operation) const {
   Stamp stamp;
   stamp.number = operation.written.stamp.number + 1;
-  if (on(Switch::A2_server)) stamp.writer.server = config_.id;
-  if (on(Switch::A2_incarnation)) stamp.writer.incarnation = values().incarnation;
-  if (on(Switch::A2_counter)) stamp.writer.counter = static_cast<uint32_t>(operation.id);
+  PAXO_LINE(lines_, "stamp.number", "{} → {}", stamp.number - 1, stamp.number);
+  if (PAXO_STEP(lines_, "stamp.server", on(Switch::A2_server), true, "{}", line_server(config_.id)))
+    stamp.writer.server = config_.id;
+  if (PAXO_STEP(lines_, "stamp.incarnation", on(Switch::A2_incarnation), true, "{}", values().incarnation))
+    stamp.writer.incarnation = values().incarnation;
+  const auto counter = static_cast<uint32_t>(operation.id);
+  if (PAXO_STEP(lines_, "stamp.counter", on(Switch::A2_counter), true, "{}", counter))
+    stamp.writer.counter = counter;
   return stamp;
 }
 
 template <class V, class K, class StateType, class Observer>
 void QuorumRegister<V, K, StateType, Observer>::begin_store(OperationType& operation) {
   const RequestType& request = operation.request;
-  if (request.kind == RequestKind::write && !operation.repeated) {
+  PAXO_LINE(lines_, "begin.on", "");
+  if (PAXO_IF(lines_, "begin.write", request.kind == RequestKind::write && !operation.repeated, "")) {
     note(Rule::A2, "{s} picks a timestamp above {0}: that is the highest one reported by a quorum of {1}",
          {note_count("highest", operation.written.stamp.number), note_count("answers", operation.answers)});
     operation.written = {next_stamp(operation), request.value, request.session};
+    PAXO_LINE(lines_, "stamp.value", "{}", traced_value(request.value));
   } else {
     note(Rule::A1, "{s} writes back the value with timestamp {0}: that is the highest one reported by a quorum of {1}",
          {note_count("highest", operation.written.stamp.number), note_count("answers", operation.answers)});
@@ -118,16 +154,29 @@ void QuorumRegister<V, K, StateType, Observer>::begin_store(OperationType& opera
   operation.phase = Phase::store;
   operation.answered = 0;
   operation.answers = 0;
+  PAXO_LINE(lines_, "begin.reset", "");
+  PAXO_LINE(lines_, "begin.send", "{}, {}", traced_stamp(operation.written.stamp),
+            traced_value(operation.written.value));
   send_round(operation);
 }
 
 template <class V, class K, class StateType, class Observer>
 void QuorumRegister<V, K, StateType, Observer>::handle_store_answer(const Message<V, K>& m) {
   OperationType* operation = find(m.operation, Phase::store);
-  if (operation == nullptr) return;
+  PAXO_LINE(lines_, "stored.on", "{}", static_cast<uint32_t>(m.operation));
+  (void)PAXO_STEP(lines_, "stored.operation", on(Switch::A3_operation),
+                  operation != nullptr && operation->id != m.operation, "");
+  if (PAXO_IF(lines_, "stored.none", operation == nullptr, "")) return;
   const bool writes = operation->request.kind == RequestKind::write;
-  const bool one_is_enough = writes && !on(Switch::A2_majority);
-  if (!count(*operation, m.from, one_is_enough ? 1 : config_.to_write())) return;
+  if (!count("stored.repeat", *operation, m.from)) return;
+  const uint32_t answers = operation->answers;
+  const bool too_few = answers < config_.to_write();
+  PAXO_LINE(lines_, "stored.count", "{}", answers);
+  if (PAXO_IF(lines_, "stored.read", !writes && too_few, "\n{} < {}", answers, config_.to_write())) return;
+  if (PAXO_RULE(lines_, "stored.quorum", on(Switch::A2_majority), writes && too_few, "\n{} < {}", answers,
+                config_.to_write()))
+    return;
+  PAXO_LINE(lines_, "stored.answer", "{}", traced_value(operation->written.value));
   note(Rule::A4, "{s} has stored timestamp {0} on a quorum of {1}: every later read quorum will see it",
        {note_count("timestamp", operation->written.stamp.number), note_count("answers", operation->answers)});
   settle(*operation, !writes ? Outcome::read : operation->repeated ? Outcome::repeated : Outcome::written);
@@ -155,16 +204,26 @@ void QuorumRegister<V, K, StateType, Observer>::tick(uint32_t ticks) {
     else
       ++i;
   }
-  if (!on(Switch::A3_resend)) return;
-  for (OperationType& operation : operations_)
-    if (operation.phase != Phase::waiting && now_ - operation.sent_at >= config_.resend_ticks) send_round(operation);
+  for (OperationType& operation : operations_) {
+    const uint64_t waited = now_ - operation.sent_at;
+    if (operation.phase == Phase::waiting || waited < config_.resend_ticks) continue;
+    // Without A3.resend an operation stays overdue; it is reported once per period.
+    if (on(Switch::A3_resend) || waited % config_.resend_ticks < ticks) resend(operation);
+  }
+}
+
+template <class V, class K, class StateType, class Observer>
+void QuorumRegister<V, K, StateType, Observer>::resend(OperationType& operation) {
+  PAXO_LINE(lines_, "resend.on", "{}", static_cast<uint32_t>(operation.id));
+  if (PAXO_STEP(lines_, "resend.send", on(Switch::A3_resend), true, "\n{}",
+                line_servers(config_.members & ~operation.answered)))
+    send_round(operation);
 }
 
 template <class V, class K, class StateType, class Observer>
 void QuorumRegister<V, K, StateType, Observer>::fire_resend() {
-  if (!on(Switch::A3_resend)) return;
   for (OperationType& operation : operations_)
-    if (operation.phase != Phase::waiting) send_round(operation);
+    if (operation.phase != Phase::waiting) resend(operation);
 }
 
 template <class V, class K, class StateType, class Observer>

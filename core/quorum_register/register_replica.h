@@ -33,6 +33,10 @@ struct RegisterValue {
   bool operator==(const RegisterValue&) const = default;
 };
 template <class A> void fields(A& a, RegisterValue& m) { a(m.text, m.client, m.number); }
+/// Returns the value as the pseudo-code shows it.
+inline Command traced_value(const RegisterValue& value) {
+  return Command::make(0, 0, value.text.view().empty() ? "none" : value.text.view());
+}
 
 inline WriteStamp stamp_of(const quorum_register::Stamp& stamp) {
   return {stamp.number, stamp.writer.server, stamp.writer.incarnation, stamp.writer.counter};
@@ -141,6 +145,7 @@ class RegisterReplica final
   void describe(const LogWindow& window, ServerView& view) const override;
   void reconnected(ServerId) override { server_.fire_resend(); }
   void fire(std::string_view) override { server_.fire_resend(); }
+  void trace_lines(LineTracer lines) override { server_.trace_lines(lines); }
 
  private:
   void describe_rounds(ServerView& view) const;
@@ -153,14 +158,20 @@ class RegisterProtocol final : public CodedProtocol<Command, RegisterMessage, Re
   RegisterProtocol(const char* id, const char* name, bool local_reads)
       : info_{.id = id,
               .name = name,
-              .traits = {.timers_restart = true, .reads_locally = local_reads, .has_log = false, .reconfigures = false, .compacts = false},
+              .traits = {.timers_restart = true,
+                         .reads_locally = local_reads,
+                         .has_log = false,
+                         .reconfigures = false,
+                         .compacts = false},
               .words = {.epoch = "timestamp", .decide = "write", .final = "written", .stored = "stored"},
               .rules = quorum_register::rules(),
               .switches = quorum_register::switches(),
               .timers = kTimers,
               .message_kinds = 4,
               .message_names = kMessages,
-              .supports = {.resend = true, .one_at_a_time = true, .reconnect = true}} {}
+              .supports = {.resend = true, .one_at_a_time = true, .reconnect = true},
+              .pseudo_code = quorum_register::pseudo_code(),
+              .code_features = local_reads ? "local" : ""} {}
 
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<Command>> empty() const override { return std::make_unique<RegisterDurable>(RegisterStorage(true)); }
@@ -184,6 +195,7 @@ class RegisterProtocol final : public CodedProtocol<Command, RegisterMessage, Re
     storage.edit().incarnation = std::max(storage.values().incarnation, start.forgotten_starts);
     auto server = RegisterReplica::Register::with(own, std::move(storage));
     if (!server) return tl::unexpected<Error>(server.error());
+    server->trace_lines(start.lines);
     return std::make_unique<RegisterReplica>(std::move(*server), start);
   }
   MessageLabel label(const Envelope& message) const override;

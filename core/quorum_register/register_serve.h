@@ -24,11 +24,16 @@ void QuorumRegister<V, K, StateType, Observer>::handle_query(const Message<V, K>
     answer.written = cell->written;
     answer.repeated = config_.drop_repeats && cell->knows(query.session);
   }
+  PAXO_LINE(lines_, "query.on", "{}", static_cast<uint32_t>(m.operation));
+  PAXO_LINE(lines_, "query.reply", "{}, {}", traced_stamp(answer.written.stamp),
+            traced_value(answer.written.value));
   send(m.from, m.operation, std::move(answer));
 }
 
 template <class V, class K, class StateType, class Observer>
 void QuorumRegister<V, K, StateType, Observer>::handle_store(const Message<V, K>& m, const Store<V, K>& store) {
+  PAXO_LINE(lines_, "store.on", "{}, {}, {}", static_cast<uint32_t>(m.operation),
+            traced_stamp(store.written.stamp), traced_value(store.written.value));
   if (!hold(store)) return;
   // One commit for all that arrive together; more than these are lost, as on a network.
   if (due_.size() < kMostWaiting) due_.push_back({m.from, m.operation});
@@ -44,7 +49,9 @@ bool QuorumRegister<V, K, StateType, Observer>::hold(const Store<V, K>& store) {
   const bool newer = held == nullptr || written.stamp > held->written.stamp;
   if (held != nullptr && written.stamp == held->written.stamp)
     fact(written.value == held->written.value, "a timestamp identifies exactly one write");
-  if (newer || !on(Switch::A3_order)) {
+  if (PAXO_IF(lines_, "store.newer", newer, "{} > {}", traced_stamp(written.stamp),
+              traced_stamp(held == nullptr ? Stamp{} : held->written.stamp)) ||
+      !PAXO_STEP(lines_, "store.older", on(Switch::A3_order), written.stamp < held->written.stamp, "")) {
     note(Rule::A3, "{s} stores {1}'s write with timestamp {0}",
          {note_count("timestamp", written.stamp.number), note_server("writer", written.stamp.writer.server)});
     storage_.edit().at(store.key).written = written;
@@ -67,6 +74,21 @@ void QuorumRegister<V, K, StateType, Observer>::commit_stores() {
   due_.clear();
 }
 
+/// Reports the pseudo-code lines at which the outbox's messages wait for the disk, or are about to leave.
+template <class V, class K, class StateType, class Observer>
+void QuorumRegister<V, K, StateType, Observer>::trace_waiting() const {
+  for (const auto& waiting : outbox_.waiting) {
+    const bool pending = waiting.write > storage_.durable();
+    const char* const state = pending ? "not yet" : "on disk";
+    if (std::holds_alternative<StoreAnswer>(waiting.message.body)) {
+      if (!PAXO_STEP(lines_, "store.wait", on(Switch::A2_durable), pending, state) || !pending)
+        PAXO_LINE(lines_, "store.reply", "to {}", line_server(waiting.message.to));
+    } else if (pending || std::holds_alternative<Query<K>>(waiting.message.body)) {
+      (void)PAXO_STEP(lines_, "request.wait", on(Switch::A2_start), pending, state);
+    }
+  }
+}
+
 /// A coordinator is one of the servers: what it says to itself never leaves.
 template <class V, class K, class StateType, class Observer>
 void QuorumRegister<V, K, StateType, Observer>::take_outgoing(std::vector<Message<V, K>>& out) {
@@ -76,6 +98,7 @@ void QuorumRegister<V, K, StateType, Observer>::take_outgoing(std::vector<Messag
   };
   const auto take = [&](std::vector<Message<V, K>>& said) {
     commit_stores();
+    if (PAXO_TRACING(lines_)) trace_waiting();
     outbox_.release(said, durable_for);
   };
   take_for_others(config_.id, out, take, [&](const Message<V, K>& message) { handle(message); });

@@ -25,5 +25,7 @@ enum class Switch : uint8_t {
 std::span<const RuleInfo> rules();
 /// Position = Switch.
 std::span<const SwitchInfo> switches();
+/// Returns the text for ProtocolInfo::pseudo_code.
+const char* pseudo_code();
 
 }  // namespace paxoscope::vr

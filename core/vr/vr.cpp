@@ -9,7 +9,14 @@ Vr::Vr(const Config& config, Storage storage) : config_(config), storage_(std::m
     starts_.resize(kMaxServers);
     starts_[config.id - 1] = values().starts;
   }
-  if (!first) config.disks ? return_from_disk() : void(status_ = Status::recovering);
+  if (!first && config.disks) {
+    return_from_disk();
+  } else if (!first) {
+    PAXO_LINE(lines_, "recover.on", "");
+    PAXO_LINE(lines_, "recover.nonce", "{}", values().starts);
+    PAXO_LINE(lines_, "recover.status", "");
+    status_ = Status::recovering;
+  }
   wait_for_word();
   beat();
   View own = 1;
@@ -28,24 +35,34 @@ void Vr::handle(const Message& message) {
   const ServerId from = message.from;
   if (message.to != config_.id || !contains(config_.members, from)) return;
   if (message.starts.size() != starts_.size()) return;
-  if (!starts_.empty() && message.starts[from - 1] < starts_[from - 1] && on(Switch::V7_starts)) return;
+  if (!starts_.empty() && message.starts[from - 1] < starts_[from - 1]) {
+    PAXO_LINE(lines_, "recover.outdated", "{} < {}", message.starts[from - 1], starts_[from - 1]);
+    if (PAXO_STEP(lines_, "recover.drop", on(Switch::V7_starts), true, "")) return;
+  }
   hear_of_starts(message.starts);
   const Body& body = message.body;
   const bool silent = status_ == Status::recovering;
   if (const auto* answer = std::get_if<RecoveryAnswer>(&body)) return handle_recovery_answer(from, *answer);
-  if (silent && on(Switch::V7_silent)) return;
-  if (const auto* change = std::get_if<StartViewChange>(&body)) handle_start_view_change(from, *change);
-  if (const auto* told = std::get_if<DoViewChange>(&body)) handle_do_view_change(from, *told);
+  const auto* change = std::get_if<StartViewChange>(&body);
+  const auto* told = std::get_if<DoViewChange>(&body);
+  if (silent) {
+    PAXO_LINE(lines_, "recover.message", "from {}", line_server(from));
+    if (PAXO_STEP(lines_, "recover.silent", on(Switch::V7_silent), change != nullptr || told != nullptr, ""))
+      return;
+  }
+  if (change != nullptr) handle_start_view_change(from, *change);
+  if (told != nullptr) handle_do_view_change(from, *told);
+  const auto hear_commit = [&](View view, LogIndex commit) {
+    PAXO_LINE(lines_, "commit.on", "{}, {}", view, commit);
+    hear(from, view, commit);
+  };
   if (silent) return;
-  if (const auto* beat = std::get_if<Heartbeat>(&body)) hear(from, beat->view, beat->commit);
+  if (const auto* beat = std::get_if<Heartbeat>(&body)) hear_commit(beat->view, beat->commit);
   if (const auto* request = std::get_if<Request>(&body)) handle_request(*request);
   if (const auto* prepare = std::get_if<Prepare>(&body)) handle_prepare(from, *prepare);
   if (const auto* ok = std::get_if<PrepareOk>(&body)) handle_prepare_ok(from, *ok);
-  if (const auto* commit = std::get_if<Commit>(&body)) hear(from, commit->view, commit->commit);
-  if (const auto* start = std::get_if<StartView>(&body)) {
-    const bool changing = status_ == Status::changing || !on(Switch::V5_late);
-    if (start->view > values().view || (start->view == values().view && changing)) enter(start->view, start->log, start->commit);
-  }
+  if (const auto* commit = std::get_if<Commit>(&body)) hear_commit(commit->view, commit->commit);
+  if (const auto* start = std::get_if<StartView>(&body)) handle_start_view(*start);
   if (const auto* asked = std::get_if<GetState>(&body)) handle_get_state(from, *asked);
   if (const auto* state = std::get_if<NewState>(&body)) handle_new_state(*state);
   if (const auto* recovery = std::get_if<Recovery>(&body)) handle_recovery(from, *recovery);
@@ -70,22 +87,36 @@ void Vr::beat() {
   beat_at_ = kNever;
   if (status_ == Status::normal && !leads()) return;
   beat_at_ = now_ + heartbeat_ticks();
-  if (leads() && disk_has_stalled()) return;
-  if (leads()) return send_to(others(), Heartbeat{values().view, values().commit}, view_write_);
-  if (status_ == Status::recovering) return send_to(others(), Recovery{values().starts}, view_write_);
+  PAXO_LINE(lines_, "beat.on", "");
+  if (PAXO_IF(lines_, "beat.primary", leads(), "")) {
+    if (disk_has_stalled()) return;
+    PAXO_LINE(lines_, "beat.heartbeat", "{}\n{}", values().view, values().commit);
+    return send_to(others(), Heartbeat{values().view, values().commit}, view_write_);
+  }
+  if (PAXO_IF(lines_, "beat.recovering", status_ == Status::recovering, ""))
+    return send_to(others(), Recovery{values().starts}, view_write_);
+  PAXO_LINE(lines_, "beat.changing", "");
+  PAXO_LINE(lines_, "beat.change", "{}", values().view);
   send_to(others(), StartViewChange{values().view}, view_write_);
-  if (told_primary_) tell_primary();
+  if (!told_primary_) return;
+  PAXO_LINE(lines_, "beat.repeat", "");
+  tell_primary();
 }
 
 /// Whatever had no answer for so long may be lost.
 void Vr::repair() {
   repair_at_ = kNever;
-  if (!waiting_.empty() && waiting_.front().sent_at + config_.resend_ticks <= now_) offer_all();
+  PAXO_LINE(lines_, "resend.on", "");
+  if (!waiting_.empty() && waiting_.front().sent_at + config_.resend_ticks <= now_) {
+    PAXO_LINE(lines_, "resend.request", "{}", waiting_.size());
+    offer_all();
+  }
   const LogIndex last = log().length();
   if (leads() && values().commit < last) {
     // Who lacks more than the newest operation asks for it.
     if (prepared_at_ + config_.resend_ticks <= now_ && log().at(last) != nullptr) {
       prepared_at_ = now_;
+      PAXO_LINE(lines_, "resend.prepare", "op-number {}", last);
       for (ServerId to : servers_in(others()))
         if (acknowledged_[to - 1] < last)
           send(to, Prepare{values().view, last, *log().at(last), values().commit}, this_write());

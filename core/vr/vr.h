@@ -25,6 +25,7 @@ struct Config {
   uint32_t resend_ticks = 250;
   SwitchSet switches = {};
   bool explain = false;
+  LineTracer lines = {};  ///< Receives executed pseudo-code lines until trace_lines() replaces it.
 
   bool on(Switch which) const { return switches.on(static_cast<uint8_t>(which)); }
 };
@@ -60,7 +61,9 @@ class Vr {
   const char* next_timer() const;
   /// The view changes, whoever leads it now.
   void change_view() {
-    if (status_ != Status::recovering) change_to(values().view + 1);
+    if (status_ == Status::recovering) return;
+    PAXO_LINE(lines_, "timeout.on", "\n{}", values().view + 1);
+    change_to(values().view + 1);
   }
   void beat();
   void repair();
@@ -86,6 +89,8 @@ class Vr {
   uint32_t ticks_to_heartbeat() const { return left(beat_at_); }
   uint32_t heartbeat_ticks() const { return std::max<uint32_t>(config_.silence_ticks / (leads() ? 5 : 2), 1); }
   std::vector<Note> take_notes() { return notes_.take(); }
+  /// Reports executed pseudo-code lines to `lines`, in place of Config::lines.
+  void trace_lines(LineTracer lines) { lines_ = lines; }
   void add_to(Hasher& hasher) const;
 
  private:
@@ -114,6 +119,7 @@ class Vr {
   bool disk_has_stalled();
   void handle_do_view_change(ServerId from, const DoViewChange& told);
   void start_view();
+  void handle_start_view(const StartView& start);
   void enter(View view, Log log, LogIndex commit);
 
   // --- vr_transfer.cpp: V6 to V8
@@ -126,7 +132,6 @@ class Vr {
   void handle_new_state(const NewState& state);
 
   // --- switched_off.cpp
-  bool still_serves(View view) const;
   void forget_what_was_not_kept();
   void enter_without_log(View view);
 
@@ -158,6 +163,7 @@ class Vr {
   }
 
   Config config_;
+  LineTracer lines_ = config_.lines;
   Storage storage_;
   bool dirty_ = true;
   uint64_t now_ = 0;  ///< ticks since the start

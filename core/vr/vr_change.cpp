@@ -8,8 +8,12 @@ namespace paxoscope::vr {
 /// V3. The last normal view stays what it was: it says from when the log is.
 void Vr::change_to(View view) {
   note(Rule::V3, "{s} starts a view change from view {0} to view {1}", {note_count("view", values().view), note_count("next view", view)});
+  PAXO_LINE(lines_, "change.on", "{}", view);
+  PAXO_LINE(lines_, "change.view", "{} → {}", values().view, view);
   edit().view = view;
-  if (!on(Switch::V3_normal)) edit().last_normal = view;
+  if (!PAXO_STEP(lines_, "change.normal", on(Switch::V3_normal), true, "{}", values().last_normal))
+    edit().last_normal = view;
+  PAXO_LINE(lines_, "change.persist", "");
   view_write_ = this_write();
   status_ = Status::changing;
   asked_by_ = server_bit(config_.id);
@@ -17,15 +21,20 @@ void Vr::change_to(View view) {
   told_.clear();
   early_.clear();
   wait_for_word();
+  PAXO_LINE(lines_, "change.votes", "{}", line_servers(asked_by_));
+  PAXO_LINE(lines_, "change.send", "{}", view);
   beat();
-  if (count_of(asked_by_) >= majority() || !on(Switch::V3_wait)) tell_primary();
+  if (!PAXO_RULE(lines_, "change.wait", on(Switch::V3_wait), count_of(asked_by_) < majority(), "{} < {}",
+                 count_of(asked_by_), majority()))
+    tell_primary();
 }
 
 /// V3, before each heartbeat. A primary sends Prepare only after its own write, so with a stalled disk it commits
 /// nothing. It withholds its heartbeats, and the backups start a view change as if it had crashed.
 bool Vr::disk_has_stalled() {
   const bool before = watchdog_.stalled();
-  if (!watchdog_.check(heartbeat_ticks(), written(), storage_.state.durable()) || !on(Switch::V3_disk)) return false;
+  const bool stalled = watchdog_.check(heartbeat_ticks(), written(), storage_.state.durable());
+  if (!PAXO_RULE(lines_, "beat.disk", on(Switch::V3_disk), stalled, "")) return false;
   if (!before)
     note(Rule::V3, "{s} stops sending heartbeats in view {0}: its disk has stalled, so it lets the backups replace it",
          {note_count("view", values().view)});
@@ -33,10 +42,20 @@ bool Vr::disk_has_stalled() {
 }
 
 void Vr::handle_start_view_change(ServerId from, const StartViewChange& change) {
-  if (change.view > values().view) change_to(change.view);
-  if (change.view != values().view || status_ != Status::changing) return;
+  PAXO_LINE(lines_, "vote.on", "{}", change.view);
+  if (PAXO_IF(lines_, "vote.newer", change.view > values().view, "{} > {}", change.view, values().view))
+    change_to(change.view);
+  if (PAXO_IF(lines_, "vote.stale", change.view != values().view || status_ != Status::changing, "{} ≠ {}",
+              change.view, values().view))
+    return;
   asked_by_ |= server_bit(from);
-  if (count_of(asked_by_) >= majority() && !told_primary_) tell_primary();
+  PAXO_LINE(lines_, "vote.count", "{}", line_servers(asked_by_));
+  if (!PAXO_IF(lines_, "vote.quorum", count_of(asked_by_) >= majority() && !told_primary_, "{} ≥ {}",
+               count_of(asked_by_), majority()))
+    return;
+  PAXO_LINE(lines_, "vote.send", "{}, {}\n{}, length {}", values().view, values().last_normal,
+            values().commit, log().length());
+  tell_primary();
 }
 
 void Vr::tell_primary() {
@@ -46,26 +65,55 @@ void Vr::tell_primary() {
 
 /// V4: from a majority, the new primary among it.
 void Vr::handle_do_view_change(ServerId from, const DoViewChange& told) {
+  PAXO_LINE(lines_, "collect.on", "{}, {}, {}, length {}", told.view, told.last_normal, told.commit,
+            told.log.length());
+  PAXO_LINE(lines_, "collect.vote", "");
   handle_start_view_change(from, {told.view});
-  if (told.view != values().view || status_ != Status::changing || primary_of(told.view) != config_.id) return;
+  const bool expected =
+      told.view == values().view && status_ == Status::changing && primary_of(told.view) == config_.id;
+  if (PAXO_IF(lines_, "collect.stale", !expected, "")) return;
   std::erase_if(told_, [&](const auto& old) { return old.server == from; });
   told_.push_back({from, told});
-  if (told_.size() >= majority() && contains(told_by(), config_.id)) start_view();
+  PAXO_LINE(lines_, "collect.keep", "{}", line_servers(told_by()));
+  if (!PAXO_IF(lines_, "collect.quorum", told_.size() < majority() || !contains(told_by(), config_.id),
+               "{} < {}", told_.size(), majority()))
+    start_view();
 }
 
 void Vr::start_view() {
-  const auto newer = [&](const auto& a, const auto& b) {
-    const std::pair<uint64_t, uint64_t> of_a{a.answer.last_normal, a.answer.log.length()}, of_b{b.answer.last_normal, b.answer.log.length()};
-    return on(Switch::V4_order) ? of_a < of_b : std::pair(of_a.second, of_a.first) < std::pair(of_b.second, of_b.first);
+  const auto highest = [&](bool view_first) {
+    const auto rank = [&](const From<DoViewChange>& told) {
+      const uint64_t view = told.answer.last_normal;
+      const uint64_t length = told.answer.log.length();
+      return view_first ? std::pair(view, length) : std::pair(length, view);
+    };
+    return std::max_element(told_.begin(), told_.end(),
+                            [&](const auto& a, const auto& b) { return rank(a) < rank(b); });
   };
-  const From<DoViewChange> best = *std::max_element(told_.begin(), told_.end(), newer);
+  const From<DoViewChange> best =
+      *highest(PAXO_STEP(lines_, "collect.rank", on(Switch::V4_order), highest(true) != highest(false), ""));
+  PAXO_LINE(lines_, "collect.best", "{}: {}, length {}", line_server(best.server), best.answer.last_normal,
+            best.answer.log.length());
   LogIndex commit = 0;
   for (const auto& told : told_) commit = std::max(commit, told.answer.commit);
   note(Rule::V4, "{s} starts view {0} with {1}'s log: it is the most recent of the {4} logs received (last normal view {3}, op-number {2})",
        {note_count("view", values().view), note_server("server", best.server), note_count("operations", best.answer.log.length()),
         note_count("last normal view", best.answer.last_normal), note_count("logs", told_.size())});
+  PAXO_LINE(lines_, "collect.commit", "{}", commit);
+  PAXO_LINE(lines_, "collect.enter", "");
   enter(values().view, best.answer.log, commit);
+  PAXO_LINE(lines_, "collect.start", "{}, {}, length {}", values().view, values().commit, log().length());
   send_to(others(), StartView{values().view, values().commit, log()}, this_write());
+}
+
+void Vr::handle_start_view(const StartView& start) {
+  PAXO_LINE(lines_, "start.on", "{}, {}, length {}", start.view, start.commit, start.log.length());
+  if (PAXO_IF(lines_, "start.old", start.view < values().view, "{} < {}", start.view, values().view)) return;
+  const bool entered = start.view == values().view && status_ != Status::changing;
+  if (PAXO_RULE(lines_, "start.late", on(Switch::V5_late), entered, "{} = {}", start.view, values().view))
+    return;
+  PAXO_LINE(lines_, "start.enter", "");
+  enter(start.view, start.log, start.commit);
 }
 
 /// V5: view, last normal view and log in one write.
@@ -75,6 +123,11 @@ void Vr::enter(View view, Log log, LogIndex commit) {
     log.operations.trim(gone);
     log.snapshot = storage_.log.snapshot;
   }
+  PAXO_LINE(lines_, "enter.on", "{}, length {}, {}", view, log.length(), commit);
+  PAXO_LINE(lines_, "enter.log", "{} → {}", storage_.log.length(), log.length());
+  PAXO_LINE(lines_, "enter.view", "{} → {}", values().last_normal, view);
+  PAXO_LINE(lines_, "enter.status", "");
+  PAXO_LINE(lines_, "enter.commit", "{} → {}", values().commit, known);
   edit_log() = std::move(log);
   edit().view = edit().last_normal = view;
   edit().commit = std::min(values().commit, known);
@@ -87,6 +140,8 @@ void Vr::enter(View view, Log log, LogIndex commit) {
   learn_commit(known);
   if (!leads())
     note(Rule::V5, "{s} enters view {0} with op-number {1}", {note_count("view", view), note_count("operations", storage_.log.length())});
+  PAXO_LINE(lines_, "enter.persist", "");
+  PAXO_LINE(lines_, "enter.reply", "{}, {}", view, storage_.log.length());
   send(primary_of(view), PrepareOk{view, storage_.log.length()}, this_write());
   view_write_ = this_write();
   wait_for_word();

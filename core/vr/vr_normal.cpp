@@ -8,6 +8,8 @@ namespace paxoscope::vr {
 
 Result<uint64_t> Vr::propose(const Command& value) {
   if (waiting_.size() >= kMostRequests) return fail("too many proposals are pending at this server; try again later");
+  PAXO_LINE(lines_, "client.on", "{}", value);
+  PAXO_LINE(lines_, "client.keep", "");
   waiting_.push_back({next_number_, value});
   offer(waiting_.back());
   return next_number_++;
@@ -18,7 +20,7 @@ Result<uint64_t> Vr::propose(const Command& value) {
 void Vr::offer(Waiting& request) {
   request.sent_at = now_;
   expect_answers();
-  if (status_ == Status::normal)
+  if (PAXO_IF(lines_, "client.send", status_ == Status::normal, ""))
     send(primary_of(values().view), Request{{config_.id, values().starts, request.number}, request.value}, 1);
 }
 
@@ -27,7 +29,8 @@ void Vr::offer_all() {
 }
 
 void Vr::handle_request(const Request& request) {
-  if (!leads()) return;
+  PAXO_LINE(lines_, "request.on", "{}", request.value);
+  if (PAXO_IF(lines_, "request.backup", !leads(), "")) return;
   bool taken = take_request(request);
   while (std::exchange(taken, false))
     for (const Request& next : std::exchange(early_, {})) taken = take_request(next) || taken;
@@ -41,14 +44,24 @@ bool Vr::take_request(const Request& request) {
   };
   const Origin newest = log().newest_of(origin.server, log().length());
   const bool known = knows(newest);
-  if (known && (on(Switch::V9_prepared) || knows(log().newest_of(origin.server, values().commit)))) return false;
-  if (!known && origin.number != (newest.incarnation == origin.incarnation ? newest.number : 0) + 1) {
+  if (PAXO_IF(lines_, "request.committed", known && knows(log().newest_of(origin.server, values().commit)),
+              ""))
+    return false;
+  if (PAXO_RULE(lines_, "request.prepared", on(Switch::V9_prepared), known, "")) return false;
+  const uint64_t expected = (newest.incarnation == origin.incarnation ? newest.number : 0) + 1;
+  if (PAXO_IF(lines_, "request.early", !known && origin.number != expected, "{} ≠ {}", origin.number,
+              expected)) {
     const auto same = [&](const Request& other) { return other.origin == origin; };
     if (early_.size() < kMostRequests && std::none_of(early_.begin(), early_.end(), same)) early_.push_back(request);
     return false;
   }
   edit_log().operations.append({values().view, origin, request.value});
   const LogIndex number = log().length();
+  PAXO_LINE(lines_, "request.append", "{} → {}\n{}", number - 1, number, request.value);
+  PAXO_LINE(lines_, "request.persist", "");
+  PAXO_LINE(lines_, "request.prepare", "{}, {}, {}\n{}", values().view, number, request.value,
+            values().commit);
+  PAXO_LINE(lines_, "request.own", "");
   note(Rule::V1, "{s} assigns op-number {0} in view {1} and sends Prepare", {note_index("op-number", number), note_count("view", values().view)});
   prepared_at_ = now_;
   expect_answers();
@@ -59,38 +72,65 @@ bool Vr::take_request(const Request& request) {
 
 void Vr::handle_prepare(ServerId from, const Prepare& prepare) {
   const bool here = prepare.view == values().view && status_ == Status::normal;
-  if (!here && !still_serves(prepare.view)) return hear(from, prepare.view, prepare.commit);
-  if (prepare.number == log().length() + 1) {
+  const bool leaving = status_ == Status::changing && prepare.view == values().last_normal;
+  PAXO_LINE(lines_, "prepare.on", "{}, {}, {}, {}", prepare.view, prepare.number, prepare.operation.value,
+            prepare.commit);
+  if (PAXO_RULE(lines_, "prepare.leaving", on(Switch::V1_status), leaving, "\n{} = {}", prepare.view,
+                values().last_normal) ||
+      PAXO_IF(lines_, "prepare.other", !here && !leaving, "{}, {}", prepare.view, values().view))
+    return hear(from, prepare.view, prepare.commit);
+  if (PAXO_IF(lines_, "prepare.next", prepare.number == log().length() + 1, "{} = {}", prepare.number,
+              log().length() + 1)) {
     edit_log().operations.append(prepare.operation);
     note(Rule::V1, "{s} appends operation {0} in view {1}",
          {note_index("op-number", prepare.number), note_count("view", prepare.view)});
   }
-  if (prepare.number > log().length()) return ask_for_state(from, prepare.view);
+  if (PAXO_IF(lines_, "prepare.gap", prepare.number > log().length(), "{} > {}", prepare.number,
+              log().length()))
+    return ask_for_state(from, prepare.view);
+  PAXO_LINE(lines_, "prepare.persist", "");
+  PAXO_LINE(lines_, "prepare.reply", "{}, {}", prepare.view, log().length());
   send(from, PrepareOk{prepare.view, log().length()}, this_write());
-  if (here) hear(from, prepare.view, prepare.commit);
+  if (!here) return;
+  PAXO_LINE(lines_, "prepare.hear", "");
+  hear(from, prepare.view, prepare.commit);
 }
 
 /// V2. The primary is one of them.
 void Vr::handle_prepare_ok(ServerId from, const PrepareOk& ok) {
-  if (!leads() || ok.view != values().view) return;
+  PAXO_LINE(lines_, "ok.on", "{}, {}", ok.view, ok.number);
+  if (PAXO_IF(lines_, "ok.stale", !leads() || ok.view != values().view, "\n{} ≠ {}", ok.view, values().view))
+    return;
+  PAXO_LINE(lines_, "ok.keep", "{}: {} → {}", line_server(from), acknowledged(from),
+            std::max(acknowledged(from), ok.number));
   acknowledged_[from - 1] = std::max(acknowledged_[from - 1], ok.number);
   std::array<LogIndex, kMaxServers> numbers = acknowledged_;
   std::nth_element(numbers.begin(), numbers.begin() + majority() - 1, numbers.end(), std::greater<>());
   const LogIndex reached = numbers[majority() - 1];
-  if (reached <= values().commit) return;
+  PAXO_LINE(lines_, "ok.quorum", "{}", reached);
+  if (PAXO_IF(lines_, "ok.old", reached <= values().commit, "{} ≤ {}", reached, values().commit)) return;
+  PAXO_LINE(lines_, "ok.commit", "{} → {}", values().commit, reached);
   learn_commit(reached);
   note(Rule::V2, "{s} commits up to op-number {0}: {1} replicas have prepared it in view {2}",
        {note_index("commit-number", reached), note_count("servers", majority()), note_count("view", values().view)});
+  PAXO_LINE(lines_, "ok.announce", "{}, {}", values().view, values().commit);
   send_to(others(), Commit{values().view, values().commit});
 }
 
 /// The primary of this view is there, and all operations up to `commit` are committed.
 void Vr::hear(ServerId from, View view, LogIndex commit) {
-  if (view < values().view) return;
+  PAXO_LINE(lines_, "hear.on", "{}, {}", view, commit);
+  if (PAXO_IF(lines_, "hear.old", view < values().view, "{} < {}", view, values().view)) return;
+  PAXO_LINE(lines_, "hear.timer", "");
   wait_for_word();
-  if (view > values().view || status_ != Status::normal) return ask_for_state(from, view);
+  if (PAXO_IF(lines_, "hear.newer", view > values().view || status_ != Status::normal, "{} > {}", view,
+              values().view))
+    return ask_for_state(from, view);
+  PAXO_LINE(lines_, "hear.commit", "{} → {}", values().commit,
+            std::max(values().commit, std::min(commit, log().length())));
   learn_commit(std::min(commit, log().length()));
-  if (commit > log().length()) ask_for_state(from, view);
+  if (PAXO_IF(lines_, "hear.missing", commit > log().length(), "{} > {}", commit, log().length()))
+    ask_for_state(from, view);
 }
 
 void Vr::learn_commit(LogIndex commit) {

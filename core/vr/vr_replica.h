@@ -126,6 +126,7 @@ class VrReplica final : public CodedReplica<Command, VrReplica, vr::Vr, vr::Mess
     if (timer == "election") return server_.change_view();
     timer == "heartbeat" ? server_.beat() : server_.repair();
   }
+  void trace_lines(LineTracer lines) override { server_.trace_lines(lines); }
   Result<void> compact(LogIndex index, Compaction how) override {
     if (how == Compaction::trim) return fail("Viewstamped Replication cannot trim its log without a snapshot; take a snapshot instead");
     if (how == Compaction::everywhere) return fail("in Viewstamped Replication each server takes its own snapshots; name one server instead of 'all'");
@@ -168,13 +169,16 @@ class VrProtocol final : public CodedProtocol<Command, vr::Message, VrDurable, v
                          .seals_logs = false,
                          .keeps_disks = disks,
                          .reconfigures = false},
-              .words = {"view", "configuration", "joined", "follows", "superseded", "commit", "committed", "prepared", "promise"},
+              .words = {"view", "configuration", "joined", "follows", "superseded", "commit", "committed",
+                        "prepared", "promise"},
               .rules = vr::rules(),
               .switches = vr::switches(),
               .timers = kTimers,
               .message_kinds = std::variant_size_v<vr::Body>,
               .message_names = kMessages,
-              .supports = {.first_leader = true, .election_timeout = true, .resend = true, .log_reads = true}} {}
+              .supports = {.first_leader = true, .election_timeout = true, .resend = true, .log_reads = true},
+              .pseudo_code = vr::pseudo_code(),
+              .code_features = disks ? "disks" : ""} {}
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<Command>> empty() const override { return std::make_unique<VrDurable>(vr::Storage()); }
   Result<std::unique_ptr<Replica<Command>>> start(const Start& start, const Durable<Command>& durable) const override {
@@ -188,6 +192,7 @@ class VrProtocol final : public CodedProtocol<Command, vr::Message, VrDurable, v
     own.resend_ticks = start.options.resend_ticks;
     own.switches = start.switches;
     own.explain = start.explain;
+    own.lines = start.lines;
     VrDurable found(static_cast<const VrDurable&>(durable).storage());
     const uint32_t starts = std::max(found.storage().state.values().starts, start.forgotten_starts);
     const bool first = starts == 0;

@@ -80,6 +80,8 @@ class CleanupSchedule {
  public:
   /// Counts runs that have been decided, or that were loaded from storage or fetched from donors.
   void count(uint64_t runs) { runs_ += runs; }
+  /// Returns the index up to which the next advance() releases shadow entries, or 0 if it releases none.
+  LogIndex due_to() const { return due_to_; }
 
   /// Called once after each step of the server. It releases only what was decided before the previous call,
   /// so that the host sees each decided shadow entry at least once.

@@ -1,0 +1,482 @@
+// The pseudo-code of OmniPaxos, in the format of view/pseudo_code.h. The variable names are those of the
+// Omni-Paxos paper and the reference sheet. Each id is reported by a hook in the protocol's code.
+#include "omnipaxos/rules.h"
+
+namespace paxoscope::omnipaxos {
+
+const char* pseudo_code() {
+  return R"code(
+== Heartbeat round timeout
+on heartbeat round timeout:                  @ round.on
+if a disk write has stalled:                 @ round.disk B2.disk "would have withdrawn from the election"
+  withdraw until the disk recovers           @ then
+round ← round + 1                            @ round.next
+send HeartbeatRequest(round) to all peers    @ round.request
+# Is this server quorum-connected?
+if |replies| + 1 < quorum:                   @ round.quorum B1.quorum "would have stayed out of the election"
+  qc ← false and return                      @ then
+qc ← true                                    @ else
+# Catch up with higher ballots
+leader ← max(leader, promisedRnd)            @ round.promised P9.promise "would have moved up to the promised ballot"
+leader ← max(leader, refusedRnd)             @ round.refused P9
+ignore which leader the peers follow         @ round.gossip B5.gossip "would have ignored a peer's leader"
+# Elect the highest candidate
+top ← highest ballot with qc = true          @ round.top B2
+if top = none or top < leader:               @ round.lost B3
+  if withdrawn or (calmTakeover and          @ round.wait B2
+      a peer hears the leader): return
+  ballot ← (leader.n + 1, self)              @ round.raise B3.raise "would have taken over"
+  leader ← ballot; Elected(leader)           @ round.take-over B3
+else if top > leader:                        @ round.higher B4
+  leader ← top; Elected(leader)              @ round.elect B4
+
+== Heartbeat handlers
+on HeartbeatRequest(r):                      @ heartbeat.on
+if withdrawn: return                         @ heartbeat.withdrawn B2
+reply HeartbeatReply(r, ballot, qc)          @ heartbeat.reply B5
+# Collect this round's replies
+on HeartbeatReply(r, ballot, qc):            @ heartbeat-reply.on
+if r ≠ round: return                         @ heartbeat-reply.late
+replies[sender] ← (ballot, qc)               @ heartbeat-reply.keep B1
+
+== Becoming leader
+procedure Elected(n):                        @ lead.on
+if n.server ≠ self or n ≤ promisedRnd:       @ lead.other P10
+  return                                     @ then
+state ← (leader, prepare)                    @ lead.state
+currentRnd ← promisedRnd ← n                 @ lead.promise P1
+TryAdopt()                                   @ lead.adopt
+# Ask every peer for a promise
+wait until promisedRnd is on disk            @ lead.wait P1.durable "would have waited for the disk"
+send Prepare(n, acceptedRnd,                 @ lead.prepare P1
+    |log|, decidedIdx)
+
+== Prepare handler
+on Prepare(n, accRnd, logIdx, decIdx):       @ prepare.on
+# Never go back on a promise
+if n < promisedRnd:                          @ prepare.lower P1.order "would have rejected the ballot"
+  reply NotAccepted and return               @ then
+state ← (follower, prepare)                  @ prepare.state
+promisedRnd ← n                              @ prepare.promise P1
+session ← session + 1                        @ prepare.session P2
+wait until promisedRnd is on disk            @ prepare.wait P1.durable "would have waited for the disk"
+# Send what the leader may be missing
+if acceptedRnd > accRnd:                     @ prepare.newer P2
+  suffix ← log after decIdx                  @ then
+else if acceptedRnd = accRnd:                @ prepare.same P2
+  suffix ← log after logIdx                  @ then
+else: suffix ← []                            @ else
+reply Promise(n, session, acceptedRnd,       @ prepare.reply P2
+    |log|, decidedIdx, suffix)
+
+== Promise handler
+on Promise(n, session, accRnd,               @ promise.on
+    logIdx, decIdx, suffix):
+if role ≠ leader or n ≠ currentRnd: return   @ promise.stale
+if this session is not new: return           @ promise.repeat P2
+promises[sender] ← this promise              @ promise.keep
+if phase = accept:                           @ promise.late P4
+  Synchronize(sender) and return             @ then
+# Remember the most recent log
+rank logs by accRnd before their length      @ promise.rank P3.order "would have picked the other log"
+if this promise outranks maxProm:            @ promise.better P3
+  maxProm ← this promise                     @ then
+TryAdopt()                                   @ promise.adopt
+
+== Adopting a log
+procedure TryAdopt():                        @ adopt.on
+if |promises| < prepareQuorum: return        @ adopt.quorum P3
+wait until promisedRnd is on disk            @ adopt.wait P1.durable "would have waited for the disk"
+ensure |promises| + writeQuorum > N          @ adopt.intersect P3.intersect "would have waited for more promises"
+# Take the most recent log of the quorum
+rank logs by accRnd before their length      @ adopt.rank P3.order "would have picked the other log"
+if maxProm outranks the own log:             @ adopt.better P3
+  replace log's end with maxProm.suffix      @ then
+else: maxProm ← (acceptedRnd, |log|)         @ else
+acceptedRnd ← currentRnd                     @ adopt.accepted P3.accepted "would have updated acceptedRnd"
+phase ← accept                               @ adopt.phase
+Synchronize(f) for each f in promises        @ adopt.sync P4
+# No quorum has accepted this log yet
+keep futures pending that log lacks          @ adopt.futures F5.own "would have kept a future pending"
+append buffered and own proposals            @ adopt.append
+persist(log, acceptedRnd)                    @ adopt.persist
+
+== Synchronizing a follower
+procedure Synchronize(f):                    @ sync.on
+p ← promises[f]                              @ sync.promise
+# How much of f's log is surely a prefix?
+if p.accRnd = currentRnd:                    @ sync.current P4
+  syncIdx ← p.logIdx                         @ then
+else if p.accRnd = maxProm.accRnd:           @ sync.adopted P4
+  syncIdx ← p.logIdx                         @ then
+  syncIdx ← min(syncIdx, maxProm.logIdx)     @ sync.clip P4.atmost "would have lowered syncIdx"
+else: syncIdx ← p.decIdx                     @ else
+if a snapshot replaces entries f needs:      @ sync.snapshot
+  attach it; syncIdx ← snapshot.idx          @ then
+if f needs entries that were trimmed:        @ sync.trimmed C8
+  send Trim to f and return                  @ then
+send AcceptSync(currentRnd, p.session,       @ sync.send P4
+    syncIdx, log after syncIdx,
+    chosenIdx, syncDecided) to f
+
+== AcceptSync handler
+on AcceptSync(n, s, syncIdx, suffix,         @ accept-sync.on
+    decIdx, synced):
+if n ≠ promisedRnd: return                   @ accept-sync.ballot
+# Apply it once, for the latest Promise
+if s ≠ session:                              @ accept-sync.session P5.session "would have ignored the message"
+  return                                     @ then
+if phase ≠ prepare:                          @ accept-sync.phase P5.phase "would have ignored the message"
+  return                                     @ then
+if it has a snapshot: Install(snapshot)      @ accept-sync.snapshot
+log ← log[1..syncIdx] + suffix               @ accept-sync.log P5
+acceptedRnd ← n; phase ← accept              @ accept-sync.accepted P5
+keep decidedIdx, even if decIdx is lower     @ accept-sync.decided P5.decided "would have kept decidedIdx"
+# A missing entry may still be decided
+keep futures pending that log lacks,         @ accept-sync.futures F5.sync "would have kept a future pending"
+  even if decIdx > 0                         @ accept-sync.field F5.field "would have kept a future pending"
+persist(log, acceptedRnd)                    @ accept-sync.persist P5
+Learn(decIdx, synced)                        @ accept-sync.learn
+
+== Client proposal
+on Propose(entry):                           @ propose.on
+e ← shadow entry (self, incarnation,         @ propose.shadow
+    next counter), with a new future
+if state ≠ (leader, accept) or               @ propose.pending P11
+    log ends with a stop-sign:
+  leave e pending and return its future      @ then
+# The leader appends its own proposals
+e.ballot ← currentRnd                        @ propose.ballot F1
+e.mark ← a counter below which all own       @ propose.mark F8.mark "would have held the mark back"
+    shadow entries are settled
+append (entry, e) to log                     @ propose.append
+persist(log) and return e's future           @ propose.persist
+
+== Sending pending proposals
+when a follower has pending entries:         @ pending.on P11
+n ← promisedRnd, or the relay's ballot       @ pending.ballot
+e.ballot ← n for each e without a ballot     @ pending.tag F1
+mark ← a counter below which all own         @ pending.mark F8.mark "would have held the mark back"
+    shadow entries are settled
+m ← Forward(n, self, counter, mark,          @ pending.message F2
+    the pending entries of ballot n)
+if relay ≠ null:                             @ pending.relayed F9
+  send Relay(m) to relay                     @ then
+else: send m to n.server                     @ else
+# A leader needs no Forward
+when a leader has pending entries:           @ pending.own F1
+  append them in ballot currentRnd
+
+== Forward handler
+on Forward(n, proposer, counter, entries):   @ forward.on
+if role ≠ leader or n > currentRnd: return   @ forward.follower
+# A shadow entry belongs to one ballot
+if n < currentRnd:                           @ forward.old F1.tag "would have rejected the entry"
+  reply Rejected and return                  @ then
+if phase ≠ accept: buffer it and return      @ forward.buffer P11
+# Append each proposer's entries in order
+if proposer has restarted since:             @ forward.incarnation F2.incarnation "would have dropped the entry"
+  return                                     @ then
+for each shadow entry e in entries:          @ forward.each
+  if e.counter ≤ last[proposer]:             @ forward.repeat F2.repeat "would have skipped the duplicate"
+    continue                                 @ then
+  if e.previous > last[proposer]:            @ forward.gap F2.gap "would have waited for the missing entry"
+    break                                    @ then
+  if log ends with a stop-sign: break        @ forward.stopped C1
+  append e; last[proposer] ← e.counter       @ forward.append F2
+persist(log)                                 @ forward.persist
+
+== Replicating to a follower
+when follower f lacks new entries:           @ send.accept P6
+  send Accept(currentRnd, idx, entries,
+      chosenIdx, syncDecided) to f
+when chosenIdx or syncDecided is new to f:   @ send.decide P7
+  send Decide(currentRnd, chosenIdx,
+      syncDecided) to f
+# Only AcceptSync can carry a snapshot
+when f's next entry has been compacted:      @ send.prepare P4
+  send Prepare to f again
+
+== Accept handler
+on Accept(n, idx, entries,                   @ accept.on
+    decIdx, synced):
+if n ≠ promisedRnd: return                   @ accept.ballot
+# The log must be a prefix of the leader's
+if phase ≠ accept:                           @ accept.phase P6.phase "would have ignored the message"
+  return                                     @ then
+if idx > |log| + 1:                          @ accept.gap P6
+  report the gap in Accepted and return      @ then
+if entries end after |log|:                  @ accept.new
+  append the new entries to log              @ accept.append P6
+  persist(log)                               @ accept.persist
+Learn(decIdx, synced)                        @ accept.learn
+# Acknowledge only what is on disk
+when accepted entries are on disk:           @ accept.reply P7
+  send Accepted(promisedRnd, durableIdx)
+
+== Accepted handler
+on Accepted(n, logIdx, gap):                 @ accepted.on
+if state ≠ (leader, accept) or               @ accepted.stale
+    n ≠ currentRnd: return
+accepted[f] ← max(accepted[f], logIdx)       @ accepted.keep
+if gap: resend from accepted[f] + 1          @ accepted.gap P8
+# Count acceptances in this ballot
+when accepted[] or the own disk advances:    @ count.on
+count the own log only if it is on disk,     @ count.own P7.own "would not have counted its own entry yet"
+  and was accepted in currentRnd             @ count.own-ballot P7.own-ballot "would not have counted its own log yet"
+if no write quorum has accepted the          @ count.quorum P7
+    adopted log: return
+chosenIdx ← highest index that a write       @ count.chosen P7
+    quorum has accepted
+if not syncDecided:                          @ count.first F5
+  even if chosenIdx ≤ decidedIdx:            @ count.announce P7.first "would have announced the synchronized log"
+    syncDecided ← true                       @ count.synced F5
+    CancelMissing(currentRnd)
+
+== Decide handler
+on Decide(n, decIdx, synced):                @ decide.on
+if n ≠ promisedRnd: return                   @ decide.ballot
+if phase ≠ accept:                           @ decide.phase P7.phase "would have ignored the message"
+  return                                     @ then
+Learn(decIdx, synced)                        @ decide.learn
+# Only entries in the own log count
+procedure Learn(decIdx, synced):             @ learn.on
+chosenIdx ← max(chosenIdx,                   @ learn.chosen P7
+    min(decIdx, |log|))
+if synced and not syncDecided:               @ learn.synced F5
+  syncDecided ← true                         @ then
+  CancelMissing(promisedRnd)                 @ then
+
+== Deciding entries
+when chosenIdx > decidedIdx:                 @ deliver.on
+idx ← chosenIdx                              @ deliver.chosen
+idx ← min(idx, durableIdx)                   @ deliver.clip P7.clip "would have waited for the disk"
+if idx ≤ decidedIdx: return                  @ deliver.nothing
+decidedIdx ← idx                             @ deliver.decided P7
+# Settle this server's futures
+for each own shadow entry e just decided:    @ settle.on
+  resolve e's future with its index          @ settle.resolve F3
+  for each unsettled p before e:             @ settle.earlier F4
+    if p.ballot = none or                    @ settle.newer F4.tag "would have kept the future pending"
+        p.ballot > e.ballot: continue
+    Cancel(p)                                @ settle.cancel F4
+
+== Cancelling futures
+# A quorum has accepted the log of ballot n
+procedure CancelMissing(n):                  @ missing.on F5
+for each unsettled shadow entry p:           @ missing.each
+  if p.ballot < n and p is not in log:       @ missing.absent F5
+    Cancel(p)                                @ then
+# p can never be decided, so a retry is safe
+procedure Cancel(p):                         @ cancel.on
+if resubmit:                                 @ cancel.resubmit
+  propose p's entry under a new counter      @ then
+else: cancel p's future                      @ else
+
+== State machine
+while appliedIdx < decidedIdx:               @ apply.next
+  appliedIdx ← appliedIdx + 1
+  # Client sessions filter out retries
+  if log[appliedIdx] is a duplicate:         @ apply.duplicate
+    repeat its first result                  @ then
+  else: apply it to the state machine        @ else
+
+== Rejected handler
+on Rejected(n, promised, counter):           @ rejected.on
+stop sending entries of ballot n             @ rejected.stop F1
+# An earlier copy may be in some log
+keep the entry's future pending              @ rejected.pending F1.only-tells "would have kept the future pending"
+
+== Rejecting a lower ballot
+on a message with n < promisedRnd:           @ reject.on P9
+heard ← promisedRnd's owner was reachable    @ reject.heard
+    in the last heartbeat round
+reply NotAccepted(promisedRnd, heard)        @ reject.reply P9
+
+== NotAccepted handler
+on NotAccepted(n, heard):                    @ not-accepted.on
+if n ≤ promisedRnd: return                   @ not-accepted.stale
+# Compete only with an unreachable leader
+if heard:                                    @ not-accepted.heard
+  leave refusedRnd unchanged                 @ not-accepted.leave P9.heard "would have left the other leader alone"
+else:                                        @ else
+  refusedRnd ← max(refusedRnd, n)            @ not-accepted.raise P9.refusal "would have told leader election"
+if role = leader:                            @ not-accepted.leader P9
+  state ← (follower, recover)                @ then
+
+== Resend timeout
+on resend timeout:                           @ resend.on P8
+if role = leader:                            @ resend.leader
+  send Prepare to each peer that has         @ resend.prepare P8
+      not promised
+  repeat each unanswered AcceptSync          @ resend.sync P8
+  resend entries that f has not accepted     @ resend.accept P8
+  send an empty Accept if f's                @ resend.probe P8
+      decidedIdx lags
+else:                                        @ else
+  if phase = recover:                        @ resend.recover P10
+    send PrepareRequest to all peers         @ then
+  else if waiting for an AcceptSync:         @ resend.promise P8
+    repeat the Promise                       @ then
+  forward all pending entries again          @ resend.forward P8
+
+== Restart and reconnection
+on restart:                                  @ restart.on
+# Futures are volatile, so they are lost
+incarnation ← incarnation + 1                @ restart.incarnation F7
+session ← (incarnation, 0)                   @ restart.session P2.incarnation "would have started a new range of sessions"
+state ← (follower, recover)                  @ restart.state P10
+send PrepareRequest(promisedRnd) to all      @ restart.request P10
+ballot ← (0, self); leader ← promisedRnd     @ restart.ballot P10
+never reuse a designated leader's ballot     @ restart.designated C6.once "would have stayed a follower"
+# Messages on the link may have been lost
+on reconnection to peer p:                   @ reconnect.on P10
+if role = leader:                            @ reconnect.leader
+  send Prepare to p                          @ then
+else: send PrepareRequest to p               @ else
+
+== PrepareRequest handler
+on PrepareRequest(n):                        @ request.on
+if role ≠ leader or n > currentRnd: return   @ request.follower
+send Prepare to the sender                   @ request.prepare P10
+
+== Choosing a relay
+after each heartbeat round:                  @ route.on
+if role = leader and not qc:                 @ route.cut-off P9
+  treat a peer's path to a higher            @ then
+      ballot as NotAccepted
+relay ← null if the leader is reachable,     @ route.choose F9
+    else the peer with the best path to it
+
+== Relay handler
+on Relay(m):                                 @ relay.on
+remember to report to m.proposer             @ relay.remember F9
+if role = leader: handle m and return        @ relay.leader
+if relay ≠ null: pass it on and return       @ relay.further F9
+if m is empty or no leader is known: return  @ relay.empty
+leave m's ballot as the proposer set it      @ relay.ballot F9.tag "would have kept the entry's ballot"
+if m.n ≠ promisedRnd: return                 @ relay.other
+send m to the leader                         @ relay.send F9
+# Report only what is certain
+when m.proposer's entries may be settled:    @ report.when F9
+report decidedIdx and syncDecided, not       @ report.certain F9.certain "would have reported less"
+    what is only accepted
+send Report(its entries, decidedIdx, n)      @ report.send F9
+
+== Report handler
+on Report(proposer, entries, decIdx, n):     @ report.on
+if proposer ≠ self: pass it on and return    @ report.further
+if it is for an earlier incarnation, or      @ report.stale
+    an earlier Report is missing: return
+settle the entries up to decIdx              @ report.settle F3
+for each unsettled p with p.ballot < n:      @ report.each F5
+  if p is not in entries: Cancel(p)          @ report.absent F5
+
+== Compacting the log
+procedure Compact(idx):                      @ compact.on
+snapshot ← the state after log[1..idx],      @ compact.state
+    or no state if the log is only trimmed
+# Keep what proposers may still ask about
+record each shadow entry at or above         @ compact.records F8.records "would have recorded a shadow entry"
+    its proposer's mark
+record each proposer's last counter in       @ compact.last F8.last "would have recorded a lower counter"
+    its highest ballot
+drop log[1..idx]; persist(snapshot, log)     @ compact.drop
+# Every member has decided up to idx
+on Compact(idx) or Trim(idx):                @ compact-request.on
+if phase = prepare:                          @ compact-request.phase
+  if entries this log lacks were trimmed:    @ compact-request.lost C8
+    stop waiting for an AcceptSync           @ then
+  return                                     @ compact-request.return
+Compact(min(idx, decidedIdx))                @ compact-request.compact
+# Shadow entries go sooner than the log
+when enough entries have been decided:       @ cleanup.release F8
+  release shadow entries below the marks
+
+== Installing a snapshot
+procedure Install(snapshot):                 @ install.on
+if snapshot is a delta:                      @ install.delta
+  merge it into the own decided state        @ then
+  replace the records with the delta's       @ install.records F8.merge "would have replaced the records"
+drop the whole log                           @ install.drop
+decidedIdx ← max(decidedIdx, snapshot.idx)   @ install.decided
+# The records stand in for the shadow log
+resolve each own future that it records      @ install.resolve F3
+Cancel(p) for each unsettled p before        @ install.cancel F4
+    this server's last recorded counter
+
+== Reconfiguration
+on Reconfigure(members):                     @ reconfigure.on
+propose StopSign(c + 1, members)             @ reconfigure.propose C1
+# A decided stop-sign seals the log
+when log ends with a stop-sign:              @ seal.on
+if decidedIdx < |log|:                       @ seal.undecided C1.decided "would have waited for the decision"
+  return                                     @ then
+seal configuration c at index |log|          @ seal.seal C1
+Cancel(p) for each sent p that log lacks     @ seal.cancel F5
+if self is in members:                       @ seal.member
+  Start(c + 1)                               @ then
+else: cancel all futures and retire          @ else
+send NewConfiguration to the new members     @ seal.announce C3
+# Tell servers that were left behind
+on a message of a sealed configuration:      @ seal.late C2
+  reply NewConfiguration
+
+== Starting a configuration
+procedure Start(c):                          @ start.on C7
+promisedRnd ← acceptedRnd ← none             @ start.reset
+if the stop-sign designates a ballot n:      @ start.designated C6
+  promisedRnd ← acceptedRnd ← n              @ start.promise C6.all "would have promised the designated ballot"
+persist(log, c, promisedRnd, acceptedRnd)    @ start.persist C7
+# The designated leader skips the prepare
+when that is on disk and n.server = self:    @ start.lead C6
+  state ← (leader, accept)
+
+== NewConfiguration handler
+on NewConfiguration(c, members,              @ announce.on
+    sealedIdx, donors):
+if the sealed log is here:                   @ announce.held C3
+  reply Complete(c) and return               @ then
+if already fetching: add donors and return   @ announce.fetching
+# Undecided entries may be wrong
+first ← |log| + 1                            @ fetch.first
+first ← min(first, decidedIdx + 1)           @ fetch.decided C4.pull "would have fetched the undecided entries too"
+if first ≤ sealedIdx:                        @ fetch.missing C7.whole "would have fetched the sealed log first"
+  split first..sealedIdx among the donors    @ then
+else: Join(c)                                @ else
+# Fetch from all donors in parallel
+when a segment has no donor working on it:   @ fetch.request C4
+  send SegmentRequest(c, from, to)
+on resend timeout during a migration:        @ fetch.resend C3
+  repeat unanswered requests and
+      NewConfiguration messages
+
+== Log migration
+on SegmentRequest(c, from, to):              @ donate.on
+to ← min(to, decidedIdx)                     @ donate.decided C4.donate "would have sent only decided entries"
+if log[from] has been compacted:             @ donate.compacted C4
+  reply with the snapshot and return         @ then
+if from > to: return                         @ donate.nothing
+reply Segment(c, from, log[from..to])        @ donate.reply C4
+# At the new member
+on Segment(c, from, entries or snapshot):    @ segment.on
+if not fetching for c: return                @ segment.stale
+keep the segment                             @ segment.keep C4
+if no segment is missing: Join(c)            @ segment.complete C7
+procedure Join(c):                           @ join.on
+log ← log[1..decidedIdx] + the segments      @ join.log C4
+decidedIdx ← sealedIdx                       @ join.decided
+if self is in members: Start(c)              @ join.member C7
+send Complete(c) to the donors               @ join.complete C3
+
+== Complete handler
+on Complete(c):                              @ complete.on
+add the sender to complete                   @ complete.keep C3
+# The next configuration may need a donor
+if self has been removed:                    @ complete.removed
+  wait until complete holds a quorum         @ complete.quorum C5.quorum "would have kept running"
+  shut down                                  @ complete.stop C5
+)code";
+}
+
+}  // namespace paxoscope::omnipaxos
