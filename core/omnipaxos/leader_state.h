@@ -31,6 +31,7 @@ struct Follower {
   bool sync_decided_sent = false;
   bool sync_decided_known = false;
   LogIndex accepted_at_last_resend = 0;
+  bool stranded = false;  ///< As of `session`, it lacks entries that were trimmed without a snapshot.
 };
 
 /// A leader's volatile state for one ballot.
@@ -85,6 +86,7 @@ struct LeaderState {
                         f.takes_delta, f.sync_decided_sent, f.sync_decided_known})
         flags = flags << 1 | (flag ? 1 : 0);
       hasher.add(flags);
+      if (f.stranded) hasher.add(1);
     }
   }
 };

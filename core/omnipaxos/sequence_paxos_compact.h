@@ -41,10 +41,22 @@ Result<void> SequencePaxos<T, State>::compact_everywhere(LogIndex index, bool ke
 }
 
 template <class T, PaxosState State>
-void SequencePaxos<T, State>::handle_compact(const Compact& m) {
+void SequencePaxos<T, State>::handle_compact(ServerId from, const Compact& m) {
   // Between a promise and its AcceptSync, what the promise said of the own log still has to be true.
   PAXO_LINE(lines_, "compact-request.on", "{}", m.index);
-  if (PAXO_IF(lines_, "compact-request.phase", phase_ == Phase::prepare, "{}", phase_name(phase_))) return;
+  if (PAXO_IF(lines_, "compact-request.phase", phase_ == Phase::prepare, "{}", phase_name(phase_))) {
+    const bool lacks_trimmed =
+        !m.keep_state && m.index > values().decided && from == values().promised.server;
+    if (PAXO_IF(lines_, "compact-request.lost", lacks_trimmed && !leading_, "{} > {}", m.index,
+                values().decided) &&
+        !std::exchange(stranded_, true))
+      note(Rule::C8,
+           "{s} cannot catch up: it has lost its disk, and {0} has trimmed the log up to index {1} without a "
+           "snapshot",
+           {note_server("leader", from), note_index("trimmed up to", m.index)});
+    PAXO_LINE(lines_, "compact-request.return", "");
+    return;
+  }
   const LogIndex upto = std::min(m.index, decided_before_stop());
   PAXO_LINE(lines_, "compact-request.compact", "{}", upto);
   if (upto > storage_.log.trimmed_to()) compact(upto, m.keep_state);

@@ -132,7 +132,7 @@ void SequencePaxos<T, State>::become_follower(Phase phase) {
   has_best_ = false;
   buffered_.clear();
   streams_.clear();
-  promise_due_ = request_due_ = false;
+  promise_due_ = request_due_ = stranded_ = false;
 }
 
 template <class T, PaxosState State>
@@ -205,7 +205,10 @@ void SequencePaxos<T, State>::handle_promise(ServerId from, const Promise<T>& m)
     return;
   Follower* follower = leader_.find(from);
   if (follower == nullptr) return;
-  if (PAXO_IF(lines_, "promise.repeat", follower->promised && m.session <= follower->session, "")) return;
+  if (PAXO_IF(lines_, "promise.repeat", follower->promised && m.session <= follower->session, "")) {
+    if (follower->stranded) follower->sync_due = true;  // The Trim that answered it was lost.
+    return;
+  }
   PAXO_LINE(lines_, "promise.keep", "{}", line_server(from));
   if (follower->has_accepted && m.accepted != leader_.ballot) {
     // It accepted in this ballot and has no record of that, so it has lost its disk: its acknowledgements are void.
@@ -221,7 +224,7 @@ void SequencePaxos<T, State>::handle_promise(ServerId from, const Promise<T>& m)
   follower->takes_delta = m.takes_delta;
   follower->sync_decided_known = false;
   follower->prepare_due = false;
-  follower->synced = follower->sync_answered = false;
+  follower->synced = follower->sync_answered = follower->stranded = false;
   if (PAXO_IF(lines_, "promise.late", phase_ == Phase::accept, "{}", phase_name(phase_))) {
     follower->sync_due = true;
     note(Rule::P4, "{s} sends AcceptSync to {0}: its Promise for ballot {1} arrived after the prepare phase",
