@@ -48,7 +48,7 @@ reply PrepareOk(v, op-number)                @ prepare.reply
 Hear(v, k)                                   @ prepare.hear
 
 == PrepareOk handler
-on PrepareOk(v, n):                          @ ok.on
+on PrepareOk(v, n) from replica i:           @ ok.on
 if self is not the primary or                @ ok.stale
     v ≠ view-number: return
 prepared[i] ← max(prepared[i], n)            @ ok.keep

@@ -215,7 +215,7 @@ when accepted entries are on disk:           @ accept.reply P7
   send Accepted(promisedRnd, durableIdx)
 
 == Accepted handler
-on Accepted(n, logIdx, gap):                 @ accepted.on
+on Accepted(n, logIdx, gap) from f:          @ accepted.on
 if state ≠ (leader, accept) or               @ accepted.stale
     n ≠ currentRnd: return
 accepted[f] ← max(accepted[f], logIdx)       @ accepted.keep
@@ -310,9 +310,9 @@ if role = leader:                            @ resend.leader
   send Prepare to each peer that has         @ resend.prepare P8
       not promised
   repeat each unanswered AcceptSync          @ resend.sync P8
-  resend entries that f has not accepted     @ resend.accept P8
-  send an empty Accept if f's                @ resend.probe P8
-      decidedIdx lags
+  resend each follower's overdue entries     @ resend.accept P8
+  send an empty Accept to each follower      @ resend.probe P8
+      whose decidedIdx lags
 else:                                        @ else
   if phase = recover:                        @ resend.recover P10
     send PrepareRequest to all peers         @ then
@@ -442,8 +442,7 @@ if already fetching: add donors and return   @ announce.fetching
 first ← |log| + 1                            @ fetch.first
 first ← min(first, decidedIdx + 1)           @ fetch.decided C4.pull "would have fetched the undecided entries too"
 if first ≤ sealedIdx:                        @ fetch.missing C7.whole "would have fetched the sealed log first"
-  split first..sealedIdx among the donors    @ then
-else: Join(c)                                @ else
+  fetch first..sealedIdx before Join(c)      @ then
 # Fetch from all donors in parallel
 when a segment has no donor working on it:   @ fetch.request C4
   send SegmentRequest(c, from, to)
