@@ -25,16 +25,15 @@ MISTAKES = {
     "promise-and": ("A ballot is refused only if number and server are both lower.", [
         (PAXOS + "_prepare.h", "if (m.ballot < values().promised && on(Switch::P1_order)) return;",
          "if (m.ballot.n < values().promised.n && m.ballot.server < values().promised.server) return;"),
-        ("core/omnipaxos/omnipaxos.h", "return prepare->ballot < promised && on(config_.switches, Switch::P1_order);",
-         "return prepare->ballot.n < promised.n && prepare->ballot.server < promised.server;")], 5000, "default"),
+        ("core/omnipaxos/omnipaxos.h", "prepare->ballot < promised,",
+         "prepare->ballot.n < promised.n && prepare->ballot.server < promised.server,")], 5000, "default"),
     "first-promise": ("The log of the first promise is adopted, not the best one.", [
-        (PAXOS + "_prepare.h", "if (!has_best_ || better(m.accepted, m.length, best_.accepted, best_.length)) {",
-         "if (!has_best_) {")], 5000, "default"),
+        (PAXOS + "_prepare.h", '!has_best_ || better("promise.rank", m.accepted, m.length, best_.accepted, best_.length)',
+         "!has_best_")], 5000, "default"),
     "decided-back": ("An AcceptSync sets the decided index, also to a lower one.", [
-        (PAXOS + "_accept.h", "if (!on(Switch::P5_decided)) take_decided_as_told", "take_decided_as_told")], 5000, "default"),
+        (PAXOS + "_accept.h", '"accept-sync.decided", on(Switch::P5_decided),', '"accept-sync.decided", false,')], 5000, "default"),
     "sync-past-log": ("The sync index is the leader's length, also past the follower's log.", [
-        (PAXOS + "_accept.h", "if (follower.accepted_ballot == leader_.ballot) return follower.length;",
-         "if (follower.accepted_ballot == leader_.ballot) return storage_.log.length();")], 5000, "default"),
+        (PAXOS + "_accept.h", "    return follower.length;", "    return storage_.log.length();")], 5000, "default"),
     "remainder": ("What a donor gave only in part is never asked for again.", [
         ("core/omnipaxos/migration.h", "if (end < rest_to)\n", "if (end < rest_to) piece.done = false;\n      if (false)\n")],
         20000, "default"),
@@ -42,16 +41,15 @@ MISTAKES = {
         ("core/omnipaxos/service_migration.h",
          "if (contains(successor_->next.members, from)) successor_->complete |= server_bit(from);",
          "successor_->complete |= server_bit(from);"),
-        ("core/omnipaxos/service_configurations.h", "count_of(successor_->complete & successor_->next.members);",
-         "count_of(successor_->complete);")], 20000, "default"),
+        ("core/omnipaxos/service_configurations.h", "count_of(successor_->complete & successor_->next.members) >",
+         "count_of(successor_->complete) >")], 20000, "default"),
     "delta-alone": ("A delta replaces the follower's state instead of adding to it.", [
         (PAXOS + "_compact.h", "complete = merged(*summed_up(values.decided, true), *snapshot, config_.switches);",
          "auto alone = std::make_shared<Snapshot<T>>(*snapshot);\n    alone->from = 0;\n    complete = alone;")],
         5000, "default"),
     "accept-any-ballot": ("An Accept is taken whatever its ballot.", [
-        (PAXOS + "_accept.h", "State>::handle_accept(ServerId from, const Accept<T>& m) {\n"
-         "  if (m.ballot != values().promised || m.ballot.server != from) return;",
-         "State>::handle_accept(ServerId from, const Accept<T>& m) {\n  if (m.ballot.server != from) return;"),
+        (PAXOS + "_accept.h", 'if (!is_promised("accept.ballot", from, m.ballot)) return;',
+         "if (m.ballot.server != from) return;"),
         ("core/omnipaxos/omnipaxos.h", "return accept->ballot < promised;", "return false;")], 5000, "default"),
     "replies-twice": ("A repeated heartbeat reply counts as another server's.", [
         ("core/omnipaxos/ballot_leader_election.h", "bool replied = false;", "uint32_t replied = 0;"),
@@ -77,18 +75,16 @@ MISTAKES = {
         (PAXOS + "_send.h", "values().promised, session_, durable_length_, values().decided,",
          "values().promised, session_, storage_.log.length(), values().decided,")], 5000, "default"),
     "after-stop": ("A forwarded proposal is appended behind a stop-sign.", [
-        (PAXOS + "_propose.h", "    if (stopped()) return;\n    append_entry(m.entries[i]",
-         "    append_entry(m.entries[i]")], 5000, "default"),
+        (PAXOS + "_propose.h", '"forward.stopped", stopped(),', '"forward.stopped", false,')], 5000, "default"),
     "old-leader-goes-on": ("The leader of a configuration that has ended goes on in it.", [
-        ("core/omnipaxos/service_configurations.h", "  if (!instance_) return;\n  LogIndex sealed",
-         "  if (!instance_ || instance_->paxos().leading()) return;\n  LogIndex sealed"),
-        (PAXOS + "_propose.h", "phase_ != Phase::accept || stopped()) return proposer_.add(entry);",
-         "phase_ != Phase::accept) return proposer_.add(entry);")], 5000, "default"),
+        ("core/omnipaxos/service_configurations.h", "if (!instance_ || !values().stop) return;",
+         "if (!instance_ || !values().stop || instance_->paxos().leading()) return;"),
+        (PAXOS + "_propose.h", "phase_ != Phase::accept || stopped(),", "phase_ != Phase::accept,")], 5000, "default"),
     "any-session-answers": ("An Accepted of an older session stands for the answer to the newest AcceptSync.", [
         (PAXOS + "_accept.h", "if (m.session == follower->session) follower->sync_answered = true;",
          "follower->sync_answered = true;")], 20000, "default"),
     "trims-after-promise": ("A follower trims its log between its promise and the AcceptSync, whose delta then rests on nothing.", [
-        (PAXOS + "_compact.h", "  if (phase_ == Phase::prepare) return;\n", "")], 5000, "compaction"),
+        (PAXOS + "_compact.h", '"compact-request.phase", phase_ == Phase::prepare,', '"compact-request.phase", false,')], 5000, "compaction"),
     "given-up-is-failed": ("A client that heard nothing of an earlier try says that its operation has failed.", [
         ("core/world/world_clients.cpp", "    late.certain = false;\n", "")], 5000, "default"),
     "votes-after-start": ("A server that starts again votes at once, though its leader's lease rests on it.", [
