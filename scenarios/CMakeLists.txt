@@ -12,7 +12,7 @@ set(first_scenarios what-is-consensus replicated-state-machines majorities-and-q
     members-three-to-five members-one-by-one
     break-votes break-disk break-longest break-quorums break-no
     two-phase-commit fault-model
-    steady-replication leader-crash quorum-loss constrained-election chained snapshot
+    steady-replication leader-crash quorum-loss constrained-election chained snapshot three-regions
     replace-one named-leader remove-leader replace-majority replace-all grow-shrink donor-crash joiner-crash old-majority-down
     append-resolve lost-accept lost-decide cancelled resubmit acceptsync-five acceptsync-three own-future travelling-index
     duplicate-forward safe-retry chained-relay

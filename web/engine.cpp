@@ -37,6 +37,7 @@ std::string text_of(const val& options, const char* name) {
 uint64_t script_of(const Scenario& scenario) {
   Hasher hasher;
   hasher.add(scenario.id, scenario.title);
+  if (!scenario.edited_source.empty()) hasher.add(scenario.edited_source);
   for (const ScenarioStep& step : scenario.steps) hasher.add(step.title);
   return hasher.value();
 }
@@ -161,6 +162,7 @@ std::string Engine::script() { return run() ? std::to_string(script_of(run()->sc
 
 std::string Engine::made_source() {
   if (!run() || place_->teaches()) return "";
+  if (!run()->scenario().edited_source.empty()) return run()->scenario().edited_source;
   Scenario made = run()->scenario();
   made.lesson.reset();
   return write_scenario(made).value_or("");

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "multipaxos/multipaxos.h"
+#include "multipaxos/preload.h"
 #include "replica/coded.h"
 #include "replica/command.h"
 #include "replica/key_value.h"
@@ -175,13 +176,17 @@ class BasicMultiPaxosProtocol final
                            .election_timeout = true,
                            .resend = true,
                            .log_reads = true,
-                           .reconnect = !kActsOnce},
+                           .reconnect = !kActsOnce,
+                           .initial_logs = true},
               .pseudo_code = multipaxos::pseudo_code(),
               .code_features = candidates_beat ? "candidates-beat" : ""},
         candidates_beat_(candidates_beat) {}
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<T>> empty() const override {
     return std::make_unique<BasicMultiPaxosDurable<T>>(multipaxos::Storage<T>());
+  }
+  std::unique_ptr<Durable<T>> preloaded(const InitialState<T>& initial) const override {
+    return std::make_unique<BasicMultiPaxosDurable<T>>(multipaxos::preload(initial));
   }
   Result<std::unique_ptr<Replica<T>>> start(const Start& start, const Durable<T>& durable) const override {
     if (!contains(start.members, start.id)) return fail("in Multi-Paxos every server must be a member from the start");

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "omnipaxos/log/preload.h"
 #include "omnipaxos/service.h"
 #include "replica/coded.h"
 #include "replica/command.h"
@@ -285,12 +286,16 @@ class BasicOmniPaxosProtocol
                                                  .relay = true,
                                                  .resubmit = true,
                                                  .log_reads = true,
-                                                 .reconnect = true},
+                                                 .reconnect = true,
+                                                 .initial_logs = true},
                                     .pseudo_code = omnipaxos::pseudo_code()};
     return kInfo;
   }
   std::unique_ptr<Durable<T>> empty() const override {
     return std::make_unique<BasicOmniPaxosDurable<T>>(omnipaxos::Storage<T>{{}, {}, MemoryState(true), {}});
+  }
+  std::unique_ptr<Durable<T>> preloaded(const InitialState<T>& initial) const override {
+    return std::make_unique<BasicOmniPaxosDurable<T>>(omnipaxos::preload(initial));
   }
   Result<std::unique_ptr<Replica<T>>> start(const Start& start, const Durable<T>& durable) const override {
     Result<omnipaxos::Service<T>> service = start_service(start, durable);

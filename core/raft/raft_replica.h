@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "raft/log/preload.h"
 #include "raft/raft_view.h"
 #include "raft/service.h"
 #include "replica/coded.h"
@@ -271,7 +272,8 @@ class BasicRaftProtocol final : public CodedProtocol<T, raft::Message<T>, BasicR
               .message_kinds = std::variant_size_v<raft::Body<T>>,
               .message_names = kMessages,
               .supports = {.first_leader = true, .election_timeout = true, .message_entries = true, .empty_probes = true,
-                           .log_reads = true, .lease_reads = check_quorum},
+                           .log_reads = true, .lease_reads = check_quorum, .heartbeat = true, .pre_vote = true,
+                           .initial_logs = true},
               .pseudo_code = raft::pseudo_code(),
               .code_features = pre_vote && check_quorum ? "prevote checkquorum loyal-followers"
                                : pre_vote               ? "prevote loyal-followers"
@@ -289,15 +291,21 @@ class BasicRaftProtocol final : public CodedProtocol<T, raft::Message<T>, BasicR
   std::unique_ptr<Durable<T>> empty() const override {
     return std::make_unique<BasicRaftDurable<T>>(raft::Storage<T>{{}, {}, MemoryValues<raft::RaftValues>(true), {}});
   }
+  std::unique_ptr<Durable<T>> preloaded(const InitialState<T>& initial) const override {
+    return std::make_unique<BasicRaftDurable<T>>(raft::preload(initial));
+  }
   Result<std::unique_ptr<Replica<T>>> start(const Start& start, const Durable<T>& durable) const override {
     const bool check_quorum = info_.traits.leader_keeps_quorum;
     raft::Config own;
     own.id = start.id;
-    if (contains(start.members, start.id)) own.initial.voters = raft_servers(start.members);
+    if (contains(start.members, start.id)) {
+      own.initial.voters = raft_servers(start.members & ~start.options.learners);
+      own.initial.learners = raft_servers(start.members & start.options.learners);
+    }
     own.election_ticks = start.options.election_ticks;
-    own.heartbeat_ticks = std::max<uint32_t>(own.election_ticks / 5, 1);
+    own.heartbeat_ticks = std::max<uint32_t>(start.options.heartbeat_ticks != 0 ? start.options.heartbeat_ticks : own.election_ticks / 5, 1);
     own.seed = start.seed;
-    own.pre_vote = pre_vote_;
+    own.pre_vote = start.options.pre_vote.value_or(pre_vote_);
     own.check_quorum = check_quorum;
     own.reads = start.options.reads == ReadPath::lease && !check_quorum ? ReadPath::read_index : start.options.reads;
     own.clock_drift_permille = start.options.clock_drift_permille;

@@ -6,6 +6,7 @@
 #include "replica/coded.h"
 #include "replica/command.h"
 #include "replica/key_value.h"
+#include "vr/preload.h"
 #include "vr/vr.h"
 
 namespace paxoscope {
@@ -176,11 +177,14 @@ class VrProtocol final : public CodedProtocol<Command, vr::Message, VrDurable, v
               .timers = kTimers,
               .message_kinds = std::variant_size_v<vr::Body>,
               .message_names = kMessages,
-              .supports = {.first_leader = true, .election_timeout = true, .resend = true, .log_reads = true},
+              .supports = {.first_leader = true, .election_timeout = true, .resend = true, .log_reads = true, .initial_logs = disks},
               .pseudo_code = vr::pseudo_code(),
               .code_features = disks ? "disks" : ""} {}
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<Command>> empty() const override { return std::make_unique<VrDurable>(vr::Storage()); }
+  std::unique_ptr<Durable<Command>> preloaded(const InitialState<Command>& initial) const override {
+    return info_.traits.keeps_disks ? std::make_unique<VrDurable>(vr::preload(initial)) : nullptr;
+  }
   Result<std::unique_ptr<Replica<Command>>> start(const Start& start, const Durable<Command>& durable) const override {
     if (!contains(start.members, start.id)) return fail("in Viewstamped Replication every server must be a member from the start");
     vr::Config own;

@@ -7,6 +7,7 @@
 #include "view/difference.h"
 #include "world/describe_clients.h"
 #include "world/describe_lives.h"
+#include "world/placement.h"
 
 namespace paxoscope {
 
@@ -75,7 +76,7 @@ void describe_links(const World& world, const std::vector<const World::Flight*>&
       if (from.id == to.id) continue;
       const auto& link = world.link(from.id, to.id);
       LinkView view{from.id, to.id, link.up, (link.latency.min_us + link.latency.max_us) / 2, link.loss_permille,
-                    false, link.latency.min_us > world.config().latency.max_us, link.duplication_permille};
+                    false, link.latency.min_us > link_latency(world.config(), from.id, to.id).max_us, link.duplication_permille};
       for (const auto* flight : flights)
         if (flight->info.from == from.id && flight->info.to == to.id &&
             world.protocol().label(flight->message).family != MessageFamily::heartbeat)

@@ -4,6 +4,9 @@
 #include <algorithm>
 #include <new>
 
+#include "world/initial_logs.h"
+#include "world/placement.h"
+
 namespace paxoscope {
 
 World::World(const Protocol<Command>& protocol, const WorldConfig& config, const SwitchSet& switches, uint64_t seed, bool explain)
@@ -13,20 +16,24 @@ World::World(const Protocol<Command>& protocol, const WorldConfig& config, const
       explain_(explain),
       rng_(seed),
       links_(config.servers.size() * config.servers.size()) {
+  match_disks(config_);
   if (!traits().keeps_disks) config_.disk = {};
   std::fill(std::begin(positions_), std::end(positions_), static_cast<int8_t>(-1));
   const size_t members = config_.members.empty() ? config_.servers.size() : config_.members.size();
   PAXO_ASSERT(config_.read_quorum <= members && config_.write_quorum <= members);
   PAXO_ASSERT(config_.roles.fit(set_of(config_.servers)));
   hosts_.reserve(config_.servers.size());
-  for (Link& link : links_) {
-    link.latency = config_.latency;
-    link.loss_permille = config_.loss_permille;
-    link.duplication_permille = config_.duplication_permille;
-  }
+  auto link = links_.begin();
+  for (ServerId from : config_.servers)
+    for (ServerId to : config_.servers)
+      *link++ = {has_link(config_, from, to), link_latency(config_, from, to), config_.loss_permille, config_.duplication_permille};
+  const ServerSet first = first_members(config_, traits().reconfigures);
+  const ServerSet preloaded = has_initial_entries(config_) ? first : 0;
   for (ServerId id : config_.servers) {
     positions_[id - 1] = static_cast<int8_t>(hosts_.size());
-    hosts_.emplace_back(id, protocol_->empty());
+    auto disk = contains(preloaded, id) ? protocol_->preloaded(initial_state(config_, first, id)) : protocol_->empty();
+    PAXO_ASSERT(disk != nullptr);  // The caller checks SupportedOptions::initial_logs.
+    hosts_.emplace_back(id, std::move(disk));
   }
   for (uint32_t i = 0; i < hosts_.size(); ++i) boot(hosts_[i], i, true);
   for (uint32_t i = 0; i < hosts_.size(); ++i) pump(i, nullptr);
@@ -37,9 +44,7 @@ Start World::start_of(uint32_t position) {
   const auto ticks = [](TimeUs us) { return static_cast<uint32_t>(std::max<TimeUs>(us / kTickUs, 1)); };
   Start start;
   start.id = config_.servers[position];
-  // Where servers stay the same, none is spare.
-  for (ServerId id : config_.members.empty() || !traits().reconfigures ? config_.servers : config_.members)
-    start.members |= server_bit(id);
+  start.members = first_members(config_, traits().reconfigures);
   if (traits().draws_timeouts) start.seed = rng_.next();
   start.synchronous = config_.disk.max_us == 0;
   start.explain = explain_;
@@ -48,7 +53,11 @@ Start World::start_of(uint32_t position) {
   start.switches = switches_;
   ReplicaOptions& options = start.options;
   options.tick_us = kTickUs;
-  options.election_ticks = ticks(config_.election_timeout_us);
+  const ServerSettings own = settings_of(config_, start.id);
+  options.election_ticks = ticks(own.election_timeout_us != 0 ? own.election_timeout_us : config_.election_timeout_us);
+  if (config_.heartbeat_us != 0) options.heartbeat_ticks = std::min(ticks(config_.heartbeat_us), options.election_ticks - 1);
+  options.pre_vote = own.pre_vote;
+  options.learners = standing_learners(config_);
   options.resend_ticks = ticks(config_.resend_us);
   options.batch_entries = config_.batch_entries;
   options.batch_ticks = ticks(config_.batch_wait_us);
@@ -82,7 +91,8 @@ void World::boot(Host& host, uint32_t position, bool first) {
   host.status = ServerStatus::up;
   host.scheduled_write = 0;
   // The first round ends a little apart on each server, as it would.
-  const TimeUs spread = config_.election_timeout_us / 2;
+  const TimeUs own_timeout_us = settings_of(config_, host.id).election_timeout_us;
+  const TimeUs spread = (own_timeout_us != 0 ? own_timeout_us : config_.election_timeout_us) / 2;
   host.tick_base_us = now_us_ + (first && spread > 0 ? rng_.between(0, spread) : 0);
   host.timer_due_us = -1;
 }
@@ -330,7 +340,9 @@ void World::start_writes(Host& host, uint32_t position, uint64_t newest) {
   if (config_.disk.values_first && !host.disk.owes()) host.disk.content().learn_decided(host.server->durable());
   if (newest == host.scheduled_write) return;
   host.scheduled_write = newest;
-  const TimeUs done = now_us_ + rng_.between(config_.disk.min_us, config_.disk.max_us);
+  LatencyConfig latency{config_.disk.min_us, config_.disk.max_us};
+  if (!config_.server_settings.empty()) latency = settings_of(config_, host.id).disk_latency.value_or(latency);
+  const TimeUs done = now_us_ + rng_.between(latency.min_us, latency.max_us);
   push(host.disk.write(newest, done, host.server->durable().copy(), event_), KeyKind::disk, position, newest);
 }
 

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "world/placement.h"
 #include "world/world.h"
 
 namespace paxoscope {
@@ -185,16 +186,21 @@ Result<void> World::perform(const Action& action, EventKind kind, Recorder* reco
   }
 }
 
-/// Starts a server that is in no configuration, with working links to all others.
+/// Starts a server that is in no configuration, with the links that the topology gives it.
 void World::add_spare(ServerId id, Recorder* recorder) {
   if (config_.members.empty()) config_.members = config_.servers;
   const auto position = static_cast<uint32_t>(hosts_.size());
   const size_t count = position + size_t{1};
-  std::vector<Link> links(count * count, Link{true, config_.latency, config_.loss_permille, config_.duplication_permille});
-  for (size_t from = 0; from < position; ++from)
-    for (size_t to = 0; to < position; ++to) links[from * count + to] = links_[from * position + to];
-  links_ = std::move(links);
   config_.servers.push_back(id);
+  std::vector<Link> links;
+  for (size_t from = 0; from < count; ++from)
+    for (size_t to = 0; to < count; ++to) {
+      const ServerId a = config_.servers[from], b = config_.servers[to];
+      links.push_back(from < position && to < position
+                          ? links_[from * position + to]
+                          : Link{has_link(config_, a, b), link_latency(config_, a, b), config_.loss_permille, config_.duplication_permille});
+    }
+  links_ = std::move(links);
   positions_[id - 1] = static_cast<int8_t>(position);
   boot(hosts_.emplace_back(id, protocol_->empty()), position, false);
   pump(position, recorder);
@@ -267,7 +273,7 @@ void World::act_on_links(const Action& action, Recorder* recorder) {
         if (action.names(from, to)) set_link(from, to, true, recorder);
         break;
       case ActionKind::heal_all:
-        set_link(from, to, true, recorder);
+        if (has_link(config_, from, to)) set_link(from, to, true, recorder);
         break;
       case ActionKind::isolate:
         if (from == action.a || to == action.a) set_link(from, to, false, recorder);
@@ -276,7 +282,7 @@ void World::act_on_links(const Action& action, Recorder* recorder) {
         if (from != action.a && to != action.a) set_link(from, to, false, recorder);
         break;
       case ActionKind::partition:
-        set_link(from, to, group_of(from) == group_of(to) && group_of(from) >= 0, recorder);
+        set_link(from, to, group_of(from) == group_of(to) && group_of(from) >= 0 && (link.up || has_link(config_, from, to)), recorder);
         break;
       case ActionKind::set_latency:
         if (action.names(from, to)) link.latency = {action.amount, action.amount};

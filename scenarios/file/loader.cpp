@@ -4,26 +4,27 @@
 #include "base/text.h"
 #include "protocols.h"
 #include "scenarios/file/lesson_reader.h"
+#include "scenarios/file/setup_reader.h"
 #include "scenarios/file/step_reader.h"
+#include "world/placement.h"
 
 namespace paxoscope {
 
 namespace {
 
 constexpr TimeUs kSecondUs = 1'000'000;
-constexpr TimeUs kMinLatencyUs = 100;
-constexpr TimeUs kMaxLatencyUs = 60 * kSecondUs;
 
 class Loader : private StepReader {
  public:
   Scenario load(const TomlNode& root) {
     reader_.check_keys(root, "in the scenario",
                        {"title", "topic", "summary", "protocols", "duration", "without", "cluster", "network", "disk", "options",
-                        "client", "step", "expect", "lesson", "task", "concept", "right"});
+                        "client", "step", "expect", "lesson", "task", "concept", "right", "region", "server"});
     for (const char* key : {"title", "duration"}) reader_.require(root, "in the scenario", key);
     read_head(root);
     read_cluster(root);
     read_network(root);
+    read_setup(*this, root);
     read_disk(root);
     read_options(root);
     for (const TomlNode* table : reader_.tables(root, "client", kMaxClients)) read_client(*table);
@@ -77,7 +78,7 @@ class Loader : private StepReader {
     reader_.check_keys(*table, "in [cluster]",
                        {"servers", "members", "proposers", "acceptors", "learners", "first_leader", "election_timeout", "resend", "priorities",
                         "read_quorum", "write_quorum", "calm_takeover", "delta_after", "batch", "batch_wait", "message_entries",
-                        "empty_probes"});
+                        "empty_probes", "heartbeat", "logs"});
     read_servers(*table);
     read_members(*table);
     read_role(*table, "proposers", world().roles.proposers);
@@ -90,7 +91,7 @@ class Loader : private StepReader {
       if (exists(*server) && !is_member(*server))
         reader_.report(*table->get("first_leader"), "the first leader must be one of 'members'");
     }
-    reader_.duration(*table, "election_timeout", world().election_timeout_us, 5000, 60 * kSecondUs);
+    reader_.duration(*table, "election_timeout", world().election_timeout_us, kMinElectionTimeoutUs, kMaxDelayUs);
     reader_.duration(*table, "resend", world().resend_us, 5000, 60 * kSecondUs);
     reader_.boolean(*table, "calm_takeover", world().calm_takeover);
     read_priorities(*table);
@@ -179,29 +180,11 @@ class Loader : private StepReader {
 
   // --- network, disk, clients
 
-  /// "10ms" or ["8ms", "12ms"]
-  void read_range(const TomlNode& table, std::string_view key, TimeUs min_us, TimeUs max_us, TimeUs& low,
-                  TimeUs& high) {
-    const TomlNode* node = table.get(key);
-    if (node == nullptr) return;
-    const auto texts = reader_.strings(table, key, 2);
-    if (texts.empty()) {
-      if (node->is(TomlType::array)) reader_.report(*node, concat("'", key, "' is an empty list"));
-      return;
-    }
-    const auto first = reader_.duration(texts.front(), min_us, max_us);
-    const auto last = reader_.duration(texts.back(), min_us, max_us);
-    if (!first || !last) return;
-    if (*first > *last) return reader_.report(*node, concat("'", key, "' must be [shortest, longest]"));
-    low = *first;
-    high = *last;
-  }
-
   void read_network(const TomlNode& root) {
     const TomlNode* table = reader_.table(root, "network");
     if (table == nullptr) return;
-    reader_.check_keys(*table, "in [network]", {"latency", "loss", "duplication", "datagram"});
-    read_range(*table, "latency", kMinLatencyUs, kMaxLatencyUs, world().latency.min_us, world().latency.max_us);
+    reader_.check_keys(*table, "in [network]", {"latency", "loss", "duplication", "datagram", "jitter", "topology"});
+    world().latency = read_latency(reader_, *table, "latency", kMinLinkLatencyUs).value_or(world().latency);
     reader_.permille(*table, "loss", world().loss_permille);
     reader_.permille(*table, "duplication", world().duplication_permille);
     reader_.boolean(*table, "datagram", world().datagram);
@@ -212,7 +195,11 @@ class Loader : private StepReader {
     if (table == nullptr) return;
     reader_.check_keys(*table, "in [disk]", {"latency", "torn", "values_first"});
     DiskConfig& disk = world().disk;
-    read_range(*table, "latency", 0, kMaxLatencyUs, disk.min_us, disk.max_us);
+    if (const auto latency = read_latency(reader_, *table, "latency", 0)) {
+      disk.min_us = latency->min_us;
+      disk.max_us = latency->max_us;
+      match_disks(world());
+    }
     reader_.boolean(*table, "torn", disk.torn);
     reader_.boolean(*table, "values_first", disk.values_first);
     if ((disk.torn || disk.values_first) && disk.max_us == 0)

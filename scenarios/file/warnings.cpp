@@ -5,8 +5,11 @@
 
 #include "base/text.h"
 #include "check/atomic_commit.h"
+#include "check/log_feasibility.h"
 #include "protocols.h"
 #include "world/action_text.h"
+#include "world/initial_logs.h"
+#include "world/placement.h"
 
 namespace paxoscope {
 
@@ -25,6 +28,8 @@ class SupportCheck {
     check_replication();
     check_clients();
     check_disk();
+    check_server_settings();
+    check_initial_logs();
     check_disabled_rules(scenario_.switches_off);
     if (side == Side::right && scenario_.right) check_disabled_rules(scenario_.right->switches_off);
     for (const ScenarioStep& step : scenario_.steps) {
@@ -50,6 +55,7 @@ class SupportCheck {
   ServerSet voters() const {
     const bool has_spares = protocol_.traits.reconfigures && !world_.members.empty();
     const ServerSet members = set_of(has_spares ? world_.members : world_.servers);
+    if (protocol_.traits.has_learners) return members & ~standing_learners(world_);
     return protocol_.supports.roles ? members & world_.roles.acceptors : members;
   }
 
@@ -62,7 +68,8 @@ class SupportCheck {
             "every member handles requests; the key only limits where clients fail over to");
     ignores(world_.roles.acceptors != Roles::kAll, "acceptors", "every member counts toward a quorum");
     ignores(world_.roles.learners != Roles::kAll, "learners",
-            "every member has all roles, so a learner also votes");
+            protocol_.traits.has_learners ? "it is a Paxos role; for a server without a vote, set 'learner' in [[server]]"
+                                          : "every member has all roles, so a learner also votes");
   }
 
   void check_quorums() {
@@ -114,6 +121,8 @@ class SupportCheck {
             "'priorities' favours another server");
     ignores(world_.election_timeout_us != defaults_.election_timeout_us && !supports.election_timeout,
             "election_timeout", "it holds no elections");
+    ignores(world_.heartbeat_us != 0 && !supports.heartbeat, "heartbeat",
+            "only Raft has a heartbeat interval that is independent of the election timeout");
     ignores(!world_.priorities.empty() && !supports.priorities, "priorities",
             "its servers have no priorities");
     ignores(world_.calm_takeover && !supports.calm_takeover, "calm_takeover",
@@ -164,6 +173,24 @@ class SupportCheck {
     ignores(world_.disk.values_first && (!traits.keeps_disks || !traits.has_log || traits.decides_one_value ||
                                          is_atomic_commit(protocol_)),
             "values_first", "it stores no decided index");
+  }
+
+  void check_server_settings() {
+    for (const ServerSettings& server : world_.server_settings) {
+      ignores(server.disk_latency && !protocol_.traits.keeps_disks, "disk_latency", "it has no disk");
+      ignores(server.election_timeout_us != 0 && !protocol_.supports.election_timeout, "election_timeout",
+              "it holds no elections");
+      ignores(server.pre_vote && !protocol_.supports.pre_vote, "pre_vote", "only Raft has PreVote");
+      ignores(server.learner && !protocol_.traits.has_learners, "learner", "only Raft has members without a vote");
+    }
+  }
+
+  /// A protocol that cannot start from initial logs refuses to run, so it needs no warning.
+  void check_initial_logs() {
+    if (!has_initial_entries(world_) || !protocol_.supports.initial_logs) return;
+    if (const LogVerdict verdict = judge_initial_logs(world_, protocol_); verdict.kind == LogVerdict::Kind::impossible)
+      warn(concat("no run of ", protocol_.id, " can produce 'logs': ", action_text::letter(verdict.server), "'s log violates ",
+                  verdict.text));
   }
 
   void check_disabled_rules(const std::vector<std::string>& ids) {

@@ -3,8 +3,11 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "scenarios/file/setup_reader.h"
 #include "scenarios/file/words.h"
+#include "view/describe_text.h"
 #include "view/observation.h"
+#include "world/initial_logs.h"
 
 namespace paxoscope {
 
@@ -26,6 +29,8 @@ class Writer {
     cluster();
     network();
     options();
+    for (const Region& region : scenario_.world.regions) write_region(region);
+    for (const ServerSettings& settings : scenario_.world.server_settings) write_server(settings);
     for (const ClientConfig& client : scenario_.world.clients) write_client(client);
     if (scenario_.right) write_right(*scenario_.right);
     if (scenario_.lesson) write_lesson(*scenario_.lesson);
@@ -91,7 +96,11 @@ class Writer {
     role("learners", world.roles.learners);
     if (world.first_leader != 0) text("first_leader", server_label(world.first_leader));
     duration("election_timeout", world.election_timeout_us);
+    if (world.heartbeat_us != 0) duration("heartbeat", world.heartbeat_us);
     duration("resend", world.resend_us);
+    std::vector<std::string> logs;
+    for (const InitialLog& log : world.initial_logs) logs.push_back(format_initial_log(log));
+    list("logs", logs);
     if (!world.priorities.empty()) {
       std::string numbers;
       for (uint32_t priority : world.priorities) numbers += (numbers.empty() ? "" : ", ") + std::to_string(priority);
@@ -113,6 +122,8 @@ class Writer {
     const WorldConfig& world = scenario_.world;
     line("\n[network]");
     range("latency", world.latency.min_us, world.latency.max_us);
+    if (world.jitter_permille != 0) permille("jitter", world.jitter_permille);
+    if (world.topology != Topology::mesh) text("topology", std::string(kTopologyNames[static_cast<size_t>(world.topology)]));
     if (world.loss_permille != 0) permille("loss", world.loss_permille);
     if (world.duplication_permille != 0) permille("duplication", world.duplication_permille);
     if (world.datagram) key("datagram", "true");
@@ -135,6 +146,26 @@ class Writer {
     if (world.buffer) key("buffer", "true");
     if (world.reads != usual.reads) text("reads", read_path_name(world.reads));
     if (drifts) permille("clock_drift", world.clock_drift_permille);
+  }
+
+  void write_region(const Region& region) {
+    line("\n[[region]]");
+    text("name", region.name);
+    key("servers", region.servers == 0 ? "[]" : names(servers_of(region.servers)));
+    std::string latencies;
+    for (size_t i = 0; i < region.latency_us.size(); ++i)
+      latencies += concat(i == 0 ? "" : ", ", in_quotes(scenario_.world.regions[i].name), " = ", in_quotes(duration_text(region.latency_us[i])));
+    if (!latencies.empty()) key("latency", "{ " + latencies + " }");
+  }
+
+  void write_server(const ServerSettings& settings) {
+    if (!settings.disk_latency && settings.election_timeout_us == 0 && !settings.pre_vote && !settings.learner) return;
+    line("\n[[server]]");
+    text("name", server_label(settings.id));
+    if (settings.disk_latency) range("disk_latency", settings.disk_latency->min_us, settings.disk_latency->max_us);
+    if (settings.election_timeout_us != 0) duration("election_timeout", settings.election_timeout_us);
+    if (settings.pre_vote) key("pre_vote", *settings.pre_vote ? "true" : "false");
+    if (settings.learner) key("learner", "true");
   }
 
   void write_client(const ClientConfig& client) {

@@ -149,6 +149,7 @@ Link link_to(const Run& run, std::string_view source) {
              .right_off = right.off,
              .journal = format_journal(run.journal())},
             std::nullopt, run.event()};
+  if (!run.scenario().edited_source.empty()) source = run.scenario().edited_source;
   if (builtin_text(link.name) == source) return link;
   link.name.clear();
   link.source = source;

@@ -2,6 +2,8 @@
 
 #include "base/text.h"
 #include "protocols.h"
+#include "world/initial_logs.h"
+#include "world/placement.h"
 
 namespace paxoscope {
 
@@ -14,18 +16,6 @@ Result<SwitchSet> read_switches(const ProtocolInfo& protocol, const Scenario& sc
   for (const std::string& id : options.switches_off)
     if (!protocol.turn_off(id, set)) return fail(concat(protocol.name, " has no rule named ", quote(id)));
   return set;
-}
-
-/// So many servers; what spoke of others goes to those that are there.
-void resize(WorldConfig& world, uint32_t servers) {
-  world.servers.clear();
-  for (ServerId id = 1; id <= servers; ++id) world.servers.push_back(id);
-  std::erase_if(world.members, [&](ServerId id) { return id > servers; });
-  if (world.first_leader > servers) world.first_leader = 0;
-  for (ClientConfig& client : world.clients) client.server = (client.server - 1) % servers + 1;
-  if (!world.priorities.empty()) world.priorities.resize(servers);
-  world.read_quorum = world.write_quorum = 0;
-  world.roles = {};
 }
 
 }  // namespace
@@ -62,7 +52,10 @@ Result<std::unique_ptr<Run>> Run::create(const Scenario& scenario, const RunOpti
   if (!switches) return tl::unexpected<Error>(switches.error());
   Scenario played = scenario;
   if (chosen.servers > kMaxServers) return fail(concat("a cluster can have at most ", kMaxServers, " servers"));
-  if (chosen.servers != 0) resize(played.world, chosen.servers);
+  if (chosen.servers != 0) resize_cluster(played.world, chosen.servers);
+  if (has_initial_entries(played.world) && !protocol->info().supports.initial_logs)
+    return fail(concat(protocol->info().name, " cannot start from initial logs; remove them, or choose OmniPaxos, Raft, Multi-Paxos ",
+                       "or Viewstamped Replication with disks"));
   std::unique_ptr<Run> run(new Run(*protocol, played, chosen, *switches));
   const std::optional<RightSide> right = chosen.right ? chosen.right : scenario.right;
   if (!right || right->protocol == kNobody) return run;

@@ -48,6 +48,7 @@ void Sharing::load(std::unique_ptr<Run> run, std::string source) {
 }
 
 std::string Sharing::source() const {
+  if (const std::string& edited = app_.run()->scenario().edited_source; !edited.empty()) return edited;
   const auto found = earlier_sources_.find(app_.run()->scenario().id + "\n" + app_.run()->scenario().title);
   return found != earlier_sources_.end() ? found->second : write_scenario(app_.run()->scenario()).value_or("");
 }

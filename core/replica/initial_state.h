@@ -1,0 +1,27 @@
+// A log that a server holds before it first starts, described without reference to any one protocol.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "base/ballot.h"
+#include "base/types.h"
+
+namespace paxoscope {
+
+/// The argument of Protocol::preloaded. No entry is known to be decided.
+template <class T>
+struct InitialState {
+  struct Entry {
+    Ballot ballot;    ///< The term, ballot number or view in which the entry was appended, and its leader.
+    uint32_t id = 0;  ///< Equal on all servers that hold this entry, and different for every other entry.
+    T value = {};
+  };
+
+  ServerSet members = 0;
+  ServerId first_leader = 0;  ///< 0: none is preferred.
+  Ballot highest;             ///< The highest ballot in any server's log. Every server has promised it.
+  std::vector<Entry> entries = {};
+};
+
+}  // namespace paxoscope

@@ -1,0 +1,126 @@
+#include "scenarios/file/setup_edit.h"
+
+#include <algorithm>
+
+#include "scenarios/file/writer.h"
+#include "world/placement.h"
+
+namespace paxoscope {
+namespace {
+
+void place_in_three_regions(WorldConfig& world) {
+  const std::vector<ServerId>& members = world.members.empty() ? world.servers : world.members;
+  const size_t in_asia = members.size() / 3, in_america = (members.size() - in_asia + 1) / 2;
+  Region america{"US East"}, europe{"Europe", 0, {40'000}}, asia{"Asia", 0, {90'000, 110'000}};
+  for (size_t i = 0; i < members.size(); ++i)
+    (i < in_america ? america : i < in_america + in_asia ? asia : europe).servers |= server_bit(members[i]);
+  asia.servers |= set_of(world.servers) & ~set_of(members);
+  world.regions = {america, europe, asia};
+  world.latency = {1'000, 1'000};
+  world.election_timeout_us = std::max<TimeUs>(world.election_timeout_us, 500'000);
+}
+
+/// Removes the servers outside `servers` from `action`. Returns false if nothing is left of it.
+bool restrict_action(Action& action, ServerSet servers) {
+  const auto gone = [&](ServerId id) { return id != 0 && !contains(servers, id); };
+  std::erase_if(action.more, [&](const LinkEnds& link) { return gone(link.a) || gone(link.b); });
+  if (gone(action.a) || gone(action.b)) {
+    if (action.more.empty()) return false;
+    action.a = action.more.front().a;
+    action.b = action.more.front().b;
+    action.directed = action.more.front().directed;
+    action.more.erase(action.more.begin());
+  }
+  if (action.groups.empty()) return true;
+  for (ServerSet& group : action.groups) group &= servers;
+  std::erase(action.groups, ServerSet{0});
+  return action.groups.size() >= (action.kind == ActionKind::partition ? 2U : 1U);
+}
+
+/// Returns the timing and the faults of `step`, as far as they apply to `world`.
+ScenarioStep faults_of(const ScenarioStep& step, const WorldConfig& world) {
+  ScenarioStep kept;
+  kept.at_us = step.at_us;
+  kept.after_us = step.after_us;
+  kept.side = step.side;
+  const ServerSet servers = set_of(world.servers);
+  ServerSet named = step.when.state.servers;
+  for (const ServerId id : {step.when.server, step.when.other})
+    if (id != 0) named |= server_bit(id);
+  if ((named & ~servers) == 0) {
+    kept.when = step.when;
+    kept.then_us = step.then_us;
+  } else if (kept.at_us < 0 && kept.after_us < 0) {
+    kept.after_us = world.election_timeout_us;
+  }
+  for (Action action : step.actions)
+    if (restrict_action(action, servers)) kept.actions.push_back(std::move(action));
+  if (!kept.actions.empty() && kept.actions == step.actions) kept.title = step.title;
+  if (kept.actions.empty()) kept.side = Side::both;
+  return kept;
+}
+
+}  // namespace
+
+NetworkPreset network_preset(const WorldConfig& world) {
+  if (!world.regions.empty()) return NetworkPreset::three_regions;
+  if (world.topology == Topology::mesh) return NetworkPreset::lan;
+  return world.topology == Topology::chain ? NetworkPreset::chain : NetworkPreset::star;
+}
+
+void apply_preset(WorldConfig& world, NetworkPreset preset) {
+  if (!world.regions.empty()) world.latency = {10'000, 10'000};
+  world.regions.clear();
+  world.topology = preset == NetworkPreset::chain  ? Topology::chain
+                   : preset == NetworkPreset::star ? Topology::star
+                                                   : Topology::mesh;
+  if (preset == NetworkPreset::three_regions) place_in_three_regions(world);
+}
+
+void set_cluster_size(WorldConfig& world, uint32_t members, uint32_t spares) {
+  world.members.clear();
+  for (ServerId id = 1; id <= members && spares > 0; ++id) world.members.push_back(id);
+  resize_cluster(world, members + spares);
+  if (world.first_leader > members) world.first_leader = 0;
+  for (ServerSettings& settings : world.server_settings) settings.learner &= settings.id <= members;
+}
+
+void set_client_count(WorldConfig& world, uint32_t count) {
+  ClientConfig model;
+  model.server = first_of(first_members(world));
+  model.timeout_us = 2 * world.election_timeout_us;
+  model.tries = 0;
+  world.clients.resize(count, world.clients.empty() ? model : ClientConfig(world.clients.back()));
+}
+
+Result<std::string> rewrite_setup(const Scenario& scenario, const WorldConfig& world,
+                                  const std::string& protocol) {
+  Scenario edited;
+  edited.title = scenario.title;
+  edited.duration_us = scenario.duration_us;
+  edited.switches_off = scenario.switches_off;
+  edited.right = scenario.right;
+  edited.protocols = scenario.protocols;
+  std::erase(edited.protocols, protocol);
+  edited.protocols.insert(edited.protocols.begin(), protocol);
+  edited.world = world;
+  match_disks(edited.world);
+  for (const ScenarioStep& step : scenario.steps) edited.steps.push_back(faults_of(step, world));
+  while (!edited.steps.empty() && edited.steps.back().actions.empty()) edited.steps.pop_back();
+
+  Result<std::string> source = write_scenario(edited);
+  if (!source) return source;
+  const Result<Scenario> loaded = load_scenario(*source, "");
+  if (loaded) return source;
+  const std::string& error = loaded.error().text;
+  return fail(
+      error.substr(error.find(' ') + 1));  // The user has not seen the text, so its line number is no help.
+}
+
+Result<Scenario> load_edited_scenario(const std::string& source, const std::string& id) {
+  Result<Scenario> scenario = load_scenario(source, id);
+  if (scenario) scenario->edited_source = source;
+  return scenario;
+}
+
+}  // namespace paxoscope
