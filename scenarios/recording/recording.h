@@ -8,14 +8,9 @@
 #include <vector>
 
 #include "scenarios/run/run_source.h"
+#include "scenarios/trace/trace_input.h"
 
 namespace paxoscope {
-
-/// The contents of a file, and the name by which messages refer to it.
-struct NamedText {
-  std::string name;
-  std::string text;
-};
 
 /// What a check concluded from all events of a recording.
 struct TraceVerdict {
@@ -30,9 +25,6 @@ struct TraceVerdict {
 /// prove.
 class Recording final : public RunSource {
  public:
-  static constexpr size_t kMaxBytes = size_t{256} << 20;  ///< Of all files together.
-  static constexpr size_t kMaxLines = 2'000'000;
-
   /// Reads and merges traces, and stands at event 0. A header alone is a valid trace. An error names the file
   /// and line.
   static Result<std::unique_ptr<Recording>> open(std::span<const NamedText> files);
@@ -41,17 +33,21 @@ class Recording final : public RunSource {
   ~Recording() override;
 
   /// Adds whole lines that follow the recording's last one, in the order given; a header among them counts as
-  /// a gap. The position stays, and the cost is proportional to `lines`. After an error, the lines before the
-  /// bad one are kept.
+  /// a gap. Appended operations are shown, but not checked for linearizability. The position stays, and the
+  /// cost is proportional to `lines`. After an error, the lines before the bad one are kept.
   Result<void> append(std::string_view lines);
   /// Returns the number of the newest event.
   [[nodiscard]] uint64_t last_event() const;
   /// Returns the UTC time of now_us() == 0 in microseconds since 1970, or 0 if the trace does not say.
   [[nodiscard]] int64_t start_utc_us() const;
+  /// Returns every server that the traces mention.
+  [[nodiscard]] ServerSet servers() const;
   /// Returns a server's address, or "" if the trace does not say.
   [[nodiscard]] std::string address(ServerId server) const;
   /// Returns sentences about what is missing from the traces, such as a truncated last line.
   [[nodiscard]] std::vector<std::string> warnings() const;
+  /// Returns whether a file ends in the middle of a line. The first warning then says where.
+  [[nodiscard]] bool truncated() const;
   /// Returns the result of each check over all events, wherever the position is.
   [[nodiscard]] std::vector<TraceVerdict> verdicts() const;
   /// Returns the violations in all events, in order.

@@ -1,0 +1,90 @@
+// Applies trace lines in order, and keeps what is needed to show and search any event.
+#pragma once
+
+#include "scenarios/recording/client_operations.h"
+#include "scenarios/recording/recorded_timeline.h"
+#include "scenarios/recording/safety_checks.h"
+
+namespace paxoscope::traces {
+
+/// One step of a recording. Its time, kind and server are in the timeline.
+struct RecordedEvent {
+  size_t text_offset = 0;  ///< Where its title begins in the searched text. A line end follows the title.
+  uint32_t first_note = 0;
+  uint32_t file = 0, file_line = 0;
+  uint16_t units = 0;  ///< A bit for each StepUnit that stops here.
+};
+
+struct RecordedNote {
+  ServerId server = 0;
+  TextId rule = 0, text = 0;
+};
+
+class EventStore {
+ public:
+  explicit EventStore(const TextPool& texts);
+
+  /// Takes the servers and addresses of a header. The first header with a protocol also selects the
+  /// terminology.
+  void add_header(const TraceHeader& header);
+  /// Applies the next line. `part` identifies its header; `time_us` counts from the start of the recording
+  /// and is raised to the previous line's if it is earlier. For `order`, see ClientOperations::add().
+  void add_line(const TraceLine& line, size_t part, TimeUs time_us, std::optional<uint64_t> order);
+  /// Checks the client operations so far for linearizability.
+  void check_clients(const Result<uint64_t>& horizon);
+
+  [[nodiscard]] bool meets(const Stop& stop, uint64_t event) const;
+  [[nodiscard]] std::string title(uint64_t event) const;
+  [[nodiscard]] std::vector<uint64_t> find(std::string_view query, size_t max_results) const;
+  [[nodiscard]] std::span<const RecordedNote> notes(uint64_t event) const;
+  /// Returns the verdicts, counting the violations up to `event`.
+  [[nodiscard]] std::vector<TraceVerdict> verdicts(uint64_t event) const;
+
+  [[nodiscard]] const RecordedEvent& event(uint64_t number) const { return events_[number]; }
+  [[nodiscard]] const TextPool& texts() const { return texts_; }
+  [[nodiscard]] const std::string& protocol() const { return protocol_; }
+  [[nodiscard]] const ProtocolWords& words() const { return words_; }
+  [[nodiscard]] const std::map<ServerId, ServerHistory>& servers() const { return servers_; }
+  /// Returns the servers that have written at least one line.
+  [[nodiscard]] ServerSet heard() const { return heard_; }
+  [[nodiscard]] std::string address(ServerId server) const { return texts_.shown(addresses_[server]); }
+  [[nodiscard]] const RecordedTimeline& timeline() const { return timeline_; }
+  [[nodiscard]] const ClientOperations& operations() const { return operations_; }
+  /// Returns the violations, ordered by the event at which they show.
+  [[nodiscard]] const std::vector<Violation>& violations() const { return violations_; }
+  [[nodiscard]] uint64_t gaps() const { return gaps_; }
+
+ private:
+  [[nodiscard]] uint64_t last_event() const { return events_.size() - 1; }
+  void begin_event(const TraceLine& line, TimeUs time_us);
+  void notice_discontinuity(const TraceLine& line, size_t part);
+  // These apply a line and return its headline.
+  std::string apply(const TraceLine& line, std::optional<uint64_t> order);
+  std::string apply_state(const TraceLine& line);
+  std::string apply_message(const TraceLine& line);
+  void set_stopped(ServerId server, std::optional<StopReason> reason);
+  void forget(ServerId server);
+  void stops_here(StepUnit unit) { stop_at(unit, last_event()); }
+  void stop_at(StepUnit unit, uint64_t event);
+  void add_violation(std::optional<Violation> violation);
+
+  const TextPool& texts_;
+  std::string protocol_;
+  ProtocolWords words_;
+  std::vector<RecordedEvent> events_;
+  std::vector<RecordedNote> notes_;
+  std::string searched_text_;
+  std::map<ServerId, ServerHistory> servers_;
+  std::array<TextId, kMaxServerId + 1> addresses_{};
+  std::array<size_t, kMaxServerId + 1> parts_{};  ///< The part of each server's last line.
+  ServerSet heard_ = 0;
+  RecordedTimeline timeline_{texts_};
+  ClientOperations operations_{texts_};
+  SafetyChecks checks_{texts_, words_};
+  TraceVerdict client_verdict_;
+  std::vector<Violation> violations_;
+  LogIndex highest_decided_ = 0;
+  uint64_t gaps_ = 0;
+};
+
+}  // namespace paxoscope::traces

@@ -1,0 +1,207 @@
+#include "scenarios/recording/recorded_observation.h"
+
+#include "base/text.h"
+#include "protocols.h"
+#include "scenarios/recording/line_titles.h"
+#include "view/describe_text.h"
+
+namespace paxoscope::traces {
+namespace {
+
+constexpr size_t kMaxShownRegisters = 64, kMaxShownNotes = 32;
+constexpr const char* kUnreportedEntry = "?";
+
+/// Returns the inspector's rows after `event`.
+std::vector<Field> reported_fields(const EventStore& store, ServerId id, uint64_t event, bool has_log) {
+  const ServerHistory& history = store.servers().at(id);
+  const ServerState state = history.state().at(event);
+  const ProtocolWords& words = store.words();
+  ServerView rows;
+  if (std::string address = store.address(id); !address.empty())
+    rows.show("Address", text_value(std::move(address)));
+  if (state.reported_us < 0) return rows.fields;
+  if (has_log) {
+    rows.show(capital(words.epoch), epoch_value(state.promised));
+    if (state.disk_promised && epoch_label(*state.disk_promised) != epoch_label(state.promised))
+      rows.fields.back().on_disk = epoch_value(*state.disk_promised);
+    rows.show(capital(words.final) + " up to", index_value(state.decided));
+    rows.show("Log length", index_value(state.length));
+    if (state.disk_length && state.disk_length != state.length)
+      rows.fields.back().on_disk = index_value(*state.disk_length);
+  }
+  for (const auto& [name, values] : history.fields()) {
+    const TextId value = values.at(event);
+    const std::string label = store.texts().shown(name);
+    const bool repeats = std::any_of(rows.fields.begin(), rows.fields.end(),
+                                     [&label](const Field& row) { return row.name == label; });
+    if (value != 0 && !repeats) rows.show(label, text_value(store.texts().shown(value)));
+  }
+  return rows.fields;
+}
+
+void describe_reported_role(const TextPool& texts, const ServerState& state, ServerView& view) {
+  static constexpr const char* kStopped[] = {"Down", "Stopped", "Paused", "Unreachable"};
+  view.role = state.role;
+  view.epoch = state.promised;
+  view.leads = state.leads;
+  view.role_text = state.role_text != 0    ? texts.shown(state.role_text)
+                   : state.reported_us < 0 ? "Unknown"
+                                           : role_label(state.role);
+  view.activity = state.activity != 0     ? texts.shown(state.activity)
+                  : state.reported_us < 0 ? "No state reported"
+                                          : view.role_text;
+  if (!state.stopped) return;
+  view.status = state.stopped == StopReason::pause ? ServerStatus::paused : ServerStatus::down;
+  if (view.status == ServerStatus::paused) return;
+  if (view.leads) view.role = Role::follower;
+  view.leads = {};
+  view.activity = view.role_text = kStopped[static_cast<size_t>(*state.stopped)];
+}
+
+void describe_reported_log(const EventStore& store, const ServerHistory& history, uint64_t event,
+                           const LogWindow& window, ServerView& view) {
+  const ServerState state = history.state().at(event);
+  const uint64_t previous = event == 0 ? 0 : event - 1;
+  const LogIndex decided_before = history.state().at(previous).decided;
+  view.decided_index = state.decided;
+  view.log_length = state.length;
+  view.trimmed_to = state.trimmed;
+  view.snapshot_to = state.snapshot;
+  for (LogIndex index = window.first; index < window.first + window.count && index <= state.length; ++index) {
+    const ReportedEntry entry = history.entry(index, event);
+    if (entry.kind == ReportedEntry::Kind::hole) continue;
+    LogCell& cell = view.cells.emplace_back();
+    cell.index = index;
+    if (index <= state.trimmed) {
+      cell.state = state.snapshot != 0 ? CellState::snapshot : CellState::trimmed;
+      continue;
+    }
+    cell.label = entry.label != 0 ? store.texts().shown(entry.label) : kUnreportedEntry;
+    cell.epoch = entry.epoch;
+    cell.state = entry.stop_sign                           ? CellState::stop_sign
+                 : entry.decided || index <= state.decided ? CellState::decided
+                                                           : CellState::accepted;
+    cell.durable = index <= state.disk_length.value_or(index);
+    cell.changed =
+        entry != history.entry(index, previous) || (index > decided_before && index <= state.decided);
+    // Without an id, entries are the same if they have the same index and label.
+    cell.attempt_id = entry.id != 0 ? entry.id : index << 32U | entry.label;
+  }
+  for (const auto& [key, versions] : history.registers()) {
+    if (view.registers.size() == kMaxShownRegisters) break;
+    if (const ReportedEntry value = versions.at(event); value.kind == ReportedEntry::Kind::entry)
+      view.registers.push_back({store.texts().shown(key), store.texts().shown(value.label), value.epoch, true,
+                                value != versions.at(previous)});
+  }
+  std::sort(view.registers.begin(), view.registers.end(),
+            [](const RegisterCell& a, const RegisterCell& b) { return a.key < b.key; });
+}
+
+ServerView describe_reported_server(const EventStore& store, ServerId id, uint64_t event,
+                                    const LogWindow& window, bool has_log) {
+  const ServerHistory& history = store.servers().at(id);
+  const ServerState state = history.state().at(event);
+  ServerView view;
+  view.id = id;
+  view.members = static_cast<uint32_t>(store.servers().size());
+  describe_reported_role(store.texts(), state, view);
+  describe_reported_log(store, history, event, window, view);
+  view.fields = reported_fields(store, id, event, has_log);
+  for (const Field& old : reported_fields(store, id, event == 0 ? 0 : event - 1, has_log))
+    for (Field& field : view.fields)
+      if (field.name == old.name && field.value.text != old.value.text) field.old = old.value;
+  view.fields.insert(
+      view.fields.begin(),
+      {"Last reported", text_value(state.reported_us < 0 ? "never" : time_label(state.reported_us))});
+  return view;
+}
+
+/// A server may still believe that it leads while another leads a later epoch.
+void mark_old_leaders(std::vector<ServerView>& servers) {
+  Epoch highest;
+  for (const ServerView& server : servers)
+    if (server.leads) highest = std::max(highest, server.leads);
+  for (ServerView& server : servers)
+    if (server.role == Role::leader && server.leads && server.leads.number < highest.number) {
+      server.role = Role::old_leader;
+      server.role_text = role_label(Role::old_leader);
+    }
+}
+
+EventView describe_recorded_event(const EventStore& store, uint64_t number) {
+  const Timeline& timeline = store.timeline().timeline();
+  const OriginRecord& origin = timeline.origins[number];
+  EventView event;
+  event.number = number;
+  event.time_us = timeline.event_times_us[number];
+  event.kind = origin.kind;
+  event.server = origin.server;
+  event.message_id = origin.message_id;
+  event.heartbeat = number != 0 && !store.meets(StepUnit::change, number);
+  event.title = store.title(number);
+  event.subtitle = "Recorded run: each server is shown as last reported";
+  if (const ArrowRecord* arrow = timeline.arrow(origin.message_id);
+      arrow != nullptr && arrow->sent_event < number) {
+    event.cause_event = arrow->sent_event;
+    event.cause_text = concat(arrow->name, " from ", server_label(arrow->from));
+  }
+  for (const RecordedNote& note : store.notes(number)) {
+    if (event.notes.size() == kMaxShownNotes) break;
+    event.notes.push_back({store.texts().shown(note.rule),
+                           note.server,
+                           without_markup(store.texts().shown(note.text, TextPool::kMaxNoteBytes)),
+                           {},
+                           {}});
+  }
+  return event;
+}
+
+void describe_recorded_links(const EventStore& store, uint64_t event, Observation& seen) {
+  for (const ServerView& from : seen.servers)
+    for (const ServerView& to : seen.servers) {
+      if (from.id == to.id) continue;
+      LinkView& link = seen.links.emplace_back(
+          LinkView{from.id, to.id, store.timeline().link_is_up(from.id, to.id, event)});
+      link.in_use =
+          std::any_of(seen.messages.begin(), seen.messages.end(), [&link](const MessageView& message) {
+            return message.from == link.from && message.to == link.to &&
+                   message.family != MessageFamily::heartbeat;
+          });
+    }
+}
+
+}  // namespace
+
+Observation observe_recorded(const EventStore& store, uint64_t event, const LogWindow& window) {
+  Observation seen;
+  seen.protocol = store.protocol();
+  seen.words = store.words();
+  if (const auto* known = find_protocol(seen.protocol); known != nullptr) {
+    seen.has_log = known->info().traits.has_log;
+    seen.decides_one_value = known->info().traits.decides_one_value;
+  } else {
+    seen.has_log = std::all_of(store.servers().begin(), store.servers().end(),
+                               [](const auto& server) { return server.second.registers().empty(); });
+  }
+  seen.event = describe_recorded_event(store, event);
+  seen.time_us = seen.event.time_us;
+  seen.window_first = window.first;
+  ConfigurationView& configuration = seen.configurations.emplace_back();
+  for (const auto& [id, history] : store.servers()) {
+    seen.servers.push_back(describe_reported_server(store, id, event, window, seen.has_log));
+    seen.chosen_length = std::max(seen.chosen_length, seen.servers.back().decided_index);
+    configuration.members.push_back(id);
+  }
+  mark_old_leaders(seen.servers);
+  seen.messages = store.timeline().messages(event);
+  describe_recorded_links(store, event, seen);
+  seen.operations = store.operations().describe(event);
+  for (const TraceVerdict& verdict : store.verdicts(event)) {
+    if (verdict.outcome == TraceVerdict::Outcome::skipped) continue;
+    const bool holds = verdict.outcome == TraceVerdict::Outcome::holds;
+    seen.checks.push_back({verdict.id, verdict.name, {}, holds, holds ? "" : without_markup(verdict.detail)});
+  }
+  return seen;
+}
+
+}  // namespace paxoscope::traces

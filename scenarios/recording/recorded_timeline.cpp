@@ -1,0 +1,158 @@
+#include "scenarios/recording/recorded_timeline.h"
+
+#include "base/text.h"
+#include "scenarios/recording/safety_checks.h"
+
+namespace paxoscope::traces {
+namespace {
+
+constexpr size_t kMaxShownMessages = 2'000;
+
+/// Returns the epoch that a server leads or campaigns in, if it runs.
+Epoch contested_epoch(const ServerState& state) {
+  if (state.stopped && state.stopped != StopReason::pause) return {};
+  if (state.leads) return state.leads;
+  return state.role == Role::candidate || state.role == Role::preparing ? state.promised : Epoch{};
+}
+
+}  // namespace
+
+RecordedTimeline::RecordedTimeline(const TextPool& texts) : texts_(texts) {
+  timeline_.longest_flight_us = kAssumedFlightUs;
+  timeline_.event_times_us.push_back(0);
+  timeline_.origins.emplace_back();
+}
+
+void RecordedTimeline::begin_event(TimeUs time_us, const OriginRecord& origin) {
+  ++timeline_.last_event;
+  timeline_.last_time_us = time_us;
+  timeline_.event_times_us.push_back(time_us);
+  timeline_.origins.push_back(origin);
+}
+
+ArrowRecord& RecordedTimeline::add_arrow(const TraceLine& line, ServerId from, ServerId to) {
+  add_epoch(line.epoch);
+  values_.push_back(line.text);
+  return timeline_.arrows.emplace_back(
+      ArrowRecord{.message_id = timeline_.arrows.size() + 1,
+                  .from = from,
+                  .to = to,
+                  .family = line.family,
+                  .name = line.name != 0 ? texts_.shown(line.name) : "Message",
+                  .epoch = line.epoch,
+                  .sent_us = timeline_.last_time_us,
+                  .end_us = timeline_.last_time_us + kAssumedFlightUs,
+                  .sent_event = timeline_.last_event});
+}
+
+const ArrowRecord* RecordedTimeline::add_message(const TraceLine& line) {
+  if (arrows_by_text_.size() <= line.id) arrows_by_text_.resize(texts_.size());
+  if (line.kind != LineKind::drop && line.peer == line.server) return nullptr;
+  if (line.kind == LineKind::send) {
+    const ArrowRecord& sent = add_arrow(line, line.server, line.peer);
+    if (line.id != 0) arrows_by_text_[line.id] = static_cast<uint32_t>(sent.message_id);
+    return &sent;
+  }
+  const uint32_t message_id = arrows_by_text_[line.id];
+  ArrowRecord* arrow = message_id != 0 ? &timeline_.arrows[message_id - 1] : nullptr;
+  const bool received = line.kind == LineKind::receive;
+  if (arrow == nullptr || arrow->fate != MessageFate::flying || (received && arrow->to != line.server)) {
+    // The send is not in the trace, or the network duplicated the message. Only the arrow's end is known.
+    if (!received || line.peer == 0) return nullptr;
+    arrow = &add_arrow(line, line.peer, line.server);
+  }
+  arrow->fate = received ? MessageFate::delivered : MessageFate::lost;
+  arrow->end_us = timeline_.last_time_us;
+  arrow->end_event = timeline_.last_event;
+  timeline_.longest_flight_us = std::max(timeline_.longest_flight_us, arrow->end_us - arrow->sent_us);
+  return arrow;
+}
+
+void RecordedTimeline::change_state(ServerId server, const ServerState& before, const ServerState& after) {
+  const TimeUs now_us = timeline_.last_time_us;
+  if (after.promised != before.promised) {
+    add_epoch(after.promised);
+    timeline_.lanes.push_back({server, now_us, after.promised});
+  }
+  const Epoch contested = contested_epoch(after);
+  if (contested != contested_epoch(before) || after.leads != before.leads) {
+    if (const size_t open = std::exchange(open_leaders_[server], 0); open != 0)
+      timeline_.leaders[open - 1].to_us = now_us;
+    if (contested) {
+      add_epoch(contested);
+      timeline_.leaders.push_back({server, contested, now_us, -1, static_cast<bool>(after.leads)});
+      open_leaders_[server] = timeline_.leaders.size();
+    }
+  }
+  if (after.leads && after.leads != before.leads)
+    mark(MarkKind::leader_change, timeline_.last_event, server, epoch_label(after.leads));
+  if (after.stopped == before.stopped) return;
+  if (const size_t open = std::exchange(open_downs_[server], 0); open != 0)
+    timeline_.downs[open - 1].to_us = now_us;
+  if (!after.stopped) return;
+  timeline_.downs.push_back(
+      {.server = server, .from_us = now_us, .paused = after.stopped == StopReason::pause});
+  open_downs_[server] = timeline_.downs.size();
+}
+
+void RecordedTimeline::change_link(ServerId from, ServerId to, bool up) {
+  Versioned<bool>& cut = cuts_[{from, to}];
+  if (cut.latest() == !up) return;
+  cut.set(timeline_.last_event, !up);
+  const auto reverse = cuts_.find({to, from});
+  if (reverse != cuts_.end() && reverse->second.latest() && from != to) return;  // The link was and is cut.
+  std::vector<CutSpan>& spans = timeline_.cuts;
+  if (cut_links_ != 0) {
+    spans.back().to_us = timeline_.last_time_us;
+    if (spans.back().from_us == spans.back().to_us) spans.pop_back();
+  }
+  cut_links_ = up ? cut_links_ - 1 : cut_links_ + 1;
+  if (cut_links_ != 0) spans.push_back({timeline_.last_time_us, -1, counted(cut_links_, "link") + " cut"});
+}
+
+void RecordedTimeline::add_epoch(const Epoch& epoch) {
+  if (!epoch) return;
+  // A term without an owner takes the colour of the same term with one: see Timeline::slot_of().
+  const auto same_number = epochs_.lower_bound({epoch.configuration, epoch.number});
+  if (epoch.owner == 0 && same_number != epochs_.end() && same_number->configuration == epoch.configuration &&
+      same_number->number == epoch.number)
+    return;
+  if (epochs_.insert(epoch).second) timeline_.epochs.push_back(epoch);
+}
+
+void RecordedTimeline::mark(MarkKind kind, uint64_t event, ServerId server, std::string label) {
+  auto position = timeline_.marks.end();
+  while (position != timeline_.marks.begin() && (position - 1)->event > event) --position;
+  timeline_.marks.insert(position, {kind, timeline_.event_times_us[event], event, server, std::move(label)});
+}
+
+bool RecordedTimeline::link_is_up(ServerId from, ServerId to, uint64_t event) const {
+  const auto cut = cuts_.find({from, to});
+  return cut == cuts_.end() || !cut->second.at(event);
+}
+
+std::vector<MessageView> RecordedTimeline::messages(uint64_t event) const {
+  const std::vector<ArrowRecord>& arrows = timeline_.arrows;
+  const TimeUs now_us = timeline_.event_times_us[event];
+  auto arrow = std::partition_point(arrows.begin(), arrows.end(),
+                                    [event](const ArrowRecord& one) { return one.sent_event <= event; });
+  std::vector<MessageView> views;
+  while (arrow != arrows.begin() && views.size() < kMaxShownMessages) {
+    if ((--arrow)->sent_us < now_us - timeline_.longest_flight_us) break;
+    if (arrow->fate == MessageFate::flying ? arrow->end_us < now_us : arrow->end_event <= event) continue;
+    MessageView& view = views.emplace_back();
+    view.id = arrow->message_id;
+    view.from = arrow->from;
+    view.to = arrow->to;
+    view.family = arrow->family;
+    view.name = arrow->name;
+    view.value = texts_.shown(values_[arrow->message_id - 1]);
+    view.epoch = arrow->epoch;
+    view.sent_us = arrow->sent_us;
+    view.deliver_us = arrow->end_us;
+  }
+  std::reverse(views.begin(), views.end());
+  return views;
+}
+
+}  // namespace paxoscope::traces

@@ -1,0 +1,58 @@
+// What one server has reported about itself, at every event of a recording.
+#pragma once
+
+#include <map>
+#include <set>
+
+#include "scenarios/recording/versioned.h"
+#include "scenarios/trace/trace_line.h"
+
+namespace paxoscope::traces {
+
+struct ServerState {
+  std::optional<StopReason> stopped;
+  Role role = Role::follower;
+  TextId role_text = 0, activity = 0;
+  Epoch promised, leads;
+  LogIndex length = 0, decided = 0, snapshot = 0, trimmed = 0;
+  std::optional<LogIndex> disk_length;
+  std::optional<Epoch> disk_promised;
+  TimeUs reported_us = -1;  ///< The time of its last state event; -1 if there was none.
+  bool operator==(const ServerState&) const = default;
+};
+
+class ServerHistory {
+ public:
+  static constexpr size_t kMaxFields = 64;
+  using Cells = std::map<uint64_t, Versioned<ReportedEntry>>;
+
+  /// Applies a state event. Returns the indexes of the known entries that it makes decided, or replaces while
+  /// decided.
+  std::vector<LogIndex> report(uint64_t event, TimeUs time_us, const StateReport& report);
+  /// `reason` is unset for a server that runs again.
+  void set_stopped(uint64_t event, std::optional<StopReason> reason);
+  /// Forgets what may have changed unreported, after a gap or restart, so that no check relies on it.
+  void forget_uncertain(uint64_t event);
+
+  [[nodiscard]] const Versioned<ServerState>& state() const { return state_; }
+  [[nodiscard]] ReportedEntry entry(LogIndex index, uint64_t event) const;
+  /// Returns the registers by the id of their key.
+  [[nodiscard]] const Cells& registers() const { return registers_; }
+  /// Returns the inspector's extra rows, in order of appearance.
+  [[nodiscard]] const std::vector<std::pair<TextId, Versioned<TextId>>>& fields() const { return fields_; }
+
+ private:
+  void report_role(const StateReport& report, ServerState& state) const;
+  void report_fields(uint64_t event, const StateReport& report);
+  void forget_entry(uint64_t event, LogIndex index);
+  void forget_undecided(uint64_t event);
+
+  Versioned<ServerState> state_;
+  Cells log_, registers_;
+  std::vector<std::pair<TextId, Versioned<TextId>>> fields_;
+  std::set<LogIndex> known_;      ///< The indexes whose latest version is an entry or a hole.
+  std::set<LogIndex> undecided_;  ///< Those of them that report() has not returned yet.
+  bool promise_known_ = false;
+};
+
+}  // namespace paxoscope::traces

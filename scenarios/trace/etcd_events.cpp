@@ -1,0 +1,246 @@
+#include "scenarios/trace/etcd_events.h"
+
+#include <algorithm>
+
+#include "base/text.h"
+#include "scenarios/trace/line_decoder.h"
+
+namespace paxoscope::traces {
+namespace {
+
+/// Bounds the entries that are inferred, because a short line can claim any number of them.
+constexpr uint64_t kMaxInferredEntries = 2'000'000;
+/// Of several equal messages in flight, one that is this much older than the newest is taken to be lost.
+constexpr TimeUs kEtcdLossUs = 100'000;
+
+Epoch etcd_term(uint64_t term) {
+  return {.number = term, .is_term = term != 0};
+}
+
+class EtcdConverter {
+ public:
+  EtcdConverter(std::map<uint64_t, ServerId> ids, TextPool& texts) : ids_(std::move(ids)), texts_(texts) {}
+
+  void convert(const EtcdEvent& event) {
+    const std::string& name = texts_.raw(event.name);
+    const bool has_message = event.message.from != 0 && event.message.to != 0;
+    const LineKind kind = name == "InitState"                          ? LineKind::start
+                          : has_message && name.starts_with("Send")    ? LineKind::send
+                          : has_message && name.starts_with("Receive") ? LineKind::receive
+                                                                       : LineKind::other;
+    TraceLine line = line_of(event, kind);
+    line.name = event.name;
+    line.quiet = kind == LineKind::other;
+    Node& node = nodes_[line.server];
+    if (kind == LineKind::start) node = Node();
+
+    // etcd repeats the state on every line; only its changes are passed on.
+    TraceLine state = line_of(event, LineKind::state);
+    state.state = report_changes(event, kind, node);
+    if (kind == LineKind::send || kind == LineKind::receive) describe_message(event, node, line);
+    if (state.state == nullptr) return lines_.push_back(std::move(line));
+    if (kind == LineKind::other) return lines_.push_back(std::move(state));
+    state.same_step = true;
+    lines_.push_back(std::move(line));
+    lines_.push_back(std::move(state));
+  }
+
+  std::vector<TraceLine> take_lines() { return std::move(lines_); }
+
+ private:
+  struct Flight {
+    TextId id = 0;
+    TimeUs sent_us = 0;
+    std::vector<uint64_t> terms;  ///< The term of each entry, 0 if it is unknown; empty if none is known.
+  };
+  struct Node {
+    std::optional<EtcdEvent::State> state;
+    std::map<LogIndex, uint64_t> terms;
+    std::optional<EtcdEvent::Message> append;  ///< A received message with entries that has no response yet.
+    std::vector<uint64_t> append_terms;
+    bool log_in_doubt = false;  ///< It may have taken entries that are not accounted for.
+  };
+
+  TraceLine line_of(const EtcdEvent& event, LineKind kind) {
+    TraceLine line;
+    line.kind = kind;
+    line.server = ids_[event.node];
+    line.file = event.file;
+    line.file_line = event.file_line;
+    line.time_us = event.time_us;
+    return line;
+  }
+
+  bool can_infer(uint64_t count) {
+    if (count > kMaxInferredEntries - inferred_) return false;
+    inferred_ += count;
+    return true;
+  }
+
+  /// Returns null if nothing has changed.
+  std::unique_ptr<StateReport> report_changes(const EtcdEvent& event, LineKind kind, Node& node) {
+    const EtcdEvent::State& now = event.state;
+    const EtcdEvent::State before = node.state.value_or(now);
+    auto report = std::make_unique<StateReport>();
+    std::vector<uint64_t> terms;
+    const bool responds = kind == LineKind::send && node.append && event.message.to == node.append->from &&
+                          texts_.raw(event.message.type) == "MsgAppResp";
+    if (responds && !event.message.reject) {
+      const bool took_all = event.message.index == node.append->index + node.append->entries;
+      if (took_all && !node.append_terms.empty())
+        terms = std::move(node.append_terms);
+      else
+        node.log_in_doubt = true;
+      report->first = node.append->index + 1;
+    } else if (before.role == Role::leader && now.role == Role::leader && before.term == now.term &&
+               now.length > before.length && can_infer(now.length - before.length)) {
+      terms.assign(now.length - before.length, now.term);
+      report->first = before.length + 1;
+    } else if (!responds && node.append && (now.commit != before.commit || now.length != before.length)) {
+      node.log_in_doubt = true;
+    }
+    if (responds) node.append.reset();
+    report->forgets_undecided = std::exchange(node.log_in_doubt, false);
+    if (node.state == now && terms.empty() && !report->forgets_undecided) return nullptr;
+
+    const LogIndex kept = report->forgets_undecided ? std::min(before.commit, now.length) : now.length;
+    node.terms.erase(node.terms.upper_bound(kept), node.terms.end());
+    for (const uint64_t term : terms) {
+      node.terms[report->first + report->entries.size()] = term;
+      ReportedEntry& entry = report->entries.emplace_back();
+      if (term == 0) continue;
+      entry.kind = ReportedEntry::Kind::entry;
+      entry.label = texts_.intern(concat("t", term));
+      entry.epoch = etcd_term(term);
+    }
+    node.state = now;
+    report->role = now.role;
+    report->promised = etcd_term(now.term);
+    report->length = now.length;
+    report->decided = now.commit;
+    const auto vote = ids_.find(now.vote);
+    report->fields.emplace_back(texts_.intern("Voted for"),
+                                texts_.intern(server_label(vote == ids_.end() ? 0 : vote->second)));
+    return report;
+  }
+
+  void describe_message(const EtcdEvent& event, Node& node, TraceLine& line) {
+    const EtcdEvent::Message& message = event.message;
+    const std::string& type = texts_.raw(message.type);
+    const bool is_append = type == "MsgApp";
+    line.peer = ids_[line.kind == LineKind::send ? message.to : message.from];
+    line.name = message.type;
+    line.epoch = etcd_term(message.term);
+    line.family = message.reject ? MessageFamily::refusal : guess_family(type);
+    if (is_append && message.entries != 0)
+      line.text = texts_.intern(std::to_string(message.index + message.entries));
+    if (type == "MsgAppResp") line.text = texts_.intern(std::to_string(message.index));
+
+    std::deque<Flight>& flights = flights_[message];
+    Flight flight;
+    if (line.kind == LineKind::send) {
+      flight.id = line.id = texts_.intern(concat("etcd ", ++sent_));
+      flight.sent_us = event.time_us;
+      if (is_append && can_infer(message.entries))
+        for (LogIndex index = message.index + 1; index <= message.index + message.entries; ++index) {
+          const auto known = node.terms.find(index);
+          flight.terms.push_back(known == node.terms.end() ? 0 : known->second);
+        }
+      return flights.push_back(std::move(flight));
+    }
+    while (flights.size() > 1 && flights.front().sent_us < flights.back().sent_us - kEtcdLossUs)
+      flights.pop_front();
+    if (!flights.empty()) {
+      flight = std::move(flights.front());
+      flights.pop_front();
+    }
+    if (flights.empty()) flights_.erase(message);
+    line.id = flight.id;
+    if (!(is_append && message.entries != 0) && type != "MsgSnap") return;
+    if (message.term < event.state.term) return;  // A stale leader's entries are ignored.
+    node.log_in_doubt = node.append.has_value();
+    node.append = message;
+    node.append_terms = std::move(flight.terms);
+  }
+
+  std::map<uint64_t, ServerId> ids_;
+  TextPool& texts_;
+  std::map<ServerId, Node> nodes_;
+  std::map<EtcdEvent::Message, std::deque<Flight>> flights_;
+  std::vector<TraceLine> lines_;
+  uint64_t sent_ = 0, inferred_ = 0;
+};
+
+}  // namespace
+
+bool is_etcd_event(const JsonValue& json) {
+  return json["event"]["nid"].given();
+}
+
+Result<EtcdEvent> decode_etcd_event(const JsonValue& json, TimeUs earliest_us, TextPool& texts) {
+  std::string_view wrong_key;
+  const auto number = [&wrong_key](const JsonValue& value, uint64_t max = kMaxTraceIndex) -> uint64_t {
+    const auto whole = value.whole_number();
+    if (whole && *whole <= max) return *whole;
+    if (value.given()) wrong_key = value.key;
+    return 0;
+  };
+  const JsonValue &body = json["event"], &state = body["state"], &message = body["msg"];
+  const std::string_view role = body["role"].text;
+  EtcdEvent event;
+  const auto utc_us = json["ts"].scaled(1e6, kMaxTraceTimeUs);
+  event.is_utc = utc_us.has_value();
+  event.time_us =
+      std::max(earliest_us, utc_us.value_or(json["time_us"].scaled(1, kMaxTraceTimeUs).value_or(0)));
+  event.name = intern_json(texts, body["name"]);
+  event.node = number(body["nid"], UINT64_MAX);
+  event.state = {role == "StateLeader"         ? Role::leader
+                 : role.ends_with("Candidate") ? Role::candidate
+                                               : Role::follower,
+                 number(state["term"]), number(state["vote"], UINT64_MAX), number(state["commit"]),
+                 number(body["log"])};
+  event.message = {intern_json(texts, message["type"]),
+                   number(message["from"], UINT64_MAX),
+                   number(message["to"], UINT64_MAX),
+                   number(message["term"]),
+                   number(message["entries"]),
+                   number(message["logTerm"]),
+                   number(message["index"]),
+                   number(message["commit"]),
+                   message["reject"].is_true()};
+  if (!wrong_key.empty())
+    return fail(concat(quote(wrong_key), " of an etcd event is not a whole number in range"));
+  if (event.node == 0 || !state["term"].given())
+    return fail(R"(an etcd event needs a "nid" above 0 and a "state" with a "term")");
+  return event;
+}
+
+Result<TracePart> convert_etcd_events(std::vector<EtcdEvent> events, TextPool& texts) {
+  std::stable_sort(events.begin(), events.end(),
+                   [](const EtcdEvent& a, const EtcdEvent& b) { return a.time_us < b.time_us; });
+  std::map<uint64_t, ServerId> ids;
+  for (const EtcdEvent& event : events)
+    for (const uint64_t node : {event.node, event.message.from, event.message.to})
+      if (node != 0) ids[node] = 0;
+  if (ids.size() > kMaxServers)
+    return fail(concat("the trace has ", ids.size(), " servers, but at most ", kMaxServers, " can be shown"));
+
+  TracePart part;
+  part.header.protocol = texts.intern("raft");
+  part.header.title = texts.intern("etcd/raft trace");
+  part.header.terms = true;
+  if (events.front().is_utc) part.header.utc_us = events.front().time_us;
+  // A real cluster's ids are hashes, which are numbered in order and shown as addresses.
+  const bool renumbered = ids.rbegin()->first > kMaxServerId;
+  ServerId count = 0;
+  for (auto& [node, id] : ids) {
+    id = renumbered ? ++count : static_cast<ServerId>(node);
+    if (renumbered) part.header.addresses.emplace_back(id, texts.intern(concat("node ", node)));
+  }
+  EtcdConverter converter(std::move(ids), texts);
+  for (const EtcdEvent& event : events) converter.convert(event);
+  part.lines = converter.take_lines();
+  return part;
+}
+
+}  // namespace paxoscope::traces

@@ -1,0 +1,54 @@
+// Converts the JSON objects of Paxoscope's trace format to headers and lines.
+#pragma once
+
+#include <array>
+#include <span>
+
+#include "scenarios/trace/json_line.h"
+#include "scenarios/trace/trace_line.h"
+
+namespace paxoscope::traces {
+
+/// Returns a scalar's text as an id; 0 for null, an absent value, an array or an object.
+TextId intern_json(TextPool& texts, const JsonValue& value);
+/// Guesses a message's family from its name.
+MessageFamily guess_family(std::string_view name);
+
+/// Decodes the lines of one file or stream in order. An error names the key that is wrong.
+class LineDecoder {
+ public:
+  explicit LineDecoder(TextPool& texts) : texts_(texts) {}
+
+  /// Begins a new part.
+  Result<TraceHeader> decode_header(const JsonValue& json);
+  Result<TraceLine> decode_line(const JsonValue& json);
+
+ private:
+  void decode_details(const JsonValue& json, TraceLine& line);
+  void decode_message(const JsonValue& json, TraceLine& line);
+  void decode_operation(const JsonValue& json, TraceLine& line);
+  std::unique_ptr<StateReport> decode_state(const JsonValue& json);
+  ReportedEntry decode_entry(const JsonValue& json);
+
+  // These return nothing for an absent value, and record an error for a wrong one.
+  std::optional<uint64_t> number(const JsonValue& value, uint64_t max = UINT64_MAX);
+  std::optional<TimeUs> time(const JsonValue& value);
+  std::optional<Epoch> epoch(const JsonValue& value);
+  std::optional<size_t> choice(const JsonValue& value, std::span<const std::string_view> names);
+  ServerId server(const JsonValue& value);
+  TextId text(const JsonValue& value);
+  bool flag(const JsonValue& value);
+  const JsonValue& list(const JsonValue& value, JsonType type = JsonType::array);
+  void reject(const JsonValue& value, std::string_view expected);
+  void require(bool condition, std::string_view message);
+
+  TextPool& texts_;
+  std::string error_;
+  ServerId own_server_ = 0;
+  bool terms_ = false;
+  TimeUs time_us_ = 0;
+  std::optional<uint64_t> step_;                     ///< The previous line's `e`.
+  std::array<uint64_t, kMaxServerId + 1> counts_{};  ///< Each server's last `n`.
+};
+
+}  // namespace paxoscope::traces
