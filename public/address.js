@@ -1,5 +1,6 @@
 // The address says which run is shown and where it stands; opening an address shows that run.
 import {say} from './cards.js';
+import {kServedFiles, openServedFiles} from './files.js';
 import {decodeLink, kLinkStart, kLinkVersion} from './link.js';
 
 const kSettleMs = 300;
@@ -24,6 +25,7 @@ export function watchAddress(app, simulation, library, wake) {
   async function open(link) {
     const mine = ++asked;
     if (!link) return app.showHome();
+    if (link === kServedFiles) return openServedFiles(app);
     const older = link.version < kLinkVersion;
     if (/^(exam|practice)-/.test(link.scenario ?? '')) {
       const reason = app.openExam(link.scenario);
@@ -78,7 +80,7 @@ export function watchAddress(app, simulation, library, wake) {
     takeProgress();
     const {hash} = location;
     known = null;
-    await show(async () => kept ?? await decodeLink(hash) ?? (kEmbedded ? plain(library.first) : null));
+    await show(async () => kept ?? (hash === kServedFiles ? hash : await decodeLink(hash)) ?? (kEmbedded ? plain(library.first) : null));
     if (hash === location.hash) known = hash;
   }
 

@@ -1,6 +1,7 @@
-// What a person takes along: a link, a report, pictures and texts for other tools; and a scenario file they bring.
+// What a person takes along: a link, a report, pictures and texts for other tools.
 import {writeSheets} from './workers.js';
 import {say} from './cards.js';
+import {acceptFiles} from './files.js';
 import {rasterize} from './rasterize.js';
 import {encodeLink, kLinkStart} from './link.js';
 
@@ -15,8 +16,6 @@ const kTypes = {
   trace: ['jsonl', 'application/jsonl'],
   toml: ['toml', 'application/toml'],
 };
-// A little more than a scenario may have: the loader says so.
-const kMaxFileBytes = 256 * 1024 + 1;
 const kSayMs = 4000;
 const kSheets = 30;  // as many as a class has students
 // The menu that asked is gone from the second frame on.
@@ -87,23 +86,7 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
   /** Spreadsheets need the byte order mark to recognize UTF-8, and decoding the app's text may have removed it. */
   const saveResults = (csv) => save('results.csv', new Blob([csv.replace(/^\uFEFF?/, '\uFEFF')], {type: 'text/csv'}));
 
-  const openFile = async (file) => openText(await file.slice(0, kMaxFileBytes).text());
-
-  function askForFile() {
-    const input = document.createElement('input');
-    input.type = 'file';
-    input.accept = '.toml';
-    input.onchange = () => openFile(input.files[0]);
-    input.click();
-  }
-
-  // A file dropped anywhere is opened; without this the browser would leave the page for it.
-  window.addEventListener('dragover', (event) => event.preventDefault());
-  window.addEventListener('drop', (event) => {
-    event.preventDefault();
-    const [file] = event.dataTransfer.files;
-    if (file) openFile(file);
-  });
+  const askForFiles = acceptFiles(app, {openScenario: openText, wake});
 
   return {
     async share(kind, text) {
@@ -122,7 +105,7 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
       else if (kind.startsWith('reference-')) save(`${kind}.html`, new Blob([text], {type: 'text/html'}));
       else if (kind === 'manual' && inLmsPackage) say('The manual is not included in an LMS package.', 2 * kSayMs);
       else if (kind === 'manual') window.open(new URL(`docs/${text}.html`, import.meta.url), '_blank', 'noopener');
-      else if (kind === 'open') askForFile();
+      else if (kind === 'open') askForFiles();
       else if (kind === 'png' && textual()) say('The text view cannot be saved as a PNG. You can still export the cluster and the timeline as SVG.', 2 * kSayMs);
       else if (kind === 'png') picture = kFramesToPicture;
       else save(name(kTypes[kind][0]), new Blob([kind === 'toml' && !text ? simulation.toml() : text], {type: kTypes[kind][1]}));

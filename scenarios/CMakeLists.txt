@@ -42,11 +42,11 @@ add_custom_command(
   DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed_scenarios.py ${scenario_files}
   COMMENT "Embedding scenarios" VERBATIM)
 
-file(GLOB sources CONFIGURE_DEPENDS file/*.cpp run/*.cpp run/analysis/*.cpp lesson/*.cpp measure/*.cpp export/*.cpp exam/*.cpp grading/*.cpp reference/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS file/*.cpp run/*.cpp run/analysis/*.cpp lesson/*.cpp measure/*.cpp export/*.cpp exam/*.cpp grading/*.cpp reference/*.cpp recording/*.cpp trace/*.cpp)
 if(EMSCRIPTEN)  # only the command writes it
   list(FILTER sources EXCLUDE REGEX "/etcd_[a-z]+\\.cpp$")
 endif()
-paxoscope_join_folders(sources run+export run/analysis file+lesson measure exam grading reference)
+paxoscope_join_folders(sources run+export run/analysis file+lesson measure exam grading reference recording+trace)
 paxoscope_library(paxoscope_scenarios ${sources} ${generated}/builtin.cpp ${generated}/builtin.h)
 paxoscope_without_exceptions(paxoscope_scenarios)
 target_link_libraries(paxoscope_scenarios PUBLIC paxoscope_core)

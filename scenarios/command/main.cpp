@@ -6,6 +6,7 @@
 
 #include <CLI/CLI.hpp>
 
+#include "scenarios/command/check_trace.h"
 #include "scenarios/command/command.h"
 #include "scenarios/command/installation.h"
 #include "scenarios/command/list.h"
@@ -36,10 +37,18 @@ std::string profile_help() {
 }
 
 void describe_open(CLI::App& command, OpenArguments& to) {
-  command.add_option("TARGET", to.target, "A built-in scenario's ID, a scenario file or a shared link. Default: the start page.");
+  command.add_option("TARGET", to.targets,
+                     "A built-in scenario's ID, a scenario file, a shared link, a history file, or the trace files\n"
+                     "of one cluster. Default: the start page.");
   command.add_option("--port", to.port, "Port to listen on (localhost only), or 0 for any free port. Default: the first free port from 8080.")
       ->check(CLI::Range(0, 65535));
   command.add_flag("--no-browser", to.no_browser, "Print the URL without starting a browser.");
+}
+
+void describe_check_trace(CLI::App& command, CheckTraceArguments& to) {
+  command.add_option("FILE", to.files, "The traces of one cluster, up to 256 MiB in all, or '-' for standard input.")->required();
+  command.add_flag("--json", to.json, kJsonHelp);
+  command.footer("Exit code: 0 if the events prove no violation, 1 if they prove one, 2 for invalid input.");
 }
 
 void describe_list(CLI::App& command, ListArguments& to) { command.add_flag("--json", to.json, "Print one JSON line per scenario."); }
@@ -57,7 +66,8 @@ void describe_run(CLI::App& command, RunArguments& to) {
   command.add_flag("--json", to.json, kJsonHelp);
   command.add_option("--trace", to.trace, "Write a trace of the run's events to this file.");
   command.add_option("--trace-format", to.trace_format,
-                     "Format of the trace: paxoscope (JSON lines), etcd (etcd's trace events; Raft only) or shiviz (a ShiViz log).")
+                     "Format of the trace: paxoscope (a list of events), live (as real servers write it, with their state),\n"
+                     "etcd (etcd's trace events; Raft only) or shiviz (a ShiViz log).")
       ->capture_default_str();
   command.footer("Exit code: 0 if all expectations and invariants hold, 1 if one does not, 2 for invalid input.");
 }
@@ -197,6 +207,7 @@ int dispatch(int argc, char** argv) {
   add(app, code, "lesson", "Validate lesson files", lesson, describe_lesson);
   add(app, code, "bench", "Benchmark the library and the simulator on this machine", bench, describe_bench);
   add(app, code, "check-history", "Check whether a recorded client history is linearizable", check_history, describe_check_history);
+  add(app, code, "check-trace", "Check the invariants that a recorded trace can prove or refute", check_trace, describe_check_trace);
   add(app, code, "serve", "Run one server of a replicated key-value store that speaks the Redis protocol", serve, describe_serve);
   add(app, code, "serve-register", "Run one server of a leaderless quorum register (serve --protocol register)",
       serve, describe_serve_register);

@@ -11,7 +11,10 @@
 #include "scenarios/command/browser.h"
 #include "scenarios/command/installation.h"
 #include "scenarios/command/open_run.h"
+#include "scenarios/export/plain_line.h"
+#include "scenarios/history/history_reader.h"
 #include "scenarios/link/link.h"
+#include "scenarios/recording/opened_files.h"
 
 namespace paxoscope::command {
 
@@ -53,6 +56,41 @@ Result<std::string> fragment_of_target(const std::string& target) {
   return is_link ? fragment_of_link(target) : fragment_of_scenario(target);
 }
 
+/// Reads the files, and checks them so that an error appears in the terminal. Returns them without their
+/// directories.
+Result<std::vector<NamedText>> read_recorded_files(const std::vector<std::string>& paths) {
+  auto files = read_named_files(paths);
+  if (!files) return files;
+  if (files->size() == 1 && !Recording::recognizes(files->front().text)) {
+    const auto history = histories::read_history_text(files->front().text, files->front().name, {});
+    if (!history) return fail(history.error().text);
+  } else if (const auto recording = Recording::open(*files); !recording) {
+    return fail(recording.error().text);
+  }
+  for (NamedText& file : *files) file.name = std::filesystem::path(file.name).filename().string();
+  return files;
+}
+
+/// Answers the requests of public/files.js: /opened lists the files' names, and /opened/N is one of them.
+std::optional<native::SiteResponse> opened_file_response(const std::vector<NamedText>& files,
+                                                         std::string_view path) {
+  const auto respond = [](const char* type, std::string body) {
+    return native::SiteResponse{200,
+                                {{"Content-Type", type},
+                                 {"X-Content-Type-Options", "nosniff"},
+                                 {"Cache-Control", "no-store"},
+                                 {"Cross-Origin-Resource-Policy", "same-origin"}},
+                                std::move(body)};
+  };
+  std::string names;
+  for (size_t i = 0; i < files.size(); ++i) {
+    if (path == concat("/opened/", i)) return respond("application/octet-stream", files[i].text);
+    names += concat(i == 0 ? "" : ",", json_string_literal(files[i].name));
+  }
+  if (path == "/opened" && !files.empty()) return respond("application/json", concat("[", names, "]"));
+  return std::nullopt;
+}
+
 Result<std::string> listen_for_browser(native::SiteServer& server, std::optional<uint16_t> port) {
   auto url = server.listen(port.value_or(kFirstSitePort));
   for (uint16_t next = kFirstSitePort + 1; !url && !port && next <= kLastSitePort; ++next)
@@ -63,13 +101,21 @@ Result<std::string> listen_for_browser(native::SiteServer& server, std::optional
 }  // namespace
 
 int open_visualizer(const OpenArguments& arguments) {
-  const auto fragment = fragment_of_target(arguments.target);
+  const std::vector<std::string>& targets = arguments.targets;
+  const bool recorded = targets.size() > 1 || (targets.size() == 1 && holds_recorded_data(targets.front()));
+  const auto files = recorded ? read_recorded_files(targets) : std::vector<NamedText>();
+  if (!files) return bad_input(files.error().text);
+  const auto fragment =
+      recorded ? std::string("#opened") : fragment_of_target(targets.empty() ? "" : targets.front());
   if (!fragment) return bad_input(fragment.error().text);
   const auto directory = find_site();
   if (!directory) return bad_input(directory.error().text);
 
   const native::StaticSite site(*directory);
-  native::SiteServer server([&site](const native::SiteRequest& request) { return site.get(request); });
+  native::SiteServer server([&](const native::SiteRequest& request) {
+    auto response = opened_file_response(*files, request.path);
+    return response ? std::move(*response) : site.get(request);
+  });
   const auto origin = listen_for_browser(server, arguments.port);
   if (!origin) return bad_input(origin.error().text + "; choose another port with --port");
 

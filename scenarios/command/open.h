@@ -4,11 +4,13 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace paxoscope::command {
 
 struct OpenArguments {
-  std::string target;            ///< A built-in scenario's id, a file or a link. Empty: the start page.
+  /// A built-in scenario's id, a link, a scenario or history file, or trace files. Empty: the start page.
+  std::vector<std::string> targets;
   std::optional<uint16_t> port;  ///< Unset: the first free port from 8080. 0: any free port.
   bool no_browser = false;
 };

@@ -14,6 +14,7 @@
 #include "scenarios/command/open_run.h"
 #include "scenarios/file/warnings.h"
 #include "scenarios/link/link.h"
+#include "scenarios/recording/live_trace.h"
 
 namespace paxoscope::command {
 
@@ -89,8 +90,8 @@ bool held(const Scenario& scenario, const RunSummary& summary) {
 /// What is wrong with the wish for a trace, or nothing.
 std::string trace_problem(const RunArguments& arguments, const Run& run) {
   const std::string& format = arguments.trace_format;
-  if (format != "paxoscope" && format != "etcd" && format != "shiviz")
-    return "--trace-format: " + quote(format) + " is not a trace format; use paxoscope, etcd or shiviz";
+  if (format != "paxoscope" && format != "live" && format != "etcd" && format != "shiviz")
+    return "--trace-format: " + quote(format) + " is not a trace format; use paxoscope, live, etcd or shiviz";
   if (format != "paxoscope" && arguments.trace.empty()) return "--trace-format requires --trace OUT";
   if (format == "etcd" && !is_raft(run.options().protocol))
     return "--trace-format etcd requires Raft, but this run uses " + quote(run.options().protocol) +
@@ -100,7 +101,8 @@ std::string trace_problem(const RunArguments& arguments, const Run& run) {
 
 Result<void> write_trace(const std::string& format, Run& run, std::ostream& trace) {
   if (format == "etcd") return write_etcd_trace(run, trace);
-  if (format == "shiviz") trace << shiviz_log(run);
+  if (format == "live") write_live_trace(run, [&trace](const std::string& lines) { trace << lines; });
+  else if (format == "shiviz") trace << shiviz_log(run);
   else write_trace_lines(run, 0, [&trace](const std::string& line) { trace << line << '\n'; });
   return {};
 }

@@ -61,6 +61,20 @@ class OpenTest(unittest.TestCase):
         self.assertEqual(result.returncode, 2, result.stderr)
         return result.stderr
 
+    def test_serves_traces_to_the_page(self):
+        traces = {f"{server}.jsonl": f'{{"trace":1,"server":{server}}}\n{{"k":"start"}}\n' for server in (1, 2)}
+        for name, text in traces.items():
+            (self.directory / name).write_text(text)
+        with self.opened("1.jsonl", str(self.directory / "2.jsonl")) as url:
+            self.assertTrue(url.endswith("/#opened"))
+            self.assertEqual(json.loads(request(url, "/opened")[2]), list(traces))
+            self.assertEqual(request(url, "/opened/1")[2].decode(), traces["2.jsonl"])
+            self.assertEqual(request(url, "/opened/2")[0], 404)
+        (self.directory / "2.jsonl").write_text('{"trace":1}\nnonsense\n')
+        self.assertIn("2.jsonl:2: expected one JSON object", self.refusal("1.jsonl", "2.jsonl"))
+        os.truncate(self.directory / "2.jsonl", 257 << 20)
+        self.assertIn("at most 256 MiB", self.refusal("2.jsonl"))
+
     def test_serves_files_as_the_development_server_does(self):
         (self.directory / "outside.txt").write_text("not part of the site")
         requests = [(path, {}) for path in ("/", "/docs/", "/?x=1", "/a%20b.txt", "/app.wasm")]

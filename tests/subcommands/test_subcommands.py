@@ -33,6 +33,7 @@ FINITE = {
     "lesson": ("SOURCE/scenarios/raft-one-entry.toml --seeds 1", 0),
     "bench": ("--quick", 0),
     "check-history": ("--model register SOURCE/tests/fuzz/corpus/history/register.jsonl", 1),
+    "check-trace": ("SOURCE/tests/fuzz/corpus/trace/election.jsonl --json", 0),
     "certificates": ("pki 127.0.0.1", 0),
 }
 SERVERS = ("serve", "serve-register")

@@ -137,6 +137,9 @@ void App::apply(const Command& command) {
     case Kind::open_search: return open_search();
     case Kind::open_rule: return open_rule(command.text);
     case Kind::toggle_theme: return display_.cycle_theme(presenting());
+    case Kind::choose_files:
+      if (platform().choose_files) platform().choose_files();
+      return;
     case Kind::open_reference:
       reference_.open({reference::find_page(command.text)});
       return show(reference_);

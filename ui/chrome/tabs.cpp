@@ -120,7 +120,8 @@ void draw_tabs(Context& context, const Rect& area, const Panel& shown, bool side
 }
 
 const Panel* draw_side_tabs(Context& context, const Rect& area, const Panel* shown) {
-  std::vector<const Panel*> tabs = {nullptr};
+  std::vector<const Panel*> tabs;
+  if (context.frame.recording == nullptr) tabs.push_back(nullptr);
   for (const Panel& panel : panels())
     if (panel.place == PanelPlace::side && applies(panel, context.frame)) tabs.push_back(&panel);
   const float bottom = area.min.y + px(kTabBar);

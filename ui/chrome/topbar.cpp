@@ -222,8 +222,10 @@ void share_menu(Context& context, const Rect& whole, float top, TopBarView& view
                        .checked = !kind && view.on_white,
                        .separator_above = begins_group && !entries.empty()});
   }
+  entries.push_back({.label = "Open a trace or history\u2026"});
   const int chosen = popup_menu(context, "share", {whole.max.x - px(phone() ? 16 : 320), top}, whole, "", entries, 232);
   if (chosen == kMenuOpen) return;
+  if (chosen == static_cast<int>(kinds.size())) return view.menu = TopMenu::none, ask(context, Command::Kind::choose_files);
   if (chosen >= 0 && !kinds[static_cast<size_t>(chosen)]) return void(view.on_white = !view.on_white);  // the menu stays, for what is to be drawn
   view.menu = TopMenu::none;
   if (chosen >= 0) ask_share(context, *kinds[static_cast<size_t>(chosen)]);

@@ -55,8 +55,8 @@ bool take(const std::string& name, const char* value, DesktopOptions& options) {
 }  // namespace
 
 const char* usage() {
-  return "Usage: paxoscope-desktop [LINK|FILE|SCENARIO] [OPTION]...\n"
-         "Opens a link, a scenario file or a built-in scenario in a native window; without one, the home screen.\n"
+  return "Usage: paxoscope-desktop [LINK|SCENARIO|FILE...] [OPTION]...\n"
+         "Opens a link, a scenario, a history or the traces of one cluster in a native window; without one, the home screen.\n"
          "\n"
          "  --seed N              Random seed of the run (default 1).\n"
          "  --theme NAME          dark, light or projector.\n"
@@ -79,7 +79,7 @@ std::string read_options(int count, char** arguments, DesktopOptions& options) {
     if (name == "--help" || name == "-h") {
       options.help = true;
     } else if (name.substr(0, 2) != "--") {
-      options.scenario = name;
+      (options.scenario.empty() ? options.scenario : options.more_files.emplace_back()) = name;
     } else if (i + 1 >= count) {
       return "Option " + name + " requires a value.\n";
     } else if (!take(name, arguments[++i], options)) {

@@ -13,6 +13,7 @@ namespace paxoscope::ui {
 
 struct DesktopOptions {
   std::string scenario;  ///< a link, a file or the id of a built-in scenario; empty: the home screen
+  std::vector<std::string> more_files;  ///< The traces after the first, which is `scenario`.
   uint64_t seed = 1;
   std::optional<ThemeName> theme;  ///< nothing: as last time, else dark
   std::string screenshot;          ///< write a picture here and end

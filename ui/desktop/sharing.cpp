@@ -7,7 +7,9 @@
 #include "scenarios/file/writer.h"
 #include "scenarios/link/link.h"
 #include "scenarios/run/run_inputs.h"
+#include "ui/desktop/file_dialog.h"
 #include "ui/desktop/files.h"
+#include "ui/desktop/opening.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -92,6 +94,17 @@ void Sharing::show(const std::string& what) {
   app_.wake();
 }
 
+void Sharing::show_files(const std::vector<std::string>& paths) {
+  if (paths.empty()) return;
+  if (!are_recorded_files(paths)) return show(paths.front());
+  if (const auto opened = open_recorded_paths(app_, paths); !opened) app_.show_error(opened.error().text);
+}
+
+void Sharing::choose_files() {
+  if (const auto paths = ask_for_files()) show_files(*paths);
+  else app_.show_error(paths.error().text);
+}
+
 std::string Sharing::free_name(const std::string& ending) const { return unused_name(app_.run() != nullptr && !app_.run()->scenario().id.empty() ? app_.run()->scenario().id : "paxoscope", ending); }
 
 void Sharing::save(const std::string& ending, const std::string& text) { save_as(free_name(ending), text); }
@@ -120,7 +133,7 @@ void Sharing::share(const ShareRequest& request) {
     case ShareKind::assignment_package:
     case ShareKind::lms_package: return app_.show_error("LMS packages can only be exported from the web version. Start it with web/run.sh.");
     case ShareKind::exam_sheets: return app_.show_error("To print exam sheets, run: paxoscope exam --sheet exam.html --copies 30");
-    case ShareKind::open_file: return app_.show_error("To open a scenario file, drop it onto this window or pass it on the command line.");
+    case ShareKind::open_file: return choose_files();
     case ShareKind::qr_code: return app_.show_error("QR codes are only available in the web version. Start it with web/run.sh --host and this machine's IP address.");
     case ShareKind::text_view: return app_.show_error("The text-only view is only available in the web version. Start it with web/run.sh.");
     case ShareKind::manual: return app_.show_error(concat("The manual is part of the web version, at docs/", text, ".html. Its source is web/docs/", text, ".md."));

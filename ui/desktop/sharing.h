@@ -18,6 +18,10 @@ class Sharing {
   Result<void> open(const std::string& what, uint64_t seed);
   /// The same for what a person opens while the window is there: an error is a card.
   void show(const std::string& what);
+  /// Shows a scenario file, a history or the traces of one cluster. An error is a card.
+  void show_files(const std::vector<std::string>& paths);
+  /// Shows the files that the user picks in a dialog.
+  void choose_files();
 
   /// As Platform::share asks for it. What is saved goes to the folder the program was started in.
   void share(const ShareRequest& request);

@@ -18,6 +18,7 @@
 #include "scenarios/run/search.h"
 #include "ui/app/app.h"
 #include "ui/desktop/files.h"
+#include "ui/desktop/opening.h"
 #include "ui/desktop/options.h"
 #include "ui/desktop/sharing.h"
 #include "ui/kit/fonts.h"
@@ -111,6 +112,7 @@ bool open_what_is_asked(App& app, Sharing& sharing, const DesktopOptions& option
   // Options that name a moment need a run, so they apply to the first lesson.
   const bool needs_run = options.step > 0 || options.at_event >= 0 || options.at_us >= 0 || options.select != 0;
   if (options.scenario.empty() && !needs_run) return true;
+  if (names_recorded_files(options)) return open_recorded_arguments(app, options);
   if (const auto opened = sharing.open(options.scenario.empty() ? "raft-one-entry" : options.scenario, options.seed); !opened) {
     std::fprintf(stderr, "paxoscope-desktop: %s\n", opened.error().text.c_str());
     app.show_error(opened.error().text);
@@ -210,7 +212,7 @@ int take_film(App& app, GLFWwindow* window, const Surface& surface, const Deskto
 void accept_drops(GLFWwindow* window, Sharing& sharing) {
   glfwSetWindowUserPointer(window, &sharing);
   glfwSetDropCallback(window, [](GLFWwindow* onto, int count, const char** paths) {
-    if (count > 0) static_cast<Sharing*>(glfwGetWindowUserPointer(onto))->show(paths[0]);
+    static_cast<Sharing*>(glfwGetWindowUserPointer(onto))->show_files({paths, paths + count});
   });
 }
 
@@ -309,6 +311,7 @@ int run(DesktopOptions options, const Fixtures& fixtures) {
     Sharing sharing(app);
     app.platform().open_scenario = [&](const std::string& id) { return sharing.show(id), true; };
     app.platform().share = [&](const ShareRequest& request) { sharing.share(request); };
+    app.platform().choose_files = [&] { sharing.choose_files(); };
     app.platform().spread = spread_over(0);
     app.use(kept);
     const Surface surface = surface_of(window, options);

@@ -85,6 +85,7 @@ Screen::Screen() {
   platform.open_scenario = [](const std::string& id) { return paxoscope_open_scenario(id.c_str()) != 0; };
   platform.exam_changed = [](const std::string& id) { paxoscope_exam(id.c_str()); };
   platform.fetch_scenario_texts = [] { paxoscope_texts_wanted(); };
+  platform.choose_files = [] { paxoscope_share("open", ""); };
   platform.start_search = search_in_worker;
   platform.share = [](const ui::ShareRequest& request) { paxoscope_share(ui::share_id(request).c_str(), request.text.c_str()); };
 }

@@ -190,7 +190,8 @@ Frame RunPlayer::frame(const Shell& shell) const {
                              .answers = still_ ? &still_->answers : nullptr,
                              .start_search = shell.platform.start_search,
                              .spread = shell.platform.spread,
-                             .read_only = !still_ && simulator() == nullptr};
+                             .read_only = !still_ && simulator() == nullptr,
+                             .recording = source_ ? source_->recording() : nullptr};
   return {setting, observation_, timeline()};
 }
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "scenarios/recording/recording.h"
 #include "ui/chrome/transport.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lab/lab_export.h"
@@ -41,7 +42,9 @@ void LabScreen::show(std::unique_ptr<Run> run) {
 
 void LabScreen::show_source(std::unique_ptr<RunSource> source) {
   runs_.replace(nullptr);
+  const Recording* recording = source ? source->recording() : nullptr;
   start(std::move(source));
+  if (recording != nullptr && recording->truncated()) add_notice(recording->warnings().front());
 }
 
 void LabScreen::show_still(StillFrame still) {

@@ -85,7 +85,11 @@ const Panel& Workspace::open_panel(const Frame& frame, bool has_side_column) con
 }
 
 const Panel* Workspace::open_side_panel(const Frame& frame) const {
-  return side_panel_ != nullptr && applies(*side_panel_, frame) ? side_panel_ : nullptr;
+  if (side_panel_ != nullptr && applies(*side_panel_, frame)) return side_panel_;
+  // A recording has no script to fall back on.
+  for (const Panel& panel : panels())
+    if (frame.recording != nullptr && panel.place == PanelPlace::side && applies(panel, frame)) return &panel;
+  return nullptr;
 }
 
 void Workspace::draw(Context& context, const Layout& layout, const Observation& cluster, float speed,

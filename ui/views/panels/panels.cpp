@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "ui/views/election/election_view.h"
+#include "ui/views/recording/recording_panel.h"
 #include "ui/views/shadow/shadow_panel.h"
 #include "ui/views/timeline/timeline.h"
 #include "view/describe_text.h"
@@ -30,6 +31,9 @@ bool has_registers(const Frame& frame) { return !frame.observation.has_log; }
 bool has_shadow_log(const Frame& frame) { return frame.observation.has_shadow_log; }
 bool has_ballot_election(const Frame& frame) { return frame.observation.has_ballot_election; }
 bool can_act(const Frame& frame) { return !frame.read_only; }
+bool is_recorded(const Frame& frame) { return frame.recording != nullptr; }
+bool is_simulated(const Frame& frame) { return !is_recorded(frame); }
+bool has_stores(const Frame& frame) { return has_log(frame) && is_simulated(frame); }
 bool has_run(const Frame& frame) { return frame.run != nullptr; }
 bool on_phone(const Frame&) { return phone(); }  // elsewhere the timeline always stands at the foot
 bool is_compared(const Frame& frame) { return frame.marked != nullptr; }
@@ -43,10 +47,11 @@ constexpr Panel kPanels[] = {
      .place = PanelPlace::wide, .figure = StepView::election},
     {.name = nullptr, .key = '4', .is_there = has_ballots, .draw = draw_ballots},
     {.name = "Next", .key = '6', .is_there = can_act, .draw = draw_next},
-    {.name = "Futures", .key = '2', .is_there = always, .page = PhonePage::futures, .draw = draw_futures, .waiting = waiting_futures, .below_log = true},
+    {.name = "Futures", .key = '2', .is_there = is_simulated, .page = PhonePage::futures, .draw = draw_futures, .waiting = waiting_futures, .below_log = true},
     {.name = "History", .key = '5', .is_there = always, .page = PhonePage::futures, .draw = draw_history, .below_log = true},
-    {.name = "Key-value", .key = '3', .is_there = has_log, .draw = draw_stores, .below_log = true},
+    {.name = "Key-value", .key = '3', .is_there = has_stores, .draw = draw_stores, .below_log = true},
     {.name = "Model checker", .key = '7', .is_there = has_run, .draw = draw_search},
+    {.name = "Recording", .is_there = is_recorded, .draw = draw_recording_panel, .place = PanelPlace::side, .side_width = 300},
     {.name = "Timeline", .is_there = on_phone, .draw = draw_timeline},
     {.name = "Compare", .is_there = is_compared, .draw = draw_compare, .below_log = true},
 };

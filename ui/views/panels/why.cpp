@@ -152,6 +152,7 @@ float draw_why(Context& context, const Rect& area) {
     const std::string_view words =
         event.kind == EventKind::initial
             ? std::string_view("Nothing has happened yet. Press Play, or step with the arrow keys.")
+        : context.frame.recording != nullptr ? std::string_view("The trace has no explanation for this event.")
         : event.kind == EventKind::action ? std::string_view("You performed this action.")
         : event.kind == EventKind::script ? std::string_view("This event is part of the scenario's script.")
             : std::string_view("No state change.");

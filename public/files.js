@@ -1,0 +1,89 @@
+// Opens files: a scenario, a history, or the traces of one cluster. They are read in the page and never uploaded.
+
+// One byte more than a scenario may have, so that the loader reports the limit.
+const kMaxScenarioBytes = 256 * 1024 + 1;
+const kSniffedBytes = 1024 * 1024;
+// kMaxTraceBytes. It is checked here so that an oversized file is never read.
+const kMaxRecordedBytes = 256 * 1024 * 1024;
+
+/** The URL fragment with which `paxoscope open FILE…` starts the page. */
+export const kServedFiles = '#opened';
+
+/**
+ * @typedef {object} FileBindings
+ * @property {(name: string, head: ArrayBuffer) => boolean} isScenarioFile
+ * @property {(name: string, bytes: ArrayBuffer) => void} addFile
+ * @property {() => string} openAddedFiles
+ */
+
+/**
+ * Shows traces or a history.
+ * @param {FileBindings} app
+ * @param {File[]} files
+ * @throws {Error} with a message for the user
+ */
+async function openRecorded(app, files) {
+  if (files.reduce((bytes, file) => bytes + file.size, 0) > kMaxRecordedBytes) {
+    throw new Error('The files are too large: at most 256 MiB can be opened. Keep the first part with head -n.');
+  }
+  const contents = await Promise.all(files.map((file) => file.arrayBuffer()));
+  files.forEach((file, i) => app.addFile(file.name, contents[i]));
+  const error = app.openAddedFiles();
+  if (error) throw new Error(error);
+}
+
+/**
+ * Shows the files that `paxoscope open` serves beside the page.
+ * @param {FileBindings} app
+ * @throws {Error} with a message for the user
+ */
+export async function openServedFiles(app) {
+  /** @param {string} path */
+  const get = async (path) => {
+    const response = await fetch(path).catch(() => null);
+    if (!response?.ok) throw new Error('This address works only while “paxoscope open FILE” is running.');
+    return response;
+  };
+  /** @type {string[]} */
+  const names = await (await get('opened')).json();
+  await openRecorded(app, await Promise.all(names.map(async (name, i) => new File([await (await get(`opened/${i}`)).blob()], name))));
+}
+
+/**
+ * Opens files that are dropped anywhere on the page.
+ * @param {FileBindings & {showError: (message: string) => void}} app
+ * @param {{openScenario: (toml: string) => Promise<void>, wake: () => void}} page
+ * @returns {() => void} a function that shows the browser's file picker
+ */
+export function acceptFiles(app, {openScenario, wake}) {
+  /** @param {File[]} files */
+  async function open(files) {
+    if (files.length === 0) return;
+    try {
+      const [first] = files;
+      if (files.length === 1 && app.isScenarioFile(first.name, await first.slice(0, kSniffedBytes).arrayBuffer())) {
+        await openScenario(await first.slice(0, kMaxScenarioBytes).text());
+      } else {
+        await openRecorded(app, files);
+      }
+    } catch (error) {
+      app.showError(error instanceof Error ? error.message : String(error));
+    }
+    wake();
+  }
+
+  // Without these, the browser would leave the page to show the file.
+  window.addEventListener('dragover', (event) => event.preventDefault());
+  window.addEventListener('drop', (event) => {
+    event.preventDefault();
+    open([...event.dataTransfer?.files ?? []]);
+  });
+
+  return () => {
+    const input = document.createElement('input');
+    input.type = 'file';
+    input.multiple = true;
+    input.onchange = () => open([...input.files ?? []]);
+    input.click();
+  };
+}

@@ -1,0 +1,50 @@
+#include "ui/desktop/opening.h"
+
+#include <cstdio>
+
+#include "scenarios/export/plain_line.h"
+#include "scenarios/recording/opened_files.h"
+#include "ui/app/app.h"
+
+namespace paxoscope::ui {
+namespace {
+
+std::vector<std::string> paths_in(const DesktopOptions& options) {
+  std::vector<std::string> paths = options.more_files;
+  paths.insert(paths.begin(), options.scenario);
+  return paths;
+}
+
+}  // namespace
+
+bool are_recorded_files(const std::vector<std::string>& paths) {
+  return paths.size() > 1 || holds_recorded_data(paths.front());
+}
+
+Result<Recording*> open_recorded_paths(App& app, const std::vector<std::string>& paths) {
+  auto files = read_named_files(paths);
+  if (!files) return fail(files.error().text);
+  for (NamedText& file : *files) file.name.erase(0, file.name.rfind('/') + 1);
+  return open_recorded_files(app, *files);
+}
+
+bool names_recorded_files(const DesktopOptions& options) {
+  return are_recorded_files(paths_in(options));
+}
+
+bool open_recorded_arguments(App& app, const DesktopOptions& options) {
+  const auto recording = open_recorded_paths(app, paths_in(options));
+  if (!recording) {
+    std::fprintf(stderr, "paxoscope-desktop: %s\n", plain_line(recording.error().text).c_str());
+    app.show_error(recording.error().text);
+    return false;
+  }
+  if (*recording == nullptr) return true;
+  if (options.at_event >= 0) (*recording)->seek(static_cast<uint64_t>(options.at_event));
+  if (options.at_us >= 0) (*recording)->seek_time(options.at_us);
+  app.run_changed();
+  if (options.select != 0) app.select_server(options.select);
+  return true;
+}
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,19 @@
+// Opens traces and histories from the desktop's file system.
+#pragma once
+
+#include "ui/app/open_files.h"
+#include "ui/desktop/options.h"
+
+namespace paxoscope::ui {
+
+/// Returns whether `paths` are several files, or one that holds a trace or a history.
+bool are_recorded_files(const std::vector<std::string>& paths);
+/// Reads the files and passes them to open_recorded_files().
+Result<Recording*> open_recorded_paths(App& app, const std::vector<std::string>& paths);
+
+bool names_recorded_files(const DesktopOptions& options);
+/// Shows the command line's files at the moment that its options name. Reports an error on the screen and on
+/// standard error.
+bool open_recorded_arguments(App& app, const DesktopOptions& options);
+
+}  // namespace paxoscope::ui
