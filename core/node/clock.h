@@ -15,4 +15,11 @@ inline int64_t now_ms() {
   return int64_t{now.tv_sec} * 1000 + now.tv_nsec / 1'000'000;
 }
 
+/// The same clock in microseconds.
+inline int64_t now_us() {
+  timespec now{};
+  ::clock_gettime(platform::kBootClock, &now);
+  return int64_t{now.tv_sec} * 1'000'000 + now.tv_nsec / 1'000;
+}
+
 }  // namespace paxoscope::native

@@ -154,14 +154,14 @@ void Loop::round() {
     tell_time();
     for (const auto& [message, number] : std::exchange(received_, {})) {
       if (!holds_state_of(message, number)) continue;
-      if (trace_) trace_->message("receive", message, number);
+      if (reporter_->active()) reporter_->received(message, number);
       replica_->deliver(message);
     }
     ask();
     out_.clear();
     replica_->take(out_);
     facts_ = replica_->facts();
-    if (trace_) trace_events();
+    if (reporter_->active()) reporter_->stepped(out_.notes);
     send();
     apply();
     if (finished_) return;
@@ -177,6 +177,7 @@ void Loop::round() {
   if (finished_) return;
   set_timer();
   for (auto& [done, ending] : std::exchange(ends_, {})) done(std::move(ending));
+  if (reporter_->active()) reporter_->flush();
 }
 
 /// First of all: a leader whose lease has run out while it was stopped must know that before it answers anybody.
@@ -229,7 +230,7 @@ void Loop::write() {
   begun_ = out_.write;
   writing_ = true;
   rests_ms_ = 0;
-  if (trace_) trace_->write("write", begun_);
+  if (reporter_->active()) reporter_->began_write(begun_);
   Storage::Done done = [this, write = begun_](const Result<void, StorageError>& how) {
     boost::asio::post(context_, [this, write, how] { written(write, how); });
   };
@@ -247,10 +248,11 @@ void Loop::written(uint64_t write, const Result<void, StorageError>& how) {
     full_ms_ = 0;
     const auto took = std::chrono::duration_cast<std::chrono::microseconds>(std::chrono::steady_clock::now() - write_began_);
     metrics_.wal_writes.add(static_cast<uint64_t>(took.count()));
+    reporter_->disk_write_us = took.count();
     rests_ms_ = now_ms() + kRestMs;
     tell_time();
     replica_->completed(write);
-    if (trace_) trace_->write("durable", write);
+    if (reporter_->active()) reporter_->finished_write(write);
     drop_older_states();
     // Not before: others hold a server to the folder that it names.
     if (!std::exchange(connects_, true)) {
@@ -278,22 +280,17 @@ void Loop::rest() {
   });
 }
 
-void Loop::trace_events() {
-  for (const Note& note : out_.notes) trace_->note(note);
-  trace_->state(facts_);
-}
-
 void Loop::send() {
   for (const Envelope& message : out_.messages) {
     ByteWriter bytes;
     bytes.number(++sent_, 8);
     peers_->send(message.to, bytes.take() + protocol_->bytes(message));
-    if (trace_) trace_->message("send", message, sent_);
+    if (reporter_->active()) reporter_->sent(message, sent_);
     if (gateway_ == nullptr) continue;
     if (const Identity::Server* to = identity_.find(message.to); to != nullptr && to->folder == 0) gateway_->send(to->address, message);
   }
+  if (reporter_->active()) reporter_->flush();
   peers_->flush();
-  if (trace_) trace_->flush();
 }
 
 void Loop::apply() {
@@ -317,7 +314,7 @@ void Loop::apply() {
     std::string answer = apply(applied_, entry->bytes());
     if (calls_.open() != 0) answers_.emplace_back(applied_, std::move(answer));
   }
-  if (trace_ && applied_ != before) trace_->step(applied_);
+  if (reporter_->active() && applied_ != before) reporter_->applied(applied_);
   for (const News<Payload>& news : out_.news) hear(news);
   while (!early_.empty() && early_.begin()->first <= applied_) {
     answer(early_.begin()->second, early_.begin()->first);
@@ -452,6 +449,7 @@ void Loop::finish() {
     end(id, call.sent && !call.reads() ? Kind::unknown : Kind::never, kStops);
   }
   for (auto& [done, ending] : std::exchange(ends_, {})) done(std::move(ending));
+  reporter_->close();
   // Answers are on their way.
   timer_.expires_after(std::chrono::milliseconds(50));
   timer_.async_wait([this](boost::system::error_code) { context_.stop(); });

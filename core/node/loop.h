@@ -21,9 +21,9 @@
 #include "node/cluster/address_book.h"
 #include "node/cluster/open_futures.h"
 #include "node/cluster/session_table.h"
+#include "node/live/reporter.h"
 #include "node/node.h"
 #include "node/peers.h"
-#include "node/trace.h"
 #include "node/write_order.h"
 
 namespace paxoscope::native {
@@ -139,6 +139,7 @@ class Loop final : public NodeCore {
   NodeMetrics metrics() const override;
   void set_gateway(PeerGateway* gateway) override { gateway_ = tls_ ? nullptr : gateway; }
   bool deliver_from_gateway(Envelope message) override;
+  Reporter* reporter() override { return &*reporter_; }
 
  private:
   using Kind = Ending::Kind;
@@ -151,6 +152,7 @@ class Loop final : public NodeCore {
   Result<void, NodeFailure> begin_cluster(Protocols protocols);
   Result<void, NodeFailure> join_cluster(Protocols protocols);
   Result<void, NodeFailure> start_replica();
+  Result<void, NodeFailure> start_reporter();
   Result<void, NodeFailure> start_peers();
   Hello hello() const;
   std::vector<ServerAddress> addresses() const;
@@ -251,7 +253,6 @@ class Loop final : public NodeCore {
   void write();
   void written(uint64_t write, const Result<void, StorageError>& how);
   void rest();
-  void trace_events();
   void send();
   void apply();
   std::string apply(LogIndex index, std::string_view entry);
@@ -297,7 +298,7 @@ class Loop final : public NodeCore {
   };
   std::vector<Received> received_;
   uint64_t sent_ = 0;                       ///< messages, and this start in the upper bits
-  std::unique_ptr<Trace> trace_;
+  std::optional<Reporter> reporter_;        ///< Set once the replica has started.
 
   std::unique_ptr<Durable<Payload>> kept_;  ///< as of the newest write that has begun; null: the next one begins with everything
   uint64_t begun_ = 0;                      ///< its number

@@ -69,6 +69,7 @@ Result<void, NodeFailure> Loop::start(Protocols protocols) {
   if (auto secure = check_tls_is_kept(); !secure) return secure;
   warn_of_ignored_options();
   if (auto started = start_replica(); !started) return started;
+  if (auto started = start_reporter(); !started) return started;
   return start_peers();
 }
 
@@ -165,7 +166,7 @@ Result<void, NodeFailure> Loop::start_replica() {
   start.members = identity_.first;
   start.seed = draw_seed();
   start.synchronous = false;
-  start.explain = !options_.trace.empty();
+  start.explain = options_.explain || !options_.trace.empty();
   start.options.tick_us = kTickMs * 1000;
   start.options.election_ticks = std::max<uint32_t>(options_.election_ms / kTickMs, 5);
   start.options.resend_ticks = start.options.election_ticks;
@@ -182,13 +183,24 @@ Result<void, NodeFailure> Loop::start_replica() {
   }
   kept_ = nullptr;
   sent_ = uint64_t{++identity_.incarnation} << 40;
-  if (!options_.trace.empty()) {
-    auto trace = Trace::open(options_.trace, *protocol_, identity_.id, identity_.incarnation);
-    if (!trace) return bad_input(trace.error().text);
-    trace_ = std::move(*trace);
-  }
   told_ms_ = now_ms();
   wake();
+  return {};
+}
+
+Result<void, NodeFailure> Loop::start_reporter() {
+  const auto members = [this] {
+    std::vector<ServerAddress> all;
+    for (const Identity::Server& server : identity_.servers)
+      if (contains(identity_.wanted, server.address.id) || server.address.id == identity_.id) all.push_back(server.address);
+    return all;
+  };
+  reporter_.emplace(Reporter::Server{{identity_.id, identity_.cluster, identity_.protocol, identity_.incarnation, identity_.folder},
+                                     *protocol_, *replica_, members, [this] { return writing_ ? nullptr : kept_.get(); }});
+  if (options_.trace.empty()) return {};
+  const bool founds_cluster = identity_.incarnation == 1 && contains(identity_.first, identity_.id);
+  const Result<void> opened = reporter_->open_file(options_.trace, options_.reports_clients && founds_cluster);
+  if (!opened) return bad_input(opened.error().text);
   return {};
 }
 
@@ -226,6 +238,7 @@ Result<void, NodeFailure> Loop::start_peers() {
     return known != nullptr ? known->address.host : hello.address.host;
   };
   host.rejected = [this](ServerId id, const std::string& reason) { reject(id, reason); };
+  host.watch = [this](std::shared_ptr<Channel> channel, const WatchRequest& request) { return reporter_->add_watcher(std::move(channel), request); };
   peers_ = std::make_unique<Peers>(context_, std::move(host), tls_);
   if (const Result<void> listens = peers_->listen(identity_.find(identity_.id)->address); !listens)
     return bad_input(listens.error().text);

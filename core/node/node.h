@@ -32,6 +32,10 @@ class io_context;
 
 namespace paxoscope {
 
+namespace native {
+class Reporter;  // node/live/reporter.h
+}
+
 /// The state that all servers agree on: each applies the same entries in the same order, so apply() must depend on nothing
 /// else. T has `fields` (replica/codec.h).
 template <class T>
@@ -100,6 +104,10 @@ struct NodeOptions {
   bool number_writes = true;
   /// With `join`: become a learner, which receives the log but does not vote until it is promoted. Raft only.
   bool learner = false;
+  /// Tell watchers the rule behind each step, which costs time even while nobody watches. `trace` implies it.
+  bool explain = false;
+  /// The program reports every client operation to NodeCore::reporter(), and a new server starts with an empty state.
+  bool reports_clients = false;
 };
 
 struct NodeStatus {
@@ -188,6 +196,8 @@ class NodeCore {
   /// Delivers a message that came through the gateway. Returns false unless its sender is a member that has never connected with the
   /// peer protocol, whose checks it would bypass.
   virtual bool deliver_from_gateway(Envelope /*message*/) { return false; }
+  /// Returns what writes this server's trace and feeds its watchers; null if there is no such thing.
+  virtual native::Reporter* reporter() { return nullptr; }
 
  private:
   static constexpr const char* kUnsupported = "this node does not support the request";

@@ -225,7 +225,7 @@ class Peers::Receiver : public std::enable_shared_from_this<Receiver> {
   void start() {
     patience_.expires_after(kHelloPatience);
     patience_.async_wait([self = shared_from_this()](error_code error) {
-      if (!error && self->from() == 0) self->end();
+      if (!error && self->from() == 0 && !self->handed_over_) self->end();
     });
     socket_.greet("", [self = shared_from_this()](error_code error) { error ? self->end() : self->read(); });
   }
@@ -269,6 +269,7 @@ class Peers::Receiver : public std::enable_shared_from_this<Receiver> {
       const bool greeted = from() != 0;
       const FoundRecord found = find_record({in_.data() + at, end_ - at}, greeted ? hello_.seed : 0, greeted ? kMostRecordBytes : kMostHelloBytes);
       if (found.state == FoundRecord::State::unfinished) break;
+      if (records_ == 0 && found.state == FoundRecord::State::whole && found.record.kind == RecordKind::watch) return take_watcher(found.record);
       const bool taken = found.state == FoundRecord::State::whole && found.record.number == ++records_ &&
                          (greeted ? take_messages(found.record) : take_hello(found.record));
       if (!taken) {
@@ -280,6 +281,28 @@ class Peers::Receiver : public std::enable_shared_from_this<Receiver> {
     std::copy(in_.begin() + static_cast<std::ptrdiff_t>(at), in_.begin() + static_cast<std::ptrdiff_t>(end_), in_.begin());
     end_ -= at;
     return true;
+  }
+
+  /// Any certificate of the authority may watch, because it may also read every key. Returns whether to go on reading.
+  bool take_watcher(const Record& record) {
+    const auto parts = parts_.lock();
+    WatchRequest request;
+    Reader in(record.payload);
+    in.value(request);
+    if (!parts || !parts->host.watch || !in.good()) {
+      end();
+      return false;
+    }
+    const std::string reason = parts->host.watch(std::shared_ptr<Channel>(shared_from_this(), &socket_), request);
+    if (!reason.empty()) {
+      ++records_;
+      answer(request.seed, RecordKind::refusal, reason);
+      return true;
+    }
+    patience_.cancel();
+    handed_over_ = true;
+    std::erase(parts->receivers, shared_from_this());
+    return false;
   }
 
   bool take_hello(const Record& record) {
@@ -352,6 +375,7 @@ class Peers::Receiver : public std::enable_shared_from_this<Receiver> {
   std::weak_ptr<Parts> parts_;
   Hello hello_;  ///< id 0: it was not said yet
   bool answered_ = false;  ///< it was told why it is not welcome, or how it may join
+  bool handed_over_ = false;  ///< The channel belongs to the host, as a watcher's connection.
   std::string in_;
   size_t end_ = 0;  ///< of what was read
   uint64_t records_ = 0;

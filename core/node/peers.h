@@ -19,6 +19,7 @@
 #include "node/address.h"
 #include "node/channel.h"
 #include "node/files/records.h"
+#include "node/live/watch_protocol.h"
 #include "node/monitoring/node_metrics.h"
 
 namespace paxoscope::native {
@@ -74,6 +75,8 @@ class Peers {
     /// If this is set and returns true, `http` takes over each plain-text connection that begins with an HTTP request.
     std::function<bool()> takes_http = {};
     std::function<void(int socket, std::string_view received)> http = {};
+    /// Takes over a watcher's connection and returns an empty string, or returns why it is refused. Optional.
+    std::function<std::string(std::shared_ptr<Channel>, const WatchRequest&)> watch = {};
   };
 
   /// `tls` null: in plain text.

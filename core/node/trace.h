@@ -7,9 +7,11 @@
 #pragma once
 
 #include <fstream>
+#include <functional>
 #include <memory>
 #include <string>
 
+#include "node/live/watch_protocol.h"
 #include "replica/payload.h"
 #include "replica/replica.h"
 
@@ -19,11 +21,14 @@ class Trace {
  public:
   static constexpr uint64_t kMostBytes = uint64_t{1} << 30;  ///< then it ends with a line that says so
 
-  /// The file is new afterwards, whatever it held.
-  static Result<std::unique_ptr<Trace>> open(const std::string& path, const Protocol<Payload>& protocol, ServerId own, uint32_t incarnation);
+  /// Writes no file, so events reach only the listener.
+  Trace(const Protocol<Payload>& protocol, ServerId own) : protocol_(protocol), own_(own) {}
+  /// The file is new afterwards, whatever it held. Here and below, `more` holds further JSON members, each after a comma.
+  static Result<std::unique_ptr<Trace>> open(const std::string& path, const Protocol<Payload>& protocol, ServerId own, uint32_t incarnation,
+                                             const std::string& more = {});
 
   /// `number`: (the sender's start << 40) + which of its messages.
-  void message(const char* kind, const Envelope& message, uint64_t number);
+  void message(const char* kind, const Envelope& message, uint64_t number, const std::string& more = {});
   /// "write", "durable": up to this one.
   void write(const char* kind, uint64_t write);
   /// Which rule moved it.
@@ -31,12 +36,18 @@ class Trace {
   /// Entries up to here were applied.
   void step(LogIndex applied);
   /// Only what has changed since the last call.
-  void state(const Facts& facts);
+  void state(const Facts& facts, const std::string& more = {});
+  /// Makes the next state() report everything.
+  void forget_state();
+  /// Reports an event of any kind.
+  void event(const char* kind, const std::string& more) { line(kind, more); }
   void flush() { file_.flush(); }
+
+  std::function<void(const ReportedEvent&)> listener;  ///< Gets each event, also after the file is full. Optional.
 
  private:
   Trace(std::ofstream file, const Protocol<Payload>& protocol, ServerId own) : file_(std::move(file)), protocol_(protocol), own_(own) {}
-  void line(const char* kind, const std::string& rest);
+  void line(const char* kind, const std::string& rest, ServerId sender = 0, uint64_t message = 0);
 
   std::ofstream file_;
   const Protocol<Payload>& protocol_;
@@ -46,5 +57,8 @@ class Trace {
   std::string promised_, leads_;
   LogIndex decided_ = 0, length_ = 0;
 };
+
+/// Returns an event of `server` as a line of a trace, with its line break.
+std::string trace_line(ServerId server, const ReportedEvent& event);
 
 }  // namespace paxoscope::native

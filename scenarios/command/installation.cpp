@@ -14,19 +14,6 @@ namespace paxoscope::command {
 
 namespace {
 
-/// Symbolic links are resolved, so a link to the program in a directory on PATH still leads to the site.
-std::filesystem::path program_directory() {
-#ifdef __APPLE__
-  char program[PATH_MAX] = {};
-  uint32_t size = sizeof program;
-  _NSGetExecutablePath(program, &size);
-#else
-  const char* program = "/proc/self/exe";
-#endif
-  std::error_code ignored;
-  return std::filesystem::canonical(program, ignored).parent_path();
-}
-
 bool holds_site(const std::filesystem::path& directory) {
   std::error_code ignored;
   return std::filesystem::is_regular_file(directory / "index.html", ignored);
@@ -38,12 +25,24 @@ const char* program_version() {
   return build_info::kVersion;
 }
 
+std::filesystem::path program_path() {
+#ifdef __APPLE__
+  char program[PATH_MAX] = {};
+  uint32_t size = sizeof program;
+  _NSGetExecutablePath(program, &size);
+#else
+  const char* program = "/proc/self/exe";
+#endif
+  std::error_code ignored;
+  return std::filesystem::canonical(program, ignored);
+}
+
 Result<std::filesystem::path> find_site() {
   if (const char* chosen = std::getenv("PAXOSCOPE_SITE"); chosen != nullptr && *chosen != '\0') {
     if (holds_site(chosen)) return std::filesystem::path(chosen);
     return fail(concat("PAXOSCOPE_SITE is set to ", chosen, ", which has no index.html"));
   }
-  const std::filesystem::path directory = program_directory();
+  const std::filesystem::path directory = program_path().parent_path();
   const auto installed = (directory / build_info::kSiteFromProgram).lexically_normal();
   const auto built = directory.parent_path() / "web";
   if (holds_site(installed)) return installed;

@@ -10,6 +10,7 @@
 #include "scenarios/command/command.h"
 #include "scenarios/command/installation.h"
 #include "scenarios/command/list.h"
+#include "scenarios/command/live/live_commands.h"
 #include "scenarios/command/open.h"
 #include "scenarios/command/serve/serve_options.h"
 #include "swarm/swarm_case.h"
@@ -211,6 +212,8 @@ int dispatch(int argc, char** argv) {
   add(app, code, "serve", "Run one server of a replicated key-value store that speaks the Redis protocol", serve, describe_serve);
   add(app, code, "serve-register", "Run one server of a leaderless quorum register (serve --protocol register)",
       serve, describe_serve_register);
+  add(app, code, "cluster", "Run three local servers in a temporary directory, with a live view", run_cluster, describe_cluster);
+  add(app, code, "watch", "Show a running cluster in the live view, or save its trace", watch_cluster, describe_watch);
   add(app, code, "certificates", "Create TLS certificates for servers and clients", certificates, describe_certificates);
   app.footer("Run 'paxoscope SUBCOMMAND --help' for a subcommand's options.");
   try {

@@ -9,8 +9,11 @@
 #include "node/clients/clients.h"
 #include "node/clients/page.h"
 #include "node/files/state_files.h"
+#include "node/live/live_site.h"
+#include "node/live/reporting_commands.h"
 #include "node/register/register_frontend.h"
 #include "protocols.h"
+#include "scenarios/command/installation.h"
 
 #include <boost/asio/signal_set.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -68,6 +71,8 @@ Result<NodeOptions> node_options(const ServeArguments& arguments, bool trusted_n
   options.warn = warn_operator;
   options.require_tls = true;
   options.learner = arguments.learner;
+  options.explain = arguments.explain;
+  options.reports_clients = arguments.restore.empty() && !arguments.register_options;  // serve-register may import a value or read locally.
   if (!arguments.join.empty() && arguments.at.empty()) return fail("--join requires --at, the address at which peers reach this server");
   std::vector<ServerAddress> named;
   for (const auto& [text, address] : {std::pair(&arguments.join, &options.join), std::pair(&arguments.at, &options.at)}) {
@@ -137,7 +142,7 @@ Result<ServerAddress> open_port(const ServeArguments& arguments, const NodeStatu
 
 /// Lets clients come in. The value says where.
 Result<std::string> open_doors(const ServeArguments& arguments, const NodeStatus& status, native::Clients& clients, native::Page& page,
-                               native::Page& monitoring) {
+                               native::Page& monitoring, native::Reporter& reporter) {
   std::string where;
   const auto for_clients = open_port(arguments, status, "--clients", arguments.clients, 1'000, [&](const ServerAddress& address) {
     const Result<void> local = must_be_local(address, arguments.tls);
@@ -150,7 +155,8 @@ Result<std::string> open_doors(const ServeArguments& arguments, const NodeStatus
     return page.listen(address);
   });
   if (!for_page) return tl::unexpected<Error>(for_page.error());
-  if (for_page->port != 0) where += "; curl http://" + native::text_of(*for_page) + "/keys/NAME";
+  if (for_page->port != 0) where += "; curl http://" + native::text_of(*for_page) + "/keys/NAME; live view at http://" + native::text_of(*for_page) + "/";
+  if (for_page->host == "127.0.0.1") reporter.program.page_port = for_page->port;
   const auto for_metrics = open_port(arguments, status, "--metrics", arguments.metrics.empty() ? "off" : arguments.metrics, 0,
                                      [&](const ServerAddress& address) { return monitoring.listen_for_monitoring(address); });
   if (!for_metrics) return tl::unexpected<Error>(for_metrics.error());
@@ -263,7 +269,10 @@ int serve(const ServeArguments& given) {
   const ProtocolInfo& protocol = (*std::ranges::find(protocols, status.protocol, [](const auto* one) { return one->info().id; }))->info();
   warn_of_unused_options(arguments, protocol);
   const bool has_log = protocol.traits.has_log;
-  native::Commands& commands = has_log ? static_cast<native::Commands&>(requests) : registers.requests();
+  native::Reporter& reporter = *core.reporter();
+  native::ReportingCommands commands(has_log ? static_cast<native::Commands&>(requests) : registers.requests(), reporter, !has_log);
+  native::LiveSite live(find_site(), {.servers = {status.own}, .tls = tls, .require_tls = options->require_tls});
+  reporter.program = {.label_entry = native::label_of_request, .on_viewer = [&live](const std::string& origin) { live.allow_origin(origin); }};
   native::Clients clients(core.context(), commands, tls);
   const native::Monitor monitor(
       core, [&](NodeCore::Done done) { has_log ? core.read(std::move(done)) : registers.check_quorum(std::move(done)); },
@@ -274,9 +283,10 @@ int serve(const ServeArguments& given) {
   native::Page page(core.context(), commands, has_log ? nullptr : &registers.page(), settings.http_timeout);
   native::Page monitoring(core.context(), commands, nullptr);
   page.set_monitor(monitor);
+  page.set_live_site(live);
   monitoring.set_monitor(monitor);
   if (arguments.register_options) registers.serve_peer_port(monitor, settings.http_timeout);
-  const Result<std::string> where = open_doors(arguments, status, clients, page, monitoring);
+  const Result<std::string> where = open_doors(arguments, status, clients, page, monitoring, reporter);
   if (!where) return bad_input(where.error().text);
   say_ready(arguments, status, *where, has_json_file);
   std::string refused;

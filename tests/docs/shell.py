@@ -23,6 +23,9 @@ trap 'status=$?; set +e; trap - ERR; { kill -9 $(jobs -p); wait; } 2>/dev/null; 
 def busy_ports(script):
     """Returns the script's server ports that are in use. The samples must not write to a developer's own cluster."""
     peer_ports = {int(port) for port in re.findall(r"\b7\d{3}\b", script)} if "paxoscope serve" in script else set()
+    if "paxoscope cluster" in script:
+        first_ports = [int(port or 7101) for port in re.findall(r"paxoscope cluster(?: --port (\d+))?", script)]
+        peer_ports |= {first + offset for first in first_ports for offset in range(3)}
     busy = []
     for port in sorted(port + offset for port in peer_ports for offset in (0, 1000, 2000)):
         with socket.socket() as probe:

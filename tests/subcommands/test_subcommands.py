@@ -35,6 +35,8 @@ FINITE = {
     "check-history": ("--model register SOURCE/tests/fuzz/corpus/history/register.jsonl", 1),
     "check-trace": ("SOURCE/tests/fuzz/corpus/trace/election.jsonl --json", 0),
     "certificates": ("pki 127.0.0.1", 0),
+    "cluster": ("--port 0", 2),  # test_live_view.cpp runs these two.
+    "watch": ("--peers 7101 --page off", 2),
 }
 SERVERS = ("serve", "serve-register")
 SANITIZER_REPORT = re.compile(r"Sanitizer|runtime error")

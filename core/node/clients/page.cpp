@@ -14,6 +14,7 @@
 
 #include "node/clients/admission.h"
 #include "node/listen.h"
+#include "node/live/live_site.h"
 
 namespace paxoscope::native {
 
@@ -21,7 +22,7 @@ namespace http = boost::beast::http;
 using boost::asio::ip::tcp;
 using boost::system::error_code;
 
-enum class PageRole : uint8_t { clients, monitoring, peer_port };
+enum class PageRole : uint8_t { clients, monitoring, peer_port, live_view };
 
 namespace {
 
@@ -88,7 +89,7 @@ std::pair<http::status, std::string> answer_of(std::string_view reply) {
 }  // namespace
 
 struct Page::Parts {
-  Parts(boost::asio::io_context& context, Commands& carry_out, const RegisterPage* of_registers, std::chrono::milliseconds for_each)
+  Parts(boost::asio::io_context& context, Commands* carry_out, const RegisterPage* of_registers, std::chrono::milliseconds for_each)
       : commands(carry_out), registers(of_registers), patience(for_each), acceptor(context) {}
 
   bool accepts_host(std::string_view named) const {
@@ -97,10 +98,11 @@ struct Page::Parts {
   }
   const char* path_hint() const {
     if (role == PageRole::monitoring) return "/health or /metrics";
+    if (role == PageRole::live_view) return "/ or /live";
     return role == PageRole::peer_port ? "/register or /status" : "/keys/NAME";
   }
 
-  Commands& commands;
+  Commands* commands;  ///< Null for the live view alone.
   const RegisterPage* registers;
   std::chrono::milliseconds patience;
   tcp::acceptor acceptor;
@@ -108,6 +110,7 @@ struct Page::Parts {
   bool any_host = false;
   PageRole role = PageRole::clients;
   const Monitor* monitor = nullptr;
+  LiveSite* live = nullptr;
   size_t limit = kMostConnections;
   std::vector<std::shared_ptr<Connection>> connections;
 };
@@ -208,7 +211,7 @@ class Page::Connection : public std::enable_shared_from_this<Connection> {
     const std::string_view expectation = view_of(request[http::field::expect]);
     if (!expectation.empty() && !resp::equals_keyword(expectation, "100-continue"))
       return refused(http::status::expectation_failed, "the only supported Expect header is 100-continue");
-    if (parts->monitor != nullptr && is_monitoring_path(target.path)) {
+    if ((parts->monitor != nullptr && is_monitoring_path(target.path)) || (parts->live != nullptr && LiveSite::serves(target.path))) {
       allow_ = "GET, HEAD";
       return method != http::verb::get && method != http::verb::head && refused(http::status::method_not_allowed, "method not allowed; use GET or HEAD");
     }
@@ -232,6 +235,7 @@ class Page::Connection : public std::enable_shared_from_this<Connection> {
     const auto& request = parser_->get();
     const std::string_view path = http_target_of(request).path;
     if (is_monitoring_path(path)) return ask_monitor(*parts_.lock()->monitor, path);
+    if (LiveSite* live = parts_.lock()->live; live != nullptr && LiveSite::serves(path)) return hand_over(*live);
     if (!path.starts_with(kKeys)) return ask_register(*parts_.lock()->registers, path);
     const std::string key = unescaped(path.substr(kKeys.size())).value_or("");
     switch (request.method()) {
@@ -245,10 +249,24 @@ class Page::Connection : public std::enable_shared_from_this<Connection> {
     const Result<const ClientCommand*> command = find_client_command(words);
     if (!command) return answer(http::status::bad_request, command.error().text + "\n");
     stream_.expires_never();
-    parts_.lock()->commands.take(client_, **command, words, [self = shared_from_this()](const std::string& reply) {
+    parts_.lock()->commands->take(client_, **command, words, [self = shared_from_this()](const std::string& reply) {
       const auto [status, body] = answer_of(reply);
       self->answer(status, body, status == http::status::ok ? "application/octet-stream" : kPlainText);
     });
+  }
+
+  void hand_over(LiveSite& live) {
+    const auto& request = parser_->get();
+    const auto header = [&](const char* name) { return std::string(view_of(request[name])); };
+    const HttpTarget target = http_target_of(request);
+    const std::string_view whole = view_of(request.target());
+    const std::string_view query = whole.substr(std::min(whole.find('?'), whole.size()));
+    error_code error;
+    const int socket = stream_.socket().release(error);
+    if (!error)
+      live.adopt(socket, {std::string(target.path).append(query), request.method() == http::verb::head, std::string(target.host), header("Origin"),
+                          header("Sec-Fetch-Mode"), header("Accept-Encoding"), header("If-None-Match")});
+    end();
   }
 
   void ask_monitor(const Monitor& monitor, std::string_view path) {
@@ -317,7 +335,12 @@ class Page::Connection : public std::enable_shared_from_this<Connection> {
 };
 
 Page::Page(boost::asio::io_context& context, Commands& commands, const RegisterPage* registers, std::chrono::milliseconds patience)
-    : parts_(std::make_shared<Parts>(context, commands, registers, patience)) {}
+    : parts_(std::make_shared<Parts>(context, &commands, registers, patience)) {}
+
+Page::Page(boost::asio::io_context& context, LiveSite& live) : parts_(std::make_shared<Parts>(context, nullptr, nullptr, kPatience)) {
+  parts_->role = PageRole::live_view;
+  parts_->live = &live;
+}
 
 Page::~Page() {
   error_code ignored;
@@ -337,6 +360,8 @@ Result<void> Page::listen(const ServerAddress& at) {
 }
 
 void Page::set_monitor(const Monitor& monitor) { parts_->monitor = &monitor; }
+
+void Page::set_live_site(LiveSite& live) { parts_->live = &live; }
 
 Result<void> Page::listen_for_monitoring(const ServerAddress& at) {
   constexpr size_t kMaxMonitoringConnections = 32;

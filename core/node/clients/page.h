@@ -11,6 +11,8 @@
 
 namespace paxoscope::native {
 
+class LiveSite;
+
 class Page {
  public:
   static constexpr size_t kMostConnections = 1'000;
@@ -18,12 +20,16 @@ class Page {
 
   /// `commands` and `registers` outlive this; null: there are none. A request must be whole within `patience`.
   Page(boost::asio::io_context& context, Commands& commands, const RegisterPage* registers, std::chrono::milliseconds patience = kPatience);
+  /// Serves only the live view. `live` outlives this.
+  Page(boost::asio::io_context& context, LiveSite& live);
   ~Page();
 
   /// Answers whoever asks for this address by its name: another site's page cannot reach the keys through a name of its own.
   Result<void> listen(const ServerAddress& at);
   /// Adds /health and /metrics. `monitor` outlives this.
   void set_monitor(const Monitor& monitor);
+  /// Adds the live view: /, /live and the visualizer's files. `live` outlives this.
+  void set_live_site(LiveSite& live);
   /// Like listen(), but serves only /health and /metrics, under any host name.
   Result<void> listen_for_monitoring(const ServerAddress& at);
   /// Instead of listen(): serves the connections that adopt() brings from the peer port `at`, without /keys.

@@ -22,6 +22,10 @@ enum class RecordKind : uint32_t {
   answer,
   welcome,     ///< Accepts a hello. Sent only to servers that announce data format 2.
   gossip,      ///< The addresses of servers that have moved. Sent only after a welcome.
+  watch,       ///< Takes the place of a hello when a watcher connects. This and the next three are in live/watch_protocol.h.
+  events,
+  probe,
+  gap,
 };
 
 struct Record {

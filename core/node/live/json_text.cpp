@@ -1,0 +1,71 @@
+#include "node/live/json_text.h"
+
+#include "base/hash.h"
+#include "base/text.h"
+#include "base/utf8.h"
+
+namespace paxoscope::native {
+
+namespace {
+
+constexpr size_t kMaxShownBytes = 23, kShownPrefixBytes = 12;
+
+/// Returns the length of the printable character at the start of `text`, or 0 if there is none.
+size_t printable_length(std::string_view text) {
+  uint32_t code = 0;
+  const size_t length = text.empty() ? 0 : decode_utf8(text, code);
+  return code < 0x20 || (code >= 0x7f && code < 0xa0) ? 0 : length;
+}
+
+std::string_view printable_prefix(std::string_view bytes, size_t max_bytes) {
+  size_t end = 0;
+  for (size_t next = 0; (next = printable_length(bytes.substr(end))) != 0 && end + next <= max_bytes;)
+    end += next;
+  return bytes.substr(0, end);
+}
+
+bool is_shown_whole(std::string_view bytes) {
+  return printable_prefix(bytes, kMaxShownBytes).size() == bytes.size();
+}
+
+}  // namespace
+
+std::string json_string(std::string_view text) {
+  std::string json = "\"";
+  while (!text.empty()) {
+    const size_t length = printable_length(text);
+    if (text.front() == '"' || text.front() == '\\') json += '\\';
+    json += length != 0                                       ? text.substr(0, length)
+            : static_cast<unsigned char>(text.front()) < 0x80 ? " "
+                                                              : "?";
+    text.remove_prefix(length != 0 ? length : 1);
+  }
+  return json + '"';
+}
+
+std::string json_epoch(const Epoch& epoch) {
+  const bool is_plain = !epoch || (epoch.configuration == 1 && epoch.priority == 0);
+  return concat("[", epoch.number, ",", epoch.owner,
+                is_plain ? "" : concat(",", epoch.configuration, ",", epoch.priority), "]");
+}
+
+std::string json_servers(const std::vector<ServerAddress>& servers) {
+  std::string json;
+  for (const ServerAddress& server : servers)
+    json += concat(json.empty() ? "" : ",", R"({"id":)", server.id, R"(,"at":)", json_string(text_of(server)),
+                   "}");
+  return "[" + json + "]";
+}
+
+std::string abbreviated(std::string_view bytes) {
+  return is_shown_whole(bytes) ? std::string(bytes) : concat(printable_prefix(bytes, kShownPrefixBytes), "…");
+}
+
+std::string fingerprinted(std::string_view bytes) {
+  if (is_shown_whole(bytes)) return std::string(bytes);
+  Hasher hasher;
+  hasher.add(bytes);
+  return abbreviated(bytes) + hex16(hasher.value());
+}
+
+}  // namespace paxoscope::native

@@ -1,0 +1,82 @@
+// Reports what a server does, in the trace format (web/docs/traces.md), to its trace file and its watchers.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "node/live/event_feed.h"
+#include "node/live/state_reporter.h"
+#include "node/trace.h"
+
+namespace paxoscope::native {
+
+/// Belongs to the node's thread. Callers test active() before each event, which is all that an event costs
+/// while there is neither a file nor a watcher.
+class Reporter {
+ public:
+  struct Server {
+    WatchWelcome identity;  ///< Without the summary and the page's port.
+    const Protocol<Payload>& protocol;
+    const Replica<Payload>& replica;
+    std::function<std::vector<ServerAddress>()> members;
+    /// Returns what a crash would leave, or null while that is not known.
+    std::function<const Durable<Payload>*()> disk;
+  };
+
+  /// What only the program around the node knows. All of it is optional.
+  struct Program {
+    StateReporter::EntryLabeller label_entry = {};
+    uint16_t page_port = 0;  ///< The HTTP port on 127.0.0.1 that serves /live.
+    /// A watcher on this machine shows the events on a page of this origin.
+    std::function<void(const std::string& origin)> on_viewer = {};
+  };
+
+  explicit Reporter(Server server);
+
+  /// Begins a trace file, before any event. `complete` promises that the store is empty and that the program
+  /// reports every client operation.
+  Result<void> open_file(const std::string& path, bool complete);
+  /// Takes over a watcher's connection and returns an empty string, or returns why it is refused.
+  std::string add_watcher(std::shared_ptr<Channel> channel, const WatchRequest& request);
+  /// Reports that the process exits, and disconnects the watchers.
+  void close();
+
+  [[nodiscard]] bool active() const { return active_; }
+  [[nodiscard]] ServerId server() const { return server_.identity.id; }
+
+  // The events. Each requires active().
+  void received(const Envelope& message, uint64_t number) { trace_->message("receive", message, number); }
+  void sent(const Envelope& message, uint64_t number);
+  /// Reports the rules that fired in a round, and the resulting state.
+  void stepped(const std::vector<Note>& notes);
+  void began_write(uint64_t write) { trace_->write("write", write); }
+  void finished_write(uint64_t write);
+  void applied(LogIndex index) { trace_->step(index); }
+  /// Reports a client's request and returns its id. `members` are further JSON members, each after a comma.
+  std::string asked(const std::string& members);
+  void answered(const std::string& operation, const std::string& members);
+  /// Passes the events on. They must leave before the messages that they describe.
+  void flush();
+
+  Program program;
+  int64_t disk_write_us = 0;  ///< The duration of the last write to the WAL.
+
+ private:
+  [[nodiscard]] ServerSummary summary() const;
+  [[nodiscard]] std::string durability_claims(const MessageLabel& label, const MessageView& view) const;
+  void report_full_state();
+  void report_disk();
+
+  Server server_;
+  std::unique_ptr<Trace> trace_;
+  std::optional<StateReporter> state_;
+  EventFeed feed_;
+  bool has_file_ = false, active_ = false;
+  std::string disk_;  ///< As last reported; empty if it has not been since the full state.
+  uint64_t operations_ = 0;
+};
+
+}  // namespace paxoscope::native

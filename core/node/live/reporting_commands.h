@@ -1,0 +1,35 @@
+// Describes the key-value store's operations and log entries in a trace.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "node/clients/requests.h"
+#include "node/live/reporter.h"
+
+namespace paxoscope::native {
+
+/// Passes commands on to `inner`, and reports those that read or write keys as `ask` and `answer` events.
+class ReportingCommands final : public Commands {
+ public:
+  /// Both outlive this. `is_register`: the store is the quorum register.
+  ReportingCommands(Commands& inner, Reporter& reporter, bool is_register)
+      : inner_(inner), reporter_(reporter), is_register_(is_register) {}
+
+  void take(Client& client, const ClientCommand& command, resp::Words words, Answer answer) override;
+  [[nodiscard]] bool supports_transactions() const override { return inner_.supports_transactions(); }
+  void execute(Client& client, const Transaction& transaction, const Answer& answer) override;
+
+ private:
+  /// Reports the request, and returns a callback that reports the reply before it calls `answer`.
+  Answer report(const Client& client, std::string_view function, const std::string& members, Answer answer);
+
+  Commands& inner_;
+  Reporter& reporter_;
+  bool is_register_;
+};
+
+/// Returns a short label, such as "x=1", for an encoded Request.
+std::string label_of_request(std::string_view entry);
+
+}  // namespace paxoscope::native

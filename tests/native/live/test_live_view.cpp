@@ -1,0 +1,238 @@
+// The live view, `watch` and `cluster`, with real server processes.
+#ifdef PAXOSCOPE_SERVERS
+
+#include <fstream>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <set>
+#include <sstream>
+
+#include "base/text.h"
+#include "tests/effort.h"
+#include "tests/native/serve_processes.h"
+
+namespace paxoscope::test::live_view_test {
+
+using Json = nlohmann::json;
+
+/// An HTTP request whose response is read line by line.
+class Viewer {
+ public:
+  explicit Viewer(int port, const std::string& request = "GET /live", const std::string& headers = "",
+                  const std::string& host = "127.0.0.1")
+      : socket_(connected_to(port)) {
+    const std::string bytes =
+        concat(request, " HTTP/1.1\r\nHost: ", host, ":", port, "\r\n", headers, "\r\n");
+    REQUIRE(::send(socket_, bytes.data(), bytes.size(), 0) == static_cast<ssize_t>(bytes.size()));
+    head = read_from(socket_, "\r\n\r\n");
+  }
+  Viewer(const Viewer&) = delete;
+  Viewer& operator=(const Viewer&) = delete;
+  ~Viewer() { ::close(socket_); }
+
+  [[nodiscard]] std::string status() const { return head.substr(9, 3); }
+  /// Skips to the next line that contains all of `parts`, and returns it.
+  std::string line_with(const std::vector<std::string>& parts) {
+    const auto end = std::chrono::steady_clock::now() + kBound;
+    for (;;) {
+      for (size_t stop = 0; (stop = text.find('\n', read_)) != std::string::npos;) {
+        std::string line = text.substr(read_, stop - read_);
+        read_ = stop + 1;
+        if (std::ranges::all_of(parts,
+                                [&](const auto& part) { return line.find(part) != std::string::npos; }))
+          return line;
+      }
+      pollfd wait{socket_, POLLIN, 0};
+      std::string chunk(size_t{64} << 10, '\0');
+      const bool readable = std::chrono::steady_clock::now()<end&& ::poll(&wait, 1, 60'000)> 0;
+      const ssize_t count = readable ? ::read(socket_, chunk.data(), chunk.size()) : 0;
+      REQUIRE_MESSAGE(count > 0, concat("no line with ", parts.back()));
+      text.append(chunk, 0, static_cast<size_t>(count));
+    }
+  }
+
+  std::string head, text;
+
+ private:
+  int socket_;
+  size_t read_ = 0;
+};
+
+/// Sets an environment variable for the processes that start meanwhile.
+class Variable {
+ public:
+  Variable(const char* name, const std::string& value) : name_(name) {
+    if (const char* before = std::getenv(name)) before_ = before;
+    ::setenv(name, value.c_str(), 1);
+  }
+  Variable(const Variable&) = delete;
+  Variable& operator=(const Variable&) = delete;
+  ~Variable() { before_ ? ::setenv(name_, before_->c_str(), 1) : ::unsetenv(name_); }
+
+ private:
+  const char* name_;
+  std::optional<std::string> before_;
+};
+
+std::string file_text(const std::string& path) {
+  std::ostringstream text;
+  text << std::ifstream(path).rdbuf();
+  return text.str();
+}
+
+void await_text(const std::string& path, const std::string& wanted) {
+  REQUIRE_MESSAGE(eventually([&] { return file_text(path).find(wanted) != std::string::npos; }), wanted);
+}
+
+void await_write(int port, std::string_view key, std::string_view value) {
+  REQUIRE(eventually([&] { return ask(port, {"SET", key, value}) == "+OK"; }));
+}
+
+/// Checks that every whole line is JSON, that time never decreases, and that no message arrives before it is
+/// sent.
+void check_order(const std::string& trace) {
+  std::istringstream lines(trace.substr(0, trace.rfind('\n')));
+  std::set<std::string> received;
+  int64_t time_us = 0;
+  size_t faults = 0;
+  for (std::string line; std::getline(lines, line);) {
+    const Json event = Json::parse(line);
+    if (!event.contains("k")) continue;
+    faults += event["t"] < std::exchange(time_us, event["t"].get<int64_t>());
+    if (event["k"] == "receive") received.insert(event["m"].get<std::string>());
+    if (event["k"] == "send") faults += received.count(event["m"].get<std::string>());
+  }
+  CHECK(!received.empty());
+  CHECK(faults == 0);
+}
+
+TEST_CASE("live: the HTTP port serves the visualizer, read-only and only to its own host and pages") {
+  const Scratch site;
+  std::ofstream(site.file("index.html"))
+      << "<html lang=en><meta content=\"connect-src 'self'; base-uri 'none'\">\n";
+  std::ofstream(site.file("main.js")) << "// main\n";
+  const Variable chosen("PAXOSCOPE_SITE", site.file(""));
+  Cluster cluster(2, {"--election-ms", "50"});
+  const int port = cluster.page(1);
+
+  Viewer page(port, "GET /");
+  CHECK(page.head.find("default-src 'none'") != std::string::npos);
+  CHECK(page.head.find("connect-src 'self' http://127.0.0.1:*/live;") != std::string::npos);
+  CHECK(page.head.find("frame-ancestors 'none'") != std::string::npos);
+  page.line_with({"<html data-live", "connect-src 'self' http://127.0.0.1:*/live;"});
+  CHECK(http(port, "GET /main.js") == "200 // main\n");
+  CHECK(http(port, "HEAD /live") == "200 ");
+  CHECK(http(port, "GET /../index.html").starts_with("404"));
+  for (const char* path : {" /", " /live", " /main.js"}) {
+    CHECK(Viewer(port, concat("GET", path), "", "rebound.test").status() == "403");
+    for (const char* method : {"PUT", "POST", "DELETE", "OPTIONS"})
+      CHECK(http(port, concat(method, path)).starts_with("405"));
+  }
+  await_write(cluster.port(1), "a.js", "1");
+  CHECK(http(port, "GET /keys/a.js") == "200 1");
+
+  // The other server admits this server's page once that page is watching, and no other.
+  const std::string origin = concat("http://127.0.0.1:", port), from_page = "Origin: " + origin + "\r\n";
+  CHECK(Viewer(cluster.page(2), "GET /live", from_page).status() == "403");
+  Viewer(port, "GET /live?status").line_with({"status", concat("\"page\":", cluster.page(2))});
+  CHECK(Viewer(cluster.page(2), "GET /live", "Origin: http://other.test\r\n").status() == "403");
+  CHECK(Viewer(cluster.page(2), "GET /live", "Sec-Fetch-Mode: no-cors\r\n").status() == "403");
+  cluster.kill(1);
+  Viewer moved(cluster.page(2), "GET /live?continue", from_page);
+  CHECK(moved.head.find("Access-Control-Allow-Origin: " + origin + "\r\n") != std::string::npos);
+  CHECK(moved.line_with({"{"}).find(R"("k":"gap")") != std::string::npos);
+  moved.line_with({R"("s":1)", "unreachable"});
+
+  std::vector<std::unique_ptr<Viewer>> others;
+  for (int i = 0; i < 3; ++i) others.push_back(std::make_unique<Viewer>(cluster.page(2)));
+  CHECK(Viewer(cluster.page(2)).status() == "503");
+  others.clear();
+  CHECK(eventually([&] { return Viewer(cluster.page(2)).status() == "200"; }));
+}
+
+TEST_CASE("live: a viewer that stops reading holds up no write, and later gets a gap and the state") {
+  const Scratch no_site;
+  const Variable chosen("PAXOSCOPE_SITE", no_site.file(""));
+  Cluster cluster(1, {"--election-ms", "50"});
+  CHECK(http(cluster.page(1), "GET /").find("PAXOSCOPE_SITE") != std::string::npos);
+  await_write(cluster.port(1), "x", "1");
+  Viewer viewer(cluster.page(1));
+  viewer.line_with({"x=1"});
+
+  // About 9 MB of events, which is more than all queues on the way hold.
+  constexpr int kBatches = 30, kBatch = 1'000;
+  const std::string key(40, 'k');
+  std::string batch;
+  for (int i = 0; i < kBatch; ++i) batch += resp::command(std::vector<std::string_view>{"GET", key});
+  RedisClient client(cluster.port(1));
+  int answered = 0;
+  for (int i = 0; i < kBatches; ++i) {
+    client.send(batch);
+    for (int j = 0; j < kBatch; ++j) answered += client.reply() == "(none)";
+  }
+  CHECK(answered == kBatches * kBatch);
+  await_write(cluster.port(1), "y", "2");
+  viewer.line_with({R"("k":"gap")"});
+  viewer.line_with({R"("k":"state")", R"("role":"leader")", "x=1", "y=2"});
+}
+
+TEST_CASE("live: watch needs a certificate of the cluster's authority") {
+  const Scratch scratch;
+  for (const char* authority : {"own", "other"})
+    REQUIRE(Process({"certificates", scratch.file(authority), "127.0.0.1", "--client", "app"}).wait() == 0);
+  Cluster cluster(1, {"--tls", scratch.file("own/127.0.0.1")});
+  const std::string trace = scratch.file("trace.jsonl"), peer = std::to_string(cluster.port_for_servers(1));
+  std::filesystem::copy(scratch.file("own/ca.pem"), scratch.file("other/app/ca.pem"),
+                        std::filesystem::copy_options::overwrite_existing);
+  CHECK(Process({"watch", "--peers", peer, "--save", trace}).wait() == 2);
+  CHECK(Process({"watch", "--peers", peer, "--save", trace, "--tls", scratch.file("other/app")}).wait() == 2);
+  CHECK(!std::filesystem::exists(trace));
+  Process watch({"watch", "--peers", peer, "--save", trace, "--tls", scratch.file("own/app")});
+  await_text(trace, R"("k":"state")");
+  CHECK(watch.end(SIGINT) == 0);
+  Viewer(cluster.page(1)).line_with({R"("k":"state")"});
+
+  Process remote({"watch", "--peers", "server.test:7101"}, true);
+  CHECK(remote.line().find("use --tls") != std::string::npos);
+  Process exposed({"watch", "--peers", peer, "--page", "server.test:9099"}, true);
+  CHECK(exposed.line().find("must be a loopback address") != std::string::npos);
+}
+
+TEST_CASE("live: cluster outlives a killed server, restarts it, and cleans up") {
+  const Scratch temporary;
+  const Variable chosen("TMPDIR", temporary.file(""));
+  // Ports 1000 and 2000 above these lie between the blocks of free_ports() and the ephemeral ports.
+  const int port = 29'300 + ::getpid() % 200 * 4;
+  Process cluster({"cluster", "--port", std::to_string(port)}, true);
+  const auto process_id = [&](const std::string& server) {
+    const std::string line = cluster.line_with(server + ": process ");
+    REQUIRE(!line.empty());
+    return std::stoi(line.substr(line.find("process ") + 8));
+  };
+  const pid_t first = process_id("(A)"), second = process_id("(B)");
+  CHECK(cluster.line_with("Live view").find(concat("http://127.0.0.1:", port + 1'999, "/")) !=
+        std::string::npos);
+  Process again({"cluster", "--port", std::to_string(port)}, true);
+  CHECK(again.line().find("--port") != std::string::npos);
+  CHECK(again.wait() == 2);
+
+  Viewer viewer(port + 1'999);
+  viewer.line_with({R"("s":1,)", R"("k":"state")"});
+  ::kill(first, SIGKILL);
+  CHECK(!cluster.line_with("(A) was killed by signal 9").empty());
+  await_write(port + 1'001, "x", "1");
+  cluster.signal(SIGUSR1);
+  const pid_t restarted = process_id("(A)");
+  viewer.line_with({R"("s":1,)", R"("k":"start")"});
+  viewer.line_with({R"("s":1,)", "x=1"});
+  check_order(viewer.text);
+
+  CHECK(cluster.end(SIGINT) == 0);
+  CHECK(::kill(second, 0) != 0);
+  CHECK(::kill(restarted, 0) != 0);
+  CHECK(std::filesystem::is_empty(temporary.file("")));
+}
+
+}  // namespace paxoscope::test::live_view_test
+
+#endif
