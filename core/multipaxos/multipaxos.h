@@ -156,6 +156,9 @@ class MultiPaxos {
   void settle_reads();
 
   bool leads() const { return role_ == Role::leader; }
+  const char* role_name() const {
+    return leads() ? "leader" : role_ == Role::candidate ? "candidate" : "follower";
+  }
   ServerId leader() const { return role_ == Role::follower ? heard_.server : config_.id; }
   void send(ServerId to, Body<T> body, uint64_t write = 0) {
     outbox_.send_after(write, {config_.id, to, std::move(body)});

@@ -11,7 +11,8 @@ void MultiPaxos<T>::hear(const Ballot& ballot) {
   if (ballot.server == config_.id) return;
   PAXO_LINE(lines_, "hear.on", "{}", ballot);
   if (PAXO_IF(lines_, "hear.lower", ballot < heard_, "{} < {}", ballot, heard_)) return;
-  const bool follows = PAXO_IF(lines_, "hear.follow", role_ == Role::follower || ballot > ballot_, "");
+  const bool follows = PAXO_IF(lines_, "hear.follow", role_ == Role::follower || ballot > ballot_,
+                               "{}, {} > {}", role_name(), ballot, ballot_);
   PAXO_LINE(lines_, "hear.leader", "{} → {}", heard_, ballot);
   if (follows)
     follow(ballot);
@@ -96,7 +97,9 @@ void MultiPaxos<T>::beat() {
 template <class T>
 void MultiPaxos<T>::handle_promise(ServerId from, const Promise<T>& promise) {
   PAXO_LINE(lines_, "promise.on", "{}, length {}", promise.ballot, promise.report.slots.size());
-  if (PAXO_IF(lines_, "promise.stale", role_ != Role::candidate || promise.ballot != ballot_, "")) return;
+  if (PAXO_IF(lines_, "promise.stale", role_ != Role::candidate || promise.ballot != ballot_, "{}, {} ≠ {}",
+              role_name(), promise.ballot, ballot_))
+    return;
   PAXO_LINE(lines_, "promise.adopt", "");
   const Report<T>& told = promise.report;
   adopt(told);
@@ -145,7 +148,8 @@ void MultiPaxos<T>::lead() {
 template <class T>
 void MultiPaxos<T>::handle_refused(const Refused& refused) {
   PAXO_LINE(lines_, "refused.on", "{}, {}", refused.ballot, refused.promised);
-  if (PAXO_IF(lines_, "refused.stale", role_ == Role::follower || refused.ballot != ballot_, "") ||
+  if (PAXO_IF(lines_, "refused.stale", role_ == Role::follower || refused.ballot != ballot_, "{}, {} ≠ {}",
+              role_name(), refused.ballot, ballot_) ||
       refused.promised <= ballot_)
     return;
   PAXO_LINE(lines_, "refused.follow", "\n{} → {}", heard_, std::max(heard_, refused.promised));

@@ -22,8 +22,8 @@ void MultiPaxos<T>::believe(ServerId from, const Ballot& ballot, LogIndex decide
     decide(next);
   }
   settle_reads();
-  if (!PAXO_IF(lines_, "learn.missing", this->decided() < decided && now_ >= learn_at_, "{} < {}",
-               this->decided(), decided))
+  if (!PAXO_IF(lines_, "learn.missing", this->decided() < decided && now_ >= learn_at_, "{} < {}\n{}",
+               this->decided(), decided, now_ >= learn_at_))
     return;
   learn_at_ = now_ + config_.resend_ticks;
   note(Rule::M4, "{s} requests slots {1} to {2} from {0}: they are decided, but it has not accepted them in ballot {3}",

@@ -96,7 +96,7 @@ template <class T>
 void MultiPaxos<T>::handle_accepted(ServerId from, const Accepted& accepted) {
   PAXO_LINE(lines_, "accepted.on", "{}, {}", accepted.ballot, accepted.slot);
   if (PAXO_IF(lines_, "accepted.stale", !leads() || accepted.ballot != ballot_ || accepted.slot <= decided(),
-              "\n{} ≤ {}", accepted.slot, decided()))
+              "{}, {} ≠ {}\n{} ≤ {}", role_name(), accepted.ballot, ballot_, accepted.slot, decided()))
     return;
   if (accepted.slot > decided() + answers_.size()) return;
   answers_[accepted.slot - decided() - 1].by |= server_bit(from);

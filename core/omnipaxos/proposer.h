@@ -129,7 +129,8 @@ class Proposer {
       if (earlier.settled) continue;
       PAXO_LINE(lines_, "settle.earlier", "{}", earlier.entry);
       if (PAXO_RULE(lines_, "settle.newer", on(switches, Switch::F4_tag),
-                    !earlier.tag || earlier.tag > run.start.tag, "\n{} > {}", earlier.tag, run.start.tag))
+                    !earlier.tag || earlier.tag > run.start.tag, "{}\n{} > {}", earlier.tag, earlier.tag,
+                    run.start.tag))
         continue;
       PAXO_LINE(lines_, "settle.cancel", "");
       cancel(counter, CancelReason::overtaken, run.start.tag);
@@ -146,7 +147,7 @@ class Proposer {
       if (waiting.settled) continue;
       PAXO_LINE(lines_, "missing.each", "{}", waiting.entry);
       if (PAXO_IF(lines_, "missing.absent", waiting.tag && waiting.tag < ballot && waiting.index == 0,
-                  "{} < {}", waiting.tag, ballot))
+                  "{} < {}, {}", waiting.tag, ballot, waiting.index == 0 ? "missing" : "in log"))
         cancel(counter, CancelReason::sync_decided, ballot);
     }
     drop_settled();

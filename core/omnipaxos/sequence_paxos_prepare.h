@@ -73,8 +73,9 @@ void SequencePaxos<T, State>::lead_without_prepare() {
 template <class T, PaxosState State>
 void SequencePaxos<T, State>::lead(const Ballot& ballot) {
   PAXO_LINE(lines_, "lead.on", "{}", ballot);
-  if (PAXO_IF(lines_, "lead.other", ballot.server != config_.pid || ballot <= values().promised, "{}, {}",
-              ballot, values().promised))
+  if (PAXO_IF(lines_, "lead.other", ballot.server != config_.pid || ballot <= values().promised,
+              "{} ≠ {}, {} ≤ {}", line_server(ballot.server), line_server(config_.pid), ballot,
+              values().promised))
     return;
   PAXO_LINE(lines_, "lead.state", "");
   PAXO_LINE(lines_, "lead.promise", "{} → {}", values().promised, ballot);
@@ -200,8 +201,8 @@ template <class T, PaxosState State>
 void SequencePaxos<T, State>::handle_promise(ServerId from, const Promise<T>& m) {
   PAXO_LINE(lines_, "promise.on", "{}, {}.{}, {}\n{}, {}, length {}", m.ballot, m.session.incarnation,
             m.session.counter, m.accepted, m.length, m.decided, m.suffix.size());
-  if (PAXO_IF(lines_, "promise.stale", !leading_ || m.ballot != leader_.ballot, "{} ≠ {}", m.ballot,
-              leader_.ballot))
+  if (PAXO_IF(lines_, "promise.stale", !leading_ || m.ballot != leader_.ballot, "{}, {} ≠ {}", role_name(),
+              m.ballot, leader_.ballot))
     return;
   Follower* follower = leader_.find(from);
   if (follower == nullptr) return;
@@ -313,8 +314,8 @@ void SequencePaxos<T, State>::adopt() {
 template <class T, PaxosState State>
 void SequencePaxos<T, State>::handle_prepare_request(ServerId from, const PrepareRequest& m) {
   PAXO_LINE(lines_, "request.on", "{}", m.promised);
-  if (PAXO_IF(lines_, "request.follower", !leading_ || m.promised > leader_.ballot, "{} > {}", m.promised,
-              leader_.ballot))
+  if (PAXO_IF(lines_, "request.follower", !leading_ || m.promised > leader_.ballot, "{}, {} > {}",
+              role_name(), m.promised, leader_.ballot))
     return;
   Follower* follower = leader_.find(from);
   if (follower == nullptr) return;

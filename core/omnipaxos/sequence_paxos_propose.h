@@ -10,8 +10,8 @@ uint64_t SequencePaxos<T, State>::propose(const T& entry) {
   PAXO_LINE(lines_, "propose.on", "{}", entry);
   PAXO_LINE(lines_, "propose.shadow", "{}, {}\n{}", line_server(config_.pid), proposer_.incarnation(),
             proposer_.end_counter());
-  if (PAXO_IF(lines_, "propose.pending", !leading_ || phase_ != Phase::accept || stopped(), "{}, {}",
-              leading_ ? "leader" : "follower", phase_name(phase_)))
+  if (PAXO_IF(lines_, "propose.pending", !leading_ || phase_ != Phase::accept || stopped(), "{}, {}\n{}",
+              role_name(), phase_name(phase_), stopped()))
     return proposer_.add(entry);
   if (offered_tag_ != leader_.ballot || offered_to_ != proposer_.end_counter()) append_own();
   const LogIndex index = storage_.log.length() + 1;
@@ -77,8 +77,8 @@ template <class T, PaxosState State>
 void SequencePaxos<T, State>::handle_forward(ServerId from, const Forward<T>& m) {
   PAXO_LINE(lines_, "forward.on", "{}, {}, {}, length {}", m.tag, line_server(m.proposer), m.counter,
             m.entries.size());
-  if (PAXO_IF(lines_, "forward.follower", !leading_ || m.tag > leader_.ballot, "{} > {}", m.tag,
-              leader_.ballot))
+  if (PAXO_IF(lines_, "forward.follower", !leading_ || m.tag > leader_.ballot, "{}, {} > {}", role_name(),
+              m.tag, leader_.ballot))
     return;
   if (PAXO_RULE(lines_, "forward.old", on(Switch::F1_tag), m.tag < leader_.ballot, "{} < {}", m.tag,
                 leader_.ballot)) {

@@ -172,9 +172,11 @@ void QuorumRegister<V, K, StateType, Observer>::handle_store_answer(const Messag
   const uint32_t answers = operation->answers;
   const bool too_few = answers < config_.to_write();
   PAXO_LINE(lines_, "stored.count", "{}", answers);
-  if (PAXO_IF(lines_, "stored.read", !writes && too_few, "\n{} < {}", answers, config_.to_write())) return;
-  if (PAXO_RULE(lines_, "stored.quorum", on(Switch::A2_majority), writes && too_few, "\n{} < {}", answers,
-                config_.to_write()))
+  if (PAXO_IF(lines_, "stored.read", !writes && too_few, "{}\n{} < {}", writes ? "write" : "read", answers,
+              config_.to_write()))
+    return;
+  if (PAXO_RULE(lines_, "stored.quorum", on(Switch::A2_majority), writes && too_few, "{}\n{} < {}",
+                writes ? "write" : "read", answers, config_.to_write()))
     return;
   PAXO_LINE(lines_, "stored.answer", "{}", traced_value(operation->written.value));
   note(Rule::A4, "{s} has stored timestamp {0} on a quorum of {1}: every later read quorum will see it",

@@ -135,6 +135,9 @@ class Vr {
   void forget_what_was_not_kept();
   void enter_without_log(View view);
 
+  const char* status_name() const {
+    return status_ == Status::normal ? "normal" : status_ == Status::changing ? "view-change" : "recovering";
+  }
   uint32_t majority() const { return count_of(config_.members) / 2 + 1; }
   void wait_for_word() { silent_at_ = leads() || status_ == Status::recovering ? kNever : now_ + config_.silence_ticks; }
   void send(ServerId to, Body body, uint64_t write = 0);

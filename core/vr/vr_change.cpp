@@ -45,13 +45,13 @@ void Vr::handle_start_view_change(ServerId from, const StartViewChange& change) 
   PAXO_LINE(lines_, "vote.on", "{}", change.view);
   if (PAXO_IF(lines_, "vote.newer", change.view > values().view, "{} > {}", change.view, values().view))
     change_to(change.view);
-  if (PAXO_IF(lines_, "vote.stale", change.view != values().view || status_ != Status::changing, "{} ≠ {}",
-              change.view, values().view))
+  if (PAXO_IF(lines_, "vote.stale", change.view != values().view || status_ != Status::changing,
+              "{} ≠ {}\n{}", change.view, values().view, status_name()))
     return;
   asked_by_ |= server_bit(from);
   PAXO_LINE(lines_, "vote.count", "{}", line_servers(asked_by_));
-  if (!PAXO_IF(lines_, "vote.quorum", count_of(asked_by_) >= majority() && !told_primary_, "{} ≥ {}",
-               count_of(asked_by_), majority()))
+  if (!PAXO_IF(lines_, "vote.quorum", count_of(asked_by_) >= majority() && !told_primary_, "{} ≥ {}{}",
+               count_of(asked_by_), majority(), told_primary_ ? ", again" : ""))
     return;
   PAXO_LINE(lines_, "vote.send", "{}, {}\n{}, length {}", values().view, values().last_normal,
             values().commit, log().length());
@@ -76,7 +76,7 @@ void Vr::handle_do_view_change(ServerId from, const DoViewChange& told) {
   told_.push_back({from, told});
   PAXO_LINE(lines_, "collect.keep", "{}", line_servers(told_by()));
   if (!PAXO_IF(lines_, "collect.quorum", told_.size() < majority() || !contains(told_by(), config_.id),
-               "{} < {}", told_.size(), majority()))
+               "{} < {}, {}", told_.size(), majority(), line_servers(told_by())))
     start_view();
 }
 
@@ -110,7 +110,8 @@ void Vr::handle_start_view(const StartView& start) {
   PAXO_LINE(lines_, "start.on", "{}, {}, length {}", start.view, start.commit, start.log.length());
   if (PAXO_IF(lines_, "start.old", start.view < values().view, "{} < {}", start.view, values().view)) return;
   const bool entered = start.view == values().view && status_ != Status::changing;
-  if (PAXO_RULE(lines_, "start.late", on(Switch::V5_late), entered, "{} = {}", start.view, values().view))
+  if (PAXO_RULE(lines_, "start.late", on(Switch::V5_late), entered, "{} = {}, {}", start.view, values().view,
+                status_name()))
     return;
   PAXO_LINE(lines_, "start.enter", "");
   enter(start.view, start.log, start.commit);

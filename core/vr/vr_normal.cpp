@@ -49,8 +49,7 @@ bool Vr::take_request(const Request& request) {
     return false;
   if (PAXO_RULE(lines_, "request.prepared", on(Switch::V9_prepared), known, "")) return false;
   const uint64_t expected = (newest.incarnation == origin.incarnation ? newest.number : 0) + 1;
-  if (PAXO_IF(lines_, "request.early", !known && origin.number != expected, "{} ≠ {}", origin.number,
-              expected)) {
+  if (PAXO_IF(lines_, "request.early", !known && origin.number != expected, "")) {
     const auto same = [&](const Request& other) { return other.origin == origin; };
     if (early_.size() < kMostRequests && std::none_of(early_.begin(), early_.end(), same)) early_.push_back(request);
     return false;
@@ -75,9 +74,10 @@ void Vr::handle_prepare(ServerId from, const Prepare& prepare) {
   const bool leaving = status_ == Status::changing && prepare.view == values().last_normal;
   PAXO_LINE(lines_, "prepare.on", "{}, {}, {}, {}", prepare.view, prepare.number, prepare.operation.value,
             prepare.commit);
-  if (PAXO_RULE(lines_, "prepare.leaving", on(Switch::V1_status), leaving, "\n{} = {}", prepare.view,
-                values().last_normal) ||
-      PAXO_IF(lines_, "prepare.other", !here && !leaving, "{}, {}", prepare.view, values().view))
+  if (PAXO_RULE(lines_, "prepare.leaving", on(Switch::V1_status), leaving, "{}\n{} = {}", status_name(),
+                prepare.view, values().last_normal) ||
+      PAXO_IF(lines_, "prepare.other", !here && !leaving, "{} ≠ {}\n{}", prepare.view, values().view,
+              status_name()))
     return hear(from, prepare.view, prepare.commit);
   if (PAXO_IF(lines_, "prepare.next", prepare.number == log().length() + 1, "{} = {}", prepare.number,
               log().length() + 1)) {
@@ -99,7 +99,8 @@ void Vr::handle_prepare(ServerId from, const Prepare& prepare) {
 /// V2. The primary is one of them.
 void Vr::handle_prepare_ok(ServerId from, const PrepareOk& ok) {
   PAXO_LINE(lines_, "ok.on", "{}, {}", ok.view, ok.number);
-  if (PAXO_IF(lines_, "ok.stale", !leads() || ok.view != values().view, "\n{} ≠ {}", ok.view, values().view))
+  if (PAXO_IF(lines_, "ok.stale", !leads() || ok.view != values().view, "{}\n{} ≠ {}",
+              leads() ? "primary" : "not primary", ok.view, values().view))
     return;
   PAXO_LINE(lines_, "ok.keep", "{}: {} → {}", line_server(from), acknowledged(from),
             std::max(acknowledged(from), ok.number));
@@ -123,8 +124,8 @@ void Vr::hear(ServerId from, View view, LogIndex commit) {
   if (PAXO_IF(lines_, "hear.old", view < values().view, "{} < {}", view, values().view)) return;
   PAXO_LINE(lines_, "hear.timer", "");
   wait_for_word();
-  if (PAXO_IF(lines_, "hear.newer", view > values().view || status_ != Status::normal, "{} > {}", view,
-              values().view))
+  if (PAXO_IF(lines_, "hear.newer", view > values().view || status_ != Status::normal, "{} > {}, {}", view,
+              values().view, status_name()))
     return ask_for_state(from, view);
   PAXO_LINE(lines_, "hear.commit", "{} → {}", values().commit,
             std::max(values().commit, std::min(commit, log().length())));

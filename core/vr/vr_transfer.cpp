@@ -113,7 +113,7 @@ void Vr::handle_new_state(const NewState& state) {
   PAXO_LINE(lines_, "new-state.on", "{}, {}, {}, length {}", state.view, state.after, state.commit,
             state.operations.size());
   if (PAXO_IF(lines_, "new-state.stale", state.view < values().view || (!newer && status_ != Status::normal),
-              "{} < {}", state.view, values().view))
+              "{} < {}, {}", state.view, values().view, status_name()))
     return;
   ask_at_ = now_;
   Log log = storage_.log;

@@ -20,12 +20,12 @@ qc ← true                                    @ else
 leader ← max(leader, promisedRnd)            @ round.promised P9.promise "would have moved up to the promised ballot"
 leader ← max(leader, refusedRnd)             @ round.refused P9
 ignore which leader the peers follow         @ round.gossip B5.gossip "would have ignored a peer's leader"
-# Elect the highest candidate
+# Ballots compare by (n, priority, server)
 top ← highest ballot with qc = true          @ round.top B2
 if top = none or top < leader:               @ round.lost B3
   if withdrawn or (calmTakeover and          @ round.wait B2
       a peer hears the leader): return
-  ballot ← (leader.n + 1, self)              @ round.raise B3.raise "would have taken over"
+  ballot ← (leader.n + 1, priority, self)    @ round.raise B3.raise "would have taken over"
   leader ← ballot; Elected(leader)           @ round.take-over B3
 else if top > leader:                        @ round.higher B4
   leader ← top; Elected(leader)              @ round.elect B4
@@ -327,7 +327,7 @@ incarnation ← incarnation + 1                @ restart.incarnation F7
 session ← (incarnation, 0)                   @ restart.session P2.incarnation "would have started a new range of sessions"
 state ← (follower, recover)                  @ restart.state P10
 send PrepareRequest(promisedRnd) to all      @ restart.request P10
-ballot ← (0, self); leader ← promisedRnd     @ restart.ballot P10
+ballot.n ← 0; leader ← promisedRnd           @ restart.ballot P10
 never reuse a designated leader's ballot     @ restart.designated C6.once "would have stayed a follower"
 # Messages on the link may have been lost
 on reconnection to peer p:                   @ reconnect.on P10
