@@ -1,6 +1,8 @@
 #include "scenarios/trace/etcd_events.h"
 
 #include <algorithm>
+#include <charconv>
+#include <ctime>
 
 #include "base/text.h"
 #include "scenarios/trace/line_decoder.h"
@@ -15,6 +17,36 @@ constexpr TimeUs kEtcdLossUs = 100'000;
 
 Epoch etcd_term(uint64_t term) {
   return {.number = term, .is_term = term != 0};
+}
+
+/// Reads zap's `ts`: seconds since 1970, or ISO 8601 text such as 2024-04-05T15:08:49.602+02:00.
+std::optional<TimeUs> zap_time(const JsonValue& value) {
+  if (const auto number = value.scaled(1e6, kMaxTraceTimeUs)) return number;
+  const std::string_view text = value.text;
+  const auto digits = [](std::string_view part) {
+    int number = 0;
+    return std::from_chars(part.data(), part.data() + part.size(), number).ptr == part.data() + part.size()
+               ? number
+               : -1;
+  };
+  if (text.size() < 20 || text[10] != 'T') return {};
+  std::tm time = {};
+  time.tm_year = digits(text.substr(0, 4)) - 1900;
+  time.tm_mon = digits(text.substr(5, 2)) - 1;
+  time.tm_mday = digits(text.substr(8, 2));
+  time.tm_hour = digits(text.substr(11, 2));
+  time.tm_min = digits(text.substr(14, 2));
+  time.tm_sec = digits(text.substr(17, 2));
+  const size_t zone = text.find_first_of("Z+-", 19);
+  if (zone == std::string_view::npos || time.tm_year < 70 || time.tm_year > 300) return {};
+  const int micros =
+      digits((std::string(text.substr(19, zone - 19)) + (zone == 19 ? ".000000" : "000000")).substr(1, 6));
+  const int zone_minutes =
+      text[zone] == 'Z' ? 0 : digits(text.substr(zone + 1, 2)) * 60 + digits(text.substr(text.size() - 2));
+  if (std::min({time.tm_mon, time.tm_mday, time.tm_hour, time.tm_min, time.tm_sec, micros, zone_minutes}) < 0)
+    return {};
+  const TimeUs seconds = TimeUs{::timegm(&time)} + TimeUs{text[zone] == '-' ? 60 : -60} * zone_minutes;
+  return seconds * 1'000'000 + micros;
 }
 
 class EtcdConverter {
@@ -188,10 +220,12 @@ Result<EtcdEvent> decode_etcd_event(const JsonValue& json, TimeUs earliest_us, T
   const JsonValue &body = json["event"], &state = body["state"], &message = body["msg"];
   const std::string_view role = body["role"].text;
   EtcdEvent event;
-  const auto utc_us = json["ts"].scaled(1e6, kMaxTraceTimeUs);
+  const auto utc_us = zap_time(json["ts"]);
+  if (json["ts"].given() && !utc_us)
+    return fail("'ts' must be seconds since 1970 or an ISO 8601 time, not " + quote(json["ts"].text));
   event.is_utc = utc_us.has_value();
   event.time_us =
-      std::max(earliest_us, utc_us.value_or(json["time_us"].scaled(1, kMaxTraceTimeUs).value_or(0)));
+      std::max(earliest_us, utc_us.value_or(static_cast<TimeUs>(number(json["time_us"], kMaxTraceTimeUs))));
   event.name = intern_json(texts, body["name"]);
   event.node = number(body["nid"], UINT64_MAX);
   event.state = {role == "StateLeader"         ? Role::leader

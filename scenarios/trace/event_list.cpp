@@ -28,7 +28,7 @@ void read_delivery_title(std::string_view title, TextPool& texts, TraceLine& lin
 }  // namespace
 
 bool EventListReader::recognizes(const JsonValue& json) {
-  return json["event"].type == JsonType::number && json["time_us"].given() && json["kind"].given();
+  return json["event"].present() && json["time_us"].given() && json["kind"].given();
 }
 
 Result<void> EventListReader::add(const JsonValue& json, uint32_t file, uint32_t file_line) {

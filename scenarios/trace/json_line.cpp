@@ -80,6 +80,7 @@ Result<const JsonValue*> JsonLineParser::parse(std::string_view line) {
   if (!line_.substr(position_).starts_with('{')) return fail("expected one JSON object per line");
   if (parse_value({}, 0) && position_ == line_.size()) return values_.data();
   if (position_ >= line_.size()) return fail("the line ends before its JSON object does");
+  if (line_[position_ - 1] == '\r') return fail("lines must end with LF or CRLF, not with CR alone");
   return fail(concat("invalid JSON at column ", position_ + 1, ": ", quote(line_.substr(position_, 16))));
 }
 

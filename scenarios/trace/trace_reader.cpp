@@ -145,9 +145,12 @@ Result<void> TraceReader::read_file(std::string_view text, std::vector<TracePart
     return fail(file_names_.back() + " is not UTF-8 text; if it is UTF-16, save it as UTF-8");
   if (text.starts_with("\x1F\x8B"))
     return fail(file_names_.back() + " is compressed; unpack it with gunzip first");
-  return fail(file_names_.back() +
-              " is not a trace: expected one JSON object per line, beginning with a header such as "
-              "{\"trace\":1} or with an etcd/raft event");
+  auto parsed = for_each_object(text.substr(0, text.find('\n', text.find_first_not_of(" \t\r\n"))), false,
+                                [](const JsonValue&) { return Result<void>(); });
+  if (!parsed) return parsed;
+  return fail(
+      file_names_.back() +
+      R"( is not a trace: it must begin with a header such as {"trace":1}, or with an etcd/raft event)");
 }
 
 Result<void> TraceReader::read_more(std::string_view text, std::vector<TracePart>& parts) {

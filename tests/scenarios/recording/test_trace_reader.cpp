@@ -133,7 +133,9 @@ TEST_SUITE("trace reader") {
   TEST_CASE("a malformed or oversized trace gets an error that names the line") {
     const std::string header = jsonl({"{'trace':1}"});
     CHECK(error_of("") == "a.jsonl is empty");
-    CHECK(error_of("hello").starts_with("a.jsonl is not a trace"));
+    CHECK(error_of("\nhello") == "a.jsonl:2: expected one JSON object per line");
+    CHECK(error_of("{}").starts_with("a.jsonl is not a trace"));
+    CHECK(error_of("{\"trace\":1}\r{}\r") == "a.jsonl:1: lines must end with LF or CRLF, not with CR alone");
     CHECK(error_of(jsonl({"{'trace':2}"})) ==
           "a.jsonl:1: trace format '2' is not supported; this program reads version 1");
     CHECK(
@@ -182,6 +184,16 @@ TEST_SUITE("trace reader") {
     CHECK(kind_of_file("broken.toml", "?") == FileKind::scenario);
     CHECK(kind_of_file("mine.txt", "# mine\ntitle = \"t\"\n") == FileKind::scenario);
     CHECK(kind_of_file("h.jsonl", jsonl({"{'process':0,'type':'invoke','f':'read'}"})) == FileKind::history);
+  }
+
+  TEST_CASE("etcd's timestamps may be numbers or ISO 8601 text") {
+    const auto at = [](const std::string& time) {
+      return jsonl({"{'ts':" + time + ",'event':{'name':'Ready','nid':'1','state':{'term':1}}}"});
+    };
+    for (const char* time : {"1700000000.25", "'2023-11-14T22:13:20.25Z'",
+                             "'2023-11-14T23:43:20.250000999+01:30'", "'2023-11-14T17:13:20.250-0500'"})
+      CHECK(open_traces({at(time)})->start_utc_us() == 1'700'000'000'250'000);
+    CHECK(error_of(at("'yesterday'")).starts_with("a.jsonl:1: 'ts' must be"));
   }
 
   TEST_CASE("etcd's events open among its other log lines, with a real cluster's ids") {
