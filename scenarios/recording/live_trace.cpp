@@ -27,10 +27,13 @@ std::string epoch_json(const Epoch& epoch) {
 }
 
 /// Returns the keys `promises` and `acks` for the replies that a protocol sends only after a disk write.
-std::string persistence_claim(const MessageView& message) {
+std::string persistence_claim(const MessageView& message, const ProtocolTraits& traits) {
   if (message.family != MessageFamily::reply || !message.epoch) return {};
   const std::string& name = message.name;
   if (name == "RequestVote reply" || name == "Promise") return ",\"promises\":" + epoch_json(message.epoch);
+  if (name == "Yes")
+    return concat(",\"acks\":", message.epoch.number);  // A transaction's number is its index.
+  if (name == "Accepted" && traits.decides_one_value) return ",\"acks\":1";
   if (name != "AppendEntries reply" && name != "Accepted" && name != "PrepareOk") return {};
   const bool is_index =
       !message.value.empty() && message.value.find_first_not_of("0123456789") == std::string::npos;
@@ -241,7 +244,7 @@ void LiveTraceWriter::write_messages(const Run& run, const World& world) {
       if (!message.value.empty()) rest += ",\"value\":" + json_string_literal(message.value);
       // A copy that an action makes of a message in flight was not sent by the server.
       const bool by_server = world.touched() == arrow.from;
-      if (by_server && world.traits().keeps_disks) rest += persistence_claim(message);
+      if (by_server && world.traits().keeps_disks) rest += persistence_claim(message, world.traits());
     }
     const bool lost = arrow.fate != MessageFate::flying && arrow.end_event == run.event();
     write_line(arrow.from, "send", rest);

@@ -138,7 +138,7 @@ EventView describe_recorded_event(const EventStore& store, uint64_t number) {
   event.server = origin.server;
   event.message_id = origin.message_id;
   event.heartbeat = number != 0 && !store.meets(StepUnit::change, number);
-  event.title = store.title(number);
+  event.title = without_markup(store.title(number));
   event.subtitle = "Recorded run: each server is shown as last reported";
   if (const ArrowRecord* arrow = timeline.arrow(origin.message_id);
       arrow != nullptr && arrow->sent_event < number) {
@@ -162,6 +162,7 @@ void describe_recorded_links(const EventStore& store, uint64_t event, Observatio
       if (from.id == to.id) continue;
       LinkView& link = seen.links.emplace_back(
           LinkView{from.id, to.id, store.timeline().link_is_up(from.id, to.id, event)});
+      link.latency_us = store.timeline().timeline().longest_flight_us;  // No message counts as delayed.
       link.in_use =
           std::any_of(seen.messages.begin(), seen.messages.end(), [&link](const MessageView& message) {
             return message.from == link.from && message.to == link.to &&

@@ -66,7 +66,9 @@ Result<std::unique_ptr<Recording>> Recording::open(std::span<const NamedText> fi
   std::string names;
   for (const NamedText& file : files) names += concat(names.empty() ? "" : ", ", plain_line(file.name));
   if (scenario.title.empty()) scenario.title = files.size() == 1 ? names : concat(files.size(), " traces");
-  scenario.summary = concat("Recorded in ", names, ".");
+  scenario.title = traces::without_markup(scenario.title);
+  scenario.summary = traces::without_markup(
+      concat("Recorded in ", names, ". Each server is shown as it last reported itself."));
   scenario.protocols = {own->store.protocol()};
   scenario.duration_us = own->store.timeline().timeline().last_time_us;
   return std::unique_ptr<Recording>(new Recording(std::move(own)));

@@ -269,8 +269,8 @@ void App::load(std::unique_ptr<Run> run) {
 
 void App::load_source(std::unique_ptr<RunSource> source) {
   load(nullptr);
+  show(lab_);  // First, because changing the screen dismisses notices.
   lab_.show_source(std::move(source));
-  show(lab_);
 }
 
 void App::show_fixed(Fixed fixed) {

@@ -164,6 +164,21 @@ TEST_SUITE("simulated traces") {
     for (const char* id : {"persisted-first", "decided-agree", "linearizable"}) CHECK(flagged[id] > 0);
   }
 
+  TEST_CASE("replies before their disk writes are flagged, and so are the two leaders that follow") {
+    Scenario scenario = scenario_in("scenarios/vote-lost.toml");
+    scenario.switches_off = {"R1.durable"};
+    const auto run = run_of(scenario);
+    const auto recording = open_traces({play_and_trace(*run, 300)});
+    REQUIRE(recording->all_violations().size() >= 2);
+    CHECK(recording->all_violations()[0].check == "persisted-first");
+    CHECK(recording->all_violations()[1].check == "one-leader");
+    CHECK(recording->all_violations()[1].events == run->violations().at(0).events);
+    for (const std::string name : {"R4.durable", "T1.durable"}) {
+      const auto broken = run_of(scenario_in("scenarios/broken/" + name + ".toml"));
+      CHECK(findings(*open_traces({play_and_trace(*broken, 300)})).starts_with("persisted-first"));
+    }
+  }
+
   TEST_CASE("a trace with explanations has the run's titles and notes") {
     const auto run = run_of(scenario_in("scenarios/split-vote.toml"));
     run->seek(120);

@@ -35,10 +35,11 @@ TEST_CASE("recording: the lab shows a trace with its findings, and without the s
        {"Inject fault", "Propose", "Next", "Model checker", "Script", "Futures", "Key-value"})
     CHECK_MESSAGE(shown.find(absent) == nullptr, absent);
   CHECK(shown.beginning("run.jsonl is truncated in line 8") != "nothing");
+  shown.press("Dismiss the notice");
   CHECK(shown.find("Servers A and B were both leader in term 7.") != nullptr);
   shown.press("Event 4: B becomes leader in term 7");
   CHECK(recording.event() == 4);
-  CHECK(shown.value("One leader per term") == "violated: Servers A and B were both leader in term 7.");
+  CHECK(shown.value("Invariants") == "0 of 1 hold");
   CHECK(shown.find("Last reported") != nullptr);
 
   shown.press("Search the events");
@@ -56,6 +57,8 @@ TEST_CASE("recording: the lab shows a trace with its findings, and without the s
   CHECK(pickers == 1);
 
   // Extreme times, indexes and ids draw in every panel.
+  shown.press("Jump to end");
+  CHECK(recording.event() == 4);  // It stops at the violation first.
   shown.press("Jump to end");
   for (const char key : std::string("123456789")) shown.type(key);
   CHECK(recording.event() == recording.last_event());

@@ -25,7 +25,7 @@ void open_faults(Context& context, const Rect& fault, std::string_view word) {
 
 /// Draws the Propose button to the left of `fault`, and returns its place.
 Rect open_proposers(Context& context, const Rect& fault) {
-  if (context.frame.read_only) return fault;
+  if (context.frame.read_only) return {{fault.max.x + px(8), fault.min.y}, {fault.max.x + px(8), fault.max.y}};
   const float gap = px(phone() ? 4 : 8), width = px(phone() ? 44 : 96);
   const Rect rect{{fault.min.x - gap - width, fault.min.y}, {fault.min.x - gap, fault.max.y}};
   if (button(context, "propose", rect, ButtonStyle::outline, "Propose", phone() ? "" : "Propose", icon::plus)) {

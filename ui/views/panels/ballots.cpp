@@ -237,6 +237,7 @@ void draw_legend(Context& context, const Rect& row) {
   const Observation& seen = context.frame.observation;
   const std::string_view epoch = seen.words.epoch;
   words(32, concat(seen.words.joined, " ", epoch).c_str(), seen.words.joined);
+  if (context.frame.recording != nullptr) return;
   canvas().AddTriangleFilled({x, y + px(3)}, {x + px(7), y + px(3)}, {x + px(3.5f), y - px(3)}, ink.text);
   words(14, concat(epoch, " raised").c_str(), concat("new ", epoch).c_str());
   crown(canvas(), {x + px(5), y}, px(10), colours.stroke, true);
@@ -250,7 +251,8 @@ void draw_legend(Context& context, const Rect& row) {
 }  // namespace
 
 void draw_ballots(Context& context, const Rect& area) {
-  const bool wide = area.width() >= px(kNarrowPanel);
+  // A trace does not say whom a server follows, which is what the table adds.
+  const bool wide = area.width() >= px(kNarrowPanel) && context.frame.recording == nullptr;
   const Rect diagram{area.min,
                      {area.max.x - (wide ? px(kTable) : 0), area.max.y - px(kBallotsLegend)}};
   const Lanes lanes(context.frame, diagram, context.timeline_view);

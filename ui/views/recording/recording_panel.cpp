@@ -61,6 +61,7 @@ class RecordingColumn {
     const bool violated = verdict.outcome == TraceVerdict::Outcome::violated;
     const bool holds = verdict.outcome == TraceVerdict::Outcome::holds;
     const ImU32 colour = violated ? ink.danger : holds ? ink.ok : ink.text2;
+    y_ += px(4);
     const ImVec2 centre{left_ + px(8), y_ + px(10)};
     canvas().AddCircleFilled(centre, px(8), mix(ink.bg1, colour, 0.2f));
     if (holds)
@@ -193,8 +194,7 @@ void draw_event_matches(Context& context, RecordingColumn& column, RecordingPane
 }
 
 void draw_recording_summary(const Recording& recording, RecordingColumn& column) {
-  column.sentence(recording.scenario().summary + " Each server is shown as it last reported itself.",
-                  ink.text2);
+  column.sentence(recording.scenario().summary, ink.text2);
   for (const std::string& warning : recording.warnings()) column.sentence(warning, ink.danger);
   column.heading("Checks of the whole recording");
   for (const bool violated : {true, false})

@@ -215,6 +215,7 @@ std::string off_script(const Frame& frame) {
 std::string lesson_caption(const Frame& frame) {
   const int present = present_step(frame.lesson);
   const size_t count = frame.lesson.size();
+  if (frame.recording != nullptr) return "Recording";
   if (present < 0) return concat("Scenario, ", count, count == 1 ? " step" : " steps");
   return concat("Step ", present + 1, " of ", count, off_script(frame).empty() ? "" : ", off script");
 }
@@ -234,6 +235,7 @@ void draw_segments(const Rect& row, const std::vector<LessonStep>& steps) {
 }
 
 void draw_arrows(Context& context, float right, float middle, ImVec2 css_size) {
+  if (context.frame.recording != nullptr) return;
   const std::vector<LessonStep>& steps = context.frame.lesson;
   const int present = present_step(steps);
   const float width = px(css_size.x), top = middle - px(css_size.y) / 2, bottom = top + px(css_size.y);
