@@ -2,7 +2,7 @@
 
 #include <algorithm>
 #include <array>
-#include <set>
+#include <map>
 
 #include "base/text.h"
 #include "history/linearizability.h"
@@ -120,23 +120,28 @@ std::pair<TraceVerdict, std::optional<Violation>> ClientOperations::check(const 
   if (operations_.empty()) return skip("the trace has no client operations");
   if (!horizon) return skip(horizon.error().text);
   if (ambiguous_) return skip("an answer has no ask, or two open operations share an id");
-  const auto counts = [&horizon](const std::optional<uint64_t>& order) { return order && *order < *horizon; };
 
-  std::set<TextId> unchecked_keys;
+  // A key's value is unknown from the first operation whose effect on it is unknown. Key 0 stands for all
+  // keys.
+  std::map<TextId, uint64_t> horizons = {{0, *horizon}};
   for (const Operation& operation : operations_) {
     const OperationReport& report = operation.report;
-    if (!counts(operation.invoked_order) || (report.type != OperationType::other && !report.cut)) continue;
-    if (report.key == 0) return skip("an operation of an unknown type may have changed any key");
-    unchecked_keys.insert(report.key);
+    const bool opaque = report.type == OperationType::other || report.cut;
+    if (!opaque || !operation.invoked_order || report.end == OperationEnd::failed) continue;
+    uint64_t& key_horizon = horizons.try_emplace(report.key, *horizon).first->second;
+    key_horizon = std::min(key_horizon, *operation.invoked_order);
   }
   std::vector<HistoryOperation> history;
   std::vector<Operation*> sources;
   for (Operation& operation : operations_) {
     const OperationReport& report = operation.report;
+    const auto own = horizons.find(report.key);
+    const uint64_t end = std::min(horizons[0], own == horizons.end() ? *horizon : own->second);
+    const auto counts = [end](const std::optional<uint64_t>& order) { return order && *order < end; };
     const bool answered = report.end == OperationEnd::ok && counts(operation.returned_order);
     const bool reads = report.type == OperationType::get;
     if (!counts(operation.invoked_order) || report.type == OperationType::none ||
-        report.end == OperationEnd::failed || unchecked_keys.contains(report.key) || (reads && !answered))
+        report.end == OperationEnd::failed || (reads && !answered))
       continue;
     HistoryOperation& checked = history.emplace_back();
     const std::string& result = texts_.raw(operation.result);
@@ -152,7 +157,8 @@ std::pair<TraceVerdict, std::optional<Violation>> ClientOperations::check(const 
       checked.applied = result == "true" ? Applied::yes : Applied::no;
     sources.push_back(&operation);
   }
-  if (history.empty()) return skip("no operation can be checked before the first gap");
+  if (history.empty())
+    return skip("no operation precedes the first gap, shortened value or unknown kind of operation");
 
   const LinearizabilityResult result =
       check_linearizable(history, initial_state(HistoryModel::kv),

@@ -268,6 +268,14 @@ TEST_SUITE("trace checks") {
                                 "{'s':1,'k':'ask','op':'c','f':'del','key':'x'}"})
       CHECK(findings(*open_traces({complete + kWrite + jsonl({between}) + kStaleRead})) == "");
 
+    // An operation of an unknown kind spoils only its own key, from then on, and only if it may have had an
+    // effect.
+    const std::string increment = jsonl({"{'s':1,'k':'ask','op':'c','f':'incr','key':'x'}"});
+    const std::string failure = jsonl({"{'s':1,'k':'answer','op':'c','result':'failed'}"});
+    CHECK(findings(*open_traces({complete + kWrite + increment + kStaleRead})) == "");
+    CHECK(findings(*open_traces({complete + kWrite + kStaleRead + increment})) == "linearizable@4");
+    CHECK(findings(*open_traces({complete + kWrite + increment + failure + kStaleRead})) == "linearizable@6");
+
     const auto header = [](int id, const char* clock, const char* servers = "[1,2]") {
       return jsonl({concat("{'trace':1,'complete':true,'server':", id, ",'clock':'", clock,
                            "','servers':", servers, "}")});
