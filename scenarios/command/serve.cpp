@@ -271,7 +271,10 @@ int serve(const ServeArguments& given) {
   const bool has_log = protocol.traits.has_log;
   native::Reporter& reporter = *core.reporter();
   native::ReportingCommands commands(has_log ? static_cast<native::Commands&>(requests) : registers.requests(), reporter, !has_log);
-  native::LiveSite live(find_site(), {.servers = {status.own}, .tls = tls, .require_tls = options->require_tls});
+  // The live view runs on another thread, so it must not share the log of failed handshakes that `tls` has.
+  const Result<native::Tls> live_tls = tls ? native::open_tls(arguments.tls) : Result<native::Tls>(tls);
+  if (!live_tls) return bad_input(live_tls.error().text);
+  native::LiveSite live(find_site(), {.servers = {status.own}, .tls = *live_tls, .require_tls = options->require_tls});
   reporter.program = {.label_entry = native::label_of_request, .on_viewer = [&live](const std::string& origin) { live.allow_origin(origin); }};
   native::Clients clients(core.context(), commands, tls);
   const native::Monitor monitor(

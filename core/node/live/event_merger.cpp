@@ -9,7 +9,7 @@ namespace paxoscope::native {
 void EventMerger::push(ServerId server, ReportedEvent event) {
   if (event.sender != 0) sources_.try_emplace(event.sender);
   Source& source = sources_[server];
-  if (event.sender == server) source.queued_message = event.message;
+  if (event.sender == server) source.sends.push_back(event.message);
   constexpr std::string_view kSend = R"("k":"send")";
   if (event.message <= source.received_message && event.members.starts_with(kSend))
     event.members.replace(0, kSend.size(), R"("k":"late_send")");
@@ -28,7 +28,7 @@ void EventMerger::take(int64_t until_us, size_t max_bytes, std::string& out) {
     const int64_t time_us = next_time(*earliest);
     auto& [server, source] = *first_cause(earliest);
     ReportedEvent& event = source.events.front();
-    if (event.sender == server) source.taken_message = event.message;
+    if (event.sender == server) source.sends.pop_front();
     if (const auto sender = sources_.find(event.sender); sender != sources_.end() && event.sender != server)
       sender->second.received_message = std::max(sender->second.received_message, event.message);
     last_us_ = event.time_us = std::max({last_us_, time_us, event.time_us});
@@ -48,8 +48,8 @@ EventMerger::Sources::iterator EventMerger::first_cause(Sources::iterator source
   for (size_t step = 0; step < sources_.size(); ++step) {
     const ReportedEvent& event = source->second.events.front();
     const auto sender = sources_.find(event.sender);
-    if (sender == sources_.end() || sender == source || sender->second.events.empty() ||
-        event.message <= sender->second.taken_message || event.message > sender->second.queued_message)
+    if (sender == sources_.end() || sender == source ||
+        !std::ranges::binary_search(sender->second.sends, event.message))
       break;
     source = sender;
   }

@@ -26,7 +26,7 @@ class EventMerger {
   struct Source {
     std::deque<ReportedEvent> events;
     size_t bytes = 0;
-    uint64_t queued_message = 0, taken_message = 0;  ///< The last ones that this server sent.
+    std::deque<uint64_t> sends;     ///< The numbers of the messages that `events` send, ascending.
     uint64_t received_message = 0;  ///< The newest of this server's messages whose receipt has been taken.
   };
   using Sources = std::map<ServerId, Source>;

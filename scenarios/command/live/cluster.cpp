@@ -19,7 +19,7 @@
 #include "scenarios/command/command.h"
 #include "scenarios/command/installation.h"
 #include "scenarios/command/live/child_process.h"
-#include "scenarios/command/live/live_commands.h"
+#include "scenarios/command/serve/live_commands.h"
 #include "view/observation.h"
 
 namespace paxoscope::command {

@@ -1,7 +1,7 @@
 #include <CLI/CLI.hpp>
 
 #include "scenarios/command/command.h"
-#include "scenarios/command/live/live_commands.h"
+#include "scenarios/command/serve/live_commands.h"
 
 namespace paxoscope::command {
 

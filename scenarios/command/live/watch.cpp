@@ -14,7 +14,7 @@
 #include "node/trace.h"
 #include "scenarios/command/command.h"
 #include "scenarios/command/installation.h"
-#include "scenarios/command/live/live_commands.h"
+#include "scenarios/command/serve/live_commands.h"
 
 namespace paxoscope::command {
 

@@ -51,6 +51,20 @@ TEST_CASE("live: a message is sent before it is received, whatever the clocks sa
   CHECK(lines.ends_with(R"({"s":3,"n":1,"t":130,"k":"late_send"})" + std::string("\n")));
 }
 
+TEST_CASE("live: a message that was sent before the watcher came holds nothing up") {
+  EventMerger merger;
+  merger.push(1, {1, 10, 2, 4, R"("k":"receive")"});
+  merger.push(1, {2, 20, 1, 9, R"("k":"send")"});
+  merger.push(2, {1, 30, 1, 9, R"("k":"receive")"});
+  merger.push(2, {2, 40, 2, 5, R"("k":"send")"});
+  merger.push(3, {1, 50, 0, 0, R"("k":"timer")"});
+  std::string lines;
+  merger.take(25, SIZE_MAX, lines);
+  CHECK(lines == R"({"s":1,"n":1,"t":10,"k":"receive"}
+{"s":1,"n":2,"t":20,"k":"send"}
+)");
+}
+
 TEST_CASE("live: any key or value becomes valid JSON, and different ones stay different") {
   const std::string hostile("\"\\\n\x1b[2J\xff\xc3\0</script>", 19);
   CHECK(nlohmann::json::parse(json_string(hostile)) == "\"\\  [2J?? </script>");

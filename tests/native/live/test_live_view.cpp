@@ -233,6 +233,56 @@ TEST_CASE("live: cluster outlives a killed server, restarts it, and cleans up") 
   CHECK(std::filesystem::is_empty(temporary.file("")));
 }
 
+/// Returns what check-trace prints, and requires it to find no violation.
+std::string checked(std::vector<std::string> files) {
+  files.insert(files.begin(), "check-trace");
+  Process check(files, true);
+  std::string output;
+  for (std::string line; !(line = check.line()).empty();) output += line;
+  CHECK_MESSAGE(check.wait() == 0, output);
+  return output;
+}
+
+TEST_CASE("live: check-trace passes on servers whose leader is killed") {
+  const auto quick = std::vector<std::string>{"raft-both", "omnipaxos", "multipaxos", "register"};
+  const auto all = std::vector<std::string>{"raft",      "raft-prevote", "raft-checkquorum", "raft-both",
+                                            "omnipaxos", "multipaxos",   "register"};
+  for (const std::string& protocol : effort(1, 1, 0) != 0 ? all : quick) {
+    CAPTURE(protocol);
+    const Scratch scratch;
+    const std::vector<int> ports = free_ports(6);
+    const std::string peers = concat("1=", ports[0], ",2=", ports[1], ",3=", ports[2]);
+    std::vector<std::unique_ptr<Process>> servers;
+    std::vector<std::string> files;
+    for (size_t id = 1; id <= 3; ++id) {
+      files.push_back(scratch.file(concat(id, ".jsonl")));
+      servers.push_back(std::make_unique<Process>(std::vector<std::string>{
+          "serve", "--id", std::to_string(id), "--peers", peers, "--protocol", protocol, "--election-ms",
+          "60", "--data", scratch.file(std::to_string(id)), "--clients", std::to_string(ports[2 + id]),
+          "--page", "off", "--trace", files.back()}));
+    }
+    await_write(ports[3], "x", "1");
+    const std::string merged = scratch.file("merged.jsonl");
+    Process watch({"watch", "--peers", std::to_string(ports[0]), "--save", merged});
+    for (const char* server : {"1", "2", "3"}) await_text(merged, concat(R"({"s":)", server, R"(,"n")"));
+
+    const std::string info = ask(ports[3], {"INFO"});
+    const size_t leader = std::max<size_t>(std::stoul(info.substr(info.find("leader:") + 7)), 1);
+    servers[leader - 1].reset();
+    const int survivor = ports[3 + leader % 3];
+    await_write(survivor, "x", "2");
+    CHECK(ask(survivor, {"GET", "x"}) == "2");
+    await_text(merged, R"("result":"ok","value":"2")");
+    CHECK(watch.end(SIGINT) == 0);
+    servers.clear();
+
+    check_order(file_text(merged));
+    CHECK(file_text(merged).find("unreachable") != std::string::npos);
+    checked({merged});
+    checked(files);
+  }
+}
+
 }  // namespace paxoscope::test::live_view_test
 
 #endif
