@@ -12,6 +12,7 @@ import {keepWhenUnloaded} from './keep.js';
 import {listenToKeys} from './keyboard.js';
 import {createLecture} from './lecture.js';
 import {createLibrary} from './library.js';
+import {kIsLive, watchCluster} from './live.js';
 import {createMirror} from './mirror.js';
 import {keepForNextVisit} from './offline.js';
 import {listenToPointer} from './pointer.js';
@@ -67,6 +68,7 @@ async function start() {
       parent.afterFrame();
       lecture.afterFrame();
       address.afterFrame();
+      live?.afterFrame();
     },
     onIdle() {
       address.update();
@@ -88,12 +90,13 @@ async function start() {
   watchCanvasSize(app, canvas, frames);
   const text = createTextView(app, screen, canvas, () => frames.wake(), !drawable);
   await shown;
+  const live = kIsLive && !location.hash ? watchCluster(app, () => frames.wake()) : null;
   startScreen();
   if (!drawable) {
     say('WebGL 2 is unavailable or disabled in this browser, so Paxoscope is showing its text-only view.', 20_000);
   }
   frames.start();
-  if (!course) keepForNextVisit();
+  if (!course && !kIsLive) keepForNextVisit();  // A cached live view would outlast its cluster.
 
   // For the console and for tests.
   window.paxoscope = {

@@ -10,7 +10,7 @@
 #include "scenarios/command/command.h"
 #include "scenarios/command/installation.h"
 #include "scenarios/command/list.h"
-#include "scenarios/command/live/live_commands.h"
+#include "scenarios/command/serve/live_commands.h"
 #include "scenarios/command/open.h"
 #include "scenarios/command/serve/serve_options.h"
 #include "swarm/swarm_case.h"

@@ -273,6 +273,16 @@ void App::load_source(std::unique_ptr<RunSource> source) {
   lab_.show_source(std::move(source));
 }
 
+Result<void> App::open_live(const std::string& header) {
+  const NamedText file{"Live cluster", header};
+  auto recording = Recording::open({&file, 1});
+  if (!recording) return tl::unexpected<Error>(recording.error());
+  load(nullptr);
+  lab_.show_live(std::move(*recording), header);
+  show(lab_);
+  return {};
+}
+
 void App::show_fixed(Fixed fixed) {
   load(nullptr);
   lesson_screen().stop();

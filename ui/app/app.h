@@ -67,6 +67,10 @@ class App {
   void load(std::unique_ptr<Run> run);
   /// Shows a run that may have no simulator, such as a recording, in the lab.
   void load_source(std::unique_ptr<RunSource> source);
+  /// Shows a live cluster in the lab, beginning with its trace's header. The platform then feeds live_session().
+  Result<void> open_live(const std::string& header);
+  /// Returns null unless the lab has a live cluster.
+  LiveSession* live_session() { return lab_.live_session(); }
   /// A lesson that has not begun is taught from its first step; any other run is shown as `load` does.
   void open(std::unique_ptr<Run> run);
   /// Loads one of the built-in scenarios by id; an error is shown as a card. Returns whether it worked.

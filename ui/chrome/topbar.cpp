@@ -12,6 +12,7 @@
 #include "ui/chrome/navigation.h"
 #include "ui/chrome/phone.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/live/live_view.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -287,7 +288,8 @@ void draw_top_bar(Context& context, const Rect& area, TopBarView& view) {
   const Frame& frame = context.frame;
   const bool alone = view.beside.empty(), tools = !view.narrow && !frame.read_only;
   const std::string& protocol = frame.observation.protocol;
-  const float protocols = frame.read_only ? 0
+  const float protocols = frame.live != nullptr ? px(kLiveBarWidth + 8)
+                          : frame.read_only ? 0
                           : alone         ? protocol_box_width("", protocol) + px(8)
                                           : protocol_box_width("left", protocol) + protocol_box_width("right", view.beside) + px(16);
   // The title is never cut: first the buttons lose their words, then it wraps, and then the sections fold into a menu.
@@ -320,6 +322,7 @@ void draw_top_bar(Context& context, const Rect& area, TopBarView& view) {
   const Rect rest = bar.remaining();
   const float width = std::min(picker_width(frame, false), std::max(rest.width() - protocols, px(120)));
   draw_scenario_picker(context, {rest.min, {rest.min.x + width, rest.max.y}});
+  if (frame.live != nullptr) draw_live_bar(context, {{rest.min.x + width + px(8), rest.min.y}, rest.max});
   if (frame.read_only) return;
   if (alone) view.protocol_left = draw_protocols(context, rest.min.x + width + px(8), rest.max.x, rest.min.y, view);
   else draw_both_protocols(context, rest.min.x + width + px(8), rest.max.x, rest.min.y, view);

@@ -47,6 +47,12 @@ void LabScreen::show_source(std::unique_ptr<RunSource> source) {
   if (recording != nullptr && recording->truncated()) add_notice(recording->warnings().front());
 }
 
+void LabScreen::show_live(std::unique_ptr<Recording> recording, std::string trace) {
+  Recording& shown = *recording;
+  show_source(std::move(recording));
+  live_.emplace(shown, std::move(trace));
+}
+
 void LabScreen::show_still(StillFrame still) {
   show(nullptr);
   if (still.view_from_us >= 0) {
@@ -83,6 +89,7 @@ Result<std::unique_ptr<Run>> LabScreen::copy_for_author() const {
 
 void LabScreen::start(std::unique_ptr<RunSource> source) {
   if (source) source->pause_at(run_menu_.pauses);
+  live_.reset();
   player_.show(std::move(source));
   reset_views();
   dismiss_cards();
@@ -123,6 +130,7 @@ Frame LabScreen::make_frame() const {
   frame.hidden = &run_menu_.hidden;
   if (frame.run != nullptr) frame.answers = &predictions_.answers();
   marked_.add_to(frame);
+  if (live_) live_->add_to(frame);
   return frame;
 }
 
@@ -151,6 +159,7 @@ bool LabScreen::wants_wheel(ImVec2 pointer) const {
 }
 
 bool LabScreen::draw() {
+  if (live_) live_->advance(player_);
   bool animating = player_.advance(shell_.now_s);
   animating |= workspace_.animate(shell_.now_s, shell_.reduced_motion);
   const Layout layout = make_layout();
@@ -158,6 +167,7 @@ bool LabScreen::draw() {
   refresh(layout);
   announce_event();
   update_menus(layout);
+  if (live_) live_->size_timeline(timeline_view_);
   const TimeUs shown_us = player_.playback().shown_us();
   if (std::exchange(followed_us_, shown_us) != shown_us || timeline_view_.length_us() <= 0)
     follow_playhead(timeline_view_, shown_us, player_.end_us());
@@ -217,7 +227,7 @@ void LabScreen::refresh(const Layout& layout) {
 void LabScreen::announce_event() {
   const EventView& event = player_.observation().event;
   if (player_.source() == nullptr || event.number == announced_event_ ||
-      (player_.playback().playing() && event.heartbeat))
+      ((player_.playback().playing() || (live_ && live_->following())) && event.heartbeat))
     return;
   announced_event_ = event.number;
   std::string words = event.title;
@@ -279,7 +289,7 @@ void LabScreen::handle_escape() {
 // --- Commands
 
 void LabScreen::apply(const Command& command) {
-  if (apply_to_view(command)) return;
+  if (apply_to_view(command) || (live_ && live_->apply(command, player_))) return;
   Run* run = player_.simulator();
   const bool undoes_replacement =
       command.kind == Command::Kind::undo && run != nullptr && runs_.previous().undo_restores(*run);

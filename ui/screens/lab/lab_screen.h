@@ -8,6 +8,7 @@
 #include "ui/screens/lab/annotations.h"
 #include "ui/screens/lab/beside.h"
 #include "ui/screens/lab/lab_runs.h"
+#include "ui/screens/lab/live_session.h"
 #include "ui/screens/lab/workspace.h"
 
 namespace paxoscope::ui {
@@ -20,6 +21,10 @@ class LabScreen final : public AppScreen {
   void show(std::unique_ptr<Run> run);
   /// Shows a run that may have no simulator. The controls that need one are then left out.
   void show_source(std::unique_ptr<RunSource> source);
+  /// Shows a recording that grows. `trace` is what it has read so far.
+  void show_live(std::unique_ptr<Recording> recording, std::string trace);
+  /// Returns null unless the lab shows a live cluster.
+  LiveSession* live_session() { return live_ ? &*live_ : nullptr; }
   void show_still(StillFrame still);
   /// Shows a run that continues the one returned by copy_for_author().
   void show_copy(std::unique_ptr<Run> run);
@@ -75,6 +80,7 @@ class LabScreen final : public AppScreen {
 
   LabRuns runs_;
   RunPlayer player_;
+  std::optional<LiveSession> live_;  ///< Refers to the source of `player_`.
   Workspace workspace_;
   BesideLab comparison_;
   MarkedMoment marked_;

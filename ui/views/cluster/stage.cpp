@@ -9,6 +9,7 @@
 #include "ui/views/cluster/cluster_view.h"
 #include "ui/views/cluster/stage_layout.h"
 #include "ui/views/legend/lab_legend.h"
+#include "ui/views/live/live_view.h"
 #include "view/knowledge.h"
 #include "view/lookup.h"
 
@@ -18,6 +19,7 @@ namespace {
 constexpr float kLegend = 26, kLegendFrom = 330;  ///< a low stage needs its height for the servers
 
 void open_faults(Context& context, const Rect& fault, std::string_view word) {
+  if (context.frame.live != nullptr) draw_back_to_live(context, fault);
   if (context.frame.read_only) return;
   if (button(context, "add fault", fault, ButtonStyle::outline, "Inject fault", word, icon::bolt))
     open_menu(context, {Item::Kind::server, 0, 0, 0}, {fault.min.x, fault.max.y + px(4)});

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "ui/views/election/election_view.h"
+#include "ui/views/live/live_view.h"
 #include "ui/views/recording/recording_panel.h"
 #include "ui/views/shadow/shadow_panel.h"
 #include "ui/views/timeline/timeline.h"
@@ -34,6 +35,7 @@ bool can_act(const Frame& frame) { return !frame.read_only; }
 bool is_recorded(const Frame& frame) { return frame.recording != nullptr; }
 bool is_simulated(const Frame& frame) { return !is_recorded(frame); }
 bool has_stores(const Frame& frame) { return has_log(frame) && is_simulated(frame); }
+bool is_live(const Frame& frame) { return frame.live != nullptr; }
 bool has_run(const Frame& frame) { return frame.run != nullptr; }
 bool on_phone(const Frame&) { return phone(); }  // elsewhere the timeline always stands at the foot
 bool is_compared(const Frame& frame) { return frame.marked != nullptr; }
@@ -51,6 +53,7 @@ constexpr Panel kPanels[] = {
     {.name = "History", .key = '5', .is_there = always, .page = PhonePage::futures, .draw = draw_history, .below_log = true},
     {.name = "Key-value", .key = '3', .is_there = has_stores, .draw = draw_stores, .below_log = true},
     {.name = "Model checker", .key = '7', .is_there = has_run, .draw = draw_search},
+    {.name = "Servers", .is_there = is_live, .draw = draw_live_servers, .place = PanelPlace::side, .side_width = 300},
     {.name = "Recording", .is_there = is_recorded, .draw = draw_recording_panel, .place = PanelPlace::side, .side_width = 300},
     {.name = "Timeline", .is_there = on_phone, .draw = draw_timeline},
     {.name = "Compare", .is_there = is_compared, .draw = draw_compare, .below_log = true},

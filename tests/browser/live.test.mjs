@@ -1,0 +1,87 @@
+// The live view on three real servers: the page outlives the leader that served it, and its trace opens to the same state.
+import assert from 'node:assert/strict';
+import {spawn} from 'node:child_process';
+import {once} from 'node:events';
+import {readFileSync} from 'node:fs';
+import path from 'node:path';
+import {after, test} from 'node:test';
+import {kRoot, kSite} from '../node/native.mjs';
+import {stop, until, withPage} from './page.mjs';
+
+after(stop);
+
+const kProgram = path.resolve(kRoot, process.env.PAXOSCOPE_PROGRAM ?? 'build/native/paxoscope');
+// The HTTP ports, 2000 higher, stay below the ephemeral ports.
+const kFirstPort = 30_200 + process.pid % 100 * 4;
+
+/** @param {number} id */
+const pageOf = (id) => `http://127.0.0.1:${kFirstPort + 1999 + id}/`;
+/** @param {number} id */
+const letterOf = (id) => 'ABC'[id - 1];
+
+/**
+ * Writes a key through a server, retrying until the cluster has a leader.
+ * @param {number} id
+ * @param {string} key
+ * @param {string} body
+ */
+const write = (id, key, body) => until(async () => (await fetch(`${pageOf(id)}keys/${key}`, {method: 'PUT', body})).ok, `writing ${key}`);
+
+/** @param {number} id */
+const leaderKnownTo = async (id) => (await (await fetch(`${pageOf(id)}health`)).json()).leader;
+
+test('the live view shows the election after its own server is killed, and its trace opens again', async (context) => {
+  const cluster = spawn(kProgram, ['cluster', '--port', String(kFirstPort)], {env: {...process.env, PAXOSCOPE_SITE: kSite}});
+  const ended = once(cluster, 'exit');
+  context.after(() => cluster.kill() && ended);
+  let output = '';
+  for (const stream of [cluster.stdout, cluster.stderr]) stream.on('data', (bytes) => (output += bytes));
+  await until(() => output.includes('Live view') || cluster.exitCode !== null, 'the cluster starts');
+  assert.match(output, /Live view/);
+  await write(1, 'x', '<b>1');
+  const leader = await leaderKnownTo(1);
+  const survivor = leader % 3 + 1;
+
+  // The broken connection is a console error, and the other servers are other origins.
+  await withPage({elsewhere: pageOf(leader), hash: '', faults: true}, async (page, {button}) => {
+    /** @type {string[]} */
+    const errors = [];
+    page.on('pageerror', (/** @type {Error} */ error) => errors.push(error.message));
+    /** @param {string} name */
+    const described = async (name) => await button(name).getAttribute('aria-description') ?? '';
+    const text = async () => await page.locator('#mirror').textContent() ?? '';
+    /** @param {number} id */
+    const log = async (id) => await page.locator('#mirror > p', {hasText: `${letterOf(id)}'s log`}).textContent() ?? '';
+    const state = () => Promise.all([1, 2, 3].flatMap((id) => [described(`Server ${letterOf(id)}`), log(id)]));
+
+    await until(async () => (await text()).includes('All 3 servers answer'), 'the servers answer');
+    await until(async () => (await log(leader)).includes('x=<b>1'), 'the first entry is shown');
+    assert.match(await described(`Server ${letterOf(leader)}`), /^Leader/);
+
+    process.kill(Number(output.match(new RegExp(`Server ${leader} .*process (\\d+)`))?.[1]), 'SIGKILL');
+    await write(survivor, 'y', '2');
+    const successor = await leaderKnownTo(survivor);
+    assert.notEqual(successor, leader);
+    await until(async () => (await log(successor)).includes('y=2'), 'the second entry is shown');
+    await until(async () => (await described(`Server ${letterOf(successor)}`)).startsWith('Leader'), 'the new leader is shown');
+    await until(async () => /Connection: Live.*2 of 3 servers answer|2 of 3 servers answer.*Connection: Live/s.test(await text()), 'the page is live');
+    assert.doesNotMatch(await described(`Server ${letterOf(leader)}`), /^Leader/);
+
+    await button('Detach').click();
+    await until(async () => (await text()).includes('Connection: Recorded'), 'the recording stops');
+    const live = await state();
+    const events = (await text()).match(/Event: (\d+) \/ \1/)?.[0];
+    assert.ok(events);
+    const [download] = await Promise.all([page.waitForEvent('download'), button('Save the trace').click()]);
+    await page.evaluate((/** @type {string} */ trace) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([trace], 'saved.jsonl'));
+      window.dispatchEvent(new DragEvent('drop', {dataTransfer}));
+    }, readFileSync(await download.path(), 'utf8'));
+    await until(async () => !(await text()).includes('Connection: '), 'the saved trace opens');
+    await button('Jump to end').click();
+    await until(async () => (await text()).includes(events), 'the saved trace is at its end');
+    assert.deepEqual(await state(), live);
+    assert.deepEqual([...errors, ...await page.evaluate(() => globalThis.violations)], []);
+  });
+});
