@@ -133,7 +133,7 @@ test('a client is added and removed', async () => {
   await withPage({hash: kHash}, async (page, {press, observe, settled}) => {
     await settled();
     const before = (await observe()).clients.length;
-    await press('Inject fault');
+    await press('Manage the cluster');
     await press('Clients…');
     await press('Add a client at C');
     const {clients} = await observe();

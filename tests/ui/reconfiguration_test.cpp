@@ -239,7 +239,7 @@ think = "20ms"
 TEST_CASE("a person puts a configuration together, and the world says why it refuses another") {
   Shown shown(kRemoval);
   shown.to(600'000);
-  shown.press("Inject fault");
+  shown.press("Manage the cluster");
   shown.press("Reconfigure\xe2\x80\xa6");
   REQUIRE(shown.find("Propose {A,B,C,D}") != nullptr);
   shown.press("Member D");
@@ -259,7 +259,7 @@ TEST_CASE("a person puts a configuration together, and the world says why it ref
   }
   shown.app.run_changed();
   shown.settle();
-  shown.press("Inject fault");
+  shown.press("Manage the cluster");
   shown.press("Reconfigure\xe2\x80\xa6");
   shown.press("Member C");
   shown.press("Propose {A,B,D}");

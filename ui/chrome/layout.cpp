@@ -53,6 +53,7 @@ void lay_out_low_phone(Layout& layout, const Arrangement& arrangement) {
     case PhonePage::logs:
     case PhonePage::futures:
     case PhonePage::algorithm:
+    case PhonePage::setup:
       layout.logs = {{content.min.x, top + px(4)}, content.max};
       break;
     case PhonePage::why:

@@ -65,7 +65,7 @@ void draw_phone_transport(Context& context, const Rect& area) {
 }
 
 void draw_phone_pages(Context& context, const Rect& area, PhoneView& view) {
-  static constexpr const char* kShapes[] = {icon::sitemap, icon::columns, icon::hourglass, icon::lightbulb};
+  static constexpr const char* kShapes[] = {icon::sitemap, icon::columns, icon::hourglass, icon::lightbulb, icon::book, icon::pencil};
   const Observation& observation = context.frame.observation;
   const bool column = area.height() > area.width();
   canvas().AddRectFilled(area.min, area.max, ink.bg1);
@@ -73,12 +73,15 @@ void draw_phone_pages(Context& context, const Rect& area, PhoneView& view) {
     hairline(canvas(), {area.max.x - px(1), area.min.y}, {area.max.x - px(1), area.max.y}, ink.line);
   else
     hairline(canvas(), area.min, {area.max.x, area.min.y}, ink.line);
-  const float pitch = std::floor((column ? area.height() : area.width()) / 4);
-  for (int i = 0; i < 4; ++i) {
-    const auto page = static_cast<PhonePage>(i);
+  std::vector<PhonePage> pages = {PhonePage::stage, PhonePage::logs, PhonePage::futures, PhonePage::why};
+  for (const PhonePage page : {PhonePage::algorithm, PhonePage::setup})
+    if (first_panel(context.frame, page) != nullptr) pages.push_back(page);
+  const float pitch = std::floor((column ? area.height() : area.width()) / static_cast<float>(pages.size()));
+  for (const PhonePage& page : pages) {
+    const auto i = static_cast<size_t>(page);
     const Panel* first = first_panel(context.frame, page);
     const std::string name = first != nullptr ? name_of(*first, observation) : page == PhonePage::why ? "Why" : "Cluster";
-    const float from = pitch * static_cast<float>(i);
+    const float from = pitch * static_cast<float>(&page - pages.data());
     const Rect spot = column ? Rect{{area.min.x, area.min.y + from}, {area.max.x, area.min.y + from + pitch}}
                              : Rect{{area.min.x + from, area.min.y}, {area.min.x + from + pitch, area.max.y}};
     const bool selected = view.page == page;

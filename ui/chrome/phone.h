@@ -10,7 +10,7 @@ namespace paxoscope::ui {
 /// Kept between frames.
 struct PhoneView {
   PhonePage page = PhonePage::stage;
-  size_t panels[5] = {};  ///< what each page showed last
+  size_t panels[6] = {};  ///< what each page showed last
   bool up = false;       ///< the sheet shows all steps
   bool held = false;     ///< a finger has it
   float way = 0;         ///< from 0, down, to 1, up

@@ -165,6 +165,7 @@ TEST_CASE("layout: every panel of the lab") {
     for (const LabMoment& moment : kLabMoments) {
       REQUIRE(shown.app.load_scenario_by_id(moment.scenario));
       shown.settle();
+      if (shown.find("Script") != nullptr) shown.press("Script");
       for (int step = 0; step < moment.steps; ++step) shown.press("Next step");
       std::set<std::string> visited;
       visit_tabs(shown, visited, [&](const std::string& tab) {
@@ -182,7 +183,7 @@ TEST_CASE("layout: every panel of the lab") {
       CHECK_MESSAGE(faults.empty(), concat(moment.scenario, " in presenter mode\n", faults));
       shown.type('q');
     }
-    for (const char* tab : {"Logs", "Registers", "History"}) CHECK(all_tabs.contains(tab));
+    for (const char* tab : {"Logs", "Registers", "Setup", "History"}) CHECK(all_tabs.contains(tab));
   }
 }
 

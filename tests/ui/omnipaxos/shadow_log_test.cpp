@@ -180,7 +180,7 @@ TEST_CASE("a spare is added from the menu, replaces a member, and fills its row 
   run_until(shown, "A leader is elected");
   for (int entry = 0; entry < 5; ++entry) propose_at(shown, "A");
   for (const char* label :
-       {"Inject fault", "Reconfigure…", "Add a spare server", "Member F", "Member E", "Propose {A,B,C,D,F}"})
+       {"Manage the cluster", "Reconfigure…", "Add a spare server", "Member F", "Member E", "Propose {A,B,C,D,F}"})
     shown.press(label);
   for (int event = 0; event < 200 && !contains_text(shown.beginning("F's log"), "fetched from"); ++event) {
     shown.app.run()->step(StepUnit::change);

@@ -4,9 +4,26 @@
 #include <utility>
 
 #include "scenarios/run/run.h"
+#include "ui/chrome/transport.h"
 #include "ui/kit/widgets.h"
 
 namespace paxoscope::ui {
+namespace {
+
+/// Returns whether a simulation without a script has only its first election timeouts to wait for. At normal
+/// speed the screen would stand still for ten seconds or more.
+bool awaits_first_election(const Run& run, const Observation& seen) {
+  constexpr TimeUs kMaxTimeouts = 5;
+  const auto leads = [](const ServerView& server) { return server.role == Role::leader; };
+  const auto has_election_timer = [](const ServerView& server) {
+    return std::any_of(server.timers.begin(), server.timers.end(), [](const TimerView& timer) { return timer.id == "election"; });
+  };
+  return run.scenario().steps.empty() && run.now_us() < kMaxTimeouts * run.scenario().world.election_timeout_us &&
+         seen.messages.empty() && std::none_of(seen.servers.begin(), seen.servers.end(), leads) &&
+         std::any_of(seen.servers.begin(), seen.servers.end(), has_election_timer);
+}
+
+}  // namespace
 
 void RunPlayer::show(std::unique_ptr<RunSource> source) {
   source_ = std::move(source);
@@ -27,7 +44,12 @@ void RunPlayer::show_still(StillFrame still) {
 
 bool RunPlayer::advance(double now_s) {
   const bool moving = playback_.playing() || playback_.gliding();
+  // While waiting, one election timeout passes in a second.
+  const float speed = playback_.speed;
+  if (const Run* run = simulator(); run != nullptr && awaits_first_election(*run, observation_))
+    playback_.speed = std::max(speed, static_cast<float>(run->scenario().world.election_timeout_us) / kPlayedPerSecondUs);
   stale_ |= playback_.advance(source(), now_s);
+  playback_.speed = speed;
   return moving;
 }
 

@@ -5,7 +5,9 @@
 
 #include "base/text.h"
 #include "protocols.h"
+#include "scenarios/file/setup_edit.h"
 #include "scenarios/file/warnings.h"
+#include "scenarios/file/writer.h"
 #include "ui/kit/view.h"
 #include "ui/screens/common/builtins.h"
 #include "ui/screens/common/simulated_source.h"
@@ -115,6 +117,42 @@ Result<std::string> LabRuns::start_over(RunOptions options, bool replay) {
   keep_current((*fresh)->journal());
   set(std::move(*fresh));
   return notice;
+}
+
+Result<std::string> LabRuns::apply_setup(const std::string& source) {
+  const auto scenario = load_edited_scenario(source, current()->scenario().id);
+  if (!scenario) return tl::unexpected<Error>(scenario.error());
+  RunOptions options = current_options(*current());
+  options.protocol = scenario->protocols.front();
+  options.servers = 0;
+  std::string notice = drop_foreign_rules(options);
+  auto fresh = Run::create(*scenario, options);
+  if (!fresh) return tl::unexpected<Error>(fresh.error());
+  if (const size_t actions = current()->journal().size(); actions > 0) {
+    notice += replay_summary(actions, (*fresh)->replay_actions_of(*current()));
+    (*fresh)->seek(0);
+  }
+  if (own_)
+    previous_.push(std::move(own_), (*fresh)->journal());
+  else if (auto kept = copy(current()->options()))
+    previous_.push(std::move(*kept), (*fresh)->journal());
+  set(std::move(*fresh));
+  return notice;
+}
+
+Result<void> LabRuns::extend() {
+  Scenario longer = current()->scenario();
+  longer.duration_us = std::min(2 * longer.duration_us, kMaxScenarioDurationUs);
+  const auto source = write_scenario(longer);
+  if (!source) return tl::unexpected<Error>(source.error());
+  longer.edited_source = *source;
+  auto run = Run::create(longer, current_options(*current()));
+  if (!run) return tl::unexpected<Error>(run.error());
+  if (auto loaded = (*run)->load_journal(current()->journal()); !loaded) return loaded;
+  (*run)->seek(current()->event());
+  if (current()->branches().size() > 1) keep_current({});
+  set(std::move(*run));
+  return {};
 }
 
 bool LabRuns::restore_previous() {

@@ -23,6 +23,16 @@ namespace {
 /// Presenter mode scales a layout of at least this size, in CSS pixels, to fill the view.
 constexpr float kPresenterWidth = 848, kPresenterHeight = 480;
 
+/// Returns whether `player` is at the end of a simulation without a script, which has no natural end.
+bool at_open_end(const RunPlayer& player) {
+  const Run* run = player.simulator();
+  if (run == nullptr || !run->scenario().steps.empty() || player.playback().playing()) return false;
+  const TimeUs left_us = run->end_us() - player.playback().shown_us();
+  // "Jump to the end" stops at the last event, shortly before the end.
+  return left_us <= 0 || (left_us <= 2 * run->scenario().world.election_timeout_us &&
+                          run->situation().world.next_event_us() > run->end_us());
+}
+
 /// Returns what a screen reader says on reaching `step`, which is counted from 1.
 std::string step_announcement(const std::vector<LessonStep>& steps, size_t step) {
   const LessonStep& reached = steps[step - 1];
@@ -166,6 +176,7 @@ bool LabScreen::draw() {
   use_phone(layout.phone);
   refresh(layout);
   announce_event();
+  announce_end();
   update_menus(layout);
   if (live_) live_->size_timeline(timeline_view_);
   const TimeUs shown_us = player_.playback().shown_us();
@@ -238,6 +249,13 @@ void LabScreen::announce_event() {
   if (!words.empty()) shell_.semantics.say(words);
 }
 
+void LabScreen::announce_end() {
+  const bool at_end = at_open_end(player_);
+  if (std::exchange(announced_end_, at_end) || !at_end) return;
+  add_notice(concat("The run has reached its duration of ", player_.end_us() / 1000 % 1000 == 0 ? concat(player_.end_us() / 1'000'000, " s") : time_label(player_.end_us()),
+                    player_.end_us() < kMaxScenarioDurationUs ? ". Press Play to extend it." : ", which is the limit."));
+}
+
 void LabScreen::update_menus(const Layout& layout) {
   const Run* run = player_.simulator();
   const Run* previous = run != nullptr ? runs_.previous().top() : nullptr;
@@ -294,6 +312,8 @@ void LabScreen::apply(const Command& command) {
   const bool undoes_replacement =
       command.kind == Command::Kind::undo && run != nullptr && runs_.previous().undo_restores(*run);
   if (undoes_replacement) return apply_to_simulation({.kind = Command::Kind::restore_run}, *run);
+  if (command.kind == Command::Kind::play && at_open_end(player_) && player_.end_us() < kMaxScenarioDurationUs)
+    return apply_to_simulation({.kind = Command::Kind::extend_run}, *run);
   if (!player_.apply(command, shell_) && run != nullptr) apply_to_simulation(command, *run);
 }
 
@@ -365,6 +385,17 @@ void LabScreen::apply_to_simulation(const Command& command, Run& run) {
       return;
     case Kind::start_over:
       return start_over(options, false);
+    case Kind::apply_setup: {
+      const auto notice = runs_.apply_setup(command.text);
+      if (!notice) return shell_.notice.show_error(notice.error().text);
+      start(runs_.source());
+      add_notice(*notice);
+      return show_warnings();
+    }
+    case Kind::extend_run:
+      if (const auto extended = runs_.extend(); !extended) return shell_.notice.show_error(extended.error().text);
+      start(runs_.source());
+      return player_.play(true);
     case Kind::set_protocol:
       options.protocol = command.text;
       return start_over(options, true);

@@ -64,6 +64,7 @@ class LabScreen final : public AppScreen {
   [[nodiscard]] Layout make_layout() const;
   void refresh(const Layout& layout);
   void announce_event();
+  void announce_end();
   void update_menus(const Layout& layout);
   void handle_keys(Context& context);
   void handle_escape();
@@ -88,6 +89,7 @@ class LabScreen final : public AppScreen {
   RunMenu run_menu_;
   LogIndex first_log_index_ = 0;  ///< The first entry that the user scrolled to; 0 follows the end.
   TimeUs followed_us_ = -1;       ///< The playhead's position when the timeline last followed it.
+  bool announced_end_ = false;
   uint64_t announced_event_ = 0;
   size_t announced_step_ = 0;  ///< Counted from 1; 0 before the first step.
 };

@@ -40,12 +40,14 @@ Layout Workspace::layout(const Rect& view, const Frame& frame, bool drawer_open)
   if (presenting)
     return lay_out_presenter(view.width(), view.height(), !frame.lesson.empty(), presenter_panel);
   const Panel &lower = open_panel(frame, true), *side = open_side_panel(frame);
+  auto shown_folds = folds;
+  if (side != nullptr && side->folds_timeline && folds.timeline == Fold::automatic) shown_folds.timeline = Fold::collapsed;
   const Arrangement arrangement{.drawer_open = drawer_open,
                                 .below_log = lower.below_log,
                                 .page = phone.page,
                                 .sheet = eased(phone.way),
                                 .sizes = sizes,
-                                .folds = folds,
+                                .folds = shown_folds,
                                 .wide_panel = lower.place == PanelPlace::wide,
                                 .side_width = side != nullptr ? side->side_width : 0};
   return lay_out(view.width(), view.height(), static_cast<int>(frame.observation.servers.size()),

@@ -14,6 +14,7 @@
 #include "ui/views/cluster/nodes.h"
 #include "ui/views/cluster/server_labels.h"
 #include "ui/views/cluster/stage_zoom.h"
+#include "ui/views/regions/region_view.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -29,6 +30,7 @@ struct ClusterMemory {
   double glide_start_s = -10;
   StageLayout shown;  ///< The layout while it glides or is zoomed.
   std::vector<LinkPair> pairs;
+  std::vector<LinkPair> drawn_pairs;  ///< Those that have a line of their own: with regions, only the pairs within one.
   std::vector<Capsule> capsules;
   uint64_t event = 0;
   std::array<Epoch, kMaxServers + 1> epochs;
@@ -70,7 +72,11 @@ void update_layout(const Frame& frame, const Rect& area, const ClusterStyle& sty
   const Observation& seen = frame.observation;
   const std::vector<ConfigurationView> none;
   const auto& configurations = style.labels == ClusterStyle::Labels::status ? seen.configurations : none;
-  const uint64_t membership = hash_membership(seen, configurations);
+  uint64_t membership = hash_membership(seen, configurations);
+  std::vector<ServerSet> regions;
+  if (style.labels == ClusterStyle::Labels::status)
+    for (const ShownRegion& region : shown_regions(frame)) regions.push_back(region.servers);
+  for (const ServerSet servers : regions) membership = hash_of(membership, servers);
   const StageMetrics metrics = metrics_of(style);
   const bool same_cluster = memory.scale == scale() && memory.membership == membership;
   if (same_cluster && memory.area == area && memory.metrics == metrics) return;
@@ -80,6 +86,10 @@ void update_layout(const Frame& frame, const Rect& area, const ClusterStyle& sty
   memory.scale = scale();
   memory.membership = membership;
   memory.metrics = metrics;
+  if (auto boxed = regions.empty() ? std::nullopt : lay_out_regions(area, regions, scale(), metrics)) {
+    memory.layout = std::move(*boxed);
+    return;
+  }
   std::vector<ServerId> servers;
   servers.reserve(seen.servers.size());
   for (const ServerView& server : seen.servers) servers.push_back(server.id);
@@ -134,8 +144,9 @@ class ClusterPainter {
     const bool on_server = react_to_nodes(context_, layout_);
     const bool on_message = react_to_messages(context_, memory_.capsules, on_server);
     const bool outside = !visible.contains(ImGui::GetIO().MousePos);
-    react_to_links(context_, layout_, memory_.pairs, memory_.capsules, on_server || on_message || outside,
+    react_to_links(context_, layout_, memory_.drawn_pairs, memory_.capsules, on_server || on_message || outside,
                    true);
+    react_to_regions(context_, regions_, on_server || on_message || outside);
     if (!context_.frame.read_only) react_to_gestures(context_, field_, layout_, memory_.pairs);
     react_to_zoom(context_, field_, layout_);
     return std::move(result_);
@@ -202,17 +213,30 @@ class ClusterPainter {
     if (style_.clients) clients_ = place_clients(context_.frame, layout_, field_, style_, obstacles_);
     for (const ClientPill& client : clients_) obstacles_.push_back(client.rect);
     merge_links(seen_.links, memory_.pairs);
+    memory_.drawn_pairs = memory_.pairs;
+    if (layout_.has_regions) place_regions();
     place_messages(context_.frame, layout_, memory_.capsules, style_, obstacles_);
     if (interactive_) hold_message(context_, layout_, memory_.capsules);
+  }
+
+  void place_regions() {
+    regions_ = shown_regions(context_.frame);
+    for (size_t i = 0; i < regions_.size(); ++i) regions_[i].box = layout_.hulls[i].rect;
+    for (const Rect& tag : region_latency_tags(seen_, regions_)) obstacles_.push_back(tag);
+    std::erase_if(memory_.drawn_pairs, [&](const LinkPair& pair) {
+      return std::any_of(regions_.begin(), regions_.end(), [&](const ShownRegion& region) {
+        return contains(region.servers, pair.a) != contains(region.servers, pair.b);
+      });
+    });
   }
 
   void paint() {
     const ServerId viewpoint = interactive_ ? context_.selection.eyes : 0;
     if (style_.labels == ClusterStyle::Labels::status) {
-      draw_hulls(seen_, layout_);
+      layout_.has_regions ? draw_regions(context_, regions_) : draw_hulls(seen_, layout_);
       speak_configurations(context_, layout_, area_);
     }
-    draw_links(context_, layout_, memory_.pairs, memory_.capsules, style_, obstacles_, result_.symbols);
+    draw_links(context_, layout_, memory_.drawn_pairs, memory_.capsules, style_, obstacles_, result_.symbols);
     if (interactive_) {
       light_gesture(context_, layout_);
       draw_chosen_rings(context_, layout_);
@@ -310,6 +334,7 @@ class ClusterPainter {
   const StageLayout& layout_;
   std::vector<LabelPart> label_parts_;
   std::vector<ClientPill> clients_;
+  std::vector<ShownRegion> regions_;
   std::vector<Rect> obstacles_;
   ClusterResult result_;
 };

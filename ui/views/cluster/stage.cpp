@@ -25,11 +25,15 @@ void open_faults(Context& context, const Rect& fault, std::string_view word) {
     open_menu(context, {Item::Kind::server, 0, 0, 0}, {fault.min.x, fault.max.y + px(4)});
 }
 
-/// Draws the Propose button to the left of `fault`, and returns its place.
+/// Draws the Manage and Propose buttons to the left of `fault`, and returns the place of the leftmost one.
 Rect open_proposers(Context& context, const Rect& fault) {
   if (context.frame.read_only) return {{fault.max.x + px(8), fault.min.y}, {fault.max.x + px(8), fault.max.y}};
   const float gap = px(phone() ? 4 : 8), width = px(phone() ? 44 : 96);
-  const Rect rect{{fault.min.x - gap - width, fault.min.y}, {fault.min.x - gap, fault.max.y}};
+  const Rect manage{{fault.min.x - gap - fault.height(), fault.min.y}, {fault.min.x - gap, fault.max.y}};
+  if (hovered(manage)) tooltip("Manage clients, members and snapshots");
+  if (button(context, "manage", manage, ButtonStyle::outline, "Manage the cluster", "", icon::sitemap))
+    open_menu(context, kManageMenu, {manage.min.x, manage.max.y + px(4)});
+  const Rect rect{{manage.min.x - gap - width, fault.min.y}, {manage.min.x - gap, fault.max.y}};
   if (button(context, "propose", rect, ButtonStyle::outline, "Propose", phone() ? "" : "Propose", icon::plus)) {
     open_menu(context, {Item::Kind::server, 0, 0, 0}, {rect.min.x, rect.max.y + px(4)});
     context.memory.of<MenuRequest>(kMenuRequest).proposes = true;

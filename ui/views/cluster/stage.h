@@ -5,6 +5,9 @@
 
 namespace paxoscope::ui {
 
+/// The menu of clients, reconfiguration and log compaction.
+inline constexpr Item kManageMenu{Item::Kind::server, 0, 0, 1};
+
 void draw_stage(Context& context, const Rect& area);
 
 // With the eyes of one server.

@@ -1,6 +1,7 @@
 #include "ui/views/cluster/stage_layout.h"
 
 #include "ui/views/cluster/stage_plan.h"
+#include "ui/views/regions/region_plan.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -478,6 +479,35 @@ StageLayout lay_out_stage(const Rect& area, const std::vector<ServerId>& servers
   place_marks(best, metrics.spreads ? std::max(scale, best.radius / 26) : scale);
   place_starts(best, scale, metrics.capsule_half);
   return best;
+}
+
+std::optional<StageLayout> lay_out_regions(const Rect& area, const std::vector<ServerSet>& regions, float scale,
+                                           const StageMetrics& metrics) {
+  const Rect field{{area.min.x + 12 * scale, area.min.y + (metrics.title + 2) * scale}, {area.max.x - 12 * scale, area.max.y - 6 * scale}};
+  const std::optional<RegionPlan> plan = plan_regions(field, regions, scale);
+  if (!plan) return std::nullopt;
+  StageLayout layout;
+  layout.area = area;
+  layout.radius = plan->radius;
+  layout.level = plan->label_rows == 2 ? FactsLevel::two : plan->label_rows == 1 ? FactsLevel::one : FactsLevel::none;
+  layout.has_regions = true;
+  for (const Rect& box : plan->boxes) layout.hulls.push_back({.rect = box});
+  for (ServerId id = 1; id <= kMaxServers; ++id)
+    for (const RegionPlan::Server& server : plan->servers)
+      if (server.id == id) layout.nodes.push_back({id, server.centre, server.label, FactsSide::below});
+  add_links(layout);
+  const auto region_with = [&](ServerId id) {
+    size_t position = 0;
+    while (!contains(regions[position], id)) ++position;
+    return position;
+  };
+  for (LinkPlace& link : layout.links) {
+    if (region_with(link.a) == region_with(link.b)) continue;
+    const auto [from, to] = region_line(plan->boxes[region_with(link.a)], plan->boxes[region_with(link.b)]);
+    link.from = from;
+    link.to = to;
+  }
+  return layout;
 }
 
 }  // namespace paxoscope::ui

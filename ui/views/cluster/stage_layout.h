@@ -3,6 +3,7 @@
 #pragma once
 
 #include <array>
+#include <optional>
 #include <vector>
 
 #include "ui/kit/view.h"
@@ -53,6 +54,7 @@ struct StageLayout {
   std::vector<NodePlace> nodes;  ///< ascending by id
   std::vector<LinkPlace> links;  ///< ascending by (a, b)
   std::vector<HullPlace> hulls;  ///< the newest configuration last; none: nothing to tell apart
+  bool has_regions = false;      ///< The hulls are the boxes of regions, in their order, instead of configurations.
   int crossings = 0;             ///< links that run through facts (0 unless the stage is very small)
 
   const NodePlace* node(ServerId id) const;
@@ -88,5 +90,10 @@ struct StageMetrics {
 StageLayout lay_out_stage(const Rect& area, const std::vector<ServerId>& servers, float scale,
                           const std::vector<ConfigurationView>& configurations = {}, bool phone = false,
                           const StageMetrics& metrics = {});
+
+/// Places the servers of each region in a box. All links between two regions share one line. Returns nothing if
+/// `area` is too small for that.
+std::optional<StageLayout> lay_out_regions(const Rect& area, const std::vector<ServerSet>& regions, float scale,
+                                           const StageMetrics& metrics);
 
 }  // namespace paxoscope::ui

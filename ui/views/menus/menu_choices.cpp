@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "ui/views/cluster/links.h"
 #include "ui/views/cluster/messages.h"
+#include "ui/views/cluster/stage.h"
 #include "view/describe_text.h"
 #include "view/lookup.h"
 
@@ -146,15 +147,17 @@ Choices fault_choices(const Observation& observation) {
   choices.push_back(page_row("Partition\xe2\x80\xa6", Page::sides));
   separate(choices);
   choices.push_back(page_row("Network\xe2\x80\xa6", Page::network, "L"));
-  choices.push_back(page_row("Clients\xe2\x80\xa6", Page::clients));
-  if (observation.has_log) {
-    choices.push_back(page_row("Reconfigure\xe2\x80\xa6", Page::members));
-    separate(choices);
-    choices.push_back(page_row("Snapshot or trim\xe2\x80\xa6", Page::snapshot));
-  }
   choices.push_back(row("Heal all links", make(ActionKind::heal_all), icon::check));
   separate(choices);
   choices.back().entry.enabled = has_cut_link(observation, 0);
+  return choices;
+}
+
+Choices manage_choices(const Observation& observation) {
+  Choices choices = {page_row("Clients…", Page::clients)};
+  if (!observation.has_log) return choices;
+  choices.push_back(page_row("Reconfigure…", Page::members));
+  choices.push_back(page_row("Snapshot or trim…", Page::snapshot));
   return choices;
 }
 
@@ -257,13 +260,14 @@ Choices choices_of(const Observation& observation, const Item& item, Page page, 
             : page == Page::members  ? "Next configuration"
             : page == Page::snapshot ? "Snapshot or trim"
             : page == Page::clients  ? "Clients"
+            : item == kManageMenu    ? "Manage the cluster"
                                      : "Inject fault";
     if (page == Page::members) return member_choices(observation, draft);
     if (page == Page::clients) return client_choices(observation);
     if (page == Page::snapshot) return snapshot_choices(observation);
     if (page == Page::crash) return each_server(observation, ActionKind::crash);
     if (page == Page::isolate) return each_server(observation, ActionKind::isolate);
-    return fault_choices(observation);
+    return item == kManageMenu ? manage_choices(observation) : fault_choices(observation);
   }
   if (item.kind == Item::Kind::server) {
     const ServerView* server = server_of(observation, item.a);

@@ -8,6 +8,8 @@
 #include "ui/kit/widgets.h"
 #include "ui/views/menus/network_card.h"
 #include "ui/views/menus/menu_choices.h"
+#include "ui/views/menus/region_latency_card.h"
+#include "ui/views/regions/region_view.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -115,6 +117,8 @@ void draw_menus(Context& context) {
     start_page(context.memory, request.at, request.proposes ? Page::proposers : Page::main);
   MenuPlace& kept = place(context.memory);
   kept.draft.proposer = context.selection.server;
+  if (item == kRegionLatencyMenu)
+    return draw_region_latency_card(context, kept.at, std::exchange(kept.fresh, false)) ? void() : close(context);
   if (kept.page == Page::propose) return draw_propose(context, item.a);
   if (kept.page == Page::network || kept.page == Page::sides) {
     const bool fresh = std::exchange(kept.fresh, false);

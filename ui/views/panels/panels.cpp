@@ -5,6 +5,7 @@
 #include "ui/views/election/election_view.h"
 #include "ui/views/live/live_view.h"
 #include "ui/views/recording/recording_panel.h"
+#include "ui/views/setup/setup_panel.h"
 #include "ui/views/shadow/shadow_panel.h"
 #include "ui/views/timeline/timeline.h"
 #include "view/describe_text.h"
@@ -52,6 +53,8 @@ constexpr Panel kPanels[] = {
     {.name = "Futures", .key = '2', .is_there = is_simulated, .page = PhonePage::futures, .draw = draw_futures, .waiting = waiting_futures, .below_log = true},
     {.name = "History", .key = '5', .is_there = always, .page = PhonePage::futures, .draw = draw_history, .below_log = true},
     {.name = "Key-value", .key = '3', .is_there = has_stores, .draw = draw_stores, .below_log = true},
+    {.name = "Setup", .is_there = has_run, .page = PhonePage::setup, .draw = draw_setup, .place = PanelPlace::side,
+     .side_width = 320, .folds_timeline = true},
     {.name = "Model checker", .key = '7', .is_there = has_run, .draw = draw_search},
     {.name = "Servers", .is_there = is_live, .draw = draw_live_servers, .place = PanelPlace::side, .side_width = 300},
     {.name = "Recording", .is_there = is_recorded, .draw = draw_recording_panel, .place = PanelPlace::side, .side_width = 300},

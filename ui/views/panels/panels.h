@@ -12,7 +12,7 @@
 namespace paxoscope::ui {
 
 /// What a phone shows between its title and its row of pages.
-enum class PhonePage : uint8_t { stage, logs, futures, why, algorithm };
+enum class PhonePage : uint8_t { stage, logs, futures, why, algorithm, setup };
 
 /// Where the lab shows a panel.
 enum class PanelPlace : uint8_t {
@@ -34,6 +34,7 @@ struct Panel {
   PanelPlace place = PanelPlace::below;
   float side_width = 0;  ///< The width that a side panel wants for its column, in CSS pixels; 0: the usual one.
   StepView figure = StepView::logs;  ///< What the Share menu exports in place of the logs while this panel is open.
+  bool folds_timeline = false;  ///< A side panel that needs the whole height collapses the timeline, unless the user opens it.
 };
 
 /// Returns whether the lab offers `panel` for this frame's protocol and run.
@@ -58,7 +59,7 @@ inline size_t panel_named(std::string_view name) {
 /// The one that a phone's page is named after, and first shows; null: the page has no tabs.
 inline const Panel* first_panel(const Frame& frame, PhonePage page) {
   for (const Panel& panel : panels())
-    if (panel.page == page && (panel.place == PanelPlace::below || page == PhonePage::algorithm) && applies(panel, frame)) return &panel;
+    if (panel.page == page && (panel.place == PanelPlace::below || page >= PhonePage::algorithm) && applies(panel, frame)) return &panel;
   return nullptr;
 }
 

@@ -1,0 +1,33 @@
+// Typing an exam's logs into the Setup panel, and holding an election among them.
+import assert from 'node:assert/strict';
+import {after, test} from 'node:test';
+import {stop, until, withPage} from './page.mjs';
+
+after(stop);
+
+test('five typed logs are checked, elect a leader, and are stored in the link', async () => {
+  await withPage({hash: '#v1/empty-lab/raft', size: [1440, 1100]}, async (page, {press, observe, ready, settled}) => {
+    const logs = async () => (await observe()).servers.map((server) => server.cells.map((cell) => parseInt(cell.epoch, 10)).join(' '));
+    const typed = ['1 1 2', '1 1 2 3', '1', '1 1 2 2 2', '1 1'];
+
+    await page.getByRole('tab', {name: 'Setup'}).click();
+    await settled();
+    await press('Initial logs as terms');
+    await page.keyboard.type('A 1 1 2, B 1 1 2 3, C 1, D 1 1 2 2 2, E 1 1');
+    await settled();
+    assert.match(await page.locator('#mirror').innerHTML(), /Valid: a real run can produce these logs/);
+    await press('Apply and rerun');
+    assert.deepEqual(await logs(), typed);
+    await until(() => page.url().includes('#v1/~/raft'), 'a link with the setup');
+    await page.reload();
+    await ready();
+    await settled();
+    assert.deepEqual(await logs(), typed);
+
+    await press('Server D', {button: 'right'});
+    for (const name of ['Trigger the election timeout', 'Run until', 'A leader is elected']) await press(name);
+    const {servers} = await observe();
+    assert.deepEqual(servers.filter((server) => server.role === 'leader').map((server) => server.id), [4]);
+    assert.equal((await logs())[3], '1 1 2 2 2 4');
+  });
+});

@@ -1,0 +1,110 @@
+// The Setup panel, regions in the cluster view, and the first and last seconds of the empty lab.
+#include <algorithm>
+
+#include "tests/ui/layout/layout_check.h"
+#include "tests/ui/reference/typing.h"
+#include "ui/kit/layout_recorder.h"
+
+namespace paxoscope::ui::setup_panel_test {
+
+using reference_test::press_key;
+using reference_test::type_text;
+
+struct Lab : Shown {
+  explicit Lab(const char* id = "empty-lab") : Shown(id, 0, 1440) { press("Setup"); }
+  void fill(const char* field, const char* characters) {
+    press(field);
+    type_text(*this, characters);
+  }
+  const WorldConfig& world() { return app.run()->scenario().world; }
+};
+
+TEST_CASE("setup panel: typed logs grow the cluster, are checked, run, and can be undone") {
+  Lab lab;
+  lab.fill("Initial logs as terms", "A 1 3");
+  press_key(lab, ImGuiKey_Enter);
+  type_text(lab, "E 2 3");
+  CHECK(lab.value("Check of the initial logs").starts_with("Line 2: impossible. Log Matching"));
+  CHECK(lab.value("Servers") == "5");
+  lab.press("Apply and rerun");
+  CHECK(lab.app.run()->log_text(5) == "|23");
+  lab.press("Undo: restore the previous run");
+  CHECK(lab.world().servers.size() == 3);
+  CHECK(lab.app.run()->scenario().edited_source.empty());
+}
+
+TEST_CASE("setup panel: a bad number blocks Apply, and applying keeps the user's faults") {
+  Lab lab;
+  lab.to(100'000);
+  REQUIRE(lab.app.run()->perform({.kind = ActionKind::crash, .a = 2}));
+  lab.fill("Election timeout", "2");
+  CHECK(lab.value("Setup error") == "Election timeout must be a number from 5 to 60000 ms.");
+  type_text(lab, "50.5");
+  CHECK(lab.find("Setup error") == nullptr);
+  lab.fill("Clients", "12");
+  lab.press("Chain");
+  lab.press("Protocol: Raft");
+  lab.press("OmniPaxos");
+  lab.press("Apply and rerun");
+  CHECK(lab.world().election_timeout_us == 250'500);
+  CHECK(lab.world().clients.size() == 12);
+  CHECK(lab.world().topology == Topology::chain);
+  CHECK(lab.app.run()->options().protocol == "omnipaxos");
+  CHECK(lab.app.run()->event() == 0);
+  lab.to(101'000);
+  CHECK(lab.app.run()->observe({1, 1}).servers[1].status == ServerStatus::down);
+}
+
+TEST_CASE("regions: one click partitions a region, and a latency can be typed") {
+  Lab lab("three-regions");
+  CHECK(lab.value("Latency between Europe and Asia") == "110 ms");
+  lab.press("Partition US East");
+  CHECK(lab.value("Links between US East and Europe") == "cut");
+  CHECK(lab.value("Links between Europe and Asia") == "up");
+  CHECK(lab.value("Region US East") == "no quorum");
+  lab.press("Reconnect US East");
+  CHECK(lab.value("Links between US East and Asia") == "up");
+  lab.press("Latency between US East and Europe");
+  type_text(lab, "55");
+  press_key(lab, ImGuiKey_Enter);
+  CHECK(lab.value("Latency between US East and Europe") == "55 ms");
+}
+
+TEST_CASE("layout: regions") {
+  Lab lab("three-regions");
+  lab.to(1'500'000);
+  for (const ImVec2 size : {ImVec2{1440, 900}, ImVec2{1280, 720}, ImVec2{390, 844}}) {
+    CAPTURE(size.x);
+    lab.start(static_cast<int>(size.x), static_cast<int>(size.y));
+    lab.settle();
+    if (lab.find("Cluster") != nullptr && size.x < 600) lab.press("Cluster");
+    const LayoutRecorder recorder;
+    lab.app.frame(lab.now += 0.02);
+    CHECK(layout_faults(recorder.boxes, lab.app.semantics(), {240, 12}) == "");
+    CHECK(lab.find("Partition Asia") != nullptr);
+  }
+}
+
+TEST_CASE("empty lab: OmniPaxos has a leader within five seconds of Play") {
+  Shown shown("empty-lab", 0, 1440);
+  auto run = Run::create(shown.app.run()->scenario(), {.protocol = "omnipaxos", .switches_off = {}});
+  REQUIRE(run.has_value());
+  shown.app.load(std::move(*run));
+  shown.settle();
+  shown.app.semantics().activate(shown.find("Play")->id);
+  for (int frame = 0; frame < 100; ++frame) shown.app.frame(shown.now += 0.05);
+  const Observation seen = shown.app.run()->observe({1, 1});
+  CHECK(std::any_of(seen.servers.begin(), seen.servers.end(),
+                    [](const ServerView& server) { return server.role == Role::leader; }));
+}
+
+TEST_CASE("empty lab: the end is announced, and Play extends the run") {
+  Shown shown("empty-lab", 0, 1440);
+  press_key(shown, ImGuiKey_End);
+  CHECK(shown.app.semantics().live().find("reached its duration of 60 s") != std::string::npos);
+  shown.press("Play");
+  CHECK(shown.app.run()->now_us() > 60'000'000);
+  CHECK(shown.app.run()->end_us() == 120'000'000);
+}
+
+}  // namespace paxoscope::ui::setup_panel_test

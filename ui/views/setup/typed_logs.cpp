@@ -1,0 +1,136 @@
+#include "ui/views/setup/typed_logs.h"
+
+#include <algorithm>
+#include <cmath>
+#include <iterator>
+
+#include "base/text.h"
+#include "check/log_feasibility.h"
+#include "world/initial_logs.h"
+#include "world/placement.h"
+
+namespace paxoscope::ui {
+
+void TypedLogs::assign(const std::vector<InitialLog>& logs) {
+  text_.clear();
+  for (const InitialLog& log : logs) text_ += concat(text_.empty() ? "" : "\n", format_initial_log(log));
+  parse();
+}
+
+void TypedLogs::parse() {
+  logs_.clear();
+  lines_.clear();
+  syntax_error_.clear();
+  std::string_view rest = text_;
+  for (size_t line = 1; !rest.empty() && syntax_error_.empty(); ++line) {
+    const size_t end = std::min(rest.find('\n'), rest.size());
+    if (const auto parsed = parse_initial_logs(rest.substr(0, end), logs_); !parsed) {
+      syntax_error_ = parsed.error().text;
+      syntax_error_line_ = line;
+    }
+    lines_.resize(logs_.size(), line);
+    rest.remove_prefix(std::min(end + 1, rest.size()));
+  }
+}
+
+void TypedLogs::report(Status status, size_t line, const std::string& message) {
+  status_ = status;
+  marked_line_ = line;
+  message_ = line == 0 ? message : concat("Line ", line, ": ", message);
+}
+
+void TypedLogs::judge(const WorldConfig& world, const ProtocolInfo& protocol) {
+  if (!syntax_error_.empty()) return report(Status::error, syntax_error_line_, syntax_error_ + ".");
+  for (size_t i = 0; i < logs_.size(); ++i)
+    if (!contains(first_members(world), logs_[i].server))
+      return report(
+          Status::error, lines_[i],
+          concat(server_label(logs_[i].server), " is not a member. Add servers, or remove its log."));
+  if (!has_initial_entries(world)) return report(Status::empty, 0, "");
+  if (!protocol.supports.initial_logs)
+    return report(
+        Status::error, 0,
+        concat(protocol.name, " cannot start from initial logs. Remove them, or choose another protocol."));
+  const LogVerdict verdict = judge_initial_logs(world, protocol);
+  if (verdict.kind == LogVerdict::Kind::possible)
+    return report(Status::possible, 0, "Valid: a real run can produce these logs");
+  if (verdict.kind == LogVerdict::Kind::unknown)
+    return report(Status::unknown, 0,
+                  "These logs violate no property, but no run that produces them was found.");
+  const auto log = std::find_if(logs_.begin(), logs_.end(),
+                                [&](const InitialLog& one) { return one.server == verdict.server; });
+  report(Status::impossible, lines_[static_cast<size_t>(log - logs_.begin())],
+         concat("impossible. ", verdict.text, ". You can still run these logs."));
+}
+
+bool TypedLogs::edit(Fields& fields, bool has_keyboard) {
+  const auto line_count = std::clamp<std::ptrdiff_t>(std::count(text_.begin(), text_.end(), '\n') + 1, 5, 17);
+  const Rect box = fields.row(Fields::line_height() * static_cast<float>(line_count) +
+                              2 * Fields::lines_padding() + px(2));
+  rounded_rect(canvas(), box, px(6), ink.bg0, has_keyboard ? ink.accent : ink.line2, px(1));
+
+  // The preview gives way to long lines, and has no row for a second log on one line.
+  size_t longest = 0, line_start = 0;
+  for (size_t i = 0; i <= text_.size(); ++i) {
+    longest = std::max(longest, i - line_start);
+    if (i < text_.size() && text_[i] == '\n') line_start = i + 1;
+  }
+  const float needed = text_width(Font::mono, 13, "0") * static_cast<float>(longest + 1) + px(20);
+  const float split = box.min.x + std::round(std::max(box.width() * 0.5f, needed));
+  const bool has_preview =
+      split < box.max.x - px(60) && std::adjacent_find(lines_.begin(), lines_.end()) == lines_.end();
+  if (has_preview)
+    draw_preview({{split, box.min.y + Fields::lines_padding()},
+                  {box.max.x - px(4), box.max.y - Fields::lines_padding()}});
+  if (marked_line_ != 0 && marked_line_ <= static_cast<size_t>(line_count)) {
+    const float top =
+        box.min.y + Fields::lines_padding() + Fields::line_height() * static_cast<float>(marked_line_ - 1);
+    canvas().AddRectFilled({box.min.x + px(2), top}, {box.min.x + px(5), top + Fields::line_height()},
+                           ink.danger);
+  }
+  if (!fields.lines(kFieldName, {box.min, {has_preview ? split : box.max.x, box.max.y}}, text_,
+                    "A: 1 1 2\nB: 1 1"))
+    return false;
+  parse();
+  return true;
+}
+
+void TypedLogs::draw_preview(const Rect& area) const {
+  hairline(canvas(), area.min, {area.min.x, area.max.y}, ink.line);
+  const float height = Fields::line_height();
+  for (size_t i = 0; i < logs_.size(); ++i) {
+    ImVec2 corner{area.min.x + px(8), area.min.y + height * static_cast<float>(lines_[i] - 1)};
+    if (corner.y + height > area.max.y) return;
+    for (const uint32_t term : logs_[i].terms) {
+      const std::string label = std::to_string(term);
+      const Rect cell{
+          {corner.x, corner.y + px(1)},
+          {corner.x + std::ceil(text_width(Font::mono, 11, label)) + px(12), corner.y + height - px(1)}};
+      if (cell.max.x > area.max.x - px(12)) {
+        text({corner.x, cell.middle().y}, Font::regular, 11, ink.text2, "…");
+        break;
+      }
+      rounded_rect(canvas(), cell, px(4), 0, ink.epochs[(term - 1) % std::size(ink.epochs)].stroke, px(1));
+      text(canvas(), cell.middle(), Align::centre, Font::mono, 11, ink.text, label);
+      corner.x = cell.max.x + px(3);
+    }
+  }
+}
+
+void TypedLogs::draw_verdict(Context& context, Fields& fields) const {
+  if (status_ == Status::empty) return;
+  // paragraph() reads these characters as markup, and an error may quote the user's text.
+  std::string message = message_;
+  std::erase_if(message, [](char character) { return character == '*' || character == '`'; });
+  const float indent = px(22), width = fields.width() - indent;
+  const Rect row = fields.row(paragraph(nullptr, {0, 0}, width, 12, 18, 0, message));
+  const ImVec2 mark{row.min.x + px(8), row.min.y + px(9)};
+  if (status_ == Status::unknown)
+    text(canvas(), mark, Align::centre, Font::icon, 14, ink.text2, icon::question_circle);
+  else
+    quorum_mark(canvas(), mark, 7, status_ == Status::possible);
+  paragraph(&canvas(), {row.min.x + indent, row.min.y}, width, 12, 18, ink.body, message);
+  context.semantics.add("setup verdict", SemanticRole::text, "Check of the initial logs", message_, row);
+}
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,47 @@
+// The Setup panel's initial logs: their text, its meaning, and the verdict on it.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "replica/protocol_info.h"
+#include "ui/views/setup/fields.h"
+#include "world/world_config.h"
+
+namespace paxoscope::ui {
+
+class TypedLogs {
+ public:
+  static constexpr char kFieldName[] = "Initial logs as terms";
+
+  /// Replaces the text with one line for each log.
+  void assign(const std::vector<InitialLog>& logs);
+  /// Draws the text box with a preview of its entries. Returns true if the user has changed the text.
+  bool edit(Fields& fields, bool has_keyboard);
+  /// Judges the logs as those of `world`. Call it after the text, the cluster or the protocol has changed.
+  void judge(const WorldConfig& world, const ProtocolInfo& protocol);
+  void draw_verdict(Context& context, Fields& fields) const;
+
+  /// Returns the logs up to the first syntax error.
+  [[nodiscard]] const std::vector<InitialLog>& logs() const { return logs_; }
+  /// Returns why the logs cannot be run; empty if they can. Impossible logs can be run.
+  [[nodiscard]] std::string error() const { return status_ == Status::error ? message_ : ""; }
+
+ private:
+  enum class Status : uint8_t { empty, possible, unknown, impossible, error };
+
+  void parse();
+  void report(Status status, size_t line, const std::string& message);
+  void draw_preview(const Rect& area) const;
+
+  std::string text_;
+  std::vector<InitialLog> logs_;
+  std::vector<size_t> lines_;  ///< The line of each log, counted from 1.
+  std::string syntax_error_;
+  size_t syntax_error_line_ = 0;
+  Status status_ = Status::empty;
+  std::string message_;
+  size_t marked_line_ = 0;
+};
+
+}  // namespace paxoscope::ui
