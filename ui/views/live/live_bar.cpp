@@ -50,7 +50,7 @@ void draw_live_bar(Context& context, const Rect& area) {
   if (press("save live trace", 136, "Save the trace", icon::save))
     context.commands.push_back({.kind = Command::Kind::share, .text = live.trace, .share = ShareKind::trace});
   const bool attached = live.state == LiveState::live || live.state == LiveState::reconnecting;
-  if (press("attach", 96, attached ? "Detach" : "Attach", attached ? icon::power : icon::link))
+  if (press("attach", 96, attached ? "Detach" : "Attach", attached ? icon::isolate : icon::link))
     ask(context, Command::Kind::toggle_attached);
 }
 
