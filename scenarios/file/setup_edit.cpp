@@ -85,6 +85,11 @@ void set_cluster_size(WorldConfig& world, uint32_t members, uint32_t spares) {
   for (ServerSettings& settings : world.server_settings) settings.learner &= settings.id <= members;
 }
 
+void move_to_region(WorldConfig& world, ServerId id, size_t position) {
+  for (Region& region : world.regions) region.servers &= ~server_bit(id);
+  world.regions[position].servers |= server_bit(id);
+}
+
 void set_client_count(WorldConfig& world, uint32_t count) {
   ClientConfig model;
   model.server = first_of(first_members(world));
@@ -106,6 +111,12 @@ Result<std::string> rewrite_setup(const Scenario& scenario, const WorldConfig& w
   edited.world = world;
   match_disks(edited.world);
   for (const ScenarioStep& step : scenario.steps) edited.steps.push_back(faults_of(step, world));
+  // A title such as "US East is partitioned" is true only of the original regions.
+  const std::vector<Region>& before = scenario.world.regions;
+  const auto same_servers = [](const Region& a, const Region& b) { return a.servers == b.servers; };
+  if (!before.empty() &&
+      !std::equal(before.begin(), before.end(), world.regions.begin(), world.regions.end(), same_servers))
+    for (ScenarioStep& step : edited.steps) step.title.clear();
   while (!edited.steps.empty() && edited.steps.back().actions.empty()) edited.steps.pop_back();
 
   Result<std::string> source = write_scenario(edited);

@@ -16,6 +16,8 @@ NetworkPreset network_preset(const WorldConfig& world);
 void apply_preset(WorldConfig& world, NetworkPreset preset);
 /// Makes the first `members` servers the first configuration, followed by `spares` more.
 void set_cluster_size(WorldConfig& world, uint32_t members, uint32_t spares);
+/// Moves a server to the region at `position`.
+void move_to_region(WorldConfig& world, ServerId id, size_t position);
 /// Removes the last clients, or adds copies of the last one.
 void set_client_count(WorldConfig& world, uint32_t count);
 

@@ -1,11 +1,25 @@
 #include "scenarios/run/run.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "base/text.h"
+#include "world/initial_logs.h"
 
 namespace paxoscope {
+
+/// Gives the terms of the initial logs their colours, in ascending order.
+static void add_initial_epochs(const World& world, TimelineBuilder& timeline) {
+  if (!has_initial_entries(world.config())) return;
+  std::set<Epoch> epochs;
+  for (const World::Host& host : world.hosts()) {
+    ServerView view;
+    host.storage().describe({1, kMaxInitialEntries}, view);
+    for (const LogCell& cell : view.cells) epochs.insert(cell.epoch);
+  }
+  for (const Epoch& epoch : epochs) timeline.add_epoch(epoch);
+}
 
 // --- playing
 
@@ -22,6 +36,7 @@ void Run::start() {
   timeline_ = TimelineBuilder();
   RunRecorder recorder = recorder_for(now_, &timeline_, nullptr);
   recorder.event_begins(EventInfo{});
+  add_initial_epochs(now_.world, timeline_);
   for (const auto* flight : now_.world.flights()) recorder.sent(flight->info, flight->message);
   uint8_t flags = after_event(now_, recorder);
   flags |= after_steps(now_, scenario_, 0, &timeline_);

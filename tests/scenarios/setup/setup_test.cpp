@@ -79,6 +79,7 @@ TEST_CASE("setup: the first leader's term is above every typed one, and all logs
         start(with_logs("A 1 2, B 1 2 2, C 1", 3, "[[client]]\nserver = \"A\"\noperations = 2\ntries = 0\n"),
               1, {}, protocol);
     CHECK(run->log_text(2) == "|122");
+    CHECK(run->timeline().slot_of(run->observe({1, 1}).servers[1].cells.at(0).epoch) == 0);
     run->run_to_end();
     const World world = run->situation().world;
     for (const World::Host& host : world.hosts()) {

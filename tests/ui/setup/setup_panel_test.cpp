@@ -70,6 +70,19 @@ TEST_CASE("regions: one click partitions a region, and a latency can be typed") 
   CHECK(lab.value("Latency between US East and Europe") == "55 ms");
 }
 
+TEST_CASE("regions: a server can be dragged into another region") {
+  Lab lab("three-regions");
+  lab.point("Server B");
+  ImGui::GetIO().MouseDown[0] = true;
+  lab.settle();
+  lab.point("Server D");
+  CHECK(lab.value("On release") == "Move B to Europe and rerun");
+  ImGui::GetIO().MouseDown[0] = false;
+  lab.settle();
+  CHECK(contains(lab.world().regions.at(1).servers, 2));
+  CHECK(lab.app.run()->journal().empty());
+}
+
 TEST_CASE("layout: regions") {
   Lab lab("three-regions");
   lab.to(1'500'000);

@@ -1,7 +1,9 @@
 // Hands on the stage: who holds what, how it is drawn, what comes of letting go.
 #include "base/text.h"
+#include "scenarios/file/setup_edit.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/regions/region_view.h"
 #include "ui/views/cluster/gestures.h"
 #include "view/lookup.h"
 
@@ -18,9 +20,10 @@ constexpr int kHeldTimeouts = 4;  ///< a message held at its sender takes so man
 
 /// What the hand is at. Nothing here is simulation state.
 struct Hand {
-  enum class At : uint8_t { nothing, message, stage } at = At::nothing;
+  enum class At : uint8_t { nothing, message, stage, server } at = At::nothing;
   bool moves = false;  ///< it went further than a click may
   uint64_t message = 0;
+  ServerId server = 0;
   ImVec2 start;
   bool resume = false;  ///< time stood still for it
   std::vector<ImVec2> line;
@@ -116,8 +119,31 @@ void draw_stroke(Context& context, const Rect& area, const StageLayout& layout, 
   draw_hint(context, area, nothing ? icon::ellipsis : up ? icon::check : icon::times, colour, words_of(meaning));
 }
 
+/// Moves a server to the region in which it is dropped, which reruns the scenario.
+void drag_server(Context& context, const Rect& area, const StageLayout& layout, ServerId id, bool released) {
+  const Scenario& scenario = context.frame.scenario;
+  const ImVec2 pointer = ImGui::GetIO().MousePos;
+  const std::vector<ShownRegion> regions = shown_regions(context.frame);
+  if (!released) dashed_circle(canvas(), pointer, layout.radius, ink.accent, px(2), px(5), px(4));
+  for (size_t i = 0; i < regions.size() && layout.has_regions; ++i) {
+    const Rect& box = layout.hulls[i].rect;
+    if (!box.contains(pointer) || contains(regions[i].servers, id)) continue;
+    WorldConfig world = scenario.world;
+    move_to_region(world, id, regions[i].position);
+    if (!released) {
+      rounded_rect(canvas(), box, px(16), 0, ink.accent, px(2));
+      return draw_hint(context, area, icon::map, ink.accent,
+                       concat("Move ", server_label(id), " to ", world.regions[regions[i].position].name, " and rerun"));
+    }
+    if (const auto source = rewrite_setup(scenario, world, context.frame.observation.protocol))
+      context.commands.push_back({.kind = Command::Kind::apply_setup, .text = *source});
+    return;
+  }
+  if (!released) draw_hint(context, area, icon::undo, ink.line2, concat("Drop ", server_label(id), " in another region to move it"));
+}
+
 /// A press on a message, or anywhere else, may become a gesture.
-void begin(const Context& context, const Rect& area) {
+void begin(const Context& context, const Rect& area, const StageLayout& layout) {
   const Item& under = context.selection.hovering;
   if (!pressed(area)) return;
   Hand& kept = hand(context);
@@ -125,6 +151,11 @@ void begin(const Context& context, const Rect& area) {
   kept.start = ImGui::GetIO().MousePos;
   kept.at = under.kind == Item::Kind::message ? Hand::At::message : Hand::At::stage;
   kept.message = under.number;
+  // A spare that was added during the run is not part of the setup, so it cannot be moved.
+  if (layout.has_regions && under.kind == Item::Kind::server && contains(set_of(context.frame.scenario.world.servers), under.a)) {
+    kept.at = Hand::At::server;
+    kept.server = under.a;
+  }
 }
 
 }  // namespace
@@ -167,7 +198,7 @@ void light_gesture(const Context& context, const StageLayout& layout) {
 void react_to_gestures(Context& context, const Rect& area, const StageLayout& layout, const std::vector<LinkPair>& pairs) {
   Hand& kept = hand(context);
   const ImGuiIO& io = ImGui::GetIO();
-  if (io.MouseClicked[0]) kept = {}, begin(context, area);
+  if (io.MouseClicked[0]) kept = {}, begin(context, area, layout);
   if (kept.at == Hand::At::nothing) {
     context.selection.gesture = false;
     return;
@@ -192,6 +223,8 @@ void react_to_gestures(Context& context, const Rect& area, const StageLayout& la
     cover(area);
     if (message != nullptr)
       drag_message(context, area, layout, *message, io.MouseReleased[0]);
+    else if (kept.at == Hand::At::server)
+      drag_server(context, area, layout, kept.server, io.MouseReleased[0]);
     else
       draw_stroke(context, area, layout, pairs, io.MouseReleased[0]);
   }

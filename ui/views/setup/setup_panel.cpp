@@ -289,9 +289,7 @@ class SetupSections {
     std::vector<std::string> names;
     for (const Region& region : world_.regions) names.push_back(region.name);
     const auto chosen = edited(fields_.select(name, names, region_of(world_, id), "Region"));
-    if (!chosen) return;
-    for (Region& region : world_.regions) region.servers &= ~server_bit(id);
-    world_.regions[*chosen].servers |= server_bit(id);
+    if (chosen) move_to_region(world_, id, *chosen);
   }
 
   void server_delays(ServerSettings& settings, const std::string& owner) {
