@@ -23,6 +23,7 @@ void Paxos::begin_ballot() {
 /// To all acceptors that have not answered in this phase.
 void Paxos::send_phase() {
   due_at_ = now_ + config_.resend_ticks;
+  (void)PAXO_STEP(lines(), "timer.start", on(Switch::S6_resend), true, "{} ms", config_.resend_ticks);
   for (ServerId to : servers_in(config_.acceptors() & ~answered_)) {
     if (phase_ == Phase::preparing)
       send_durable(to, Prepare{ballot_}, Switch::S1_restart);

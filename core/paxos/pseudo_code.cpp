@@ -74,6 +74,8 @@ on Refused(m, promised):                     @ refused.on
 if I am not running m: return                @ refused.stale
 # Without a pause, two proposers can duel forever
 wait for a random time                       @ refused.backoff S6.backoff "would have waited before retrying"
+after sending Prepare or Accept:             @ timer.start S6.resend "would have started the timer"
+  start the proposer's timer
 on the proposer's timer:                     @ timer.on
 if I was refused:                            @ timer.retry S6
   start phase 1 with a new ballot            @ then

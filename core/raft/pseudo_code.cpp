@@ -16,7 +16,7 @@ if I am not a voter:                         @ timeout.voter R7
   if my removal is uncommitted:              @ timeout.removed R7.removed "would have started an election"
     act as a voter                           @ then
   else: return                               @ else
-# First check that I could win ?prevote
+# With PreVote, first check that I could win ?prevote
 send PreVote(currentTerm + 1, me,            @ timeout.prevote R8.prevote "would have sent PreVote first" ?prevote
     log.last.index, log.last.term)
 become pre-candidate and return

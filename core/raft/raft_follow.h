@@ -31,9 +31,12 @@ void Raft<T, Log, State, Observer>::handle_append(ServerId from, const AppendEnt
     while (first >= begin && first < end && first <= length && marks.at(first).term == mark.term)
       first = std::min(marks.run_end(first) + 1, end);
   });
-  // Without the rule, the entries after the message's last one are lost unless they had to go anyway.
-  if (!PAXO_STEP(lines_, "append.skip", on(Switch::R3_conflict), first > last_new && length > last_new, "{} → {}", previous + 1,
-                 first))
+  // Without the rule, entries after the message's last one are lost. Matching ones are deleted and appended again, which
+  // matters only if they are committed or have to be written again.
+  if (!PAXO_STEP(lines_, "append.skip", on(Switch::R3_conflict),
+                 (first > last_new && length > last_new) ||
+                     (first > previous + 1 && (previous < commit_index() || writes_take_time(storage_.state))),
+                 "{} → {}", previous + 1, first))
     first = previous + 1;
   const bool conflict = first <= length && (first <= last_new || !on(Switch::R3_conflict));
   if (PAXO_IF(lines_, "append.conflict", conflict, "")) {
