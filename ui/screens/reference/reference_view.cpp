@@ -17,24 +17,22 @@ using reference::SectionKind;
 /// Draws numbered lines of pseudo-code, each with its rule code, and returns their height. If `list` is null,
 /// it only measures.
 float reference_code(Canvas* list, ImVec2 at, float width, const std::vector<CodeLine>& lines) {
-  // On a phone the code takes the whole width, so the line numbers are smaller and the rule codes are left
-  // out.
+  // A phone has no room for the rule codes. Lines may reach into the padding, and wrap only if that is not
+  // enough.
   const bool narrow = width < px(440);
-  const float size = narrow ? 12 : 13, line_height = px(20), gutter = px(narrow ? 20 : 30);
+  const TextStyle code_style{Font::mono, narrow ? 12.0f : 13.0f, 20, ink.text};
+  const TextStyle comment_style{Font::regular, 12, 20, ink.text2};
+  const float gutter = px(narrow ? 20 : 30), column = text_width(Font::mono, code_style.size, " ");
   float y = at.y;
   for (const CodeLine& line : lines) {
-    if (line.kind == CodeLineKind::comment) {
-      const float left = gutter + px(8) * static_cast<float>(line.indent);
-      y += wrapped_text(list, {at.x + left, y}, width - left, {Font::regular, 12, 20, ink.text2}, line.text);
-      continue;
+    const bool comment = line.kind == CodeLineKind::comment;
+    if (list != nullptr && !comment) {
+      text({at.x, y + px(10)}, Font::mono, 12, ink.text2, concat(line.number < 10 ? " " : "", line.number));
+      if (!narrow) text({at.x + px(400), y + px(10)}, Font::mono, 12, ink.text2, line.rule);
     }
-    if (list != nullptr) {
-      const float middle = y + line_height / 2;
-      text({at.x, middle}, Font::mono, 12, ink.text2, concat(line.number < 10 ? " " : "", line.number));
-      text({at.x + gutter, middle}, Font::mono, size, ink.text, std::string(line.indent, ' ') + line.text);
-      if (!narrow) text({at.x + px(400), middle}, Font::mono, 12, ink.text2, line.rule);
-    }
-    y += line_height;
+    const float left = gutter + column * static_cast<float>(line.indent);
+    y += wrapped_text(list, {at.x + left, y}, width + px(12) - left, comment ? comment_style : code_style,
+                      line.text);
   }
   return y - at.y;
 }
