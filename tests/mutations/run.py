@@ -62,8 +62,8 @@ MISTAKES = {
          "  if (state.answer(command.client, command.number) != nullptr) return {state.answers[at].result, false};\n", "")],
         5000, "default"),
     "sessions-lost": ("A server that starts again has forgotten its sessions.", [
-        ("core/world/world.cpp", "  host.timer_due_us = -1;\n}\n\nvoid World::push(",
-         "  host.timer_due_us = -1;\n  if (!first) host.store.own().answers.clear();\n}\n\nvoid World::push(")],
+        ("core/world/world.cpp", "  host.timer_due_us = -1;\n}\n\nvoid World::trace_lines(",
+         "  host.timer_due_us = -1;\n  if (!first) host.store.own().answers.clear();\n}\n\nvoid World::trace_lines(")],
         5000, "default"),
     "own-reads": ("A read is answered at once, from the state of the server that was asked.", [
         ("core/world/world_clients.cpp", "  waiting.asked = propose_at(host, waiting.command);\n",
