@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "check/log_feasibility.h"
 #include "protocols.h"
+#include "scenarios/builtin.h"
 #include "scenarios/file/setup_edit.h"
 #include "scenarios/file/warnings.h"
 #include "scenarios/file/writer.h"
@@ -281,6 +282,16 @@ TEST_CASE("setup: an edited setup survives the writer and a link, and keeps the 
   run->seek(0);
   run->seek(*link->at);
   CHECK((*opened)->state_hash() == run->state_hash());
+}
+
+TEST_CASE("setup: every built-in scenario can be edited") {
+  size_t count = 0;
+  const BuiltinScenario* all = builtin_scenarios(&count);
+  for (size_t i = 0; i < count; ++i) {
+    const Scenario scenario = load_file(all[i].id);
+    const auto source = rewrite_setup(scenario, scenario.world, scenario.protocols.front());
+    CHECK_MESSAGE(source, scenario.id, ": ", source.error().text);
+  }
 }
 
 }  // namespace paxoscope::test::setup_test
