@@ -3,14 +3,14 @@
 #include <cerrno>
 #include <cstring>
 #include <filesystem>
+#include <fstream>
 #include <memory>
-
-#include <nlohmann/json.hpp>
 
 #include "history/linearizability.h"
 #include "scenarios/command/command.h"
 #include "scenarios/command/history_report.h"
 #include "scenarios/history/history_reader.h"
+#include "scenarios/history/picture/history_html.h"
 
 namespace paxoscope::command {
 
@@ -36,27 +36,11 @@ Result<RecordedHistory> read_history_file(const std::string& path, const histori
   return histories::read_history(source, path, options);
 }
 
-/// The default limits grow with the history, because even an easy one needs steps and memory for each operation.
 LinearizabilityBudget budget_for(const RecordedHistory& history, const CheckHistoryArguments& arguments) {
-  const uint64_t operations = history.operations.size();
-  LinearizabilityBudget budget;
-  budget.steps = arguments.steps.value_or(std::max(budget.steps, 200 * operations));
-  budget.cache_bytes = arguments.memory_mib ? *arguments.memory_mib << 20 : std::max(budget.cache_bytes, 256 * operations);
+  LinearizabilityBudget budget = histories::default_budget(history);
+  if (arguments.steps) budget.steps = *arguments.steps;
+  if (arguments.memory_mib) budget.cache_bytes = *arguments.memory_mib << 20;
   return budget;
-}
-
-/// The value, as JSON, that the failing operation observed, if no write to its key had completed before it began.
-std::optional<std::string> possible_initial_value(const RecordedHistory& history, uint32_t failing) {
-  const HistoryOperation& observer = history.operations[failing];
-  const auto overwrites = [&](const HistoryOperation& other) {
-    return other.key == observer.key && other.returned < observer.invoked &&
-           (other.kind == HistoryKind::write || other.applied == Applied::yes);
-  };
-  if (std::any_of(history.operations.begin(), history.operations.end(), overwrites)) return std::nullopt;
-  const std::string& value = history.records[failing].value;
-  if (observer.kind == HistoryKind::read) return value;
-  if (observer.applied != Applied::yes) return std::nullopt;
-  return nlohmann::ordered_json::parse(value)[0].dump();
 }
 
 /// Flags under which the violation may disappear: the file does not say which conventions its test used.
@@ -64,34 +48,26 @@ std::vector<std::string> hints_for(const RecordedHistory& history, const Lineari
                                    const CheckHistoryArguments& arguments) {
   if (result.verdict != Linearizable::no) return {};
   std::vector<std::string> hints;
-  const auto initial = arguments.initial ? std::nullopt : possible_initial_value(history, result.failing_operation);
+  const auto initial = arguments.initial ? std::nullopt : histories::suggest_initial_value(history, result, budget_for(history, arguments));
   if (initial) {
-    const LinearizabilityResult retried =
-        history.check(histories::parse_initial_state(*initial, history.model), budget_for(history, arguments));
     const bool plain = initial->find_first_of("\"[{") == std::string::npos;
     const bool quotable = initial->find('\'') == std::string::npos;
-    if (retried.verdict != Linearizable::no || retried.failing_event > result.failing_event)
-      hints.push_back(concat(*initial, " is observed before any write has completed. If that is the initial value, pass --initial",
-                             plain ? " " + *initial : quotable ? " '" + *initial + "'" : "", "."));
+    hints.push_back(concat(*initial, " is observed before any write has completed. If that is the initial value, pass --initial",
+                           plain ? " " + *initial : quotable ? " '" + *initial + "'" : "", "."));
   }
-  if (history.operations[result.failing_operation].kind == HistoryKind::read &&
-      history.records[result.failing_operation].value == "null")
+  if (histories::fails_at_null_read(history, result))
     hints.emplace_back("a read of null counts as \"the key is absent\". If it means \"result unknown\", as in Knossos, pass --null-reads any.");
   return hints;
 }
 
-int check_file(const std::string& path, const CheckHistoryArguments& arguments, const histories::ReadOptions& options) {
-  const auto history = read_history_file(path, options);
-  if (!history) return bad_input(history.error().text);
-  const LinearizabilityBudget budget = budget_for(*history, arguments);
-  const LinearizabilityResult result = history->check(history->initial, budget);
-  const HistoryReport report{path, *history, result, hints_for(*history, result, arguments)};
+int print_verdict(const HistoryReport& report, const LinearizabilityBudget& budget, const CheckHistoryArguments& arguments) {
+  const LinearizabilityResult& result = report.result;
   if (result.verdict == Linearizable::undecided) {
     if (arguments.json) print_history_json(report);
     const auto undecided = std::count_if(result.keys.begin(), result.keys.end(), [](const KeyOrder& key) {
       return key.verdict == Linearizable::undecided;
     });
-    return bad_input(concat(path, ": inconclusive: ", undecided, " of ", count_of(result.keys.size(), "key"), " not fully checked within ",
+    return bad_input(concat(report.file, ": inconclusive: ", undecided, " of ", count_of(result.keys.size(), "key"), " not fully checked within ",
                             result.steps >= budget.steps ? concat(result.steps, " steps. Raise --steps")
                                                          : concat(budget.cache_bytes >> 20, " MiB. Raise --memory"),
                             " to search further."));
@@ -100,9 +76,28 @@ int check_file(const std::string& path, const CheckHistoryArguments& arguments, 
   return result.verdict == Linearizable::yes ? kHeld : kNotHeld;
 }
 
+int check_file(const std::string& path, const CheckHistoryArguments& arguments, const histories::ReadOptions& options) {
+  auto history = read_history_file(path, options);
+  if (!history) return bad_input(history.error().text);
+  const LinearizabilityBudget budget = budget_for(*history, arguments);
+  const LinearizabilityResult result = history->check(history->initial, budget);
+  const int code = print_verdict({path, *history, result, hints_for(*history, result, arguments)}, budget, arguments);
+  if (arguments.html.empty()) return code;
+  const histories::CheckedHistory checked(path == "-" ? "Standard input" : path, std::move(*history), result, budget);
+  std::ofstream file(arguments.html, std::ios::binary | std::ios::trunc);
+  if (!(file << histories::history_html(checked)).flush()) return bad_input(concat("cannot write ", arguments.html, ": ", std::strerror(errno)));
+  return code;
+}
+
 }  // namespace
 
 int check_history(const CheckHistoryArguments& arguments) {
+  if (!arguments.html.empty()) {
+    if (arguments.files.size() != 1) return bad_input("--html draws one history; pass a single FILE");
+    std::error_code missing;
+    if (std::filesystem::equivalent(arguments.files.front(), arguments.html, missing))
+      return bad_input("--html would overwrite the history itself; choose another file name");
+  }
   histories::ReadOptions options;
   if (!arguments.model.empty()) {
     const auto model = histories::parse_model(arguments.model);

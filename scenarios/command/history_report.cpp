@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "scenarios/command/command.h"
+#include "scenarios/history/diagnosis.h"
 #include "scenarios/history/history_reader.h"
 
 namespace paxoscope::command {
@@ -13,30 +14,6 @@ using Json = nlohmann::ordered_json;
 
 Json parse_recorded(const std::string& text) {
   return Json::parse(text, nullptr, /*allow_exceptions=*/false);
-}
-
-/// A recorded key or process, without quotes if it is a string.
-std::string recorded_name(const std::string& text) {
-  const Json json = parse_recorded(text);
-  return json.is_string() ? json.get<std::string>() : text;
-}
-
-/// Line numbers locate nothing in a file that has several events on a line, such as a compact JSON array.
-bool shares_line(const histories::RecordedOperation& record) {
-  return record.invoked_line == record.returned_line;
-}
-
-/// For example "process 3: read 4, lines 90 to 93".
-std::string operation_text(const histories::RecordedHistory& history, uint32_t index) {
-  const histories::RecordedOperation& record = history.records[index];
-  const HistoryOperation& operation = history.operations[index];
-  std::string text = concat("process ", recorded_name(history.processes[record.process]), ": ", record.f);
-  if (const std::string& key = history.keys[operation.key]; !key.empty()) text += " " + recorded_name(key);
-  if (!record.value.empty()) text += " " + record.value;
-  if (operation.applied != Applied::unknown)
-    text += operation.applied == Applied::yes ? ", applied" : ", not applied";
-  if (shares_line(record)) return concat(text, ", events ", operation.invoked, " to ", operation.returned);
-  return concat(text, ", lines ", record.invoked_line, " to ", record.returned_line);
 }
 
 Json operation_json(const histories::RecordedHistory& history, uint32_t index) {

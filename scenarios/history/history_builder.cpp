@@ -61,7 +61,10 @@ HistoryBuilder::HistoryBuilder(Format format, Workload workload, ReadOptions opt
 
 Result<void> HistoryBuilder::add(const Event& event) {
   ++events_;
-  if (event.from_nemesis()) return {};
+  if (event.from_nemesis()) {
+    nemesis_.add(event.word("f"), events_);
+    return {};
+  }
   Result<const OperationType*> type = nullptr;
   if (event.word("type") == "invoke") type = operation_type(event);
   if (!type) return tl::unexpected<Error>(type.error());
@@ -166,6 +169,7 @@ Result<void> HistoryBuilder::complete(const Event& event, size_t index, std::str
   const bool mismatch = outcome == "fail" && cas && options_.failed_cas_is_mismatch;
   if (outcome != "ok" && !mismatch) {
     failed_[index] = outcome == "fail";
+    record.abandoned = events_;
     return {};
   }
   operation.returned = events_;
@@ -252,6 +256,7 @@ RecordedHistory HistoryBuilder::finish() && {
   if (!unknown_is_a_value_)
     for (const size_t index : unknown_reads_) history_.operations[index].value_seen = false;
   drop_failed();
+  history_.nemesis = std::move(nemesis_).finish();
   if (has_appends_) history_.observed = std::move(observed_);
   if (!options_.model && history_.model == HistoryModel::cas_register && only_reads_and_writes_)
     history_.model = HistoryModel::register_;

@@ -4,6 +4,7 @@
 #include <unordered_map>
 
 #include "scenarios/history/event.h"
+#include "scenarios/history/nemesis_tracker.h"
 #include "scenarios/history/workload.h"
 
 namespace paxoscope::histories {
@@ -45,6 +46,7 @@ class HistoryBuilder {
   bool only_reads_and_writes_ = true;
   bool has_appends_ = false;
   ObservedPrefixes observed_;
+  NemesisTracker nemesis_;
 };
 
 }  // namespace paxoscope::histories

@@ -17,7 +17,7 @@ class DetectingBuilder {
     if (builder_) return builder_->add(event);
     // The sample is measured from the first invocation, since a log may start with pages of setup.
     if (!sample_end_ && !event.from_nemesis()) sample_end_ = input_.offset() + kSampleBytes;
-    if (event.from_nemesis()) event.fields = Value::object({{"process", "nemesis"}});
+    if (event.from_nemesis()) event.fields = Value::object({{"process", "nemesis"}, {"f", event.word("f")}});
     sample_.push_back(std::move(event));
     constexpr size_t kMaxSampleEvents = 100'000;
     const bool enough =

@@ -38,6 +38,14 @@ struct RecordedOperation {
   uint32_t process = 0;  ///< Index into `RecordedHistory::processes`.
   uint32_t invoked_line = 0;
   uint32_t returned_line = 0;  ///< 0 if the operation never returned.
+  uint64_t abandoned = kNever;  ///< The order number of its `info` completion, if it has one.
+};
+
+/// A time during which a fault of Jepsen's nemesis was in effect, in order numbers.
+struct NemesisInterval {
+  std::string name;  ///< The operation that began it, such as "start-partition".
+  uint64_t began = 0;
+  uint64_t ended = kNever;
 };
 
 /// The order numbers in `operations` count the file's events from 1, including skipped ones.
@@ -50,6 +58,7 @@ struct RecordedHistory {
   std::vector<std::string> processes;        ///< JSON: a number or a string.
   std::vector<std::string> keys;  ///< JSON, indexed by `HistoryOperation::key`. Empty for the unnamed key.
   std::optional<ObservedPrefixes> observed;  ///< Set for the kv model if the history has appends.
+  std::vector<NemesisInterval> nemesis;
 
   /// Checks the history, with every key starting at `state`.
   LinearizabilityResult check(HistoryDigest state, const LinearizabilityBudget& budget) const {

@@ -7,6 +7,11 @@
 namespace paxoscope::ui {
 
 Result<Recording*> open_recorded_files(App& app, std::span<const NamedText> files) {
+  if (files.size() == 1 && !Recording::recognizes(files.front().text)) {
+    if (const auto opened = app.open_history(files.front().name, files.front().text); !opened)
+      return fail(opened.error().text);
+    return nullptr;
+  }
   auto recording = Recording::open(files);
   if (!recording) return fail(recording.error().text);
   Recording* opened = recording->get();
