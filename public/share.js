@@ -14,6 +14,7 @@ const kTypes = {
   mermaid: ['mmd', 'text/plain'],
   shiviz: ['shiviz.log', 'text/plain'],
   trace: ['jsonl', 'application/jsonl'],
+  metrics: ['metrics.csv', 'text/csv'],
   toml: ['toml', 'application/toml'],
 };
 const kSayMs = 4000;
@@ -101,6 +102,8 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
       else if (kind === 'assignment-package' && inLmsPackage) say('An LMS package cannot export another one.', 2 * kSayMs);
       else if (kind === 'assignment-package') await saveScormFile(`Paxoscope exam (${text})`, text);
       else if (kind === 'results') saveResults(text);
+      else if (kind === 'history') save('history.html', new Blob([text], {type: 'text/html'}));
+      else if (kind === 'connectivity-table') window.open(new URL('survival.html', import.meta.url), '_blank', 'noopener');
       else if (kind === 'figure-png') await saveFigureAsPng(text);
       else if (kind.startsWith('reference-')) save(`${kind}.html`, new Blob([text], {type: 'text/html'}));
       else if (kind === 'manual' && inLmsPackage) say('The manual is not included in an LMS package.', 2 * kSayMs);

@@ -52,6 +52,7 @@ EMSCRIPTEN_BINDINGS(paxoscope) {
       .function("warnings", &Engine::warnings)
       .function("lesson", &Engine::lesson)
       .function("summary", &Engine::summary)
+      .function("metrics", &Engine::metrics)
       .function("script", &Engine::script)
       .function("madeSource", &Engine::made_source)
       .function("position", &Engine::position);

@@ -52,6 +52,8 @@ class Engine {
   emscripten::val warnings();
   emscripten::val lesson();
   emscripten::val summary();
+  /// Measures the whole run on a copy. Returns {series, csv} or {error}.
+  emscripten::val metrics(double window_us, double seeds);
   /// {scenario, protocol, seed, off, event, timeUs, journal, right, rightSeed, rightOff, stateHash}: what a permalink and the page need.
   emscripten::val position();
   /// Identifies the run's scenario, whatever its options; `load` returns the same as `script`. Empty while there is no run.

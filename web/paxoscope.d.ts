@@ -450,6 +450,49 @@ export interface Summary {
   futures: {resolved: number; cancelled: number; pending: number; unknown: number};
 }
 
+export interface MetricsOptions {
+  /** The length of a window: a whole number of milliseconds, given in microseconds. Default: 500,000. */
+  windowUs?: number;
+  /** How many seeds to measure, counting up from the run's own: 1 (the default) to 1,000. */
+  seeds?: number;
+}
+
+/** The figures for a whole run. Latencies are null if no operation completed. */
+export interface MetricFigures<T> {
+  operations: T;
+  p50_us: T | null;
+  p99_us: T | null;
+  max_us: T | null;
+  downtime_us: T;
+  leader_changes: T;
+}
+
+export interface RunMetrics extends MetricFigures<number> {
+  seed: string;
+  end_us: number;
+  /** The run reached its limit on events or client operations at `end_us`. */
+  truncated: boolean;
+  /** Operations count in the window in which they complete. */
+  windows: {from_us: number; to_us: number; operations: number; ops_per_s: number; p50_us: number | null; p99_us: number | null}[];
+  faults: {from_us: number; to_us: number; label: string}[];
+}
+
+export interface MetricsSeries {
+  protocol: string;
+  /** What distinguishes two series of the same protocol, such as "without R5.term"; otherwise empty. */
+  variant: string;
+  summary: MetricFigures<{median: number; min: number; max: number}>;
+  /** One for each seed. */
+  runs: RunMetrics[];
+}
+
+export interface Metrics {
+  /** The run's protocol, then the one that it is compared with, if any. */
+  series: MetricsSeries[];
+  /** What `paxoscope run --metrics` writes. */
+  csv: string;
+}
+
 export interface Position {
   scenario: string;
   protocol: string;
@@ -502,6 +545,8 @@ export declare class Simulation {
   warnings(): string[];
   lesson(): LessonStep[];
   summary(): Summary;
+  /** Measures latency and throughput over the whole run. It simulates a copy, so the run stays where it is. */
+  metrics(options?: MetricsOptions): Metrics;
   position(): Position;
   stateHash(): string;
   /** The TOML text of the scenario. */

@@ -122,6 +122,10 @@ export function simulationClass(module) {
     summary() {
       return this.#alive.summary();
     }
+    /** Measures the whole run on a copy, whatever its position. */
+    metrics({windowUs = 500_000, seeds = 1} = {}) {
+      return unwrap(this.#alive.metrics(Number(windowUs), Number(seeds)));
+    }
     position() {
       return this.#alive.position();
     }

@@ -29,6 +29,10 @@ struct RunArguments {
   bool print_link = false;
   std::string trace;
   std::string trace_format = "paxoscope";
+  std::string metrics;  ///< The CSV file to write. The options below apply only to it.
+  std::string window = "500ms";
+  uint32_t seeds = 1;
+  std::string compare;  ///< A second protocol.
 };
 int run(const RunArguments& arguments);
 
@@ -118,6 +122,7 @@ struct CheckHistoryArguments {
   std::string independent = "auto";
   std::string null_reads = "absent";
   std::string failed_cas = "ignore";
+  std::string html;  ///< The file to draw the history in.
 };
 int check_history(const CheckHistoryArguments& arguments);
 

@@ -1,6 +1,7 @@
 // paxoscope run
 #include <algorithm>
 #include <cstdio>
+#include <filesystem>
 #include <fstream>
 
 #include <nlohmann/json.hpp>
@@ -12,8 +13,10 @@
 #include "scenarios/export/etcd_trace.h"
 #include "scenarios/export/trace.h"
 #include "scenarios/command/open_run.h"
+#include "scenarios/command/run_metrics.h"
 #include "scenarios/file/warnings.h"
 #include "scenarios/link/link.h"
+#include "scenarios/metrics/experiment.h"
 #include "scenarios/recording/live_trace.h"
 
 namespace paxoscope::command {
@@ -119,9 +122,37 @@ Json result_json(const RunArguments& arguments, const Opened& opened) {
 /// One line. A file name may hold invalid UTF-8, which is replaced.
 std::string json_line(const Json& json) { return json.dump(-1, ' ', false, Json::error_handler_t::replace); }
 
+Result<ExperimentOptions> metrics_options(const RunArguments& arguments, const Opened& opened) {
+  const auto window_us = parse_duration(arguments.window);
+  if (!window_us) return fail("--window: " + window_us.error().text);
+  const ExperimentOptions options{*window_us, arguments.seeds, opened.until_us};
+  if (const auto valid = check_experiment_options(*opened.run, options); !valid) return fail("--metrics: " + valid.error().text);
+  std::error_code missing;
+  if (std::filesystem::equivalent(arguments.file, arguments.metrics, missing))
+    return fail("--metrics would overwrite the scenario itself; choose another file name");
+  const std::vector<std::string> known = known_protocols();
+  if (!arguments.compare.empty() && std::find(known.begin(), known.end(), arguments.compare) == known.end())
+    return fail(concat("--compare: unknown protocol ", quote(arguments.compare), " (see paxoscope rules)"));
+  return options;
+}
+
+/// Measures the run to its end or to --until, past any violation, and writes the CSV file.
+Result<std::vector<MetricsSeries>> write_metrics(const RunArguments& arguments, const ExperimentOptions& options, Run& run) {
+  std::ofstream file(arguments.metrics, std::ios::binary | std::ios::trunc);
+  if (!file) return fail("cannot write " + arguments.metrics);
+  if (!arguments.compare.empty())
+    if (const auto compared = run.stand_beside(RightSide{arguments.compare}); !compared) return fail("--compare: " + compared.error().text);
+  Experiment experiment(run, options);
+  experiment.finish();
+  if (!(file << metrics_csv(experiment.series())).flush()) return fail("cannot write " + arguments.metrics);
+  return experiment.series();
+}
+
 int run_one(const RunArguments& arguments, Opened opened) {
   Run& run = *opened.run;
   if (const std::string problem = trace_problem(arguments, run); !problem.empty()) return bad_input(problem);
+  const Result<ExperimentOptions> measuring = arguments.metrics.empty() ? ExperimentOptions{} : metrics_options(arguments, opened);
+  if (!measuring) return bad_input(measuring.error().text);
   std::ofstream trace;
   if (!arguments.trace.empty()) {
     trace.open(arguments.trace, std::ios::binary | std::ios::trunc);
@@ -135,11 +166,16 @@ int run_one(const RunArguments& arguments, Opened opened) {
     if (!trace.flush()) return bad_input("cannot write " + arguments.trace);
   }
   const RunSummary summary = run.summary();
+  Json json = result_json(arguments, opened);  // Before --compare adds a second side to the run.
+  const auto series = arguments.metrics.empty() ? std::vector<MetricsSeries>() : write_metrics(arguments, *measuring, run);
+  if (!series) return bad_input(series.error().text);
   if (arguments.json) {
-    say(json_line(result_json(arguments, opened)));
+    if (!series->empty()) json["metrics"] = metrics_json(*series);
+    say(json_line(json));
   } else {
     print_text(run.scenario(), summary);
-    if (arguments.print_link) say("  ", encode_link(link_to(run, opened.source)));
+    print_metrics(*series);
+    if (arguments.print_link) say("  ", json["link"].get<std::string>());
   }
   return held(run.scenario(), summary) ? kHeld : kNotHeld;
 }
@@ -179,6 +215,7 @@ int run(const RunArguments& arguments) {
   if (arguments.link == "-") {
     if (!arguments.json) return bad_input("--link - prints one line of JSON per link, so it requires --json");
     if (!arguments.trace.empty()) return bad_input("--trace cannot be combined with --link -, because a trace holds only one run");
+    if (!arguments.metrics.empty()) return bad_input("--metrics cannot be combined with --link -; measure one link at a time");
     return run_links(arguments);
   }
   auto opened = arguments.link.empty() ? open_file(asked_of(arguments)) : open_linked(arguments.link);

@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "scenarios/file/scenario.h"
 #include "scenarios/run/run.h"
+#include "tests/scenarios/history/example_histories.h"
 #include "tests/ui/screen.h"
 #include "ui/app/app.h"
 #include "ui/views/cluster/messages.h"
@@ -129,6 +130,49 @@ bool measure_thousand(const std::string& toml) {
   return within_limit("thousand", "a frame with a thousand messages among 5 servers", 100, [&](int i) { app.frame(i / 60.0); });
 }
 
+/// Returns the id of the item with this accessible name, or 0.
+uint32_t item_named(App& app, std::string_view name) {
+  for (const SemanticItem& item : app.semantics().items())
+    if (std::string_view(app.semantics().text()).substr(item.label_at, item.label_length) == name) return item.id;
+  return 0;
+}
+
+/// Presses a control and draws frames until the App is idle. Returns whether `awaited` is then shown.
+bool press_and_wait(App& app, std::string_view control, std::string_view awaited) {
+  app.frame(0);
+  const uint32_t id = item_named(app, control);
+  app.semantics().activate(id);
+  while (app.frame(0)) continue;
+  return id != 0 && item_named(app, awaited) != 0;
+}
+
+bool measure_plots() {
+  constexpr uint64_t kEvents = 100'000;
+  std::string toml = "title = \"Plots\"\nduration = \"60s\"\n[cluster]\nservers = 5\nfirst_leader = \"A\"\n";
+  for (int i = 0; i < 10; ++i) toml += "[[client]]\nserver = \"D\"\n";
+  toml += "[[step]]\nat = \"20s\"\ndo = \"partition A,B|C,D,E\"\n[[step]]\nat = \"40s\"\ndo = \"heal all\"\n";
+  const auto scenario = load_scenario(toml, "bench");
+  if (!scenario) return false;
+  auto run = Run::create(*scenario, {.protocol = "omnipaxos", .switches_off = {}, .right = RightSide{"raft"}});
+  if (!run) return false;
+  (*run)->seek(kEvents);
+  if ((*run)->event() != kEvents) return false;
+  Screen screen;
+  App app;
+  app.set_size(1440, 900, 1);
+  app.load(std::move(*run));
+  return press_and_wait(app, "Metrics", "Commit latency plot") &&
+         within_limit("plots", "a frame with the metrics of two protocols at event 100,000", 5, [&](int i) { app.frame(i / 60.0); });
+}
+
+bool measure_history_view() {
+  Screen screen;
+  App app;
+  app.set_size(1440, 900, 1);
+  return app.open_history("bench.log", test::overlapping_rounds(100'000, 10)) && press_and_wait(app, "Show the whole history", "Visible part") &&
+         within_limit("history", "a frame with all 200,000 operations of a recorded history", 5, [&](int i) { app.frame(i / 60.0); });
+}
+
 }  // namespace
 }  // namespace paxoscope::ui
 
@@ -144,5 +188,7 @@ int main(int argc, char** argv) {
     if ((only.empty() || only == one.name) && !measure(one)) return 1;
   if ((only.empty() || only == "placing") && !measure_placing()) return 1;
   if ((only.empty() || only == "thousand") && !measure_thousand(five)) return 1;
+  if ((only.empty() || only == "plots") && !measure_plots()) return 1;
+  if ((only.empty() || only == "history") && !measure_history_view()) return 1;
   return 0;
 }

@@ -15,6 +15,7 @@
 #include "ui/views/cluster/stage.h"
 #include "ui/views/menus/menus.h"
 #include "ui/views/panels/logs.h"
+#include "ui/views/panels/panels.h"
 #include "ui/views/panels/registers.h"
 #include "view/describe_text.h"
 #include "view/lookup.h"
@@ -157,6 +158,34 @@ void BesideLab::draw(Context& context, const Rect& area, float speed, RunMenu& m
   else draw_transport(context, layout.transport, speed, menu);
 }
 
+void BesideLab::draw_one_side(Context& context, const Rect& area) {
+  const Rect row{area.min, {area.max.x, area.min.y + px(phone() ? 52 : 36)}};
+  canvas().AddRectFilled(row.min, row.max, ink.bg1);
+  hairline(canvas(), {row.min.x, row.max.y}, row.max, ink.line);
+  const float top = row.min.y + px(4), bottom = row.max.y - px(4);
+  const Rect leave{{row.max.x - px(124), top}, {row.max.x - px(8), bottom}};
+  if (button(context, "side by side", leave, ButtonStyle::plain, "Side by side", "Side by side", icon::columns))
+    ask(context, Command::Kind::show_panel, position_of(*first_panel(context.frame, PhonePage::logs)));
+  float x = row.min.x + px(16);
+  if (!phone()) x += text({x, row.middle().y}, Font::regular, 13, ink.text2, "Show") + px(10);
+  const float room = (leave.min.x - x) / 2 - px(28);
+  for (size_t side = 0; side < 2; ++side) {
+    const std::string word = shortened(Font::semibold, 13, names_[side], room);
+    const Rect rect{{std::round(x), top}, {std::round(x + text_width(Font::semibold, 13, word) + px(24)), bottom}};
+    x = rect.max.x + px(4);
+    if (button(context, concat("show side ", side), rect, ButtonStyle::outline, "Show " + names_[side], word, nullptr, true, side == shown_side_)) {
+      shown_side_ = side;
+      context.animating = true;
+    }
+  }
+  const Rect stage{{area.min.x, row.max.y + px(1)}, area.max};
+  selection_.hovered = std::exchange(selection_.hovering, {});
+  if (shown_side_ == 1) return draw_right(context, {stage, {}, {}, {}});
+  const Frame frame = context.frame.with(left_, context.frame.timeline);
+  Context left = context.with(frame);
+  draw_stage(left, stage);
+}
+
 /// What the script tells, and that nothing but the sides' names differs.
 void BesideLab::draw_headline(Context& context, const Rect& row) {
   const std::vector<LessonStep>& lesson = context.frame.lesson;
@@ -174,6 +203,10 @@ void BesideLab::draw_headline(Context& context, const Rect& row) {
     press("beside next", "Next step", icon::angle_right, step, step < lesson.size());
     press("beside back", "Previous step", icon::angle_left, step - 2, step > 1);
   }
+  const Rect metrics{{right - px(80), middle - half}, {right, middle + half}};
+  right = metrics.min.x - px(8);
+  if (button(context, "beside metrics", metrics, ButtonStyle::outline, "Metrics", "Metrics", nullptr))
+    ask(context, Command::Kind::show_panel, panel_named("Metrics"));
   if (row.width() >= px(1000)) {
     const float width = text(canvas(), {right - px(8), middle}, Align::right, Font::regular, 13, ink.text2, "Same script, clients and clock");
     right -= width + px(24);

@@ -34,6 +34,8 @@ class BesideLab {
   void read(const Run& run, const Observation& left, const LogWindow& window);
   /// The frame's run has another one beside it, and was read. `speed`: of the transport.
   void draw(Context& context, const Rect& area, float speed, RunMenu& menu);
+  /// Draws only the cluster of one side, under a row that chooses the side. The Metrics panel leaves no room for both.
+  void draw_one_side(Context& context, const Rect& area);
 
  private:
   void draw_headline(Context& context, const Rect& row);
@@ -50,6 +52,7 @@ class BesideLab {
   Selection selection_;
   Memory memory_;
   TimelineView timeline_;
+  size_t shown_side_ = 0;  ///< For draw_one_side().
 };
 
 }  // namespace paxoscope::ui

@@ -1,0 +1,55 @@
+// Comparing two protocols in the Metrics panel by clicks alone, and opening a recorded history.
+import assert from 'node:assert/strict';
+import {readFileSync} from 'node:fs';
+import {after, test} from 'node:test';
+import {stop, until, withPage} from './page.mjs';
+
+after(stop);
+
+/**
+ * Returns the text of the file that `action` makes the page save.
+ * @param {import('playwright-core').Page} page
+ * @param {() => Promise<void>} action
+ */
+async function savedText(page, action) {
+  const [download] = await Promise.all([page.waitForEvent('download'), action()]);
+  return readFileSync(await download.path(), 'utf8');
+}
+
+test('OmniPaxos and Raft are compared over three regions with a partition, and the CSV is exported', async () => {
+  await withPage({}, async (page, {button, press, settled}) => {
+    for (const name of ['Lab', 'Three regions, one partition', 'Compare side by side']) await press(name);
+    await button('Raft').last().click();  // The menu's entry; the top bar has a button of that name too.
+    await settled();
+    await press('Metrics');
+    const shown = await page.locator('#mirror').textContent() ?? '';
+    assert.match(shown, /Faults: Partition, 10–20 s/);
+
+    const csv = await savedText(page, () => press('Export CSV'));
+    const [header, ...rows] = csv.trimEnd().split('\n').map((line) => line.split(','));
+    assert.deepEqual(header, ['time_s', 'protocol', 'seed', 'completed_ops', 'ops_per_s', 'p50_ms', 'p99_ms']);
+    for (const [id, name] of [['omnipaxos', 'OmniPaxos'], ['raft', 'Raft']]) {
+      const windows = rows.filter((row) => row[1] === id);
+      assert.equal(windows.length, 60);
+      const total = windows.reduce((sum, row) => sum + Number(row[3]), 0);
+      assert.ok(shown.includes(`Operations, ${name}: ${total.toLocaleString('en-US')}`));
+      assert.ok(windows.slice(20, 24).some((row) => row[3] === '0' && row[5] === ''), 'the election is a gap');
+      assert.ok(Number(windows[38][5]) > Number(windows[18][5]), 'commits are slower while the quorum needs Asia');
+    }
+    assert.equal(csv, await page.evaluate('window.paxoscope.simulation.metrics().csv'));
+  });
+});
+
+test('a dropped history opens at its conflict, and its text stays text', async () => {
+  const history = '{:process 0 :type :invoke :f :read}\n{:process 0 :type :ok :f :read :value "<img src=x>"}\n';
+  await withPage({}, async (page, {press}) => {
+    await page.evaluate((text) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([text], 'history.edn'));
+      window.dispatchEvent(new DragEvent('drop', {dataTransfer, cancelable: true}));
+    }, history);
+    await until(async () => (await page.locator('#mirror').textContent())?.includes('Not linearizable: history.edn'), 'the verdict');
+    await press('Show process 0: read "<img src=x>", lines 1 to 2');
+    assert.match(await savedText(page, () => press('Export HTML')), /<li>process 0: read &quot;&lt;img src=x&gt;&quot;/);
+  });
+});

@@ -1,0 +1,120 @@
+#include "ui/views/metrics/metrics_panel.h"
+
+#include <algorithm>
+#include <chrono>
+#include <cmath>
+#include <memory>
+
+#include "base/text.h"
+#include "scenarios/metrics/experiment.h"
+#include "scenarios/run/run.h"
+#include "ui/kit/scroll.h"
+#include "ui/kit/widgets.h"
+#include "ui/views/logs/proposals.h"
+#include "ui/views/metrics/plot.h"
+#include "ui/views/metrics/summary_card.h"
+#include "ui/views/panels/panels.h"
+
+namespace paxoscope::ui {
+namespace {
+
+constexpr auto kSimulationPerFrame = std::chrono::milliseconds(10);
+constexpr uint64_t kEventsPerClockReading = 64;
+constexpr float kSummaryCardWidth = 300, kMinWidthBesideCard = 860, kStackedPlotsHeight = 338;
+
+struct MetricsPanelState {
+  std::shared_ptr<Experiment> experiment;  ///< Shared because Memory holds only copyable types.
+  Scroll scroll;
+  PlotKind narrow_plot = PlotKind::latency;
+};
+
+void simulate_for_one_frame(Context& context, Experiment& experiment) {
+  if (experiment.finished_seeds() >= experiment.seeds()) return;
+  context.animating = true;
+  const auto deadline = std::chrono::steady_clock::now() + kSimulationPerFrame;
+  while (experiment.advance(kEventsPerClockReading) && std::chrono::steady_clock::now() < deadline) continue;
+}
+
+void draw_simulation_progress(Context& context, const Rect& area, double progress) {
+  constexpr char kLabel[] = "Simulating the whole run";
+  const ImVec2 middle = area.middle();
+  text(canvas(), {middle.x, middle.y - px(14)}, Align::centre, Font::regular, 13, ink.text2, kLabel);
+  const Rect bar = around({middle.x, middle.y + px(8)}, px(100), px(2));
+  canvas().AddRectFilled(bar.min, bar.max, ink.bg3);
+  canvas().AddRectFilled(bar.min, {bar.min.x + bar.width() * static_cast<float>(progress), bar.max.y},
+                         ink.accent);
+  context.semantics.add("metrics progress", SemanticRole::text, kLabel, "", area);
+}
+
+void draw_both_plots(Context& context, const Rect& area, std::span<const MetricsSeries> series) {
+  const float split = area.min.y + std::round((area.height() - px(kTimeAxisHeight - 6)) / 2);
+  draw_metrics_plot(context, {area.min, {area.max.x, split}}, series, {PlotKind::latency, true, false});
+  draw_metrics_plot(context, {{area.min.x, split}, area.max}, series, {PlotKind::throughput, false, true});
+  draw_metrics_legend(area.min.x + px(210), area.max.x - px(12), area.min.y + px(16), series);
+}
+
+void draw_one_plot(Context& context, const Rect& area, std::span<const MetricsSeries> series,
+                   PlotKind& shown) {
+  const float bottom = area.min.y + px(48), split = std::round(area.middle().x);
+  for (const PlotKind kind : {PlotKind::latency, PlotKind::throughput}) {
+    const bool first = kind == PlotKind::latency;
+    const Rect rect{{first ? area.min.x : split + px(4), area.min.y + px(4)},
+                    {first ? split - px(4) : area.max.x, bottom}};
+    const char* word = first ? "Latency" : "Throughput";
+    if (!button(context, concat("plot ", word), rect, ButtonStyle::outline, concat("Plot: ", word), word,
+                nullptr, true, kind == shown))
+      continue;
+    shown = kind;
+    context.animating = true;
+  }
+  draw_metrics_plot(context, {{area.min.x, bottom}, {area.max.x, area.max.y - px(24)}}, series,
+                    {shown, true, true});
+  if (shown == PlotKind::latency) draw_metrics_legend(area.min.x, area.max.x, area.max.y - px(10), series);
+}
+
+}  // namespace
+
+void draw_metrics(Context& context, const Rect& area) {
+  auto& state = context.memory.of<MetricsPanelState>("metrics");
+  const Run& run = *context.frame.run;
+  if (!state.experiment || !state.experiment->matches(run))
+    state.experiment = std::make_shared<Experiment>(run, ExperimentOptions{});
+  Experiment& experiment = *state.experiment;
+  simulate_for_one_frame(context, experiment);
+  if (experiment.finished_seeds() == 0) return draw_simulation_progress(context, area, experiment.progress());
+
+  const std::vector<MetricsSeries>& series = experiment.series();
+  const auto has_operations = [](const MetricsSeries& side) { return side.runs.front().total.completed > 0; };
+  if (std::none_of(series.begin(), series.end(), has_operations)) {
+    const Rect link = around({std::round(area.middle().x), area.max.y - px(30)}, px(120), px(22));
+    draw_nothing_yet(
+        context, {area.min, {area.max.x, link.min.y}}, "No operation completes in this run",
+        "This panel plots the latency and throughput of client operations. Add clients in the Setup tab, or "
+        "propose a command.");
+    return draw_connectivity_link(context, link);
+  }
+
+  const bool stacked = area.width() < px(kMinWidthBesideCard);
+  const float margin = px(8), plots_height = stacked ? px(kStackedPlotsHeight) : 0;
+  const float height = std::max(plots_height + summary_card_height() + 2 * margin, area.height());
+  state.scroll.begin(context, area, height);
+  {
+    const Within within(context, area);
+    const Rect content{{area.min.x + px(16), state.scroll.top()},
+                       {area.max.x - px(16), state.scroll.top() + height - margin}};
+    const Rect card{{stacked ? content.min.x : content.max.x - px(kSummaryCardWidth),
+                     content.min.y + plots_height + margin},
+                    content.max};
+    const Rect plots{{content.min.x, content.min.y + px(4)},
+                     stacked ? ImVec2{content.max.x, content.min.y + plots_height}
+                             : ImVec2{card.min.x - px(12), content.max.y + px(4)}};
+    if (area.width() < px(kNarrowPanel))
+      draw_one_plot(context, plots, series, state.narrow_plot);
+    else
+      draw_both_plots(context, plots, series);
+    draw_summary_card(context, card, experiment);
+  }
+  state.scroll.end(height);
+}
+
+}  // namespace paxoscope::ui
