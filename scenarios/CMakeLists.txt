@@ -42,26 +42,26 @@ add_custom_command(
   DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed_scenarios.py ${scenario_files}
   COMMENT "Embedding scenarios" VERBATIM)
 
-file(GLOB sources CONFIGURE_DEPENDS file/*.cpp run/*.cpp run/analysis/*.cpp lesson/*.cpp measure/*.cpp export/*.cpp exam/*.cpp grading/*.cpp reference/*.cpp recording/*.cpp trace/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS file/*.cpp run/*.cpp run/analysis/*.cpp lesson/*.cpp measure/*.cpp metrics/*.cpp export/*.cpp exam/*.cpp grading/*.cpp reference/*.cpp recording/*.cpp trace/*.cpp)
 if(EMSCRIPTEN)  # only the command writes it
   list(FILTER sources EXCLUDE REGEX "/etcd_[a-z]+\\.cpp$")
 endif()
-paxoscope_join_folders(sources run+export run/analysis file+lesson measure exam grading reference recording+trace)
+paxoscope_join_folders(sources run+export run/analysis file+lesson measure metrics exam grading reference recording+trace)
 paxoscope_library(paxoscope_scenarios ${sources} ${generated}/builtin.cpp ${generated}/builtin.h)
 paxoscope_without_exceptions(paxoscope_scenarios)
 target_link_libraries(paxoscope_scenarios PUBLIC paxoscope_core)
 
 # Readers for recorded client histories. Built only for the programs that link them.
 paxoscope_require_headers(header_json nlohmann-json nlohmann-json3-dev nlohmann_json)
-file(GLOB history_sources CONFIGURE_DEPENDS history/*.cpp)
-paxoscope_join_folders(history_sources history)
+file(GLOB history_sources CONFIGURE_DEPENDS history/*.cpp history/picture/*.cpp)
+paxoscope_join_folders(history_sources history history/picture)
 paxoscope_library(paxoscope_histories ${history_sources})
 set_target_properties(paxoscope_histories PROPERTIES EXCLUDE_FROM_ALL ON)
 target_include_directories(paxoscope_histories PUBLIC ${PROJECT_SOURCE_DIR})
-target_link_libraries(paxoscope_histories PUBLIC paxoscope_core PRIVATE header_json)
+target_link_libraries(paxoscope_histories PUBLIC paxoscope_scenarios PRIVATE header_json)
 
 if(EMSCRIPTEN)
-  paxoscope_small(paxoscope_scenarios)  # not natively, where `paxoscope bench` would lose a tenth
+  paxoscope_small(paxoscope_scenarios paxoscope_histories)  # not natively, where `paxoscope bench` would lose a tenth
   set_source_files_properties(${PROJECT_BINARY_DIR}/joined/scenarios_measure.cpp PROPERTIES COMPILE_OPTIONS -O2)
   return()
 endif()

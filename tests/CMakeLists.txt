@@ -52,7 +52,7 @@ function(paxoscope_tests area)
 endfunction()
 
 paxoscope_tests(core paxoscope_core)
-paxoscope_tests(scenarios paxoscope_link)
+paxoscope_tests(scenarios paxoscope_link paxoscope_histories)
 if(TARGET test-scenarios)  # it also tries the command as a person would
   add_dependencies(test-scenarios paxoscope)
   target_link_libraries(test-scenarios PRIVATE ZLIB::ZLIB)  # it makes what unpacks to too much

@@ -70,6 +70,10 @@ void describe_run(CLI::App& command, RunArguments& to) {
                      "Format of the trace: paxoscope (a list of events), live (as real servers write it, with their state),\n"
                      "etcd (etcd's trace events; Raft only) or shiviz (a ShiViz log).")
       ->capture_default_str();
+  CLI::Option* metrics = command.add_option("--metrics", to.metrics, "Write latency and throughput over time to this CSV file, and print a summary.");
+  command.add_option("--window", to.window, "Length of each row's time window in the metrics.")->capture_default_str()->needs(metrics);
+  command.add_option("--seeds", to.seeds, "Measure this many seeds, counting up from the run's own.")->capture_default_str()->needs(metrics);
+  command.add_option("--compare", to.compare, "Also measure this protocol, with the same faults and workload.")->needs(metrics);
   command.footer("Exit code: 0 if all expectations and invariants hold, 1 if one does not, 2 for invalid input.");
 }
 
@@ -170,6 +174,7 @@ void describe_check_history(CLI::App& command, CheckHistoryArguments& to) {
   command.add_option("--memory", to.memory_mib, "Maximum size of the search cache in MiB. Default: 96, more for long histories.")
       ->check(CLI::Range(1, 1 << 20));
   command.add_flag("--json", to.json, "Print one JSON line per file.");
+  command.add_option("--html", to.html, "Draw the history and its verdict in this self-contained HTML file. Requires a single FILE.");
   command.footer("Exit code: 0 if every history is linearizable, 1 if one is not, 2 for invalid input or an inconclusive search.");
 }
 

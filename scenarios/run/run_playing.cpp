@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "scenarios/run/script_action.h"
 #include "world/initial_logs.h"
 
 namespace paxoscope {
@@ -50,24 +51,7 @@ const JournalEntry* Run::journal_entry(uint64_t after_event) const {
   return found != journal_.end() && found->after_event == after_event ? &*found : nullptr;
 }
 
-/// Does the script's next action if it is due before anything else happens.
-bool Run::play_script(State& state, TimeUs limit_us, RunRecorder& recorder) const {
-  while (true) {
-    const TimeUs due = state.director.due_us(state.world.now_us(), state.progress);
-    const TimeUs next = state.world.next_event_us();
-    if (due < 0 || due > limit_us || (next >= 0 && next < due)) return false;
-    state.world.advance_to(due);
-    if (state.director.due_is_moment()) {
-      stand_still(state, recorder);
-      state.director.stood_still();
-      return true;
-    }
-    const uint64_t before = state.world.event();
-    const auto done = act_on_world(state, state.director.due_action(), recorder, EventKind::script);
-    state.director.action_done(due, state.world.event(), state.progress, done ? "" : done.error().text);
-    if (state.world.event() != before) return true;  // done, or refused by the server that was asked
-  }
-}
+bool Run::play_script(State& state, TimeUs limit_us, RunRecorder& recorder) const { return play_script_action(state, limit_us, recorder); }
 
 bool Run::play(State& state, TimelineBuilder* timeline, EventParts* parts, uint8_t* flags) const {
   if (state.world.event() >= kMaxRunEvents) return false;

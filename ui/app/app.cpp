@@ -311,6 +311,12 @@ Result<void> App::open_exam(std::string_view id) {
   return {};
 }
 
+Result<void> App::open_history(const std::string& name, std::string_view text) {
+  Result<void> opened = history_.open(name, text);
+  if (opened) show(history_);
+  return opened;
+}
+
 void App::start_authoring() {
   auto copy = lab_.copy_for_author();
   if (!copy) return show_error(copy.error().text);

@@ -17,6 +17,7 @@
 #include "ui/chrome/search/search_panel.h"
 #include "ui/screens/author/author_host.h"
 #include "ui/screens/course/map.h"
+#include "ui/screens/history/history_screen.h"
 #include "ui/screens/home/home_screen.h"
 #include "ui/screens/lab/lab_screen.h"
 #include "ui/screens/lesson/host/lesson_host.h"
@@ -79,6 +80,8 @@ class App {
   void open_lab();
   /// Questions made from real runs: "exam-1.9-7-10". Fails with a sentence for a name that none has.
   Result<void> open_exam(std::string_view id);
+  /// Checks a recorded client history and shows it. An error has the form "NAME:LINE: reason", and changes nothing.
+  Result<void> open_history(const std::string& name, std::string_view text);
   /// Shows fixed values instead of a run (tests, pictures).
   using Fixed = StillFrame;
   void show_fixed(Fixed fixed);
@@ -168,6 +171,7 @@ class App {
   CourseMap course_{shell_, search_.model()};
   ReferenceScreen reference_{shell_};
   TeachersScreen teachers_{shell_};
+  HistoryScreen history_{shell_};
   LessonHost lesson_{shell_};
   PracticeHost practice_{shell_};
   LabScreen lab_{shell_};

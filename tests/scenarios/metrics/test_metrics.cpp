@@ -155,11 +155,11 @@ at = "0ms"
 do = ["latency A-B 45ms", "latency A-C 7ms", "latency A-D 30ms", "latency A-E 18ms"]
 )";
   for (const char* protocol : {"omnipaxos", "raft", "multipaxos", "vr"}) {
-    CAPTURE(protocol);
+    CAPTURE(std::string(protocol));
     const RunMetrics metrics = measure(*start(toml, playing(protocol))).at(0).runs.at(0);
     CHECK(metrics.leader_changes == 0);
-    for (size_t window = 1; window < metrics.windows.size();
-         ++window) {  // The first includes the leader's start.
+    for (size_t window = 2; window < metrics.windows.size();
+         ++window) {  // The first two include the election.
       CHECK(metrics.windows[window].stats.p50_us == 36'000);
       CHECK(metrics.windows[window].stats.p99_us == 36'000);
     }
@@ -234,7 +234,7 @@ TEST_CASE("metrics: run --metrics writes the same CSV, and refuses bad options b
 
   for (const char* bad : {"--seeds 0", "--seeds 1001", "--window 0ms", "--window 1500us",
                           "--window 1ms --seeds 1000", "--compare zab"}) {
-    CAPTURE(bad);
+    CAPTURE(std::string(bad));
     const test::Outcome refused = test::call(folder, command + bad);
     CHECK(refused.exit == 2);
     CHECK(test::lines(refused.err) == 1);

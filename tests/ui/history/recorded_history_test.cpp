@@ -43,11 +43,13 @@ TEST_CASE("recorded history: zoom, keys and the jump to the conflict") {
   shown.press("Next key");
   CHECK(shown.find("process 0: write 0 0, lines 1 to 4") != nullptr);
   CHECK(shown.find("process 1: write 1 1, lines 5 to 8") == nullptr);
-  shown.press("All keys");
-  CHECK(shown.find("process 1: write 1 1, lines 5 to 8") != nullptr);
   CHECK(shown.find(stale) == nullptr);
   shown.press("Jump to the conflict");
   CHECK(shown.find(stale) != nullptr);
+  const std::string other_key = "process 2: write 0 398, lines 1593 to 1596";
+  CHECK(shown.find(other_key) == nullptr);
+  shown.press("All keys");
+  CHECK(shown.find(other_key) != nullptr);
 
   ShareRequest shared;
   shown.app.platform().share = [&](const ShareRequest& request) { shared = request; };

@@ -13,6 +13,7 @@
 #include "ui/screens/lesson/look.h"
 #include "ui/views/legend/lab_legend.h"
 #include "ui/views/menus/menus.h"
+#include "ui/views/metrics/metrics_panel.h"
 #include "ui/views/panels/logs.h"
 #include "ui/views/script/steps.h"
 #include "view/lookup.h"
@@ -39,6 +40,14 @@ std::string step_announcement(const std::vector<LessonStep>& steps, size_t step)
   const std::string words =
       concat(". Step ", step, " of ", steps.size(), ": ", reached.title, ". ", reached.text);
   return spoken(reached.question == nullptr ? words : concat(words, " Predict: ", reached.question->words));
+}
+
+/// Gives the inspector's space to its neighbours. In a comparison it could show only the left run.
+Layout without_inspector(Layout layout) {
+  if (layout.inspector.width() > 0 || layout.inspector_rail.width() > 0) layout.stage.max.x = layout.logs.max.x = layout.view.max.x;
+  layout.inspector = layout.inspector_rail = layout.drawer = {};
+  layout.boundaries[static_cast<size_t>(Part::side)] = {};
+  return layout;
 }
 
 }  // namespace
@@ -187,10 +196,15 @@ bool LabScreen::draw() {
   Context context = begin_frame(frame, animating);
   handle_keys(context);
   const Rect body{{layout.view.min.x, layout.top_bar.max.y}, layout.view.max};
-  if (frame.run != nullptr && frame.run->beside() != nullptr)
-    comparison_.draw(context, body, player_.playback().speed, run_menu_);
-  else
+  if (frame.run == nullptr || frame.run->beside() == nullptr) {
     workspace_.draw(context, layout, player_.cluster_observation(), player_.playback().speed, run_menu_);
+  } else if (layout.logs.width() > 0 && workspace_.open_panel(frame, !layout.narrow).draw == draw_metrics) {
+    Layout rest = layout.phone ? layout : without_inspector(layout);
+    if (const Rect stage = std::exchange(rest.stage, {}); stage.width() > 0) comparison_.draw_one_side(context, stage);
+    workspace_.draw(context, rest, player_.cluster_observation(), player_.playback().speed, run_menu_);
+  } else {
+    comparison_.draw(context, body, player_.playback().speed, run_menu_);
+  }
   draw_bar(context, layout);
   draw_legend_card(context, layout.view);
   if (frame.read_only) selection_.menu = {};  // Every context menu acts on the simulation.

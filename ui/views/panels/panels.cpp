@@ -4,6 +4,7 @@
 
 #include "ui/views/election/election_view.h"
 #include "ui/views/live/live_view.h"
+#include "ui/views/metrics/metrics_panel.h"
 #include "ui/views/recording/recording_panel.h"
 #include "ui/views/setup/setup_panel.h"
 #include "ui/views/shadow/shadow_panel.h"
@@ -52,6 +53,7 @@ constexpr Panel kPanels[] = {
     {.name = "Next", .key = '6', .is_there = can_act, .draw = draw_next},
     {.name = "Futures", .key = '2', .is_there = is_simulated, .page = PhonePage::futures, .draw = draw_futures, .waiting = waiting_futures, .below_log = true},
     {.name = "History", .key = '5', .is_there = always, .page = PhonePage::futures, .draw = draw_history, .below_log = true},
+    {.name = "Metrics", .is_there = has_run, .page = PhonePage::futures, .draw = draw_metrics, .place = PanelPlace::wide},
     {.name = "Key-value", .key = '3', .is_there = has_stores, .draw = draw_stores, .below_log = true},
     {.name = "Setup", .is_there = has_run, .page = PhonePage::setup, .draw = draw_setup, .place = PanelPlace::side,
      .side_width = 320, .folds_timeline = true},
