@@ -90,7 +90,7 @@ void Loop::gossip() {
     if (!message.empty()) peers_->send_gossip(id, message);
     const auto address = address_book_->reroute(server.address, peers_->accepted(id), now_ms());
     if (!address || !may_dial(*address) || !contains(identity_.wanted, id)) continue;
-    options_.tell(concat("server ", id, " does not answer at ", native::text_of(server.address), "; trying ",
+    options_.tell(concat("server ", id, " is not responding at ", native::text_of(server.address), "; trying ",
                          native::text_of(*address)));
     server.address = *address;
     identity_changed_ = true;

@@ -61,7 +61,7 @@ on Accepted(n, v) from a:                    @ learn.on
 if I have learned a value: return            @ learn.known
 acceptances[n] ← acceptances[n] + a          @ learn.add S5
 # A value is chosen by a quorum in one ballot
-Q ← acceptances[n], of no other ballot       @ learn.ballot S5.across "would not have counted a quorum"
+Q ← acceptances[n], of no other ballot       @ learn.ballot S5.across "would not have counted this as a quorum"
 if Q is not a phase 2 quorum:                @ learn.quorum S5.one "would have waited for more acceptances"
   return                                     @ then
 # Any phase 1 quorum must be able to find the value

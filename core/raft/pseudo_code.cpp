@@ -132,7 +132,7 @@ if log[i] is to be replaced:                 @ append.conflict R3
 append the entries from index i on           @ append.append R3
 # Commit only what is known to match the leader's log
 N ← leaderCommit                             @ append.leader-commit R6
-N ← min(N, index of last new entry)          @ append.cap R6.last_new "would have committed less"
+N ← min(N, index of last new entry)          @ append.cap R6.last_new "would have committed fewer entries"
 commitIndex ← max(commitIndex, N)            @ append.commit R6
 persist(log)                                 @ append.persist R4.durable "would have waited for the disk"
 reply(currentTerm, success, index)           @ append.reply R4

@@ -92,7 +92,7 @@ struct News {
   AttemptName attempt = {};    ///< which entry of the log would be this one; none: it has none
   Epoch ballot = {};           ///< under which it was proposed; none: it never left
   Epoch ended_by = {};         ///< never: what decided that
-  const char* reason = "";     ///< never, unknown: "its configuration ended without it"
+  const char* reason = "";     ///< never, unknown: "the configuration ended before it was decided"
   WriteStamp stamp = {};       ///< a register: of what was read or written…
   std::optional<T> value = {}; ///< …and what wrote it
   /// With a shadow log: the rule that settled it ("F5"), or the disabled switch that let it end too early ("F5.sync").

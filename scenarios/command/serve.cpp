@@ -45,7 +45,7 @@ void warn_of_unused_options(const ServeArguments& arguments, const ProtocolInfo&
                          (arguments.reads == "lease" && traits.leader_keeps_quorum);
   if (!arguments.reads.empty() && !supported)
     warn_operator(concat("--reads ", arguments.reads, " is ignored: ", protocol.id, " does not support it, so ",
-                         log_only ? "reads go through the log" : "each read asks a quorum"));
+                         log_only ? "reads go through the log" : "each read queries a quorum"));
   if (!traits.has_log && arguments.election_ms != ServeArguments().election_ms)
     warn_operator(concat("--election-ms does not set an election timeout: ", protocol.id, " has no leader and uses it only as its resend interval"));
 }
@@ -182,7 +182,7 @@ void add_client_metrics(const native::ClientCounts& counts, native::PrometheusTe
 
 void add_store_metrics(const native::KeyValues& store, native::PrometheusText& out) {
   out.metric("keys", "gauge", "Keys in this server's copy of the store.").sample(store.state().values.size());
-  out.metric("store_bytes", "gauge", "Approximate memory that the store uses.").sample(store.bytes());
+  out.metric("store_bytes", "gauge", "Approximate memory used by the store.").sample(store.bytes());
 }
 
 /// Loads the snapshot of --restore, unless an earlier start has done so. If that fails, it sets `refused` and stops the node.

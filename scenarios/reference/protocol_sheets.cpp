@@ -154,7 +154,7 @@ constexpr SheetEntry kRaftMessages[] = {
     {"RequestVote", "term, lastLogIndex, lastLogTerm, transfer",
      "A candidate asks for a vote. The transfer flag marks an election that the leader requested."},
     {"RequestVote reply", "term, voteGranted",
-     "Grants the vote if the term is not outdated, votedFor is empty or this candidate, and the candidate's "
+     "Grants the vote if the term is not outdated, votedFor is empty or names this candidate, and the candidate's "
      "log is at least as up-to-date. It is sent only once the vote is on disk."},
     {"AppendEntries", "term, prevLogIndex, prevLogTerm, entries[], leaderCommit",
      "The leader replicates the entries that follow prevLogIndex, and announces its commit index. A follower "
@@ -478,7 +478,7 @@ constexpr SheetEntry kTwoPhaseCommitState[] = {
 
 constexpr SheetEntry kTwoPhaseCommitMessages[] = {
     {"Prepare", "t, command", "Phase 1. The coordinator asks a participant to vote on transaction t."},
-    {"Yes", "t", "The participant has t on disk and promises to commit it if the coordinator decides so."},
+    {"Yes", "t", "The participant has t on disk and promises to commit it if the coordinator tells it to."},
     {"No", "t", "The participant has aborted t."},
     {"Commit", "t", "Phase 2, or an answer to Ask: t has committed."},
     {"Abort", "t", "Phase 2, or an answer to Ask: t has aborted. It is not acknowledged."},

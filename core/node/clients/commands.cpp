@@ -253,7 +253,7 @@ void once(StoreState& state, Words words, Replies& out) {
 
 constexpr ClientCommand kCommands[] = {
     {"GET", "key", 2, 2, 1, 1, 1, get, nullptr, "Returns the value of a key"},
-    {"SET", kSetUsage, 3, kMany, 1, 1, 1, nullptr, set, "Sets a key, optionally on a condition"},
+    {"SET", kSetUsage, 3, kMany, 1, 1, 1, nullptr, set, "Sets a key, with an optional condition"},
     {"DEL", "key [key ...]", 2, kMany, 1, -1, 1, nullptr, del, "Deletes keys"},
     {"EXISTS", "key [key ...]", 2, kMany, 1, -1, 1, exists, nullptr, "Counts the given keys that exist"},
     {"APPEND", "key value", 3, 3, 1, 1, 1, nullptr, append, "Appends to a value"},

@@ -147,7 +147,7 @@ if state ≠ (leader, accept) or               @ propose.pending P11
   leave e pending and return its future      @ then
 # The leader appends its own proposals
 e.ballot ← currentRnd                        @ propose.ballot F1
-e.mark ← a counter below which all own       @ propose.mark F8.mark "would have held the mark back"
+e.mark ← a counter below which all own       @ propose.mark F8.mark "would not have advanced the low-water mark"
     shadow entries are settled
 append (entry, e) to log                     @ propose.append
 persist(log) and return e's future           @ propose.persist
@@ -156,7 +156,7 @@ persist(log) and return e's future           @ propose.persist
 when a follower has pending entries:         @ pending.on P11
 n ← promisedRnd, or the relay's ballot       @ pending.ballot
 e.ballot ← n for each e without a ballot     @ pending.tag F1
-mark ← a counter below which all own         @ pending.mark F8.mark "would have held the mark back"
+mark ← a counter below which all own         @ pending.mark F8.mark "would not have advanced the low-water mark"
     shadow entries are settled
 m ← Forward(n, self, counter, mark,          @ pending.message F2
     the pending entries of ballot n)
@@ -298,9 +298,9 @@ on NotAccepted(n, heard):                    @ not-accepted.on
 if n ≤ promisedRnd: return                   @ not-accepted.stale
 # Compete only with an unreachable leader
 if heard:                                    @ not-accepted.heard
-  leave refusedRnd unchanged                 @ not-accepted.leave P9.heard "would have left the other leader alone"
+  leave refusedRnd unchanged                 @ not-accepted.leave P9.heard "would not have challenged the other leader"
 else:                                        @ else
-  refusedRnd ← max(refusedRnd, n)            @ not-accepted.raise P9.refusal "would have told leader election"
+  refusedRnd ← max(refusedRnd, n)            @ not-accepted.raise P9.refusal "would have notified the leader election"
 if role = leader:                            @ not-accepted.leader P9
   state ← (follower, recover)                @ then
 
@@ -359,7 +359,7 @@ if m.n ≠ promisedRnd: return                 @ relay.other
 send m to the leader                         @ relay.send F9
 # Report only what is certain
 when m.proposer's entries may be settled:    @ report.when F9
-report decidedIdx and syncDecided, not       @ report.certain F9.certain "would have reported less"
+report decidedIdx and syncDecided, not       @ report.certain F9.certain "would have reported only known outcomes"
     what is only accepted
 send Report(its entries, decidedIdx, n)      @ report.send F9
 

@@ -38,7 +38,7 @@ struct HomeTopic {
   TopicPicture* picture;
 };
 constexpr HomeTopic kHomeTopics[] = {
-    {"Ballots", "Why does a higher ballot take over from a lower one?", "omni-ballots", draw_ballots_picture},
+    {"Ballots", "Why does a higher ballot supersede a lower one?", "omni-ballots", draw_ballots_picture},
     {"Leader changes", "Who takes over when the leader crashes or is cut off?", "omni-silence",
      draw_leader_change_picture},
     {"Replicated logs", "When is an entry decided, and how do followers catch up?", "omni-sequence-paxos",
