@@ -13,7 +13,6 @@
 #include "ui/views/logs/proposals.h"
 #include "ui/views/metrics/plot.h"
 #include "ui/views/metrics/summary_card.h"
-#include "ui/views/panels/panels.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -21,6 +20,7 @@ namespace {
 constexpr auto kSimulationPerFrame = std::chrono::milliseconds(10);
 constexpr uint64_t kEventsPerClockReading = 64;
 constexpr float kSummaryCardWidth = 300, kMinWidthBesideCard = 860, kStackedPlotsHeight = 338;
+constexpr float kMinWidthForBothPlots = 600;
 
 struct MetricsPanelState {
   std::shared_ptr<Experiment> experiment;  ///< Shared because Memory holds only copyable types.
@@ -108,7 +108,7 @@ void draw_metrics(Context& context, const Rect& area) {
     const Rect plots{{content.min.x, content.min.y + px(4)},
                      stacked ? ImVec2{content.max.x, content.min.y + plots_height}
                              : ImVec2{card.min.x - px(12), content.max.y + px(4)}};
-    if (area.width() < px(kNarrowPanel))
+    if (area.width() < px(kMinWidthForBothPlots))
       draw_one_plot(context, plots, series, state.narrow_plot);
     else
       draw_both_plots(context, plots, series);
