@@ -77,7 +77,10 @@ Conflict find_conflict(const RecordedHistory& history, const LinearizabilityResu
   // Reads go first: unlike writes with unknown outcomes, they leave the search no more orders to try.
   std::stable_partition(candidates.begin(), candidates.end(),
                         [&](size_t at) { return prefix[at].kind == HistoryKind::read; });
-  const LinearizabilityBudget share{budget.steps / kMaxConflictCandidates, budget.cache_bytes};
+  // Even an easy check of a long prefix needs a few steps for each operation.
+  const uint64_t steps =
+      std::max<uint64_t>(budget.steps / kMaxConflictCandidates, 16 * uint64_t{prefix.size()});
+  const LinearizabilityBudget share{std::min(steps, budget.steps), budget.cache_bytes};
   for (const size_t at : candidates) {
     const HistoryOperation recorded = prefix[at];
     forget_outcome(prefix[at]);
