@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "scenarios/command/command.h"
 #include "scenarios/command/open_run.h"
+#include "scenarios/debug/counterexample.h"
 #include "scenarios/link/link.h"
 #include "scenarios/run/search.h"
 
@@ -35,7 +36,7 @@ int exit_of(ExploreEnd end) { return end == ExploreEnd::found ? kHeld : end == E
 
 /// What led there happens in the run, too, which then stands where the goal holds.
 void play_path(Run& run, const Exploration& found) {
-  for (const Action& action : found.path) {
+  for (const Action& action : spread_in_time(found.path, run.end_us() - run.now_us())) {
     const Result<void> done = run.perform(action);
     PAXO_ASSERT(done.has_value());
   }

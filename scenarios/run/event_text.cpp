@@ -109,13 +109,13 @@ std::string ends_text(const EventParts& parts) {
 }
 
 std::string title_of(const EventParts& parts, const ProtocolWords& words) {
-  if (parts.info.kind == EventKind::action && parts.info.action.kind == ActionKind::deliver && parts.arrived) {
+  const bool by_hand = parts.info.kind == EventKind::action || parts.info.kind == EventKind::script;
+  if (by_hand && parts.info.action.kind == ActionKind::deliver && parts.arrived) {
     EventParts delivery = parts;  // what the message does says more than its number
     delivery.info.kind = EventKind::delivery;
     delivery.info.server = parts.arrived->to;
     return title_of(delivery, words);
   }
-  const bool by_hand = parts.info.kind == EventKind::action || parts.info.kind == EventKind::script;
   const bool explained = !parts.notes.empty() && !by_hand && parts.info.kind != EventKind::client;
   std::string title = plain_title(parts, words);
   if (explained) title = headline(main_note(parts.notes).sentence);

@@ -24,9 +24,10 @@ class Script {
       track.stood.push_back(deed);
       return;
     }
+    const TimeUs start_us = deed.time_us - deed.action->hold_us;
     const bool joins = track.last != 0 && deed.event == track.last + 1 && steps.back().actions.size() < kMaxStepActions &&
-                       steps.back().title.empty() && steps.back().at_us == deed.time_us && steps.back().side == side_of(side);
-    if (!joins) begin(deed.event - 1, deed.time_us, side);
+                       steps.back().title.empty() && steps.back().at_us == start_us && steps.back().side == side_of(side);
+    if (!joins) begin(deed.event - 1, start_us, side);
     steps.back().actions.push_back(*deed.action);
     track.last = deed.event;
   }

@@ -32,8 +32,11 @@ Result<Stop> parse_stop(std::string_view text) {
     return Stop(StepUnit::message, std::string(text.substr(kMessage.size())));
   constexpr std::string_view kLine = "line ";
   if (text.starts_with(kLine) && text.size() > kLine.size()) return Stop(StepUnit::line, std::string(text.substr(kLine.size())));
+  constexpr std::string_view kInvariant = "invariant ";
+  if (text.starts_with(kInvariant) && text.size() > kInvariant.size())
+    return Stop(StepUnit::violation, std::string(text.substr(kInvariant.size())));
   return fail(concat("unknown step unit ", quote(text),
-                     "; expected event, delivery, change, decided, leader, narration, settled, violation, message NAME or line ID"));
+                     "; expected event, delivery, change, decided, leader, narration, settled, violation, message NAME, line ID or invariant ID"));
 }
 
 std::vector<std::string> known_protocols() {
@@ -62,6 +65,40 @@ Result<std::unique_ptr<Run>> Run::create(const Scenario& scenario, const RunOpti
   const auto beside = run->stand_beside(*right);
   if (!beside) return tl::unexpected<Error>(beside.error());
   return run;
+}
+
+void Run::take_rules(const std::vector<std::string>& switches_off) {
+  if (switches_off == options_.switches_off) return;
+  options_.switches_off = switches_off;
+  switches_ = *read_switches(protocol_.info(), scenario_, options_);
+  journal_.clear();
+  start();
+}
+
+Result<std::vector<SkippedAction>> Run::branch_with_rules(std::vector<std::string> switches_off, std::string_view name) {
+  if (branches_.size() >= kMaxBranches)
+    return fail(concat("this run has reached the limit of ", kMaxBranches, " branches; delete one to start another"));
+  RunOptions changed = options_;
+  changed.switches_off = std::move(switches_off);
+  changed.servers = 0;  // scenario_ has that size already.
+  changed.right = RightSide{kNobody};
+  const auto created = create(scenario_, changed);
+  if (!created) return tl::unexpected<Error>(created.error());
+  Run& replay = **created;
+  std::vector<SkippedAction> skipped = replay.replay_actions_of(*this);
+  // Several events can share a time. Stay on the same one if the runs have not diverged before it.
+  const bool same_event = event() <= replay.tip_event() && replay.timeline().event_times_us[event()] == own_us();
+  const uint64_t present = same_event ? event() : replay.event();
+
+  leave_branch();
+  Branch fork{"", static_cast<uint32_t>(branch_)};
+  fork.inherited = replay.journal_.size();
+  branches_.push_back(std::move(fork));
+  branch_ = branches_.size() - 1;
+  name_branch(branch_, name);
+  take_rules(changed.switches_off);
+  take_journal(replay.journal_, replay.tip_event(), present);
+  return skipped;
 }
 
 }  // namespace paxoscope

@@ -24,6 +24,7 @@ void Run::truncate_to_now() {
   previous_.reset();
   detail_.reset();
   traced_.reset();
+  before_crash_.clear();
   flags_.resize(here + 1);
   timeline_.truncate(here);
   while (checkpoints_.back().world.event() > here) checkpoints_.pop_back();
@@ -40,6 +41,8 @@ Result<void> Run::try_action(const State& state, const JournalEntry& entry) cons
   State trial = state;
   RunRecorder nobody = recorder_for(trial, nullptr, nullptr);
   wait_for(trial, entry);
+  if (entry.action.hold_us > 0 && trial.world.now_us() + entry.action.hold_us > scenario_.duration_us)
+    return fail("the hold lasts beyond the end of the run");
   return act_on_world(trial, entry.action, nobody, EventKind::action);
 }
 
@@ -79,7 +82,7 @@ bool Run::undo() {
   const Branch own = branches_[branch_];
   const Branch& parent = branches_[own.parent];
   const bool ends = branch_ != 0 && journal_.size() == own.inherited + 1 && parent.journal.size() >= before.size() &&
-                    std::equal(before.begin(), before.end(), parent.journal.begin());
+                    parent.switches_off == options_.switches_off && std::equal(before.begin(), before.end(), parent.journal.begin());
   if (!ends) {
     take_journal(std::move(before), event, event);
     return true;
@@ -136,6 +139,7 @@ bool Run::go_to_branch(size_t branch) {
   leave_branch();
   branch_ = branch;
   const Branch taken = branches_[branch];
+  take_rules(taken.switches_off);
   take_journal(taken.journal, taken.last_event, taken.event);
   return true;
 }

@@ -31,6 +31,7 @@ void Run::start() {
   previous_.reset();
   detail_.reset();
   traced_.reset();
+  before_crash_.clear();
   flags_.clear();
   checkpoints_.clear();
   interval_ = kFirstInterval;
@@ -151,9 +152,26 @@ uint8_t flags_of(StepUnit unit) {
 
 }  // namespace
 
+bool Run::violates(std::string_view check_id, uint64_t event) const {
+  if (!violation_at(event)) return false;
+  const size_t earlier = event == 0 ? 0 : state_at(event - 1).checker.violations().size();
+  const State after = state_at(event);
+  const std::vector<Violation>& all = after.checker.violations();
+  return std::any_of(all.begin() + static_cast<std::ptrdiff_t>(earlier), all.end(),
+                     [&](const Violation& violation) { return violation.check == check_id; });
+}
+
+void Run::repeat_event(const std::function<void()>& before) const {
+  if (event() == 0) return;
+  State state = state_at(event() - 1);
+  before();
+  play(state, nullptr, nullptr, nullptr);
+}
+
 bool Run::meets(const Stop& stop, uint64_t event) const {
   if (stop.unit == StepUnit::event) return true;
   if (stop.unit == StepUnit::line) return executes(stop.message, event);
+  if (stop.unit == StepUnit::violation && !stop.message.empty()) return violates(stop.message, event);
   if (stop.unit != StepUnit::message) return (flags_[event] & flags_of(stop.unit)) != 0;
   const auto& arrows = timeline().arrows;  // ascending by the event that sent them
   auto arrow = std::partition_point(arrows.begin(), arrows.end(),
@@ -199,7 +217,8 @@ bool Run::run_alone(TimeUs until_us) {
       const bool journal = entry != nullptr && entry->at_us <= until_us;
       const bool due = journal || (script >= 0 && script <= until_us) || (world >= 0 && world <= until_us);
       if (!due || !extend()) return event() != from;
-    } else if (times[next] > until_us) {
+    }
+    if (times[next] > until_us) {  // An action that begins with a hold is due before it happens.
       go_to(next - 1);
       return event() != from;
     }

@@ -171,6 +171,8 @@ void notice_action(RunState& state, const RunRecorder& recorder) {
   if (timeline == nullptr) return;
   const bool heals = action.kind == ActionKind::heal || action.kind == ActionKind::heal_all;
   if (heals || cuts_links(action.kind)) timeline->links_changed(cut_label(state.world, action));
+  if (action.hold_us > 0)
+    for (const auto* flight : state.world.flights()) timeline->message_moved(flight->info.id, flight->info.due_us());
   if (action.kind == ActionKind::delay)
     for (const auto* flight : state.world.flights()) {
       const FlightInfo& info = flight->info;
@@ -179,6 +181,8 @@ void notice_action(RunState& state, const RunRecorder& recorder) {
                          arrow->end_us != info.deliver_us;
       if (named || info.id == action.message_id) timeline->message_moved(info.id, info.deliver_us);
     }
+  // A counterexample delivers every message by hand, and the arrows show that already.
+  if (action.hold_us > 0 && action.kind == ActionKind::deliver) return;
   timeline->mark(MarkKind::action, action.a, describe_action(action));
 }
 

@@ -1,0 +1,65 @@
+#include "scenarios/debug/breakpoints.h"
+
+#include <algorithm>
+#include <vector>
+
+#include "base/text.h"
+#include "protocols.h"
+#include "scenarios/debug/diagnosis.h"
+#include "scenarios/run/run.h"
+#include "view/describe_text.h"
+
+namespace paxoscope {
+namespace {
+
+/// Returns the names that a breakpoint of this unit can have in `run`.
+std::vector<std::string> breakpoint_names(StepUnit unit, const Run& run) {
+  const ProtocolInfo& protocol = find_protocol(run.options().protocol)->info();
+  std::vector<std::string> names;
+  if (unit == StepUnit::message) {
+    names.assign(protocol.message_names.begin(), protocol.message_names.end());
+  } else if (unit == StepUnit::violation) {
+    for (size_t i = 0; i < kCheckCount; ++i)
+      if (const auto id = static_cast<CheckId>(i); applies(id, protocol.traits))
+        names.emplace_back(check_info(id).id);
+  } else {
+    for (const CodeHandler& handler : run.pseudo_code().handlers)
+      for (const CodeLine& line : handler.lines)
+        if (line.kind == CodeLineKind::statement) names.push_back(line.id);
+  }
+  return names;
+}
+
+}  // namespace
+
+Result<Stop> parse_breakpoint(std::string_view text, const Run& run) {
+  Result<Stop> stop = parse_stop(text);
+  if (!stop || stop->message.empty())
+    return fail(
+        concat(quote(text), " is not a breakpoint; expected 'line ID', 'message NAME' or 'invariant ID'"));
+  const std::vector<std::string> names = breakpoint_names(stop->unit, run);
+  if (std::find(names.begin(), names.end(), stop->message) != names.end()) return stop;
+  std::string choices;
+  for (const std::string& name : names) choices += concat(choices.empty() ? "" : ", ", name);
+  return fail(concat(find_protocol(run.options().protocol)->info().name, " has no ",
+                     text.substr(0, text.find(' ')), " named ", quote(stop->message),
+                     "; expected one of: ", choices));
+}
+
+std::string breakpoint_reason(const Stop& breakpoint, const Run& run) {
+  if (breakpoint.unit == StepUnit::line) {
+    for (const ExecutedLine& line : run.executed_lines())
+      if (line.id == breakpoint.message)
+        return concat("Server ", server_label(line.server), " reached ",
+                      line_location(run.pseudo_code(), line.id), ".");
+  } else if (breakpoint.unit == StepUnit::message) {
+    for (const ArrowRecord& arrow : run.timeline().arrows)
+      if (arrow.sent_event == run.event() && arrow.name == breakpoint.message)
+        return concat("Server ", server_label(arrow.from), " sent ", arrow.name, ".");
+  } else if (breakpoint.unit == StepUnit::violation && !breakpoint.message.empty()) {
+    return concat(capital(invariant_title(breakpoint.message, run.options().protocol)), " is violated.");
+  }
+  return {};
+}
+
+}  // namespace paxoscope

@@ -1,0 +1,198 @@
+#include "scenarios/debug/counterexample.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/text.h"
+#include "check/atomic_commit.h"
+#include "protocols.h"
+#include "scenarios/debug/diagnosis.h"
+#include "scenarios/debug/known_counterexamples.h"
+#include "scenarios/file/writer.h"
+#include "scenarios/run/search.h"
+
+namespace paxoscope {
+namespace {
+
+constexpr TimeUs kStepUs = 30'000;  ///< The time between two steps of a counterexample.
+constexpr uint64_t kStatesPerAdvance = 64;
+/// A regression scenario is written for one variant and seed 1. Another variant may need other random
+/// numbers.
+constexpr uint64_t kReplaySeeds = 20;
+
+Action request(ServerId server, std::string command) {
+  return {.kind = ActionKind::propose, .a = server, .text = std::move(command)};
+}
+
+std::string counted(size_t count, const char* one, const char* many) {
+  return concat(count, " ", count == 1 ? one : many);
+}
+
+std::string bounds_text(const ExploreBounds& bounds) {
+  return concat(counted(bounds.timers, "timeout", "timeouts"), ", ",
+                counted(bounds.crashes, "crash", "crashes"), " and ",
+                counted(bounds.wishes.size(), "request", "requests"));
+}
+
+bool affects_safety(const ProtocolInfo& protocol, const std::vector<std::string>& switches_off) {
+  return std::any_of(protocol.switches.begin(), protocol.switches.end(), [&](const SwitchInfo& one) {
+    return one.kind == SwitchKind::safety &&
+           std::find(switches_off.begin(), switches_off.end(), one.id) != switches_off.end();
+  });
+}
+
+bool meets_expectations(const Run& run) {
+  const std::vector<ExpectationResult> results = run.expectations();
+  return std::all_of(results.begin(), results.end(), [](const ExpectationResult& one) { return one.held; });
+}
+
+/// Returns the scenario played to its end or to its first violation; null if it cannot run with `options`.
+std::unique_ptr<Run> played_out(const Scenario& scenario, const RunOptions& options) {
+  auto run = Run::create(scenario, options);
+  if (!run) return nullptr;
+  (*run)->run_to_end();
+  return std::move(*run);
+}
+
+}  // namespace
+
+std::vector<Action> spread_in_time(std::vector<Action> path, TimeUs available_us) {
+  const TimeUs step_us = std::clamp<TimeUs>(available_us / static_cast<TimeUs>(path.size() + 1), 0, kStepUs);
+  for (Action& action : path) action.hold_us = step_us;
+  return path;
+}
+
+CounterexampleSearch::CounterexampleSearch(CounterexampleQuery query) : query_(std::move(query)) {
+  const auto* protocol = find_protocol(query_.protocol);
+  if (protocol != nullptr && affects_safety(protocol->info(), query_.switches_off))
+    add_models(protocol->info());
+}
+
+void CounterexampleSearch::add_models(const ProtocolInfo& protocol) {
+  const auto add = [&](uint32_t timeouts, uint32_t crashes, std::vector<Action> requests) {
+    Model model;
+    model.scenario.protocols = {protocol.id};
+    model.scenario.duration_us = kMaxScenarioDurationUs;
+    model.scenario.world.servers = {1, 2, 3};
+    model.scenario.world.latency = {kStepUs, kStepUs};
+    model.bounds.situations = models_.empty() ? query_.max_states : query_.max_states / 4;
+    model.bounds.timers = timeouts;
+    model.bounds.crashes = crashes;
+    model.bounds.wishes = std::move(requests);
+    models_.push_back(std::move(model));
+  };
+  // The smaller a model is, the deeper the search gets before it reaches the limit on states.
+  if (!protocol.traits.has_log) {
+    add(0, 0, {request(1, "x=1"), request(2, "get x"), request(3, "get x")});
+    add(0, 1, {request(1, "x=1"), request(2, "x=2"), request(3, "get x")});
+  } else if (protocol.traits.decides_one_value || is_atomic_commit(protocol)) {
+    add(0, 0, {request(1, "x=1"), request(2, "x=2")});
+    add(1, 1, {request(1, "x=1"), request(2, "x=2")});
+  } else {
+    add(2, 0, {});
+    add(1, 0, {request(1, "x=1"), request(2, "x=2")});
+    if (protocol.supports.first_leader) models_.back().scenario.world.first_leader = 1;
+    add(3, 1, {request(1, "x=1")});
+  }
+}
+
+RunOptions CounterexampleSearch::options(uint64_t seed) const {
+  return {.protocol = query_.protocol, .seed = seed, .switches_off = query_.switches_off};
+}
+
+bool CounterexampleSearch::advance() {
+  if (progress_.status != SearchStatus::searching) return false;
+  if (next_model_ < models_.size())
+    check_model();
+  else if (replays_ < query_.switches_off.size() * kReplaySeeds)
+    replay_known_scenario();
+  else
+    give_up();
+  return progress_.status == SearchStatus::searching;
+}
+
+void CounterexampleSearch::check_model() {
+  const Model& model = models_[next_model_];
+  if (!explorer_) {
+    const auto start = Run::create(model.scenario, options(1));
+    if (!start) {
+      progress_.status = SearchStatus::inconclusive;
+      progress_.bounds = start.error().text;
+      return;
+    }
+    explorer_ = std::make_unique<Explorer>((*start)->situation(), model.bounds, *parse_goal({"violation"}));
+  }
+  const bool continues = explorer_->go_on(kStatesPerAdvance);
+  const Exploration& result = explorer_->result();
+  progress_.states = finished_states_ + result.situations;
+  if (continues) return;
+
+  if (result.end == ExploreEnd::found) {
+    const auto run = Run::create(model.scenario, options(1));
+    for (const Action& action : spread_in_time(result.path, model.scenario.duration_us)) {
+      const Result<void> performed = (*run)->perform(action);
+      PAXO_ASSERT(performed.has_value());
+    }
+    finish(narrate_violation(**run,
+                             concat("The model checker found this run. It is a shortest one for 3 servers "
+                                    "with at most ",
+                                    bounds_text(model.bounds), ".")),
+           1);
+  }
+  finished_states_ = progress_.states;
+  explorer_.reset();
+  ++next_model_;
+}
+
+void CounterexampleSearch::replay_known_scenario() {
+  const size_t attempt = replays_++;
+  const std::string& rule = query_.switches_off[attempt % query_.switches_off.size()];
+  const uint64_t seed = 1 + attempt / query_.switches_off.size();
+  const std::string_view text = known_counterexample(rule);
+  if (text.empty()) return;
+  auto scenario = load_scenario(text, rule);
+  if (!scenario) return;
+  scenario->id.clear();
+  // Only a scenario that disables the rule itself may have quorums that do not intersect.
+  if (!rule.ends_with(".intersect")) scenario->switches_off.clear();
+  if (const auto* own = find_protocol(scenario->protocols.front()); own->info().id != query_.protocol)
+    hint_ = concat(" To see ", rule, " at work, choose ", own->info().name, " and search again.");
+  scenario->protocols = {query_.protocol};
+  const std::unique_ptr<Run> run = played_out(*scenario, options(seed));
+  if (!run) return;
+  const std::string origin =
+      concat("This run is the regression scenario for ", rule, ", replayed with your rules.");
+  if (run->violated()) return finish(narrate_violation(*run, origin + " A shorter one may exist."), seed);
+
+  // A liveness rule breaks no invariant. Its scenario counts if it meets its expectations only with the rule.
+  if (affects_safety(find_protocol(query_.protocol)->info(), {rule}) || meets_expectations(*run)) return;
+  const std::unique_ptr<Run> control =
+      played_out(*scenario, {.protocol = query_.protocol, .seed = seed, .switches_off = {}});
+  if (!meets_expectations(*control)) return;
+  scenario->topic = kCounterexampleTopic;
+  scenario->summary += " " + origin;
+  finish(*scenario, seed);
+}
+
+void CounterexampleSearch::finish(const Scenario& counterexample, uint64_t seed) {
+  auto text = write_scenario(counterexample);
+  if (!text) return;  // It has more steps than a scenario may have, so the search continues.
+  progress_.status = SearchStatus::found;
+  progress_.scenario = std::move(*text);
+  progress_.seed = seed;
+}
+
+void CounterexampleSearch::give_up() {
+  progress_.status = SearchStatus::inconclusive;
+  std::string& text = progress_.bounds;
+  text = concat("The model checker explored ", progress_.states, " states of 3 servers, with at most: ");
+  for (const Model& model : models_)
+    text += concat(bounds_text(model.bounds), " (up to ", model.bounds.situations, " states)",
+                   &model == &models_.back() ? ". " : "; ");
+  if (models_.empty())
+    text = "No safety rule is disabled, so the model checker has no violation to look for. ";
+  text += concat("The regression scenarios of the disabled rules did not go wrong with seeds 1 to ",
+                 kReplaySeeds, ". A counterexample may exist beyond these bounds.", hint_);
+}
+
+}  // namespace paxoscope
