@@ -42,12 +42,19 @@ add_custom_command(
   DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed_scenarios.py ${scenario_files}
   COMMENT "Embedding scenarios" VERBATIM)
 
-file(GLOB sources CONFIGURE_DEPENDS file/*.cpp run/*.cpp run/analysis/*.cpp lesson/*.cpp measure/*.cpp metrics/*.cpp export/*.cpp exam/*.cpp grading/*.cpp reference/*.cpp recording/*.cpp trace/*.cpp)
+file(GLOB broken_scenarios CONFIGURE_DEPENDS broken/*.toml)
+add_custom_command(
+  OUTPUT ${generated}/known_counterexamples.cpp
+  COMMAND ${PAXOSCOPE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed_counterexamples.py ${generated}/known_counterexamples.cpp ${broken_scenarios}
+  DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed_counterexamples.py ${broken_scenarios}
+  COMMENT "Embedding counterexamples" VERBATIM)
+
+file(GLOB sources CONFIGURE_DEPENDS debug/*.cpp file/*.cpp run/*.cpp run/analysis/*.cpp lesson/*.cpp measure/*.cpp metrics/*.cpp export/*.cpp exam/*.cpp grading/*.cpp reference/*.cpp recording/*.cpp trace/*.cpp)
 if(EMSCRIPTEN)  # only the command writes it
   list(FILTER sources EXCLUDE REGEX "/etcd_[a-z]+\\.cpp$")
 endif()
-paxoscope_join_folders(sources run+export run/analysis file+lesson measure metrics exam grading reference recording+trace)
-paxoscope_library(paxoscope_scenarios ${sources} ${generated}/builtin.cpp ${generated}/builtin.h)
+paxoscope_join_folders(sources debug run+export run/analysis file+lesson measure metrics exam grading reference recording+trace)
+paxoscope_library(paxoscope_scenarios ${sources} ${generated}/known_counterexamples.cpp ${generated}/builtin.cpp ${generated}/builtin.h)
 paxoscope_without_exceptions(paxoscope_scenarios)
 target_link_libraries(paxoscope_scenarios PUBLIC paxoscope_core)
 

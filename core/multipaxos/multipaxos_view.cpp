@@ -4,6 +4,7 @@
 #include "multipaxos/multipaxos_replica.h"
 #include "view/observation.h"
 #include "view/shown_fields.h"
+#include "view/variables.h"
 
 namespace paxoscope {
 
@@ -105,13 +106,14 @@ void describe_log(const Storage<T>& storage, const LogWindow& window, ServerView
 template <class T>
 void describe_disk(const Storage<T>& storage, const LogWindow& window, ServerView& view) {
   const Values& values = storage.state.values();
-  view.show("Promised ballot", epoch_value(epoch_of(values.promised)), true);
-  view.show("Decided index", index_value(storage.decided.length()), true);
+  show_variable(view, "Promised ballot", "promised", epoch_value(epoch_of(values.promised)), true);
+  show_variable(view, "Decided index", "decidedIdx", index_value(storage.decided.length()), true);
   view.show("Last accepted slot", index_value(storage.length()), true);
-  view.show("Last ballot number used", count_value(values.number), true);
+  show_variable(view, "Last ballot number used", "round", count_value(values.number), true);
   view.show("Incarnation", count_value(values.incarnation), true);
   view.epoch = epoch_of(values.promised);
   describe_log(storage, window, view);
+  show_log_variable(view, "slots");
 }
 
 }  // namespace
@@ -134,7 +136,7 @@ template <class T>
 void BasicMultiPaxosDurable<T>::describe(const LogWindow& window, ServerView& view) const {
   view.role_text = "Down";
   view.activity = view.state_lost ? "Down, disk lost" : "Down; persistent state is on disk";
-  view.show("Role", text_value("Down"));
+  show_variable(view, "Role", "role", text_value("Down"));
   describe_disk(storage(), window, view);
 }
 
@@ -162,13 +164,16 @@ void BasicMultiPaxosReplica<T>::describe(const LogWindow& window, ServerView& vi
       view.activity = server_.follows() ? "Follower of " + server_label(server_.follows().server) : "Follower, no known leader";
       break;
   }
-  view.show("Role", text_value(view.role_text));
-  view.show("Leader's ballot", epoch_value(epoch_of(server_.follows())));
+  show_variable(view, "Role", "role", text_value(view.role_text));
+  show_variable(view, "Leader's ballot", "leader", epoch_value(epoch_of(server_.follows())));
   view.show("Pending requests", count_value(static_cast<int64_t>(server_.requests().size())));
   describe_disk(server_.storage(), window, view);
+  show_applied_index(view, "appliedIdx");
+  if (view.leads) show_detail(view, "ballot", epoch_value(view.leads)).leader_only = true;
   if (server_.role() == multipaxos::Role::leader)
     for (LogIndex slot = server_.decided() + 1; slot <= server_.storage().length() && slot <= server_.decided() + 8; ++slot)
-      view.show(concat("Slot ", slot, " accepted by"), servers_value(servers_of(server_.accepted_by(slot))));
+      show_variable(view, concat("Slot ", slot, " accepted by"), concat("acceptances[", slot, "]"),
+                    servers_value(servers_of(server_.accepted_by(slot)))).leader_only = true;
   if (server_.role() != multipaxos::Role::leader)
     view.timers.push_back({"election", TimerKind::election, us(server_.ticks_to_election()), us(config.election_ticks)});
   if (server_.role() != multipaxos::Role::follower && server_.ticks_to_heartbeat() != UINT32_MAX)

@@ -8,6 +8,7 @@
 #include "view/describe_text.h"
 #include "view/observation.h"
 #include "view/shown_fields.h"
+#include "view/variables.h"
 
 namespace paxoscope {
 
@@ -93,16 +94,16 @@ void BasicOmniPaxosReplica<T>::describe_idle(const LogWindow& window, ServerView
     const uint64_t needed = joining->migration.end() - joining->migration.first();
     view.activity = concat("Joining configuration ", joining->next.configuration);
     view.show("Configuration", text_value(concat("c", joining->next.configuration, ", joining")));
-    view.show("Entries to fetch", text_value(range_text(joining->migration.first(), needed)));
-    view.show("Entries fetched", count_value(static_cast<int64_t>(fetched)));
-    view.show("Donors", servers_value(donors));
+    show_variable(view, "Entries to fetch", "Entries to fetch", text_value(range_text(joining->migration.first(), needed)));
+    show_variable(view, "Entries fetched", "Entries fetched", count_value(static_cast<int64_t>(fetched)));
+    show_variable(view, "Donors", "Donors", servers_value(donors));
   } else {
     view.activity = !retired            ? "Spare, not yet a member"
                     : server.may_stop() ? "Retired, safe to shut down"
                                         : "Retired, serving its log to the new members";
     view.show("Configuration", text_value(retired ? "none, retired" : "none, spare"));
   }
-  view.show("Decided index", index_value(values.decided), true);
+  show_variable(view, "Decided index", "decidedIdx", index_value(values.decided), true);
   view.show("Log length", index_value(server.storage().log.length()), true);
   view.show("Incarnation", count_value(values.incarnation), true);
 }
@@ -151,26 +152,34 @@ void BasicOmniPaxosReplica<T>::describe(const LogWindow& window, ServerView& vie
   view.members = config.members();
   describe_log(paxos.storage(), window, view);
 
-  view.show("Role", text_value(view.role == Role::leader || preparing ? "leader"
+  show_variable(view, "Role", "role", text_value(view.role == Role::leader || preparing ? "leader"
                                      : view.role == Role::old_leader        ? "old leader"
                                                                             : "follower"));
-  view.show("Promised ballot", epoch_value(view.epoch), true);
-  view.show("Accepted ballot", epoch_value(epoch(values.accepted)), true);
-  view.show("Leader", server_value(election.leader().server));
+  show_variable(view, "Promised ballot", "promisedRnd", epoch_value(view.epoch), true);
+  show_variable(view, "Accepted ballot", "acceptedRnd", epoch_value(epoch(values.accepted)), true);
+  show_variable(view, "Leader", "leader", server_value(election.leader().server));
   // Later ones are not needed any more.
   const uint32_t needed = config.prepare_quorum(), promises = paxos.leading() ? std::min(paxos.leader_state().promises(), needed) : 0;
   if (preparing) view.support = concat(promises, " of ", needed, " promises");
   view.show("Promises", text_value(paxos.leading() ? concat(promises, " of ", needed, " needed") : "–"));
-  view.show("Decided index", index_value(values.decided), true);
+  if (paxos.leading()) {
+    view.fields.back().variable = "promises";
+    view.fields.back().leader_only = true;
+    show_detail(view, "currentRnd", epoch_value(epoch(paxos.leader_state().ballot))).leader_only = true;
+    for (const auto& follower : paxos.leader_state().followers)
+      show_element(view, "accepted", follower.id, follower.has_accepted ? index_value(follower.accepted) : text_value("–"));
+  }
+  show_log_variable(view, "log");
+  show_variable(view, "Decided index", "decidedIdx", index_value(values.decided), true);
   view.show("Log length", index_value(paxos.storage().log.length()), true);
-  view.show("Quorum-connected",
+  show_variable(view, "Quorum-connected", "qc",
             view.has_quorum_mark ? boolean_value(election.quorum_connected()) : text_value("not yet known"));
   std::vector<ServerId> heard;
   for (size_t i = 0; i < config.peers.size(); ++i)
     if (election.last_round()[i].replied) heard.push_back(config.peers[i]);
   view.show("Heard from", servers_value(heard));
-  view.show("Own ballot", epoch_value(epoch(election.ballot())));
-  view.show("Phase", text_value(phase_text(paxos.phase())));
+  show_variable(view, "Own ballot", "ballot", epoch_value(epoch(election.ballot())));
+  show_variable(view, "Phase", "phase", text_value(phase_text(paxos.phase())));
   view.show("Quorum synchronized", boolean_value(paxos.sync_decided()));
   view.show("Pending proposals", count_value(static_cast<int64_t>(paxos.proposer().unsettled())));
   view.show("Session", text_value(concat(paxos.session().incarnation, ".", paxos.session().counter)));
@@ -188,11 +197,12 @@ void BasicOmniPaxosDurable<T>::describe(const LogWindow& window, ServerView& vie
   view.role_text = "Down";
   view.activity = view.state_lost ? "Down, disk lost" : "Down; persistent state is on disk";
   describe_log(durable, window, view);
-  view.show("Role", text_value("down"));
-  view.show("Promised ballot", epoch_value(view.epoch), true);
-  view.show("Accepted ballot", epoch_value(values.accepted ? epoch_of(values.accepted, configuration) : Epoch{}), true);
-  view.show("Decided index", index_value(values.decided), true);
+  show_variable(view, "Role", "role", text_value("down"));
+  show_variable(view, "Promised ballot", "promisedRnd", epoch_value(view.epoch), true);
+  show_variable(view, "Accepted ballot", "acceptedRnd", epoch_value(values.accepted ? epoch_of(values.accepted, configuration) : Epoch{}), true);
+  show_variable(view, "Decided index", "decidedIdx", index_value(values.decided), true);
   view.show("Log length", index_value(durable.log.length()), true);
+  show_log_variable(view, "log");
   view.show("Incarnation", count_value(values.incarnation), true);
   if (values.configuration != 0)
     view.show("Configuration", text_value(concat("c", values.configuration)), true);

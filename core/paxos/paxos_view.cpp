@@ -5,6 +5,7 @@
 #include "view/describe_text.h"
 #include "view/observation.h"
 #include "view/shown_fields.h"
+#include "view/variables.h"
 
 namespace paxoscope {
 
@@ -61,12 +62,12 @@ void describe_disk(const Values& values, ServerView& view) {
   view.accepts = contains(values.roles.acceptors, values.id);
   view.learns = contains(values.roles.learners | values.roles.proposers, values.id);
   if (view.accepts) {
-    view.show("Promised ballot", epoch_value(epoch_of(values.promised)), true);
-    view.show("Accepted ballot", epoch_value(epoch_of(values.accepted)), true);
-    view.show("Accepted value", text_value(values.accepted ? std::string(values.value.label()) : "none"), true);
+    show_variable(view, "Promised ballot", "promised", epoch_value(epoch_of(values.promised)), true);
+    show_variable(view, "Accepted ballot", "acceptedBallot", epoch_value(epoch_of(values.accepted)), true);
+    show_variable(view, "Accepted value", "acceptedValue", text_value(values.accepted ? std::string(values.value.label()) : "none"), true);
     view.epoch = epoch_of(values.promised);
   }
-  if (view.learns) view.show("Learned value", text_value(values.decided ? std::string(values.decision.label()) : "none"), true);
+  if (view.learns) show_variable(view, "Learned value", "learnedValue", text_value(values.decided ? std::string(values.decision.label()) : "none"), true);
   view.decided_index = values.decided ? 1 : 0;
   view.log_length = values.decided || values.accepted ? 1 : 0;
   if (view.log_length == 0) return;
@@ -101,7 +102,7 @@ void PaxosProtocol::describe(const Envelope& envelope, MessageView& view) const 
 void PaxosDurable::describe(const LogWindow& window, ServerView& view) const {
   view.role_text = "Down";
   view.activity = view.state_lost ? "Down, disk lost" : "Down; persistent state is on disk";
-  view.show("Role", text_value("Down"));
+  show_variable(view, "Role", "role", text_value("Down"));
   describe_disk(values(), view);
   if (window.first > 1) view.cells.clear();
 }
@@ -126,11 +127,13 @@ void PaxosReplica::describe(const LogWindow& window, ServerView& view) const {
                   : accepts                   ? "Waiting for a proposer"
                   : proposes                  ? "Waiting for a request"
                                               : "Waiting to learn the value";
-  view.show("Role", text_value(view.role_text));
+  show_variable(view, "Role", "role", text_value(view.role_text));
   if (proposes) {
-    view.show("Own ballot", epoch_value(epoch_of(server_.ballot())));
-    view.show("Replies from", text_value(server_names(server_.answered())));
+    const size_t first = view.fields.size();
+    show_variable(view, "Own ballot", "n", epoch_value(epoch_of(server_.ballot())));
+    show_variable(view, "Replies from", "replies", text_value(server_names(server_.answered())));
     view.show("Pending proposals", count_value(static_cast<int64_t>(server_.requests().size())));
+    mark_leader_only(view, first);
   }
   view.epoch = epoch_of(server_.ballot());
   describe_disk(server_.values(), view);  // an acceptor's colour is that of its promise

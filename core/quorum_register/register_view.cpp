@@ -8,6 +8,7 @@
 #include "view/describe_text.h"
 #include "view/futures.h"
 #include "view/observation.h"
+#include "view/variables.h"
 
 namespace paxoscope {
 
@@ -36,8 +37,8 @@ void describe_values(const Values& values, ServerView& view) {
   }
   view.epoch = stamp_epoch(newest);
   for (const RegisterCell& cell : view.registers)
-    view.show("Register " + cell.key, text_value(cell.value + "  " + epoch_label(cell.stamp)), true);
-  view.show("Incarnation", count_value(values.incarnation), true);
+    show_variable(view, "Register " + cell.key, cell.key + ": value, ts", text_value(cell.value + "  " + epoch_label(cell.stamp)), true);
+  show_variable(view, "Incarnation", "incarnation", count_value(values.incarnation), true);
 }
 
 const char* const kDoing[] = {"Requests are queued", "Querying ", "Storing ", "Writing back "};
@@ -108,11 +109,13 @@ void RegisterReplica::describe(const LogWindow&, ServerView& view) const {
   view.role_text = view.rounds.empty() ? "Server" : "Coordinator";
   if (view.activity.empty()) view.activity = view.rounds.empty() ? "Serving queries and stores" : "Requests are queued";
   view.members = count_of(config.members);
-  view.show("Role", text_value(view.role_text));
+  show_variable(view, "Role", "role", text_value(view.role_text));
   view.show("Requests", count_value(static_cast<int64_t>(view.rounds.size())));
   view.show("Read quorum", count_value(config.to_read()));
   view.show("Write quorum", count_value(config.to_write()));
   view.show("Waiting for disk", count_value(static_cast<int64_t>(server_.waiting_for_disk())));
+  for (const RoundView& round : view.rounds)
+    show_detail(view, "op " + round.id, text_value(concat(round.command, ", ", round.answers, " of ", round.needed))).leader_only = true;
   describe_values(server_.values(), view);
   if (const uint32_t ticks = server_.ticks_to_next_timer(); ticks != UINT32_MAX)
     view.timers.push_back({"resend", TimerKind::resend, ticks * tick_us_, config.resend_ticks * tick_us_});
@@ -121,7 +124,7 @@ void RegisterReplica::describe(const LogWindow&, ServerView& view) const {
 void RegisterDurable::describe(const LogWindow&, ServerView& view) const {
   view.role_text = "Down";
   view.activity = view.state_lost ? "Down, disk lost" : "Down; persistent state is on disk";
-  view.show("Role", text_value("Down"));
+  show_variable(view, "Role", "role", text_value("Down"));
   describe_values(storage().values(), view);
 }
 

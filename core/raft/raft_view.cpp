@@ -9,6 +9,7 @@
 #include "view/describe_text.h"
 #include "view/observation.h"
 #include "view/shown_fields.h"
+#include "view/variables.h"
 
 namespace paxoscope {
 
@@ -106,6 +107,12 @@ void BasicRaftReplica<T>::describe_role(ServerView& view) const {
 template <class T>
 void BasicRaftReplica<T>::describe_leader(ServerView& view) const {
   const Raft& raft = server_.server();
+  for (const Progress<T>& p : raft.progress()) {
+    if (p.id == raft.config().id) continue;
+    show_element(view, "nextIndex", p.id, index_value(p.next));
+    show_element(view, "matchIndex", p.id, index_value(p.match));
+  }
+  const size_t first = view.fields.size();
   for (const Progress<T>& p : raft.progress())
     view.show("matchIndex, nextIndex " + server_label(p.id),
               text_value(std::to_string(p.match) + ", " + std::to_string(p.next) + "  " + kModes[static_cast<size_t>(p.mode)] +
@@ -116,6 +123,7 @@ void BasicRaftReplica<T>::describe_leader(ServerView& view) const {
     view.show("Lease", raft.lease_holds()
                             ? duration_value(static_cast<TimeUs>(raft.lease_ticks_left()) * tick_us_)
                             : text_value("none"));
+  mark_leader_only(view, first);
   if (!raft.config().check_quorum || raft.heard_count() == 0) return;
   view.has_quorum_mark = true;
   view.heard = raft.heard_count();
@@ -134,15 +142,18 @@ void BasicRaftReplica<T>::describe(const LogWindow& window, ServerView& view) co
   describe_role(view);
   describe_timers(view);
   describe_log(raft.storage(), raft.commit_index(), window, view);
-  view.show("Role", text_value(view.role_text));
-  view.show("currentTerm", count_value(raft.term()), true);
-  view.show("votedFor", server_value(raft.values().vote), true);
-  view.show("Leader", server_value(raft.leader()));
+  show_variable(view, "Role", "role", text_value(view.role_text));
+  show_variable(view, "currentTerm", "currentTerm", count_value(raft.term()), true);
+  show_variable(view, "votedFor", "votedFor", server_value(raft.values().vote), true);
+  show_variable(view, "Leader", "leaderId", server_value(raft.leader()));
   view.show("Votes", view.role != Role::candidate
                           ? text_value("–")
                           : text_value(servers_text(raft.granted()) + (raft.refused().empty() ? "" : "; denied by " +
                                                                            servers_text(raft.refused()))));
-  view.show("commitIndex", index_value(raft.commit_index()), true);
+  if (view.role == Role::candidate) view.fields.back().variable = "votes";
+  show_variable(view, "commitIndex", "commitIndex", index_value(raft.commit_index()), true).optional_on_disk = true;
+  show_applied_index(view, "lastApplied");
+  show_log_variable(view, "log");
   view.show("Log length", index_value(raft.log_length()), true);
   view.show("lastLogTerm", count_value(raft.storage().marks.last_term()), true);
   describe_membership(now, view);
@@ -166,10 +177,11 @@ void BasicRaftDurable<T>::describe(const LogWindow& window, ServerView& view) co
   view.activity = view.state_lost ? "Down, disk lost" : "Down; persistent state is on disk";
   const LogIndex commit = std::max(values.commit, durable.log.trimmed_to());
   describe_log(durable, commit, window, view);
-  view.show("Role", text_value("Down"));
-  view.show("currentTerm", count_value(values.term), true);
-  view.show("votedFor", server_value(values.vote), true);
-  view.show("commitIndex", index_value(commit), true);
+  show_variable(view, "Role", "role", text_value("Down"));
+  show_variable(view, "currentTerm", "currentTerm", count_value(values.term), true);
+  show_variable(view, "votedFor", "votedFor", server_value(values.vote), true);
+  show_variable(view, "commitIndex", "commitIndex", index_value(commit), true).optional_on_disk = true;
+  show_log_variable(view, "log");
   view.show("Log length", index_value(durable.log.length()), true);
   view.show("lastLogTerm", count_value(durable.marks.last_term()), true);
   if (const RaftMembership* newest = newest_membership(durable)) describe_membership(*newest, view);

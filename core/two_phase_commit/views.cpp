@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "view/shown_fields.h"
+#include "view/variables.h"
 
 namespace paxoscope::two_phase_commit {
 namespace {
@@ -43,10 +44,10 @@ void describe_state(const PersistentState& state, TransactionId decided, const L
   view.epoch = transaction_epoch(state.length());
   view.decided_index = decided;
   view.log_length = state.length();
-  view.show("Prepared", transaction_or_none(state.prepared ? state.length() : 0), true);
-  view.show("Outcomes", count_value(static_cast<int64_t>(state.outcomes.length())), true);
+  show_variable(view, "Prepared", "prepared", transaction_or_none(state.prepared ? state.length() : 0), true);
+  show_variable(view, "Outcomes", "outcomes", count_value(static_cast<int64_t>(state.outcomes.length())), true);
   if (view.id == first_of(state.members))
-    view.show("Commit record", transaction_or_none(state.commit_record), true);
+    show_variable(view, "Commit record", "commitRecord", transaction_or_none(state.commit_record), true);
   show_log(window, view, [&](LogIndex index, LogCell& cell) {
     const bool prepared = state.is_prepared(index);
     const Command& command = prepared ? state.prepared_command : state.outcomes.at(index).command;
@@ -71,10 +72,12 @@ void describe_coordinator(const Server& server, ServerView& view) {
   } else if (state.commit_record != 0) {
     view.activity = concat("Phase 2: ", count_of(coordinator.acknowledged()), " of ", participants, " done");
   }
-  view.show("Role", text_value(view.role_text));
-  view.show("Voted Yes", servers_value(servers_of(coordinator.yes_votes())));
-  view.show("Replied Done", servers_value(servers_of(coordinator.acknowledged())));
+  show_variable(view, "Role", "role", text_value(view.role_text));
+  const size_t first = view.fields.size();
+  show_variable(view, "Voted Yes", "votes", servers_value(servers_of(coordinator.yes_votes())));
+  show_variable(view, "Replied Done", "acks", servers_value(servers_of(coordinator.acknowledged())));
   view.show("Queued requests", count_value(static_cast<int64_t>(coordinator.queued())));
+  mark_leader_only(view, first);
 }
 
 void describe_participant(const Server& server, ServerView& view) {
@@ -88,7 +91,7 @@ void describe_participant(const Server& server, ServerView& view) {
     view.role_text = "In doubt";
     view.activity = "In doubt, holding its lock";
   }
-  view.show("Role", text_value("Participant"));
+  show_variable(view, "Role", "role", text_value("Participant"));
 }
 
 }  // namespace
@@ -110,7 +113,7 @@ void describe_message(const Body& body, MessageView& view) {
 void describe_disk(const PersistentState& state, const LogWindow& window, ServerView& view) {
   view.role_text = "Down";
   view.activity = view.state_lost ? "Down, disk lost" : "Down; persistent state is on disk";
-  view.show("Role", text_value("Down"));
+  show_variable(view, "Role", "role", text_value("Down"));
   describe_state(state, state.outcomes.length(), window, view);
 }
 

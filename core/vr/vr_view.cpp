@@ -2,6 +2,7 @@
 #include "base/text.h"
 #include "view/observation.h"
 #include "view/shown_fields.h"
+#include "view/variables.h"
 #include "vr/factory.h"
 #include "vr/vr_replica.h"
 
@@ -92,13 +93,14 @@ void describe_log(const Storage& storage, const LogWindow& window, ServerView& v
 
 void describe_state(const Storage& storage, bool on_disk, const LogWindow& window, ServerView& view) {
   const Values& values = storage.state.values();
-  view.show("view-number", count_value(values.view), on_disk);
-  view.show("Last normal view", count_value(values.last_normal), on_disk);
-  view.show("op-number", index_value(storage.log.length()), on_disk);
-  view.show("commit-number", index_value(values.commit), on_disk);
-  view.show("Incarnation", count_value(values.starts), true);
+  show_variable(view, "view-number", "view-number", count_value(values.view), on_disk);
+  show_variable(view, "Last normal view", "last-normal-view", count_value(values.last_normal), on_disk);
+  show_variable(view, "op-number", "op-number", index_value(storage.log.length()), on_disk);
+  show_variable(view, "commit-number", "commit-number", index_value(values.commit), on_disk);
+  show_variable(view, "Incarnation", "incarnation", count_value(values.starts), true);
   view.epoch = epoch_of(values.view, values.members);
   describe_log(storage, window, view);
+  show_log_variable(view, "log", on_disk);
 }
 
 }  // namespace
@@ -127,7 +129,7 @@ void VrProtocol::describe(const Envelope& envelope, MessageView& view) const {
 void VrDurable::describe(const LogWindow& window, ServerView& view) const {
   view.role_text = "Down";
   view.activity = view.state_lost ? "Down, all state lost" : "Down; persistent state is on disk";
-  view.show("Role", text_value("Down"));
+  show_variable(view, "Role", "role", text_value("Down"));
   describe_state(storage(), !view.state_lost, window, view);
 }
 
@@ -158,13 +160,19 @@ void VrReplica::describe(const LogWindow& window, ServerView& view) const {
       view.activity = "Recovering its state from the others";
       break;
   }
-  view.show("Role", text_value(view.role_text));
-  view.show("Primary", server_value(primary));
+  show_variable(view, "Role", "role", text_value(view.role_text));
+  show_detail(view, "status", text_value(server_.status() == Status::normal     ? "normal"
+                                         : server_.status() == Status::changing ? "view-change"
+                                                                                : "recovering"));
+  show_variable(view, "Primary", "primary", server_value(primary));
   describe_state(server_.storage(), config.disks, window, view);
   view.show("Pending proposals", count_value(static_cast<int64_t>(server_.waiting().size())));
   if (server_.leads())
-    for (ServerId id : servers_in(config.members))
-      view.show("PrepareOk from " + server_label(id), index_value(server_.acknowledged(id)));
+    for (ServerId id : servers_in(config.members)) {
+      Field& element = show_variable(view, "PrepareOk from " + server_label(id), "prepared", index_value(server_.acknowledged(id)));
+      element.peer = id;
+      element.leader_only = true;
+    }
   if (server_.ticks_to_silence() != UINT32_MAX)
     view.timers.push_back({"election", TimerKind::election, us(server_.ticks_to_silence()), us(config.silence_ticks)});
   if (server_.ticks_to_heartbeat() != UINT32_MAX)

@@ -479,12 +479,20 @@ Result<Action> parse_action(std::string_view text) {
   if (text.size() > kMaxActionLength) return fail("the action is longer than 512 bytes");
   std::string_view rest = trimmed(text);
   if (rest.empty()) return fail("the action is empty");
-  const std::string_view word = take_word(rest);
+  std::string_view word = take_word(rest);
+  TimeUs hold_us = 0;
+  if (word == "hold") {
+    const auto duration = parse_duration(take_word(rest));
+    if (!duration || rest.empty()) return fail("'hold' needs a duration and then an action, as in: hold 10ms deliver 42");
+    hold_us = *duration;
+    word = take_word(rest);
+  }
   const Verb* verb = find_verb(word);
   if (verb == nullptr) return fail("unknown action " + quote(word));
   if (rest.empty()) return fail(concat("'", word, "' needs arguments, as in: ", verb->example));
   Action action;
   action.kind = verb->kind;
+  action.hold_us = hold_us;
   if (auto done = parse_subject(verb->shape, rest, action); !done) return tl::unexpected<Error>(done.error());
   if (auto done = parse_amount(verb->shape, rest, action); !done) return tl::unexpected<Error>(done.error());
   if (!rest.empty()) return fail(concat("unexpected ", quote(rest), " at the end of the action; expected something like: ", verb->example));
@@ -492,6 +500,11 @@ Result<Action> parse_action(std::string_view text) {
 }
 
 std::string format_action(const Action& action) {
+  if (action.hold_us > 0) {
+    Action plain = action;
+    plain.hold_us = 0;
+    return concat("hold ", duration_text(action.hold_us), " ", format_action(plain));
+  }
   if (action.kind == ActionKind::heal_all) return "heal all";
   const Verb* verb = verb_of(action.kind);
   const std::string text = std::string(verb->name) + " ";

@@ -5,6 +5,7 @@
 #include "replica/configurations.h"
 #include "view/describe_text.h"
 #include "view/difference.h"
+#include "view/variables.h"
 #include "world/describe_clients.h"
 #include "world/describe_lives.h"
 #include "world/placement.h"
@@ -47,6 +48,7 @@ ServerView describe_host(const World& world, const World::Host& host, const LogW
     host.disk.content().describe(window, view);
   } else {
     host.server->describe(window, view);
+    set_applied_index(view, host.applied);
     if (world.config().disk.max_us > 0) compare_with_disk(host.disk.content(), window, view);
     if (host.status == ServerStatus::up)
       move_timers(world.now_us() - host.tick_base_us, view.timers);

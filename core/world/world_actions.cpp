@@ -128,6 +128,7 @@ Result<void> World::perform(const Action& action, EventKind kind, Recorder* reco
   // The server itself may still refuse, and then nothing has happened.
   const Result<uint64_t> taken = ask_server(action);
   if (!taken) return tl::unexpected<Error>(taken.error());
+  if (action.hold_us > 0) hold(action.hold_us);
   ++event_;
   begin(kind, action.a, recorder, [&](EventInfo& event) {
     event.message_id = action.message_id;
@@ -183,6 +184,24 @@ Result<void> World::perform(const Action& action, EventKind kind, Recorder* reco
     }
     default:
       return act_on_server(action, recorder);
+  }
+}
+
+void World::hold(TimeUs duration_us) {
+  now_us_ += duration_us;
+  for (Key& key : queue_) key.time_us += duration_us;
+  for (std::optional<Flight>& flight : slots_)
+    if (flight) flight->info.deliver_us += flight->info.deliver_us < 0 ? -duration_us : duration_us;
+  for (Link& link : links_) link.last_deliver_us += duration_us;
+  for (Client& client : clients_) {
+    if (client.next_us >= 0) client.next_us += duration_us;
+    for (Waiting& waiting : client.open) waiting.due_us += duration_us;
+  }
+  for (uint32_t position = 0; position < hosts_.size(); ++position) {
+    Host& host = hosts_[position];
+    host.tick_base_us += duration_us;
+    if (host.timer_due_us >= 0) host.timer_due_us += duration_us;
+    resume_writes(host, position);  // A write that came due meanwhile completes after the action.
   }
 }
 

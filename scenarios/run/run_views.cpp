@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "scenarios/run/run.h"
 #include "view/difference.h"
+#include "view/variables.h"
 #include "world/describe.h"
 
 namespace paxoscope {
@@ -103,6 +104,8 @@ void Run::mark_changes(Observation& seen, const Observation& before) const {
     for (Field& field : server.fields)
       for (const Field& was : old.fields)
         if (was.name == field.name && !(was.value == field.value)) field.old = was.value;
+    mark_changed_details(server, old);
+    if (server.status != ServerStatus::down) list_discarded(server, old);
     for (RegisterCell& cell : server.registers)
       cell.changed = std::none_of(old.registers.begin(), old.registers.end(), [&](const RegisterCell& was) {
         return was.key == cell.key && was.stamp == cell.stamp;
@@ -110,6 +113,30 @@ void Run::mark_changes(Observation& seen, const Observation& before) const {
     for (LogCell& cell : server.cells) {
       const LogCell* was = cell_at(old, cell.index);
       cell.changed = was == nullptr || was->attempt_id != cell.attempt_id || was->state != cell.state || was->epoch != cell.epoch;
+    }
+  }
+}
+
+/// Lists, for each server that is down, the values that it lost in its crash.
+void Run::mark_lost(Observation& seen) const {
+  const std::vector<OriginRecord>& origins = timeline().origins;
+  const std::vector<TimeUs>& times = timeline().event_times_us;
+  for (size_t position = 0; position < seen.servers.size(); ++position) {
+    ServerView& server = seen.servers[position];
+    if (server.status != ServerStatus::down) continue;
+    // Several actions can share a crash's time, so it is the last of them before which the server still ran.
+    for (auto span = timeline().downs.rbegin(); span != timeline().downs.rend() && server.discarded.empty(); ++span) {
+      if (span->server != server.id || span->paused || span->from_us > own_us()) continue;
+      const auto [first, last] = std::equal_range(times.begin(), times.end(), span->from_us);
+      const auto earliest = std::max<uint64_t>(static_cast<uint64_t>(first - times.begin()), 1);
+      for (uint64_t at = std::min(static_cast<uint64_t>(last - times.begin()) - 1, event()); at >= earliest; --at) {
+        if (origins[at].server != server.id || (origins[at].kind != EventKind::action && origins[at].kind != EventKind::script)) continue;
+        auto [known, added] = before_crash_.try_emplace(at);
+        if (added) known->second = describe(state_at(at - 1).world, {1, 0}).servers[position];
+        if (known->second.status == ServerStatus::down) continue;
+        list_discarded(server, known->second);
+        break;
+      }
     }
   }
 }
@@ -132,6 +159,7 @@ Observation Run::observe(const LogWindow& window) const {
   Observation seen = describe(now_.world, window);
   Observation before;
   if (known.before) mark_changes(seen, before = describe(known.before->world, window));
+  mark_lost(seen);
   mark_doomed(seen);
   now_.chosen.describe(now_.world, window, seen);
   now_.authors.attribute(timeline(), seen);

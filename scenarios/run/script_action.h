@@ -12,6 +12,7 @@ inline bool play_script_action(RunState& state, TimeUs limit_us, RunRecorder& re
     const TimeUs due = state.director.due_us(state.world.now_us(), state.progress);
     const TimeUs next = state.world.next_event_us();
     if (due < 0 || due > limit_us || (next >= 0 && next < due)) return false;
+    if (!state.director.due_is_moment() && due + state.director.due_action().hold_us > limit_us) return false;
     state.world.advance_to(due);
     if (state.director.due_is_moment()) {
       stand_still(state, recorder);

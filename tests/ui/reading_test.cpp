@@ -48,6 +48,7 @@ TEST_CASE("the chain of causes leads back to the request that began it, and ever
 TEST_CASE("the steps under the pointer light their messages on the timeline") {
   Shown shown("steady-replication", 0, 1440);
   go_to_chain(shown, 3);
+  shown.press("Scroll to: Why");
   const ImU32 full = ink.epochs[0].stroke;  // other messages are fainter
   const int before = shown.drawn(full);
   shown.point("Cause 2");

@@ -9,6 +9,7 @@ namespace {
 constexpr float kNarrowBelow = 1200;
 constexpr float kPhoneBelow = 768, kLowBelow = 480;
 constexpr float kTightBelow = 760;
+constexpr float kTallSideWidth = 400, kTallSideHeight = 840;
 constexpr float kStrip = 64, kLessonStrip = 72, kRail = 40;
 
 /// The size of a part in device pixels: as asked for where that is sensible, else as designed (all CSS pixels).
@@ -98,7 +99,9 @@ void place_timeline(Layout& layout, const Arrangement& arrangement, float rows, 
   const float lane = height < px(kTightBelow) ? std::min(roomy, 20.0f) : roomy;
   const float designed = 24 + lane * rows + 12, room = height / scale() - 48 - 48 - (layout.narrow ? kLessonStrip : 0);
   const bool resized = arrangement.sizes[static_cast<size_t>(Part::timeline)] > 0;
-  const bool lacks_room = arrangement.wide_panel || (!resized && room - designed - std::min(tabs, kTabsUsual) < kClusterHeight);
+  // Pseudo-code needs the height of a low window more than the timeline does.
+  const bool tall_side_panel = !layout.narrow && arrangement.side_width >= kTallSideWidth && height < px(kTallSideHeight);
+  const bool lacks_room = arrangement.wide_panel || (tall_side_panel && !resized) || (!resized && room - designed - std::min(tabs, kTabsUsual) < kClusterHeight);
   float top = height;
   if (!is_collapsed(arrangement.folds.timeline, lacks_room)) {
     top -= choose(layout, arrangement, Part::timeline, designed, 24 + 12 * rows + 12, room - kStageLeast - kTabsLeast);

@@ -30,6 +30,7 @@ bool take(const std::string& name, const char* value, DesktopOptions& options) {
     if (std::sscanf(value, "%f,%f", &x, &y) != 2) return false;
     return options.drag.emplace_back(x, y), true;
   }
+  if (name == "--break") return options.breakpoints.push_back(value), true;
   if (name == "--press") return options.press.push_back(value), true;
   if (name == "--fixture") return options.fixture = value, true;
   if (name == "--size") return options.sized = read_size(value, options);
@@ -64,6 +65,8 @@ const char* usage() {
          "  --at-event N          Start at event N.\n"
          "  --at-us T             Start at T microseconds of simulated time.\n"
          "  --select SERVER       Show this server (A, B, ...) in the inspector.\n"
+         "  --break WHERE         Set a breakpoint: 'line ID', 'message NAME' or 'invariant ID'. Can be repeated.\n"
+         "                        Under a debugger, the program traps just before such an event runs.\n"
          "  --size WIDTHxHEIGHT   Window size, from 320x240 to 8192x8192.\n"
          "  --scale FACTOR        Device pixel ratio, from 0.5 to 4.\n"
          "  --screenshot OUT.png  Save a screenshot and exit.\n"

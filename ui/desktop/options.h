@@ -28,6 +28,7 @@ struct DesktopOptions {
   std::vector<std::string> press;  ///< items pressed by name before the picture is taken
   std::vector<std::pair<float, float>> drag;  ///< the pointer goes there with its button down, CSS pixels; it is still down in the picture
   std::string fixture;             ///< fixed values instead of a run, where the program has them (window.h)
+  std::vector<std::string> breakpoints;  ///< as App::add_breakpoint() takes them
   bool help = false;
 };
 

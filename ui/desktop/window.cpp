@@ -21,6 +21,7 @@
 #include "ui/desktop/opening.h"
 #include "ui/desktop/options.h"
 #include "ui/desktop/sharing.h"
+#include "ui/desktop/trap.h"
 #include "ui/kit/fonts.h"
 
 namespace paxoscope::ui {
@@ -110,7 +111,7 @@ bool open_what_is_asked(App& app, Sharing& sharing, const DesktopOptions& option
     return true;
   }
   // Options that name a moment need a run, so they apply to the first lesson.
-  const bool needs_run = options.step > 0 || options.at_event >= 0 || options.at_us >= 0 || options.select != 0;
+  const bool needs_run = options.step > 0 || options.at_event >= 0 || options.at_us >= 0 || options.select != 0 || !options.breakpoints.empty();
   if (options.scenario.empty() && !needs_run) return true;
   if (names_recorded_files(options)) return open_recorded_arguments(app, options);
   if (const auto opened = sharing.open(options.scenario.empty() ? "raft-one-entry" : options.scenario, options.seed); !opened) {
@@ -122,7 +123,13 @@ bool open_what_is_asked(App& app, Sharing& sharing, const DesktopOptions& option
     std::fprintf(stderr, "paxoscope-desktop: --step: %s is not a lesson, or has fewer steps\n", options.scenario.c_str());
     return false;
   }
-  if ((options.at_event >= 0 || options.at_us >= 0) && app.lesson_screen().in_front()) app.open_lab();
+  if ((options.at_event >= 0 || options.at_us >= 0 || !options.breakpoints.empty()) && app.lesson_screen().in_front()) app.open_lab();
+  for (const std::string& breakpoint : options.breakpoints) {
+    const auto added = app.add_breakpoint(breakpoint);
+    if (added) continue;
+    std::fprintf(stderr, "paxoscope-desktop: --break: %s\n", added.error().text.c_str());
+    return false;
+  }
   if (app.run() == nullptr) return true;  // an exam, or imported progress
   if (options.at_event >= 0) app.run()->seek(static_cast<uint64_t>(options.at_event));
   if (options.at_us >= 0) app.run()->seek_time(options.at_us);
@@ -313,12 +320,15 @@ int run(DesktopOptions options, const Fixtures& fixtures) {
     app.platform().share = [&](const ShareRequest& request) { sharing.share(request); };
     app.platform().choose_files = [&] { sharing.choose_files(); };
     app.platform().spread = spread_over(0);
+    app.platform().trap = trap_into_debugger;
     app.use(kept);
     const Surface surface = surface_of(window, options);
     app.set_size(surface.width, surface.height, surface.scale);
     const bool opened = open_what_is_asked(app, sharing, options, fixtures);
     if (!options.film.empty()) {
       result = opened ? take_film(app, window, surface, options) : 2;
+    } else if (!opened && !options.breakpoints.empty()) {
+      result = 2;  // Otherwise a debugger would wait for a breakpoint that is not set.
     } else if (options.screenshot.empty()) {
       run_window(app, window, sharing, options);
     } else {

@@ -87,6 +87,7 @@ Screen::Screen() {
   platform.fetch_scenario_texts = [] { paxoscope_texts_wanted(); };
   platform.choose_files = [] { paxoscope_share("open", ""); };
   platform.start_search = search_in_worker;
+  platform.find_counterexample = find_counterexample_in_worker;
   platform.share = [](const ui::ShareRequest& request) { paxoscope_share(ui::share_id(request).c_str(), request.text.c_str()); };
 }
 

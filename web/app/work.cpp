@@ -2,6 +2,7 @@
 
 #include <emscripten/bind.h>
 
+#include "scenarios/debug/counterexample.h"
 #include "scenarios/exam/question_text.h"
 #include "scenarios/exam/sheets.h"
 #include "scenarios/file/writer.h"
@@ -19,6 +20,7 @@ using emscripten::val;
 
 std::optional<exam::Drawer> drawer;
 std::unique_ptr<Explorer> explorer;
+std::unique_ptr<CounterexampleSearch> counterexample_search;
 
 /// One more draw for the exam of this name: its next question as text, or nothing yet.
 std::string draw_question(const std::string& id) {
@@ -29,9 +31,15 @@ std::string draw_question(const std::string& id) {
 /// An HTML document to print. Students can ask for it during the exam `id`, so it contains none of that exam's questions.
 std::string exam_sheets(const std::string& id, unsigned copies) { return exam::write_other_sheets(exam::read_plan(id).value(), copies); }
 
-/// `order` is from search_in_worker(). False: it does not lead to the page's moment.
+/// `order` is from search_in_worker() or find_counterexample_in_worker(). False: it does not lead to the page's moment.
 bool begin_search(const val& order) {
   const auto text = [&](const char* key) { return order[key].as<std::string>(); };
+  if (const val rules = order["rules"]; !rules.isUndefined()) {
+    CounterexampleQuery query{text("protocol"), {}};
+    for (unsigned i = 0; i < rules["length"].as<unsigned>(); ++i) query.switches_off.push_back(rules[i].as<std::string>());
+    counterexample_search = std::make_unique<CounterexampleSearch>(std::move(query));
+    return true;
+  }
   RunInputs inputs;
   inputs.protocol = text("protocol");
   inputs.seed = text("seed");
@@ -45,9 +53,20 @@ bool begin_search(const val& order) {
 }
 
 /// Goes on for a few situations. False: the search is over.
-bool search_on() { return explorer->go_on(16); }
+bool search_on() { return counterexample_search ? counterexample_search->advance() : explorer->go_on(16); }
+
+val counterexample_report(const CounterexampleProgress& progress) {
+  val report = val::object();
+  report.set("status", static_cast<unsigned>(progress.status));
+  report.set("states", static_cast<unsigned>(progress.states));
+  report.set("scenario", progress.scenario);
+  report.set("seed", static_cast<unsigned>(progress.seed));
+  report.set("bounds", progress.bounds);
+  return report;
+}
 
 val search_report() {
+  if (counterexample_search) return counterexample_report(counterexample_search->progress());
   const Exploration& result = explorer->result();
   std::vector<JournalEntry> path;
   for (const Action& action : result.path) path.push_back({path.size(), action});
@@ -70,7 +89,29 @@ bool read_report(const val& report, Exploration& result) {
   return true;
 }
 
+/// Starts a Worker on `order`. It is stopped when the last copy of the result is destroyed.
+std::shared_ptr<val> start_search_worker(const val& order) {
+  return {new val(val::module_property("onSearch")(order)), [](val* ended) {
+            (*ended)["stop"]();
+            delete ended;
+          }};
+}
+
 }  // namespace
+
+ui::CounterexamplePoll find_counterexample_in_worker(const CounterexampleQuery& query) {
+  val order = val::object(), rules = val::array();
+  for (unsigned i = 0; i < query.switches_off.size(); ++i) rules.set(i, query.switches_off[i]);
+  order.set("protocol", query.protocol);
+  order.set("rules", rules);
+  return [search = start_search_worker(order)](CounterexampleProgress& progress) {
+    const val report = (*search)["report"];
+    if (report.isUndefined() || report.isNull()) return report.isUndefined();
+    progress = {static_cast<SearchStatus>(report["status"].as<unsigned>()), report["states"].as<unsigned>(),
+                report["scenario"].as<std::string>(), report["seed"].as<unsigned>(), report["bounds"].as<std::string>()};
+    return true;
+  };
+}
 
 ui::SearchApart search_in_worker(const Run& run, const std::string& claim) {
   val order = val::object();
@@ -82,10 +123,7 @@ ui::SearchApart search_in_worker(const Run& run, const std::string& claim) {
   order.set("event", static_cast<unsigned>(run.event()));
   order.set("stateHash", hex16(run.state_hash()));
   order.set("claim", claim);
-  const std::shared_ptr<val> search(new val(val::module_property("onSearch")(order)), [](val* ended) {
-    (*ended)["stop"]();
-    delete ended;
-  });
+  const std::shared_ptr<val> search = start_search_worker(order);
   return [search](Exploration& so_far) { return read_report((*search)["report"], so_far); };
 }
 

@@ -175,7 +175,8 @@ TEST_CASE("layout: every panel of the lab") {
                       concat(moment.scenario, " at ", view.width, ", tab ", tab, "\n", faults));
       });
       all_tabs.merge(visited);
-      if (shown.find("Cluster") != nullptr) shown.press("Cluster");
+      for (const char* tab : {"Script", "Cluster"})
+        if (shown.find(tab) != nullptr) shown.press(tab);
       if (!view.lecture) continue;
       shown.type('q');
       const std::vector<LayoutBox> boxes = record_frame(shown);
@@ -183,7 +184,7 @@ TEST_CASE("layout: every panel of the lab") {
       CHECK_MESSAGE(faults.empty(), concat(moment.scenario, " in presenter mode\n", faults));
       shown.type('q');
     }
-    for (const char* tab : {"Logs", "Registers", "Setup", "History"}) CHECK(all_tabs.contains(tab));
+    for (const char* tab : {"Logs", "Registers", "Setup", "Algorithm", "History"}) CHECK(all_tabs.contains(tab));
   }
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "scenarios/debug/diagnosis.h"
 #include "scenarios/export/diagrams.h"
 #include "scenarios/export/trace.h"
 #include "scenarios/file/writer.h"
@@ -31,7 +32,14 @@ Result<std::string> changed_scenario(const Run& run) {
         "This comparison cannot be saved: a scenario file can disable a rule on both sides or on the right "
         "only, but "
         "not on the left only. Swap the sides, or copy a link instead.");
-  if (run.journal().empty() && right_inputs(run).protocol.empty()) return std::string();
+  if (run.journal().empty() && right_inputs(run).protocol.empty()) {
+    if (run.options().switches_off.empty()) return std::string();
+    Scenario scenario = run.scenario();
+    scenario.protocols = {run.options().protocol};
+    scenario.switches_off = disabled_switches(run);
+    scenario.lesson.reset();
+    return write_scenario(scenario).value_or("");
+  }
   return write_scenario(scenario_as_played(run, told_moments(run))).value_or("");
 }
 

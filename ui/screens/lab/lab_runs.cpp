@@ -85,6 +85,14 @@ void LabRuns::replace_with_copy(std::unique_ptr<Run> run) {
   set(std::move(run));
 }
 
+void LabRuns::replace_undoably(std::unique_ptr<Run> run) {
+  if (own_)
+    previous_.push(std::move(own_), run->journal());
+  else
+    keep_current(run->journal());
+  set(std::move(run));
+}
+
 void LabRuns::borrow(BorrowedRun lesson) {
   if (!borrowed_) replace(nullptr);
   borrowed_ = std::move(lesson);

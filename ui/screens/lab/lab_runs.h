@@ -33,6 +33,8 @@ class LabRuns {
   /// Makes `run`, which continues a copy of the current run, the current one. The old one is kept only if it
   /// has more than the copy had: other branches or a second side.
   void replace_with_copy(std::unique_ptr<Run> run);
+  /// Makes `run` the current run, and keeps the old one for Undo even if the user has not acted in it.
+  void replace_undoably(std::unique_ptr<Run> run);
   void borrow(BorrowedRun lesson);
   /// Gives a borrowed run back. If the user has acted in it and `keep_actions` is set, a copy becomes the
   /// current run.

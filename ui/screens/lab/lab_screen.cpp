@@ -11,6 +11,7 @@
 #include "ui/screens/lab/lab_export.h"
 #include "ui/screens/lab/lab_keys.h"
 #include "ui/screens/lesson/look.h"
+#include "ui/views/following/server_following.h"
 #include "ui/views/legend/lab_legend.h"
 #include "ui/views/menus/menus.h"
 #include "ui/views/metrics/metrics_panel.h"
@@ -111,6 +112,7 @@ void LabScreen::start(std::unique_ptr<RunSource> source) {
   live_.reset();
   player_.show(std::move(source));
   reset_views();
+  debugger_.reset();
   dismiss_cards();
   shell_.bar.menu = TopMenu::none;
   run_menu_.page = RunMenu::Page::closed;
@@ -122,6 +124,11 @@ void LabScreen::start(std::unique_ptr<RunSource> source) {
   announced_event_ = announced_step_ = 0;
   if (const auto& servers = player_.observation().servers; !servers.empty())
     selection_.server = servers.front().id;
+}
+
+void LabScreen::select_server(ServerId id) {
+  selection_.server = id;
+  stop_following_servers(memory_);
 }
 
 void LabScreen::on_hidden() {
@@ -147,6 +154,7 @@ void LabScreen::show_warnings() {
 Frame LabScreen::make_frame() const {
   Frame frame = player_.frame(shell_);
   frame.hidden = &run_menu_.hidden;
+  frame.debug = &debugger_.state();
   if (frame.run != nullptr) frame.answers = &predictions_.answers();
   marked_.add_to(frame);
   if (live_) live_->add_to(frame);
@@ -180,6 +188,7 @@ bool LabScreen::wants_wheel(ImVec2 pointer) const {
 bool LabScreen::draw() {
   if (live_) live_->advance(player_);
   bool animating = player_.advance(shell_.now_s);
+  animating |= debugger_.update(animating);
   animating |= workspace_.animate(shell_.now_s, shell_.reduced_motion);
   const Layout layout = make_layout();
   use_phone(layout.phone);
@@ -194,6 +203,7 @@ bool LabScreen::draw() {
 
   const Frame frame = make_frame();
   Context context = begin_frame(frame, animating);
+  if (player_.source() != nullptr) follow_acting_server(context);
   handle_keys(context);
   const Rect body{{layout.view.min.x, layout.top_bar.max.y}, layout.view.max};
   if (frame.run == nullptr || frame.run->beside() == nullptr) {
@@ -321,7 +331,7 @@ void LabScreen::handle_escape() {
 // --- Commands
 
 void LabScreen::apply(const Command& command) {
-  if (apply_to_view(command) || (live_ && live_->apply(command, player_))) return;
+  if (apply_to_view(command) || debugger_.apply(command) || (live_ && live_->apply(command, player_))) return;
   Run* run = player_.simulator();
   const bool undoes_replacement =
       command.kind == Command::Kind::undo && run != nullptr && runs_.previous().undo_restores(*run);
@@ -338,7 +348,7 @@ bool LabScreen::apply_to_view(const Command& command) {
     case Kind::select_server:
       if (const auto id = static_cast<ServerId>(command.number);
           id == 0 || server_of(player_.observation(), id) != nullptr) {
-        selection_.server = id;
+        select_server(id);
         selection_.chosen = {};
       }
       break;

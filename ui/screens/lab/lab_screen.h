@@ -7,6 +7,7 @@
 #include "ui/screens/common/run_player.h"
 #include "ui/screens/lab/annotations.h"
 #include "ui/screens/lab/beside.h"
+#include "ui/screens/lab/lab_debugger.h"
 #include "ui/screens/lab/lab_runs.h"
 #include "ui/screens/lab/live_session.h"
 #include "ui/screens/lab/workspace.h"
@@ -37,7 +38,9 @@ class LabScreen final : public AppScreen {
   [[nodiscard]] Result<std::unique_ptr<Run>> copy_for_author() const;
   /// Shows a notice about what the run's protocols ignore in its scenario, if there is anything.
   void show_warnings();
-  void select_server(ServerId id) { selection_.server = id; }
+  /// Shows a server in the inspector, which then stops following the one that acts.
+  void select_server(ServerId id);
+  LabDebugger& debugger() { return debugger_; }
 
   RunPlayer& player() { return player_; }
   [[nodiscard]] const RunPlayer& player() const { return player_; }
@@ -87,6 +90,7 @@ class LabScreen final : public AppScreen {
   MarkedMoment marked_;
   Predictions predictions_;
   RunMenu run_menu_;
+  LabDebugger debugger_{shell_, runs_, player_, workspace_, run_menu_.pauses, [this] { start(runs_.source()); }};
   LogIndex first_log_index_ = 0;  ///< The first entry that the user scrolled to; 0 follows the end.
   TimeUs followed_us_ = -1;       ///< The playhead's position when the timeline last followed it.
   bool announced_end_ = false;

@@ -76,6 +76,13 @@ void Workspace::show_panel(size_t position) {
   lower_panel_ = position;
 }
 
+void Workspace::show_script() {
+  side_panel_ = nullptr;
+  if (folds.side == Fold::collapsed) folds.side = Fold::automatic;
+  phone.page = PhonePage::stage;
+  phone.up = ui::phone();
+}
+
 void Workspace::close_panel(size_t position) {
   if (panel_ == position) panel_ = 0;
   if (lower_panel_ == position) lower_panel_ = 0;

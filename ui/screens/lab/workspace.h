@@ -18,6 +18,8 @@ class Workspace {
 
   /// Opens the panel at `position` in panels().
   void show_panel(size_t position);
+  /// Opens the Script tab, or on a phone the page that has the script.
+  void show_script();
   /// Returns to the first panel if the one at `position` is open.
   void close_panel(size_t position);
   [[nodiscard]] bool shows_panel(size_t position) const { return panel_ == position; }

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/following/server_following.h"
 #include "ui/views/election/election_text.h"
 #include "view/lookup.h"
 
@@ -57,7 +58,7 @@ class ElectionTable {
     heard_x_ = replies_x_ + pitch_ * columns;
     elects_x_ = heard_x_ + size(kHeardColumn);
     if (style.explanation && !seen_.servers.empty()) {
-      const ServerView* selected = server_of(seen_, context.selection.server);
+      const ServerView* selected = server_of(seen_, chosen_server(context));
       explained_ = selected != nullptr ? selected : &seen_.servers.front();
     }
   }

@@ -3,9 +3,13 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "protocols.h"
+#include "scenarios/debug/diagnosis.h"
 #include "scenarios/run/run.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/algorithm/debug_state.h"
 #include "ui/views/menus/menus.h"
+#include "view/describe_text.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -50,7 +54,7 @@ bool has(const std::vector<Stop>& pauses, const Stop& stop) {
 /// A row about this stop, on whatever page.
 Row about(const RunMenu& menu, const Stop& stop, std::string label) {
   Row row = named(std::move(label));
-  if (menu.page == RunPage::pauses || menu.page == RunPage::pause_message) {
+  if (menu.page == RunPage::pauses || menu.page == RunPage::pause_message || menu.page == RunPage::pause_invariant) {
     row.pause = stop;
     row.entry.checked = has(menu.pauses, stop);
   } else {
@@ -75,6 +79,29 @@ std::vector<Row> stop_rows(const RunMenu& menu, const ProtocolWords& words) {
   return rows;
 }
 
+/// Lists the kinds of stop, then the breakpoints on lines, which are set in the Algorithm panel.
+std::vector<Row> breakpoint_rows(const RunMenu& menu, const Frame& frame) {
+  std::vector<Row> rows = stop_rows(menu, frame.observation.words);
+  if (frame.run == nullptr) return rows;
+  rows.push_back(to_page("This invariant is violated\xe2\x80\xa6", RunPage::pause_invariant));
+  const size_t first_line = rows.size();
+  for (const Stop& stop : menu.pauses)
+    if (stop.unit == StepUnit::line) rows.push_back(about(menu, stop, capital(line_location(frame.run->pseudo_code(), stop.message))));
+  if (rows.size() > first_line) rows[first_line].entry.separator_above = true;
+  if (frame.debug == nullptr || !frame.debug->can_trap) return rows;
+  rows.push_back(asking("Trap into an attached debugger", Command::Kind::toggle_trap));
+  rows.back().entry.checked = frame.debug->traps;
+  rows.back().entry.separator_above = true;
+  return rows;
+}
+
+std::vector<Row> invariant_rows(const RunMenu& menu, const Observation& seen) {
+  std::vector<Row> rows;
+  for (const CheckView& check : seen.checks)
+    rows.push_back(about(menu, Stop(StepUnit::violation, check.id), invariant_title(check.id, seen.protocol)));
+  return rows;
+}
+
 /// Of what kinds messages were sent so far.
 std::vector<std::string> message_names(const Timeline& timeline, bool heartbeats) {
   std::vector<std::string> names;
@@ -88,9 +115,14 @@ std::vector<std::string> message_names(const Timeline& timeline, bool heartbeats
   return names;
 }
 
-std::vector<Row> message_rows(const RunMenu& menu, const Timeline& timeline) {
+std::vector<Row> message_rows(const RunMenu& menu, const Frame& frame) {
+  std::vector<std::string> names = message_names(frame.timeline, true);
+  // A breakpoint can also wait for a type that has not been sent yet.
+  if (const auto* protocol = find_protocol(frame.observation.protocol); protocol != nullptr && menu.page == RunPage::pause_message)
+    for (const char* name : protocol->info().message_names)
+      if (std::find(names.begin(), names.end(), name) == names.end()) names.emplace_back(name);
   std::vector<Row> rows;
-  for (const std::string& name : message_names(timeline, true)) rows.push_back(about(menu, Stop(StepUnit::message, name), name));
+  for (const std::string& name : names) rows.push_back(about(menu, Stop(StepUnit::message, name), name));
   return rows;
 }
 
@@ -160,9 +192,10 @@ Titled page_of(const RunMenu& menu, const Context& context) {
   switch (menu.page) {
     case RunPage::until: return {"Run until", stop_rows(menu, frame.observation.words)};
     case RunPage::back: return {"Rewind until", stop_rows(menu, frame.observation.words)};
-    case RunPage::pauses: return {"Pause when", stop_rows(menu, frame.observation.words)};
-    case RunPage::until_message: return {"Run until this message is sent", message_rows(menu, frame.timeline)};
-    case RunPage::pause_message: return {"Pause when this message is sent", message_rows(menu, frame.timeline)};
+    case RunPage::pauses: return {"Pause when", breakpoint_rows(menu, frame)};
+    case RunPage::pause_invariant: return {"Pause when this invariant is violated", invariant_rows(menu, frame.observation)};
+    case RunPage::until_message: return {"Run until this message is sent", message_rows(menu, frame)};
+    case RunPage::pause_message: return {"Pause when this message is sent", message_rows(menu, frame)};
     case RunPage::branches: return {"Branches", branch_rows(menu, frame, context.selection.nobody_knows)};
     case RunPage::shown: return {"Show these messages", shown_rows(menu, frame.timeline)};
     case RunPage::servers: return {"Cluster size", server_rows(frame)};

@@ -11,13 +11,16 @@
 #include "ui/kit/values.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/cluster/messages.h"
+#include "ui/views/following/server_following.h"
 #include "ui/views/menus/menus.h"
+#include "ui/views/panels/field_row.h"
+#include "ui/views/panels/state_groups.h"
 #include "view/lookup.h"
 
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kHeader = 57, kInspectorRow = 24, kValueAt = 168;
+constexpr float kHeader = 57;
 constexpr float kFingers = 52;  ///< the letters of a phone stand in a row of their own
 
 /// The sections of the column, in the order of the shortcuts at its foot.
@@ -78,68 +81,11 @@ void draw_heading(Context& context, const Rect& area, float right, std::string_v
   const float x = area.min.x + px(64);
   const bool long_name = text_width(Font::semibold, 16, name) > right - x - px(8);
   text({x, area.min.y + px(20)}, Font::semibold, long_name ? 14 : 16, ink.text, name, right - x - px(8));
-  const float room =
-      context.frame.observation.servers.size() > 6 && !phone() ? right - x - px(8) : area.max.x - x - px(16);
+  float room = context.frame.observation.servers.size() > 6 && !phone() ? right - x - px(8) : area.max.x - x - px(16);
+  if (phone()) room -= follow_checkbox_width();
   text({x, area.min.y + px(41)}, Font::regular, 12, ink.text2, below, room);
   context.semantics.add("inspector", SemanticRole::heading, name, below, {x, area.min.y},
                         {right, area.min.y + px(kHeader)});
-}
-
-/// What a crash would bring back: a disk, "on disk" where there is room, and the old value.
-void draw_on_disk(Context& context, float x, float right, float middle, const FieldValue& value) {
-  constexpr std::string_view kWords = "on disk";
-  const float width = draw_value(nullptr, context, 0, 0, value, 0, 13);
-  const float words = text_width(Font::regular, 12, kWords) + px(6);
-  float at = std::max(right - width, x + px(30));
-  draw_value(&canvas(), context, at, middle, value, ink.text2, 13, std::max(right - at, px(16)));
-  if (at - words - px(24) > x) {
-    at -= words;
-    text({at, middle}, Font::regular, 12, ink.text2, kWords);
-  }
-  disk(canvas(), {at - px(12), middle}, ink.text2);
-}
-
-/// The old value and the arrow, from `x`, or from further left where both values need it. Returns where the new one begins.
-/// `size`: of the letters of both; made smaller where that is not enough.
-float draw_old(Context& context, float x, float leftmost, float right, float middle, const Field& field, float& size) {
-  const float kArrow = px(32), kSlack = px(2);  // what just fits is not to be cut by rounding
-  FieldValue old = *field.old;
-  float new_width = 0, old_width = 0;
-  const auto measure = [&] {
-    new_width = draw_value(nullptr, context, 0, 0, field.value, 0, size);
-    old_width = draw_value(nullptr, context, 0, 0, old, 0, size);
-    return old_width + kArrow + new_width + kSlack;
-  };
-  if (x + measure() > right) old.text = without_shared_end(old.text, field.value.text);
-  if (leftmost + measure() > right) size = 12, measure();
-  x = std::clamp(right - old_width - kArrow - new_width - kSlack, std::min(leftmost, x), x);
-  // The new value keeps its room; the old one is shortened first.
-  const float old_room = std::max(right - x - kArrow - new_width, (right - x) / 3);
-  x += draw_value(&canvas(), context, x, middle, old, ink.text2, size, old_room) + px(8);
-  return x + draw_arrow(canvas(), x, middle) + px(8);
-}
-
-/// A name or a value that does not fit into its column makes the row two lines high.
-bool needs_two_lines(const Context& context, const Rect& area, const Field& field) {
-  return text_width(Font::regular, 13, field.name) > px(kValueAt - 28) ||
-         draw_value(nullptr, context, 0, 0, field.value, 0, 13) > area.width() - px(kValueAt + 16);
-}
-
-void draw_row(Context& context, const Rect& area, const Rect& row, const Field& field) {
-  const bool changed = field.old.has_value(), two_lines = row.height() > px(kInspectorRow);
-  if (changed) draw_change(row);
-  const float right = area.max.x - px(16), middle = row.max.y - px(11);
-  const float used = text({row.min.x + px(12), row.min.y + px(11)}, Font::regular, 13, changed ? ink.text : ink.text2, field.name, right - row.min.x - px(12));
-  const float name = two_lines ? 0 : used;
-  float x = area.min.x + px(two_lines ? 32 : kValueAt), size = 13;
-  if (changed) x = draw_old(context, x, row.min.x + px(12) + name + px(12), right, middle, field, size);
-  x += draw_value(&canvas(), context, x, middle, field.value, ink.text, size, std::max(right - x, px(24)));
-  if (field.on_disk) draw_on_disk(context, x, right, middle, *field.on_disk);
-  if (!hovered(inspector_scroll(context).clipped(row)) || !field.durable) return;
-  if (field.on_disk)
-    tooltip("Not yet persisted. If the server crashed now, the value would revert to " + field.on_disk->text);
-  else
-    tooltip("Persistent state: survives a crash");
 }
 
 /// Draws the rows from the top of `area`, and returns where they end.
@@ -147,9 +93,9 @@ float draw_fields(Context& context, const Rect& area, const std::vector<Field>& 
   const Scroll& rows = inspector_scroll(context);
   float top = area.min.y + px(5);
   for (size_t i = 0; i < fields.size(); ++i) {
-    const float height = px(kInspectorRow + (needs_two_lines(context, area, fields[i]) ? 18 : 0));
+    const float height = px(field_row_height(context, area, fields[i]));
     const Rect row{{area.min.x + px(8), top}, {area.max.x - px(8), top + height - px(2)}};
-    if (rows.visible(row.min.y, row.max.y)) draw_row(context, area, row, fields[i]);
+    if (rows.visible(row.min.y, row.max.y)) draw_field_row(context, area, row, fields[i]);
     context.semantics.add(concat("field ", i), SemanticRole::text, fields[i].name, spoken_value(fields[i]), rows.clipped(row));
     top += height;
   }
@@ -215,6 +161,7 @@ std::optional<size_t> draw_section_links(Context& context, const Rect& foot, boo
     if (hot_area(context, concat("scroll to ", kNames[i]), link, concat("Scroll to: ", kNames[i]), "")) chosen = i;
     x = link.max.x;
   }
+  if (const float right = foot.max.x - px(38); x + follow_checkbox_width() <= right) draw_follow_checkbox(context, {right, foot.middle().y});
   return chosen;
 }
 
@@ -253,9 +200,13 @@ void draw_inspector(Context& context, const Rect& area) {
     if (phone()) {
       hairline(canvas(), state.min, beside ? ImVec2{split, area.max.y} : ImVec2{split, y}, ink.line);
       fields = draw_subject(context, state);
+      draw_follow_checkbox(context, {state.max.x - px(12), state.min.y + px(30)});
       state.min.y += px(kHeader + kFingers);
     }
-    const float state_end = fields != nullptr ? draw_fields(context, state, *fields) : state.min.y;
+    const ServerView* server = shown_message(context) != nullptr ? nullptr : server_of(context.frame.observation, context.selection.server);
+    const float state_end = server != nullptr   ? draw_state_groups(context, state, *server)
+                            : fields != nullptr ? draw_fields(context, state, *fields)
+                                                : state.min.y;
     if (!beside) y = state_end;
     if (!phone()) y = draw_why(context, from(tops[kWhySection] = y));
     y = std::max(draw_checks(context, from(tops[kInvariantsSection] = y)), state_end);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "ui/views/algorithm/algorithm_panel.h"
 #include "ui/views/election/election_view.h"
 #include "ui/views/live/live_view.h"
 #include "ui/views/metrics/metrics_panel.h"
@@ -62,6 +63,8 @@ constexpr Panel kPanels[] = {
     {.name = "Recording", .is_there = is_recorded, .draw = draw_recording_panel, .place = PanelPlace::side, .side_width = 300},
     {.name = "Timeline", .is_there = on_phone, .draw = draw_timeline},
     {.name = "Compare", .is_there = is_compared, .draw = draw_compare, .below_log = true},
+    {.name = "Algorithm", .is_there = has_algorithm, .page = PhonePage::algorithm, .draw = draw_algorithm,
+     .place = PanelPlace::side, .side_width = kAlgorithmWidth},
 };
 
 }  // namespace

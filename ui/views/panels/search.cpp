@@ -5,6 +5,8 @@
 #include <utility>
 
 #include "base/text.h"
+#include "scenarios/debug/counterexample.h"
+#include "scenarios/debug/diagnosis.h"
 #include "scenarios/run/run.h"
 #include "scenarios/run/search.h"
 #include "ui/kit/draw.h"
@@ -31,6 +33,9 @@ struct Search {
   uint64_t event = 0;                  ///< it goes on from there…
   std::vector<JournalEntry> past;      ///< …in the branch with these actions
   std::string refusal;
+  std::shared_ptr<const Situation> start;
+  TimeUs start_us = 0;
+  std::string invariant;               ///< that the path violates, if the search was for a violation
 };
 
 /// What can be asked of this run: about its newest entries, too.
@@ -66,6 +71,8 @@ void begin(Search& search, const Sought& aim, const Frame& frame) {
     return;
   }
   search.explorer = std::move(*explorer);
+  search.start = std::make_shared<const Situation>(frame.run->situation());
+  search.start_us = frame.run->now_us();
   if (frame.start_search != nullptr) search.apart = frame.start_search(*frame.run, aim.claim);
 }
 
@@ -79,6 +86,14 @@ void search_for_a_frame(Search& search, const Spread& spread) {
   search.result = search.explorer->result();
 }
 
+/// Returns the title of the first invariant that is violated at the end of the path that was found.
+std::string violated_invariant(const Search& search, const Frame& frame) {
+  Situation end = *search.start;
+  for (const Action& action : search.result.path)
+    if (end.world.perform(action)) end.checker.after_event(end.world);
+  return end.checker.violated() ? invariant_title(end.checker.violations().front().check, frame.observation.protocol) : "";
+}
+
 /// Asks the platform, or searches for a part of a frame, so that everything else goes on.
 void go_on(Context& context, Search& search) {
   if (!search.apart || !search.apart(search.result)) {
@@ -88,12 +103,15 @@ void go_on(Context& context, Search& search) {
   if (search.result.end == ExploreEnd::open) return;
   search.explorer = nullptr;
   search.apart = nullptr;
+  if (search.result.end == ExploreEnd::found) search.invariant = violated_invariant(search, context.frame);
 }
 
 /// Why what was found can happen.
 std::string reason_of(const Search& search, const Frame& frame) {
   const std::string off = rules_off(frame);
-  if (!off.empty()) return concat(" This run has a rule disabled: ", off, ".");
+  std::string violation = search.invariant.empty() ? "" : concat(" Violated: ", search.invariant, ".");
+  if (!off.empty()) return concat(violation, " This run has a rule disabled: ", off, ".");
+  if (!violation.empty()) return violation;
   return search.aim.claim == "two leaders" ? concat(" This is safe, because each leads in a different ", frame.observation.words.epoch, ".") : "";
 }
 
@@ -115,7 +133,7 @@ std::string result_of(const Search& search, const Frame& frame) {
 void show_found(Context& context, const Search& search) {
   ask(context, Command::Kind::seek_event, search.event + 1);  // only an action in the past starts a branch
   ask(context, Command::Kind::seek_event, search.event);
-  for (const Action& action : search.result.path) perform(context, action);
+  for (const Action& action : spread_in_time(search.result.path, context.frame.end_us - search.start_us)) perform(context, action);
   ask(context, Command::Kind::show_stage);
 }
 

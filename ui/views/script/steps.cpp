@@ -8,6 +8,7 @@
 #include "ui/kit/draw.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/algorithm/counterexample_view.h"
 #include "ui/views/script/predict.h"
 
 namespace paxoscope::ui {
@@ -267,6 +268,7 @@ void draw_all_steps(Context& context, const Rect& area) {
   // A long card gives way to the steps: it scrolls with them when the panel is low.
   const bool fixed_foot = foot > 0 && foot < area.height() * 0.4f;
   Rect list = area;
+  if (const float end = draw_diagnosis(context, area, area.min.y + px(8), "script"); end > area.min.y + px(8)) list.min.y = end;
   if (fixed_foot) list.max.y -= foot + px(16);
   LessonMemory& kept = memory(context);
   Scroll& rows = kept.scroll;

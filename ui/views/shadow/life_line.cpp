@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/algorithm/algorithm_panel.h"
 #include "ui/views/logs/proposals.h"
 
 namespace paxoscope::ui {
@@ -164,7 +165,9 @@ class LifeCard {
                             Rect{at, {right_, bottom}});
     if (style_.interactive && hot_area(*context_, "life rule", phone() ? grown(chip, px(12)) : chip,
                                        concat("Open rule ", life_.rule), ""))
-      context_->commands.push_back({.kind = Command::Kind::open_rule, .text = life_.rule.substr(0, 2)});
+      context_->commands.push_back(
+          {.kind = has_algorithm(context_->frame) ? Command::Kind::show_code_line : Command::Kind::open_rule,
+           .text = life_.rule.substr(0, 2)});
     return bottom;
   }
 

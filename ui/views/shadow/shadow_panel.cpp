@@ -8,6 +8,7 @@
 #include "ui/kit/layout_recorder.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/following/server_following.h"
 #include "ui/views/shadow/life_line.h"
 #include "ui/views/shadow/shadow_rows.h"
 #include "view/lookup.h"
@@ -79,6 +80,7 @@ void draw_server_letters(Context& context, ImVec2 top_left, float width, ServerI
     if (button(context, "shadow server " + letter, {at, {at.x + px(44), at.y + px(44)}}, ButtonStyle::outline,
                concat("Show ", letter, "'s shadow log"), letter, nullptr, true, server.id == shown)) {
       context.selection.server = server.id;
+      stop_following_servers(context.memory);
       context.animating = true;
     }
   }
@@ -110,7 +112,7 @@ void draw_shadow_log(Context& context, const Rect& area) {
   ShadowStyle style;
   float letters = 0;
   if (area.width() < px(kOneServerBelow)) {
-    style.only_server = server_of(seen, context.selection.server) != nullptr ? context.selection.server
+    style.only_server = server_of(seen, chosen_server(context)) != nullptr ? chosen_server(context)
                                                                              : seen.servers.front().id;
     const size_t lines = (seen.servers.size() - 1) / letters_per_row(area.width()) + 1;
     letters = px(kLetterRow) * static_cast<float>(lines);

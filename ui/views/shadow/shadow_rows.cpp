@@ -8,6 +8,7 @@
 
 #include "base/text.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/following/server_following.h"
 #include "ui/views/legend/legend.h"
 #include "ui/views/logs/log_view.h"
 #include "ui/views/logs/proposals.h"
@@ -356,7 +357,7 @@ class ShadowRows {
   /// most.
   const ServerView& marks_server() const {
     const ServerId wanted = style_.only_server != 0 ? style_.only_server
-                            : style_.inspectable    ? context_.selection.server
+                            : style_.inspectable    ? chosen_server(context_)
                                                     : 0;
     if (const ServerView* server = server_of(seen_, wanted)) return *server;
     return *std::max_element(

@@ -1,0 +1,36 @@
+// How a protocol shows a server's state under the names of its paper.
+#pragma once
+
+#include <string>
+
+#include "view/observation.h"
+
+namespace paxoscope {
+
+/// The name of the detail that stands for the log. The inspector draws it from ServerView::cells.
+inline constexpr char kLogField[] = "Log entries";
+
+/// Adds a field, as ServerView::show() does, that the paper calls `variable`. Returns the field.
+Field& show_variable(ServerView& view, std::string name, std::string variable, FieldValue value,
+                     bool durable = false);
+/// Adds a volatile variable to ServerView::details. Returns it.
+Field& show_detail(ServerView& view, const std::string& variable, FieldValue value);
+/// Adds `variable[peer]`, an element of a leader's array, to ServerView::details.
+void show_element(ServerView& view, const std::string& variable, ServerId peer, FieldValue value);
+/// Adds the log, which the paper calls `variable`. Call it once the view's cells and log length are set.
+void show_log_variable(ServerView& view, std::string variable, bool durable = true);
+/// Adds the index up to which the state machine has applied entries. It is the decided index unless the host
+/// corrects it with set_applied_index(). The simulator's state machine survives a crash, and so does this
+/// index.
+void show_applied_index(ServerView& view, std::string variable);
+void set_applied_index(ServerView& view, LogIndex applied);
+/// Marks ServerView::fields from position `first` on as leader-only.
+void mark_leader_only(ServerView& view, size_t first);
+
+/// Sets the old value of each of `now`'s details that differs in `before`.
+void mark_changed_details(ServerView& now, const ServerView& before);
+/// Adds to ServerView::discarded what the server has lost since `before`: its volatile state if it is down,
+/// and its leader-only state if it has stepped down.
+void list_discarded(ServerView& now, const ServerView& before);
+
+}  // namespace paxoscope

@@ -1,0 +1,44 @@
+// The Algorithm panel by clicks alone: disable a rule, find its counterexample and step to the guilty line.
+import assert from 'node:assert/strict';
+import {after, test} from 'node:test';
+import {stop, until, withPage} from './page.mjs';
+
+after(stop);
+
+test('without the election restriction, the counterexample leads to the line that would have refused', async (t) => {
+  await withPage({hash: '#v1/empty-lab/raft'}, async (page, {press, button, settled, position, observe, ready}) => {
+    const mirror = async () => await page.locator('#mirror').textContent() ?? '';
+    for (const name of ['Algorithm', 'Handler', 'RequestVote handler']) await press(name);
+    await page.getByRole('button', {name: /^Rule R2\.uptodate on line/}).first().click();
+    await until(() => page.evaluate(() => location.hash.includes('off=R2.uptodate')), 'the link has the rule');
+
+    const began = performance.now();
+    await button('Find counterexample').click();
+    await until(async () => /Leader Completeness is violated/.test(await mirror()), 'the search ends');
+    t.diagnostic(`| the counterexample for the election restriction: ${(performance.now() - began).toFixed(0)} ms`);
+    assert.match(await mirror(), /The model checker found this run/);
+
+    const times = [];
+    while (!/is disabled\.\W* It would have refused here/.test(await mirror())) {
+      assert.ok(times.length < 8, 'a step names the disabled line');
+      await press('Next step');
+      times.push((await position()).timeUs);
+    }
+    assert.deepEqual(times, [1, 2, 3, 4, 5, 6, 7].map((step) => step * 30_000));
+    await press('Algorithm');
+    assert.match(await mirror(), /RequestVote handler.*Disabled: would have refused here/s);
+
+    await press('Script');
+    await press('Next step');
+    assert.ok((await observe()).checks.some(({id, holds}) => id === 'leader-complete' && !holds));
+
+    // The link holds the whole counterexample.
+    await until(() => page.evaluate(() => /^#v1\/~\/raft.*at=8/.test(location.hash)), 'the link has the run');
+    await page.reload();
+    await ready();
+    await settled();
+    await press('Go to the guilty line');
+    assert.equal((await position()).event, 7);
+    assert.match(await mirror(), /Disabled: would have refused here/);
+  });
+});

@@ -1,0 +1,280 @@
+#include "ui/screens/lab/lab_debugger.h"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+#include "base/text.h"
+#include "scenarios/debug/breakpoints.h"
+#include "scenarios/debug/counterexample.h"
+#include "scenarios/file/writer.h"
+#include "scenarios/run/run.h"
+
+namespace paxoscope::ui {
+namespace {
+
+/// A search that the platform cannot run in the background gets this much of each frame.
+constexpr auto kSearchTimePerFrame = std::chrono::milliseconds(12);
+
+/// Returns the line that `name` means: its id, its switch or its rule. Returns null if there is none.
+const CodeLine* line_named(const PseudoCode& code, const std::string& name) {
+  if (const CodeLine* line = code.find(name)) return line;
+  for (const CodeHandler& handler : code.handlers)
+    for (const CodeLine& line : handler.lines)
+      if (line.kind == CodeLineKind::statement && (line.switch_id == name || line.rule == name)) return &line;
+  return nullptr;
+}
+
+std::string skipped_actions_notice(const std::vector<SkippedAction>& skipped) {
+  const SkippedAction& first = skipped.front();
+  return concat(skipped.size() == 1
+                    ? "One of your actions does not apply on this branch: "
+                    : concat(skipped.size(), " of your actions do not apply on this branch, first: "),
+                describe_action(first.action), " at ", time_label(first.time_us), " (", first.reason, ").");
+}
+
+}  // namespace
+
+struct LabDebugger::ActiveSearch {
+  explicit ActiveSearch(const CounterexampleQuery& asked) : query(asked), local(asked) {}
+
+  CounterexampleQuery query;
+  CounterexamplePoll background;  ///< Unset if the platform has none, or if it has failed.
+  CounterexampleSearch local;     ///< Advances only without a background search.
+  CounterexampleProgress progress;
+};
+
+LabDebugger::LabDebugger(Shell& shell, LabRuns& runs, RunPlayer& player, Workspace& workspace,
+                         std::vector<Stop>& breakpoints, std::function<void()> show_run)
+    : shell_(shell),
+      runs_(runs),
+      player_(player),
+      workspace_(workspace),
+      breakpoints_(breakpoints),
+      show_run_(std::move(show_run)) {
+  state_.breakpoints = &breakpoints_;
+}
+
+LabDebugger::~LabDebugger() = default;
+
+void LabDebugger::reset() {
+  end_search();
+  state_.diagnosis.reset();
+  state_.requested_line.clear();
+  rules_.reset();
+  last_event_ = player_.source() != nullptr ? player_.source()->event() : 0;
+}
+
+bool LabDebugger::update(bool playing) {
+  state_.can_trap = static_cast<bool>(shell_.platform.trap);
+  const Run* run = player_.simulator();
+  if (run == nullptr) return false;
+  if (std::vector<std::string> rules = disabled_switches(*run); rules != rules_) {
+    rules_ = std::move(rules);
+    end_search();  // It was about other rules.
+    diagnosis_due_ = true;
+  }
+  const bool ran_forward = std::exchange(stepped_, false) || playing;
+  const bool moved = std::exchange(last_event_, run->event()) < run->event();
+  if (ran_forward && moved && run->at_pause()) report_breakpoint(*run);
+  update_diagnosis(*run);
+  return search_ && advance_search();
+}
+
+bool LabDebugger::apply(const Command& command) {
+  using Kind = Command::Kind;
+  if (player_.simulator() == nullptr) return false;
+  switch (command.kind) {
+    case Kind::toggle_rule:
+      toggle_rule(command.text);
+      return true;
+    case Kind::toggle_breakpoint:
+      toggle_breakpoint(command.text);
+      return true;
+    case Kind::toggle_trap:
+      state_.traps = !state_.traps;
+      return true;
+    case Kind::find_counterexample:
+      start_search(command.text);
+      return true;
+    case Kind::cancel_counterexample:
+      end_search();
+      return true;
+    case Kind::show_code_line:
+      show_line(command.text);
+      return true;
+    case Kind::step:
+    case Kind::to_end:
+      last_event_ = player_.source()->event();
+      stepped_ = true;
+      return false;
+    case Kind::play:
+      if (player_.playback().shown_us() >= player_.end_us()) last_event_ = 0;  // Playback starts over.
+      return false;
+    default:
+      return false;
+  }
+}
+
+// --- Rules
+
+void LabDebugger::toggle_rule(const std::string& switch_id) {
+  shell_.notice.dismiss();
+  player_.play(false);
+  if (const auto prepared = make_rules_editable(switch_id); !prepared)
+    return shell_.notice.show_error(prepared.error().text);
+  Run& run = *player_.simulator();
+  std::vector<std::string> switches_off = run.options().switches_off;
+  const bool enables = std::erase(switches_off, switch_id) > 0;
+  if (!enables) switches_off.push_back(switch_id);
+  const auto skipped =
+      run.branch_with_rules(std::move(switches_off), concat(enables ? "with " : "without ", switch_id));
+  if (!skipped) return shell_.notice.show_error(skipped.error().text);
+  player_.follow_run();
+  shell_.semantics.say(
+      concat(switch_id, enables ? " enabled" : " disabled", ". The run was replayed on a new branch."));
+  if (!skipped->empty()) shell_.notice.add_notice(skipped_actions_notice(*skipped));
+}
+
+/// Replaces the run by a copy if it is a lesson's, which must not change, or if its scenario itself disables
+/// the rule. In the copy, the options disable that rule.
+Result<void> LabDebugger::make_rules_editable(const std::string& switch_id) {
+  const Run& run = *player_.simulator();
+  Scenario scenario = run.scenario();
+  RunOptions options = current_options(run);
+  const bool in_scenario = std::erase(scenario.switches_off, switch_id) > 0;
+  if (!in_scenario && runs_.borrowed() == nullptr) return {};
+  if (in_scenario) {
+    scenario.id.clear();  // Links must carry its text, because it differs from the built-in scenario.
+    if (const auto valid = load_scenario(write_scenario(scenario).value_or(""), "the scenario"); !valid)
+      return fail(concat("This scenario works only without ", switch_id, ". With it, ", valid.error().text));
+    std::erase(options.switches_off, switch_id);
+    options.switches_off.push_back(switch_id);
+  }
+  auto copy = Run::create(scenario, options);
+  if (!copy) return tl::unexpected<Error>(copy.error());
+  if (auto loaded = (*copy)->load_journal(run.journal()); !loaded) return loaded;
+  (*copy)->seek(run.event());
+  runs_.replace_with_copy(std::move(*copy));
+  show_run_();
+  show_line(switch_id);
+  return {};
+}
+
+void LabDebugger::show_line(const std::string& name) {
+  const CodeLine* line = line_named(player_.simulator()->pseudo_code(), name);
+  if (line == nullptr)
+    return shell_.notice.add_notice(concat("This variant's pseudo-code has no line for ", name, "."));
+  state_.requested_line = line->id;
+  ++state_.line_requests;
+  workspace_.show_panel(panel_named("Algorithm"));
+}
+
+// --- Breakpoints
+
+Result<void> LabDebugger::add_breakpoint(std::string_view text) {
+  if (player_.simulator() == nullptr) return fail("breakpoints need a simulated run");
+  const auto stop = parse_breakpoint(text, *player_.simulator());
+  if (!stop) return tl::unexpected<Error>(stop.error());
+  std::erase(breakpoints_, *stop);
+  breakpoints_.push_back(*stop);
+  player_.source()->pause_at(breakpoints_);
+  return {};
+}
+
+void LabDebugger::toggle_breakpoint(const std::string& text) {
+  const auto stop = parse_stop(text);
+  if (!stop) return;
+  if (std::erase(breakpoints_, *stop) == 0) breakpoints_.push_back(*stop);
+  player_.source()->pause_at(breakpoints_);
+}
+
+void LabDebugger::report_breakpoint(const Run& run) {
+  for (const Stop& breakpoint : breakpoints_) {
+    const std::string reason = run.meets(breakpoint, run.event()) ? breakpoint_reason(breakpoint, run) : "";
+    if (reason.empty()) continue;
+    const std::string message = concat("Breakpoint at event ", run.event(), ". ", reason);
+    shell_.notice.add_notice(message);
+    if (breakpoint.unit == StepUnit::line) show_line(breakpoint.message);
+    // Whether an event meets a breakpoint is known only afterwards, so the debugger gets a repeat of it.
+    if (state_.can_trap && state_.traps) run.repeat_event([&] { shell_.platform.trap(message); });
+    return;
+  }
+}
+
+// --- Counterexamples
+
+void LabDebugger::start_search(const std::string& switch_id) {
+  end_search();
+  const Run& run = *player_.simulator();
+  CounterexampleQuery query{run.options().protocol, disabled_switches(run)};
+  std::stable_partition(query.switches_off.begin(), query.switches_off.end(),
+                        [&](const std::string& rule) { return rule == switch_id; });
+  search_ = std::make_unique<ActiveSearch>(query);
+  if (shell_.platform.find_counterexample) search_->background = shell_.platform.find_counterexample(query);
+  state_.searching = true;
+  shell_.semantics.say("Searching for a counterexample.");
+}
+
+/// Returns whether the search needs another frame. A background search wakes the App itself.
+bool LabDebugger::advance_search() {
+  ActiveSearch& search = *search_;
+  if (search.background && !search.background(search.progress)) search.background = nullptr;
+  if (!search.background) {
+    const auto deadline = std::chrono::steady_clock::now() + kSearchTimePerFrame;
+    while (search.local.advance() && std::chrono::steady_clock::now() < deadline) continue;
+    search.progress = search.local.progress();
+  }
+  state_.explored_states = search.progress.states;
+  if (search.progress.status == SearchStatus::searching) return !search.background;
+
+  const std::unique_ptr<ActiveSearch> ended = std::move(search_);
+  end_search();
+  if (ended->progress.status == SearchStatus::found) {
+    open_counterexample(ended->progress, ended->query);
+  } else {
+    state_.inconclusive = ended->progress.bounds;
+    shell_.semantics.say("Inconclusive. " + state_.inconclusive);
+  }
+  return true;
+}
+
+void LabDebugger::end_search() {
+  search_.reset();
+  state_.searching = false;
+  state_.explored_states = 0;
+  state_.inconclusive.clear();
+}
+
+void LabDebugger::open_counterexample(const CounterexampleProgress& found, const CounterexampleQuery& query) {
+  auto scenario = load_scenario(found.scenario, "counterexample");
+  if (!scenario) return shell_.notice.show_error(scenario.error().text);
+  scenario->id.clear();
+  auto run = Run::create(
+      *scenario, {.protocol = query.protocol, .seed = found.seed, .switches_off = query.switches_off});
+  if (!run) return shell_.notice.show_error(run.error().text);
+  (*run)->run_to_end();  // The timeline shows only what has been computed.
+  (*run)->seek(0);
+  runs_.replace_undoably(std::move(*run));
+  show_run_();
+  workspace_.show_script();
+  diagnosis_due_ = true;
+  update_diagnosis(*player_.simulator());
+  const std::string invariant = state_.diagnosis ? state_.diagnosis->invariant : "";
+  shell_.semantics.say(concat("Found a counterexample", invariant.empty() ? "" : " that violates ", invariant,
+                              ". Its steps are in the Script tab. Undo restores the previous run."));
+}
+
+/// Diagnoses a copy, so that the run stays where it is. A counterexample may also have come from a link.
+void LabDebugger::update_diagnosis(const Run& run) {
+  if (run.scenario().topic != kCounterexampleTopic || !run.journal().empty()) {
+    state_.diagnosis.reset();
+    diagnosis_due_ = true;
+  } else if (std::exchange(diagnosis_due_, false)) {
+    RunOptions options = run.options();
+    options.right = RightSide{kNobody};
+    if (const auto copy = Run::create(run.scenario(), options)) state_.diagnosis = diagnose(**copy);
+  }
+}
+
+}  // namespace paxoscope::ui

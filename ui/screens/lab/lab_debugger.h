@@ -1,0 +1,69 @@
+// The lab's debugger: disables rules, searches for counterexamples and reports breakpoints.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "ui/screens/common/run_player.h"
+#include "ui/screens/lab/lab_runs.h"
+#include "ui/screens/lab/workspace.h"
+#include "ui/views/algorithm/debug_state.h"
+
+namespace paxoscope::ui {
+
+class LabDebugger {
+ public:
+  /// Every argument must outlive the debugger. `show_run` is called after it has replaced the current run.
+  LabDebugger(Shell& shell, LabRuns& runs, RunPlayer& player, Workspace& workspace,
+              std::vector<Stop>& breakpoints, std::function<void()> show_run);
+  ~LabDebugger();
+  LabDebugger(const LabDebugger&) = delete;
+  LabDebugger& operator=(const LabDebugger&) = delete;
+
+  [[nodiscard]] const DebugState& state() const { return state_; }
+
+  /// Forgets everything about the previous run, except the breakpoints.
+  void reset();
+  /// Call once per frame, after the player has advanced; `playing` says whether the playhead was moving.
+  /// Returns whether the debugger needs another frame.
+  bool update(bool playing);
+  /// Must see every command before the player does. Returns whether the command was the debugger's own.
+  bool apply(const Command& command);
+  /// Adds a breakpoint, given as parse_breakpoint() reads it.
+  Result<void> add_breakpoint(std::string_view text);
+
+ private:
+  struct ActiveSearch;
+
+  void toggle_rule(const std::string& switch_id);
+  Result<void> make_rules_editable(const std::string& switch_id);
+  void toggle_breakpoint(const std::string& text);
+  void report_breakpoint(const Run& run);
+  void show_line(const std::string& name);
+
+  void start_search(const std::string& switch_id);
+  bool advance_search();
+  void end_search();
+  void open_counterexample(const CounterexampleProgress& found, const CounterexampleQuery& query);
+  void update_diagnosis(const Run& run);
+
+  Shell& shell_;
+  LabRuns& runs_;
+  RunPlayer& player_;
+  Workspace& workspace_;
+  std::vector<Stop>& breakpoints_;
+  std::function<void()> show_run_;
+
+  DebugState state_;
+  std::unique_ptr<ActiveSearch> search_;
+  std::optional<std::vector<std::string>> rules_;  ///< The disabled rules at the last update.
+  bool diagnosis_due_ = true;
+  uint64_t last_event_ = 0;  ///< The run's position at the last update.
+  bool stepped_ = false;     ///< A command since then has run forward in a way that stops at breakpoints.
+};
+
+}  // namespace paxoscope::ui

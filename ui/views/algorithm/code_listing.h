@@ -1,0 +1,25 @@
+// Draws one handler's pseudo-code: line numbers, breakpoints, rule checkboxes and live values.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "ui/kit/view.h"
+
+namespace paxoscope::ui {
+
+/// Where a listing has put things.
+struct ListingLayout {
+  float bottom = 0;
+  std::optional<Rect> wanted;   ///< The statement that the caller asked for, with its box if it is disabled.
+  std::optional<Rect> focused;  ///< The statement one of whose controls has the keyboard focus.
+  std::string toggled_switch;   ///< The switch whose checkbox the user has just pressed, if any.
+};
+
+/// Draws the handler at position `handler` of the run's pseudo-code from `top` down, as wide as `column`.
+/// `wanted_id` names the statement or disabled switch whose place the caller wants to know; it may be empty.
+ListingLayout draw_code_listing(Context& context, const Rect& column, float top, uint32_t handler,
+                                std::string_view wanted_id);
+
+}  // namespace paxoscope::ui

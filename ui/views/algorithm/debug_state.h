@@ -1,0 +1,38 @@
+// What the lab's debugger lets views read. Views change it through commands.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "scenarios/debug/diagnosis.h"
+
+namespace paxoscope::ui {
+
+struct DebugState {
+  const std::vector<Stop>* breakpoints = nullptr;  ///< Never null in a frame.
+  bool can_trap = false;                           ///< The platform can stop in an attached debugger.
+  bool traps = true;                               ///< Breakpoints do so.
+
+  bool searching = false;
+  uint64_t explored_states = 0;
+  std::string inconclusive;  ///< What the last search covered, if it ended without a counterexample.
+  /// Set while the lab shows a counterexample in which the user has not acted.
+  std::optional<Diagnosis> diagnosis;
+
+  std::string requested_line;  ///< The id of the line that the Algorithm panel was last asked to show.
+  uint32_t line_requests = 0;  ///< Counts those requests, so that the panel follows each of them once.
+
+  [[nodiscard]] bool breaks_at_line(const std::string& line_id) const {
+    return std::find(breakpoints->begin(), breakpoints->end(), Stop(StepUnit::line, line_id)) !=
+           breakpoints->end();
+  }
+};
+
+/// The key in Context::memory of a std::string: the pseudo-code variable under the pointer. The Algorithm
+/// panel sets it, and the inspector takes it.
+inline constexpr char kHoveredVariable[] = "hovered variable";
+
+}  // namespace paxoscope::ui
