@@ -53,7 +53,7 @@ file(GLOB sources CONFIGURE_DEPENDS debug/*.cpp file/*.cpp run/*.cpp run/analysi
 if(EMSCRIPTEN)  # only the command writes it
   list(FILTER sources EXCLUDE REGEX "/etcd_[a-z]+\\.cpp$")
 endif()
-paxoscope_join_folders(sources debug run+export run/analysis file+lesson measure metrics exam grading reference recording+trace)
+paxoscope_join_folders(sources run+export run/analysis+metrics+debug file+lesson measure exam+grading+reference recording+trace)
 paxoscope_library(paxoscope_scenarios ${sources} ${generated}/known_counterexamples.cpp ${generated}/builtin.cpp ${generated}/builtin.h)
 paxoscope_without_exceptions(paxoscope_scenarios)
 target_link_libraries(paxoscope_scenarios PUBLIC paxoscope_core)

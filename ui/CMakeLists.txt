@@ -6,11 +6,19 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 list(FILTER sources EXCLUDE REGEX "/ui/(desktop|cmake)/")
 # The table of panels stays apart: a program can bring another one.
 list(FILTER sources EXCLUDE REGEX "/panels/panels\\.cpp$")
-# Each folder is compiled as one unit.
+# Every unit spends three seconds on the same headers, so folders are compiled in groups. A folder that is in none is a unit by itself.
+set(groups kit+kit/glyphs+kit/svg app+chrome+chrome/search
+    views/cluster+views/regions+views/focus+views/configurations+views/legend+views/logs+views/election
+    views/panels+views/history+views/print+views/live+views/recording
+    views/timeline+views/menus+views/setup+views/following
+    views/shadow+views/metrics+views/algorithm+views/script
+    screens/common+screens/lab+screens/history+screens/home+screens/course
+    screens/lesson+screens/lesson/closing+screens/lesson/host+screens/author
+    screens/practice+screens/teachers+screens/reference)
 set(folders ${sources})
 list(TRANSFORM folders REPLACE "^.*/ui/(.*)/[^/]+$" "\\1")
 list(REMOVE_DUPLICATES folders)
-paxoscope_join_folders(sources ${folders})
+paxoscope_join_folders(sources ${groups} ${folders})
 paxoscope_library(paxoscope_ui ${sources} views/panels/panels.cpp ${PAXOSCOPE_FONT_SOURCES})
 target_link_libraries(paxoscope_ui PUBLIC paxoscope_scenarios paxoscope_histories imgui)
 paxoscope_small(paxoscope_ui imgui)
