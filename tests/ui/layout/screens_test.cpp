@@ -138,12 +138,21 @@ std::vector<std::string> tab_names(Shown& shown) {
   return names;
 }
 
+/// Opens the tab called `name`, if there is one. A heading may have the same name.
+void open_tab(Shown& shown, std::string_view name) {
+  Semantics& semantics = shown.app.semantics();
+  for (const SemanticItem& item : semantics.items())
+    if (static_cast<SemanticRole>(item.role) == SemanticRole::tab && label_of(semantics, item) == name)
+      semantics.activate(item.id);
+  shown.settle();
+}
+
 /// Opens every tab that can be reached from the current frame, and calls `check` on each.
 void visit_tabs(Shown& shown, std::set<std::string>& visited,
                 const std::function<void(const std::string&)>& check) {
   for (const std::string& name : tab_names(shown)) {
     if (shown.find(name) == nullptr || !visited.insert(name).second) continue;
-    shown.press(name);
+    open_tab(shown, name);
     check(name);
     visit_tabs(shown, visited, check);
   }
@@ -175,8 +184,7 @@ TEST_CASE("layout: every panel of the lab") {
                       concat(moment.scenario, " at ", view.width, ", tab ", tab, "\n", faults));
       });
       all_tabs.merge(visited);
-      for (const char* tab : {"Script", "Cluster"})
-        if (shown.find(tab) != nullptr) shown.press(tab);
+      for (const char* tab : {"Script", "Cluster"}) open_tab(shown, tab);
       if (!view.lecture) continue;
       shown.type('q');
       const std::vector<LayoutBox> boxes = record_frame(shown);
