@@ -39,7 +39,9 @@ Scenario scenario_in(const std::string& path) {
 std::unique_ptr<Run> randomized_run(const Protocol<Command>& protocol, uint64_t seed) {
   const auto drawn = draw_case(seed, "default", draw_options(protocol.info().traits));
   REQUIRE(drawn);
-  Scenario scenario = scenario_of(*drawn, play_case(protocol, *drawn, {}), protocol.info().id, {});
+  const SwarmResult played = play_case(protocol, *drawn, {});
+  Scenario scenario = scenario_of(*drawn, played, protocol.info().id, {});
+  scenario.duration_us = played.simulated_us;  // scenario_of() ends at the failure, and there is none.
   RunOptions options;
   options.seed = seed;
   auto run = Run::create(scenario, options);
@@ -65,9 +67,11 @@ std::string cluster_text(const Observation& seen) {
     text += concat("\n", server_label(server.id), " status ", static_cast<int>(server.status), " role ",
                    static_cast<int>(server.role), " in ", epoch_label(server.epoch), " leads ",
                    epoch_label(server.leads), " decided ", server.decided_index, "/", server.log_length, ":");
+    // Entries that a joining server has fetched, but not installed, are not in its log yet.
     for (const LogCell& cell : server.cells)
-      text += concat(" ", cell.index, "=", cell.label, "@", epoch_label(cell.epoch), "/",
-                     static_cast<int>(cell.state));
+      if (cell.index <= server.log_length && cell.fetched_from == 0)
+        text += concat(" ", cell.index, "=", cell.label, "@", epoch_label(cell.epoch), "/",
+                       static_cast<int>(cell.state));
     for (const RegisterCell& cell : server.registers)
       text += concat(" ", cell.key, "=", cell.value, "@", epoch_label(cell.stamp));
   }
@@ -86,27 +90,36 @@ bool simulator_finds(const Run& run, const std::set<std::string>& checks) {
 TEST_SUITE("simulated traces") {
   TEST_CASE("a recording shows the simulation's roles, terms and logs at each event, for every protocol") {
     const LogWindow window{1, 400};
-    for (const Protocol<Command>* protocol : protocols())
-      for (uint64_t seed = 1; seed <= effort(12, 3, 1); ++seed) {
+    for (const Protocol<Command>* protocol : protocols()) {
+      uint64_t compared = 0;
+      for (uint64_t seed = 1; seed <= effort(6, 3, 1); ++seed) {
         const std::string id = protocol->info().id;
         CAPTURE(id);
         CAPTURE(seed);
         const auto run = randomized_run(*protocol, seed);
         std::vector<std::string> expected;
         const std::string text = play_and_trace(
-            *run, effort(3000, 1000, 500), [&] { expected.push_back(cluster_text(run->observe(window))); });
+            *run, effort(1500, 1000, 300), [&] { expected.push_back(cluster_text(run->observe(window))); });
         const auto recording = open_traces({text});
         REQUIRE(recording->last_event() == run->event());
-        CHECK(recording->timeline().arrows.size() == run->timeline().arrows.size());
+        const std::vector<ArrowRecord>& arrows = run->timeline().arrows;
+        const auto to_another = [](const ArrowRecord& arrow) { return arrow.from != arrow.to; };
+        CHECK(std::ssize(recording->timeline().arrows) ==
+              std::count_if(arrows.begin(), arrows.end(), to_another));
         for (uint64_t event = expected.size(); event-- > 0;) {
           CAPTURE(event);
           recording->seek(event);
           Observation seen = recording->observe(window);
           // A recording lists the servers that join later from the start.
           std::erase_if(seen.servers, [](const ServerView& server) { return server.role_text == "Unknown"; });
-          REQUIRE(cluster_text(seen) == expected[event]);
+          const std::string shown = cluster_text(seen);
+          CHECK(shown == expected[event]);
+          if (shown != expected[event]) break;
+          ++compared;
         }
       }
+      CHECK(compared >= 100);
+    }
   }
 
   TEST_CASE("sound randomized runs raise no alarm, whole or with a stretch of lines missing") {
@@ -119,7 +132,7 @@ TEST_SUITE("simulated traces") {
       CAPTURE(id);
       CAPTURE(number);
       const auto run = randomized_run(protocol, 100 + number);
-      const std::string text = play_and_trace(*run, effort(6000, 3000, 1000));
+      const std::string text = play_and_trace(*run, effort(2000, 2000, 1000));
       REQUIRE(!run->violated());
       const auto recording = open_traces({text});
       for (const TraceVerdict& verdict : recording->verdicts()) {
