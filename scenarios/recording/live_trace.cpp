@@ -1,6 +1,7 @@
 #include "scenarios/recording/live_trace.h"
 
 #include <algorithm>
+#include <span>
 
 #include "base/text.h"
 #include "scenarios/export/plain_line.h"
@@ -13,8 +14,8 @@ namespace {
 /// Decided entries do not change, so only this many before the commit index are compared again.
 constexpr LogIndex kRecheckedEntries = 8;
 
-template <class Enum, size_t Count>
-std::string enum_json(const std::string_view (&names)[Count], Enum value) {
+template <class Enum>
+std::string enum_json(std::span<const std::string_view> names, Enum value) {
   return concat("\"", names[static_cast<size_t>(value)], "\"");
 }
 
