@@ -51,7 +51,7 @@ add_custom_command(
 
 file(GLOB sources CONFIGURE_DEPENDS debug/*.cpp file/*.cpp run/*.cpp run/analysis/*.cpp lesson/*.cpp measure/*.cpp metrics/*.cpp export/*.cpp exam/*.cpp grading/*.cpp reference/*.cpp recording/*.cpp trace/*.cpp)
 if(EMSCRIPTEN)  # only the command writes it
-  list(FILTER sources EXCLUDE REGEX "/etcd_[a-z]+\\.cpp$")
+  list(FILTER sources EXCLUDE REGEX "/export/etcd_[a-z]+\\.cpp$")
 endif()
 paxoscope_join_folders(sources run+export run/analysis+metrics+debug file+lesson measure exam+grading+reference recording+trace)
 paxoscope_library(paxoscope_scenarios ${sources} ${generated}/known_counterexamples.cpp ${generated}/builtin.cpp ${generated}/builtin.h)
