@@ -26,7 +26,7 @@ test('without the election restriction, the counterexample leads to the line tha
     }
     assert.deepEqual(times, [1, 2, 3, 4, 5, 6, 7].map((step) => step * 30_000));
     await press('Algorithm');
-    assert.match(await mirror(), /RequestVote handler.*Disabled: would have refused here/s);
+    assert.match(await mirror(), /if lastLogTerm < log\.last\.term.*Disabled: would have refused here/s);
 
     await press('Script');
     await press('Next step');
