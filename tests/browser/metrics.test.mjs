@@ -18,7 +18,7 @@ async function savedText(page, action) {
 
 test('OmniPaxos and Raft are compared over three regions with a partition, and the CSV is exported', async () => {
   await withPage({}, async (page, {button, press, settled}) => {
-    for (const name of ['Lab', 'Three regions, one partition', 'Compare side by side']) await press(name);
+    for (const name of ['Show: Lab', 'Three regions, one partition', 'Compare side by side']) await press(name);
     await button('Raft').last().click();  // The menu's entry; the top bar has a button of that name too.
     await settled();
     await press('Metrics');
