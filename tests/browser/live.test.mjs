@@ -42,8 +42,9 @@ test('the live view shows the election after its own server is killed, and its t
   const leader = await leaderKnownTo(1);
   const survivor = leader % 3 + 1;
 
-  // The broken connection is a console error, and the other servers are other origins.
-  await withPage({elsewhere: pageOf(leader), hash: '', faults: true}, async (page, {button}) => {
+  // The broken connection is a console error, and the other servers are other origins. A page with `before` is not reused,
+  // which would need its server.
+  await withPage({elsewhere: pageOf(leader), hash: '', faults: true, before() {}}, async (page, {button}) => {
     /** @type {string[]} */
     const errors = [];
     page.on('pageerror', (/** @type {Error} */ error) => errors.push(error.message));

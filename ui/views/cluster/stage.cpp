@@ -27,6 +27,7 @@ void open_faults(Context& context, const Rect& fault, std::string_view word) {
 
 /// Draws the Manage and Propose buttons to the left of `fault`, and returns the place of the leftmost one.
 Rect open_proposers(Context& context, const Rect& fault) {
+  if (context.frame.live != nullptr) return fault;  // The Back to live button is there.
   if (context.frame.read_only) return {{fault.max.x + px(8), fault.min.y}, {fault.max.x + px(8), fault.max.y}};
   const float gap = px(phone() ? 4 : 8), width = px(phone() ? 44 : 96);
   const Rect manage{{fault.min.x - gap - fault.height(), fault.min.y}, {fault.min.x - gap, fault.max.y}};
