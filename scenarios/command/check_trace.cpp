@@ -1,5 +1,4 @@
-#include "scenarios/command/check_trace.h"
-
+// paxoscope check-trace
 #include "scenarios/command/command.h"
 #include "scenarios/export/plain_line.h"
 #include "scenarios/recording/opened_files.h"

@@ -6,7 +6,6 @@
 
 #include <CLI/CLI.hpp>
 
-#include "scenarios/command/check_trace.h"
 #include "scenarios/command/command.h"
 #include "scenarios/command/installation.h"
 #include "scenarios/command/list.h"

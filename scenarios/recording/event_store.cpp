@@ -74,7 +74,9 @@ void EventStore::notice_discontinuity(const TraceLine& line, size_t part) {
   const bool heard = contains(heard_, line.server);
   const bool other_part = std::exchange(parts_[line.server], part) != part && heard;
   heard_ |= server_bit(line.server);
-  if (line.after_gap && heard && !other_part) ++gaps_;
+  const bool announced = contains(in_gap_, line.server) || line.kind == LineKind::gap;
+  in_gap_ &= ~server_bit(line.server);
+  if (line.after_gap && heard && !other_part && !announced) ++gaps_;
   if (line.after_gap || other_part) forget(line.server);
   // Only a running server does these. Within a step, a state line may describe what a crash has left on disk.
   const bool acts = line.kind == LineKind::send || line.kind == LineKind::receive ||
@@ -118,6 +120,7 @@ std::string EventStore::apply(const TraceLine& line, std::optional<uint64_t> ord
       break;
     case LineKind::gap:
       ++gaps_;
+      in_gap_ |= line.server != 0 ? server_bit(line.server) : heard_;
       for (const auto& [server, history] : servers_)
         if (line.server == 0 || line.server == server) forget(server);
       break;

@@ -78,6 +78,8 @@ class EventStore {
   std::array<TextId, kMaxServerId + 1> addresses_{};
   std::array<size_t, kMaxServerId + 1> parts_{};  ///< The part of each server's last line.
   ServerSet heard_ = 0;
+  ServerSet in_gap_ =
+      0;  ///< The servers whose last line is a gap, which their next line need not count again.
   RecordedTimeline timeline_{texts_};
   ClientOperations operations_{texts_};
   SafetyChecks checks_{texts_, words_};

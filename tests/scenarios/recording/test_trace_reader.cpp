@@ -130,6 +130,12 @@ TEST_SUITE("trace reader") {
     }
   }
 
+  TEST_CASE("a gap counts once, whether it is announced, shown by the line count, or both") {
+    const auto recording = open_traces({jsonl({"{'trace':1,'server':1}", "{'n':1,'k':'timer'}", "{'k':'gap'}",
+                                               "{'n':5,'k':'timer'}", "{'n':9,'k':'timer'}"})});
+    CHECK(recording->warnings().at(0) == "The recording has 2 gaps in which events were lost.");
+  }
+
   TEST_CASE("a malformed or oversized trace gets an error that names the line") {
     const std::string header = jsonl({"{'trace':1}"});
     CHECK(error_of("") == "a.jsonl is empty");

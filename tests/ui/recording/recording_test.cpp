@@ -42,7 +42,7 @@ TEST_CASE("recording: the lab shows a trace with its findings, and without the s
   CHECK(shown.value("Invariants") == "0 of 1 hold");
   CHECK(shown.find("Last reported") != nullptr);
 
-  shown.press("Search the events");
+  reference_test::click_item(shown, "Search the events");
   reference_test::type_text(shown, "appendentries");
   CHECK(shown.find("2 events") != nullptr);
   reference_test::press_key(shown, ImGuiKey_Enter);

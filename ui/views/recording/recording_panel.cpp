@@ -27,6 +27,7 @@ struct RecordingPanelState {
   double searched_s = 0;
   std::vector<uint64_t> matches;
   int focus_frames = 0;  ///< ImGui takes a few frames to give a new window the keyboard.
+  bool editing = false;
   bool entered = false;
 };
 
@@ -130,9 +131,9 @@ void draw_event_search_box(Context& context, const Rect& box, RecordingPanelStat
                                                state.query.data(), box);
   if (context.semantics.focused(kEventSearchLabel)) focus_ring(box, 6);
   // ImGui's window lies above menus and cards, so it exists only while the field is in use.
-  const ImGuiIO& io = ImGui::GetIO();
-  if (!activated && !hovered(box) && !io.WantTextInput && !ImGui::IsAnyItemActive() &&
-      state.focus_frames == 0) {
+  state.focus_frames = activated || clicked(box) ? 4 : std::max(state.focus_frames - 1, 0);
+  context.animating |= state.focus_frames > 0;
+  if (!state.editing && state.focus_frames == 0) {
     elided_text({field.min.x, box.middle().y}, Font::regular, 13, ink.text, state.query.data(),
                 field.width());
     return;
@@ -150,12 +151,12 @@ void draw_event_search_box(Context& context, const Rect& box, RecordingPanelStat
   constexpr ImGuiWindowFlags kFlags = ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoMove |
                                       ImGuiWindowFlags_NoSavedSettings | ImGuiWindowFlags_NoNav |
                                       ImGuiWindowFlags_NoBackground | ImGuiWindowFlags_NoFocusOnAppearing;
-  state.focus_frames = activated ? 3 : std::max(state.focus_frames - 1, 0);
   if (ImGui::Begin("##event search", nullptr, kFlags)) {
-    if (state.focus_frames > 0 && !ImGui::IsAnyItemActive()) ImGui::SetKeyboardFocusHere();
+    if (state.focus_frames > 0 && !state.editing) ImGui::SetKeyboardFocusHere();
     ImGui::SetNextItemWidth(field.width());
     state.entered = ImGui::InputText("##query", state.query.data(), state.query.size(),
                                      ImGuiInputTextFlags_EnterReturnsTrue);
+    state.editing = ImGui::IsItemActive();
     use_letters(state.query.data());
   }
   ImGui::End();
