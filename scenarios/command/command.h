@@ -126,6 +126,13 @@ struct CheckHistoryArguments {
 };
 int check_history(const CheckHistoryArguments& arguments);
 
+struct CheckTraceArguments {
+  std::vector<std::string> files;  ///< The traces of one cluster; "-" is standard input.
+  bool json = false;
+};
+/// Returns kNotHeld if the events prove that an invariant was violated, and kHeld otherwise.
+int check_trace(const CheckTraceArguments& arguments);
+
 /// Serves until SIGINT or SIGTERM; kNotHeld: its disk failed or is damaged.
 int serve(const ServeArguments& arguments);
 
