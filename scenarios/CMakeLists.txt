@@ -87,7 +87,7 @@ target_link_libraries(paxoscope_link PUBLIC paxoscope_scenarios PRIVATE ZLIB::ZL
 
 paxoscope_find_headers(header_cli11 CLI CLI11 CLI11::CLI11)
 paxoscope_require_headers(header_cli11 CLI11 libcli11-dev cli11)
-file(GLOB command_sources CONFIGURE_DEPENDS command/*.cpp command/serve/*.cpp command/live/*.cpp)
+file(GLOB command_sources CONFIGURE_DEPENDS command/*.cpp command/serve/*.cpp command/live/*.cpp command/reports/*.cpp)
 paxoscope_join(command_sources scenarios_command "/scenarios/command/")
 # A library, main() included: the tests link it with a table of protocols of their own.
 paxoscope_library(paxoscope_command ${command_sources})

@@ -8,7 +8,7 @@
 
 #include "history/linearizability.h"
 #include "scenarios/command/command.h"
-#include "scenarios/command/history_report.h"
+#include "scenarios/command/reports/history_report.h"
 #include "scenarios/history/history_reader.h"
 #include "scenarios/history/picture/history_html.h"
 

@@ -13,7 +13,7 @@
 #include "scenarios/export/etcd_trace.h"
 #include "scenarios/export/trace.h"
 #include "scenarios/command/open_run.h"
-#include "scenarios/command/run_metrics.h"
+#include "scenarios/command/reports/run_metrics.h"
 #include "scenarios/file/warnings.h"
 #include "scenarios/link/link.h"
 #include "scenarios/metrics/experiment.h"

@@ -1,4 +1,4 @@
-#include "scenarios/command/run_metrics.h"
+#include "scenarios/command/reports/run_metrics.h"
 
 #include <algorithm>
 

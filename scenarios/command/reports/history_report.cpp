@@ -1,4 +1,4 @@
-#include "scenarios/command/history_report.h"
+#include "scenarios/command/reports/history_report.h"
 
 #include <nlohmann/json.hpp>
 
