@@ -1,9 +1,12 @@
-// Changes to a scenario's setup, as the lab's Setup panel makes them.
+// Changes to a scenario's setup, as the lab's Setup panel makes them. The interface may not include
+// world/, so this header also gives it the queries on a WorldConfig.
 #pragma once
 
 #include <string>
 
 #include "scenarios/file/scenario.h"
+#include "world/initial_logs.h"
+#include "world/placement.h"
 
 namespace paxoscope {
 

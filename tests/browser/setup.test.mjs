@@ -10,8 +10,7 @@ test('five typed logs are checked, elect a leader, and are stored in the link', 
     const logs = async () => (await observe()).servers.map((server) => server.cells.map((cell) => parseInt(cell.epoch, 10)).join(' '));
     const typed = ['1 1 2', '1 1 2 3', '1', '1 1 2 2 2', '1 1'];
 
-    await page.getByRole('tab', {name: 'Setup'}).click();
-    await settled();
+    await press('Setup');
     await press('Initial logs as terms');
     await page.keyboard.type('A 1 1 2, B 1 1 2 3, C 1, D 1 1 2 2 2, E 1 1');
     await settled();

@@ -55,6 +55,20 @@ TEST_CASE("setup panel: a bad number blocks Apply, and applying keeps the user's
   CHECK(lab.app.run()->observe({1, 1}).servers[1].status == ServerStatus::down);
 }
 
+TEST_CASE("setup panel: fields, menus and buttons react to the mouse") {
+  Lab lab;
+  for (const char* control : {"Protocol: Raft", "Multi-Paxos", "Add a server", "Clients"})
+    reference_test::click_item(lab, control);
+  type_text(lab, "3");
+  reference_test::click_item(lab, "Initial logs as terms");
+  type_text(lab, "A 1 1");
+  reference_test::click_item(lab, "Apply and rerun");
+  CHECK(lab.app.run()->options().protocol == "multipaxos");
+  CHECK(lab.world().servers.size() == 4);
+  CHECK(lab.world().clients.size() == 3);
+  CHECK(lab.app.run()->log_text(1) == "|11");
+}
+
 TEST_CASE("regions: one click partitions a region, and a latency can be typed") {
   Lab lab("three-regions");
   CHECK(lab.value("Latency between Europe and Asia") == "110 ms");

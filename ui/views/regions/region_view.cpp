@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "base/text.h"
+#include "scenarios/file/setup_edit.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/regions/region_plan.h"
-#include "world/placement.h"
 
 namespace paxoscope::ui {
 namespace {

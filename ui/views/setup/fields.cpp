@@ -56,7 +56,7 @@ Fields::Fields(Context& context, FieldState& state, const Rect& area)
     : context_(context), state_(state), area_(area), left_(area.min.x + px(16)) {
   right_ = std::min(area.max.x - px(16), left_ + px(480));
   state_.scroll.begin(context, area);
-  within_.emplace(context, area);
+  within_.emplace(context, area_);  // Within keeps a pointer, and `area` may be a temporary.
   bottom_ = state_.scroll.top();
 }
 

@@ -11,8 +11,6 @@
 #include "scenarios/run/run.h"
 #include "ui/views/setup/presets.h"
 #include "ui/views/setup/typed_logs.h"
-#include "world/initial_logs.h"
-#include "world/placement.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -6,8 +6,6 @@
 
 #include "base/text.h"
 #include "check/log_feasibility.h"
-#include "world/initial_logs.h"
-#include "world/placement.h"
 
 namespace paxoscope::ui {
 

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "replica/protocol_info.h"
+#include "scenarios/file/setup_edit.h"
 #include "ui/views/setup/fields.h"
-#include "world/world_config.h"
 
 namespace paxoscope::ui {
 
