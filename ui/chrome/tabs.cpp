@@ -77,6 +77,7 @@ void draw_tabs(Context& context, const Rect& area, const Panel& shown, bool side
   const float size = phone() && tabs.size() > 6 ? 12 : 14;
   for (Tab& tab : tabs) {
     tab.drawn = tight ? capital(tab.name.substr(tab.name.rfind(' ') + 1)) : tab.name;
+    if (tab.drawn == "Log") tab.drawn = tab.name.substr(0, tab.name.find(' '));  // It would be confused with "Logs".
     const float width = text_width(tab.panel == &shown ? Font::semibold : Font::regular, size, tab.drawn);
     words += width - std::exchange(tab.word, width);
   }

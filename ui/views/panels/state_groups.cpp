@@ -35,7 +35,7 @@ std::vector<StateRow> rows_of(const ServerView& server, StateGroup group) {
   std::vector<StateRow> rows;
   for (const std::vector<Field>* fields : {&server.fields, &server.details, &server.discarded})
     for (const Field& field : *fields)
-      if (group_of(field) == group && !field.summary) rows.push_back({&field, fields == &server.discarded});
+      if (group_of(field) == group) rows.push_back({&field, fields == &server.discarded});
   std::stable_partition(rows.begin(), rows.end(),
                         [](const StateRow& row) { return !row.field->variable.empty(); });
   return rows;
