@@ -2,6 +2,8 @@
 // (rule F2), so the log of attempts is kept as runs and one run usually covers a whole batch.
 #pragma once
 
+#include <utility>
+
 #include "base/ballot.h"
 #include "base/types.h"
 #include "storage/memory_sequence.h"
@@ -130,9 +132,11 @@ class AttemptLog {
       if (from < to) visit(AttemptRun{from, to - from, open_.at(from)});
       return;
     }
-    while (from < to) {
-      const AttemptRun part = clipped(run_at(from), from, to);
-      visit(part);
+    if (from >= to) return;
+    for (uint64_t number = closed_run_number(from); from < to; ++number) {
+      AttemptRun part = number <= closed_.length() ? closed_.at(number) : open_;
+      if (part.first < from || part.end() > to) part = clipped(part, from, to);
+      visit(std::as_const(part));
       from = part.end();
     }
   }
@@ -162,8 +166,10 @@ class AttemptLog {
     return run;
   }
 
-  const AttemptRun& run_at(LogIndex index) const {
-    if (index >= open_.first) return open_;
+  const AttemptRun& run_at(LogIndex index) const { return index >= open_.first ? open_ : closed_.at(closed_run_number(index)); }
+
+  /// Returns the position in `closed_` of the run that covers `index`, which lies before the open run.
+  uint64_t closed_run_number(LogIndex index) const {
     uint64_t low = closed_.trimmed_to() + 1;
     uint64_t high = closed_.length();
     // What is being sent or decided lies among the newest runs, however long the log is.
@@ -176,7 +182,7 @@ class AttemptLog {
       else
         high = middle - 1;
     }
-    return closed_.at(low);
+    return low;
   }
 
   void close_open() {

@@ -126,7 +126,8 @@ class Service<T, State> {
   Service(const Config& config, bool member, StorageType storage, const Options& options);
 
   Config config_for(ServerSet members, ConfigurationId configuration) const;
-  void seal_if_stopped(Outbox& out);
+  /// Requires a running configuration whose log ends with a stop-sign.
+  void seal_if_decided(Outbox& out);
   void seal(LogIndex sealed_length);
   void start(const NewConfiguration& next, StorageType storage, Proposer<T> proposer);
   void idle(StorageType storage, Proposer<T> proposer);

@@ -76,8 +76,7 @@ void Service<T, State>::idle(StorageType storage, Proposer<T> proposer) {
 
 /// What the sealed configuration still has to say leaves first: its followers learn that the stop-sign is decided.
 template <class T, PaxosState State>
-void Service<T, State>::seal_if_stopped(Outbox& out) {
-  if (!instance_ || !values().stop) return;
+void Service<T, State>::seal_if_decided(Outbox& out) {
   PAXO_LINE(lines_, "seal.on", "index {}", log_length());
   if (PAXO_RULE(lines_, "seal.undecided", on(Switch::C1_decided), instance_->paxos().sealed_at() == 0,
                 "{} < {}", decided_index(), log_length()))
@@ -277,7 +276,7 @@ Result<void> Service<T, State>::trim(LogIndex index) {
 template <class T, PaxosState State>
 void Service<T, State>::take_outgoing(Outbox& out) {
   if (instance_) instance_->take_outgoing(out);
-  seal_if_stopped(out);
+  if (instance_ && values().stop) seal_if_decided(out);
   if (!complete_due_.empty() && storage().state.durable() >= complete_write_) {
     for (const auto& [to, configuration] : complete_due_) send_to(to, configuration, Complete{configuration});
     complete_due_.clear();

@@ -6,9 +6,14 @@ namespace paxoscope {
 
 namespace {
 
-uint64_t digest_of(const KeyValues::Row& row) {
+Hasher hash_key(const KeyValues::Row& row) {
   Hasher hasher;
-  hasher.add(row.key.view(), row.value.view(), row.index << 1 | (row.deleted ? 1 : 0));
+  hasher.add(row.key.view());
+  return hasher;
+}
+/// `hasher` must be hash_key(row), which two versions of a row share.
+inline uint64_t digest_of(const KeyValues::Row& row, Hasher hasher) {
+  hasher.add(row.value.view(), row.index << 1 | (row.deleted ? 1 : 0));
   return hasher.value();
 }
 uint64_t digest_of(const KeyValues::Answer& answer) {
@@ -28,13 +33,15 @@ auto place_of(std::vector<KeyValues::Row>& rows, std::string_view key) {
 }
 
 /// Puts a row in; one that deletes takes its key out unless `keep_deleted`.
-void put(KeyValues& state, const KeyValues::Row& row, bool keep_deleted) {
+/// `existing`, if it is given, is the row of `state` with the same key, and saves the search.
+void put(KeyValues& state, const KeyValues::Row& row, bool keep_deleted, const KeyValues::Row* existing = nullptr) {
   auto& rows = state.rows;
-  const auto at = place_of(rows, row.key.view());
+  const auto at = existing != nullptr ? rows.begin() + (existing - rows.data()) : place_of(rows, row.key.view());
   const bool there = at != rows.end() && at->key == row.key;
-  if (there) state.digest ^= digest_of(*at);
+  const Hasher key = hash_key(row);
+  if (there) state.digest ^= digest_of(*at, key);
   const bool stays = !row.deleted || keep_deleted;
-  if (stays) state.digest ^= digest_of(row);
+  if (stays) state.digest ^= digest_of(row, key);
   if (!stays) {
     if (there) rows.erase(at);
   } else if (there) {
@@ -46,10 +53,10 @@ void put(KeyValues& state, const KeyValues::Row& row, bool keep_deleted) {
 
 /// Position of the first answer at or after (client, number).
 size_t place_of(const std::vector<KeyValues::Answer>& answers, uint32_t client, uint32_t number) {
-  const auto before = [](const KeyValues::Answer& answer, std::pair<uint32_t, uint32_t> wanted) {
-    return std::pair(answer.client, answer.number) < wanted;
+  const auto before = [](const KeyValues::Answer& answer, uint64_t wanted) {
+    return (uint64_t{answer.client} << 32 | answer.number) < wanted;
   };
-  const auto at = std::lower_bound(answers.begin(), answers.end(), std::pair(client, number), before);
+  const auto at = std::lower_bound(answers.begin(), answers.end(), uint64_t{client} << 32 | number, before);
   return static_cast<size_t>(at - answers.begin());
 }
 
@@ -64,18 +71,20 @@ uint32_t& done_of(KeyValues& state, uint32_t client, size_t& position) {
   return sessions[position].done;
 }
 
-/// The client has an end for its operations up to `done`.
-void forget(KeyValues& state, uint32_t client, uint32_t done) {
+/// The client has an end for its operations up to `done`. Returns the highest such number that it has reported.
+uint32_t forget(KeyValues& state, uint32_t client, uint32_t done) {
   size_t position;
-  if (done <= done_of(state, client, position)) return;
+  if (const uint32_t known = done_of(state, client, position); done <= known) return known;
   state.digest ^= digest_of(state.sessions[position]);
   state.sessions[position].done = done;
   state.digest ^= digest_of(state.sessions[position]);
   const size_t from = place_of(state.answers, client, 0);
-  const size_t to = place_of(state.answers, client, done + 1);
-  for (size_t i = from; i < to; ++i) state.digest ^= digest_of(state.answers[i]);
+  size_t to = from;
+  for (; to < state.answers.size() && state.answers[to].client == client && state.answers[to].number <= done; ++to)
+    state.digest ^= digest_of(state.answers[to]);
   state.answers.erase(state.answers.begin() + static_cast<std::ptrdiff_t>(from),
                       state.answers.begin() + static_cast<std::ptrdiff_t>(to));
+  return done;
 }
 
 /// Does it, whosever it is. Returns its result.
@@ -95,21 +104,22 @@ ShortText perform(KeyValues& state, LogIndex index, const Operation& operation) 
       break;
     case OperationKind::cas:
       if (row == nullptr || now != operation.expected) return ShortText("false");
-      put(state, next, false);
+      put(state, next, false, row);
       return ShortText("true");
     case OperationKind::append:
       if (now.size() + operation.value.size() > ShortText::kMax) return ShortText(kTooLong);
       next.value = ShortText(now);
       next.value.append(operation.value);
   }
-  put(state, next, false);
+  put(state, next, false, row);
   return {};
 }
 
 /// What was applied before gives what it gave then.
 Effect apply_once(KeyValues& state, LogIndex index, const Command& command, const Operation& operation) {
   const size_t at = place_of(state.answers, command.client, command.number);
-  if (state.answer(command.client, command.number) != nullptr) return {state.answers[at].result, false};
+  if (at < state.answers.size() && state.answers[at].client == command.client && state.answers[at].number == command.number)
+    return {state.answers[at].result, false};
   const KeyValues::Answer answer{command.client, command.number, perform(state, index, operation)};
   state.answers.insert(state.answers.begin() + static_cast<std::ptrdiff_t>(at), answer);
   state.digest ^= digest_of(answer);
@@ -118,7 +128,8 @@ Effect apply_once(KeyValues& state, LogIndex index, const Command& command, cons
 
 }  // namespace
 
-Operation parse_operation(std::string_view text) {
+// Every applied command is parsed, and in a large joined unit GCC stops inlining the string_view calls.
+[[gnu::flatten]] Operation parse_operation(std::string_view text) {
   const auto after = [&](std::string_view word) {
     return text.substr(0, word.size()) == word ? text.substr(word.size()) : std::string_view();
   };
@@ -164,9 +175,8 @@ Effect apply_command(KeyValues& state, LogIndex index, const Command& command) {
   if (command.open == Command::kNoSession) return {perform(state, index, operation), true};
   if (command.client == 0 && operation.kind == OperationKind::none) return {{}, true};
   if (command.client == 0) return apply_once(state, index, command, operation);  // a person never says what it has an end for
-  if (const uint32_t open = command.open; command.number > open + 1) forget(state, command.client, command.number - open - 1);
-  size_t session;
-  if (command.number <= done_of(state, command.client, session)) return {};
+  const uint32_t open = command.open;
+  if (command.number <= forget(state, command.client, command.number > open + 1 ? command.number - open - 1 : 0)) return {};
   return apply_once(state, index, command, operation);
 }
 

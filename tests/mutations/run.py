@@ -59,7 +59,7 @@ MISTAKES = {
          "heard_count_ += heard.replied;")], 20000, "default"),
     "applied-twice": ("A state machine does not look whether an operation is in it already.", [
         ("core/replica/key_value.cpp",
-         "  if (state.answer(command.client, command.number) != nullptr) return {state.answers[at].result, false};\n", "")],
+         "    return {state.answers[at].result, false};\n", "    {}\n")],
         5000, "default"),
     "sessions-lost": ("A server that starts again has forgotten its sessions.", [
         ("core/world/world.cpp", "  host.timer_due_us = -1;\n}\n\nvoid World::trace_lines(",
@@ -77,8 +77,8 @@ MISTAKES = {
     "after-stop": ("A forwarded proposal is appended behind a stop-sign.", [
         (PAXOS + "_propose.h", '"forward.stopped", stopped(),', '"forward.stopped", false,')], 5000, "default"),
     "old-leader-goes-on": ("The leader of a configuration that has ended goes on in it.", [
-        ("core/omnipaxos/service_configurations.h", "if (!instance_ || !values().stop) return;",
-         "if (!instance_ || !values().stop || instance_->paxos().leading()) return;"),
+        ("core/omnipaxos/service_configurations.h", "if (instance_ && values().stop) seal_if_decided(out);",
+         "if (instance_ && values().stop && !instance_->paxos().leading()) seal_if_decided(out);"),
         (PAXOS + "_propose.h", "phase_ != Phase::accept || stopped(),", "phase_ != Phase::accept,")], 5000, "default"),
     "any-session-answers": ("An Accepted of an older session stands for the answer to the newest AcceptSync.", [
         (PAXOS + "_accept.h", "if (m.session == follower->session) follower->sync_answered = true;",

@@ -21,8 +21,8 @@ class LowWaterMarks {
   /// Takes the mark that a decided shadow entry carries. The order of calls does not matter.
   void add(const Attempt& decided) {
     if (decided.proposer == 0) return;
-    const auto row = std::find_if(rows_.begin(), rows_.end(),
-                                  [&](const Row& each) { return each.proposer >= decided.proposer; });
+    auto row = rows_.begin();
+    while (row != rows_.end() && row->proposer < decided.proposer) ++row;
     const Row carried{decided.proposer, decided.incarnation, decided.mark};
     if (row == rows_.end() || row->proposer != decided.proposer)
       rows_.insert(row, carried);
@@ -57,19 +57,28 @@ class LowWaterMarks {
 /// The entry that carries a proposer's highest mark is never below that mark, and so it stays. The log
 /// therefore still shows each proposer's newest incarnation (F2), and its highest ballot and last counter
 /// (F4).
-inline void release_settled(AttemptLog& log, LogIndex trimmed_to, LogIndex decided) {
+[[gnu::flatten]] inline void release_settled(AttemptLog& log, LogIndex trimmed_to, LogIndex decided) {
   LowWaterMarks marks;
   log.each(trimmed_to + 1, decided + 1, [&](const AttemptRun& run) { marks.add(run.start); });
   AttemptLog kept;
   kept.reset_to(trimmed_to);
   bool released = false;
+  AttemptRun gap;  // Released neighbours of one ballot, which are appended together.
   log.each(trimmed_to + 1, decided + 1, [&](const AttemptRun& run) {
     const uint64_t settled = marks.settled_prefix(run);
     released = released || settled != 0;
-    kept.append(AttemptRun{run.first, settled, Attempt{0, 0, 0, run.start.tag, 0}});
+    if (gap.count == 0 || gap.start.tag != run.start.tag) {
+      kept.append(gap);
+      gap = AttemptRun{run.first, 0, Attempt{0, 0, 0, run.start.tag, 0}};
+    }
+    gap.count += settled;
+    if (settled == run.count) return;
+    kept.append(gap);
+    gap.count = 0;
     kept.append(AttemptRun{run.first + settled, run.count - settled, run.at(run.first + settled)});
   });
   if (!released) return;
+  kept.append(gap);
   log.each(std::max(trimmed_to, decided) + 1, log.length() + 1,
            [&](const AttemptRun& run) { kept.append(run); });
   log = kept;
