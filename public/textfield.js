@@ -8,6 +8,8 @@ const kInputMethodKey = 229;
 
 export function createTextField(app, canvas, wake) {
   const field = document.getElementById('field');
+  let wasWanted = false;
+  let opener = canvas;  // What had the focus before the field, and gets it back.
 
   function type(text) {
     for (const character of text.normalize('NFC')) app._ui_char(character.codePointAt(0));
@@ -56,14 +58,18 @@ export function createTextField(app, canvas, wake) {
     update() {
       const wanted = Boolean(app._ui_wants_text());
       if (wanted) followCaret();
-      if (wanted && document.activeElement === canvas) {
+      // A mirrored button that has just opened a text box must not keep the focus: Space and Enter would press it again.
+      const opened = !wasWanted && document.activeElement?.matches('#mirror button');
+      wasWanted = wanted;
+      if (wanted && (opened || document.activeElement === canvas)) {
+        opener = document.activeElement;
         field.value = '';
         field.hidden = false;
         moveFocus(field);
       } else if (!wanted && !field.hidden) {
         const focused = document.activeElement === field || document.activeElement === document.body;
         field.hidden = true;
-        if (focused) moveFocus(canvas);
+        if (focused) moveFocus(opener.isConnected ? opener : canvas);
       }
     },
   };

@@ -30,3 +30,14 @@ test('five typed logs are checked, elect a leader, and are stored in the link', 
     assert.equal((await logs())[3], '1 1 2 2 2 4');
   });
 });
+
+test('a text box that is opened with the keyboard takes spaces', async () => {
+  await withPage({hash: '#v1/empty-lab/raft'}, async (page, {press, button, settled}) => {
+    await press('Setup');
+    await button('Initial logs as terms').press('Enter');
+    await settled();
+    await page.keyboard.type('A 1 2');
+    await settled();
+    assert.equal(await button('Initial logs as terms').getAttribute('aria-description'), 'A 1 2');
+  });
+});
