@@ -55,7 +55,6 @@ struct Field {
   bool leader_only = false;   ///< Only a leader, proposer or coordinator has it.
   bool optional_on_disk = false;  ///< Volatile in the paper, and stored only as an optimization.
   ServerId peer = 0;          ///< Not 0: the element for this server of the array `variable`.
-  bool summary = false;       ///< Repeats what ServerView::details holds, so the inspector leaves it out.
 };
 
 enum class Role : uint8_t { follower, leader, old_leader, candidate, preparing, recovering, learner, retired };

@@ -145,7 +145,10 @@ class Completeness(DocsTest):
 
     def test_every_scenario_key_in_use_is_documented(self):
         text = Page(DOCS / "scenarios.md").prose + Page(DOCS / "authoring.md").prose
-        self.assertEqual({key for key in keys_of(list(SCENARIOS.values())) if f"`{key}`" not in text}, set())
+        # A region's latency table is keyed by the names of other regions.
+        regions = {region["name"] for scenario in SCENARIOS.values() for region in scenario.get("region", [])}
+        keys = keys_of(list(SCENARIOS.values())) - regions
+        self.assertEqual({key for key in keys if f"`{key}`" not in text}, set())
 
     def test_teaching_guide_lists_every_lesson_with_its_time(self):
         listed = {}
