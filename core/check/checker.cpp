@@ -22,10 +22,10 @@ const CheckInfo& check_info(CheckId id) {
       {"stores-agree", "State Consistency: state machines match the log"},
       {"reads-fresh", "No Stale Reads: reads see all decided writes"},
       {"stamps-unique", "Unique Timestamps: no two writes share a timestamp"},
-      {"stamps-grow", "Monotonic Timestamps: they never decrease"},
+      {"stamps-grow", "Monotonic Timestamps: timestamps never decrease"},
       {"acknowledged-held", "Durability: completed writes are on a quorum's disks"},
       {"stamps-ordered", "Real-Time Order: later operations never see older values"},
-      {"linearizable", "Linearizability: one order explains all results"},
+      {"linearizable", "Linearizability: results match a sequential order"},
   };
   static_assert(sizeof(kChecks) / sizeof(kChecks[0]) == kCheckCount);
   return kChecks[static_cast<size_t>(id)];

@@ -5,7 +5,7 @@ namespace paxoscope::multipaxos {
 namespace {
 
 constexpr RuleInfo kRules[] = {
-    {"S1", "A ballot is a pair of a round number and a server ID, so every attempt to become leader uses a unique ballot.",
+    {"S1", "A ballot consists of a round number and a server ID, so every attempt to become leader uses a unique ballot.",
      "Paxos Made Simple §2.5"},
     {"S2", "An acceptor promises a ballot unless it has already promised a higher one. One promise covers all slots.",
      "Paxos Made Simple §2.2, §3"},

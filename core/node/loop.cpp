@@ -244,7 +244,7 @@ void Loop::written(uint64_t write, const Result<void, StorageError>& how) {
   writing_ = false;
   if (finished_) return;
   if (how) {
-    if (full_ms_ != 0) options_.tell("the log can be written again; resuming");
+    if (full_ms_ != 0) options_.tell("the log is writable again; resuming");
     full_ms_ = 0;
     const auto took = std::chrono::duration_cast<std::chrono::microseconds>(std::chrono::steady_clock::now() - write_began_);
     metrics_.wal_writes.add(static_cast<uint64_t>(took.count()));

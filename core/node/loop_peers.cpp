@@ -40,7 +40,7 @@ std::string Loop::check_hello(const Hello& hello) {
   Identity::Server* known = identity_.find(hello.id);
   if (known != nullptr && known->folder != 0 && known->folder != hello.folder)
     return concat(
-        other, " has a different data directory than before, so it has lost its votes and its log; ",
+        other, " is no longer using its original data directory, so it has lost its votes and its log; ",
         protocol_->info().traits.reconfigures
             ? concat("run MEMBERS REMOVE ", hello.id, ", then start it with --join and an empty directory")
             : std::string("this protocol cannot replace a server"));
@@ -90,8 +90,8 @@ void Loop::gossip() {
     if (!message.empty()) peers_->send_gossip(id, message);
     const auto address = address_book_->reroute(server.address, peers_->accepted(id), now_ms());
     if (!address || !may_dial(*address) || !contains(identity_.wanted, id)) continue;
-    options_.tell(concat("server ", id, " is not responding at ", native::text_of(server.address), "; trying ",
-                         native::text_of(*address)));
+    options_.tell(concat("server ", id, " is not responding at ", native::text_of(server.address),
+                         "; trying ", native::text_of(*address)));
     server.address = *address;
     identity_changed_ = true;
     peers_->connect(hello(), addresses());

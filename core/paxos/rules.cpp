@@ -5,7 +5,7 @@ namespace paxoscope::paxos {
 namespace {
 
 constexpr RuleInfo kRules[] = {
-    {"S1", "A ballot is a pair of a round number and the proposer's ID, so every proposal uses a unique ballot.",
+    {"S1", "A ballot consists of a round number and the proposer's ID, so every proposal uses a unique ballot.",
      "Paxos Made Simple §2.2, §2.5"},
     {"S2",
      "Phase 1: an acceptor promises a ballot unless it has promised a higher one, and reports the last proposal it accepted.",

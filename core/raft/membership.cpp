@@ -93,7 +93,7 @@ Result<void> room_for(const Membership& from, const Servers& voters) {
                                                        [&](ServerId id) { return !now.contains(id); }));
   if (together <= kMaxServers) return {};
   return fail("a configuration can have at most " + std::to_string(kMaxServers) +
-              " servers, and the old and new ones together are " + std::to_string(together) +
+              " servers, but the old and new ones together total " + std::to_string(together) +
               "; remove some first");
 }
 

@@ -68,7 +68,7 @@ constexpr SwitchInfo kSwitches[] = {
     {"R1.durable", kSafety, "A server sends RequestVote and its replies before persisting currentTerm and votedFor."},
     {"R2.uptodate", kSafety, "A server votes for a candidate no matter how out of date its log is."},
     {"R3.previous", kSafety, "A follower skips the prevLogIndex and prevLogTerm consistency check."},
-    {"R3.conflict", kSafety, "Every AppendEntries truncates the log after its last entry, even if nothing conflicts."},
+    {"R3.conflict", kSafety, "Every AppendEntries truncates the log after the last entry it carries, even if nothing conflicts."},
     {"R4.durable", kSafety, "A follower acknowledges entries before persisting them."},
     {"R4.own", kSafety, "The leader counts itself toward the majority before its own write is durable."},
     {"R4.number", kSafety, "When a disk write completes, its entries are acknowledged even if they have since been overwritten."},

@@ -45,7 +45,8 @@ void describe_state(const PersistentState& state, TransactionId decided, const L
   view.decided_index = decided;
   view.log_length = state.length();
   show_variable(view, "Prepared", "prepared", transaction_or_none(state.prepared ? state.length() : 0), true);
-  show_variable(view, "Outcomes", "outcomes", count_value(static_cast<int64_t>(state.outcomes.length())), true);
+  show_variable(view, "Outcomes", "outcomes", count_value(static_cast<int64_t>(state.outcomes.length())),
+                true);
   if (view.id == first_of(state.members))
     show_variable(view, "Commit record", "commitRecord", transaction_or_none(state.commit_record), true);
   show_log(window, view, [&](LogIndex index, LogCell& cell) {

@@ -71,7 +71,7 @@ void describe_run(CLI::App& command, RunArguments& to) {
       ->capture_default_str();
   CLI::Option* metrics = command.add_option("--metrics", to.metrics, "Write latency and throughput over time to this CSV file, and print a summary.");
   command.add_option("--window", to.window, "Length of each row's time window in the metrics.")->capture_default_str()->needs(metrics);
-  command.add_option("--seeds", to.seeds, "Measure this many seeds, counting up from the run's own.")->capture_default_str()->needs(metrics);
+  command.add_option("--seeds", to.seeds, "Measure this many consecutive seeds, starting with the run's seed.")->capture_default_str()->needs(metrics);
   command.add_option("--compare", to.compare, "Also measure this protocol, with the same faults and workload.")->needs(metrics);
   command.footer("Exit code: 0 if all expectations and invariants hold, 1 if one does not, 2 for invalid input.");
 }
@@ -129,7 +129,7 @@ void describe_table(CLI::App& command, TableArguments& to) {
   command.add_option("--protocol", to.protocol, "Measure only this protocol. Default: all that replicate a log.");
   command.add_option("--seeds", to.seeds, "Number of runs per row.")->capture_default_str();
   command.add_option("--first-seed", to.first_seed, "Seed of each row's first run.")->capture_default_str();
-  command.add_option("--shard", to.shard, "Compute only part I of N, written I/N. Parts 1 to N, joined in order, are the whole table.")
+  command.add_option("--shard", to.shard, "Compute only part I of N, written I/N. Parts 1 to N, concatenated, form the whole table.")
       ->capture_default_str();
   command.add_option("--jobs", to.jobs, kJobsHelp)->check(CLI::Range(1, 1024));
   command.add_flag("--json", to.json, "Print one JSON line per row.");

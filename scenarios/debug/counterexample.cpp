@@ -133,10 +133,10 @@ void CounterexampleSearch::check_model() {
       const Result<void> performed = (*run)->perform(action);
       PAXO_ASSERT(performed.has_value());
     }
-    finish(narrate_violation(**run,
-                             concat("The model checker found this run. It is a shortest one for 3 servers "
-                                    "with at most ",
-                                    bounds_text(model.bounds), ".")),
+    finish(narrate_violation(
+               **run, concat("The model checker found this run. It is as short as possible for 3 servers "
+                             "with at most ",
+                             bounds_text(model.bounds), ".")),
            1);
   }
   finished_states_ = progress_.states;
@@ -191,7 +191,7 @@ void CounterexampleSearch::give_up() {
                    &model == &models_.back() ? ". " : "; ");
   if (models_.empty())
     text = "No safety rule is disabled, so the model checker has no violation to look for. ";
-  text += concat("The regression scenarios of the disabled rules did not go wrong with seeds 1 to ",
+  text += concat("The regression scenarios for the disabled rules did not fail with seeds 1 to ",
                  kReplaySeeds, ". A counterexample may exist beyond these bounds.", hint_);
 }
 

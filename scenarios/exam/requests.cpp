@@ -154,7 +154,7 @@ bool draw_old_request(Rng& rng, Level level, Question& question) {
   question.answer = way == 0   ? concat("No other acceptor can accept ", other, ".")
                     : way == 1 ? concat("**", to, "** can accept ", other, ", but only ", held, " can be chosen.")
                                : concat("Yes, ", other, " can still be chosen.");
-  question.rule = way == 2 ? concat("The three did not all accept ", held, " in the same ballot, so it is not chosen. A proposer adopts the value with the highest ballot among its promises, which can be ", other, ".")
+  question.rule = way == 2 ? concat("The three did not all accept ", held, " in the same ballot, so it is not chosen. A proposer adopts the value with the highest ballot among its promises, which may be ", other, ".")
                            : "Every majority includes one of the three, so the next proposer learns of their value and adopts it.";
   question.at = run.moment();
   if (way == 1) {

@@ -35,7 +35,7 @@ constexpr GlossaryTerm kTerms[] = {
            "adopted. That log is final only once a majority has accepted it.",
            "acceptsync", "omnipaxos"),
     define("Agreement", "Uniform Agreement",
-           "The safety property of consensus that no two servers decide different values."),
+           "The safety property of consensus stating that no two servers decide different values."),
     define("Apply", "applied index, lastApplied",
            "To execute a log entry's command on the state machine. Every server applies committed entries in "
            "index order.",
@@ -59,7 +59,7 @@ constexpr GlossaryTerm kTerms[] = {
            "server ID. A higher ballot supersedes all lower ones.",
            "ballot ballots", kPaxos),
     define("Ballot leader election", "BLE",
-           "The leader election of OmniPaxos. Servers exchange ballots in heartbeat rounds and elect the "
+           "The leader election protocol of OmniPaxos. Servers exchange ballots in heartbeat rounds and elect the "
            "quorum-connected server with the highest ballot, regardless of its log."),
     define("Batching", "",
            "Putting several entries into one message or one disk write, so that they share its fixed cost."),
@@ -131,7 +131,7 @@ constexpr GlossaryTerm kTerms[] = {
            "A partial partition in which the only quorum-connected server has an outdated log. Raft cannot elect "
            "that server; OmniPaxos can."),
     define("Cooperative termination", "termination protocol",
-           "A participant that is in doubt asks the other participants for the outcome. This resolves the doubt "
+           "A participant that is in doubt asks the other participants for the outcome. This settles the outcome "
            "unless every participant that it reaches is in doubt too."),
     define("Coordinator", "",
            "In two-phase commit, the server that collects the votes and decides each transaction. In a quorum "
@@ -225,7 +225,7 @@ constexpr GlossaryTerm kTerms[] = {
            "current messages from those it sent before a crash.",
            "incarnation"),
     define("Integrity", "",
-           "The property of consensus that a server decides at most once, and so never changes its decision."),
+           "The property of consensus stating that a server decides at most once, and so never changes its decision."),
     define("Invariant", "",
            "A property that must hold in every reachable state. Paxoscope checks its invariants after every "
            "event.",
@@ -405,7 +405,7 @@ constexpr GlossaryTerm kTerms[] = {
            "The log replication protocol of OmniPaxos. It agrees on a growing sequence of entries with no gaps, "
            "instead of on each slot separately."),
     define("Sequential consistency", "",
-           "The guarantee that all operations appear to run in one order that respects each client's own order. "
+           "The guarantee that all operations appear to run in one order that respects each client's program order. "
            "Unlike linearizability, it ignores real time between clients."),
     define("Shadow log", "shadow entry",
            "Paxoscope's extension of OmniPaxos that records the proposer, counter and ballot of each proposal "
@@ -441,7 +441,7 @@ constexpr GlossaryTerm kTerms[] = {
            "server that sees a higher term adopts it and becomes a follower.",
            "term terms", "raft"),
     define("Termination", "",
-           "The liveness property of consensus that every server that keeps running eventually decides."),
+           "The liveness property of consensus stating that every server that keeps running eventually decides."),
     define("Timestamp", "",
            "In a quorum register, the version of a value: a number plus the identity of the writer. Servers keep "
            "the value with the highest timestamp.",
@@ -462,7 +462,7 @@ constexpr GlossaryTerm kTerms[] = {
            "equal, the longer log is.",
            "up-to-date", "raft"),
     define("Validity", "",
-           "The safety property of consensus that the decided value is one that was proposed."),
+           "The safety property of consensus stating that the decided value is one that was proposed."),
     define("View", "view number",
            "In Viewstamped Replication, a numbered period with one fixed primary. It corresponds to a term in "
            "Raft.",

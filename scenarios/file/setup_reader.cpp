@@ -71,7 +71,7 @@ class SetupReader {
     if (const TomlNode* name = table.get("name");
         name != nullptr &&
         (region.name.empty() || std::any_of(world_.regions.begin(), world_.regions.end(), same_name)))
-      reader_.report(*name, "every region needs a name of its own");
+      reader_.report(*name, "every region needs a unique name");
     for (const TomlString& name : reader_.strings(table, "servers", kMaxServers)) {
       const auto id = reader_.take(parse_server(name.text), *name.node);
       if (!id) continue;

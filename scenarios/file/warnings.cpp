@@ -68,8 +68,9 @@ class SupportCheck {
             "every member handles requests; the key only limits where clients fail over to");
     ignores(world_.roles.acceptors != Roles::kAll, "acceptors", "every member counts toward a quorum");
     ignores(world_.roles.learners != Roles::kAll, "learners",
-            protocol_.traits.has_learners ? "it is a Paxos role; for a server without a vote, set 'learner' in [[server]]"
-                                          : "every member has all roles, so a learner also votes");
+            protocol_.traits.has_learners
+                ? "it is a Paxos role; for a non-voting server, set 'learner' in [[server]]"
+                : "every member has all roles, so a learner also votes");
   }
 
   void check_quorums() {
@@ -181,16 +182,18 @@ class SupportCheck {
       ignores(server.election_timeout_us != 0 && !protocol_.supports.election_timeout, "election_timeout",
               "it holds no elections");
       ignores(server.pre_vote && !protocol_.supports.pre_vote, "pre_vote", "only Raft has PreVote");
-      ignores(server.learner && !protocol_.traits.has_learners, "learner", "only Raft has members without a vote");
+      ignores(server.learner && !protocol_.traits.has_learners, "learner",
+              "only Raft has non-voting members");
     }
   }
 
   /// A protocol that cannot start from initial logs refuses to run, so it needs no warning.
   void check_initial_logs() {
     if (!has_initial_entries(world_) || !protocol_.supports.initial_logs) return;
-    if (const LogVerdict verdict = judge_initial_logs(world_, protocol_); verdict.kind == LogVerdict::Kind::impossible)
-      warn(concat("no run of ", protocol_.id, " can produce 'logs': ", action_text::letter(verdict.server), "'s log violates ",
-                  verdict.text));
+    if (const LogVerdict verdict = judge_initial_logs(world_, protocol_);
+        verdict.kind == LogVerdict::Kind::impossible)
+      warn(concat("no run of ", protocol_.id, " can produce 'logs': ", action_text::letter(verdict.server),
+                  "'s log violates ", verdict.text));
   }
 
   void check_disabled_rules(const std::vector<std::string>& ids) {

@@ -37,7 +37,7 @@ struct RecordedOperation {
   std::string value;     ///< JSON: the argument, or a read's result. Empty if there is none.
   uint32_t process = 0;  ///< Index into `RecordedHistory::processes`.
   uint32_t invoked_line = 0;
-  uint32_t returned_line = 0;  ///< 0 if the operation never returned.
+  uint32_t returned_line = 0;   ///< 0 if the operation never returned.
   uint64_t abandoned = kNever;  ///< The order number of its `info` completion, if it has one.
 };
 

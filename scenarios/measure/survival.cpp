@@ -24,7 +24,7 @@ constexpr SurvivalScript kScripts[] = {
     {"half-deaf leader", "The leader C can send messages but receives none.", 'C', "{cut X>C}", {5, 7, 9}},
     {"mute leader", "The leader C receives messages but cannot send any.", 'C', "{cut C>X}", {5, 7, 9}},
     {"rejoin", "Follower B is partitioned from the cluster and rejoins after one second.", 'C', "isolate B\n+1s\nheal all", {5, 7, 9}},
-    {"line of five", "The servers form the line A–B–C–D–E, and each can reach only its neighbours.", 'A', "cut A-C,A-D,A-E,B-D,B-E,C-E", {5}},
+    {"line of five", "The servers form the chain A–B–C–D–E, and each can reach only its neighbours.", 'A', "cut A-C,A-D,A-E,B-D,B-E,C-E", {5}},
     {"flapping link", "The link between A and the leader C goes down for 50 ms in every 100 ms.", 'C',
      "cut C-A\n+50ms\nheal C-A\n+50ms\ncut C-A\n+50ms\nheal C-A\n+50ms\ncut C-A\n+50ms\nheal C-A\n+50ms\ncut C-A\n+50ms\nheal C-A\n"
      "+50ms\ncut C-A\n+50ms\nheal C-A\n+50ms\ncut C-A\n+50ms\nheal C-A", {5, 7, 9}},

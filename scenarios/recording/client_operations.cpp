@@ -45,7 +45,7 @@ Result<uint64_t> complete_horizon(std::span<const TracePart> parts) {
     if (first == nullptr)
       first = &header;
     else if (header.clock == 0 || header.clock != first->clock)
-      return fail("the files do not name the same clock");
+      return fail("the files do not use the same clock");
     const ServerSet own = header.server != 0 ? server_bit(header.server) : named;
     if ((covered & own) != 0) return fail("several files record the same server");
     covered |= own;
@@ -112,14 +112,15 @@ std::string ClientOperations::add(uint64_t event, TimeUs time_us, std::optional<
 }
 
 std::pair<TraceVerdict, std::optional<Violation>> ClientOperations::check(const Result<uint64_t>& horizon) {
-  TraceVerdict verdict{kLinearizable, "Clients are linearizable", TraceVerdict::Outcome::skipped, {}};
+  TraceVerdict verdict{kLinearizable, "Client history is linearizable", TraceVerdict::Outcome::skipped, {}};
   const auto skip = [&verdict](std::string reason) {
     verdict.detail = std::move(reason);
     return std::pair(verdict, std::optional<Violation>());
   };
   if (operations_.empty()) return skip("the trace has no client operations");
   if (!horizon) return skip(horizon.error().text);
-  if (ambiguous_) return skip("an answer has no ask, or two open operations share an id");
+  if (ambiguous_)
+    return skip("an answer event has no matching ask event, or two open operations share an id");
 
   // A key's value is unknown from the first operation whose effect on it is unknown. Key 0 stands for all
   // keys.

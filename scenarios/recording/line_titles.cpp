@@ -91,7 +91,8 @@ std::string plain_title(const TraceLine& line, const TextPool& texts) {
     case LineKind::note:
       return texts.shown(line.text);
     case LineKind::gap:
-      return line.server != 0 ? concat("Events of ", server, " are missing here") : "Events are missing here";
+      return line.server != 0 ? concat("Events from ", server, " are missing here")
+                              : "Events are missing here";
     default:
       return line.server != 0 ? concat(subject, ": ", texts.shown(line.name)) : texts.shown(line.name);
   }

@@ -68,7 +68,7 @@ Result<std::unique_ptr<Recording>> Recording::open(std::span<const NamedText> fi
   if (scenario.title.empty()) scenario.title = files.size() == 1 ? names : concat(files.size(), " traces");
   scenario.title = traces::without_markup(scenario.title);
   scenario.summary = traces::without_markup(
-      concat("Recorded in ", names, ". Each server is shown as it last reported itself."));
+      concat("Recorded in ", names, ". Each server is shown in its last reported state."));
   scenario.protocols = {own->store.protocol()};
   scenario.duration_us = own->store.timeline().timeline().last_time_us;
   return std::unique_ptr<Recording>(new Recording(std::move(own)));
@@ -114,7 +114,7 @@ std::vector<std::string> Recording::warnings() const {
     warnings.push_back(
         concat("The recording has ", traces::counted(gaps, "gap"), " in which events were lost."));
   if (const ServerSet silent = servers() & ~parts_->store.heard(); silent != 0 && last_event() != 0)
-    warnings.push_back(concat("The recording has no events of ",
+    warnings.push_back(concat("The recording has no events from ",
                               count_of(silent) == 1 ? "server " : "servers ", labels_of(silent), "."));
   return warnings;
 }

@@ -112,7 +112,7 @@ std::vector<TraceVerdict> SafetyChecks::coverage() const {
                   counted(leaders_.size(), words_.epoch), "no server reports that it is leader"),
           verdict(kPersistedFirst, "Persisted before acknowledged", claims_checked_,
                   counted(claims_checked_, "message"),
-                  "no message says what it needs on disk, or no server reports its disk"),
+                  "no message says what must be persisted first, or no server reports its disk writes"),
           verdict(kDecidedAgree, words_.say("Decided logs agree"), decided_.size(),
                   counted(decided_.size(), "entry", "entries"),
                   "no server reports the contents of a committed entry")};

@@ -154,7 +154,8 @@ constexpr SheetEntry kRaftMessages[] = {
     {"RequestVote", "term, lastLogIndex, lastLogTerm, transfer",
      "A candidate asks for a vote. The transfer flag marks an election that the leader requested."},
     {"RequestVote reply", "term, voteGranted",
-     "Grants the vote if the term is not outdated, votedFor is empty or names this candidate, and the candidate's "
+     "Grants the vote if the term is not outdated, votedFor is empty or names this candidate, and the "
+     "candidate's "
      "log is at least as up-to-date. It is sent only once the vote is on disk."},
     {"AppendEntries", "term, prevLogIndex, prevLogTerm, entries[], leaderCommit",
      "The leader replicates the entries that follow prevLogIndex, and announces its commit index. A follower "
@@ -423,7 +424,8 @@ constexpr SheetEntry kRegisterState[] = {
     {"incarnation", kPersistent,
      "Incremented at every start, so that timestamps and operation IDs never repeat."},
     {"operations", "Volatile, coordinator",
-     "For each running request: its phase, the servers that have replied, and the highest timestamp seen."},
+     "For each request in progress: its phase, the servers that have replied, and the highest timestamp "
+     "seen."},
 };
 
 constexpr SheetEntry kRegisterMessages[] = {

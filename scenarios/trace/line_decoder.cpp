@@ -287,7 +287,7 @@ const JsonValue& LineDecoder::list(const JsonValue& value, JsonType type) {
 
 void LineDecoder::reject(const JsonValue& value, std::string_view expected) {
   if (!error_.empty()) return;
-  const std::string subject = value.key.empty() ? "an array's element" : quote(value.key);
+  const std::string subject = value.key.empty() ? "an array element" : quote(value.key);
   error_ = concat(subject, " must be ", expected,
                   value.type >= JsonType::array ? "" : ", not " + quote(value.text));
 }

@@ -16,6 +16,6 @@ inline constexpr size_t kMaxTraceBytes = size_t{256} << 20U;
 inline constexpr size_t kMaxTraceLines = 2'000'000;
 /// The error for files that exceed kMaxTraceBytes.
 inline constexpr const char* kTraceTooLarge =
-    "a recording may have at most 256 MiB; keep the first part with head -n";
+    "a recording may be at most 256 MiB; keep the first part with head -n";
 
 }  // namespace paxoscope

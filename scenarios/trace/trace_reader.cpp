@@ -61,8 +61,8 @@ Result<void> TraceReader::for_each_object(std::string_view text, bool may_be_cut
     const auto json = parser_.parse(line);
     if (!json && may_be_cut && !first && text.empty() && !ends_line) {
       truncated_ = true;
-      warnings_.insert(warnings_.begin(), concat(file_names_.back(), " is truncated in line ", file_line_,
-                                                 ". The events before the cut were read."));
+      warnings_.insert(warnings_.begin(), concat(file_names_.back(), " is truncated at line ", file_line_,
+                                                 ". The events before that point were read."));
       break;
     }
     if (!json) return error(json.error().text);

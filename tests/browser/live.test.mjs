@@ -55,7 +55,7 @@ test('the live view shows the election after its own server is killed, and its t
     const log = async (id) => await page.locator('#mirror > p', {hasText: `${letterOf(id)}'s log`}).textContent() ?? '';
     const state = () => Promise.all([1, 2, 3].flatMap((id) => [described(`Server ${letterOf(id)}`), log(id)]));
 
-    await until(async () => (await text()).includes('All 3 servers answer'), 'the servers answer');
+    await until(async () => (await text()).includes('All 3 servers are responding'), 'the servers answer');
     await until(async () => (await log(leader)).includes('x=<b>1'), 'the first entry is shown');
     assert.match(await described(`Server ${letterOf(leader)}`), /^Leader/);
 
@@ -65,7 +65,7 @@ test('the live view shows the election after its own server is killed, and its t
     assert.notEqual(successor, leader);
     await until(async () => (await log(successor)).includes('y=2'), 'the second entry is shown');
     await until(async () => (await described(`Server ${letterOf(successor)}`)).startsWith('Leader'), 'the new leader is shown');
-    await until(async () => /Connection: Live.*2 of 3 servers answer|2 of 3 servers answer.*Connection: Live/s.test(await text()), 'the page is live');
+    await until(async () => /Connection: Live.*2 of 3 servers are responding|2 of 3 servers are responding.*Connection: Live/s.test(await text()), 'the page is live');
     assert.doesNotMatch(await described(`Server ${letterOf(leader)}`), /^Leader/);
 
     await button('Detach').click();

@@ -33,7 +33,7 @@ class CheckTraceTest(unittest.TestCase):
     def test_a_truncated_trace_is_checked_up_to_the_cut(self) -> None:
         result = check(DISAGREEMENT[:-5])
         self.assertEqual(result.returncode, 0)
-        self.assertIn("warning: - is truncated in line 3", result.stdout)
+        self.assertIn("warning: - is truncated at line 3", result.stdout)
 
     def test_a_malformed_trace_is_invalid_input(self) -> None:
         result = check(DISAGREEMENT[:-5] + "\n")

@@ -16,7 +16,7 @@ Result<Recording*> open_recorded_files(App& app, std::span<const NamedText> file
   if (!recording) return fail(recording.error().text);
   Recording* opened = recording->get();
   if (opened->servers() == 0)
-    return fail(concat(plain_line(files.front().name), " has no events of any server"));
+    return fail(concat(plain_line(files.front().name), " has no events from any server"));
   app.load_source(std::move(*recording));
   return opened;
 }

@@ -29,7 +29,7 @@ void ServerLink::poll(bool paused) {
   const int64_t now = now_us();
   if (now < due_us_) return;
   if (!channel_) return connect();
-  if (!connected_) return disconnect("it does not answer", kReconnectUs);
+  if (!connected_) return disconnect("it is not responding", kReconnectUs);
   due_us_ = now + kProbeIntervalUs;
   if (paused) heard_us_ = now;  // The silence is not the server's.
   if (paused || stream_->queued_bytes() != 0) return;
@@ -89,8 +89,8 @@ void ServerLink::request_events() {
     if (connected_) return disconnect("the connection was lost", kReconnectUs);
     if (error.category() == boost::asio::error::get_ssl_category())
       return disconnect("the TLS handshake failed: " + channel_->describe(error), kReconnectAfterRefusalUs);
-    disconnect(tls_ ? "it reports no events; it may run an older release"
-                    : "it reports no events; it may run an older release, or require TLS",
+    disconnect(tls_ ? "it reports no events; it may be running an older release"
+                    : "it reports no events; it may be running an older release, or require TLS",
                kReconnectAfterRefusalUs);
   };
   stream_ = std::make_shared<RecordStream>(channel_, request.seed, kMaxEventRecordBytes);

@@ -38,7 +38,7 @@ struct ServeArguments {
   std::string metrics;  ///< "HOST:PORT" for /health and /metrics alone. Empty: no such port.
   bool learner = false;
   std::optional<ServeRegisterArguments> register_options;  ///< Set for serve-register.
-  bool explain = false;  ///< Tell watchers the rule behind each step.
+  bool explain = false;                                    ///< Tell watchers the rule behind each step.
 };
 
 }  // namespace paxoscope::command

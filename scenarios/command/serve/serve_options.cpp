@@ -37,9 +37,10 @@ void add_common_serve_options(CLI::App& command, ServeArguments& to, uint32_t ma
       "Directory with ca.pem, cert.pem and key.pem for mutual TLS; required for addresses other than "
       "loopback.\nUse --tls off to restart a TLS server in plain text.");
   command.add_option("--trace", to.trace, "Write the server's events to this file as JSON lines.");
-  command.add_flag("--explain", to.explain,
-                   "Show the rule behind each step in the live view. This costs throughput even while nobody\n"
-                   "watches. --trace implies it.");
+  command.add_flag(
+      "--explain", to.explain,
+      "Show the rule behind each step in the live view. This costs throughput even while nobody\n"
+      "watches. --trace implies it.");
   command
       .add_option("--timeout-ms", to.timeout_ms,
                   "Request timeout: a request that does not reach a quorum in this time gets an error.")

@@ -88,7 +88,7 @@ std::string CheckedHistory::explanation() const {
           ? ""
           : concat(" after the key's first ", counted(conflict.earlier_operations, "operation")),
       !conflict.minimal ? "; the search reached its limit, so fewer may suffice"
-      : size > 1        ? ", and the violation needs every one of them"
+      : size > 1        ? ", and all of them are needed for the violation"
                         : "",
       ".");
 }

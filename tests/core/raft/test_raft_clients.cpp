@@ -127,7 +127,7 @@ TEST_SUITE("raft 4: membership") {
     const auto others = server.reconfigure({10, 11, 12, 13, 14, 15, 16, 17});
     REQUIRE_FALSE(others.has_value());
     CHECK(others.error().text ==
-          "a configuration can have at most 16 servers, and the old and new ones together are 17; remove some first");
+          "a configuration can have at most 16 servers, but the old and new ones together total 17; remove some first");
     REQUIRE(server.reconfigure({10, 11, 12, 13, 14, 15, 16}));
     const Change learner[] = {{ChangeKind::add_learner, 17}};
     CHECK_FALSE(server.change_membership(learner));

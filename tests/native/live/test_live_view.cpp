@@ -279,7 +279,7 @@ TEST_CASE("live: check-trace passes on servers whose leader is killed") {
     check_order(file_text(merged));
     CHECK(file_text(merged).find("unreachable") != std::string::npos);
     const std::string of_watcher = checked({merged}), of_servers = checked(files);
-    CHECK(of_servers.find("holds    Clients are linearizable") != std::string::npos);
+    CHECK(of_servers.find("holds    Client history is linearizable") != std::string::npos);
     if (protocol == "register") continue;
     for (const std::string& output : {of_watcher, of_servers}) {
       CHECK(output.find("holds    One leader") != std::string::npos);

@@ -124,7 +124,7 @@ TEST_SUITE("trace reader") {
       const auto recording = open_traces({cut});
       const bool whole_line = cut.back() == '\n' || kElection[size + 1] == '\n';
       const std::vector<std::string> warnings = recording->warnings();
-      CHECK((!warnings.empty() && warnings[0].starts_with("a.jsonl is truncated in line")) == !whole_line);
+      CHECK((!warnings.empty() && warnings[0].starts_with("a.jsonl is truncated at line")) == !whole_line);
       CHECK(recording->last_event() + 1 == static_cast<uint64_t>(std::count(cut.begin(), cut.end(), '\n') +
                                                                  (whole_line && cut.back() != '\n' ? 1 : 0)));
     }
@@ -295,7 +295,7 @@ TEST_SUITE("trace checks") {
     const auto lacking =
         open_traces({header(1, "c", "[1,2,3]") + kWrite + end, header(2, "c") + kStaleRead + end});
     CHECK(verdict_of(*lacking, "linearizable").detail == "there is no complete trace of server C");
-    CHECK(lacking->warnings().at(0) == "The recording has no events of server C.");
+    CHECK(lacking->warnings().at(0) == "The recording has no events from server C.");
   }
 }
 

@@ -82,14 +82,16 @@ TEST_CASE("workspace: the lab plays a run without a simulator, and leaves out th
 }
 
 TEST_CASE(
-    "workspace: at 1366 x 768 the inspector shows all of a server's variables, and scrolls on to the invariants") {
+    "workspace: at 1366 x 768 the inspector shows all of a server's variables, and scrolls on to the "
+    "invariants") {
   Shown shown("quorum-loss", 2, 1440);
   shown.start(1366, 768);
   shown.settle();
   shown.press("Inspect A");
   const std::vector<Field> fields = shown.app.run()->observe({}).servers.front().fields;
   REQUIRE(fields.size() >= 16);
-  for (const Field& field : fields) CHECK_MESSAGE(in_view(shown, field.name) == !field.variable.empty(), field.name);
+  for (const Field& field : fields)
+    CHECK_MESSAGE(in_view(shown, field.name) == !field.variable.empty(), field.name);
   shown.press("Implementation details");
   CHECK(in_view(shown, "Incarnation"));
   const std::string invariant = shown.app.run()->observe({}).checks.at(5).name;

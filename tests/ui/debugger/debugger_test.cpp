@@ -229,7 +229,7 @@ TEST_CASE("debugger: the inspector groups Raft's state, and follows the server t
 
   shown.to(kVoteUs);
   CHECK(shown.find("Inspect A")->state == 1);
-  shown.press("Follow the server that acts");
+  shown.press("Follow the active server");
   CHECK(shown.find("Inspect B")->state == 1);
   CHECK(shown.value("Leader only") == "none on this server");
   shown.press("Step back");

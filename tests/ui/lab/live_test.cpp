@@ -39,7 +39,7 @@ TEST_CASE("live: the playhead follows until it is moved, and the recording goes 
   Live live;
   CHECK(live.value("Event") == "1 / 1");
   CHECK(live.value("Connection") == "Live");
-  CHECK(live.find("1 of 3 servers answers") != nullptr);
+  CHECK(live.find("1 of 3 servers is responding") != nullptr);
   CHECK(live.value("Server B now") == "Silent");
   CHECK(live.find("Back to live") == nullptr);
   for (const char* control : {"Pause", "Step back", "Jump to start"}) {

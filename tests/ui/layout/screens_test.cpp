@@ -192,7 +192,8 @@ TEST_CASE("layout: every panel of the lab") {
       CHECK_MESSAGE(faults.empty(), concat(moment.scenario, " in presenter mode\n", faults));
       shown.type('q');
     }
-    for (const char* tab : {"Logs", "Registers", "Setup", "Algorithm", "History"}) CHECK(all_tabs.contains(tab));
+    for (const char* tab : {"Logs", "Registers", "Setup", "Algorithm", "History"})
+      CHECK(all_tabs.contains(tab));
   }
 }
 

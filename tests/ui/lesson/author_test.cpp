@@ -157,12 +157,12 @@ TEST_CASE("a card's diamond is dragged to another moment, and its words go along
   author.press("Jump to start");
   author.press("Capture a moment");
   CHECK(author.value("Step 2") == "A leads");
-  const std::string before = author.value("Moment of step 2"), first = author.value("Moment of step 1");
+  const std::string before = author.value("Position of step 2"), first = author.value("Position of step 1");
   author.press("Step 1");
   author.press("Remove step 1");
-  author.drag("Moment of step 1", "Timeline row for server A");  // to the left edge
+  author.drag("Position of step 1", "Timeline row for server A");  // to the left edge
   CHECK(author.value("Step 1") == "A leads");
-  CHECK(author.value("Moment of step 1") == first);
+  CHECK(author.value("Position of step 1") == first);
   CHECK(first != before);
 }
 

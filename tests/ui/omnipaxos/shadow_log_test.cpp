@@ -179,8 +179,8 @@ TEST_CASE("a spare is added from the menu, replaces a member, and fills its row 
   Shown shown(kEmptyOmniPaxos);
   run_until(shown, "A leader is elected");
   for (int entry = 0; entry < 5; ++entry) propose_at(shown, "A");
-  for (const char* label :
-       {"Manage the cluster", "Reconfigure…", "Add a spare server", "Member F", "Member E", "Propose {A,B,C,D,F}"})
+  for (const char* label : {"Manage the cluster", "Reconfigure…", "Add a spare server", "Member F",
+                            "Member E", "Propose {A,B,C,D,F}"})
     shown.press(label);
   for (int event = 0; event < 200 && !contains_text(shown.beginning("F's log"), "fetched from"); ++event) {
     shown.app.run()->step(StepUnit::change);

@@ -34,7 +34,7 @@ TEST_CASE("recording: the lab shows a trace with its findings, and without the s
   for (const char* absent :
        {"Inject fault", "Propose", "Next", "Model checker", "Script", "Futures", "Key-value"})
     CHECK_MESSAGE(shown.find(absent) == nullptr, absent);
-  CHECK(shown.beginning("run.jsonl is truncated in line 8") != "nothing");
+  CHECK(shown.beginning("run.jsonl is truncated at line 8") != "nothing");
   shown.press("Dismiss the notice");
   CHECK(shown.find("Servers A and B were both leader in term 7.") != nullptr);
   shown.press("Event 4: B becomes leader in term 7");

@@ -24,7 +24,7 @@ TEST_CASE("setup panel: typed logs grow the cluster, are checked, run, and can b
   lab.fill("Initial logs as terms", "A 1 3");
   press_key(lab, ImGuiKey_Enter);
   type_text(lab, "E 2 3");
-  CHECK(lab.value("Check of the initial logs").starts_with("Line 2: impossible. Log Matching"));
+  CHECK(lab.value("Initial log check").starts_with("Line 2: impossible. Log Matching"));
   CHECK(lab.value("Servers") == "5");
   lab.press("Apply and rerun");
   CHECK(lab.app.run()->log_text(5) == "|23");

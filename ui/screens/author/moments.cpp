@@ -89,7 +89,7 @@ void draw_moments(Context& context, const CardRow& cards, const Rect& timeline, 
     const Rect spot{{x - px(9), top + px(4)}, {x + px(9), y + px(8)}};
     if (hovered(spot)) tooltip("Drag to move this step to another moment");
     if (pressed(spot)) dragged = i;
-    if (hot_area(context, concat("moment ", card.event), spot, concat("Moment of step ", i + 1), time_label(times[card.event])))
+    if (hot_area(context, concat("moment ", card.event), spot, concat("Position of step ", i + 1), time_label(times[card.event])))
       ask(context, Command::Kind::seek_event, card.event);
   }
   if (!dragged) return;

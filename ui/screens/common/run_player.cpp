@@ -16,10 +16,12 @@ bool awaits_first_election(const Run& run, const Observation& seen) {
   constexpr TimeUs kMaxTimeouts = 5;
   const auto leads = [](const ServerView& server) { return server.role == Role::leader; };
   const auto has_election_timer = [](const ServerView& server) {
-    return std::any_of(server.timers.begin(), server.timers.end(), [](const TimerView& timer) { return timer.id == "election"; });
+    return std::any_of(server.timers.begin(), server.timers.end(),
+                       [](const TimerView& timer) { return timer.id == "election"; });
   };
-  return run.scenario().steps.empty() && run.now_us() < kMaxTimeouts * run.scenario().world.election_timeout_us &&
-         seen.messages.empty() && std::none_of(seen.servers.begin(), seen.servers.end(), leads) &&
+  return run.scenario().steps.empty() &&
+         run.now_us() < kMaxTimeouts * run.scenario().world.election_timeout_us && seen.messages.empty() &&
+         std::none_of(seen.servers.begin(), seen.servers.end(), leads) &&
          std::any_of(seen.servers.begin(), seen.servers.end(), has_election_timer);
 }
 
@@ -47,7 +49,8 @@ bool RunPlayer::advance(double now_s) {
   // While waiting, one election timeout passes in a second.
   const float speed = playback_.speed;
   if (const Run* run = simulator(); run != nullptr && awaits_first_election(*run, observation_))
-    playback_.speed = std::max(speed, static_cast<float>(run->scenario().world.election_timeout_us) / kPlayedPerSecondUs);
+    playback_.speed =
+        std::max(speed, static_cast<float>(run->scenario().world.election_timeout_us) / kPlayedPerSecondUs);
   stale_ |= playback_.advance(source(), now_s);
   playback_.speed = speed;
   return moving;

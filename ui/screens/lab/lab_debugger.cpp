@@ -29,7 +29,7 @@ std::string skipped_actions_notice(const std::vector<SkippedAction>& skipped) {
   const SkippedAction& first = skipped.front();
   return concat(skipped.size() == 1
                     ? "One of your actions does not apply on this branch: "
-                    : concat(skipped.size(), " of your actions do not apply on this branch, first: "),
+                    : concat(skipped.size(), " of your actions do not apply on this branch. The first is: "),
                 describe_action(first.action), " at ", time_label(first.time_us), " (", first.reason, ").");
 }
 

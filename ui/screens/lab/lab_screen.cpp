@@ -45,7 +45,8 @@ std::string step_announcement(const std::vector<LessonStep>& steps, size_t step)
 
 /// Gives the inspector's space to its neighbours. In a comparison it could show only the left run.
 Layout without_inspector(Layout layout) {
-  if (layout.inspector.width() > 0 || layout.inspector_rail.width() > 0) layout.stage.max.x = layout.logs.max.x = layout.view.max.x;
+  if (layout.inspector.width() > 0 || layout.inspector_rail.width() > 0)
+    layout.stage.max.x = layout.logs.max.x = layout.view.max.x;
   layout.inspector = layout.inspector_rail = layout.drawer = {};
   layout.boundaries[static_cast<size_t>(Part::side)] = {};
   return layout;
@@ -210,7 +211,8 @@ bool LabScreen::draw() {
     workspace_.draw(context, layout, player_.cluster_observation(), player_.playback().speed, run_menu_);
   } else if (layout.logs.width() > 0 && workspace_.open_panel(frame, !layout.narrow).draw == draw_metrics) {
     Layout rest = layout.phone ? layout : without_inspector(layout);
-    if (const Rect stage = std::exchange(rest.stage, {}); stage.width() > 0) comparison_.draw_one_side(context, stage);
+    if (const Rect stage = std::exchange(rest.stage, {}); stage.width() > 0)
+      comparison_.draw_one_side(context, stage);
     workspace_.draw(context, rest, player_.cluster_observation(), player_.playback().speed, run_menu_);
   } else {
     comparison_.draw(context, body, player_.playback().speed, run_menu_);
@@ -276,8 +278,11 @@ void LabScreen::announce_event() {
 void LabScreen::announce_end() {
   const bool at_end = at_open_end(player_);
   if (std::exchange(announced_end_, at_end) || !at_end) return;
-  add_notice(concat("The run has reached its duration of ", player_.end_us() / 1000 % 1000 == 0 ? concat(player_.end_us() / 1'000'000, " s") : time_label(player_.end_us()),
-                    player_.end_us() < kMaxScenarioDurationUs ? ". Press Play to extend it." : ", which is the limit."));
+  add_notice(concat(
+      "The run has reached its set length of ",
+      player_.end_us() / 1000 % 1000 == 0 ? concat(player_.end_us() / 1'000'000, " s")
+                                          : time_label(player_.end_us()),
+      player_.end_us() < kMaxScenarioDurationUs ? ". Press Play to extend it." : ", which is the limit."));
 }
 
 void LabScreen::update_menus(const Layout& layout) {
@@ -336,7 +341,8 @@ void LabScreen::apply(const Command& command) {
   const bool undoes_replacement =
       command.kind == Command::Kind::undo && run != nullptr && runs_.previous().undo_restores(*run);
   if (undoes_replacement) return apply_to_simulation({.kind = Command::Kind::restore_run}, *run);
-  if (command.kind == Command::Kind::play && at_open_end(player_) && player_.end_us() < kMaxScenarioDurationUs)
+  if (command.kind == Command::Kind::play && at_open_end(player_) &&
+      player_.end_us() < kMaxScenarioDurationUs)
     return apply_to_simulation({.kind = Command::Kind::extend_run}, *run);
   if (!player_.apply(command, shell_) && run != nullptr) apply_to_simulation(command, *run);
 }
@@ -417,7 +423,8 @@ void LabScreen::apply_to_simulation(const Command& command, Run& run) {
       return show_warnings();
     }
     case Kind::extend_run:
-      if (const auto extended = runs_.extend(); !extended) return shell_.notice.show_error(extended.error().text);
+      if (const auto extended = runs_.extend(); !extended)
+        return shell_.notice.show_error(extended.error().text);
       start(runs_.source());
       return player_.play(true);
     case Kind::set_protocol:

@@ -90,7 +90,8 @@ class LabScreen final : public AppScreen {
   MarkedMoment marked_;
   Predictions predictions_;
   RunMenu run_menu_;
-  LabDebugger debugger_{shell_, runs_, player_, workspace_, run_menu_.pauses, [this] { start(runs_.source()); }};
+  LabDebugger debugger_{
+      shell_, runs_, player_, workspace_, run_menu_.pauses, [this] { start(runs_.source()); }};
   LogIndex first_log_index_ = 0;  ///< The first entry that the user scrolled to; 0 follows the end.
   TimeUs followed_us_ = -1;       ///< The playhead's position when the timeline last followed it.
   bool announced_end_ = false;

@@ -41,7 +41,8 @@ Layout Workspace::layout(const Rect& view, const Frame& frame, bool drawer_open)
     return lay_out_presenter(view.width(), view.height(), !frame.lesson.empty(), presenter_panel);
   const Panel &lower = open_panel(frame, true), *side = open_side_panel(frame);
   auto shown_folds = folds;
-  if (side != nullptr && side->folds_timeline && folds.timeline == Fold::automatic) shown_folds.timeline = Fold::collapsed;
+  if (side != nullptr && side->folds_timeline && folds.timeline == Fold::automatic)
+    shown_folds.timeline = Fold::collapsed;
   const Arrangement arrangement{.drawer_open = drawer_open,
                                 .below_log = lower.below_log,
                                 .page = phone.page,

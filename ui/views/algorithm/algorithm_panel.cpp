@@ -164,7 +164,7 @@ float draw_disabled_elsewhere(Context& context, const Rect& area, float top, con
   const Rect card{{area.min.x + px(8), top}, {area.max.x - px(8), prompt_bottom + link_height + px(4)}};
   draw_disabled_background(card);
   draw_search_prompt(context, prompt, {{left, top + px(8)}, {right, prompt_bottom}});
-  const std::string label = concat("Show the line of ", rules.front());
+  const std::string label = concat("Show the line for ", rules.front());
   const float width = text({left, prompt_bottom + link_height / 2}, Font::regular, 13, ink.accent, label);
   if (hot_area(context, "show disabled", {{left, prompt_bottom}, {left + width, prompt_bottom + link_height}},
                label, ""))

@@ -44,8 +44,8 @@ std::string verdict_of(const Diagnosis& diagnosis, const Run& run) {
     verdict =
         concat("**", capital(diagnosis.invariant), " is violated** at event ", diagnosis.last_event, ".");
   else if (!diagnosis.missed_expectation.empty())
-    verdict = concat("**No invariant is violated, but liveness suffers:** “", diagnosis.missed_expectation,
-                     "” does not hold.");
+    verdict = concat("**No invariant is violated, but a liveness check fails:** “",
+                     diagnosis.missed_expectation, "” does not hold.");
   else
     return "**With the current rules, nothing goes wrong in this run.** The steps describe the run without "
            "them.";

@@ -30,7 +30,8 @@ struct ClusterMemory {
   double glide_start_s = -10;
   StageLayout shown;  ///< The layout while it glides or is zoomed.
   std::vector<LinkPair> pairs;
-  std::vector<LinkPair> drawn_pairs;  ///< Those that have a line of their own: with regions, only the pairs within one.
+  std::vector<LinkPair>
+      drawn_pairs;  ///< Those that have a line of their own: with regions, only the pairs within one.
   std::vector<Capsule> capsules;
   uint64_t event = 0;
   std::array<Epoch, kMaxServers + 1> epochs;
@@ -144,8 +145,8 @@ class ClusterPainter {
     const bool on_server = react_to_nodes(context_, layout_);
     const bool on_message = react_to_messages(context_, memory_.capsules, on_server);
     const bool outside = !visible.contains(ImGui::GetIO().MousePos);
-    react_to_links(context_, layout_, memory_.drawn_pairs, memory_.capsules, on_server || on_message || outside,
-                   true);
+    react_to_links(context_, layout_, memory_.drawn_pairs, memory_.capsules,
+                   on_server || on_message || outside, true);
     react_to_regions(context_, regions_, on_server || on_message || outside);
     if (!context_.frame.read_only) react_to_gestures(context_, field_, layout_, memory_.pairs);
     react_to_zoom(context_, field_, layout_);

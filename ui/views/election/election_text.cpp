@@ -91,7 +91,7 @@ std::string election_explanation(const ServerView& server) {
   const ElectionView& election = *server.election;
   if (election.round == 0)
     return concat(name,
-                  " has asked its peers for heartbeats. Each reply carries the sender's own ballot and "
+                  " has sent heartbeat requests to its peers. Each reply carries the sender's own ballot and "
                   "whether the sender is "
                   "quorum-connected. It elects a leader when the round ends.");
   ServerSet heard = 0;

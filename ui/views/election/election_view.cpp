@@ -8,8 +8,8 @@
 #include "base/text.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/following/server_following.h"
 #include "ui/views/election/election_text.h"
+#include "ui/views/following/server_following.h"
 #include "view/lookup.h"
 
 namespace paxoscope::ui {

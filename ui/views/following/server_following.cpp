@@ -66,9 +66,8 @@ void draw_follow_checkbox(Context& context, ImVec2 right_middle) {
   const Rect area{{right_middle.x - follow_checkbox_width(), right_middle.y - half},
                   {right_middle.x, right_middle.y + half}};
   ServerFollowing& following = server_following(context.memory);
-  if (hovered(area)) tooltip("Show the server that acts in each event");
-  if (!checkbox(context, "follow server", area, "Follow", following.on, "Follow the server that acts"))
-    return;
+  if (hovered(area)) tooltip("Show the server that handles each event");
+  if (!checkbox(context, "follow server", area, "Follow", following.on, "Follow the active server")) return;
   following.on = !following.on;
   following.event = UINT64_MAX;
 }

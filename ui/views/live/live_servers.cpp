@@ -23,16 +23,18 @@ std::string live_headline(const LiveView& live) {
   const auto answering = static_cast<size_t>(
       std::count_if(live.servers.begin(), live.servers.end(), [](const auto& one) { return one.answers(); }));
   if (live.servers.empty()) return "Connecting";
-  if (live.servers.size() == 1) return answering == 1 ? "The server answers" : "No server answers";
-  if (answering == live.servers.size()) return concat("All ", answering, " servers answer");
-  return concat(answering, " of ", live.servers.size(), " servers ", answering == 1 ? "answers" : "answer");
+  if (live.servers.size() == 1)
+    return answering == 1 ? "The server is responding" : "No server is responding";
+  if (answering == live.servers.size()) return concat("All ", answering, " servers are responding");
+  return concat(answering, " of ", live.servers.size(), " servers ", answering == 1 ? "is" : "are",
+                " responding");
 }
 
 /// Explains why nothing is being recorded; empty while live.
 std::string live_advice(const LiveView& live) {
   switch (live.state) {
     case LiveState::reconnecting:
-      return concat(live.problem, " The page keeps trying, and the recording stays.");
+      return concat(live.problem, " The page will keep retrying; the recording is kept.");
     case LiveState::detached:
       return "The recording is stopped. Press Attach to continue it.";
     case LiveState::ended:

@@ -197,7 +197,7 @@ void draw_event_matches(Context& context, RecordingColumn& column, RecordingPane
 void draw_recording_summary(const Recording& recording, RecordingColumn& column) {
   column.sentence(recording.scenario().summary, ink.text2);
   for (const std::string& warning : recording.warnings()) column.sentence(warning, ink.danger);
-  column.heading("Checks of the whole recording");
+  column.heading("Checks on the whole recording");
   for (const bool violated : {true, false})
     for (const TraceVerdict& verdict : recording.verdicts()) {
       if (violated != (verdict.outcome == TraceVerdict::Outcome::violated)) continue;

@@ -265,7 +265,7 @@ class SetupSections {
     fields_.columns(2);
     draft_.shown_server = std::min(draft_.shown_server, world_.servers.size() - 1);
     if (const auto chosen =
-            fields_.select("Settings of server", server_names(world_.servers), draft_.shown_server))
+            fields_.select("Settings for server", server_names(world_.servers), draft_.shown_server))
       draft_.shown_server = *chosen;
     const ServerId id = world_.servers[draft_.shown_server];
     const std::string owner = server_label(id) + "'s ";

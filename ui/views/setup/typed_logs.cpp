@@ -128,7 +128,7 @@ void TypedLogs::draw_verdict(Context& context, Fields& fields) const {
   else
     quorum_mark(canvas(), mark, 7, status_ == Status::possible);
   paragraph(&canvas(), {row.min.x + indent, row.min.y}, width, 12, 18, ink.body, message);
-  context.semantics.add("setup verdict", SemanticRole::text, "Check of the initial logs", message_, row);
+  context.semantics.add("setup verdict", SemanticRole::text, "Initial log check", message_, row);
 }
 
 }  // namespace paxoscope::ui

@@ -112,8 +112,8 @@ void draw_shadow_log(Context& context, const Rect& area) {
   ShadowStyle style;
   float letters = 0;
   if (area.width() < px(kOneServerBelow)) {
-    style.only_server = server_of(seen, chosen_server(context)) != nullptr ? chosen_server(context)
-                                                                             : seen.servers.front().id;
+    style.only_server =
+        server_of(seen, chosen_server(context)) != nullptr ? chosen_server(context) : seen.servers.front().id;
     const size_t lines = (seen.servers.size() - 1) / letters_per_row(area.width()) + 1;
     letters = px(kLetterRow) * static_cast<float>(lines);
   }
