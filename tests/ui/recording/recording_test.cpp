@@ -41,6 +41,7 @@ TEST_CASE("recording: the lab shows a trace with its findings, and without the s
   CHECK(recording.event() == 4);
   CHECK(shown.value("Invariants") == "0 of 1 hold");
   CHECK(shown.find("Last reported") != nullptr);
+  CHECK(shown.find("Volatile") == nullptr);
 
   reference_test::click_item(shown, "Search the events");
   reference_test::type_text(shown, "appendentries");

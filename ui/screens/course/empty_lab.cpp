@@ -39,14 +39,18 @@ void EmptyLabCard::draw(Context& context, const Rect& card, const Scroll& scroll
   rounded_rect(canvas(), card, px(8), ink.bg1, ink.line, px(1));
   const float left = card.min.x + px(16), right = card.max.x - px(16), middle = card.min.y + px(26);
   const float title = text({left, middle}, Font::semibold, 16, ink.text, "Empty lab");
-  text({left + title + px(12), middle}, Font::regular, 13, ink.text2, phone() ? "Start without a script" : "Start without a script and inject your own faults",
-       right - left - title - px(12));
+  const Rect open_file{{right - px(132), middle - chip_height() / 2}, {right, middle + chip_height() / 2}};
+  if (!phone())
+    text({left + title + px(12), middle}, Font::regular, 13, ink.text2,
+         card.width() < px(640) ? "Start without a script" : "Start without a script and inject your own faults");
   // What is scrolled out of sight cannot be pressed.
   const auto press = [&](std::string_view key, const Rect& rect, ButtonStyle style, std::string_view label, std::string_view word,
                          const char* shape = nullptr, bool enabled = true, bool selected = false) {
     const Rect seen = scroll.clipped(rect);
     return seen.height() > 0 && button(context, key, seen, style, label, word, shape, enabled, selected);
   };
+  if (press("open file", open_file, ButtonStyle::outline, "Open a scenario, trace or history file", "Open a file\u2026"))
+    ask(context, Command::Kind::choose_files);
   float y = lay_out_chips(left, right, card.min.y + px(kHead), [&](const std::string& id, const Rect& chip) {
     const std::string name = protocol_name(id);
     if (press("empty " + id, chip, ButtonStyle::outline, "Empty lab with " + name, name, nullptr, true, id == protocol_)) protocol_ = id;

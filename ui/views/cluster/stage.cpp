@@ -4,6 +4,8 @@
 #include <cmath>
 
 #include "base/text.h"
+#include "scenarios/recording/recording.h"
+#include "scenarios/trace/text_pool.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/cluster/cluster_view.h"
@@ -75,9 +77,19 @@ void draw_phone_title(Context& context, const Rect& area, std::string_view title
   open_faults(context, fault, "");
 }
 
+/// While a live cluster only exchanges heartbeats, the headline keeps its latest milestone.
+std::string stage_headline(const Frame& frame) {
+  const EventView& event = frame.observation.event;
+  const std::vector<MarkRecord>& marks = frame.timeline.marks;
+  if (frame.live != nullptr && frame.recording != nullptr && frame.playing && event.heartbeat && !marks.empty() &&
+      marks.back().event <= event.number)
+    return traces::without_markup("Latest: " + frame.recording->title(marks.back().event));
+  return event.title.empty() ? "Initial state" : event.title;
+}
+
 void draw_title(Context& context, const Rect& area, bool has_legend) {
   const EventView& event = context.frame.observation.event;
-  const std::string_view title = event.title.empty() ? std::string_view("Initial state") : event.title;
+  const std::string title = stage_headline(context.frame);
   if (phone()) return draw_phone_title(context, area, title);
   const float width = px(120), x = area.min.x + px(16);
   const Rect fault{{area.max.x - px(16) - width, area.min.y + px(8)},

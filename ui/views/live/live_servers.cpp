@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <utility>
 
 #include "base/text.h"
 #include "ui/kit/scroll.h"
@@ -104,6 +105,36 @@ float draw_violation_card(Context& context, const Scroll& scroll, ImVec2 at, flo
   return card.height();
 }
 
+/// Draws a link to each of the latest elections, which soon scroll off the timeline, and announces a new one.
+/// Returns the height used.
+float draw_election_links(Context& context, const Scroll& scroll, ImVec2 at, float width) {
+  constexpr size_t kMaxElectionLinks = 3;
+  const std::vector<LeaderSpan>& leaders = context.frame.timeline.leaders;
+  auto& announced =
+      context.memory.of<size_t>("live elections");  // The number of spans at the last announcement.
+  const float row = px(phone() ? 48 : 36);
+  float y = at.y + px(32);
+  size_t links = 0;
+  for (size_t count = leaders.size(); count > 0 && links < kMaxElectionLinks; --count) {
+    const LeaderSpan& span = leaders[count - 1];
+    if (!span.has_followers) continue;
+    const std::string news = concat(server_label(span.server), " leads ",
+                                    context.frame.observation.words.epoch, " ", epoch_label(span.epoch));
+    if (links++ == 0) {
+      text({at.x + px(8), at.y + px(16)}, Font::semibold, 14, ink.text, "Latest elections");
+      if (const size_t before = std::exchange(announced, count); before != 0 && before != count)
+        context.semantics.say("Server " + news);
+    }
+    const Rect rect{{at.x, y}, {at.x + width, y + row - px(4)}};
+    const std::string label = concat(news, ", ", time_label(span.from_us));
+    if (inside(rect, scroll.area()) && button(context, concat("live election ", count), rect,
+                                              ButtonStyle::outline, label, label, icon::reply))
+      ask_time(context, span.from_us);
+    y += row;
+  }
+  return links == 0 ? 0 : y - at.y;
+}
+
 }  // namespace
 
 void draw_live_servers(Context& context, const Rect& whole) {
@@ -134,6 +165,7 @@ void draw_live_servers(Context& context, const Rect& whole) {
       y += px(kServerCardHeight + kServerCardGap);
     }
   }
+  y += draw_election_links(context, scroll, {left, y}, width);
   scroll.end(y - scroll.top());
 }
 

@@ -289,6 +289,10 @@ class LogPainter {
     for (size_t i = 0; i < grid_.servers.size(); ++i) {
       const Rect row = grid_.row(i);
       const LogIndex decided = std::min(grid_.servers[i]->decided_index, grid_.last());
+      if (decided != 0 && decided + 1 < grid_.first) {  // It lies inside the folded cell.
+        last_x = -1;
+        continue;
+      }
       const float x = decided >= grid_.first ? grid_.cell(i, decided).max.x + half_gap()
                       : decided == 0         ? grid_.cells_left - half_gap()
                                              : grid_.column_x(grid_.first) - half_gap();

@@ -59,6 +59,7 @@ class StateGroups {
         y_(area.min.y) {}
 
   float draw() {
+    if (context_.frame.recording != nullptr) return draw_reported();
     for (const StateGroup group : {StateGroup::persistent, StateGroup::transient, StateGroup::leader_only})
       draw_group(group);
     if (extra_fields_ > 0) draw_more_button();
@@ -71,6 +72,13 @@ class StateGroups {
   Rect next_row(float css_height) {
     const float top = std::exchange(y_, y_ + px(css_height));
     return {{area_.min.x + px(8), top}, {area_.max.x - px(8), y_ - px(2)}};
+  }
+
+  /// A trace does not say which values are persistent, so they are listed without groups.
+  float draw_reported() {
+    y_ += px(6);
+    for (const StateRow& row : rows_of(server_, StateGroup::transient)) draw_variable(row);
+    return y_ + px(6);
   }
 
   void draw_group(StateGroup group) {
