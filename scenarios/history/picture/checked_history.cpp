@@ -79,18 +79,17 @@ std::string CheckedHistory::explanation() const {
   }
   const RecordedOperation& failing = history.records[result.failing_operation];
   const size_t size = conflict.operations.size();
-  return concat(
-      "No valid order exists from ",
-      shares_line(failing) ? concat("event ", result.failing_event) : concat("line ", failing.returned_line),
-      " on", result.prefix_is_shortest ? "" : " (possibly earlier)", ". The ",
-      size == 1 ? "marked operation" : concat(size, " marked operations"), " cannot be ordered",
-      conflict.earlier_operations == 0
-          ? ""
-          : concat(" after the key's first ", counted(conflict.earlier_operations, "operation")),
-      !conflict.minimal ? "; the search reached its limit, so fewer may suffice"
-      : size > 1        ? ", and all of them are needed for the violation"
-                        : "",
-      ".");
+  return concat("No valid order exists from event ", result.failing_event,
+                shares_line(failing) ? "" : concat(" (line ", failing.returned_line, " of the file)"), " on",
+                result.prefix_is_shortest ? "" : " (possibly earlier)", ". The ",
+                size == 1 ? "marked operation" : concat(size, " marked operations"), " cannot be ordered",
+                conflict.earlier_operations == 0
+                    ? ""
+                    : concat(", given the key's ", counted(conflict.earlier_operations, "earlier operation")),
+                !conflict.minimal ? "; the search reached its limit, so fewer may suffice"
+                : size > 1        ? concat(", and all ", size, " are needed for the violation")
+                                  : "",
+                ".");
 }
 
 bool CheckedHistory::in_conflict(uint32_t operation) const {

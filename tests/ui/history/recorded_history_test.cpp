@@ -18,6 +18,8 @@ TEST_CASE("recorded history: a violation opens at its conflict, at every size") 
     Shown shown(App::Fixed(), width, height);
     open(shown, test::kInversionHistory);
     CHECK(shown.value("Not linearizable") == "history.log");
+    CHECK(shown.value("Finding") ==
+          "Process 2 read 1 after process 1 had already read 2. No valid order explains that result.");
     CHECK(shown.count("Show process") == 3);
     CHECK(shown.value("process 2: read 1, lines 10 to 12") == "cannot be ordered");
     CHECK(shown.value("process 3: read 2, lines 11 to 15") == "");
@@ -27,6 +29,19 @@ TEST_CASE("recorded history: a violation opens at its conflict, at every size") 
     CHECK(shown.value("Valid order") == "drawn");
     CHECK(layout_faults_of(shown) == "");
   }
+}
+
+TEST_CASE("recorded history: a read is called stale only if its value was overwritten") {
+  Shown shown{App::Fixed()};
+  const std::string writes = "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :write 2\n1 :ok :write 2\n";
+  open(shown, writes + "2 :invoke :read nil\n2 :ok :read 1\n");
+  CHECK(shown.value("Finding") ==
+        "Stale read: process 2 read 1, but process 1 had overwritten it with 2 before the read began.");
+  CHECK(shown.value("Explanation").find("from event 6 (line 6 of the file) on") != std::string::npos);
+  open(shown, writes + "2 :invoke :read nil\n2 :ok :read 3\n");
+  CHECK(shown.value("Finding").starts_with("Process 2 read 3"));
+  open(shown, writes);
+  CHECK(shown.find("Finding") == nullptr);
 }
 
 TEST_CASE("recorded history: zoom, keys and the jump to the conflict") {

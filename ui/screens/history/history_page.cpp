@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "scenarios/history/picture/history_html.h"
 #include "ui/kit/widgets.h"
+#include "ui/screens/history/history_finding.h"
 #include "ui/views/history/history_view.h"
 #include "ui/views/legend/legend.h"
 
@@ -56,9 +57,29 @@ LegendItem bar_legend(const char* meaning, OperationEnd end, bool violates) {
           }};
 }
 
+/// Wraps `words` at spaces, and returns the y at which they end. Unlike paragraph(), it interprets no marks.
+float draw_finding(ImVec2 corner, float width, std::string_view words) {
+  constexpr float kSize = 14, kLineHeight = 20;
+  float y = corner.y;
+  while (!words.empty()) {
+    size_t end = std::min(words.find(' '), words.size());
+    while (end < words.size()) {
+      const size_t next = std::min(words.find(' ', end + 1), words.size());
+      if (text_width(Font::semibold, kSize, words.substr(0, next)) > width) break;
+      end = next;
+    }
+    text({corner.x, y + px(kLineHeight / 2)}, Font::semibold, kSize, ink.text,
+         shortened(Font::semibold, kSize, words.substr(0, end), width));
+    words.remove_prefix(std::min(end + 1, words.size()));
+    y += px(kLineHeight);
+  }
+  return y;
+}
+
 }  // namespace
 
-HistoryPage::HistoryPage(std::unique_ptr<HistoryFile> file) : file_(std::move(file)) {
+HistoryPage::HistoryPage(std::unique_ptr<HistoryFile> file)
+    : file_(std::move(file)), finding_(history_finding(file_->checked)) {
   if (file_->checked.result.verdict == Linearizable::no)
     jump_to_conflict();
   else
@@ -119,7 +140,13 @@ float HistoryPage::draw_verdict(Context& context, const Rect& free) const {
   std::string words = concat("Model: ", checked.summary(), ". ", checked.explanation());
   if (file_->settings.reading.independent)
     words += " Each collection is treated as a single value, which is wrong for a set or a list.";
-  const ImVec2 corner{free.min.x, middle + px(16)};
+  ImVec2 corner{free.min.x, middle + px(16)};
+  if (!finding_.empty()) {
+    const float end = draw_finding(corner, free.width(), finding_);
+    context.semantics.add("history finding", SemanticRole::text, "Finding", finding_,
+                          Rect{corner, {free.max.x, end}});
+    corner.y = end + px(2);
+  }
   const float bottom = corner.y + paragraph(&canvas(), corner, free.width(), 13, 19, ink.text2, words);
   context.semantics.add("history explanation", SemanticRole::text, "Explanation", words,
                         Rect{corner, {free.max.x, bottom}});
@@ -232,8 +259,11 @@ float HistoryPage::draw_footer(Context& context, const Rect& free) const {
   hairline(canvas(), row.min, {row.max.x, row.min.y}, ink.line);
   const ImVec2 start{row.min.x, row.middle().y + px(2)};
   if (const std::optional<uint32_t> operation = view_->inspected()) {
-    const auto characters = static_cast<size_t>(row.width() / text_width(Font::mono, 12, "0"));
-    text(start, Font::mono, 12, ink.text,
+    const char* caption = operation == view_->selected() ? "Selected:" : "Details:";
+    const float indent = text(start, Font::regular, 12, ink.text2, caption) + px(8);
+    const auto characters =
+        static_cast<size_t>(std::max(row.width() - indent, 0.0f) / text_width(Font::mono, 12, "0"));
+    text({start.x + indent, start.y}, Font::mono, 12, ink.text,
          histories::abbreviated(file_->checked.description(*operation), characters));
   } else {
     text(start, Font::regular, 12, ink.text2, "Select an operation for its details. Drag to pan.");

@@ -3,6 +3,7 @@
 
 #include <memory>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "ui/screens/history/history_file.h"
@@ -34,6 +35,7 @@ class HistoryPage {
   [[nodiscard]] std::optional<HistorySettings> draw_check_controls(ButtonFlow& flow) const;
 
   std::unique_ptr<HistoryFile> file_;
+  std::string finding_;                      ///< Empty unless the history is not linearizable.
   std::optional<RecordedHistoryView> view_;  ///< Always set; it is replaced when the key changes.
   Scroll conflict_scroll_;
 };
