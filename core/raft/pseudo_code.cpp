@@ -55,7 +55,7 @@ answer even if I am only a learner           @ vote.learner R10.vote "would have
 if votedFor not in {null, candidateId}       @ vote.once R1.once "would have refused"
     or this term has a leader:
   refuse and return                          @ then
-# Is the candidate's log at least as up-to-date?
+# Election restriction: is its log up-to-date?
 if lastLogTerm < log.last.term:              @ vote.log-term R2.uptodate "would have refused"
   refuse and return                          @ then
 if lastLogTerm = log.last.term and           @ vote.log-index R2.uptodate "would have refused"

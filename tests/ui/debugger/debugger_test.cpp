@@ -103,6 +103,7 @@ TEST_CASE("debugger: a checkbox disables its rule on a new branch, and Undo enab
   CHECK(shown.count("Disabled: would have refused here") == 1);
   CHECK(shown.count("Disabled: no effect in this step") == 1);
   CHECK(shown.count("Find counterexample") == 1);
+  CHECK(shown.value("Name of the disabled rule") == "Election restriction (R2.uptodate)");
   CHECK(line_state(shown, "vote.grant").starts_with("executed"));
 
   shown.press("Undo the last action");
@@ -136,6 +137,8 @@ TEST_CASE("debugger: a search can be cancelled, and its result leads to the guil
   shown.press("Find counterexample");
   CHECK(shown.find("Script")->state == 1);
   CHECK(shown.value("Counterexample").starts_with("Leader Completeness is violated"));
+  CHECK(shown.value("Leader Completeness is violated") != "nothing");
+  CHECK(shown.count("violation ") == 0);
   CHECK(shown.count("Step ") > 2);
   CHECK(shown.app.run()->event() == 0);
   CHECK(faults_of(shown) == "");
@@ -190,6 +193,9 @@ TEST_CASE("debugger: Play stops at a breakpoint, says why, and traps once") {
   CHECK(shown.value("Notice") ==
         "Breakpoint at event " + std::to_string(shown.app.run()->event()) + ". " + reason);
   CHECK(traps == std::vector<std::string>{shown.value("Notice")});
+  const SemanticItem *notice = shown.find("Notice"), *fault = shown.find("Inject fault");
+  REQUIRE((notice != nullptr && fault != nullptr));
+  CHECK(notice->y > fault->y + fault->height);
 }
 
 TEST_CASE("debugger: a breakpoint on an invariant is met by that invariant alone") {

@@ -121,6 +121,17 @@ float draw_algorithm_header(Context& context, AlgorithmMemory& kept, const Rect&
   return bottom + px(6);
 }
 
+/// Says what the listing's two kinds of control do. Returns the y at which the hint ends.
+float draw_listing_hint(Context& context, const Rect& area, float top) {
+  const std::string hint =
+      concat(phone() ? "Tap" : "Click", " a line number for a breakpoint. Checkboxes toggle rules.");
+  const ImVec2 corner{area.min.x + px(16), top};
+  const float width = area.width() - px(28);
+  const float bottom = top + paragraph(&canvas(), corner, width, 12, 18, ink.text2, hint);
+  context.semantics.add("listing hint", SemanticRole::text, "Hint", hint, corner, {corner.x + width, bottom});
+  return bottom + px(4);
+}
+
 /// Draws a link to each other handler that ran in this event. Returns the y at which they end.
 float draw_other_handlers(Context& context, AlgorithmMemory& kept, const Rect& area, float top) {
   const Run& run = *context.frame.run;
@@ -194,7 +205,8 @@ void draw_algorithm(Context& context, const Rect& area) {
   if (kept.handler >= handlers.size()) kept.handler = 0;
   follow_run_and_requests(context.frame, kept);
 
-  const Rect list{{area.min.x, draw_algorithm_header(context, kept, area)}, area.max};
+  const float header_bottom = draw_algorithm_header(context, kept, area);
+  const Rect list{{area.min.x, draw_listing_hint(context, area, header_bottom)}, area.max};
   // Under the cluster the panel can be far wider than its code, and values belong near their lines.
   const Rect column{list.min, {std::min(list.max.x, list.min.x + px(640)), list.max.y}};
   const Within within(context, list);

@@ -50,6 +50,18 @@ std::string on_one_line(std::string_view values) {
   return joined;
 }
 
+/// Returns the name with which the statement of a line's rule begins, as in "Election restriction: a
+/// server…", followed by the switch. Returns only the switch if the rule has no name.
+std::string switch_title(const Run& run, const CodeLine& line) {
+  constexpr size_t kMaxRuleNameBytes = 24;
+  for (const RuleInfo& rule : find_protocol(run.options().protocol)->info().rules) {
+    const std::string_view statement = rule.text;
+    if (const size_t colon = statement.find(": "); line.rule == rule.id && colon <= kMaxRuleNameBytes)
+      return concat(statement.substr(0, colon), " (", line.switch_id, ")");
+  }
+  return line.switch_id;
+}
+
 /// A statement and what the current event did with it.
 struct Statement {
   std::span<const CodeLine> rows;  ///< Its first line and the continuation lines.
@@ -203,7 +215,8 @@ class Listing {
                         first.execution != nullptr ? on_one_line(first.execution->values) : "", mattered};
     prompt.has_button = &first.line() == line_with_button(first.line().switch_id);
     const float prompt_left = phone() ? left_ + px(16) : code_left_, prompt_right = right_ - px(8);
-    float code_bottom = top + px(4);
+    const float code_top = top + px(4) + (prompt.has_button ? px(kCodeRow) : 0);
+    float code_bottom = code_top;
     for (const Statement& statement : block) code_bottom += height_of(statement);
     const Rect prompt_area{
         {prompt_left, code_bottom + px(4)},
@@ -211,7 +224,14 @@ class Listing {
          code_bottom + px(4) + search_prompt_height(context_.frame, prompt, prompt_right - prompt_left)}};
     const Rect box{{left_, top + px(2)}, {right_, prompt_area.max.y + px(8)}};
     draw_disabled_background(box);
-    float y = top + px(4);
+    if (prompt.has_button) {
+      const std::string title = switch_title(run_, first.line());
+      const Rect row{{prompt_left, top + px(4)}, {prompt_right, code_top}};
+      elided_text({row.min.x, row.middle().y}, Font::semibold, 12, ink.text, title, row.width());
+      context_.semantics.add("switch title " + first.line().id, SemanticRole::text,
+                             "Name of the disabled rule", title, row);
+    }
+    float y = code_top;
     for (const Statement& statement : block) y = draw_statement(statement, y);
     draw_search_prompt(context_, prompt, prompt_area);
     if (first.line().id == wanted_id_ || (prompt.has_button && prompt.switch_id == wanted_id_))
@@ -279,7 +299,7 @@ class Listing {
     std::string without;
     for (const SwitchInfo& one : find_protocol(run_.options().protocol)->info().switches)
       if (line.switch_id == one.id) without = one.text;
-    if (hovered(target)) tooltip(concat("Without ", line.switch_id, ": ", without));
+    if (hovered(target)) tooltip(concat("Without ", switch_title(run_, line), ": ", without));
     const std::string key = "switch " + line.id;
     note_focus(key, row);
     if (hot_area(context_, key, target, concat("Rule ", line.switch_id, " on line ", line.number),

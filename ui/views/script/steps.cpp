@@ -4,6 +4,7 @@
 #include <cstdio>
 
 #include "base/text.h"
+#include "scenarios/debug/diagnosis.h"
 #include "scenarios/run/run.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/scroll.h"
@@ -118,7 +119,10 @@ struct Expected {
 
 Expected expectation(const Frame& frame, size_t i) {
   const std::vector<ExpectationResult>* results = frame.expectations;
-  const std::string text = frame.observation.words.say(frame.scenario.expectations[i].text);
+  const Expectation& written = frame.scenario.expectations[i];
+  const bool names_invariant = written.kind == Expectation::Kind::violated && written.text == "violation " + written.name;
+  const std::string text = names_invariant ? invariant_title(written.name, frame.observation.protocol) + " is violated"
+                                           : frame.observation.words.say(written.text);
   if (results != nullptr && i < results->size()) return {text, (*results)[i].known, (*results)[i].held};
   return {text, false, false};
 }
