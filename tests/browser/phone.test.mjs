@@ -17,7 +17,7 @@ async function tap(page, tools, name) {
 
 test('a phone has four pages, each by role and name and by touch', async () => {
   await withPage({...kPhone, hash: kMoment}, async (page, tools) => {
-    const pages = {Logs: 'Timeline', Futures: 'History', Why: 'Inspect A', Cluster: 'Play'};
+    const pages = {Logs: 'Timeline', Analysis: 'History', Why: 'Inspect A', Cluster: 'Play'};
     for (const [name, shows] of Object.entries(pages)) {
       const box = await tools.button(name).boundingBox();
       assert.ok(box.width >= 44 && box.height >= 44, `${name} is ${box.width} × ${box.height}`);

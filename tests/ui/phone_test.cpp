@@ -24,7 +24,7 @@ Rect rect_of(const SemanticItem& item) {
 /// What bars, sheet and pages offer; servers, links and messages are as large as the picture makes them.
 bool is_control(const std::string& label) {
   for (const char* name : {"Scenario", "Share", "Menu", "Inject fault", "Step back", "Play", "Step forward", "Position in the run",
-                           "Show all steps", "Hide the steps", "Next step", "Cluster", "Logs", "Registers", "Futures", "Why",
+                           "Show all steps", "Hide the steps", "Next step", "Cluster", "Logs", "Registers", "Analysis", "Why",
                            "Logs view", "Registers view", "Futures view", "Ballots", "Next", "Key-value", "Timeline",
                            "History", "Cause", "Inspect A", "Inspect C", "Protocol\xe2\x80\xa6", "Branches"})
     if (label == name) return true;
@@ -94,7 +94,7 @@ TEST_CASE("every item of a phone's screen is inside the view, and controls are a
       shown.app.set_size(static_cast<int>(size.x), static_cast<int>(size.y), 1);
       shown.settle();
       const bool log = shown.find("Logs") != nullptr;
-      for (const char* page : {"Why", "Futures", log ? "Logs" : "Registers", "Cluster"}) {
+      for (const char* page : {"Why", "Analysis", log ? "Logs" : "Registers", "Cluster"}) {
         CAPTURE(page);
         shown.press(page);
         check_items(shown, size.x, size.y);

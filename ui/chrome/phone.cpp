@@ -80,7 +80,9 @@ void draw_phone_pages(Context& context, const Rect& area, PhoneView& view) {
   for (const PhonePage& page : pages) {
     const auto i = static_cast<size_t>(page);
     const Panel* first = first_panel(context.frame, page);
-    const std::string name = first != nullptr ? name_of(*first, observation) : page == PhonePage::why ? "Why" : "Cluster";
+    std::string name = first != nullptr ? name_of(*first, observation) : page == PhonePage::why ? "Why" : "Cluster";
+    // In a simulation this page also holds Metrics, which nobody would look for under "Futures".
+    if (page == PhonePage::futures && context.frame.run != nullptr) name = "Analysis";
     const float from = pitch * static_cast<float>(&page - pages.data());
     const Rect spot = column ? Rect{{area.min.x, area.min.y + from}, {area.max.x, area.min.y + from + pitch}}
                              : Rect{{area.min.x + from, area.min.y}, {area.min.x + from + pitch, area.max.y}};
@@ -104,7 +106,7 @@ void draw_phone_pages(Context& context, const Rect& area, PhoneView& view) {
     view.page = page;
     context.animating = true;
     if (first == nullptr) continue;
-    const bool seen = panels()[view.panels[i]].page == page;
+    const bool seen = panels()[view.panels[i]].page == page && applies(panels()[view.panels[i]], context.frame);
     ask(context, Command::Kind::show_panel, seen ? view.panels[i] : position_of(*first));
   }
 }

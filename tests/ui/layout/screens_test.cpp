@@ -126,7 +126,7 @@ TEST_CASE("layout: every screen of every lesson") {
 
 /// Returns the names of the panels and of a phone's pages that the current frame offers.
 std::vector<std::string> tab_names(Shown& shown) {
-  std::set<std::string> known = {"Cluster", "Why"};
+  std::set<std::string> known = {"Cluster", "Analysis", "Why"};
   const Observation seen = shown.app.run()->observe({1, 1});
   for (const Panel& panel : panels()) known.insert(name_of(panel, seen));
   std::vector<std::string> names;
