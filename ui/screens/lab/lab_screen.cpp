@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "scenarios/recording/recording.h"
+#include "ui/chrome/tabs.h"
 #include "ui/chrome/transport.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lab/lab_export.h"
@@ -50,6 +51,16 @@ Layout without_inspector(Layout layout) {
   layout.inspector = layout.inspector_rail = layout.drawer = {};
   layout.boundaries[static_cast<size_t>(Part::side)] = {};
   return layout;
+}
+
+/// Returns the area at whose top the notice card stands. At a breakpoint, the card keeps clear of the event's
+/// headline and the servers, which the user has stopped to look at.
+Rect lab_notice_area(const Layout& layout, bool at_breakpoint) {
+  if (layout.stage.width() <= 0) return layout.view;
+  if (at_breakpoint)
+    for (const Rect& part : {layout.timeline, layout.sheet, below_tabs(layout.logs)})
+      if (part.width() > 0 && part.height() >= px(112)) return part;
+  return layout.stage;
 }
 
 }  // namespace
@@ -227,7 +238,8 @@ bool LabScreen::draw() {
   if (const RunMenu::Page page = std::exchange(shell_.bar.run_page, RunMenu::Page::closed);
       page != RunMenu::Page::closed)
     run_menu_.open(page, {layout.view.max.x, layout.top_bar.max.y});
-  end_frame(context, layout.stage.width() > 0 ? layout.stage : layout.view);
+  const bool at_breakpoint = shell_.notice.visible() && frame.run != nullptr && frame.run->at_pause();
+  end_frame(context, lab_notice_area(layout, at_breakpoint));
   return animating;
 }
 

@@ -117,6 +117,8 @@ void Workspace::draw(Context& context, const Layout& layout, const Observation& 
     if (layout.inspector.width() > 0) draw_inspector(context, layout.inspector);
     if (layout.transport.width() > 0) draw_phone_transport(context, layout.transport);
     if (layout.sheet.width() > 0) draw_sheet(context, layout.sheet, phone);
+    // The panel that was open may not apply to this run, and its replacement may be on another page.
+    if (layout.logs.width() > 0) phone.page = open_panel(context.frame, false).page;
     draw_phone_pages(context, layout.pages, phone);
     return;
   }

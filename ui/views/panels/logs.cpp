@@ -1,6 +1,7 @@
 #include "ui/views/panels/logs.h"
 
 #include <algorithm>
+#include <cmath>
 
 #include "ui/kit/widgets.h"
 #include "ui/views/legend/lab_legend.h"
@@ -34,6 +35,25 @@ void scroll_sideways(Context& context, const LogGrid& grid) {
   ask(context, Command::Kind::scroll_log, asked + grid.columns > longest + 3 ? 0 : asked);
 }
 
+/// Returns the width of a column in CSS pixels. While the logs leave columns empty, it grows to fit a command that would
+/// otherwise be shortened.
+float column_pitch(const Observation& seen, const Rect& area, const LogStyle& style) {
+  constexpr float kSmallestText = 11, kLeastPadding = 13, kPadding = 24, kMaxPitch = 200;
+  if (!style.totals || seen.window_first > 1 || seen.configurations.size() > 1) return style.pitch.x;
+  const float room = area.width() / scale() - style.head_width - style.right_margin;
+  const float available = std::min(room / static_cast<float>(longest_log(seen) + 2), kMaxPitch);
+  if (available <= style.pitch.x) return style.pitch.x;
+  float wanted = 0;
+  for (const ServerView& server : seen.servers) {
+    for (const LogCell& cell : server.cells) {
+      const std::string words = cell_epoch_label(cell) + cell.label;
+      if (text_width(Font::mono, kSmallestText, words) / scale() + kLeastPadding > style.pitch.x)
+        wanted = std::max(wanted, text_width(Font::mono, style.cell.text_size, words) / scale() + kPadding);
+    }
+  }
+  return std::max(style.pitch.x, std::floor(std::min(wanted, available)));
+}
+
 }  // namespace
 
 LogWindow log_window(const Rect& area, LogIndex longest, LogIndex asked_first, const std::vector<LogIndex>& ends) {
@@ -55,6 +75,7 @@ void draw_log_strip(Context& context, const Rect& area) {
 
 void draw_logs(Context& context, const Rect& area) {
   LogStyle style = lab_log_style(area);
+  style.pitch.x = column_pitch(context.frame.observation, area, style);
   const size_t rows = context.frame.observation.servers.size() + (context.selection.nobody_knows ? 1 : 0);
   // Narrow cells need tall rows to show both term and command.
   const float min_row = px(style.totals ? 24 : 40);
