@@ -67,8 +67,8 @@ Result<std::unique_ptr<Recording>> Recording::open(std::span<const NamedText> fi
   for (const NamedText& file : files) names += concat(names.empty() ? "" : ", ", plain_line(file.name));
   if (scenario.title.empty()) scenario.title = files.size() == 1 ? names : concat(files.size(), " traces");
   scenario.title = traces::without_markup(scenario.title);
-  scenario.summary = traces::without_markup(
-      concat("Recorded in ", names, ". Each server is shown in its last reported state."));
+  scenario.summary =
+      traces::without_markup(concat("Source: ", names, ". Each server is shown in its last reported state."));
   scenario.protocols = {own->store.protocol()};
   scenario.duration_us = own->store.timeline().timeline().last_time_us;
   return std::unique_ptr<Recording>(new Recording(std::move(own)));

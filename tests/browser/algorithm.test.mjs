@@ -37,7 +37,7 @@ test('without the election restriction, the counterexample leads to the line tha
     await page.reload();
     await ready();
     await settled();
-    await press('Go to the guilty line');
+    await press('Go to the offending line');
     assert.equal((await position()).event, 7);
     assert.match(await mirror(), /Disabled: would have refused here/);
   });

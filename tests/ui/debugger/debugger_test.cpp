@@ -142,7 +142,7 @@ TEST_CASE("debugger: a search can be cancelled, and its result leads to the guil
   CHECK(shown.count("Step ") > 2);
   CHECK(shown.app.run()->event() == 0);
   CHECK(faults_of(shown) == "");
-  shown.press("Go to the guilty line");
+  shown.press("Go to the offending line");
   CHECK(shown.value("Handler") == "RequestVote handler");
   CHECK(shown.count("Disabled: would have refused here") == 1);
   for (const std::pair<int, int>& size : {std::pair{1280, 720}, {390, 844}, {1440, 900}}) {

@@ -130,7 +130,7 @@ float draw_diagnosis(Context& context, const Rect& column, float top, std::strin
   context.semantics.add(concat("diagnosis ", key), SemanticRole::text, "Counterexample", plain, card.min,
                         {card.max.x, text_bottom});
   if (has_line && button(context, concat("guilty line ", key), target, ButtonStyle::primary,
-                         "Go to the guilty line", "Go to the guilty line", nullptr)) {
+                         "Go to the offending line", "Go to the offending line", nullptr)) {
     ask(context, Command::Kind::seek_event, diagnosis.guilty_event);
     context.commands.push_back({.kind = Command::Kind::show_code_line, .text = diagnosis.guilty_line});
   }
