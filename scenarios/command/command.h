@@ -9,7 +9,7 @@
 #include "base/result.h"
 #include "base/text.h"
 #include "scenarios/command/serve/serve_arguments.h"
-#include "scenarios/command/terminal.h"
+#include "scenarios/command/reports/terminal.h"
 
 namespace paxoscope::command {
 
@@ -145,14 +145,7 @@ int certificates(const CertificatesArguments& arguments);
 
 /// The file's bytes, or the built-in scenario with this id if there is no such file. Reads no more than the loader would take.
 Result<std::string> read_scenario_file(const std::string& path);
-/// Prints one line on standard output, with control characters escaped.
-template <class... Pieces>
-void say(const Pieces&... pieces) {
-  print_safe_line(stdout, concat(pieces...));
-}
 /// Prints one line on standard error, with control characters escaped. Returns kBadInput.
 int bad_input(const std::string& text);
-/// "1 key" or "2 keys", for a noun with a regular plural.
-inline std::string count_of(uint64_t count, const char* noun) { return concat(count, " ", noun, count == 1 ? "" : "s"); }
 
 }  // namespace paxoscope::command

@@ -26,7 +26,7 @@ test('traces open when they are served, dropped or picked, and their text stays 
   await withPage({hash: '#opened', before: serve}, async (page, {press, settled}) => {
     /** @param {string} text */
     const shows = (text) => until(async () => (await page.locator('#mirror').textContent())?.includes(text), text);
-    await shows('Recorded in served.jsonl');
+    await shows('Source: served.jsonl');
 
     await page.evaluate((texts) => {
       const dataTransfer = new DataTransfer();

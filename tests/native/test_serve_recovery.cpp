@@ -76,8 +76,8 @@ TEST_SUITE("serve recovery") {
       servers.kill(3);
       fs::remove_all(servers.folder(3));
       servers.start(3);
-      CHECK(has(servers[1].line_with("refused a connection from server 3"), "different data directory"));
-      CHECK(has(servers[3].line_with("to server 1 was refused"), "different data directory"));
+      CHECK(has(servers[1].line_with("refused a connection from server 3"), "original data directory"));
+      CHECK(has(servers[3].line_with("to server 1 was refused"), "original data directory"));
       for (int i = 0; i < 50; ++i, ::usleep(15'000)) REQUIRE_FALSE(third_is_connected());
     }
   }

@@ -261,7 +261,7 @@ for each own shadow entry e just decided:    @ settle.on
         p.ballot > e.ballot: continue
     Cancel(p)                                @ settle.cancel F4
 
-== Cancelling futures
+== Cancellation procedures
 # A quorum has accepted the log of ballot n
 procedure CancelMissing(n):                  @ missing.on F5
 for each unsettled shadow entry p:           @ missing.each

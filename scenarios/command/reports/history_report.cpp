@@ -2,7 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "scenarios/command/command.h"
+#include "scenarios/command/reports/terminal.h"
 #include "scenarios/history/diagnosis.h"
 #include "scenarios/history/history_reader.h"
 

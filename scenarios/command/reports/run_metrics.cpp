@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "scenarios/command/command.h"
+#include "scenarios/command/reports/terminal.h"
 
 namespace paxoscope::command {
 namespace {

@@ -128,7 +128,7 @@ TEST_CASE("empty lab: OmniPaxos has a leader within five seconds of Play") {
 TEST_CASE("empty lab: the end is announced, and Play extends the run") {
   Shown shown("empty-lab", 0, 1440);
   press_key(shown, ImGuiKey_End);
-  CHECK(shown.app.semantics().live().find("reached its duration of 60 s") != std::string::npos);
+  CHECK(shown.app.semantics().live().find("reached its set length of 60 s") != std::string::npos);
   shown.press("Play");
   CHECK(shown.app.run()->now_us() > 60'000'000);
   CHECK(shown.app.run()->end_us() == 120'000'000);

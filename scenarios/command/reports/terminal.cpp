@@ -1,4 +1,4 @@
-#include "scenarios/command/terminal.h"
+#include "scenarios/command/reports/terminal.h"
 
 #include <algorithm>
 

@@ -5,6 +5,8 @@
 #include <string>
 #include <string_view>
 
+#include "base/text.h"
+
 namespace paxoscope::command {
 
 /// Replaces every character that could control a terminal with its JSON escape, such as \u001b: C0
@@ -14,5 +16,16 @@ std::string escape_controls(std::string_view text);
 
 /// Writes `text` as exactly one line with its control characters escaped, and flushes the stream.
 void print_safe_line(std::FILE* stream, std::string_view text);
+
+/// Prints one line on standard output, with control characters escaped.
+template <class... Pieces>
+void say(const Pieces&... pieces) {
+  print_safe_line(stdout, concat(pieces...));
+}
+
+/// "1 key" or "2 keys", for a noun with a regular plural.
+inline std::string count_of(uint64_t count, const char* noun) {
+  return concat(count, " ", noun, count == 1 ? "" : "s");
+}
 
 }  // namespace paxoscope::command
