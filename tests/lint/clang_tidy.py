@@ -79,6 +79,11 @@ def check(files: list[str], root: Path, build: Path) -> str:
     installed.parent.mkdir(exist_ok=True)
     if not installed.is_symlink():
         installed.symlink_to(root / "core")
+    # Emscripten's flags hide the system's headers, of which the page needs tl::expected.
+    expected = installed.parent / "tl"
+    found = re.search(r"^header_expected_dir:PATH=(.*)$", (build / "CMakeCache.txt").read_text(), re.MULTILINE)
+    if found and not expected.is_symlink():
+        expected.symlink_to(Path(found[1], "tl"))
     flags = ["-std=c++20", "-w", *build_flags(build), f"-I{installed.parent}"]
     only_these = "(" + "|".join(re.escape(file) for file in files) + ")$"
 

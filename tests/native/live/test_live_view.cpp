@@ -143,8 +143,8 @@ TEST_CASE("live: the HTTP port serves the visualizer, read-only and only to its 
   CHECK(moved.line_with({"{"}).find(R"("k":"gap")") != std::string::npos);
   moved.line_with({R"("s":1)", "unreachable"});
 
-  std::vector<std::unique_ptr<Viewer>> others;
-  for (int i = 0; i < 3; ++i) others.push_back(std::make_unique<Viewer>(cluster.page(2)));
+  std::vector<std::unique_ptr<Viewer>> others(3);
+  for (auto& other : others) other = std::make_unique<Viewer>(cluster.page(2));
   CHECK(Viewer(cluster.page(2)).status() == "503");
   others.clear();
   CHECK(eventually([&] { return Viewer(cluster.page(2)).status() == "200"; }));

@@ -178,8 +178,8 @@ TEST_CASE("history picture: check-history --html keeps the verdict, and the file
   CHECK(test::read(out).find("The search reached its limit of 1 step ") != std::string::npos);
 
   for (const std::string& bad :
-       {inversion + "' '" + repeated + to_html, inversion + "' --html '" + inversion + "'",
-        inversion + "' --html '" + folder.file("missing/out.html") + "'"})
+       {concat(inversion, "' '", repeated, to_html), concat(inversion, "' --html '", inversion, "'"),
+        concat(inversion, "' --html '", folder.file("missing/out.html"), "'")})
     CHECK(test::call(folder, "check-history '" + bad).exit == 2);
   CHECK(test::read(inversion) == test::kInversionHistory);
 }

@@ -272,7 +272,7 @@ TEST_SUITE("trace checks") {
                                 "{'s':1,'k':'answer','op':'lost'}",
                                 "{'s':1,'k':'ask','op':'c','f':'put','key':'x','value':'long','cut':true}",
                                 "{'s':1,'k':'ask','op':'c','f':'del','key':'x'}"})
-      CHECK(findings(*open_traces({complete + kWrite + jsonl({between}) + kStaleRead})) == "");
+      CHECK(findings(*open_traces({concat(complete, kWrite, jsonl({between}), kStaleRead)})) == "");
 
     // An operation of an unknown kind spoils only its own key, from then on, and only if it may have had an
     // effect.
