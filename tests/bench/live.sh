@@ -29,7 +29,7 @@ measure() {
     sleep 0.5
     [ "$1" = watched ] || kill -STOP $!
   fi
-  redis-benchmark -p "874$leader" -t set -n 200000 -c 50 -d 100 -r 1000 --csv 2>/dev/null |
+  redis-benchmark -p "874$leader" -t set -n 60000 -c 50 -d 100 -r 1000 --csv 2>/dev/null |
     awk -F'"' '$2 == "SET" {print $4}' >>"$directory/$1"
   stop_jobs
   rm -rf "$directory/data"
