@@ -64,7 +64,7 @@ struct Action {
                               ///< without a number: the message's name, from `a` to `b` (0: whoever sends one from now on)
   bool open_loop = false;     ///< add_client: it does not wait for answers
   OperationMix mix{};         ///< add_client: what it asks for
-  TimeUs hold_us = 0;         ///< This much time passes first, during which every message, timer and disk stands still.
+  TimeUs hold_us = 0;         ///< Time that passes before the action, with all messages, timers and disks paused.
 
   /// It concerns all messages of a name that are still to be sent.
   bool slows_kind() const { return kind == ActionKind::delay && message_id == 0 && a == 0; }

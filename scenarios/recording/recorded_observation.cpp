@@ -139,7 +139,7 @@ EventView describe_recorded_event(const EventStore& store, uint64_t number) {
   event.message_id = origin.message_id;
   event.heartbeat = number != 0 && !store.meets(StepUnit::change, number);
   event.title = without_markup(store.title(number));
-  event.subtitle = "Each server is shown as it last reported itself";
+  event.subtitle = "Each server is shown in its last reported state";
   if (const ArrowRecord* arrow = timeline.arrow(origin.message_id);
       arrow != nullptr && arrow->sent_event < number) {
     event.cause_event = arrow->sent_event;

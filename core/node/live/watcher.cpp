@@ -108,7 +108,7 @@ void Watcher::follow_members() {
     link.close();
     return true;
   });
-  // A given address takes precedence, so first wait to see whose it is.
+  // A given address takes precedence, so first wait to learn which server has it.
   if (std::ranges::any_of(servers_, [](const Watched& watched) { return watched.link->address.id == 0; }))
     return;
   for (const ServerAddress& member : members) {

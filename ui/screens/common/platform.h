@@ -8,7 +8,7 @@
 
 namespace paxoscope {
 struct CounterexampleQuery;     // scenarios/debug/counterexample.h
-struct CounterexampleProgress;  // likewise
+struct CounterexampleProgress;  // scenarios/debug/counterexample.h
 }  // namespace paxoscope
 
 namespace paxoscope::ui {
