@@ -28,7 +28,7 @@ def free_ports(count):
 class Cluster:
     """Three `paxoscope serve` processes with the data directories d1, d2 and d3 below `directory`."""
 
-    def __init__(self, program, directory, protocol, first_server_options=()):
+    def __init__(self, program, directory, protocol, first_server_options=(), trace_directory=None):
         ports = iter(free_ports(3 * len(SERVER_IDS)))
         peers = ",".join(f"{server}={next(ports)}" for server in SERVER_IDS)
         self.client_ports = {server: next(ports) for server in SERVER_IDS}
@@ -38,6 +38,7 @@ class Cluster:
             command = [program, "serve", "--id", server, "--peers", peers, "--protocol", protocol]
             command += ["--data", directory / f"d{server}", "--clients", self.client_ports[server]]
             command += ["--page", self.http_ports[server], *(first_server_options if server == 1 else ())]
+            command += ["--trace", trace_directory / f"server{server}.jsonl"] if trace_directory else []
             self.processes.append(subprocess.Popen(map(str, command), stdout=subprocess.DEVNULL))
 
     def __enter__(self):
@@ -52,6 +53,13 @@ class Cluster:
         """Lets server 1 shut down in an orderly way, so that it flushes its trace."""
         self.processes[0].terminate()
         self.processes[0].wait(PATIENCE_SECONDS)
+
+    def stop(self):
+        """Lets every server shut down in an orderly way."""
+        for process in self.processes:
+            process.terminate()
+        for process in self.processes:
+            process.wait(PATIENCE_SECONDS)
 
     def call(self, *words, server=1):
         """Returns a command's raw reply. Retries until the cluster answers, so the command must be idempotent."""

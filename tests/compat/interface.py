@@ -20,9 +20,12 @@ JSON_COMMANDS = (
     "rules --json",
     "check-history --model kv --json SOURCE/tests/fuzz/corpus/history/kv.jsonl",
     "check-history --model register --json SOURCE/tests/fuzz/corpus/history/register.jsonl",
+    "list --json",
+    "run leader-crash --protocol raft --trace run.jsonl --trace-format live --json",
+    "check-trace run.jsonl --json",
 )
 HTTP_REQUESTS = {
-    "raft-both": ("PUT /keys/k", "GET /keys/k", "DELETE /keys/k", "GET /keys/k"),
+    "raft-both": ("PUT /keys/k", "GET /keys/k", "DELETE /keys/k", "GET /keys/k", "GET /health", "GET /metrics"),
     "register": ("PUT /register", "GET /register", "GET /status", "POST /register", "PUT /keys/k", "GET /keys/k"),
 }
 
@@ -65,7 +68,7 @@ def json_keys(source: Path, build: Path):
             paths = json_line_keys(output_of(build / "paxoscope", *words, cwd=scratch))
             # The keys below `faults` count the faults that these seeds happened to inject.
             items |= {f"{words[0]} {path}" for path in paths if ".faults." not in path}
-        for trace_format in ("paxoscope", "etcd"):
+        for trace_format in ("paxoscope", "etcd", "live"):
             trace = Path(scratch, trace_format)
             scenario = source / "scenarios/raft-snapshot.toml"
             output_of(build / "paxoscope", "run", scenario, "--trace", trace, "--trace-format", trace_format)
@@ -94,6 +97,7 @@ def server_interface(build: Path):
                     method, path = request.split()
                     status, body = cluster.http(method, path, b'{"value": "v"}' if method == "PUT" else None)
                     keys = json_line_keys(body.decode()) if not path.startswith("/keys") else set()
+                    keys |= set(re.findall(r"(?m)^# TYPE (.*)", body.decode()))  # Prometheus metrics and their types
                     items |= {f"{protocol} {request} {status} {key}".strip() for key in keys | {""}}
                 cluster.stop_first_server()
             # Only the top-level keys are the same in every run.

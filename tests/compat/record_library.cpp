@@ -18,6 +18,7 @@
 #include "replica/codec.h"
 #include "replica/register_request.h"
 #include "scenarios/exam/result_code.h"
+#include "scenarios/grading/submission.h"
 #include "ui/app/settings.h"
 
 namespace {
@@ -168,10 +169,10 @@ void write_saved_progress(const std::string& settings_path, const std::string& l
   std::ofstream(link_path) << ui::progress_link(settings.progress);
 }
 
-/// Prints the codes of two exams in which every answer is right, so that any changed question lowers the
-/// score.
+/// Prints the codes, in both formats, of exams in which every answer is right, so that any changed question
+/// lowers the score.
 void print_exam_codes() {
-  for (const char* id : {"exam-1.2.3.4.5.6.7.8.9.10-7-10", "exam-1.9-12-4"}) {
+  for (const char* id : {"exam-1.2.3.4.5.6.7.8.9.10-7-10", "exam-1.9-12-4", "exam-11.12.13-5-6"}) {
     const exam::Plan plan = exam::read_plan(id).value();
     std::vector<exam::Question> asked;
     exam::Ticks ticks;
@@ -180,7 +181,10 @@ void print_exam_codes() {
       ticks.emplace_back();
       for (const auto& option : asked.back().options) ticks.back().push_back(option.right);
     }
-    std::puts(exam::result_code(plan, ticks).c_str());
+    const std::string code = exam::result_code(plan, ticks);
+    std::puts(code.c_str());
+    std::puts(
+        grading::submission_code({{plan, 60}, "Student Ö", exam::read_result_code(code)->ticked}).c_str());
   }
 }
 

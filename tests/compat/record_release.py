@@ -4,6 +4,7 @@
 SOURCE is a checkout of the release with build/native and build/web built. Run this once per release and commit OUTPUT.
 """
 
+import contextlib
 import json
 import re
 import shutil
@@ -14,6 +15,7 @@ from pathlib import Path
 
 import interface
 import layout
+import redis
 from cluster import PROTOCOLS, SERVER_IDS, Cluster, pack_directory
 
 HERE = Path(__file__).resolve().parent
@@ -47,9 +49,10 @@ def fill(cluster, protocol, output):
         snapshots = [cluster.call("SNAPSHOT", server=server) for server in SERVER_IDS]
         if protocol == "raft-both":
             shutil.copy(snapshots[0].decode(), output / "snapshot.state")
-        # The release accepts this counter; replaying its log must give the same result under stricter parsing.
+        # Replaying the log must accept or refuse this counter as the release did: 0.0.2 accepts it, later ones do not.
         cluster.call("SET", "padded", "007")
-        cluster.call("ONCE", cluster.call("SESSION"), 1, "INCR", "padded")
+        with contextlib.suppress(redis.ResponseError):
+            cluster.call("ONCE", cluster.call("SESSION"), 1, "INCR", "padded")
         checks += [(b"GET", b"filler"), (b"GET", b"padded")]
     for key, value in VALUES_AFTER_SNAPSHOT.items():
         cluster.call("SET", key, value)
@@ -72,7 +75,8 @@ def record_servers(program, output):
 def record_links(program, source):
     """Returns links to built-in scenarios, to a scenario of one's own and to practice runs, and where each leads."""
     def json_lines(*arguments):
-        return [json.loads(line) for line in interface.output_of(program, *arguments, "--json").splitlines()]
+        lines = interface.output_of(program, *arguments, "--json").splitlines()
+        return [json.loads(line) for line in lines if line.startswith("{")]
 
     links = [json_lines("run", *f"{source}/scenarios/{run}".split(), "--print-link")[0]["link"] for run in LINKED_RUNS]
     links += [question["link"] for question in json_lines("exam", "--count", "4") if question.get("link")]
@@ -81,21 +85,48 @@ def record_links(program, source):
     return {link: {key: summary[key] for key in keys} for link, summary in summaries.items()}
 
 
-def record_library_files(source, output):
-    """Builds record_library.cpp against the release and runs it. It prints exam codes."""
+def record_traces(program, source, output):
+    """Writes the traces of three servers, and of a simulation in each format. Returns what checking them reports."""
+    with tempfile.TemporaryDirectory() as scratch:
+        traces = Path(scratch, "traces")
+        traces.mkdir()
+        with Cluster(program, Path(scratch), "raft-both", trace_directory=traces) as cluster:
+            for server in SERVER_IDS:
+                cluster.call("SET", "x", server, server=server)
+                cluster.call("GET", "x", server=server)
+            cluster.stop()
+        groups = [" ".join(sorted(path.name for path in traces.iterdir()))]
+        for trace_format in ("paxoscope", "etcd", "live"):
+            groups.append(f"{trace_format}.jsonl")
+            run = [source / "scenarios/raft-snapshot.toml", "--trace-format", trace_format]
+            interface.output_of(program, "run", *run, "--trace", traces / groups[-1])
+        pack_directory(traces, output / "traces.json")
+        return {group: trace_verdicts(program, traces, group) for group in groups}
+
+
+def trace_verdicts(program, directory, files):
+    """Returns the number of events in a recording, and the checks that hold."""
+    report = json.loads(subprocess.check_output([program, "check-trace", *files.split(), "--json"], cwd=directory))
+    holding = [check["check"] for check in report["checks"] if check["result"] == "holds"]
+    return {"events": report["events"], "holds": holding}
+
+
+def run_against_release(source, program, argument):
+    """Builds one of this directory's programs against the release, runs it and returns its output."""
     with tempfile.TemporaryDirectory() as scratch:
         build = source / "build/native"
         includes = [f"-I{path}" for path in (source, source / "core", source / "build/fetched/imgui-1.86")]
         libraries = ["-Wl,--start-group", *build.rglob("lib*.a"), "-Wl,--end-group", "-lssl", "-lcrypto"]
-        command = ["g++", "-std=c++20", *includes, HERE / "record_library.cpp", *libraries]
+        command = ["g++", "-std=c++20", *includes, HERE / program, *libraries]
         subprocess.run([*command, "-o", f"{scratch}/record"], check=True)
-        return subprocess.run([f"{scratch}/record", output], check=True, capture_output=True, text=True).stdout.split()
+        return subprocess.run([f"{scratch}/record", argument], check=True, capture_output=True, text=True).stdout
 
 
 def main(source, output):
     program = source / "build/native/paxoscope"
     output.mkdir(exist_ok=True)
-    codes = record_library_files(source, output)
+    codes = run_against_release(source, "record_library.cpp", output).split()
+    run_against_release(source, "record_storage_file.cpp", output / "storage-reconfigured.bin")
     javascript = subprocess.check_output(["node", HERE / "javascript.mjs", source / "build/web"])
     files = {
         "interface": interface.describe(source, source / "build/native"),
@@ -103,6 +134,7 @@ def main(source, output):
         "layout": layout.describe(source),
         "links": record_links(program, source),
         "exam-codes": {code: exam_score(program, code) for code in codes},
+        "trace-verdicts": record_traces(program, source, output),
         "replies": record_servers(program, output),
     }
     for name, content in files.items():

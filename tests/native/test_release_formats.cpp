@@ -1,4 +1,4 @@
-// Peer messages and a storage file that release 94a3fe2 wrote (tests/compat/record_library.cpp) still read
+// Peer messages and a storage file that each release wrote (tests/compat/record_library.cpp) still read
 // the same.
 #include <doctest/doctest.h>
 
@@ -21,8 +21,12 @@ namespace test_release_formats {
 
 using namespace paxoscope;
 
+/// Makes the calling test case run once for each release.
 std::string fixture_path(const std::string& name) {
-  return source_path("tests/compat/94a3fe2/" + name);
+  std::string release;
+  SUBCASE("0.0.2") release = "94a3fe2";
+  SUBCASE("0.1.0") release = "6f9e6d80";
+  return source_path("tests/compat/" + release + "/" + name);
 }
 
 std::string from_hexadecimal(const std::string& text) {

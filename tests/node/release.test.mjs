@@ -1,4 +1,4 @@
-// The JavaScript interface of release 94a3fe2 still exists, and its links still lead to the same moments.
+// The JavaScript interface of each release still exists, and its links still lead to the same moments.
 import assert from 'node:assert/strict';
 import {readFileSync} from 'node:fs';
 import path from 'node:path';
@@ -7,22 +7,24 @@ import {pathToFileURL} from 'node:url';
 import {describeModule} from '../compat/javascript.mjs';
 import {kRoot, kSite} from './native.mjs';
 
-const fixture = (name) => JSON.parse(readFileSync(path.join(kRoot, 'tests/compat/94a3fe2', name), 'utf8'));
+for (const release of ['94a3fe2', '6f9e6d80']) {
+  const fixture = (name) => JSON.parse(readFileSync(path.join(kRoot, 'tests/compat', release, name), 'utf8'));
 
-test('every export, method, type and key of the release still exists', async () => {
-  const current = new Set(await describeModule(kSite));
-  assert.deepEqual(fixture('javascript.json').filter((item) => !current.has(item)), []);
-});
+  test(`every export, method, type and key of ${release} still exists`, async () => {
+    const current = new Set(await describeModule(kSite));
+    assert.deepEqual(fixture('javascript.json').filter((item) => !current.has(item)), []);
+  });
 
-test('links that the release wrote open at the same moment', async () => {
-  const {default: createPaxoscope, decodeLink} = await import(pathToFileURL(path.join(kSite, 'paxoscope.js')).href);
-  const {Simulation} = await createPaxoscope();
-  for (const [hash, expected] of Object.entries(fixture('links.json'))) {
-    const link = await decodeLink(hash);
-    const run = link.source === null ? Simulation.fromBuiltin(link.scenario, link) : Simulation.fromScenario(link.source, link);
-    run.seek(link.at);
-    const {protocol, events, time_us, servers} = run.summary();
-    assert.deepEqual({protocol, events, time_us, servers}, expected);
-    run.delete();
-  }
-});
+  test(`links that ${release} wrote open at the same moment`, async () => {
+    const {default: createPaxoscope, decodeLink} = await import(pathToFileURL(path.join(kSite, 'paxoscope.js')).href);
+    const {Simulation} = await createPaxoscope();
+    for (const [hash, expected] of Object.entries(fixture('links.json'))) {
+      const link = await decodeLink(hash);
+      const run = link.source === null ? Simulation.fromBuiltin(link.scenario, link) : Simulation.fromScenario(link.source, link);
+      run.seek(link.at);
+      const {protocol, events, time_us, servers} = run.summary();
+      assert.deepEqual({protocol, events, time_us, servers}, expected);
+      run.delete();
+    }
+  });
+}

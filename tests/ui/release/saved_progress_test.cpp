@@ -1,4 +1,4 @@
-// Settings and a progress link in the format of release 94a3fe2 still open whole.
+// Settings and a progress link in the format of each release still open whole.
 #include <doctest/doctest.h>
 
 #include <fstream>
@@ -13,9 +13,13 @@ namespace saved_progress_test {
 
 using namespace paxoscope::ui;
 
+/// Makes the calling test case run once for each release.
 std::string fixture(const std::string& name) {
+  std::string release;
+  SUBCASE("0.0.2") release = "94a3fe2";
+  SUBCASE("0.1.0") release = "6f9e6d80";
   std::ostringstream content;
-  content << std::ifstream(source_path("tests/compat/94a3fe2/" + name)).rdbuf();
+  content << std::ifstream(source_path("tests/compat/" + release + "/" + name)).rdbuf();
   return content.str();
 }
 
@@ -36,7 +40,8 @@ TEST_CASE("settings that the release saved keep every value") {
 }
 
 TEST_CASE("a progress link that the release wrote keeps every lesson and review") {
-  CHECK(read_progress_link(fixture("progress-link.txt")) == kSaved);
+  const std::string link = fixture("progress-link.txt");
+  CHECK(read_progress_link(link) == kSaved);
 }
 
 }  // namespace saved_progress_test
