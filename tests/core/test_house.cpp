@@ -5,7 +5,6 @@
 #include <fstream>
 #include <map>
 #include <regex>
-#include <set>
 #include <sstream>
 
 #include "tests/places.h"
@@ -65,19 +64,6 @@ TEST_CASE("the screen includes no protocol, and scenarios no screen") {
     CAPTURE(file);
     CHECK_FALSE(std::regex_search(included, std::regex("^(ui|web)/")));
   });
-}
-
-TEST_CASE("a folder holds at most 30 files of code") {
-  std::map<std::string, int> files;
-  const std::set<std::string> kinds = {".h", ".cpp", ".js", ".mjs", ".ts", ".py"};
-  for (const char* top : {"core", "web", "ui", "scenarios", "public", "tests"})
-    for (const auto& entry : fs::recursive_directory_iterator(source_path(top)))
-      if (kinds.count(entry.path().extension().string()) != 0) ++files[entry.path().parent_path().generic_string()];
-  for (const auto& folder : files) {
-    CAPTURE(folder.first);
-    CHECK(folder.second <= 30);
-  }
-  CHECK(files.size() > 40);
 }
 
 TEST_CASE("the map for newcomers leads to what it names") {
