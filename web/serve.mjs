@@ -34,10 +34,33 @@ function fileOf(root, address) {
   return stat?.isFile() ? {file, stat} : null;
 }
 
+/**
+ * Returns the weight, from 0 (not acceptable) to 1, that an Accept-Encoding header gives a content coding (RFC 9110, section 12.5.3).
+ * @param {string} header
+ * @param {string} coding
+ */
+function encodingWeight(header, coding) {
+  const weights = new Map(header.toLowerCase().split(',').map((item) => {
+    const [name, parameter = 'q=1'] = item.split(';').map((part) => part.trim());
+    return [name, /^q=(0(\.\d{0,3})?|1(\.0{0,3})?)$/.test(parameter) ? Number(parameter.slice(2)) : 0];
+  }));
+  return weights.get(coding) ?? weights.get('*') ?? 0;
+}
+
+/**
+ * Returns whether an If-None-Match header names `etag`, by weak comparison.
+ * @param {string} header
+ * @param {string} etag
+ */
+function matchesEtag(header, etag) {
+  return header.split(',').map((item) => item.trim()).some((item) => item === '*' || item === etag || `W/${item}` === etag);
+}
+
 /** What to send of `found`: a compressed file beside it that is not older, if the browser takes its encoding. */
 function travelling(found, accepted) {
-  for (const [encoding, ending] of Object.entries(kEncodings)) {
-    if (!new RegExp(`\\b${encoding}\\b`).test(accepted)) continue;
+  const weight = (coding) => encodingWeight(accepted, coding);
+  for (const [encoding, ending] of Object.entries(kEncodings).sort(([a], [b]) => weight(b) - weight(a))) {
+    if (weight(encoding) === 0 || weight(encoding) < weight('identity')) continue;
     const stat = statSync(found.file + ending, {throwIfNoEntry: false});
     if (stat?.mtimeMs >= found.stat.mtimeMs) return {file: found.file + ending, stat, encoding};
   }
@@ -62,7 +85,7 @@ async function answer(root, request, response) {
   // A sandboxed iframe has an opaque origin, so its scripts and fetches are cross-origin requests. Plain text files are
   // left out: the page fetches none, and a build directory has some that name local paths.
   if (!headers['content-type'].startsWith('text/plain')) headers['access-control-allow-origin'] = '*';
-  if (request.headers['if-none-match'] === headers.etag) {
+  if (matchesEtag(request.headers['if-none-match'] ?? '', headers.etag)) {
     response.writeHead(304, headers).end();
     return;
   }

@@ -107,6 +107,31 @@ class OpenTest(unittest.TestCase):
             changed = request(url, "/app.wasm", if_none_match=etag, accept_encoding="br")
             self.assertEqual(changed[::2], (200, b"app.wasm"))
 
+    def test_both_servers_honour_weights_and_lists_in_headers(self):
+        encodings = {
+            "br;q=0": None,
+            "gzip, br;q=0": "gzip",
+            "br;q=0.000, gzip ; Q=0.1": "gzip",
+            "br;q=0.5, gzip;q=0.8": "gzip",
+            "br;q=0.5, gzip;q=0.5": "br",
+            "identity, br;q=0.9": None,
+            "identity, gzip": "gzip",
+            "BR": "br",
+            "*": "br",
+            "*, br;q=0": "gzip",
+            "*;q=0": None,
+            "br;q=2": None,
+            "brotli, not-gzip": None,
+        }
+        with self.opened() as native, self.serving("node", SOURCE / "web/serve.mjs", self.site, "0") as node:
+            for url in (native, node):
+                for header, encoding in encodings.items():
+                    headers = request(url, "/app.wasm", accept_encoding=header)[1]
+                    self.assertEqual(headers.get("content-encoding"), encoding, (url, header))
+                etag = request(url, "/")[1]["etag"]
+                for header, status in {f'"other", {etag}': 304, etag[2:]: 304, "*": 304, '"other"': 200}.items():
+                    self.assertEqual(request(url, "/", if_none_match=header)[0], status, (url, header))
+
     def test_refuses_other_host_names_and_methods(self):
         with self.opened() as url:
             self.assertEqual(request(url, "/", host="localhost:9")[0], 200)

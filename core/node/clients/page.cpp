@@ -206,12 +206,20 @@ class Page::Connection : public std::enable_shared_from_this<Connection> {
     if (method == http::verb::put && !parser_->content_length() && !parser_->chunked())
       return refused(http::status::length_required, "PUT requires a Content-Length header or chunked encoding");
     const HttpTarget target = http_target_of(request);
-    if (!parts->accepts_host(target.host))
+    // HTTP/1.0 needs no Host header, and health checkers leave it out. Browsers always send one, so this allows no DNS rebinding.
+    const bool omits_host = target.host.empty() && (request.version() == 10 || is_monitoring_path(target.path));
+    if (!omits_host && !parts->accepts_host(target.host))
       return refused(http::status::forbidden, "the Host header does not name this server; use " + parts->hosts.front());
     const std::string_view expectation = view_of(request[http::field::expect]);
     if (!expectation.empty() && !resp::equals_keyword(expectation, "100-continue"))
       return refused(http::status::expectation_failed, "the only supported Expect header is 100-continue");
-    if ((parts->monitor != nullptr && is_monitoring_path(target.path)) || (parts->live != nullptr && LiveSite::serves(target.path))) {
+    if (parts->monitor != nullptr && is_monitoring_path(target.path)) {
+      // OPTIONS is answered like GET, because it is HAProxy's default method for health checks.
+      allow_ = "GET, HEAD, OPTIONS";
+      const bool reads = method == http::verb::get || method == http::verb::head || method == http::verb::options;
+      return !reads && refused(http::status::method_not_allowed, "method not allowed; use GET, HEAD or OPTIONS");
+    }
+    if (parts->live != nullptr && LiveSite::serves(target.path)) {
       allow_ = "GET, HEAD";
       return method != http::verb::get && method != http::verb::head && refused(http::status::method_not_allowed, "method not allowed; use GET or HEAD");
     }
@@ -295,7 +303,8 @@ class Page::Connection : public std::enable_shared_from_this<Connection> {
     response_ = http::response<http::string_body>(status, 11);
     response_.set(http::field::content_type, type);
     response_.set("X-Content-Type-Options", "nosniff");
-    if (status == http::status::method_not_allowed) response_.set(http::field::allow, std::string(allow_));
+    if (status == http::status::method_not_allowed || (request.method() == http::verb::options && !allow_.empty()))
+      response_.set(http::field::allow, std::string(allow_));
     response_.body() = std::move(body);
     // Without a length the value would pass for the next request.
     response_.keep_alive(parser_->is_done() && request.keep_alive() && status != http::status::length_required);

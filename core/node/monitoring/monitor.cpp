@@ -104,7 +104,7 @@ void Monitor::health(HealthReply reply) const {
         healthy, json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n");
   };
   timer->async_wait([finish](boost::system::error_code) {
-    finish({Ending::Kind::never, "no quorum answered within one second"});
+    finish({Ending::Kind::never, concat("no quorum answered within ", kHealthTimeout.count(), " ms")});
   });
   check_(finish);
 }

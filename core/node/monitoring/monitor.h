@@ -28,7 +28,8 @@ class PrometheusText {
 
 class Monitor {
  public:
-  static constexpr std::chrono::milliseconds kHealthTimeout{1'000};
+  /// Well below one second, after which a Kubernetes probe gives up by default.
+  static constexpr std::chrono::milliseconds kHealthTimeout{750};
 
   /// Calls its argument once, with `done` if a quorum answered.
   using QuorumCheck = std::function<void(NodeCore::Done)>;

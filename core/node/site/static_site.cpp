@@ -1,8 +1,11 @@
 #include "node/site/static_site.h"
 
+#include <algorithm>
 #include <charconv>
 #include <fstream>
 #include <optional>
+
+#include "node/site/request_headers.h"
 
 namespace paxoscope::native {
 
@@ -106,19 +109,25 @@ SiteResponse StaticSite::get(const SiteRequest& request) const {
   // A sandboxed iframe fetches the site cross-origin. Plain text is left out, because a build directory has
   // text files that name local paths.
   if (type != kSitePlainText) response.headers.emplace_back("Access-Control-Allow-Origin", "*");
-  if (request.if_none_match == etag) {
+  if (matches_etag(request.if_none_match, etag)) {
     response.status = 304;
     return response;
   }
 
+  const SiteFile original = *file;
+  std::string_view chosen_encoding;
+  // A compressed file wins a tie with the original, and loses one with a better compression.
+  int weight_to_beat = std::max(encoding_weight(request.accept_encoding, "identity") - 1, 0);
   for (const auto& [encoding, suffix] : kSiteEncodings) {
-    if (request.accept_encoding.find(encoding) == std::string_view::npos) continue;
-    auto compressed = stat_site_file(file->path.string() + suffix);
-    if (!compressed || compressed->modified < file->modified) continue;
+    const int weight = encoding_weight(request.accept_encoding, encoding);
+    if (weight <= weight_to_beat) continue;
+    auto compressed = stat_site_file(original.path.string() + suffix);
+    if (!compressed || compressed->modified < original.modified) continue;
     file = std::move(compressed);
-    response.headers.emplace_back("Content-Encoding", encoding);
-    break;
+    chosen_encoding = encoding;
+    weight_to_beat = weight;
   }
+  if (!chosen_encoding.empty()) response.headers.emplace_back("Content-Encoding", chosen_encoding);
   response.body.resize(file->size);
   std::ifstream stream(file->path, std::ios::binary);
   if (!stream.read(response.body.data(), static_cast<std::streamsize>(file->size))) return site_not_found();
