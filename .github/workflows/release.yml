@@ -1,5 +1,6 @@
 # Publishes the site to GitHub Pages from main, and attaches the packages to a release for a tag such as v1.2.3.
-# In the repository's settings, the source of Pages must be "GitHub Actions".
+# In the repository's settings, the source of Pages must be "GitHub Actions". The variable MAINTAINER_EMAIL is the address in the
+# Debian packages.
 name: Release
 
 on:
@@ -18,7 +19,7 @@ jobs:
     container: debian:12
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - name: Check that the tag matches the version in package.json
@@ -30,18 +31,21 @@ jobs:
             exit 1
           fi
       - name: Build the site and the packages
+        env:
+          DEBEMAIL: ${{ vars.MAINTAINER_EMAIL }}
         run: |
           web/package.sh
           cmake --install build/web --prefix build/site
-      - name: Install the Debian package and run a scenario
+      - name: Install the Debian packages and run a scenario
         run: |
-          apt-get install --yes --no-install-recommends ./build/packages/paxoscope_*.deb
+          apt-get install --yes --no-install-recommends ./build/packages/*.deb
           cd /
           paxoscope run quorum-loss
-      - uses: actions/upload-pages-artifact@v3
+          paxoscope-desktop --help
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: build/site
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: packages
           path: build/packages
@@ -60,7 +64,7 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
 
   release:
     if: github.ref_type == 'tag'
@@ -69,7 +73,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: packages
           path: packages
