@@ -50,8 +50,9 @@ export async function makeScormFile({title, opens, exam}) {
   const files = await Promise.all(names.map(fetchFile));
   await requireBuild(pageBuild());
   const page = files.find(({name}) => name === kPage);
-  const html = new TextDecoder().decode(page.bytes).replace('<html ', () => `<html data-opens="${escaped(opens)}" `);
-  page.bytes = new TextEncoder().encode(html);
   const passedAt = exam ? Number(/-pass(\d+)$/.exec(opens)?.[1] ?? kPassedAt) : null;
+  const attributes = `data-opens="${escaped(opens)}"${passedAt === null ? '' : ` data-pass-mark="${passedAt}"`}`;
+  const html = new TextDecoder().decode(page.bytes).replace('<html ', () => `<html ${attributes} `);
+  page.bytes = new TextEncoder().encode(html);
   return zip([{name: 'imsmanifest.xml', bytes: new TextEncoder().encode(manifest(title, passedAt, files))}, ...files]);
 }

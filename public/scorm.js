@@ -25,9 +25,21 @@ function duration(ms) {
   return `${two(ms / 3_600_000).padStart(4, '0')}:${two(ms / 60_000 % 60)}:${two(ms / 1000 % 60)}`;
 }
 
+/**
+ * Returns the pass mark in per cent, or NaN if there is none, as for a lesson. The LMS's mastery score comes first, because a teacher
+ * may have changed it there. SCORM 1.2 makes that element optional, so the package carries its own pass mark too.
+ * @param {unknown} masteryScore
+ * @param {string | undefined} packaged
+ * @returns {number}
+ */
+function choosePassMark(masteryScore, packaged) {
+  const fromLms = parseFloat(String(masteryScore));
+  return fromLms >= 0 && fromLms <= 100 ? fromLms : parseFloat(packaged ?? '');
+}
+
 /** Null where the page does not come from such a file. Call before the address is read. */
 export function joinCourse(app) {
-  const {opens} = document.documentElement.dataset;
+  const {opens, passMark} = document.documentElement.dataset;
   if (!opens) return null;
   history.replaceState(null, '', opens);
   const api = findApi(window.parent) ?? findApi(window.opener);
@@ -41,7 +53,7 @@ export function joinCourse(app) {
   const get = (name) => api.LMSGetValue(`cmi.${name}`);
   const set = (name, value) => api.LMSSetValue(`cmi.${name}`, String(value));
   const memo = get('suspend_data');
-  const passedAt = parseFloat(get('student_data.mastery_score'));
+  const passedAt = choosePassMark(get('student_data.mastery_score'), passMark);
   if (!kEnded.includes(get('core.lesson_status'))) set('core.lesson_status', 'incomplete');
 
   let assigned = null;  // the lesson or exam that the file is for; a person may open others from here

@@ -36,14 +36,15 @@ async function withScormFile(hash, make, body) {
 }
 
 /** What a course system does: reads the manifest, shows the page that it names in a frame, and writes down what arrives. */
-async function launch(kept) {
+async function launch({kept, masteryScore}) {
   const manifest = new DOMParser().parseFromString(await (await fetch('package/imsmanifest.xml')).text(), 'application/xml');
   const item = manifest.querySelector('organizations > organization > item');
   const resource = manifest.querySelector(`resource[identifier="${item.getAttribute('identifierref')}"]`);
   const api = new window.Scorm12API({autocommit: false, logLevel: 5});
   if (kept) api.loadFromJSON(kept);
-  api.cmi.student_data.mastery_score = item.getElementsByTagName('adlcp:masteryscore')[0]?.textContent ?? '';
+  api.cmi.student_data.mastery_score = masteryScore ?? item.getElementsByTagName('adlcp:masteryscore')[0]?.textContent ?? '';
   for (const call of ['LMSCommit', 'LMSFinish']) api.on(call, () => { window.arrived = {...api.renderCommitCMI(true).cmi, call}; });
+  api.on('LMSSetValue.cmi.core.lesson_status', (_, status) => { window.reportedStatus = status; });
   window.API = api;
   const frame = document.createElement('iframe');
   frame.src = `package/${resource.getAttribute('href')}`;
@@ -64,10 +65,10 @@ async function withCourseSystem(folder, body) {
   const {browser} = await start();
   const context = await browser.newContext({viewport: {width: 1280, height: 800}, reducedMotion: 'reduce'});
   try {
-    await body(async (kept) => {
+    await body(async (kept, masteryScore) => {
       const page = await context.newPage();
       await page.goto(`http://127.0.0.1:${school.address().port}/`);
-      await page.evaluate(launch, kept);
+      await page.evaluate(launch, {kept, masteryScore});
       const frame = await (await page.waitForSelector('iframe')).contentFrame();
       const rest = () => until(() => frame.evaluate(() => Boolean(window.paxoscope?.idle())).catch(() => false), 'the page rests');
       await rest();
@@ -79,6 +80,7 @@ async function withCourseSystem(folder, body) {
           await frame.getByRole('button', {name, exact: true}).click();
           await rest();
         },
+        status: () => page.evaluate(() => window.reportedStatus),
         /** Resolves to what the course system has once this holds. */
         told: (holds) => until(async () => { const all = await arrived(); return all && holds(all) && all; }, 'it is reported'),
         leave: async () => {
@@ -120,6 +122,35 @@ test('an exam in a course system goes on after a break, and its score arrives', 
     await second.press('2 more');
     assert.equal((await second.leave()).core.score.raw, '50');
   }));
+});
+
+test('an exam is marked by the package\'s pass mark unless the LMS has a mastery score', async () => {
+  const make = async (page) => page.evaluate(async () => {
+    const {makeScormFile} = await import('./scorm-file.js');
+    const opens = location.hash;
+    const link = Object.assign(document.createElement('a'), {download: 'exam.zip'});
+    link.href = URL.createObjectURL(await makeScormFile({title: 'Exam', opens, exam: true}));
+    link.click();
+  });
+  // The answers below score 50%. An LMS that lacks the element returns an empty string.
+  const cases = {
+    '#v1/exam-9-1-2-pass60': [['', 'failed'], ['40', 'passed']],
+    '#v1/exam-9-1-2': [['', 'passed']],
+  };
+  for (const [hash, attempts] of Object.entries(cases)) {
+    await withScormFile(hash, make, (folder) => withCourseSystem(folder, async (open) => {
+      for (const [masteryScore, status] of attempts) {
+        const exam = await open(undefined, masteryScore);
+        for (const next of ['Submit', 'Finish']) {
+          await exam.press('Answer: These quorums are unsafe');
+          await exam.press(next);
+        }
+        // This is the status that the page set. The stored one could have been corrected by the LMS.
+        await exam.told((all) => all.core.score.raw === '50');
+        assert.equal(await exam.status(), status, `${hash} with the mastery score "${masteryScore}"`);
+      }
+    }));
+  }
 });
 
 test('a lesson in a course system is completed at its end, with the share of right answers', async () => {
