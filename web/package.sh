@@ -1,6 +1,6 @@
 #!/bin/sh
-# Installs what the build needs, and writes the release packages to build/packages: the programs as .deb (on apt systems) and
-# .tar.gz, the npm tarball, and the site as .zip.
+# Installs what the build needs, and writes the release packages to build/packages: the programs as .tar.gz and as two .deb
+# files (on apt systems), the npm tarball, and the site as .zip.
 set -eu
 cd "$(dirname "$0")/.."
 . core/cmake/install-packages.sh

@@ -22,7 +22,7 @@ packages_to_compile() {
 other_packages() {
   optional="chromium chromium-headless-shell clang-format-14 clang-tidy-14 ${deep:+clang-14 libclang-rt-14-dev firefox-esr webkit2gtk-driver}"
   provide_site_tools $(missing_npm) git redis-tools python3-redis curl xvfb xauth libgl1-mesa-dri libegl1 libegl-mesa0 libgles2 \
-    openssl shellcheck mypy ${deep:+debootstrap dpkg-dev file} $(required_on_debian_12 $optional) || return
+    openssl shellcheck mypy ${deep:+debootstrap dpkg-dev file lintian desktop-file-utils} $(required_on_debian_12 $optional) || return
   [ "$package_source" != apt ] || install_offered_packages $optional || return
   require_commands npm git curl openssl redis-cli timeout sha256sum || return
   cmp -s package-lock.json node_modules/.paxoscope-lock ||

@@ -28,6 +28,10 @@ check_prefix() {
   check "$1: shows the visualizer" visit "$2/bin/paxoscope" open
   check "$1: the desktop program draws" xvfb-run -a "$2/bin/paxoscope-desktop" quorum-loss --screenshot desktop.png
   check "$1: has its licence" test -s "$2/share/doc/paxoscope/LICENSE"
+  check "$1: names the copyright holder" grep -q '^Copyright: 20.* Paxoscope' "$2/share/doc/paxoscope/copyright"
+  check "$1: the man page describes serve" zgrep -q '^\.SS "paxoscope serve"' "$2"/share/man/man1/paxoscope.1*
+  check "$1: has a valid menu entry" desktop-file-validate "$2/share/applications/paxoscope-desktop.desktop"
+  check "$1: has the entry's icon" test -s "$2/share/icons/hicolor/scalable/apps/paxoscope.svg"
   check "$1: has the third-party licences" grep -q CLI11 "$2/share/doc/paxoscope/notices.txt"
 }
 
@@ -50,10 +54,20 @@ END
   check "$1: shows the visualizer" visit npx --no -- paxoscope
 }
 
-# The package is unpacked rather than installed, so that the test leaves the machine alone.
+# Recommendations count too, because apt installs them by default.
+needs_no_graphics() {
+  local needs
+  needs=$(dpkg-deb --field "$1" Depends Recommends) && [[ $needs == *libc6* && ! $needs =~ libgl|libopengl|libx11|mesa|xdg-utils ]]
+}
+
+# The packages are unpacked rather than installed, so that the test leaves the machine alone.
 install_deb() {
-  check "deb: apt can satisfy its dependencies" apt-get -qq --simulate install "$packages"/paxoscope_*.deb
-  check "deb: unpacks" dpkg-deb --extract "$packages"/paxoscope_*.deb root && check_prefix deb "$PWD/root/usr"
+  local debs=("$packages"/paxoscope_*.deb "$packages"/paxoscope-desktop_*.deb)
+  check "deb: apt can satisfy the dependencies" apt-get -qq --simulate install "${debs[@]}"
+  check "deb: the server needs no graphics library" needs_no_graphics "${debs[0]}"
+  check "deb: lintian finds no error and no warning" lintian --fail-on error,warning "${debs[@]}"
+  check "deb: unpacks" dpkg-deb --extract "${debs[0]}" root &&
+    check "deb: the desktop app unpacks" dpkg-deb --extract "${debs[1]}" root && check_prefix deb "$PWD/root/usr"
 }
 
 install_tar() {
