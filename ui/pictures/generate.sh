@@ -1,0 +1,84 @@
+#!/bin/bash
+# Retakes the pictures of the README and the manual from the current build, which tests/run.sh makes. Needs ImageMagick too.
+#   ui/pictures/generate.sh [FILE…]      default: all of them
+# PAXOSCOPE_BUILD and PAXOSCOPE_SITE name other directories than build/native and build/web.
+set -eu
+cd "$(dirname "$0")/../.."
+export PAXOSCOPE_BUILD=${PAXOSCOPE_BUILD:-$PWD/build/native}
+for program in "$PAXOSCOPE_BUILD/paxoscope" "$PAXOSCOPE_BUILD/paxoscope-desktop" xvfb-run convert node; do
+  command -v "$program" >/dev/null && continue
+  echo "$program was not found. Run tests/run.sh, and install ImageMagick (apt: imagemagick)." >&2
+  exit 2
+done
+# All pictures are taken on one virtual display, so that they do not depend on the monitor.
+if [ -z "${PAXOSCOPE_VIRTUAL_DISPLAY:-}" ]; then
+  PAXOSCOPE_VIRTUAL_DISPLAY=1 exec xvfb-run -a -s "-screen 0 1600x1000x24" ui/pictures/generate.sh "$@"
+fi
+for file in "$@"; do
+  grep -qF " $file " ui/pictures/generate.sh || { echo "There is no picture named $file." >&2 && exit 2; }
+done
+requested=" $* "
+scratch=$(mktemp -d)
+trap 'rm -rf "$scratch"' EXIT
+
+# wanted FILE: announces the picture, or fails if only others were requested.
+wanted() {
+  [[ $requested == "  " || $requested == *" $1 "* ]] && echo "ui/pictures/$1"
+}
+
+# store FILE: copies a screenshot into place with a palette, which makes it a third of the size.
+store() {
+  convert "$scratch/$1" -strip +dither -colors 256 "PNG8:ui/pictures/$1"
+}
+
+# desktop FILE OPTION…: a screenshot of the desktop app, which draws the same screens as the page.
+desktop() {
+  wanted "$1" || return 0
+  "$PAXOSCOPE_BUILD/paxoscope-desktop" --size 1440x900 "${@:2}" --screenshot "$scratch/$1"
+  store "$1"
+}
+
+# lab FILE SCENARIO STEP OPTION…: the lab at a step of the scenario's script.
+lab() {
+  local presses=() step
+  for ((step = 0; step < $3; ++step)); do presses+=(--press "Next step"); done
+  desktop "$1" "$2" "${presses[@]}" "${@:4}"
+}
+
+# browser FILE SCRIPT ARGUMENT…: a screenshot that needs the page itself.
+browser() {
+  wanted "$1" || return 0
+  node "$2" "$scratch/$1" "${@:3}"
+  store "$1"
+}
+
+# film FILE SCRIPT: an animation, which the script writes itself.
+film() {
+  wanted "$1" || return 0
+  "$2"
+}
+
+"$PAXOSCOPE_BUILD/paxoscope" run raft-quorum-loss --trace "$scratch/run.jsonl" --trace-format live >/dev/null
+
+# The README's picture shows a step without an open question, because the script's later titles would answer it.
+lab main.png quorum-loss 4 --select A
+lab futures.png cancelled 5 --select D --press "Shadow log"
+lab reconfiguration.png replace-one 4 --select D
+lab beside.png '#v1/quorum-loss/omnipaxos?right=raft-prevote' 7
+lab phone.png quorum-loss 4 --size 390x844
+lab share.png quorum-loss 5 --press Share
+desktop home.png --theme dark
+desktop course.png --press "Show: Course"
+desktop lesson.png raft-five-logs --step 3
+desktop lecture.png raft-one-entry --step 3 --size 1280x720 --press Lecture
+desktop practice.png '#v1/practice-1-1-10'
+desktop teachers.png --press "For teachers" --press "Topic: Leader changes" --press "Topic: Log replication"
+desktop editor.png '#v1/empty-lab/raft' --press "Create a lesson from this run" --press "Run to the next committed entry" \
+  --press "Capture a moment"
+desktop setup.png three-regions --at-us 3000000 --press Setup
+desktop algorithm.png split-vote --at-event 4 --press Algorithm
+browser metrics.png tests/pictures/page_at_rest.mjs '#v1/three-regions/omnipaxos?at=1000' Metrics
+desktop recording.png "$scratch/run.jsonl" --at-us 1500000
+desktop history.png tests/pictures/stale-read.edn --size 1280x620
+browser live.png tests/pictures/live_view.mjs
+film lesson.gif ui/pictures/film.sh
