@@ -6,8 +6,8 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 PAGE = ROOT / "web/docs/features.md"
-# A file, optionally followed by the name of one of its tests.
-CITATION = re.compile(r"`(tests/[^`]+)`(?:: “([^”]+)”)?")
+# A file, optionally followed by the names of some of its tests, each in a comment.
+CITATION = re.compile(r"`(tests/[^`]+)`((?:<!-- .+? -->)*)")
 TEST_NAME = re.compile(r'TEST_CASE\(\s*"([^"]+)"')
 
 
@@ -17,15 +17,17 @@ def problems(row: str) -> list[str]:
     if not citations:
         return [f"no test is named in: {row}"]
     found = []
-    for file, name in citations:
+    for file, comments in citations:
+        names = re.findall(r"<!-- (.+?) -->", comments) or [""]
         path = ROOT / file
         if not path.is_file():
             found.append(f"{file} does not exist")
         elif path.parent.name == "examples":
             if not (ROOT / "core/examples" / f"{path.stem}.cpp").is_file():
                 found.append(f"no example prints {file}")
-        elif name not in TEST_NAME.findall(path.read_text()):
-            found.append(f"{file} has no test named “{name}”")
+        else:
+            tests = TEST_NAME.findall(path.read_text())
+            found += [f"{file} has no test named “{name}”" for name in names if name not in tests]
     return found
 
 
@@ -36,5 +38,6 @@ class Features(unittest.TestCase):
         self.assertEqual([problem for row in rows for problem in problems(row)], [])
 
     def test_a_wrong_citation_is_noticed(self) -> None:
-        for cell in ("", "`tests/none.cpp`", "`tests/core/test_codec.cpp`", "`tests/core/test_codec.cpp`: “bytes”"):
+        file = "`tests/core/test_codec.cpp`"
+        for cell in ("", "`tests/none.cpp`", file, f"{file}<!-- bytes -->"):
             self.assertTrue(problems(f"| a | b | {cell} |"), cell)
