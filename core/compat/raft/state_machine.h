@@ -1,4 +1,4 @@
-// The state machine helper of release 9676fd3, for hosts that drive raft::Raft themselves. It applies
+// The state machine helper of release 0.0.1, for hosts that drive raft::Raft themselves. It applies
 // committed entries through StateOf<T>, and streams snapshots in parts (R13).
 #pragma once
 

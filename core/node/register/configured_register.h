@@ -1,4 +1,4 @@
-// The register protocol with one server's settings, and with what release 9676fd3 stored for that server.
+// The register protocol with one server's settings, and with what release 0.0.1 stored for that server.
 #pragma once
 
 #include <functional>

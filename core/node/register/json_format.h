@@ -1,4 +1,4 @@
-// The JSON in which release 9676fd3 stored its one register and exchanged messages (POST /messages).
+// The JSON in which release 0.0.1 stored its one register and exchanged messages (POST /messages).
 #pragma once
 
 #include <optional>

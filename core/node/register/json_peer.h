@@ -1,4 +1,4 @@
-// Sends messages to a register server of release 9676fd3, so that a cluster can be upgraded one server at a
+// Sends messages to a register server of release 0.0.1, so that a cluster can be upgraded one server at a
 // time.
 #pragma once
 

@@ -21,7 +21,7 @@ class RegisterFrontend final : private PeerGateway {
   const RegisterPage& page() const { return page_; }
   /// A Monitor::QuorumCheck.
   void check_quorum(NodeCore::Done done);
-  /// Answers HTTP on the peer port and talks to servers of release 9676fd3. It has no effect with TLS.
+  /// Answers HTTP on the peer port and talks to servers of release 0.0.1. It has no effect with TLS.
   void serve_peer_port(const Monitor& monitor, std::chrono::milliseconds http_timeout);
 
  private:

@@ -1,4 +1,4 @@
-// The options of RegisterServer, as release 9676fd3 declared them.
+// The options of RegisterServer, as release 0.0.1 declared them.
 #pragma once
 
 #include <cstdint>

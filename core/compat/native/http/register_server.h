@@ -1,4 +1,4 @@
-// The register server of release 9676fd3, as a wrapper that runs a RegisterNode on a thread of its own. It
+// The register server of release 0.0.1, as a wrapper that runs a RegisterNode on a thread of its own. It
 // trusts whoever reaches its port.
 #pragma once
 
