@@ -1,5 +1,5 @@
 #!/bin/sh
-# Draws the manual's moving picture, the first steps of lesson 1, into ui/pictures/lesson.gif. Run by generate.sh,
+# Draws the manual's moving picture, the first steps of a Raft lesson, into ui/pictures/lesson.gif. Run by generate.sh,
 # which provides the display and PAXOSCOPE_BUILD.
 set -eu
 cd "$(dirname "$0")/../.."
