@@ -3,6 +3,7 @@
 
 #include "base/result.h"
 #include "base/rules.h"
+#include "raft/lease.h"
 #include "raft/membership.h"
 #include "raft/rules.h"
 #include "replica/options.h"
@@ -36,14 +37,17 @@ struct Config {
   bool on(Switch which) const { return raft::on(switches, which); }
   bool pre_votes() const { return pre_vote && on(Switch::R8_prevote); }
   bool sticky() const { return check_quorum && on(Switch::R9_sticky); }
-  /// How long an acknowledged heartbeat lets its leader answer reads, from when it was sent. A follower that hears it
-  /// refuses others for election_ticks; one tick less since it may hear it just before its clock ticks, and one since the
-  /// leader's clock may just be about to.
-  uint32_t lease_ticks() const {
-    const uint64_t drift = on(Switch::R12_drift) ? (uint64_t{election_ticks} * clock_drift_permille + 999) / 1000 : 0;
-    const uint64_t lost = drift + 2;
-    return lost < election_ticks ? static_cast<uint32_t>(election_ticks - lost) : 0;
+  /// What this server promises a leader with each heartbeat reply: nothing, unless it is configured for leases.
+  LeasePromise lease_promise() const {
+    return reads == ReadPath::lease ? LeasePromise{election_ticks, clock_drift_permille} : LeasePromise{};
   }
+  /// How long this server, as leader, relies on a follower's promise. The larger of their two drift bounds applies.
+  uint32_t lease_ticks(const LeasePromise& promise) const {
+    const uint32_t drift = on(Switch::R12_drift) ? std::max(clock_drift_permille, promise.drift_permille) : 0;
+    return usable_ticks({promise.ticks, drift});
+  }
+  /// The longest lease that this server holds, counted from when it sent a heartbeat.
+  uint32_t lease_ticks() const { return lease_ticks({election_ticks, clock_drift_permille}); }
 };
 
 /// A sentence for the first thing that is wrong, or nothing.

@@ -74,13 +74,13 @@ struct AppendAnswer {
 
 /// Keeps followers quiet, and asks them for the round (R12).
 struct Heartbeat {
-  uint64_t round = 0;
+  uint64_t round = 0;    ///< A RoundField (lease.h): with leases, it also asks for a promise.
   LogIndex commit = 0;   ///< not beyond `match` (R6)
   LogIndex match = 0;    ///< what the leader knows the receiver to hold
   bool wants_answer = true;
 };
 struct HeartbeatAnswer {
-  uint64_t round = 0;
+  uint64_t round = 0;   ///< A RoundField (lease.h): with leases, it also carries the follower's promise.
   LogIndex agreed = 0;  ///< its log is the leader's up to there, durable or not: what came after was lost (R15)
 };
 

@@ -34,6 +34,8 @@ struct Progress {
   SnapshotRef<T> snapshot;           ///< on its way
   uint32_t part = 0;                 ///< of it, to be sent next
   LogIndex next_at_newest_heartbeat = 1;  ///< Only for the pseudo-code: it decides nothing and is not hashed.
+  uint32_t lease_ticks = 0;          ///< The usable length of the promise in its reply to `acked_round` (R12).
+  uint64_t promised_until = 0;       ///< The leader's tick until which a lease may rely on this follower.
 
   /// R15: entries on their way were lost, so half as many are sent ahead; each that arrives lets one more through.
   void narrow(LogIndex least) { window = std::max((next - 1 - match) / 2, least); }
@@ -50,6 +52,9 @@ struct Progress {
     hasher.add(match, next, window, commit_sent, acked_round, heartbeat_round, next_at_heartbeat, part,
                round_end, round_began << 1 | (caught_up ? 1u : 0u));
     hasher.add(snapshot ? snapshot->index : 0);
+    if (promised_until == 0) return;
+    hasher.add_clock(lease_ticks);
+    hasher.add_clock(promised_until);
   }
 };
 

@@ -19,10 +19,12 @@ if I am not a voter:                         @ timeout.voter R7
 # With PreVote, first check that I could win ?prevote
 send PreVote(currentTerm + 1, me,            @ timeout.prevote R8.prevote "would have sent PreVote first" ?prevote
     log.last.index, log.last.term)
+votes ← {me}; leaderId ← null
 become pre-candidate and return
 # Start an election
 currentTerm ← currentTerm + 1                @ elect.term R1
 votedFor ← me; become candidate              @ elect.vote R1
+votes ← {me}; leaderId ← null
 persist(currentTerm, votedFor)               @ elect.persist R1.durable "would have waited for the disk"
 send RequestVote(currentTerm, me,            @ elect.send R1
     log.last.index, log.last.term)
@@ -48,8 +50,8 @@ if term < currentTerm:                       @ vote.stale R1
 if term > currentTerm:                       @ vote.newer R1
   if I heard from a leader recently:         @ vote.sticky R9.sticky "would have ignored the request" ?checkquorum
     ignore the request and return            @ then ?checkquorum
-  currentTerm ← term                         @ vote.adopt
-  votedFor ← null; become follower
+  currentTerm ← term; become follower        @ vote.adopt R1
+  votedFor, leaderId ← null
 answer even if I am only a learner           @ vote.learner R10.vote "would have answered"
 # At most one vote per term
 if votedFor not in {null, candidateId}       @ vote.once R1.once "would have refused"
@@ -61,9 +63,10 @@ if lastLogTerm < log.last.term:              @ vote.log-term R2.uptodate "would 
 if lastLogTerm = log.last.term and           @ vote.log-index R2.uptodate "would have refused"
     lastLogIndex < log.last.index:
   refuse and return                          @ then
+if a lease may rely on me: return            @ vote.lease R12 ?checkquorum
 # Grant the vote
 votedFor ← candidateId                       @ vote.grant R1
-restart the election timer
+become follower; restart the election timer
 persist(currentTerm, votedFor)               @ vote.persist R1.durable "would have waited for the disk"
 reply(currentTerm, voteGranted = true)       @ vote.reply
 
@@ -73,6 +76,7 @@ checkTerm(term)
 on PreVote reply(term, granted):             @ tally.prevote-on R8 ?prevote
 checkTerm(term)
 if I am not awaiting it: return              @ tally.role
+add the reply to votes                       @ tally.add R1
 # Count the votes; mine counts once it is persisted
 if too many voters have refused:             @ tally.lost R1
   become follower and return                 @ then
@@ -80,10 +84,10 @@ if no majority has granted: return           @ tally.pending R1
 if I am a pre-candidate:                     @ tally.prevote R8 ?prevote
   start an election and return               @ then ?prevote
 # Take office
-become leader                                @ lead.become R1
+become leader; leaderId ← me                 @ lead.become R1
 nextIndex[] ← log.last.index + 1
 matchIndex[] ← 0
-append a no-op in currentTerm                @ lead.no-op R5.noop "would have appended a no-op"
+append (no-op, currentTerm) to log           @ lead.no-op R5.noop "would have appended a no-op"
 
 == Client request and replication
 on client request(command):                  @ request.on
@@ -100,6 +104,7 @@ else:                                        @ send.entries R3
   send AppendEntries(currentTerm,
       prev, log[prev].term,
       log[prev + 1 ..], commitIndex)
+  nextIndex[f] ← last index sent + 1         @ send.next R15
 # With no entries to send, it announces new commits
 c ← commitIndex                              @ send.commit R6
 c ← min(c, matchIndex[f])                    @ send.cap R6.heartbeat "would have sent a lower index"
@@ -113,9 +118,13 @@ if term < currentTerm:                       @ append.stale R1
   reply Refused(currentTerm)                 @ append.refuse R9.free "would have told the old leader"
   return                                     @ then
 if term > currentTerm:                       @ append.newer R1
-  currentTerm ← term                         @ append.adopt
-  votedFor ← null; become follower
-restart the election timer                   @ append.follow
+  currentTerm ← term; become follower        @ append.adopt R1
+  votedFor, leaderId ← null
+# Another server has won this term
+if I am a candidate:                         @ append.yield R1
+  become follower                            @ then
+leaderId ← the sender                        @ append.follow R1
+restart the election timer
 if my snapshot covers entries: return        @ append.covered R13
 # Consistency check
 if prevLogIndex > log.last.index:            @ append.gap R3
@@ -129,7 +138,7 @@ if log[i] is to be replaced:                 @ append.conflict R3
   delete log[i ..]                           @ append.truncate R3
   stop counting log[i ..] as persisted       @ append.unpersist R4.number "would have waited for the new entries' write"
   undo any deleted configuration             @ append.restore R7.restore "would have restored the older configuration"
-append the entries from index i on           @ append.append R3
+append entries from index i on to log        @ append.append R3
 # Commit only what is known to match the leader's log
 N ← leaderCommit                             @ append.leader-commit R6
 N ← min(N, index of last new entry)          @ append.cap R6.last_new "would have committed fewer entries"
@@ -143,10 +152,13 @@ on AppendEntries reply(term, success,        @ ack.on
 checkTerm(term)
 if I am not f's leader: return               @ ack.role
 if f reports that it lost entries:           @ ack.lost R15
-  matchIndex[f] ← 0; start again             @ ack.reset R15
+  matchIndex[f] ← 0                          @ ack.reset R15
+  move nextIndex[f] back to f's hint
 if not success:                              @ ack.rejected R3
   move nextIndex[f] back to f's hint         @ ack.back R3
   return                                     @ then
+once f has installed my snapshot:            @ ack.snapshot R13
+  nextIndex[f] ← index + 1
 if index ≤ matchIndex[f]: return             @ ack.old
 matchIndex[f] ← index                        @ ack.match R4
 nextIndex[f] ← at least index + 1
@@ -173,13 +185,19 @@ for each follower f:                         @ beat.each
 on Heartbeat(term, leaderCommit,             @ heartbeat.on
     round, matchIndex):
 checkTerm(term)
-restart the election timer                   @ heartbeat.follow
+if I am a candidate:                         @ heartbeat.yield R1
+  become follower                            @ then
+leaderId ← the sender                        @ heartbeat.follow R1
+restart the election timer
 commitIndex ← max(commitIndex,               @ heartbeat.commit R6
     min(leaderCommit, log.last.index))
 if it only announces a commit: return        @ heartbeat.notice
 # My disk may have lost entries that I acknowledged
 if matchIndex > log.last.index:              @ heartbeat.lost R15.reset "would have reported the loss"
   report the loss to the leader              @ then
+# With lease reads ?checkquorum
+promise not to vote for the minimum          @ heartbeat.promise R12 ?checkquorum
+    election timeout
 reply(currentTerm, round,                    @ heartbeat.reply R12
     last index known to match)
 
@@ -188,6 +206,7 @@ on Heartbeat reply(term, round, index)       @ beat-reply.on
     from follower f:
 checkTerm(term)
 if I am not f's leader: return               @ beat-reply.role
+promised[f] ← end of f's promise             @ beat-reply.promise R12 ?checkquorum
 # A majority confirms that I am still the leader
 if a majority has answered a new round:      @ round.new R12
   confirmedRound ← that round                @ round.confirm R12
@@ -207,8 +226,8 @@ if term < currentTerm:                       @ term.stale R1
   drop the message                           @ then
 if term > currentTerm:                       @ term.newer R1
   if it grants a pre-vote: return            @ term.prevote R8 ?prevote
-  currentTerm ← term                         @ term.adopt R1
-  votedFor ← null; become follower
+  currentTerm ← term; become follower        @ term.adopt R1
+  votedFor, leaderId ← null
 # Refused carries nothing but a newer term
 on Refused(term):                            @ term.refused R9
 checkTerm(term)
@@ -220,10 +239,20 @@ if a transfer is still in progress:          @ check.transfer R11.abort "would h
 # CheckQuorum ?checkquorum
 if no majority has replied since the         @ check.quorum R9.quorum "would have stepped down" ?checkquorum
     last election timeout:
-  become follower                            @ then ?checkquorum
+  become follower; leaderId ← null           @ then ?checkquorum
 # Followers that hear from me will not replace me ?loyal-followers
 if my stalled disk blocks commits:           @ check.disk R9.disk "would have stepped down" ?loyal-followers
-  become follower                            @ then ?loyal-followers
+  become follower; leaderId ← null           @ then ?loyal-followers
+
+== Adaptive timeouts
+on a reply that I had given up on:           @ late.on R17
+if replies are late again and again:         @ late.chronic R17.backoff "would have lengthened its election timeout"
+  at least double the election timeout       @ late.lengthen R17
+once a leader has lasted ten timeouts:       @ late.relax R17
+  halve a lengthened election timeout
+# If terms keep changing before my disk has written them
+while my vote is not yet persisted:          @ late.disk R17
+  restart the election timer
 
 == Read request
 on read request:                             @ read.on R12
@@ -231,11 +260,14 @@ if I am not the leader:                      @ read.role R12
   send ReadIndex to the leader               @ then
 on ReadIndex, at the leader:                 @ read.forwarded R12
 if reads go through the log:                 @ read.log R12
-  append a no-op; reply once it commits      @ then
+  append a no-op to log                      @ then
+  reply once it commits
 # A new leader does not know commitIndex yet
 if nothing of currentTerm is committed:      @ read.term R12.term "would have waited"
   wait                                       @ then
 ignore my lease during a transfer            @ read.transfer R11.lease "would not have used the lease" ?checkquorum
+end my lease when a majority of              @ read.promised R12.promise "would not have used the lease" ?checkquorum
+    promised[] has ended
 readIndex ← commitIndex                      @ read.index R12
 # Confirm that I am still the leader
 if my lease holds: reply at once             @ read.lease R12 ?checkquorum
@@ -255,15 +287,17 @@ if nothing of currentTerm is committed:      @ change.term R7.own_term "would ha
   wait                                       @ then
 # New servers catch up as learners
 if a new voter has not caught up:            @ change.catch-up R10.caught_up "would have waited"
-  add it as a learner and wait               @ then
+  append it to log as a learner; wait        @ then
 # A configuration takes effect when it is appended
 if more than one voter changes:              @ change.joint R7.joint "would have used joint consensus"
   append C(old,new) to log                   @ then
 else: append C(new) to log                   @ else
+add nextIndex[f] and matchIndex[f]           @ change.track R7
+    for each new member f
 once C(old,new) is committed:                @ change.leave R7
   append C(new) to log
 once a C(new) without me is committed:       @ change.step-down R7.step_down "would have stepped down"
-  become follower
+  become follower; leaderId ← null
 
 == Leadership transfer
 on transfer to f, at the leader:             @ transfer.on R11
@@ -282,14 +316,16 @@ replace log[.. index] with a snapshot
 on InstallSnapshot(term, chunk,              @ install.on R13
     lastIncludedIndex, lastIncludedTerm):
 checkTerm(term)
+become follower; leaderId ← the sender       @ install.follow R1
 if lastIncludedIndex ≤ commitIndex:          @ install.old R13.commit "would have ignored the snapshot"
   reply success and return                   @ then
 if more chunks are to come:                  @ install.chunk R13
   ask for the next one and return            @ then
 if log has the last included entry:          @ install.keep R13
-  keep only the entries after it             @ then
+  delete log up to that entry                @ then
 else: discard the entire log                 @ else
 commitIndex ← lastIncludedIndex              @ install.commit R13
+lastApplied ← lastIncludedIndex
 # At the leader
 on InstallSnapshot reply(term, chunk):       @ install.reply-on R13
 checkTerm(term)
@@ -308,7 +344,7 @@ send the messages that waited for it
 # A new server waits until a leader adds it
 on start or restart:                         @ start.on R16
 load currentTerm, votedFor
-load the snapshot and log
+load the snapshot, log and commitIndex
 become follower
 )code";
 }

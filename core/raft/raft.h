@@ -13,6 +13,7 @@
 #include "base/overloaded.h"
 #include "base/rng.h"
 #include "raft/config.h"
+#include "raft/election_backoff.h"
 #include "raft/line_hooks.h"
 #include "raft/log/flush_log.h"
 #include "raft/messages.h"
@@ -48,6 +49,9 @@ using paxoscope::ProposeError;
 
 /// One server. T is the entry type. Copies belong to one thread. Log is a Sequence<T>, and State is a RaftState. An Observer
 /// receives notes through add() if it is `enabled`, and steps through moved() if it has that member, as Steps does.
+///
+/// A restart needs all four parts of Storage. If State has `stage(const MarkLog&, const SnapshotRef<T>&)`, it receives the
+/// entries' terms and the snapshot before each commit() that changes the log, and must save them in that write.
 template <class T, class Log = MemorySequence<T>, class State = MemoryRaftState, class Observer = NoNotes>
 class Raft {
   static_assert(Sequence<Log, T> && RaftState<State>);
@@ -58,9 +62,11 @@ class Raft {
   using MessageType = Message<T>;
   static constexpr uint32_t kMaxHops = 3;  ///< a forwarded proposal that finds no leader is dropped after so many
 
-  /// A server with this storage; storage that was used before makes it a restart.
+  /// A server with this storage; storage that was used before makes it a restart. Fails if the configuration is
+  /// invalid, or if the parts of the storage do not belong together.
   static Result<Raft> with(const Config& config, StorageType storage) {
     if (Result<void> valid = validate(config); !valid) return tl::unexpected<Error>(valid.error());
+    if (Result<void> valid = validate(storage); !valid) return tl::unexpected<Error>(valid.error());
     return Raft(config, std::move(storage));
   }
 
@@ -134,7 +140,7 @@ class Raft {
   ServerId handing_over_to() const { return transfer_to_; }
   bool lease_holds() const;
   /// Ticks that the lease lasts from now on; 0: there is none.
-  uint64_t lease_ticks_left() const { return lease_holds() ? lease_until_ - now_ : 0; }
+  uint64_t lease_ticks_left() const { return lease_holds() ? lease_end() - now_ : 0; }
   /// Rounds of heartbeats that this leader has sent, and the newest that a quorum has answered (R12).
   uint64_t round() const { return round_; }
   uint64_t confirmed_round() const { return confirmed_round_; }
@@ -149,7 +155,9 @@ class Raft {
   const StorageType& storage() const { return storage_; }
   StorageType& storage() { return storage_; }
   uint32_t election_elapsed_ticks() const { return election_elapsed_; }
-  uint32_t election_timeout_ticks() const { return is_leader() ? config_.election_ticks : election_timeout_; }
+  uint32_t election_timeout_ticks() const { return backoff_.stretch(is_leader() ? config_.election_ticks : election_timeout_); }
+  /// Config::election_ticks, or a multiple of it while replies arrive late (R17).
+  uint32_t min_election_ticks() const { return backoff_.min_timeout(); }
   uint32_t heartbeat_elapsed_ticks() const { return heartbeat_elapsed_; }
   /// Voters that this leader heard between its last two quorum checks (R9), itself included; 0: there was none yet.
   uint32_t heard_count() const { return heard_count_; }
@@ -206,6 +214,7 @@ class Raft {
     return last_term == storage_.marks.last_term() && last_index < log_length();
   }
   bool up_to_date(LogIndex last_index, Term last_term) const;
+  void note_outdated_log(const char* sentence, ServerId candidate, LogIndex last_index, Term last_term);
   void handle_pre_vote_request(ServerId from, Term term, const PreVoteRequest& m);
   void handle_pre_vote_answer(ServerId from, Term term, const PreVoteAnswer& m);
   void handle_vote_request(ServerId from, const VoteRequest& m);
@@ -216,6 +225,14 @@ class Raft {
   void check_disk();
   void reset_election_timer();
   Servers others_who_vote() const;
+
+  // adaptive timeouts: raft_timeouts.h
+  void notice_late_reply(const Message<T>& m);
+  void notice_disk_progress();
+  void relax_timeout();
+  bool expire_election_timer();
+  void drop_superseded_messages(Term term);
+  bool adapts_to_slow_disk() const { return backoff_.disk_is_slow() && on(Switch::R17_backoff); }
 
   // followers: raft_follow.h
   void handle_append(ServerId from, const AppendEntries<T>& m);
@@ -281,6 +298,12 @@ class Raft {
   void answer_read(const PendingRead& read);
   void handle_read_answer(const ReadAnswer& m);
   void confirm_rounds();
+  LeasePromise make_promise();
+  void record_promise(Progress<T>& p, const LeasePromise& promise);
+  uint64_t majority_promised_until() const;
+  uint64_t lease_end() const { return on(Switch::R12_promise) ? std::min(lease_until_, majority_promised_until()) : lease_until_; }
+  /// Returns whether a leader's lease may rely on this server, in any term and from before a restart too.
+  bool bound_by_promise() const { return on(Switch::R9_sticky) && now_ < std::max(quiet_until_, promised_until_); }
   bool committed_in_term() const {
     return commit_index() > 0 && storage_.marks.term_at(commit_index()) == term();
   }
@@ -332,6 +355,7 @@ class Raft {
 
   Config config_;
   StorageType storage_;
+  uint32_t inherited_promise_ticks_; ///< RaftValues::lease_promise_ticks before this start
   Write start_write_;                ///< holds the incarnation
   Write term_write_;                 ///< holds term and vote as they are, unless term_dirty_
   FlushLog flush_;
@@ -346,9 +370,11 @@ class Raft {
   Rng rng_;
   uint64_t now_ = 0;
   uint64_t quiet_until_ = 0;         ///< until then it counts as hearing a leader: a lease may outlive a restart
+  uint64_t promised_until_ = 0;      ///< the end of the newest promise to a leader since this start (R12)
   uint64_t heard_at_ = 0;            ///< when `leader_` was heard
   uint32_t election_elapsed_ = 0;
-  uint32_t election_timeout_ = 0;
+  uint32_t election_timeout_ = 0;    ///< as drawn; backoff_ stretches it
+  ElectionBackoff backoff_{config_.election_ticks};
   uint32_t heartbeat_elapsed_ = 0;
   // candidate
   Servers granted_;
@@ -368,7 +394,7 @@ class Raft {
   uint64_t confirmed_round_ = 0;
   static constexpr uint64_t kRoundsKept = 64;
   std::array<uint64_t, kRoundsKept> round_sent_at_{};
-  uint64_t lease_until_ = 0;
+  uint64_t lease_until_ = 0;         ///< by this server's own configuration; lease_end() also heeds the followers
   MembershipRef commit_membership_;
   std::optional<Servers> wanted_;    ///< voters that it goes on towards
   ServerId transfer_to_ = 0;
@@ -398,3 +424,4 @@ class Raft {
 #include "raft/raft_membership.h"
 #include "raft/raft_read.h"
 #include "raft/raft_serve.h"
+#include "raft/raft_timeouts.h"

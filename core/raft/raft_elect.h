@@ -5,6 +5,7 @@ namespace paxoscope::raft {
 
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::reset_election_timer() {
+  backoff_.disturb(now_);
   election_elapsed_ = 0;
   election_timeout_ = config_.election_ticks + static_cast<uint32_t>(rng_.below(config_.election_ticks));
 }
@@ -20,7 +21,7 @@ Servers Raft<T, Log, State, Observer>::others_who_vote() const {
 /// R9: it has heard a leader within the least election timeout, or leads itself.
 template <class T, class Log, class State, class Observer>
 bool Raft<T, Log, State, Observer>::hears_leader() const {
-  if (role_ == Role::leader || now_ < quiet_until_) return true;
+  if (role_ == Role::leader || now_ < quiet_until_ || bound_by_promise()) return true;
   return role_ == Role::follower && leader_ != 0 && now_ - heard_at_ < config_.election_ticks;
 }
 
@@ -29,10 +30,22 @@ bool Raft<T, Log, State, Observer>::up_to_date(LogIndex last_index, Term last_te
   return !ends_in_older_term(last_term) && !is_shorter_in_same_term(last_index, last_term);
 }
 
+/// R2: explains a refusal by the values that decided it. The last indexes matter only if the last terms are equal.
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::note_outdated_log(const char* sentence, ServerId candidate, LogIndex last_index,
+                                                      Term last_term) {
+  const NoteValue who = note_server("candidate", candidate);
+  const NoteValue its_term = note_count("candidate's last term", last_term);
+  const NoteValue own_term = note_count("own last term", storage_.marks.last_term());
+  if (ends_in_older_term(last_term)) return note(Rule::R2, sentence, {who, its_term, own_term});
+  note(Rule::R2, sentence,
+       {who, its_term, own_term, note_index("candidate's last index", last_index), note_index("own last index", log_length())});
+}
+
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::campaign(bool transfer) {
   reset_election_timer();
-  PAXO_LINE(lines_, "timeout.restart", "{} ms", election_timeout_);
+  PAXO_LINE(lines_, "timeout.restart", "{} ms", election_timeout_ticks());
   if (!may_campaign()) return;
   if (config_.pre_vote && !transfer &&
       PAXO_STEP(lines_, "timeout.prevote", on(Switch::R8_prevote), true, "{}, {}\n{}, {}", term() + 1,
@@ -128,8 +141,7 @@ void Raft<T, Log, State, Observer>::become_follower(Term term, ServerId leader) 
     edit().term = term;
     edit().vote = 0;
     term_dirty_ = true;
-    // Nobody needs what was to be said in older terms.
-    std::erase_if(outbox_.waiting, [&](const auto& next) { return next.message.term != 0 && next.message.term < term; });
+    drop_superseded_messages(term);
     agreed_ = reported_ = 0;
     answer_due_ = false;
     incoming_.reset();
@@ -165,6 +177,7 @@ void Raft<T, Log, State, Observer>::follow(ServerId leader) {
   }
   heard_at_ = now_;
   election_elapsed_ = 0;
+  relax_timeout();
 }
 
 /// What the term of a message means. False: the message is done with.
@@ -181,8 +194,10 @@ bool Raft<T, Log, State, Observer>::take_term(const Message<T>& m) {
     if (!PAXO_IF(lines_, term_lines(m).newer, m.term > term(), "{} > {}", m.term, term())) return true;
     const auto* answer = std::get_if<PreVoteAnswer>(&m.body);
     if (answer != nullptr && PAXO_IF(lines_, "term.prevote", answer->granted, "")) return true;
-    if (const auto* request = std::get_if<VoteRequest>(&m.body);
-        request != nullptr && !request->transfer && config_.check_quorum &&
+    const auto* request = std::get_if<VoteRequest>(&m.body);
+    // R11: a leader that transfers its leadership has given up its lease.
+    if (request != nullptr && request->transfer) promised_until_ = 0;
+    if (request != nullptr && !request->transfer && config_.check_quorum &&
         PAXO_RULE(lines_, "vote.sticky", on(Switch::R9_sticky), hears_leader(), "{}", line_server(leader_))) {
       note(Rule::R9, "{s} ignores {0}'s RequestVote: it has recently heard from the leader of term {1}",
            {note_server("candidate", m.from), note_count("term", term())});
@@ -210,11 +225,11 @@ void Raft<T, Log, State, Observer>::handle_pre_vote_request(ServerId from, Term 
                        !PAXO_IF(lines_, "prevote.leader", hears, "{}", line_server(leader_)) &&
                        !PAXO_IF(lines_, "prevote.log", !good, "{}, {}", log_length(), storage_.marks.last_term());
   if (granted) PAXO_LINE(lines_, "prevote.grant", "{}, true", term);
-  if (hears || !good)
-    note(hears ? Rule::R8 : Rule::R2,
-         hears ? "{s} rejects {0}'s PreVote: it has recently heard from the leader of term {1}"
-               : "{s} rejects {0}'s PreVote: its own log is more up-to-date",
+  if (hears)
+    note(Rule::R8, "{s} rejects {0}'s PreVote: it has recently heard from the leader of term {1}",
          {note_server("candidate", from), note_count("term", values().term)});
+  else if (!good)
+    note_outdated_log("{s} rejects {0}'s PreVote: its own log is more up-to-date", from, m.last_index, m.last_term);
   PreVoteAnswer& answer = send<PreVoteAnswer>(from, granted ? term : values().term);
   answer.granted = granted;
 }
@@ -223,6 +238,7 @@ template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::handle_pre_vote_answer(ServerId from, Term term, const PreVoteAnswer& m) {
   if (PAXO_IF(lines_, "tally.role", role_ != Role::pre_candidate || (m.granted && term != values().term + 1), "")) return;
   (m.granted ? granted_ : refused_).add(from);
+  PAXO_LINE(lines_, "tally.add", "{}", line_value(granted_));
   count_votes(true);
 }
 
@@ -240,14 +256,21 @@ void Raft<T, Log, State, Observer>::handle_vote_request(ServerId from, const Vot
                 own_term) ||
       PAXO_RULE(lines_, "vote.log-index", on(Switch::R2_uptodate), is_shorter_in_same_term(m.last_index, m.last_term),
                 "{} = {}\n{} < {}", m.last_term, own_term, m.last_index, log_length())) {
-    note(good ? Rule::R1 : Rule::R2,
-         good ? "{s} refuses to vote for {0}: it has already voted, or knows of a leader, in term {1}"
-              : "{s} refuses to vote for {0}: its own log is more up-to-date",
-         {note_server("candidate", from), note_count("term", term()), note_index("candidate's last index", m.last_index),
-          note_index("own last index", log_length())});
+    if (!good)
+      note_outdated_log("{s} refuses to vote for {0}: its own log is more up-to-date", from, m.last_index, m.last_term);
+    else if (values().vote != 0)
+      note(Rule::R1, "{s} refuses to vote for {0}: it has already voted for {2} in term {1}",
+           {note_server("candidate", from), note_count("term", term()), note_server("votedFor", values().vote)});
+    else
+      note(Rule::R1, "{s} refuses to vote for {0}: {2} is already the leader of term {1}",
+           {note_server("candidate", from), note_count("term", term()), note_server("leader", leader_)});
     send_after(written_term(), from, VoteAnswer{false});
     return;
   }
+  // Stickiness covers only requests with a newer term, but any other message may have brought that term first.
+  if (PAXO_IF(lines_, "vote.lease", bound_by_promise() && !m.transfer && values().vote != from, ""))
+    return note(Rule::R12, "{s} ignores {0}'s RequestVote: a leader's lease may still rely on its promise not to vote",
+                {note_server("candidate", from), note_count("term", term())});
   PAXO_LINE(lines_, "vote.grant", "{} → {}", line_server(values().vote), line_server(from));
   if (values().vote != from) {
     edit().vote = from;
@@ -267,6 +290,7 @@ template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::handle_vote_answer(ServerId from, const VoteAnswer& m) {
   if (PAXO_IF(lines_, "tally.role", role_ != Role::candidate, "")) return;
   (m.granted ? granted_ : refused_).add(from);
+  PAXO_LINE(lines_, "tally.add", "{}", line_value(granted_));
   count_votes(true);
 }
 
@@ -275,6 +299,7 @@ void Raft<T, Log, State, Observer>::handle_timeout_now() {
   if (role_ == Role::leader) return;
   note(Rule::R11, "{s} starts an election immediately: the leader sent TimeoutNow to transfer leadership", {note_count("term", term())});
   PAXO_LINE(lines_, "transfer.elect", "");
+  promised_until_ = 0;
   campaign(true);
 }
 
@@ -295,6 +320,7 @@ void Raft<T, Log, State, Observer>::check_quorum() {
     return;
   note(Rule::R9, "{s} steps down in term {0}: it has not heard from a majority for an election timeout (CheckQuorum)",
        {note_count("term", term()), note_boolean("quorum-connected", false)});
+  backoff_.abandon_replies(term(), now_ - std::min<uint64_t>(now_, min_election_ticks()));
   become_follower(term(), 0);
 }
 
@@ -303,7 +329,7 @@ void Raft<T, Log, State, Observer>::check_quorum() {
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::check_disk() {
   if (role_ != Role::leader) return;
-  const bool stalled = watchdog_.check(config_.election_ticks, storage_.state.written(), storage_.state.durable());
+  const bool stalled = watchdog_.check(min_election_ticks(), storage_.state.written(), storage_.state.durable());
   const bool commits = commit_index() >= std::exchange(length_at_last_check_, log_length());
   if (!config_.pre_votes() && !config_.sticky()) return;
   // With fewer than two other voters, there is no majority without this server.

@@ -6,6 +6,7 @@ namespace paxoscope::raft {
 
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::handle_append(ServerId from, const AppendEntries<T>& m) {
+  (void)PAXO_IF(lines_, "append.yield", role_ != Role::follower, "");
   follow(from);
   PAXO_LINE(lines_, "append.follow", "leader {}", line_server(from));
   const MarkLog& marks = storage_.marks;
@@ -96,6 +97,7 @@ LogIndex Raft<T, Log, State, Observer>::last_agreeing(LogIndex index, Term term)
 
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::handle_heartbeat(ServerId from, const Heartbeat& m) {
+  (void)PAXO_IF(lines_, "heartbeat.yield", role_ != Role::follower, "");
   follow(from);
   PAXO_LINE(lines_, "heartbeat.follow", "leader {}", line_server(from));
   const LogIndex before = commit_index();
@@ -104,11 +106,13 @@ void Raft<T, Log, State, Observer>::handle_heartbeat(ServerId from, const Heartb
   if (PAXO_IF(lines_, "heartbeat.notice", !m.wants_answer, "")) return;
   if (PAXO_RULE(lines_, "heartbeat.lost", on(Switch::R15_reset), m.match > log_length(), "{} > {}", m.match, log_length()))
     report_lost_entries(from, m.match);
-  PAXO_LINE(lines_, "heartbeat.reply", "{}, {}\n{}", term(), m.round, agreed_);
+  const RoundField round(m.round);
+  const LeasePromise promise = make_promise();
+  PAXO_LINE(lines_, "heartbeat.reply", "{}, {}\n{}", term(), round.short_round(), agreed_);
   // An answer of ours was lost.
   if (m.match < std::min(agreed_, flushed_length())) reported_ = m.match;
   HeartbeatAnswer& answer = send<HeartbeatAnswer>(from);
-  answer.round = m.round;
+  answer.round = round.with_promise(promise).bits();
   answer.agreed = agreed_;
 }
 
@@ -171,6 +175,7 @@ void Raft<T, Log, State, Observer>::cut(LogIndex length) {
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::handle_snapshot(ServerId from, const InstallSnapshot<T>& m) {
   follow(from);
+  PAXO_LINE(lines_, "install.follow", "leader {}", line_server(from));
   // Installing the same snapshot again changes nothing if no entry follows it.
   if (!on(Switch::R13_commit))
     PAXO_SKIPPED(lines_, "install.old", m.index <= commit_index() && (m.parts > 1 || m.index != log_length() || m.index != storage_.marks.base()),

@@ -96,6 +96,7 @@ void Raft<T, Log, State, Observer>::handle_append_answer(ServerId from, const Ap
   if (!fact(m.match <= log_length(), "matchIndex never exceeds the leader's log length")) return;
   if (p->mode == Mode::snapshot) {
     if (m.match < p->snapshot->index) return;
+    PAXO_LINE(lines_, "ack.snapshot", "\n{} → {}", p->next, m.match + 1);
     p->probe_from(m.match + 1);
   }
   p->mode = Mode::replicate;
@@ -128,17 +129,20 @@ void Raft<T, Log, State, Observer>::handle_heartbeat_answer(ServerId from, const
   Progress<T>* p = role_ == Role::leader ? find(from) : nullptr;
   if (PAXO_IF(lines_, "beat-reply.role", p == nullptr, "")) return;
   p->active = true;
-  if (m.round > p->acked_round && m.round <= round_) {
-    p->acked_round = m.round;
+  const RoundField field(m.round);
+  const uint64_t round = field.round(round_);
+  if (round > p->acked_round && round <= round_) {
+    p->acked_round = round;
+    record_promise(*p, field.promise());
     confirm_rounds();
   }
   // Answers may take longer than the next heartbeat: one of them at a time is held against what was sent before it.
-  if (p->heartbeat_round == 0 || m.round < p->heartbeat_round) return;
+  if (p->heartbeat_round == 0 || round < p->heartbeat_round) return;
   const LogIndex had = std::max(p->match, std::min(m.agreed, log_length()));
   const auto misses_entries_before = [&](LogIndex next) { return p->mode == Mode::replicate && had + 1 < std::min(next, p->next); };
   if (!on(Switch::R15_window))
     return PAXO_SKIPPED(lines_, "beat-reply.missing",
-                        m.round == round_ && (p->paused || misses_entries_before(p->next_at_newest_heartbeat)), "has {}", had);
+                        round == round_ && (p->paused || misses_entries_before(p->next_at_newest_heartbeat)), "has {}", had);
   p->heartbeat_round = 0;
   p->paused = false;
   if (!PAXO_IF(lines_, "beat-reply.missing", misses_entries_before(p->next_at_heartbeat), "has {}", had)) return;
@@ -259,6 +263,7 @@ void Raft<T, Log, State, Observer>::send_entries(Progress<T>& p) {
       p.paused = true;
       return;
     }
+    PAXO_LINE(lines_, "send.next", "{} → {}", p.next, end);
     p.next = end;
   }
 }
@@ -296,7 +301,7 @@ void Raft<T, Log, State, Observer>::send_heartbeats() {
     }
     p.commit_sent = std::min(p.match, commit_index());
     Heartbeat& heartbeat = send<Heartbeat>(p.id);
-    heartbeat.round = round_;
+    heartbeat.round = config_.reads == ReadPath::lease ? RoundField::requesting_promise(round_).bits() : round_;
     PAXO_LINE(lines_, "beat.each", "{}\n{}", line_server(p.id), commit_index());
     const bool capped = PAXO_STEP(lines_, "beat.cap", on(Switch::R6_heartbeat), p.commit_sent < commit_index(), "min({}, {})",
                                   commit_index(), p.match);

@@ -50,6 +50,7 @@ void Raft<T, Log, State, Observer>::append_membership(Membership next) {
   membership_ = std::move(shared);
   membership_index_ = log_length();
   refresh_progress();
+  PAXO_LINE(lines_, "change.track", "");
   note(Rule::R7, membership_->joint() ? "{s} appends a joint configuration at index {0}: a commit needs both the old and the new majority"
                                       : "{s} appends a new configuration at index {0}",
        {note_index("configuration entry", membership_index_), note_count("voters", membership_->voters.size()),
@@ -109,7 +110,7 @@ Result<void> Raft<T, Log, State, Observer>::reconfigure(const Servers& voters) {
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::follow_round(Progress<T>& p) {
   if (p.caught_up || p.match < p.round_end) return;
-  p.caught_up = p.match >= log_length() || now_ - p.round_began <= config_.election_ticks;
+  p.caught_up = p.match >= log_length() || now_ - p.round_began <= min_election_ticks();
   p.round_end = log_length();
   p.round_began = now_;
 }

@@ -79,6 +79,10 @@ struct BodySummary {
       if (mark.membership) text("Membership", membership_label(*mark.membership));
     });
   }
+  void operator()(const HeartbeatAnswer& m) const {
+    const RoundField field(m.round);
+    if (field.requests_promise()) view.fields.push_back({"Lease promise (ticks)", count_value(field.promise().ticks)});
+  }
   void operator()(const PreVoteRequest&) const { view.value = std::to_string(message.term); }
   void operator()(const VoteRequest& m) const {
     view.value = std::to_string(message.term);
@@ -140,8 +144,11 @@ template <class T>
 void BasicRaftProtocol<T>::describe(const Envelope& envelope, MessageView& view) const {
   const raft::Message<T>& message = envelope.letter.as<raft::Message<T>>();
   if (message.term != 0) view.fields.push_back({"Term", count_value(message.term)});
+  raft::Body<T> body = message.body;
+  if (auto* beat = std::get_if<Heartbeat>(&body)) beat->round = RoundField(beat->round).short_round();
+  if (auto* reply = std::get_if<HeartbeatAnswer>(&body)) reply->round = RoundField(reply->round).short_round();
   NamedFields shown(view);
-  shown(const_cast<raft::Body<T>&>(message.body));
+  shown(body);
   std::visit(BodySummary<T>{message, view}, message.body);
 }
 

@@ -47,7 +47,39 @@ template <class T, class Log, class State, class Observer>
 bool Raft<T, Log, State, Observer>::lease_holds() const {
   if (config_.reads != ReadPath::lease || role_ != Role::leader) return false;
   if ((transfer_to_ != 0 || timeout_now_sent_) && on(Switch::R11_lease)) return false;
-  return now_ < lease_until_;
+  return now_ < lease_end();
+}
+
+/// R12: promises, in reply to a heartbeat, neither to vote nor to campaign for an election timeout. The leader is told only
+/// once the disk holds the promise's length, because a restart must honour it.
+template <class T, class Log, class State, class Observer>
+LeasePromise Raft<T, Log, State, Observer>::make_promise() {
+  const LeasePromise promise = config_.lease_promise();
+  if (promise.ticks == 0) return {};
+  if (promise.ticks > inherited_promise_ticks_ && !start_write_.done(storage_.state.durable())) return {};
+  promised_until_ = now_ + promise.ticks;
+  PAXO_LINE(lines_, "heartbeat.promise", "\n{} ms", promise.ticks);
+  return promise;
+}
+
+/// R12: records the promise in a follower's reply to round `p.acked_round`.
+template <class T, class Log, class State, class Observer>
+void Raft<T, Log, State, Observer>::record_promise(Progress<T>& p, const LeasePromise& promise) {
+  p.lease_ticks = config_.lease_ticks(promise);
+  if (p.lease_ticks == 0 || round_ - p.acked_round >= kRoundsKept) return;
+  p.promised_until = std::max(p.promised_until, round_sent_at_[p.acked_round % kRoundsKept] + p.lease_ticks);
+  PAXO_LINE(lines_, "beat-reply.promise", "{} ms", p.promised_until);
+}
+
+/// R12: the tick until which no other server can win an election. It is computed for the current configuration, so the
+/// promise of a server that has been removed no longer counts.
+template <class T, class Log, class State, class Observer>
+uint64_t Raft<T, Log, State, Observer>::majority_promised_until() const {
+  return quorum_reached(*membership_, [&](ServerId id) -> uint64_t {
+    if (id == config_.id) return UINT64_MAX;
+    const Progress<T>* p = find(id);
+    return p == nullptr ? 0 : p->promised_until;
+  });
 }
 
 template <class T, class Log, class State, class Observer>
@@ -77,6 +109,9 @@ void Raft<T, Log, State, Observer>::settle_reads() {
       if (PAXO_RULE(lines_, "read.term", on(Switch::R12_term), !committed_in_term(), "")) return false;
       if (config_.reads == ReadPath::lease && (transfer_to_ != 0 || timeout_now_sent_))
         (void)PAXO_STEP(lines_, "read.transfer", on(Switch::R11_lease), leased, "");
+      if (config_.reads == ReadPath::lease)
+        (void)PAXO_STEP(lines_, "read.promised", on(Switch::R12_promise), leased && now_ >= majority_promised_until(), "\n{} ms",
+                        lease_end());
       if (read.round == 0) {
         read.index = commit_index();
         PAXO_LINE(lines_, "read.index", "{}", read.index);
@@ -130,6 +165,9 @@ void Raft<T, Log, State, Observer>::confirm_rounds() {
     const uint64_t sent_at = round_sent_at_[confirmed % kRoundsKept];
     const uint64_t since = on(Switch::R12_send) ? sent_at : now_;
     lease_until_ = std::max(lease_until_, since + config_.lease_ticks());
+    if (!on(Switch::R12_send))
+      for (Progress<T>& p : progress_)
+        if (p.acked_round >= confirmed && p.lease_ticks != 0) p.promised_until = now_ + p.lease_ticks;
     if (PAXO_TRACING(lines_) && config_.reads == ReadPath::lease) {
       (void)PAXO_STEP(lines_, "lease.start", on(Switch::R12_send), since != sent_at, "{} ms", sent_at);
       PAXO_LINE(lines_, "lease.length", "{} ms", config_.election_ticks);

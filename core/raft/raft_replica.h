@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "raft/log/preload.h"
+#include "raft/log/promise_record.h"
 #include "raft/raft_view.h"
 #include "raft/service.h"
 #include "replica/coded.h"
@@ -106,6 +107,25 @@ class BasicRaftDurable final : public CodedDurable<T, BasicRaftDurable<T>, raft:
   void registers(std::vector<HeldValue>&) const override {}
   void describe(const LogWindow& window, ServerView& view) const override;
   void add_to(Hasher& hasher) const override { storage().add_to(hasher); }
+  std::string bytes() const override {
+    if constexpr (kHasBytes) return Base::bytes() + raft::promise_record(0, promise_ticks());
+    return {};
+  }
+  std::string changes(const Durable<T>& before) const override {
+    if constexpr (kHasBytes)
+      return Base::changes(before) +
+             raft::promise_record(static_cast<const BasicRaftDurable&>(before).promise_ticks(), promise_ticks());
+    return {};
+  }
+  Result<void> apply(std::string_view changes) override {
+    if constexpr (kHasBytes) {
+      ChangeReader in(changes);
+      in.value(this->own());
+      raft::read_promise_record(in, this->own().state.edit().lease_promise_ticks);
+      if (in.done()) return {};
+    }
+    return fail("the stored changes are corrupt or belong to another protocol");
+  }
   /// A snapshot and the commit index that it brings are one write, and logs that have the same term at an index are the same up
   /// to there.
   void learn_decided(const Durable<T>& other) override {
@@ -119,6 +139,7 @@ class BasicRaftDurable final : public CodedDurable<T, BasicRaftDurable<T>, raft:
   }
 
  private:
+  uint32_t promise_ticks() const { return storage().state.values().lease_promise_ticks; }
   bool holds(LogIndex index) const { return index > storage().log.trimmed_to() && index <= storage().log.length(); }
 };
 
@@ -290,6 +311,16 @@ class BasicRaftProtocol final : public CodedProtocol<T, raft::Message<T>, BasicR
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<T>> empty() const override {
     return std::make_unique<BasicRaftDurable<T>>(raft::Storage<T>{{}, {}, MemoryValues<raft::RaftValues>(true), {}});
+  }
+  Result<std::unique_ptr<Durable<T>>> read(std::string_view bytes) const override {
+    if constexpr (kHasBytes) {
+      raft::Storage<T> storage;
+      Reader in(bytes);
+      in.value(storage);
+      raft::read_promise_record(in, storage.state.edit().lease_promise_ticks);
+      if (in.done()) return std::make_unique<BasicRaftDurable<T>>(std::move(storage));
+    }
+    return fail("the bytes are not valid stored state for " + std::string(info_.name));
   }
   std::unique_ptr<Durable<T>> preloaded(const InitialState<T>& initial) const override {
     return std::make_unique<BasicRaftDurable<T>>(raft::preload(initial));

@@ -4,12 +4,13 @@
 namespace paxoscope::raft {
 
 namespace detail {
-/// The first write of a start: the incarnation, and for a fresh server its first membership.
+/// The first write of a start: the incarnation, the length of its promises, and for a fresh server its first membership.
 template <class State>
 Write begin(const Config& config, State& state, LogIndex snapshot_index, LogIndex length) {
   RaftValues& values = state.edit();
   if (!values.initial) values.initial = std::make_shared<const Membership>(config.initial);
   ++values.incarnation;
+  values.lease_promise_ticks = std::max(values.lease_promise_ticks, config.lease_promise().ticks);
   values.commit = std::max(std::min(values.commit, length), snapshot_index);
   return Write::commit(state);
 }
@@ -19,6 +20,7 @@ template <class T, class Log, class State, class Observer>
 Raft<T, Log, State, Observer>::Raft(const Config& config, StorageType storage)
     : config_(config),
       storage_(std::move(storage)),
+      inherited_promise_ticks_(storage_.state.values().lease_promise_ticks),
       start_write_(detail::begin(config_, storage_.state, storage_.log.trimmed_to(), storage_.log.length())),
       term_write_(start_write_),
       flush_(start_write_, storage_.log.length()),
@@ -29,6 +31,7 @@ Raft<T, Log, State, Observer>::Raft(const Config& config, StorageType storage)
   reset_election_timer();
   const bool used = values().incarnation > 1;
   if (used && config_.reads == ReadPath::lease) quiet_until_ = config_.election_ticks;
+  if (inherited_promise_ticks_ > config_.lease_promise().ticks) quiet_until_ = inherited_promise_ticks_;
 }
 
 template <class T, class Log, class State, class Observer>
@@ -59,9 +62,14 @@ template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::fire_election() {
   if (role_ != Role::leader) {
     PAXO_LINE(lines_, "timeout.on", "term {}", term());
-    // A timer that somebody else fires keeps no time, and leases rest on followers that do.
-    if (PAXO_IF(lines_, "timeout.lease", config_.reads == ReadPath::lease && config_.sticky() && hears_leader(), ""))
+    const bool expired = election_elapsed_ >= election_timeout_ticks();
+    // The host may fire the timer early, and a promise from before a restart may be longer than the timeout.
+    if (PAXO_IF(lines_, "timeout.lease",
+                bound_by_promise() || (config_.reads == ReadPath::lease && config_.sticky() && hears_leader()), "")) {
+      if (expired) reset_election_timer();
       return note(Rule::R12, "{s} does not start an election: the leader's lease requires it to wait a full election timeout", {});
+    }
+    if (expired && !expire_election_timer()) return;
     return campaign(false);
   }
   election_elapsed_ = 0;
@@ -73,6 +81,7 @@ void Raft<T, Log, State, Observer>::fire_election() {
   }
   check_quorum();
   check_disk();
+  if (role_ == Role::leader) relax_timeout();
 }
 
 template <class T, class Log, class State, class Observer>
@@ -89,6 +98,7 @@ void Raft<T, Log, State, Observer>::handle(const Message<T>& m) {
   if (m.to != config_.id || m.from == 0 || m.from == config_.id) return;
   if constexpr (LineTracerFor<T>::kCompiled)
     if (PAXO_TRACING(lines_)) trace_arrival(lines_, m);
+  notice_late_reply(m);
   if (!take_term(m)) return;
   std::visit(Overloaded{[&](const AppendEntries<T>& body) { handle_append(m.from, body); },
                         [&](const AppendAnswer& body) { handle_append_answer(m.from, body); },
@@ -111,6 +121,11 @@ void Raft<T, Log, State, Observer>::handle(const Message<T>& m) {
 /// Closes one atomic write of log and values.
 template <class T, class Log, class State, class Observer>
 Write Raft<T, Log, State, Observer>::commit_writes() {
+  // Once the promises of earlier starts have run out, the next restart need not wait for them.
+  if (const uint32_t own = config_.lease_promise().ticks; values().lease_promise_ticks > own && now_ >= quiet_until_)
+    edit().lease_promise_ticks = own;
+  if constexpr (requires { storage_.state.stage(storage_.marks, storage_.snapshot); })
+    if (log_dirty_ || snapshot_dirty_) storage_.state.stage(storage_.marks, storage_.snapshot);
   const Write write = Write::commit(storage_.state);
   if (term_dirty_) term_write_ = write;
   if (log_dirty_) flush_.record(write, log_length(), storage_.state.durable());
@@ -123,6 +138,7 @@ Write Raft<T, Log, State, Observer>::commit_writes() {
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::absorb_durable() {
   flush_.reached(storage_.state.durable());
+  notice_disk_progress();
   if (older_snapshot_ && snapshot_write_.done(storage_.state.durable()) && !snapshot_dirty_) older_snapshot_ = nullptr;
   count_votes();
   if (role_ == Role::leader) advance_commit_index();
@@ -218,6 +234,8 @@ void Raft<T, Log, State, Observer>::add_to(Hasher& hasher) const {
   if (hasher.is_timeless()) hasher.add(hears_leader(), lease_holds());
   hasher.add(agreed_, reported_, round_, confirmed_round_);
   hasher.add_clock(lease_until_);
+  if (promised_until_ != 0) hasher.add_clock(promised_until_);
+  backoff_.add_to(hasher);
   hasher.add(transfer_to_, next_read_, proposed_, granted_, refused_, *membership_);
   if (wanted_) wanted_->add_to(hasher);
   if (incoming_) {

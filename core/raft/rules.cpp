@@ -57,6 +57,10 @@ constexpr RuleInfo kRules[] = {
      "Raft §5.3; dissertation §6.2, §10.2"},
     {"R16", "A cluster is bootstrapped from a single server. Every new server gets an ID that has never been used.",
      "Raft dissertation §4.4, §6.1"},
+    {"R17",
+     "A server lengthens its election timeout while replies keep arriving too late, and waits for a slow disk to persist its "
+     "vote. The timeout shrinks again under a stable leader.",
+     "An addition to Raft §5.6"},
 };
 static_assert(sizeof(kRules) / sizeof(kRules[0]) == static_cast<size_t>(Rule::count));
 
@@ -99,6 +103,8 @@ constexpr SwitchInfo kSwitches[] = {
     {"R15.window", kLiveness, "Lost entries are never retransmitted."},
     {"R9.disk", kLiveness, "A leader that cannot commit because its own disk has stalled stays leader."},
     {"R15.reset", kLiveness, "A leader never lowers matchIndex, even for a follower that has lost its log."},
+    {"R12.promise", kSafety, "A lease lasts for the leader's own election timeout, whatever the followers have promised."},
+    {"R17.backoff", kLiveness, "Election timeouts never adapt, however late replies and disk writes arrive."},
 };
 static_assert(sizeof(kSwitches) / sizeof(kSwitches[0]) == static_cast<size_t>(Switch::count));
 static_assert(static_cast<size_t>(Switch::count) <= 64);

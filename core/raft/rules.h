@@ -10,7 +10,7 @@
 namespace paxoscope::raft {
 
 enum class Rule : uint8_t {
-  R1, R2, R3, R4, R5, R6, R7, R8, R9, R10, R11, R12, R13, R14, R15, R16,
+  R1, R2, R3, R4, R5, R6, R7, R8, R9, R10, R11, R12, R13, R14, R15, R16, R17,
   count
 };
 
@@ -31,6 +31,7 @@ enum class Switch : uint8_t {
   R13_commit,
   R15_window,
   R9_disk, R15_reset,
+  R12_promise, R17_backoff,
   count
 };
 

@@ -78,7 +78,7 @@ class Service {
       placed_.push({next_number_, placed->term, placed->index});
     } else {
       forwarded_.push(
-          {next_number_, placed->number, now_ + uint64_t{kPatience} * server_.config().election_ticks});
+          {next_number_, placed->number, now_ + uint64_t{kPatience} * server_.min_election_ticks()});
       ++on_their_way_;
     }
     return next_number_++;

@@ -164,8 +164,9 @@ constexpr SheetEntry kRaftMessages[] = {
      "On success, reports how much of the leader's log is on disk. On failure, suggests where to retry."},
     {"Heartbeat", "term, round, leaderCommit, matchIndex",
      "Resets the follower's election timeout and confirms leadership for reads."},
-    {"Heartbeat reply", "term, round, last matching index",
-     "Confirms the round and lets the leader detect lost entries."},
+    {"Heartbeat reply", "term, round, last matching index, lease promise",
+     "Confirms the round and lets the leader detect lost entries. With lease reads, it also says for how "
+     "long the follower will not vote."},
     {"PreVote", "next term, lastLogIndex, lastLogTerm",
      "Asks whether the receiver would grant its vote. It does not change the receiver's term."},
     {"PreVote reply", "term, voteGranted", "Says whether the vote would be granted."},
@@ -199,6 +200,7 @@ constexpr RuleTitle kRaftRuleTitles[] = {
     {"R14", "Filtering duplicate commands"},
     {"R15", "Forwarding, pipelining and retransmission"},
     {"R16", "Bootstrapping a cluster"},
+    {"R17", "Adapting the election timeout"},
 };
 
 constexpr SheetEntry kRaftDifferences[] = {
@@ -220,6 +222,9 @@ constexpr SheetEntry kRaftDifferences[] = {
     {"Disk faults", "",
      "The paper assumes that disks work. Here the leader resets matchIndex for a follower that has lost its "
      "log (R15), and with CheckQuorum it steps down if its own stalled disk prevents commits (R9)."},
+    {"Adaptive timeouts", "",
+     "The paper's election timeout has a fixed range. Here a server lengthens it while replies or disk "
+     "writes keep arriving too late (R17)."},
     {"Forwarding", "",
      "A follower forwards proposals to the leader instead of redirecting the client (R15)."},
     {"Extensions from the dissertation", "",

@@ -2,7 +2,9 @@
 #pragma once
 
 #include <memory>
+#include <string>
 
+#include "base/result.h"
 #include "raft/log/marks.h"
 #include "storage/state_of.h"
 #include "storage/storage.h"
@@ -16,6 +18,9 @@ struct RaftValues {
   LogIndex commit = 0;     ///< as of the write that holds it; a start goes on from there, nothing depends on it
   uint32_t incarnation = 0;  ///< +1 per start; names this start's reads
   MembershipRef initial;   ///< before the first entry
+  /// The longest promise to a leader that may still be running (R12). A restarted server keeps it, whatever its new
+  /// configuration says. `fields` omits it, because that format is fixed; see promise_record.h.
+  uint32_t lease_promise_ticks = 0;
 };
 
 template <class A> void fields(A& a, RaftValues& v) { a(v.term).id(v.vote)(v.commit, v.incarnation, v.initial); }
@@ -65,6 +70,7 @@ struct Storage {
     const RaftValues& values = state.values();
     hasher.add((static_cast<uint64_t>(values.term) << 32) | values.vote, values.commit, values.incarnation);
     if (values.initial) values.initial->add_to(hasher);
+    if (values.lease_promise_ticks != 0) hasher.add(values.lease_promise_ticks);
     marks.add_to(hasher);
     for (LogIndex i = log.trimmed_to() + 1; i <= log.length(); ++i) hasher.add(log.at(i));
     if (snapshot) snapshot->add_to(hasher);
@@ -72,6 +78,26 @@ struct Storage {
 };
 
 template <class A, class T> void fields(A& a, Storage<T>& s) { a(s.log, s.marks, s.state, s.snapshot); }
+
+/// Checks that the parts of a storage describe the same log. A custom backend may have restored only some of them.
+template <class T, class State>
+Result<void> validate(const Storage<T, State>& storage) {
+  const LogIndex base = storage.log.trimmed_to();
+  if (storage.log.length() != storage.marks.length() || base != storage.marks.base())
+    return fail("the log holds entries " + std::to_string(base + 1) + " to " + std::to_string(storage.log.length()) +
+                ", but Storage::marks holds the terms of entries " + std::to_string(storage.marks.base() + 1) + " to " +
+                std::to_string(storage.marks.length()) +
+                "; save the marks with each write (a custom state receives them through stage()) and pass them back");
+  const bool covered = storage.snapshot ? storage.snapshot->index == base && storage.snapshot->membership : base == 0;
+  if (!covered)
+    return fail("the log starts after index " + std::to_string(base) +
+                ", but Storage::snapshot is missing, incomplete or ends elsewhere; save the snapshot with each write (a "
+                "custom state receives it through stage()) and pass it back");
+  if (storage.state.values().term < storage.marks.last_term())
+    return fail("the log has entries of term " + std::to_string(storage.marks.last_term()) + ", but Storage::state is in term " +
+                std::to_string(storage.state.values().term) + "; pass back the state that was saved with this log");
+  return {};
+}
 
 /// The snapshot of entries 1..index, from the one before and the log. `membership`: in effect at `index`.
 template <class T, class Log, class State>

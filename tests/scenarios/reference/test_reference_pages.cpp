@@ -97,7 +97,7 @@ TEST_CASE("reference: a sheet shows and prints every pseudo-code line of every v
         CHECK_MESSAGE(html.find(xml_escaped(line.text)) != std::string::npos, line.text);
       }
   }
-  CHECK(page_html(*find_page("raft")).find("Only in Raft + PreVote and Raft + both: lines 9–11.") !=
+  CHECK(page_html(*find_page("raft")).find("Only in Raft + PreVote and Raft + both: lines 9–12.") !=
         std::string::npos);
 }
 
