@@ -19,7 +19,7 @@ TEST_SUITE("serve configuration") {
     const std::vector<int> ports = free_ports(3);
     const std::string peer = std::to_string(ports[0]), clients = std::to_string(ports[1]);
     const std::string common =
-        "id = 1\ndata = \"d\"\npage = \"off\"\ntimeout_ms = 50000\nclients = " + clients + "\n";
+        "id = 1\ndata = \"d\"\npage = \"off\"\ntimeout_ms = \"50 s\"\nclients = " + clients + "\n";
     std::ofstream(scratch.file("a.TOML")) << common << "protocol = \"raft\"\n[peers]\n1 = " << peer << "\n";
     std::ofstream(scratch.file("a.conf")) << "port = " << peer << "\npeers = [\"1=\"${port}]\nlearner = no\n"
                                           << common;
@@ -41,6 +41,9 @@ TEST_SUITE("serve configuration") {
     const std::vector<std::pair<std::string, std::string>> mistakes = {
         {"id = 1\ntimeout = 5\n", ":2: unknown key 'timeout'"},
         {"id = 1\nelection_ms = 5\n", ":2: 'election_ms': "},
+        {"id = 1\nelection_ms = \"2 minutes\"\n", "120000 not in range"},
+        {"timeout_ms = \"1500us\"\n", ":1: 'timeout_ms': '1500us' is not a whole number of milliseconds"},
+        {"timeout_ms = \"soon\"\n", ":1: 'timeout_ms': expected a number of milliseconds or a duration"},
         {"id = \"one\"\n", ":1: 'id': "},
         {"data = [\"d\"]\n", ":1: 'data': expected a string"},
         {"learner = 3\n", ":1: 'learner': expected true or false"},

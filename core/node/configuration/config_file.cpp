@@ -34,10 +34,30 @@ Setting setting_of(const TomlNode& node) {
   return setting;
 }
 
+/// Returns whether line `number` has a colon and a port outside its strings and comment.
+bool has_unquoted_address(std::string_view text, uint32_t number) {
+  for (; number > 1; --number) text.remove_prefix(text.find('\n') + 1);
+  char open_quote = '\0';
+  char previous = '\0';
+  for (const char c : text.substr(0, text.find('\n'))) {
+    if (open_quote == '\0' && c == '#') break;
+    if (open_quote == '\0' && previous == ':' && c >= '0' && c <= '9') return true;
+    if (open_quote == '\0' && (c == '"' || c == '\''))
+      open_quote = c;
+    else if (c == open_quote)
+      open_quote = '\0';
+    previous = c;
+  }
+  return false;
+}
+
 Result<Setting> settings_from_toml(const std::string& text, const std::string& name) {
   if (const char* problem = encoding_problem(text)) return setting_error(name, 0, problem);
   TomlDocument document;
-  if (const auto error = document.parse(text, kMaxConfigBytes)) return setting_error(name, error->place.line, error->text);
+  if (const auto error = document.parse(text, kMaxConfigBytes)) {
+    const char* hint = has_unquoted_address(text, error->place.line) ? "; an address needs double quotes" : "";
+    return setting_error(name, error->place.line, error->text + hint);
+  }
   return setting_of(document.root());
 }
 

@@ -3,16 +3,7 @@
 //   { config_id: 1, pid: 1, peers: [2, 3], log_file_path: "/tmp/server-1.log",
 //     skip_prepare_use_leader: { n: 1, priority: 0, pid: 2 } }
 //
-// | key | meaning | default |
-// | config_id, pid | of the configuration and of this server; required | |
-// | peers | the other members, in any order | none: a cluster of one |
-// | log_file_path | where the file logger writes | no log |
-// | skip_prepare_use_leader | n, priority, pid of the ballot that leads first, without a prepare | an election |
-// | buffer_size | proposals of this server that may wait, 1 to 10,000,000 | 100,000 |
-// | election_timeout, resend_timeout | ticks, 1 to 1,000,000 | 10, 25 |
-// | priority | decides between ballots of the same n | 0 |
-// | calm_takeover | true: who misses the leader waits while a neighbour hears it | false |
-// | read_quorum, write_quorum | promises and acceptances needed | majority |
+// web/docs/configuration.md lists the keys.
 #pragma once
 
 #include <string>

@@ -78,7 +78,7 @@ class FileExpander {
   /// `prefix` is the path of the object that receives this file's fields, with a final dot unless it is
   /// empty.
   FileExpander(Expansion& expansion, std::string_view text, std::string path, const std::string& prefix)
-      : expansion_(expansion), rest_(text), path_(std::move(path)), scopes_{{'\0', prefix}} {}
+      : expansion_(expansion), text_(text), rest_(text), path_(std::move(path)), scopes_{{'\0', prefix}} {}
 
   Result<void> expand() {
     if (const char* problem = encoding_problem(rest_)) return setting_error(path_, 0, problem);
@@ -147,6 +147,9 @@ class FileExpander {
       if (Result<void> ended = end_key(); !ended) return ended;
     } else if (in_key_) {
       key_ += rest_.substr(0, length);
+    } else if (const std::string_view address = unquoted_address(); !address.empty()) {
+      return error(concat("the value ", quote(address),
+                          " needs double quotes, because HOCON does not allow ':' in an unquoted string"));
     } else if (c != '=') {
       has_value_ = true;
     }
@@ -160,6 +163,18 @@ class FileExpander {
     output() += parseable_string(token);
     skip(length);
     return {};
+  }
+
+  /// Returns the word around the next character if that is the colon of an address, such as 127.0.0.1:7001.
+  std::string_view unquoted_address() const {
+    if (rest_.front() != ':') return {};
+    const size_t colon = text_.size() - rest_.size();
+    const size_t first = std::max(text_.find_last_of(" \t\n,", colon) + 1, value_start_);
+    std::string_view word = text_.substr(first, text_.find_first_of(" \t\r\n,}#", colon) - first);
+    // The brackets belong to a list, unless they enclose an IPv6 address.
+    if (word.starts_with('[') && word.find("]:") == std::string_view::npos) word.remove_prefix(1);
+    if (word.ends_with(']')) word.remove_suffix(1);
+    return word.ends_with(':') ? std::string_view() : word;
   }
 
   /// Passes over one whitespace character or comment. Returns false if a token comes next.
@@ -190,6 +205,7 @@ class FileExpander {
   Result<void> end_key() {
     in_key_ = false;
     key_line_ = line_;
+    value_start_ = text_.size() - rest_.size() + 1;
     if (++expansion_.fields > kMaxFields) return error("the configuration has more than 500 fields");
     const std::string path = scopes_.back().prefix + bare_path(key_);
     if (static_cast<size_t>(std::count(path.begin(), path.end(), '.')) > kMaxNesting)
@@ -275,7 +291,9 @@ class FileExpander {
   }
 
   Expansion& expansion_;
+  std::string_view text_;
   std::string_view rest_;
+  size_t value_start_ = 0;  ///< The offset in `text_` after the latest key and its separator.
   std::string path_;
   std::vector<Scope> scopes_;
   uint32_t line_ = 1;

@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/text.h"
+#include "node/configuration/rust_keys.h"
+
 namespace paxoscope::native {
 
 Result<HoconConfig> HoconConfig::load_file(const std::string& path) {
@@ -18,9 +21,11 @@ Result<omnipaxos::Config> HoconConfig::with_peers(std::vector<ServerId> peers) c
   std::sort(peers.begin(), peers.end());
   // The peers join the file's settings before validation, because quorums and the first leader depend on
   // them.
-  Setting root = root_;
-  const auto is_peers = [](const Setting& item) { return item.key == "peers"; };
-  if (std::none_of(root.items.begin(), root.items.end(), is_peers)) {
+  Setting root = without_rust_tables(root_);
+  std::string key;
+  for (const Setting& item : root.items)
+    if (item.key == "peers" || item.key == "nodes") key = item.key;
+  if (key.empty()) {
     Setting& list = root.items.emplace_back();
     list.kind = Setting::Kind::list;
     list.key = "peers";
@@ -32,8 +37,8 @@ Result<omnipaxos::Config> HoconConfig::with_peers(std::vector<ServerId> peers) c
   }
   Result<omnipaxos::Config> config = config_of(root, path_);
   if (config && config->peers != peers)
-    return setting_error(path_, 0,
-                         "'peers' differs from the peers passed in by the program; remove or correct it");
+    return setting_error(
+        path_, 0, quote(key) + " differs from the peers passed in by the program; remove or correct it");
   return config;
 }
 

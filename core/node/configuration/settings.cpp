@@ -6,6 +6,8 @@
 #include <optional>
 
 #include "base/text.h"
+#include "node/configuration/duration.h"
+#include "node/configuration/rust_keys.h"
 
 namespace paxoscope::native {
 
@@ -67,16 +69,52 @@ class Reader {
 
   const Setting* find(const char* key) {
     known_.push_back(key);
-    for (const Setting& item : table_.items)
-      if (item.key == key) return &item;
-    return nullptr;
+    const Setting* found = nullptr;
+    for (const Setting& item : table_.items) {
+      if (canonical_key(item.key) != key) continue;
+      if (found != nullptr) report(item, "'" + item.key + "' repeats the setting '" + found->key + "'; remove one of them");
+      if (found == nullptr) found = &item;
+    }
+    return found;
   }
   void require(const char* key) {
     if (find(key) == nullptr) report(table_, "'" + std::string(key) + "' is missing" + where_);
   }
   template <class Number>
   void number(const char* key, int64_t min, int64_t max, Number& target) {
-    if (const Setting* found = find(key)) target = static_cast<Number>(checked(*found, key, min, max));
+    if (const Setting* found = find(key)) target = static_cast<Number>(checked(*found, found->key.c_str(), min, max));
+  }
+  /// A number of ticks, or a duration, which is rounded up to whole ticks.
+  void ticks(const char* key, std::chrono::nanoseconds tick, uint32_t& target) {
+    const Setting* found = find(key);
+    if (found == nullptr) return;
+    Setting in_ticks = *found;
+    if (const auto duration = parse_duration(found->text)) {
+      in_ticks.kind = Setting::Kind::number;
+      in_ticks.number = (*duration + tick - std::chrono::nanoseconds(1)) / tick;
+    } else if (found->kind == Setting::Kind::text && !integer_of(*found)) {
+      return wrong_type(*found, found->key.c_str(), "an integer or a duration such as \"200ms\"");
+    }
+    target = static_cast<uint32_t>(checked(in_ticks, found->key.c_str(), 1, 1'000'000));
+  }
+  void duration(const char* key, std::chrono::nanoseconds& target) {
+    const Setting* found = find(key);
+    if (found == nullptr) return;
+    const auto value = parse_duration(found->text);
+    if (!value || value->count() == 0) return wrong_type(*found, key, "a duration such as \"10ms\"");
+    target = *value;
+  }
+  /// The Rust library's `nodes` lists all members, including this server.
+  void peers(ServerId pid, std::vector<ServerId>& target) {
+    const Setting* nodes = find("nodes");
+    servers(nodes != nullptr ? "nodes" : "peers", target);
+    if (nodes == nullptr) return;
+    if (find("peers") != nullptr) report(*nodes, "'nodes' and 'peers' both list the members; remove one of them");
+    const auto own = std::find(target.begin(), target.end(), pid);
+    if (own != target.end())
+      target.erase(own);
+    else if (find("pid") != nullptr)
+      report(*nodes, concat("'nodes' must include this server's pid, ", pid));
   }
   void boolean(const char* key, bool& target) {
     const Setting* found = find(key);
@@ -89,7 +127,7 @@ class Reader {
     const Setting* found = find(key);
     if (found == nullptr) return;
     if (found->kind != Setting::Kind::text && !(found->converts && !found->text.empty()))
-      return wrong_type(*found, key, "a string");
+      return wrong_type(*found, found->key.c_str(), "a string");
     target = found->text;
   }
   void servers(const char* key, std::vector<ServerId>& target) {
@@ -107,7 +145,7 @@ class Reader {
   /// Every key was asked for.
   void check_keys() {
     for (const Setting& item : table_.items)
-      if (std::find(known_.begin(), known_.end(), item.key) == known_.end())
+      if (std::find(known_.begin(), known_.end(), canonical_key(item.key)) == known_.end())
         report(item, "unknown key '" + item.key + "'" + where_);
   }
   const std::optional<Error>& error() const { return error_; }
@@ -155,29 +193,36 @@ void sort_by_line(Setting& table) {
 
 bool is_config_key(std::string_view key) {
   for (const char* known : {"config_id", "pid", "peers", "log_file_path", "buffer_size", "election_timeout", "resend_timeout",
-                            "priority", "calm_takeover", "read_quorum", "write_quorum", "skip_prepare_use_leader"})
-    if (key == known) return true;
-  return false;
+                            "priority", "calm_takeover", "read_quorum", "write_quorum", "skip_prepare_use_leader", "nodes",
+                            "batch_size", "batch_timeout", "tick_interval"})
+    if (canonical_key(key) == known) return true;
+  return is_rust_table(key);
 }
 
 Result<Config> config_of(const Setting& root, const std::string& name) {
   Config config;
-  Reader reader(root, name, "");
-  reader.require("config_id");
-  reader.require("pid");
+  const Setting flat = without_rust_tables(root);
+  Reader reader(flat, name, "");
   reader.number("config_id", 0, kMaxNumber, config.configuration);
   reader.number("pid", 0, kMaxNumber, config.pid);
-  reader.servers("peers", config.peers);
+  reader.peers(config.pid, config.peers);
   reader.text("log_file_path", config.log_file_path);
   reader.number("buffer_size", 1, 10'000'000, config.max_waiting);
-  reader.number("election_timeout", 1, 1'000'000, config.election_ticks);
-  reader.number("resend_timeout", 1, 1'000'000, config.resend_ticks);
+  std::chrono::nanoseconds tick = std::chrono::milliseconds(10);
+  reader.duration("tick_interval", tick);
+  reader.ticks("election_timeout", tick, config.election_ticks);
+  reader.ticks("resend_timeout", tick, config.resend_ticks);
+  reader.ticks("batch_timeout", tick, config.batch_ticks);
+  reader.number("batch_size", 1, 1'000'000, config.batch_entries);
   reader.number("priority", 0, kMaxNumber, config.priority);
   reader.boolean("calm_takeover", config.calm_takeover);
   reader.number("read_quorum", 1, kMaxServers, config.read_quorum);
   reader.number("write_quorum", 1, kMaxServers, config.write_quorum);
   const Setting* named = reader.table("skip_prepare_use_leader");
+  // A required key that is missing has often been misspelled, so unknown keys are reported first.
   reader.check_keys();
+  reader.require("config_id");
+  reader.require("pid");
   if (reader.error()) return tl::unexpected<Error>(*reader.error());
   if (named != nullptr) {
     Reader ballot(*named, name, " in skip_prepare_use_leader");

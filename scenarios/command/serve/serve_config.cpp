@@ -8,6 +8,7 @@
 #include <set>
 
 #include "base/text.h"
+#include "node/configuration/duration.h"
 #include "node/configuration/settings.h"
 
 namespace paxoscope::command {
@@ -62,12 +63,25 @@ Result<std::string> switch_setting_text(const Setting& setting) {
   return fail("expected true or false");
 }
 
+/// Converts a duration such as "5s" for a flag that takes milliseconds. A number without a unit is unchanged.
+Result<std::string> milliseconds_setting_text(const Setting& setting) {
+  Result<std::string> text = scalar_setting_text(setting);
+  if (!text || text->find_first_not_of("-0123456789") == std::string::npos) return text;
+  const auto duration = native::parse_duration(*text);
+  if (!duration)
+    return fail(concat("expected a number of milliseconds or a duration such as \"5s\", not ", quote(*text)));
+  const auto milliseconds = std::chrono::duration_cast<std::chrono::milliseconds>(*duration);
+  if (milliseconds != *duration) return fail(quote(*text) + " is not a whole number of milliseconds");
+  return std::to_string(milliseconds.count());
+}
+
 /// Returns the setting as it would be written on the command line.
 Result<std::string> setting_as_argument(const Setting& setting, const CLI::Option& option,
                                         const std::string& path) {
   const std::string& name = option.get_lnames().front();
   if (option.get_expected_min() == 0) return switch_setting_text(setting);
   if (name == "peers") return peers_setting_text(setting);
+  if (name.ends_with("-ms")) return milliseconds_setting_text(setting);
   Result<std::string> text = scalar_setting_text(setting);
   const std::set<std::string> paths = {"data", "restore", "trace", "file", "tls"};
   if (!text || !paths.contains(name) || (name == "tls" && *text == "off")) return text;
