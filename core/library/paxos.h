@@ -1,6 +1,7 @@
 // The class that an application starts with: one OmniPaxos replica through all its configurations.
 #pragma once
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <string>
@@ -9,6 +10,7 @@
 
 #include "library/decided.h"
 #include "library/log_file.h"
+#include "library/relayed_entries.h"
 #include "node/configuration/loaded_config.h"
 #include "omnipaxos/service.h"
 
@@ -27,7 +29,8 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
   using typename Base::StorageType;
 
   /// Creates replica `pid` of configuration `config_id`. `peers` are the other members. Storage that was used
-  /// before makes this a restart, in the configuration that the storage records.
+  /// before makes this a restart, in the configuration that the storage records. Fails if the storage belongs
+  /// to another server, or records other members.
   ///
   /// `skip_prepare_use_leader` names the first leader, and must be the same on all members. Diagnostics go to
   /// `logger`, which must outlive the replica, or else to the file `log_file_path`.
@@ -83,6 +86,37 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
   void handle(const MessageType& message) {
     if (may_compact(message.body)) buffer_decided();
     Base::handle(message);
+    if (message.to != this->config().pid || message.configuration != this->configuration() ||
+        this->instance() == nullptr)
+      return;
+    if (std::holds_alternative<Report>(message.body)) {
+      fetch_reported_entries(message.from);
+    } else if (const auto* request = std::get_if<SegmentRequest>(&message.body)) {
+      if (request->from > this->decided_index())
+        relayed_.forward_request(position(), message.from, *request, outgoing_);
+    } else if (const auto* segment = std::get_if<Segment<T>>(&message.body)) {
+      buffer_decided();
+      relayed_.deliver(*segment, this->values().sealed.size(), cursor_, decided_);
+      relayed_.forward_reply(position(), *segment, outgoing_);
+    }
+  }
+
+  /// Returns the proposals that have settled, if Options::report_settled is set. A resolved proposal appears
+  /// only once get_decided_entries() can return its entry.
+  void take_settled(std::vector<Settled>& into) {
+    Base::take_settled(into);
+    into.insert(into.begin(), undelivered_.begin(), undelivered_.end());
+    undelivered_.clear();
+    std::erase_if(into, [this](const Settled& settled) {
+      const bool early = settled.outcome == Outcome::resolved && settled.index > deliverable();
+      if (early) undelivered_.push_back(settled);
+      return early;
+    });
+  }
+  std::vector<Settled> take_settled() {
+    std::vector<Settled> settled;
+    take_settled(settled);
+    return settled;
   }
 
   using Base::propose_reconfiguration;
@@ -118,6 +152,7 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
     for (MessageType& message : outgoing_) out.push_back(std::move(message));
     outgoing_.clear();
     Base::take_outgoing(out);
+    if (this->instance() != nullptr) relayed_.request(position(), out);
   }
 
   /// Returns what has been decided since the last call, in log order. Each index is returned once, across
@@ -167,6 +202,11 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
       return fail(
           "the snapshot does not match the compacted part of the log; a persistent PaxosState must "
           "implement set_snapshot() and snapshot()");
+    if (Result<void> own = storage.owner.claim(config.pid); !own) return tl::unexpected<Error>(own.error());
+    if (member && !is_same_cluster(config, storage.state.values()))
+      return fail(concat("this storage belongs to a cluster with the members ",
+                         list_servers(storage.state.values().members), ", but server ", config.pid,
+                         " was started with other members; correct its peers, or give it its own storage"));
     Result<std::unique_ptr<Logger>> log_file = open_log_file(config);
     if (!log_file) return tl::unexpected<Error>(log_file.error());
     config.explain = false;
@@ -174,6 +214,43 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
     Result<Base> service = Base::with(config, member, std::move(storage), options);
     if (!service) return tl::unexpected<Error>(service.error());
     return Paxos(std::move(*service), std::move(*log_file));
+  }
+
+  /// Returns false if `config` contradicts the stored configurations. It may name any of them, or a later
+  /// one, which was decided while this server was down.
+  static bool is_same_cluster(const Config& config, const PaxosValues& stored) {
+    const ConfigurationId newest = stored.sealed.empty() ? stored.configuration : stored.sealed.back().id + 1;
+    if (stored.members == 0 || config.configuration > newest) return true;
+    ServerSet members = server_bit(config.pid);
+    for (const ServerId peer : config.peers) members |= server_bit(peer);
+    return members == stored.members || (stored.stop && members == stored.stop->members) ||
+           std::any_of(stored.sealed.begin(), stored.sealed.end(),
+                       [members](const SealedConfiguration& sealed) { return sealed.members == members; });
+  }
+
+  static std::string list_servers(ServerSet servers) {
+    std::string text;
+    for (const ServerId server : servers_in(servers)) text += concat(text.empty() ? "" : ", ", server);
+    return text;
+  }
+
+  /// The last index that get_decided_entries() has returned or can return.
+  LogIndex deliverable() const { return std::max(cursor_, this->decided_index()); }
+
+  /// Requires a running configuration.
+  typename RelayedEntries<T>::Position position() const {
+    return {this->config().pid, this->configuration(), this->instance()->paxos().route().next,
+            this->instance()->election().round(), deliverable()};
+  }
+
+  /// Asks for the entries that a relay has just reported as decided. A stop-sign needs no request: the
+  /// members of the next configuration announce it, and hand over the whole log.
+  void fetch_reported_entries(ServerId reporter) {
+    for (const Settled& settled : Base::take_settled()) {
+      undelivered_.push_back(settled);
+      if (settled.outcome == Outcome::resolved && !this->proposer().stop_at(settled.attempt.counter))
+        relayed_.want(settled.index, reporter);
+    }
   }
 
   /// Whether handling the message can replace decided entries by a snapshot.
@@ -186,8 +263,10 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
 
   std::shared_ptr<Logger> log_file_;
   std::vector<MessageType> outgoing_;
-  std::vector<Decided<T>> decided_;  ///< Not yet returned, and safe from compaction.
-  LogIndex cursor_ = 0;              ///< The last index that has been returned or is in `decided_`.
+  std::vector<Decided<T>> decided_;   ///< Not yet returned, and safe from compaction.
+  LogIndex cursor_ = 0;               ///< The last index that has been returned or is in `decided_`.
+  std::vector<Settled> undelivered_;  ///< Settled proposals that take_settled() has not returned yet.
+  RelayedEntries<T> relayed_;
 };
 
 }  // namespace paxoscope::omnipaxos

@@ -7,6 +7,7 @@ template <class T, PaxosState State>
 Result<Service<T, State>> Service<T, State>::with(const Config& config, bool member, StorageType storage,
                                                   const Options& options) {
   if (Result<void> valid = validate(config); !valid) return tl::unexpected<Error>(valid.error());
+  if (Result<void> own = storage.owner.claim(config.pid); !own) return tl::unexpected<Error>(own.error());
   return Service(config, member, std::move(storage), options);
 }
 

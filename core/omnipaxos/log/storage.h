@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "omnipaxos/attempts.h"
+#include "omnipaxos/log/storage_owner.h"
 #include "omnipaxos/snapshot.h"
 #include "storage/storage.h"
 
@@ -23,6 +24,7 @@ struct Storage {
   AttemptLog attempts;  ///< The shadow log: the proposal that each entry came from. As long as `log`.
   State state = State();
   SnapshotRef<typename LogOf<T>::Entry> snapshot = {};  ///< Covers entries 1..log.trimmed_to(), or is null.
+  StorageOwner owner = {};  ///< Persisted by StorageFile and StorageChanges, but not by `fields`.
 
   /// Combines a log and a state. Both are new, or both hold what an earlier run committed.
   static Storage with(LogOf<T> sequence, State paxos_state) {
@@ -42,7 +44,7 @@ struct Storage {
   /// Storage<T> and Storage<MemorySequence<T>> are interchangeable.
   template <SameLog<T> Other>
   operator Storage<Other, State>() const {
-    return {log, attempts, state, snapshot};
+    return {log, attempts, state, snapshot, owner};
   }
 };
 
