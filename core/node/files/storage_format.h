@@ -97,10 +97,22 @@ class StorageFormat {
     return record;
   }
 
+  /// Returns the size of an entry within a payload.
+  static size_t entry_bytes(const T& entry) {
+    if constexpr (kFixedSize) {
+      return sizeof entry;
+    } else {
+      ByteWriter writer;
+      writer.value(entry);
+      return writer.bytes().size();
+    }
+  }
+
   /// Applies a payload to `storage`. Returns false if it is not in this format; `storage` is then unusable.
   static bool decode(std::string_view payload, StorageType& storage) {
     const std::optional<Prefix> prefix = read_prefix(payload);
-    if (!prefix || prefix->keep > storage.log.length() || prefix->entry_bytes > prefix->rest.size())
+    if (!prefix || prefix->keep > storage.log.length() || prefix->keep < storage.log.trimmed_to() ||
+        prefix->entry_bytes > prefix->rest.size())
       return false;
     storage.state.edit() = prefix->values;
     storage.log.truncate(prefix->keep);

@@ -363,7 +363,7 @@ TEST_SUITE("library") {
       }
     }
     const std::string expected = cluster.fetch(1), bytes = file_content(path);
-    CHECK(bytes.starts_with("paxoscope storage 2\n"));
+    CHECK(bytes.starts_with("paxoscope storage 3\n"));
     cluster.start(1, File::open(path)->storage());
     CHECK(cluster.fetch(1) == expected);
     CHECK(error_of(native::StorageFile<char>::open(path)).find("different entry type") != std::string::npos);

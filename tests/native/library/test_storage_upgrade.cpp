@@ -1,4 +1,4 @@
-// Storage files that releases 9676fd3 (32-bit member sets) and 94a3fe2 (64-bit) wrote under the same format
+// Storage files of earlier releases. 9676fd3 (32-bit member sets) and 94a3fe2 (64-bit) used the same format
 // mark.
 #include <doctest/doctest.h>
 
@@ -68,7 +68,7 @@ struct StoredFile {
 
 TEST_SUITE("library") {
   TEST_CASE("storage files of both releases open whole, and take further writes") {
-    for (const std::string release : {"9676fd3", "94a3fe2"}) {
+    for (const std::string release : {"9676fd3", "94a3fe2", "6f9e6d80"}) {
       CAPTURE(release);
       const StoredFile stored(fixture(release));
       check_whole(CharFile::open(stored.path));
@@ -78,11 +78,15 @@ TEST_SUITE("library") {
         check_whole(file);
         CharFile::StorageType storage = file->storage();
         storage.state.edit().members = set_of({2, 64});
+        storage.owner.server = 2;
         REQUIRE(file->write(storage));
       }
+      CHECK(read_file(stored.path).starts_with(CharFile::kMark));
       const auto file = CharFile::open(stored.path);
       REQUIRE(file);
       CHECK(file->storage().state.values().members == set_of({2, 64}));
+      CHECK(file->storage().owner.server == 2);
+      CHECK(file->storage().state.values().stop->metadata == "moving");
       CHECK(log_of(*file) == "ab#c!");
     }
   }
@@ -115,7 +119,7 @@ TEST_SUITE("library") {
   }
 
   TEST_CASE("an old storage file loses only a torn last record, and is refused if it is corrupt") {
-    for (const std::string release : {"9676fd3", "94a3fe2"}) {
+    for (const std::string release : {"9676fd3", "94a3fe2", "6f9e6d80"}) {
       CAPTURE(release);
       const std::string bytes = fixture(release);
       const StoredFile torn(bytes.substr(0, bytes.size() - 5));
@@ -136,7 +140,7 @@ TEST_SUITE("library") {
   }
 
   TEST_CASE("a storage file of a later format is refused and left unchanged") {
-    const std::string bytes = "paxoscope storage 3\n" + fixture("94a3fe2").substr(CharFile::kMark.size());
+    const std::string bytes = "paxoscope storage 4\n" + fixture("94a3fe2").substr(CharFile::kMark.size());
     const StoredFile stored(bytes);
     CHECK(CharFile::open(stored.path).error().text.find("does not recognize") != std::string::npos);
     CHECK(read_file(stored.path) == bytes);
