@@ -17,12 +17,13 @@ namespace paxoscope::omnipaxos {
 
 /// The outcome of an append.
 struct AppendResult {
-  /// `resolved`: the entry is decided. `cancelled`: it never will be, so a retry is safe. `unknown`: the
-  /// driver stopped first, and the entry may still be decided. `pending`: the future has not completed.
+  /// `resolved`: the entry is decided. `cancelled`: it never will be, so a retry is safe. `refused`: it was
+  /// not proposed, and a retry would be refused too. `unknown`: the driver stopped first, and the entry may
+  /// still be decided. `pending`: the future has not completed.
   FutureState state = FutureState::pending;
   LogIndex index = 0;                        ///< The entry's index, if it is resolved.
   CancelReason reason = CancelReason::none;  ///< Why the protocol cancelled the entry.
-  std::string refusal = {};                  ///< Why the entry was cancelled without being proposed.
+  std::string refusal = {};                  ///< Why the entry was not proposed.
 };
 
 /// A handle to an outcome. Copies refer to the same outcome, and may outlive the driver.

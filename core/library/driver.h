@@ -8,8 +8,10 @@
 #include <latch>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <thread>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -17,6 +19,7 @@
 #include "library/encoding.h"
 #include "library/job_queue.h"
 #include "library/paxos.h"
+#include "library/storage_changes.h"
 #include "omnipaxos/async.h"
 
 namespace paxoscope::omnipaxos {
@@ -39,31 +42,37 @@ class Driver {
     std::function<void(ServerId to, std::string message)> send = {};
     /// Receives each decided index once, in order, and before the future of that entry completes.
     std::function<void(const Decided<T>&)> decided = {};
-    /// Persists the storage, and calls `done` then or later. The next write starts only after that. The
-    /// storage and its copies must stay on this thread. Required with asynchronous storage, such as
-    /// MemoryState(false).
+    /// Like `write_changes`, but receives the whole storage, which must stay on this thread, as must its
+    /// copies.
     std::function<void(const StorageType&, WriteDone done)> write = {};
+    /// Persists what has changed since the previous write, on any thread, and calls `done` then or later. The
+    /// next write starts only after that. Asynchronous storage needs either this callback or `write`.
+    std::function<void(StorageChanges<T> changes, WriteDone done)> write_changes = {};
+    /// Reports the failed write that stops the driver, before the remaining futures complete.
+    std::function<void(const Error&)> error = {};
+    /// `decided` starts after this index, which the application applied before a restart. If it is not set,
+    /// a stored log is delivered after the first post() or proposal, or after one election timeout, so that
+    /// the first job can still call Paxos::resume_after().
+    std::optional<LogIndex> resume_after = {};
   };
 
   /// Incoming messages are dropped while this many jobs are queued.
   static constexpr size_t kMaxQueuedJobs = 1 << 16;
 
   /// Starts a member. `election_timeout` is the duration of `config.election_ticks`, and so sets the length
-  /// of a tick for all timers. Callbacks may run before this returns.
+  /// of a tick for all timers. Callbacks may run before this returns. The driver makes a deep copy of
+  /// `storage`, so the caller may keep its own.
   static Result<std::unique_ptr<Driver>> start(const Config& config, StorageType storage,
                                                std::chrono::milliseconds election_timeout,
                                                Callbacks callbacks, Options options = {}) {
-    options.report_settled = true;
-    return launch(Replica::with(config, std::move(storage), options), election_timeout, std::move(callbacks));
+    return launch(config, true, std::move(storage), election_timeout, std::move(callbacks), options);
   }
 
   /// Starts a replica that waits to be added by a reconfiguration.
   static Result<std::unique_ptr<Driver>> start_spare(const Config& config, StorageType storage,
                                                      std::chrono::milliseconds election_timeout,
                                                      Callbacks callbacks, Options options = {}) {
-    options.report_settled = true;
-    return launch(Replica::spare(config, std::move(storage), options), election_timeout,
-                  std::move(callbacks));
+    return launch(config, false, std::move(storage), election_timeout, std::move(callbacks), options);
   }
 
   Driver(const Driver&) = delete;
@@ -72,15 +81,22 @@ class Driver {
 
   /// Proposes an entry. Entries that one thread appends are proposed in that order.
   AppendFuture append(T entry) {
-    return propose([this, entry = std::move(entry)] { return async_.append(entry); });
+    return propose([this, entry = std::move(entry)] { return async_.append(entry); },
+                   [this] { return is_busy(); });
   }
 
   /// Proposes that `new_cluster` takes over. The future resolves at the index of the stop-sign.
   AppendFuture reconfigure(const std::vector<ServerId>& new_cluster) {
-    return propose([this, members = Replica::member_set(new_cluster)]() -> Proposed {
-      if (!members) return tl::unexpected<Error>(members.error());
-      return async_.reconfigure(T{}, *members);
-    });
+    const Result<ServerSet> members = Replica::member_set(new_cluster);
+    return propose(
+        [this, members]() -> Proposed {
+          if (!members) return tl::unexpected<Error>(members.error());
+          return async_.reconfigure(T{}, *members);
+        },
+        [this, valid = members && *members != 0 && count_of(*members) <= kMaxServers] {
+          const Replica& replica = async_.server();
+          return valid && (is_busy() || replica.proposer().stop_waiting() || replica.values().stop);
+        });
   }
 
   /// Takes the bytes that another driver gave to `send`. Bytes that do not decode are ignored.
@@ -95,7 +111,10 @@ class Driver {
   /// Runs `job` on the driver's thread, for example to take a snapshot or to ask who leads. Returns false,
   /// and does not run it, if the driver has stopped.
   bool post(std::function<void(Replica&)> job) {
-    return queue_->push([this, job = std::move(job)] { job(async_.server()); });
+    return queue_->push([this, job = std::move(job)] {
+      first_delivery_ = {};
+      job(async_.server());
+    });
   }
 
   /// Stops the driver and waits for its thread, after which every future has completed and no callback runs.
@@ -111,62 +130,99 @@ class Driver {
   using Clock = std::chrono::steady_clock;
   using Proposed = Result<typename Async<Replica>::Future>;
 
-  static Result<std::unique_ptr<Driver>> launch(Result<Replica> replica,
+  static Result<std::unique_ptr<Driver>> launch(const Config& config, bool member, StorageType&& given,
                                                 std::chrono::milliseconds election_timeout,
-                                                Callbacks callbacks) {
-    if (!replica) return tl::unexpected<Error>(replica.error());
+                                                Callbacks callbacks, Options options) {
     if (election_timeout < std::chrono::milliseconds(1) || election_timeout > std::chrono::hours(1))
       return fail("the election timeout must be between 1 ms and 1 hour");
     if (!callbacks.send) return fail("the driver needs a send callback");
+    if (callbacks.write && callbacks.write_changes)
+      return fail("set either the write callback or the write_changes callback, not both");
+    const bool persists = callbacks.write || callbacks.write_changes;
+    // The temporary ends here, so nothing in this thread still shares memory with a custom log.
+    StorageType storage = deep_copy(StorageType(std::move(given)));
+    if constexpr (std::is_same_v<State, MemoryState>) {
+      // A storage that was rebuilt from bytes does not know that its writes were asynchronous.
+      if (callbacks.write_changes || (persists && storage.state.values().incarnation != 0)) {
+        MemoryState asynchronous(false);
+        asynchronous.edit() = storage.state.values();
+        storage.state = std::move(asynchronous);
+      }
+    }
+    const WritePosition written(storage);
+    options.report_settled = true;
+    Result<Replica> replica = member ? Replica::with(config, std::move(storage), options)
+                                     : Replica::spare(config, std::move(storage), options);
+    if (!replica) return tl::unexpected<Error>(replica.error());
     // Starting a replica always commits a write, which shows how the storage behaves.
     const bool asynchronous = replica->storage().state.durable() < replica->written();
-    if (asynchronous && !callbacks.write) return fail("asynchronous storage needs a write callback");
-    if (!asynchronous && callbacks.write)
+    if (asynchronous && !persists) return fail("asynchronous storage needs a write callback");
+    if (!asynchronous && persists)
       return fail(
           "the write callback would never run, because the storage is synchronous; use MemoryState(false)");
     Timing timing;
     const auto timeout_us = static_cast<uint64_t>(std::chrono::microseconds(election_timeout).count());
     timing.tick_us = std::max<uint64_t>(1, timeout_us / replica->config().election_ticks);
-    return std::unique_ptr<Driver>(new Driver(std::move(*replica), timing, std::move(callbacks)));
+    Clock::time_point first_delivery;
+    if (callbacks.resume_after)
+      replica->resume_after(*callbacks.resume_after);
+    else if (replica->decided_index() != 0)
+      first_delivery = Clock::now() + election_timeout;
+    return std::unique_ptr<Driver>(
+        new Driver(std::move(*replica), timing, std::move(callbacks), written, first_delivery));
   }
 
-  Driver(Replica replica, const Timing& timing, Callbacks callbacks)
+  Driver(Replica replica, const Timing& timing, Callbacks callbacks, const WritePosition& written,
+         Clock::time_point first_delivery)
       : callbacks_(std::move(callbacks)),
         async_(std::move(replica), timing,
                {[this](const Message<T>& message) { callbacks_.send(message.to, to_bytes(message)); }, {}}),
+        written_(written),
+        first_delivery_(first_delivery),
         thread_([this] { run(); }),
         thread_id_(thread_.get_id()) {
     constructed_.count_down();
   }
 
-  AppendFuture propose(std::function<Proposed()> start_proposal) {
+  /// `may_retry` is asked after a refusal. Only a refusal that will pass is reported as `cancelled`, because
+  /// callers retry that state.
+  AppendFuture propose(std::function<Proposed()> start_proposal, std::function<bool()> may_retry) {
     AppendFuture future(thread_id_);
-    const bool queued = queue_->push([this, future, start_proposal = std::move(start_proposal)] {
+    const bool queued = queue_->push([this, future, start_proposal = std::move(start_proposal),
+                                      may_retry = std::move(may_retry)] {
+      first_delivery_ = {};
       const Proposed proposed = start_proposal();
       if (!proposed) {
-        completed_.emplace_back(
-            future, AppendResult{.state = FutureState::cancelled, .refusal = proposed.error().text});
+        const FutureState state = !stopped_ && may_retry() ? FutureState::cancelled : FutureState::refused;
+        completed_.emplace_back(future, AppendResult{.state = state, .refusal = proposed.error().text});
         return;
       }
       proposed->then([this, future](const auto& ended) {
         completed_.emplace_back(future, AppendResult{ended.state(), ended.index(), ended.reason()});
       });
     });
-    if (!queued) future.complete({.state = FutureState::cancelled, .refusal = "this server has stopped"});
+    if (!queued) future.complete({.state = FutureState::refused, .refusal = "this server has stopped"});
     return future;
+  }
+
+  /// Returns whether the replica has too many pending proposals, or has yet to join a configuration.
+  bool is_busy() const {
+    const Replica& replica = async_.server();
+    return replica.proposer().unsettled() >= replica.config().max_waiting || replica.joining() != nullptr ||
+           replica.values().members == 0;
   }
 
   void run() {
     constructed_.wait();
     Clock::time_point last = Clock::now();
-    for (bool running = true; running;) {
+    while (!stopped_) {
       async_.pump();
-      deliver();
+      if (last >= first_delivery_) deliver();
       start_write();
       const std::chrono::microseconds until_timer(async_.until_timer_us());
       const JobQueue::Batch batch = queue_->take(last + until_timer);
-      running = !batch.last;
-      if (!running) async_.stop();
+      stopped_ = batch.last;
+      if (stopped_) async_.stop();
       for (const JobQueue::Job& job : batch.jobs) job();
       // At most one timer period passes at a time. After a pause, a burst of heartbeat rounds without time
       // for replies would look like a lost quorum.
@@ -179,8 +235,14 @@ class Driver {
 
   /// Delivers decided entries first, so that whoever waits for a future finds its entry applied.
   void deliver() {
-    for (const Decided<T>& entry : async_.server().get_decided_entries())
+    // A late call of Paxos::resume_after() must not make the application apply an entry twice.
+    const LogIndex delivered_before = delivered_;
+    for (const Decided<T>& entry : async_.server().get_decided_entries()) {
+      const LogIndex index = std::visit([](const auto& decided) { return decided.index; }, entry);
+      if (index <= delivered_before) continue;
+      delivered_ = index;
       if (callbacks_.decided) callbacks_.decided(entry);
+    }
     for (auto& [future, result] : std::exchange(completed_, {})) future.complete(std::move(result));
   }
 
@@ -189,15 +251,22 @@ class Driver {
     if (write_in_flight_ != 0 || storage.state.durable() >= storage.state.written()) return;
     write_in_flight_ = storage.state.written();
     // The job uses `this` only if the queue accepts it, and the driver outlives its open queue.
-    callbacks_.write(storage, [this, queue = queue_, write = write_in_flight_](Result<void> result) {
+    WriteDone done = [this, queue = queue_, write = write_in_flight_](Result<void> result) {
       queue->push([this, write, result = std::move(result)] { finish_write(write, result); });
-    });
+    };
+    if (callbacks_.write) return callbacks_.write(storage, std::move(done));
+    const WritePosition previous = std::exchange(written_, WritePosition(storage));
+    callbacks_.write_changes(StorageChanges<T>::of(storage, previous), std::move(done));
   }
 
   void finish_write(uint64_t write, const Result<void>& result) {
     if (write != write_in_flight_ || !write_result_) return;
     write_result_ = result;
-    if (!result) return queue_->close();
+    if (!result) {
+      queue_->close();
+      if (callbacks_.error) callbacks_.error(result.error());
+      return;
+    }
     write_in_flight_ = 0;
     if constexpr (requires(State & state) { state.set_durable(write); })
       async_.storage_completed(write);
@@ -209,7 +278,11 @@ class Driver {
   std::vector<std::pair<AppendFuture, AppendResult>> completed_;  ///< Waiting for deliver().
   Async<Replica> async_;
   uint64_t write_in_flight_ = 0;  ///< The number of the write that the host is persisting, or 0.
+  WritePosition written_;
   Result<void> write_result_;
+  Clock::time_point first_delivery_;  ///< Nothing is delivered earlier; see Callbacks::resume_after.
+  LogIndex delivered_ = 0;
+  bool stopped_ = false;
   std::shared_ptr<JobQueue> queue_ = std::make_shared<JobQueue>();
   std::latch constructed_{1};
   std::once_flag joined_;

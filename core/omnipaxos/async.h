@@ -21,6 +21,7 @@ enum class FutureState : uint8_t {
   resolved,   ///< decided at `index`
   cancelled,  ///< certain: it will never be decided
   unknown,    ///< its server stopped before it ended: it may have been decided, or still be (F7)
+  refused,    ///< Driver only: the entry was not proposed, and a retry would be refused too.
 };
 
 /// Durations of one server, in microseconds; they become whole ticks, at least one each.

@@ -158,7 +158,7 @@ TEST_SUITE("library") {
     CHECK(waiter.get().state == FutureState::unknown);
     pending.then([&](const AppendResult&) { ++calls; });
     CHECK(calls == 2);
-    CHECK(cluster.append(1, "late").state == FutureState::cancelled);
+    CHECK(cluster.append(1, "late").state == FutureState::refused);
     CHECK_FALSE(cluster.at(1).post([](auto&) {}));
     CHECK(cluster.at(1).stop());
   }
