@@ -47,6 +47,12 @@ prints() {
     (cd "$directory" && timeout 120 "$1" >output) && diff "$2" "$directory/output"
 }
 
+# The examples open both namespaces, so a name that Node's headers declare too would be ambiguous.
+with_node_headers() {
+  printf '%s\n' core/examples/{omnipaxos_*,own_sequence}.cpp | xargs -P 2 -n 1 "${CXX:-c++}" -std=c++20 -fsyntax-only \
+    -I "$folder/prefix/include" -I "$folder/prefix/include/paxoscope" -include paxoscope/node/node.h -include paxoscope/protocols.h
+}
+
 alone() { ! grep -rn --include=*.h --include=*.cpp --exclude-dir=node --exclude-dir=examples '#include <.*[/.]' core | grep -v '<tl/expected.hpp>'; }
 
 check "without servers the library needs tl::expected and no other package" alone
@@ -64,6 +70,7 @@ for expected in tests/examples/*.txt; do
 done
 check "the tutorial's log file reports decisions" grep -q "server 2 has decided the log up to index 2" \
   "$folder/run-omnipaxos_tutorial/omnipaxos/logs"
+check "the OmniPaxos examples also compile with Node's headers" with_node_headers
 check "a program of 9676fd3 finds the library" cmake -G Ninja -S tests/compat/9676fd3 -B "$folder/first" -DCMAKE_PREFIX_PATH="$folder/prefix"
 check "a program of 9676fd3 is built" cmake --build "$folder/first"
 check "it prints what it printed with 9676fd3" prints "$folder/first/program" tests/compat/9676fd3/program.txt

@@ -13,7 +13,7 @@ using namespace paxoscope;
 using namespace paxoscope::omnipaxos;
 using namespace std::chrono_literals;
 
-using Replica = Driver<std::string>;
+using StringDriver = Driver<std::string>;
 
 /// Stands in for sockets: it passes bytes to the replicas that are running.
 class Transport {
@@ -21,7 +21,7 @@ class Transport {
   ~Transport() {
     for (auto& [pid, replica] : replicas_) (void)replica->stop();
   }
-  Replica& add(ServerId pid, std::unique_ptr<Replica> replica) {
+  StringDriver& add(ServerId pid, std::unique_ptr<StringDriver> replica) {
     const std::lock_guard lock(mutex_);
     return *(replicas_[pid] = std::move(replica));
   }
@@ -32,27 +32,27 @@ class Transport {
 
  private:
   std::mutex mutex_;
-  std::map<ServerId, std::unique_ptr<Replica>> replicas_;
+  std::map<ServerId, std::unique_ptr<StringDriver>> replicas_;
 };
 
-Replica& start(Transport& network, ServerId pid, const std::vector<ServerId>& peers) {
+StringDriver& start(Transport& network, ServerId pid, const std::vector<ServerId>& peers) {
   using File = native::StorageFile<std::string>;
   const auto file = std::make_shared<File>(File::open("replica-" + std::to_string(pid) + ".storage").value());
-  auto storage = file->storage();
 
-  Replica::Callbacks callbacks;
+  StringDriver::Callbacks callbacks;
   callbacks.send = [&network](ServerId to, std::string message) { network.send(to, std::move(message)); };
-  callbacks.write = [file](const auto& current, const auto& done) { done(file->write(current)); };
+  callbacks.write_changes = [file](const auto& changes, const auto& done) { done(file->write(changes)); };
+  callbacks.error = [](const Error& error) { std::cerr << error.text << '\n'; };
 
   const auto election_timeout = 100ms;
   const Config config = Config::with(1, pid, peers).value();
-  return network.add(pid, Replica::start(config, std::move(storage), election_timeout, callbacks).value());
+  return network.add(pid, StringDriver::start(config, file->storage(), election_timeout, callbacks).value());
 }
 
 void run() {
   Transport network;
   start(network, 1, {2, 3});
-  Replica& replica = start(network, 2, {1, 3});
+  StringDriver& replica = start(network, 2, {1, 3});
   start(network, 3, {1, 2});
 
   // Wait for a future...
@@ -67,7 +67,6 @@ void run() {
 }
 
 int main() try { run(); } catch (const std::exception& failure) {
-  const auto* refused = dynamic_cast<const tl::bad_expected_access<Error>*>(&failure);
-  std::cerr << (refused != nullptr ? refused->error().text : failure.what()) << '\n';
+  std::cerr << failure.what() << '\n';
   return 1;
 }

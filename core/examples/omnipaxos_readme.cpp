@@ -46,7 +46,7 @@ void run() {
 
   const S sequence;     // Any type that satisfies Sequence<Bytes>.
   const P paxos_state;  // Any type that satisfies PaxosState.
-  const auto storage = Storage<S, P>::with(sequence, paxos_state);
+  const auto storage = omnipaxos::Storage<S, P>::with(sequence, paxos_state);
   auto paxos = Paxos<Bytes, S, P>::with(configuration_id, my_pid, my_peers, storage).value();
 
   // An external election has chosen this replica.

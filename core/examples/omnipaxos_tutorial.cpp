@@ -18,29 +18,30 @@ void fields(A& a, KeyValue& m) {
   a(m.key, m.value);
 }
 
-using Replica = Paxos<KeyValue, MemorySequence<KeyValue>, MemoryState>;
+using KeyValueReplica = Paxos<KeyValue, MemorySequence<KeyValue>, MemoryState>;
 
-Replica create(ServerId my_pid, const std::vector<ServerId>& my_peers) {
+KeyValueReplica create(ServerId my_pid, const std::vector<ServerId>& my_peers) {
   const ConfigurationId configuration_id = 1;
-  const auto storage = Storage<KeyValue>::with(MemorySequence<KeyValue>(), MemoryState());
+  const auto storage = omnipaxos::Storage<KeyValue>::with(MemorySequence<KeyValue>(), MemoryState());
   const std::string log_file_path = "omnipaxos/logs-" + std::to_string(my_pid);
-  return Replica::with(configuration_id, my_pid, my_peers, storage, std::nullopt, nullptr, log_file_path)
+  return KeyValueReplica::with(configuration_id, my_pid, my_peers, storage, std::nullopt, nullptr,
+                               log_file_path)
       .value();
 }
 
-Replica create_from_file(const std::vector<ServerId>& my_peers) {
+KeyValueReplica create_from_file(const std::vector<ServerId>& my_peers) {
   const auto cfg = native::HoconConfig::load_file("server2.conf").value();
-  const auto storage = Storage<KeyValue>::with(MemorySequence<KeyValue>(), MemoryState());
-  return Replica::with_hocon(cfg, my_peers, storage, std::nullopt, nullptr).value();
+  const auto storage = omnipaxos::Storage<KeyValue>::with(MemorySequence<KeyValue>(), MemoryState());
+  return KeyValueReplica::with_hocon(cfg, my_peers, storage, std::nullopt, nullptr).value();
 }
 
 void run() {
-  std::vector<Replica> cluster = {create(1, {2, 3}), create_from_file({1, 3}), create(3, {1, 2})};
+  std::vector<KeyValueReplica> cluster = {create(1, {2, 3}), create_from_file({1, 3}), create(3, {1, 2})};
   cluster[1].propose_normal({"apples", 3}).value();
   cluster[1].propose_normal({"pears", 5}).value();
 
   for (int round = 0; round < 50; ++round) {
-    for (Replica& replica : cluster) {
+    for (KeyValueReplica& replica : cluster) {
       replica.tick();
       for (const auto& message : replica.get_outgoing_msgs()) {
         const std::string bytes = to_bytes(message);  // What a real network would carry.
@@ -49,7 +50,7 @@ void run() {
     }
   }
 
-  for (Replica& replica : cluster) {
+  for (KeyValueReplica& replica : cluster) {
     std::map<std::string, uint64_t> store;
     for (const auto& entry : replica.get_decided_entries())
       if (const auto* write = std::get_if<decided::Normal<KeyValue>>(&entry))
@@ -61,7 +62,6 @@ void run() {
 }
 
 int main() try { run(); } catch (const std::exception& failure) {
-  const auto* refused = dynamic_cast<const tl::bad_expected_access<Error>*>(&failure);
-  std::cerr << (refused != nullptr ? refused->error().text : failure.what()) << '\n';
+  std::cerr << failure.what() << '\n';
   return 1;
 }
