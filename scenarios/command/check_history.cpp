@@ -50,7 +50,7 @@ std::vector<std::string> hints_for(const RecordedHistory& history, const Lineari
   std::vector<std::string> hints;
   const auto initial = arguments.initial ? std::nullopt : histories::suggest_initial_value(history, result, budget_for(history, arguments));
   if (initial) {
-    const bool plain = initial->find_first_of("\"[{") == std::string::npos;
+    const bool plain = initial->find_first_of("\"[{#\\") == std::string::npos;
     const bool quotable = initial->find('\'') == std::string::npos;
     hints.push_back(concat(*initial, " is observed before any write has completed. If that is the initial value, pass --initial",
                            plain ? " " + *initial : quotable ? " '" + *initial + "'" : "", "."));

@@ -110,10 +110,15 @@ std::optional<std::string> suggest_initial_value(const RecordedHistory& history,
     if (observer.applied != Applied::yes) return std::nullopt;
     value = nlohmann::json::parse(value, nullptr, /*allow_exceptions=*/false)[0].dump();
   }
-  const LinearizabilityResult retried = history.check(parse_initial_state(value, history.model), budget);
-  if (retried.verdict == Linearizable::no && retried.failing_event <= result.failing_event)
-    return std::nullopt;
-  return value;
+  // The record shows a keyword as a string, so its bare text is the second spelling to try.
+  std::vector<std::string> spellings = {value};
+  if (recorded_name(value) != value) spellings.push_back(recorded_name(value));
+  for (const std::string& spelling : spellings) {
+    const LinearizabilityResult retried =
+        history.check(parse_initial_state(spelling, history.model, history.format), budget);
+    if (retried.verdict != Linearizable::no || retried.failing_event > result.failing_event) return spelling;
+  }
+  return std::nullopt;
 }
 
 bool fails_at_null_read(const RecordedHistory& history, const LinearizabilityResult& result) {

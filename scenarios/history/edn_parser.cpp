@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cctype>
 #include <charconv>
+#include <utility>
 
 #include "base/utf8.h"
 
@@ -24,7 +25,8 @@ Value value_of_token(std::string token) {
   if (token == "nil") return nullptr;
   if (token == "true" || token == "false") return token == "true";
   const size_t sign = token[0] == '+' || token[0] == '-' ? 1 : 0;
-  if (token.size() == sign || std::isdigit(static_cast<unsigned char>(token[sign])) == 0) return token;
+  if (token.size() == sign || std::isdigit(static_cast<unsigned char>(token[sign])) == 0)
+    return make_atom(token);
   if (token[0] == '+') token.erase(0, 1);
   if (token.back() == 'N' || token.back() == 'M') token.pop_back();
   int64_t integer = 0;
@@ -35,7 +37,7 @@ Value value_of_token(std::string token) {
   // An integer beyond 64 bits stays text, because rounding it would make different values equal.
   const bool exact = number.is_number_unsigned() || (number.is_number_float() && parsed.ptr != last);
   if (exact) return number;
-  return token;
+  return make_atom(token);
 }
 
 }  // namespace
@@ -83,8 +85,8 @@ bool EdnParser::skip(uint32_t depth) {
       Value ignored;
       if (!parse_value(ignored, depth + 1)) return false;
     } else if (second == ':' || std::isalpha(second) != 0) {  // A map's namespace, or a tag.
-      std::string ignored;
-      if (!append_token(ignored)) return false;
+      tag_.clear();
+      if (!append_token(tag_)) return false;
     } else {
       return true;
     }
@@ -94,6 +96,7 @@ bool EdnParser::skip(uint32_t depth) {
 bool EdnParser::parse_value(Value& value, uint32_t depth) {
   if (depth > kMaxNesting) return reject(nested_too_deeply_message());
   if (!skip(depth) || !within_limit()) return false;
+  const std::string tag = std::exchange(tag_, {});
   const int c = input_.get();
   if (c == TextInput::kEnd) return reject("the input ends inside an EDN value; is the file truncated?");
   if (is_closer(c))
@@ -106,7 +109,9 @@ bool EdnParser::parse_value(Value& value, uint32_t depth) {
   }
   if (c == '"') {
     value = "";
-    return parse_string(value.get_ref<std::string&>());
+    if (!parse_string(value.get_ref<std::string&>())) return false;
+    if (!tag.empty()) value = make_atom(concat(tag, " \"", text_of(value), "\""));
+    return true;
   }
   std::string token(1, static_cast<char>(c));
   // A character literal may name a delimiter, as in \( or \".
@@ -135,12 +140,13 @@ bool EdnParser::parse_map(Value& value, uint32_t depth) {
   Value::array_t entries;
   for (size_t i = 0; i < elements.size(); i += 2) {
     Value& key = elements[i];
-    // Quoting a collection as a key would double its escapes at every level of nesting.
-    if (key.is_structured()) {
+    // An object's keys are strings, in which :a, "a" and a would be equal. Only an event's fields may be.
+    const bool is_keyword = key.is_binary() && text_of(key).starts_with(':');
+    if (!is_keyword && (depth > 1 || !has_text(key))) {
       entries.push_back(Value::array({std::move(key), std::move(elements[i + 1])}));
       continue;
     }
-    std::string name = key.is_string() ? std::move(key.get_ref<std::string&>()) : to_json_text(key);
+    std::string name(text_of(key));
     if (name.starts_with(':')) name.erase(0, 1);
     value[name] = std::move(elements[i + 1]);
   }
@@ -160,6 +166,7 @@ bool EdnParser::parse_dispatch(Value& value, uint32_t depth) {
     value["#set"] = std::move(elements);
     return true;
   }
+  if (c == '"') tag_ = "#";  // A regular expression.
   if (c == '"' || c == '[' || c == '(') return parse_value(value, depth + 1);
   std::string token = "#";
   if (c == '<') {  // Clojure before 1.7 prints a Java object as #<Class description>.
@@ -171,7 +178,7 @@ bool EdnParser::parse_dispatch(Value& value, uint32_t depth) {
   } else if (!append_token(token)) {
     return false;
   }
-  value = std::move(token);
+  value = make_atom(token);
   return true;
 }
 

@@ -9,10 +9,11 @@ namespace paxoscope::histories {
 ///
 ///   nil, booleans, numbers, strings   the JSON equivalent; the suffixes N and M are dropped
 ///   vectors, lists                    arrays
-///   maps, records                     objects; keyword keys lose their colon
+///   maps, records                     objects; keyword keys lose their colon, and the other keys of a nested
+///                                     map go into "#entries" with their values
 ///   sets                              {"#set": [the sorted elements]}
-///   tagged values                     the value without its tag
-///   anything else                     a string with the source text, such as ":ok", "1/3" or "\a"
+///   tagged collections and numbers    the value without its tag
+///   anything else                     an atom with the source text, such as :ok, 1/3, \a or #uuid "…"
 class EdnParser {
  public:
   explicit EdnParser(TextInput& input) : input_(input) {}
@@ -38,6 +39,7 @@ class EdnParser {
 
   TextInput& input_;
   uint64_t start_ = 0;  ///< The offset at which the outermost value starts.
+  std::string tag_;     ///< The tag that precedes the next value, if any.
   std::string error_;
 };
 

@@ -17,6 +17,30 @@ namespace paxoscope::histories {
 /// A JSON or EDN value. See EdnParser for how EDN maps to it.
 using Value = nlohmann::json;
 
+/// Returns a value that JSON has no type for, such as a keyword, given its source text. It is shown as a
+/// string, but equals no string.
+inline Value make_atom(std::string_view text) {
+  return Value::binary(Value::binary_t::container_type(text.begin(), text.end()));
+}
+
+inline bool has_text(const Value& value) {
+  return value.is_string() || value.is_binary();
+}
+
+/// Returns the text of a string or an atom, and "" for any other value.
+inline std::string_view text_of(const Value& value) {
+  if (value.is_string()) return value.get_ref<const std::string&>();
+  if (!value.is_binary()) return {};
+  return {reinterpret_cast<const char*>(value.get_binary().data()), value.get_binary().size()};
+}
+
+/// Applies `change` to every value in `value` that is not a collection.
+template <class Change>
+void change_scalars(Value& value, const Change& change) {
+  if (!value.is_structured()) return change(value);
+  for (Value& element : value) change_scalars(element, change);
+}
+
 /// An invocation, a completion or a nemesis event.
 struct Event {
   Value fields;       ///< An object with Jepsen's field names: process, type, f, value.
@@ -30,8 +54,8 @@ struct Event {
   /// A string or keyword field without the keyword's colon. Empty if it is missing or of another type.
   std::string_view word(const char* name) const {
     const Value* field = find(name);
-    if (field == nullptr || !field->is_string()) return {};
-    const std::string_view text = field->get_ref<const std::string&>();
+    if (field == nullptr) return {};
+    const std::string_view text = text_of(*field);
     return text.substr(text.starts_with(':') ? 1 : 0);
   }
   /// Whether the event comes from Jepsen's fault injector rather than from a client.
@@ -43,7 +67,11 @@ inline tl::unexpected<Error> fail_at(uint32_t line, const std::string& reason) {
   return fail(concat(line, ": ", reason));
 }
 
-inline std::string to_json_text(const Value& value) {
+/// Returns the value as JSON, with atoms as strings.
+inline std::string to_json_text(Value value) {
+  change_scalars(value, [](Value& scalar) {
+    if (scalar.is_binary()) scalar = std::string(text_of(scalar));
+  });
   return value.dump(-1, ' ', false, Value::error_handler_t::replace);
 }
 

@@ -14,13 +14,14 @@ bool is_unknown(const Value& value) {
 
 /// A text that is equal for equal values. Unlike JSON, it preserves bytes that are not UTF-8.
 std::string identity_of(const Value& value) {
-  return value.is_string() ? concat("\"", value.get_ref<const std::string&>()) : to_json_text(value);
+  if (has_text(value)) return concat(value.is_string() ? "\"" : "'", text_of(value));
+  return value.dump(-1, ' ', false, Value::error_handler_t::replace);
 }
 
 /// The text that a value stands for in the kv model.
 std::string kv_text(const Value& value) {
   if (value.is_null()) return {};
-  return value.is_string() ? value.get<std::string>() : to_json_text(value);
+  return has_text(value) ? std::string(text_of(value)) : to_json_text(value);
 }
 
 HistoryValue digest_of(const Value& value, HistoryModel model) {
@@ -28,13 +29,27 @@ HistoryValue digest_of(const Value& value, HistoryModel model) {
   return value.is_null() ? HistoryValue::null() : HistoryValue::of(identity_of(value));
 }
 
-Value parse_initial(const std::string& text) {
+bool is_json(Format format) {
+  return format == Format::json_lines || format == Format::json_array;
+}
+
+/// A bare word or a date is also an EDN token, but on a command line it means a string. So does a keyword if
+/// the history is JSON, which has none.
+bool stays_atom(std::string_view token, Format format) {
+  if (token.find_first_not_of(is_json(format) ? "0123456789" : "0123456789/",
+                              token.starts_with('-') ? 1 : 0) == std::string_view::npos)
+    return token.find_first_of("0123456789") != std::string_view::npos;
+  return !is_json(format) && token.find_first_of(":\\#") == 0;
+}
+
+Value parse_initial(const std::string& text, Format format) {
   Value json = Value::parse(text, nullptr, /*allow_exceptions=*/false);
-  if (!json.is_discarded() && !json.is_number() && !json.is_structured()) return json;
+  if (!json.is_discarded() && !json.is_number() && (is_json(format) || !json.is_structured())) return json;
   TextInput input(text);
   Result<Value> edn = EdnParser(input).parse();
-  if (edn && input.peek() == TextInput::kEnd) return std::move(*edn);
-  return text;
+  if (!edn || input.peek() != TextInput::kEnd || (edn->is_binary() && !stays_atom(text_of(*edn), format)))
+    return text;
+  return std::move(*edn);
 }
 
 tl::unexpected<Error> not_a_key_value_pair() {
@@ -45,8 +60,8 @@ tl::unexpected<Error> not_a_key_value_pair() {
 
 }  // namespace
 
-HistoryDigest parse_initial_state(const std::string& text, HistoryModel model) {
-  return digest_of(parse_initial(text), model).digest;
+HistoryDigest parse_initial_state(const std::string& text, HistoryModel model, Format format) {
+  return digest_of(parse_initial(text, format), model).digest;
 }
 
 HistoryBuilder::HistoryBuilder(Format format, Workload workload, ReadOptions options)
@@ -55,8 +70,8 @@ HistoryBuilder::HistoryBuilder(Format format, Workload workload, ReadOptions opt
   history_.model = workload.model;
   history_.initial = initial_state(workload.model);
   if (!options_.initial) return;
-  history_.initial = parse_initial_state(*options_.initial, workload.model);
-  unknown_is_a_value_ = is_unknown(parse_initial(*options_.initial));
+  history_.initial = parse_initial_state(*options_.initial, workload.model, format);
+  unknown_is_a_value_ = is_unknown(parse_initial(*options_.initial, format));
 }
 
 Result<void> HistoryBuilder::add(const Event& event) {
@@ -75,7 +90,7 @@ Result<void> HistoryBuilder::add(const Event& event) {
 /// `type` is null unless the event is an invocation.
 Result<void> HistoryBuilder::dispatch(const Event& event, const OperationType* type) {
   const Value* name = event.find("process");
-  if (name == nullptr || !(name->is_number_integer() || name->is_string()))
+  if (name == nullptr || !(name->is_number_integer() || has_text(*name)))
     return fail("\"process\" must be a whole number or a name");
   const uint32_t process = process_index(*name);
   if (type != nullptr) return invoke(event, process, *type);
@@ -200,8 +215,7 @@ Result<void> HistoryBuilder::read_result(const Event& event, size_t index) {
   note_observed(*result);
   operation.value_seen = !(result->is_null() && options_.null_reads_match_any);
   record.value = to_json_text(*result);
-  const bool json = history_.format == Format::json_lines || history_.format == Format::json_array;
-  if (json && is_unknown(*result)) unknown_reads_.push_back(index);
+  if (is_json(history_.format) && is_unknown(*result)) unknown_reads_.push_back(index);
   return {};
 }
 

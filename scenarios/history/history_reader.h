@@ -16,7 +16,7 @@ const char* model_name(HistoryModel model);
 Result<HistoryModel> parse_model(std::string_view name);
 
 /// The state that `text` describes, written as for `ReadOptions::initial`.
-HistoryDigest parse_initial_state(const std::string& text, HistoryModel model);
+HistoryDigest parse_initial_state(const std::string& text, HistoryModel model, Format format);
 
 /// Streams a history from `source` and detects its format. Errors have the form "NAME:LINE: reason".
 Result<RecordedHistory> read_history(ByteSource source, const std::string& name, const ReadOptions& options);

@@ -7,7 +7,15 @@ namespace paxoscope::histories {
 
 namespace {
 
-/// Turns an integer at the end of `text` into a string if it does not fit into 64 bits.
+/// Precedes the digits of a big integer while they pass through the JSON library: the noncharacter U+FDD0.
+constexpr std::string_view kBigIntegerMark = "\xEF\xB7\x90";
+
+void restore_big_integer(Value& value) {
+  if (value.is_string() && text_of(value).starts_with(kBigIntegerMark))
+    value = make_atom(text_of(value).substr(kBigIntegerMark.size()));
+}
+
+/// Turns an integer at the end of `text` into a marked string if it does not fit into 64 bits.
 /// The JSON library would round it to a double, and different values would compare equal.
 void quote_big_integer(std::string& text) {
   size_t start = text.find_last_not_of("0123456789") + 1;
@@ -22,7 +30,7 @@ void quote_big_integer(std::string& text) {
   const auto parsed =
       negative ? std::from_chars(first, last, signed_value) : std::from_chars(first, last, unsigned_value);
   if (parsed.ec == std::errc()) return;
-  text.insert(start, 1, '"');
+  text.insert(start, concat("\"", kBigIntegerMark));
   text += '"';
 }
 
@@ -78,6 +86,7 @@ Result<void> read_json_events(TextInput& input, bool in_array, const EventSink& 
     Value fields = Value::parse(text, nullptr, /*allow_exceptions=*/false);
     if (!fields.is_object())
       return fail_at(line, quote(text) + " is not a JSON object; check its syntax and that it is UTF-8");
+    if (text.find(kBigIntegerMark) != std::string::npos) change_scalars(fields, restore_big_integer);
     if (auto taken = sink({std::move(fields), line}); !taken) return taken;
   }
   input.get();

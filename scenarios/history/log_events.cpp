@@ -93,6 +93,15 @@ void strip_colour_codes(std::string& text) {
   text.resize(kept);
 }
 
+/// Turns the no-break spaces of text copied from a web page into spaces, up to the first quoted string. Its
+/// event would otherwise be skipped as an unrelated line.
+void replace_no_break_spaces(std::string& text) {
+  constexpr std::string_view kNoBreakSpace = "\xC2\xA0";
+  const size_t end = text.find('"');
+  for (size_t at = text.find(kNoBreakSpace); at < end; at = text.find(kNoBreakSpace, at))
+    text[at] = text[at + 1] = ' ';
+}
+
 /// Whether Jepsen's analysis starts at this line. Its report repeats events, without the logger's prefix.
 bool starts_analysis(std::string_view line) {
   return line.find("Run complete, writing") != std::string_view::npos ||
@@ -110,6 +119,7 @@ Result<void> read_log_events(TextInput& input, const EventSink& sink) {
     read_log_line(input, text);
     const bool too_large = text.size() > kMaxEventBytes;
     strip_colour_codes(text);
+    replace_no_break_spaces(text);
     const std::optional<LogColumns> columns = find_columns(text);
     if (!columns) {
       in_analysis = in_analysis || (any_event && starts_analysis(text));

@@ -123,6 +123,36 @@ TEST_SUITE("check-history") {
     CHECK(check(history, "--failed-cas mismatch").exit == 1);
   }
 
+  TEST_CASE("values of different EDN types differ, even if they are spelt alike") {
+    const std::pair<std::string, std::string> pairs[] = {
+        {":k", R"(":k")"},
+        {"k", R"("k")"},
+        {"2/3", R"("2/3")"},
+        {R"(\k)", R"("\\k")"},
+        {"99999999999999999999N", R"("99999999999999999999")"},
+        {R"(#uuid "1f")", R"("1f")"},
+        {"[:k]", R"([":k"])"},
+        {"#{k}", R"(#{"k"})"},
+        {"{:k 1}", R"({"k" 1})"},
+        {"{1 1}", R"({"1" 1})"}};
+    for (const auto& [one, other] : pairs) {
+      CHECK_MESSAGE(check(write_op(one) + read_op(one), "--independent no").exit == 0, std::string(one));
+      CHECK_MESSAGE(check(write_op(one) + read_op(other), "--independent no").exit == 1, std::string(one));
+    }
+    CHECK(check(write_op("[:k 1]") + op("read", R"([":k" nil])", R"([":k" nil])")).exit == 0);
+    CHECK(
+        check(json_op("write", "99999999999999999999") + json_op("read", R"("99999999999999999999")")).exit ==
+        1);
+    CHECK(contains(check(read_op(":k")).out, "pass --initial :k."));
+    CHECK(check(read_op(":k"), "--initial :k").exit == 0);
+    CHECK(check(read_op(R"(":k")"), "--initial :k").exit == 1);
+    CHECK(check(json_op("read", R"(":k")"), "--initial :k").exit == 0);
+  }
+
+  TEST_CASE("no-break spaces in log text do not hide a completion") {
+    CHECK(check("0 :invoke :read nil\n0\u00a0:ok\u00a0:read\u00a07\n").exit == 1);
+  }
+
   TEST_CASE("--initial sets the first value, and is suggested only where it helps") {
     for (const std::string& history : {read_op("0"), op("cas", "[0 1]", "[0 1]")}) {
       CHECK(contains(check(history).out, "pass --initial 0."));

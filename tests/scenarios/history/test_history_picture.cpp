@@ -124,6 +124,14 @@ TEST_CASE("history picture: nemesis operations are paired by Jepsen's usual name
   CHECK(intervals({"start-partition", "kill", "start", "stop-partition"}) == "start-partition 1-8;kill 3-6;");
   CHECK(intervals({"pause", "bump-clock", "resume", "reset-clock"}) == "pause 1-6;bump-clock 3-8;");
   CHECK(intervals({"isolate", "kill", "recover"}) == "isolate 1-6;kill 3-6;");
+  // Checks are no faults, and a remedy whose fault is not in effect does nothing.
+  CHECK(intervals({"check-offsets", "kill", "start", "resume", "start"}) == "kill 3-6;");
+  CHECK(intervals({"start-partition", "resume", "start", "reset-clock", "stop-partition"}) ==
+        "start-partition 1-10;");
+  CHECK(intervals({"kill", "pause", "stop-packet", "resume", "start"}) == "kill 1-10;pause 3-8;");
+  CHECK(intervals({"start-pd", "kill-pd", "pause-pd", "resume-pd", "start-pd"}) ==
+        "kill-pd 3-10;pause-pd 5-8;");
+  CHECK(intervals({"bump", "start", "stop", "reset", "grow"}) == "bump 1-8;start 3-6;grow 9-10;");
 }
 
 TEST_CASE("history picture: a long history costs no more shapes than the picture is wide") {
