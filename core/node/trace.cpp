@@ -6,6 +6,7 @@
 #include "view/notes.h"
 #include "node/clock.h"
 #include "node/live/json_text.h"
+#include "node/trace_file.h"
 
 namespace paxoscope::native {
 
@@ -15,7 +16,23 @@ std::string trace_line(ServerId server, const ReportedEvent& event) {
 
 Result<std::unique_ptr<Trace>> Trace::open(const std::string& path, const Protocol<Payload>& protocol, ServerId own, uint32_t incarnation,
                                            const std::string& more) {
-  std::ofstream file(path, std::ios::binary | std::ios::trunc);
+  if (const auto moved = set_trace_aside(path); !moved) return fail("--trace: " + moved.error().text);
+  return append_header(path, protocol, own, incarnation, more);
+}
+
+Result<std::unique_ptr<Trace>> Trace::resume(const std::string& path, const Protocol<Payload>& protocol, ServerId own, uint32_t incarnation,
+                                             uint64_t directory, const std::string& more) {
+  // Every start gets at least half of the limit for itself.
+  const Result<uint64_t> kept = prepare_trace_file(path, directory, incarnation, kMostBytes / 2);
+  if (!kept) return fail("--trace: " + kept.error().text);
+  auto trace = append_header(path, protocol, own, incarnation, trace_directory_member(directory) + more);
+  if (trace) (*trace)->bytes_ = *kept;
+  return trace;
+}
+
+Result<std::unique_ptr<Trace>> Trace::append_header(const std::string& path, const Protocol<Payload>& protocol, ServerId own,
+                                                    uint32_t incarnation, const std::string& more) {
+  std::ofstream file(path, std::ios::binary | std::ios::app);
   if (!file) return fail("--trace: cannot write to " + path);
   using namespace std::chrono;
   file << "{\"trace\":1,\"protocol\":\"" << protocol.info().id << "\",\"server\":" << own << ",\"incarnation\":" << incarnation

@@ -23,9 +23,12 @@ class Trace {
 
   /// Writes no file, so events reach only the listener.
   Trace(const Protocol<Payload>& protocol, ServerId own) : protocol_(protocol), own_(own) {}
-  /// The file is new afterwards, whatever it held. Here and below, `more` holds further JSON members, each after a comma.
+  /// Begins a new file, and sets an earlier one aside. Here and below, `more` holds further JSON members, each after a comma.
   static Result<std::unique_ptr<Trace>> open(const std::string& path, const Protocol<Payload>& protocol, ServerId own, uint32_t incarnation,
                                              const std::string& more = {});
+  /// Like open(), but continues the file of an earlier start with the same data directory: see prepare_trace_file().
+  static Result<std::unique_ptr<Trace>> resume(const std::string& path, const Protocol<Payload>& protocol, ServerId own, uint32_t incarnation,
+                                               uint64_t directory, const std::string& more);
 
   /// `number`: (the sender's start << 40) + which of its messages.
   void message(const char* kind, const Envelope& message, uint64_t number, const std::string& more = {});
@@ -47,6 +50,8 @@ class Trace {
 
  private:
   Trace(std::ofstream file, const Protocol<Payload>& protocol, ServerId own) : file_(std::move(file)), protocol_(protocol), own_(own) {}
+  static Result<std::unique_ptr<Trace>> append_header(const std::string& path, const Protocol<Payload>& protocol, ServerId own,
+                                                      uint32_t incarnation, const std::string& more);
   void line(const char* kind, const std::string& rest, ServerId sender = 0, uint64_t message = 0);
 
   std::ofstream file_;

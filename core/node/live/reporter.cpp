@@ -36,7 +36,8 @@ Result<void> Reporter::open_file(const std::string& path, bool complete) {
   const std::string header =
       concat(R"(,"t":)", now_us(), R"(,"servers":)", json_servers(server_.members()),
              clock.empty() ? "" : R"(,"clock":)" + json_string(clock), complete ? R"(,"complete":true)" : "");
-  auto trace = Trace::open(path, server_.protocol, server_.identity.id, server_.identity.incarnation, header);
+  auto trace = Trace::resume(path, server_.protocol, server_.identity.id, server_.identity.incarnation,
+                             server_.identity.directory, header);
   if (!trace) return tl::unexpected<Error>(trace.error());
   (*trace)->listener = std::move(trace_->listener);
   trace_ = std::move(*trace);

@@ -36,8 +36,8 @@ class Reporter {
 
   explicit Reporter(Server server);
 
-  /// Begins a trace file, before any event. `complete` promises that the store is empty and that the program
-  /// reports every client operation.
+  /// Begins or continues a trace file, before any event. `complete` promises that the store is empty and that
+  /// the program reports every client operation.
   Result<void> open_file(const std::string& path, bool complete);
   /// Takes over a watcher's connection and returns an empty string, or returns why it is refused.
   std::string add_watcher(std::shared_ptr<Channel> channel, const WatchRequest& request);

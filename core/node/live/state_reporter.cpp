@@ -71,18 +71,26 @@ void StateReporter::report() {
   constexpr LogIndex kEntriesPerLine = 512;
   const Facts facts = replica_.facts();
   const LogIndex gone = replica_.durable().facts().gone;
-  if (!std::exchange(started_, true)) {
+  const bool is_first = !std::exchange(started_, true);
+  if (is_first) {
     settled_ = facts.decided - std::min(facts.decided, kRecentEntries);
     trace_.forget_state();
   }
-  std::string more = changed_description(facts);
+  const bool stays_leader = !is_first && facts.leads == leads_;
+  const std::string description = changed_description(facts);
+  std::string more;
   if (std::exchange(gone_, gone) != gone) more += concat(R"(,"snapshot":)", gone);
-  // Each line must be consistent in itself, so none commits an entry that a later one reports.
+  // Each line must be consistent in itself, so none commits an entry that a later one reports, and only
+  // the one with the whole log announces a new leader.
   LogIndex first = first_changed_entry(facts, gone);
   do {
     Facts so_far = facts;
     so_far.length = std::min(facts.length, first + kEntriesPerLine - 1);
     so_far.decided = std::min(facts.decided, so_far.length);
+    if (so_far.length == facts.length)
+      more += description;
+    else if (!stays_leader)
+      so_far.leads = {};
     if (first <= so_far.length) more += entries_json(first, so_far.length);
     trace_.state(so_far, std::exchange(more, {}));
     first = so_far.length + 1;

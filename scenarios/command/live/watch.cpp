@@ -12,6 +12,7 @@
 #include "node/clients/page.h"
 #include "node/live/live_site.h"
 #include "node/trace.h"
+#include "node/trace_file.h"
 #include "scenarios/command/command.h"
 #include "scenarios/command/installation.h"
 #include "scenarios/command/serve/live_commands.h"
@@ -122,7 +123,10 @@ int watch_cluster(const WatchArguments& arguments) {
     return bad_input(reached.error().text);
   if (arguments.save.empty()) watcher.reset();  // Each viewer has its own.
 
-  // An earlier trace is overwritten only once there is something to write.
+  // An earlier trace is set aside only once there is something to write.
+  const Result<std::string> earlier = watcher ? native::set_trace_aside(arguments.save) : std::string();
+  if (!earlier) return bad_input("--save: " + earlier.error().text);
+  if (!earlier->empty()) print_safe_line(stderr, "paxoscope: the earlier trace is kept as " + *earlier);
   std::ofstream file;
   if (watcher) file.open(arguments.save, std::ios::binary | std::ios::trunc);
   if (watcher && !file) return bad_input("--save: cannot write to " + arguments.save);

@@ -254,12 +254,15 @@ TEST_CASE("live: check-trace passes on servers whose leader is killed") {
     const std::string peers = concat("1=", ports[0], ",2=", ports[1], ",3=", ports[2]);
     std::vector<std::unique_ptr<Process>> servers;
     std::vector<std::string> files;
-    for (size_t id = 1; id <= 3; ++id) {
-      files.push_back(scratch.file(concat(id, ".jsonl")));
-      servers.push_back(std::make_unique<Process>(std::vector<std::string>{
+    const auto start = [&](size_t id) {
+      return std::make_unique<Process>(std::vector<std::string>{
           "serve", "--id", std::to_string(id), "--peers", peers, "--protocol", protocol, "--election-ms",
           "60", "--data", scratch.file(std::to_string(id)), "--clients", std::to_string(ports[2 + id]),
-          "--page", "off", "--trace", files.back()}));
+          "--page", "off", "--trace", files[id - 1]});
+    };
+    for (size_t id = 1; id <= 3; ++id) {
+      files.push_back(scratch.file(concat(id, ".jsonl")));
+      servers.push_back(start(id));
     }
     await_write(ports[3], "x", "1");
     const std::string merged = scratch.file("merged.jsonl");
@@ -274,7 +277,13 @@ TEST_CASE("live: check-trace passes on servers whose leader is killed") {
     CHECK(ask(survivor, {"GET", "x"}) == "2");
     await_text(merged, R"("result":"ok","value":"2")");
     CHECK(watch.end(SIGINT) == 0);
+    const std::string of_crash = file_text(files[leader - 1]);
+    servers[leader - 1] = start(leader);
+    await_write(ports[2 + leader], "x", "3");
     servers.clear();
+    const bool keeps_crash =
+        file_text(files[leader - 1]).starts_with(of_crash.substr(0, of_crash.rfind('\n')));
+    CHECK(keeps_crash);
 
     check_order(file_text(merged));
     CHECK(file_text(merged).find("unreachable") != std::string::npos);

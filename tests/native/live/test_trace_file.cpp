@@ -1,0 +1,52 @@
+// What becomes of a server's trace file when the server starts again.
+#ifdef PAXOSCOPE_SERVERS
+
+#include <doctest/doctest.h>
+
+#include <fstream>
+#include <iterator>
+
+#include "base/text.h"
+#include "node/trace_file.h"
+#include "tests/native/processes.h"
+
+namespace paxoscope::native::trace_file_test {
+
+std::string text_in(const std::string& path) {
+  std::ifstream file(path, std::ios::binary);
+  return {std::istreambuf_iterator<char>(file), {}};
+}
+
+const std::string kWholeLines =
+    concat(R"({"trace":1,"incarnation":3)", trace_directory_member(77), "}\n{}\n");
+
+TEST_CASE("trace file: a restart continues the file after its last whole line") {
+  const test::Scratch scratch;
+  const std::string path = scratch.file("trace");
+  CHECK(prepare_trace_file(path, 77, 3, 1000) == 0U);
+  std::ofstream(path) << kWholeLines << R"({"k":"se)";
+  CHECK(prepare_trace_file(path, 77, 4, 1000) == kWholeLines.size());
+  CHECK(text_in(path) == kWholeLines);
+}
+
+TEST_CASE("trace file: one that cannot be continued is kept under the next free name") {
+  const test::Scratch scratch;
+  const std::string path = scratch.file("trace");
+  struct Start {
+    uint64_t directory;
+    uint32_t incarnation;
+    uint64_t max_bytes;
+  };
+  int kept = 0;
+  // Another data directory, a copy of an earlier one, too many starts, and a full file.
+  for (const Start start : {Start{78, 4, 1000}, Start{77, 3, 1000}, Start{77, 19, 1000}, Start{77, 4, 10}}) {
+    std::ofstream(path) << kWholeLines;
+    CHECK(prepare_trace_file(path, start.directory, start.incarnation, start.max_bytes) == 0U);
+    CHECK(!std::filesystem::exists(path));
+    CHECK(text_in(concat(path, ".", ++kept)) == kWholeLines);
+  }
+}
+
+}  // namespace paxoscope::native::trace_file_test
+
+#endif
