@@ -3,7 +3,7 @@
 // One byte more than a scenario may have, so that the loader reports the limit.
 const kMaxScenarioBytes = 256 * 1024 + 1;
 const kSniffedBytes = 1024 * 1024;
-// kMaxTraceBytes. It is checked here so that an oversized file is never read.
+// kMaxTraceBytes. It is applied here so that no more of a file is read than a recording can hold.
 const kMaxRecordedBytes = 256 * 1024 * 1024;
 
 /** The URL fragment with which `paxoscope open FILE…` starts the page. */
@@ -17,16 +17,29 @@ export const kServedFiles = '#opened';
  */
 
 /**
+ * Returns how many bytes of each file a recording holds, as share_per_file() in trace_input.h does.
+ * @param {number[]} sizes
+ */
+export function sharePerFile(sizes) {
+  let room = kMaxRecordedBytes;
+  for (const [i, size] of [...sizes].sort((a, b) => a - b).entries()) {
+    const share = Math.floor(room / (sizes.length - i));
+    if (size > share) return share;
+    room -= size;
+  }
+  return kMaxRecordedBytes;
+}
+
+/**
  * Shows traces or a history.
  * @param {FileBindings} app
  * @param {File[]} files
  * @throws {Error} with a message for the user
  */
 async function openRecorded(app, files) {
-  if (files.reduce((bytes, file) => bytes + file.size, 0) > kMaxRecordedBytes) {
-    throw new Error('The files are too large: at most 256 MiB can be opened. Keep the first part with head -n.');
-  }
-  const contents = await Promise.all(files.map((file) => file.arrayBuffer()));
+  // The extra byte tells the reader that a file continues.
+  const end = sharePerFile(files.map((file) => file.size)) + 1;
+  const contents = await Promise.all(files.map((file) => file.slice(0, end).arrayBuffer()));
   files.forEach((file, i) => app.addFile(file.name, contents[i]));
   const error = app.openAddedFiles();
   if (error) throw new Error(error);

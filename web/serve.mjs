@@ -96,10 +96,14 @@ async function answer(root, request, response) {
   createReadStream(file).pipe(response);
 }
 
-/** Serves `folder` at an address of this machine. Resolves to {address, close()}. */
-export async function serve(folder, port = 0, host = '127.0.0.1') {
+/**
+ * Serves `folder` at an address of this machine. Resolves to {address, close()}.
+ * @param {(request: http.IncomingMessage, response: http.ServerResponse) => boolean} [intercept] returns true if it answers the request
+ */
+export async function serve(folder, port = 0, host = '127.0.0.1', intercept = () => false) {
   const root = path.resolve(folder);
   const server = http.createServer((request, response) => {
+    if (intercept(request, response)) return;
     answer(root, request, response).catch((error) => {
       console.error(error.message);
       if (!response.headersSent) response.writeHead(500);

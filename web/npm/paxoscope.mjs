@@ -1,7 +1,9 @@
 #!/usr/bin/env node
 // `npx paxoscope`: serves the visualizer on loopback and opens it in a browser, like the native `paxoscope open`.
 import {spawn} from 'node:child_process';
-import {existsSync, readFileSync, statSync} from 'node:fs';
+import {closeSync, createReadStream, existsSync, openSync, readFileSync, readSync, statSync} from 'node:fs';
+import path from 'node:path';
+import {pipeline} from 'node:stream';
 import {fileURLToPath} from 'node:url';
 import {parseArgs} from 'node:util';
 
@@ -10,9 +12,13 @@ import {serve} from '../serve.mjs';
 
 const kSite = new URL('../../build/npm/', import.meta.url);
 const kDefaultPort = 8080;
-const kUsage = `Usage: paxoscope [open] [SCENARIO|FILE|LINK] [--port PORT] [--no-browser]
+const kSniffedBytes = 1024 * 1024;
+// One byte more than the page reads of any file (public/files.js), so that it notices a longer one.
+const kMaxServedBytes = 256 * 1024 * 1024 + 1;
+const kUsage = `Usage: paxoscope [open] [SCENARIO|FILE...|LINK] [--port PORT] [--no-browser]
 
-Serves the Paxoscope visualizer on loopback and shows a built-in scenario, a scenario file or a shared link.
+Serves the Paxoscope visualizer on loopback and shows a built-in scenario, a shared link, a scenario file,
+a history, or the traces of one cluster.
 
   --port PORT    Use this port, or the next free one. Default: ${kDefaultPort}.
   --no-browser   Print the URL without starting a browser.
@@ -28,6 +34,55 @@ The other subcommands, such as run, fuzz and serve, belong to the native program
 function printLine(stream, text) {
   const escape = (/** @type {string} */ character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
   stream.write(`${text.replace(/[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu, escape)}\n`);
+}
+
+/**
+ * Returns whether `target` is a file with a trace or a history. It decides as kind_of_file() in opened_files.cpp does.
+ * @param {string} target
+ */
+function holdsRecordedData(target) {
+  const file = existsSync(target) ? statSync(target) : undefined;
+  if (!file?.isFile() || file.size === 0) return false;
+  const buffer = Buffer.alloc(kSniffedBytes);
+  const descriptor = openSync(target, 'r');
+  const head = buffer.toString('utf8', 0, readSync(descriptor, buffer)).replace(/^\uFEFF/, '');
+  closeSync(descriptor);
+  // No scenario begins with a brace, whereas a trace does, whatever its name.
+  if (head.trimStart().startsWith('{')) return true;
+  return !target.endsWith('.toml') && !/^(title|protocols|duration)[ \t]*=/m.test(head);
+}
+
+/**
+ * Returns a handler for the requests of public/files.js: /opened lists the files' names, and /opened/N is one of them.
+ * The page parses the files, and reports what is wrong with them.
+ * @param {string[]} files
+ * @returns {(request: import('node:http').IncomingMessage, response: import('node:http').ServerResponse) => boolean}
+ */
+function openedFilesHandler(files) {
+  for (const file of files) {
+    if (!existsSync(file) || !statSync(file).isFile()) {
+      throw new Error(`there is no file named '${file}'; the npm package only opens the visualizer (see paxoscope --help)`);
+    }
+    closeSync(openSync(file, 'r'));
+  }
+  const headers = {'x-content-type-options': 'nosniff', 'cache-control': 'no-store', 'cross-origin-resource-policy': 'same-origin'};
+  return (request, response) => {
+    const file = files.find((_, i) => request.url === `/opened/${i}`);
+    if (request.method !== 'GET' || (file === undefined && request.url !== '/opened')) return false;
+    // Another site could otherwise read the files by making its own host name resolve to loopback.
+    if (!/^(127\.0\.0\.1|localhost|\[::1\])(:\d+)?$/i.test(request.headers.host ?? '')) {
+      response.writeHead(403, {'content-type': 'text/plain'}).end('Use the address 127.0.0.1 or localhost.\n');
+    } else if (file === undefined) {
+      response.writeHead(200, {...headers, 'content-type': 'application/json'});
+      response.end(JSON.stringify(files.map((name) => path.basename(name))));
+    } else {
+      response.writeHead(200, {...headers, 'content-type': 'application/octet-stream'});
+      pipeline(createReadStream(file, {end: kMaxServedBytes - 1}), response, (error) => {
+        if (error?.syscall) printLine(process.stderr, `paxoscope: ${error.message}`);
+      });
+    }
+    return true;
+  };
 }
 
 /**
@@ -102,15 +157,16 @@ async function main() {
     return console.log(`paxoscope ${version}`);
   }
   const targets = positionals[0] === 'open' ? positionals.slice(1) : positionals;
-  if (targets.length > 1) throw new Error('the npm package only opens one scenario, file or link (see paxoscope --help)');
   const port = values.port ?? String(kDefaultPort);
   if (!/^\d+$/.test(port) || Number(port) > 65535) throw new Error('--port must be a number from 0 to 65535');
   if (!existsSync(new URL('index.html', kSite))) {
     throw new Error('the site is missing, because npm did not run this package\'s prepare script; install without --ignore-scripts');
   }
 
-  const fragment = targets.length ? await fragmentOf(targets[0]) : '';
-  const {address} = await serve(fileURLToPath(kSite), Number(port));
+  const recorded = targets.length > 1 || targets.some(holdsRecordedData);
+  const openedFiles = recorded ? openedFilesHandler(targets) : undefined;
+  const fragment = recorded ? '#opened' : targets.length ? await fragmentOf(targets[0]) : '';
+  const {address} = await serve(fileURLToPath(kSite), Number(port), undefined, openedFiles);
   printLine(process.stdout, `Paxoscope is running at ${address}${fragment}   (press Ctrl-C to stop)`);
   if (!values['no-browser'] && !await launchBrowser(address + fragment)) {
     printLine(process.stderr, 'paxoscope: could not start a browser; open the URL above yourself');
