@@ -62,10 +62,15 @@ Result<std::vector<NamedText>> read_recorded_files(const std::vector<std::string
   auto files = read_named_files(paths);
   if (!files) return files;
   if (files->size() == 1 && !Recording::recognizes(files->front().text)) {
+    if (!files->front().is_whole)
+      return fail(concat(paths.front(), ": a history may have at most ", kMaxTraceBytes >> 20U,
+                         " MiB in the visualizer; use paxoscope check-history --html"));
     const auto history = histories::read_history_text(files->front().text, files->front().name, {});
     if (!history) return fail(history.error().text);
   } else if (const auto recording = Recording::open(*files); !recording) {
     return fail(recording.error().text);
+  } else if ((*recording)->over_limit()) {
+    print_safe_line(stderr, "paxoscope: warning: " + (*recording)->warnings().front());
   }
   for (NamedText& file : *files) file.name = std::filesystem::path(file.name).filename().string();
   return files;

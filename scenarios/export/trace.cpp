@@ -19,6 +19,16 @@ std::string notes_json(const std::vector<NoteView>& notes) {
   return text + "]";
 }
 
+/// Returns the violations that show at the run's present event, separated by commas.
+std::string violations_json(const Run& run) {
+  std::string text;
+  for (const Violation& violation : run.violations())
+    if (!violation.events.empty() && violation.events.back() == run.event())
+      text += concat(text.empty() ? "" : ",", "{\"check\":", json_string_literal(violation.check), ",\"text\":",
+                     json_string_literal(violation.text), "}");
+  return text;
+}
+
 }  // namespace
 
 std::string trace_line(const Run& run) {
@@ -32,6 +42,7 @@ std::string trace_line(const Run& run) {
   line += ",\"title\":" + json_string_literal(event.title);
   if (event.heartbeat) line += ",\"heartbeat\":true";
   if (!event.notes.empty()) line += ",\"notes\":" + notes_json(event.notes);
+  if (const std::string violations = violations_json(run); !violations.empty()) line += ",\"violations\":[" + violations + "]";
   return concat(line, ",\"state_hash\":", json_string_literal(hex16(run.state_hash())), "}");
 }
 

@@ -125,10 +125,12 @@ std::pair<TraceVerdict, std::optional<Violation>> ClientOperations::check(const 
   // A key's value is unknown from the first operation whose effect on it is unknown. Key 0 stands for all
   // keys.
   std::map<TextId, uint64_t> horizons = {{0, *horizon}};
+  uint64_t opaque_operations = 0;
   for (const Operation& operation : operations_) {
     const OperationReport& report = operation.report;
     const bool opaque = report.type == OperationType::other || report.cut;
     if (!opaque || !operation.invoked_order || report.end == OperationEnd::failed) continue;
+    ++opaque_operations;
     uint64_t& key_horizon = horizons.try_emplace(report.key, *horizon).first->second;
     key_horizon = std::min(key_horizon, *operation.invoked_order);
   }
@@ -167,6 +169,9 @@ std::pair<TraceVerdict, std::optional<Violation>> ClientOperations::check(const 
   if (result.verdict == Linearizable::undecided) return skip("inconclusive: the search reached its limit");
   verdict.outcome = TraceVerdict::Outcome::holds;
   verdict.detail = counted(history.size(), "operation");
+  if (opaque_operations != 0)
+    verdict.detail += concat("; ", counted(opaque_operations, "operation"),
+                             " of another kind or with a shortened value ended the check of a key early");
   if (result.verdict == Linearizable::yes) return {verdict, std::nullopt};
   for (const uint32_t position : result.cannot_be_ordered) sources[position]->cannot_be_ordered = true;
   const Operation& failing = *sources[result.failing_operation];

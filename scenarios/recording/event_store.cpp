@@ -1,7 +1,6 @@
 #include "scenarios/recording/event_store.h"
 
 #include "base/text.h"
-#include "protocols.h"
 #include "scenarios/recording/line_titles.h"
 
 namespace paxoscope::traces {
@@ -40,11 +39,7 @@ EventStore::EventStore(const TextPool& texts)
 void EventStore::add_header(const TraceHeader& header) {
   for (const ServerId server : servers_in(header.servers)) servers_.try_emplace(server);
   for (const auto& [server, address] : header.addresses) addresses_[server] = address;
-  if (!protocol_.empty()) return;
-  protocol_ = texts_.shown(header.protocol);
-  const auto* known = find_protocol(protocol_);
-  if (known == nullptr && header.terms) known = find_protocol("raft");
-  if (known != nullptr) words_ = known->info().words;
+  checks_.add_header(header);
 }
 
 void EventStore::add_line(const TraceLine& line, size_t part, TimeUs time_us, std::optional<uint64_t> order) {
@@ -59,7 +54,7 @@ void EventStore::add_line(const TraceLine& line, size_t part, TimeUs time_us, st
   if (line.state)
     for (const ReportedEntry& entry : line.state->entries)
       searched_text_.append(texts_.shown(entry.label)) += '\n';
-  add_violation(checks_.check_persistence(last_event(), line));
+  for (Violation& violation : checks_.add(last_event(), line, part)) add_violation(std::move(violation));
 }
 
 void EventStore::begin_event(const TraceLine& line, TimeUs time_us) {
@@ -138,17 +133,13 @@ std::string EventStore::apply_state(const TraceLine& line) {
   const StateReport& report = *line.state;
   ServerHistory& server = servers_[line.server];
   const ServerState before = server.state().latest();
-  for (const LogIndex index : server.report(now, timeline_.timeline().last_time_us, report))
-    add_violation(checks_.check_decided(now, line.server, index, server.entry(index, now)));
+  server.report(now, timeline_.timeline().last_time_us, report);
   const ServerState after = server.state().latest();
   timeline_.change_state(line.server, before, after);
   for (const ReportedEntry& entry : report.entries) timeline_.add_epoch(entry.epoch);
   for (const auto& [key, value] : report.registers) timeline_.add_epoch(value.epoch);
 
-  if (after.leads && after.leads != before.leads) {
-    stops_here(StepUnit::leader);
-    add_violation(checks_.check_leader(now, line.server, after.leads));
-  }
+  if (after.leads && after.leads != before.leads) stops_here(StepUnit::leader);
   if (after.decided > highest_decided_) {
     highest_decided_ = after.decided;
     stops_here(StepUnit::decided);
@@ -158,7 +149,7 @@ std::string EventStore::apply_state(const TraceLine& line) {
       after.length != before.length || after.decided != before.decided || after.trimmed != before.trimmed ||
       !report.entries.empty() || !report.registers.empty())
     stops_here(StepUnit::change);
-  return state_title(line.server, before, after, words_);
+  return state_title(line.server, before, after, words());
 }
 
 std::string EventStore::apply_message(const TraceLine& line) {
@@ -182,7 +173,6 @@ void EventStore::set_stopped(ServerId server, std::optional<StopReason> reason) 
 
 void EventStore::forget(ServerId server) {
   servers_[server].forget_uncertain(last_event());
-  checks_.forget_disk(server);
 }
 
 void EventStore::stop_at(StepUnit unit, uint64_t event) {
@@ -250,15 +240,7 @@ std::span<const RecordedNote> EventStore::notes(uint64_t event) const {
 }
 
 std::vector<TraceVerdict> EventStore::verdicts(uint64_t event) const {
-  std::vector<TraceVerdict> verdicts = checks_.coverage();
-  verdicts.push_back(client_verdict_);
-  for (TraceVerdict& verdict : verdicts)
-    for (const Violation& violation : violations_)
-      if (violation.check == verdict.id && violation.events.back() <= event) {
-        verdict.outcome = TraceVerdict::Outcome::violated;
-        verdict.detail = violation.text;
-      }
-  return verdicts;
+  return checks_.verdicts(client_verdict_, violations_, event);
 }
 
 }  // namespace paxoscope::traces

@@ -4,6 +4,7 @@
 #include "scenarios/recording/client_operations.h"
 #include "scenarios/recording/recorded_timeline.h"
 #include "scenarios/recording/safety_checks.h"
+#include "scenarios/recording/server_history.h"
 
 namespace paxoscope::traces {
 
@@ -42,8 +43,8 @@ class EventStore {
 
   [[nodiscard]] const RecordedEvent& event(uint64_t number) const { return events_[number]; }
   [[nodiscard]] const TextPool& texts() const { return texts_; }
-  [[nodiscard]] const std::string& protocol() const { return protocol_; }
-  [[nodiscard]] const ProtocolWords& words() const { return words_; }
+  [[nodiscard]] const std::string& protocol() const { return checks_.protocol(); }
+  [[nodiscard]] const ProtocolWords& words() const { return checks_.words(); }
   [[nodiscard]] const std::map<ServerId, ServerHistory>& servers() const { return servers_; }
   /// Returns the servers that have written at least one line.
   [[nodiscard]] ServerSet heard() const { return heard_; }
@@ -69,8 +70,6 @@ class EventStore {
   void add_violation(std::optional<Violation> violation);
 
   const TextPool& texts_;
-  std::string protocol_;
-  ProtocolWords words_;
   std::vector<RecordedEvent> events_;
   std::vector<RecordedNote> notes_;
   std::string searched_text_;
@@ -82,7 +81,7 @@ class EventStore {
       0;  ///< The servers whose last line is a gap, which their next line need not count again.
   RecordedTimeline timeline_{texts_};
   ClientOperations operations_{texts_};
-  SafetyChecks checks_{texts_, words_};
+  SafetyChecks checks_{texts_};
   TraceVerdict client_verdict_;
   std::vector<Violation> violations_;
   LogIndex highest_decided_ = 0;

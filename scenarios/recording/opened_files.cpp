@@ -25,19 +25,37 @@ bool has_scenario_key(std::string_view text) {
   return false;
 }
 
-/// Reads until the end, or until the text has at least `max_bytes`.
-Result<std::string> read_up_to(const std::string& path, size_t max_bytes) {
+constexpr size_t kFileBlockBytes = size_t{1} << 20U;
+
+/// Passes at most `max_bytes` to `take`, from `offset` on. Standard input continues where it stands.
+Result<void> read_blocks(const std::string& path, uint64_t offset, uint64_t max_bytes,
+                         const std::function<Result<void>(std::string_view)>& take) {
   std::FILE* file = path == "-" ? stdin : std::fopen(path.c_str(), "rb");
   if (file == nullptr) return fail(concat("cannot open ", path, ": ", std::strerror(errno)));
-  std::string text, block(size_t{1} << 16U, '\0');
-  while (text.size() < max_bytes) {
-    const size_t count = std::fread(block.data(), 1, block.size(), file);
+  const bool positioned =
+      file == stdin || offset == 0 || ::fseeko(file, static_cast<off_t>(offset), SEEK_SET) == 0;
+  std::string block(kFileBlockBytes, '\0');
+  Result<void> result;
+  while (positioned && result && max_bytes != 0) {
+    const size_t count =
+        std::fread(block.data(), 1, static_cast<size_t>(std::min<uint64_t>(block.size(), max_bytes)), file);
     if (count == 0) break;
-    text.append(block, 0, count);
+    max_bytes -= count;
+    result = take(std::string_view(block).substr(0, count));
   }
-  const int error = std::ferror(file) != 0 ? errno : 0;
+  if (!positioned || std::ferror(file) != 0)
+    result = fail(concat("cannot read ", path, ": ", std::strerror(errno)));
   if (file != stdin) std::fclose(file);
-  if (error != 0) return fail(concat("cannot read ", path, ": ", std::strerror(error)));
+  return result;
+}
+
+Result<std::string> read_up_to(const std::string& path, uint64_t max_bytes) {
+  std::string text;
+  const Result<void> read = read_blocks(path, 0, max_bytes, [&text](std::string_view block) {
+    text += block;
+    return Result<void>();
+  });
+  if (!read) return fail(read.error().text);
   return text;
 }
 
@@ -58,16 +76,28 @@ FileKind kind_of_file(std::string_view name, std::string_view text) {
 
 Result<std::vector<NamedText>> read_named_files(std::span<const std::string> paths) {
   std::vector<NamedText> files;
-  size_t room = kMaxTraceBytes;
+  std::vector<uint64_t> sizes;
+  for (const std::string& path : paths) sizes.push_back(regular_file_size(path));
+  const uint64_t share = std::min<uint64_t>(share_per_file(sizes, kMaxTraceBytes), kMaxTraceBytes);
   for (const std::string& path : paths) {
-    if (regular_file_size(path) > room) return fail(concat(path, ": ", kTraceTooLarge));
-    auto text = read_up_to(path, room + 1);
+    auto text = read_up_to(path, share + 1);
     if (!text) return fail(text.error().text);
-    if (text->size() > room) return fail(concat(path, ": ", kTraceTooLarge));
-    room -= text->size();
-    files.push_back({path, std::move(*text)});
+    const bool is_whole = text->size() <= share;
+    files.push_back({path, std::move(*text), is_whole});
   }
   return files;
+}
+
+Result<void> read_whole_file(NamedText start, const std::function<Result<void>(std::string_view)>& take) {
+  const size_t size = start.text.size();
+  for (size_t offset = 0; offset < size; offset += kFileBlockBytes)
+    if (auto taken = take(std::string_view(start.text).substr(offset, kFileBlockBytes)); !taken) return taken;
+  std::string().swap(start.text);
+  if (start.is_whole) return {};
+  if (start.name != "-" && regular_file_size(start.name) == 0)
+    return fail(start.name +
+                " is a pipe that is too long to hold in memory; pass it as standard input, with -");
+  return read_blocks(start.name, size, UINT64_MAX, take);
 }
 
 bool holds_recorded_data(const std::string& path) {

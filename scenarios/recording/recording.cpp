@@ -5,7 +5,6 @@
 #include "scenarios/recording/recorded_observation.h"
 #include "scenarios/trace/trace_merge.h"
 #include "scenarios/trace/trace_reader.h"
-#include "view/describe_text.h"
 
 namespace paxoscope {
 
@@ -110,17 +109,18 @@ ServerSet Recording::servers() const {
 
 std::vector<std::string> Recording::warnings() const {
   std::vector<std::string> warnings = parts_->reader.warnings();
-  if (const uint64_t gaps = parts_->store.gaps(); gaps != 0)
-    warnings.push_back(
-        concat("The recording has ", traces::counted(gaps, "gap"), " in which events were lost."));
-  if (const ServerSet silent = servers() & ~parts_->store.heard(); silent != 0 && last_event() != 0)
-    warnings.push_back(concat("The recording has no events from ",
-                              count_of(silent) == 1 ? "server " : "servers ", labels_of(silent), "."));
+  const ServerSet silent = last_event() == 0 ? 0 : servers() & ~parts_->store.heard();
+  for (std::string& warning : traces::missing_event_warnings(parts_->store.gaps(), silent))
+    warnings.push_back(std::move(warning));
   return warnings;
 }
 
 bool Recording::truncated() const {
   return parts_->reader.truncated();
+}
+
+bool Recording::over_limit() const {
+  return parts_->reader.over_limit();
 }
 
 std::vector<TraceVerdict> Recording::verdicts() const {

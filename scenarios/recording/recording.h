@@ -46,8 +46,10 @@ class Recording final : public RunSource {
   [[nodiscard]] std::string address(ServerId server) const;
   /// Returns sentences about what is missing from the traces, such as a truncated last line.
   [[nodiscard]] std::vector<std::string> warnings() const;
-  /// Returns whether a file ends in the middle of a line. The first warning then says where.
+  /// Returns whether a file ends in the middle of a line, or over_limit(). The first warning then says where.
   [[nodiscard]] bool truncated() const;
+  /// Returns whether the recording holds only the beginnings of its files, because they exceed its limits.
+  [[nodiscard]] bool over_limit() const;
   /// Returns the result of each check over all events, wherever the position is.
   [[nodiscard]] std::vector<TraceVerdict> verdicts() const;
   /// Returns the violations in all events, in order.

@@ -3,6 +3,9 @@
 #include <utility>
 
 #include "base/text.h"
+#include "protocols.h"
+#include "scenarios/recording/proof.h"
+#include "view/describe_text.h"
 
 namespace paxoscope::traces {
 namespace {
@@ -12,10 +15,8 @@ bool is_older(const Epoch& a, const Epoch& b) {
   return std::pair(a.configuration, a.number) < std::pair(b.configuration, b.number);
 }
 
-std::vector<uint64_t> proof(uint64_t earlier, uint64_t event) {
-  if (earlier == event) return {event};
-  return {earlier, event};
-}
+/// Bounds the verdicts of an event list, whose violations may have any ids.
+constexpr size_t kMaxFailedChecks = 64;
 
 }  // namespace
 
@@ -24,34 +25,74 @@ std::string counted(uint64_t count, std::string_view singular, std::string_view 
   return plural.empty() ? concat(count, " ", singular, "s") : concat(count, " ", plural);
 }
 
+std::vector<std::string> missing_event_warnings(uint64_t gaps, ServerSet silent) {
+  std::vector<std::string> warnings;
+  if (gaps != 0)
+    warnings.push_back(concat("The recording has ", counted(gaps, "gap"), " in which events were lost."));
+  if (silent != 0)
+    warnings.push_back(concat("The recording has no events from ",
+                              count_of(silent) == 1 ? "server " : "servers ", labels_of(silent), "."));
+  return warnings;
+}
+
+void SafetyChecks::add_header(const TraceHeader& header) {
+  if (!protocol_.empty()) return;
+  protocol_ = texts_.shown(header.protocol);
+  rules_ = header.rules;
+  const auto* known = find_protocol(protocol_);
+  if (known == nullptr && (header.terms || rules_.raft_log)) known = find_protocol("raft");
+  if (known != nullptr) words_ = known->info().words;
+}
+
+std::vector<Violation> SafetyChecks::add(uint64_t event, const TraceLine& line, size_t part) {
+  forget_what_may_have_changed(line, part);
+  std::vector<Violation> found;
+  const auto report = [&](std::optional<Violation> violation) {
+    if (violation && failed_.size() < kMaxFailedChecks && failed_.insert(violation->check).second)
+      found.push_back(std::move(*violation));
+  };
+  KnownState& state = servers_[line.server].state;
+  if (line.state) {
+    const CommittedChanges changes = state.apply(event, *line.state);
+    if (state.leads()) report(check_leader(event, line.server, state.leads()));
+    for (Violation& violation : logs_.add(event, line, changes, state)) report(std::move(violation));
+  }
+  report(check_persistence(event, line));
+  if (rules_.one_vote) report(votes_.add(event, line, state));
+  if (line.violation)
+    report(Violation{texts_.shown(line.name),
+                     concat("The simulator reported: ", texts_.shown(line.text, TextPool::kMaxNoteBytes)),
+                     {event}});
+  return found;
+}
+
+void SafetyChecks::forget_what_may_have_changed(const TraceLine& line, size_t part) {
+  if (line.kind == LineKind::gap && line.server == 0)
+    for (size_t id = 1; id < servers_.size(); ++id) forget(static_cast<ServerId>(id));
+  Server& server = servers_[line.server];
+  const bool stops = line.kind == LineKind::stop && line.why != StopReason::pause;
+  const bool other_part = std::exchange(server.part, part) != part;
+  if (stops || other_part || server.down || line.after_gap || line.kind == LineKind::gap ||
+      line.kind == LineKind::start)
+    forget(line.server);
+  const bool runs = other_part || line.kind == LineKind::start || line.kind == LineKind::resume ||
+                    line.kind == LineKind::receive || line.kind == LineKind::timer ||
+                    (!line.same_step && (line.state || line.kind == LineKind::send));
+  server.down = stops || (server.down && !runs);
+}
+
 std::optional<Violation> SafetyChecks::check_leader(uint64_t event, ServerId server, const Epoch& leads) {
   const Epoch key = leads.is_term ? Epoch{leads.configuration, leads.number} : leads;
   const Witness first = leaders_.try_emplace(key, Witness{event, server}).first->second;
-  if (first.server == server || std::exchange(leader_failed_, true)) return {};
+  if (first.server == server) return {};
   return Violation{kOneLeader,
                    concat("Servers ", server_label(first.server), " and ", server_label(server),
                           " were both leader in ", words_.epoch, " ", epoch_label(leads), "."),
                    proof(first.event, event)};
 }
 
-std::optional<Violation> SafetyChecks::check_decided(uint64_t event, ServerId server, LogIndex index,
-                                                     const ReportedEntry& entry) {
-  const Witness first =
-      decided_.try_emplace(index, Witness{event, server, entry.label, entry.id}).first->second;
-  const auto differ = [](TextId a, TextId b) { return a != 0 && b != 0 && a != b; };
-  const bool labels_differ = differ(first.label, entry.label);
-  if (!(labels_differ || differ(first.id, entry.id)) || std::exchange(decided_failed_, true)) return {};
-  return Violation{
-      kDecidedAgree,
-      concat("Server ", server_label(server), " ", words_.final, " ", quote(texts_.shown(entry.label)),
-             " at index ", index, ", but server ", server_label(first.server), " had ", words_.final, " ",
-             labels_differ ? quote(texts_.shown(first.label)) : std::string("an entry with another id"),
-             " there."),
-      proof(first.event, event)};
-}
-
 std::optional<Violation> SafetyChecks::check_persistence(uint64_t event, const TraceLine& line) {
-  Disk& disk = disks_[line.server];
+  Disk& disk = servers_[line.server].disk;
   if (line.state && (line.state->disk_promised || line.state->disk_length)) {
     const StateReport& state = *line.state;
     if (state.disk_promised && is_older(disk.promised, *state.disk_promised))
@@ -68,13 +109,13 @@ std::optional<Violation> SafetyChecks::check_persistence(uint64_t event, const T
     if (!disk.durable) disk.durable = line.number - 1;
     disk.event = event;
   }
-  if (!line.claim) return {};
+  if (!line.claim || line.kind != LineKind::send) return {};
   const PersistenceClaim& claim = *line.claim;
   if ((claim.promises && disk.promise_known) || (claim.acks != 0 && disk.length_known) ||
       (claim.write != 0 && disk.durable))
     ++claims_checked_;
   const std::string missing = unpersisted(line, disk);
-  if (missing.empty() || std::exchange(persistence_failed_, true)) return {};
+  if (missing.empty()) return {};
   return Violation{kPersistedFirst,
                    concat("Server ", server_label(line.server), " sent ",
                           line.name != 0 ? texts_.shown(line.name) : "a message", " to ",
@@ -96,26 +137,47 @@ std::string SafetyChecks::unpersisted(const TraceLine& line, const Disk& disk) c
   return {};
 }
 
-void SafetyChecks::forget_disk(ServerId server) {
-  Disk& disk = disks_[server];
+void SafetyChecks::forget(ServerId server) {
+  servers_[server].state.forget();
+  votes_.forget_volatile(server);
+  Disk& disk = servers_[server].disk;
   disk.promise_known = disk.length_known = false;
   disk.durable.reset();
 }
 
-std::vector<TraceVerdict> SafetyChecks::coverage() const {
+std::vector<TraceVerdict> SafetyChecks::verdicts(const TraceVerdict& clients,
+                                                 std::span<const Violation> violations,
+                                                 uint64_t event) const {
   const auto verdict = [](const char* id, std::string name, uint64_t count, std::string covered,
                           const char* lacking) {
     if (count == 0) return TraceVerdict{id, std::move(name), TraceVerdict::Outcome::skipped, lacking};
     return TraceVerdict{id, std::move(name), TraceVerdict::Outcome::holds, std::move(covered)};
   };
-  return {verdict(kOneLeader, concat("One leader per ", words_.epoch), leaders_.size(),
-                  counted(leaders_.size(), words_.epoch), "no server reports that it is leader"),
-          verdict(kPersistedFirst, "Persisted before acknowledged", claims_checked_,
-                  counted(claims_checked_, "message"),
-                  "no message says what must be persisted first, or no server reports its disk writes"),
-          verdict(kDecidedAgree, words_.say("Decided logs agree"), decided_.size(),
-                  counted(decided_.size(), "entry", "entries"),
-                  "no server reports the contents of a committed entry")};
+  const char* const not_raft = "the header does not say that the protocol is Raft";
+  std::vector<TraceVerdict> all = {
+      verdict(kOneLeader, concat("One leader per ", words_.epoch), leaders_.size(),
+              counted(leaders_.size(), words_.epoch), "no server reports that it is leader"),
+      verdict(kPersistedFirst, "Persisted before acknowledged", claims_checked_,
+              counted(claims_checked_, "message"),
+              "no message says what must be persisted first, or no server reports its disk writes"),
+      verdict(kDecidedAgree, words_.say("Decided logs agree"), logs_.entries_checked(),
+              counted(logs_.entries_checked(), "entry", "entries"),
+              "no server reports the contents of a committed entry"),
+      clients,
+      verdict(kOneVote, "One vote per term", votes_.votes(), counted(votes_.votes(), "vote"),
+              rules_.one_vote ? "no server reports a vote in a term" : not_raft),
+      verdict(kLeaderComplete, "Leader completeness", logs_.leaders_checked(),
+              counted(logs_.leaders_checked(), "leader"),
+              rules_.complete_leaders ? "no leader reports the length of its log" : not_raft)};
+  for (const Violation& violation : violations) {
+    if (violation.events.back() > event) continue;
+    auto own = std::find_if(all.begin(), all.end(),
+                            [&](const TraceVerdict& one) { return one.id == violation.check; });
+    if (own == all.end()) own = all.insert(own, {violation.check, "Invariant of the simulator", {}, {}});
+    own->outcome = TraceVerdict::Outcome::violated;
+    own->detail = violation.text;
+  }
+  return all;
 }
 
 }  // namespace paxoscope::traces

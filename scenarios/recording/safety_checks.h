@@ -4,39 +4,43 @@
 
 #include <array>
 #include <map>
-#include <unordered_map>
+#include <set>
+#include <span>
 
-#include "scenarios/recording/recording.h"
-#include "scenarios/recording/server_history.h"
+#include "scenarios/recording/log_checks.h"
+#include "scenarios/recording/vote_check.h"
 
 namespace paxoscope::traces {
 
 inline constexpr const char* kOneLeader = "one-leader";
 inline constexpr const char* kPersistedFirst = "persisted-first";
-inline constexpr const char* kDecidedAgree = "decided-agree";
 inline constexpr const char* kLinearizable = "linearizable";
 
-/// Each check returns a violation the first time that it fails, and nothing afterwards.
+/// Each server's lines must come in their order. How the servers' lines are interleaved changes only the
+/// event at which a violation shows.
 class SafetyChecks {
  public:
-  SafetyChecks(const TextPool& texts, const ProtocolWords& words) : texts_(texts), words_(words) {}
+  explicit SafetyChecks(const TextPool& texts) : texts_(texts) {}
+  SafetyChecks(const SafetyChecks&) = delete;
+  SafetyChecks& operator=(const SafetyChecks&) = delete;
 
-  std::optional<Violation> check_leader(uint64_t event, ServerId server, const Epoch& leads);
-  std::optional<Violation> check_decided(uint64_t event, ServerId server, LogIndex index,
-                                         const ReportedEntry& entry);
-  /// Follows a server's `state`, `write` and `durable` lines, and checks its `send` lines against them.
-  std::optional<Violation> check_persistence(uint64_t event, const TraceLine& line);
-  /// Called after a gap or restart, during which writes may have completed.
-  void forget_disk(ServerId server);
+  /// The first header with a protocol selects the terminology and the rules.
+  void add_header(const TraceHeader& header);
+  /// Takes the next line; `part` identifies its header. Returns the violations that it proves, but only the
+  /// first of each check.
+  std::vector<Violation> add(uint64_t event, const TraceLine& line, size_t part);
 
-  /// Returns what the three checks have covered. The outcome is `holds` or `skipped`.
-  [[nodiscard]] std::vector<TraceVerdict> coverage() const;
+  /// Returns the verdicts of these checks and of the `clients` check, counting `violations` up to `event`.
+  [[nodiscard]] std::vector<TraceVerdict> verdicts(const TraceVerdict& clients,
+                                                   std::span<const Violation> violations,
+                                                   uint64_t event) const;
+  [[nodiscard]] const std::string& protocol() const { return protocol_; }
+  [[nodiscard]] const ProtocolWords& words() const { return words_; }
 
  private:
   struct Witness {
     uint64_t event = 0;
     ServerId server = 0;
-    TextId label = 0, id = 0;
   };
   /// Holds the highest values that were ever on disk, because a reply may leave after a later write has
   /// replaced them.
@@ -47,16 +51,34 @@ class SafetyChecks {
     std::optional<uint64_t> durable;
     uint64_t event = 0;  ///< The last report about it.
   };
+  struct Server {
+    KnownState state;
+    Disk disk;
+    size_t part = 0;    ///< The part of its last line.
+    bool down = false;  ///< Its state lines describe what a crash has left on disk.
+  };
+
+  void forget_what_may_have_changed(const TraceLine& line, size_t part);
+  void forget(ServerId server);
+  std::optional<Violation> check_leader(uint64_t event, ServerId server, const Epoch& leads);
+  /// Follows a server's `state`, `write` and `durable` lines, and checks its `send` lines against them.
+  std::optional<Violation> check_persistence(uint64_t event, const TraceLine& line);
   [[nodiscard]] std::string unpersisted(const TraceLine& line, const Disk& disk) const;
 
   const TextPool& texts_;
-  const ProtocolWords& words_;
+  std::string protocol_;
+  ProtocolWords words_;
+  TraceRules rules_;
+  std::array<Server, kMaxServerId + 1> servers_;
   std::map<Epoch, Witness> leaders_;
-  std::unordered_map<LogIndex, Witness> decided_;
-  std::array<Disk, kMaxServerId + 1> disks_;
+  VoteCheck votes_;
+  LogChecks logs_{texts_, words_, rules_};
   uint64_t claims_checked_ = 0;
-  bool leader_failed_ = false, decided_failed_ = false, persistence_failed_ = false;
+  std::set<std::string> failed_;  ///< The ids of the checks that have had a violation.
 };
+
+/// Returns the warnings for a recording with `gaps` gaps and no events from the servers in `silent`.
+std::vector<std::string> missing_event_warnings(uint64_t gaps, ServerSet silent);
 
 /// Returns "1 term" or "2 terms".
 std::string counted(uint64_t count, std::string_view singular, std::string_view plural = {});

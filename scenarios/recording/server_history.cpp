@@ -2,7 +2,7 @@
 
 namespace paxoscope::traces {
 
-std::vector<LogIndex> ServerHistory::report(uint64_t event, TimeUs time_us, const StateReport& report) {
+void ServerHistory::report(uint64_t event, TimeUs time_us, const StateReport& report) {
   ServerState state = state_.latest();
   state.reported_us = time_us;
   promise_known_ = promise_known_ || report.promised.has_value();
@@ -18,21 +18,16 @@ std::vector<LogIndex> ServerHistory::report(uint64_t event, TimeUs time_us, cons
   report_fields(event, report);
 
   if (report.forgets_undecided) forget_undecided(event);
-  std::vector<LogIndex> decided;
   LogIndex index = report.first;
   for (const ReportedEntry& entry : report.entries) {
     log_[index].set(event, entry);
     known_.insert(known_.end(), index);
     undecided_.insert(undecided_.end(), index);
-    if (entry.decided && index > state.decided) decided.push_back(index);
     ++index;
   }
   while (!known_.empty() && *known_.rbegin() > state.length) forget_entry(event, *known_.rbegin());
   while (!known_.empty() && *known_.begin() <= state.trimmed) forget_entry(event, *known_.begin());
-  for (; !undecided_.empty() && *undecided_.begin() <= state.decided; undecided_.erase(undecided_.begin()))
-    decided.push_back(*undecided_.begin());
-  std::erase_if(decided, [&](LogIndex at) { return entry(at, event).kind != ReportedEntry::Kind::entry; });
-  return decided;
+  undecided_.erase(undecided_.begin(), undecided_.upper_bound(state.decided));
 }
 
 /// `role` and `leads` each imply the other where only one is reported.

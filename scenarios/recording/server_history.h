@@ -26,12 +26,11 @@ class ServerHistory {
   static constexpr size_t kMaxFields = 64;
   using Cells = std::map<uint64_t, Versioned<ReportedEntry>>;
 
-  /// Applies a state event. Returns the indexes of the known entries that it makes decided, or replaces while
-  /// decided.
-  std::vector<LogIndex> report(uint64_t event, TimeUs time_us, const StateReport& report);
+  /// Applies a state event.
+  void report(uint64_t event, TimeUs time_us, const StateReport& report);
   /// `reason` is unset for a server that runs again.
   void set_stopped(uint64_t event, std::optional<StopReason> reason);
-  /// Forgets what may have changed unreported, after a gap or restart, so that no check relies on it.
+  /// Forgets what may have changed unreported, after a gap or restart.
   void forget_uncertain(uint64_t event);
 
   [[nodiscard]] const Versioned<ServerState>& state() const { return state_; }
@@ -51,7 +50,7 @@ class ServerHistory {
   Cells log_, registers_;
   std::vector<std::pair<TextId, Versioned<TextId>>> fields_;
   std::set<LogIndex> known_;      ///< The indexes whose latest version is an entry or a hole.
-  std::set<LogIndex> undecided_;  ///< Those of them that report() has not returned yet.
+  std::set<LogIndex> undecided_;  ///< Those of them that have not been decided yet.
   bool promise_known_ = false;
 };
 

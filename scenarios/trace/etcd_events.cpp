@@ -15,6 +15,25 @@ constexpr uint64_t kMaxInferredEntries = 2'000'000;
 /// Of several equal messages in flight, one that is this much older than the newest is taken to be lost.
 constexpr TimeUs kEtcdLossUs = 100'000;
 
+constexpr std::string_view kEtcdNodeKey = "\"nid\"";
+
+/// Names what etcd/raft's state_trace.go does not write. The keys around `event` belong to the logger.
+void add_unknown_etcd_names(const JsonValue& body, UnknownNames& unknown) {
+  constexpr std::string_view kLocalEvents[] = {"InitState",    "BecomeCandidate", "BecomeFollower",
+                                               "BecomeLeader", "Commit",          "Replicate",
+                                               "ChangeConf",   "ApplyConfChange", "Ready"};
+  const JsonValue& message = body["msg"];
+  const std::string_view name = body["name"].text;
+  const bool is_message = message.given() && (name.starts_with("Send") || name.starts_with("Receive"));
+  if (!is_message &&
+      std::find(std::begin(kLocalEvents), std::end(kLocalEvents), name) == std::end(kLocalEvents))
+    unknown.add(UnknownNames::Category::etcd_event, name);
+  // No check needs these keys. Looking them up marks them as understood.
+  for (const char* key : {"conf", "prop"}) body[key];
+  for (const char* key : {"vote", "rejectHint"}) message[key];
+  for (const JsonValue* object : {&body, &body["state"], &message}) unknown.add_unread_keys(*object);
+}
+
 Epoch etcd_term(uint64_t term) {
   return {.number = term, .is_term = term != 0};
 }
@@ -151,8 +170,8 @@ class EtcdConverter {
     report->length = now.length;
     report->decided = now.commit;
     const auto vote = ids_.find(now.vote);
-    report->fields.emplace_back(texts_.intern("Voted for"),
-                                texts_.intern(server_label(vote == ids_.end() ? 0 : vote->second)));
+    report->voted_for = vote == ids_.end() ? 0 : vote->second;
+    report->fields.emplace_back(texts_.intern("Voted for"), texts_.intern(server_label(report->voted_for)));
     return report;
   }
 
@@ -167,6 +186,9 @@ class EtcdConverter {
     if (is_append && message.entries != 0)
       line.text = texts_.intern(std::to_string(message.index + message.entries));
     if (type == "MsgAppResp") line.text = texts_.intern(std::to_string(message.index));
+    // etcd logs a vote before it is on disk, and sends it afterwards. So only its arrival binds the voter.
+    if (type == "MsgVoteResp" && line.kind == LineKind::receive)
+      line.claim = std::make_unique<PersistenceClaim>(PersistenceClaim{.promises = line.epoch});
 
     std::deque<Flight>& flights = flights_[message];
     Flight flight;
@@ -205,11 +227,37 @@ class EtcdConverter {
 
 }  // namespace
 
-bool is_etcd_event(const JsonValue& json) {
-  return json["event"]["nid"].given();
+Result<const JsonValue*> find_etcd_event(std::string_view line, JsonLineParser& parser) {
+  constexpr int kMaxPrefixBraces = 8;
+  const size_t event_key = line.find("\"event\"");
+  if (line.find(kEtcdNodeKey, event_key) == std::string_view::npos) return nullptr;
+  const size_t first = line.find('{'), last = line.rfind('}');
+  size_t start = first;
+  for (int tries = 0; start < event_key && last != std::string_view::npos && tries <= kMaxPrefixBraces;
+       ++tries) {
+    if (const auto json = parser.parse(line.substr(start, last + 1 - start)))
+      return (**json)["event"]["nid"].given() ? *json : nullptr;
+    start = line.find('{', start + 1);
+  }
+  // Skipping a damaged event could make the other events prove something that never happened.
+  if (first < event_key) return parser.parse(line.substr(first));
+  return nullptr;
 }
 
-Result<EtcdEvent> decode_etcd_event(const JsonValue& json, TimeUs earliest_us, TextPool& texts) {
+bool has_etcd_event(std::string_view text) {
+  JsonLineParser parser;
+  for (size_t key = text.find(kEtcdNodeKey); key != std::string_view::npos;) {
+    const size_t start = text.rfind('\n', key) + 1, end = text.find('\n', key);
+    if (const auto event = find_etcd_event(text.substr(start, end - start), parser);
+        event && *event != nullptr)
+      return true;
+    key = text.find(kEtcdNodeKey, end);
+  }
+  return false;
+}
+
+Result<EtcdEvent> decode_etcd_event(const JsonValue& json, TimeUs earliest_us, TextPool& texts,
+                                    UnknownNames& unknown) {
   std::string_view wrong_key;
   const auto number = [&wrong_key](const JsonValue& value, uint64_t max = kMaxTraceIndex) -> uint64_t {
     const auto whole = value.whole_number();
@@ -246,6 +294,7 @@ Result<EtcdEvent> decode_etcd_event(const JsonValue& json, TimeUs earliest_us, T
     return fail(concat(quote(wrong_key), " of an etcd event is not a whole number in range"));
   if (event.node == 0 || !state["term"].given())
     return fail(R"(an etcd event needs a "nid" above 0 and a "state" with a "term")");
+  add_unknown_etcd_names(body, unknown);
   return event;
 }
 
@@ -263,6 +312,7 @@ Result<TracePart> convert_etcd_events(std::vector<EtcdEvent> events, TextPool& t
   part.header.protocol = texts.intern("raft");
   part.header.title = texts.intern("etcd/raft trace");
   part.header.terms = true;
+  part.header.rules = {.one_vote = true, .complete_leaders = true, .raft_log = true};
   if (events.front().is_utc) part.header.utc_us = events.front().time_us;
   // A real cluster's ids are hashes, which are numbered in order and shown as addresses.
   const bool renumbered = ids.rbegin()->first > kMaxServerId;

@@ -5,6 +5,7 @@
 
 #include "scenarios/trace/json_line.h"
 #include "scenarios/trace/trace_line.h"
+#include "scenarios/trace/unknown_names.h"
 
 namespace paxoscope::traces {
 
@@ -31,10 +32,14 @@ struct EtcdEvent {
   Message message;
 };
 
-/// Returns whether a line is an etcd trace event. etcd writes its other log messages to the same file.
-bool is_etcd_event(const JsonValue& json);
-/// Decodes a line for which is_etcd_event() holds. Its time is at least `earliest_us`.
-Result<EtcdEvent> decode_etcd_event(const JsonValue& json, TimeUs earliest_us, TextPool& texts);
+/// Finds the trace event in a line of etcd's log, after any prefix that a logger or container runtime adds.
+/// Returns null for the other messages in the log, and an error for a damaged event.
+Result<const JsonValue*> find_etcd_event(std::string_view line, JsonLineParser& parser);
+/// Returns whether any line of `text` holds a trace event.
+bool has_etcd_event(std::string_view text);
+/// Decodes what find_etcd_event() has found. Its time is at least `earliest_us`.
+Result<EtcdEvent> decode_etcd_event(const JsonValue& json, TimeUs earliest_us, TextPool& texts,
+                                    UnknownNames& unknown);
 /// Converts the events of all files of one cluster. etcd logs neither message ids nor entries: a receive is
 /// paired with a send of equal contents, and an entry is known by the term of the leader that appended it.
 Result<TracePart> convert_etcd_events(std::vector<EtcdEvent> events, TextPool& texts);

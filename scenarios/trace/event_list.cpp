@@ -82,6 +82,13 @@ Result<void> EventListReader::add(const JsonValue& json, uint32_t file, uint32_t
     note.text = intern_json(texts_, listed["text"]);
     lines.push_back(std::move(note));
   }
+  for (const JsonValue& listed : json["violations"]) {
+    TraceLine note = joined_line(lines.front(), LineKind::note);
+    note.name = intern_json(texts_, listed["check"]);
+    note.text = intern_json(texts_, listed["text"]);
+    note.violation = note.name != 0;
+    lines.push_back(std::move(note));
+  }
   return {};
 }
 

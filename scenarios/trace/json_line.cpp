@@ -11,6 +11,7 @@ namespace paxoscope::traces {
 namespace {
 
 constexpr int kMaxJsonDepth = 32;
+constexpr size_t kMaxJsonValues = 4'000'000;
 constexpr std::string_view kEscapeLetters = "\"\\/bfnrt", kEscapedCharacters = "\"\\/\b\f\n\r\t";
 
 /// Reads the four hexadecimal digits at the start of `text`.
@@ -24,10 +25,13 @@ std::optional<uint32_t> code_unit(std::string_view text) {
 }  // namespace
 
 const JsonValue& JsonValue::operator[](std::string_view name) const {
-  static constexpr JsonValue kAbsent{};
+  static const JsonValue kAbsent{};
   if (type == JsonType::object)
     for (const JsonValue& member : *this)
-      if (member.key == name) return member;
+      if (member.key == name) {
+        member.looked_up = true;
+        return member;
+      }
   return kAbsent;
 }
 
@@ -79,6 +83,8 @@ Result<const JsonValue*> JsonLineParser::parse(std::string_view line) {
   skip_space();
   if (!line_.substr(position_).starts_with('{')) return fail("expected one JSON object per line");
   if (parse_value({}, 0) && position_ == line_.size()) return values_.data();
+  if (values_.size() == kMaxJsonValues)
+    return fail(concat("a line may have at most ", kMaxJsonValues, " values"));
   if (position_ >= line_.size()) return fail("the line ends before its JSON object does");
   if (line_[position_ - 1] == '\r') return fail("lines must end with LF or CRLF, not with CR alone");
   return fail(concat("invalid JSON at column ", position_ + 1, ": ", quote(line_.substr(position_, 16))));
@@ -86,7 +92,7 @@ Result<const JsonValue*> JsonLineParser::parse(std::string_view line) {
 
 bool JsonLineParser::parse_value(std::string_view key, int depth) {
   skip_space();
-  if (position_ == line_.size() || depth > kMaxJsonDepth) return false;
+  if (position_ == line_.size() || depth > kMaxJsonDepth || values_.size() == kMaxJsonValues) return false;
   const size_t index = values_.size(), start = position_;
   values_.emplace_back();
   JsonValue value;

@@ -16,9 +16,10 @@ enum class JsonType : uint8_t { absent, null, boolean, number, string, array, ob
 /// A value in a parsed line. Its members or elements directly follow it in the list.
 struct JsonValue {
   JsonType type = JsonType::absent;
-  uint32_t size = 1;      ///< The number of values in this subtree, including this one.
-  std::string_view key;   ///< In an object: the member's name, with its escapes.
-  std::string_view text;  ///< A scalar as written; a string without its quotes, with its escapes.
+  mutable bool looked_up = false;  ///< operator[] has returned this member, so its key is understood.
+  uint32_t size = 1;               ///< The number of values in this subtree, including this one.
+  std::string_view key;            ///< In an object: the member's name, with its escapes.
+  std::string_view text;           ///< A scalar as written; a string without its quotes, with its escapes.
 
   struct Iterator {
     const JsonValue* value;

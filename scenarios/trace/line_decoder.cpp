@@ -17,6 +17,21 @@ TextId intern_escaped(TextPool& texts, std::string_view text) {
   return text.find('\\') == std::string_view::npos ? texts.intern(text) : texts.intern(unescape_json(text));
 }
 
+/// The kinds that Paxoscope writes for events of which there is nothing to check.
+constexpr std::string_view kUncheckedKindNames[] = {"action", "event", "late_send"};
+
+/// `terms` is what the header says, if anything. A protocol that is not ours is taken for Raft only if the
+/// header says so or its name does, since the Paxos family would be accused wrongly by Raft's rules.
+TraceRules rules_of(std::string name, std::optional<bool> terms) {
+  if (const auto* protocol = find_protocol(name)) {
+    const bool raft = protocol->info().traits.leader_per_number && terms.value_or(true);
+    return {.one_vote = raft, .complete_leaders = terms.value_or(raft), .raft_log = raft};
+  }
+  for (char& c : name) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  const bool raft = terms.value_or(name.find("raft") != std::string::npos);
+  return {.one_vote = terms.value_or(true), .complete_leaders = raft, .raft_log = raft};
+}
+
 }  // namespace
 
 TextId intern_json(TextPool& texts, const JsonValue& value) {
@@ -60,7 +75,11 @@ Result<TraceHeader> LineDecoder::decode_header(const JsonValue& json) {
   const auto* protocol = find_protocol(texts_.raw(header.protocol));
   header.terms = json["terms"].given() ? flag(json["terms"])
                                        : protocol != nullptr && protocol->info().traits.leader_per_number;
+  header.rules = rules_of(texts_.raw(header.protocol),
+                          json["terms"].given() ? std::optional(header.terms) : std::nullopt);
+  header.directory = text(json["directory"]);
   if (!error_.empty()) return fail(error_);
+  unknown_.add_unread_keys(json);
   own_server_ = header.server;
   terms_ = header.terms;
   time_us_ = header.time_us.value_or(0);
@@ -77,13 +96,17 @@ Result<TraceLine> LineDecoder::decode_line(const JsonValue& json) {
   line.kind = static_cast<LineKind>(position_among(kLineKindNames, kind.text));
   line.server = json["s"].given() ? server(json["s"]) : own_server_;
   line.time_us = time(json["t"]).value_or(time_us_);
-  line.title = text(json["title"]);
+  line.title = display_text(json["title"]);
   const bool needs_server = line.kind != LineKind::gap && line.kind != LineKind::note &&
                             line.kind != LineKind::drop && line.kind != LineKind::other;
   require(line.server != 0 || !needs_server, "this event needs \"s\", a server id from 1 to 64");
   const auto step = number(json["e"]), count = number(json["n"]);
   decode_details(json, line);
   if (!error_.empty()) return fail(error_);
+  if (line.kind != LineKind::other)
+    unknown_.add_unread_keys(json);
+  else if (position_among(kUncheckedKindNames, kind.text) == std::size(kUncheckedKindNames))
+    unknown_.add(UnknownNames::Category::kind, kind.text);
 
   time_us_ = line.time_us;
   line.same_step = step && step == step_;
@@ -133,7 +156,7 @@ void LineDecoder::decode_details(const JsonValue& json, TraceLine& line) {
       break;
     case LineKind::note:
       line.name = text(json["rule"]);
-      line.text = text(json["text"]);
+      line.text = display_text(json["text"]);
       break;
     case LineKind::other:
       line.name = text(json["k"]);
@@ -148,9 +171,9 @@ void LineDecoder::decode_message(const JsonValue& json, TraceLine& line) {
   const bool sends = line.kind == LineKind::send;
   line.peer = server(json[sends ? "to" : "from"]);
   require(line.peer != 0 || !sends, "a send event needs \"to\", a server id from 1 to 64");
-  line.id = text(json["m"]);
+  line.id = display_text(json["m"]);
   line.name = text(json["name"]);
-  line.text = text(json["value"]);
+  line.text = display_text(json["value"]);
   line.epoch = epoch(json["epoch"]).value_or(Epoch{});
   const auto family = choice(json["family"], kFamilyNames);
   line.family = family ? static_cast<MessageFamily>(*family) : guess_family(texts_.raw(line.name));
@@ -169,6 +192,8 @@ void LineDecoder::decode_operation(const JsonValue& json, TraceLine& line) {
   line.operation = std::make_unique<OperationReport>();
   OperationReport& operation = *line.operation;
   operation.type = static_cast<OperationType>(position_among(kOperationTypeNames, json["f"].text));
+  if (operation.type == OperationType::other && line.kind == LineKind::ask && json["f"].text != "other")
+    unknown_.add(UnknownNames::Category::operation, json["f"].text);
   const auto end = choice(json["result"], std::span(kOperationEndNames).subspan(1));
   operation.end = static_cast<OperationEnd>(end.value_or(0) + 1);
   operation.client = static_cast<uint32_t>(number(json["client"], UINT32_MAX).value_or(0));
@@ -183,9 +208,10 @@ std::unique_ptr<StateReport> LineDecoder::decode_state(const JsonValue& json) {
   auto state = std::make_unique<StateReport>();
   if (const auto role = choice(json["role"], kRoleNames)) state->role = static_cast<Role>(*role);
   if (json["role_text"].present()) state->role_text = text(json["role_text"]);
-  if (json["activity"].present()) state->activity = text(json["activity"]);
+  if (json["activity"].present()) state->activity = display_text(json["activity"]);
   state->promised = epoch(json["promised"]);
   state->leads = epoch(json["leads"]);
+  state->voted_for = server(json["voted_for"]);
   state->disk_promised = epoch(json["disk_promised"]);
   state->length = number(json["length"], kMaxTraceIndex);
   state->decided = number(json["decided"], kMaxTraceIndex);
@@ -201,7 +227,7 @@ std::unique_ptr<StateReport> LineDecoder::decode_state(const JsonValue& json) {
     state->registers.emplace_back(text(cell["key"]),
                                   cell["label"].given() ? decode_entry(cell) : ReportedEntry{});
   for (const JsonValue& field : list(json["fields"], JsonType::object))
-    state->fields.emplace_back(intern_escaped(texts_, field.key), text(field));
+    state->fields.emplace_back(intern_escaped(texts_, field.key), display_text(field));
   return state;
 }
 
@@ -273,6 +299,10 @@ ServerId LineDecoder::server(const JsonValue& value) {
 TextId LineDecoder::text(const JsonValue& value) {
   if (value.type >= JsonType::array) reject(value, "a string or a number");
   return intern_json(texts_, value);
+}
+
+TextId LineDecoder::display_text(const JsonValue& value) {
+  return keeps_display_texts_ || value.type >= JsonType::array ? text(value) : 0;
 }
 
 bool LineDecoder::flag(const JsonValue& value) {

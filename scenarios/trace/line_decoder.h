@@ -6,6 +6,7 @@
 
 #include "scenarios/trace/json_line.h"
 #include "scenarios/trace/trace_line.h"
+#include "scenarios/trace/unknown_names.h"
 
 namespace paxoscope::traces {
 
@@ -17,7 +18,10 @@ MessageFamily guess_family(std::string_view name);
 /// Decodes the lines of one file or stream in order. An error names the key that is wrong.
 class LineDecoder {
  public:
-  explicit LineDecoder(TextPool& texts) : texts_(texts) {}
+  LineDecoder(TextPool& texts, UnknownNames& unknown) : texts_(texts), unknown_(unknown) {}
+
+  /// Leaves out the texts that only the views read, which would otherwise fill the pool.
+  void drop_display_texts() { keeps_display_texts_ = false; }
 
   /// Begins a new part.
   Result<TraceHeader> decode_header(const JsonValue& json);
@@ -37,12 +41,15 @@ class LineDecoder {
   std::optional<size_t> choice(const JsonValue& value, std::span<const std::string_view> names);
   ServerId server(const JsonValue& value);
   TextId text(const JsonValue& value);
+  TextId display_text(const JsonValue& value);
   bool flag(const JsonValue& value);
   const JsonValue& list(const JsonValue& value, JsonType type = JsonType::array);
   void reject(const JsonValue& value, std::string_view expected);
   void require(bool condition, std::string_view message);
 
   TextPool& texts_;
+  UnknownNames& unknown_;
+  bool keeps_display_texts_ = true;
   std::string error_;
   ServerId own_server_ = 0;
   bool terms_ = false;

@@ -1,7 +1,10 @@
 // The input of the trace reader, and the limits on its size.
 #pragma once
 
+#include <algorithm>
+#include <cstdint>
 #include <string>
+#include <vector>
 
 namespace paxoscope {
 
@@ -9,13 +12,24 @@ namespace paxoscope {
 struct NamedText {
   std::string name;
   std::string text;
+  bool is_whole = true;  ///< If false, the file may continue after `text`.
 };
 
-// These apply to all files of a recording together.
+// A recording holds this much of all its files together. Of longer files, it holds the beginnings.
 inline constexpr size_t kMaxTraceBytes = size_t{256} << 20U;
 inline constexpr size_t kMaxTraceLines = 2'000'000;
-/// The error for files that exceed kMaxTraceBytes.
-inline constexpr const char* kTraceTooLarge =
-    "a recording may be at most 256 MiB; keep the first part with head -n";
+
+/// Returns the most that each file may contribute so that all together stay within `limit`, or UINT64_MAX if
+/// they fit whole. What short files leave goes to the long ones. The result is the same if the files are
+/// first shortened to one more than it, so a caller need not read further. public/files.js has a copy.
+inline uint64_t share_per_file(std::vector<uint64_t> sizes, uint64_t limit) {
+  std::sort(sizes.begin(), sizes.end());
+  for (size_t i = 0; i < sizes.size(); ++i) {
+    const uint64_t share = limit / (sizes.size() - i);
+    if (sizes[i] > share) return share;
+    limit -= sizes[i];
+  }
+  return UINT64_MAX;
+}
 
 }  // namespace paxoscope

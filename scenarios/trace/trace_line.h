@@ -70,6 +70,7 @@ struct StateReport {
   std::optional<TextId> role_text, activity;
   std::optional<Epoch> promised, leads, disk_promised;
   std::optional<LogIndex> length, decided, snapshot, trimmed, disk_length;
+  ServerId voted_for = 0;  ///< Its vote in the term `promised`; 0 if this event reports none.
   LogIndex first = 1;
   std::vector<ReportedEntry> entries;
   bool forgets_undecided = false;  ///< The undecided entries may have been replaced by unknown ones.
@@ -77,7 +78,7 @@ struct StateReport {
   std::vector<std::pair<TextId, TextId>> fields;            ///< By name. An empty value removes the row.
 };
 
-/// What a sent message relies on having been persisted.
+/// What a message relies on its sender having persisted.
 struct PersistenceClaim {
   Epoch promises;
   LogIndex acks = 0;
@@ -102,6 +103,7 @@ struct TraceLine {
   bool same_step = false;  ///< It belongs to the previous line's step, or to event 0 if it is the first.
   bool after_gap = false;  ///< Lines of this server are missing before it.
   bool quiet = false;      ///< Stepping by changes skips it.
+  bool violation = false;  ///< A note in which the simulator reports that the invariant `name` is violated.
   ServerId server = 0;
   ServerId peer = 0;       ///< The other end of a message or link.
   uint32_t file = 0;       ///< Position among the files that were read.
@@ -118,13 +120,21 @@ struct TraceLine {
   std::unique_ptr<OperationReport> operation;
 };
 
+/// The rules that the traced protocol promises to keep, beyond those of every replicated log.
+struct TraceRules {
+  bool one_vote = false;          ///< A server votes for one candidate in a term.
+  bool complete_leaders = false;  ///< A leader has all entries of earlier terms that are committed.
+  bool raft_log = false;          ///< An entry keeps the term in which a leader created it.
+};
+
 struct TraceHeader {
-  TextId protocol = 0, title = 0, clock = 0;
+  TextId protocol = 0, title = 0, clock = 0, directory = 0;
   ServerSet servers = 0;
   std::vector<std::pair<ServerId, TextId>> addresses;
   ServerId server = 0;  ///< The one server that wrote this part, or 0.
   uint64_t incarnation = 0;
   std::optional<TimeUs> utc_us, time_us;
+  TraceRules rules;
   bool terms = false;
   bool complete = false;
 };

@@ -3,6 +3,7 @@
 import json
 import os
 import subprocess
+import tempfile
 import unittest
 from pathlib import Path
 
@@ -39,6 +40,26 @@ class CheckTraceTest(unittest.TestCase):
         result = check(DISAGREEMENT[:-5] + "\n")
         self.assertEqual(result.returncode, 2)
         self.assertIn("-:3: the line ends before its JSON object does", result.stderr)
+
+    def test_a_trace_longer_than_a_recording_is_checked_to_its_end(self) -> None:
+        header, first, second = DISAGREEMENT.splitlines(keepends=True)
+        padding = '{"k":"note","text":"' + "." * (1 << 20) + '"}\n'
+        with tempfile.NamedTemporaryFile("w") as trace:
+            trace.writelines([header, first, *[padding] * 257, second])
+            trace.flush()
+            result = subprocess.run([PROGRAM, "check-trace", trace.name], capture_output=True, text=True)
+        self.assertEqual(result.returncode, 1, result.stderr)
+        self.assertIn(f"{trace.name}:260", result.stdout)
+        many_lines = check(header + first + "\n" * 2_000_000 + second)
+        self.assertEqual(many_lines.returncode, 1, many_lines.stderr)
+        self.assertIn("-:2000003", many_lines.stdout)
+
+    def test_an_etcd_trace_that_is_checked_only_in_part_does_not_pass(self) -> None:
+        event = '{"event":{"name":"Ready","nid":"1","state":{"term":1}}}\n'
+        result = check(event + "\n" * 2_000_000 + event)
+        self.assertEqual(result.returncode, 2)
+        self.assertIn("only their beginning was read: - up to line 2000000", result.stdout)
+        self.assertIn("inconclusive", result.stderr)
 
 
 if __name__ == "__main__":

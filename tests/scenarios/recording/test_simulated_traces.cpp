@@ -135,6 +135,8 @@ TEST_SUITE("simulated traces") {
       const std::string text = play_and_trace(*run, effort(2000, 2000, 1000));
       REQUIRE(!run->violated());
       const auto recording = open_traces({text});
+      for (const std::string& warning : recording->warnings())
+        CHECK(warning.find("nknown") == std::string::npos);
       for (const TraceVerdict& verdict : recording->verdicts()) {
         CAPTURE(verdict.detail);
         CHECK(verdict.outcome != TraceVerdict::Outcome::violated);
@@ -144,7 +146,8 @@ TEST_SUITE("simulated traces") {
       CHECK(findings(*open_traces(
                 {text.substr(0, from) + "{\"k\":\"gap\"}\n" + text.substr(to, text.size() / 3)})) == "");
     }
-    for (const char* id : {"one-leader", "persisted-first", "decided-agree", "linearizable"})
+    for (const char* id :
+         {"one-leader", "persisted-first", "decided-agree", "linearizable", "one-vote", "leader-complete"})
       CHECK(checked[id] >= 5);
   }
 
@@ -184,11 +187,30 @@ TEST_SUITE("simulated traces") {
     const auto recording = open_traces({play_and_trace(*run, 300)});
     REQUIRE(recording->all_violations().size() >= 2);
     CHECK(recording->all_violations()[0].check == "persisted-first");
-    CHECK(recording->all_violations()[1].check == "one-leader");
-    CHECK(recording->all_violations()[1].events == run->violations().at(0).events);
+    CHECK(recording->all_violations()[1].check == "one-vote");
+    CHECK(recording->all_violations().back().check == "one-leader");
+    CHECK(recording->all_violations().back().events == run->violations().at(0).events);
     for (const std::string name : {"R4.durable", "T1.durable"}) {
       const auto broken = run_of(scenario_in("scenarios/broken/" + name + ".toml"));
       CHECK(findings(*open_traces({play_and_trace(*broken, 300)})).starts_with("persisted-first"));
+    }
+  }
+
+  TEST_CASE("a second vote and an incomplete leader are flagged in every format that we write") {
+    for (const auto& [name, id] :
+         {std::pair("R1.once", "one-vote"), std::pair("R2.uptodate", "leader-complete")}) {
+      const std::string check = id;
+      CAPTURE(check);
+      const auto run = run_of(scenario_in(concat("scenarios/broken/", name, ".toml")));
+      while (!run->violated()) REQUIRE(run->seek(run->event() + 1));
+      std::string live;
+      write_live_trace(*run, [&live](const std::string& lines) { live += lines; });
+      std::ostringstream etcd;
+      REQUIRE(write_etcd_trace(*run, etcd));
+      for (const std::string& text : {live, etcd.str()})
+        CHECK(verdict_of(*open_traces({text}), check).outcome == TraceVerdict::Outcome::violated);
+      CHECK(findings(*open_traces({latest_trace(*run)})) ==
+            concat(run->violations().at(0).check, "@", run->event()));
     }
   }
 

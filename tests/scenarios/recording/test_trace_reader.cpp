@@ -8,21 +8,9 @@
 namespace paxoscope::trace_tests {
 namespace {
 
-/// Returns the lines with a line end after each. Single quotes stand for double ones.
-std::string jsonl(std::initializer_list<std::string> lines) {
-  std::string text;
-  for (const std::string& line : lines) text += line + "\n";
-  std::replace(text.begin(), text.end(), '\'', '"');
-  return text;
-}
-
 std::string error_of(const std::string& text) {
   const auto recording = try_traces({text});
   return recording ? "no error" : recording.error().text;
-}
-
-std::string findings_of(std::initializer_list<std::string> lines) {
-  return findings(*open_traces({jsonl({"{'trace':1}"}) + jsonl(lines)}));
 }
 
 const std::string kElection = jsonl({
@@ -156,10 +144,8 @@ TEST_SUITE("trace reader") {
     CHECK(error_of(header + jsonl({"{'s':1,'k':'start','t':1e300}"})).starts_with("a.jsonl:2: 't' must be"));
     CHECK(error_of(header + "{\"x\":" + std::string(100'000, '[') + "\n")
               .starts_with("a.jsonl:2: invalid JSON"));
-    CHECK(error_of(header + std::string(2'000'000, 'x')) ==
-          "a.jsonl:2: the line is longer than the limit of 1 MiB");
-    CHECK(error_of(header + std::string(kMaxTraceLines, '\n')).find("at most 2000000 lines") !=
-          std::string::npos);
+    CHECK(error_of(header + std::string((size_t{64} << 20U) + 1, 'x')) ==
+          "a.jsonl:2: the line is longer than the limit of 64 MiB");
     std::string many = header;
     for (int id = 1; id <= 17; ++id) many += jsonl({concat("{'s':", id, ",'k':'start'}")});
     CHECK(error_of(many) == "a.jsonl:18: a recording may have at most 16 servers");

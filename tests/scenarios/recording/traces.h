@@ -3,9 +3,19 @@
 
 #include <doctest/doctest.h>
 
+#include <algorithm>
+
 #include "scenarios/recording/recording.h"
 
 namespace paxoscope::trace_tests {
+
+/// Returns the lines with a line end after each. Single quotes stand for double ones.
+inline std::string jsonl(std::initializer_list<std::string> lines) {
+  std::string text;
+  for (const std::string& line : lines) text += line + "\n";
+  std::replace(text.begin(), text.end(), '\'', '"');
+  return text;
+}
 
 /// Opens texts as the files a.jsonl, b.jsonl and so on.
 inline Result<std::unique_ptr<Recording>> try_traces(const std::vector<std::string>& texts) {
@@ -31,6 +41,11 @@ inline std::string findings(const Recording& recording) {
   for (const Violation& violation : recording.all_violations())
     text += (text.empty() ? "" : " ") + violation.check + "@" + std::to_string(violation.events.back());
   return text;
+}
+
+inline std::string findings_of(std::initializer_list<std::string> lines,
+                               const std::string& header = "{'trace':1}") {
+  return findings(*open_traces({jsonl({header}) + jsonl(lines)}));
 }
 
 inline TraceVerdict verdict_of(const Recording& recording, std::string_view id) {
