@@ -46,22 +46,23 @@ Json state_of(const Run& run) {
 std::string link_of(const exam::Moment& moment) { return encode_link(link_to(*exam::open(moment), moment.source)); }
 
 void print_json(const exam::Question& question) {
-  Json options = Json::array(), right = Json::array(), proofs = Json::array();
+  Json options = Json::array(), right = Json::array(), also_accepted = Json::array(), proofs = Json::array();
   for (const exam::Option& option : question.options) {
     options.push_back(option.words);
     if (option.right) right.push_back(option.words);
+    if (option.also_accepted) also_accepted.push_back(option.words);
   }
   for (const exam::Proof& proof : question.proofs) proofs.push_back({{"shows", proof.words}, {"link", link_of(proof.until)}});
   const std::unique_ptr<Run> run = exam::open(question.at);
   std::printf("%s\n", Json{{"kind", question.kind}, {"seed", question.seed}, {"text", question.text}, {"detail", question.detail},
                            {"options", options}, {"right", right}, {"answer", question.answer}, {"rule", question.rule},
                            {"link", encode_link(link_to(*run, question.at.source))}, {"state", state_of(*run)}, {"proofs", proofs},
-                           {"draws", question.draws}}.dump().c_str());
+                           {"draws", question.draws}, {"also_accepted", also_accepted}}.dump().c_str());
 }
 
 void print_text(const exam::Question& question) {
   std::printf("%s\n%s\n", question.text.c_str(), question.detail.c_str());
-  for (const exam::Option& option : question.options) std::printf("  [%c] %s\n", option.right ? 'x' : ' ', option.words.c_str());
+  for (const exam::Option& option : question.options) std::printf("  [%c] %s\n", option.right ? 'x' : option.also_accepted ? '~' : ' ', option.words.c_str());
   std::printf("%s %s\n%s\n\n", question.answer.c_str(), question.rule.c_str(), link_of(question.at).c_str());
 }
 

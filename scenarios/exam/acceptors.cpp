@@ -88,6 +88,13 @@ bool draw_acceptor(Rng& rng, Level level, Question& question) {
   question.rule = refused   ? "An acceptor compares a request with the highest ballot it has promised, not with the ballot it last accepted."
                   : accepts ? concat("It has promised no ballot above ", ballot, ". A value is chosen once a majority has accepted it in the same ballot.")
                             : "A Promise reports the last value that the acceptor accepted, if any, so that the proposer can adopt it.";
+  if (!accepts && asked.epoch == run.world().host(message.to)->facts.promised) {
+    // The options keep their order and the question its text, so result codes keep their meaning.
+    question.options.back().also_accepted = true;
+    question.answer += " Rejecting is also correct.";
+    question.rule = concat("Paxos Made Simple promises only ballots above ", ballot,
+                           ". The simulator repeats its Promise in case it was lost. Both are safe.");
+  }
   question.at = run.moment();
   Draft shown = run;
   shown.settle(15'000);  // by itself it arrives a little later, and the answer is on its way

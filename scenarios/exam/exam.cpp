@@ -55,6 +55,15 @@ const Kind* find_kind(uint32_t number) {
 
 const char* level_id(Level level) { return level == Level::easy ? "easy" : level == Level::medium ? "medium" : "hard"; }
 
+bool is_correct(const Question& question, uint32_t ticked) {
+  uint32_t key = 0;
+  for (size_t i = 0; i < question.options.size(); ++i) {
+    if (question.options[i].also_accepted && ticked == 1U << i) return true;
+    if (question.options[i].right) key |= 1U << i;
+  }
+  return ticked == key;
+}
+
 Question make_question(uint32_t kind, uint64_t seed, Level level) { return next_question({.kinds = {kind}, .seed = seed, .level = level}, {}); }
 
 std::string plan_id(const Plan& plan) {

@@ -36,6 +36,7 @@ struct Option {
   ServerId server = 0;    ///< it is a server; 0: something else
   size_t proof = 0;       ///< position of the run that shows whether it is right
   std::string because = {};  ///< why it is wrong, where that is not the same for all
+  bool also_accepted = false;  ///< The simulator does something else, but the paper allows this answer, so it is correct too.
 };
 
 /// Harder questions have more servers, longer pasts, or wrong options that are less plainly so.
@@ -59,6 +60,10 @@ struct Question {
   std::vector<Proof> proofs;
   uint32_t draws = 1;     ///< so many runs were drawn for it, the others thrown away
 };
+
+/// Marks an answer, in which bit i of `ticked` stands for option i. It is correct if it names exactly the right options, or
+/// one that is also accepted.
+bool is_correct(const Question& question, uint32_t ticked);
 
 /// What Question::hidden means for a picture.
 inline void hide_log(Observation& seen, ServerId hidden) {

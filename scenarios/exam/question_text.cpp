@@ -26,6 +26,7 @@ void each_field(Archive& field, Proof& proof) {
 template <typename Archive>
 void each_field(Archive& field, Option& option) {
   field(option.words), field(option.right), field(option.server), field(option.proof), field(option.because);
+  field(option.also_accepted);
 }
 template <typename Archive>
 void each_field(Archive& field, Question& question) {

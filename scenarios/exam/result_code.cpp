@@ -59,9 +59,7 @@ paxoscope::Result<Result> check_result(std::string_view code) {
   std::vector<Question> asked;
   for (const uint32_t ticked : answers->ticked) {
     asked.push_back(next_question(answers->plan, asked));
-    uint32_t right = 0;
-    for (size_t i = 0; i < asked.back().options.size(); ++i) right |= asked.back().options[i].right ? 1U << i : 0;
-    result.right.push_back(right == ticked);
+    result.right.push_back(is_correct(asked.back(), ticked));
   }
   return result;
 }

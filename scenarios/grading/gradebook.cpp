@@ -117,10 +117,7 @@ bool Gradebook::ready() const {
 
 Mark Gradebook::mark(const Submission& student, size_t question) const {
   if (question >= student.answers.size()) return Mark::unanswered;
-  const std::vector<exam::Option>& options = questions()[question].options;
-  uint32_t key = 0;
-  for (size_t i = 0; i < options.size(); ++i) key |= options[i].right ? 1U << i : 0;
-  return student.answers[question] == key ? Mark::correct : Mark::incorrect;
+  return exam::is_correct(questions()[question], student.answers[question]) ? Mark::correct : Mark::incorrect;
 }
 
 size_t Gradebook::correct_answers(const Submission& student) const {

@@ -33,9 +33,9 @@ std::string subject_of(const exam::Plan& plan) {
 }  // namespace
 
 bool ExamScreen::Given::right() const {
-  for (size_t i = 0; i < ticked.size(); ++i)
-    if (ticked[i] != question.options[i].right) return false;
-  return true;
+  uint32_t answer = 0;
+  for (size_t i = 0; i < ticked.size(); ++i) answer |= ticked[i] ? 1U << i : 0;
+  return exam::is_correct(question, answer);
 }
 
 size_t ExamScreen::right_answers() const {
@@ -375,6 +375,7 @@ void ExamScreen::draw_question(Context& context, const Rect& view, LessonForm fo
       if (now().ticked[i]) asked.given = i;
       if (!open && question.options[i].right) asked.right = i;
     }
+    if (!open && now().right()) asked.right = asked.given;  // It may be the other of two correct answers.
     LessonLook choices{seen_, run_->timeline(), shown_us_, true, phone ? LessonForm::phone : LessonForm::small, sizes_of(LessonForm::small), {}};
     const float wanted = px(choices.sizes.option_pitch) * 1.15f * static_cast<float>(asked.options.size());
     if (wide && !table) side.min.y += std::max(0.0f, (side.height() - wanted) / 2);
