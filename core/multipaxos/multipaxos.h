@@ -11,6 +11,7 @@
 #include "base/result.h"
 #include "multipaxos/messages.h"
 #include "multipaxos/rules.h"
+#include "replica/late_reply_backoff.h"
 #include "replica/replica.h"
 #include "storage/outbox.h"
 
@@ -97,6 +98,8 @@ class MultiPaxos {
     return slot <= decided() || slot > decided() + answers_.size() ? 0 : answers_[slot - decided() - 1].by;
   }
   uint32_t ticks_to_election() const { return left(election_at_); }
+  /// A follower's election timeout: Config::election_ticks, or a multiple of it while messages arrive too late.
+  uint32_t timeout_ticks() const { return config_.election_ticks * backoff_.heartbeat_factor(); }
   uint32_t ticks_to_heartbeat() const { return left(beat_at_); }
   uint32_t heartbeat_ticks() const { return std::max<uint32_t>(config_.election_ticks / 5, 1); }
   std::vector<Note> take_notes() { return notes_.take(); }
@@ -123,6 +126,7 @@ class MultiPaxos {
   void hear(const Ballot& ballot);
   void follow(const Ballot& ballot);
   void wait_for_silence();
+  void suspect_leader();
   uint32_t rank() const;
   void prepare();
   void handle_promise(ServerId from, const Promise<T>& promise);
@@ -199,6 +203,12 @@ class MultiPaxos {
   uint64_t beat_at_ = kNever;
   uint64_t repair_at_ = kNever;
   uint64_t learn_at_ = 0;     ///< not before then it asks again for what it lacks
+  LateReplyBackoff backoff_{config_.election_ticks};
+  Ballot suspected_;          ///< The ballot that it followed when its election timeout last expired.
+  uint64_t suspected_at_ = 0;
+  LogIndex decided_before_ballot_ = 0;  ///< A ballot counts as working once it has decided more than this.
+  Ballot heard_late_;         ///< The highest ballot whose owner was heard after it had been suspected.
+  Ballot led_;                ///< The highest ballot with which it has led.
 
   ServerSet promised_by_ = 0;
   LogIndex found_from_ = 1;
@@ -230,6 +240,10 @@ void MultiPaxos<T>::handle(const Message<T>& message) {
   if (const auto* beat = std::get_if<Heartbeat>(&body)) {
     PAXO_LINE(lines_, "beat.on", "{}, {}, {}", beat->ballot, beat->decided, beat->round);
     PAXO_LINE(lines_, "beat.learn", "");
+    if (beat->ballot <= suspected_ && beat->ballot > heard_late_) {
+      heard_late_ = beat->ballot;
+      backoff_.record_late_reply(timeout_ticks() + now_ - suspected_at_);
+    }
     hear(beat->ballot);
     if (PAXO_IF(lines_, "beat.confirm", beat->round != 0 && beat->ballot >= values().promised, ""))
       send(from, HeartbeatAnswer{beat->ballot, beat->round});
@@ -271,7 +285,10 @@ void MultiPaxos<T>::handle(const Message<T>& message) {
 template <class T>
 void MultiPaxos<T>::tick(uint32_t ticks) {
   now_ += ticks;
-  if (now_ >= election_at_) role_ == Role::candidate ? prepare() : campaign();
+  if (now_ >= election_at_)
+    role_ == Role::candidate ? prepare() : suspect_leader();
+  else if (role_ != Role::candidate && decided() > decided_before_ballot_)
+    backoff_.record_stability(ticks);
   if (now_ >= beat_at_) beat();
   if (now_ >= repair_at_) repair();
 }
@@ -317,6 +334,7 @@ void MultiPaxos<T>::add_to(Hasher& hasher) const {
   HashWriter all(hasher);
   all(role_, ballot_, heard_, promised_by_, found_from_, found_, taken_over_, queue_, next_request_, round_, dirty_);
   for (const uint64_t at : {election_at_, beat_at_, repair_at_, std::max(learn_at_, now_)}) hasher.add(at - now_);
+  backoff_.add_to(hasher);
   for (const Request& request : requests_) {
     all(request.number, request.reads, request.value);
     hasher.add(now_ - request.sent_at, request.offered_to, request.readable.value_or(UINT64_MAX));

@@ -31,6 +31,10 @@ void MultiPaxos<T>::follow(const Ballot& ballot) {
     queue_.clear();
     readers_.clear();
   }
+  if (ballot != heard_) {
+    backoff_.interrupt_stability();
+    decided_before_ballot_ = decided();
+  }
   heard_ = ballot;
   wait_for_silence();
   if (leader() != before) offer_all();
@@ -42,7 +46,22 @@ template <class T>
 void MultiPaxos<T>::wait_for_silence() {
   const uint32_t places = std::max<uint32_t>(count_of(config_.members), 5) - 2;
   const uint32_t step = std::max<uint32_t>(config_.election_ticks * 24 / 100 / places, 1);
-  election_at_ = now_ + config_.election_ticks + rank() * step;
+  backoff_.record_heartbeat(now_);
+  election_at_ = now_ + timeout_ticks() + uint64_t{rank()} * step * backoff_.heartbeat_factor();
+}
+
+/// M5, when the election timeout expires. If suspected leaders keep turning out to be alive, or promises arrive after
+/// their ballot was preempted, the timeout is too short.
+template <class T>
+void MultiPaxos<T>::suspect_leader() {
+  suspected_ = heard_;
+  suspected_at_ = now_;
+  decided_before_ballot_ = decided();
+  campaign();
+  if (!backoff_.record_failure()) return;
+  PAXO_LINE(lines_, "campaign.backoff", "\n× {}", backoff_.factor());
+  note(Rule::M5, "{s} lengthens its election timeout: messages keep arriving after their ballot was abandoned",
+       {note_count("timeout factor", backoff_.factor())});
 }
 
 /// Places behind the last leader, round the members; the first one has 0 where nobody has led.
@@ -97,6 +116,7 @@ void MultiPaxos<T>::beat() {
 template <class T>
 void MultiPaxos<T>::handle_promise(ServerId from, const Promise<T>& promise) {
   PAXO_LINE(lines_, "promise.on", "{}, length {}", promise.ballot, promise.report.slots.size());
+  if (promise.ballot > led_ && (role_ != Role::candidate || promise.ballot != ballot_)) backoff_.record_late_reply();
   if (PAXO_IF(lines_, "promise.stale", role_ != Role::candidate || promise.ballot != ballot_, "{}, {} ≠ {}",
               role_name(), promise.ballot, ballot_))
     return;
@@ -123,6 +143,7 @@ void MultiPaxos<T>::handle_promise(ServerId from, const Promise<T>& promise) {
 template <class T>
 void MultiPaxos<T>::lead() {
   role_ = Role::leader;
+  led_ = ballot_;
   election_at_ = kNever;
   taken_over_ = std::max(decided(), found_from_ + found_.size() - 1);
   PAXO_LINE(lines_, "lead.role", "");

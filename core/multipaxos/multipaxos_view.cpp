@@ -175,7 +175,8 @@ void BasicMultiPaxosReplica<T>::describe(const LogWindow& window, ServerView& vi
       show_variable(view, concat("Slot ", slot, " accepted by"), concat("acceptances[", slot, "]"),
                     servers_value(servers_of(server_.accepted_by(slot)))).leader_only = true;
   if (server_.role() != multipaxos::Role::leader)
-    view.timers.push_back({"election", TimerKind::election, us(server_.ticks_to_election()), us(config.election_ticks)});
+    view.timers.push_back({"election", TimerKind::election, us(server_.ticks_to_election()),
+                           us(server_.role() == multipaxos::Role::candidate ? config.election_ticks : server_.timeout_ticks())});
   if (server_.role() != multipaxos::Role::follower && server_.ticks_to_heartbeat() != UINT32_MAX)
     view.timers.push_back({"heartbeat", TimerKind::heartbeat, us(server_.ticks_to_heartbeat()), us(server_.heartbeat_ticks())});
 }

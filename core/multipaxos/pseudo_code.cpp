@@ -8,12 +8,16 @@ const char* pseudo_code() {
   return R"code(
 == Election timeout
 on election timeout:                         @ campaign.on M5
-ballot ← (highest round seen + 1, self)      @ campaign.ballot S1
+round ← highest round seen + 1               @ campaign.ballot S1
+ballot ← (round, self)
 persist(ballot)                              @ campaign.persist S1
-role ← candidate; promises ← {}              @ campaign.role
+role ← candidate; promises ← {}              @ campaign.role M5
+leader ← ballot ?candidates-beat
 # Phase 1a, repeated until a quorum answers
 send Prepare(ballot, decidedIdx + 1) to      @ campaign.prepare
     each acceptor not in promises
+when messages keep missing their ballot:     @ campaign.backoff M5
+  lengthen the election timeout
 
 == Prepare handler
 on Prepare(n, first):                        @ prepare.on
@@ -35,10 +39,10 @@ if role ≠ candidate or n ≠ ballot: return    @ promise.stale
 Adopt(report)                                @ promise.adopt
 for each (n, v) of a slot i in report:       @ promise.each
   if n > found[i].n: found[i] ← (n, v)       @ promise.highest S3
-add the sender to promises                   @ promise.count
+add the sender to promises                   @ promise.count M1
 if |promises| < prepareQuorum: return        @ promise.quorum
 # Finish what earlier leaders began
-role ← leader                                @ lead.role
+role ← leader                                @ lead.role M2
 inherited ← the last slot in found           @ lead.inherited
 for each undecided slot i ≤ inherited:       @ lead.each
   if found[i] exists:                        @ lead.found S3
@@ -48,7 +52,7 @@ for each undecided slot i ≤ inherited:       @ lead.each
 
 == Client request
 on a client's request:                       @ request.on
-keep it until it is answered                 @ request.keep
+keep it until it is answered                 @ request.keep M5
 # Also after a timeout or a leader change
 if no leader is known: return                @ offer.leaderless
 if it is a read that bypasses the log:       @ offer.read M7
@@ -83,7 +87,7 @@ reply Accepted(n, i)                         @ accept.reply
 on Accepted(n, i):                           @ accepted.on
 if role ≠ leader or n ≠ ballot or            @ accepted.stale
     i ≤ decidedIdx: return
-add the sender to acceptances[i]             @ accepted.count
+add the sender to acceptances[i]             @ accepted.count S5
 # Chosen in any order, applied in order
 while |acceptances[decidedIdx + 1]| ≥        @ accepted.quorum S5
     acceptQuorum:
@@ -122,7 +126,11 @@ on Learnt(report): Adopt(report)             @ fetched.on
 procedure Adopt(report):                     @ adopt.on
 if its snapshot ends after decidedIdx:       @ adopt.snapshot M6
   replace the slots that it covers           @ then
+  decidedIdx ← its last slot                 @ then
+  apply it; appliedIdx ← decidedIdx          @ then
 copy each decided slot after decidedIdx      @ adopt.slots M4
+    to slots
+decidedIdx ← the last slot copied
 
 == Heartbeats
 send Heartbeat(ballot, decidedIdx, round)    @ beat.send M5
@@ -138,7 +146,7 @@ if n < leader: return                        @ hear.lower
 if role = follower or n > ballot:            @ hear.follow M5
   role ← follower                            @ then
   restart the election timer                 @ then
-leader ← n                                   @ hear.leader
+leader ← n                                   @ hear.leader M5
 
 == Refused handler
 on Refused(n, higher):                       @ refused.on
@@ -153,25 +161,25 @@ if role ≠ leader or id is known: return      @ read.follower
 idx ← decidedIdx                             @ read.index
 idx ← max(idx, inherited)                    @ read.inherited M7.read "would have waited for the inherited slots"
 round ← round + 1; send heartbeats           @ read.round M7
-on HeartbeatReply(n, r):                     @ confirm.on
+on HeartbeatReply(n, r):                     @ confirm.on M7
   note that the sender confirmed round r
 # No newer leader has decided anything
 when a quorum has confirmed the round        @ read.reply M7
     and idx ≤ decidedIdx:
   reply ReadReply(id, idx)
-on ReadReply(id, idx):                       @ readable.on
+on ReadReply(id, idx):                       @ readable.on M7
   serve the read once idx ≤ decidedIdx
 
 == Resend timeout
 on resend timeout:                           @ resend.on
 send each overdue Accept again, to the       @ resend.accept
     acceptors that have not answered
-offer each overdue request again             @ resend.request
+offer each overdue request again             @ resend.request M5
 
 == Taking a snapshot
 on Snapshot(idx), with idx ≤ decidedIdx:     @ compact.on
 snapshot ← the state after slot idx          @ compact.state M6
-drop slots[1..idx]; persist(snapshot)        @ compact.drop
+drop slots[1..idx]; persist(snapshot)        @ compact.drop M6
 )code";
 }
 

@@ -21,7 +21,15 @@ std::optional<Ballot> BallotLeaderElection::end_round(const Ballot& promised, No
   const auto note = [&](Rule rule, const char* sentence, std::initializer_list<NoteValue> values) {
     if (config_.explain) notes.add(static_cast<uint8_t>(rule), config_.pid, sentence, values);
   };
+  if (elapsed_ >= round_ticks() && adapt_round_length()) {
+    PAXO_LINE(lines_, "round.backoff", "\n× {}", backoff_.factor());
+    note(Rule::B1, "{s} doubles the length of its heartbeat rounds: replies keep arriving after their round has ended",
+         {note_count("timeout factor", backoff_.factor())});
+  }
   elapsed_ = 0;
+  quorum_period_ = 0;
+  late_peers_ = 0;
+  late_peer_connected_ = false;
   const Ballot floor = floor_;
   promised_before_ = promised_now_;
   promised_now_ = promised;
@@ -67,6 +75,8 @@ std::optional<Ballot> BallotLeaderElection::end_round(const Ballot& promised, No
       return std::nullopt;
     PAXO_LINE(lines_, "round.take-over", "{} → {}", leader_, raised);
     const Ballot gone = leader_;
+    suspected_ = gone.server;
+    suspected_round_ = round_ - 1;
     ballot_ = raised;
     leader_ = ballot_;
     tell("has lost the leader and takes over with ballot ", ballot_);
@@ -82,6 +92,39 @@ std::optional<Ballot> BallotLeaderElection::end_round(const Ballot& promised, No
   note(Rule::B4, "{s} elects the owner of ballot {0}: it is the highest ballot among the quorum-connected servers",
        {note_ballot("leader", leader_), note_ballot("own ballot", ballot_), note_count("servers heard from", heard_count_)});
   return leader_;
+}
+
+/// A round has failed if late replies would have completed its quorum and nobody else has one, or if a leader that this
+/// server replaced turns out to have replied. A slow server leaves the election to the others as long as they manage.
+bool BallotLeaderElection::adapt_round_length() {
+  ServerSet answered = late_peers_;
+  bool peer_connected = late_peer_connected_;
+  for (size_t i = 0; i < this_round_.size(); ++i) {
+    if (this_round_[i].replied) answered |= server_bit(config_.peers[i]);
+    peer_connected = peer_connected || this_round_[i].quorum_connected;
+  }
+  const bool has_quorum = quorum_period_ != 0 || config_.election_quorum() <= 1;
+  const bool could_have_quorum = count_of(answered) + 1 >= config_.election_quorum();
+  if (!has_quorum && could_have_quorum && !peer_connected) backoff_.record_late_reply();
+  if (backoff_.has_late_reply()) return backoff_.record_failure();
+
+  if (backoff_.factor() == 1 || (has_quorum && 2 * quorum_period_ <= backoff_.factor()))
+    backoff_.record_stability(elapsed_);
+  else if (!could_have_quorum)
+    backoff_.relax();  // Waiting longer does not help against a partition, and delays recovery from it.
+  else
+    backoff_.interrupt_stability();
+  return false;
+}
+
+void BallotLeaderElection::notice_late_reply(ServerId from, const HeartbeatReply& reply) {
+  if (reply.round > round_) return;  // It answers a request from before a restart.
+  late_peers_ |= server_bit(from);
+  late_peer_connected_ = late_peer_connected_ || reply.quorum_connected;
+  if (from == suspected_ && reply.round == suspected_round_ && reply.quorum_connected) {
+    suspected_ = 0;
+    backoff_.record_late_reply();
+  }
 }
 
 void BallotLeaderElection::set_disk_stalled(bool stalled, Notes& notes) {
@@ -133,12 +176,15 @@ void BallotLeaderElection::tell(const char* what, const Ballot& ballot) const {
 void BallotLeaderElection::handle_reply(ServerId from, const HeartbeatReply& reply) {
   const int position = position_of(from);
   PAXO_LINE(lines_, "heartbeat-reply.on", "{}, {}, {}", reply.round, reply.ballot, reply.quorum_connected);
-  if (position < 0 ||
-      PAXO_IF(lines_, "heartbeat-reply.late", reply.round != round_, "{} ≠ {}", reply.round, round_))
-    return;
+  if (position < 0) return;
+  if (PAXO_IF(lines_, "heartbeat-reply.late", reply.round != round_, "{} ≠ {}", reply.round, round_))
+    return notice_late_reply(from, reply);
   PAXO_LINE(lines_, "heartbeat-reply.keep", "{}", line_server(from));
   this_round_[static_cast<size_t>(position)] = {true,        reply.ballot, reply.quorum_connected, reply.gossip,
                                                reply.hears, reply.path,   reply.path_hops};
+  const auto replies = std::count_if(this_round_.begin(), this_round_.end(), [](const Heard& heard) { return heard.replied; });
+  if (quorum_period_ == 0 && static_cast<uint32_t>(replies) + 1 >= config_.election_quorum())
+    quorum_period_ = elapsed_ / config_.election_ticks + 1;
 }
 
 bool BallotLeaderElection::heard_owner_of(const Ballot& ballot) const {
@@ -155,6 +201,7 @@ void BallotLeaderElection::add_to(Hasher& hasher) const {
              (static_cast<uint64_t>(round_) << 32) | elapsed_,
              (static_cast<uint64_t>(heard_count_) << 2) | (quorum_connected_ ? 2u : 0u) | (request_due_ ? 1u : 0u));
   if (disk_stalled_) hasher.add(1);
+  backoff_.add_to(hasher);
   for (const auto* rounds : {&this_round_, &last_round_})
     for (const Heard& heard : *rounds) {
       hasher.add(heard.ballot, heard.gossip);

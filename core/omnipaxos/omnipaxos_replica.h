@@ -218,7 +218,7 @@ class BasicOmniPaxosReplica
     const auto* running = server_.instance();
     const uint32_t ticks = server_.ticks_to_next_timer();
     if (running == nullptr) return "resend";
-    if (running->election().ticks_to_round_end() == ticks) return "election";
+    if (running->election().ticks_to_period_end() == ticks) return "election";
     const bool resend = running->config().resend_ticks - running->resend_elapsed_ticks() == ticks;
     return resend || !running->paxos().holds_back() ? "resend" : "batch";
   }

@@ -213,7 +213,7 @@ void BasicOmniPaxosReplica<T>::describe_timers(ServerView& view) const {
   const auto us = [&](uint32_t ticks) { return static_cast<TimeUs>(ticks) * tick_us_; };
   const omnipaxos::Config& config = server_.config();
   const auto& running = *server_.instance();
-  view.timers = {{"election", TimerKind::election, us(running.election().ticks_to_round_end()), us(config.election_ticks)},
+  view.timers = {{"election", TimerKind::election, us(running.election().ticks_to_round_end()), us(running.election().round_ticks())},
                  {"resend", TimerKind::resend, us(config.resend_ticks - running.resend_elapsed_ticks()), us(config.resend_ticks)}};
 }
 

@@ -94,6 +94,7 @@ class Paxos {
 
   // --- proposer
   void begin_ballot();
+  uint64_t next_backoff_limit();
   void handle_promise(ServerId from, const Promise& promise);
   void hear_of(const Promise& promise);
   void bind_value();
@@ -149,6 +150,8 @@ class Paxos {
   bool bound_ = false;        ///< value_ is not its own
   Command value_;
   uint32_t refusals_ = 0;     ///< in a row
+  uint64_t ballot_began_at_ = 0;
+  uint64_t last_ballot_ticks_ = 0;  ///< How long its last refused ballot ran.
   uint64_t due_at_ = 0;       ///< when the phase is sent again, or the next ballot begins
   uint64_t ask_at_ = 0;       ///< when a learner asks
 

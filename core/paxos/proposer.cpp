@@ -1,5 +1,6 @@
 // Paxos as a proposer: ballots, and which value they carry.
 #include <algorithm>
+#include <utility>
 
 #include "paxos/paxos.h"
 
@@ -13,6 +14,7 @@ void Paxos::begin_ballot() {
   if (PAXO_STEP(lines(), "ballot.persist", on(Switch::S1_restart), true, "{}", seen_)) edit().number = seen_;
   PAXO_LINE(lines(), "ballot.prepare", "{}", ballot_);
   phase_ = Phase::preparing;
+  ballot_began_at_ = now_;
   answered_ = 0;
   highest_ = {};
   bound_ = false;
@@ -83,6 +85,18 @@ void Paxos::bind_value() {
   send_phase();
 }
 
+/// S6. Returns the longest wait after a refusal. It doubles a few times. If the duel still goes on, it follows the time
+/// that ballots take, because a wait that is shorter than a rival's two phases cannot end the duel.
+uint64_t Paxos::next_backoff_limit() {
+  constexpr uint32_t kDoublings = 6;
+  constexpr uint64_t kBallotsPerWait = 8;
+  const uint64_t ticks = now_ - ballot_began_at_;
+  // The shorter of two ballots, because one may have waited for a partition to heal.
+  const uint64_t ballot_ticks = std::min(ticks, std::exchange(last_ballot_ticks_, ticks));
+  const uint64_t doubled = static_cast<uint64_t>(config_.retry_ticks) << std::min(refusals_, kDoublings);
+  return refusals_++ < kDoublings ? doubled : std::max(doubled, kBallotsPerWait * ballot_ticks);
+}
+
 /// S6: two that try again at once would overtake each other for ever.
 void Paxos::handle_refused(const Refused& refused) {
   const bool running = phase_ == Phase::preparing || phase_ == Phase::accepting;
@@ -92,7 +106,7 @@ void Paxos::handle_refused(const Refused& refused) {
   note(Rule::S6, "{s} abandons ballot {0}: an acceptor has promised the higher ballot {1}",
        {note_ballot("ballot", ballot_), note_ballot("promised", refused.promised)});
   if (!PAXO_STEP(lines(), "refused.backoff", on(Switch::S6_backoff), true, "")) return begin_ballot();
-  const uint64_t longest = static_cast<uint64_t>(config_.retry_ticks) << std::min(refusals_++, 6u);
+  const uint64_t longest = next_backoff_limit();
   phase_ = Phase::refused;
   due_at_ = now_ + 1 + rng_.below(longest);
 }

@@ -9,7 +9,7 @@ const char* pseudo_code() {
   return R"code(
 == Client request
 on a client's operation op:                  @ client.on
-keep op until it commits                     @ client.keep
+keep op until it commits                     @ client.keep V9
 # Also after a timeout or a view change
 if status = normal:                          @ client.send
   send Request(op) to the primary            @ then
@@ -51,7 +51,7 @@ Hear(v, k)                                   @ prepare.hear
 on PrepareOk(v, n) from replica i:           @ ok.on
 if self is not the primary or                @ ok.stale
     v ≠ view-number: return
-prepared[i] ← max(prepared[i], n)            @ ok.keep
+prepared[i] ← max(prepared[i], n)            @ ok.keep V2
 k ← highest op-number that f + 1             @ ok.quorum V2
     replicas have prepared
 if k ≤ commit-number: return                 @ ok.old
@@ -100,6 +100,8 @@ send the last Prepare again to each          @ resend.prepare
 on view-change timeout:                      @ timeout.on V3
   ChangeView(view-number + 1)
 procedure ChangeView(v):                     @ change.on
+when messages keep missing their view:       @ change.backoff V3
+  double the view-change timeout
 view-number ← v; status ← view-change        @ change.view V3
 leave last-normal-view unchanged             @ change.normal V3.normal "would have kept last-normal-view"
 persist(view-number)                         @ change.persist ?disks
@@ -114,17 +116,21 @@ on StartViewChange(v):                       @ vote.on
 if v > view-number: ChangeView(v)            @ vote.newer V3
 if v ≠ view-number or                        @ vote.stale
     status ≠ view-change: return
-add the sender to votes                      @ vote.count
+add the sender to votes                      @ vote.count V3
 if |votes| ≥ f + 1 for the first time:       @ vote.quorum V3
   send DoViewChange(v, last-normal-view,     @ vote.send V3
       commit-number, log) to v's primary
+# Let the others lengthen their timeouts too
+when a vote misses view v, although the      @ vote.late V3
+    timeout has already been lengthened:
+  send StartViewChange(v) to all again
 
 == DoViewChange handler
 on DoViewChange(v, normal, k, l):            @ collect.on
 count it as StartViewChange(v)               @ collect.vote
 if self is not changing to view v as         @ collect.stale
     its primary: return
-logs[sender] ← (normal, k, l)                @ collect.keep
+logs[sender] ← (normal, k, l)                @ collect.keep V4
 if |logs| < f + 1 or self not in logs:       @ collect.quorum V4
   return                                     @ then
 # Adopt the most recent log
@@ -144,8 +150,8 @@ EnterView(v, l, k)                           @ start.enter
 procedure EnterView(v, l, k):                @ enter.on
 log ← l; op-number ← |l|                     @ enter.log V5
 view-number ← last-normal-view ← v           @ enter.view V5
-status ← normal                              @ enter.status
-commit-number ← max(commit-number, k)        @ enter.commit
+status ← normal                              @ enter.status V5
+commit-number ← max(commit-number, k)        @ enter.commit V5
 persist all of this in one write             @ enter.persist V5 ?disks
 send PrepareOk(v, op-number) to the primary  @ enter.reply
 
@@ -173,8 +179,9 @@ if v > last-normal-view:                     @ new-state.newer V8
   EnterView(v, log[1..n] + ops, k)           @ then
   return                                     @ then
 append the new ops to log                    @ new-state.append V8
+op-number ← |log|
 send PrepareOk(v, op-number) to the primary  @ new-state.reply
-commit-number ← max(commit-number, k)        @ new-state.commit
+commit-number ← max(commit-number, k)        @ new-state.commit V8
 
 == Restart ?disks
 on restart:                                  @ restart.on V6
@@ -221,7 +228,7 @@ if one of them has a log:                    @ response.log V7
 on Snapshot(n), with n ≤ commit-number:      @ compact.on
 snapshot ← the state after op n, and         @ compact.state V9
     each sender's latest request
-drop log[1..n]                               @ compact.drop
+drop log[1..n]                               @ compact.drop V9
 )code";
 }
 

@@ -50,6 +50,7 @@ void Vr::handle(const Message& message) {
     if (PAXO_STEP(lines_, "recover.silent", on(Switch::V7_silent), change != nullptr || told != nullptr, ""))
       return;
   }
+  notice_late_message(from, body);
   if (change != nullptr) handle_start_view_change(from, *change);
   if (told != nullptr) handle_do_view_change(from, *told);
   const auto hear_commit = [&](View view, LogIndex commit) {
@@ -72,7 +73,12 @@ void Vr::handle(const Message& message) {
 
 void Vr::tick(uint32_t ticks) {
   now_ += ticks;
-  if (now_ >= silent_at_) change_view();
+  if (now_ >= silent_at_) {
+    if (status_ == Status::normal) suspected_view_ = values().view;
+    change_view();
+  } else if (status_ == Status::normal) {
+    backoff_.record_stability(ticks);
+  }
   if (now_ >= beat_at_) beat();
   if (now_ >= repair_at_) repair();
 }
@@ -148,6 +154,7 @@ void Vr::add_to(Hasher& hasher) const {
   all(status_, next_number_, early_, asked_by_, told_primary_, starts_, dirty_);
   for (const uint64_t at : {silent_at_, beat_at_, repair_at_, std::max(ask_at_, now_)}) hasher.add(at - now_);
   hasher.add(now_ - prepared_at_);
+  backoff_.add_to(hasher);
   for (const Waiting& request : waiting_) {
     all(request.number, request.value);
     hasher.add(now_ - request.sent_at);

@@ -10,6 +10,7 @@
 #include "base/result.h"
 #include "vr/messages.h"
 #include "vr/rules.h"
+#include "replica/late_reply_backoff.h"
 #include "replica/replica.h"
 #include "storage/disk_watchdog.h"
 #include "storage/outbox.h"
@@ -86,6 +87,8 @@ class Vr {
   ServerSet told_by() const;                               ///< whose logs a new primary has
   LogIndex acknowledged(ServerId id) const { return acknowledged_[id - 1]; }
   uint32_t ticks_to_silence() const { return left(silent_at_); }
+  /// The view-change timeout: Config::silence_ticks, or a multiple of it while messages arrive too late.
+  uint32_t timeout_ticks() const { return config_.silence_ticks * backoff_.heartbeat_factor(); }
   uint32_t ticks_to_heartbeat() const { return left(beat_at_); }
   uint32_t heartbeat_ticks() const { return std::max<uint32_t>(config_.silence_ticks / (leads() ? 5 : 2), 1); }
   std::vector<Note> take_notes() { return notes_.take(); }
@@ -114,6 +117,8 @@ class Vr {
 
   // --- vr_change.cpp: V3 to V5
   void change_to(View view);
+  void notice_late_message(ServerId from, const Body& body);
+  void adapt_timeout();
   void handle_start_view_change(ServerId from, const StartViewChange& change);
   void tell_primary();
   bool disk_has_stalled();
@@ -139,7 +144,10 @@ class Vr {
     return status_ == Status::normal ? "normal" : status_ == Status::changing ? "view-change" : "recovering";
   }
   uint32_t majority() const { return count_of(config_.members) / 2 + 1; }
-  void wait_for_word() { silent_at_ = leads() || status_ == Status::recovering ? kNever : now_ + config_.silence_ticks; }
+  void wait_for_word() {
+    backoff_.record_heartbeat(now_);
+    silent_at_ = leads() || status_ == Status::recovering ? kNever : now_ + timeout_ticks();
+  }
   void send(ServerId to, Body body, uint64_t write = 0);
   void send_to(ServerSet servers, const Body& body, uint64_t write = 0) {
     for (ServerId to : servers_in(servers)) send(to, body, write);
@@ -184,6 +192,11 @@ class Vr {
 
   std::array<LogIndex, kMaxServers> acknowledged_{};  ///< to a primary, by server id - 1
   DiskWatchdog watchdog_{config_.silence_ticks};
+  LateReplyBackoff backoff_{config_.silence_ticks};
+  uint64_t view_began_at_ = 0;  ///< When the change to the current view began here.
+  View suspected_view_ = 0;     ///< Its primary fell silent, and has not been heard since.
+  std::array<View, kMaxServers> newest_vote_{};  ///< By server id - 1: the view of its newest StartViewChange.
+  std::array<View, kMaxServers> newest_log_{};   ///< By server id - 1: the view of its newest DoViewChange.
   std::vector<Request> early_;                     ///< the one before is still to come
   ServerSet asked_by_ = 0;
   bool told_primary_ = false;

@@ -9,6 +9,7 @@ namespace paxoscope::vr {
 void Vr::change_to(View view) {
   note(Rule::V3, "{s} starts a view change from view {0} to view {1}", {note_count("view", values().view), note_count("next view", view)});
   PAXO_LINE(lines_, "change.on", "{}", view);
+  adapt_timeout();
   PAXO_LINE(lines_, "change.view", "{} → {}", values().view, view);
   edit().view = view;
   if (!PAXO_STEP(lines_, "change.normal", on(Switch::V3_normal), true, "{}", values().last_normal))
@@ -27,6 +28,46 @@ void Vr::change_to(View view) {
   if (!PAXO_RULE(lines_, "change.wait", on(Switch::V3_wait), count_of(asked_by_) < majority(), "{} < {}",
                  count_of(asked_by_), majority()))
     tell_primary();
+}
+
+/// V3. A message is late if it is the first of its kind for a view that this replica has already abandoned.
+/// Retransmissions do not count, because a replica without a quorum receives them too.
+///
+/// With one slow link, only its receiver sees late votes, and the others keep ending views too early. Once it has
+/// lengthened its own timeout, it therefore answers a late vote by repeating its own vote for that view. This arrives
+/// after its votes for newer views, which tells the others that it was late too.
+void Vr::notice_late_message(ServerId from, const Body& body) {
+  const auto is_first = [](View& newest, View view) { return view > std::exchange(newest, std::max(newest, view)); };
+  const auto failed = [&](View view) { return view < values().view && view > values().last_normal; };
+  bool late = false;
+  if (const auto* change = std::get_if<StartViewChange>(&body)) {
+    const bool overtaken = change->view < newest_vote_[from - 1];
+    const bool first = is_first(newest_vote_[from - 1], change->view);
+    late = (first || overtaken) && failed(change->view);
+    if (late && first && backoff_.factor() > 1) {
+      PAXO_LINE(lines_, "vote.late", "\n\n{}", change->view);
+      send_to(others(), StartViewChange{change->view}, view_write_);
+    }
+  }
+  if (const auto* told = std::get_if<DoViewChange>(&body))
+    late = is_first(newest_log_[from - 1], told->view) && failed(told->view);
+  if (const auto* start = std::get_if<StartView>(&body)) late = failed(start->view);
+  if (const auto* beat = std::get_if<Heartbeat>(&body); beat != nullptr && beat->view == suspected_view_) {
+    late = true;
+    suspected_view_ = 0;
+  }
+  if (late) backoff_.record_late_reply();
+}
+
+/// V3, on leaving a view. One that is left long before the timeout says nothing about it: another replica has ended
+/// the view, or this one is catching up.
+void Vr::adapt_timeout() {
+  const uint64_t lasted = now_ - std::exchange(view_began_at_, now_);
+  backoff_.interrupt_stability();
+  if (2 * lasted < backoff_.timeout_ticks() || !backoff_.record_failure()) return;
+  PAXO_LINE(lines_, "change.backoff", "\n× {}", backoff_.factor());
+  note(Rule::V3, "{s} doubles its view-change timeout: messages keep arriving after it has abandoned their view",
+       {note_count("timeout factor", backoff_.factor())});
 }
 
 /// V3, before each heartbeat. A primary sends Prepare only after its own write, so with a stalled disk it commits

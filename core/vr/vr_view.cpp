@@ -174,7 +174,7 @@ void VrReplica::describe(const LogWindow& window, ServerView& view) const {
       element.leader_only = true;
     }
   if (server_.ticks_to_silence() != UINT32_MAX)
-    view.timers.push_back({"election", TimerKind::election, us(server_.ticks_to_silence()), us(config.silence_ticks)});
+    view.timers.push_back({"election", TimerKind::election, us(server_.ticks_to_silence()), us(std::max(server_.timeout_ticks(), server_.ticks_to_silence()))});
   if (server_.ticks_to_heartbeat() != UINT32_MAX)
     view.timers.push_back({"heartbeat", TimerKind::heartbeat, us(server_.ticks_to_heartbeat()), us(server_.heartbeat_ticks())});
 }

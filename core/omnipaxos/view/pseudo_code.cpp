@@ -10,6 +10,8 @@ const char* pseudo_code() {
 on heartbeat round timeout:                  @ round.on
 if a disk write has stalled:                 @ round.disk B2.disk "would have withdrawn from the election"
   withdraw until the disk recovers           @ then
+when replies keep missing their round:       @ round.backoff B1
+  double the length of a round
 round ← round + 1                            @ round.next
 send HeartbeatRequest(round) to all peers    @ round.request
 # Is this server quorum-connected?
@@ -43,7 +45,8 @@ replies[sender] ← (ballot, qc)               @ heartbeat-reply.keep B1
 procedure Elected(n):                        @ lead.on
 if n.server ≠ self or n ≤ promisedRnd:       @ lead.other P10
   return                                     @ then
-state ← (leader, prepare)                    @ lead.state
+state ← (leader, prepare)                    @ lead.state P1
+promises ← {self}; clear accepted[]
 currentRnd ← promisedRnd ← n                 @ lead.promise P1
 TryAdopt()                                   @ lead.adopt
 # Ask every peer for a promise
@@ -56,7 +59,7 @@ on Prepare(n, accRnd, logIdx, decIdx):       @ prepare.on
 # Never go back on a promise
 if n < promisedRnd:                          @ prepare.lower P1.order "would have rejected the ballot"
   reply NotAccepted and return               @ then
-state ← (follower, prepare)                  @ prepare.state
+state ← (follower, prepare)                  @ prepare.state P1
 promisedRnd ← n                              @ prepare.promise P1
 session ← session + 1                        @ prepare.session P2
 wait until promisedRnd is on disk            @ prepare.wait P1.durable "would have waited for the disk"
@@ -74,7 +77,7 @@ on Promise(n, session, accRnd,               @ promise.on
     logIdx, decIdx, suffix):
 if role ≠ leader or n ≠ currentRnd: return   @ promise.stale
 if this session is not new: return           @ promise.repeat P2
-promises[sender] ← this promise              @ promise.keep
+promises[sender] ← this promise              @ promise.keep P2
 if phase = accept:                           @ promise.late P4
   Synchronize(sender) and return             @ then
 # Remember the most recent log
@@ -94,11 +97,11 @@ if maxProm outranks the own log:             @ adopt.better P3
   replace log's end with maxProm.suffix      @ then
 else: maxProm ← (acceptedRnd, |log|)         @ else
 acceptedRnd ← currentRnd                     @ adopt.accepted P3.accepted "would have updated acceptedRnd"
-phase ← accept                               @ adopt.phase
+phase ← accept                               @ adopt.phase P3
 Synchronize(f) for each f in promises        @ adopt.sync P4
 # No quorum has accepted this log yet
 keep futures pending that log lacks          @ adopt.futures F5.own "would have kept a future pending"
-append buffered and own proposals            @ adopt.append
+append buffered and own proposals to log     @ adopt.append P11
 persist(log, acceptedRnd)                    @ adopt.persist
 
 == Synchronizing a follower
@@ -140,7 +143,7 @@ Learn(decIdx, synced)                        @ accept-sync.learn
 
 == Client proposal
 on Propose(entry):                           @ propose.on
-e ← shadow entry (self, incarnation,         @ propose.shadow
+e ← shadow entry (self, incarnation,         @ propose.shadow F1
     next counter), with a new future
 if state ≠ (leader, accept) or               @ propose.pending P11
     log ends with a stop-sign:
@@ -149,7 +152,7 @@ if state ≠ (leader, accept) or               @ propose.pending P11
 e.ballot ← currentRnd                        @ propose.ballot F1
 e.mark ← a counter below which all own       @ propose.mark F8.mark "would not have advanced the low-water mark"
     shadow entries are settled
-append (entry, e) to log                     @ propose.append
+append (entry, e) to log                     @ propose.append F1
 persist(log) and return e's future           @ propose.persist
 
 == Sending pending proposals
@@ -165,7 +168,7 @@ if relay ≠ null:                             @ pending.relayed F9
 else: send m to n.server                     @ else
 # A leader needs no Forward
 when a leader has pending entries:           @ pending.own F1
-  append them in ballot currentRnd
+  append them to log in ballot currentRnd
 
 == Forward handler
 on Forward(n, proposer, counter, entries):   @ forward.on
@@ -183,7 +186,8 @@ for each shadow entry e in entries:          @ forward.each
   if e.previous > last[proposer]:            @ forward.gap F2.gap "would have waited for the missing entry"
     break                                    @ then
   if log ends with a stop-sign: break        @ forward.stopped C1
-  append e; last[proposer] ← e.counter       @ forward.append F2
+  append e to log                            @ forward.append F2
+  last[proposer] ← e.counter
 persist(log)                                 @ forward.persist
 
 == Replicating to a follower
@@ -218,7 +222,7 @@ when accepted entries are on disk:           @ accept.reply P7
 on Accepted(n, logIdx, gap) from f:          @ accepted.on
 if state ≠ (leader, accept) or               @ accepted.stale
     n ≠ currentRnd: return
-accepted[f] ← max(accepted[f], logIdx)       @ accepted.keep
+accepted[f] ← max(accepted[f], logIdx)       @ accepted.keep P7
 if gap: resend from accepted[f] + 1          @ accepted.gap P8
 # Count acceptances in this ballot
 when accepted[] or the own disk advances:    @ count.on
@@ -424,13 +428,17 @@ on a message of a sealed configuration:      @ seal.late C2
 
 == Starting a configuration
 procedure Start(c):                          @ start.on C7
-promisedRnd ← acceptedRnd ← none             @ start.reset
+promisedRnd ← acceptedRnd ← none             @ start.reset C7
+state ← (follower, recover)
+reset ballot, leader and qc
 if the stop-sign designates a ballot n:      @ start.designated C6
   promisedRnd ← acceptedRnd ← n              @ start.promise C6.all "would have promised the designated ballot"
+  phase ← accept
 persist(log, c, promisedRnd, acceptedRnd)    @ start.persist C7
 # The designated leader skips the prepare
 when that is on disk and n.server = self:    @ start.lead C6
-  state ← (leader, accept)
+  state ← (leader, accept); currentRnd ← n;
+  promises ← members; clear accepted[]
 
 == NewConfiguration handler
 on NewConfiguration(c, members,              @ announce.on
@@ -445,7 +453,8 @@ if first ≤ sealedIdx:                        @ fetch.missing C7.whole "would h
   fetch first..sealedIdx before Join(c)      @ then
 # Fetch from all donors in parallel
 when a segment has no donor working on it:   @ fetch.request C4
-  send SegmentRequest(c, from, to)
+  donor ← one that is free;
+  send SegmentRequest(c, from, to) to it
 on resend timeout during a migration:        @ fetch.resend C3
   repeat unanswered requests and
       NewConfiguration messages
@@ -460,11 +469,11 @@ reply Segment(c, from, log[from..to])        @ donate.reply C4
 # At the new member
 on Segment(c, from, entries or snapshot):    @ segment.on
 if not fetching for c: return                @ segment.stale
-keep the segment                             @ segment.keep C4
+add the segment to segments                  @ segment.keep C4
 if no segment is missing: Join(c)            @ segment.complete C7
 procedure Join(c):                           @ join.on
 log ← log[1..decidedIdx] + the segments      @ join.log C4
-decidedIdx ← sealedIdx                       @ join.decided
+decidedIdx ← sealedIdx                       @ join.decided C4
 if self is in members: Start(c)              @ join.member C7
 send Complete(c) to the donors               @ join.complete C3
 
