@@ -7,8 +7,8 @@ namespace paxoscope::paxos {
 
 /// S5: a quorum that accepted the same ballot makes its value the chosen one.
 void Paxos::handle_accepted(ServerId from, const Accepted& accepted) {
-  if (phase_ == Phase::accepting && accepted.ballot == ballot_) answered_ |= server_bit(from);
   PAXO_LINE(lines(), "learn.on", "{}, {}, {}", accepted.ballot, accepted.value, line_server(from));
+  if (PAXO_IF(lines(), "learn.own", phase_ == Phase::accepting && accepted.ballot == ballot_, "")) answered_ |= server_bit(from);
   if (PAXO_IF(lines(), "learn.known", values().decided, "")) return;
   ask_at_ = now_ + 2 * config_.resend_ticks;
   const auto same = [&](const Tally& tally) {

@@ -15,6 +15,7 @@ round ← highest round seen + 1               @ ballot.round S1
 n ← (round, me)                              @ ballot.unique S1.server "would have made the ballot unique"
 persist(round)                               @ ballot.persist S1.restart "would have remembered the round"
 send Prepare(n) to the acceptors             @ ballot.prepare S2
+phase ← 1; replies ← {}
 
 == Acceptor: Prepare handler
 on Prepare(n):                               @ prepare.on
@@ -29,7 +30,7 @@ reply Promise(n, na, acceptedValue)          @ prepare.reply S2
 == Proposer: Promise handler
 on Promise(m, na, va) from a:                @ promise.on
 if I am not preparing m: return              @ promise.stale
-replies ← replies + a                        @ promise.add
+replies ← replies + a                        @ promise.add S3
 # Keep the reported value with the highest ballot
 if na > highest:                             @ promise.higher S3.highest "would have switched to this value"
   highest ← na; v ← va                       @ promise.adopt S3
@@ -40,9 +41,11 @@ if some acceptor reported a value:           @ value.reported S3.own "would have
   keep it as v                               @ then
   run phase 2 even for a read                @ value.read S7.read "would have run phase 2 first"
 else if I only have reads:                   @ value.none S7
-  answer "none chosen" and return            @ then
+  answer "none chosen"                       @ then
+  phase ← idle; return                       @ then
 else: v ← my own value                       @ value.own S3
 send Accept(n, v) to the acceptors           @ value.accept S4
+phase ← 2; replies ← {}
 
 == Acceptor: Accept handler
 on Accept(n, v):                             @ accept.on
@@ -58,6 +61,8 @@ send Accepted(n, v) to the proposer          @ accept.reply S4
 
 == Learner: Accepted handler
 on Accepted(n, v) from a:                    @ learn.on
+if I am in phase 2 of ballot n:              @ learn.own S5
+  replies ← replies + a                      @ then
 if I have learned a value: return            @ learn.known
 acceptances[n] ← acceptances[n] + a          @ learn.add S5
 # A value is chosen by a quorum in one ballot
@@ -67,7 +72,7 @@ if Q is not a phase 2 quorum:                @ learn.quorum S5.one "would have w
 # Any phase 1 quorum must be able to find the value
 require that quorums intersect               @ learn.intersect S5.intersect "would have needed larger quorums"
 learnedValue ← v                             @ learn.decide S5
-answer the waiting clients
+answer the waiting clients; phase ← idle
 
 == Proposer: retries
 on Refused(m, promised):                     @ refused.on
@@ -92,7 +97,7 @@ else if I have accepted a value:             @ query.accepted S6
   reply Accepted(acceptedBallot,             @ then
       acceptedValue)
 on Decided(v):                               @ query.decided S7
-learnedValue ← v
+learnedValue ← v; phase ← idle
 
 == Disk and restart
 on disk write completed:                     @ disk.on

@@ -9,6 +9,7 @@ const char* pseudo_code() {
 == Client request
 on Read(key) or Write(key, value):           @ request.on
 id ← (incarnation, next counter)             @ request.id A3
+add the new op to operations
 if it is a read:                             @ request.local ?local
   return the local value of key              @ then ?local
 # Phase 1: find the highest timestamp
@@ -31,7 +32,7 @@ else: ignore this value                      @ found.older A1.highest "would hav
 # Wait for a read quorum
 if the sender has already replied:           @ found.repeat A3.once "would have ignored the duplicate"
   return                                     @ then
-op.replies ← op.replies + 1                  @ found.count
+op.replies ← op.replies + 1                  @ found.count A1
 if op.replies < readQuorum: return           @ found.quorum
 ensure op.replies + writeQuorum > N          @ found.intersect A4.intersect "would have waited for more replies"
 if op is a write: Store(op)                  @ found.write A2
@@ -48,7 +49,7 @@ if op is a write, and not a retry that       @ begin.write A2
   op.ts.counter ← op's counter               @ stamp.counter A2.counter "would have added the counter"
   op.value ← the value to write              @ stamp.value
 # Phase 2: store it on a quorum
-op.replies ← 0                               @ begin.reset
+op.replies ← 0                               @ begin.reset A2
 send Store(id, key, op.ts, op.value)         @ begin.send
     to all servers
 
@@ -66,13 +67,14 @@ op ← the storing operation with this id      @ stored.operation A3.operation "
 if there is none: return                     @ stored.none
 if the sender has already replied:           @ stored.repeat A3.once "would have ignored the duplicate"
   return                                     @ then
-op.replies ← op.replies + 1                  @ stored.count
+op.replies ← op.replies + 1                  @ stored.count A4
 # Every later read quorum must see the value
 if op is a read and                          @ stored.read A1 ?!local
     op.replies < writeQuorum: return
 if op is a write and                         @ stored.quorum A2.majority "would have waited for a quorum"
     op.replies < writeQuorum: return
 answer the client                            @ stored.answer A4
+remove op from operations
 
 == Resend timeout
 on resend timeout of an operation:           @ resend.on

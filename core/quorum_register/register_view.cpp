@@ -114,8 +114,12 @@ void RegisterReplica::describe(const LogWindow&, ServerView& view) const {
   view.show("Read quorum", count_value(config.to_read()));
   view.show("Write quorum", count_value(config.to_write()));
   view.show("Waiting for disk", count_value(static_cast<int64_t>(server_.waiting_for_disk())));
-  for (const RoundView& round : view.rounds)
-    show_detail(view, "op " + round.id, text_value(concat(round.command, ", ", round.answers, " of ", round.needed))).leader_only = true;
+  for (auto round = view.rounds.begin(); round != view.rounds.end(); ++round) {
+    // A retry runs beside the first attempt, and rows are told apart by their names.
+    const auto earlier = std::count_if(view.rounds.begin(), round, [&](const RoundView& other) { return other.id == round->id; });
+    const std::string name = earlier == 0 ? "op " + round->id : concat("op ", round->id, " (", earlier + 1, ")");
+    show_detail(view, name, text_value(concat(round->command, ", ", round->answers, " of ", round->needed))).leader_only = true;
+  }
   describe_values(server_.values(), view);
   if (const uint32_t ticks = server_.ticks_to_next_timer(); ticks != UINT32_MAX)
     view.timers.push_back({"resend", TimerKind::resend, ticks * tick_us_, config.resend_ticks * tick_us_});

@@ -28,7 +28,7 @@ bool Coordinator::begin_next(Site& site) {
   const TransactionId transaction = site.state().length();
   const ServerSet participants = site.config().participants();
   PAXO_LINE(site.lines(), "begin.next", "{}\n{}, {}", transaction, transaction, command);
-  if (participants == 0) {
+  if (PAXO_IF(site.lines(), "begin.alone", participants == 0, "")) {
     site.finish(true);
     return true;
   }

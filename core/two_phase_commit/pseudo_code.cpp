@@ -7,14 +7,17 @@ const char* pseudo_code() {
   return R"code(
 == Client request
 on client request(command):                  @ request.on
-if I am a participant:                       @ request.role
+if I am a participant:                       @ request.role T2
   send Forward to the coordinator            @ then
 else: queue the command                      @ else
-on Forward(command):                         @ request.forwarded
+on Forward(command):                         @ request.forwarded T2
 queue it, unless it is a duplicate
 # The coordinator runs one transaction at a time
-t ← the next transaction                     @ begin.next T2
+prepared ← t ← the next transaction          @ begin.next T2
 persist(t, command)
+if there are no participants:                @ begin.alone T2
+  outcomes[t] ← commit                       @ then
+  prepared ← none; return                    @ then
 send Prepare(t, command) to all              @ begin.prepare T2
 start the vote timeout
 
@@ -26,7 +29,8 @@ if t has aborted:                            @ prepare.aborted T1
 if another transaction has the lock:         @ prepare.locked T4
   wait for the lock                          @ then
 # Voting Yes gives up the right to abort
-take the lock; t is prepared                 @ prepare.lock T1
+take the lock; prepared ← t                  @ prepare.lock T1
+outcomes[u] ← abort for each skipped u
 persist(t, command)                          @ prepare.persist T1.durable "would have waited for the disk"
 reply Yes(t)                                 @ prepare.yes T1
 
@@ -38,22 +42,28 @@ if a participant has not voted Yes:          @ yes.all T2.all "would have waited
   return                                     @ then
 # The commit record is the moment of decision
 commitRecord ← t                             @ commit.record T2
+outcomes[t] ← commit; prepared ← none
+votes ← acks ← {}
 persist(commitRecord)                        @ commit.persist T2.durable "would have waited for the disk"
 send Commit(t) to the participants           @ commit.send T2
 # One No or one missing vote aborts
 on No(t):                                    @ abort.no T2
 on vote timeout:                             @ abort.timeout T2
-abort t; send Abort(t) to all                @ abort.send T2
+send Abort(t) to all                         @ abort.send T2
+outcomes[t] ← abort; prepared ← none
+votes ← {}
 
 == Participant: outcome
 on Commit(t):                                @ outcome.commit
 if t is prepared:                            @ outcome.commit-prepared T1
-  commit t; release the lock                 @ then
+  outcomes[t] ← commit                       @ then
+  release the lock; prepared ← none          @ then
 if the coordinator sent it:                  @ outcome.done T3
   persist; reply Done(t)                     @ then
-on Abort(t):                                 @ outcome.abort
-abort t, unless it has an outcome
-if t was prepared: release the lock          @ outcome.abort-prepared T1
+on Abort(t):                                 @ outcome.abort T1
+outcomes[t] ← abort, unless it is set
+if t is prepared:                            @ outcome.abort-prepared T1
+  release the lock; prepared ← none          @ then
 
 == Coordinator: presumed abort
 on Done(t) from p:                           @ done.on
@@ -61,7 +71,7 @@ if t ≠ commitRecord: return                  @ done.stale
 acks ← acks + p                              @ done.add T3
 if a participant is not in acks:             @ done.all T3.done "would have kept the commit record"
   return                                     @ then
-commitRecord ← none                          @ done.forget T3
+commitRecord ← none; acks ← {}               @ done.forget T3
 on resend timer:                             @ done.resend T3
 send Commit to those not in acks
 # Without a commit record, a transaction has aborted
@@ -81,7 +91,7 @@ on Ask(t):                                   @ ask.on
 if t is prepared:                            @ ask.prepared T4
   reply InDoubt(t) and return                @ then
 if I have not voted on t:                    @ ask.unvoted T4.first "would have aborted before answering"
-  abort t, so that I never vote Yes          @ then
+  outcomes[t] ← abort, so I never vote Yes   @ then
 persist; reply with t's outcome              @ ask.reply T4
 on InDoubt(t) from p:                        @ blocked.on
 if every participant is in doubt:            @ blocked.all T4
@@ -92,7 +102,7 @@ on disk write completed:                     @ disk.on
 send the messages that waited for it
 on restart of the coordinator:               @ restart.coordinator
 if a transaction was running:                @ restart.running T3
-  abort it                                   @ then
+  outcomes[t] ← abort; prepared ← none       @ then
 if there is a commitRecord:                  @ restart.record T3
   send Commit again                          @ then
 on restart of a participant:                 @ restart.participant

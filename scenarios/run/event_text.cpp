@@ -185,6 +185,7 @@ EventView describe_event(const EventParts& parts, const Observation& after) {
   view.message_id = parts.info.message_id;
   view.heartbeat = parts.chatter;
   view.notes = parts.notes;
+  view.notes.insert(view.notes.end(), parts.change_notes.begin(), parts.change_notes.end());
   view.cause_event = parts.info.cause_event;
   if (parts.arrived && parts.info.cause_event != 0)
     view.cause_text = concat(message_caption(*parts.arrived, after.words), " from ", server_label(parts.arrived->from));

@@ -20,6 +20,7 @@ struct EventParts {
   EventInfo info;
   bool moment = false;                 ///< it is only a moment of the script, at which nothing is done
   std::vector<NoteView> notes;
+  std::vector<NoteView> change_notes;  ///< For the changes that `notes` do not cover. They never make the title.
   std::optional<MessageView> arrived;  ///< the message it delivers
   bool arrived_lost = false;           ///< nobody was there to take it
   std::vector<MessageView> sent;

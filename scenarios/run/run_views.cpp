@@ -6,6 +6,7 @@
 #include "view/difference.h"
 #include "view/variables.h"
 #include "world/describe.h"
+#include "world/state_changes.h"
 
 namespace paxoscope {
 
@@ -17,7 +18,12 @@ const Run::Detail& Run::detail() const {
   if (here == 0) return fresh;
   fresh.before = previous_ && previous_->world.event() + 1 == here ? *previous_ : state_at(here - 1);
   State after = *fresh.before;
+  LineRecorder recorder;
+  after.world.trace_lines(&recorder);
   play(after, nullptr, &fresh.parts, nullptr);
+  const std::vector<ExecutedLine> lines = locate_lines(pseudo_code(), recorder.take());
+  fresh.parts.change_notes =
+      explain_changes(fresh.before->world, after.world, {pseudo_code(), protocol_.info().rules, lines, fresh.parts.notes});
   const uint64_t arriving = fresh.parts.info.message_id;
   for (const auto* flight : fresh.before->world.flights())
     if (arriving != 0 && flight->info.id == arriving)
