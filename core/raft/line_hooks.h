@@ -64,9 +64,11 @@ template <class T>
     lines.statement("ack.on", "{}, {}\n{}, {}",
                     {term, reply->taken, reply->taken ? reply->match : reply->hint, from});
   if (const auto* beat = std::get_if<Heartbeat>(body))
-    lines.statement("heartbeat.on", "{}, {}\n{}, {}", {term, beat->commit, RoundField(beat->round).short_round(), beat->match});
+    lines.statement("heartbeat.on", "{}, {}\n{}, {}",
+                    {term, beat->commit, RoundField(beat->round).short_round(), beat->match});
   if (const auto* reply = std::get_if<HeartbeatAnswer>(body))
-    lines.statement("beat-reply.on", "{}, {}, {}\n{}", {term, RoundField(reply->round).short_round(), reply->agreed, from});
+    lines.statement("beat-reply.on", "{}, {}, {}\n{}",
+                    {term, RoundField(reply->round).short_round(), reply->agreed, from});
   if (const auto* install = std::get_if<InstallSnapshot<T>>(body))
     lines.statement("install.on", "{}, {} of {}\n{}, {}",
                     {term, install->part + 1, install->parts, install->index, install->last_term});
