@@ -17,6 +17,8 @@ class LateArrivals {
 
   /// The server stops waiting for the events up to `newest`.
   void abandon(uint64_t newest) { abandoned_ = newest; }
+  /// The server waits for events from `first` on again.
+  void await(uint64_t first) { abandoned_ = std::min(abandoned_, first - 1); }
   /// Returns whether the event is late. Only the first one after each abandon() counts, so that a backlog
   /// that arrives all at once counts once.
   bool arrive(uint64_t event) {
@@ -50,11 +52,13 @@ class ElectionBackoff {
   /// The minimum election timeout that is in effect.
   uint32_t min_timeout() const { return stretch(election_ticks_); }
 
-  /// A candidate or leader of `term` gives up on replies for which it has waited since tick `since`.
-  void abandon_replies(uint64_t term, uint64_t since) {
-    replies_.abandon(term);
+  /// A candidate or leader gives up on replies for which it has waited since tick `since`. Until its next
+  /// election, a reply of any term is late, because a refusal carries the term of the server that refuses.
+  void abandon_replies(uint64_t since) {
+    replies_.abandon(UINT64_MAX);
     waited_since_ = since;
   }
+  void start_election(uint64_t term) { replies_.await(term); }
   /// Returns whether a reply with this term is late.
   bool reply_arrived(uint64_t term) { return replies_.arrive(term); }
   bool replies_are_slow() const { return replies_.chronic(); }

@@ -109,6 +109,9 @@ else:                                        @ send.entries R3
 c ← commitIndex                              @ send.commit R6
 c ← min(c, matchIndex[f])                    @ send.cap R6.heartbeat "would have sent a lower index"
 send Heartbeat(currentTerm, c) to f          @ send.notice R6
+# Nobody reports a lost Forward
+once a forwarded command is overdue:         @ request.overdue R15
+  report its outcome as unknown
 
 == AppendEntries handler
 on AppendEntries(term, prevLogIndex,         @ append.on
@@ -298,6 +301,9 @@ once C(old,new) is committed:                @ change.leave R7
   append C(new) to log
 once a C(new) without me is committed:       @ change.step-down R7.step_down "would have stepped down"
   become follower; leaderId ← null
+# At a follower, when a configuration arrives or commits
+become voter, learner or removed,            @ change.role R7
+    as the newest configuration says
 
 == Leadership transfer
 on transfer to f, at the leader:             @ transfer.on R11

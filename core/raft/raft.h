@@ -181,6 +181,8 @@ class Raft {
   void trace_start() const {
     PAXO_LINE(lines_, "start.on", "\n{}, {}\nup to {}", term(), line_server(values().vote), log_length());
   }
+  /// Reports that the host has given up on a proposal that this server forwarded.
+  void trace_overdue_proposal() const { PAXO_LINE(lines_, "request.overdue", ""); }
 
  private:
   friend Steps;
@@ -282,6 +284,7 @@ class Raft {
   void append_membership(Membership next);
   std::pair<MembershipRef, LogIndex> membership_at(LogIndex upto) const;
   void find_membership(LogIndex upto);
+  void trace_membership() const { PAXO_LINE(lines_, "change.role", "\nindex {}", membership_index_); }
   bool may_campaign() const;
   void refresh_progress();
   void after_commit();

@@ -78,6 +78,7 @@ void Raft<T, Log, State, Observer>::hold_election(bool transfer) {
   PAXO_LINE(lines_, "elect.term", "{} → {}", term(), term() + 1);
   PAXO_LINE(lines_, "elect.vote", "{} → {}", line_server(values().vote), line_server(config_.id));
   become_follower(term() + 1, 0);
+  backoff_.start_election(term());
   role_ = Role::candidate;
   edit().vote = config_.id;
   granted_ = {config_.id};
@@ -320,7 +321,7 @@ void Raft<T, Log, State, Observer>::check_quorum() {
     return;
   note(Rule::R9, "{s} steps down in term {0}: it has not heard from a majority for an election timeout (CheckQuorum)",
        {note_count("term", term()), note_boolean("quorum-connected", false)});
-  backoff_.abandon_replies(term(), now_ - std::min<uint64_t>(now_, min_election_ticks()));
+  backoff_.abandon_replies(now_ - std::min<uint64_t>(now_, min_election_ticks()));
   become_follower(term(), 0);
 }
 

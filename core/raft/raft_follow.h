@@ -131,6 +131,7 @@ void Raft<T, Log, State, Observer>::report_lost_entries(ServerId leader, LogInde
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::learn_commit(LogIndex commit) {
   if (commit <= commit_index()) return;
+  if (!membership_committed() && membership_index_ <= commit) trace_membership();
   edit().commit = commit;
   note(Rule::R6, "{s} learns that index {0} is committed", {note_index("commitIndex", commit), note_count("term", term())});
   after_commit();
@@ -234,6 +235,7 @@ void Raft<T, Log, State, Observer>::install(SnapshotRef<T> snapshot) {
     find_membership(index);
   }
   const LogIndex before = commit_index();
+  if (keeps && !membership_committed() && membership_index_ <= index) trace_membership();
   edit().commit = keeps ? std::max(before, index) : index;
   PAXO_LINE(lines_, "install.commit", "{} → {}", before, commit_index());
   log_dirty_ = snapshot_dirty_ = true;

@@ -16,6 +16,7 @@ std::pair<MembershipRef, LogIndex> Raft<T, Log, State, Observer>::membership_at(
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::find_membership(LogIndex upto) {
   std::tie(membership_, membership_index_) = membership_at(upto);
+  trace_membership();
 }
 
 /// R7: also a server that an uncommitted change removes: it may be the only one left with a log that can win.

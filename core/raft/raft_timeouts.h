@@ -39,7 +39,7 @@ bool Raft<T, Log, State, Observer>::expire_election_timer() {
          {note_count("term", term())});
     return false;
   }
-  if (role_ == Role::candidate) backoff_.abandon_replies(term(), now_ - election_elapsed_);
+  if (role_ == Role::candidate) backoff_.abandon_replies(now_ - election_elapsed_);
   return true;
 }
 

@@ -208,6 +208,7 @@ class Service {
          forwarded_.pop())
       if (forwarded_.front().number != 0) {
         out.push_back({.number = forwarded_.front().number, .reason = "it was forwarded to the leader, and its outcome was never reported"});
+        server_.trace_overdue_proposal();
         --on_their_way_;
       }
   }

@@ -153,7 +153,12 @@ Result<PseudoCode> parse_pseudo_code(std::string_view text, std::string_view fea
 }
 
 PseudoCode pseudo_code_of(const ProtocolInfo& protocol) {
-  Result<PseudoCode> code = parse_pseudo_code(protocol.pseudo_code, protocol.code_features);
+  return pseudo_code_of(protocol, {});
+}
+
+PseudoCode pseudo_code_of(const ProtocolInfo& protocol, std::string_view more_features) {
+  Result<PseudoCode> code =
+      parse_pseudo_code(protocol.pseudo_code, concat(protocol.code_features, " ", more_features));
   PAXO_ASSERT(code.has_value());
   return std::move(*code);
 }

@@ -71,5 +71,7 @@ struct PseudoCode {
 Result<PseudoCode> parse_pseudo_code(std::string_view text, std::string_view features = {});
 /// Returns the protocol's pseudo-code, which is empty if it has none. Each call parses it again.
 PseudoCode pseudo_code_of(const ProtocolInfo& protocol);
+/// The same, with the lines of further features that single servers have turned on.
+PseudoCode pseudo_code_of(const ProtocolInfo& protocol, std::string_view more_features);
 
 }  // namespace paxoscope

@@ -33,6 +33,12 @@ bool has_link(const WorldConfig& config, ServerId from, ServerId to) {
                       [&](ServerId id) { return low < id && id < high; });
 }
 
+const char* server_code_features(const WorldConfig& config) {
+  for (const ServerSettings& server : config.server_settings)
+    if (server.pre_vote.value_or(false)) return "prevote loyal-followers";
+  return "";
+}
+
 ServerSettings settings_of(const WorldConfig& config, ServerId id) {
   for (const ServerSettings& settings : config.server_settings)
     if (settings.id == id) return settings;

@@ -22,6 +22,8 @@ bool has_link(const WorldConfig& config, ServerId from, ServerId to);
 
 /// Returns the server's own settings, which are all unset if it has none.
 ServerSettings settings_of(const WorldConfig& config, ServerId id);
+/// Returns the pseudo-code features (view/pseudo_code.h) that the settings of single servers turn on.
+const char* server_code_features(const WorldConfig& config);
 /// Returns the servers that are configured as learners.
 ServerSet standing_learners(const WorldConfig& config);
 /// Returns the members of the first configuration, learners included. A protocol that does not reconfigure

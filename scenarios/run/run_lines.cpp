@@ -1,11 +1,12 @@
 // Run: the pseudo-code lines that an event executed. They are found by replaying the event on a copy with
 // tracing on, so a run that nobody asks pays nothing for them.
 #include "scenarios/run/run.h"
+#include "world/placement.h"
 
 namespace paxoscope {
 
 const PseudoCode& Run::pseudo_code() const {
-  if (!pseudo_code_) pseudo_code_ = pseudo_code_of(protocol_.info());
+  if (!pseudo_code_) pseudo_code_ = pseudo_code_of(protocol_.info(), server_code_features(scenario_.world));
   return *pseudo_code_;
 }
 

@@ -62,8 +62,37 @@ TEST_SUITE("raft timeouts") {
             concat("duration = \"25s\"\nexpect = [\"decided at least 1\"]\n[cluster]\n", setup), protocol);
   }
 
+  TEST_CASE("a late refusal counts although it carries a newer term") {
+    // With PreVote, two servers with slow disks overtake each other's term in turn.
+    check_needs_backoff(R"(duration = "60s"
+expect = ["decided at least 1"]
+[cluster]
+first_leader = "A"
+[disk]
+latency = "2s"
+[[step]]
+at = "1s"
+do = "crash A"
+)",
+                        "raft-prevote");
+  }
+
+  TEST_CASE("CheckQuorum stops deposing leaders whose heartbeat replies are merely late") {
+    for (const char* protocol : {"raft-checkquorum", "raft-both"})
+      check_needs_backoff(R"(duration = "40s"
+expect = ["decided at least 1"]
+[[step]]
+at = "0ms"
+do = "delay Heartbeat reply 600ms"
+[[step]]
+at = "0ms"
+do = "delay AppendEntries reply 600ms"
+)",
+                          protocol);
+  }
+
   TEST_CASE("timeouts return to their configured length once the network is fast again") {
-    const Scenario scenario = scenario_of(R"(duration = "60s"
+    const Scenario scenario = scenario_of(R"(duration = "30s"
 [network]
 latency = "200ms"
 [[step]]
@@ -71,7 +100,7 @@ at = "12s"
 do = "latency all 5ms"
 )");
     for (const char* protocol : kVariants) {
-      CAPTURE(protocol);
+      INFO(std::string(protocol));
       const auto run = test::start(scenario, 1, {}, protocol);
       const auto longest_timeout = [&] {
         const Observation seen = run->observe({});
@@ -80,8 +109,12 @@ do = "latency all 5ms"
           for (const auto& timer : server.timers) longest = std::max(longest, timer.period_us);
         return longest;
       };
-      run->run_until(12'000'000);
-      CHECK(longest_timeout() >= 400'000);
+      TimeUs peak = 0;
+      for (TimeUs now = 0; now <= 12'000'000; now += 500'000) {
+        run->run_until(now);
+        peak = std::max(peak, longest_timeout());
+      }
+      CHECK(peak >= 400'000);
       run->run_to_end();
       CHECK(longest_timeout() < 200'000);
     }

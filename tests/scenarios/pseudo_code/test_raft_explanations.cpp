@@ -46,4 +46,11 @@ TEST_CASE("pseudo-code: a candidate steps down when the leader of its own term c
   }
 }
 
+TEST_CASE("pseudo-code: plain Raft shows the PreVote lines if one server uses PreVote") {
+  CHECK(start_with("raft", "")->pseudo_code().find("timeout.prevote") == nullptr);
+  const auto run = start_with("raft", "[[server]]\nname = \"B\"\npre_vote = true\n");
+  REQUIRE(run->perform(test::action("fire B election")).has_value());
+  CHECK(run->executed_lines().back().id == "timeout.prevote");
+}
+
 }  // namespace paxoscope::raft_explanations_test
