@@ -15,6 +15,7 @@
 #include "view/assignments.h"
 #include "view/notes.h"
 #include "view/variables.h"
+#include "world/placement.h"
 #include "world/state_changes.h"
 
 namespace paxoscope::state_changes_test {
@@ -50,13 +51,13 @@ std::vector<std::string_view> sources_of(std::string_view protocol, const std::s
 /// Replays the fuzzer's runs with tracing on, and collects the changes that nothing accounts for.
 class Audit final : public Recorder {
  public:
-  explicit Audit(const Protocol<Command>& protocol)
-      : protocol_(protocol), code_(pseudo_code_of(protocol.info())) {}
+  explicit Audit(const Protocol<Command>& protocol) : protocol_(protocol) {}
 
   void replay(uint64_t seed, const char* profile, uint64_t max_events) {
     auto drawn = draw_case(seed, profile, draw_options(protocol_.info().traits));
     REQUIRE(drawn.has_value());
     drawn->liveness = false;
+    code_ = pseudo_code_of(protocol_.info(), server_code_features(drawn->world));
     const SwarmResult played = play_case(protocol_, *drawn, {});
     World world(protocol_, drawn->world, {}, drawn->world_seed, true);
     world.trace_lines(&recorder_);
