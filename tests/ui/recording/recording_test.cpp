@@ -39,7 +39,7 @@ TEST_CASE("recording: the lab shows a trace with its findings, and without the s
   CHECK(shown.find("Servers A and B were both leader in term 7.") != nullptr);
   shown.press("Event 4: B becomes leader in term 7");
   CHECK(recording.event() == 4);
-  CHECK(shown.value("Invariants") == "0 of 1 hold");
+  CHECK(shown.value("Invariants") == "2 of 3 hold");
   CHECK(shown.find("Last reported") != nullptr);
   CHECK(shown.find("Volatile") == nullptr);
 
