@@ -4,6 +4,7 @@
 #include <set>
 
 #include "base/text.h"
+#include "scenarios/file/word_count.h"
 #include "scenarios/file/words.h"
 
 namespace paxoscope {
@@ -20,13 +21,6 @@ std::string lowered(std::string text) {
   for (char& c : text)
     if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
   return text;
-}
-
-size_t count_words(const std::string& text) {
-  const auto words = split_words(text);
-  return static_cast<size_t>(std::count_if(words.begin(), words.end(), [](std::string_view word) {
-    return std::any_of(word.begin(), word.end(), [](char c) { return is_letter(c) || is_digit(c); });
-  }));
 }
 
 /// What a protocol's people say, where others have a word of their own.
@@ -184,7 +178,7 @@ class Wording {
   }
 
   void read(const std::string& where, const std::string& text, size_t most) {
-    const size_t words = count_words(text);
+    const size_t words = count_text_words(text);
     if (words > most) say(concat(where, " has ", words, " words; the limit is ", most));
     for (const std::string& word : plain_words(text)) {
       if (is_rule_name(word)) say(concat(where, " uses the rule code ", quote(word), "; describe the rule instead"));

@@ -85,7 +85,7 @@ void AuthorScreen::draw_cards(Context& context, const Rect& row, const Run& run)
   text(canvas(), {middle, more.min.y + height * 0.28f}, Align::centre, Font::icon, 22, present_ ? ink.text3 : ink.text, icon::camera);
   text(canvas(), {middle, more.min.y + height * 0.56f}, Align::centre, Font::semibold, 13, present_ ? ink.text3 : ink.text, "Capture a moment");
   text(canvas(), {middle, more.min.y + height * 0.8f}, Align::centre, Font::regular, 12, ink.text2, present_ ? "already captured" : "Enter");
-  if (!present_ && hot_area(context, "capture", more, "Capture a moment", "", SemanticRole::button, 0, 8)) capture(run);
+  if (!present_ && hot_area(context, "capture", more, "Capture a moment", "", SemanticRole::button, 0, 8)) capture(context, run);
 }
 
 }  // namespace paxoscope::ui

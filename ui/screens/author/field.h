@@ -14,6 +14,7 @@ struct FieldLook {
   std::string_view hint = {};  ///< while nothing is typed
   size_t most_bytes = 120;
   bool wraps = false;          ///< over several lines; there are no line ends of one's own
+  bool takes_focus = false;    ///< Gives the field the keyboard, as a click on it would.
 };
 
 /// `key` names it in the semantic layer, `label` for readers. Returns whether Enter was pressed in it.

@@ -73,7 +73,7 @@ void AuthorScreen::draw_question(Context& context, const Rect& area, const Run& 
     draw_answer(context, {{left, y}, {right, y + pitch - px(kRow - kOption)}}, i);
   const bool last = *present_ + 1 == draft_->cards.size();
   const std::string note = last                  ? "Answers are checked at the next moment you capture."
-                           : right_.size() == 1  ? "Later steps stay hidden until the student answers."
+                           : right_.size() == 1  ? "Students can answer, or skip to see what happens."
                            : right_.empty()      ? "No answer is correct. Choose a condition for each answer."
                                                  : "More than one answer is correct.";
   const bool fault = !last && right_.size() != 1;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include "base/text.h"
 #include "ui/chrome/navigation.h"
@@ -42,8 +43,12 @@ void draw_count(const Rect& line, float middle, const std::string& words, size_t
 }  // namespace
 
 void AuthorScreen::begin(Run& run) {
-  draft_ = Draft::of(run);
+  begin(Draft::of(run));
   if (draft_->cards.empty()) draft_->title = "My lesson";
+}
+
+void AuthorScreen::begin(Draft draft) {
+  draft_ = std::move(draft);
   summary_lines_ = draft_->summary;
   edits_ending_ = false;
   seen_hash_ = 0;
@@ -65,9 +70,29 @@ void AuthorScreen::look_at(const Run& run) {
     if (draft_->cards[i].event == run.event() && Draft::comes(draft_->cards[i], run)) present_ = i;
 }
 
-void AuthorScreen::capture(const Run& run) {
+void AuthorScreen::capture(Context& context, const Run& run) {
   present_ = draft_->capture(run);
   judged_.clear();
+  ask(context, Command::Kind::pause);
+  if (draft_->cards[*present_].title.empty()) focus(CardField::title);
+}
+
+void AuthorScreen::focus(CardField field) {
+  constexpr int kMaxFrames = 5;
+  field_to_focus_ = field;
+  frames_until_focus_ = kMaxFrames;
+}
+
+void AuthorScreen::hold_early_keystrokes() {
+  if (frames_until_focus_ == 0) return;
+  ImVector<ImWchar>& typed = ImGui::GetIO().InputQueueCharacters;
+  held_keystrokes_.insert(held_keystrokes_.end(), typed.begin(), typed.end());
+  typed.resize(0);
+  const bool focused = field_to_focus_ == CardField::none && ImGui::GetIO().WantTextInput && ImGui::IsAnyItemActive();
+  frames_until_focus_ = focused ? 0 : frames_until_focus_ - 1;
+  if (focused)
+    for (const ImWchar character : held_keystrokes_) typed.push_back(character);
+  if (frames_until_focus_ == 0) held_keystrokes_.clear();
 }
 
 AuthorScreen::Parts AuthorScreen::lay_out(const Rect& view, size_t servers) const {
@@ -94,7 +119,7 @@ AuthorScreen::Wish AuthorScreen::draw(Context& context, const Rect& view, const 
   look_at(run);
   if (const auto dragged = dragged_card(context)) present_ = dragged;
   show_whole_run(context, *draft_, run);
-  if (key_pressed(ImGuiKey_Enter) && !ImGui::GetIO().KeyCtrl) capture(run);
+  if (key_pressed(ImGuiKey_Enter) && !ImGui::GetIO().KeyCtrl) capture(context, run);
   if (key_pressed(ImGuiKey_Escape)) hand_.reset();
   const Parts parts = lay_out(view, seen_.servers.size());
   canvas().AddRectFilled(view.min, view.max, ink.bg0);
@@ -111,6 +136,7 @@ AuthorScreen::Wish AuthorScreen::draw(Context& context, const Rect& view, const 
   draw_moments(context, CardRow(parts.cards, draft_->cards.size(), present_), parts.timeline, *draft_, present_, run);
   const Wish wish = draw_bar(context, parts.bar, bar);
   draw_meanings(context, view);
+  context.animating |= frames_until_focus_ > 0;
   return wish;
 }
 
@@ -138,6 +164,7 @@ AuthorScreen::Wish AuthorScreen::draw_bar(Context& context, const Rect& bar, Top
 
 /// Title and sentence, where students will read them.
 void AuthorScreen::draw_words(Context& context, const Rect& area) {
+  const CardField focused = std::exchange(field_to_focus_, CardField::none);
   if (!present_) {
     text({area.min.x + px(8), area.min.y + px(30)}, Font::semibold, 24, ink.text2, "What should students see?");
     text({area.min.x + px(8), area.min.y + px(66)}, Font::regular, 14, ink.text2,
@@ -147,13 +174,14 @@ void AuthorScreen::draw_words(Context& context, const Rect& area) {
   DraftCard& card = draft_->cards[*present_];
   const std::string number = concat(*present_ + 1);
   const float count = px(104);
-  text_field(context, concat("title ", card.event), {area.min, {area.max.x - count, area.min.y + px(54)}}, concat("Title of step ", number), card.title,
-             {Font::semibold, 36, "Title"});
+  const bool entered = text_field(context, concat("title ", card.event), {area.min, {area.max.x - count, area.min.y + px(54)}}, concat("Title of step ", number),
+                                  card.title, {.face = Font::semibold, .css_size = 36, .hint = "Title", .takes_focus = focused == CardField::title});
+  if (entered && !ImGui::GetIO().KeyCtrl) focus(CardField::text);
   draw_count({{area.min.x, area.min.y + px(56)}, {area.max.x, area.min.y + px(57)}}, area.min.y + px(32), card.title, kMostDraftTitleWords);
   const Rect box{{area.min.x, area.min.y + px(64)}, area.max};
   rounded_rect(canvas(), box, px(6), ink.bg2, 0, 0);
   text_field(context, concat("text ", card.event), {box.min, {box.max.x - count, box.max.y}}, concat("Text of step ", number), card.text,
-             {Font::regular, card.text.size() > 200 ? 14.0f : 16.0f, "Describe what happens in a sentence or two", 600, true});
+             {Font::regular, card.text.size() > 200 ? 14.0f : 16.0f, "Describe what happens in a sentence or two", 600, true, focused == CardField::text});
   draw_count({{box.min.x, box.max.y - px(2)}, box.max}, box.min.y + px(18), card.text, kMostDraftWords);
 }
 

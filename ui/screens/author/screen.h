@@ -18,9 +18,14 @@ class AuthorScreen {
  public:
   /// What this run tells already becomes cards.
   void begin(Run& run);
+  void begin(Draft draft);
   void end() { draft_.reset(); }
   bool started() const { return draft_.has_value(); }
   const Draft& draft() const { return *draft_; }
+
+  /// Call this before any shortcut is read. A field gets the keyboard a few frames after it was asked to; what is typed in between
+  /// is kept for it.
+  void hold_early_keystrokes();
 
   /// What a press leads to outside of it.
   enum class Wish : uint8_t { none, try_it, share, save, leave };
@@ -32,7 +37,7 @@ class AuthorScreen {
   };
   Parts lay_out(const Rect& view, size_t servers) const;
   void look_at(const Run& run);
-  void capture(const Run& run);
+  void capture(Context& context, const Run& run);
   Wish draw_bar(Context& context, const Rect& bar, TopBarView& top);
   void draw_words(Context& context, const Rect& area);
   void draw_picture(Context& context, const Parts& parts);
@@ -46,7 +51,13 @@ class AuthorScreen {
   void draw_card(Context& context, const Rect& place, size_t number, const Run& run);
   void judge(const Run& run);
 
+  enum class CardField : uint8_t { none, title, text };
+  void focus(CardField field);
+
   std::optional<Draft> draft_;
+  CardField field_to_focus_ = CardField::none;
+  int frames_until_focus_ = 0;  ///< How much longer keystrokes are held for that field.
+  std::vector<ImWchar> held_keystrokes_;
   bool edits_ending_ = false;               ///< The side panel shows draw_ending() instead of the question.
   std::vector<std::string> summary_lines_;  ///< As typed. The draft receives only the lines that are not blank.
   std::optional<size_t> present_;  ///< the card of the present moment

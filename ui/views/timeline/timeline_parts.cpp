@@ -172,7 +172,7 @@ void draw_starts(Context& context, const Lanes& lanes, Places& places) {
 }
 
 std::string tick_label(TimeUs time, TimeUs distance) {
-  const int digits = distance >= 100'000 ? 1 : distance >= 10'000 ? 2 : 3;
+  const int digits = distance >= 100'000 ? 1 : distance >= 10'000 ? 2 : distance >= 1000 ? 3 : distance >= 100 ? 4 : distance >= 10 ? 5 : 6;
   char buffer[32];
   std::snprintf(buffer, sizeof buffer, "%.*f s", digits, static_cast<double>(time) / 1e6);
   return buffer;
