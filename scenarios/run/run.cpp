@@ -75,6 +75,22 @@ void Run::take_rules(const std::vector<std::string>& switches_off) {
   start();
 }
 
+bool Run::restore_branches(std::vector<Branch> branches, size_t present) {
+  if (branches.size() > kMaxBranches || present >= branches.size()) return false;
+  for (size_t i = 0; i < branches.size(); ++i) {
+    const Branch& branch = branches[i];
+    RunOptions options = options_;
+    options.switches_off = branch.switches_off;
+    const auto out_of_order = [](const JournalEntry& a, const JournalEntry& b) { return a.after_event >= b.after_event; };
+    if (branch.parent >= std::max<size_t>(i, 1) || !read_switches(protocol_.info(), scenario_, options) ||
+        std::adjacent_find(branch.journal.begin(), branch.journal.end(), out_of_order) != branch.journal.end())
+      return false;
+  }
+  branches_ = std::move(branches);
+  branch_ = present;
+  return true;
+}
+
 Result<std::vector<SkippedAction>> Run::branch_with_rules(std::vector<std::string> switches_off, std::string_view name) {
   if (branches_.size() >= kMaxBranches)
     return fail(concat("this run has reached the limit of ", kMaxBranches, " branches; delete one to start another"));

@@ -69,6 +69,8 @@ class Run {
 
   // --- acting. In the past it starts a new branch: what came after stays in the branch that was left.
   Result<void> perform(const Action& action) { return perform_at(action, now_us()); }
+  /// Lets time pass until `at_us` first, but not beyond the next event. An earlier time means now.
+  Result<void> perform(const Action& action, TimeUs at_us) { return perform_at(action, std::max(at_us, now_us())); }
   bool can_undo() const { return !journal_.empty() || undo_restores_rules(); }
   /// Takes the present branch's last action back; a branch that has no other ends, and the one it left is present again.
   bool undo();
@@ -81,6 +83,9 @@ class Run {
   bool delete_branch(size_t branch);
   /// Cut to kMaxBranchName; an empty name changes nothing.
   void name_branch(size_t branch, std::string_view name);
+  /// Adopts the branches() of an earlier run of this scenario, whose branch `present` has this run's journal and rules.
+  /// Returns false, and changes nothing, if they are not valid here.
+  bool restore_branches(std::vector<Branch> branches, size_t present);
   const std::vector<JournalEntry>& journal() const { return journal_; }
   /// What becomes of an action that cannot be done where it stands.
   enum class Misfit : uint8_t { is_error, ends_journal };
@@ -96,6 +101,8 @@ class Run {
 
   // --- looking
   Observation observe(const LogWindow& window) const;
+  /// Returns the lowest index at which two servers hold different entries, or 0. See first_log_conflict().
+  LogIndex first_conflict() const;
   /// Returns the pseudo-code of this run's protocol.
   const PseudoCode& pseudo_code() const;
   /// Returns the pseudo-code lines that the present event executed, in order; there are none at event 0.
@@ -231,7 +238,6 @@ class Run {
   void name_clients(Detail& detail) const;
   void mark_changes(Observation& seen, const Observation& before) const;
   void mark_lost(Observation& seen) const;
-  void mark_doomed(Observation& seen) const;
   uint64_t cause_of_timer(const EventParts& parts, std::string* text) const;
   uint64_t cause_of_restarted_timer(const EventParts& parts, const Observation& before, std::string* text) const;
   /// By answer: whether its expectation holds on this side where it is judged.

@@ -57,7 +57,7 @@ Result<void> Run::perform_at(const Action& action, TimeUs at_us) {
   if (past) {
     leave_branch();
     while (!journal_.empty() && journal_.back().after_event >= event()) journal_.pop_back();
-    Branch fork{cut_name(describe_action(action)), static_cast<uint32_t>(branch_), event(), now_us()};
+    Branch fork{cut_name(describe_action(action)), static_cast<uint32_t>(branch_), event(), std::max(now_us(), at_us)};
     fork.inherited = journal_.size();
     branches_.push_back(std::move(fork));
     branch_ = branches_.size() - 1;

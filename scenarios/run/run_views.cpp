@@ -2,6 +2,7 @@
 
 #include "base/sort_indexes.h"
 #include "base/text.h"
+#include "scenarios/run/analysis/log_conflicts.h"
 #include "scenarios/run/run.h"
 #include "view/difference.h"
 #include "view/variables.h"
@@ -147,18 +148,7 @@ void Run::mark_lost(Observation& seen) const {
   }
 }
 
-/// Marks undecided entries where another server has decided a different one: no server can know that.
-void Run::mark_doomed(Observation& seen) const {
-  const ServerView* ahead = nullptr;
-  for (const ServerView& server : seen.servers)
-    if (ahead == nullptr || server.decided_index > ahead->decided_index) ahead = &server;
-  if (ahead == nullptr) return;
-  for (ServerView& server : seen.servers)
-    for (LogCell& cell : server.cells) {
-      const LogCell* decided = cell.state == CellState::accepted ? cell_at(*ahead, cell.index) : nullptr;
-      cell.will_be_overwritten = decided != nullptr && decided->state == CellState::decided && decided->attempt_id != cell.attempt_id;
-    }
-}
+LogIndex Run::first_conflict() const { return first_log_conflict(now_.world); }
 
 Observation Run::observe(const LogWindow& window) const {
   const Detail& known = detail();
@@ -166,8 +156,9 @@ Observation Run::observe(const LogWindow& window) const {
   Observation before;
   if (known.before) mark_changes(seen, before = describe(known.before->world, window));
   mark_lost(seen);
-  mark_doomed(seen);
+  mark_overwritten_entries(seen, now_.checker.violated());
   now_.chosen.describe(now_.world, window, seen);
+  drop_dissenting_learners(seen);
   now_.authors.attribute(timeline(), seen);
   seen.protocol = options_.protocol;
   seen.checks = now_.checker.describe();

@@ -107,7 +107,7 @@ struct Command {
     try_lesson,          ///< play the author's draft
     compare_with,        ///< right; the protocol kNobody closes the comparison
     toggle_presenter,
-    apply_setup,         ///< text: the TOML of the scenario to run instead; the actions are replayed
+    apply_setup,         ///< text: the TOML of the scenario to run instead; the actions are replayed unless the logs are new
     extend_run,          ///< double the scenario's duration and keep playing
     choose_files,        ///< let the user pick traces or a history to open
     toggle_rule,         ///< text: a switch id
@@ -167,6 +167,7 @@ struct FrameSetting {
   bool read_only = false;                ///< The run cannot be acted on, so views leave out the controls that would.
   const DebugState* debug = nullptr;     ///< Breakpoints and the search for a counterexample; null outside the lab.
   const Recording* recording = nullptr;  ///< The recorded run that is shown; null for a simulation.
+  LogIndex first_conflict = 0;           ///< The lowest index at which two logs conflict; 0 if none does, or if that is unknown.
   const LiveView* live = nullptr;        ///< Null unless the run is being recorded from a live cluster.
 };
 

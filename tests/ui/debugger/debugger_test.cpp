@@ -137,7 +137,7 @@ TEST_CASE("debugger: a search can be cancelled, and its result leads to the guil
   shown.press("Find counterexample");
   CHECK(shown.find("Script")->state == 1);
   CHECK(shown.value("Counterexample").starts_with("Leader Completeness is violated"));
-  CHECK(shown.value("Leader Completeness is violated") != "nothing");
+  CHECK(shown.value("Leader Completeness will be violated") == "not yet checked");
   CHECK(shown.count("violation ") == 0);
   CHECK(shown.count("Step ") > 2);
   CHECK(shown.app.run()->event() == 0);

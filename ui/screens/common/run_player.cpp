@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "scenarios/run/analysis/log_conflicts.h"
 #include "scenarios/run/run.h"
 #include "ui/chrome/transport.h"
 #include "ui/kit/widgets.h"
@@ -25,6 +26,19 @@ bool awaits_first_election(const Run& run, const Observation& seen) {
          std::any_of(seen.servers.begin(), seen.servers.end(), has_election_timer);
 }
 
+/// A recording has no simulator to ask, so the entries after the committed prefix of `last` are observed.
+LogIndex find_first_conflict(const RunSource& source, const Run* simulator, const Observation& last) {
+  constexpr uint32_t kObservedEntries = 128;
+  if (simulator != nullptr) return simulator->first_conflict();
+  LogIndex committed = UINT64_MAX, longest = 0;
+  for (const ServerView& server : last.servers) {
+    committed = std::min(committed, server.decided_index);
+    longest = std::max(longest, server.log_length);
+  }
+  if (longest <= kObservedEntries) committed = 0;  // A faulty cluster may have committed conflicting entries.
+  return first_log_conflict(source.observe({committed + 1, kObservedEntries}));
+}
+
 }  // namespace
 
 void RunPlayer::show(std::unique_ptr<RunSource> source) {
@@ -32,6 +46,7 @@ void RunPlayer::show(std::unique_ptr<RunSource> source) {
   still_.reset();
   observation_ = source_ ? source_->observe(window_) : Observation();  // The first layout depends on it.
   narration_.clear();
+  first_conflict_ = 0;
   playback_.stop();
   follow_run();
 }
@@ -58,12 +73,14 @@ bool RunPlayer::advance(double now_s) {
 
 bool RunPlayer::refresh(const WindowChoice& choose) {
   if (!source_) return false;
+  if (stale_) first_conflict_ = find_first_conflict(*source_, simulator(), observation_);
   const LogWindow wanted = choose(observation_);
   if (!stale_ && wanted.first == window_.first && wanted.count == window_.count) return false;
   window_ = wanted;
   observation_ = source_->observe(window_);
   // This very event may have made the logs grow past the window.
-  if (const LogWindow after = choose(observation_); after.first != window_.first) {
+  if (const LogWindow after = choose(observation_);
+      after.first != window_.first || after.count != window_.count) {
     window_ = after;
     observation_ = source_->observe(window_);
   }
@@ -101,10 +118,11 @@ bool RunPlayer::apply(const Command& command, Shell& shell) {
   }
   if (command.kind == Kind::perform && simulator() != nullptr) {
     shell.notice.dismiss_notice();
-    if (const auto done = simulator()->perform(command.action); !done)
-      shell.notice.show_error(done.error().text);
+    // The action happens at the time on the clock, which may be later than the last event.
+    const auto done = simulator()->perform(command.action, playback_.gliding() ? 0 : playback_.shown_us());
+    if (!done) shell.notice.show_error(done.error().text);
     stale_ = true;
-    if (!playback_.playing()) follow_run();
+    if (done && !playback_.playing()) follow_run();
     return true;
   }
   if (!source_ || !move(command)) return false;
@@ -216,7 +234,8 @@ Frame RunPlayer::frame(const Shell& shell) const {
                              .start_search = shell.platform.start_search,
                              .spread = shell.platform.spread,
                              .read_only = !still_ && simulator() == nullptr,
-                             .recording = source_ ? source_->recording() : nullptr};
+                             .recording = source_ ? source_->recording() : nullptr,
+                             .first_conflict = first_conflict_};
   return {setting, observation_, timeline()};
 }
 

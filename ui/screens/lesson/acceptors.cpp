@@ -25,6 +25,13 @@ std::vector<const ServerView*> acceptors_of(const Observation& seen) {
   return acceptors;
 }
 
+/// Returns a server that has learned another value than the chosen one, or null. Only a disabled rule allows that.
+const ServerView* find_dissenter(const Observation& seen, const ChosenView& chosen) {
+  for (const ServerView& server : seen.servers)
+    if (server.decided_index > 0 && !server.cells.empty() && chosen.cell.attempt_id != 0 && server.cells.front().label != chosen.cell.label) return &server;
+  return nullptr;
+}
+
 Columns columns_of(const Rect& area, const LessonLook& look, size_t acceptors) {
   const float head = px(look.sizes.header), rows = static_cast<float>(std::max<size_t>(acceptors, 1));
   const bool phone = look.form == LessonForm::phone;
@@ -50,6 +57,15 @@ void draw_value(const Rect& rect, const LogCell& cell, bool known, const LessonL
   rounded_rect(canvas(), {x, middle - px(small * 0.9f)}, {x + tag, middle + px(small * 0.9f)}, px(4), colours.fill,
                colours.stroke, px(1));
   text(canvas(), {x + tag / 2, middle}, Align::centre, Font::mono, small, ink.text, chip);
+}
+
+/// Returns the server's value with the ballot in which it accepted it. The server's cell, which must exist, holds the learned
+/// value instead once there is one.
+LogCell accepted_cell(const ServerView& server) {
+  LogCell cell = server.cells.front();
+  for (const Field& field : server.fields)
+    if (cell.epoch && field.variable == "acceptedValue") cell.label = field.value.text;
+  return cell;
 }
 
 void draw_row(Context& context, const Columns& columns, float middle, const ServerView& server, LessonLook& look) {
@@ -78,11 +94,11 @@ void draw_row(Context& context, const Columns& columns, float middle, const Serv
     text(canvas(), {value.middle().x, middle}, Align::centre, Font::regular,
          std::max(columns.css_size * 0.67f, 12.0f), ink.text3, "none");
   } else {
-    draw_value(value, server.cells.front(), false, look, columns.css_size);
+    draw_value(value, accepted_cell(server), false, look, columns.css_size);
   }
   look.drawn.add(Symbol::accepted, !server.cells.empty());
   const std::string held =
-      server.cells.empty() ? "no value" : concat(server.cells.front().label, ", ", look.seen.words.epoch, " ", epoch_label(server.cells.front().epoch));
+      server.cells.empty() ? "no value" : concat(accepted_cell(server).label, ", ", look.seen.words.epoch, " ", epoch_label(server.cells.front().epoch));
   context.semantics.add(concat("log ", server.id), SemanticRole::text, concat(server_label(server.id), "'s state"),
                         spoken + held, {columns.badge - radius, value.min.y}, value.max);
 }
@@ -114,12 +130,14 @@ void draw_chosen_value(Context& context, const Rect& area, const LessonLook& loo
   dashed_rect(canvas(), area, px(12), ink.text2, line_width(1.5f), px(8), px(6));
   std::string knowing;
   for (const ChosenView::Learnt& one : chosen.learnt) knowing += (knowing.empty() ? "" : ", ") + server_label(one.server);
-  const std::string title = knowing.empty() ? "Chosen, but not yet learned by any server" : "Chosen, and learned by " + knowing;
+  std::string title = knowing.empty() ? "Chosen, but not yet learned by any server" : "Chosen, and learned by " + knowing;
+  if (const ServerView* dissenter = find_dissenter(look.seen, chosen))
+    title = concat(knowing.empty() ? "Chosen" : title, ". ", server_label(dissenter->id), " learned ", dissenter->cells.front().label, " instead");
   const std::vector<const ServerView*> acceptors = acceptors_of(look.seen);
   const std::string words = concat(chosen.by.size(), " of ", acceptors.size(),
                                    " acceptors accepted it in the same ballot. No server has this global view.");
   const float middle = area.middle().y, left = area.min.x + px(32);
-  text({left, middle - px(18)}, Font::semibold, 24, ink.text, title);
+  text({left, middle - px(18)}, Font::semibold, 24, ink.text, title, area.width() - px(32 + 348 + 38) - px(34) * static_cast<float>(acceptors.size()));
   text({left, middle + px(18)}, Font::regular, 16, ink.text2, words);
   const Rect value{{area.max.x - px(348), area.min.y + px(28)}, {area.max.x - px(32), area.max.y - px(28)}};
   draw_value(value, chosen.cell, true, look, 24);

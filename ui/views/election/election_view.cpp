@@ -124,7 +124,8 @@ class ElectionTable {
       label(column_x(sender), second, concat("from ", server_label(sender)));
     label(heard_x_, first, "Heard from");
     label(heard_x_, second, "(incl. itself)");
-    label(elects_x_, second, "Elected");
+    label(elects_x_, first, "Last");
+    label(elects_x_, second, "elected");
     label(elects_x_ + chip_width_ + size(30), second, "Sequence Paxos");
   }
 
@@ -244,7 +245,7 @@ class ElectionTable {
       draw_reply_of(peer, x + size(15), middle, election);
     }
     middle += size(26);
-    draw_hand_over(own_x_ + label(own_x_, middle, "elected") + size(8), middle, election);
+    draw_hand_over(own_x_ + label(own_x_, middle, "last elected") + size(8), middle, election);
   }
 
   void draw_legend(float middle) const {

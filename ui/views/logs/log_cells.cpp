@@ -46,6 +46,12 @@ void underline(const Rect& rect, ImU32 colour) {
                          {rect.max.x - px(4), rect.max.y - below}, colour);
 }
 
+/// Marks an entry whose loss violates safety.
+void mark_lost_entry(const Rect& rect, float radius, float weight) {
+  hatch(canvas(), rect, with_alpha(ink.danger, 0.45f), px(6));
+  dashed_rect(canvas(), rect, radius, ink.danger, weight, 4 * scale(), 3 * scale());
+}
+
 void draw_frame(const Rect& rect, const EpochColours& colours, bool decided, bool overwritten, float fill) {
   Canvas& list = canvas();
   const float radius = px(rect.height() > px(40) ? 6 : 4), weight = line_width(rect.height() > px(26) ? 2 : 1.5f);
@@ -60,6 +66,7 @@ void draw_frame(const Rect& rect, const EpochColours& colours, bool decided, boo
   list.AddRectFilled(rect.min, rect.max, colours.fill, radius);
   underline(rect, colours.stroke);
   if (fill < 1) list.PopClipRect();
+  if (overwritten) mark_lost_entry(rect, radius, weight);
 }
 
 /// Two sheets, one behind the other.
@@ -134,6 +141,7 @@ void draw_log_cell(const Context& context, const Rect& rect, const LogCell& cell
     case CellState::stop_sign:
       octagon(list, middle_of(rect), std::min(rect.width(), rect.height() + px(6)) / 2,
               decided ? mix(ink.bg0, ink.danger, 0.24f) : ink.bg0, ink.danger, (decided ? 2 : 1.25f) * scale());
+      if (cell.will_be_overwritten && style.shows_overwritten) mark_lost_entry(rect, px(4), line_width(1.5f));
       text(list, middle_of(rect), Align::centre, Font::semibold, 11, ink.text, cell.label);
       break;
   }
@@ -170,11 +178,11 @@ void draw_gone_cell(const Rect& rect, LogIndex last, bool snapshot) {
   if (fits) text(list, {mark.x + px(12), c.y}, Align::left, Font::mono, 12, snapshot ? ink.text : ink.text2, words);
 }
 
-void draw_folded_cell(const Rect& rect, LogIndex entries, LogIndex gone, bool decided, bool hot) {
+void draw_folded_cell(const Rect& rect, LogIndex entries, LogIndex gone, bool decided, bool hot, bool conflicting) {
   Canvas& list = canvas();
   rounded_rect(list, {rect.min.x + px(4), rect.min.y - px(2)}, {rect.max.x + px(4), rect.max.y - px(3)},
                px(4), 0, with_alpha(ink.neutral.stroke, 0.5f), px(1));
-  const ImU32 stroke = hot ? ink.text : ink.neutral.stroke;
+  const ImU32 stroke = hot ? ink.text : conflicting ? ink.danger : ink.neutral.stroke;
   if (decided) {
     list.AddRectFilled(rect.min, rect.max, ink.neutral.fill, px(4));
     underline(rect, stroke);

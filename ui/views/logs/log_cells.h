@@ -30,6 +30,6 @@ void draw_awaited(const Rect& rect, FutureState state, const EpochColours& colou
 void draw_missing_cell(const Rect& rect);
 /// A run that is not shown: a wide cell with a second outline behind, and how many entries it stands for; `gone` ≠ 0: the
 /// entries up to there come before them, trimmed or in a snapshot.
-void draw_folded_cell(const Rect& rect, LogIndex entries, LogIndex gone, bool decided, bool hot);
+void draw_folded_cell(const Rect& rect, LogIndex entries, LogIndex gone, bool decided, bool hot, bool conflicting = false);
 
 }  // namespace paxoscope::ui

@@ -167,15 +167,15 @@ LogGrid lay_out_logs(const Context& context, const Rect& area, const LogStyle& s
 }
 
 LogWindow visible_log_window(const Rect& area, const LogStyle& style, LogIndex longest, LogIndex asked_first,
-                             const std::vector<LogIndex>& ends) {
+                             const std::vector<LogIndex>& ends, LogIndex conflict) {
   const auto window_with = [&](size_t boundaries) {
     LogWindow window;
     window.count = fitting_columns(area, style, boundaries, !ends.empty());
-    if (longest + 1 <= window.count || asked_first == 1) return window;
+    if (longest <= window.count || asked_first == 1) return window;
     window.count -= fold_columns(style);
     // The window moves several entries at a time, so that the columns do not slide with every entry. With few
-    // columns it moves by one, and keeps no column free for the next entry.
-    const LogIndex step = window.count >= 12 ? 4 : window.count >= 5 ? 2 : 1;
+    // columns, or a conflict to show, it moves by one and keeps no column free for the next entry.
+    const LogIndex step = conflict != 0 ? 1 : window.count >= 12 ? 4 : window.count >= 5 ? 2 : 1;
     const LogIndex hidden = longest + (step > 1 ? 1 : 0) - window.count;
     window.first = asked_first != 0 ? std::min(asked_first, longest) : (hidden + step - 1) / step * step + 1;
     return window;
@@ -183,6 +183,21 @@ LogWindow visible_log_window(const Rect& area, const LogStyle& style, LogIndex l
   const LogWindow window = window_with(0);
   const size_t boundaries = visible_ends(ends, window.first, window.count).size();
   return boundaries == 0 ? window : window_with(boundaries);
+}
+
+LogStyle narrowed_for_conflict(const Rect& area, const LogStyle& style, LogIndex longest,
+                               const std::vector<LogIndex>& ends, LogIndex conflict) {
+  if (conflict == 0) return style;
+  LogStyle narrowed = style;
+  // Whole logs are worth columns that still show a short command, and the conflict those that show only a
+  // term.
+  for (const auto& [first, narrowest] : {std::pair<LogIndex, int>{1, 56}, {conflict, 32}}) {
+    for (auto pitch = static_cast<int>(style.pitch.x); pitch >= narrowest; pitch -= 2) {
+      narrowed.pitch.x = static_cast<float>(pitch);
+      if (visible_log_window(area, narrowed, longest, 0, ends, conflict).first <= first) return narrowed;
+    }
+  }
+  return style;
 }
 
 std::vector<LogIndex> configuration_ends(const Observation& observation) {

@@ -38,6 +38,7 @@ std::string describe_cell(const LogCell& cell, LogIndex decided, const ProtocolW
   result +=
       concat(" at index ", cell.index, ", ", words.stored, " in ", words.epoch, " ", epoch_label(cell.epoch));
   if (cell.index <= decided) result += concat(", ", words.final);
+  if (cell.will_be_overwritten) result += ", will be overwritten";
   if (cell.fetched_from != 0) result += concat(", fetched from ", server_label(cell.fetched_from));
   if (!cell.durable) result += ", not yet persisted (a crash now would lose it)";
   if (cell.awaited) result += concat("; this server's future for it is ", future_word(cell.future));
@@ -96,9 +97,28 @@ class LogPainter {
          Font::semibold, style_.cell.text_size, ink.text, style_.highlight_caption);
   }
 
+  /// Returns the first index at which the logs conflict if the fold hides it, and otherwise 0.
+  LogIndex folded_conflict() const {
+    const LogIndex conflict = context_.frame.first_conflict;
+    return grid_.fold_width > 0 && style_.inspectable && conflict < grid_.first ? conflict : 0;
+  }
+
+  /// Heads the fold with a link to the conflict that it hides.
+  void draw_conflict_link(LogIndex conflict) const {
+    const Rect place{{grid_.cells_left, grid_.area.min.y},
+                     {grid_.cells_left + grid_.fold_width - px(4), grid_.area.min.y + px(style_.header)}};
+    elided_text(place.middle(), Font::semibold, 11, ink.danger, concat("differ at ", conflict), place.width(),
+                Align::centre);
+    if (hot_area(context_, concat("log conflict ", style_.only_server), place,
+                 concat("Show index ", conflict, ", where the logs differ"), ""))
+      ask(context_, Command::Kind::scroll_log, conflict == 2 ? 1 : conflict);
+  }
+
   void draw_header() const {
     const float middle = header_middle();
-    if (grid_.fold_width > 0) {
+    if (const LogIndex conflict = folded_conflict(); conflict != 0) {
+      draw_conflict_link(conflict);
+    } else if (grid_.fold_width > 0) {
       const Rect fold = folded_cell(0);
       elided_text({fold.middle().x, middle}, Font::mono, 12, ink.text2, concat("1\u2013", grid_.first - 1),
                   grid_.fold_width, Align::centre);
@@ -246,7 +266,8 @@ class LogPainter {
             snapshot ? "A snapshot replaces the entries up to index " : "The log is trimmed up to index ",
             all_gone));
     } else if (before > 0) {
-      draw_folded_cell(rect, before - gone, gone, server.decided_index >= before, hot);
+      const bool conflicting = folded_conflict() != 0 && folded_conflict() <= before;
+      draw_folded_cell(rect, before - gone, gone, server.decided_index >= before, hot, conflicting);
     } else {
       draw_missing_cell(rect);
     }
@@ -266,6 +287,8 @@ class LogPainter {
       if (index >= first_own && cell == nullptr) draw_missing_cell(grid_.cell(row, index));
       if (style_.draw_band) style_.draw_band(server, index, cell, grid_.band(row, index));
     }
+    if (server.log_length > grid_.last())  // The view has been scrolled back.
+      text({grid_.right() + px(3), grid_.badge(row).y}, Font::regular, 12, ink.text2, "\u2026");
   }
 
   void draw_entry(const Rect& rect, const ServerView& server, const LogCell& cell) {

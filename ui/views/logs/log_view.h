@@ -90,8 +90,13 @@ void draw_log_view(Context& context, const LogGrid& grid, const LogStyle& style)
 
 /// Returns the part of the logs to observe for a view with a fixed pitch. `asked_first` is the first index
 /// that the user has scrolled to, or 0 to follow the end. `ends` are the indexes at which configurations end.
+/// The entries from index `conflict` on, unless it is 0, are not folded if they all fit.
 LogWindow visible_log_window(const Rect& area, const LogStyle& style, LogIndex longest, LogIndex asked_first,
-                             const std::vector<LogIndex>& ends);
+                             const std::vector<LogIndex>& ends, LogIndex conflict = 0);
+/// Returns `style` with columns just narrow enough to show all entries from index `conflict` on. If that is
+/// 0, or if even the narrowest columns are too wide, the style is unchanged.
+LogStyle narrowed_for_conflict(const Rect& area, const LogStyle& style, LogIndex longest,
+                               const std::vector<LogIndex>& ends, LogIndex conflict);
 /// Returns the indexes of decided stop-signs in ascending order.
 std::vector<LogIndex> configuration_ends(const Observation& observation);
 LogIndex longest_log(const Observation& observation);

@@ -25,7 +25,7 @@ void scroll_sideways(Context& context, const LogGrid& grid) {
   const float way = sideways(grid);
   if (way == 0 || !hovered(grid.area)) return;
   const LogIndex longest = longest_log(context.frame.observation);
-  if (grid.first == 1 && longest < grid.columns) return;
+  if (grid.first == 1 && longest <= grid.columns) return;
   notches -= way;
   const auto steps = static_cast<int64_t>(notches);
   if (steps == 0) return;
@@ -54,10 +54,17 @@ float column_pitch(const Observation& seen, const Rect& area, const LogStyle& st
   return std::max(style.pitch.x, std::floor(std::min(wanted, available)));
 }
 
+/// Returns the style for which log_window() has chosen the frame's window.
+LogStyle frame_log_style(const Frame& frame, const Rect& area) {
+  const Observation& seen = frame.observation;
+  return narrowed_for_conflict(area, lab_log_style(area), longest_log(seen), configuration_ends(seen), frame.first_conflict);
+}
+
 }  // namespace
 
-LogWindow log_window(const Rect& area, LogIndex longest, LogIndex asked_first, const std::vector<LogIndex>& ends) {
-  return visible_log_window(area, lab_log_style(area), longest, asked_first, ends);
+LogWindow log_window(const Rect& area, LogIndex longest, LogIndex asked_first, const std::vector<LogIndex>& ends, LogIndex conflict) {
+  const LogStyle style = narrowed_for_conflict(area, lab_log_style(area), longest, ends, conflict);
+  return visible_log_window(area, style, longest, asked_first, ends, conflict);
 }
 
 void draw_log_strip(Context& context, const Rect& area) {
@@ -67,14 +74,14 @@ void draw_log_strip(Context& context, const Rect& area) {
     if (shown == nullptr || leads || (chosen && shown->role != Role::leader)) shown = &server;
   }
   if (shown == nullptr) return;
-  LogStyle style = lab_log_style(area);
+  LogStyle style = frame_log_style(context.frame, area);
   style.only_server = shown->id;
   style.footer = 0;
   draw_log_view(context, lay_out_logs(context, area, style), style);
 }
 
 void draw_logs(Context& context, const Rect& area) {
-  LogStyle style = lab_log_style(area);
+  LogStyle style = frame_log_style(context.frame, area);
   style.pitch.x = column_pitch(context.frame.observation, area, style);
   const size_t rows = context.frame.observation.servers.size() + (context.selection.nobody_knows ? 1 : 0);
   // Narrow cells need tall rows to show both term and command.

@@ -9,7 +9,9 @@ namespace paxoscope::ui {
 /// The part of the logs that fits into `area`: the first entries, or the newest ones after a folded cell.
 /// `asked_first` 0 follows the end; else the first index wanted.
 /// `ends`: where configurations end; a divider takes room there.
-LogWindow log_window(const Rect& area, LogIndex longest, LogIndex asked_first, const std::vector<LogIndex>& ends = {});
+/// `conflict`: the first index at which the logs conflict, or 0. Columns shrink to keep it out of the fold.
+LogWindow log_window(const Rect& area, LogIndex longest, LogIndex asked_first, const std::vector<LogIndex>& ends = {},
+                     LogIndex conflict = 0);
 
 /// The log of the leader, or of the selected server while nobody leads, in one row: beside views that speak of entries.
 void draw_log_strip(Context& context, const Rect& area);

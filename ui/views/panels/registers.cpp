@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "ui/kit/draw.h"
+#include "ui/kit/quantity.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/logs/chosen.h"
 #include "ui/views/cluster/nodes.h"
@@ -61,7 +62,7 @@ class RegistersView {
     for (size_t i = 0; i < keys_.size(); ++i)
       text(canvas(), {column(i) + px(kRegisterCell / 2), head}, Align::centre, Font::mono, 12, ink.text2, keys_[i]);
     text({rounds_at_, head}, Font::regular, 12, ink.text2,
-         hidden_ != 0 ? concat("+", hidden_, " registers") : wide_ ? "Operations in progress" : "Operations",
+         hidden_ != 0 ? concat("+", quantity(hidden_, "register")) : wide_ ? "Operations in progress" : "Operations",
          area_.max.x - px(8) - rounds_at_);
     float y = area_.min.y + px(kRegisterHead);
     const auto next_row = [&] {

@@ -10,6 +10,7 @@
 #include "scenarios/run/run.h"
 #include "scenarios/run/search.h"
 #include "ui/kit/draw.h"
+#include "ui/kit/quantity.h"
 #include "ui/kit/widgets.h"
 
 namespace paxoscope::ui {
@@ -121,7 +122,7 @@ std::string result_of(const Search& search, const Frame& frame) {
   const Exploration& result = search.result;
   const std::string run = "run in which " + search.aim.words;
   switch (result.end) {
-    case ExploreEnd::open: return concat("Searching for a ", run, ": ", result.situations, " states explored");
+    case ExploreEnd::open: return concat("Searching for a ", run, ": ", quantity(result.situations, "state"), " explored");
     case ExploreEnd::none: return concat("There is no ", run, ", given at most two timeouts, one crash and two requests.");
     case ExploreEnd::bounded: return concat("Inconclusive: found no ", run, " within the limit of ", result.situations, " states. A longer one may exist.");
     case ExploreEnd::found: break;

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "ui/kit/quantity.h"
 #include "ui/kit/values.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/algorithm/debug_state.h"
@@ -68,6 +69,16 @@ class StateGroups {
 
  private:
   [[nodiscard]] bool is_down() const { return server_.status == ServerStatus::down; }
+
+  /// The inspector has only the entries that the log view shows.
+  [[nodiscard]] bool shows_part_of_log() const {
+    return !server_.cells.empty() && (server_.cells.front().index > 1 || entries_after_window() > 0);
+  }
+  [[nodiscard]] LogIndex entries_after_window() const {
+    return server_.cells.empty()
+               ? 0
+               : server_.log_length - std::min(server_.log_length, server_.cells.back().index);
+  }
 
   Rect next_row(float css_height) {
     const float top = std::exchange(y_, y_ + px(css_height));
@@ -143,6 +154,9 @@ class StateGroups {
     const Field& field = *row.field;
     std::string value = row.discarded ? concat(is_down() ? "lost" : "discarded", ", was ", field.value.text)
                                       : spoken_value(field);
+    if (field.name == kLogField && !row.discarded && shows_part_of_log())
+      value += concat(" (indexes ", server_.cells.front().index, " to ", server_.cells.back().index, " of ",
+                      server_.log_length, ")");
     context_.semantics.add("field " + field.name, SemanticRole::text, field.name, value,
                            inspector_scroll(context_).clipped(place));
   }
@@ -195,6 +209,8 @@ class StateGroups {
     const Timeline& timeline = context_.frame.timeline;
     const float middle = row.middle().y, gap = px(3);
     float x = area_.min.x + px(kFieldValueAt), room = area_.max.x - px(16 + 12) - x;
+    const std::string more = entries_after_window() > 0 ? concat("+", entries_after_window(), " more") : "";
+    room -= text_width(Font::regular, 12, more);
     auto first = server_.cells.end();
     while (first != server_.cells.begin() && (first - 1)->epoch) {
       room -= epoch_chip(nullptr, 0, 0, (first - 1)->epoch, timeline) + gap;
@@ -206,6 +222,7 @@ class StateGroups {
     if (first->index > 1) x += text({x, middle}, Font::regular, 12, ink.text2, "…") + gap;
     for (; first != server_.cells.end(); ++first)
       x += epoch_chip(&canvas(), x, middle, first->epoch, timeline) + gap;
+    text({x, middle}, Font::regular, 12, ink.text2, more);
   }
 
   /// Draws the per-server arrays among `rows` as one table with a column for each server. Columns that do not
@@ -275,7 +292,7 @@ class StateGroups {
   void draw_more_button() {
     const Rect row = next_row(phone() ? 46 : 28);
     const std::string label = shows_all_ ? "Hide implementation details"
-                                         : concat("Show ", extra_fields_, " implementation details");
+                                         : concat("Show ", quantity(extra_fields_, "implementation detail"));
     const Rect target = inspector_scroll(context_).clipped(row);
     text({row.min.x + px(12), row.middle().y}, Font::regular, 12, hovered(target) ? ink.text : ink.accent,
          label, row.width() - px(16));

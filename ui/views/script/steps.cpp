@@ -115,16 +115,26 @@ float draw_step(Context& context, const Rect& area, float top, size_t number) {
 struct Expected {
   std::string text;
   bool known = false, held = false;
+  bool is_violation = false;  ///< What is expected is that an invariant is violated.
 };
 
 Expected expectation(const Frame& frame, size_t i) {
   const std::vector<ExpectationResult>* results = frame.expectations;
   const Expectation& written = frame.scenario.expectations[i];
   const bool names_invariant = written.kind == Expectation::Kind::violated && written.text == "violation " + written.name;
-  const std::string text = names_invariant ? invariant_title(written.name, frame.observation.protocol) + " is violated"
-                                           : frame.observation.words.say(written.text);
-  if (results != nullptr && i < results->size()) return {text, (*results)[i].known, (*results)[i].held};
-  return {text, false, false};
+  Expected expected{frame.observation.words.say(written.text), false, false, written.kind == Expectation::Kind::violated};
+  if (results != nullptr && i < results->size()) expected.known = (*results)[i].known, expected.held = (*results)[i].held;
+  if (names_invariant) {
+    const char* outcome = !expected.known ? " will be violated" : expected.held ? " is violated, as expected" : " was expected to be violated, but holds";
+    expected.text = invariant_title(written.name, frame.observation.protocol) + outcome;
+  }
+  return expected;
+}
+
+/// A tick would say that all is well, so an expected violation gets a warning sign.
+void draw_violation_mark(ImVec2 centre) {
+  canvas().AddTriangleFilled({centre.x, centre.y - px(8)}, {centre.x + px(8), centre.y + px(7)}, {centre.x - px(8), centre.y + px(7)}, ink.danger);
+  text(canvas(), {centre.x, centre.y + px(1)}, Align::centre, Font::semibold, 11, ink.bg0, "!");
 }
 
 float expectations_height(const Frame& frame, float width) {
@@ -148,7 +158,9 @@ void draw_expectations(Context& context, const Rect& card) {
     held += expected.known && expected.held;
     known += expected.known;
     const ImVec2 c{card.min.x + px(20), y + px(10)};
-    if (expected.known)
+    if (expected.known && expected.held && expected.is_violation)
+      draw_violation_mark(c);
+    else if (expected.known)
       quorum_mark(canvas(), c, 7, expected.held);
     else
       canvas().AddCircle(c, 6.25f * scale(), ink.line2, 0, 1.5f * scale());

@@ -171,9 +171,9 @@ class ShadowRows {
   }
 
   LogIndex first_shown(const Rect& area, const LogStyle& log_style) const {
-    const LogWindow window =
-        visible_log_window(area, log_style, longest_log(seen_), scrolled().first,
-                           narrow_ ? std::vector<LogIndex>() : configuration_ends(seen_));
+    const LogWindow window = visible_log_window(area, log_style, longest_log(seen_), scrolled().first,
+                                                narrow_ ? std::vector<LogIndex>() : configuration_ends(seen_),
+                                                context_.frame.first_conflict);
     return std::max(window.first, seen_.window_first);
   }
 

@@ -1,0 +1,121 @@
+#include "scenarios/run/analysis/log_conflicts.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "view/difference.h"
+#include "view/lookup.h"
+
+namespace paxoscope {
+namespace {
+
+constexpr LogIndex kComparedEntries = 1024;
+
+/// An identity of 0 stands for an entry that is missing or compacted, which conflicts with nothing.
+bool identities_conflict(uint64_t one, uint64_t other) {
+  return one != 0 && other != 0 && one != other;
+}
+
+bool cells_conflict(const LogCell& cell, const LogCell* other) {
+  return other != nullptr && identities_conflict(cell.attempt_id, other->attempt_id);
+}
+
+/// Returns the leader of the highest term or ballot that any server has seen, if it is running and has been
+/// elected; otherwise null.
+const ServerView* established_leader(const Observation& seen) {
+  const ServerView* leader = nullptr;
+  for (const ServerView& server : seen.servers) {
+    const bool leads =
+        server.role == Role::leader && server.status != ServerStatus::down && server.support.empty();
+    if (leads && (leader == nullptr || server.epoch > leader->epoch)) leader = &server;
+  }
+  if (leader == nullptr) return nullptr;
+  const auto rank = [](const ServerView& server) {
+    return std::pair(server.epoch.configuration, server.epoch.number);
+  };
+  const bool superseded = std::any_of(seen.servers.begin(), seen.servers.end(),
+                                      [&](const ServerView& server) { return rank(server) > rank(*leader); });
+  return superseded ? nullptr : leader;
+}
+
+void mark_conflicts_with_decided(Observation& seen) {
+  const ServerView* furthest = nullptr;
+  for (const ServerView& server : seen.servers)
+    if (furthest == nullptr || server.decided_index > furthest->decided_index) furthest = &server;
+  for (ServerView& server : seen.servers) {
+    for (LogCell& cell : server.cells) {
+      const LogCell* decided = cell.state == CellState::accepted ? cell_at(*furthest, cell.index) : nullptr;
+      cell.will_be_overwritten = decided != nullptr && decided->state == CellState::decided &&
+                                 decided->attempt_id != cell.attempt_id;
+    }
+  }
+}
+
+void mark_conflicts_with_leader(Observation& seen, const ServerView& leader) {
+  for (ServerView& server : seen.servers) {
+    for (LogCell& cell : server.cells) {
+      if (cell.state == CellState::trimmed || cell.state == CellState::snapshot) continue;
+      const LogCell* leaders = cell_at(leader, cell.index);
+      // An entry of a later term may still win against the leader's, as in Figure 8 of the Raft paper.
+      const bool loses = cells_conflict(cell, leaders) &&
+                         (cell.index <= server.decided_index || cell.epoch.number <= leaders->epoch.number);
+      // The leader's next entries will take the indexes beyond the end of its log.
+      cell.will_be_overwritten = loses || cell.index > leader.log_length;
+    }
+  }
+}
+
+}  // namespace
+
+LogIndex first_log_conflict(const World& world) {
+  if (!world.traits().has_log) return 0;
+  LogIndex first = 0;
+  for (const World::Host& host : world.hosts()) {
+    const LogIndex length = host.storage().facts().length;
+    for (const World::Host& other : world.hosts()) {
+      // Each pair is compared once, at the end of the shorter log.
+      if (std::pair(other.storage().facts().length, other.id) <= std::pair(length, host.id)) continue;
+      const LogIndex last = first == 0 ? length : std::min(length, first - 1);
+      for (LogIndex index = length - std::min(length, kComparedEntries) + 1; index <= last; ++index) {
+        if (!identities_conflict(host.storage().identity(index), other.storage().identity(index))) continue;
+        first = index;
+        break;
+      }
+    }
+  }
+  return first;
+}
+
+LogIndex first_log_conflict(const Observation& seen) {
+  LogIndex first = 0;
+  for (const ServerView& server : seen.servers) {
+    for (const LogCell& cell : server.cells) {
+      if (first != 0 && cell.index >= first) break;
+      for (const ServerView& other : seen.servers) {
+        const LogCell* theirs = cell_at(other, cell.index);
+        // A trace may give an entry's term and nothing else.
+        const bool terms_differ = theirs != nullptr && cell.epoch.is_term && theirs->epoch.is_term &&
+                                  cell.epoch.number != theirs->epoch.number;
+        if (terms_differ || cells_conflict(cell, theirs)) first = cell.index;
+      }
+    }
+  }
+  return first;
+}
+
+void mark_overwritten_entries(Observation& seen, bool violated) {
+  if (!violated) return mark_conflicts_with_decided(seen);
+  if (const ServerView* leader = established_leader(seen)) mark_conflicts_with_leader(seen, *leader);
+}
+
+void drop_dissenting_learners(Observation& seen) {
+  if (!seen.has_log) return;
+  for (ChosenView& chosen : seen.chosen) {
+    std::erase_if(chosen.learnt, [&](const ChosenView::Learnt& learner) {
+      const ServerView* server = server_of(seen, learner.server);
+      return server != nullptr && cells_conflict(chosen.cell, cell_at(*server, chosen.cell.index));
+    });
+  }
+}
+
+}  // namespace paxoscope

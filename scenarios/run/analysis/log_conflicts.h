@@ -1,0 +1,24 @@
+// Conflicts between logs: two servers hold different entries at the same index. No single server can see
+// them.
+#pragma once
+
+#include "view/observation.h"
+#include "world/world.h"
+
+namespace paxoscope {
+
+/// Returns the lowest index at which two logs conflict, or 0 if none do. To bound the cost, only the newest
+/// 1,024 entries of each log are compared.
+LogIndex first_log_conflict(const World& world);
+/// As above, among the observed entries.
+LogIndex first_log_conflict(const Observation& seen);
+
+/// Sets `LogCell::will_be_overwritten`. While the invariants hold, an entry is overwritten if another one is
+/// decided at its index. Once one is `violated`, being decided protects nothing: the newest leader's log
+/// wins.
+void mark_overwritten_entries(Observation& seen, bool violated);
+
+/// Removes from each chosen entry the servers that have learned a different entry at its index.
+void drop_dissenting_learners(Observation& seen);
+
+}  // namespace paxoscope

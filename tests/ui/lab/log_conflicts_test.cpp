@@ -1,0 +1,132 @@
+// Logs that conflict: the grid shows where, and the right entry is marked as overwritten.
+#include <algorithm>
+#include <fstream>
+#include <sstream>
+
+#include "tests/places.h"
+#include "tests/ui/layout/layout_check.h"
+#include "tests/ui/reference/typing.h"
+#include "view/difference.h"
+
+namespace paxoscope::ui::log_conflicts_test {
+
+std::string scenario_with_logs(const std::string& logs) {
+  return "title = 'Logs'\nprotocols = ['raft']\nduration = '1s'\n[cluster]\nservers = 3\nlogs = [" + logs +
+         "]\n";
+}
+
+std::string repeated(const std::string& text, int times) {
+  std::string all;
+  for (int i = 0; i < times; ++i) all += text;
+  return all;
+}
+
+/// Returns whether the grid has a cell of its own for this index of A's log.
+bool shows_index(Shown& shown, int index) {
+  const std::string row = shown.beginning("A's log: ");
+  return row.find(concat(": ", index, " ")) != std::string::npos ||
+         row.find(concat(", ", index, " ")) != std::string::npos;
+}
+
+TEST_CASE("log grid: columns shrink so that conflicting entries are not folded") {
+  const std::string toml = scenario_with_logs("'A: 1 1 3 3', 'B: 1 1 2 2 2 2 2 2 2', 'C: 1'");
+  Shown shown(toml.c_str());
+  for (const ImVec2 size : {ImVec2{1440, 900}, ImVec2{1366, 768}, ImVec2{1280, 720}}) {
+    CAPTURE(size.x);
+    shown.start(static_cast<int>(size.x), static_cast<int>(size.y));
+    shown.settle();
+    CHECK(shows_index(shown, 3));
+    CHECK(shown.beginning("B's log: ").find(", 9 ") != std::string::npos);
+    const LayoutRecorder recorder;
+    shown.app.frame(shown.now += 0.02);
+    CHECK(layout_faults(recorder.boxes, shown.app.semantics(), {0, 0}) == "");
+  }
+}
+
+TEST_CASE("log grid: a conflict that cannot fit is named, and one click shows it") {
+  const std::string toml =
+      scenario_with_logs("'A: 1 1 1 3', 'B: 1 1 1" + repeated(" 2", 40) + "', 'C: 1 1 1'");
+  Shown shown(toml.c_str());
+  shown.press("Inspect B");
+  CHECK(shown.value("Log entries").ends_with(" to 43 of 43)"));
+  shown.press("Show index 4, where the logs differ");
+  CHECK(shows_index(shown, 4));
+  CHECK(shown.value("Log entries").find("(indexes 4 to ") != std::string::npos);
+  CHECK(shown.value("Log entries").ends_with(" of 43)"));
+}
+
+TEST_CASE("log grid: logs that differ only in length still fold") {
+  const std::string toml = scenario_with_logs("'A:" + repeated(" 1", 40) + "', 'B: 1 1', 'C: 1'");
+  Shown shown(toml.c_str());
+  CHECK(shown.app.run()->first_conflict() == 0);
+  CHECK_FALSE(shows_index(shown, 3));
+  CHECK(shows_index(shown, 40));
+}
+
+std::unique_ptr<Run> run_to_violation(const std::string& rule) {
+  std::ostringstream toml;
+  toml << std::ifstream(source_path("scenarios/broken/" + rule + ".toml")).rdbuf();
+  std::unique_ptr<Run> run = std::move(*Run::create(*load_scenario(toml.str(), rule), {}));
+  run->run_to_end();
+  REQUIRE(run->violated());
+  return run;
+}
+
+TEST_CASE("a leader that lacks a committed entry will overwrite it, not lose its own") {
+  // The second run loses an ordinary entry: A and B commit x=1, and then C is elected without it.
+  const auto scenario = load_scenario(R"(title = "Lost"
+protocols = ["raft"]
+duration = "400ms"
+without = ["R2.uptodate"]
+cluster = {servers = 3, first_leader = "A", election_timeout = "1s"}
+step = [{at = "100ms", do = ["isolate C", "propose A x=1"]}, {at = "200ms", do = ["heal B-C", "fire C election"]}]
+)",
+                                      "lost");
+  REQUIRE(scenario.has_value());
+  const std::unique_ptr<Run> runs[] = {run_to_violation("R2.uptodate"),
+                                       std::move(*Run::create(*scenario, {}))};
+  runs[1]->run_to_end();
+  for (const std::unique_ptr<Run>& run : runs) {
+    REQUIRE(run->violated());
+    const Observation seen = run->observe({1, 64});
+    const ServerView* leader = nullptr;
+    for (const ServerView& server : seen.servers)
+      if (server.role == Role::leader && (leader == nullptr || server.epoch > leader->epoch))
+        leader = &server;
+    REQUIRE(leader != nullptr);
+    int lost = 0;
+    for (const ServerView& server : seen.servers) {
+      for (const LogCell& cell : server.cells) {
+        const LogCell* leaders = cell_at(*leader, cell.index);
+        CHECK(cell.will_be_overwritten == (leaders == nullptr || leaders->attempt_id != cell.attempt_id));
+        lost += cell.will_be_overwritten ? 1 : 0;
+      }
+    }
+    CHECK(lost > 0);
+  }
+}
+
+TEST_CASE("an entry that may yet replace a committed one is not marked as overwritten") {
+  const std::unique_ptr<Run> run = run_to_violation("R5.term");
+  const LogIndex conflict = run->first_conflict();
+  REQUIRE(conflict != 0);
+  for (const ServerView& server : run->observe({conflict, 1}).servers)
+    for (const LogCell& cell : server.cells) CHECK_FALSE(cell.will_be_overwritten);
+}
+
+TEST_CASE("a server that has learned another value is not listed as having learned the chosen one") {
+  Shown shown("what-is-consensus", 0, 1440);
+  shown.app.open(std::move(*Run::create(shown.app.run()->scenario(), {})));
+  shown.settle();
+  CHECK(shown.beginning("Chosen") == "Chosen, and learned by B, A. C learned cancel instead");
+  CHECK(shown.value("B's state") == "promised 1\u00b7C, cancel, ballot 1\u00b7C");
+}
+
+TEST_CASE("an expected violation is not reported as a success") {
+  Shown shown{App::Fixed()};
+  shown.app.load(run_to_violation("R4.durable"));
+  shown.settle();
+  CHECK(shown.find("Durability is violated, as expected") != nullptr);
+}
+
+}  // namespace paxoscope::ui::log_conflicts_test
