@@ -12,6 +12,7 @@ namespace paxoscope::ui {
 void NoticeCard::show_error(std::string message) {
   message_ = std::move(message);
   is_error_ = true;
+  expires_s_.reset();
   semantics_.say(message_);
 }
 
@@ -20,11 +21,18 @@ void NoticeCard::add_notice(const std::string& message) {
   is_error_ = false;
 }
 
+void NoticeCard::expire_after_reading(double now_s) {
+  constexpr double kLeastSeconds = 6, kCharactersPerSecond = 15;
+  if (!is_error_)
+    expires_s_ = now_s + kLeastSeconds + static_cast<double>(message_.size()) / kCharactersPerSecond;
+}
+
 void NoticeCard::dismiss_notice() {
   if (!is_error_) dismiss();
 }
 
 void NoticeCard::draw(Context& context, const Rect& area) {
+  if (expires_s_ && context.frame.now_s > *expires_s_) dismiss();
   if (!visible()) return;
   const OnTop on_top;
   const float width = std::min(px(480), area.width() - px(32)), inner = width - px(16 + 24 + 48);

@@ -1,6 +1,7 @@
 // The card that reports an error or a notice without blocking the screen.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "ui/kit/view.h"
@@ -16,6 +17,9 @@ class NoticeCard {
   void show_error(std::string message);
   /// Appends a message that is not an error.
   void add_notice(const std::string& message);
+  /// Closes the present notice once there has been time to read it, unless more is added to it. No frame is
+  /// requested for that, so the card goes with the next input.
+  void expire_after_reading(double now_s);
   void dismiss() { message_.clear(); }
   /// Closes the card unless it shows an error. Call it when the user moves on.
   void dismiss_notice();
@@ -28,6 +32,7 @@ class NoticeCard {
   Semantics& semantics_;
   std::string message_;
   bool is_error_ = false;
+  std::optional<double> expires_s_;
 };
 
 }  // namespace paxoscope::ui

@@ -11,6 +11,7 @@
 #include "ui/kit/view.h"
 #include "ui/screens/common/builtins.h"
 #include "ui/screens/common/simulated_source.h"
+#include "world/initial_logs.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -136,7 +137,12 @@ Result<std::string> LabRuns::apply_setup(const std::string& source) {
   std::string notice = drop_foreign_rules(options);
   auto fresh = Run::create(*scenario, options);
   if (!fresh) return tl::unexpected<Error>(fresh.error());
-  if (const size_t actions = current()->journal().size(); actions > 0) {
+  // New logs pose a new problem, to which the old actions do not belong.
+  const bool new_logs = has_initial_entries(scenario->world) &&
+                        scenario->world.initial_logs != current()->scenario().world.initial_logs;
+  if (const size_t actions = current()->journal().size(); actions > 0 && new_logs) {
+    notice += "Started from the new logs, without your earlier actions. Undo restores them.";
+  } else if (actions > 0) {
     notice += replay_summary(actions, (*fresh)->replay_actions_of(*current()));
     (*fresh)->seek(0);
   }

@@ -46,7 +46,8 @@ class LabRuns {
   /// Returns what the user should be told, which may be empty.
   Result<std::string> start_over(RunOptions options, bool replay);
   /// Runs the scenario in `source`, which rewrite_setup() has made, from its start and with the user's
-  /// actions. Undo returns to the current run. Returns what the user should be told.
+  /// actions, unless it has new initial logs. Undo returns to the current run. Returns what the user should
+  /// be told.
   Result<std::string> apply_setup(const std::string& source);
   /// Doubles the scenario's duration, up to the limit, and stays at the current event.
   Result<void> extend();

@@ -12,6 +12,7 @@
 #include "ui/screens/lab/lab_export.h"
 #include "ui/screens/lab/lab_keys.h"
 #include "ui/screens/lesson/look.h"
+#include "ui/views/cluster/stage_layout.h"
 #include "ui/views/following/server_following.h"
 #include "ui/views/legend/lab_legend.h"
 #include "ui/views/menus/menus.h"
@@ -53,14 +54,16 @@ Layout without_inspector(Layout layout) {
   return layout;
 }
 
-/// Returns the area at whose top the notice card stands. At a breakpoint, the card keeps clear of the event's
-/// headline and the servers, which the user has stopped to look at.
+/// Returns the area at whose top the notice card stands. It keeps clear of the event's headline and the
+/// buttons beside it. At a breakpoint, it also keeps clear of the servers, which the user has stopped to look
+/// at.
 Rect lab_notice_area(const Layout& layout, bool at_breakpoint) {
   if (layout.stage.width() <= 0) return layout.view;
+  if (layout.timeline.width() > 0 && layout.timeline.height() >= px(112)) return layout.timeline;
   if (at_breakpoint)
-    for (const Rect& part : {layout.timeline, layout.sheet, below_tabs(layout.logs)})
+    for (const Rect& part : {layout.sheet, below_tabs(layout.logs)})
       if (part.width() > 0 && part.height() >= px(112)) return part;
-  return layout.stage;
+  return {{layout.stage.min.x, layout.stage.min.y + px(kStageTitle - 16)}, layout.stage.max};
 }
 
 }  // namespace
@@ -155,6 +158,11 @@ void LabScreen::add_notice(const std::string& message) {
   shell_.notice.add_notice(message);
   announced_event_ =
       player_.source()->event();  // Otherwise the event's title would replace the announcement.
+}
+
+void LabScreen::add_brief_notice(const std::string& message) {
+  add_notice(message);
+  shell_.notice.expire_after_reading(shell_.now_s);
 }
 
 void LabScreen::show_warnings() {
@@ -257,7 +265,8 @@ void LabScreen::refresh(const Layout& layout) {
   const bool read = player_.refresh([&](const Observation& last) {
     LogIndex longest = 0;
     for (const ServerView& server : last.servers) longest = std::max(longest, server.log_length);
-    return log_window(layout.logs, longest, first_log_index_, configuration_ends(last));
+    return log_window(layout.logs, longest, first_log_index_, configuration_ends(last),
+                      player_.first_conflict());
   });
   if (!read) return;
   marked_.refresh(*player_.source());
@@ -431,7 +440,7 @@ void LabScreen::apply_to_simulation(const Command& command, Run& run) {
       const auto notice = runs_.apply_setup(command.text);
       if (!notice) return shell_.notice.show_error(notice.error().text);
       start(runs_.source());
-      add_notice(*notice);
+      add_brief_notice(*notice);
       return show_warnings();
     }
     case Kind::extend_run:
@@ -467,7 +476,7 @@ void LabScreen::start_over(const RunOptions& options, bool replay) {
   const auto notice = runs_.start_over(options, replay);
   if (!notice) return shell_.notice.show_error(notice.error().text);
   start(runs_.source());
-  add_notice(*notice);
+  add_brief_notice(*notice);
   if (replay) show_warnings();
 }
 

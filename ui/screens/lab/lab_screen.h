@@ -81,6 +81,8 @@ class LabScreen final : public AppScreen {
   void compare_with(const RightSide& right);
   void share(const Command& command);
   void add_notice(const std::string& message);
+  /// Shows a confirmation, which need not be dismissed.
+  void add_brief_notice(const std::string& message);
 
   LabRuns runs_;
   RunPlayer player_;

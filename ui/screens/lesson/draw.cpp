@@ -3,6 +3,7 @@
 #include <cmath>
 
 #include "base/text.h"
+#include "ui/kit/quantity.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lesson/bare_comparison.h"
 #include "ui/screens/lesson/focus_layout.h"
@@ -207,7 +208,7 @@ FootLook LessonScreen::foot(const std::string& next_title) const {
       foot.minutes_left = -1;
       break;
     case LessonPlace::hook:
-      if (!lecture_) foot.note = concat(steps, " steps");
+      if (!lecture_) foot.note = quantity(play_->steps(), "step");
       break;
     case LessonPlace::hook_again: foot.note = "The opening example"; break;
     case LessonPlace::recall:

@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "scenarios/grading/gradebook.h"
 #include "ui/chrome/lms_package.h"
+#include "ui/kit/quantity.h"
 #include "ui/screens/common/form.h"
 
 namespace paxoscope::ui {
@@ -61,7 +62,8 @@ void draw_receipt(Context& context, const Rect& area, const grading::Submission&
         grading::passes(assignment, correct).value_or(false) ? ink.ok : ink.danger);
   }
   if (submission.answers.size() < questions)
-    form.paragraph(concat("You answered ", submission.answers.size(), " of ", questions, " questions."));
+    form.paragraph(
+        concat("You answered ", submission.answers.size(), " of ", quantity(questions, "question"), "."));
   form.paragraph("The answers are not shown, because a retake of this exam has the same questions.",
                  ink.text2);
   if (in_lms_package()) return;

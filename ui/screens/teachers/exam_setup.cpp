@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "ui/chrome/navigation.h"
+#include "ui/kit/quantity.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -90,7 +91,7 @@ void ExamSetup::draw_exports(Context& context, Form& form) {
     return;
   }
   const std::string id = grading::assignment_id(assignment_);
-  form.paragraph(concat(plan.count, " questions on: ", list_asked_kinds(plan), "."));
+  form.paragraph(concat(quantity(plan.count, "question"), " on: ", list_asked_kinds(plan), "."));
   form.code("Exam ID", id);
   if (form.action("Copy the link for students", ButtonStyle::primary))
     ask_share(context, ShareKind::assignment_link, id);

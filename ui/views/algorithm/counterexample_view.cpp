@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "scenarios/run/run.h"
+#include "ui/kit/quantity.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/algorithm/debug_state.h"
 #include "view/describe_text.h"
@@ -78,7 +79,7 @@ void draw_search_prompt(Context& context, const SearchPrompt& prompt, const Rect
   const DebugState& debug = *context.frame.debug;
   const float width = status_width(area.width());
   const float row_bottom = area.min.y + status_row_height(debug, prompt, area.width());
-  const std::string detail = debug.searching ? concat(debug.explored_states, " states") : prompt.detail;
+  const std::string detail = debug.searching ? quantity(debug.explored_states, "state") : prompt.detail;
   const float status_top = area.min.y + (detail.empty() ? px(kPromptLine / 2) : 0);
   const float status_height =
       paragraph(&canvas(), {area.min.x, status_top}, width, 12, kPromptLine,

@@ -178,6 +178,7 @@ void draw_links(const Context& context, const StageLayout& layout, const std::ve
                 const std::vector<Capsule>& capsules, const ClusterStyle& style, const std::vector<Rect>& obstacles, SymbolSet& symbols) {
   const bool still = !context.frame.playing;
   const auto cut_count = static_cast<size_t>(std::count_if(pairs.begin(), pairs.end(), [](const LinkPair& pair) { return pair.cut(); }));
+  const bool most_cut = cut_count * 2 > pairs.size();
   // Cut links first: what still works lies on top.
   for (const bool cut : {true, false})
     for (const LinkPair& pair : pairs) {
@@ -185,7 +186,7 @@ void draw_links(const Context& context, const StageLayout& layout, const std::ve
       if (place == nullptr || pair.cut() != cut || (cut && style.links == ClusterStyle::Links::only_working)) continue;
       symbols.add(Symbol::cut_link, cut || pair.one_way());
       symbols.add(Symbol::working_link, !cut && cut_count > 0 && style.links == ClusterStyle::Links::bold);
-      draw_link(context, layout, *place, pair, cut ? free_share(layout, *place, pair, capsules, still) : 0, style, cut_count * 2 > pairs.size());
+      draw_link(context, layout, *place, pair, cut ? free_share(layout, *place, pair, capsules, still) : 0, style, most_cut);
     }
   // Tags lie on all lines. One that would lie on another or under a capsule at rest is left out: the pointer finds it.
   std::vector<Rect> tags;
@@ -193,7 +194,7 @@ void draw_links(const Context& context, const StageLayout& layout, const std::ve
   for (const LinkPair& pair : pairs) {
     const LinkPlace* place = layout.link(pair.a, pair.b);
     const std::string words = place == nullptr ? std::string() : tag_words(pair);
-    if (words.empty()) continue;
+    if (words.empty() || strength_of(context.frame.observation, pair, style, most_cut) <= 0) continue;
     const Rect box = tag_box(lerp(place->from, place->to, free_share(layout, *place, pair, capsules, still, size)), words, size);
     const auto covers = [&](const Rect& other) { return overlap(box, other); };
     const auto touches_server = [&](const NodePlace& node) { return distance(node.centre, box) < layout.radius; };

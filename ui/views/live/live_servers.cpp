@@ -26,6 +26,7 @@ std::string live_headline(const LiveView& live) {
   if (live.servers.empty()) return "Connecting";
   if (live.servers.size() == 1)
     return answering == 1 ? "The server is responding" : "No server is responding";
+  if (answering == 1 && live.servers.size() == 1) return "The server is responding";
   if (answering == live.servers.size()) return concat("All ", answering, " servers are responding");
   return concat(answering, " of ", live.servers.size(), " servers ", answering == 1 ? "is" : "are",
                 " responding");

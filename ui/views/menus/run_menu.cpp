@@ -6,6 +6,7 @@
 #include "protocols.h"
 #include "scenarios/debug/diagnosis.h"
 #include "scenarios/run/run.h"
+#include "ui/kit/quantity.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/algorithm/debug_state.h"
 #include "ui/views/menus/menus.h"
@@ -176,7 +177,7 @@ std::vector<Row> branch_rows(const RunMenu& menu, const Frame& frame, bool shows
 std::vector<Row> server_rows(const Frame& frame) {
   std::vector<Row> rows;
   for (uint64_t count = 3; count <= 9; ++count) {
-    rows.push_back(asking(concat(count, " servers"), Command::Kind::set_servers, count));
+    rows.push_back(asking(quantity(count, "server"), Command::Kind::set_servers, count));
     rows.back().entry.checked = count == frame.observation.servers.size();
   }
   return rows;

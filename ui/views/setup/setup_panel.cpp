@@ -86,6 +86,13 @@ void load_draft(SetupDraft& draft, const Run& run) {
   draft.original_source = draft.source.value_or("");
 }
 
+/// Returns why the draft cannot be applied; empty if it can.
+std::string draft_error(const SetupDraft& draft) {
+  if (!draft.fields.invalid.empty()) return draft.fields.invalid.begin()->second.message;
+  if (!draft.logs.error().empty()) return "Correct the initial logs first.";
+  return draft.source ? "" : concat("Cannot apply: ", draft.source.error().text, ".");
+}
+
 class SetupSections {
  public:
   SetupSections(Context& context, SetupDraft& draft, Fields& fields)
@@ -134,6 +141,13 @@ class SetupSections {
     return static_cast<uint32_t>(world_.servers.size()) - member_count();
   }
 
+  /// A comparison takes the place of this panel, so the edits are applied first.
+  void compare_with(const std::string& protocol) {
+    if (protocol != kNobody && *draft_.source != draft_.original_source)
+      context_.commands.push_back({.kind = Command::Kind::apply_setup, .text = *draft_.source});
+    context_.commands.push_back({.kind = Command::Kind::compare_with, .right = {protocol}});
+  }
+
   void cluster() {
     fields_.section("Cluster");
     const std::vector<std::string> ids = known_protocols();
@@ -144,9 +158,10 @@ class SetupSections {
       draft_.protocol = ids[*chosen];
     names.insert(names.begin(), "Nothing");
     const size_t compared = right_ == nullptr ? 0 : position_in(ids, right_->options().protocol) + 1;
-    if (const auto chosen = fields_.select("Compare with", names, compared))
-      context_.commands.push_back(
-          {.kind = Command::Kind::compare_with, .right = {*chosen == 0 ? kNobody : ids[*chosen - 1]}});
+    if (!draft_error(draft_).empty())
+      fields_.unavailable("Compare with", "Fix the error first");
+    else if (const auto chosen = fields_.select("Compare with", names, compared))
+      compare_with(*chosen == 0 ? kNobody : ids[*chosen - 1]);
 
     fields_.columns(2);
     if (const auto count = edited(
@@ -340,13 +355,6 @@ class SetupSections {
   const Run* right_;
   bool changed_ = false;
 };
-
-/// Returns why the draft cannot be applied; empty if it can.
-std::string draft_error(const SetupDraft& draft) {
-  if (!draft.fields.invalid.empty()) return draft.fields.invalid.begin()->second.message;
-  if (!draft.logs.error().empty()) return "Correct the initial logs first.";
-  return draft.source ? "" : concat("Cannot apply: ", draft.source.error().text, ".");
-}
 
 void draw_setup_buttons(Context& context, SetupDraft& draft, const Rect& row) {
   const bool valid = draft_error(draft).empty();
