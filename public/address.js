@@ -1,7 +1,8 @@
 // The address says which run is shown and where it stands; opening an address shows that run.
 import {say} from './cards.js';
 import {kServedFiles, openServedFiles} from './files.js';
-import {decodeLink, kLinkStart, kLinkVersion} from './link.js';
+import {lessonLink} from './keep.js';
+import {decodeLink, encodeLink, kLinkStart, kLinkVersion} from './link.js';
 
 const kSettleMs = 300;
 const kStride = 20_000;
@@ -21,7 +22,7 @@ export function watchAddress(app, simulation, library, wake) {
   let asked = 0;
   let atHome = app.atHome();
 
-  /** Opens what a link says, or the home screen for null. */
+  /** Opens what a link says, or the home screen for null. A link from keep.js also has the user's answers and draft. */
   async function open(link) {
     const mine = ++asked;
     if (!link) return app.showHome();
@@ -30,6 +31,7 @@ export function watchAddress(app, simulation, library, wake) {
     if (/^(exam|practice)-/.test(link.scenario ?? '')) {
       const reason = app.openExam(link.scenario);
       if (reason) throw new Error(reason);
+      if (link.memo) app.recall(link.memo);
       if (older) say('This link was made by an older version of Paxoscope, so the questions may differ.', kSayMs);
       return;
     }
@@ -43,7 +45,9 @@ export function watchAddress(app, simulation, library, wake) {
     if (older && (link.at || !app.teaching())) say(kOlderLink, kSayMs);
     // A moment is one of the lesson's own run, not of the scene with which the lesson opens.
     if (link.step || link.at) app.goToStep(link.step || 1);
+    if (link.memo) app.recall(link.memo);
     await goTo(link.at, mine);
+    if (link.runMemo && mine === asked) app.recallRun(link.runMemo);
   }
 
   /** In strides, so that a far moment does not hold the page up; events beyond the end are not there. */
@@ -75,12 +79,13 @@ export function watchAddress(app, simulation, library, wake) {
     history.replaceState(null, '', location.pathname + location.search);
   }
 
-  /** `kept`: in place of what the address says. */
-  async function follow(kept) {
+  /** `resume` is from keepWhenUnloaded(). If it restores the screen in front, that replaces what the address says. */
+  async function follow(resume) {
     takeProgress();
     const {hash} = location;
     known = null;
-    await show(async () => kept ?? (hash === kServedFiles ? hash : await decodeLink(hash)) ?? (kEmbedded ? plain(library.first) : null));
+    if (resume && await resume({open, showsAddress: () => known === location.hash})) wake();
+    else await show(async () => (hash === kServedFiles ? hash : await decodeLink(hash)) ?? (kEmbedded ? plain(library.first) : null));
     if (hash === location.hash) known = hash;
   }
 
@@ -89,7 +94,7 @@ export function watchAddress(app, simulation, library, wake) {
     if (app.atHome()) return '';
     const exam = app.examId();
     if (app.playing() || (!exam && !simulation.position())) return null;
-    return (exam ? kLinkStart + exam : app.teaching() ? lessonAddress(simulation.position()) : await simulation.permalink()) || null;
+    return (exam ? kLinkStart + exam : await (app.teaching() ? lessonAddress() : simulation.permalink())) || null;
   }
 
   async function write() {
@@ -107,8 +112,12 @@ export function watchAddress(app, simulation, library, wake) {
     timer = setTimeout(write, kSettleMs);
   }
 
-  /** Names no moment, so that it opens the lesson; one of one's own keeps the address that it came with. */
-  const lessonAddress = ({scenario, protocol}) => scenario && `${kLinkStart}${scenario}/${protocol}`;
+  /** Names no moment, so that it opens the lesson. A lesson of the user's own is carried in the address. */
+  function lessonAddress() {
+    const link = lessonLink(simulation, app);
+    if (!link) return null;
+    return link.source === null ? `${kLinkStart}${link.scenario}/${link.protocol}` : encodeLink(link);
+  }
 
   window.addEventListener('hashchange', () => follow());
   return {

@@ -1,8 +1,10 @@
 // A lecture fills the whole screen, and shows a code that opens its present step on students' phones.
 import {say} from './cards.js';
+import {lessonLink} from './keep.js';
 import {encodeLink} from './link.js';
 
 const kQuiet = 4;  // white modules around a code, as readers need them
+const kMaxCodeBytes = 2331;  // the capacity of the largest QR code at error correction level M
 const kHere = /^(localhost|127\.|\[::1\])/;
 
 /** The code's squares as one path, a unit each. */
@@ -27,9 +29,12 @@ export function createLecture(app, simulation, wake) {
   async function show() {
     if (kHere.test(location.hostname))
       return say('Phones cannot reach a loopback URL. Run web/run.sh --host ADDRESS with this machine\'s network address.', 10_000);
-    const {scenario, protocol} = simulation.position();
+    const lesson = lessonLink(simulation, app);
+    if (!lesson) return say('A draft has no link yet. Choose Share in the editor, and present the lesson from that link.', 10_000);
+    const link = lesson.source === null ? {scenario: lesson.scenario, protocol: lesson.protocol} : lesson;
     const opened = app.lessonStep();
-    const address = location.href.replace(/#.*/s, '') + await encodeLink({scenario, protocol, step: opened});
+    const address = location.href.replace(/#.*/s, '') + await encodeLink({...link, step: opened});
+    if (address.length > kMaxCodeBytes) return say('This lesson is too long for a QR code. Send students its link instead.', 10_000);
     const {default: qrcode} = await import('./qrcode.js');
     const code = qrcode(0, 'M');
     code.addData(address);

@@ -84,8 +84,7 @@ async function start() {
   const share = createShare(app, simulation, canvas, {wake: () => frames.wake(), openText: (toml) => address.openText(toml),
     textual: () => text.on()});
   const course = joinCourse(app);
-  const kept = course ?? keepWhenUnloaded(simulation, app);
-  const shown = address.follow(kept?.link).then(() => app.recall(kept?.memo ?? ''));
+  const shown = course ? address.follow().then(() => app.recall(course.memo)) : address.follow(keepWhenUnloaded(simulation, app));
   const parent = answerParent(simulation, app, {shown, open: (hash) => address.openLink(hash), wake: () => frames.wake()});
   watchCanvasSize(app, canvas, frames);
   const text = createTextView(app, screen, canvas, () => frames.wake(), !drawable);

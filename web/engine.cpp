@@ -158,7 +158,10 @@ val Engine::warnings() {
 val Engine::lesson() { return run() ? to_value(run()->lesson()) : val::undefined(); }
 val Engine::summary() { return run() ? to_value(run()->summary()) : val::undefined(); }
 
-std::string Engine::script() { return run() ? std::to_string(script_of(run()->scenario())) : ""; }
+std::string Engine::script() {
+  if (const Scenario* lesson = place_->taught_scenario()) return std::to_string(script_of(*lesson));
+  return run() ? std::to_string(script_of(run()->scenario())) : "";
+}
 
 std::string Engine::made_source() {
   if (!run() || place_->teaches()) return "";

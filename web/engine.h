@@ -21,6 +21,8 @@ class RunPlace {
   virtual void changed() {}
   /// A lesson is in front, whichever of its runs it shows.
   virtual bool teaches() const { return false; }
+  /// Returns that lesson's scenario, of which the run may be only one scene; null unless a lesson is in front.
+  virtual const Scenario* taught_scenario() const { return nullptr; }
 };
 
 class Engine {

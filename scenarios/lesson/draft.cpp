@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "protocols.h"
+#include "scenarios/file/word_count.h"
 #include "scenarios/file/words.h"
 #include "scenarios/file/writer.h"
 #include "scenarios/run/played.h"
@@ -100,7 +101,7 @@ ToldMoment told_of(const DraftCard& card, const Run& run) {
 
 }  // namespace
 
-size_t count_draft_words(std::string_view text) { return split_words(text).size(); }
+size_t count_draft_words(std::string_view text) { return count_text_words(text); }
 
 std::string with_marks(std::string_view text, const Observation& seen) {
   const std::vector<std::string_view> words = split_words(text);
@@ -150,6 +151,26 @@ Draft Draft::of(Run& run) {
     }
   }
   return draft;
+}
+
+void Draft::reattach(Run& run) {
+  const uint64_t present = run.event();
+  for (DraftCard& card : cards) {
+    // Seeking stops at each new violation.
+    for (uint64_t before = UINT64_MAX; run.event() != card.event && run.event() != before;) {
+      before = run.event();
+      run.seek(card.event);
+    }
+    DraftCard now;
+    describe(now, run);
+    card.seen = std::move(now.seen);
+    card.logs = std::move(now.logs);
+  }
+  run.seek(present);
+  if (!task) return;
+  const std::string solved = task->solved;
+  task = run.scenario().lesson ? run.scenario().lesson->task : std::nullopt;
+  if (task) task->solved = solved;
 }
 
 size_t Draft::capture(const Run& run) {

@@ -45,6 +45,9 @@ class Draft {
   /// What the run tells already becomes cards. It is left where it stands.
   static Draft of(Run& run);
 
+  /// Completes a draft that was stored as text: takes the cards' pictures and the task from `run`, which is left where it stands.
+  void reattach(Run& run);
+
   /// The present moment; one that was captured before stays as it is. Returns its position.
   size_t capture(const Run& run);
   /// False: the run has been changed since, before this moment.

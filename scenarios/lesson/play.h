@@ -45,6 +45,8 @@ class LessonPlay {
   std::string text() const;
   const Lesson& lesson() const { return *scenario_.lesson; }
   const Scenario& scenario() const { return scenario_; }
+  /// The options of the lesson's own run. Those of run() may differ in a task or with the rule disabled.
+  const RunOptions& options() const { return lesson_->options(); }
 
   // --- going on. Each returns false where there is nothing to go to, or where the run never gets there.
   /// After the last step come the concept question, the answer to the hook, the lesson's question and the end. The task and the

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "scenarios/exam/question_text.h"
+#include "ui/app/run_memo.h"
 #include "ui/chrome/navigation.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/common/builtins.h"
@@ -413,6 +414,25 @@ void App::recall(std::string_view memo) {
   if (exam_screen().in_front()) practice_.exam().recall(memo);
   else if (lesson_screen().in_front()) lesson_screen().recall(memo);
   wake();
+}
+
+std::string App::run_memo() const {
+  return run() == nullptr ? "" : write_run_memo(*run(), run_owner_ == &author_ ? &author_.draft() : nullptr);
+}
+
+void App::recall_run(std::string_view memo) {
+  std::optional<RunMemo> kept = read_run_memo(memo);
+  if (!kept || run() == nullptr) return;
+  // A link without actions has opened its lesson, possibly at the opening scene, which is another run.
+  if (run_owner_ == &lesson_ || lab_.borrows()) {
+    if (run()->event() != kept->event || kept->event == 0) lesson_screen().go_to(1);
+    open_lab();
+    run()->seek(kept->event);
+  }
+  if (kept->draft) start_authoring();
+  if (kept->draft && run_owner_ == &author_) author_.resume(std::move(*kept->draft));
+  run()->restore_branches(std::move(kept->branches), kept->branch);
+  run_changed();
 }
 
 void App::take_question(size_t at, std::string_view text) {

@@ -111,7 +111,7 @@ class App {
   void take_question(size_t at, std::string_view text);
   /// How far somebody is in the lesson or exam that fills the view, for whoever keeps that (a course system, a frame that is unloaded).
   struct Standing {
-    std::string id;    ///< a lesson's, or an exam's as addresses name it; empty: a lesson of one's own
+    std::string id;    ///< a lesson's, or an exam's as addresses name it; empty: a draft that is being tried
     std::string memo;  ///< what recall() takes
     bool ended = false;
     size_t right = 0, questions = 0;
@@ -120,6 +120,10 @@ class App {
   std::optional<Standing> standing() const;
   /// Goes on where `memo` says, in the same lesson or exam that was just opened.
   void recall(std::string_view memo);
+  /// Returns what a link to run() leaves out: its other branches, and the lesson that is being made of it.
+  std::string run_memo() const;
+  /// Restores that, after the link has been opened. A damaged memo changes nothing.
+  void recall_run(std::string_view memo);
 
   // --- Preferences
 

@@ -1,6 +1,7 @@
 // What the app module adds: an Engine over the run that is on screen, and the App's error card.
 #include <emscripten/bind.h>
 
+#include "scenarios/run/run_inputs.h"
 #include "web/app/screen.h"
 #include "web/engine.h"
 
@@ -13,6 +14,7 @@ class ShownRun : public RunPlace {
   void put(std::unique_ptr<Run> run) override { Screen::instance().app().open(std::move(run)); }
   void changed() override { Screen::instance().app().run_changed(); }
   bool teaches() const override { return Screen::instance().app().lesson_screen().in_front(); }
+  const Scenario* taught_scenario() const override { return teaches() ? &Screen::instance().app().lesson_screen().scenario() : nullptr; }
 };
 
 Engine* shown_engine() { return new Engine(std::make_unique<ShownRun>()); }
@@ -30,6 +32,7 @@ void show_home() { Screen::instance().app().show_home(); }
 bool at_home() { return Screen::instance().app().at_home(); }
 bool teaching() { return Screen::instance().app().lesson_screen().in_front(); }
 /// {id, memo, ended, right, questions} of the lesson or exam that is in front; null: none is.
+/// A lesson also has the {protocol, seed, off, servers} with which it was opened.
 emscripten::val standing() {
   const auto standing = Screen::instance().app().standing();
   if (!standing) return emscripten::val::null();
@@ -39,8 +42,16 @@ emscripten::val standing() {
   value.set("ended", standing->ended);
   value.set("right", static_cast<unsigned>(standing->right));
   value.set("questions", static_cast<unsigned>(standing->questions));
+  if (Screen::instance().app().exam_screen().in_front()) return value;
+  const RunOptions& options = Screen::instance().app().lesson_screen().options();
+  value.set("protocol", options.protocol);
+  value.set("seed", std::to_string(options.seed));
+  value.set("off", switches_text(options.switches_off));
+  value.set("servers", static_cast<unsigned>(options.servers));
   return value;
 }
+std::string run_memo() { return Screen::instance().app().run_memo(); }
+void recall_run(const std::string& memo) { Screen::instance().app().recall_run(memo); }
 void recall(const std::string& memo) { Screen::instance().app().recall(memo); }
 /// The keys of Next, or of Back, mean nothing at the lesson's end, or beginning.
 bool lesson_leads(bool on) {
@@ -81,6 +92,8 @@ EMSCRIPTEN_BINDINGS(paxoscope_app) {
   emscripten::function("goToStep", &go_to_step);
   emscripten::function("standing", &standing);
   emscripten::function("recall", &recall);
+  emscripten::function("runMemo", &run_memo);
+  emscripten::function("recallRun", &recall_run);
   emscripten::function("lessonLeads", &lesson_leads);
   emscripten::function("lecturing", &lecturing);
   emscripten::function("endLecture", &end_lecture);

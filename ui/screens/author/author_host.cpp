@@ -15,6 +15,11 @@ void AuthorHost::start(std::unique_ptr<Run> run) {
   editor_.begin(*run_);
 }
 
+void AuthorHost::resume(Draft draft) {
+  draft.reattach(*run_);
+  editor_.begin(std::move(draft));
+}
+
 std::unique_ptr<Run> AuthorHost::finish() {
   editor_.end();
   player_.show(nullptr);
@@ -32,6 +37,7 @@ Result<std::unique_ptr<LessonPlay>> AuthorHost::play_draft() const {
 bool AuthorHost::draw() {
   bool animating = player_.advance(shell_.now_s);
   use_phone(false);
+  editor_.hold_early_keystrokes();
   player_.refresh([](const Observation& /*last*/) {
     return LogWindow{1, 0};
   });  // The editor reads the logs itself.

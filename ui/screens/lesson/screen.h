@@ -36,6 +36,7 @@ class LessonScreen {
   LessonPlay::Score score() const { return play_->score(); }
   Run* run() const { return play_ ? &play_->run() : nullptr; }
   const Scenario& scenario() const { return play_->scenario(); }
+  const RunOptions& options() const { return play_->options(); }
   size_t step() const { return play_->step(); }  ///< 0-based
   size_t steps() const { return play_->steps(); }
 

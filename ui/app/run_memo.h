@@ -1,0 +1,26 @@
+// What a link leaves out of the user's work on a run, as text that the page keeps across a reload.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "scenarios/lesson/draft.h"
+
+namespace paxoscope::ui {
+
+struct RunMemo {
+  uint64_t event = 0;
+  std::vector<Branch> branches;
+  size_t branch = 0;  ///< The position of the present branch, whose actions are in the link.
+  /// The lesson being written. Its cards have no pictures, and its task has only the text that can be edited.
+  std::optional<Draft> draft;
+};
+
+/// `draft` is null unless a lesson is being made of `run`.
+std::string write_run_memo(const Run& run, const Draft* draft);
+/// Returns nothing if `text` is damaged or in another format.
+std::optional<RunMemo> read_run_memo(std::string_view text);
+
+}  // namespace paxoscope::ui
