@@ -23,6 +23,7 @@ class Calls {
     bool ordered = false;     ///< It must take effect after this server's earlier ordered calls.
     uint32_t copies = 0;      ///< How many proposals of it may still take effect.
     uint64_t stream = 0;      ///< See NodeCore::propose_in_order; 0 if it belongs to none.
+    bool in_flight = false;   ///< It has been proposed at least once, and counts toward bytes_in_flight().
     bool reads() const { return entry.empty(); }
   };
 
@@ -40,6 +41,7 @@ class Calls {
     calls_[id - first_].number = number;
     calls_[id - first_].sent = true;
     ++calls_[id - first_].copies;
+    if (!std::exchange(calls_[id - first_].in_flight, true)) bytes_in_flight_ += calls_[id - first_].entry.size();
     by_number_[number] = id;
   }
   /// The call that the replica knows by this number, which it will not name again; 0: nobody waits for that.
@@ -55,6 +57,7 @@ class Calls {
     Call& call = calls_[id - first_];
     if (call.number != 0) by_number_.erase(call.number);
     NodeCore::Done done = std::exchange(call.done, nullptr);
+    if (call.in_flight) bytes_in_flight_ -= call.entry.size();
     call.entry = {};
     --open_;
     for (; !calls_.empty() && !calls_.front().done; calls_.pop_front()) ++first_;
@@ -63,11 +66,14 @@ class Calls {
   /// 0: nobody waits.
   uint64_t oldest() const { return calls_.empty() ? 0 : first_; }
   size_t open() const { return open_; }
+  /// Returns the total size of the open calls that have been proposed.
+  size_t bytes_in_flight() const { return bytes_in_flight_; }
 
  private:
   std::deque<Call> calls_;  ///< the first one is open
   uint64_t first_ = 1;      ///< its id
   size_t open_ = 0;
+  size_t bytes_in_flight_ = 0;
   std::unordered_map<uint64_t, uint64_t> by_number_;
 };
 

@@ -12,7 +12,6 @@ namespace paxoscope::native {
 
 namespace {
 
-constexpr const char* kStops = "the server is shutting down";
 constexpr int64_t kRetryMs = 1'000;  ///< for a full disk
 constexpr int64_t kRestMs = 100;     ///< without a write, until the storage is told so
 
@@ -22,6 +21,7 @@ constexpr int64_t kRestMs = 100;     ///< without a write, until the storage is 
 
 /// Without a log the protocol itself reads what it is asked.
 void Loop::propose(std::string_view entry, Done done) {
+  if (entry.size() > kMaxEntryBytes) return post([done = std::move(done)] { done({Kind::refused, kEntryTooLarge}); });
   if (!protocol_->info().traits.has_log) return (void)call(std::string(entry), std::move(done));
   if (!machine_.is_well_formed(entry))
     return boost::asio::post(context_, [done = std::move(done)] { done({Kind::refused, "the state machine cannot decode this entry"}); });
@@ -110,6 +110,7 @@ void Loop::end(uint64_t id, Kind kind, std::string text) {
   if (call.ordered && (kind == Kind::done || kind == Kind::unknown)) newest_effective_write_ = std::max(newest_effective_write_, id);
   if (call.ordered && numbering_ && kind == Kind::unknown) newest_abandoned_write_ = std::max(newest_abandoned_write_, id);
   if (call.stream != 0 && call.number != 0) stalled_streams_[call.stream] = call.number;
+  if (std::exchange(writes_held_back_, false)) wake();
   ++metrics_.requests[static_cast<size_t>(kind)];
   ends_.push_back({calls_.end(id), {kind, std::move(text)}});
 }
@@ -168,6 +169,7 @@ void Loop::round() {
   }
   write();
   tell_leader();
+  look_at_probes();
   look_at_wishes();
   look_at_members();
   look_at_states();
@@ -212,7 +214,7 @@ void Loop::write() {
     changes(identity_changed_);
     if (identity_changed_) changes(identity_);
     changes.value(now.changes(*kept_));
-    if (identity_changed_ && !contacts_.empty()) changes(contacts_);
+    if (identity_changed_) changes(contacts_, without_format_3_);
   }
   const bool anew = !kept_ || changes.bytes().size() > storage_->room();
   if (anew) {
@@ -220,7 +222,7 @@ void Loop::write() {
     everything.value(now.bytes());
     everything.value(tls_ != nullptr);
     everything.value(older_format_);
-    if (!contacts_.empty()) everything(contacts_);
+    everything(contacts_, without_format_3_);
   }
   metrics_.wal_bytes += (anew ? everything : changes).bytes().size();
   write_began_ = std::chrono::steady_clock::now();
@@ -314,6 +316,7 @@ void Loop::apply() {
     std::string answer = apply(applied_, entry->bytes());
     if (calls_.open() != 0) answers_.emplace_back(applied_, std::move(answer));
   }
+  if (applied_ != before || facts_.length == facts_.decided) bytes_since_commit_ = 0;
   if (reporter_->active() && applied_ != before) reporter_->applied(applied_);
   for (const News<Payload>& news : out_.news) hear(news);
   while (!early_.empty() && early_.begin()->first <= applied_) {
@@ -346,6 +349,7 @@ void Loop::set_timer() {
   if (rests_ms_ != 0) next = std::min(next, rests_ms_);
   if (stays_until_ms_ > now_ms()) next = std::min(next, stays_until_ms_);
   for (const Wished& wished : wishes_) next = std::min(next, wished.until_ms);
+  for (const auto& [number, change] : probed_changes_) next = std::min({next, change.until_ms, change.resend_ms});
   if (calls_.oldest() != 0) next = std::min(next, calls_.find(calls_.oldest())->until_ms);
   if (timer_ms_ != 0 && timer_ms_ <= next) return;
   timer_ms_ = next;
@@ -400,6 +404,7 @@ NodeStatus Loop::status() const {
   status.all_upgraded = !has_log || may_number_writes();
   const ServerSet members = has_log ? replica_->durable().facts().members : identity_.first;
   status.older_member = !status.all_upgraded && (older_format_ & (members | identity_.wanted)) != 0;
+  status.member_without_format_3 = status.older_member || (without_format_3_ & (members | identity_.wanted)) != 0;
   const ServerSet learners = wanted_learners_ & replica_->learners();
   for (const Identity::Server& server : identity_.servers) {
     if (contains(members, server.address.id)) status.members.push_back(status_of(server.address));
@@ -417,8 +422,11 @@ NodeMetrics Loop::metrics() const {
 }
 
 Result<void, NodeFailure> Loop::run() {
-  context_.run();
-  futures_.close();
+  {
+    // The futures are also resolved if a state machine or a callback throws.
+    const std::unique_ptr<OpenFutures, void (*)(OpenFutures*)> closer(&futures_, [](OpenFutures* futures) { futures->close(); });
+    context_.run();
+  }
   if (failure_) return tl::unexpected<NodeFailure>(*failure_);
   return {};
 }
@@ -448,6 +456,9 @@ void Loop::finish() {
     const Calls::Call& call = *calls_.find(id);
     end(id, call.sent && !call.reads() ? Kind::unknown : Kind::never, kStops);
   }
+  for (auto& [number, change] : std::exchange(probed_changes_, {})) ends_.push_back({std::move(change.done), {Kind::never, kStops}});
+  for (Wished& wished : std::exchange(wishes_, {})) ends_.push_back({std::move(wished.done), {Kind::unknown, kStops}});
+  if (own_state_ && own_state_->done) ends_.push_back({std::exchange(own_state_->done, nullptr), {Kind::unknown, kStops}});
   for (auto& [done, ending] : std::exchange(ends_, {})) done(std::move(ending));
   reporter_->close();
   // Answers are on their way.

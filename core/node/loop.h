@@ -19,7 +19,9 @@
 
 #include "node/calls.h"
 #include "node/cluster/address_book.h"
+#include "node/cluster/directory_conflict.h"
 #include "node/cluster/open_futures.h"
+#include "node/cluster/quorum_probe.h"
 #include "node/cluster/session_table.h"
 #include "node/live/reporter.h"
 #include "node/node.h"
@@ -125,7 +127,8 @@ class Loop final : public NodeCore {
   void post(std::function<void()> job) override;
   void propose(std::string_view entry, Done done) override;
   void read(Done done) override;
-  void change_members(const std::vector<ServerId>& members, Done done) override;
+  void change_members(const std::vector<ServerId>& members, Done done) override { change_voters(members, false, std::move(done)); }
+  void force_change_members(const std::vector<ServerId>& members, Done done) override { change_voters(members, true, std::move(done)); }
   void hand_over(ServerId to, Done done) override;
   void save_state(Done done) override;
   void bring_state(std::shared_ptr<Parts> parts, Done done) override;
@@ -133,8 +136,9 @@ class Loop final : public NodeCore {
   void propose_in_order(uint64_t stream, std::string_view entry, Done done) override;
   void open_session(Done done) override;
   void propose_once(CommandId id, std::string_view entry, Done done) override;
-  void promote_learner(ServerId id, Done done) override { change_learner({id, true}, std::move(done)); }
-  void remove_learner(ServerId id, Done done) override { change_learner({id, false}, std::move(done)); }
+  void promote_learner(ServerId id, Done done) override { change_learner({id, true}, false, std::move(done)); }
+  void force_promote_learner(ServerId id, Done done) override { change_learner({id, true}, true, std::move(done)); }
+  void remove_learner(ServerId id, Done done) override { change_learner({id, false}, false, std::move(done)); }
   std::future<Ending> submit(std::function<void(Done)> start) override;
   NodeMetrics metrics() const override;
   void set_gateway(PeerGateway* gateway) override { gateway_ = tls_ ? nullptr : gateway; }
@@ -144,6 +148,10 @@ class Loop final : public NodeCore {
  private:
   using Kind = Ending::Kind;
   static constexpr const char* kReplyLost = "the write took effect, but its reply was lost when this server installed a snapshot";
+  static constexpr const char* kStops = "the server is shutting down";
+  static constexpr const char* kEntryTooLarge = "the entry is too large: the limit is 8 MiB; split it into several entries";
+  /// A request for a part of the snapshot at this position, which no snapshot has, is a probe. Every release answers it.
+  static constexpr LogIndex kProbePosition = 0;
   static constexpr const char* kTooOld = "runs an older release that cannot apply this cluster's log; upgrade it";
 
   // loop_start.cpp
@@ -164,6 +172,10 @@ class Loop final : public NodeCore {
   std::string refuse(const Hello& hello);
   void reject(ServerId id, const std::string& reason);
   std::string check_hello(const Hello& hello);
+  void update_hello(Hello& hello) const;
+  ConflictParty own_party(bool unrecognized) const;
+  std::string directory_conflict(const Hello& hello) const;
+  bool is_too_old(const Hello& hello) const;
   bool admit_stranger(const Hello& hello);
   bool may_dial(const ServerAddress& address) const;
   void refused(ServerId by, const std::string& reason);
@@ -175,6 +187,7 @@ class Loop final : public NodeCore {
   void mark_upgraded();
   void propose_writes();
   bool settle_proposed_writes();
+  bool may_propose(const Calls::Call& call);
   Payload entry_for(uint64_t id, const Calls::Call& call) const;
   void retry_write(Calls::Call& call);
   void apply_numbered(LogIndex index, std::string_view entry);
@@ -191,7 +204,20 @@ class Loop final : public NodeCore {
     LearnerChange learner = {};  ///< If it names a server, this is awaited instead of `wish`.
   };
   bool has_come_true(const Wished& wished, const DiskFacts& facts) const;
-  void change_learner(LearnerChange change, Done done);
+  /// A membership change that waits for a majority of its voters to answer.
+  struct ProbedChange {
+    QuorumProbe probe;
+    ServerSet wanted_before;  ///< The change was computed from this value of `identity_.wanted`…
+    ServerSet learners_before;  ///< …and this value of `wanted_learners_`.
+    int64_t until_ms;
+    int64_t resend_ms;
+    std::function<void(Done)> propose;
+    Done done;
+  };
+  void change_voters(const std::vector<ServerId>& members, bool forced, Done done);
+  void change_learner(LearnerChange change, bool forced, Done done);
+  void require_majority(ServerSet voters, std::function<void(Done)> propose, Done done);
+  void look_at_probes();
   void apply_learner_change(std::string_view entry);
   void wish(const Wish& wish, Done done);
   void take_wish(std::string_view entry);
@@ -233,6 +259,7 @@ class Loop final : public NodeCore {
   Result<void, NodeFailure> restore_state(LogIndex position);
   bool holds_state_of(const Envelope& message, uint64_t number);
   void ask_for_part();
+  void send_probe(ServerId to, uint64_t number);
   void look_at_fetched_state();
   void hear_apart(ServerId from, RecordKind kind, std::string_view bytes);
   void part_written(bool last, const Result<void, StorageError>& how);
@@ -315,6 +342,7 @@ class Loop final : public NodeCore {
   Calls calls_;
   std::deque<uint64_t> unasked_;  ///< calls of which the replica does not know yet
   std::vector<Wished> wishes_;
+  std::map<uint64_t, ProbedChange> probed_changes_;  ///< By the number that their probes carry.
   ServerSet wanted_learners_ = 0;  ///< Those of `identity_.wanted` that have no vote, according to the applied log.
   SessionTable sessions_;
   Epoch led_;                       ///< in which it leads, or has led last
@@ -329,11 +357,14 @@ class Loop final : public NodeCore {
 
   ServerSet current_format_ = 0;  ///< Peers whose last hello announced data format 2.
   ServerSet older_format_ = 0;    ///< Peers whose last hello did not.
+  ServerSet without_format_3_ = 0;  ///< Peers that may run a version before 0.2.0. Stored with `identity_`.
   bool upgraded_ = false;         ///< The log may hold numbered entries.
   bool numbering_ = false;        ///< This server numbers its writes, including all in `proposed_writes_`.
   AppliedWrites applied_writes_;
   std::deque<uint64_t> proposed_writes_;  ///< Ordered calls that the replica was given, ascending.
   std::deque<uint64_t> queued_writes_;    ///< The ordered calls after those.
+  bool writes_held_back_ = false;         ///< `queued_writes_` wait because too many bytes are in flight.
+  size_t bytes_since_commit_ = 0;         ///< The size of the writes proposed since the last commit.
   Epoch writes_epoch_;                    ///< The leader's epoch when `proposed_writes_` were proposed.
   bool retry_writes_ = false;             ///< One of `proposed_writes_` may have been lost.
   uint64_t newest_effective_write_ = 0;   ///< The newest ordered call that took effect or may have.

@@ -33,19 +33,53 @@ std::string text_of(ServerSet members) {
 
 }  // namespace
 
-void Loop::change_members(const std::vector<ServerId>& members, Done done) {
+void Loop::change_voters(const std::vector<ServerId>& members, bool forced, Done done) {
   if (!protocol_->info().traits.reconfigures) return done({Kind::refused, identity_.protocol + " does not support membership changes"});
   for (const ServerId id : members)
     if (identity_.find(id) == nullptr)
       return done({Kind::refused, "there is no server " + std::to_string(id) + "; start a new server with --join, and the cluster assigns its ID"});
   for (const ServerId id : members)
     if (contains(wanted_learners_, id)) return done({Kind::refused, concat("server ", id, " is a learner; promote it instead")});
+  if (members.empty()) return done({Kind::refused, "cannot remove the last member of the cluster"});
   if (members.size() + count_of(wanted_learners_) > kMaxServers) return done({Kind::refused, kNoRoom});
   // The caller cannot see servers that are still joining. They stay if they are alive; otherwise their join is abandoned.
   ServerSet wanted = set_of(members) | wanted_learners_;
   for (const ServerId id : servers_in(identity_.wanted & ~replica_->durable().facts().members))
     if ((id == identity_.id || peers_->accepted(id)) && count_of(wanted) < kMaxServers) wanted |= server_bit(id);
-  wish({wanted, 0}, std::move(done));
+  const auto propose = [this, wanted](Done then) { wish({wanted, 0}, std::move(then)); };
+  forced ? propose(std::move(done)) : require_majority(wanted & ~wanted_learners_, propose, std::move(done));
+}
+
+/// Calls `propose` once a majority of `voters` has answered a probe. Without one, the cluster could not even undo the change.
+void Loop::require_majority(ServerSet voters, std::function<void(Done)> propose, Done done) {
+  if (finished_) return post([done = std::move(done)] { done({Kind::never, kStops}); });
+  const QuorumProbe probe(voters, identity_.id);
+  if (probe.has_majority()) return propose(std::move(done));
+  const int64_t now = now_ms(), until_ms = now + std::min<int64_t>(options_.patience_ms, QuorumProbe::kMaxWaitMs);
+  // The number is random so that a late answer to an earlier start's probe does not count. Number 0 would start a transfer.
+  probed_changes_.emplace(draw_seed() | 1, ProbedChange{probe, identity_.wanted, wanted_learners_, until_ms, now, std::move(propose), std::move(done)});
+  wake();
+}
+
+void Loop::look_at_probes() {
+  for (auto next = probed_changes_.begin(); next != probed_changes_.end();) {
+    auto& [number, change] = *next;
+    if (change.wanted_before != identity_.wanted || change.learners_before != wanted_learners_) {
+      ends_.push_back({std::move(change.done), {Kind::never, "the members changed while this change was being checked"}});
+    } else if (change.probe.has_majority()) {
+      change.propose(std::move(change.done));
+    } else if (now_ms() >= change.until_ms) {
+      ends_.push_back({std::move(change.done), {Kind::never, change.probe.refusal()}});
+    } else {
+      if (now_ms() >= change.resend_ms) {
+        for (const ServerId id : servers_in(change.probe.silent())) send_probe(id, number);
+        change.resend_ms = now_ms() + QuorumProbe::kResendMs;
+      }
+      ++next;
+      continue;
+    }
+    next = probed_changes_.erase(next);
+  }
 }
 
 void Loop::hand_over(ServerId to, Done done) {
@@ -79,18 +113,22 @@ void Loop::take_wish(std::string_view entry) {
   }
 }
 
-void Loop::change_learner(LearnerChange change, Done done) {
+void Loop::change_learner(LearnerChange change, bool forced, Done done) {
   const ServerId id = change.server;
   if (identity_.find(id) == nullptr || !contains(wanted_learners_, id)) return done({Kind::refused, concat("server ", id, " is not a learner")});
-  if (change.promote && id != identity_.id && !peers_->accepted(id))
+  const bool checked = change.promote && !forced;
+  if (checked && id != identity_.id && !peers_->accepted(id))
     return done({Kind::never, concat("server ", id, " is unreachable; start it before you promote it")});
-  ByteWriter entry;
-  entry.value(change);
-  call(kLearnerChange + entry.bytes(), [this, change, done = std::move(done)](Ending ending) {
-    if (ending.kind != Kind::done) return done(std::move(ending));
-    wishes_.push_back({{}, done, now_ms() + kPatienceMs, change});
-    wake();
-  });
+  const auto propose = [this, change](Done then) {
+    ByteWriter entry;
+    entry.value(change);
+    call(kLearnerChange + entry.bytes(), [this, change, then = std::move(then)](Ending ending) {
+      if (ending.kind != Kind::done) return then(std::move(ending));
+      wishes_.push_back({{}, then, now_ms() + kPatienceMs, change});
+      wake();
+    });
+  };
+  checked ? require_majority((identity_.wanted & ~wanted_learners_) | server_bit(id), propose, std::move(done)) : propose(std::move(done));
 }
 
 void Loop::apply_learner_change(std::string_view entry) {
@@ -143,8 +181,9 @@ void Loop::look_at_members() {
   const ServerSet learners = (wanted_learners_ | replica_->learners()) & identity_.wanted & ~disk.members;
   if (learners != replica_->learners() && replica_->set_learners(learners)) return wake();
   ServerSet members = identity_.wanted & ~wanted_learners_;
+  // An open connection is not enough, because another program may be listening at a newcomer's address.
   for (ServerId id : servers_in(members & ~disk.members))
-    if (!peers_->connected(id)) members &= ~server_bit(id);
+    if (!peers_->connected(id) || !peers_->hears(id)) members &= ~server_bit(id);
   if (members != disk.members && members != 0) {
     // Refused: an earlier change comes first.
     if (replica_->aims().wants != members && replica_->reconfigure(Payload(), members, 0)) wake();
@@ -184,7 +223,7 @@ void Loop::take_newcomer(const Hello& hello, std::function<void(RecordKind, std:
     return answer(RecordKind::refusal, identity_.protocol + " does not support learners; omit --learner");
   if (learner && status().older_member) return answer(RecordKind::refusal, "learners are unavailable until every member has been upgraded");
   if (!protocol_->info().traits.reconfigures) return answer(RecordKind::refusal, identity_.protocol + " does not support membership changes");
-  if (upgraded_ && !hello.has_format_2()) return answer(RecordKind::refusal, concat("the new server ", kTooOld));
+  if (is_too_old(hello)) return answer(RecordKind::refusal, concat("the new server ", kTooOld));
   if (!may_dial(hello.address)) return answer(RecordKind::refusal, "a cluster without TLS accepts only loopback addresses");
   ByteWriter entry;
   entry.value(Newcomer{{hello.address, hello.folder}});

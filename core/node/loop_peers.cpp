@@ -5,6 +5,12 @@
 
 namespace paxoscope::native {
 
+namespace {
+
+constexpr const char* kNotIntroduced = "the two servers have not finished their first handshake yet";
+
+}  // namespace
+
 /// Returns why the server that sent `hello` is refused, or an empty string. Logs each reason once.
 std::string Loop::refuse(const Hello& hello) {
   std::string reason = check_hello(hello);
@@ -15,8 +21,9 @@ std::string Loop::refuse(const Hello& hello) {
       options_.tell(concat("accepting connections from server ", hello.id, " again"));
     return reason;
   }
-  const bool will_be_known = hello.cluster == identity_.cluster && identity_.find(hello.id) == nullptr;
-  if (!will_be_known && reason != kRemoved) reject(hello.id, reason);
+  const bool will_be_known = hello.cluster == identity_.cluster && identity_.find(hello.id) == nullptr &&
+                             directory_conflict(hello).empty();
+  if (!will_be_known && reason != kRemoved && reason != kNotIntroduced) reject(hello.id, reason);
   return reason;
 }
 
@@ -37,23 +44,60 @@ std::string Loop::check_hello(const Hello& hello) {
   if (hello.cluster != identity_.cluster || hello.id == identity_.id)
     return concat(other, " belongs to a different cluster than ", self,
                   "; check that --peers lists the same IDs");
+  if (std::string conflict = directory_conflict(hello); !conflict.empty()) return conflict;
   Identity::Server* known = identity_.find(hello.id);
-  if (known != nullptr && known->folder != 0 && known->folder != hello.folder)
-    return concat(
-        other, " is no longer using its original data directory, so it has lost its votes and its log; ",
-        protocol_->info().traits.reconfigures
-            ? concat("run MEMBERS REMOVE ", hello.id, ", then start it with --join and an empty directory")
-            : std::string("this protocol cannot replace a server"));
   if (known != nullptr && is_removed(hello.id)) return kRemoved;
 
   const ServerSet bit = server_bit(hello.id);
   current_format_ = hello.has_format_2() ? current_format_ | bit : current_format_ & ~bit;
   older_format_ = hello.has_format_2() ? older_format_ & ~bit : older_format_ | bit;
-  if (upgraded_ && !hello.has_format_2()) return concat(other, " ", kTooOld);
+  if (contains(without_format_3_, hello.id) == hello.has_format_3()) {
+    without_format_3_ ^= bit;
+    identity_changed_ = true;
+  }
+  if (is_too_old(hello)) return concat(other, " ", kTooOld);
   if (known == nullptr) return admit_stranger(hello) ? "" : concat(self, " has not heard of ", other, " yet");
+  // An older release does not say which server it expects here. It shows that by accepting this one.
+  if (known->folder == 0 && !hello.has_format_3() && !peers_->accepted(hello.id)) return kNotIntroduced;
   identity_changed_ = identity_changed_ || known->folder == 0;
   known->folder = hello.folder;
   return {};
+}
+
+bool Loop::is_too_old(const Hello& hello) const {
+  return (upgraded_ && !hello.has_format_2()) || (options_.requires_format_3() && !hello.has_format_3());
+}
+
+/// Adds what the recipient needs in order to tell this cluster from another one with the same IDs.
+void Loop::update_hello(Hello& hello) const {
+  const Identity::Server* recipient = identity_.find(hello.to);
+  const ConflictParty self = own_party(false);
+  hello.incarnation = this->hello().incarnation | (self.has_commits ? Hello::kHasCommits : 0) |
+                      (self.has_majority ? Hello::kHasMajority : 0) |
+                      Hello::fingerprint(recipient != nullptr ? recipient->folder : 0);
+}
+
+ConflictParty Loop::own_party(bool unrecognized) const {
+  const ServerSet voters = identity_.wanted & ~wanted_learners_;
+  QuorumProbe reachable(voters, identity_.id);
+  for (const ServerId id : servers_in(voters))
+    if (peers_->accepted(id) && peers_->hears(id)) reachable.record_answer(id);
+  return {identity_.id, unrecognized, applied_ != 0, reachable.has_majority()};
+}
+
+/// Returns the reason for a refusal if either server has recorded another data directory for the other one.
+std::string Loop::directory_conflict(const Hello& hello) const {
+  const Identity::Server* known = identity_.find(hello.id);
+  const uint32_t reported = hello.has_format_3() ? hello.incarnation : 0;
+  const uint32_t expected = reported & Hello::kFingerprintMask;
+  const bool self_unrecognized = hello.has_format_3()
+                                     ? expected != 0 && expected != Hello::fingerprint(identity_.folder)
+                                     : is_legacy_directory_refusal(peers_->problem(hello.id));
+  const ConflictParty other{hello.id, known != nullptr && known->folder != 0 && known->folder != hello.folder,
+                            (reported & Hello::kHasCommits) != 0, (reported & Hello::kHasMajority) != 0};
+  if (!self_unrecognized && !other.unrecognized) return {};
+  return explain_directory_conflict(own_party(self_unrecognized), other,
+                                    protocol_->info().traits.reconfigures);
 }
 
 /// A server that was down while another one joined does not know it, yet may need it as its leader. The
@@ -77,12 +121,18 @@ void Loop::refused(ServerId by, const std::string& reason) {
   if (reason == kRemoved) return leave();
   // Another server may have taken over the address of a removed one.
   if (!contains(identity_.wanted, by)) return;
-  if (std::exchange(refusals_[by], reason) != reason)
-    options_.tell(concat("the connection to server ", by, " was refused: ", reason));
+  const std::string explanation =
+      is_legacy_directory_refusal(reason)
+          ? explain_directory_conflict(own_party(true), {by}, protocol_->info().traits.reconfigures)
+          : reason;
+  if (std::exchange(refusals_[by], explanation) != explanation)
+    options_.tell(concat("the connection to server ", by, " was refused: ", explanation));
 }
 
 /// Spreads the addresses of servers that have moved, and follows them. It repeats until the server stops.
 void Loop::gossip() {
+  if (options_.requires_format_3())
+    for (const ServerId id : servers_in(without_format_3_)) peers_->hang_up(id);
   const std::string message = address_book_->gossip();
   for (Identity::Server& server : identity_.servers) {
     const ServerId id = server.address.id;

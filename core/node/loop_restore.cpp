@@ -2,6 +2,7 @@
 #include "node/loop.h"
 
 #include "base/text.h"
+#include "node/cluster/restored_positions.h"
 
 namespace paxoscope::native {
 
@@ -37,11 +38,14 @@ void Loop::bring_state(std::shared_ptr<Parts> parts, Done done) {
 void Loop::bring_part(std::shared_ptr<Parts> parts, uint64_t number, Done done) {
   std::string bytes = parts->next();
   if (parts->broke_off()) return done({Ending::Kind::never, "the snapshot is incomplete"});
+  if (bytes.size() > kMaxEntryBytes) return done({Ending::Kind::refused, "a part of the snapshot exceeds the limit of 8 MiB"});
   // The old cluster's write numbers, learners and sessions mean nothing here, and without them every release can read the header.
   HostPart host;
   AppliedWrites writes;
   if (number == 0 && read_snapshot_header(bytes, host, writes)) {
     if (host.has_sessions && !SessionTable().restore(*parts)) return done({Ending::Kind::never, "the snapshot is incomplete"});
+    // The gap travels in the header, so servers of every release continue at the same position.
+    host.positions_from += restore_gap(host.positions_from + host.position, draw_seed());
     bytes = write_snapshot_header({host.position, host.positions_from, host.wanted, host.servers}, {});
   }
   ByteWriter entry;
@@ -86,7 +90,9 @@ std::string Loop::take_brought_part(std::string_view entry) {
     return concat("the state machine rejected it: ", restored.error().text);
   brought_count_ = part.number;
   machine_used_ = true;
-  // What was numbered by positions there must not come again.
+  // A session that was opened before the restore has a low ID, which a client of the old cluster may hold, too. Restores by
+  // older releases have no gap and kept such sessions, so replaying one must keep them.
+  if (first.positions_from >= kMinRestoreGap) sessions_ = {};
   identity_.positions_from = first.positions_from + first.position;
   identity_changed_ = true;
   return "";

@@ -85,6 +85,9 @@ Result<void, NodeFailure> Loop::load(Protocols protocols) {
     if (everything && in.done()) older_format_ = identity_.wanted & ~server_bit(identity_.id);
     if (everything && !in.done()) in(used_tls_, older_format_);
     if (of_itself && !in.done()) in(contacts_);
+    // Format 2 ends here, and likewise.
+    if (of_itself) without_format_3_ = identity_.wanted & ~server_bit(identity_.id);
+    if (of_itself && !in.done()) in(without_format_3_);
     if (!in.done()) return fail("a record cannot be decoded");
     if (!everything) return kept_ ? kept_->apply(of_replica) : fail("its first record is missing");
     protocol_ = find_in(protocols, identity_.protocol);
@@ -149,12 +152,13 @@ Result<void, NodeFailure> Loop::join_cluster(Protocols protocols) {
   hello.folder = draw_seed();
   hello.address = options_.at;
   if (options_.learner) hello.version = Hello::kJoinAsLearner;
-  if (options_.number_writes) hello.incarnation = Hello::kFormat2;
+  hello.incarnation = Hello::kFormat3 | (options_.number_writes ? Hello::kFormat2 : 0);
   const Result<std::string> answer = ask_to_join(options_.join, hello, tls_);
   if (!answer) return bad_input(answer.error().text);
   Reader in(*answer);
   in.value(identity_);
   if (!in.done() || identity_.find(identity_.id) == nullptr) return bad_input("the server named by --join runs an incompatible version");
+  without_format_3_ = identity_.wanted & ~server_bit(identity_.id);
   protocol_ = find_in(protocols, identity_.protocol);
   if (protocol_ == nullptr) return bad_input("the cluster runs " + identity_.protocol + ", which this program does not support");
   return {};
@@ -232,6 +236,7 @@ Result<void, NodeFailure> Loop::start_peers() {
     wake();
   };
   host.refuse = [this](const Hello& hello) { return refuse(hello); };
+  host.update_hello = [this](Hello& hello) { update_hello(hello); };
   host.refused = [this](ServerId by, const std::string& reason) { refused(by, reason); };
   host.host_of = [this](const Hello& hello) {
     const Identity::Server* known = identity_.find(hello.id);
@@ -257,7 +262,7 @@ Hello Loop::hello() const {
   hello.cluster = identity_.cluster;
   hello.protocol = identity_.protocol;
   hello.id = identity_.id;
-  hello.incarnation = identity_.incarnation | (options_.number_writes ? Hello::kFormat2 : 0);
+  hello.incarnation = Hello::kFormat3 | (options_.number_writes ? Hello::kFormat2 : 0);
   hello.folder = identity_.folder;
   hello.address = identity_.find(identity_.id)->address;
   return hello;

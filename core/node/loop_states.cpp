@@ -72,6 +72,7 @@ void Loop::look_at_states() {
 }
 
 void Loop::save_state(Done done) {
+  if (finished_) return post([done = std::move(done)] { done({Kind::never, kStops}); });
   // The newest file is only named again if it is still there and intact.
   const bool saved = last_entry_ != 0 && last_entry_ == newest_state_ && storage_->read_state(newest_state_);
   if (saved || last_entry_ == 0 || own_state_ || fetched_) {
@@ -171,6 +172,14 @@ void Loop::ask_for_part() {
   peers_->send_apart(fetched_->message.from, RecordKind::ask, request.bytes());
 }
 
+/// An older server abandons the snapshot that it is sending when it gets a probe, so its parts count as answers instead.
+void Loop::send_probe(ServerId to, uint64_t number) {
+  if (fetched_ && fetched_->message.from == to) return;
+  ByteWriter request;
+  request.value(PartRequest{kProbePosition, number});
+  peers_->send_apart(to, RecordKind::ask, request.bytes());
+}
+
 /// A part that is late is asked for again: on a busy machine one always is, and a state that began anew each time would never come
 /// whole. Whoever is gone has to name its state anew.
 void Loop::look_at_fetched_state() {
@@ -185,11 +194,21 @@ void Loop::hear_apart(ServerId from, RecordKind kind, std::string_view bytes) {
   if (kind == RecordKind::ask) {
     PartRequest request;
     in.value(request);
-    if (in.done()) send_part(from, request.position, request.number);
+    if (!in.done()) return;
+    if (request.position != kProbePosition) return send_part(from, request.position, request.number);
+    ByteWriter reply;
+    reply.value(PartAnswer{request, false, {}});
+    // A server that is paused by a full disk cannot be part of a quorum.
+    if (full_ms_ == 0) peers_->send_apart(from, RecordKind::answer, reply.bytes());
     return;
   }
   PartAnswer answer;
   in.value(answer);
+  for (auto& [number, change] : probed_changes_) {
+    if (!in.done() || (answer.to.position == kProbePosition && answer.to.number != number)) continue;
+    change.probe.record_answer(from);
+    wake();
+  }
   const bool expected = in.done() && fetched_ && fetched_->message.from == from && fetched_->position == answer.to.position &&
                         fetched_->number == answer.to.number && fetched_->asked_ms != 0;
   if (!expected) return;

@@ -45,8 +45,10 @@ void Loop::propose_writes() {
     const uint64_t id = queued_writes_.front();
     const Calls::Call* call = calls_.find(id);
     if (call == nullptr) continue;
+    if (!may_propose(*call)) return;
     const Result<uint64_t> number = replica_->propose(entry_for(id, *call));
     if (number) {
+      if (!call->in_flight) bytes_since_commit_ += call->entry.size();
       calls_.asked(id, *number);
       proposed_writes_.push_back(id);
     } else if (call->sent || !proposed_writes_.empty()) {
@@ -55,6 +57,17 @@ void Loop::propose_writes() {
       end(id, Kind::full, number.error().text);
     }
   }
+}
+
+/// Flow control. The proposals of one round become one message and one WAL record, so many entries at once
+/// would do the same harm as one that is too large. Without a quorum nothing is compacted, so the log must
+/// stop growing, too.
+bool Loop::may_propose(const Calls::Call& call) {
+  constexpr size_t kMaxUncommittedBytes = 8 * kMaxEntryBytes;
+  const size_t in_flight = calls_.bytes_in_flight();
+  const bool fits = in_flight == 0 || in_flight + call.entry.size() <= kMaxEntryBytes;
+  writes_held_back_ = !call.in_flight && (!fits || bytes_since_commit_ > kMaxUncommittedBytes);
+  return !writes_held_back_;
 }
 
 /// Puts the proposed writes back in the queue if they must be retried. Returns false if queued writes must
@@ -166,7 +179,9 @@ void Loop::open_session(Done done) {
 void Loop::propose_once(CommandId id, std::string_view entry, Done done) {
   std::optional<Ending> refusal = refuse_sessions();
   if (id.sequence == 0) refusal = Ending{Kind::refused, "sequence numbers start at 1"};
-  if (!machine_.is_well_formed(entry))
+  if (entry.size() > kMaxEntryBytes)
+    refusal = Ending{Kind::refused, kEntryTooLarge};
+  else if (!machine_.is_well_formed(entry))
     refusal = Ending{Kind::refused, "the state machine cannot decode this entry"};
   if (refusal) return post([done = std::move(done), refusal] { done(*refusal); });
   ByteWriter bytes;
@@ -174,7 +189,7 @@ void Loop::propose_once(CommandId id, std::string_view entry, Done done) {
   call(kSessionEntry + bytes.bytes(), decoding_session_answer(std::move(done)), true);
 }
 
-/// A session's id is the position of the entry that opened it, so no id is used twice.
+/// A session's id is the position of the entry that opened it, so no id is used twice, even after a restore.
 std::string Loop::apply_in_session(LogIndex index, std::string_view entry) {
   mark_upgraded();
   if (entry.front() == kNewSession) {

@@ -42,7 +42,8 @@ template <class T>
 class StateMachine {
  public:
   virtual ~StateMachine() = default;
-  /// `position` rises, with gaps. The answer goes to whoever proposed the entry; other servers drop it.
+  /// `position` rises, with gaps, and jumps far ahead after a restore, so it can serve as a unique ID. The answer goes to whoever
+  /// proposed the entry; other servers drop it.
   virtual std::string apply(LogIndex position, const T& entry) = 0;
   /// The state as it is now. It is read later, between calls of apply(), which must not show in it. One at a time.
   virtual std::unique_ptr<Parts> snapshot() = 0;
@@ -108,6 +109,8 @@ struct NodeOptions {
   bool explain = false;
   /// The program reports every client operation to NodeCore::reporter(), and a new server starts with an empty state.
   bool reports_clients = false;
+  /// Returns true once the state machine has applied an entry that servers before 0.2.0 cannot apply. They are refused from then on.
+  std::function<bool()> requires_format_3 = [] { return false; };
 };
 
 struct NodeStatus {
@@ -134,6 +137,8 @@ struct NodeStatus {
   bool older_member = false;
   std::vector<Member> learners = {};  ///< The non-voting members, ascending by id. They are not in `members`.
   bool restored = false;              ///< The cluster began with another cluster's snapshot (bring_state).
+  /// True if a member ran a version before 0.2.0 when it was last seen, or has not been seen since this server was upgraded or joined.
+  bool member_without_format_3 = false;
 };
 
 /// Connects a node to programs that use its peer port but not the peer protocol. It is not used with TLS.
@@ -158,6 +163,9 @@ class NodeCore {
   using Done = std::function<void(Ending)>;
   using Machine = StateMachine<std::string_view>;
   using Protocols = std::span<const Protocol<Payload>* const>;
+
+  /// The maximum size of an encoded entry. A larger one would delay heartbeats until followers start an election.
+  static constexpr size_t kMaxEntryBytes = size_t{8} << 20;
 
   static Result<std::unique_ptr<NodeCore>, NodeFailure> open(Protocols protocols, const NodeOptions& options, Machine& machine,
                                                              std::unique_ptr<Storage> storage);
@@ -184,11 +192,16 @@ class NodeCore {
   virtual void propose_once(CommandId /*id*/, std::string_view /*entry*/, Done done) { done({Ending::Kind::refused, kUnsupported}); }
   virtual void promote_learner(ServerId, Done done) { done({Ending::Kind::refused, kUnsupported}); }
   virtual void remove_learner(ServerId, Done done) { done({Ending::Kind::refused, kUnsupported}); }
-  /// From any thread: runs `start` on the thread of run(). The future resolves when `start` calls its argument, or when run() returns.
+  /// Like change_members() and promote_learner(), but without the check for a reachable majority.
+  virtual void force_change_members(const std::vector<ServerId>& members, Done done) { change_members(members, std::move(done)); }
+  virtual void force_promote_learner(ServerId id, Done done) { promote_learner(id, std::move(done)); }
+  /// From any thread: runs `start` on the thread of run(). The future resolves when `start` calls its argument, when run() returns,
+  /// or when the node is destroyed.
   virtual std::future<Ending> submit(std::function<void(Done)> start) {
-    const auto promise = std::make_shared<std::promise<Ending>>();
-    post([promise, start = std::move(start)] { start([promise](Ending ending) { promise->set_value(std::move(ending)); }); });
-    return promise->get_future();
+    const auto open = std::make_shared<OpenPromise>();
+    std::future<Ending> future = open->promise.get_future();
+    post([open, start = std::move(start)] { start([open](Ending ending) { open->resolve(std::move(ending)); }); });
+    return future;
   }
   virtual NodeMetrics metrics() const { return {}; }
   /// `gateway` must stay alive until run() returns.
@@ -200,6 +213,16 @@ class NodeCore {
   virtual native::Reporter* reporter() { return nullptr; }
 
  private:
+  /// A promise that is resolved even if its request is dropped.
+  struct OpenPromise {
+    ~OpenPromise() { resolve({Ending::Kind::unknown, "the server has stopped"}); }
+    void resolve(Ending ending) {
+      if (!std::exchange(resolved, true)) promise.set_value(std::move(ending));
+    }
+    std::promise<Ending> promise;
+    bool resolved = false;
+  };
+
   static constexpr const char* kUnsupported = "this node does not support the request";
 };
 
@@ -232,7 +255,8 @@ class Node {
   void post(std::function<void()> job) { core_->post(std::move(job)); }
 
   /// `done` is called once, within NodeOptions::patience_ms, and never before this returns. What ended without effect is
-  /// proposed again until that time is up. The proposals of one node that take effect do so in the order of the calls.
+  /// proposed again until that time is up. The proposals of one node that take effect do so in the order of the calls. An entry
+  /// whose encoding exceeds NodeCore::kMaxEntryBytes is refused.
   void propose(const T& entry, Done done) {
     ByteWriter bytes;
     bytes.value(entry);
@@ -241,7 +265,10 @@ class Node {
   /// Linearizable: when `done` is told so, the state holds all that was acknowledged before this call. As for propose().
   void read(Done done) { core_->read(std::move(done)); }
   /// From now on these replicate together: those of status(), and servers that have joined or have left. Done: so it is.
+  /// Ends as `never` unless a majority of the new members responds, because the cluster could not undo the change without one.
   void change_members(const std::vector<ServerId>& members, Done done) { core_->change_members(members, std::move(done)); }
+  /// Like change_members(), but without that check. The cluster may stop until enough of the new members are running.
+  void force_change_members(const std::vector<ServerId>& members, Done done) { core_->force_change_members(members, std::move(done)); }
   /// Done: `to` leads.
   void hand_over(ServerId to, Done done) { core_->hand_over(to, std::move(done)); }
   /// Done: the state is in a file, whose path is the text. It stays there until a newer one takes its place.
@@ -249,8 +276,10 @@ class Node {
   /// All servers begin with a state that others have saved (open_saved_state in state_files.h). Ends as `refused` if they reject it.
   void bring_state(std::shared_ptr<Parts> parts, Done done) { core_->bring_state(std::move(parts), std::move(done)); }
   NodeStatus status() const { return core_->status(); }
-  /// Makes a learner a voter once it has caught up with the log. Done: it votes.
+  /// Makes a learner a voter once it has caught up with the log. Done: it votes. Checked like change_members().
   void promote_learner(ServerId id, Done done) { core_->promote_learner(id, std::move(done)); }
+  /// Like promote_learner(), but without checking that the learner or a majority is reachable.
+  void force_promote_learner(ServerId id, Done done) { core_->force_promote_learner(id, std::move(done)); }
   /// Done: the learner has left the cluster.
   void remove_learner(ServerId id, Done done) { core_->remove_learner(id, std::move(done)); }
 

@@ -123,6 +123,7 @@ class Peers::Sender : public std::enable_shared_from_this<Sender> {
   }
   void greet() {
     own_.seed = draw_seed();
+    if (host_.update_hello) host_.update_hello(own_);
     records_ = 1;
     ByteWriter hello;
     hello.value(own_);

@@ -33,6 +33,14 @@ struct Hello {
   /// but ignore that field.
   static constexpr uint32_t kFormat2 = 1u << 31;
   bool has_format_2() const { return (incarnation & kFormat2) != 0; }
+  /// Set in `incarnation` since version 0.2.0. The lower bits then hold the next three values instead of the count of starts.
+  static constexpr uint32_t kFormat3 = 1u << 30;
+  static constexpr uint32_t kHasCommits = 1u << 29, kHasMajority = 1u << 28;  ///< See ConflictParty.
+  /// These bits hold fingerprint() of the data directory that the sender has recorded for the recipient.
+  static constexpr uint32_t kFingerprintMask = (1u << 24) - 1;
+  bool has_format_3() const { return (incarnation & kFormat3) != 0; }
+  /// Returns 0 only for folder 0, which stands for a server that has never been met.
+  static constexpr uint32_t fingerprint(uint64_t folder) { return folder == 0 ? 0 : static_cast<uint32_t>(folder % kFingerprintMask) + 1; }
 
   uint32_t version = kVersion;
   uint64_t seed = 0;         ///< of the records that follow
@@ -77,6 +85,8 @@ class Peers {
     std::function<void(int socket, std::string_view received)> http = {};
     /// Takes over a watcher's connection and returns an empty string, or returns why it is refused. Optional.
     std::function<std::string(std::shared_ptr<Channel>, const WatchRequest&)> watch = {};
+    /// Brings a hello up to date just before it is sent. Optional.
+    std::function<void(Hello&)> update_hello = {};
   };
 
   /// `tls` null: in plain text.

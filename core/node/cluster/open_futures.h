@@ -14,6 +14,9 @@ namespace paxoscope::native {
 /// All members may be called from any thread.
 class OpenFutures {
  public:
+  /// A node that has run has closed its futures, so the requests of any that are left never started.
+  ~OpenFutures() { close(Ending::Kind::never); }
+
   /// Returns a future and the callback that resolves it. After close(), the future is resolved at once.
   std::pair<std::future<Ending>, NodeCore::Done> add() {
     const std::lock_guard lock(mutex_);
@@ -26,12 +29,11 @@ class OpenFutures {
     return {std::move(future), [this, id = next_id_++](Ending ending) { resolve(id, std::move(ending)); }};
   }
 
-  /// Resolves every open future with an unknown outcome.
-  void close() {
+  /// Resolves every open future with this outcome.
+  void close(Ending::Kind outcome = Ending::Kind::unknown) {
     const std::lock_guard lock(mutex_);
     closed_ = true;
-    for (auto& [id, promise] : promises_)
-      promise.set_value({Ending::Kind::unknown, "the server has stopped"});
+    for (auto& [id, promise] : promises_) promise.set_value({outcome, "the server has stopped"});
     promises_.clear();
   }
 

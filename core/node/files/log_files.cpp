@@ -12,8 +12,9 @@ namespace paxoscope::native {
 namespace {
 
 constexpr const char* kEnding = ".log";
-// The records are the same in both versions. Version 2 may hold log entries that a reader of version 1 would silently ignore.
-constexpr std::string_view kVersion = "paxoscope log 2", kFirstLogVersion = "paxoscope log 1";
+// The records are the same in all versions. Version 2 may hold log entries that a reader of version 1 would silently ignore.
+// Version 3 also stores which peers have been upgraded to it.
+constexpr std::string_view kVersion = "paxoscope log 3", kSecondLogVersion = "paxoscope log 2", kFirstLogVersion = "paxoscope log 1";
 constexpr size_t kDigits = 16;
 const std::string kJoinAnew = "Replace this server: remove it with MEMBERS REMOVE, then start it with --join and an empty data directory";
 
@@ -101,7 +102,7 @@ Result<void, StorageError> LogFiles::load(const Visit& visit) {
     if (const size_t later = later_record(*bytes, content.end, log->seed); later != std::string_view::npos)
       return damaged(" at byte " + std::to_string(content.end) + ": a valid record follows at byte " + std::to_string(later));
     if (content.records.size() < 2) continue;
-    if (content.records[0].payload != kVersion && content.records[0].payload != kFirstLogVersion)
+    if (content.records[0].payload != kVersion && content.records[0].payload != kSecondLogVersion && content.records[0].payload != kFirstLogVersion)
       return tl::unexpected<StorageError>({folder_.path() + "/" + name + " was written by an incompatible version of this program", false});
     // A log has its full size before its first record is written, so a crash never leaves it short. If it is, records are
     // missing, unless unused space still follows the last one.

@@ -1,0 +1,118 @@
+"""A test case that starts, freezes and kills `paxoscope serve` processes on the loopback interface."""
+
+import os
+import signal
+import socket
+import subprocess
+import tempfile
+import time
+import unittest
+from pathlib import Path
+
+import redis
+
+SOURCE = Path(__file__).resolve().parents[2]
+PROGRAM = SOURCE / os.environ.get("PAXOSCOPE_PROGRAM", "build/native/paxoscope")
+PATIENCE_SECONDS = 60
+
+
+def eventually(condition):
+    """Returns the first true result of `condition`, which may fail while a server or a leader is missing."""
+    deadline = time.monotonic() + PATIENCE_SECONDS
+    while time.monotonic() < deadline:
+        try:
+            if result := condition():
+                return result
+        except redis.ConnectionError:
+            pass
+        except redis.ResponseError as error:
+            if not str(error).startswith(("TRYAGAIN", "UNKNOWN")):
+                raise
+        time.sleep(0.05)
+    raise AssertionError("the condition never held")
+
+
+class Server:
+    def __init__(self, directory, client_port, options):
+        self.directory, self.client_port, self.options = directory, client_port, options
+        self.client = self.connect()
+        self.start()
+
+    def start(self, program=PROGRAM):
+        command = [program, "serve", "--data", self.directory, "--clients", self.client_port, "--page", "off"]
+        with self.directory.with_suffix(".log").open("a") as log:
+            self.process = subprocess.Popen(map(str, command + self.options), stdout=log, stderr=log)
+
+    def connect(self):
+        """Returns a client whose pool hands out the same connection each time, and which leaves replies as they are."""
+        client = redis.Redis("127.0.0.1", self.client_port, socket_timeout=PATIENCE_SECONDS, decode_responses=True)
+        client.response_callbacks.clear()
+        return client
+
+    def call(self, *words):
+        return self.client.execute_command(*words)
+
+    def retry(self, *words):
+        """Sends an idempotent command until it has an answer."""
+        return eventually(lambda: [self.call(*words)])[0]
+
+    def info(self, field):
+        return int(self.retry("INFO", "server").split(f"\n{field}:")[1].split()[0])
+
+    def log(self):
+        return self.directory.with_suffix(".log").read_text()
+
+    def freeze(self):
+        self.process.send_signal(signal.SIGSTOP)
+        os.waitpid(self.process.pid, os.WUNTRACED)
+
+    def thaw(self):
+        self.process.send_signal(signal.SIGCONT)
+
+    def kill(self):
+        self.client.connection_pool.disconnect()
+        self.process.kill()
+        self.process.wait()
+
+
+class ServerTestCase(unittest.TestCase):
+    def setUp(self):
+        scratch = tempfile.TemporaryDirectory()
+        self.addCleanup(scratch.cleanup)
+        self.scratch = Path(scratch.name)
+        self.next_port = 30_000 + os.getpid() % 50 * 50
+
+    def free_port(self):
+        """Returns a port below those of outgoing connections, which could take it while its server is down."""
+        while True:
+            self.next_port += 1
+            try:
+                socket.create_server(("127.0.0.1", self.next_port)).close()
+            except OSError:
+                continue
+            return self.next_port
+
+    def peer_ports(self, count):
+        return [self.free_port() for _ in range(count)]
+
+    def serve(self, name, *options):
+        server = Server(self.scratch / name, self.free_port(), list(options))
+        self.addCleanup(server.kill)
+        return server
+
+    def founder(self, name, server_id, ports, *options):
+        peers = ",".join(f"{index}={port}" for index, port in enumerate(ports, 1))
+        return self.serve(f"{name}{server_id}", "--id", server_id, "--peers", peers, *options)
+
+    def cluster(self, name, ports, *options):
+        """Starts a cluster, and returns its servers by ID once all of them have met and can write."""
+        servers = {index: self.founder(name, index, ports, *options) for index in range(1, len(ports) + 1)}
+        for server in servers.values():
+            eventually(lambda server=server: str(server.call("MEMBERS")).count(",connected") == len(ports) - 1)
+        for server in servers.values():
+            server.retry("SET", "ready", 1)
+        return servers
+
+    def assert_error(self, beginning, server, *words):
+        with self.assertRaisesRegex(redis.ResponseError, "^" + beginning):
+            server.call(*words)
