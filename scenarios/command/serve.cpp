@@ -164,7 +164,7 @@ Result<std::string> open_doors(const ServeArguments& arguments, const NodeStatus
   return where;
 }
 
-/// Scripts wait for the first line. It is that of release 9676fd3 if the options or the data come from that release.
+/// Scripts wait for the first line. It is that of version 0.0.1 if the options or the data come from that version.
 void say_ready(const ServeArguments& arguments, const NodeStatus& status, const std::string& where, bool has_json_file) {
   std::vector<std::string> lines{concat("server ", status.id, " is at ", native::text_of(status.own), where)};
   if (arguments.register_options && arguments.tls.empty()) {
@@ -241,7 +241,7 @@ int serve(const ServeArguments& given) {
   const auto register_protocol = native::ConfiguredRegister::open(settings, warn_operator);
   if (!register_protocol) return bad_input(register_protocol.error().text);
   const bool has_json_file = (*register_protocol)->has_json_file();
-  // Release 9676fd3 had no TLS and served any address.
+  // Version 0.0.1 had no TLS and served any address.
   const bool trusted_network = arguments.register_options && (tls_off || has_json_file || !arguments.register_options->file.empty());
   Result<NodeOptions> options = node_options(arguments, trusted_network);
   if (!options) return bad_input(options.error().text);
@@ -252,6 +252,7 @@ int serve(const ServeArguments& given) {
   std::error_code no_directory;
   if (!saved && (std::filesystem::is_empty(arguments.data, no_directory) || no_directory)) return bad_input("--restore: " + saved.error().text);
   native::KeyValues machine;
+  options->requires_format_3 = [&machine] { return machine.state().uses_watch; };
   const auto protocols = (*register_protocol)->replace_in(server_protocols());
   const auto node = Node<native::Request>::open(protocols, *options, machine);
   if (!node) return failed(node.error());

@@ -50,11 +50,15 @@ void run_as_connection(TransactionQueue& queue, KeyValues& machine, LogIndex pos
   if (queue.ready(**command) != nullptr) {
     const Transaction transaction = queue.finish();
     if (transaction.store_commands.empty()) return;
-    const std::string reply = machine.apply(position, {encode_transaction_entry(transaction.store_commands), position});
+    const std::string reply = machine.apply(position, {encode_watched_transaction_entry(transaction.store_commands, transaction.watched), position});
     require(reply.starts_with('*'));
     return require_one_reply(reply);
   }
   if (const auto reply = queue.intercept(**command, words)) return require_one_reply(*reply);
+  if ((*command)->name == "WATCH") {
+    require(machine.apply(position, {encode_watch_entry(words), position}).starts_with(':'));
+    return queue.watch(words, position);
+  }
   if ((*command)->read == nullptr) return require_one_reply(machine.apply(position, {encode_command_entry(words), position}));
   std::string reply;
   resp::Replies out(reply);

@@ -126,18 +126,18 @@ TEST_SUITE("serve clients") {
     CHECK(replies("MULTI\nSET x 1\nQUIT\nEXEC") == "+OK +QUEUED +OK");
     CHECK(replies("MULTI\nSET x 1") == "+OK +QUEUED");
     CHECK(replies("MULTI\nSET x 1\nEXEC now\nEXEC") == "+OK +QUEUED -EXECABORT -ERR");
-    for (const std::string invalid : {"FLY", "GET", "CLIENT FLY", "CONFIG GET", "WATCH x", "SNAPSHOT",
+    for (const std::string invalid : {"FLY", "GET", "CLIENT FLY", "CONFIG GET", "WATCH", "SNAPSHOT",
                                       "MEMBERS REMOVE 1", "SESSION", "SET y 1 EX 9"}) {
       CAPTURE(invalid);
       CHECK(replies("MULTI\nSET x 1\n" + invalid + "\nSET x 2\nEXEC") ==
             "+OK +QUEUED -ERR +QUEUED -EXECABORT");
     }
-    CHECK(replies("WATCH x\nGET x\nMULTI\nSET x 1\nEXEC") == "-ERR $-1 +OK +QUEUED -EXECABORT");
+    CHECK(replies("WATCH\nGET x\nMULTI\nSET x 1\nEXEC") == "-ERR $-1 +OK +QUEUED -EXECABORT");
     std::string large = "MULTI\n";
     for (int i = 0; i < 80; ++i) large += "SET x " + std::string(60'000, 'v') + "\n";
     CHECK(replies(large + "EXEC").ends_with("-EXECABORT"));
     CHECK(replies("DBSIZE") == ":0");
-    CHECK(replies("WATCH x\nUNWATCH\nMULTI\nMULTI\nSET x 1\nEXEC") == "-ERR +OK +OK -ERR +QUEUED *1 +OK");
+    CHECK(replies("WATCH x\nUNWATCH\nMULTI\nMULTI\nSET x 1\nEXEC") == "+OK +OK +OK -ERR +QUEUED *1 +OK");
     CHECK(replies("HELLO 3\nMULTI\nMGET x y\nSET x 2 NX\nEXEC").ends_with("*2 *2 $1 1 _ _"));
   }
 
@@ -162,7 +162,7 @@ TEST_SUITE("serve clients") {
   TEST_CASE("the register refuses every command of a transaction") {
     const Cluster servers(1, {"--protocol", "register", "--timeout-ms", "50000"});
     CHECK(replies_to(servers.port(1), "MULTI\nSET x 1\nEXEC\nGET x\nMULTI\nSET x 1\nDISCARD\nGET x") ==
-          "-ERR -ERR -EXECABORT $-1 -ERR -ERR +OK $-1");
+          "+OK -ERR -EXECABORT $-1 +OK -ERR +OK $-1");
   }
 
   TEST_CASE("a mistyped MEMBERS command changes nothing") {

@@ -160,7 +160,7 @@ TEST_SUITE("store commands") {
     CHECK(encode_transaction_entry(del) == "*1\r\n$4\r\nEXEC\r\n#2\r\n" + del);
     Replica replica;
     replica.write("SET k v");
-    CHECK_FALSE(replica.machine.try_apply(2, {del + "#3\r\n", 1}));
+    CHECK_FALSE(replica.machine.try_apply(2, {del + "#4\r\n", 1}));
     CHECK(replica.value("k") == "v");
   }
 

@@ -151,6 +151,12 @@ class Clients::Connection : public std::enable_shared_from_this<Connection> {
       begin_ += parsed.bytes;
     }
     if (client_.leaves) begin_ = end_;
+    forget_failed_watch_if_idle();
+  }
+  /// Runs before the error reply leaves, so any input that is waiting was sent without knowledge of it.
+  void forget_failed_watch_if_idle() {
+    error_code ignored;
+    if (transaction_.watch_failed() && begin_ == end_ && socket_.socket().available(ignored) == 0) transaction_.forget_failed_watch();
   }
   /// False: not yet.
   bool take(Parts& parts) {
@@ -168,9 +174,20 @@ class Clients::Connection : public std::enable_shared_from_this<Connection> {
       answer(open_slot(), std::move(*reply));
     } else {
       if (!admit(kind_of(**command))) return false;
-      parts.commands.take(client_, **command, words_, reserve(reply_bound(**command, words_)));
+      Commands::Answer done = reserve(reply_bound(**command, words_));
+      if ((*command)->name == "WATCH") done = recording_watch(std::move(done));
+      parts.commands.take(client_, **command, words_, std::move(done));
     }
     return true;
+  }
+  /// Wraps the reply function of the WATCH in `words_`. WATCH is exclusive, so later commands see its outcome.
+  Commands::Answer recording_watch(Commands::Answer done) {
+    return [self = shared_from_this(), command = resp::command(words_), done = std::move(done)](std::string reply) {
+      std::vector<std::string_view> words;
+      resp::read_command(command, words);
+      reply.starts_with('+') ? self->transaction_.watch(words, self->client_.watch_position) : self->transaction_.fail_watch();
+      done(std::move(reply));
+    };
   }
   /// Returns whether a command of this kind may start alongside those in flight, and if so records its kind.
   bool admit(Kind kind) {
@@ -209,6 +226,7 @@ class Clients::Connection : public std::enable_shared_from_this<Connection> {
     });
   }
   void go_on() {
+    forget_failed_watch_if_idle();
     write();
     if (!held_up_) return;
     take_commands();

@@ -146,6 +146,18 @@ void scan_keys(const StoreState& state, Words words, Replies& out) {
 
 // --- writing
 
+/// Every change to a key goes through this function or the next, so that WATCH notices it.
+void put_value(StoreState& state, std::string_view key, std::string value) {
+  state.watches.record_write(key);
+  state.values.put(key, std::move(value));
+}
+
+bool erase_value(StoreState& state, std::string_view key) {
+  const bool existed = state.values.erase(key);
+  if (existed) state.watches.record_write(key);
+  return existed;
+}
+
 /// SET key value [NX|XX|IFEQ old] [GET]
 void set(StoreState& state, Words words, Replies& out) {
   if (const Result<void> supported = check_supported(words); !supported) return out.error(supported.error().text);
@@ -175,23 +187,23 @@ void set(StoreState& state, Words words, Replies& out) {
     out.status("OK");
   else
     out.null();
-  if (acts) state.values.put(words[1], std::string(words[2]));
+  if (acts) put_value(state, words[1], std::string(words[2]));
 }
 
 void setnx(StoreState& state, Words words, Replies& out) {
   const bool absent = state.values.find(words[1]) == nullptr;
-  if (absent) state.values.put(words[1], std::string(words[2]));
+  if (absent) put_value(state, words[1], std::string(words[2]));
   out.number(absent ? 1 : 0);
 }
 
 void mset(StoreState& state, Words words, Replies& out) {
   if (words.size() % 2 == 0) return out.error(arity_error("MSET"));
-  for (size_t i = 1; i < words.size(); i += 2) state.values.put(words[i], std::string(words[i + 1]));
+  for (size_t i = 1; i < words.size(); i += 2) put_value(state, words[i], std::string(words[i + 1]));
   out.status("OK");
 }
 
 void del(StoreState& state, Words words, Replies& out) {
-  out.number(std::count_if(words.begin() + 1, words.end(), [&](auto key) { return state.values.erase(key); }));
+  out.number(std::count_if(words.begin() + 1, words.end(), [&](auto key) { return erase_value(state, key); }));
 }
 
 void append(StoreState& state, Words words, Replies& out) {
@@ -200,7 +212,7 @@ void append(StoreState& state, Words words, Replies& out) {
   if (value.size() + words[2].size() > kMostValueBytes) return out.error("ERR string exceeds maximum allowed size (1 MiB)");
   value += words[2];
   out.number(static_cast<int64_t>(value.size()));
-  state.values.put(words[1], std::move(value));
+  put_value(state, words[1], std::move(value));
 }
 
 void add(StoreState& state, std::string_view key, std::optional<int64_t> change, bool subtract, Replies& out) {
@@ -211,7 +223,7 @@ void add(StoreState& state, std::string_view key, std::optional<int64_t> change,
   if (subtract && *change == INT64_MIN && state.entry_version > 1) return out.error("ERR decrement would overflow");
   if (subtract ? __builtin_sub_overflow(*value, *change, &sum) : __builtin_add_overflow(*value, *change, &sum))
     return out.error("ERR increment or decrement would overflow");
-  state.values.put(key, std::to_string(sum));
+  put_value(state, key, std::to_string(sum));
   out.number(sum);
 }
 void incr(StoreState& state, Words words, Replies& out) { add(state, words[1], 1, false, out); }
@@ -277,7 +289,7 @@ constexpr ClientCommand kCommands[] = {
     {"READONLY", "", 1, 1, 0, 0, 0, nullptr, nullptr, "Allows stale local reads on this connection"},
     {"READWRITE", "", 1, 1, 0, 0, 0, nullptr, nullptr, "Restores linearizable reads on this connection"},
     {"INFO", "[section ...]", 1, kMany, 0, 0, 0, nullptr, nullptr, "Returns the server's status"},
-    {"MEMBERS", "[ADD|REMOVE|PROMOTE id]", 1, 3, 0, 0, 0, nullptr, nullptr, "Lists or changes the cluster's members"},
+    {"MEMBERS", "[ADD|REMOVE|PROMOTE id [FORCE]]", 1, 4, 0, 0, 0, nullptr, nullptr, "Lists or changes the cluster's members"},
     {"LEAD", "id", 2, 2, 0, 0, 0, nullptr, nullptr, "Transfers leadership"},
     {"SNAPSHOT", "", 1, 1, 0, 0, 0, nullptr, nullptr, "Writes a snapshot and returns its path"},
     {"SETNX", "key value", 3, 3, 1, 1, 1, nullptr, setnx, "Sets a key unless it exists"},
@@ -288,8 +300,8 @@ constexpr ClientCommand kCommands[] = {
     {"MULTI", "", 1, 1, 0, 0, 0, nullptr, nullptr, "Starts a transaction"},
     {"EXEC", "", 1, 1, 0, 0, 0, nullptr, nullptr, "Runs the queued commands atomically"},
     {"DISCARD", "", 1, 1, 0, 0, 0, nullptr, nullptr, "Abandons the transaction"},
-    {"WATCH", "key [key ...]", 2, kMany, 1, -1, 1, nullptr, nullptr, "Not supported; aborts the next transaction"},
-    {"UNWATCH", "", 1, 1, 0, 0, 0, nullptr, nullptr, "Cancels the effect of a refused WATCH"},
+    {"WATCH", "key [key ...]", 2, kMany, 1, -1, 1, nullptr, nullptr, "Makes the next transaction run only if these keys stay unchanged"},
+    {"UNWATCH", "", 1, 1, 0, 0, 0, nullptr, nullptr, "Forgets the watched keys"},
     {"RESET", "", 1, 1, 0, 0, 0, nullptr, nullptr, "Resets the connection's state"},
 };
 
@@ -301,8 +313,8 @@ struct Subcommand {
 constexpr Subcommand kSubcommands[] = {
     {"CLIENT", "ID", 2, 2},       {"CLIENT", "GETNAME", 2, 2}, {"CLIENT", "SETNAME", 3, 3},   {"CLIENT", "SETINFO", 4, 4},
     {"COMMAND", "COUNT", 2, 2},   {"COMMAND", "LIST", 2, 2},   {"COMMAND", "INFO", 2, kMany}, {"COMMAND", "DOCS", 2, kMany},
-    {"CONFIG", "GET", 3, kMany},  {"MEMBERS", "ADD", 3, 3},    {"MEMBERS", "REMOVE", 3, 3},
-    {"MEMBERS", "PROMOTE", 3, 3},
+    {"CONFIG", "GET", 3, kMany},  {"MEMBERS", "ADD", 3, 4},    {"MEMBERS", "REMOVE", 3, 4},
+    {"MEMBERS", "PROMOTE", 3, 4},
 };
 
 /// Fails with an error line if `command` has subcommands and `words` do not name one with the right number of arguments.

@@ -10,6 +10,7 @@
 #include "base/types.h"
 #include "node/clients/resp.h"
 #include "node/clients/rows.h"
+#include "node/clients/watch_table.h"
 
 namespace paxoscope::native {
 
@@ -34,6 +35,8 @@ struct StoreState {
   /// The version of the entry being applied (command_entry.h). Version 1 accepts integers such as "007" and "-0", and knows
   /// neither SETNX nor repeated SET options. Snapshots do not store this field.
   uint8_t entry_version = 2;
+  WatchTable watches;
+  bool uses_watch = false;  ///< A WATCH has been applied, so servers before 0.2.0 cannot hold this state.
 };
 
 struct ClientCommand {

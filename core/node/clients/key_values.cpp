@@ -41,17 +41,23 @@ void fields(A& a, Part& m) {
   a(m.format, m.position, m.time_ms, m.sessions, m.values);
 }
 
+/// A part in this format is followed by a list of WatchedKey. A store that has never applied a WATCH writes format 1, which
+/// older servers can read.
+constexpr uint32_t kFormatWithWatches = 2;
+
 /// Reads the state as it was when this began.
 class StateParts final : public Parts {
  public:
   explicit StateParts(std::shared_ptr<StoreState> state)
-      : state_(std::move(state)), position_(state_->position), time_ms_(state_->time_ms) {
+      : state_(std::move(state)), position_(state_->position), time_ms_(state_->time_ms), uses_watch_(state_->uses_watch) {
     state_->sessions.start_reading();
     state_->values.start_reading();
+    state_->watches.rows().start_reading();
   }
   ~StateParts() override {
     state_->sessions.stop_reading();
     state_->values.stop_reading();
+    state_->watches.rows().stop_reading();
   }
 
   std::string next() override {
@@ -68,12 +74,20 @@ class StateParts final : public Parts {
       part.values.push_back({key, value});
       bytes += sizeof(ValueRow) + key.size() + value.size();
     };
-    while (bytes < kEnough && (state_->sessions.read_next(see_session) || state_->values.read_next(see_value))) {
+    std::vector<WatchedKey> watches;
+    const auto see_watch = [&](const std::string& key, LogIndex since) {
+      watches.push_back({key, since});
+      bytes += sizeof(WatchedKey) + key.size();
+    };
+    while (bytes < kEnough && (state_->sessions.read_next(see_session) || state_->values.read_next(see_value) ||
+                               state_->watches.rows().read_next(see_watch))) {
     }
     if (bytes == 0 && began_) return "";
     began_ = true;
     ByteWriter out;
+    if (uses_watch_) part.format = kFormatWithWatches;
     out.value(part);
+    if (uses_watch_) out.value(watches);
     return out.bytes();
   }
 
@@ -81,6 +95,7 @@ class StateParts final : public Parts {
   std::shared_ptr<StoreState> state_;
   LogIndex position_;
   uint64_t time_ms_;
+  bool uses_watch_;
   bool began_ = false;  ///< an empty state has a part, too
 };
 
@@ -94,12 +109,20 @@ void end_old_sessions(StoreState& state) {
   }
 }
 
+void apply_watch(StoreState& state, resp::Words keys, resp::Replies& out) {
+  state.uses_watch = true;
+  for (const std::string_view key : keys) state.watches.watch(key, state.position);
+  out.number(static_cast<int64_t>(state.position));
+}
+
 void apply_command_entry(StoreState& state, const CommandEntry& entry, resp::Replies& out) {
   if (entry.words.empty()) return out.error("ERR the log entry does not contain a command");
   state.entry_version = entry.version;
+  if (!state.watches.unchanged(entry.watched)) return out.null_list();
   if (!entry.transaction.empty()) return run_transaction(state, entry.transaction, out);
   const Result<const ClientCommand*> command = find_logged_command(entry.words, entry.version);
   if (!command) return out.error(command.error().text);
+  if (entry.version == 3) return apply_watch(state, resp::Words(entry.words).subspan(1), out);
   if ((*command)->write == nullptr) return out.error("ERR the log entry contains a command that is not a write");
   (*command)->write(state, entry.words, out);
 }
@@ -134,11 +157,16 @@ Result<void> KeyValues::restore(Parts& parts) {
     Part part;
     Reader in(bytes);
     in.value(part);
-    if (!in.done() || part.format != 1) return fail("the snapshot is not a key-value snapshot in a format that this version supports");
+    std::vector<WatchedKey> watches;
+    state->uses_watch = part.format == kFormatWithWatches;
+    if (state->uses_watch) in.value(watches);
+    if (!in.done() || (part.format != 1 && !state->uses_watch))
+      return fail("the snapshot is not a key-value snapshot in a format that this version supports");
     state->position = part.position;
     state->time_ms = part.time_ms;
     for (SessionRow& row : part.sessions) state->sessions.put(row.id, std::move(row.session));
     for (ValueRow& row : part.values) state->values.put(row.key, std::move(row.value));
+    for (const WatchedKey& row : watches) state->watches.rows().put(row.key, row.position);
   }
   state_ = std::move(state);
   return {};

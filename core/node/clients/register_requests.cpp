@@ -27,7 +27,7 @@ void RegisterRequests::take(Client& client, const ClientCommand& command, resp::
   resp::Replies out(reply, client.version);
   const bool writes = command.name == "SET", reads = command.name == "GET";
   if (!writes && !reads) {
-    const bool here = command.read == nullptr && command.write == nullptr && !is_cluster_command(command, words);
+    const bool here = command.read == nullptr && command.write == nullptr && command.name != "WATCH" && !is_cluster_command(command, words);
     if (here)
       answer_here(command, client, words, {[this] { return node_.status(); }, [] { return std::string(); }}, out);
     else

@@ -13,6 +13,7 @@ namespace {
 
 constexpr const char* kStoreFull = "the store has reached its limit of 1 GiB; delete keys to make room";
 constexpr const char* kUpgradeFirst = "TRYAGAIN transactions and SETNX are unavailable until every member has been upgraded to this version";
+constexpr const char* kUpgradeBeforeWatch = "TRYAGAIN WATCH is unavailable until every member runs version 0.2.0 or later";
 
 uint64_t ms_since_1970() {
   using namespace std::chrono;
@@ -41,6 +42,7 @@ std::string error_of(const Ending& ending) {
 void Requests::take(Client& client, const ClientCommand& command, resp::Words words, Answer answer) {
   if (command.write != nullptr) return write(client, command, words, std::move(answer));
   if (command.read != nullptr) return read(client, command, words, std::move(answer));
+  if (command.name == "WATCH") return watch(client, words, std::move(answer));
   if (command.name == "SNAPSHOT") return save_state(answer);
   if (is_cluster_command(command, words)) return change_members(command, words, answer);
   std::string reply;
@@ -59,26 +61,44 @@ void Requests::execute(Client& client, const Transaction& transaction, const Ans
   if (transaction.writes && node_.status().older_member) return answer(resp::error_reply(kUpgradeFirst));
   // A transaction without writes needs no log entry: it runs on the local state once that is up to date.
   const auto finish = [this, &client, answer, local = transaction.local_commands, count = transaction.count, writes = transaction.writes,
-                       reads = transaction.writes ? std::string() : transaction.store_commands](Ending ending) {
+                       reads = transaction.writes ? std::string() : transaction.store_commands,
+                       watched = transaction.writes ? std::vector<WatchedKey>() : transaction.watched](Ending ending) {
     if (ending.kind != Ending::Kind::done) return answer(error_of(ending));
     if (!writes) {
       ending.text.clear();
       resp::Replies out(ending.text);
-      run_read_only_transaction(machine_.state(), reads, out);
+      machine_.state().watches.unchanged(watched) ? run_read_only_transaction(machine_.state(), reads, out) : out.null_list();
     }
     answer(exec_reply(client, local, count, ending.text));
   };
-  if (transaction.writes) return node_.propose({encode_transaction_entry(transaction.store_commands), ms_since_1970()}, finish);
-  if (client.reads_here || transaction.store_commands.empty()) return finish({});
+  if (transaction.writes)
+    return node_.propose({encode_watched_transaction_entry(transaction.store_commands, transaction.watched), ms_since_1970()}, finish);
+  if (transaction.watched.empty() && (client.reads_here || transaction.store_commands.empty())) return finish({});
   node_.read(finish);
+}
+
+void Requests::watch(Client& client, resp::Words words, Answer answer) {
+  if (!machine_.state().uses_watch && node_.status().member_without_format_3) return answer(resp::error_reply(kUpgradeBeforeWatch));
+  node_.propose({encode_watch_entry(words), ms_since_1970()}, [&client, answer = std::move(answer)](Ending ending) {
+    // A WATCH entry whose position the client never learns has no effect that a client could see.
+    if (ending.kind == Ending::Kind::unknown) ending.kind = Ending::Kind::never;
+    if (ending.kind != Ending::Kind::done) return answer(error_of(ending));
+    PAXO_ASSERT(ending.text.starts_with(':'));
+    std::from_chars(ending.text.data() + 1, ending.text.data() + ending.text.size(), client.watch_position);
+    answer("+OK\r\n");
+  });
 }
 
 std::string Requests::exec_reply(Client& client, const std::vector<Transaction::LocalCommand>& local, size_t count,
                                  std::string_view stored) const {
   if (!stored.starts_with('*')) return std::string(stored);
-  stored.remove_prefix(stored.find('\n') + 1);
   std::string reply;
   resp::Replies out(reply, client.version);
+  if (stored.starts_with("*-")) {
+    out.null_list();
+    return reply;
+  }
+  stored.remove_prefix(stored.find('\n') + 1);
   out.list(count);
   std::vector<std::string_view> words;
   auto next_local = local.begin();
@@ -131,10 +151,10 @@ void Requests::save_state(const Answer& answer) {
   });
 }
 
-/// MEMBERS ADD|REMOVE|PROMOTE id, LEAD id
+/// MEMBERS ADD|REMOVE|PROMOTE id [FORCE], LEAD id
 void Requests::change_members(const ClientCommand& command, resp::Words words, const Answer& answer) {
   ServerId id = 0;
-  const std::string_view number = words.back();
+  const std::string_view number = words[command.name == "LEAD" ? 1 : 2];
   const bool is_number = std::from_chars(number.data(), number.data() + number.size(), id).ptr == number.data() + number.size();
   const auto done = [answer](const Ending& ending) {
     if (ending.kind != Ending::Kind::done) return answer(error_of(ending));
@@ -149,7 +169,10 @@ void Requests::change_members(const ClientCommand& command, resp::Words words, c
   };
   const bool transfers = command.name == "LEAD", adds = resp::equals_keyword(words[1], "ADD");
   if (!is_number || id == 0) return refuse(concat(quote(number), " is not a server ID; MEMBERS lists the IDs"));
-  if (resp::equals_keyword(words[1], "PROMOTE")) return node_.promote_learner(id, done);
+  const bool forced = words.size() > 3;
+  if (forced && !resp::equals_keyword(words[3], "FORCE"))
+    return refuse(concat("syntax error near ", quote(words[3]), "; usage: MEMBERS ", command.arguments));
+  if (resp::equals_keyword(words[1], "PROMOTE")) return forced ? node_.force_promote_learner(id, done) : node_.promote_learner(id, done);
   const NodeStatus status = node_.status();
   if (std::ranges::any_of(status.learners, [id](const auto& learner) { return learner.address.id == id; }))
     return transfers || adds ? refuse(concat("server ", id, " is a learner; run MEMBERS PROMOTE ", id)) : node_.remove_learner(id, done);
@@ -163,7 +186,7 @@ void Requests::change_members(const ClientCommand& command, resp::Words words, c
   else
     std::erase(members, id);
   if (members.empty()) return refuse("cannot remove the last member of the cluster");
-  node_.change_members(members, done);
+  forced ? node_.force_change_members(members, done) : node_.change_members(members, done);
 }
 
 }  // namespace paxoscope::native

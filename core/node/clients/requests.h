@@ -31,6 +31,7 @@ struct Client {
   bool leaves = false;      ///< after the next answer
   std::string name = {};    ///< Set by CLIENT SETNAME; empty if there is none.
   std::shared_ptr<const ClientCounts> counts = {};  ///< Null unless the client is connected to the Redis port.
+  LogIndex watch_position = 0;  ///< Where the latest successful WATCH took effect. Set before its reply.
 };
 
 /// Carries out commands.
@@ -43,7 +44,7 @@ class Commands {
   /// `answer` is called once, perhaps before this returns. The words are not needed any longer then.
   virtual void take(Client& client, const ClientCommand& command, resp::Words words, Answer answer) = 0;
 
-  /// Returns whether execute() is implemented. If not, connections refuse MULTI.
+  /// Returns whether execute() is implemented. If not, connections refuse every command after MULTI.
   virtual bool supports_transactions() const { return false; }
   /// Runs a transaction atomically. `answer` is called once, as for take(); `client` must stay alive until then.
   virtual void execute(Client& /*client*/, const Transaction& /*transaction*/, const Answer& answer) {
@@ -69,6 +70,7 @@ class Requests final : public Commands {
   std::string exec_reply(Client& client, const std::vector<Transaction::LocalCommand>& local, size_t count, std::string_view stored) const;
   void write(const Client& client, const ClientCommand& command, resp::Words words, Answer answer);
   void read(const Client& client, const ClientCommand& command, resp::Words words, Answer answer);
+  void watch(Client& client, resp::Words words, Answer answer);
   void change_members(const ClientCommand& command, resp::Words words, const Answer& answer);
   void save_state(const Answer& answer);
 

@@ -126,6 +126,7 @@ void Replies::text(std::string_view bytes) {
   out_.append(bytes).append(kLineEnd);
 }
 void Replies::null() { out_ += version_ == 3 ? "_\r\n" : "$-1\r\n"; }
+void Replies::null_list() { out_ += version_ == 3 ? "_\r\n" : "*-1\r\n"; }
 void Replies::list(size_t count) { head('*', static_cast<int64_t>(count)); }
 void Replies::map(size_t pairs) {
   if (version_ == 3)
@@ -139,6 +140,8 @@ void Replies::copy(std::string_view reply) {
     const std::string_view token = take_token(reply).bytes;
     if (token == "$-1\r\n")
       null();
+    else if (token == "*-1\r\n")
+      null_list();
     else
       out_ += token;
   }

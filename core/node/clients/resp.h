@@ -57,6 +57,8 @@ class Replies {
   void number(int64_t value);
   void text(std::string_view bytes);
   void null();
+  /// The reply to an EXEC whose watched keys have changed.
+  void null_list();
   /// So many replies follow, and belong together.
   void list(size_t count);
   /// Twice as many follow: names and what they stand for.

@@ -1,6 +1,7 @@
 #include "node/clients/transaction.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "base/text.h"
@@ -16,30 +17,26 @@ constexpr const char* kNoTransactions =
 }  // namespace
 
 const Transaction* TransactionQueue::ready(const ClientCommand& command) const {
-  return open_ && !aborted_ && !watched_ && command.name == "EXEC" ? &queued_ : nullptr;
+  return open_ && !aborted_ && !watch_failed_ && command.name == "EXEC" ? &queued_ : nullptr;
 }
 
 Transaction TransactionQueue::finish() {
-  open_ = aborted_ = watched_ = false;
+  open_ = aborted_ = watch_failed_ = false;
+  for (const auto& [key, position] : std::exchange(watched_, {})) queued_.watched.push_back({key, position});
   return std::exchange(queued_, {});
 }
 
 std::optional<std::string> TransactionQueue::intercept(const ClientCommand& command, resp::Words words) {
   const std::string_view name = command.name;
   if (name == "MULTI") return begin();
-  if (name == "WATCH") {
-    watched_ = true;
-    return resp::error_reply(
-        "ERR WATCH is not supported, so the next EXEC will be aborted unless you send UNWATCH; "
-        "use SET key value IFEQ old to compare and set");
-  }
+  if (name == "WATCH") return check_watch(words);
   if (name == "EXEC" || name == "DISCARD") {
     if (!open_) return resp::error_reply(concat("ERR ", name, " without MULTI"));
-    const bool watched = watched_;
+    const bool watch_failed = watch_failed_;
     finish();
     if (name == "DISCARD") return kOkReply;
-    return resp::error_reply(watched ? "EXECABORT Transaction discarded because WATCH is not supported."
-                                     : "EXECABORT Transaction discarded because of previous errors.");
+    return resp::error_reply(watch_failed ? "EXECABORT Transaction discarded because WATCH failed."
+                                          : "EXECABORT Transaction discarded because of previous errors.");
   }
   if (name == "RESET" || (name == "UNWATCH" && !open_)) finish();
   if (!open_ || name == "QUIT") return std::nullopt;
@@ -47,18 +44,35 @@ std::optional<std::string> TransactionQueue::intercept(const ClientCommand& comm
 }
 
 std::string TransactionQueue::reject(resp::Words words, const std::string& error) {
-  if (resp::equals_keyword(words.front(), "WATCH")) watched_ = true;
+  if (resp::equals_keyword(words.front(), "WATCH")) fail_watch();
   if (!resp::equals_keyword(words.front(), "EXEC")) return abort_with(error);
   finish();
   return resp::error_reply("EXECABORT Transaction discarded because of: " +
                            error.substr(error.find(' ') + 1));
 }
 
+void TransactionQueue::watch(resp::Words words, LogIndex position) {
+  for (const std::string_view key : words.subspan(1)) watched_.emplace(key, position);
+}
+
+/// Returns the error reply, or nothing if the caller must run the command.
+std::optional<std::string> TransactionQueue::check_watch(resp::Words words) {
+  if (open_) return resp::error_reply("ERR WATCH inside MULTI is not allowed");
+  std::set<std::string_view> added;
+  for (const std::string_view key : words.subspan(1))
+    if (!watched_.contains(key)) added.insert(key);
+  if (watched_.size() + added.size() <= Transaction::kMaxWatchedKeys) return std::nullopt;
+  fail_watch();
+  return resp::error_reply("ERR too many watched keys: the limit is 1024 per connection");
+}
+
 std::string TransactionQueue::begin() {
   if (open_) return resp::error_reply("ERR MULTI calls can not be nested");
-  // Clients pipeline a transaction without waiting for this reply, so even a refused MULTI opens one.
+  // MULTI succeeds even without support for transactions. If it were refused, the commands that a client has
+  // pipelined would run one by one, or the connection would be left in a state that the client cannot know.
   open_ = true;
-  return supported_ ? kOkReply : abort_with(kNoTransactions);
+  aborted_ = !supported_;
+  return kOkReply;
 }
 
 std::string TransactionQueue::enqueue(const ClientCommand& command, resp::Words words) {

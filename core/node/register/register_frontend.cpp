@@ -55,7 +55,7 @@ Result<void> RegisterFrontend::receive_batch(std::string_view body) {
   for (const Envelope& envelope : envelopes)
     if (!node_.deliver_from_gateway(envelope))
       return fail(concat("server ", envelope.from,
-                         " is not a member, or is not one of the older servers (release 9676fd3) that send "
+                         " is not a member, or is not one of the older servers (version 0.0.1) that send "
                          "peer messages over HTTP"));
   return {};
 }

@@ -31,7 +31,8 @@ void add_common_serve_options(CLI::App& command, ServeArguments& to, uint32_t ma
       "Address for HTTP, on loopback only (HOST:PORT, PORT or off). Default: the peer port plus 2000.");
   command.add_option(
       "--metrics", to.metrics,
-      "An extra address that serves only /health and /metrics, on any interface (HOST:PORT or PORT).");
+      "An extra address that serves only /health and /metrics (HOST:PORT, or PORT for loopback). "
+      "Use 0.0.0.0:PORT for every interface.");
   command.add_option(
       "--tls", to.tls,
       "Directory with ca.pem, cert.pem and key.pem for mutual TLS; required for addresses other than "
@@ -97,7 +98,7 @@ void describe_serve_register(CLI::App& command, ServeArguments& to) {
   add_common_serve_options(command, to, UINT32_MAX);
   ServeRegisterArguments& own = to.register_options.emplace();
   command.add_option("--file", own.file,
-                     "A register file written by an older release (9676fd3), imported if it exists. Without "
+                     "A register file written by version 0.0.1, imported if it exists. Without "
                      "--data, it also\n"
                      "names the data directory, FILE.d. Default: paxoscope-register-ID.json.");
   command.add_option("--io-timeout-ms", own.io_timeout_ms, "How long an HTTP request may take to arrive.")
