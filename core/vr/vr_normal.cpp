@@ -107,7 +107,8 @@ void Vr::handle_prepare_ok(ServerId from, const PrepareOk& ok) {
   acknowledged_[from - 1] = std::max(acknowledged_[from - 1], ok.number);
   std::array<LogIndex, kMaxServers> numbers = acknowledged_;
   std::nth_element(numbers.begin(), numbers.begin() + majority() - 1, numbers.end(), std::greater<>());
-  const LogIndex reached = numbers[majority() - 1];
+  // With a rule disabled, a primary can lose operations that its backups have acknowledged.
+  const LogIndex reached = std::min(numbers[majority() - 1], log().length());
   PAXO_LINE(lines_, "ok.quorum", "{}", reached);
   if (PAXO_IF(lines_, "ok.old", reached <= values().commit, "{} ≤ {}", reached, values().commit)) return;
   PAXO_LINE(lines_, "ok.commit", "{} → {}", values().commit, reached);
