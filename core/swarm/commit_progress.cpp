@@ -30,7 +30,7 @@ bool participants_finished_or_blocked(const World& world, ServerId coordinator) 
 void SwarmPlay::finish_transactions(Rng& rng) {
   const auto& hosts = world_.hosts();
   const ServerId coordinator = first_of(set_of(world_.config().servers));
-  const TimeUs bound = bound_us() + kBacklogTimeouts * world_.config().election_timeout_us;
+  const TimeUs bound = bound_us() + kBacklogTimeouts * longest_election_timeout_us(world_.config());
   for (size_t client = 1; client <= world_.clients().size(); ++client)
     perform(*parse_action(concat("client remove k", client)));
   heal_everything();

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "check/atomic_commit.h"
 #include "swarm/commit_schedule.h"
+#include "swarm/leader_schedules.h"
 #include "swarm/swarm_faults.h"
 
 namespace paxoscope {
@@ -242,7 +243,8 @@ class SchedulePlayer {
 
 bool is_schedule(FaultKind kind) {
   return kind == FaultKind::rival_proposers || kind == FaultKind::replay_after_restart ||
-         kind == FaultKind::orphan_messages;
+         kind == FaultKind::orphan_messages || kind == FaultKind::restart_quorum ||
+         kind == FaultKind::rotate_leaders;
 }
 
 uint32_t schedule_rehearsals(FaultKind kind, const World& world) {
@@ -260,6 +262,8 @@ void play_schedule(FaultKind kind, uint64_t draw, ControlledNetwork& network) {
   if (kind == FaultKind::rival_proposers) player.rival_proposers();
   if (kind == FaultKind::replay_after_restart) player.replay_after_restart();
   if (kind == FaultKind::orphan_messages) player.orphan_messages();
+  if (kind == FaultKind::restart_quorum) restart_quorum(draw, network);
+  if (kind == FaultKind::rotate_leaders) rotate_leaders(draw, network);
 }
 
 }  // namespace paxoscope

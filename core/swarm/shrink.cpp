@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "swarm/schedules.h"
+#include "swarm/server_variation.h"
+#include "world/placement.h"
 
 namespace paxoscope {
 
@@ -58,6 +60,7 @@ class Shrinker {
   bool accept(SwarmCase candidate) {
     if (spent()) return false;
     ++tries_;
+    repair_server_settings(candidate.world);
     SwarmResult result = play_(candidate);
     events_ += result.events + result.rehearsed_events;
     if (!result.failure || result.failure->check != check_) return false;
@@ -171,6 +174,20 @@ class Shrinker {
     attempt(!world.datagram, [](WorldConfig& w) { w.datagram = false; });
     attempt(world.disk.max_us == 0, [](WorldConfig& w) { w.disk = {}; });
     attempt(world.priorities.empty(), [](WorldConfig& w) { w.priorities.clear(); });
+    attempt(world.server_settings.empty(), [](WorldConfig& w) { w.server_settings.clear(); });
+    attempt(world.heartbeat_us == 0, [](WorldConfig& w) { w.heartbeat_us = 0; });
+    for (const ServerId id : servers_in(set_of(world.servers))) {
+      const auto reset = [&](auto ServerSettings::*setting) {
+        attempt(!(settings_of(world, id).*setting), [&](WorldConfig& w) {
+          for (ServerSettings& server : w.server_settings)
+            if (server.id == id) server.*setting = {};
+        });
+      };
+      reset(&ServerSettings::election_timeout_us);
+      reset(&ServerSettings::disk_latency);
+      reset(&ServerSettings::pre_vote);
+      reset(&ServerSettings::learner);
+    }
     attempt(world.first_leader == 0, [](WorldConfig& w) { w.first_leader = 0; });
     attempt(world.members.empty(), [](WorldConfig& w) { w.members.clear(); });
     attempt(world.write_quorum == 0, [](WorldConfig& w) { w.read_quorum = w.write_quorum = 0; });
@@ -237,8 +254,13 @@ class Shrinker {
     SwarmCase candidate = best_;
     WorldConfig& world = candidate.world;
     for (TimeUs* us : {&world.election_timeout_us, &world.resend_us, &world.latency.min_us, &world.latency.max_us,
-                       &world.disk.min_us, &world.disk.max_us})
+                       &world.disk.min_us, &world.disk.max_us, &world.heartbeat_us})
       round(*us);
+    for (ServerSettings& server : world.server_settings) {
+      round(server.election_timeout_us);
+      if (server.disk_latency)
+        for (TimeUs* us : {&server.disk_latency->min_us, &server.disk_latency->max_us}) round(*us);
+    }
     for (ClientConfig& client : world.clients)
       for (TimeUs* us : {&client.start_us, &client.think_us, &client.timeout_us, &client.every_us}) round(*us);
     return accept_varied(candidate, 60);

@@ -17,7 +17,13 @@ DrawOptions draw_options(const ProtocolTraits& traits) {
           .roles = traits.decides_one_value,
           .registers = !traits.has_log,
           .rival_proposers = traits.decides_one_value,
-          .stale_messages = traits.has_log && !traits.reconfigures && !traits.flexible_quorums};
+          .stale_messages = traits.has_log && !traits.reconfigures && !traits.flexible_quorums,
+          .leader_changes = traits.has_log && traits.compacts,  // Only the replicated logs compact, and have leaders.
+          .server_timeouts = traits.has_log,
+          .server_disks = traits.keeps_disks,
+          .server_pre_vote = traits.leader_per_number,
+          .learners = traits.has_learners,
+          .heartbeats = traits.leader_per_number};
 }
 
 SwarmResult play_case(const Protocol<Command>& protocol, const SwarmCase& drawn, const SwitchSet& switches) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "swarm/server_variation.h"
 #include "view/describe_text.h"
 #include "view/observation.h"
 #include "world/action.h"
@@ -70,6 +71,9 @@ class Drawer {
     if (options_.depositions) draw_restarts();
     if (bias_ == Bias::compaction) draw_compaction();
     draw_schedules();
+    if (options_.leader_changes) draw_leader_schedules();
+    vary_servers(drawn_.seed, options_, world());
+    if (options_.depositions) draw_slow_leaders();
     auto& faults = drawn_.faults;
     std::stable_sort(faults.begin(), faults.end(), [](const Fault& a, const Fault& b) { return a.at_us < b.at_us; });
     return std::move(drawn_);
@@ -272,6 +276,24 @@ class Drawer {
     }
   }
 
+  void draw_leader_schedules() {
+    Rng rng(drawn_.seed ^ 0x74616b656f766572ull);
+    for (const FaultKind kind : {FaultKind::restart_quorum, FaultKind::rotate_leaders}) {
+      const FaultInfo& info = fault_info(kind);
+      const TimeUs mean = draw_log(rng, info.shortest, info.longest) * world().election_timeout_us / 10;
+      if (rng.chance_permille(info.on_permille)) draw_times(rng, kind, mean);
+    }
+  }
+
+  /// A leader's longer timeout matters most where its lease might be derived from it.
+  void draw_slow_leaders() {
+    if (longest_election_timeout_us(world()) == world().election_timeout_us) return;
+    Rng rng(drawn_.seed ^ 0x736c6f77206f6e65ull);
+    const FaultInfo& info = fault_info(FaultKind::isolate_slow_leader);
+    if (!rng.chance_permille(world().reads == ReadPath::lease ? 1000 : info.on_permille)) return;
+    draw_times(rng, FaultKind::isolate_slow_leader, draw_log(rng, info.shortest, info.longest) * world().election_timeout_us / 10);
+  }
+
   /// Deltas wherever they can be. What has a state keeps it when it is trimmed, so some seeds take few snapshots, or none.
   void draw_compaction() {
     world().delta_after = static_cast<uint32_t>(own_rng_.between(1, 3));
@@ -398,6 +420,9 @@ const FaultInfo& fault_info(FaultKind kind) {
       {"rival-proposers", "Proposers take turns with minimal quorums, and their Accept messages arrive late.", 350, 0, 0},
       {"replay-after-restart", "A server restarts and receives duplicates of messages that it has already handled.", 250, 30, 160},
       {"orphan-messages", "A server's messages arrive only after it has restarted and recovered.", 300, 20, 120},
+      {"restart-quorum", "Servers restart just after acknowledging a write, and an election relies on them.", 200, 60, 240},
+      {"rotate-leaders", "Leaders take turns, each with entries that only a minority has, while a disk stalls.", 200, 60, 240},
+      {"isolate-slow-leader", "The member with the longest election timeout takes over and is isolated, and both sides receive requests.", 200, 80, 240},
   };
   static_assert(sizeof(kKinds) / sizeof(kKinds[0]) == kFaultKindCount);
   return kKinds[static_cast<size_t>(kind)];
@@ -423,6 +448,7 @@ std::vector<std::pair<std::string, std::string>> describe_case(const SwarmCase& 
   const auto add = [&](const char* name, std::string value) { options.emplace_back(name, std::move(value)); };
   add("servers", std::to_string(world.servers.size()));
   add("election timeout", time_label(world.election_timeout_us));
+  if (world.heartbeat_us != 0) add("heartbeat", time_label(world.heartbeat_us));
   add("resend", time_label(world.resend_us));
   add("latency", range_label(world.latency.min_us, world.latency.max_us));
   add("disk", world.disk.max_us == 0 ? "instant" : range_label(world.disk.min_us, world.disk.max_us));
@@ -448,6 +474,8 @@ std::vector<std::pair<std::string, std::string>> describe_case(const SwarmCase& 
   }
   if (world.write_quorum != 0)
     add("quorums", "read " + std::to_string(world.read_quorum) + ", write " + std::to_string(world.write_quorum));
+  for (const ServerSettings& server : world.server_settings)
+    add("server", server_label(server.id) + ": " + describe_server_settings(server));
   for (const ClientConfig& client : world.clients)
     add("client", "at " + server_label(client.server) + " from " + time_label(client.start_us) +
                       (client.every_us == 0 ? ", think time " + time_label(client.think_us)

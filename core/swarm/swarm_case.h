@@ -48,6 +48,9 @@ enum class FaultKind : uint8_t {
   rival_proposers,
   replay_after_restart,
   orphan_messages,
+  restart_quorum,
+  rotate_leaders,
+  isolate_slow_leader,  ///< Timed, like the kinds before the schedules.
   count
 };
 inline constexpr size_t kFaultKindCount = static_cast<size_t>(FaultKind::count);
@@ -114,6 +117,12 @@ struct DrawOptions {
   bool registers = false;        ///< clients read and write few keys, and all servers are members
   bool rival_proposers = false;  ///< Some seeds begin with a schedule of competing ballots for a single value.
   bool stale_messages = false;   ///< Some seeds schedule messages from before a restart to arrive after it.
+  bool leader_changes = false;   ///< Some seeds schedule changes of leader message by message.
+  bool server_timeouts = false;  ///< Servers may have election timeouts of their own.
+  bool server_disks = false;     ///< Servers may have disk latencies of their own.
+  bool server_pre_vote = false;  ///< Servers may differ in whether they use PreVote.
+  bool learners = false;         ///< Members of the first configuration may be learners.
+  bool heartbeats = false;       ///< The heartbeat interval may be independent of the election timeouts.
 };
 
 /// Everything from the seed. Errors: an unknown profile.

@@ -1,6 +1,8 @@
 #include "swarm/swarm_faults.h"
 
 #include "base/rng.h"
+#include "swarm/server_variation.h"
+#include "world/placement.h"
 
 namespace paxoscope {
 
@@ -44,8 +46,11 @@ class FaultMaker {
       case FaultKind::split_change: return split_change();
       case FaultKind::contest: return contest();
       case FaultKind::restart_followers: return restart_followers();
+      case FaultKind::isolate_slow_leader: return isolate_slow_leader();
       case FaultKind::rival_proposers:
       case FaultKind::replay_after_restart:
+      case FaultKind::restart_quorum:
+      case FaultKind::rotate_leaders:
       case FaultKind::orphan_messages:  // played by play_schedule
       case FaultKind::count: return;
     }
@@ -232,7 +237,7 @@ class FaultMaker {
     return chosen;
   }
   /// A message, a write, and some room.
-  TimeUs step_us() const { return latency_us() + world_.config().disk.max_us + 1; }
+  TimeUs step_us() const { return latency_us() + longest_write_us(world_.config()) + 1; }
   /// When another server may win an election at the earliest, counted from the last heartbeat: about then, or at once.
   TimeUs may_vote_us() {
     return traits().leader_keeps_quorum ? timeout_us() * rng_.between(85, 140) / 100 : rng_.between(0, 2 * latency_us());
@@ -315,6 +320,32 @@ class FaultMaker {
     fire_election(campaigns, next);
     read_at_both(campaigns, leader, next);
     add(campaigns + a_while(), server_action(ActionKind::heal_all, 0));
+  }
+  /// The others replace such a leader long before its own timeout makes it step down. Until then they receive writes, and it
+  /// receives reads (R12).
+  void isolate_slow_leader() {
+    ServerId leader, next;
+    ServerSet members;
+    if (!leader_and_next(leader, next, members)) return;
+    const auto own_timeout_us = [&](ServerId id) { return std::max(timeout_us(), settings_of(world_.config(), id).election_timeout_us); };
+    ServerId slowest = leader;
+    for (const ServerId id : servers_in(members))
+      if (own_timeout_us(id) > own_timeout_us(slowest)) slowest = id;
+    TimeUs isolated = 0;
+    if (slowest != leader) {
+      add(0, {.kind = ActionKind::reconfigure, .b = slowest, .groups = {members}});
+      isolated = rng_.between(6, 12) * step_us();
+      next = leader;
+    }
+    add(isolated, server_action(ActionKind::isolate, slowest));
+    fire_election(isolated + may_vote_us(), next);
+    constexpr TimeUs kProbes = 6;
+    const TimeUs interval = own_timeout_us(slowest) / kProbes;
+    for (TimeUs probe = 1; probe <= kProbes; ++probe) {
+      ask(isolated + probe * interval - interval / 2, next, probe % 2 == 0 ? "p=1" : "p=2");
+      ask(isolated + probe * interval, slowest, "get p");
+    }
+    add(isolated + own_timeout_us(slowest) + step_us(), server_action(ActionKind::heal_all, 0));
   }
   /// Two campaign at once, and whoever votes, or asks for votes, may crash before that is durable (R1).
   void contest() {

@@ -5,6 +5,7 @@
 #include "replica/configurations.h"
 #include "swarm/swarm_play.h"
 #include "view/describe_text.h"
+#include "world/placement.h"
 
 namespace paxoscope {
 
@@ -126,7 +127,7 @@ std::vector<Configuration> SwarmPlay::known_configurations() const {
   if (!known.empty()) return known;
   // All are down, and nothing was ever durable.
   const WorldConfig& config = world_.config();
-  known.push_back({1, set_of(config.members.empty() ? config.servers : config.members), 0, 0, 0, true});
+  known.push_back({1, first_members(config) & ~standing_learners(config), 0, standing_learners(config), 0, true});
   return known;
 }
 

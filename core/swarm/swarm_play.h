@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "check/checker.h"
+#include "swarm/server_variation.h"
 #include "swarm/swarm.h"
 #include "swarm/swarm_faults.h"
 #include "world/world.h"
@@ -135,8 +136,8 @@ class SwarmPlay {
     const WorldConfig& config = world_.config();
     // A joining server waits two resends for each donor that is gone.
     const auto donors = static_cast<TimeUs>(newest().id == 1 ? 0 : world_.hosts().size());
-    return 2 * donors * config.resend_us + 24 * config.election_timeout_us + 8 * config.resend_us + 120 * config.latency.max_us +
-           60 * config.disk.max_us;
+    return 2 * donors * config.resend_us + 24 * longest_election_timeout_us(config) + 8 * config.resend_us +
+           120 * config.latency.max_us + 60 * longest_write_us(config);
   }
   /// Without resubmission a person proposes again what was cancelled. Returns how many of the proposals from `first` on
   /// were cancelled.
