@@ -15,6 +15,7 @@
 #include "protocols.h"
 #include "scenarios/command/command.h"
 #include "scenarios/command/ordered_jobs.h"
+#include "scenarios/file/ignored_settings.h"
 #include "scenarios/file/writer.h"
 #include "swarm/shrink.h"
 #include "swarm/swarm.h"
@@ -84,6 +85,7 @@ class Fuzzer {
  public:
   Fuzzer(const FuzzArguments& arguments, const Protocol<Command>& protocol, const SwitchSet& switches)
       : arguments_(arguments),
+        protocol_(protocol.info()),
         options_(draw_options(protocol.info().traits)),
         play_([&protocol, switches](const SwarmCase& drawn) { return play_case(protocol, drawn, switches); }),
         progress_(arguments.seeds) {
@@ -135,7 +137,7 @@ class Fuzzer {
       progress_.say("shrinking…");
       ShrinkLimits limits;
       limits.cancelled = [] { return interrupted != 0; };
-      const Shrunk shrunk = shrink_case(drawn, result, play_, limits);
+      const Shrunk shrunk = with_used_settings(shrink_case(drawn, result, play_, limits));
       const Scenario scenario =
           scenario_of(shrunk.smallest, shrunk.result, arguments_.protocol, arguments_.without);
       const auto written = write(drawn.seed, scenario);
@@ -150,6 +152,15 @@ class Fuzzer {
     progress_.clear();
     print(drawn, *result.failure, path, servers, actions);
     return true;
+  }
+
+  /// Drops the settings that the protocol ignores, provided that the same check still fails without them.
+  Shrunk with_used_settings(Shrunk shrunk) const {
+    SwarmCase plain = shrunk.smallest;
+    plain.world = without_ignored_settings(plain.world, protocol_);
+    SwarmResult result = play_(plain);
+    if (!result.failure || result.failure->check != shrunk.result.failure->check) return shrunk;
+    return {std::move(plain), std::move(result), shrunk.tries};
   }
 
   Result<std::string> write(uint64_t seed, const Scenario& scenario) const {
@@ -220,6 +231,7 @@ class Fuzzer {
   }
 
   const FuzzArguments& arguments_;
+  const ProtocolInfo& protocol_;
   DrawOptions options_;
   Player play_;
   ProgressLine progress_;

@@ -7,6 +7,7 @@
 #include "check/atomic_commit.h"
 #include "check/log_feasibility.h"
 #include "protocols.h"
+#include "scenarios/file/ignored_settings.h"
 #include "world/action_text.h"
 #include "world/initial_logs.h"
 #include "world/placement.h"
@@ -103,22 +104,10 @@ class SupportCheck {
             concat("it uses ", servers + 1 - write, " of ", servers, " so that its quorums intersect"));
   }
 
-  /// Whether another member's priority beats the head start that the first leader is given.
-  bool first_leader_is_outranked() const {
-    if (world_.first_leader == 0 || world_.priorities.size() != world_.servers.size()) return false;
-    std::pair<uint32_t, ServerId> best;
-    for (size_t i = 0; i < world_.servers.size(); ++i) {
-      const ServerId id = world_.servers[i];
-      const uint32_t priority = world_.priorities[i] + (id == world_.first_leader ? 1 : 0);
-      if (contains(voters(), id)) best = std::max(best, std::pair(priority, id));
-    }
-    return best.second != world_.first_leader;
-  }
-
   void check_election() {
     const SupportedOptions& supports = protocol_.supports;
     ignores(world_.first_leader != 0 && !supports.first_leader, "first_leader", "it has no leader");
-    ignores(supports.priorities && first_leader_is_outranked(), "first_leader",
+    ignores(supports.priorities && first_leader_is_outranked(world_), "first_leader",
             "'priorities' favours another server");
     ignores(world_.election_timeout_us != defaults_.election_timeout_us && !supports.election_timeout,
             "election_timeout", "it holds no elections");
@@ -259,8 +248,8 @@ class SupportCheck {
   void check_expectation(const Expectation& expectation) {
     using Kind = Expectation::Kind;
     const Kind kind = expectation.kind;
-    const bool vacuous =
-        kind == Kind::all_caught_up || kind == Kind::decided_at_most || kind == Kind::leader_changes_at_most;
+    const bool vacuous = kind == Kind::all_caught_up || kind == Kind::decided_at_most ||
+                         kind == Kind::leader_changes_at_most || kind == Kind::elected_leader_changes_at_most;
     if (vacuous && !protocol_.traits.has_log)
       warn(concat("the expectation ", quote(expectation.text), " checks nothing in ", protocol_.id,
                   ", which has no log and no leader"));
