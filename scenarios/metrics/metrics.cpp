@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "scenarios/metrics/plot_windows.h"
 #include "scenarios/run/analysis/scores.h"
 
 namespace paxoscope {
@@ -59,6 +60,7 @@ RunMetrics measure_history(const History& history, TimeUs end_us, TimeUs window_
 
   std::vector<std::vector<TimeUs>> invoked_us;  // By client, then by operation number; -1 if it is not open.
   std::vector<TimeUs> latencies;                // In order of completion.
+  std::vector<CompletedOperation> operations;   // In the same order.
   for (uint64_t position = 1; position <= history.length(); ++position) {
     const HistoryEvent& event = history.at(position);
     if (invoked_us.size() <= event.command.client) invoked_us.resize(event.command.client + 1);
@@ -68,6 +70,7 @@ RunMetrics measure_history(const History& history, TimeUs end_us, TimeUs window_
     if (event.kind == HistoryEventKind::invoked) start_us = event.time_us;
     if (event.kind == HistoryEventKind::ok && start_us >= 0) {
       latencies.push_back(event.time_us - start_us);
+      operations.push_back({start_us, event.time_us});
       ++metrics.windows[std::min(static_cast<size_t>(event.time_us / window_us), metrics.windows.size() - 1)]
             .stats.completed;
     }
@@ -80,6 +83,7 @@ RunMetrics measure_history(const History& history, TimeUs end_us, TimeUs window_
     window.stats = latency_stats({latencies.data() + first, count});
     first += count;
   }
+  metrics.plot_windows = join_empty_windows(metrics.windows, operations);
   metrics.total = latency_stats({latencies.data(), latencies.size()});
   metrics.downtime_us = score_run(history, Timeline{}, 0, end_us).longest_stall_us;
   return metrics;

@@ -45,6 +45,7 @@ struct RunMetrics {
   TimeUs end_us = 0;
   bool truncated = false;  ///< The run reached its limit of events or of client history at `end_us`.
   std::vector<MetricsWindow> windows;
+  std::vector<MetricsWindow> plot_windows;  ///< As `windows`, but none is empty merely because it is short.
   std::vector<FaultInterval> faults;
   LatencyStats total;
   TimeUs downtime_us = 0;       ///< The longest time without a completed operation while one was waiting.

@@ -25,6 +25,12 @@ std::string in_seconds(TimeUs time_us) {
   return thousandths((time_us + 500) / 1000);
 }
 
+/// A low rate keeps two decimals, so that it is never rounded to an outage.
+std::string format_rate(double per_second) {
+  return per_second < 10 ? thousandths(std::llround(per_second * 100) * 10)
+                         : concat(std::llround(per_second));
+}
+
 std::string describe_fault(const FaultInterval& fault) {
   return concat(fault.label, ", ", in_seconds(fault.from_us), "\u2013", in_seconds(fault.to_us), " s");
 }
@@ -46,7 +52,7 @@ struct ValueScale {
 ValueScale latency_scale(std::span<const MetricsSeries> series) {
   TimeUs low = INT64_MAX, high = 0;
   for (const MetricsSeries& side : series) {
-    for (const MetricsWindow& window : side.runs.front().windows) {
+    for (const MetricsWindow& window : side.runs.front().plot_windows) {
       if (window.stats.completed == 0) continue;
       // A latency of 0, as of a single server, has no place on a log scale and is drawn at the lower edge.
       if (window.stats.p50_us > 0) low = std::min(low, window.stats.p50_us);
@@ -67,7 +73,7 @@ ValueScale latency_scale(std::span<const MetricsSeries> series) {
 ValueScale throughput_scale(std::span<const MetricsSeries> series) {
   double high = 1;
   for (const MetricsSeries& side : series)
-    for (const MetricsWindow& window : side.runs.front().windows)
+    for (const MetricsWindow& window : side.runs.front().plot_windows)
       high = std::max(high, window.operations_per_second());
   const int64_t step = 1000 * tick_distance(static_cast<int64_t>(std::ceil(high / 4)));
   ValueScale scale{false, {0}};
@@ -177,7 +183,7 @@ class MetricsPlot {
       }
       points.clear();
     };
-    for (const MetricsWindow& window : series_[side].runs.front().windows) {
+    for (const MetricsWindow& window : series_[side].runs.front().plot_windows) {
       if (is_latency() && window.stats.completed == 0) {
         flush();
         continue;
@@ -223,14 +229,14 @@ class MetricsPlot {
   [[nodiscard]] std::string read_out(TimeUs time_us) const {
     std::string words;
     for (const MetricsSeries& side : series_) {
-      const std::vector<MetricsWindow>& windows = side.runs.front().windows;
+      const std::vector<MetricsWindow>& windows = side.runs.front().plot_windows;
       if (time_us > side.runs.front().end_us) continue;
       const MetricsWindow& window =
           *std::partition_point(windows.begin(), windows.end() - 1,
                                 [&](const MetricsWindow& each) { return each.to_us <= time_us; });
       if (words.empty())
         words = concat(in_seconds(window.from_us), "\u2013", in_seconds(window.to_us), " s.");
-      words += concat(" ", series_name(side), ": ", std::llround(window.operations_per_second()), " ops/s");
+      words += concat(" ", series_name(side), ": ", format_rate(window.operations_per_second()), " ops/s");
       if (window.stats.completed > 0)
         words += concat(", p50 ", format_metric(MetricDefinition::Unit::latency, window.stats.p50_us),
                         ", p99 ", format_metric(MetricDefinition::Unit::latency, window.stats.p99_us));

@@ -1,0 +1,94 @@
+#include "scenarios/metrics/plot_windows.h"
+
+#include <algorithm>
+#include <functional>
+
+namespace paxoscope {
+
+namespace {
+
+/// Measures the clients' pace in rounds. An operation's round runs from the last completion before its start
+/// to its own completion, so it includes think time and does not depend on the number of clients.
+class ClientPace {
+ public:
+  explicit ClientPace(std::span<const CompletedOperation> operations) : operations_(operations) {}
+
+  /// Returns whether a pause of `pause_us` before the operation at `position` fits the pace around it. The
+  /// position after the last operation stands for the end of the run.
+  [[nodiscard]] bool is_ordinary(size_t position, TimeUs pause_us) const {
+    std::vector<TimeUs> rounds;
+    size_t earlier = position == 0 ? kNone : position - 1;
+    size_t later = next_round(position);
+    for (int i = 0; i < 2; ++i) {
+      for (const size_t neighbour : {earlier, later})
+        if (neighbour != kNone) rounds.push_back(round_us(neighbour));
+      earlier = previous_round(earlier);
+      later = next_round(later);
+    }
+    if (rounds.empty()) return false;
+    // The longest of these rounds may itself be an outage.
+    std::sort(rounds.begin(), rounds.end(), std::greater<>());
+    const TimeUs pace_us = rounds[rounds.size() > 1 ? 1 : 0];
+    return 2 * pause_us <= 3 * pace_us;
+  }
+
+ private:
+  static constexpr size_t kNone = SIZE_MAX;
+
+  /// Returns the last operation that had completed when this one started.
+  [[nodiscard]] size_t previous_round(size_t position) const {
+    if (position == kNone) return kNone;
+    const auto before = operations_.first(position);
+    const auto after = std::partition_point(
+        before.begin(), before.end(),
+        [&](const CompletedOperation& other) { return other.end_us <= operations_[position].start_us; });
+    return after == before.begin() ? kNone : static_cast<size_t>(after - before.begin()) - 1;
+  }
+
+  /// Returns the first operation to complete among those that started after this one had completed.
+  [[nodiscard]] size_t next_round(size_t position) const {
+    if (position >= operations_.size()) return kNone;
+    for (size_t next = position + 1; next < operations_.size(); ++next)
+      if (operations_[next].start_us >= operations_[position].end_us) return next;
+    return kNone;
+  }
+
+  [[nodiscard]] TimeUs round_us(size_t position) const {
+    const size_t previous = previous_round(position);
+    return operations_[position].end_us -
+           (previous == kNone ? operations_[position].start_us : operations_[previous].end_us);
+  }
+
+  std::span<const CompletedOperation> operations_;
+};
+
+}  // namespace
+
+std::vector<MetricsWindow> join_empty_windows(std::span<const MetricsWindow> windows,
+                                              std::span<const CompletedOperation> operations) {
+  const ClientPace pace(operations);
+  std::vector<MetricsWindow> joined;
+  size_t completed = 0;  // The operations in the windows so far.
+  size_t empty = 0;      // The empty windows at the end of `joined`.
+  const auto pause_until = [&](TimeUs time_us) {
+    return time_us - (completed == 0 ? 0 : operations[completed - 1].end_us);
+  };
+  for (MetricsWindow window : windows) {
+    const bool has_operations = window.stats.completed > 0;
+    if (has_operations && empty > 0 &&
+        pace.is_ordinary(completed, pause_until(operations[completed].end_us))) {
+      window.from_us = joined[joined.size() - empty].from_us;
+      joined.resize(joined.size() - empty);
+    }
+    joined.push_back(window);
+    completed += static_cast<size_t>(window.stats.completed);
+    empty = has_operations ? 0 : empty + 1;
+  }
+  if (empty > 0 && completed > 0 && pace.is_ordinary(completed, pause_until(windows.back().to_us))) {
+    joined.resize(joined.size() - empty);
+    joined.back().to_us = windows.back().to_us;
+  }
+  return joined;
+}
+
+}  // namespace paxoscope

@@ -1,0 +1,23 @@
+// The windows of the Metrics plots. A window in which nothing completes looks like an outage, but it may only
+// be shorter than a commit, or than the clients' think time.
+#pragma once
+
+#include <span>
+#include <vector>
+
+#include "scenarios/metrics/metrics.h"
+
+namespace paxoscope {
+
+struct CompletedOperation {
+  TimeUs start_us = 0;
+  TimeUs end_us = 0;
+};
+
+/// Returns `windows` with each run of empty ones joined to a neighbour, unless operations paused there for
+/// clearly longer than they do just before and after it. `operations` are those that the windows count, in
+/// order of completion.
+std::vector<MetricsWindow> join_empty_windows(std::span<const MetricsWindow> windows,
+                                              std::span<const CompletedOperation> operations);
+
+}  // namespace paxoscope
