@@ -443,8 +443,15 @@ export interface Summary {
   state_hash: string;
   /** `held`: of registers, the keys with a value. */
   servers: {id: ServerLabel; decided: number; held?: number}[];
+  /** How often entries were decided under a new ballot. */
   leader_changes: number;
+  /** How often a server was elected after a different one, as `metrics()` counts its `leader_changes`. */
+  elected_leader_changes: number;
   longest_stall_us: number;
+  /** The limit on events ended the run early. `expectations` then has an entry that says so, and did not hold. */
+  cut_short: boolean;
+  /** The steps of the script, numbered from 1, that the run has not reached. */
+  unreached_steps: {step: number; text: string}[];
   violations: {check: string; event: number; text: string}[];
   expectations: {text: string; held: boolean}[];
   futures: {resolved: number; cancelled: number; pending: number; unknown: number};

@@ -442,7 +442,12 @@ val to_value(const RunSummary& summary) {
   object.number("events", summary.events).number("time_us", summary.time_us);
   object.set("state_hash", hex16(summary.state_hash)).set("servers", list(summary.servers, server));
   object.number("leader_changes", uint64_t{summary.leader_changes});
+  object.number("elected_leader_changes", uint64_t{summary.elected_leader_changes});
   object.number("longest_stall_us", summary.longest_stall_us);
+  object.set("cut_short", summary.cut_short);
+  object.set("unreached_steps", list(summary.unreached_steps, [](const UnreachedStep& step) -> val {
+               return Object().number("step", uint64_t{step.number}).set("text", step.text);
+             }));
   object.set("violations", list(summary.violations, violation));
   object.set("expectations", expectations);
   return object.set("futures", futures.value());

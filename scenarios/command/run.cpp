@@ -43,6 +43,7 @@ Json summary_json(const RunSummary& summary) {
     if (!summary.has_log) json["servers"].back()["held"] = server.held;
   }
   json["leader_changes"] = summary.leader_changes;
+  json["elected_leader_changes"] = summary.elected_leader_changes;
   json["longest_stall_us"] = summary.longest_stall_us;
   json["violations"] = Json::array();
   for (const Violation& violation : summary.violations)
@@ -56,6 +57,10 @@ Json summary_json(const RunSummary& summary) {
                          {"cancelled", summary.futures.cancelled},
                          {"pending", summary.futures.pending},
                          {"unknown", summary.futures.unknown}};
+  json["cut_short"] = summary.cut_short;
+  json["unreached_steps"] = Json::array();
+  for (const UnreachedStep& step : summary.unreached_steps)
+    json["unreached_steps"].push_back(Json{{"step", step.number}, {"text", step.text}});
   return json;
 }
 
@@ -67,7 +72,8 @@ void print_text(const Scenario& scenario, const RunSummary& summary) {
     counts += concat("  ", server_label(server.id), " ", summary.has_log ? server.decided : server.held);
   if (summary.has_log) {
     say("  decided:", counts);
-    say("  leader changes: ", summary.leader_changes, ", longest stall: ", time_label(summary.longest_stall_us));
+    say("  elected leader changes: ", summary.elected_leader_changes, ", deciding ballot changes: ", summary.leader_changes,
+        ", longest stall: ", time_label(summary.longest_stall_us));
   } else {
     const RunSummary::Futures& ended = summary.futures;
     say("  keys with a value:", counts);
@@ -77,6 +83,11 @@ void print_text(const Scenario& scenario, const RunSummary& summary) {
     say("  VIOLATION ", violation.check, " at event ", violation.events.empty() ? 0 : violation.events.back(), ": ", violation.text);
   for (const ExpectationResult& result : summary.expectations)
     say("  ", !result.known ? "pending " : result.held ? "met     " : "NOT MET ", "  ", result.text);
+  if (summary.unreached_steps.empty()) return;
+  const UnreachedStep& first = summary.unreached_steps.front();
+  const uint32_t last = summary.unreached_steps.back().number;
+  say("  step ", first.number, " was never reached (", first.text, ")",
+      last == first.number ? "" : last == first.number + 1 ? concat(", nor was step ", last) : concat(", nor were steps ", first.number + 1, " to ", last));
 }
 
 /// Violations count against a run unless it expects them.

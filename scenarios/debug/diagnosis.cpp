@@ -95,7 +95,7 @@ Diagnosis diagnose(Run& run) {
     const std::vector<Expectation>& expected = run.scenario().expectations;
     const std::vector<ExpectationResult> results = run.expectations();
     for (size_t i = 0; i < expected.size() && diagnosis.missed_expectation.empty(); ++i)
-      if (!results[i].held && expected[i].kind != Expectation::Kind::violated)
+      if (results[i].known && !results[i].held && expected[i].kind != Expectation::Kind::violated)
         diagnosis.missed_expectation = results[i].text;
     if (diagnosis.missed_expectation.empty()) return diagnosis;
   }

@@ -70,7 +70,7 @@ struct Expectation {
     no_violation, decided_at_least, decided_at_most, leader_changes_at_most, leader_changes_at_least, leader_is,
     longest_stall_at_most, longest_stall_at_least, recovers_within, decides_after, all_caught_up, violated,
     configuration_is, members_are, retired, all_settled, claim, history_linearizable, all_end, all_complete,
-    state,
+    state, elected_leader_changes_at_most, elected_leader_changes_at_least,
   } kind = Kind::no_violation;
   ServerId server = 0;    ///< 0: any
   int64_t value = 0;      ///< a count, us, a configuration or a ServerSet, by kind

@@ -49,7 +49,6 @@ MeasuredRun::MeasuredRun(const MeasuredInputs& inputs, TimeUs end_us, uint64_t s
   for (const World::Flight* flight : state_.world.flights()) recorder.sent(flight->info, flight->message);
   after_event(state_, recorder);
   after_steps(state_, inputs.scenario, 0, nullptr);
-  leader_ = state_.progress.leader();
 }
 
 bool MeasuredRun::advance(uint64_t max_events) {
@@ -103,8 +102,6 @@ bool MeasuredRun::play_event() {
   after_event(state_, recorder);
   after_steps(state_, inputs_.scenario, steps_reached, nullptr);
   if (acted) faults_.observe(state_.world);
-  const ServerId previous = std::exchange(leader_, state_.progress.leader());
-  if (previous != 0 && previous != leader_) ++leader_changes_;
   return true;
 }
 
@@ -114,7 +111,7 @@ RunMetrics MeasuredRun::metrics(TimeUs window_us) const {
   metrics.seed = seed_;
   metrics.truncated = at_limit();
   metrics.faults = faults_.intervals(end_us);
-  metrics.leader_changes = leader_changes_;
+  metrics.leader_changes = state_.progress.elected_leader_changes();
   return metrics;
 }
 

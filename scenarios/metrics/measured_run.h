@@ -59,8 +59,6 @@ class MeasuredRun {
   size_t next_action_ = 0;
   RunState state_;
   FaultTracker faults_;
-  ServerId leader_ = 0;
-  uint32_t leader_changes_ = 0;
 };
 
 }  // namespace paxoscope

@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "scenarios/file/words.h"
+#include "scenarios/run/analysis/membership.h"
 #include "scenarios/run/run_state.h"
 
 namespace paxoscope {
@@ -26,6 +27,10 @@ constexpr Form kForms[] = {
     {"violation", Kind::violated, Rest::check},
     {"decided at least", Kind::decided_at_least, Rest::count_at},
     {"decided at most", Kind::decided_at_most, Rest::count},
+    {"elected leader changes at most", Kind::elected_leader_changes_at_most, Rest::count},
+    {"elected leader changes at least", Kind::elected_leader_changes_at_least, Rest::count},
+    {"deciding ballot changes at most", Kind::leader_changes_at_most, Rest::count},
+    {"deciding ballot changes at least", Kind::leader_changes_at_least, Rest::count},
     {"leader changes at most", Kind::leader_changes_at_most, Rest::count},
     {"leader changes at least", Kind::leader_changes_at_least, Rest::count},
     {"leader is", Kind::leader_is, Rest::server},
@@ -88,14 +93,15 @@ Result<void> read_words(WordReader& words, TimeUs election_timeout_us, Expectati
     e.kind = Kind::claim;
     return put(parse_claim(of_future, words), e.claim);
   }
-  if (begins_state_claim(words)) {
-    e.kind = Kind::state;
-    return put(parse_state_claim(words), e.state);
-  }
   for (const Form& form : kForms) {
     if (!words.take(form.begins)) continue;
     e.kind = form.kind;
     return read_rest(words, form.rest, election_timeout_us, e);
+  }
+  // The forms come first, because "elected" also begins a claim.
+  if (begins_state_claim(words)) {
+    e.kind = Kind::state;
+    return put(parse_state_claim(words), e.state);
   }
   return {};
 }
@@ -116,11 +122,13 @@ bool violated(const RunFacts& facts, std::string_view check) {
   return false;
 }
 
+ClusterMembership membership_of(const RunFacts& facts) {
+  return cluster_membership(facts.state->world, facts.progress->decided_index());
+}
+
 ServerSet newest_members(const RunFacts& facts) {
-  ServerSet members = 0;
-  if (!facts.configurations.empty())
-    for (ServerId id : facts.configurations.back().members) members |= server_bit(id);
-  return members;
+  const Configuration newest = membership_of(facts).newest;
+  return newest.members | newest.outgoing;
 }
 
 /// The decided index that a server has now: in memory while it runs, on its disk while it is down. Progress keeps only
@@ -139,10 +147,11 @@ LogIndex decided_and_kept(const RunFacts& facts) {
   return std::min(longest, facts.progress->decided_index());
 }
 
-/// Spare and retired servers need nothing.
+/// Spare and removed servers need nothing, whether or not they know what they are.
 bool all_caught_up(const Scenario& scenario, const RunFacts& facts) {
+  const ClusterMembership membership = membership_of(facts);
   for (const RunningServer& server : facts.running) {
-    if ((server.configuration == 0 || server.retired) && !contains(newest_members(facts), server.id)) continue;
+    if (!membership.includes(server.id)) continue;
     if (decided_now(facts, server.id) < facts.progress->decided_index(server.id)) return false;
     if (facts.progress->behind_us(server.id, facts.now_us) > kCaughtUpTimeouts * scenario.world.election_timeout_us)
       return false;
@@ -151,9 +160,10 @@ bool all_caught_up(const Scenario& scenario, const RunFacts& facts) {
 }
 
 bool all_run(const RunFacts& facts, ConfigurationId configuration) {
-  if (facts.configurations.empty() || facts.configurations.back().id != configuration) return false;
+  if (configuration == 0 || membership_of(facts).newest.id != configuration) return false;
+  const ServerSet members = newest_members(facts);
   for (const RunningServer& server : facts.running)
-    if (contains(newest_members(facts), server.id) && server.configuration != configuration) return false;
+    if (contains(members, server.id) && server.configuration != configuration) return false;
   return true;
 }
 
@@ -163,9 +173,11 @@ bool retired(const RunFacts& facts, ServerId id) {
   return false;
 }
 
+/// A removed server that was never told so hears nothing more, and cannot learn what became of its proposals.
 bool all_settled(const RunFacts& facts) {
+  const ClusterMembership membership = membership_of(facts);
   for (const RunningServer& server : facts.running)
-    if (server.unsettled != 0) return false;
+    if (server.unsettled != 0 && (membership.includes(server.id) || server.retired)) return false;
   return true;
 }
 
@@ -183,6 +195,8 @@ Verdict judge(const Expectation& e, const Scenario& scenario, const RunFacts& fa
     case Kind::decided_at_most: return while_true(progress.decided_index() <= count, at_end);
     case Kind::leader_changes_at_most: return while_true(progress.leader_changes() <= count, at_end);
     case Kind::leader_changes_at_least: return once_true(progress.leader_changes() >= count, at_end);
+    case Kind::elected_leader_changes_at_most: return while_true(progress.elected_leader_changes() <= count, at_end);
+    case Kind::elected_leader_changes_at_least: return once_true(progress.elected_leader_changes() >= count, at_end);
     case Kind::leader_is: return {progress.leader() == e.server, at_end};
     case Kind::longest_stall_at_most: return while_true(progress.longest_stall_us(facts.now_us) <= e.value, at_end);
     case Kind::longest_stall_at_least: return once_true(progress.longest_stall_us(facts.now_us) >= e.value, at_end);
@@ -249,7 +263,7 @@ Result<Expectation> parse_expectation(std::string_view text, TimeUs election_tim
   if (!done) return tl::unexpected<Error>(Error{concat(done.error().text, ", in the expectation ", quote(text))});
   if (!words.done())
     return fail(concat("cannot parse the expectation ", quote(text),
-                        "; examples: no violation, violation decided-agree, decided at least 20 at C, leader changes at " "most 2, leader is A, longest stall at most 400ms, recovers within 4 election timeouts, decides after " "3s, all caught up, configuration is 2, members are A,B,D, retired C, all settled, future op#1 cancelled, operation k1#3 ok, history " "linearizable, all operations end, every client operation completes, committed x=1, lacks B x=1"));
+                        "; examples: no violation, violation decided-agree, decided at least 20 at C, elected leader changes at most 2, leader is A, longest stall at most 400ms, recovers within 4 election timeouts, decides after " "3s, all caught up, configuration is 2, members are A,B,D, retired C, all settled, future op#1 cancelled, operation k1#3 ok, history " "linearizable, all operations end, every client operation completes, committed x=1, lacks B x=1"));
   return expectation;
 }
 

@@ -83,6 +83,11 @@ struct ExpectationResult {
   bool known = false;  ///< false while the run has not come far enough
 };
 
+struct UnreachedStep {
+  uint32_t number = 0;  ///< Its position in the script, from 1.
+  std::string text;     ///< Its time, condition and first action.
+};
+
 struct RunSummary {
   std::string scenario, protocol;
   uint64_t seed = 0;
@@ -92,12 +97,15 @@ struct RunSummary {
   bool has_log = true;    ///< false: registers, where nothing is decided and nobody leads
   struct ServerDecided { ServerId id; LogIndex decided; uint32_t held = 0; };  ///< held: keys of registers with a value
   std::vector<ServerDecided> servers;
-  uint32_t leader_changes = 0;
+  uint32_t leader_changes = 0;          ///< How often entries were decided under a new ballot.
+  uint32_t elected_leader_changes = 0;  ///< How often a server was elected after a different one.
   TimeUs longest_stall_us = 0;
   std::vector<Violation> violations;
   std::vector<ExpectationResult> expectations;
   struct Futures { uint64_t resolved = 0, cancelled = 0, pending = 0, unknown = 0; };
   Futures futures;        ///< of all proposals; unknown: their servers crashed
+  bool cut_short = false;  ///< The limit on events ended the run, on either side of a comparison.
+  std::vector<UnreachedStep> unreached_steps;  ///< So far. In a comparison, those of the side that has reached fewer.
 };
 
 /// Something that was done to the servers, by the script or by a person.

@@ -3,6 +3,7 @@
 #include "base/sort_indexes.h"
 #include "base/text.h"
 #include "scenarios/run/analysis/log_conflicts.h"
+#include "scenarios/run/completeness.h"
 #include "scenarios/run/run.h"
 #include "view/difference.h"
 #include "view/variables.h"
@@ -272,7 +273,7 @@ std::optional<uint64_t> Run::first_event(const std::vector<Expectation>& claims,
 }
 
 bool Run::at_end() const {
-  if (tip_) return false;
+  if (tip_ || is_cut_short(now_, scenario_)) return false;
   if (ended_) return true;
   State trial = now_;
   return !play(trial, nullptr, nullptr, nullptr);
@@ -305,13 +306,14 @@ RunFacts Run::facts_of(const State& state, bool at_end) const {
   return facts;
 }
 
-/// The scenario's expectations, then whatever the script could not do.
+/// The scenario's expectations, then whatever the script could not do, then the limits that the run exceeded.
 std::vector<ExpectationResult> Run::expectations() const {
   const RunFacts known = facts();
   std::vector<ExpectationResult> results;
   for (const Expectation& expectation : scenario_.expectations)
     results.push_back(evaluate(expectation, scenario_, known));
   for (const std::string& error : now_.director.errors()) results.push_back({error, false, true});
+  for (ExpectationResult& limit : exceeded_limits(now_, scenario_)) results.push_back(std::move(limit));
   if (!beside_) return results;
   const std::vector<ExpectationResult> right = beside_->expectations();
   const size_t count = scenario_.expectations.size();
@@ -340,6 +342,10 @@ RunSummary Run::summary() const {
     summary.servers.push_back({host.id, decided, static_cast<uint32_t>(held.size())});
   }
   summary.leader_changes = now_.progress.leader_changes();
+  summary.elected_leader_changes = now_.progress.elected_leader_changes();
+  summary.cut_short = is_cut_short(now_, scenario_) || (beside_ && is_cut_short(beside_->now_, beside_->scenario_));
+  const bool right_lags = beside_ && beside_->now_.director.reached().size() < now_.director.reached().size();
+  summary.unreached_steps = unreached_steps(right_lags ? beside_->now_ : now_, scenario_);
   summary.longest_stall_us = now_.progress.longest_stall_us(own_us());
   summary.violations = violations();
   summary.expectations = expectations();

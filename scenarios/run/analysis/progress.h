@@ -27,6 +27,7 @@ class Progress {
   void fault(TimeUs now_us);
   /// `number`: of its ballot or term.
   void leads(ServerId server, uint64_t number) {
+    if (leader_ != 0 && leader_ != server) ++elected_leader_changes_;
     leader_ = server;
     if (number < 64) led_ |= uint64_t{1} << number;
   }
@@ -45,6 +46,8 @@ class Progress {
   ConfigurationId sealed(ServerId server) const { return newest(server, &ServerProgress::sealed); }
   /// Entries were decided under a new ballot so many times (the first ballot is no change).
   uint32_t leader_changes() const { return leader_changes_; }
+  /// How often a server was elected after a different one, whether or not it decided anything.
+  uint32_t elected_leader_changes() const { return elected_leader_changes_; }
   /// The last server that was elected by a quorum; 0: none yet.
   ServerId leader() const { return leader_; }
   /// Somebody has led with this number, which is below 64.
@@ -77,6 +80,7 @@ class Progress {
   LogIndex decided_ = 0;
   Epoch decided_epoch_;
   uint32_t leader_changes_ = 0;
+  uint32_t elected_leader_changes_ = 0;
   ServerId leader_ = 0;
   uint64_t led_ = 0;  // bits by number
   bool waiting_ = false;

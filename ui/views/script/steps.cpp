@@ -118,11 +118,26 @@ struct Expected {
   bool is_violation = false;  ///< What is expected is that an invariant is violated.
 };
 
+/// The scenario's expectations, followed by the actions that failed and the limits that the run exceeded.
+size_t expectation_count(const Frame& frame) {
+  const size_t written = frame.scenario.expectations.size();
+  return frame.expectations != nullptr ? std::max(written, frame.expectations->size()) : written;
+}
+
+/// "leader changes" counts deciding ballots, so it is shown under the name that says so.
+std::string accurate_text(const Expectation& written) {
+  const bool at_most = written.kind == Expectation::Kind::leader_changes_at_most;
+  if (!at_most && written.kind != Expectation::Kind::leader_changes_at_least) return written.text;
+  constexpr const char* kSides[] = {"", "left ", "right ", "only left ", "only right "};
+  return concat(kSides[static_cast<size_t>(written.side)], "deciding ballot changes at ", at_most ? "most " : "least ", written.value);
+}
+
 Expected expectation(const Frame& frame, size_t i) {
   const std::vector<ExpectationResult>* results = frame.expectations;
+  if (i >= frame.scenario.expectations.size()) return {(*results)[i].text, true, false};
   const Expectation& written = frame.scenario.expectations[i];
   const bool names_invariant = written.kind == Expectation::Kind::violated && written.text == "violation " + written.name;
-  Expected expected{frame.observation.words.say(written.text), false, false, written.kind == Expectation::Kind::violated};
+  Expected expected{frame.observation.words.say(accurate_text(written)), false, false, written.kind == Expectation::Kind::violated};
   if (results != nullptr && i < results->size()) expected.known = (*results)[i].known, expected.held = (*results)[i].held;
   if (names_invariant) {
     const char* outcome = !expected.known ? " will be violated" : expected.held ? " is violated, as expected" : " was expected to be violated, but holds";
@@ -138,7 +153,7 @@ void draw_violation_mark(ImVec2 centre) {
 }
 
 float expectations_height(const Frame& frame, float width) {
-  const size_t count = frame.scenario.expectations.size();
+  const size_t count = expectation_count(frame);
   if (count == 0) return 0;
   float height = px(36) + px(12);
   for (size_t i = 0; i < count; ++i)
@@ -150,7 +165,7 @@ float expectations_height(const Frame& frame, float width) {
 void draw_expectations(Context& context, const Rect& card) {
   rounded_rect(canvas(), card, px(8), ink.bg2, ink.line, px(1));
   text({card.min.x + px(12), card.min.y + px(20)}, Font::semibold, 13, ink.text, "Expected outcome");
-  const size_t count = context.frame.scenario.expectations.size();
+  const size_t count = expectation_count(context.frame);
   size_t held = 0, known = 0;
   float y = card.min.y + px(36);
   for (size_t i = 0; i < count; ++i) {
