@@ -15,6 +15,8 @@ namespace {
 
 /// Entries that are replaced without a change of length are noticed this far from the log's end.
 constexpr uint32_t kInspectedEntries = 32;
+/// Stands for ServerView::support, such as "2 of 3 votes".
+constexpr char kTallyField[] = "its tally";
 
 /// The changes that one note reports.
 struct ChangeGroup {
@@ -61,11 +63,15 @@ std::string spoken_value(const FieldValue& value) {
   return value.text.empty() || value.text == server_label(0) ? "none" : value.text;
 }
 
+/// Returns a variable's name in the pseudo-code, with its subscript, or else the inspector's label in quotes.
+std::string spoken_name(const Field& field) {
+  if (field.peer != 0 || field.name == kTallyField) return field.name;
+  return field.variable.empty() ? concat("“", field.name, "”") : field.variable;
+}
+
 std::string change_phrase(const Field& field, const ServerView& before, const ServerView& after) {
   if (field.name == kLogField) return log_change_phrase(before, after);
-  // A name with a subscript says more than its variable; any other is the inspector's label for it.
-  const bool subscripted = field.peer != 0 || field.variable.empty();
-  const std::string name = subscripted ? field.name : field.variable;
+  const std::string name = spoken_name(field);
   if (!field.old) return concat("sets ", name, " to ", spoken_value(field.value));
   if (field.value == FieldValue()) return concat("discards ", name);
   return concat("changes ", name, " from ", spoken_value(*field.old), " to ", spoken_value(field.value));
@@ -143,7 +149,7 @@ ServerView inspect_server(const World::Host& host) {
   host.server->describe({length > kInspectedEntries ? length - kInspectedEntries + 1 : 1, kInspectedEntries},
                         view);
   set_applied_index(view, host.applied);
-  if (!view.support.empty()) view.show("its tally", text_value(view.support));
+  if (!view.support.empty()) view.show(kTallyField, text_value(view.support));
   return view;
 }
 
