@@ -58,8 +58,8 @@ void MultiPaxos<T>::suspect_leader() {
   suspected_at_ = now_;
   decided_before_ballot_ = decided();
   campaign();
-  if (!backoff_.record_failure()) return;
-  PAXO_LINE(lines_, "campaign.backoff", "\n× {}", backoff_.factor());
+  if (!backoff_.record_failure(on(Switch::M5_backoff))) return;
+  if (!PAXO_STEP(lines_, "campaign.backoff", on(Switch::M5_backoff), true, "\n× {}", backoff_.factor())) return;
   note(Rule::M5, "{s} lengthens its election timeout: messages keep arriving after their ballot was abandoned",
        {note_count("timeout factor", backoff_.factor())});
 }

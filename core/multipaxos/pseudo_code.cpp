@@ -16,7 +16,7 @@ leader ← ballot ?candidates-beat
 # Phase 1a, repeated until a quorum answers
 send Prepare(ballot, decidedIdx + 1) to      @ campaign.prepare
     each acceptor not in promises
-when messages keep missing their ballot:     @ campaign.backoff M5
+when messages keep missing their ballot:     @ campaign.backoff M5.backoff "would have lengthened its election timeout"
   lengthen the election timeout
 
 == Prepare handler

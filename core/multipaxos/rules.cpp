@@ -28,7 +28,7 @@ constexpr RuleInfo kRules[] = {
      "Paxos Made Simple §3"},
     {"M5",
      "Leaders and, by default, candidates send heartbeats. Followers time out one after another, in a fixed order, and run for leader; a rejected "
-     "server steps down.",
+     "server steps down. The timeout grows if messages keep arriving late.",
      "Omni-Paxos §7 (Multi-Paxos baseline)"},
     {"M6", "A snapshot replaces a prefix of decided slots. It never replaces a longer decided log.", "Paxos Made Live §5.5"},
     {"M7",
@@ -44,6 +44,7 @@ constexpr SwitchInfo kSwitches[] = {
     {"M4.ballot", SwitchKind::safety,
      "A follower treats whatever it accepted in a decided slot as the decided value, even from an older ballot."},
     {"M7.read", SwitchKind::safety, "A new leader serves reads before it has learned what earlier leaders decided."},
+    {"M5.backoff", SwitchKind::liveness, "The election timeout keeps its configured length, however late messages arrive."},
 };
 static_assert(sizeof(kSwitches) / sizeof(kSwitches[0]) == static_cast<size_t>(Switch::count));
 

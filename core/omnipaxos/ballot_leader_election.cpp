@@ -21,8 +21,8 @@ std::optional<Ballot> BallotLeaderElection::end_round(const Ballot& promised, No
   const auto note = [&](Rule rule, const char* sentence, std::initializer_list<NoteValue> values) {
     if (config_.explain) notes.add(static_cast<uint8_t>(rule), config_.pid, sentence, values);
   };
-  if (elapsed_ >= round_ticks() && adapt_round_length()) {
-    PAXO_LINE(lines_, "round.backoff", "\n× {}", backoff_.factor());
+  if (elapsed_ >= round_ticks() && adapt_round_length() &&
+      PAXO_STEP(lines_, "round.backoff", on(Switch::B1_backoff), true, "\n× {}", backoff_.factor())) {
     note(Rule::B1, "{s} doubles the length of its heartbeat rounds: replies keep arriving after their round has ended",
          {note_count("timeout factor", backoff_.factor())});
   }
@@ -106,7 +106,7 @@ bool BallotLeaderElection::adapt_round_length() {
   const bool has_quorum = quorum_period_ != 0 || config_.election_quorum() <= 1;
   const bool could_have_quorum = count_of(answered) + 1 >= config_.election_quorum();
   if (!has_quorum && could_have_quorum && !peer_connected) backoff_.record_late_reply();
-  if (backoff_.has_late_reply()) return backoff_.record_failure();
+  if (backoff_.has_late_reply()) return backoff_.record_failure(on(Switch::B1_backoff));
 
   if (backoff_.factor() == 1 || (has_quorum && 2 * quorum_period_ <= backoff_.factor()))
     backoff_.record_stability(elapsed_);

@@ -7,7 +7,7 @@ namespace {
 constexpr RuleInfo kRules[] = {
     {"B1",
      "Only a quorum-connected server takes part in ballot leader election: it must hear from a quorum, counting itself, in each "
-     "heartbeat round.",
+     "heartbeat round. Rounds grow longer if replies keep arriving late.",
      "Omni-Paxos §5.2"},
     {"B2",
      "The candidates are the ballots of the quorum-connected servers. A ballot with number 0 is never a candidate, and "
@@ -148,6 +148,7 @@ constexpr SwitchInfo kSwitches[] = {
     {"C7.whole", kSafety, "A member starts the next configuration without the sealed log."},
     {"P3.intersect", kSafety, "Prepare quorums and write quorums may be too small to intersect."},
     {"B2.disk", kLiveness, "A server whose disk writes do not complete remains a candidate."},
+    {"B1.backoff", kLiveness, "Heartbeat rounds keep their configured length, however late the replies arrive."},
 };
 static_assert(sizeof(kSwitches) / sizeof(kSwitches[0]) == static_cast<size_t>(Switch::count));
 static_assert(static_cast<size_t>(Switch::count) <= 64);

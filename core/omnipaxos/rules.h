@@ -32,6 +32,7 @@ enum class Switch : uint8_t {
   C1_decided, C4_pull, C4_donate, C5_quorum, C6_all, C6_once, C7_whole,
   P3_intersect,
   B2_disk,
+  B1_backoff,
   count
 };
 

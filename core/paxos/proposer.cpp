@@ -94,7 +94,9 @@ uint64_t Paxos::next_backoff_limit() {
   // The shorter of two ballots, because one may have waited for a partition to heal.
   const uint64_t ballot_ticks = std::min(ticks, std::exchange(last_ballot_ticks_, ticks));
   const uint64_t doubled = static_cast<uint64_t>(config_.retry_ticks) << std::min(refusals_, kDoublings);
-  return refusals_++ < kDoublings ? doubled : std::max(doubled, kBallotsPerWait * ballot_ticks);
+  const uint64_t adapted = kBallotsPerWait * ballot_ticks;
+  if (refusals_++ < kDoublings || adapted <= doubled) return doubled;
+  return PAXO_STEP(lines(), "refused.adapt", on(Switch::S6_adapt), true, "") ? adapted : doubled;
 }
 
 /// S6: two that try again at once would overtake each other for ever.

@@ -79,6 +79,8 @@ on Refused(m, promised):                     @ refused.on
 if I am not running m: return                @ refused.stale
 # Without a pause, two proposers can duel forever
 wait for a random time                       @ refused.backoff S6.backoff "would have waited before retrying"
+when a duel of slow ballots drags on:        @ refused.adapt S6.adapt "would have allowed a longer wait"
+  wait up to 8 times as long as a ballot
 after sending Prepare or Accept:             @ timer.start S6.resend "would have started the timer"
   start the proposer's timer
 on the proposer's timer:                     @ timer.on

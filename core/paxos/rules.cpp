@@ -19,7 +19,8 @@ constexpr RuleInfo kRules[] = {
     {"S5", "A value is chosen as soon as a quorum has accepted it in the same ballot, even if no server knows that yet.",
      "Paxos Made Simple §2.1, §2.3"},
     {"S6",
-     "Unanswered messages are retransmitted. A rejected proposer backs off for a random time and retries with a higher ballot.",
+     "Unanswered messages are retransmitted. A rejected proposer backs off for a random time and retries with a higher ballot. "
+     "In a long duel, the backoff adapts to the time that a ballot takes.",
      "Paxos Made Simple §2.4"},
     {"S7", "Every proposer learns the chosen value. A read returns a value only after a quorum has accepted it again.",
      "Paxos Made Simple §2.3"},
@@ -48,6 +49,7 @@ constexpr SwitchInfo kSwitches[] = {
     {"S6.resend", kLiveness, "Lost messages are never retransmitted."},
     {"S6.backoff", kLiveness, "A rejected proposer retries immediately, with no backoff."},
     {"S7.read", kSafety, "A read returns the value that the acceptors report, without running phase 2."},
+    {"S6.adapt", kLiveness, "The backoff stops growing after six doublings, however long a ballot takes."},
 };
 static_assert(sizeof(kSwitches) / sizeof(kSwitches[0]) == static_cast<size_t>(Switch::count));
 

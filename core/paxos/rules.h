@@ -16,6 +16,7 @@ enum class Switch : uint8_t {
   S5_one, S5_across, S5_intersect,
   S6_resend, S6_backoff,
   S7_read,
+  S6_adapt,
   count
 };
 

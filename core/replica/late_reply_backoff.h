@@ -41,14 +41,16 @@ class LateReplyBackoff {
   bool has_late_reply() const { return has_late_reply_; }
 
   /// Records that an attempt was abandoned. Returns true if that raises the factor. It doubles, and doubles
-  /// further until the timeout would have sufficed for one of the last two failures.
-  bool record_failure() {
+  /// further until the timeout would have sufficed for one of the last two failures. If `enabled` is false,
+  /// the factor stays as it is, and the result says whether it would have been raised.
+  bool record_failure(bool enabled = true) {
     interrupt_stability();
     if (!std::exchange(has_late_reply_, false)) return false;
     const uint64_t needed = std::min(needed_ticks_, needed_before_ticks_);
     needed_before_ticks_ = std::exchange(needed_ticks_, 0);
     if (!can_grow() || ++failures_ < (has_grown_ ? kFurtherFailures : kFirstFailures)) return false;
     failures_ = 0;
+    if (!enabled) return true;
     has_grown_ = true;
     factor_ *= 2;
     while (can_grow() && timeout_ticks() < needed) factor_ *= 2;

@@ -100,7 +100,7 @@ send the last Prepare again to each          @ resend.prepare
 on view-change timeout:                      @ timeout.on V3
   ChangeView(view-number + 1)
 procedure ChangeView(v):                     @ change.on
-when messages keep missing their view:       @ change.backoff V3
+when messages keep missing their view:       @ change.backoff V3.backoff "would have doubled its view-change timeout"
   double the view-change timeout
 view-number ← v; status ← view-change        @ change.view V3
 leave last-normal-view unchanged             @ change.normal V3.normal "would have kept last-normal-view"

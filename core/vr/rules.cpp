@@ -12,7 +12,7 @@ constexpr RuleInfo kRules[] = {
     {"V2", "An operation commits, along with all earlier ones, once a majority has prepared it in the same view.", "VR Revisited §4.1"},
     {"V3",
      "A replica joins a view change when it suspects the primary or learns of a higher view. From then on it ignores lower "
-     "views. A primary whose disk has stalled stops sending heartbeats.",
+     "views. A primary whose disk has stalled stops sending heartbeats. The timeout grows if messages keep arriving late.",
      "VR Revisited §4.2"},
     {"V4",
      "The new primary collects logs from a majority and adopts the one with the highest last normal view. Among those, the longest "
@@ -54,6 +54,7 @@ constexpr SwitchInfo kSwitches[] = {
     {"V8.together", kSafety, "A replica enters a newer view before it has that view's log."},
     {"V9.prepared", kSafety, "The primary detects duplicates only among committed requests."},
     {"V3.disk", SwitchKind::liveness, "A primary whose disk writes do not complete keeps sending heartbeats."},
+    {"V3.backoff", SwitchKind::liveness, "The view-change timeout keeps its configured length, however late messages arrive."},
 };
 static_assert(sizeof(kSwitches) / sizeof(kSwitches[0]) == static_cast<size_t>(Switch::count));
 

@@ -17,7 +17,7 @@ enum class Switch : uint8_t {
   V7_nonce, V7_silent, V7_quorum, V7_primary, V7_highest, V7_starts,
   V8_cut, V8_together,
   V9_prepared,
-  V3_disk,
+  V3_disk, V3_backoff,
   count
 };
 

@@ -64,8 +64,8 @@ void Vr::notice_late_message(ServerId from, const Body& body) {
 void Vr::adapt_timeout() {
   const uint64_t lasted = now_ - std::exchange(view_began_at_, now_);
   backoff_.interrupt_stability();
-  if (2 * lasted < backoff_.timeout_ticks() || !backoff_.record_failure()) return;
-  PAXO_LINE(lines_, "change.backoff", "\n× {}", backoff_.factor());
+  if (2 * lasted < backoff_.timeout_ticks() || !backoff_.record_failure(on(Switch::V3_backoff))) return;
+  if (!PAXO_STEP(lines_, "change.backoff", on(Switch::V3_backoff), true, "\n× {}", backoff_.factor())) return;
   note(Rule::V3, "{s} doubles its view-change timeout: messages keep arriving after it has abandoned their view",
        {note_count("timeout factor", backoff_.factor())});
 }

@@ -10,7 +10,7 @@ const char* pseudo_code() {
 on heartbeat round timeout:                  @ round.on
 if a disk write has stalled:                 @ round.disk B2.disk "would have withdrawn from the election"
   withdraw until the disk recovers           @ then
-when replies keep missing their round:       @ round.backoff B1
+when replies keep missing their round:       @ round.backoff B1.backoff "would have lengthened its heartbeat rounds"
   double the length of a round
 round ← round + 1                            @ round.next
 send HeartbeatRequest(round) to all peers    @ round.request
