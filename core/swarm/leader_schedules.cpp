@@ -14,6 +14,9 @@ namespace {
 // view whose primary is among the voters.
 constexpr int kMaxElectionTimeouts = 4;
 constexpr int kMaxElectionHops = 8;
+// Busy clients keep slow disks busy, so every wait for the disks is long. Without a limit, a schedule could
+// use up the events of its whole case, which would then count as a runaway.
+constexpr uint64_t kMaxScheduleEvents = 4'000;
 
 class LeaderSchedule {
  public:
@@ -38,13 +41,13 @@ class LeaderSchedule {
     const Mark restart = network_.mark();
     for (const ServerId id : servers_in(writers))
       if (id == witness || rng_.chance_permille(200)) network_.restart(id);
-    if (rng_.chance_permille(300)) network_.exchange(restart, voters);
+    if (rng_.chance_permille(300)) exchange(restart, voters);
     elect(pick(voters), voters, 0);
   }
 
   void rotate_leaders() {
     ServerId previous = 0;
-    for (int64_t rounds = rng_.between(2, 4); rounds > 0 && leader_ != 0; --rounds) {
+    for (int64_t rounds = rng_.between(2, 4); rounds > 0 && leader_ != 0 && !is_spent(); --rounds) {
       append_at_minority();
       // The leader before last has the log that differs most from the present leader's.
       const bool returns = previous != 0 && rng_.chance_permille(750);
@@ -65,6 +68,7 @@ class LeaderSchedule {
   using Mark = ControlledNetwork::Mark;
 
   const World& world() const { return network_.world(); }
+  bool is_spent() const { return world().event() - first_event_ > kMaxScheduleEvents; }
 
   /// Returns a random member of a set that is not empty.
   ServerId pick(ServerSet servers) {
@@ -103,10 +107,15 @@ class LeaderSchedule {
 
   /// Waits for the disks, and delivers what `group` has sent within itself. Returns false if that is nothing.
   bool hop(Mark since, ServerSet group) {
+    if (is_spent()) return false;
     network_.finish_writes();
     const ControlledNetwork::MessageIds messages = network_.in_flight(since, group, group);
     network_.deliver(messages);
     return !messages.empty();
+  }
+
+  void exchange(Mark since, ServerSet group) {
+    for (int hops = 0; hops < kMaxElectionHops && hop(since, group);) ++hops;
   }
 
   void append_at_minority() {
@@ -114,7 +123,7 @@ class LeaderSchedule {
     const ServerSet minority = quorum(server_bit(leader_), 0, size);
     const Mark start = network_.mark();
     for (int64_t entries = rng_.between(1, 3); entries > 0; --entries) propose(leader_);
-    network_.exchange(start, minority);
+    exchange(start, minority);
   }
 
   /// One round trip tells a deposed leader of its successor, but is too short to repair its log.
@@ -150,16 +159,17 @@ class LeaderSchedule {
     }
     if (is_full) {
       propose(candidate);
-      network_.exchange(start, voters);
+      exchange(start, voters);
       network_.perform(server_action(ActionKind::set_disk, stalled, "ok"));
     }
-    network_.exchange(start, voters);
+    exchange(start, voters);
     return leader_among(voters, old_ballot);
   }
 
   ControlledNetwork& network_;
   Rng rng_;
   ServerId leader_;
+  uint64_t first_event_ = world().event();
   ServerSet members_ = 0;
   uint32_t proposals_ = 0;
 };

@@ -144,6 +144,14 @@ TEST_SUITE("leader schedules") {
     CHECK(play_case(protocol, lost, {}).decided == 1);
   }
 
+  TEST_CASE("busy clients on slow disks do not stretch a schedule into a runaway") {
+    const Protocol<Command>& protocol = *find_protocol("omnipaxos");
+    const SwarmResult result =
+        play_case(protocol, *draw_case(378, "slow-disk", draw_options(protocol.info().traits)), {});
+    CHECK(result.faults[static_cast<size_t>(FaultKind::rotate_leaders)] > 0);
+    CHECK_FALSE(result.failure.has_value());
+  }
+
   TEST_CASE("with all rules enabled, the cases that the command draws for OmniPaxos pass") {
     const Protocol<Command>& protocol = *find_protocol("omnipaxos");
     for (uint64_t seed = 1; seed <= effort(3000, 200, 30); ++seed) {
