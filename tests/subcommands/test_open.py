@@ -72,8 +72,9 @@ class OpenTest(unittest.TestCase):
             self.assertEqual(request(url, "/opened/2")[0], 404)
         (self.directory / "2.jsonl").write_text('{"trace":1}\nnonsense\n')
         self.assertIn("2.jsonl:2: expected one JSON object", self.refusal("1.jsonl", "2.jsonl"))
-        os.truncate(self.directory / "2.jsonl", 257 << 20)
-        self.assertIn("at most 256 MiB", self.refusal("2.jsonl"))
+        (self.directory / "h.edn").write_text("{:process 0}")
+        os.truncate(self.directory / "h.edn", 257 << 20)
+        self.assertIn("at most 256 MiB", self.refusal("h.edn"))
 
     def test_serves_files_as_the_development_server_does(self):
         (self.directory / "outside.txt").write_text("not part of the site")
