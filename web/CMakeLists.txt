@@ -119,22 +119,19 @@ add_custom_command(
           ${CMAKE_CURRENT_LIST_DIR}/service-worker.js
   COMMENT "Writing service-worker.js" VERBATIM)
 
-# --- every file once more as it travels
+# --- compressed copies. The build makes them quickly; an installation makes them as small as possible, which takes a minute.
 set(site_files ${app_files} ${engine_files} ${copies} ${page} ${notices} ${qrcode} ${names} ${service_worker})
-set(compressed "")
-foreach(file ${site_files})
-  set(made_by ${file})
-  if(file IN_LIST engine_files)
-    set(made_by engine)  # the target writes both of its files
-  elseif(file STREQUAL app_wasm)
-    set(made_by app)
-  endif()
-  add_custom_command(
-    OUTPUT ${file}.gz ${file}.br
-    COMMAND ${CMAKE_CROSSCOMPILING_EMULATOR} ${CMAKE_CURRENT_LIST_DIR}/cmake/compress.mjs ${file}
-    DEPENDS ${made_by} ${CMAKE_CURRENT_LIST_DIR}/cmake/compress.mjs VERBATIM)
-  list(APPEND compressed ${file}.gz ${file}.br)
-endforeach()
+set(compress ${CMAKE_CURRENT_LIST_DIR}/cmake/compress.mjs)
+list(TRANSFORM site_files APPEND .br OUTPUT_VARIABLE compressed)
+list(TRANSFORM site_files APPEND .gz OUTPUT_VARIABLE gzipped)
+list(APPEND compressed ${gzipped})
+set(compress_inputs ${site_files})
+list(REMOVE_ITEM compress_inputs ${app_wasm} ${engine_files})  # the two targets write these
+add_custom_command(
+  OUTPUT ${compressed}
+  COMMAND ${CMAKE_CROSSCOMPILING_EMULATOR} ${compress} ${site_files}
+  DEPENDS app engine ${compress_inputs} ${compress}
+  COMMENT "Compressing the site" VERBATIM)
 
 # --- the manual. It is not among site_files, so the service worker does not cache it and SCORM packages leave it out.
 set(manual ${PROJECT_BINARY_DIR}/docs)
@@ -149,6 +146,14 @@ add_custom_command(
 
 add_custom_target(site ALL DEPENDS ${compressed} ${manual}/index.html)
 install(FILES ${site_files} ${compressed} DESTINATION .)
+install(CODE "
+  if(NOT \"\$ENV{PAXOSCOPE_COMPRESSION}\" STREQUAL quick)
+    message(STATUS \"Compressing the site at the best quality\")
+    set(files \"${site_files}\")
+    list(TRANSFORM files REPLACE \"^.*/\" \"\$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}/\")
+    execute_process(COMMAND ${CMAKE_CROSSCOMPILING_EMULATOR} \"${compress}\" --best \"${PROJECT_BINARY_DIR}/compressed\" \${files}
+                    COMMAND_ERROR_IS_FATAL ANY)
+  endif()")
 install(DIRECTORY ${manual} DESTINATION .)
 
 # `cmake --build build/web --target package`: the installed site as build/web/paxoscope-site.zip

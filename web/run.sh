@@ -19,7 +19,6 @@ if [ ! -f build/web/build.ninja ]; then
   cmake --preset web --fresh >build/web-configure.log 2>&1 || { cat build/web-configure.log >&2; exit 1; }
 fi
 echo "== Building build/web"
-cmake --build --preset web -j "${PAXOSCOPE_JOBS:-$(processor_count)}" >build/web-build.log 2>&1 ||
-  { tail -n 60 build/web-build.log >&2; exit 1; }
+NINJA_STATUS='[%f/%t, %es] ' cmake --build --preset web -j "${PAXOSCOPE_JOBS:-$(processor_count)}"
 
 [ "${1:-}" = --build ] || exec node web/serve.mjs build/web "${1:-8080}" "$host"

@@ -10,6 +10,6 @@ exec >&2
 provide_site_tools
 web/run.sh --build
 rm -rf build/npm
-cmake --install build/web --prefix build/npm >/dev/null
+PAXOSCOPE_COMPRESSION=quick cmake --install build/web --prefix build/npm >/dev/null
 # Precompressed files would double the package, and gain nothing on loopback.
 find build/npm \( -name '*.gz' -o -name '*.br' \) -delete
