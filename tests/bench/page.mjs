@@ -16,7 +16,8 @@ const kEntryPoints = [
   ['a later lesson', '#v1/omni-links-fail/omnipaxos'],
   ['the lab', kLab],
   ['an exam', '#v1/exam-9-1-2'],
-  ['the lab, CPU 4 times slower', kLab, 4],
+  ['the lab, CPU 4 times slower', kLab, {slowdown: 4}],
+  ['the first lesson, second visit', kFirstLesson, {returning: true}],
 ];
 const kNetwork = {offline: false, latency: 20, downloadThroughput: 10e6 / 8, uploadThroughput: 10e6 / 8};
 
@@ -41,44 +42,53 @@ async function mainThreadClock(devtools) {
   return async () => 1000 * (await devtools.send('Performance.getMetrics')).metrics.find(({name}) => name === 'TaskDuration').value;
 }
 
-/** Measures a first visit, from the navigation until the first picture is drawn and the main thread is free. */
-async function firstVisit(address, slowdown) {
+/** Measures a visit, from the navigation until the first picture is drawn and the main thread is free. */
+async function visitIn(context, address, slowdown) {
+  const page = await context.newPage();
+  const devtools = await context.newCDPSession(page);
+  let bytes = 0;
+  devtools.on('Network.loadingFinished', ({encodedDataLength}) => { bytes += encodedDataLength; });
+  await devtools.send('Network.enable');
+  await devtools.send('Network.emulateNetworkConditions', kNetwork);
+  await devtools.send('Emulation.setCPUThrottlingRate', {rate: slowdown});
+  const cpuTime = await mainThreadClock(devtools);
+  await page.addInitScript(() => {
+    const {prototype} = WebGL2RenderingContext;
+    const {drawElements} = prototype;
+    globalThis.firstPicture = new Promise((resolve) => {
+      prototype.drawElements = function(...given) {
+        prototype.drawElements = drawElements;
+        setTimeout(() => resolve(performance.now()));
+        drawElements.apply(this, given);
+      };
+    });
+  });
+  await page.goto(address, {waitUntil: 'commit'});
+  const ms = await page.evaluate(() => Promise.race([globalThis.firstPicture, new Promise((resolve) => setTimeout(resolve, 60_000))]));
+  assert.ok(ms, `${address} draws nothing`);
+  return {page, ms, bytes, cpuMs: await cpuTime()};
+}
+
+/** Measures a first visit or, with `returning`, the next one, which the service worker answers. */
+async function measureVisit(address, {slowdown = 1, returning = false}) {
   const {browser} = await start({pixels: true});
   const context = await browser.newContext({viewport: {width: 1440, height: 900}, colorScheme: 'dark'});
   try {
-    const page = await context.newPage();
-    const devtools = await context.newCDPSession(page);
-    let bytes = 0;
-    devtools.on('Network.loadingFinished', ({encodedDataLength}) => { bytes += encodedDataLength; });
-    await devtools.send('Network.enable');
-    await devtools.send('Network.emulateNetworkConditions', kNetwork);
-    await devtools.send('Emulation.setCPUThrottlingRate', {rate: slowdown});
-    const cpuTime = await mainThreadClock(devtools);
-    await page.addInitScript(() => {
-      const {prototype} = WebGL2RenderingContext;
-      const {drawElements} = prototype;
-      globalThis.firstPicture = new Promise((resolve) => {
-        prototype.drawElements = function(...given) {
-          prototype.drawElements = drawElements;
-          setTimeout(() => resolve(performance.now()));
-          drawElements.apply(this, given);
-        };
-      });
-    });
-    await page.goto(address, {waitUntil: 'commit'});
-    const ms = await page.evaluate(() => Promise.race([globalThis.firstPicture, new Promise((resolve) => setTimeout(resolve, 60_000))]));
-    assert.ok(ms, `${address} draws nothing`);
-    return {ms, bytes, cpuMs: await cpuTime()};
+    const first = await visitIn(context, address, slowdown);
+    if (!returning) return first;
+    await first.page.evaluate(() => navigator.serviceWorker.ready.then(() => true));
+    await first.page.close();
+    return await visitIn(context, address, slowdown);
   } finally {
     await context.close();
   }
 }
 
 async function benchmarkStart(sites) {
-  for (const [name, hash, slowdown = 1] of kEntryPoints) {
+  for (const [name, hash, settings = {}] of kEntryPoints) {
     const samples = sites.map(() => []);
     for (let visit = 0; visit < visits; ++visit) {
-      for (const [i, {address}] of sites.entries()) samples[i].push(await firstVisit(address + hash, slowdown));
+      for (const [i, {address}] of sites.entries()) samples[i].push(await measureVisit(address + hash, settings));
     }
     printRow(`start: ${name}`, samples.map((site) => {
       const [ms, cpuMs, bytes] = ['ms', 'cpuMs', 'bytes'].map((field) => median(site.map((sample) => sample[field])));
@@ -163,6 +173,27 @@ async function seeking(page, tools) {
   })));
 }
 
+/** The simulator's speed, once the browser has optimized it. */
+async function simulating(page) {
+  const rates = await page.evaluate(async () => {
+    await window.paxoscope.fetchScenarios();
+    return Array.from({length: 12}, () => {
+      const before = performance.now();
+      let events = 0;
+      for (const id of ['quorum-loss', 'steady-replication']) {
+        for (const protocol of ['omnipaxos', 'raft', 'multipaxos']) {
+          const run = window.paxoscope.Simulation.fromBuiltin(id, {protocol});
+          run.runToEnd();
+          events += run.position().event;
+          run.delete();
+        }
+      }
+      return events / (performance.now() - before);
+    }).slice(4);
+  });
+  return `${median(rates).toFixed(0)} events per ms`;
+}
+
 async function benchmarkFrames(sites) {
   for (const [name, settings, measure] of [
     ['main thread per frame while playing', {hash: kLab, pixels: true, reducedMotion: 'no-preference'}, playing],
@@ -172,6 +203,7 @@ async function benchmarkFrames(sites) {
     crowded(8, '2ms', 2000),
     ['frame: 14,000 log entries', {hash: kLongRun}, longLogs],
     ['seek in 100,000 events', {hash: kLongRun}, seeking],
+    ['simulator', {hash: kLab}, simulating],
   ]) {
     const cells = [];
     for (const {address} of sites) {

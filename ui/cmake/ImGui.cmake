@@ -17,6 +17,8 @@ if(EMSCRIPTEN)
   foreach(target imgui imgui_gl)
     target_compile_definitions(${target} PRIVATE IMGUI_USER_CONFIG="${CMAKE_CURRENT_LIST_DIR}/imgui_page.h")
   endforeach()
+  # Rasterizing the fonts is the largest job before the first frame, and the browser has not yet optimized that code.
+  set_source_files_properties(${imgui_dir}/imgui_draw.cpp PROPERTIES COMPILE_OPTIONS -O2)
 else()
   target_link_libraries(imgui_gl PUBLIC ${CMAKE_DL_LIBS})
 endif()

@@ -149,6 +149,11 @@ bool Screen::frame(double now_ms) {
   const double passed_ms = last_ms_ > 0 ? std::clamp(now_ms - last_ms_, 1.0, kLongestFrameMs) : 16;
   io.DeltaTime = static_cast<float>(passed_ms / 1000);
   last_ms_ = now_ms;
+  if (ui::fonts_scale() == 0) {
+    // A frame that is not drawn finds the fonts that the first picture needs, without waiting for the browser's next frame.
+    rebuild_fonts();
+    app_.frame(now_ms / 1000);
+  }
   if (ui::fonts_scale() != app_.drawn_scale() || ui::fonts_due()) rebuild_fonts();
   const bool input_left = input_.apply(io);
 
