@@ -1,5 +1,5 @@
 # One build for both worlds: native (headless command, desktop window, tests) and the web page. Each room builds itself; its
-# sources are found per folder, so a new .cpp needs no edit here. Presets: native, release, asan, fuzz, web.
+# sources are found per folder, so a new .cpp needs no edit here. Presets: native, release, asan, tsan, fuzz, web.
 cmake_minimum_required(VERSION 3.25)
 
 # package.json is the one place that holds the version number.

@@ -9,8 +9,10 @@ paxoscope_join_folders(sources base+replica+view quorum_register paxos multipaxo
 foreach(protocol omnipaxos raft)
   paxoscope_join(sources core_${protocol} "/core/${protocol}/(log/.*|view/.*|[a-z]+|ballot_.*|${protocol}_view)\\.cpp$")
 endforeach()
+# It is optimised for speed on the page too: -Oz would slow the simulator by a quarter.
 paxoscope_library(paxoscope_core ${sources})
 paxoscope_without_exceptions(paxoscope_core)
+paxoscope_precompile(paxoscope_core)
 target_link_libraries(paxoscope_core PUBLIC header_expected)
 target_include_directories(paxoscope_core PUBLIC $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}>)
 if(PAXOSCOPE_PARTS STREQUAL "library")

@@ -41,6 +41,7 @@ add_custom_command(
   COMMAND ${PAXOSCOPE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed_scenarios.py ${generated} ${scenario_files}
   DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed_scenarios.py ${scenario_files}
   COMMENT "Embedding scenarios" VERBATIM)
+add_custom_target(scenario-sources DEPENDS ${generated}/builtin.h)
 
 file(GLOB broken_scenarios CONFIGURE_DEPENDS broken/*.toml)
 add_custom_command(
@@ -55,7 +56,9 @@ if(EMSCRIPTEN)  # only the command writes it
 endif()
 paxoscope_join_folders(sources run+export run/analysis+metrics+debug file+lesson measure exam+grading+reference recording+trace)
 paxoscope_library(paxoscope_scenarios ${sources} ${generated}/known_counterexamples.cpp ${generated}/builtin.cpp ${generated}/builtin.h)
+add_dependencies(paxoscope_scenarios scenario-sources)
 paxoscope_without_exceptions(paxoscope_scenarios)
+paxoscope_precompile(paxoscope_scenarios)
 target_link_libraries(paxoscope_scenarios PUBLIC paxoscope_core)
 
 # Readers for recorded client histories. Built only for the programs that link them.
@@ -69,7 +72,7 @@ target_link_libraries(paxoscope_histories PUBLIC paxoscope_scenarios PRIVATE hea
 
 if(EMSCRIPTEN)
   paxoscope_small(paxoscope_scenarios paxoscope_histories)  # not natively, where `paxoscope bench` would lose a tenth
-  set_source_files_properties(${PROJECT_BINARY_DIR}/joined/scenarios_measure.cpp PROPERTIES COMPILE_OPTIONS -O2)
+  set_source_files_properties(${PROJECT_BINARY_DIR}/joined/scenarios_measure.cpp PROPERTIES COMPILE_OPTIONS -O2 SKIP_PRECOMPILE_HEADERS ON)
   return()
 endif()
 find_package(Threads REQUIRED)
@@ -88,6 +91,8 @@ target_link_libraries(paxoscope_link PUBLIC paxoscope_scenarios PRIVATE ZLIB::ZL
 paxoscope_find_headers(header_cli11 CLI CLI11 CLI11::CLI11)
 paxoscope_require_headers(header_cli11 CLI11 libcli11-dev cli11)
 file(GLOB command_sources CONFIGURE_DEPENDS command/*.cpp command/serve/*.cpp command/live/*.cpp command/reports/*.cpp)
+# CLI11 takes half of the time to compile, so the files that declare the options are a unit of their own.
+paxoscope_join(command_sources scenarios_command_options "/scenarios/command/(main|.*/[a-z]+_(options|config))\\.cpp$")
 paxoscope_join(command_sources scenarios_command "/scenarios/command/")
 # A library, main() included: the tests link it with a table of protocols of their own.
 paxoscope_library(paxoscope_command ${command_sources})

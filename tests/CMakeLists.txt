@@ -23,8 +23,29 @@ if(TARGET paxoscope_native)
   get_target_property(has_hocon paxoscope_native PAXOSCOPE_HAS_HOCON)
 endif()
 
-# Each of these groups of tests is compiled as one file. A file whose names would meet another's has a namespace of its own.
-set(test_groups "core/raft/" "core/register/" "core/omnipaxos/" "core/" "native/" "scenarios/" "ui/")
+# Each group of tests is compiled in units of at most this many files, which take about 20 seconds. A file whose names would meet
+# another's has a namespace of its own.
+set(test_groups core/raft core/register core/omnipaxos core native/library native scenarios ui)
+set(files_per_unit 14 14 10 9 3 8 12 22)
+
+# One precompiled header for all test programs. GCC accepts it although they define other macros.
+if(TARGET header_doctest AND PAXOSCOPE_JOIN AND PROJECT_IS_TOP_LEVEL AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+  add_library(test-headers OBJECT EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/core/cmake/empty.cpp)
+  target_link_libraries(test-headers PRIVATE header_doctest header_expected header_json)
+  target_compile_options(test-headers PRIVATE -Og)
+  paxoscope_precompile(test-headers filesystem fstream sstream thread doctest/doctest.h)
+endif()
+
+# Tests are compiled for longer than they run, so they are hardly optimised.
+function(paxoscope_test_options target)
+  if(PAXOSCOPE_OPTIMISE_TESTS AND target MATCHES "^test-(core|scenarios)$")
+    return()
+  endif()
+  target_compile_options(${target} PRIVATE -Og)
+  if(TARGET test-headers)
+    target_precompile_headers(${target} REUSE_FROM test-headers)
+  endif()
+endfunction()
 
 function(paxoscope_tests area)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${area}/*.cpp)
@@ -32,9 +53,9 @@ function(paxoscope_tests area)
   if(NOT has_hocon)
     list(FILTER sources EXCLUDE REGEX "/native/test_(config_file|hocon_[a-z_]+)\\.cpp$")
   endif()
-  foreach(group ${test_groups})
-    list(FIND test_groups "${group}" number)
-    paxoscope_join(sources tests_${number} "/tests/${group}")
+  foreach(group max_files IN ZIP_LISTS test_groups files_per_unit)
+    string(REPLACE / _ name ${group})
+    paxoscope_join(sources tests_${name} "/tests/${group}/" ${max_files})
   endforeach()
   if(NOT sources OR PAXOSCOPE_FUZZ)
     return()
@@ -81,14 +102,10 @@ if(TARGET test-native AND TARGET paxoscope_node)  # it starts servers
   target_link_libraries(test-native PRIVATE paxoscope_node paxoscope_http)
   target_compile_definitions(test-native PRIVATE PAXOSCOPE_SERVERS)
 endif()
-# These are compiled for longer than they run.
-set(hardly_optimised test-main test-ui test-toy test-native paxoscope-toy paxoscope_fixture paxoscope-pictures)
-if(NOT PAXOSCOPE_OPTIMISE_TESTS)
-  list(APPEND hardly_optimised test-core test-scenarios)
-endif()
-foreach(target ${hardly_optimised})
+target_compile_options(test-main PRIVATE -Og)
+foreach(target test-core test-scenarios test-ui test-toy test-native paxoscope-toy paxoscope_fixture paxoscope-pictures)
   if(TARGET ${target})
-    target_compile_options(${target} PRIVATE -Og)
+    paxoscope_test_options(${target})
   endif()
 endforeach()
 
@@ -104,23 +121,7 @@ if(bench_sources AND benchmark_FOUND AND NOT PAXOSCOPE_FUZZ)
   target_link_libraries(paxoscope-bench PRIVATE paxoscope_scenarios benchmark::benchmark)
 endif()
 
-# A build without sanitizers compiles the parsers of outside input a second time, with them, for the sample programs below. These
-# objects take the place of the same units in the libraries.
-set(parser_sanitizers -fsanitize=address,undefined -fno-sanitize-recover=all)
-if(NOT PAXOSCOPE_SANITIZE)
-  set(parser_units "")
-  foreach(library paxoscope_core paxoscope_scenarios paxoscope_link paxoscope_histories)
-    get_target_property(units ${library} SOURCES)
-    list(FILTER units INCLUDE REGEX "/joined/(core_base|scenarios_(file|link|history|recording))[a-z_]*\\.cpp$")
-    list(APPEND parser_units ${units})
-  endforeach()
-  add_library(sanitized-parsers OBJECT EXCLUDE_FROM_ALL ${parser_units} ${PROJECT_SOURCE_DIR}/core/cmake/empty.cpp)
-  target_compile_options(sanitized-parsers PUBLIC ${parser_sanitizers} -fno-sanitize=null,alignment,vptr,object-size,pointer-overflow -Og -g1)
-  target_link_options(sanitized-parsers PUBLIC ${parser_sanitizers})
-  target_link_libraries(sanitized-parsers PRIVATE paxoscope_link header_json)
-endif()
-
-# fuzz-<target> for libFuzzer; in other builds sample-<target>, which plays a corpus and damaged copies of it under sanitizers.
+# fuzz-<target> for libFuzzer; in other builds sample-<target>, which plays a corpus and damaged copies of it.
 file(GLOB fuzz_sources CONFIGURE_DEPENDS fuzz/*.cpp)
 add_custom_target(fuzzers)
 add_custom_target(samples)
@@ -136,15 +137,15 @@ foreach(source ${fuzz_sources})
   else()
     set(target sample-${name})
     paxoscope_executable(${target} EXCLUDE_FROM_ALL ${source} $<TARGET_OBJECTS:sample-main>)
-    if(TARGET sanitized-parsers)
-      target_link_libraries(${target} PRIVATE sanitized-parsers)
-    endif()
+    paxoscope_test_options(${target})
     add_dependencies(samples ${target})
   endif()
   target_link_libraries(${target} PRIVATE paxoscope_link)
   if(name STREQUAL "history")
     target_link_libraries(${target} PRIVATE paxoscope_histories)
-  elseif(name STREQUAL "servers")
+  elseif(TARGET paxoscope_node AND name MATCHES "^(servers|resp)$")
+    target_link_libraries(${target} PRIVATE paxoscope_node)
+  elseif(name STREQUAL "servers")  # the libFuzzer build has no server library
     target_sources(${target} PRIVATE ${PROJECT_SOURCE_DIR}/core/node/files/records.cpp)
   elseif(name STREQUAL "resp")  # what real servers do with a client's bytes, without their sockets
     set(parts resp commands key_values command_entry glob inline_command transaction)
@@ -157,3 +158,12 @@ endforeach()
 # Plays a journal for comparisons between platforms.
 paxoscope_executable(replay replay/main.cpp)
 target_link_libraries(replay PRIVATE paxoscope_scenarios)
+paxoscope_test_options(replay)
+
+# Makes the mistakes that the sanitizers must report.
+paxoscope_executable(sanitizer-canary EXCLUDE_FROM_ALL sanitizers/canary.cpp)
+target_link_libraries(sanitizer-canary PRIVATE Threads::Threads)
+
+# What clang-tidy needs from a build.
+add_custom_target(generated-headers)
+add_dependencies(generated-headers scenario-sources font-sources)

@@ -1,29 +1,31 @@
 #!/bin/sh
-# Installs what the tests need, builds everything, runs every suite and reports how long each took. The last line,
+# Installs what the tests need, builds everything once, runs every functional suite and reports how long each took. The last line,
 # "N passed, N failed, N skipped", counts test cases. The exit code is not 0 if anything failed. Logs: build/logs/.
 #
 #   tests/run.sh             skips a suite that has already passed here with the same inputs
 #   tests/run.sh --all       skips nothing
-#   tests/run.sh --sanitize  runs only the C++ suites, with all code built under AddressSanitizer and UBSan
-#   tests/run.sh --deep      runs everything at full size, for an hour or more: all graphs, long randomized runs, mutation tests,
-#                            libFuzzer, packages, other systems, and the suites with and without sanitizers
+#   tests/run.sh --lint      runs only the linters and type checkers
+#   tests/run.sh --sanitize  runs only the C++ suites, under AddressSanitizer and UBSan, and the threaded ones under ThreadSanitizer
+#   tests/run.sh --deep      runs all of the above at full size, for an hour or more: all graphs, long randomized runs, mutation
+#                            tests, libFuzzer, packages and other systems
 set -u
 cd "$(dirname "$0")/.."
 . core/cmake/install-packages.sh
 . tests/packages/dependencies.sh
+. tests/sanitizers/suites.sh
 
-all='' sanitize='' deep=''
+all='' functional='' lint='' sanitize='' deep=''
 case ${1:-} in
-  '') ;;
-  --all) all=1 ;;
+  '') functional=1 ;;
+  --all) functional=1 all=1 ;;
+  --lint) lint=1 ;;
   --sanitize) sanitize=1 ;;
-  --deep) all=1 sanitize=1 deep=1 ;;
-  *) sed -n '2,9s/^# \{0,1\}//p' "$0"; exit 2 ;;
+  --deep) all=1 functional=1 lint=1 sanitize=1 deep=1 ;;
+  *) sed -n '2,10s/^# \{0,1\}//p' "$0"; exit 2 ;;
 esac
 export RC_PARAMS="seed=20261121"  # property tests draw the same cases every time
 [ -z "$deep" ] || export PAXOSCOPE_DEEP=1
-# Outside the deep run, AddressSanitizer watches freed memory less long, and remembers fewer callers of each allocation.
-[ -n "$deep" ] || export ASAN_OPTIONS="quarantine_size_mb=32:malloc_context_size=6:${ASAN_OPTIONS:-}"
+[ -n "$deep" ] || export PAXOSCOPE_COMPRESSION=quick  # several suites install the site
 jobs=${PAXOSCOPE_JOBS:-$(processor_count)}
 # What only computes gives way to real servers, whose elections go by the clock.
 politely=nice
@@ -57,7 +59,12 @@ finish() {
       printf "Counted as one test case, %s: %d good, %d bad, %d not run\n", $0, good, bad, unrun
       if (bad > 0) ++failed; else if (unrun > 0) ++skipped; else ++passed
     }
-    END {printf "%d passed, %d failed, %d skipped\n", passed, failed, skipped; exit failed > 0 || passed + skipped == 0}' "$counts"
+    END {
+      total = sprintf("%d passed, %d failed, %d skipped", passed, failed, skipped)
+      print total
+      print total >total_file
+      exit failed > 0 || passed + skipped == 0
+    }' total_file="$logs/total" "$counts"
   exit
 }
 
@@ -67,7 +74,10 @@ finish() {
 build() {
   preset=$1 start=$(date +%s) log=$logs/build-$1.log
   shift
-  if cmake --preset "$preset" -DPAXOSCOPE_WERROR=ON -DPAXOSCOPE_POINTER_CHECKS="${deep:-0}" -DPAXOSCOPE_OPTIMISE_TESTS="${deep:-0}" >"$log" 2>&1 &&
+  options="-DPAXOSCOPE_WERROR=ON -DPAXOSCOPE_POINTER_CHECKS=${deep:-0} -DPAXOSCOPE_OPTIMISE_TESTS=${deep:-0}"
+  [ "$preset" != web ] || options=''  # as web/run.sh configures it, so that the two scripts share one build
+  # shellcheck disable=SC2086
+  if cmake --preset "$preset" $options >"$log" 2>&1 &&
     $politely cmake --build --preset "$preset" -j "$jobs" --target "$@" -- -k 0 >>"$log" 2>&1; then
     printf '%-24s built %27d s\n' "$preset" $(($(date +%s) - start))
   else
@@ -82,7 +92,7 @@ build() {
 suite() {
   name=$1 log=$logs/$1.log start=$(date +%s) passed=0 failed=0
   # shellcheck disable=SC2086
-  state=$(find $2 tests/run.sh -type f -print0 | sort -z | xargs -0 sha256sum | sha256sum)
+  state=$(find $2 tests/run.sh tests/sanitizers -type f -print0 | sort -z | xargs -0 sha256sum | sha256sum)
   shift 2
   if [ -z "$all" ] && [ "$(sed -n 1p "build/passed/$name" 2>/dev/null)" = "$state" ]; then
     skipped=$(sed -n 2p "build/passed/$name")
@@ -221,13 +231,12 @@ subcommands() (
   suite "$1" "$PAXOSCOPE_PROGRAM scenarios tests/subcommands tests/compat/cluster.py web/serve.mjs package.json" python_tests tests/subcommands
 )
 
-sanitized_suites() {
-  suite scenarios-sanitized "build/asan/test-scenarios build/asan/paxoscope scenarios" doctest build/asan/test-scenarios
-  suite inputs-sanitized "build/asan/sample-* tests/fuzz/corpus" input_samples build/asan
-  subcommands subcommands-sanitized asan
-  [ -n "$deep" ] || return 0
-  suite ui-sanitized build/asan/test-ui doctest build/asan/test-ui
-  suite scenario-runs-sanitized "build/asan/paxoscope scenarios" scenario_runs build/asan/paxoscope
+lint_suites() {
+  can_run lint clang-format-14 clang-tidy-14 shellcheck mypy || return 0
+  # clang-tidy needs the build's flags and generated headers, but no object file.
+  build native generated-headers || return 0
+  meanwhile suite lint-can-fail "tests/lint .clang-tidy .clang-format eslint.config.mjs ruff.toml package-lock.json" python_tests tests/lint
+  suite lint "$all_code" script "$python" -B tests/lint/lint.py
 }
 
 # shellcheck disable=SC2086
@@ -242,12 +251,8 @@ native_suites() {
   if can_run desktop xvfb-run; then
     suite desktop build/native/paxoscope-desktop desktop_window
   fi
-  counting "fuzz seeds" suite swarm build/native/paxoscope swarm "$swarm_seeds" omnipaxos raft raft-prevote raft-checkquorum raft-both paxos register 2pc ${deep:+multipaxos vr 2pc}
+  counting "fuzz seeds" suite swarm build/native/paxoscope swarm "$swarm_seeds" omnipaxos raft raft-prevote raft-checkquorum raft-both paxos register 2pc multipaxos vr
   counting "$mutation_checks" suite mutations "core tests/mutations" script tests/mutations/run.py $mutations
-  if can_run lint clang-format-14 clang-tidy-14 shellcheck mypy; then
-    suite lint "$all_code" script "$python" -B tests/lint/lint.py
-    suite lint-can-fail "tests/lint .clang-tidy .clang-format eslint.config.mjs ruff.toml package-lock.json" python_tests tests/lint
-  fi
   suite build-scripts "CMakeLists.txt core ui/cmake web/run.sh tests/packages" python_tests tests/packages
   suite unique-names "core scenarios ui web tests/unique_names.py" script "$python" tests/unique_names.py
   politely=''
@@ -270,7 +275,7 @@ page_suites() {
   cmake --install build/web --prefix build/site >"$logs/install-site.log"
   export PAXOSCOPE_SITE="$PWD/build/site"
   meanwhile suite manual "build/site build/native/paxoscope README.md web/docs core/examples tests" python_tests tests/docs
-  meanwhile suite module "build/site build/native/paxoscope build/*/replay tests/node tests/compat scenarios" \
+  meanwhile suite module "build/site build/native/paxoscope build/*/replay tests/node tests/compat scenarios web/npm web/serve.mjs" \
     node_tests tests/node/*.test.mjs
   can_run browser "$(browser_program)" || { wait_for_groups; return; }
   suite browser "build/site tests/browser package-lock.json" node_tests --test-concurrency="$browsers" tests/browser/shards/*.test.mjs
@@ -289,6 +294,20 @@ package_suites() {
   suite workflow .github script tests/packages/workflow.sh
   if [ "$(id -u)" = 0 ]; then set -- bookworm trixie conda; else set -- conda; echo "Skipping the builds in clean Debian roots, because they require root privileges."; fi
   suite other-systems "$all_code" script tests/packages/systems.sh "$@"
+}
+
+functional_suites() {
+  if [ $built = 0 ]; then
+    meanwhile native_suites
+    start_server_suites
+  fi
+  [ -z "$deep" ] || { build fuzz fuzzers replay && meanwhile suite fuzzing "build/fuzz tests/fuzz/corpus" fuzzing; }
+  [ -z "$deep" ] || build asan replay  # the module's state hashes are compared with those of every build
+  build web site
+  site_built=$?
+  wait_for_groups
+  # Last: the browser draws by software, on all processors.
+  [ $site_built != 0 ] || page_suites
 }
 
 # provide NAME COMMAND: packages that cannot be installed are a failed test.
@@ -310,42 +329,24 @@ wait_for_groups() {
 }
 all_code="core scenarios ui web public tests .ci .clang-tidy .clang-format eslint.config.mjs ruff.toml package-lock.json"
 native_programs="paxoscope paxoscope-desktop paxoscope-pictures test-core test-scenarios test-native test-ui test-toy samples replay"
-sanitized_programs="paxoscope test-core test-scenarios test-native samples replay"
+sanitized_programs="paxoscope test-core test-scenarios test-native samples sanitizer-canary"
 swarm_seeds=500
 browsers=4  # at a time: one that does not paint waits half of its time
 mutations=--check mutation_checks='mutants that still apply'
 if [ -n "$deep" ]; then
-  native_programs='all samples' sanitized_programs='all samples' swarm_seeds=20000 browsers=2 mutations='' mutation_checks='mutants caught'
+  native_programs='all samples' sanitized_programs='all samples sanitizer-canary' swarm_seeds=20000 browsers=2 mutations='' mutation_checks='mutants caught'
 fi
 provide "packages to compile" packages_to_compile || finish
 # Installing waits for the disk most of its time, so the first build runs beside it. The build is the one in the background,
 # because sudo may ask for a password.
 # shellcheck disable=SC2086
-if [ -n "$sanitize" ]; then build asan $sanitized_programs; else build native $native_programs; fi &
+if [ -n "$functional" ]; then build native $native_programs; fi &
 first_build=$!
 provide "other packages" other_packages || { wait; finish; }
 wait $first_build
 built=$?
-if [ -n "$sanitize" ]; then
-  if [ $built = 0 ]; then
-    meanwhile suite core-sanitized "build/asan/test-core scenarios tests/fuzz/corpus" doctest build/asan/test-core
-    meanwhile server_suite native-sanitized asan
-    meanwhile sanitized_suites
-  fi
-  [ -n "$deep" ] || { wait_for_groups; finish; }
-  # shellcheck disable=SC2086
-  build native $native_programs
-  built=$?
-fi
-if [ $built = 0 ]; then
-  meanwhile native_suites
-  start_server_suites
-fi
-[ -z "$deep" ] || { build fuzz fuzzers replay && meanwhile suite fuzzing "build/fuzz tests/fuzz/corpus" fuzzing; }
-build web site
-site_built=$?
-wait_for_groups
-# Last: the browser draws by software, on all processors.
-[ $site_built != 0 ] || page_suites
+[ -z "$functional" ] || functional_suites
+[ -z "$lint" ] || { lint_suites; wait_for_groups; }
+[ -z "$sanitize" ] || sanitizer_suites
 [ -z "$deep" ] || package_suites
 finish

@@ -6,7 +6,9 @@ set(PAXOSCOPE_SANITIZE "" CACHE STRING "Sanitizers for -fsanitize=, e.g. address
 option(PAXOSCOPE_POINTER_CHECKS "UBSan also checks each use of a pointer; OFF compiles in two thirds of the time" ON)
 option(PAXOSCOPE_OPTIMISE_TESTS "Tests are optimised like what they test, which pays only in the deep run" OFF)
 option(PAXOSCOPE_JOIN "Compile the files of a folder as one; OFF suits tools that want a command per file" ON)
-option(PAXOSCOPE_WERROR "Treat compiler warnings as errors, as tests/run.sh does" OFF)
+# web/run.sh and tests/run.sh share one build of the site. Its warnings are errors with the version of Emscripten that CI uses.
+string(COMPARE EQUAL "${PROJECT_IS_TOP_LEVEL} ${EMSCRIPTEN_VERSION}" "ON 3.1.6" tested_emscripten)
+option(PAXOSCOPE_WERROR "Treat compiler warnings as errors, as tests/run.sh does" ${tested_emscripten})
 option(PAXOSCOPE_FUZZ "Build the libFuzzer targets (clang only)" OFF)
 
 # The build type, the compiler cache and the linker are a parent project's to choose.
@@ -29,7 +31,7 @@ if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
     # Paths below the sources count as relative, so that one checkout profits from what another has compiled. What is new is
     # known by the headers that the compiler names: preprocessing it first would cost Emscripten half as much as compiling.
     set(cached ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1 CCACHE_DEPEND=1
-               CCACHE_IGNOREOPTIONS=${rare_collections} ${CCACHE})
+               CCACHE_IGNOREOPTIONS=${rare_collections} CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
     set(CMAKE_C_COMPILER_LAUNCHER ${cached})
     set(CMAKE_CXX_COMPILER_LAUNCHER ${cached})
   endif()
@@ -46,6 +48,8 @@ add_compile_options(-ffp-contract=off)
 if(PAXOSCOPE_SANITIZE)
   add_compile_options(-fsanitize=${PAXOSCOPE_SANITIZE} -fno-sanitize-recover=all -fno-omit-frame-pointer)
   add_link_options(-fsanitize=${PAXOSCOPE_SANITIZE})
+  # With GCC's shared runtimes, UBSan ignores log_path, by which the tests collect the reports of child processes.
+  add_link_options("$<$<LINK_LANG_AND_ID:CXX,GNU>:-static-libasan;-static-libubsan>")
   if(NOT PAXOSCOPE_POINTER_CHECKS)
     add_compile_options(-fno-sanitize=null,alignment,vptr,object-size,pointer-overflow)
   endif()
@@ -65,9 +69,10 @@ if(PAXOSCOPE_WERROR)
   list(APPEND PAXOSCOPE_WARNINGS -Werror)
 endif()
 
-# paxoscope_join(VARIABLE NAME PATTERN): of the sources in VARIABLE, those that match are replaced by one file that includes them all.
+# paxoscope_join(VARIABLE NAME PATTERN [MAX_FILES]): of the sources in VARIABLE, those that match are replaced by one file that includes them all.
 # Their headers are then read once and their templates made once, which is most of a compiler's work. In return, names that are
 # private to a file must differ among them. (CMake's own unity builds write absolute paths, which no cache can share.)
+# With MAX_FILES they are divided evenly among several such files, so that an edit recompiles less.
 function(paxoscope_join variable name pattern)
   set(members ${${variable}})
   set(others ${${variable}})
@@ -76,14 +81,42 @@ function(paxoscope_join variable name pattern)
   if(NOT members OR NOT PAXOSCOPE_JOIN)
     return()
   endif()
-  set(content "")
-  foreach(member ${members})
-    file(RELATIVE_PATH member ${PROJECT_SOURCE_DIR} ${member})
-    string(APPEND content "#include \"${member}\"\n")
+  list(LENGTH members file_count)
+  set(unit_count 1)
+  if(ARGC EQUAL 4)
+    math(EXPR unit_count "(${file_count} + ${ARGV3} - 1) / ${ARGV3}")
+  endif()
+  foreach(unit RANGE 1 ${unit_count})
+    math(EXPR first "(${unit} - 1) * ${file_count} / ${unit_count}")
+    math(EXPR length "${unit} * ${file_count} / ${unit_count} - ${first}")
+    list(SUBLIST members ${first} ${length} unit_members)
+    set(content "")
+    foreach(member ${unit_members})
+      file(RELATIVE_PATH member ${PROJECT_SOURCE_DIR} ${member})
+      string(APPEND content "#include \"${member}\"\n")
+    endforeach()
+    set(joined ${PROJECT_BINARY_DIR}/joined/${name}.cpp)
+    if(ARGC EQUAL 4)
+      set(joined ${PROJECT_BINARY_DIR}/joined/${name}_${unit}.cpp)
+    endif()
+    file(CONFIGURE OUTPUT ${joined} CONTENT "${content}" @ONLY)
+    list(PREPEND others ${joined})
   endforeach()
-  set(joined ${PROJECT_BINARY_DIR}/joined/${name}.cpp)
-  file(CONFIGURE OUTPUT ${joined} CONTENT "${content}" @ONLY)
-  set(${variable} ${joined} ${others} PARENT_SCOPE)
+  set(${variable} ${others} PARENT_SCOPE)
+endfunction()
+
+# paxoscope_precompile(TARGET [HEADER…]): precompiles the standard headers that nearly every unit reads, and these others, which saves
+# 1.5 to 5 seconds per unit. Only system headers belong here, so that no edit invalidates the result. The unjoined build does without,
+# and so finds missing includes.
+function(paxoscope_precompile target)
+  if(PROJECT_IS_TOP_LEVEL AND PAXOSCOPE_JOIN)
+    set(headers utility algorithm array chrono cmath cstdint deque functional map memory optional set span string string_view variant
+                vector tl/expected.hpp ${ARGN})
+    list(TRANSFORM headers REPLACE ".+" "<\\0>")
+    target_precompile_headers(${target} PRIVATE ${headers})
+    # Clang would otherwise record modification times, and refuse a precompiled header that comes from the compiler cache.
+    target_compile_options(${target} PRIVATE "$<$<CXX_COMPILER_ID:Clang,AppleClang>:SHELL:-Xclang -fno-pch-timestamp>")
+  endif()
 endfunction()
 
 # paxoscope_join_folders(VARIABLE FOLDER…): the sources of each of these folders below the present one are joined.
@@ -98,9 +131,9 @@ function(paxoscope_join_folders variable)
   set(${variable} ${${variable}} PARENT_SCOPE)
 endfunction()
 
-# A static library with our warnings. A room without sources yet becomes header-only in effect.
+# A static library with our warnings.
 function(paxoscope_library name)
-  add_library(${name} STATIC ${ARGN} ${PROJECT_SOURCE_DIR}/core/cmake/empty.cpp)
+  add_library(${name} STATIC ${ARGN})
   target_compile_options(${name} PRIVATE ${PAXOSCOPE_WARNINGS})
 endfunction()
 

@@ -31,8 +31,15 @@ paxoscope_find_headers(header_xxhash xxhash.h xxHash xxHash::xxhash)
 if(TARGET header_boost AND TARGET header_xxhash AND TARGET header_json AND Threads_FOUND AND OPENSSL_FOUND)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
   list(FILTER sources EXCLUDE REGEX "/core/node/configuration/")
-  paxoscope_join(sources node "/core/node/")
+  # Files that instantiate the same parts of Beast or Asio share a unit.
+  paxoscope_join(sources node_http "/core/node/(clients/page|site/.*|live/live_(site|page)|register/json_peer)\\.cpp$")
+  paxoscope_join(sources node_peers "/core/node/(channel|peers|join|live/(event_feed|record_stream|server_link|watcher))\\.cpp$")
+  paxoscope_join(sources node_loop "/core/node/(loop[^/]*|cluster/.*)\\.cpp$")
+  paxoscope_join(sources node_clients "/core/node/clients/")
+  paxoscope_join(sources node_others "/core/node/")
   paxoscope_library(paxoscope_node ${sources})
+  paxoscope_precompile(paxoscope_node filesystem boost/asio/io_context.hpp boost/asio/ip/tcp.hpp boost/asio/ssl.hpp
+                       boost/asio/steady_timer.hpp nlohmann/json.hpp)
   target_link_libraries(paxoscope_node PUBLIC paxoscope_core Threads::Threads OpenSSL::SSL $<BUILD_INTERFACE:header_boost>
                         $<BUILD_INTERFACE:header_xxhash> $<BUILD_INTERFACE:header_json>)
 

@@ -7,3 +7,4 @@ add_custom_command(
           ${PAXOSCOPE_GENERATED_DIR}/ui ${font_files}
   DEPENDS ${CMAKE_CURRENT_LIST_DIR}/embed_fonts.py ${PROJECT_SOURCE_DIR}/ui/kit/theme.h
   COMMENT "Subsetting fonts" VERBATIM)
+add_custom_target(font-sources DEPENDS ${PAXOSCOPE_FONT_SOURCES})
