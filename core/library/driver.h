@@ -19,8 +19,8 @@
 #include "library/encoding.h"
 #include "library/job_queue.h"
 #include "library/paxos.h"
-#include "library/storage_changes.h"
 #include "omnipaxos/async.h"
+#include "omnipaxos/log/storage_changes.h"
 
 namespace paxoscope::omnipaxos {
 

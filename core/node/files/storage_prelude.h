@@ -8,8 +8,8 @@
 #include <type_traits>
 
 #include "base/result.h"
-#include "library/storage_changes.h"
 #include "node/files/storage_format.h"
+#include "omnipaxos/log/storage_changes.h"
 
 namespace paxoscope::native {
 
