@@ -1,7 +1,7 @@
 // The Algorithm panel by clicks alone: disable a rule, find its counterexample and step to the guilty line.
 import assert from 'node:assert/strict';
 import {after, test} from 'node:test';
-import {stop, until, withPage} from './page.mjs';
+import {reopen, stop, until, withPage} from './page.mjs';
 
 after(stop);
 
@@ -34,7 +34,7 @@ test('without the election restriction, the counterexample leads to the line tha
 
     // The link holds the whole counterexample.
     await until(() => page.evaluate(() => /^#v1\/~\/raft.*at=8/.test(location.hash)), 'the link has the run');
-    await page.reload();
+    await reopen(page);
     await ready();
     await settled();
     await press('Go to the offending line');

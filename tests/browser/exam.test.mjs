@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import {readFileSync} from 'node:fs';
 import {after, test} from 'node:test';
-import {kFirstLesson, stop, until, withPage} from './page.mjs';
+import {kFirstLesson, reopen, stop, until, withPage} from './page.mjs';
 
 after(stop);
 
@@ -31,7 +31,7 @@ for (const [what, hash, presses] of [
       for (const name of [...presses, 'Open the lab']) await press(name);
       const {stateHash} = await position();
       await until(() => page.url().includes('at='), 'the address names the moment');
-      await page.reload();
+      await reopen(page);
       await ready();
       assert.equal((await position()).stateHash, stateHash);
     });

@@ -4,7 +4,7 @@ import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import {after, test} from 'node:test';
 import {kRoot} from '../node/native.mjs';
-import {stop, until, withPage} from './page.mjs';
+import {reopen, stop, until, withPage} from './page.mjs';
 
 after(stop);
 
@@ -51,7 +51,7 @@ test('seven servers are in the address, and the address brings them back', async
     await press('7 servers');
     assert.equal((await observe()).servers.length, 7);
     await until(() => page.evaluate(() => location.hash.includes('n=7')), 'the address says so');
-    await page.reload();
+    await reopen(page);
     await ready();
     await settled();
     assert.equal((await observe()).servers.length, 7);

@@ -4,7 +4,7 @@ import {readFileSync} from 'node:fs';
 import {createRequire} from 'node:module';
 import {after, test} from 'node:test';
 import {deflateSync} from 'node:zlib';
-import {kFirstLesson, stop, until, withPage} from './page.mjs';
+import {kFirstLesson, reopen, stop, until, withPage} from './page.mjs';
 
 after(stop);
 
@@ -73,7 +73,7 @@ test('a link cut on the home screen opens in the lab, and the lab\'s address bri
     const {stateHash, journal} = await position();
     assert.match(journal, /cut C-D/);
     await until(async () => (await hashOf(page)).includes('at='), 'the address names the moment');
-    await page.reload();
+    await reopen(page);
     await ready();
     assert.equal((await position()).stateHash, stateHash);
   });

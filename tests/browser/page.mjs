@@ -57,6 +57,13 @@ export async function until(condition, what, timeoutMs = 20_000) {
   }
 }
 
+/** Opens the page's URL afresh. A reload would restore the tab's stored work, and so prove nothing about the URL. */
+export async function reopen(page) {
+  const url = page.url();
+  await page.goto('about:blank');
+  await page.goto(url);
+}
+
 async function newPage(browser, settings, pixels) {
   const context = await browser.newContext(settings);
   const page = await context.newPage();

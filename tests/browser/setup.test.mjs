@@ -1,7 +1,7 @@
 // Typing an exam's logs into the Setup panel, and holding an election among them.
 import assert from 'node:assert/strict';
 import {after, test} from 'node:test';
-import {stop, until, withPage} from './page.mjs';
+import {reopen, stop, until, withPage} from './page.mjs';
 
 after(stop);
 
@@ -18,7 +18,7 @@ test('five typed logs are checked, elect a leader, and are stored in the link', 
     await press('Apply and rerun');
     assert.deepEqual(await logs(), typed);
     await until(() => page.url().includes('#v1/~/raft'), 'a link with the setup');
-    await page.reload();
+    await reopen(page);
     await ready();
     await settled();
     assert.deepEqual(await logs(), typed);
