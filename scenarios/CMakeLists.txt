@@ -93,7 +93,7 @@ paxoscope_require_headers(header_cli11 CLI11 libcli11-dev cli11)
 file(GLOB command_sources CONFIGURE_DEPENDS command/*.cpp command/serve/*.cpp command/live/*.cpp command/reports/*.cpp)
 # CLI11 takes half of the time to compile, so the files that declare the options are a unit of their own.
 paxoscope_join(command_sources scenarios_command_options "/scenarios/command/(main|.*/[a-z]+_(options|config))\\.cpp$")
-paxoscope_join(command_sources scenarios_command "/scenarios/command/")
+paxoscope_join(command_sources scenarios_command "/scenarios/command/" 14)
 # A library, main() included: the tests link it with a table of protocols of their own.
 paxoscope_library(paxoscope_command ${command_sources})
 paxoscope_small(paxoscope_command)

@@ -42,7 +42,7 @@ function(paxoscope_test_options target)
     return()
   endif()
   target_compile_options(${target} PRIVATE -Og)
-  if(TARGET test-headers)
+  if(TARGET test-headers AND target MATCHES "^test-")  # the others do not link doctest
     target_precompile_headers(${target} REUSE_FROM test-headers)
   endif()
 endfunction()

@@ -151,7 +151,7 @@ namespace {
 constexpr char kSessionReply = '+', kSessionRefusal = '-';
 
 NodeCore::Done decoding_session_answer(NodeCore::Done done) {
-  return [done = std::move(done)](Ending ending) {
+  return [done = std::move(done)](Ending&& ending) {
     if (ending.kind == Ending::Kind::done) {
       if (!ending.text.starts_with(kSessionReply)) ending.kind = Ending::Kind::refused;
       ending.text.erase(0, 1);

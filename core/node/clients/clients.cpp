@@ -129,7 +129,10 @@ class Clients::Connection : public std::enable_shared_from_this<Connection> {
       std::copy(in_.begin() + static_cast<std::ptrdiff_t>(begin_), in_.begin() + static_cast<std::ptrdiff_t>(end_), in_.begin());
       end_ -= std::exchange(begin_, 0);
     }
-    if (end_ == 0 && in_.size() > 2 * resp::kMostCommandBytes) std::string().swap(in_);
+    if (end_ == 0 && in_.size() > 2 * resp::kMostCommandBytes) {
+      in_.clear();
+      in_.shrink_to_fit();
+    }
     if (in_.size() < end_ + kLeastRead) in_.resize(end_ + std::clamp(end_, kFirstRead, resp::kMostCommandBytes));
   }
 
