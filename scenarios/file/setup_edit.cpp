@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "scenarios/file/writer.h"
+#include "world/initial_logs.h"
 #include "world/placement.h"
 
 namespace paxoscope {
@@ -96,6 +97,10 @@ void set_client_count(WorldConfig& world, uint32_t count) {
   model.timeout_us = 2 * world.election_timeout_us;
   model.tries = 0;
   world.clients.resize(count, world.clients.empty() ? model : ClientConfig(world.clients.back()));
+}
+
+bool has_new_logs(const WorldConfig& before, const WorldConfig& edited) {
+  return has_initial_entries(edited) && edited.initial_logs != before.initial_logs;
 }
 
 Result<std::string> rewrite_setup(const Scenario& scenario, const WorldConfig& world,

@@ -23,6 +23,7 @@ small { display: block; color: #505d6a; font-size: .9em }
 .code td:first-child, .code td:last-child { color: #505d6a; text-align: right; width: 2em; padding-right: .8em }
 .code .comment { font-family: system-ui, sans-serif; font-style: italic; color: #505d6a; white-space: normal }
 @media print { body { font-size: 8pt; line-height: 1.25; max-width: none; margin: 0; padding: 0 } }
+@media print { .code table { line-height: 1.15 } }
 )";
 
 std::string html_element(std::string_view tag, std::string_view text) {

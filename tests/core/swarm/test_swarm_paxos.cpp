@@ -31,6 +31,7 @@ TEST_SUITE("swarm: Paxos, Multi-Paxos, Viewstamped Replication") {
   TEST_CASE("many events are a runaway only if clients get nothing for them") {
     const Protocol<Command>& protocol = *find_protocol("multipaxos-quiet");
     SwarmCase drawn = *draw_case(2245, "slow-disk", draw_options(protocol.info().traits));
+    drawn.faults_end_us *= 2;
     const SwarmResult busy = play_case(protocol, drawn, {});
     CHECK(busy.events > 400'000);
     CHECK(!busy.failure);

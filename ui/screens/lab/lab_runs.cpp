@@ -11,7 +11,6 @@
 #include "ui/kit/view.h"
 #include "ui/screens/common/builtins.h"
 #include "ui/screens/common/simulated_source.h"
-#include "world/initial_logs.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -138,8 +137,7 @@ Result<std::string> LabRuns::apply_setup(const std::string& source) {
   auto fresh = Run::create(*scenario, options);
   if (!fresh) return tl::unexpected<Error>(fresh.error());
   // New logs pose a new problem, to which the old actions do not belong.
-  const bool new_logs = has_initial_entries(scenario->world) &&
-                        scenario->world.initial_logs != current()->scenario().world.initial_logs;
+  const bool new_logs = has_new_logs(current()->scenario().world, scenario->world);
   if (const size_t actions = current()->journal().size(); actions > 0 && new_logs) {
     notice += "Started from the new logs, without your earlier actions. Undo restores them.";
   } else if (actions > 0) {
