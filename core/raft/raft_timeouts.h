@@ -1,6 +1,8 @@
 // Raft's adaptive election timeouts (rule R17). Part of raft.h.
 #pragma once
 
+#include "raft/raft.h"
+
 namespace paxoscope::raft {
 
 /// Lengthens the timeout if `m` is yet another reply to an election or a quorum check that has timed out.

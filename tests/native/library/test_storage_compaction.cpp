@@ -251,7 +251,7 @@ TEST_SUITE("library") {
     CHECK(File::open(path, "blue"));
     File file = File::open(path).value();
     const std::string not_yours = "this storage belongs to server 1, so server 2 cannot start from it";
-    const auto config = other.config();
+    const auto& config = other.config();
     CHECK(error_of(Server::with(config, file.storage())).starts_with(not_yours));
     CHECK(error_of(Server::spare(2, file.storage())).starts_with(not_yours));
     CHECK(error_of(omnipaxos::Service<KeyValue>::with(config, true, file.storage())).starts_with(not_yours));

@@ -135,7 +135,9 @@ TEST_SUITE("check-history") {
         {"#{k}", R"(#{"k"})"},
         {"{:k 1}", R"({"k" 1})"},
         {"{1 1}", R"({"1" 1})"}};
-    for (const auto& [one, other] : pairs) {
+    for (const auto& pair : pairs) {
+      const auto& one = pair.first;
+      const auto& other = pair.second;
       CHECK_MESSAGE(check(write_op(one) + read_op(one), "--independent no").exit == 0, std::string(one));
       CHECK_MESSAGE(check(write_op(one) + read_op(other), "--independent no").exit == 1, std::string(one));
     }

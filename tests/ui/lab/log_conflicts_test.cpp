@@ -6,6 +6,7 @@
 #include "tests/places.h"
 #include "tests/ui/layout/layout_check.h"
 #include "tests/ui/reference/typing.h"
+#include "ui/views/cluster/server_labels.h"
 #include "view/difference.h"
 
 namespace paxoscope::ui::log_conflicts_test {
@@ -120,6 +121,18 @@ TEST_CASE("a server that has learned another value is not listed as having learn
   shown.settle();
   CHECK(shown.beginning("Chosen") == "Chosen, and learned by B, A. C learned cancel instead");
   CHECK(shown.value("B's state") == "promised 1\u00b7C, cancel, ballot 1\u00b7C");
+}
+
+TEST_CASE("a learned value is not labelled with the ballot of another accepted value") {
+  ServerView server;
+  server.fields.push_back(
+      {.name = "Accepted value", .value = text_value("cancel"), .variable = "acceptedValue"});
+  LogCell cell;
+  cell.epoch = {1, 1, 0, 3};
+  cell.label = "cancel";
+  CHECK(cell_for_label(server, cell).epoch == cell.epoch);
+  cell.label = "ship";
+  CHECK_FALSE(cell_for_label(server, cell).epoch);
 }
 
 TEST_CASE("an expected violation is not reported as a success") {

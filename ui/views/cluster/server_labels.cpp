@@ -168,6 +168,12 @@ void place_entry_label(const Observation& seen, const ServerView& server, const 
   stack.finish(lines > 0 ? line : 0, layout.crowns_above && !wears_crown(server) ? layout.radius * 0.6f : 0);
 }
 
+LogCell cell_for_label(const ServerView& server, LogCell cell) {
+  for (const Field& field : server.fields)
+    if (field.variable == "acceptedValue" && field.value.text != cell.label) cell.epoch = {};
+  return cell;
+}
+
 void draw_label_part(const Context& context, const LabelPart& part, const ClusterStyle& style,
                      SymbolSet& symbols) {
   const ServerView& server = *part.server;
@@ -190,7 +196,7 @@ void draw_label_part(const Context& context, const LabelPart& part, const Cluste
   const bool decided = part.cell->index <= server.decided_index;
   symbols.add(decided ? Symbol::decided : Symbol::accepted);
   symbols.add(Symbol::overwritten, part.cell->will_be_overwritten && style.shows_overwritten);
-  draw_log_cell(context, part.rect, *part.cell, decided,
+  draw_log_cell(context, part.rect, cell_for_label(server, *part.cell), decided,
                 {.text_size = style.label_size,
                  .command_first = true,
                  .shows_overwritten = style.shows_overwritten,

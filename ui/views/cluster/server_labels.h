@@ -35,4 +35,8 @@ std::string role_word(const ServerView& server);
 /// Returns a server's role and term, as in "leader, term 1".
 std::string brief_server_state(const ServerView& server, const Observation& seen);
 
+/// Returns `cell` as the server's label shows it. A Paxos server may have learned a value other than the one
+/// that it accepted. Its accepted ballot does not belong to the learned value, and is then left out.
+LogCell cell_for_label(const ServerView& server, LogCell cell);
+
 }  // namespace paxoscope::ui
