@@ -40,6 +40,19 @@ void SwarmPlay::calm() {
     }
 }
 
+TimeUs SwarmPlay::lengthened_timeout_us() const {
+  const TimeUs configured_us = 2 * longest_election_timeout_us(world_.config());
+  TimeUs longest_us = 0;
+  for (const Host& host : world_.hosts()) {
+    if (!host.server) continue;
+    ServerView view;
+    host.server->describe({1, 0}, view);
+    for (const TimerView& timer : view.timers)
+      if (timer.kind == TimerKind::election && timer.period_us > configured_us) longest_us = std::max(longest_us, timer.period_us);
+  }
+  return longest_us;
+}
+
 bool SwarmPlay::wait(TimeUs bound_us, const std::function<bool()>& holds) {
   const TimeUs end = world_.now_us() + bound_us;
   const TimeUs slice = world_.config().election_timeout_us / 4 + 1;

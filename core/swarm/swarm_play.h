@@ -137,8 +137,10 @@ class SwarmPlay {
     // A joining server waits two resends for each donor that is gone.
     const auto donors = static_cast<TimeUs>(newest().id == 1 ? 0 : world_.hosts().size());
     return 2 * donors * config.resend_us + 24 * longest_election_timeout_us(config) + 8 * config.resend_us +
-           120 * config.latency.max_us + 60 * longest_write_us(config);
+           120 * config.latency.max_us + 60 * longest_write_us(config) + 6 * lengthened_timeout_us();
   }
+  /// The longest election timeout that late replies have lengthened beyond its configured range, or 0.
+  TimeUs lengthened_timeout_us() const;
   /// Without resubmission a person proposes again what was cancelled. Returns how many of the proposals from `first` on
   /// were cancelled.
   uint32_t propose_again(uint32_t first);

@@ -41,6 +41,15 @@ const uint64_t kSeeds = effort(2000, 100, 10);  ///< of each kind
 }  // namespace
 
 TEST_SUITE("swarm, raft") {
+  TEST_CASE("a first leader's lease ends in time although its election timeout is the longest") {
+    const Protocol<Command>& protocol = *find_protocol("raft-checkquorum");
+    for (const uint64_t seed : {1003194, 1011239})
+      CHECK_FALSE(play_case(protocol, *draw_case(seed, "default", draw_options(protocol.info().traits)), {}).failure);
+  }
+  TEST_CASE("a lengthened election timeout is no stall") {
+    const Protocol<Command>& protocol = *find_protocol("raft-both");
+    CHECK_FALSE(play_case(protocol, *draw_case(1014387, "default", draw_options(protocol.info().traits)), {}).failure);
+  }
   TEST_CASE("with all rules on no seed fails, of any kind and in any profile") {
     uint64_t profile = 0;
     for (const SwarmProfile& info : swarm_profiles()) {
