@@ -42,6 +42,10 @@ if(TARGET header_boost AND TARGET header_xxhash AND TARGET header_json AND Threa
                        boost/asio/steady_timer.hpp nlohmann/json.hpp)
   target_link_libraries(paxoscope_node PUBLIC paxoscope_core Threads::Threads OpenSSL::SSL $<BUILD_INTERFACE:header_boost>
                         $<BUILD_INTERFACE:header_xxhash> $<BUILD_INTERFACE:header_json>)
+  if(PAXOSCOPE_SANITIZE STREQUAL thread AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+    # Asio has fences, which ThreadSanitizer ignores. That is harmless, because its queues also take a mutex.
+    target_compile_options(paxoscope_node PUBLIC $<BUILD_INTERFACE:-Wno-tsan>)
+  endif()
 
   # The HTTP register server of release 9676fd3.
   file(GLOB http_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/core/compat/native/http/*.cpp)

@@ -6,6 +6,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include <atomic>
 #include <cstdio>
 #include <filesystem>
 #include <fstream>
@@ -20,7 +21,7 @@ using FileServer = omnipaxos::OmniPaxos<char>;
 
 namespace {
 
-uint32_t folders_synced = 0;
+std::atomic<uint32_t> folders_synced = 0;  // the disk threads of other tests call fsync too
 
 }  // namespace
 
