@@ -85,7 +85,7 @@ Result<void, NodeFailure> Loop::load(Protocols protocols) {
     if (everything && in.done()) older_format_ = identity_.wanted & ~server_bit(identity_.id);
     if (everything && !in.done()) in(used_tls_, older_format_);
     if (of_itself && !in.done()) in(contacts_);
-    // Format 2 ends here, and likewise.
+    // Format 2 ends here. A server that wrote it knew of no peer that reads format 3.
     if (of_itself) without_format_3_ = identity_.wanted & ~server_bit(identity_.id);
     if (of_itself && !in.done()) in(without_format_3_);
     if (!in.done()) return fail("a record cannot be decoded");

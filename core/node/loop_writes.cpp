@@ -59,7 +59,7 @@ void Loop::propose_writes() {
   }
 }
 
-/// Flow control. The proposals of one round become one message and one WAL record, so many entries at once
+/// Flow control. The proposals of one round become one message and one WAL record. Too many entries at once
 /// would do the same harm as one that is too large. Without a quorum nothing is compacted, so the log must
 /// stop growing, too.
 bool Loop::may_propose(const Calls::Call& call) {

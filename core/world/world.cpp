@@ -93,7 +93,7 @@ void World::boot(Host& host, uint32_t position, bool first) {
   // The first round ends a little apart on each server, as it would.
   const TimeUs own_timeout_us = settings_of(config_, host.id).election_timeout_us;
   const TimeUs spread = (own_timeout_us != 0 ? own_timeout_us : config_.election_timeout_us) / 2;
-  // The server's clock stands still until then, which would let a lease outlast the promise of a server with a shorter timeout.
+  // The server's clock is paused until then, which would let a lease outlast the promise of a server with a shorter timeout.
   const bool unequal_leases = config_.reads == ReadPath::lease && protocol_->info().supports.lease_reads &&
                               std::any_of(config_.server_settings.begin(), config_.server_settings.end(),
                                           [](const ServerSettings& own) { return own.election_timeout_us != 0; });
