@@ -198,6 +198,10 @@ struct MessageView {
   TimeUs deliver_us = 0;
   std::vector<uint64_t> attempts = {};  ///< = LogCell::attempt_id of the proposals it carries
   std::vector<Field> fields;
+  std::string summary = {};  ///< A label's second line, in which every number has its word: "term 4, entries 3–5".
+  std::string detail = {};   ///< A line for lists, without the epoch: "entry 2 (x=1, term 2), after index 1".
+  std::string brief = {};    ///< What follows the name on a timeline's arrow ("after 5"), or stands for a reply ("vote").
+  bool stale = false;        ///< Its epoch is below its receiver's.
 };
 
 /// Why something changed: the rule, the values it looked at, what caused it.
@@ -224,6 +228,7 @@ struct EventView {
   uint64_t cause_event = 0; ///< the event that sent the message or set the timer (0: none)
   std::string cause_text;   ///< "heartbeat reply from C"
   std::vector<NoteView> notes;
+  std::string reasons = {};  ///< One or two sentences under the title, with the values that decided the step.
 };
 
 struct Violation {
