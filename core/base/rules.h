@@ -50,7 +50,18 @@ struct NoteValue {
   const char* name = "";
   Ballot ballot;
   uint64_t number = 0;
+  const char* id = "";  ///< Set for a value that code looks for, because `name` is display text.
 };
+
+/// Whether the server reaches a quorum.
+inline constexpr const char* kQuorumConnectedNote = "quorum_connected";
+/// The ballot of the leader that the server has given up on.
+inline constexpr const char* kPreviousLeaderNote = "previous_leader";
+
+inline NoteValue with_id(const char* id, NoteValue value) {
+  value.id = id;
+  return value;
+}
 
 inline NoteValue note_ballot(const char* name, const Ballot& b) { return {NoteValue::Kind::ballot, name, b, 0}; }
 inline NoteValue note_index(const char* name, LogIndex i) { return {NoteValue::Kind::index, name, {}, i}; }

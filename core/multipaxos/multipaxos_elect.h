@@ -77,7 +77,7 @@ template <class T>
 void MultiPaxos<T>::campaign() {
   ballot_ = {std::max({values().number, values().promised.n, heard_.n}) + 1, 0, config_.id};
   edit().number = ballot_.n;
-  PAXO_LINE(lines_, "campaign.on", "");
+  PAXO_LINE(lines_, "campaign.on", "", heard_);
   PAXO_LINE(lines_, "campaign.ballot", "{}", ballot_);
   PAXO_LINE(lines_, "campaign.persist", "");
   PAXO_LINE(lines_, "campaign.role", "");

@@ -39,7 +39,7 @@ std::optional<Ballot> BallotLeaderElection::end_round(const Ballot& promised, No
   for (const Heard& heard : this_round_) heard_count_ += heard.replied ? 1 : 0;
   std::swap(last_round_, this_round_);
   for (Heard& heard : this_round_) heard = Heard{};
-  PAXO_LINE(lines_, "round.next", "{} → {}", round_, round_ + 1);
+  PAXO_LINE(lines_, "round.next", "{} → {}", round_, round_ + 1, was_connected);
   ++round_;
   PAXO_LINE(lines_, "round.request", "{}", round_);
   request_due_ = true;
@@ -50,7 +50,7 @@ std::optional<Ballot> BallotLeaderElection::end_round(const Ballot& promised, No
     note(Rule::B1, quorum_connected_ ? "{s} is quorum-connected: it reached {0} servers in this heartbeat round, including itself"
                                      : "{s} is not quorum-connected: it reached only {0} of the {1} servers needed, including itself",
          {note_count("servers heard from", heard_count_), note_count("quorum", config_.election_quorum()),
-          note_boolean("quorum-connected", quorum_connected_)});
+          with_id(kQuorumConnectedNote, note_boolean("quorum-connected", quorum_connected_))});
   if (!quorum_connected_) return std::nullopt;
 
   if (PAXO_STEP(lines_, "round.promised", on(Switch::P9_promise), promised_before_ > leader_, "{}, {}",
@@ -81,7 +81,7 @@ std::optional<Ballot> BallotLeaderElection::end_round(const Ballot& promised, No
     leader_ = ballot_;
     tell("has lost the leader and takes over with ballot ", ballot_);
     note(Rule::B3, "{s} raises its ballot to {0}: the leader of ballot {1} is unreachable or not quorum-connected",
-         {note_ballot("own ballot", ballot_), note_ballot("previous leader", gone),
+         {note_ballot("own ballot", ballot_), with_id(kPreviousLeaderNote, note_ballot("previous leader", gone)),
           note_ballot("highest candidate", top), note_count("servers heard from", heard_count_)});
     return leader_;
   }

@@ -285,7 +285,7 @@ void SequencePaxos<T, State>::adopt() {
   if (PAXO_STEP(lines_, "adopt.accepted", on(Switch::P3_accepted), true, "{} → {}", values.accepted,
                 leader_.ballot))
     values.accepted = leader_.ballot;
-  PAXO_LINE(lines_, "adopt.phase", "");
+  PAXO_LINE(lines_, "adopt.phase", "", leader_.base_ballot, leader_.base_length);
   phase_ = Phase::accept;
   note(Rule::P3,
        leader_.base_ballot        ? "{s} adopts the log accepted in ballot {1}, up to index {2}: a quorum promised ballot {0}"

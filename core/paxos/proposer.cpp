@@ -79,7 +79,7 @@ void Paxos::bind_value() {
     note(Rule::S3, "{s} may propose its own value in ballot {0}: none of the {1} promises reports an accepted value",
          {note_ballot("ballot", ballot_), note_count("promises", count_of(answered_))});
   }
-  PAXO_LINE(lines(), "value.accept", "{}, {}", ballot_, value_);
+  PAXO_LINE(lines(), "value.accept", "{}, {}", ballot_, value_, highest_);
   phase_ = Phase::accepting;
   answered_ = 0;
   send_phase();

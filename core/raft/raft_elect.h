@@ -45,7 +45,7 @@ void Raft<T, Log, State, Observer>::note_outdated_log(const char* sentence, Serv
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::campaign(bool transfer) {
   reset_election_timer();
-  PAXO_LINE(lines_, "timeout.restart", "{} ms", election_timeout_ticks());
+  PAXO_LINE(lines_, "timeout.restart", "{} ms", election_timeout_ticks(), line_server(leader_), role_ == Role::candidate);
   if (!may_campaign()) return;
   if (config_.pre_vote && !transfer &&
       PAXO_STEP(lines_, "timeout.prevote", on(Switch::R8_prevote), true, "{}, {}\n{}, {}", term() + 1,
@@ -107,7 +107,9 @@ void Raft<T, Log, State, Observer>::count_votes(bool after_reply) {
   });
   if (result == VoteResult::pending && !after_reply) return;
   if (PAXO_IF(lines_, "tally.lost", result == VoteResult::lost, "{}", line_value(refused_))) return become_follower(term(), 0);
-  if (PAXO_IF(lines_, "tally.pending", result == VoteResult::pending, "{}", line_value(granted_))) return;
+  if (PAXO_IF(lines_, "tally.pending", result == VoteResult::pending, "{}", line_value(granted_),
+              membership_->voters.size() / 2 + 1, membership_->joint(), own_counts))
+    return;
   if (PAXO_IF(lines_, "tally.prevote", role_ == Role::pre_candidate, ""))
     hold_election(false);
   else
@@ -320,7 +322,7 @@ void Raft<T, Log, State, Observer>::check_quorum() {
       !PAXO_RULE(lines_, "check.quorum", on(Switch::R9_quorum), !heard, "{} of {}", heard_count_, voters.size()))
     return;
   note(Rule::R9, "{s} steps down in term {0}: it has not heard from a majority for an election timeout (CheckQuorum)",
-       {note_count("term", term()), note_boolean("quorum-connected", false)});
+       {note_count("term", term()), with_id(kQuorumConnectedNote, note_boolean("quorum-connected", false))});
   backoff_.abandon_replies(now_ - std::min<uint64_t>(now_, min_election_ticks()));
   become_follower(term(), 0);
 }

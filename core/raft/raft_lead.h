@@ -89,7 +89,7 @@ void Raft<T, Log, State, Observer>::handle_append_answer(ServerId from, const Ap
     const LogIndex agreeing = last_agreeing(std::min(m.hint, log_length()), m.hint_term);
     if (p->mode == Mode::replicate) p->narrow(config_.max_message_entries);
     const LogIndex next = std::max(p->match, std::min(agreeing, m.previous - 1)) + 1;
-    PAXO_LINE(lines_, "ack.back", "{} → {}", p->next, next);
+    PAXO_LINE(lines_, "ack.back", "{} → {}", p->next, next, m.previous);
     p->probe_from(next);
     return;
   }

@@ -93,7 +93,8 @@ using LineTracerFor = std::conditional_t<std::is_same_v<Entry, Command>, LineTra
 }  // namespace paxoscope
 
 // In each hook, `id` names a line of the protocol's pseudo-code (view/pseudo_code.h). Each "{}" in `format`
-// stands for the next value, and a newline moves on to the statement's next continuation line. Values are
+// stands for the next value, and a newline moves on to the statement's next continuation line. Further values
+// are not shown beside the line, but the step's sentences (world/narration.h) can quote them. Values are
 // evaluated only while a recorder is attached, in no fixed order relative to the condition, so they must have
 // no side effects.
 

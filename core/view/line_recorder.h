@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "base/types.h"
+#include "view/observation.h"
 #include "view/pseudo_code.h"
 
 namespace paxoscope {
@@ -14,11 +15,12 @@ namespace paxoscope {
 struct ExecutedLine {
   std::string id;
   ServerId server = 0;
-  std::string values;             ///< "4 < 3". A newline separates the values of continuation lines.
-  std::optional<bool> condition;  ///< The result, if the statement is a condition.
-  bool disabled = false;          ///< The server reached the line, but its switch is off.
-  bool would_change = false;      ///< Disabled, and running it would have changed the outcome.
-  CodePosition position;          ///< Of the statement's first line; set by locate_lines().
+  std::string values;                     ///< "4 < 3". A newline separates the values of continuation lines.
+  std::optional<bool> condition;          ///< The result, if the statement is a condition.
+  bool disabled = false;                  ///< The server reached the line, but its switch is off.
+  bool would_change = false;              ///< Disabled, and running it would have changed the outcome.
+  CodePosition position;                  ///< Of the statement's first line; set by locate_lines().
+  std::vector<FieldValue> operands = {};  ///< The hook's values, typed and in order.
 };
 
 class LineRecorder {

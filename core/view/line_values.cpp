@@ -3,10 +3,10 @@
 #include <string_view>
 #include <utility>
 
-#include "base/assert.h"
 #include "base/text.h"
 #include "replica/command.h"
 #include "replica/line_tracer.h"
+#include "view/describe_text.h"
 #include "view/line_recorder.h"
 #include "view/observation.h"
 
@@ -42,14 +42,34 @@ std::string line_value_text(const LineValue& value) {
   return {};
 }
 
+FieldValue line_operand(const LineValue& value) {
+  switch (value.kind) {
+    case LineValue::Kind::number:
+      return count_value(static_cast<int64_t>(value.number));
+    case LineValue::Kind::boolean:
+      return boolean_value(value.number != 0);
+    case LineValue::Kind::server:
+      return server_value(static_cast<ServerId>(value.number));
+    case LineValue::Kind::servers:
+      return servers_value(servers_of(static_cast<ServerSet>(value.number)));
+    case LineValue::Kind::ballot:
+      return epoch_value(epoch_of(*static_cast<const Ballot*>(value.pointer)));
+    case LineValue::Kind::text:
+    case LineValue::Kind::command:
+      break;
+  }
+  return text_value(line_value_text(value));
+}
+
 ExecutedLine executed_line(const char* id, ServerId server, std::string_view format,
                            LineTracer::Values values) {
   ExecutedLine line;
   line.id = id;
   line.server = server;
   for (const LineValue& value : values) {
+    line.operands.push_back(line_operand(value));
     const size_t slot = format.find("{}");
-    PAXO_ASSERT(slot != std::string_view::npos);
+    if (slot == std::string_view::npos) continue;
     line.values += concat(format.substr(0, slot), line_value_text(value));
     format.remove_prefix(slot + 2);
   }

@@ -109,7 +109,7 @@ void Vr::handle_prepare_ok(ServerId from, const PrepareOk& ok) {
   std::nth_element(numbers.begin(), numbers.begin() + majority() - 1, numbers.end(), std::greater<>());
   // With a rule disabled, a primary can lose operations that its backups have acknowledged.
   const LogIndex reached = std::min(numbers[majority() - 1], log().length());
-  PAXO_LINE(lines_, "ok.quorum", "{}", reached);
+  PAXO_LINE(lines_, "ok.quorum", "{}", reached, majority());
   if (PAXO_IF(lines_, "ok.old", reached <= values().commit, "{} ≤ {}", reached, values().commit)) return;
   PAXO_LINE(lines_, "ok.commit", "{} → {}", values().commit, reached);
   learn_commit(reached);
