@@ -1,4 +1,4 @@
-# The scenarios: their files as byte arrays, what loads and plays them, and the command.
+# The scenarios: their files as byte arrays, and what loads and plays them.
 
 # First the lessons, in the order in which they are taught; then what a newcomer to the lab should meet; then whatever else is there.
 set(first_scenarios what-is-consensus replicated-state-machines majorities-and-quorums safety-liveness-flp cap-theorem
@@ -87,23 +87,3 @@ file(GLOB link_sources CONFIGURE_DEPENDS link/*.cpp)
 paxoscope_join_folders(link_sources link)
 paxoscope_library(paxoscope_link ${link_sources})
 target_link_libraries(paxoscope_link PUBLIC paxoscope_scenarios PRIVATE ZLIB::ZLIB)
-
-paxoscope_find_headers(header_cli11 CLI CLI11 CLI11::CLI11)
-paxoscope_require_headers(header_cli11 CLI11 libcli11-dev cli11)
-file(GLOB command_sources CONFIGURE_DEPENDS command/*.cpp command/serve/*.cpp command/live/*.cpp command/reports/*.cpp)
-# CLI11 takes half of the time to compile, so the files that declare the options are a unit of their own.
-paxoscope_join(command_sources scenarios_command_options "/scenarios/command/(main|.*/[a-z]+_(options|config))\\.cpp$")
-paxoscope_join(command_sources scenarios_command "/scenarios/command/" 14)
-# A library, main() included: the tests link it with a table of protocols of their own.
-paxoscope_library(paxoscope_command ${command_sources})
-paxoscope_small(paxoscope_command)
-target_link_libraries(paxoscope_command PUBLIC paxoscope_link paxoscope_histories header_json PRIVATE header_cli11)
-if(TARGET paxoscope_node)
-  target_link_libraries(paxoscope_command PUBLIC paxoscope_node paxoscope_native)
-  target_compile_definitions(paxoscope_command PRIVATE PAXOSCOPE_SERVERS)
-endif()
-paxoscope_executable(paxoscope ${PROJECT_SOURCE_DIR}/core/cmake/empty.cpp)
-target_link_libraries(paxoscope PRIVATE paxoscope_command)
-if(TARGET paxoscope_http)  # so that `cmake --install` works after building only the program
-  add_dependencies(paxoscope paxoscope_http)
-endif()

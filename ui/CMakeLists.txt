@@ -1,9 +1,13 @@
-# The screen, in Dear ImGui, and the native window around it.
+# The command line; the screen, in Dear ImGui; and the native window around it.
+if(NOT EMSCRIPTEN)
+  add_subdirectory(cli)
+endif()
+
 include(ImGui)  # compiled from source
 include(Fonts)
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
-list(FILTER sources EXCLUDE REGEX "/ui/(desktop|cmake)/")
+list(FILTER sources EXCLUDE REGEX "/ui/(cli|desktop|cmake)/")
 # The table of panels stays apart: a program can bring another one.
 list(FILTER sources EXCLUDE REGEX "/panels/panels\\.cpp$")
 # Every unit spends three seconds on the same headers, so folders are compiled in groups. A folder that is in none is a unit by itself.

@@ -81,6 +81,9 @@ TEST_CASE("layers: includes in ui/ point down only") {
     for (const auto& [target, example] : edges) {
       const std::string include = example;
       CAPTURE(include);
+      // The command line stands beside the layers, and shares no code with the screen.
+      CHECK(directory.starts_with("ui/cli") == target.starts_with("ui/cli"));
+      if (directory.starts_with("ui/cli")) continue;
       CHECK(layer_of(target) >= 0);
       CHECK(layer_of(target) <= layer_of(directory));
     }

@@ -1,0 +1,116 @@
+// paxoscope check-history
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+#include <fstream>
+#include <memory>
+
+#include "history/linearizability.h"
+#include "ui/cli/command.h"
+#include "ui/cli/reports/history_report.h"
+#include "scenarios/history/history_reader.h"
+#include "scenarios/history/picture/history_html.h"
+
+namespace paxoscope::command {
+
+namespace {
+
+using histories::RecordedHistory;
+
+/// Streams the file at `path`, or standard input for "-". An oversized file is refused without reading it.
+Result<RecordedHistory> read_history_file(const std::string& path, const histories::ReadOptions& options) {
+  const auto close = [](std::FILE* file) {
+    if (file != stdin) std::fclose(file);
+  };
+  const std::unique_ptr<std::FILE, decltype(close)> file(path == "-" ? stdin : std::fopen(path.c_str(), "rb"), close);
+  if (!file) return fail(concat("cannot open ", path, ": ", std::strerror(errno)));
+  std::error_code no_size;
+  if (const uintmax_t size = std::filesystem::file_size(path, no_size); !no_size && size > options.max_bytes)
+    return fail(concat(path, ":1: ", histories::too_large_message(options.max_bytes)));
+  const auto source = [&file](char* buffer, size_t capacity) -> Result<size_t> {
+    const size_t count = std::fread(buffer, 1, capacity, file.get());
+    if (std::ferror(file.get()) != 0) return fail(concat("cannot read the file: ", std::strerror(errno)));
+    return count;
+  };
+  return histories::read_history(source, path, options);
+}
+
+LinearizabilityBudget budget_for(const RecordedHistory& history, const CheckHistoryArguments& arguments) {
+  LinearizabilityBudget budget = histories::default_budget(history);
+  if (arguments.steps) budget.steps = *arguments.steps;
+  if (arguments.memory_mib) budget.cache_bytes = *arguments.memory_mib << 20;
+  return budget;
+}
+
+/// Flags under which the violation may disappear: the file does not say which conventions its test used.
+std::vector<std::string> hints_for(const RecordedHistory& history, const LinearizabilityResult& result,
+                                   const CheckHistoryArguments& arguments) {
+  if (result.verdict != Linearizable::no) return {};
+  std::vector<std::string> hints;
+  const auto initial = arguments.initial ? std::nullopt : histories::suggest_initial_value(history, result, budget_for(history, arguments));
+  if (initial) {
+    const bool plain = initial->find_first_of("\"[{#\\") == std::string::npos;
+    const bool quotable = initial->find('\'') == std::string::npos;
+    hints.push_back(concat(*initial, " is observed before any write has completed. If that is the initial value, pass --initial",
+                           plain ? " " + *initial : quotable ? " '" + *initial + "'" : "", "."));
+  }
+  if (histories::fails_at_null_read(history, result))
+    hints.emplace_back("a read of null counts as \"the key is absent\". If it means \"result unknown\", as in Knossos, pass --null-reads any.");
+  return hints;
+}
+
+int print_verdict(const HistoryReport& report, const LinearizabilityBudget& budget, const CheckHistoryArguments& arguments) {
+  const LinearizabilityResult& result = report.result;
+  if (result.verdict == Linearizable::undecided) {
+    if (arguments.json) print_history_json(report);
+    const auto undecided = std::count_if(result.keys.begin(), result.keys.end(), [](const KeyOrder& key) {
+      return key.verdict == Linearizable::undecided;
+    });
+    return bad_input(concat(report.file, ": inconclusive: ", undecided, " of ", count_of(result.keys.size(), "key"), " not fully checked within ",
+                            result.steps >= budget.steps ? concat(result.steps, " steps. Raise --steps")
+                                                         : concat(budget.cache_bytes >> 20, " MiB. Raise --memory"),
+                            " to search further."));
+  }
+  (arguments.json ? print_history_json : print_history_text)(report);
+  return result.verdict == Linearizable::yes ? kHeld : kNotHeld;
+}
+
+int check_file(const std::string& path, const CheckHistoryArguments& arguments, const histories::ReadOptions& options) {
+  auto history = read_history_file(path, options);
+  if (!history) return bad_input(history.error().text);
+  const LinearizabilityBudget budget = budget_for(*history, arguments);
+  const LinearizabilityResult result = history->check(history->initial, budget);
+  const int code = print_verdict({path, *history, result, hints_for(*history, result, arguments)}, budget, arguments);
+  if (arguments.html.empty()) return code;
+  const histories::CheckedHistory checked(path == "-" ? "Standard input" : path, std::move(*history), result, budget);
+  std::ofstream file(arguments.html, std::ios::binary | std::ios::trunc);
+  if (!(file << histories::history_html(checked)).flush()) return bad_input(concat("cannot write ", arguments.html, ": ", std::strerror(errno)));
+  return code;
+}
+
+}  // namespace
+
+int check_history(const CheckHistoryArguments& arguments) {
+  if (!arguments.html.empty()) {
+    if (arguments.files.size() != 1) return bad_input("--html draws one history; pass a single FILE");
+    std::error_code missing;
+    if (std::filesystem::equivalent(arguments.files.front(), arguments.html, missing))
+      return bad_input("--html would overwrite the history itself; choose another file name");
+  }
+  histories::ReadOptions options;
+  if (!arguments.model.empty()) {
+    const auto model = histories::parse_model(arguments.model);
+    if (!model) return bad_input("--model: " + model.error().text);
+    options.model = *model;
+  }
+  if (arguments.independent != "auto") options.independent = arguments.independent == "yes";
+  options.initial = arguments.initial;
+  options.null_reads_match_any = arguments.null_reads == "any";
+  options.failed_cas_is_mismatch = arguments.failed_cas == "mismatch";
+  int worst = kHeld;
+  for (const std::string& path : arguments.files) worst = std::max(worst, check_file(path, arguments, options));
+  return worst;
+}
+
+}  // namespace paxoscope::command

@@ -1,0 +1,130 @@
+// paxoscope check-trace
+#include "scenarios/export/plain_line.h"
+#include "scenarios/recording/opened_files.h"
+#include "scenarios/recording/streamed_check.h"
+#include "ui/cli/command.h"
+
+namespace paxoscope::command {
+namespace {
+
+const char* outcome_name(TraceVerdict::Outcome outcome) {
+  static constexpr const char* kNames[] = {"holds", "violated", "skipped"};
+  return kNames[static_cast<size_t>(outcome)];
+}
+
+/// The result of the checks, whether the traces were merged into a recording or streamed.
+struct TraceReport {
+  struct Event {
+    uint64_t number = 0;
+    std::string location, title;
+  };
+  std::string title;
+  uint64_t events = 0;
+  ServerSet servers = 0;
+  TimeUs duration_us = 0;
+  bool read_whole = true;
+  std::vector<std::string> warnings;
+  std::vector<TraceVerdict> verdicts;
+  std::map<std::string, std::vector<Event>> proofs;  ///< By the id of each violated check.
+
+  [[nodiscard]] std::span<const Event> proof(const TraceVerdict& verdict) const {
+    const auto found = proofs.find(verdict.id);
+    return found == proofs.end() ? std::span<const Event>() : found->second;
+  }
+};
+
+TraceReport report_of_recording(const Recording& recording) {
+  TraceReport report{
+      recording.scenario().title, recording.last_event(), recording.servers(),  recording.end_us(),
+      !recording.over_limit(),    recording.warnings(),   recording.verdicts(), {}};
+  for (const Violation& violation : recording.all_violations())
+    for (const uint64_t event : violation.events)
+      report.proofs[violation.check].push_back({event, recording.location(event), recording.title(event)});
+  return report;
+}
+
+Result<TraceReport> report_of_stream(std::vector<NamedText> files) {
+  traces::StreamedCheck check;
+  const std::string title = files.size() == 1 ? files.front().name : concat(files.size(), " traces");
+  for (NamedText& file : files) {
+    check.begin_file(file.name);
+    Result<void> read =
+        read_whole_file(std::move(file), [&check](std::string_view block) { return check.add(block); });
+    if (read) read = check.end_file();
+    if (!read) return fail(read.error().text);
+  }
+  check.finish();
+  TraceReport report{title, check.events(),   check.servers(),  check.duration_us(),
+                     true,  check.warnings(), check.verdicts(), {}};
+  for (const Violation& violation : check.violations())
+    for (const uint64_t event : violation.events)
+      report.proofs[violation.check].push_back({event, check.location(event), {}});
+  return report;
+}
+
+Result<TraceReport> check_trace_files(std::vector<NamedText> files) {
+  const bool can_stream = std::all_of(files.begin(), files.end(), [](const NamedText& file) {
+    return traces::detect_trace_format(file.text) == traces::TraceFormat::paxoscope;
+  });
+  if (!can_stream || traces::fit_into_recording(files)) {
+    const auto recording = Recording::open(files);
+    if (!recording) return fail(recording.error().text);
+    if (!can_stream || !(*recording)->over_limit()) return report_of_recording(**recording);
+  }
+  return report_of_stream(std::move(files));
+}
+
+void print_trace_report(const TraceReport& report) {
+  say(report.title, ": ", count_of(report.events, "event"), " of ",
+      count_of(paxoscope::count_of(report.servers), "server"), " in ", time_label(report.duration_us));
+  for (const std::string& warning : report.warnings) say("  warning: ", warning);
+  for (const TraceVerdict& verdict : report.verdicts) {
+    const auto events = report.proof(verdict);
+    if (events.empty()) {
+      say("  ", verdict.outcome == TraceVerdict::Outcome::holds ? "holds    " : "skipped  ", verdict.name,
+          ": ", verdict.detail);
+      continue;
+    }
+    say("  VIOLATED ", verdict.name, " (", verdict.id, ") at event ", events.back().number, ": ",
+        verdict.detail);
+    for (const TraceReport::Event& event : events)
+      say("    event ", event.number, event.location.empty() ? "" : ", ", event.location,
+          event.title.empty() ? "" : ": ", event.title);
+  }
+}
+
+std::string trace_report_json(const TraceReport& report) {
+  std::string warnings, checks;
+  for (const std::string& warning : report.warnings)
+    warnings += concat(warnings.empty() ? "" : ",", json_string_literal(warning));
+  for (const TraceVerdict& verdict : report.verdicts) {
+    std::string events;
+    for (const TraceReport::Event& event : report.proof(verdict))
+      events += concat(events.empty() ? "" : ",", "{\"event\":", event.number,
+                       ",\"location\":", json_string_literal(event.location), "}");
+    checks += concat(checks.empty() ? "" : ",", "{\"check\":", json_string_literal(verdict.id),
+                     ",\"result\":", json_string_literal(outcome_name(verdict.outcome)),
+                     ",\"text\":", json_string_literal(verdict.detail), ",\"events\":[", events, "]}");
+  }
+  return concat("{\"events\":", report.events, ",\"time_us\":", report.duration_us, ",\"warnings\":[",
+                warnings, "],\"checks\":[", checks, "]}");
+}
+
+}  // namespace
+
+int check_trace(const CheckTraceArguments& arguments) {
+  auto files = read_named_files(arguments.files);
+  if (!files) return bad_input(files.error().text);
+  const auto report = check_trace_files(std::move(*files));
+  if (!report) return bad_input(report.error().text);
+  if (arguments.json)
+    say(trace_report_json(*report));
+  else
+    print_trace_report(*report);
+  if (!report->proofs.empty()) return kNotHeld;
+  if (report->read_whole) return kHeld;
+  return bad_input(
+      "inconclusive: only the beginning of the traces was checked; split them, and check each piece");
+}
+
+}  // namespace paxoscope::command

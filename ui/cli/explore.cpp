@@ -1,0 +1,94 @@
+// paxoscope explore
+#include <nlohmann/json.hpp>
+
+#include "base/text.h"
+#include "ui/cli/command.h"
+#include "ui/cli/open_run.h"
+#include "scenarios/debug/counterexample.h"
+#include "scenarios/link/link.h"
+#include "scenarios/run/search.h"
+
+namespace paxoscope::command {
+
+namespace {
+
+using Json = nlohmann::ordered_json;
+
+Result<ExploreBounds> bounds_of(const ExploreArguments& arguments) {
+  ExploreBounds bounds;
+  bounds.situations = arguments.situations;
+  bounds.timers = arguments.timers;
+  bounds.crashes = arguments.crashes;
+  bounds.repeats = arguments.repeats;
+  for (const std::string& wish : arguments.wishes) {
+    const auto action = parse_action("propose " + wish);
+    if (!action) return fail("--propose: " + action.error().text);
+    bounds.wishes.push_back(*action);
+  }
+  return bounds;
+}
+
+const char* id_of(ExploreEnd end) {
+  return end == ExploreEnd::found ? "found" : end == ExploreEnd::none ? "none" : "bounds";
+}
+
+int exit_of(ExploreEnd end) { return end == ExploreEnd::found ? kHeld : end == ExploreEnd::none ? kNotHeld : kBounded; }
+
+/// What led there happens in the run, too, which then stands where the goal holds.
+void play_path(Run& run, const Exploration& found) {
+  for (const Action& action : spread_in_time(found.path, run.end_us() - run.now_us())) {
+    const Result<void> done = run.perform(action);
+    PAXO_ASSERT(done.has_value());
+  }
+}
+
+void print_text(const Exploration& result, const std::vector<std::string>& steps, const std::string& link, uint64_t max_states) {
+  if (result.end == ExploreEnd::found)
+    say("Found a shortest run that reaches the goal, in ", count_of(result.path.size(), "step"), ":");
+  else if (result.end == ExploreEnd::none)
+    say("No run reaches the goal within the bounds on timeouts, crashes and duplicated messages.");
+  else
+    say("Inconclusive: stopped at the limit of ", count_of(max_states, "state"), ". Raise --states to search further.");
+  for (const std::string& step : steps) say("  ", step);
+  if (!link.empty()) say(link);
+  say("Explored ", count_of(result.situations, "state"), " and ", count_of(result.steps, "transition"), ".");
+}
+
+}  // namespace
+
+int explore(const ExploreArguments& arguments) {
+  if (arguments.file.empty() == arguments.link.empty()) return bad_input("explore needs a scenario FILE or --link, but not both");
+  auto opened = arguments.link.empty() ? open_file({arguments.file, arguments.protocol, arguments.seed,
+                                                    arguments.until.empty() ? "0ms" : arguments.until, arguments.without})
+                                       : open_linked(arguments.link);
+  if (!opened) return bad_input(opened.error().text);
+  const auto goal = parse_goal(arguments.goals);
+  if (!goal) return bad_input("--goal: " + goal.error().text);
+  const auto bounds = bounds_of(arguments);
+  if (!bounds) return bad_input(bounds.error().text);
+  Run& run = *opened->run;
+  if (!arguments.until.empty() || opened->at) play(*opened);
+  if (run.scenario().world.disk.max_us != 0) return bad_input("the model checker requires instant disk writes; remove the disk latency from this scenario");
+
+  Explorer explorer(run.situation(), *bounds, *goal);
+  explorer.go_on(UINT64_MAX, spread_over(arguments.threads));
+  const Exploration& result = explorer.result();
+  std::vector<std::string> steps;
+  std::string link;
+  if (result.end == ExploreEnd::found) {
+    const uint64_t from = run.event();
+    play_path(run, result);
+    for (uint64_t event = from + 1, last = run.event(); event <= last; ++event) {
+      run.seek(event);
+      steps.push_back(run.observe({1, 1}).event.title);
+    }
+    link = encode_link(link_to(run, opened->source));
+  }
+  if (arguments.json)
+    say(Json{{"end", id_of(result.end)}, {"situations", result.situations}, {"tried", result.steps}, {"steps", steps}, {"link", link}}.dump());
+  else
+    print_text(result, steps, link, arguments.situations);
+  return exit_of(result.end);
+}
+
+}  // namespace paxoscope::command

@@ -1,0 +1,255 @@
+// paxoscope fuzz
+#include <unistd.h>
+
+#include <algorithm>
+#include <chrono>
+#include <csignal>
+#include <cstdio>
+#include <filesystem>
+#include <fstream>
+#include <set>
+
+#include <nlohmann/json.hpp>
+
+#include "base/text.h"
+#include "protocols.h"
+#include "ui/cli/command.h"
+#include "ui/cli/ordered_jobs.h"
+#include "scenarios/file/ignored_settings.h"
+#include "scenarios/file/writer.h"
+#include "swarm/shrink.h"
+#include "swarm/swarm.h"
+
+namespace paxoscope::command {
+
+namespace {
+
+using Json = nlohmann::ordered_json;
+using Clock = std::chrono::steady_clock;
+
+volatile std::sig_atomic_t interrupted = 0;
+void on_interrupt(int) { interrupted = 1; }
+
+/// Plays a case of one protocol with some switches off.
+using Player = std::function<SwarmResult(const SwarmCase&)>;
+
+/// What was played so far.
+struct Totals {
+  uint64_t seeds = 0;
+  uint64_t violations = 0;
+  uint64_t stalls = 0;
+  uint64_t undecided = 0;
+  double simulated_s = 0;
+  uint64_t events = 0;
+  std::array<uint64_t, kFaultKindCount> faults{};
+  Clock::time_point start = Clock::now();
+
+  void add(const SwarmResult& result) {
+    ++seeds;
+    simulated_s += static_cast<double>(result.simulated_us) / 1e6;
+    events += result.events;
+    undecided += result.undecided ? 1 : 0;
+    for (size_t i = 0; i < kFaultKindCount; ++i) faults[i] += result.faults[i];
+    if (result.failure) ++(result.failure->stall ? stalls : violations);
+  }
+  double real_s() const { return std::chrono::duration<double>(Clock::now() - start).count(); }
+};
+
+/// One line on a terminal, renewed a few times a second; nothing in a pipe.
+class ProgressLine {
+ public:
+  explicit ProgressLine(uint64_t seeds) : seeds_(seeds), shown_(isatty(STDERR_FILENO) != 0) {}
+  void update(const Totals& totals) {
+    if (!shown_ || Clock::now() - last_ < std::chrono::milliseconds(200)) return;
+    last_ = Clock::now();
+    const double real = std::max(totals.real_s(), 1e-3);
+    std::fprintf(stderr, "\r\033[K%llu of %llu seeds, %.0f seeds/s, %.0f times real time, %llu violations, %llu stalls",
+                 static_cast<unsigned long long>(totals.seeds), static_cast<unsigned long long>(seeds_),
+                 static_cast<double>(totals.seeds) / real, totals.simulated_s / real,
+                 static_cast<unsigned long long>(totals.violations), static_cast<unsigned long long>(totals.stalls));
+  }
+  void say(const char* what) {
+    if (shown_) std::fprintf(stderr, "\r\033[K%s", what);
+  }
+  void clear() {
+    if (shown_) std::fprintf(stderr, "\r\033[K");
+  }
+
+ private:
+  uint64_t seeds_;
+  bool shown_;
+  Clock::time_point last_;
+};
+
+class Fuzzer {
+ public:
+  Fuzzer(const FuzzArguments& arguments, const Protocol<Command>& protocol, const SwitchSet& switches)
+      : arguments_(arguments),
+        protocol_(protocol.info()),
+        options_(draw_options(protocol.info().traits)),
+        play_([&protocol, switches](const SwarmCase& drawn) { return play_case(protocol, drawn, switches); }),
+        progress_(arguments.seeds) {
+    options_.missing_quorums = quorums_may_miss();
+  }
+
+  int run() {
+    std::signal(SIGINT, on_interrupt);
+    OrderedJobs<Result<PlayedCase>> runs(arguments_.seeds, arguments_.jobs, [this](uint64_t i) { return play_seed(arguments_.first_seed + i); });
+    for (uint64_t i = 0; i < arguments_.seeds && interrupted == 0; ++i) {
+      const auto played = runs.next();
+      if (!played) return bad_input(played.error().text);
+      const auto& [drawn, result] = *played;
+      totals_.add(result);
+      progress_.update(totals_);
+      if (!result.failure || (result.failure->stall && arguments_.violations_only)) continue;
+      if (!report(drawn, result)) return kBadInput;
+      if (!arguments_.keep_going) break;
+    }
+    progress_.clear();
+    summarise();
+    const bool found = totals_.violations != 0 || (totals_.stalls != 0 && !arguments_.violations_only);
+    return found ? kNotHeld : kHeld;
+  }
+
+ private:
+  using PlayedCase = std::pair<SwarmCase, SwarmResult>;
+
+  /// Runs on any thread.
+  Result<PlayedCase> play_seed(uint64_t seed) const {
+    auto drawn = draw_case(seed, arguments_.profile, options_);
+    if (!drawn) return tl::unexpected<Error>(drawn.error());
+    SwarmResult result = play_(*drawn);
+    return PlayedCase(std::move(*drawn), std::move(result));
+  }
+
+  /// The rule that the quorums of both phases meet is off, whatever the protocol calls it.
+  bool quorums_may_miss() const {
+    return std::any_of(arguments_.without.begin(), arguments_.without.end(),
+                       [](const std::string& rule) { return rule.find(".intersect") != std::string::npos; });
+  }
+
+  /// Prints the failure; of each check the first one is shrunk and written.
+  bool report(const SwarmCase& drawn, const SwarmResult& result) {
+    std::string path;
+    uint64_t servers = drawn.world.servers.size();
+    uint64_t actions = result.actions.size();
+    if (shrunk_.insert(result.failure->check).second) {
+      progress_.say("shrinking…");
+      ShrinkLimits limits;
+      limits.cancelled = [] { return interrupted != 0; };
+      const Shrunk shrunk = with_used_settings(shrink_case(drawn, result, play_, limits));
+      const Scenario scenario =
+          scenario_of(shrunk.smallest, shrunk.result, arguments_.protocol, arguments_.without);
+      const auto written = write(drawn.seed, scenario);
+      if (!written) {
+        bad_input(written.error().text);
+        return false;
+      }
+      path = *written;
+      servers = shrunk.smallest.world.servers.size();
+      actions = shrunk.result.actions.size();
+    }
+    progress_.clear();
+    print(drawn, *result.failure, path, servers, actions);
+    return true;
+  }
+
+  /// Drops the settings that the protocol ignores, provided that the same check still fails without them.
+  Shrunk with_used_settings(Shrunk shrunk) const {
+    SwarmCase plain = shrunk.smallest;
+    plain.world = without_ignored_settings(plain.world, protocol_);
+    SwarmResult result = play_(plain);
+    if (!result.failure || result.failure->check != shrunk.result.failure->check) return shrunk;
+    return {std::move(plain), std::move(result), shrunk.tries};
+  }
+
+  Result<std::string> write(uint64_t seed, const Scenario& scenario) const {
+    const auto text = write_scenario(scenario);
+    // A stall may need more steps than a scenario may have; its seed still replays it.
+    if (!text) return std::string();
+    std::string name = "swarm-" + std::to_string(seed);
+    for (const std::string& id : arguments_.without) name += "-" + id;
+    const std::filesystem::path path = std::filesystem::path(arguments_.out) / (name + ".toml");
+    std::error_code ignored;
+    std::filesystem::create_directories(arguments_.out, ignored);
+    std::ofstream file(path, std::ios::binary | std::ios::trunc);
+    file << *text;
+    if (!file.flush()) return fail("cannot write " + path.string() + "; choose a writable directory with --out");
+    return path.string();
+  }
+
+  void print(const SwarmCase& drawn, const SwarmFailure& failure, const std::string& path, uint64_t servers,
+             uint64_t actions) const {
+    const auto options = describe_case(drawn);
+    if (arguments_.json) {
+      Json json{{"seed", std::to_string(drawn.seed)}, {"protocol", arguments_.protocol},
+                {"profile", arguments_.profile},      {"kind", failure.stall ? "stall" : "violation"},
+                {"check", failure.check},             {"text", failure.text},
+                {"event", failure.event},             {"time_us", failure.at_us}};
+      json["options"] = Json::array();
+      for (const auto& [name, value] : options) json["options"].push_back(Json{{"name", name}, {"value", value}});
+      if (!path.empty()) json["scenario"] = path;
+      json["servers"] = servers;
+      json["actions"] = actions;
+      say(json.dump(-1, ' ', false, Json::error_handler_t::replace));
+    } else {
+      say("seed ", drawn.seed, ": ", failure.check, " at ", time_label(failure.at_us), ", event ", failure.event, ": ", failure.text);
+      for (const auto& [name, value] : options) std::printf("  %-20s %s\n", name.c_str(), value.c_str());
+      if (!path.empty()) say("  shrunk to ", servers, " servers and ", actions, " actions: ", path);
+    }
+    std::fflush(stdout);
+  }
+
+  void summarise() const {
+    if (arguments_.json) {
+      Json json{{"seeds", totals_.seeds},
+                {"violations", totals_.violations},
+                {"stalls", totals_.stalls},
+                {"simulated_s", totals_.simulated_s},
+                {"real_s", totals_.real_s()}};
+      json["faults"] = Json::object();
+      for (size_t i = 0; i < kFaultKindCount; ++i)
+        json["faults"][fault_info(static_cast<FaultKind>(i)).id] = totals_.faults[i];
+      json["events"] = totals_.events;
+      json["undecided_histories"] = totals_.undecided;
+      json["first_seed"] = std::to_string(arguments_.first_seed);
+      json["protocol"] = arguments_.protocol;
+      json["profile"] = arguments_.profile;
+      json["without"] = arguments_.without;
+      json["interrupted"] = interrupted != 0;
+      say(json.dump(-1, ' ', false, Json::error_handler_t::replace));
+      return;
+    }
+    const double real = std::max(totals_.real_s(), 1e-3);
+    std::printf("%llu seeds%s: %llu violations, %llu stalls; %.2f simulated hours in %.1f s (%.0f times real time)\n",
+                static_cast<unsigned long long>(totals_.seeds), interrupted != 0 ? ", interrupted" : "",
+                static_cast<unsigned long long>(totals_.violations), static_cast<unsigned long long>(totals_.stalls),
+                totals_.simulated_s / 3600, real, totals_.simulated_s / real);
+    for (size_t i = 0; i < kFaultKindCount; ++i)
+      std::printf("  %-20s %llu\n", fault_info(static_cast<FaultKind>(i)).id,
+                  static_cast<unsigned long long>(totals_.faults[i]));
+  }
+
+  const FuzzArguments& arguments_;
+  const ProtocolInfo& protocol_;
+  DrawOptions options_;
+  Player play_;
+  ProgressLine progress_;
+  Totals totals_;
+  std::set<std::string> shrunk_;
+};
+
+}  // namespace
+
+int fuzz(const FuzzArguments& arguments) {
+  const Protocol<Command>* protocol = find_protocol(arguments.protocol);
+  if (protocol == nullptr)
+    return bad_input("unknown protocol " + quote(arguments.protocol) + "; known: " + protocol_list());
+  SwitchSet switches;
+  for (const std::string& id : arguments.without)
+    if (!protocol->info().turn_off(id, switches))
+      return bad_input(std::string(protocol->info().name) + " has no rule " + quote(id) + " that --without can disable");
+  return Fuzzer(arguments, *protocol, switches).run();
+}
+
+}  // namespace paxoscope::command

@@ -1,0 +1,51 @@
+// paxoscope lesson
+#include <algorithm>
+#include <set>
+
+#include "base/text.h"
+#include "ui/cli/command.h"
+#include "scenarios/file/lesson_text.h"
+#include "scenarios/lesson/check.h"
+
+namespace paxoscope::command {
+
+namespace {
+
+/// Tools are compared with those of the lessons that it needs, as far as they were named before it.
+class KnownTools {
+ public:
+  std::string look_at(const Scenario& scenario) {
+    const std::vector<std::string>& needs = scenario.lesson->needs;
+    const bool all = std::all_of(needs.begin(), needs.end(), [&](const std::string& id) { return seen_.count(id) != 0; });
+    const std::string fault = check_new_tools(scenario, tools_);
+    if (all) seen_.insert(scenario.id);
+    return all ? fault : "";
+  }
+
+ private:
+  std::set<ToolKind> tools_;
+  std::set<std::string> seen_;
+};
+
+}  // namespace
+
+int lesson(const LessonArguments& arguments) {
+  int worst = kHeld;
+  KnownTools tools;
+  for (const std::string& file : arguments.files) {
+    const auto text = read_scenario_file(file);
+    if (!text) return bad_input(text.error().text);
+    const auto scenario = load_scenario(*text, file);
+    if (!scenario) return bad_input(scenario.error().text);
+    if (!scenario->lesson) return bad_input(file + " is not a lesson: it has no [lesson] table");
+    std::vector<std::string> faults = check_lesson(*scenario, arguments.seeds);
+    if (const std::string fault = tools.look_at(*scenario); !fault.empty()) faults.push_back(fault);
+    say(scenario->id, ": ", scenario->title, ", ", told_steps(*scenario).size(), " steps, seeds 1 to ", arguments.seeds, ": ",
+        faults.empty() ? "passed" : count_of(faults.size(), "problem"));
+    for (const std::string& fault : faults) say("  ", fault);
+    if (!faults.empty()) worst = kNotHeld;
+  }
+  return worst;
+}
+
+}  // namespace paxoscope::command

@@ -1,0 +1,342 @@
+// paxoscope serve
+#include "ui/cli/command.h"
+
+#ifdef PAXOSCOPE_SERVERS
+
+#include <cstdio>
+
+#include "node/certificates.h"
+#include "node/clients/clients.h"
+#include "node/clients/page.h"
+#include "node/files/state_files.h"
+#include "node/live/live_site.h"
+#include "node/live/reporting_commands.h"
+#include "node/register/register_frontend.h"
+#include "protocols.h"
+#include "ui/cli/installation.h"
+
+#include <boost/asio/signal_set.hpp>
+#include <boost/asio/steady_timer.hpp>
+
+#include <algorithm>
+#include <chrono>
+#include <csignal>
+#include <filesystem>
+#include <functional>
+
+namespace paxoscope::command {
+
+namespace {
+
+/// Log lines can quote other servers, whose control characters must not reach the terminal.
+std::string as_log_line(std::string text) {
+  std::ranges::replace_if(text, [](unsigned char c) { return c < ' ' || c == 0x7f; }, '?');
+  return text;
+}
+
+void warn_operator(const std::string& text) { std::fprintf(stderr, "paxoscope: warning: %s\n", as_log_line(text).c_str()); }
+
+/// Warns of each option that the protocol does not obey.
+void warn_of_unused_options(const ServeArguments& arguments, const ProtocolInfo& protocol) {
+  const ProtocolTraits& traits = protocol.traits;
+  const bool log_only = traits.has_log && !traits.reads_beside_log;
+  const std::string used = log_only ? "log" : "quorum";
+  const bool supported = arguments.reads == used || (arguments.reads == "log" && traits.has_log) ||
+                         (arguments.reads == "lease" && traits.leader_keeps_quorum);
+  if (!arguments.reads.empty() && !supported)
+    warn_operator(concat("--reads ", arguments.reads, " is ignored: ", protocol.id, " does not support it, so ",
+                         log_only ? "reads go through the log" : "each read queries a quorum"));
+  if (!traits.has_log && arguments.election_ms != ServeArguments().election_ms)
+    warn_operator(concat("--election-ms does not set an election timeout: ", protocol.id, " has no leader and uses it only as its resend interval"));
+}
+
+/// Without certificates whoever reaches a server can pass for another one, or for a client.
+Result<void> must_be_local(const ServerAddress& address, const std::string& tls) {
+  if (!tls.empty() || native::is_loopback(address.host)) return {};
+  return fail(native::text_of(address) + " is not a loopback address, so anyone on the network could act as a server or client; use --tls DIR");
+}
+
+/// With `trusted_network`, peers may have any address although there is no TLS.
+Result<NodeOptions> node_options(const ServeArguments& arguments, bool trusted_network) {
+  NodeOptions options;
+  options.data = arguments.data;
+  options.tls = arguments.tls;
+  options.trace = arguments.trace;
+  options.id = arguments.id;
+  options.protocol = arguments.protocol;
+  options.election_ms = arguments.election_ms;
+  options.patience_ms = arguments.timeout_ms;
+  options.reads = arguments.reads == "log" ? ReadPath::log : arguments.reads == "lease" ? ReadPath::lease : ReadPath::read_index;
+  options.tell = [](const std::string& line) { say(as_log_line(line)); };
+  options.warn = warn_operator;
+  options.require_tls = true;
+  options.learner = arguments.learner;
+  options.explain = arguments.explain;
+  options.reports_clients = arguments.restore.empty() && !arguments.register_options;  // serve-register may import a value or read locally.
+  if (!arguments.join.empty() && arguments.at.empty()) return fail("--join requires --at, the address at which peers reach this server");
+  std::vector<ServerAddress> named;
+  for (const auto& [text, address] : {std::pair(&arguments.join, &options.join), std::pair(&arguments.at, &options.at)}) {
+    if (text->empty()) continue;
+    const Result<ServerAddress> parsed = native::parse_address(*text);
+    if (!parsed) return fail((text == &arguments.join ? "--join: " : "--at: ") + parsed.error().text);
+    named.push_back(*address = *parsed);
+  }
+  if (!arguments.peers.empty()) {
+    Result<std::vector<ServerAddress>> servers = native::parse_addresses(arguments.peers);
+    if (!servers) return fail("--peers: " + servers.error().text);
+    options.servers = std::move(*servers);
+    named.insert(named.end(), options.servers.begin(), options.servers.end());
+  }
+  for (const ServerAddress& address : named) {
+    const Result<void> local = must_be_local(address, arguments.tls);
+    if (!local && !trusted_network) return tl::unexpected<Error>(local.error());
+    if (!local) options.require_tls = false;
+  }
+  if (!options.require_tls) warn_operator("there is no TLS, so anyone who can reach a peer port can read and write the register");
+  return options;
+}
+
+/// Returns the settings of serve-register, and fills in its defaults for the other arguments.
+RegisterSettings register_settings(ServeArguments& arguments) {
+  if (!arguments.register_options) return {};
+  const ServeRegisterArguments& own = *arguments.register_options;
+  const std::string default_file = concat("paxoscope-register-", arguments.id, ".json");
+  const std::string file = own.file.empty() ? default_file : own.file;
+  arguments.protocol = "register";
+  if (arguments.data.empty()) arguments.data = register_directory_for(file);
+  return {own.read_quorum, own.write_quorum, own.read_local, own.one_at_a_time, std::chrono::milliseconds(own.io_timeout_ms), file};
+}
+
+/// Where an option says, or so many ports above the one for servers. Port 0: nowhere.
+Result<ServerAddress> address_of(const std::string& option, const std::string& given, ServerAddress own, int above) {
+  if (given == "off") return ServerAddress{};
+  if (!given.empty()) {
+    const Result<ServerAddress> address = native::parse_address(given);
+    if (!address) return fail(option + ": " + address.error().text);
+    return address;
+  }
+  if (own.port + above > UINT16_MAX)
+    return fail(concat("the default port for ", option, " (", own.port, " + ", above, ") exceeds 65535; set ", option));
+  own.port = static_cast<uint16_t>(own.port + above);
+  return own;
+}
+
+/// Opens the port that `option` gives or that lies `above` the peer port. Returns its address, whose port is 0 if it stays closed.
+/// A plain-text serve-register is usable through its peer port alone, so there a default port that is not available is no error.
+Result<ServerAddress> open_port(const ServeArguments& arguments, const NodeStatus& status, const std::string& option, const std::string& given,
+                                int above, const std::function<Result<void>(const ServerAddress&)>& listen) {
+  const bool optional = arguments.register_options && arguments.tls.empty() && given.empty();
+  ServerAddress own = status.own;
+  if (option == "--page" || (arguments.tls.empty() && !native::is_loopback(own.host))) own.host = "127.0.0.1";
+  const Result<ServerAddress> opened = address_of(option, given, own, above).and_then([&](const ServerAddress& address) -> Result<ServerAddress> {
+    for (const NodeStatus::Member& member : status.members)
+      if (optional && member.address.port == address.port) return fail(concat("port ", address.port, " is a peer port"));
+    const Result<void> listens = address.port != 0 ? listen(address) : Result<void>();
+    if (!listens) return tl::unexpected<Error>(listens.error());
+    return address;
+  });
+  if (opened || !optional) return opened;
+  warn_operator(concat(option, " is off: ", opened.error().text));
+  return ServerAddress{};
+}
+
+/// Lets clients come in. The value says where.
+Result<std::string> open_doors(const ServeArguments& arguments, const NodeStatus& status, native::Clients& clients, native::Page& page,
+                               native::Page& monitoring, native::Reporter& reporter) {
+  std::string where;
+  const auto for_clients = open_port(arguments, status, "--clients", arguments.clients, 1'000, [&](const ServerAddress& address) {
+    const Result<void> local = must_be_local(address, arguments.tls);
+    return local ? clients.listen(address) : local;
+  });
+  if (!for_clients) return tl::unexpected<Error>(for_clients.error());
+  if (for_clients->port != 0) where += "; redis-cli -p " + std::to_string(for_clients->port);
+  const auto for_page = open_port(arguments, status, "--page", arguments.page, 2'000, [&](const ServerAddress& address) -> Result<void> {
+    if (!native::is_loopback(address.host)) return fail("--page must be a loopback address, because the HTTP port has no TLS");
+    return page.listen(address);
+  });
+  if (!for_page) return tl::unexpected<Error>(for_page.error());
+  if (for_page->port != 0) where += "; curl http://" + native::text_of(*for_page) + "/keys/NAME; live view at http://" + native::text_of(*for_page) + "/";
+  if (for_page->host == "127.0.0.1") reporter.program.page_port = for_page->port;
+  const auto for_metrics = open_port(arguments, status, "--metrics", arguments.metrics.empty() ? "off" : arguments.metrics, 0,
+                                     [&](const ServerAddress& address) { return monitoring.listen_for_monitoring(address); });
+  if (!for_metrics) return tl::unexpected<Error>(for_metrics.error());
+  if (for_metrics->port != 0) where += "; curl http://" + native::text_of(*for_metrics) + "/metrics";
+  return where;
+}
+
+/// Scripts wait for the first line. It is that of version 0.0.1 if the options or the data come from that version.
+void say_ready(const ServeArguments& arguments, const NodeStatus& status, const std::string& where, bool has_json_file) {
+  std::vector<std::string> lines{concat("server ", status.id, " is at ", native::text_of(status.own), where)};
+  if (arguments.register_options && arguments.tls.empty()) {
+    const bool first = arguments.clients.empty() && arguments.page.empty() && (has_json_file || *arguments.register_options != ServeRegisterArguments());
+    lines.insert(first ? lines.begin() : lines.end(), "listening on http://" + native::text_of(status.own));
+  }
+  for (const std::string& line : lines) say(line);
+}
+
+void add_client_metrics(const native::ClientCounts& counts, native::PrometheusText& out) {
+  out.metric("redis_connections", "gauge", "Open connections on the Redis port.").sample(counts.connected);
+  out.metric("redis_connections_rejected_total", "counter", "Connections refused because of the client limit.").sample(counts.rejected);
+  out.metric("redis_commands_total", "counter", "Commands received on the Redis port.").sample(counts.commands);
+}
+
+void add_store_metrics(const native::KeyValues& store, native::PrometheusText& out) {
+  out.metric("keys", "gauge", "Keys in this server's copy of the store.").sample(store.state().values.size());
+  out.metric("store_bytes", "gauge", "Approximate memory used by the store.").sample(store.bytes());
+}
+
+/// Loads the snapshot of --restore, unless an earlier start has done so. If that fails, it sets `refused` and stops the node.
+void restore_once(NodeCore& node, const std::string& path, Result<std::unique_ptr<Parts>> saved, std::string& refused) {
+  const auto finish = [&node, &path, &refused](const Ending& ending) {
+    const NodeStatus status = node.status();
+    if (ending.text.empty()) return say("restored the snapshot ", path);
+    if (status.restored && status.incarnation > 1) return say("--restore is ignored: this cluster has already been restored");
+    refused = ending.text;
+    node.stop();
+  };
+  if (node.status().restored) return finish({Ending::Kind::refused, "the cluster has already been restored"});
+  if (!saved) return finish({Ending::Kind::refused, saved.error().text});
+  node.bring_state(std::move(*saved), finish);
+}
+
+/// Ends the server at a signal. A leader hands over first, so that the others need not find out that it is gone.
+class Leaving {
+ public:
+  explicit Leaving(Node<native::Request>& node) : node_(node), signals_(node.context(), SIGINT, SIGTERM), patience_(node.context()) {
+    signals_.async_wait([this](boost::system::error_code error, int) {
+      if (!error) leave();
+    });
+  }
+
+ private:
+  void leave() {
+    const NodeStatus status = node_.status();
+    ServerId next = 0;
+    for (const NodeStatus::Member& member : status.members)
+      if (member.connected) next = member.address.id;
+    if (status.leader != status.id || next == 0) return node_.stop();
+    node_.hand_over(next, [this](const Ending&) { node_.stop(); });
+    patience_.expires_after(std::chrono::seconds(1));
+    patience_.async_wait([this](boost::system::error_code) { node_.stop(); });
+  }
+
+  Node<native::Request>& node_;
+  boost::asio::signal_set signals_;
+  boost::asio::steady_timer patience_;
+};
+
+int failed(const NodeFailure& failure) {
+  bad_input(failure.text);
+  return failure.disk ? kNotHeld : kBadInput;
+}
+
+}  // namespace
+
+int serve(const ServeArguments& given) {
+  std::signal(SIGPIPE, SIG_IGN);
+  ServeArguments arguments = given;
+  const bool tls_off = arguments.tls == "off" && !std::filesystem::is_directory("off");
+  if (tls_off) arguments.tls.clear();
+  const RegisterSettings settings = register_settings(arguments);
+  const auto register_protocol = native::ConfiguredRegister::open(settings, warn_operator);
+  if (!register_protocol) return bad_input(register_protocol.error().text);
+  const bool has_json_file = (*register_protocol)->has_json_file();
+  // Version 0.0.1 had no TLS and served any address.
+  const bool trusted_network = arguments.register_options && (tls_off || has_json_file || !arguments.register_options->file.empty());
+  Result<NodeOptions> options = node_options(arguments, trusted_network);
+  if (!options) return bad_input(options.error().text);
+  options->allow_tls_downgrade = tls_off;
+  // A bad snapshot is reported before a data directory is created. An existing one may not need the file any more.
+  Result<std::unique_ptr<Parts>> saved = nullptr;
+  if (!arguments.restore.empty()) saved = native::open_saved_state(arguments.restore);
+  std::error_code no_directory;
+  if (!saved && (std::filesystem::is_empty(arguments.data, no_directory) || no_directory)) return bad_input("--restore: " + saved.error().text);
+  native::KeyValues machine;
+  options->requires_format_3 = [&machine] { return machine.state().uses_watch; };
+  const auto protocols = (*register_protocol)->replace_in(server_protocols());
+  const auto node = Node<native::Request>::open(protocols, *options, machine);
+  if (!node) return failed(node.error());
+  const Leaving leaving(**node);
+  NodeCore& core = (*node)->core();
+  const NodeStatus status = core.status();
+  native::Tls tls;
+  if (!arguments.tls.empty()) {
+    const Result<native::Tls> opened = native::open_tls(arguments.tls, options->tell);
+    if (!opened) return bad_input(opened.error().text);
+    tls = *opened;
+  }
+  native::Requests requests(**node, machine);
+  native::RegisterFrontend registers(core, **register_protocol);
+  const ProtocolInfo& protocol = (*std::ranges::find(protocols, status.protocol, [](const auto* one) { return one->info().id; }))->info();
+  warn_of_unused_options(arguments, protocol);
+  const bool has_log = protocol.traits.has_log;
+  native::Reporter& reporter = *core.reporter();
+  native::ReportingCommands commands(has_log ? static_cast<native::Commands&>(requests) : registers.requests(), reporter, !has_log);
+  // The live view runs on another thread, so it must not share the log of failed handshakes that `tls` has.
+  const Result<native::Tls> live_tls = tls ? native::open_tls(arguments.tls) : Result<native::Tls>(tls);
+  if (!live_tls) return bad_input(live_tls.error().text);
+  native::LiveSite live(find_site(), {.servers = {status.own}, .tls = *live_tls, .require_tls = options->require_tls});
+  reporter.program = {.label_entry = native::label_of_request, .on_viewer = [&live](const std::string& origin) { live.allow_origin(origin); }};
+  native::Clients clients(core.context(), commands, tls);
+  const native::Monitor monitor(
+      core, [&](NodeCore::Done done) { has_log ? core.read(std::move(done)) : registers.check_quorum(std::move(done)); },
+      [&](native::PrometheusText& out) {
+        add_client_metrics(clients.counts(), out);
+        if (has_log) add_store_metrics(machine, out);
+      });
+  native::Page page(core.context(), commands, has_log ? nullptr : &registers.page(), settings.http_timeout);
+  native::Page monitoring(core.context(), commands, nullptr);
+  page.set_monitor(monitor);
+  page.set_live_site(live);
+  monitoring.set_monitor(monitor);
+  if (arguments.register_options) registers.serve_peer_port(monitor, settings.http_timeout);
+  const Result<std::string> where = open_doors(arguments, status, clients, page, monitoring, reporter);
+  if (!where) return bad_input(where.error().text);
+  say_ready(arguments, status, *where, has_json_file);
+  std::string refused;
+  if (!arguments.restore.empty()) restore_once(core, arguments.restore, std::move(saved), refused);
+  const Result<void, NodeFailure> ended = (*node)->run();
+  if (!ended) return failed(ended.error());
+  if (!refused.empty()) return bad_input("cannot restore " + arguments.restore + ": " + refused);
+  return kHeld;
+}
+
+int certificates(const CertificatesArguments& arguments) {
+  if (arguments.hosts.empty() && arguments.clients.empty()) return bad_input("name at least one host, or a client with --client");
+  const Result<bool> upgraded = native::upgrade_authority(arguments.folder);
+  if (!upgraded) return bad_input(upgraded.error().text);
+  if (*upgraded)
+    warn_operator(arguments.folder + "/ca.pem was upgraded to pass strict verification. Its key is unchanged, so existing certificates stay valid.");
+  for (const std::string& hosts : arguments.hosts) {
+    const Result<std::string> made = native::make_certificate(arguments.folder, hosts);
+    if (!made) return bad_input(made.error().text);
+    say("paxoscope serve --tls ", *made);
+  }
+  for (const std::string& name : arguments.clients) {
+    const Result<std::string> made = native::make_client_certificate(arguments.folder, name);
+    if (!made) return bad_input(made.error().text);
+    say("redis-cli --tls --cacert ", *made, "/ca.pem --cert ", *made, "/cert.pem --key ", *made, "/key.pem");
+  }
+  return kHeld;
+}
+
+}  // namespace paxoscope::command
+
+#else
+
+namespace paxoscope::command {
+
+namespace {
+
+int left_out() {
+  return bad_input("this build does not include servers, because Boost.Asio, xxHash or OpenSSL was not found (apt-get install libboost-dev libxxhash-dev libssl-dev)");
+}
+
+}  // namespace
+
+int serve(const ServeArguments&) { return left_out(); }
+int certificates(const CertificatesArguments&) { return left_out(); }
+
+}  // namespace paxoscope::command
+
+#endif
