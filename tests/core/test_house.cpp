@@ -57,6 +57,7 @@ TEST_CASE("core's rooms depend one way, and no protocol on another one") {
 
 TEST_CASE("the screen includes no protocol, and scenarios no screen") {
   each_include("ui", [](const std::string& file, const std::string& included) {
+    if (file.starts_with("cli/")) return;  // The command line also runs the fuzzer and real servers.
     CAPTURE(file);
     CHECK_FALSE(std::regex_search(included, std::regex("^(omnipaxos|raft|quorum_register|paxos|multipaxos|vr|two_phase_commit|world|swarm|web)/")));
   });

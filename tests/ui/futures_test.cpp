@@ -110,9 +110,9 @@ uint64_t asked_by_press(uint64_t at_event, uint64_t began, uint64_t ended) {
   }
   ImGui::EndFrame();
   REQUIRE(commands.size() == 1);
-  CHECK(commands[0].kind == Command::Kind::seek_event);
+  REQUIRE(is_command<cmd::SeekEvent>(commands[0]));
   CHECK(selection.chosen == item);
-  return commands[0].number;
+  return command_if<cmd::SeekEvent>(commands[0])->event;
 }
 
 TEST_CASE("a press goes to the event that ended a proposal, from there and while it waits to the one that began it") {

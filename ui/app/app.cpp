@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/overloaded.h"
 #include "base/text.h"
 #include "scenarios/exam/question_text.h"
 #include "ui/app/run_memo.h"
@@ -78,7 +79,8 @@ bool App::frame(double now_s) {
   ImGui::Render();
 
   for (const Command& command : std::exchange(shell_.commands, {})) {
-    apply(command);
+    if (const auto* own = std::get_if<AppCommand>(&command)) apply(*own);
+    else active_->apply(command);
     wake();
   }
   practice_.report_to_platform();
@@ -127,34 +129,35 @@ void App::show(AppScreen& screen) {
   }
 }
 
-void App::apply(const Command& command) {
-  using Kind = Command::Kind;
-  switch (command.kind) {
-    case Kind::navigate: return navigate_to(command.section);
-    case Kind::leave_screen: return leave_screen();
-    case Kind::load_scenario: return choose_scenario(command);
-    case Kind::return_to_lesson: return return_to_lesson();
-    case Kind::make_lesson: return start_authoring();
-    case Kind::open_search: return open_search();
-    case Kind::open_rule: return open_rule(command.text);
-    case Kind::toggle_theme: return display_.cycle_theme(presenting());
-    case Kind::choose_files:
-      if (platform().choose_files) platform().choose_files();
-      return;
-    case Kind::open_reference:
-      reference_.open({reference::find_page(command.text)});
-      return show(reference_);
-    case Kind::try_lesson:
-      if (auto play = author_.play_draft()) start_lesson(std::move(*play), true);
-      else show_error(play.error().text);
-      return;
-    case Kind::open_lab:
-      if (active_ == &practice_) return load(exam::open(exam_screen().moment()));
-      if (active_ == &home_) return load(home_.take_run());
-      prefers_lab_ = true;
-      return open_lab();
-    default: return active_->apply(command);
-  }
+void App::apply(const AppCommand& command) {
+  std::visit(Overloaded{
+                 [&](const cmd::Navigate& to) { navigate_to(to.section); },
+                 [&](const cmd::LeaveScreen&) { leave_screen(); },
+                 [&](const cmd::LoadScenario& scenario) { choose_scenario(scenario); },
+                 [&](const cmd::ReturnToLesson&) { return_to_lesson(); },
+                 [&](const cmd::MakeLesson&) { start_authoring(); },
+                 [&](const cmd::OpenSearch&) { open_search(); },
+                 [&](const cmd::OpenRule& rule) { open_rule(rule.code); },
+                 [&](const cmd::ToggleTheme&) { display_.cycle_theme(presenting()); },
+                 [&](const cmd::ChooseFiles&) {
+                   if (platform().choose_files) platform().choose_files();
+                 },
+                 [&](const cmd::OpenReference& open) {
+                   reference_.open({reference::find_page(open.page_id)});
+                   show(reference_);
+                 },
+                 [&](const cmd::TryLesson&) {
+                   if (auto play = author_.play_draft()) start_lesson(std::move(*play), true);
+                   else show_error(play.error().text);
+                 },
+                 [&](const cmd::OpenLab&) {
+                   if (active_ == &practice_) return load(exam::open(exam_screen().moment()));
+                   if (active_ == &home_) return load(home_.take_run());
+                   prefers_lab_ = true;
+                   open_lab();
+                 },
+             },
+             command);
 }
 
 /// Each section returns to the run that it has. Without one, or when the user is there already, it offers new ones.
@@ -177,7 +180,7 @@ void App::navigate_to(Section section) {
       if (author_.run() != nullptr) return show(author_);
       if (lab_.borrows() && run_owner_ != &lab_) return open_lab();
       if (!lab_.player().empty()) return show(lab_);
-      return choose_scenario({.kind = Command::Kind::load_scenario, .text = kEmptyLab});
+      return choose_scenario({kEmptyLab});
   }
 }
 
@@ -200,21 +203,21 @@ void App::return_to_lesson() {
 
 // --- Opening things
 
-void App::choose_scenario(const Command& command) {
+void App::choose_scenario(const cmd::LoadScenario& command) {
   prefers_lab_ = false;  // who chooses a lesson wants to see it
-  if (exam::names_plan(command.text)) {
-    if (const auto opened = open_exam(command.text); !opened) show_error(opened.error().text);
+  if (exam::names_plan(command.id)) {
+    if (const auto opened = open_exam(command.id); !opened) show_error(opened.error().text);
     return;
   }
   // Continuing the open lesson keeps its answers and branches.
   const LessonScreen& lesson = lesson_screen();
-  if (lesson.started() && lesson.scenario().id == command.text && lesson.step() > 0 && command.lesson_step == lesson.step())
+  if (lesson.started() && lesson.scenario().id == command.id && lesson.step() > 0 && command.step == lesson.step())
     return show(lesson_);
-  step_to_open_ = command.lesson_step;
+  step_to_open_ = command.step;
   // The platform may take a while, and what it opens takes over from the run that is shown.
   if (page_ != nullptr && page_ != &home_ && behind_page_ != nullptr && behind_page_ != &practice_) show(*behind_page_);
-  if (platform().open_scenario && platform().open_scenario(command.text)) return;
-  if (auto run = builtin_run(command.text)) open(std::move(run));
+  if (platform().open_scenario && platform().open_scenario(command.id)) return;
+  if (auto run = builtin_run(command.id)) open(std::move(run));
 }
 
 /// Null: there is a card with the reason.
@@ -356,12 +359,12 @@ bool App::draw_with_search() {
   const std::optional<reference::SearchTarget> target = search_.draw(context, page_->search_box(), shell_.view);
   draw_tooltip(shell_.view);
   if (!target) {
-    if (!search_.is_open() && search_covers_run_) ask(context, Command::Kind::leave_screen);
+    if (!search_.is_open() && search_covers_run_) ask(context, cmd::LeaveScreen{});
   } else if (target->location.page != nullptr) {
     reference_.open(target->location);
     navigate(context, Section::reference);
   } else if (!target->scenario.empty()) {
-    context.commands.push_back({.kind = Command::Kind::load_scenario, .text = target->scenario, .lesson_step = target->step});
+    ask(context, cmd::LoadScenario{target->scenario, target->step});
   } else {
     navigate(context, Section::practice);
   }

@@ -153,10 +153,10 @@ class App {
   /// Makes a page the active screen. The run that was shown stays behind it.
   void show(PageScreen& page);
   void activate(AppScreen& screen);
-  void apply(const Command& command);
+  void apply(const AppCommand& command);
   void navigate_to(Section section);
   void leave_screen();
-  void choose_scenario(const Command& command);
+  void choose_scenario(const cmd::LoadScenario& command);
   std::unique_ptr<Run> builtin_run(std::string_view id);
   void start_lesson(std::unique_ptr<LessonPlay> play, bool draft);
   void return_to_lesson();

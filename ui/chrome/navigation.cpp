@@ -122,12 +122,12 @@ void NavigationBar::add_help_and_theme() {
     view_.help_open = !view_.help_open;
   if (button(context_, "theme", take(32), ButtonStyle::outline, next_theme_label(ink.name), "",
              next_theme_icon(ink.name)))
-    ask(context_, Command::Kind::toggle_theme);
+    ask(context_, cmd::ToggleTheme{});
 }
 
 void NavigationBar::add_search_button() {
   if (search_button(context_, take(phone() ? 44 : 32), phone() ? ButtonStyle::plain : ButtonStyle::outline))
-    ask(context_, Command::Kind::open_search);
+    ask(context_, cmd::OpenSearch{});
 }
 
 std::vector<MenuEntry> section_entries(Section current) {
@@ -159,7 +159,7 @@ void draw_sections_menu(Context& context, const Rect& whole, float top, TopBarVi
   if (chosen == kMenuClosed) return;
   const auto entry = static_cast<size_t>(chosen);
   if (entry < sections) navigate(context, section_at(entry));
-  if (entry == sections) ask(context, Command::Kind::toggle_theme);
+  if (entry == sections) ask(context, cmd::ToggleTheme{});
   if (entry > sections) view.help_open = true;
 }
 
@@ -192,11 +192,11 @@ void draw_bar_title(const Rect& box, std::string_view title, std::string_view no
 }
 
 void navigate(Context& context, Section section) {
-  context.commands.push_back({.kind = Command::Kind::navigate, .section = section});
+  ask(context, cmd::Navigate{section});
 }
 
 void ask_share(Context& context, ShareKind kind, std::string text) {
-  context.commands.push_back({.kind = Command::Kind::share, .text = std::move(text), .share = kind});
+  ask(context, cmd::Share{kind, std::move(text)});
 }
 
 }  // namespace paxoscope::ui

@@ -19,12 +19,12 @@ void draw_buttons(Context& context, ImVec2 middle) {
     return Rect{{middle.x + px(left), middle.y - px(kFinger / 2)}, {middle.x + px(left + width), middle.y + px(kFinger / 2)}};
   };
   if (button(context, "step back", place(-80, kFinger), ButtonStyle::outline, "Step back", "", icon::step_back))
-    ask(context, Command::Kind::step_back);
+    ask(context, cmd::StepBack{});
   if (button(context, "play", place(-28, 56), ButtonStyle::primary, playing ? "Pause" : "Play", "",
              playing ? icon::pause : icon::play))
-    ask(context, playing ? Command::Kind::pause : Command::Kind::play);
+    ask(context, play_or_pause(playing));
   if (button(context, "step", place(36, kFinger), ButtonStyle::outline, "Step forward", "", icon::step_forward))
-    ask(context, Command::Kind::step);
+    ask(context, cmd::Step{});
 }
 
 /// "128 / 342", smaller or without the total where there is less room.
@@ -107,7 +107,7 @@ void draw_phone_pages(Context& context, const Rect& area, PhoneView& view) {
     context.animating = true;
     if (first == nullptr) continue;
     const bool seen = panels()[view.panels[i]].page == page && applies(panels()[view.panels[i]], context.frame);
-    ask(context, Command::Kind::show_panel, seen ? view.panels[i] : position_of(*first));
+    ask(context, cmd::ShowPanel{seen ? view.panels[i] : position_of(*first)});
   }
 }
 

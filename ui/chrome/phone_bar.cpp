@@ -41,7 +41,7 @@ void speed_menu(Context& context, const Rect& whole, float top, TopBarView& view
   const int chosen = popup_menu(context, "speed", {whole.max.x, top}, whole, "", entries, 208);
   if (chosen == kMenuOpen) return;
   view.menu = TopMenu::none;
-  if (chosen >= 0) context.commands.push_back({.kind = Command::Kind::set_speed, .speed = kSpeeds[chosen]});
+  if (chosen >= 0) ask(context, cmd::SetSpeed{kSpeeds[chosen]});
 }
 
 }  // namespace
@@ -51,7 +51,7 @@ void draw_phone_bar(Context& context, const Rect& area, TopBarView& view) {
   if (button(context, "share", bar.take(44), ButtonStyle::plain, "Share", "", icon::share, true, view.menu == TopMenu::share))
     view.toggle(TopMenu::share);
   if (view.lesson_left && button(context, "back to lesson", bar.take(44), ButtonStyle::plain, "Back to the lesson", "", icon::book))
-    ask(context, Command::Kind::return_to_lesson);
+    ask(context, cmd::ReturnToLesson{});
   draw_scenario_picker(context, bar.remaining());
 }
 
@@ -75,10 +75,10 @@ void draw_phone_menu(Context& context, const Rect& whole, float top, TopBarView&
   view.protocol_left = whole.max.x;
   if (chosen == kUntil) view.run_page = RunMenu::Page::until;
   if (chosen == kBranches) view.run_page = RunMenu::Page::branches;
-  if (chosen == kStart) ask(context, Command::Kind::to_start);
-  if (chosen == kEnd) ask(context, Command::Kind::to_end);
-  if (chosen == kTheme) ask(context, Command::Kind::toggle_theme);
-  if (chosen == kSearch) ask(context, Command::Kind::open_search);
+  if (chosen == kStart) ask(context, cmd::ToStart{});
+  if (chosen == kEnd) ask(context, cmd::ToEnd{});
+  if (chosen == kTheme) ask(context, cmd::ToggleTheme{});
+  if (chosen == kSearch) ask(context, cmd::OpenSearch{});
   if (chosen == kLegend) context.selection.legend = 1;
   if (chosen == kHelp) view.help_open = true;
 }

@@ -49,7 +49,7 @@ void draw_overflow(Context& context, const Rect& area, const std::vector<const P
   for (const Panel* panel : hidden) entries.push_back({.label = name_of(*panel, context.frame.observation)});
   const int chosen = popup_menu(context, "more tabs", {rect.max.x - px(176), rect.max.y}, {{0, 0}, ImGui::GetIO().DisplaySize}, "", entries, 176);
   open = chosen == kMenuOpen;
-  if (chosen >= 0) ask(context, Command::Kind::show_panel, position_of(*hidden[static_cast<size_t>(chosen)]));
+  if (chosen >= 0) ask(context, cmd::ShowPanel{position_of(*hidden[static_cast<size_t>(chosen)])});
 }
 
 }  // namespace
@@ -112,7 +112,7 @@ void draw_tabs(Context& context, const Rect& area, const Panel& shown, bool side
     const bool doubled = phone() && tab.panel == first_panel(context.frame, shown.page);
     if (hot_area(context, concat("tab ", tab.name), spot, doubled ? concat(tab.name, " view") : tab.name,
                  tab.waiting.empty() ? "" : concat(tab.waiting, " pending"), SemanticRole::tab, selected)) {
-      ask(context, Command::Kind::show_panel, position_of(*tab.panel));
+      ask(context, cmd::ShowPanel{position_of(*tab.panel)});
     }
     x += width + gap;
   }

@@ -42,7 +42,7 @@ std::string segment_words(const std::vector<std::string>& shown, const std::stri
 }
 
 void ask_protocol(Context& context, const std::string& id) {
-  if (id != context.frame.observation.protocol) context.commands.push_back({.kind = Command::Kind::set_protocol, .text = id});
+  if (id != context.frame.observation.protocol) ask(context, cmd::SetProtocol{id});
 }
 
 /// One segment; the last of them opens the menu.
@@ -121,7 +121,7 @@ std::vector<std::string> ordered_protocols(const Scenario& scenario, size_t* own
 }
 
 void ask_comparison(Context& context, RightSide right) {
-  context.commands.push_back({.kind = Command::Kind::compare_with, .right = std::move(right)});
+  ask(context, cmd::CompareWith{std::move(right)});
 }
 
 void protocol_menu(Context& context, const Rect& whole, float top, TopBarView& view) {
@@ -226,7 +226,7 @@ void share_menu(Context& context, const Rect& whole, float top, TopBarView& view
   entries.push_back({.label = "Open a trace or history\u2026"});
   const int chosen = popup_menu(context, "share", {whole.max.x - px(phone() ? 16 : 320), top}, whole, "", entries, 232);
   if (chosen == kMenuOpen) return;
-  if (chosen == static_cast<int>(kinds.size())) return view.menu = TopMenu::none, ask(context, Command::Kind::choose_files);
+  if (chosen == static_cast<int>(kinds.size())) return view.menu = TopMenu::none, ask(context, cmd::ChooseFiles{});
   if (chosen >= 0 && !kinds[static_cast<size_t>(chosen)]) return void(view.on_white = !view.on_white);  // the menu stays, for what is to be drawn
   view.menu = TopMenu::none;
   if (chosen >= 0) ask_share(context, *kinds[static_cast<size_t>(chosen)]);
@@ -304,9 +304,9 @@ void draw_top_bar(Context& context, const Rect& area, TopBarView& view) {
              view.menu == TopMenu::share))
     view.toggle(TopMenu::share);
   bar.add_search_button();
-  if (bar_icon_button(context, "present", bar.take(32), "Presenter mode", icon::expand)) ask(context, Command::Kind::toggle_presenter);
+  if (bar_icon_button(context, "present", bar.take(32), "Presenter mode", icon::expand)) ask(context, cmd::TogglePresenter{});
   if (tools) {
-    if (bar_icon_button(context, "make lesson", bar.take(32), "Create a lesson from this run", icon::pencil)) ask(context, Command::Kind::make_lesson);
+    if (bar_icon_button(context, "make lesson", bar.take(32), "Create a lesson from this run", icon::pencil)) ask(context, cmd::MakeLesson{});
     const Rect beside = bar.take(32);
     if (bar_icon_button(context, "beside", beside, alone ? "Compare side by side" : "Close the comparison", icon::columns, !alone)) {
       if (!alone) ask_comparison(context, {kNobody});
@@ -315,7 +315,7 @@ void draw_top_bar(Context& context, const Rect& area, TopBarView& view) {
   }
   if (view.lesson_left && button(context, "back to lesson", bar.take(back_word ? 152 : 32), ButtonStyle::outline, "Back to the lesson",
                                  back_word ? "Back to the lesson" : "", icon::book))
-    ask(context, Command::Kind::return_to_lesson);
+    ask(context, cmd::ReturnToLesson{});
   if (view.narrow && alone && button(context, "inspector drawer", bar.take(drawer_word ? 104 : 32), ButtonStyle::outline,
                                      view.drawer_open ? "Hide inspector" : "Show inspector", drawer_word ? "Inspector" : "", icon::bars, true, view.drawer_open))
     view.drawer_open = !view.drawer_open;
@@ -333,7 +333,7 @@ void draw_presenter_bar(Context& context, const Rect& area, bool* panel_open) {
   hairline(canvas(), {area.min.x, area.max.y - px(1)}, {area.max.x, area.max.y - px(1)}, ink.line);
   const float middle = std::round(area.middle().y);
   const Rect exit{{area.max.x - px(112), middle - px(16)}, {area.max.x - px(8), middle + px(16)}};
-  if (button(context, "present", exit, ButtonStyle::outline, "Exit presenter mode", "Exit (Esc)", icon::times)) ask(context, Command::Kind::toggle_presenter);
+  if (button(context, "present", exit, ButtonStyle::outline, "Exit presenter mode", "Exit (Esc)", icon::times)) ask(context, cmd::TogglePresenter{});
   const Rect panel{{exit.min.x - px(88), exit.min.y}, {exit.min.x - px(8), exit.max.y}};
   if (panel_open != nullptr &&
       button(context, "presenter panel", panel, ButtonStyle::outline, *panel_open ? "Hide the panel" : "Show the panel", "Panel", icon::columns, true, *panel_open))

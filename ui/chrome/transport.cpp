@@ -24,20 +24,20 @@ void draw_buttons(Context& context, const Rect& area) {
     const char* label;
     const char* shape;
     float left;
-    Command::Kind asks;
+    Command asks;
   };
   const Spec specs[] = {
-      {"to start", "Jump to start", icon::fast_back, 16, Command::Kind::to_start},
-      {"step back", "Step back", icon::step_back, 56, Command::Kind::step_back},
-      {"step", "Step forward", icon::step_forward, 152, Command::Kind::step},
-      {"to end", "Jump to end", icon::fast_forward, 192, Command::Kind::to_end},
+      {"to start", "Jump to start", icon::fast_back, 16, cmd::ToStart{}},
+      {"step back", "Step back", icon::step_back, 56, cmd::StepBack{}},
+      {"step", "Step forward", icon::step_forward, 152, cmd::Step{}},
+      {"to end", "Jump to end", icon::fast_forward, 192, cmd::ToEnd{}},
   };
   for (const Spec& spec : specs)
     if (button(context, spec.key, place(spec.left, 32), ButtonStyle::outline, spec.label, "", spec.shape))
       ask(context, spec.asks);
   if (button(context, "play", place(96, 48), ButtonStyle::primary, frame.playing ? "Pause" : "Play", "",
              frame.playing ? icon::pause : icon::play)) {
-    ask(context, frame.playing ? Command::Kind::pause : Command::Kind::play);
+    ask(context, play_or_pause(frame.playing));
   }
 }
 
@@ -61,7 +61,7 @@ void draw_speeds(Context& context, const Rect& area, float right, float speed) {
     if (over) tooltip("Playback speed. At 1\xc3\x97, one second shows 40 ms of simulated time.");
     const std::string label = std::string("Speed ") + speed_label(i);
     if (hot_area(context, label, segment, label, "", SemanticRole::toggle, current ? 1 : 0, 4))
-      context.commands.push_back({.kind = Command::Kind::set_speed, .speed = kSpeeds[i]});
+      ask(context, cmd::SetSpeed{kSpeeds[i]});
   }
 }
 
@@ -166,7 +166,7 @@ void draw_transport(Context& context, const Rect& area, float speed, RunMenu& me
     const bool wide = area.width() >= px(1240);
     const Rect undo{{right - px(wide ? 88 : 32), top}, {right, bottom}};
     if (button(context, "undo", undo, ButtonStyle::outline, undo_label(menu), wide ? "Undo" : "", icon::undo))
-      ask(context, Command::Kind::undo);
+      ask(context, cmd::Undo{});
     right = undo.min.x - px(8);
   }
   const float numbers = std::clamp(right - px(148), area.min.x + px(kSpeedsAt + 62), area.min.x + px(kNumbers));

@@ -9,7 +9,7 @@
 
 #include "explore/spread.h"
 #include "scenarios/run/run_types.h"
-#include "ui/kit/destinations.h"
+#include "ui/kit/command.h"
 #include "ui/kit/memory.h"
 #include "ui/kit/semantics.h"
 #include "ui/kit/theme.h"
@@ -21,15 +21,6 @@ class Recording;     // scenarios/recording/recording.h
 }
 
 namespace paxoscope::ui {
-
-/// One thing on screen that several views may show. Kind none = nothing.
-struct Item {
-  enum class Kind : uint8_t { none, server, link, message, entry, event, epoch, future } kind = Kind::none;
-  ServerId a = 0;      ///< server; a link's end (the smaller id)
-  ServerId b = 0;      ///< a link's other end
-  uint64_t number = 0; ///< message id, attempt id (entry), event number
-  bool operator==(const Item&) const = default;
-};
 
 /// What two fingers did since the last frame, device pixels; or the wheel with Ctrl, around one point.
 struct Pinch {
@@ -47,6 +38,9 @@ struct StageZoom {
   bool operator==(const StageZoom& o) const { return factor == o.factor && shift.x == o.shift.x && shift.y == o.shift.y; }
 };
 
+/// An action that waits for the user to click the servers to which it applies.
+enum class ArmedAction : uint8_t { none, propose, crash, partition, time_out };
+
 /// Shared by all views; `hovered` is what was hovered in the last frame, views set `hovering` for the next.
 struct Selection {
   ServerId server = 0;  ///< shown by the inspector
@@ -62,6 +56,10 @@ struct Selection {
   StageZoom zoom;
   std::vector<uint64_t> path;  ///< messages of the chain of causes under the pointer: lit on the timeline
   Item chosen;          ///< a clicked message, which the inspector shows, or a proposal, until something else is clicked
+  ArmedAction armed = ArmedAction::none;
+  ServerSet picked = 0;  ///< The servers that have been clicked for a partition's first side.
+  /// While Pending is open, the messages in its list. The cluster marks each with its position, counted from 1.
+  std::vector<uint64_t> numbered_messages;
 
   bool lit(const Item& item) const { return hovered == item || chosen == item; }
 };
@@ -71,64 +69,6 @@ struct GivenAnswer {
   size_t step = 0;               ///< position in the lesson
   size_t chosen = 0;
   std::optional<size_t> right;   ///< none: the run does not say
-};
-
-/// What a view asks for. The App handles what leads to another screen, and passes the rest to the current one.
-struct Command {
-  enum class Kind : uint8_t {
-    none,
-    perform,             ///< action
-    step, step_back,     ///< unit; message: text
-    to_start, to_end, play, pause, set_speed, seek_event, seek_time, undo,
-    select_server, open_menu, load_scenario, set_protocol, toggle_theme, show_panel, lesson_step,
-    scroll_log,          ///< number: first index shown, 0 = follow the end
-    go_to_branch, delete_branch,  ///< number
-    name_branch,         ///< the present one: text
-    set_pauses,          ///< the run menu's
-    start_over,
-    share,               ///< share; text: see ShareKind, unless the screen supplies it
-    set_servers,         ///< number: how many; the actions are replayed
-    answer,              ///< number: lesson step; choice
-    mark_moment,         ///< to compare other moments with it; the present branch's
-    mark_branch,         ///< number: what that branch looks like at the present time
-    unmark,
-    show_stage,          ///< on a phone, where other pages hide it
-    show_chosen,         ///< or hide it
-    toggle_attached,     ///< Stop recording a live cluster, or start again.
-    return_to_lesson,    ///< from the lab
-    make_lesson,         ///< of the run
-    restore_run,         ///< return to the run that the present one replaced
-    open_search,
-    open_rule,           ///< in the reference of the lab's protocol; text: the rule's code
-    open_reference,      ///< text: a page's id
-    navigate,            ///< section
-    leave_screen,        ///< return to where the user came from
-    open_lab,            ///< with the run that the current screen shows
-    try_lesson,          ///< play the author's draft
-    compare_with,        ///< right; the protocol kNobody closes the comparison
-    toggle_presenter,
-    apply_setup,         ///< text: the TOML of the scenario to run instead; the actions are replayed unless the logs are new
-    extend_run,          ///< double the scenario's duration and keep playing
-    choose_files,        ///< let the user pick traces or a history to open
-    toggle_rule,         ///< text: a switch id
-    toggle_breakpoint,   ///< text: as parse_stop() reads it
-    toggle_trap,         ///< whether breakpoints trap into an attached debugger
-    find_counterexample,    ///< for the disabled rules; text: the switch whose line asked
-    cancel_counterexample,
-    show_code_line,      ///< in the Algorithm tab; text: a line id, a switch id or a rule code
-  } kind;
-  Action action = {};
-  StepUnit unit = StepUnit::change;
-  uint64_t number = 0;   ///< event number, server id, lesson step or position in panels()
-  TimeUs time_us = 0;
-  size_t choice = 0;     ///< which answer
-  float speed = 1;
-  Item item = {};
-  std::string text = {}; ///< scenario id, protocol id, message name, branch name
-  Section section = Section::home;
-  ShareKind share = ShareKind::link;
-  RightSide right = {};
-  std::optional<size_t> lesson_step = {};  ///< load_scenario: the step to open; none: the lesson's beginning
 };
 
 /// A moment that a person has marked to compare others with it.
@@ -169,6 +109,7 @@ struct FrameSetting {
   const Recording* recording = nullptr;  ///< The recorded run that is shown; null for a simulation.
   LogIndex first_conflict = 0;           ///< The lowest index at which two logs conflict; 0 if none does, or if that is unknown.
   const LiveView* live = nullptr;        ///< Null unless the run is being recorded from a live cluster.
+  const std::vector<LogIndex>* differing_indexes = nullptr;  ///< Ascending: where two logs conflict or one has a hole. Null if unknown.
 };
 
 /// Everything that a frame is drawn from. `shown_us` may lie between events while playing: messages move with it.

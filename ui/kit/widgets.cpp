@@ -143,21 +143,21 @@ void begin_pointer_frame() {
   tooltip_words.clear();
 }
 
-void ask(Context& context, Command::Kind kind, uint64_t number) {
-  context.commands.push_back({.kind = kind, .number = number});
-}
+void ask(Context& context, Command command) { context.commands.push_back(std::move(command)); }
+
+Command play_or_pause(bool playing) { return playing ? Command(cmd::Pause{}) : Command(cmd::Play{}); }
 
 void ask_time(Context& context, TimeUs time_us) {
-  context.commands.push_back({.kind = Command::Kind::seek_time, .time_us = time_us});
+  ask(context, cmd::SeekTime{time_us});
 }
 
 void open_menu(Context& context, const Item& item, ImVec2 at) {
   context.memory.of<MenuRequest>(kMenuRequest) = {at, true};
-  context.commands.push_back({.kind = Command::Kind::open_menu, .item = item});
+  ask(context, cmd::OpenMenu{item});
 }
 
 void perform(Context& context, Action action) {
-  context.commands.push_back({.kind = Command::Kind::perform, .action = std::move(action)});
+  ask(context, cmd::Perform{std::move(action)});
 }
 
 bool button(Context& context, std::string_view key, const Rect& rect, ButtonStyle style,

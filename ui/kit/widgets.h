@@ -21,8 +21,10 @@ inline float text(ImVec2 at, Font face, float css_size, ImU32 colour, std::strin
 float elided_text(ImVec2 at, Font face, float css_size, ImU32 colour, std::string_view what, float max_width,
                   Align align = Align::left);
 
-/// Asks the App for what a number says: an event, a server, a tab…
-void ask(Context& context, Command::Kind kind, uint64_t number = 0);
+/// Queues a command, which is carried out after the frame has been drawn.
+void ask(Context& context, Command command);
+/// Returns the command that pauses a run that is playing, and plays one that is paused.
+Command play_or_pause(bool playing);
 /// Asks it to go to a moment.
 void ask_time(Context& context, TimeUs time_us);
 /// Asks it to do something to the run.

@@ -47,15 +47,16 @@ bool AuthorHost::draw() {
   if (key_pressed(ImGuiKey_Escape) && shell_.bar.menu == TopMenu::none) dismiss_cards();
   const AuthorScreen::Wish wish = editor_.draw(context, shell_.view, *run_, shell_.bar);
   end_frame(context, {{shell_.view.min.x, shell_.view.min.y + px(48)}, shell_.view.max});
-  if (wish == AuthorScreen::Wish::leave) send({.kind = Command::Kind::leave_screen});
-  if (wish == AuthorScreen::Wish::try_it) send({.kind = Command::Kind::try_lesson});
+  if (wish == AuthorScreen::Wish::leave) send(cmd::LeaveScreen{});
+  if (wish == AuthorScreen::Wish::try_it) send(cmd::TryLesson{});
   if (wish == AuthorScreen::Wish::share) export_draft(ShareKind::lesson_link);
   if (wish == AuthorScreen::Wish::save) export_draft(ShareKind::scenario_file);
   return animating;
 }
 
 void AuthorHost::apply(const Command& command) {
-  if (!player_.apply(command, shell_)) AppScreen::apply(command);
+  if (const auto* own = std::get_if<PlayerCommand>(&command)) return player_.apply(*own, shell_);
+  AppScreen::apply(command);
 }
 
 void AuthorHost::export_draft(ShareKind kind) {
@@ -63,7 +64,7 @@ void AuthorHost::export_draft(ShareKind kind) {
   if (!lesson) return shell_.notice.show_error(lesson.error().text);
   auto text = write_scenario(*lesson);
   if (!text) return shell_.notice.show_error(text.error().text);
-  send({.kind = Command::Kind::share, .text = std::move(*text), .share = kind});
+  send(cmd::Share{kind, std::move(*text)});
 }
 
 HelpWords AuthorHost::help(const Frame& /*frame*/) const {

@@ -73,7 +73,7 @@ void AuthorScreen::draw_card(Context& context, const Rect& place, size_t number,
   }
   const Rect press{place.min, {present || !comes ? remove.min.x : place.max.x, place.max.y}};
   if (hot_area(context, concat("card ", card.event), press, concat("Step ", number + 1), words, SemanticRole::toggle, present, 8) && comes)
-    ask(context, Command::Kind::seek_event, card.event);
+    ask(context, cmd::SeekEvent{card.event});
 }
 
 void AuthorScreen::draw_cards(Context& context, const Rect& row, const Run& run) {

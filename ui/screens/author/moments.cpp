@@ -90,7 +90,7 @@ void draw_moments(Context& context, const CardRow& cards, const Rect& timeline, 
     if (hovered(spot)) tooltip("Drag to move this step to another moment");
     if (pressed(spot)) dragged = i;
     if (hot_area(context, concat("moment ", card.event), spot, concat("Position of step ", i + 1), time_label(times[card.event])))
-      ask(context, Command::Kind::seek_event, card.event);
+      ask(context, cmd::SeekEvent{card.event});
   }
   if (!dragged) return;
   if (io.MouseDown[0]) {

@@ -49,7 +49,7 @@ void AuthorScreen::draw_question(Context& context, const Rect& area, const Run& 
   if (const size_t next = *present_ + 1; next < draft_->cards.size()) {
     // What is asked needs its one answer first.
     const bool there = (card.question.empty() || right_.size() == 1) && Draft::comes(draft_->cards[next], run);
-    if (draw_next(context, area, next + 1, there)) ask(context, Command::Kind::seek_event, draft_->cards[next].event);
+    if (draw_next(context, area, next + 1, there)) ask(context, cmd::SeekEvent{draft_->cards[next].event});
   }
   text(canvas(), {right, y + px(14)}, Align::right, Font::regular, 12, count_draft_words(card.question) > kMostDraftQuestionWords ? ink.danger : ink.text2,
        concat(count_draft_words(card.question), " of ", kMostDraftQuestionWords, " words"));

@@ -73,7 +73,7 @@ void AuthorScreen::look_at(const Run& run) {
 void AuthorScreen::capture(Context& context, const Run& run) {
   present_ = draft_->capture(run);
   judged_.clear();
-  ask(context, Command::Kind::pause);
+  ask(context, cmd::Pause{});
   if (draft_->cards[*present_].title.empty()) focus(CardField::title);
 }
 
@@ -208,18 +208,18 @@ void AuthorScreen::draw_transport(Context& context, const Rect& row) {
     x = rect.max.x + px(8);
     return rect;
   };
-  const auto press = [&](const char* key, const char* label, const char* shape, Command::Kind kind, bool enabled = true) {
-    if (button(context, key, place(px(32)), ButtonStyle::outline, label, "", shape, enabled)) ask(context, kind);
+  const auto press = [&](const char* key, const char* label, const char* shape, const Command& command, bool enabled = true) {
+    if (button(context, key, place(px(32)), ButtonStyle::outline, label, "", shape, enabled)) ask(context, command);
   };
-  press("to start", "Jump to start", icon::fast_back, Command::Kind::to_start);
-  press("step back", "Step back", icon::step_back, Command::Kind::step_back);
+  press("to start", "Jump to start", icon::fast_back, cmd::ToStart{});
+  press("step back", "Step back", icon::step_back, cmd::StepBack{});
   const bool playing = context.frame.playing;
-  press("play", playing ? "Pause" : "Play", playing ? icon::pause : icon::play, playing ? Command::Kind::pause : Command::Kind::play);
-  press("step", "Step", icon::step_forward, Command::Kind::step);
+  press("play", playing ? "Pause" : "Play", playing ? icon::pause : icon::play, play_or_pause(playing));
+  press("step", "Step", icon::step_forward, cmd::Step{});
   if (const bool there = seen_.has_log; button(context, "next entry", place(px(32)), ButtonStyle::outline, concat("Run to the next ", seen_.words.final, " entry"), "",
                                                icon::fast_forward, there))
-    context.commands.push_back({.kind = Command::Kind::step, .unit = StepUnit::decided});
-  press("undo", "Undo the last action", icon::undo, Command::Kind::undo, context.frame.run->can_undo());
+    ask(context, cmd::Step{StepUnit::decided});
+  press("undo", "Undo the last action", icon::undo, cmd::Undo{}, context.frame.run->can_undo());
   x += px(8);
   x += text({x, middle}, Font::mono, 13, ink.text, time_label(context.frame.shown_us)) + px(24);
   std::string note = concat(draft_->cards.size(), draft_->cards.size() == 1 ? " moment" : " moments", " captured");

@@ -41,7 +41,7 @@ bool PageScreen::draw() {
 void PageScreen::handle_keys() {
   if (shell_.bar.menu != TopMenu::none) return;
   if (key_pressed(ImGuiKey_Escape) && !dismiss_cards() && section() != Section::home)
-    send({.kind = Command::Kind::leave_screen});
+    send(cmd::LeaveScreen{});
   for (const unsigned character : typed_shortcuts()) handle_common_key(character);
 }
 
@@ -50,7 +50,7 @@ void PageScreen::draw_bar(Context& context, const Rect& area) {
   if (closable() &&
       button(context, "close course", bar.take(phone() ? 44 : 32),
              phone() ? ButtonStyle::plain : ButtonStyle::outline, "Close this page", "", icon::times))
-    ask(context, Command::Kind::leave_screen);
+    ask(context, cmd::LeaveScreen{});
   bar.add_help_and_theme();
   if (bar.remaining().width() >= px(340) &&
       button(context, "for teachers", bar.take(132), ButtonStyle::outline, "For teachers", "For teachers",
@@ -62,7 +62,7 @@ void PageScreen::draw_bar(Context& context, const Rect& area) {
   if (phone() || rest.width() < px(200))
     bar.add_search_button();
   else if (SearchField::draw_idle(context, bar.take(200)))
-    ask(context, Command::Kind::open_search);
+    ask(context, cmd::OpenSearch{});
 }
 
 HelpWords PageScreen::help(const Frame& /*frame*/) const {

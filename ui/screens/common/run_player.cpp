@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/overloaded.h"
 #include "scenarios/run/analysis/log_conflicts.h"
 #include "scenarios/run/run.h"
 #include "ui/chrome/transport.h"
@@ -105,87 +106,66 @@ void RunPlayer::play(bool on) {
   playback_.play(*source_);
 }
 
-bool RunPlayer::apply(const Command& command, Shell& shell) {
-  using Kind = Command::Kind;
-  if (command.kind == Kind::set_speed) {
-    playback_.speed = command.speed;
-    return true;
-  }
-  if (command.kind == Kind::play || command.kind == Kind::pause) {
-    if (command.kind == Kind::play) shell.notice.dismiss_notice();
-    play(command.kind == Kind::play);
-    return true;
-  }
-  if (command.kind == Kind::perform && simulator() != nullptr) {
+void RunPlayer::apply(const PlayerCommand& command, Shell& shell) {
+  Run* run = simulator();
+  // Both of these make a change only if there is something to change, and then stop the playback.
+  const auto move = [&](const auto& change) {
+    if (!source_) return;
+    change();
     shell.notice.dismiss_notice();
-    // The action happens at the time on the clock, which may be later than the last event.
-    const auto done = simulator()->perform(command.action, playback_.gliding() ? 0 : playback_.shown_us());
-    if (!done) shell.notice.show_error(done.error().text);
-    stale_ = true;
-    if (done && !playback_.playing()) follow_run();
-    return true;
-  }
-  if (!source_ || !move(command)) return false;
-  shell.notice.dismiss_notice();
-  playback_.stop();
-  stale_ = true;
-  const bool stepped = command.kind == Kind::step || command.kind == Kind::step_back;
-  const bool two_sides = simulator() != nullptr && simulator()->beside() != nullptr;
-  if (stepped && !shell.reduced_motion && !two_sides && playback_.glide_to(source_->now_us())) {
-    before_glide_ = std::exchange(observation_, source_->observe(window_));
-  } else if (command.kind == Kind::seek_time) {  // The playhead stays under the pointer, also between events.
-    playback_.show(
-        std::clamp(command.time_us, source_->now_us(), std::max(source_->now_us(), source_->end_us())));
-  } else {
-    follow_run();
-  }
-  return true;
+    show_move(command, shell.reduced_motion);
+  };
+  const auto edit = [&](const auto& change) {
+    if (run != nullptr) move(change);
+  };
+  std::visit(
+      Overloaded{
+          [&](const cmd::SetSpeed& set) { playback_.speed = set.speed; },
+          [&](const cmd::Play&) {
+            shell.notice.dismiss_notice();
+            play(true);
+          },
+          [&](const cmd::Pause&) { play(false); },
+          [&](const cmd::Perform& perform) { act(perform.action, shell); },
+          [&](const cmd::Step& step) { move([&] { source_->step(step.until); }); },
+          [&](const cmd::StepBack& step) { move([&] { source_->step_back(step.until); }); },
+          [&](const cmd::ToStart&) { move([&] { source_->seek(0); }); },
+          [&](const cmd::ToEnd&) { move([&] { source_->run_until(source_->end_us()); }); },
+          [&](const cmd::SeekEvent& seek) { move([&] { source_->seek(seek.event); }); },
+          [&](const cmd::SeekTime& seek) { move([&] { source_->seek_time(seek.time_us); }); },
+          [&](const cmd::SeekNarration& seek) { move([&] { go_to_narration_step(seek.step); }); },
+          [&](const cmd::Undo&) { edit([&] { run->undo(); }); },
+          [&](const cmd::GoToBranch& to) { edit([&] { run->go_to_branch(to.branch); }); },
+          [&](const cmd::DeleteBranch& which) { edit([&] { run->delete_branch(which.branch); }); },
+          [&](const cmd::NameBranch& rename) { edit([&] { run->name_branch(run->branch(), rename.name); }); },
+      },
+      command);
 }
 
-bool RunPlayer::move(const Command& command) {
-  using Kind = Command::Kind;
-  switch (command.kind) {
-    case Kind::step:
-      source_->step(Stop(command.unit, command.text));
-      return true;
-    case Kind::step_back:
-      source_->step_back(Stop(command.unit, command.text));
-      return true;
-    case Kind::to_start:
-      source_->seek(0);
-      return true;
-    case Kind::to_end:
-      source_->run_until(source_->end_us());
-      return true;
-    case Kind::seek_event:
-      source_->seek(command.number);
-      return true;
-    case Kind::seek_time:
-      source_->seek_time(command.time_us);
-      return true;
-    case Kind::lesson_step:
-      go_to_narration_step(command.number);
-      return true;
-    default:
-      break;
-  }
-  Run* run = simulator();
-  if (run == nullptr) return false;
-  switch (command.kind) {
-    case Kind::undo:
-      run->undo();
-      return true;
-    case Kind::go_to_branch:
-      run->go_to_branch(command.number);
-      return true;
-    case Kind::delete_branch:
-      run->delete_branch(command.number);
-      return true;
-    case Kind::name_branch:
-      run->name_branch(run->branch(), command.text);
-      return true;
-    default:
-      return false;
+void RunPlayer::act(const Action& action, Shell& shell) {
+  if (simulator() == nullptr) return;
+  shell.notice.dismiss_notice();
+  // The action happens at the time on the clock, which may be later than the last event.
+  const auto done = simulator()->perform(action, playback_.gliding() ? 0 : playback_.shown_us());
+  if (!done) shell.notice.show_error(done.error().text);
+  stale_ = true;
+  if (done && !playback_.playing()) follow_run();
+}
+
+void RunPlayer::show_move(const PlayerCommand& command, bool reduced_motion) {
+  playback_.stop();
+  stale_ = true;
+  const bool stepped =
+      std::holds_alternative<cmd::Step>(command) || std::holds_alternative<cmd::StepBack>(command);
+  const bool two_sides = simulator() != nullptr && simulator()->beside() != nullptr;
+  if (stepped && !reduced_motion && !two_sides && playback_.glide_to(source_->now_us())) {
+    before_glide_ = std::exchange(observation_, source_->observe(window_));
+  } else if (const auto* seek = std::get_if<cmd::SeekTime>(&command)) {
+    // The playhead stays under the pointer, also between events.
+    playback_.show(
+        std::clamp(seek->time_us, source_->now_us(), std::max(source_->now_us(), source_->end_us())));
+  } else {
+    follow_run();
   }
 }
 
@@ -240,21 +220,18 @@ Frame RunPlayer::frame(const Shell& shell) const {
 }
 
 void handle_transport_keys(Context& context) {
-  using Kind = Command::Kind;
   const ImGuiIO& io = ImGui::GetIO();
   if (io.WantTextInput) return;
   if (!std::exchange(context.selection.slider, false)) {  // A focused slider takes the arrows itself.
     const StepUnit unit = io.KeyShift ? StepUnit::leader : io.KeyCtrl ? StepUnit::event : StepUnit::change;
-    if (key_pressed(ImGuiKey_RightArrow, true))
-      context.commands.push_back({.kind = Kind::step, .unit = unit});
-    if (key_pressed(ImGuiKey_LeftArrow, true))
-      context.commands.push_back({.kind = Kind::step_back, .unit = unit});
-    if (key_pressed(ImGuiKey_Home)) ask(context, Kind::to_start);
-    if (key_pressed(ImGuiKey_End)) ask(context, Kind::to_end);
+    if (key_pressed(ImGuiKey_RightArrow, true)) ask(context, cmd::Step{unit});
+    if (key_pressed(ImGuiKey_LeftArrow, true)) ask(context, cmd::StepBack{unit});
+    if (key_pressed(ImGuiKey_Home)) ask(context, cmd::ToStart{});
+    if (key_pressed(ImGuiKey_End)) ask(context, cmd::ToEnd{});
   }
-  if (io.KeyCtrl && key_pressed(ImGuiKey_Z)) ask(context, Kind::undo);
+  if (io.KeyCtrl && key_pressed(ImGuiKey_Z)) ask(context, cmd::Undo{});
   for (const unsigned character : typed_shortcuts())
-    if (character == ' ') ask(context, context.frame.playing ? Kind::pause : Kind::play);
+    if (character == ' ') ask(context, play_or_pause(context.frame.playing));
 }
 
 std::vector<KeyLine> transport_key_lines() {

@@ -47,8 +47,8 @@ class RunPlayer {
 
   /// Starts or stops playing. At the end of the run, playing starts over.
   void play(bool on);
-  /// Carries out a command that moves the playhead or acts on the simulation. Returns false for all others.
-  bool apply(const Command& command, Shell& shell);
+  /// Carries out a command that moves the playhead or acts on the simulation.
+  void apply(const PlayerCommand& command, Shell& shell);
 
   [[nodiscard]] const Observation& observation() const { return observation_; }
   /// Returns the state that the cluster view shows: the previous one while messages glide to the new moment.
@@ -67,7 +67,9 @@ class RunPlayer {
   [[nodiscard]] const Playback& playback() const { return playback_; }
 
  private:
-  bool move(const Command& command);
+  void act(const Action& action, Shell& shell);
+  /// Puts the playhead where `command` has moved the run.
+  void show_move(const PlayerCommand& command, bool reduced_motion);
   void go_to_narration_step(uint64_t step);
 
   std::unique_ptr<RunSource> source_;

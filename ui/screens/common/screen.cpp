@@ -14,7 +14,7 @@ void Shell::share(const ShareRequest& request) {
 }
 
 void AppScreen::apply(const Command& command) {
-  if (command.kind == Command::Kind::share) shell_.share({command.share, command.text});
+  if (const auto* share = std::get_if<cmd::Share>(&command)) shell_.share({share->kind, share->text});
 }
 
 Context AppScreen::begin_frame(const Frame& frame, bool& animating) {
@@ -52,11 +52,11 @@ bool AppScreen::handle_common_key(unsigned character) {
   switch (character) {
     case 't':
     case 'T':
-      send({.kind = Command::Kind::toggle_theme});
+      send(cmd::ToggleTheme{});
       return true;
     case 'o':
     case 'O':
-      send({.kind = Command::Kind::share, .share = ShareKind::text_view});
+      send(cmd::Share{ShareKind::text_view});
       return true;
     case '?':
       shell_.bar.help_open = !shell_.bar.help_open;

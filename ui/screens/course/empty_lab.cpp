@@ -50,7 +50,7 @@ void EmptyLabCard::draw(Context& context, const Rect& card, const Scroll& scroll
     return seen.height() > 0 && button(context, key, seen, style, label, word, shape, enabled, selected);
   };
   if (press("open file", open_file, ButtonStyle::outline, "Open a scenario, trace or history file", "Open a file\u2026"))
-    ask(context, Command::Kind::choose_files);
+    ask(context, cmd::ChooseFiles{});
   float y = lay_out_chips(left, right, card.min.y + px(kHead), [&](const std::string& id, const Rect& chip) {
     const std::string name = protocol_name(id);
     if (press("empty " + id, chip, ButtonStyle::outline, "Empty lab with " + name, name, nullptr, true, id == protocol_)) protocol_ = id;
@@ -66,9 +66,7 @@ void EmptyLabCard::draw(Context& context, const Rect& card, const Scroll& scroll
   context.semantics.add("empty servers", SemanticRole::text, count, "", {fewer.max.x, y}, {more.min.x, y + height});
   if (press("more servers", more, ButtonStyle::outline, "Add a server", "", icon::plus, servers_ < kMaxServers)) ++servers_;
   if (!press("open empty lab", {{right - px(phone() ? 108 : 132), y}, {right, y + height}}, ButtonStyle::primary, "Open the empty lab", "Open", icon::flask)) return;
-  Command command{Command::Kind::load_scenario};
-  command.text = concat(link_start(), kEmptyLab, "/", protocol_, "?n=", servers_);
-  context.commands.push_back(std::move(command));
+  ask(context, cmd::LoadScenario{concat(link_start(), kEmptyLab, "/", protocol_, "?n=", servers_)});
 }
 
 }  // namespace paxoscope::ui

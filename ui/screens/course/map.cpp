@@ -34,7 +34,7 @@ Section CourseMap::section() const {
 }
 
 void CourseMap::apply(const Command& command) {
-  if (command.kind == Command::Kind::share && command.share == ShareKind::progress_link)
+  if (const auto* share = std::get_if<cmd::Share>(&command); share != nullptr && share->kind == ShareKind::progress_link)
     return shell_.share({ShareKind::progress_link, progress_link(shell_.progress)});
   PageScreen::apply(command);
 }

@@ -81,8 +81,7 @@ float SideCards::draw(Context& context, PageScroll& scroll, ImVec2 top_left, flo
   if (const auto chosen = draw_button_card(
           context, scroll, top_left, width, "Reference sheets",
           "State, messages, rules and invariants, on one printable sheet per protocol.", buttons))
-    context.commands.push_back(
-        {.kind = Command::Kind::open_reference, .text = reference::pages()[*chosen].id});
+    ask(context, cmd::OpenReference{reference::pages()[*chosen].id});
   return top_left.y;
 }
 

@@ -66,8 +66,8 @@ const BuiltinScenario* current_lesson(const Progress& progress) {
 }
 
 Command continue_lesson(const std::string& id, const Progress& progress) {
-  Command command{.kind = Command::Kind::load_scenario, .text = id};
-  if (progress.left == id && progress.step > 0) command.lesson_step = progress.step;
+  cmd::LoadScenario command{id};
+  if (progress.left == id && progress.step > 0) command.step = progress.step;
   return command;
 }
 
@@ -227,8 +227,7 @@ float TopicCards::draw_row(bool visible, ImVec2 at, float width, const BuiltinSc
   const std::string key = concat("course ", entry.id);
   const std::string value =
       is_lesson ? concat(entry.question, " ", duration, completed ? ", completed" : "") : family;
-  if (hot_area(context_, key, row, entry.title, value))
-    context_.commands.push_back({.kind = Command::Kind::load_scenario, .text = entry.id});
+  if (hot_area(context_, key, row, entry.title, value)) ask(context_, cmd::LoadScenario{entry.id});
   scroll_.follow_focus(context_, key, row);
   return row.height();
 }

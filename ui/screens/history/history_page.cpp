@@ -106,9 +106,7 @@ std::optional<HistorySettings> HistoryPage::draw(Context& context, const Rect& a
   draw_key_controls(flow);
   flow.add_gap();
   if (flow.add("export history", "Export HTML", phone() ? "" : "Export HTML", icon::save))
-    context.commands.push_back({.kind = Command::Kind::share,
-                                .text = histories::history_html(file_->checked),
-                                .share = ShareKind::history_html});
+    ask(context, cmd::Share{ShareKind::history_html, histories::history_html(file_->checked)});
   std::optional<HistorySettings> settings = draw_check_controls(flow);
   free.min.y = flow.bottom() + px(4);
   free.max.y = draw_footer(context, free);

@@ -120,9 +120,9 @@ bool HomeDemo::advance(const Shell& shell) {
 
 void HomeDemo::apply(const Command& command, Shell& shell) {
   if (!run_) return;
-  if (command.kind == Command::Kind::start_over) return restart(shell.reduced_motion);
-  if (command.kind == Command::Kind::perform && scripted_) drop_script();
-  player_.apply(command, shell);
+  if (is_command<cmd::StartOver>(command)) return restart(shell.reduced_motion);
+  if (is_command<cmd::Perform>(command) && scripted_) drop_script();
+  if (const auto* own = std::get_if<PlayerCommand>(&command)) player_.apply(*own, shell);
 }
 
 std::unique_ptr<Run> HomeDemo::take_run() {
@@ -156,7 +156,7 @@ void HomeDemo::draw_caption(Context& context, const Rect& row) const {
   if (button(context, "demo play", toggle, ButtonStyle::outline,
              frame.playing ? "Pause the animation" : "Play the animation", "",
              frame.playing ? icon::pause : icon::play))
-    ask(context, frame.playing ? Command::Kind::pause : Command::Kind::play);
+    ask(context, play_or_pause(frame.playing));
   float right = row.max.x - px(10);
   std::string words;
   if (scripted_) {
@@ -169,10 +169,10 @@ void HomeDemo::draw_caption(Context& context, const Rect& row) const {
     const Rect replay = around({open.min.x - px(8) - half, middle}, half, half);
     if (button(context, "demo lab", open, ButtonStyle::primary, "Open in the lab", "Open in the lab",
                icon::flask))
-      ask(context, Command::Kind::open_lab);
+      ask(context, cmd::OpenLab{});
     if (button(context, "demo restart", replay, ButtonStyle::outline, "Restart the animation", "",
                icon::again))
-      ask(context, Command::Kind::start_over);
+      ask(context, cmd::StartOver{});
     right = replay.min.x - px(8);
     if (!phone()) words = "**The script has stopped.** You are now in control.";
   }

@@ -74,7 +74,7 @@ void draw_home_card(const Rect& card) {
 }  // namespace
 
 void HomeScreen::apply(const Command& command) {
-  if (command.kind == Command::Kind::share) return PageScreen::apply(command);
+  if (is_command<cmd::Share>(command)) return PageScreen::apply(command);
   demo_.apply(command, shell_);
 }
 

@@ -165,7 +165,7 @@ void BesideLab::draw_one_side(Context& context, const Rect& area) {
   const float top = row.min.y + px(4), bottom = row.max.y - px(4);
   const Rect leave{{row.max.x - px(124), top}, {row.max.x - px(8), bottom}};
   if (button(context, "side by side", leave, ButtonStyle::plain, "Side by side", "Side by side", icon::columns))
-    ask(context, Command::Kind::show_panel, position_of(*first_panel(context.frame, PhonePage::logs)));
+    ask(context, cmd::ShowPanel{position_of(*first_panel(context.frame, PhonePage::logs))});
   float x = row.min.x + px(16);
   if (!phone()) x += text({x, row.middle().y}, Font::regular, 13, ink.text2, "Show") + px(10);
   const float room = (leave.min.x - x) / 2 - px(28);
@@ -197,7 +197,7 @@ void BesideLab::draw_headline(Context& context, const Rect& row) {
   const auto press = [&](const char* key, const char* label, const char* shape, size_t to, bool there) {
     const Rect rect{{right - 2 * half, middle - half}, {right, middle + half}};
     right = rect.min.x - px(8);
-    if (button(context, key, rect, ButtonStyle::outline, label, "", shape, there)) ask(context, Command::Kind::lesson_step, to);
+    if (button(context, key, rect, ButtonStyle::outline, label, "", shape, there)) ask(context, cmd::SeekNarration{to});
   };
   if (!lesson.empty()) {
     press("beside next", "Next step", icon::angle_right, step, step < lesson.size());
@@ -206,7 +206,7 @@ void BesideLab::draw_headline(Context& context, const Rect& row) {
   const Rect metrics{{right - px(80), middle - half}, {right, middle + half}};
   right = metrics.min.x - px(8);
   if (button(context, "beside metrics", metrics, ButtonStyle::outline, "Metrics", "Metrics", nullptr))
-    ask(context, Command::Kind::show_panel, panel_named("Metrics"));
+    ask(context, cmd::ShowPanel{panel_named("Metrics")});
   if (row.width() >= px(1000)) {
     const float width = text(canvas(), {right - px(8), middle}, Align::right, Font::regular, 13, ink.text2, "Same script, clients and clock");
     right -= width + px(24);
@@ -251,24 +251,23 @@ void BesideLab::draw_right(Context& context, const BesideLayout::Part& part) {
 void BesideLab::hand_on(Context& context, std::vector<Command> commands) {
   const std::vector<TimeUs>& times = context.frame.run->beside()->timeline().event_times_us;
   for (Command& command : commands) {
-    Action& action = command.action;
-    if (command.kind == Command::Kind::open_menu) {
-      selection_.menu = command.item;
+    if (const auto* open = command_if<cmd::OpenMenu>(command)) {
+      selection_.menu = open->item;
       context.animating = true;
       continue;
     }
-    if (command.kind == Command::Kind::seek_event) {
-      command.kind = Command::Kind::seek_time;
-      command.time_us = times[std::min<size_t>(command.number, times.size() - 1)];
-    }
-    if (command.kind == Command::Kind::perform && action.message_id != 0) {
+    if (const auto* seek = command_if<cmd::SeekEvent>(command))
+      command = cmd::SeekTime{times[std::min<size_t>(seek->event, times.size() - 1)]};
+    if (const auto* perform = command_if<cmd::Perform>(command); perform != nullptr && perform->action.message_id != 0) {
       // It has another number on the left: there it is called by its name.
+      Action action = perform->action;
       const MessageView* message = message_of(right_, action.message_id);
       if (message == nullptr) continue;
       action.message_id = 0;
       action.text = message->name;
       action.a = message->from;
       action.b = message->to;
+      command = cmd::Perform{std::move(action)};
     }
     context.commands.push_back(std::move(command));
   }

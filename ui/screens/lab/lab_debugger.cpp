@@ -4,6 +4,7 @@
 #include <chrono>
 #include <utility>
 
+#include "base/overloaded.h"
 #include "base/text.h"
 #include "scenarios/debug/breakpoints.h"
 #include "scenarios/debug/counterexample.h"
@@ -81,39 +82,26 @@ bool LabDebugger::update(bool playing) {
   return search_ && advance_search();
 }
 
-bool LabDebugger::apply(const Command& command) {
-  using Kind = Command::Kind;
-  if (player_.simulator() == nullptr) return false;
-  switch (command.kind) {
-    case Kind::toggle_rule:
-      toggle_rule(command.text);
-      return true;
-    case Kind::toggle_breakpoint:
-      toggle_breakpoint(command.text);
-      return true;
-    case Kind::toggle_trap:
-      state_.traps = !state_.traps;
-      return true;
-    case Kind::find_counterexample:
-      start_search(command.text);
-      return true;
-    case Kind::cancel_counterexample:
-      end_search();
-      return true;
-    case Kind::show_code_line:
-      show_line(command.text);
-      return true;
-    case Kind::step:
-    case Kind::to_end:
-      last_event_ = player_.source()->event();
-      stepped_ = true;
-      return false;
-    case Kind::play:
-      if (player_.playback().shown_us() >= player_.end_us()) last_event_ = 0;  // Playback starts over.
-      return false;
-    default:
-      return false;
+void LabDebugger::observe(const Command& command) {
+  if (player_.simulator() == nullptr) return;
+  if (is_command<cmd::Step, cmd::ToEnd>(command)) {
+    last_event_ = player_.source()->event();
+    stepped_ = true;
   }
+  if (is_command<cmd::Play>(command) && player_.playback().shown_us() >= player_.end_us())
+    last_event_ = 0;  // Playback starts over.
+}
+
+void LabDebugger::apply(const DebugCommand& command) {
+  std::visit(Overloaded{
+                 [&](const cmd::ToggleRule& rule) { toggle_rule(rule.switch_id); },
+                 [&](const cmd::ToggleBreakpoint& breakpoint) { toggle_breakpoint(breakpoint.stop); },
+                 [&](const cmd::ToggleTrap&) { state_.traps = !state_.traps; },
+                 [&](const cmd::FindCounterexample& find) { start_search(find.switch_id); },
+                 [&](const cmd::CancelCounterexample&) { end_search(); },
+                 [&](const cmd::ShowCodeLine& line) { show_line(line.id); },
+             },
+             command);
 }
 
 // --- Rules

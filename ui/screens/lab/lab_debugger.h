@@ -31,8 +31,10 @@ class LabDebugger {
   /// Call once per frame, after the player has advanced; `playing` says whether the playhead was moving.
   /// Returns whether the debugger needs another frame.
   bool update(bool playing);
-  /// Must see every command before the player does. Returns whether the command was the debugger's own.
-  bool apply(const Command& command);
+  /// Must see every command before the player does, to know where a step began.
+  void observe(const Command& command);
+  /// Requires a simulator.
+  void apply(const DebugCommand& command);
   /// Adds a breakpoint, given as parse_breakpoint() reads it.
   Result<void> add_breakpoint(std::string_view text);
 

@@ -16,14 +16,13 @@ namespace {
 
 void change_speed(Context& context, float speed, int direction) {
   const auto index = static_cast<int>(std::find(kSpeeds, kSpeeds + kSpeedCount, speed) - kSpeeds);
-  context.commands.push_back({.kind = Command::Kind::set_speed,
-                              .speed = kSpeeds[std::clamp(index + direction, 0, kSpeedCount - 1)]});
+  ask(context, cmd::SetSpeed{kSpeeds[std::clamp(index + direction, 0, kSpeedCount - 1)]});
 }
 
 void change_narration_step(Context& context, int direction) {
   const int step = present_step(context.frame.lesson) + direction;
   if (step >= 0 && step < static_cast<int>(context.frame.lesson.size()))
-    ask(context, Command::Kind::lesson_step, static_cast<uint64_t>(step));
+    ask(context, cmd::SeekNarration{static_cast<size_t>(step)});
 }
 
 /// Returns the keys of the panels that are offered, three to a line.
@@ -46,12 +45,11 @@ std::vector<KeyLine> panel_key_lines(const Frame& frame) {
 }  // namespace
 
 void handle_lab_key(Context& context, unsigned character, float speed, RunMenu& menu) {
-  using Kind = Command::Kind;
   const Frame& frame = context.frame;
   const unsigned key = character >= 'A' && character <= 'Z' ? character - 'A' + 'a' : character;
   const TimeUs end_us = std::max(frame.end_us, frame.timeline.last_time_us);
   const ImVec2 size = ImGui::GetIO().DisplaySize;
-  if (key >= 'a' && key <= 'i') return ask(context, Kind::select_server, key - 'a' + 1);
+  if (key >= 'a' && key <= 'i') return ask(context, cmd::SelectServer{static_cast<ServerId>(key - 'a' + 1)});
   switch (key) {
     case '[':
       return change_speed(context, speed, -1);
@@ -69,17 +67,17 @@ void handle_lab_key(Context& context, unsigned character, float speed, RunMenu& 
     case 'r':
       return menu.open(RunMenu::Page::until, {px(16), size.y});
     case 'j':
-      return ask(context, Kind::return_to_lesson);
+      return ask(context, cmd::ReturnToLesson{});
     case 'q':
-      return ask(context, Kind::toggle_presenter);
+      return ask(context, cmd::TogglePresenter{});
     case 'n':
       return change_narration_step(context, +1);
     case 'p':
       return change_narration_step(context, -1);
     case 'u':
-      return ask(context, Kind::show_chosen);
+      return ask(context, cmd::ToggleChosen{});
     case 'v':
-      return ask(context, frame.marked != nullptr ? Kind::unmark : Kind::mark_moment);
+      return ask(context, frame.marked != nullptr ? Command(cmd::Unmark{}) : cmd::MarkMoment{});
     case 'y':
       context.selection.eyes = context.selection.eyes != 0 ? 0 : context.selection.server;
       return;
@@ -90,12 +88,12 @@ void handle_lab_key(Context& context, unsigned character, float speed, RunMenu& 
       return;
     case 'w':
       if (const uint64_t cause = frame.observation.event.cause_event; cause != 0)
-        ask(context, Kind::seek_event, cause);
+        ask(context, cmd::SeekEvent{cause});
       return;
     default:
       for (const Panel& panel : panels())
         if (static_cast<unsigned char>(panel.key) == key && applies(panel, frame))
-          ask(context, Kind::show_panel, position_of(panel));
+          ask(context, cmd::ShowPanel{position_of(panel)});
   }
 }
 

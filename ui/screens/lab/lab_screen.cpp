@@ -4,6 +4,8 @@
 #include <cmath>
 #include <utility>
 
+#include "base/assert.h"
+#include "base/overloaded.h"
 #include "base/text.h"
 #include "scenarios/recording/recording.h"
 #include "ui/chrome/tabs.h"
@@ -341,13 +343,13 @@ void LabScreen::handle_escape() {
       run_menu_.page != RunMenu::Page::closed || selection_.legend != 0 || dismiss_cards())
     return;
   if (workspace_.presenting) {
-    send({.kind = Command::Kind::toggle_presenter});
+    send(cmd::TogglePresenter{});
   } else if (workspace_.phone.up) {
     workspace_.phone.up = false;
   } else if (selection_.eyes != 0) {
     selection_.eyes = 0;
   } else if (marked_.is_set() && workspace_.shows_panel(panel_named("Compare"))) {
-    send({.kind = Command::Kind::unmark});
+    send(cmd::Unmark{});
   } else {
     selection_.server = 0;
     selection_.chosen = {};
@@ -357,106 +359,102 @@ void LabScreen::handle_escape() {
 // --- Commands
 
 void LabScreen::apply(const Command& command) {
-  if (apply_to_view(command) || debugger_.apply(command) || (live_ && live_->apply(command, player_))) return;
+  debugger_.observe(command);
+  if (live_ && live_->apply(command, player_)) return;
   Run* run = player_.simulator();
-  const bool undoes_replacement =
-      command.kind == Command::Kind::undo && run != nullptr && runs_.previous().undo_restores(*run);
-  if (undoes_replacement) return apply_to_simulation({.kind = Command::Kind::restore_run}, *run);
-  if (command.kind == Command::Kind::play && at_open_end(player_) &&
+  std::visit(Overloaded{
+                 [&](const PlayerCommand& one) { apply_to_player(one); },
+                 [&](const ViewCommand& one) { apply_to_view(one); },
+                 [&](const SimulationCommand& one) {
+                   if (run != nullptr) apply_to_simulation(one, *run);
+                 },
+                 [&](const DebugCommand& one) {
+                   if (run != nullptr) debugger_.apply(one);
+                 },
+                 [&](const cmd::Share& one) { share(one); },
+                 [](const cmd::ToggleAttached&) {},  // Only a live session has anything to detach from.
+                 [](const AppCommand&) { PAXO_ASSERT(false); },
+             },
+             command);
+}
+
+void LabScreen::apply_to_player(const PlayerCommand& command) {
+  Run* run = player_.simulator();
+  if (std::holds_alternative<cmd::Undo>(command) && run != nullptr && runs_.previous().undo_restores(*run))
+    return apply_to_simulation(cmd::RestoreRun{}, *run);
+  if (std::holds_alternative<cmd::Play>(command) && at_open_end(player_) &&
       player_.end_us() < kMaxScenarioDurationUs)
-    return apply_to_simulation({.kind = Command::Kind::extend_run}, *run);
-  if (!player_.apply(command, shell_) && run != nullptr) apply_to_simulation(command, *run);
+    return apply_to_simulation(cmd::ExtendRun{}, *run);
+  player_.apply(command, shell_);
 }
 
-/// Carries out the commands that need no simulator. Returns false for all others.
-bool LabScreen::apply_to_view(const Command& command) {
-  using Kind = Command::Kind;
-  switch (command.kind) {
-    case Kind::select_server:
-      if (const auto id = static_cast<ServerId>(command.number);
-          id == 0 || server_of(player_.observation(), id) != nullptr) {
-        select_server(id);
-        selection_.chosen = {};
-      }
-      break;
-    case Kind::open_menu:
-      selection_.menu = command.item;
-      break;
-    case Kind::show_chosen:
-      selection_.nobody_knows = !selection_.nobody_knows;
-      break;
-    case Kind::scroll_log:
-      first_log_index_ = command.number;
-      break;
-    case Kind::show_stage:
-      workspace_.phone.page = PhonePage::stage;
-      break;
-    case Kind::show_panel:
-      workspace_.show_panel(command.number);
-      break;
-    case Kind::toggle_presenter:
-      workspace_.presenting = !workspace_.presenting && !phone();
-      break;
-    case Kind::share:
-      share(command);
-      break;
-    case Kind::unmark:
-      unmark();
-      break;
-    case Kind::set_pauses:
-      if (player_.source() != nullptr) player_.source()->pause_at(run_menu_.pauses);
-      break;
-    case Kind::mark_moment:
-      if (player_.source() != nullptr) marked_.mark(*player_.source());
-      show_marked_moment();
-      break;
-    default:
-      return false;
-  }
-  return true;
+void LabScreen::apply_to_view(const ViewCommand& command) {
+  RunSource* source = player_.source();
+  std::visit(
+      Overloaded{
+          [&](const cmd::SelectServer& select) {
+            if (select.server != 0 && server_of(player_.observation(), select.server) == nullptr) return;
+            select_server(select.server);
+            selection_.chosen = {};
+          },
+          [&](const cmd::OpenMenu& open) { selection_.menu = open.item; },
+          [&](const cmd::ToggleChosen&) { selection_.nobody_knows = !selection_.nobody_knows; },
+          [&](const cmd::ScrollLog& scroll) { first_log_index_ = scroll.first; },
+          [&](const cmd::ShowStage&) { workspace_.phone.page = PhonePage::stage; },
+          [&](const cmd::ShowPanel& panel) { workspace_.show_panel(panel.position); },
+          [&](const cmd::TogglePresenter&) { workspace_.presenting = !workspace_.presenting && !phone(); },
+          [&](const cmd::Unmark&) { unmark(); },
+          [&](const cmd::SetPauses&) {
+            if (source != nullptr) source->pause_at(run_menu_.pauses);
+          },
+          [&](const cmd::MarkMoment&) {
+            if (source != nullptr) marked_.mark(*source);
+            show_marked_moment();
+          },
+      },
+      command);
 }
 
-void LabScreen::apply_to_simulation(const Command& command, Run& run) {
-  using Kind = Command::Kind;
+void LabScreen::apply_to_simulation(const SimulationCommand& command, Run& run) {
   shell_.notice.dismiss_notice();
   RunOptions options = current_options(run);
-  switch (command.kind) {
-    case Kind::answer:
-      if (const std::string verdict = predictions_.answer(run, command.number, command.choice);
-          !verdict.empty())
-        shell_.semantics.say(verdict);
-      return;
-    case Kind::mark_branch:
-      marked_.mark_branch(run, command.number);
-      return show_marked_moment();
-    case Kind::compare_with:
-      return compare_with(command.right);
-    case Kind::restore_run:
-      if (runs_.restore_previous()) start(runs_.source());
-      return;
-    case Kind::start_over:
-      return start_over(options, false);
-    case Kind::apply_setup: {
-      const auto notice = runs_.apply_setup(command.text);
-      if (!notice) return shell_.notice.show_error(notice.error().text);
-      start(runs_.source());
-      add_brief_notice(*notice);
-      return show_warnings();
-    }
-    case Kind::extend_run:
-      if (const auto extended = runs_.extend(); !extended)
-        return shell_.notice.show_error(extended.error().text);
-      start(runs_.source());
-      return player_.play(true);
-    case Kind::set_protocol:
-      options.protocol = command.text;
-      return start_over(options, true);
-    case Kind::set_servers:
-      options.servers = static_cast<uint32_t>(command.number);
-      return start_over(options, true);
-    default:
-      return;
-  }
+  std::visit(Overloaded{
+                 [&](const cmd::Answer& answer) {
+                   const std::string verdict = predictions_.answer(run, answer.step, answer.choice);
+                   if (!verdict.empty()) shell_.semantics.say(verdict);
+                 },
+                 [&](const cmd::MarkBranch& mark) {
+                   marked_.mark_branch(run, mark.branch);
+                   show_marked_moment();
+                 },
+                 [&](const cmd::CompareWith& compare) { compare_with(compare.right); },
+                 [&](const cmd::RestoreRun&) {
+                   if (runs_.restore_previous()) start(runs_.source());
+                 },
+                 [&](const cmd::StartOver&) { start_over(options, false); },
+                 [&](const cmd::ApplySetup& setup) {
+                   const auto notice = runs_.apply_setup(setup.toml);
+                   if (!notice) return shell_.notice.show_error(notice.error().text);
+                   start(runs_.source());
+                   add_brief_notice(*notice);
+                   show_warnings();
+                 },
+                 [&](const cmd::ExtendRun&) {
+                   if (const auto extended = runs_.extend(); !extended)
+                     return shell_.notice.show_error(extended.error().text);
+                   start(runs_.source());
+                   player_.play(true);
+                 },
+                 [&](const cmd::SetProtocol& protocol) {
+                   options.protocol = protocol.id;
+                   start_over(options, true);
+                 },
+                 [&](const cmd::SetServers& servers) {
+                   options.servers = servers.count;
+                   start_over(options, true);
+                 },
+             },
+             command);
 }
 
 void LabScreen::show_marked_moment() {
@@ -498,16 +496,16 @@ void LabScreen::compare_with(const RightSide& right) {
   player_.follow_run();
 }
 
-void LabScreen::share(const Command& command) {
+void LabScreen::share(const cmd::Share& command) {
   if (!command.text.empty()) return AppScreen::apply(command);
   if (shell_.bar.on_white) use_theme(ThemeName::light);  // The next frame sets its own theme again.
   const Frame frame = make_frame();
-  if (command.share == ShareKind::logs_svg && shell_.bar.figure != StepView::logs)
-    return shell_.share({command.share, export_view(frame, shell_.bar.figure, selection_)});
-  const auto text = export_text(command.share, frame, player_.simulator(), timeline_view_,
+  if (command.kind == ShareKind::logs_svg && shell_.bar.figure != StepView::logs)
+    return shell_.share({command.kind, export_view(frame, shell_.bar.figure, selection_)});
+  const auto text = export_text(command.kind, frame, player_.simulator(), timeline_view_,
                                 borrows() ? runs_.borrowed()->scenario() : frame.scenario);
   if (text)
-    shell_.share({command.share, *text});
+    shell_.share({command.kind, *text});
   else
     shell_.notice.show_error(text.error().text);
 }

@@ -73,13 +73,14 @@ class LabScreen final : public AppScreen {
   void handle_escape();
   void draw_bar(Context& context, const Layout& layout);
 
-  bool apply_to_view(const Command& command);
-  void apply_to_simulation(const Command& command, Run& run);
+  void apply_to_player(const PlayerCommand& command);
+  void apply_to_view(const ViewCommand& command);
+  void apply_to_simulation(const SimulationCommand& command, Run& run);
   void show_marked_moment();
   void unmark();
   void start_over(const RunOptions& options, bool replay);
   void compare_with(const RightSide& right);
-  void share(const Command& command);
+  void share(const cmd::Share& command);
   void add_notice(const std::string& message);
   /// Shows a confirmation, which need not be dismissed.
   void add_brief_notice(const std::string& message);

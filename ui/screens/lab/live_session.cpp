@@ -50,29 +50,19 @@ void LiveSession::advance(RunPlayer& player) {
 }
 
 bool LiveSession::apply(const Command& command, RunPlayer& player) {
-  using Kind = Command::Kind;
-  switch (command.kind) {
-    case Kind::toggle_attached:
-      advance(player);
-      view_.following = !attached();
-      if (view_.state != LiveState::ended)
-        view_.state = attached() ? LiveState::detached : LiveState::reconnecting;
-      if (view_.state == LiveState::reconnecting) view_.problem = "Connecting.";
-      break;
-    case Kind::to_end:
-      if (view_.state == LiveState::detached) return false;
-      view_.following = true;
-      break;
-    case Kind::pause:
-    case Kind::step:
-    case Kind::step_back:
-    case Kind::to_start:
-    case Kind::seek_event:
-    case Kind::seek_time:
+  if (is_command<cmd::ToggleAttached>(command)) {
+    advance(player);
+    view_.following = !attached();
+    if (view_.state != LiveState::ended)
+      view_.state = attached() ? LiveState::detached : LiveState::reconnecting;
+    if (view_.state == LiveState::reconnecting) view_.problem = "Connecting.";
+  } else if (is_command<cmd::ToEnd>(command) && view_.state != LiveState::detached) {
+    view_.following = true;
+  } else {
+    if (is_command<cmd::Pause, cmd::Step, cmd::StepBack, cmd::ToStart, cmd::SeekEvent, cmd::SeekTime>(
+            command))
       view_.following = false;
-      return false;
-    default:
-      return false;
+    return false;
   }
   player.play(false);
   grown_ = true;

@@ -30,7 +30,7 @@ float draw_lesson_link(Context& context, ImVec2 top_left, float width, const exa
   const float top = top_left.y + px(6), height = px(phone() ? 44 : 28);
   if (button(context, "exam lesson", {{left, top}, {left + width_for(word), top + height}},
              ButtonStyle::outline, label, word, nullptr))
-    context.commands.push_back({.kind = Command::Kind::load_scenario, .text = lesson->id});
+    ask(context, cmd::LoadScenario{lesson->id});
   return px(6) + height;
 }
 

@@ -15,7 +15,7 @@ constexpr uint64_t kFirstNumbers = 100'000;  ///< exams of different moments beg
 /// Their first numbers differ from moment to moment.
 void open_plan(Context& context, exam::Plan plan) {
   plan.seed = 1 + static_cast<uint64_t>(context.frame.now_s * 1000) % kFirstNumbers;
-  context.commands.push_back({.kind = Command::Kind::load_scenario, .text = exam::plan_id(plan)});
+  ask(context, cmd::LoadScenario{exam::plan_id(plan)});
 }
 
 std::string practice_chip_label(const exam::Kind& kind) { return concat(kind.protocol, ": ", kind.asks); }

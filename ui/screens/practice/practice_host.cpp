@@ -43,13 +43,14 @@ bool PracticeHost::draw() {
   for (const ExamScreen::Answered& answer : exam_.take_answered())
     shell_.progress.note_answer(answer.kind, answer.right, shell_.today);
   if (const std::string news = exam_.take_news(); !news.empty()) shell_.semantics.say(news);
-  if (wish == ExamScreen::Wish::lab) send({.kind = Command::Kind::open_lab});
-  if (wish == ExamScreen::Wish::end) send({.kind = Command::Kind::leave_screen});
+  if (wish == ExamScreen::Wish::lab) send(cmd::OpenLab{});
+  if (wish == ExamScreen::Wish::end) send(cmd::LeaveScreen{});
   return animating;
 }
 
 void PracticeHost::apply(const Command& command) {
-  if (command.kind == Command::Kind::share && command.share == ShareKind::lms_package)
+  if (const auto* share = std::get_if<cmd::Share>(&command);
+      share != nullptr && share->kind == ShareKind::lms_package)
     return shell_.share({ShareKind::lms_package, exam_.name()});
   AppScreen::apply(command);
 }

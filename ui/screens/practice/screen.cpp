@@ -476,8 +476,8 @@ ExamScreen::Wish ExamScreen::draw_bar(Context& context, const Rect& area, TopBar
   if (!small) {
     if (button(context, "help", place(px(32)), ButtonStyle::outline, "Help and shortcuts", "", icon::question, true, view.help_open)) view.help_open = !view.help_open;
     if (button(context, "theme", place(px(32)), ButtonStyle::outline, next_theme_label(ink.name), "", next_theme_icon(ink.name)))
-      ask(context, Command::Kind::toggle_theme);
-    if (plan_.practice && search_button(context, place(px(32)), ButtonStyle::outline)) ask(context, Command::Kind::open_search);
+      ask(context, cmd::ToggleTheme{});
+    if (plan_.practice && search_button(context, place(px(32)), ButtonStyle::outline)) ask(context, cmd::OpenSearch{});
     if (!in_lms_package() && !pass_mark_ && button(context, "share", place(px(88)), ButtonStyle::outline, "Share", "Share", icon::share, true, view.menu == TopMenu::share))
       view.toggle(TopMenu::share);
   }

@@ -5,9 +5,9 @@
 namespace paxoscope::ui {
 
 void ReferenceScreen::apply(const Command& command) {
-  if (command.kind != Command::Kind::share || command.share != ShareKind::reference_sheet)
-    return PageScreen::apply(command);
-  if (const reference::Page* page = reference::find_page(command.text))
+  const auto* share = std::get_if<cmd::Share>(&command);
+  if (share == nullptr || share->kind != ShareKind::reference_sheet) return PageScreen::apply(command);
+  if (const reference::Page* page = reference::find_page(share->text))
     shell_.share({ShareKind::reference_sheet, reference::page_html(*page), page->id});
 }
 

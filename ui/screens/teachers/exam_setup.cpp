@@ -101,7 +101,7 @@ void ExamSetup::draw_exports(Context& context, Form& form) {
   if (form.action("Preview with answers")) {
     exam::Plan preview = plan;
     preview.practice = true;
-    context.commands.push_back({.kind = Command::Kind::load_scenario, .text = exam::plan_id(preview)});
+    ask(context, cmd::LoadScenario{exam::plan_id(preview)});
   }
   if (form.action("Generate new questions")) plan.seed = next_exam_seed(plan.seed, context.frame.now_s);
   form.paragraph(

@@ -179,7 +179,7 @@ float draw_disabled_elsewhere(Context& context, const Rect& area, float top, con
   const float width = text({left, prompt_bottom + link_height / 2}, Font::regular, 13, ink.accent, label);
   if (hot_area(context, "show disabled", {{left, prompt_bottom}, {left + width, prompt_bottom + link_height}},
                label, ""))
-    context.commands.push_back({.kind = Command::Kind::show_code_line, .text = rules.front()});
+    ask(context, cmd::ShowCodeLine{rules.front()});
   return card.max.y + px(8);
 }
 

@@ -304,7 +304,7 @@ class Listing {
     note_focus(key, row);
     if (hot_area(context_, key, target, concat("Rule ", line.switch_id, " on line ", line.number),
                  "Without it: " + without, SemanticRole::toggle, statement.disabled ? 0 : 1, 4)) {
-      context_.commands.push_back({.kind = Command::Kind::toggle_rule, .text = line.switch_id});
+      ask(context_, cmd::ToggleRule{line.switch_id});
       layout_.toggled_switch = line.switch_id;
     }
   }
@@ -327,7 +327,7 @@ class Listing {
     note_focus(key, area);
     if (hot_area(context_, key, target, concat("Breakpoint on line ", line.number), "", SemanticRole::toggle,
                  is_set ? 1 : 0, 4))
-      context_.commands.push_back({.kind = Command::Kind::toggle_breakpoint, .text = "line " + line.id});
+      ask(context_, cmd::ToggleBreakpoint{"line " + line.id});
   }
 
   /// Draws a row's code with its keywords coloured, and reports the name under the pointer.
@@ -374,7 +374,7 @@ class Listing {
     if (hot_area(context_, key, target,
                  concat("Open ", line.rule, " of line ", line.number, " in the reference"), statement,
                  SemanticRole::button, 0, 4))
-      context_.commands.push_back({.kind = Command::Kind::open_rule, .text = line.rule});
+      ask(context_, cmd::OpenRule{line.rule});
   }
 
   void draw_values(const RowMargin& margin, float right, float middle) const {

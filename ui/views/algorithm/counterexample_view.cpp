@@ -97,10 +97,10 @@ void draw_search_prompt(Context& context, const SearchPrompt& prompt, const Rect
   const std::string key = search_button_key(prompt);
   if (debug.searching) {
     if (button(context, key, target, ButtonStyle::outline, "Cancel the search", "Cancel", nullptr))
-      ask(context, Command::Kind::cancel_counterexample);
+      ask(context, cmd::CancelCounterexample{});
   } else if (button(context, key, target, ButtonStyle::primary, "Find counterexample", "Find counterexample",
                     nullptr)) {
-    context.commands.push_back({.kind = Command::Kind::find_counterexample, .text = prompt.switch_id});
+    ask(context, cmd::FindCounterexample{prompt.switch_id});
   }
   if (debug.inconclusive.empty()) return;
   paragraph(&canvas(), {area.min.x, row_bottom + px(6)}, area.width(), 12, kPromptLine, ink.body,
@@ -132,8 +132,8 @@ float draw_diagnosis(Context& context, const Rect& column, float top, std::strin
                         {card.max.x, text_bottom});
   if (has_line && button(context, concat("guilty line ", key), target, ButtonStyle::primary,
                          "Go to the offending line", "Go to the offending line", nullptr)) {
-    ask(context, Command::Kind::seek_event, diagnosis.guilty_event);
-    context.commands.push_back({.kind = Command::Kind::show_code_line, .text = diagnosis.guilty_line});
+    ask(context, cmd::SeekEvent{diagnosis.guilty_event});
+    ask(context, cmd::ShowCodeLine{diagnosis.guilty_line});
   }
   return card.max.y + px(8);
 }

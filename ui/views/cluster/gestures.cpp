@@ -66,7 +66,7 @@ void drag_message(Context& context, const Rect& area, const StageLayout& layout,
                             : meaning.kind == DragMeaning::Kind::drop  ? ActionKind::drop
                                                                        : ActionKind::delay;
     if (meaning.kind != DragMeaning::Kind::nothing) perform(context, {.kind = kind, .message_id = message.id, .amount = meaning.longer_us});
-    if (hand(context).resume) ask(context, Command::Kind::play);
+    if (hand(context).resume) ask(context, cmd::Play{});
     return;
   }
   const ImVec2 unit = direction(way.from, way.to);
@@ -136,7 +136,7 @@ void drag_server(Context& context, const Rect& area, const StageLayout& layout, 
                        concat("Move ", server_label(id), " to ", world.regions[regions[i].position].name, " and rerun"));
     }
     if (const auto source = rewrite_setup(scenario, world, context.frame.observation.protocol))
-      context.commands.push_back({.kind = Command::Kind::apply_setup, .text = *source});
+      ask(context, cmd::ApplySetup{*source});
     return;
   }
   if (!released) draw_hint(context, area, icon::undo, ink.line2, concat("Drop ", server_label(id), " in another region to move it"));
@@ -207,7 +207,7 @@ void react_to_gestures(Context& context, const Rect& area, const StageLayout& la
   const bool lost = !ImGui::IsMousePosValid() || (!io.MouseDown[0] && !io.MouseReleased[0]) ||
                     (kept.at == Hand::At::message && message == nullptr);
   if (lost || (kept.moves && key_pressed(ImGuiKey_Escape))) {
-    if (kept.resume) ask(context, Command::Kind::play);
+    if (kept.resume) ask(context, cmd::Play{});
     kept = {};
     context.animating = true;
     return;
@@ -217,7 +217,7 @@ void react_to_gestures(Context& context, const Rect& area, const StageLayout& la
     context.selection.gesture = true;
     // A hand that holds a message holds time as well.
     kept.resume = message != nullptr && context.frame.playing;
-    if (kept.resume) ask(context, Command::Kind::pause);
+    if (kept.resume) ask(context, cmd::Pause{});
   }
   if (kept.moves) {
     cover(area);

@@ -225,7 +225,7 @@ bool react_to_nodes(Context& context, const StageLayout& layout) {
       if (menu_clicked(grown(hit, px(8)))) open_menu(context, context.selection.hovering, pointer);
     }
     if (!selected) continue;
-    ask(context, Command::Kind::select_server, server.id);
+    ask(context, cmd::SelectServer{server.id});
     context.selection.chosen = {};
   }
   return taken;

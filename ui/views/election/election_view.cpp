@@ -212,7 +212,7 @@ class ElectionTable {
     if (!style_.explanation)
       context.semantics.add(key, SemanticRole::text, name, election_summary(server), row);
     else if (hot_area(context, key, row, name, election_summary(server)))
-      ask(context, Command::Kind::select_server, server.id);
+      ask(context, cmd::SelectServer{server.id});
     if (!server.election) {
       label(own_x_, middle, concat(server.role_text, ": not in the election"));
       return;

@@ -48,10 +48,10 @@ void draw_live_bar(Context& context, const Rect& area) {
     return button(context, key, rect, ButtonStyle::outline, label, words ? label : "", shape);
   };
   if (press("save live trace", 136, "Save the trace", icon::save))
-    context.commands.push_back({.kind = Command::Kind::share, .text = live.trace, .share = ShareKind::trace});
+    ask(context, cmd::Share{ShareKind::trace, live.trace});
   const bool attached = live.state == LiveState::live || live.state == LiveState::reconnecting;
   if (press("attach", 96, attached ? "Detach" : "Attach", attached ? icon::isolate : icon::link))
-    ask(context, Command::Kind::toggle_attached);
+    ask(context, cmd::ToggleAttached{});
 }
 
 void draw_back_to_live(Context& context, const Rect& rect) {
@@ -63,7 +63,7 @@ void draw_back_to_live(Context& context, const Rect& rect) {
   if (!live.following && live.state != LiveState::detached &&
       button(context, "back to live", rect, ButtonStyle::outline, "Back to live",
              phone() ? "" : "Back to live", icon::fast_forward))
-    ask(context, Command::Kind::to_end);
+    ask(context, cmd::ToEnd{});
 }
 
 }  // namespace paxoscope::ui

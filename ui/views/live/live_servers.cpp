@@ -78,7 +78,7 @@ void draw_server_card(Context& context, const Scroll& scroll, const Rect& card, 
   }
   const std::string label = concat("Server ", server_label(server.id), " now");
   if (scroll.visible(card.min.y, card.max.y) && hot_area(context, label, scroll.clipped(card), label, spoken))
-    ask(context, Command::Kind::select_server, server.id);
+    ask(context, cmd::SelectServer{server.id});
 }
 
 /// Draws the first violation with a link to each event that proves it. Returns the card's height.
@@ -101,7 +101,7 @@ float draw_violation_card(Context& context, const Scroll& scroll, ImVec2 at, flo
     const std::string label = concat("Go to event ", violation.events[i]);
     if (inside(rect, scroll.area()) &&
         button(context, concat("live ", label), rect, ButtonStyle::outline, label, label, icon::reply))
-      ask(context, Command::Kind::seek_event, violation.events[i]);
+      ask(context, cmd::SeekEvent{violation.events[i]});
   }
   return card.height();
 }

@@ -111,7 +111,7 @@ class LogPainter {
                 Align::centre);
     if (hot_area(context_, concat("log conflict ", style_.only_server), place,
                  concat("Show index ", conflict, ", where the logs differ"), ""))
-      ask(context_, Command::Kind::scroll_log, conflict == 2 ? 1 : conflict);
+      ask(context_, cmd::ScrollLog{conflict == 2 ? 1 : conflict});
   }
 
   void draw_header() const {
@@ -210,7 +210,7 @@ class LogPainter {
     const Rect head{whole.min, {grid_.cells_left - px(8), whole.max.y}};
     if (hovered(head)) hand_cursor();
     if (clicked(head)) {
-      ask(context_, Command::Kind::select_server, server.id);
+      ask(context_, cmd::SelectServer{server.id});
       context_.selection.chosen = {};
     }
   }
@@ -273,7 +273,7 @@ class LogPainter {
     }
     if (folded && hot) hand_cursor();
     if (folded && hot && clicked(rect))
-      ask(context_, Command::Kind::scroll_log, grid_.first > grid_.columns ? grid_.first - grid_.columns : 1);
+      ask(context_, cmd::ScrollLog{grid_.first > grid_.columns ? grid_.first - grid_.columns : 1});
     return std::max(gone + 1, grid_.first);
   }
 

@@ -53,7 +53,7 @@ bool offer_proposal(Context& context, std::string_view key, const Rect& rect, st
   if (hot_area(context, key, rect, label, value, SemanticRole::button, chosen, 4)) {
     selection.chosen = item;
     const bool to_end = ended_event != 0 && ended_event != context.frame.observation.event.number;
-    ask(context, Command::Kind::seek_event, to_end ? ended_event : began_event);
+    ask(context, cmd::SeekEvent{to_end ? ended_event : began_event});
   }
   return chosen || selection.hovered == item;
 }

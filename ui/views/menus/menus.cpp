@@ -43,7 +43,7 @@ void start_page(Memory& memory, ImVec2 at, Page page) {
 
 Command menu_command(Memory& memory, const Item& item, ImVec2 at, Page page) {
   start_page(memory, at, page);
-  return {.kind = Command::Kind::open_menu, .item = item};
+  return cmd::OpenMenu{item};
 }
 
 void close(Context& context) { context.selection.menu = {}; }

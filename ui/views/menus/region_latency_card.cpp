@@ -33,7 +33,7 @@ bool draw_region_latency_card(Context& context, ImVec2 at, bool fresh) {
   if (answer == kMenuOpen || !parsed) return true;
   latency_us = *parsed;
   if (const auto source = rewrite_setup(scenario, world, context.frame.observation.protocol))
-    context.commands.push_back({.kind = Command::Kind::apply_setup, .text = *source});
+    ask(context, cmd::ApplySetup{*source});
   return false;
 }
 

@@ -20,7 +20,7 @@ using RunPage = RunMenu::Page;
 /// What a row does: a command, another page, or a change of where playing pauses.
 struct Row {
   MenuEntry entry;
-  Command command = {Command::Kind::none};
+  std::optional<Command> command = {};
   RunPage next = RunPage::closed;
   Stop pause = StepUnit::event;  ///< event: none
   std::string hides = {};        ///< this kind of message, or shows it again
@@ -44,8 +44,8 @@ Row to_page(std::string label, RunPage next, std::string hint = {}, bool separat
   return {.entry = {.label = std::move(label), .hint = std::move(hint), .separator_above = separated}, .next = next};
 }
 
-Row asking(std::string label, Command::Kind kind, uint64_t number = 0, std::string hint = {}) {
-  return {.entry = {.label = std::move(label), .hint = std::move(hint)}, .command = {.kind = kind, .number = number}};
+Row asking(std::string label, Command command, std::string hint = {}) {
+  return {.entry = {.label = std::move(label), .hint = std::move(hint)}, .command = std::move(command)};
 }
 
 bool has(const std::vector<Stop>& pauses, const Stop& stop) {
@@ -59,9 +59,7 @@ Row about(const RunMenu& menu, const Stop& stop, std::string label) {
     row.pause = stop;
     row.entry.checked = has(menu.pauses, stop);
   } else {
-    row.command.kind = menu.page == RunPage::back ? Command::Kind::step_back : Command::Kind::step;
-    row.command.unit = stop.unit;
-    row.command.text = stop.message;
+    row.command = menu.page == RunPage::back ? Command(cmd::StepBack{stop}) : cmd::Step{stop};
   }
   return row;
 }
@@ -90,7 +88,7 @@ std::vector<Row> breakpoint_rows(const RunMenu& menu, const Frame& frame) {
     if (stop.unit == StepUnit::line) rows.push_back(about(menu, stop, capital(line_location(frame.run->pseudo_code(), stop.message))));
   if (rows.size() > first_line) rows[first_line].entry.separator_above = true;
   if (frame.debug == nullptr || !frame.debug->can_trap) return rows;
-  rows.push_back(asking("Trap into an attached debugger", Command::Kind::toggle_trap));
+  rows.push_back(asking("Trap into an attached debugger", cmd::ToggleTrap{}));
   rows.back().entry.checked = frame.debug->traps;
   rows.back().entry.separator_above = true;
   return rows;
@@ -144,40 +142,40 @@ std::vector<Row> branch_rows(const RunMenu& menu, const Frame& frame, bool shows
   std::vector<Row> rows;
   for (size_t i = 0; i < frame.run->branches().size(); ++i) {
     const Branch& branch = frame.run->branches()[i];
-    rows.push_back(asking(branch.name, Command::Kind::go_to_branch, i, i == 0 ? "" : "at " + time_label(branch.fork_us)));
+    rows.push_back(asking(branch.name, cmd::GoToBranch{i}, i == 0 ? "" : "at " + time_label(branch.fork_us)));
     rows.back().entry.checked = i == frame.run->branch();
   }
-  rows.push_back(asking(undo_label(menu), Command::Kind::undo));
+  rows.push_back(asking(undo_label(menu), cmd::Undo{}));
   rows.back().entry.icon = icon::undo;
   rows.back().entry.enabled = frame.run->can_undo() || menu.undo_restores;
   rows.back().entry.separator_above = true;
   if (!menu.previous_run.empty() && !menu.undo_restores)
-    rows.push_back(asking("Restore the previous run", Command::Kind::restore_run, 0, menu.previous_run));
+    rows.push_back(asking("Restore the previous run", cmd::RestoreRun{}, menu.previous_run));
   const bool marked = frame.marked != nullptr;
   rows.push_back(asking(marked ? "Stop comparing" : "Mark this moment for comparison",
-                        marked ? Command::Kind::unmark : Command::Kind::mark_moment, 0, "V"));
+                        marked ? Command(cmd::Unmark{}) : cmd::MarkMoment{}, "V"));
   rows.back().entry.separator_above = true;
   for (size_t i = 0; i < frame.run->branches().size() && !marked; ++i)
     if (i != frame.run->branch())
-      rows.push_back(asking("Compare with " + frame.run->branches()[i].name, Command::Kind::mark_branch, i, "at the same simulated time"));
+      rows.push_back(asking("Compare with " + frame.run->branches()[i].name, cmd::MarkBranch{i}, "at the same simulated time"));
   rows.push_back(to_page("Rename this branch\xe2\x80\xa6", RunPage::branch_name));
-  rows.push_back(asking("Delete this branch", Command::Kind::delete_branch, frame.run->branch()));
+  rows.push_back(asking("Delete this branch", cmd::DeleteBranch{frame.run->branch()}));
   rows.back().entry.enabled = frame.run->branch() != 0;
-  rows.push_back(asking("Show chosen values (global view)", Command::Kind::show_chosen, 0, "U"));
+  rows.push_back(asking("Show chosen values (global view)", cmd::ToggleChosen{}, "U"));
   rows.back().entry.checked = shows_chosen;
   rows.back().entry.separator_above = true;
   const std::string off = menu.hidden.empty() ? "all" : concat(menu.hidden.size(), " hidden");
   rows.push_back(to_page("Filter messages\xe2\x80\xa6", RunPage::shown, off));
   rows.push_back(to_page("Cluster size\xe2\x80\xa6", RunPage::servers, std::to_string(frame.observation.servers.size())));
-  rows.push_back(asking("Start over without my actions", Command::Kind::start_over));
+  rows.push_back(asking("Start over without my actions", cmd::StartOver{}));
   rows.back().entry.danger = true;
   return rows;
 }
 
 std::vector<Row> server_rows(const Frame& frame) {
   std::vector<Row> rows;
-  for (uint64_t count = 3; count <= 9; ++count) {
-    rows.push_back(asking(quantity(count, "server"), Command::Kind::set_servers, count));
+  for (uint32_t count = 3; count <= 9; ++count) {
+    rows.push_back(asking(quantity(count, "server"), cmd::SetServers{count}));
     rows.back().entry.checked = count == frame.observation.servers.size();
   }
   return rows;
@@ -211,7 +209,7 @@ void draw_naming(Context& context, RunMenu& menu) {
   if (answer == kMenuOpen) return;
   menu.page = RunPage::closed;
   if (answer == kMenuClosed) return;
-  context.commands.push_back({.kind = Command::Kind::name_branch, .text = menu.name});
+  ask(context, cmd::NameBranch{menu.name});
 }
 
 template <class Value>
@@ -272,13 +270,13 @@ void draw_run_menu(Context& context, const Rect& whole, RunMenu& menu) {
   if (row.next != RunPage::closed) return turn_page(context, menu, row.next);
   if (row.pause.unit != StepUnit::event) {
     toggle(menu.pauses, row.pause);
-    return ask(context, Command::Kind::set_pauses);
+    return ask(context, cmd::SetPauses{});
   }
   if (!row.hides.empty()) {
     toggle(menu.hidden, row.hides);
     return void(context.animating = true);
   }
-  context.commands.push_back(row.command);
+  if (row.command) ask(context, *row.command);
   menu.page = RunPage::closed;
 }
 

@@ -110,9 +110,7 @@ void draw_card_buttons(Context& context, const Rect& row, Experiment& experiment
   }
   if (button(context, "metrics csv", {{split + px(4), row.min.y}, row.max}, ButtonStyle::outline,
              "Export CSV", "Export CSV", icon::save))
-    context.commands.push_back({.kind = Command::Kind::share,
-                                .text = metrics_csv(experiment.series()),
-                                .share = ShareKind::metrics_csv});
+    ask(context, cmd::Share{ShareKind::metrics_csv, metrics_csv(experiment.series())});
 }
 
 }  // namespace
@@ -144,7 +142,7 @@ void draw_summary_card(Context& context, const Rect& card, Experiment& experimen
 void draw_connectivity_link(Context& context, const Rect& rect) {
   constexpr char kLabel[] = "Partial-connectivity table";
   if (button(context, "connectivity table", rect, ButtonStyle::plain, kLabel, kLabel, icon::external))
-    context.commands.push_back({.kind = Command::Kind::share, .share = ShareKind::connectivity_table});
+    ask(context, cmd::Share{ShareKind::connectivity_table});
 }
 
 }  // namespace paxoscope::ui

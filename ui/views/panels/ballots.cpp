@@ -220,7 +220,7 @@ void draw_heads(Context& context, const Lanes& lanes) {
     if (hovered(row)) context.selection.hovering = self;
     const std::string name = server_label(server.id);
     if (!hot_area(context, "ballot lane " + name, row, capital(context.frame.observation.words.epoch) + " row for server " + name, "")) continue;
-    ask(context, Command::Kind::select_server, server.id);
+    ask(context, cmd::SelectServer{server.id});
   }
 }
 

@@ -37,7 +37,7 @@ float draw_events(Context* context, const Rect& area, float top, const std::stri
     const bool shown = seen.height() > px(8);
     if (shown ? button(*context, key, box, ButtonStyle::outline, word, word, nullptr)
               : context->semantics.add(key, SemanticRole::button, word, "", seen)) {
-      ask(*context, Command::Kind::seek_event, event);
+      ask(*context, cmd::SeekEvent{event});
     }
   }
   return events.empty() ? 0 : y - top + px(34);

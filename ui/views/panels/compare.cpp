@@ -48,7 +48,7 @@ void draw_head(Context& context, const Rect& body, const Columns& columns) {
   context.semantics.add("compared moments", SemanticRole::heading, "Compared: " + then, "with " + now, body.min,
                         {stop.min.x, body.min.y + px(kCompareHead)});
   if (button(context, "stop comparing", stop, ButtonStyle::outline, "Stop comparing", "Stop comparing", nullptr))
-    ask(context, Command::Kind::unmark);
+    ask(context, cmd::Unmark{});
   hairline(canvas(), {body.min.x, body.min.y + px(kCompareHead)}, {body.max.x, body.min.y + px(kCompareHead)}, ink.line);
 }
 

@@ -69,7 +69,7 @@ float draw_selector(Context& context, const Rect& area) {
     if (hovered(box)) context.selection.hovering = {Item::Kind::server, server.id, 0, 0};
     if (hot_area(context, key, box, "Inspect " + server_label(server.id), "", SemanticRole::toggle, selected,
                  4)) {
-      ask(context, Command::Kind::select_server, server.id);
+      ask(context, cmd::SelectServer{server.id});
       context.selection.chosen = {};
     }
   }

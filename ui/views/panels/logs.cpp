@@ -32,7 +32,7 @@ void scroll_sideways(Context& context, const LogGrid& grid) {
   notches -= static_cast<float>(steps);
   const int64_t first = std::max<int64_t>(static_cast<int64_t>(grid.first) + 2 * steps, 1);
   const auto asked = static_cast<LogIndex>(first);
-  ask(context, Command::Kind::scroll_log, asked + grid.columns > longest + 3 ? 0 : asked);
+  ask(context, cmd::ScrollLog{asked + grid.columns > longest + 3 ? 0 : asked});
 }
 
 /// Returns the width of a column in CSS pixels. While the logs leave columns empty, it grows to fit a command that would

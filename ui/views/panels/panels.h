@@ -47,7 +47,7 @@ inline bool applies(const Panel& panel, const Frame& frame) {
 std::span<const Panel> panels();
 
 std::string name_of(const Panel& panel, const Observation& observation);
-/// Its position in the table, which `Command::Kind::show_panel` takes.
+/// Its position in the table, which `cmd::ShowPanel` takes.
 inline size_t position_of(const Panel& panel) { return static_cast<size_t>(&panel - panels().data()); }
 /// Position of the one of this name; asserts that there is one.
 inline size_t panel_named(std::string_view name) {

@@ -102,7 +102,7 @@ class RegistersView {
     if (hovered(head)) context_.selection.hovering = self;
     if (hot_area(context_, concat("registers ", name), head, concat("Registers on server ", name),
                  down ? "down, showing its disk contents" : server.activity))
-      ask(context_, Command::Kind::select_server, server.id);
+      ask(context_, cmd::SelectServer{server.id});
     for (size_t i = 0; i < keys_.size(); ++i) draw_cell(server, keys_[i], column(i), middle, down);
     float x = rounds_at_;
     size_t drawn = 0;

@@ -132,10 +132,10 @@ std::string result_of(const Search& search, const Frame& frame) {
 }
 
 void show_found(Context& context, const Search& search) {
-  ask(context, Command::Kind::seek_event, search.event + 1);  // only an action in the past starts a branch
-  ask(context, Command::Kind::seek_event, search.event);
+  ask(context, cmd::SeekEvent{search.event + 1});  // only an action in the past starts a branch
+  ask(context, cmd::SeekEvent{search.event});
   for (const Action& action : spread_in_time(search.result.path, context.frame.end_us - search.start_us)) perform(context, action);
-  ask(context, Command::Kind::show_stage);
+  ask(context, cmd::ShowStage{});
 }
 
 /// The button stands before the words, so that a low panel has room for both.

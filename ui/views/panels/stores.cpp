@@ -123,7 +123,7 @@ class StoresView {
     if (context_.selection.lit(self)) rounded_rect(canvas(), spot, px(6), 0, ink.line2, px(1));
     if (hot_area(context_, concat("store ", name), spot, concat("State machine of server ", name),
                  store == nullptr ? "down" : concat("applied ", store->applied, behind.empty() ? "" : ", ", behind)))
-      ask(context_, Command::Kind::select_server, server.id);
+      ask(context_, cmd::SelectServer{server.id});
   }
 
   void draw_row(std::string_view key, size_t first, size_t last, float y) {

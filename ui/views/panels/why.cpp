@@ -42,7 +42,7 @@ void draw_rule(Context& context, const Rect& area, float middle, const NoteView&
   reveal_when_focused(context, key, {{x, middle - px(10)}, {area.max.x, middle + px(10)}});
   if (hovered(seen)) tooltip("Open this rule in the reference");
   if (hot_area(context, key, seen, "Rule " + note.rule, note.sentence, SemanticRole::button, 0, 4))
-    context.commands.push_back({.kind = Command::Kind::open_rule, .text = note.rule});
+    ask(context, cmd::OpenRule{note.rule});
 }
 
 /// Name and value pairs that flow from left to right; returns the height used.
@@ -83,7 +83,7 @@ bool draw_cause_row(Context& context, const Rect& row, std::string_view key, std
   if (named) x += text({x, middle}, Font::mono, 12, ink.text, name) + px(6);
   elided_text({x, middle}, Font::regular, 12, named ? ink.text2 : ink.text, words, row.max.x - x - px(8));
   if (hot_area(context, key, seen, label, named ? concat(name, " ", words) : std::string(words)))
-    ask(context, Command::Kind::seek_event, event);
+    ask(context, cmd::SeekEvent{event});
   return over;
 }
 

@@ -96,8 +96,7 @@ class RecordingColumn {
       elided_text({left_ + px(10), row.min.y + px(31)}, Font::regular, 12, ink.text2, title,
                   row.width() - px(20));
     }
-    if (hot_area(context_, key, seen, concat(name, ": ", title), ""))
-      ask(context_, Command::Kind::seek_event, number);
+    if (hot_area(context_, key, seen, concat(name, ": ", title), "")) ask(context_, cmd::SeekEvent{number});
   }
 
   void open_button() {
@@ -107,7 +106,7 @@ class RecordingColumn {
     if (context_.semantics.focused(kKey)) scroll_.reveal(context_, row.min.y, row.max.y);
     if (seen.height() > px(8) ? button(context_, kKey, row, ButtonStyle::outline, kLabel, kLabel, nullptr)
                               : context_.semantics.add(kKey, SemanticRole::button, kLabel, "", seen))
-      ask(context_, Command::Kind::choose_files);
+      ask(context_, cmd::ChooseFiles{});
   }
 
  private:
@@ -181,7 +180,7 @@ void draw_event_matches(Context& context, RecordingColumn& column, RecordingPane
   const bool entered = std::exchange(state.entered, false);
   if (matches.empty()) return column.sentence(concat("No results for \u201c", query, "\u201d"), ink.text2);
   const auto next = std::upper_bound(matches.begin(), matches.end(), context.frame.observation.event.number);
-  if (entered) ask(context, Command::Kind::seek_event, next == matches.end() ? matches.front() : *next);
+  if (entered) ask(context, cmd::SeekEvent{next == matches.end() ? matches.front() : *next});
   // Of many matches, the page that holds the next one is listed.
   const size_t first = std::min(static_cast<size_t>(next - matches.begin()), matches.size() - 1) /
                        kMaxListedMatches * kMaxListedMatches;

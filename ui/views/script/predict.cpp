@@ -87,8 +87,7 @@ void draw_answer(Context& context, size_t step, size_t number, const Rect& rect,
   const std::string label = "Answer: " + words;
   const char* value = right && chosen ? "your answer, correct" : wrong ? "your answer, incorrect" : right ? "correct" : chosen ? "your answer" : "";
   if (hot_area(context, key, rect, label, value, SemanticRole::button) && mine == nullptr) {
-    ask(context, Command::Kind::answer, step);
-    context.commands.back().choice = number;
+    ask(context, cmd::Answer{step, number});
   }
   const bool over = mine == nullptr && hovered(rect);
   const ImU32 edge = right ? ink.ok : wrong ? ink.danger : chosen || over ? ink.text2 : ink.line2;

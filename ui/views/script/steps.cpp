@@ -27,8 +27,8 @@ LessonMemory& memory(const Context& context) { return context.memory.of<LessonMe
 
 void go_to(Context& context, size_t step) {
   const std::vector<LessonStep>& steps = context.frame.lesson;
-  if (steps[step].reached) return ask(context, Command::Kind::seek_event, steps[step].event);
-  ask(context, Command::Kind::lesson_step, step);
+  if (steps[step].reached) return ask(context, cmd::SeekEvent{steps[step].event});
+  ask(context, cmd::SeekNarration{step});
 }
 
 void draw_mark(ImVec2 c, LessonState state) {

@@ -144,8 +144,8 @@ class SetupSections {
   /// A comparison takes the place of this panel, so the edits are applied first.
   void compare_with(const std::string& protocol) {
     if (protocol != kNobody && *draft_.source != draft_.original_source)
-      context_.commands.push_back({.kind = Command::Kind::apply_setup, .text = *draft_.source});
-    context_.commands.push_back({.kind = Command::Kind::compare_with, .right = {protocol}});
+      ask(context_, cmd::ApplySetup{*draft_.source});
+    ask(context_, cmd::CompareWith{{protocol}});
   }
 
   void cluster() {
@@ -363,7 +363,7 @@ void draw_setup_buttons(Context& context, SetupDraft& draft, const Rect& row) {
   if (button(context, "setup apply", {row.min, {split - px(8), row.max.y}},
              valid && changed ? ButtonStyle::primary : ButtonStyle::outline, "Apply and rerun",
              "Apply and rerun", nullptr, valid && changed))
-    context.commands.push_back({.kind = Command::Kind::apply_setup, .text = *draft.source});
+    ask(context, cmd::ApplySetup{*draft.source});
   if (button(context, "setup reset", {{split, row.min.y}, row.max}, ButtonStyle::outline, "Reset the setup",
              "Reset", nullptr, changed)) {
     load_draft(draft, *context.frame.run);

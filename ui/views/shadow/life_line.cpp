@@ -165,9 +165,8 @@ class LifeCard {
                             Rect{at, {right_, bottom}});
     if (style_.interactive && hot_area(*context_, "life rule", phone() ? grown(chip, px(12)) : chip,
                                        concat("Open rule ", life_.rule), ""))
-      context_->commands.push_back(
-          {.kind = has_algorithm(context_->frame) ? Command::Kind::show_code_line : Command::Kind::open_rule,
-           .text = life_.rule.substr(0, 2)});
+      ask(*context_, has_algorithm(context_->frame) ? Command(cmd::ShowCodeLine{life_.rule.substr(0, 2)})
+                                                    : cmd::OpenRule{life_.rule.substr(0, 2)});
     return bottom;
   }
 
@@ -235,7 +234,7 @@ class LifeCard {
     } else if (hot_area(*context_, key, rect, label, value)) {
       // The selection is pinned, because another future may be the latest to change at that earlier moment.
       context_->selection.chosen = proposal_item(life_.attempt_id, 0);
-      ask(*context_, Command::Kind::seek_event, stage.event);
+      ask(*context_, cmd::SeekEvent{stage.event});
     }
   }
 

@@ -181,7 +181,7 @@ class ShadowRows {
   void scroll(const LogGrid& grid, size_t commands_before) {
     ShadowScroll& kept = scrolled();
     for (size_t i = commands_before; i < context_.commands.size(); ++i)
-      if (context_.commands[i].kind == Command::Kind::scroll_log) kept.first = context_.commands[i].number;
+      if (const auto* scroll = command_if<cmd::ScrollLog>(context_.commands[i])) kept.first = scroll->first;
     const ImGuiIO& io = ImGui::GetIO();
     const bool dragged = phone() && io.MouseDown[0] && !io.MouseClicked[0];
     if (hovered(grid.area)) kept.notches -= dragged ? io.MouseDelta.x / grid.pitch : io.MouseWheelH;
@@ -201,7 +201,7 @@ class ShadowRows {
 
   void scroll_to(LogIndex first, const LogGrid& grid) {
     scrolled().first = first + grid.columns > longest_log(seen_) + 1 ? 0 : first;
-    ask(context_, Command::Kind::scroll_log, scrolled().first);
+    ask(context_, cmd::ScrollLog{scrolled().first});
   }
 
   bool is_selected(const ShadowEntry& entry) const {

@@ -68,7 +68,7 @@ void draw_letters(Context& context, const Lanes& lanes) {
     }
     const std::string name = server_label(server.id);
     if (hot_area(context, "lane " + name, cell, "Timeline row for server " + name, server.role_text))
-      ask(context, Command::Kind::select_server, server.id);
+      ask(context, cmd::SelectServer{server.id});
   }
 }
 

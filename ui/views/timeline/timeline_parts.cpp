@@ -121,7 +121,7 @@ void draw_marks(Context& context, const Lanes& lanes, Places& places) {
            mark.kind == MarkKind::violation ? ink.danger : ink.text2, mark.label);
     if (hot_area(context, concat("mark ", &mark - timeline.marks.data() + 1), spot, mark.label,
                  "at " + time_label(mark.time_us)))
-      ask(context, Command::Kind::seek_event, mark.event);
+      ask(context, cmd::SeekEvent{mark.event});
   }
 }
 
@@ -145,7 +145,7 @@ void draw_forks(Context& context, const Lanes& lanes, Places& places) {
     const Rect spot{{x - px(8), middle - px(10)}, {x + (room ? px(14) + width : px(8)), middle + px(10)}};
     if (hovered(spot)) tooltip(words);
     if (hot_area(context, concat("fork ", i), spot, words, "at " + time_label(branch.fork_us)))
-      ask(context, Command::Kind::go_to_branch, i);
+      ask(context, cmd::GoToBranch{i});
   }
 }
 
@@ -167,7 +167,7 @@ void draw_starts(Context& context, const Lanes& lanes, Places& places) {
       text(canvas(), {x - px(10), middle}, Align::right, Font::regular, 11, ink.text2, kBefore);
     const Rect spot{{x - px(8), lanes.area.min.y}, {x + px(14) + after, lanes.top}};
     if (hot_area(context, "start " + mark.label, spot, mark.label, "at " + time_label(mark.time_us)))
-      ask(context, Command::Kind::seek_event, mark.event);
+      ask(context, cmd::SeekEvent{mark.event});
   }
 }
 
@@ -303,7 +303,7 @@ void draw_stop_signs(Context& context, const Lanes& lanes) {
     if (hovered(spot)) tooltip(label);
     if (hot_area(context, concat("stop-sign ", mark.event, server_label(mark.server)), spot, label,
                  "at " + time_label(mark.time_us)))
-      ask(context, Command::Kind::seek_event, mark.event);
+      ask(context, cmd::SeekEvent{mark.event});
   }
 }
 

@@ -57,15 +57,12 @@ void LessonHost::handle_keys() {
 void LessonHost::follow(LessonScreen::Wish wish) {
   using Wish = LessonScreen::Wish;
   if (wish == Wish::none) return;
-  if (draft_) return send({.kind = Command::Kind::leave_screen});
-  if (wish == Wish::next_lesson && next_ != nullptr)
-    return send({.kind = Command::Kind::load_scenario, .text = next_->id});
+  if (draft_) return send(cmd::LeaveScreen{});
+  if (wish == Wish::next_lesson && next_ != nullptr) return send(cmd::LoadScenario{next_->id});
   if (wish == Wish::sheet) return export_handout();
-  if (wish == Wish::code) return send({.kind = Command::Kind::share, .share = ShareKind::qr_code});
-  if (wish == Wish::scorm)
-    return send(
-        {.kind = Command::Kind::share, .text = lesson_.scenario().title, .share = ShareKind::lms_package});
-  send({.kind = Command::Kind::open_lab});
+  if (wish == Wish::code) return send(cmd::Share{ShareKind::qr_code});
+  if (wish == Wish::scorm) return send(cmd::Share{ShareKind::lms_package, lesson_.scenario().title});
+  send(cmd::OpenLab{});
 }
 
 void LessonHost::export_handout() {
@@ -73,7 +70,7 @@ void LessonHost::export_handout() {
   options.seed = lesson_.run()->options().seed;
   auto sheet = lesson_sheet(lesson_.scenario(), options);
   if (!sheet) return shell_.notice.show_error(sheet.error().text);
-  send({.kind = Command::Kind::share, .text = std::move(*sheet), .share = ShareKind::handout});
+  send(cmd::Share{ShareKind::handout, std::move(*sheet)});
 }
 
 HelpWords LessonHost::help(const Frame& /*frame*/) const {

@@ -1,0 +1,211 @@
+// What a view can ask for. Each group has one handler, which visits it, so a command without a case does not
+// compile.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <type_traits>
+#include <variant>
+
+#include "scenarios/run/run_types.h"
+#include "ui/kit/destinations.h"
+#include "ui/kit/item.h"
+
+namespace paxoscope::ui {
+namespace cmd {
+
+// --- Handled by App: these lead to another screen or to the platform.
+
+struct Navigate {
+  Section section = Section::home;
+};
+/// Returns to where the user came from.
+struct LeaveScreen {};
+struct LoadScenario {
+  std::string id;                   ///< A built-in scenario, an exam or a link.
+  std::optional<size_t> step = {};  ///< The lesson step to open, instead of the first.
+};
+struct ReturnToLesson {};
+/// Opens the lesson editor with the lab's run.
+struct MakeLesson {};
+/// Plays the author's draft.
+struct TryLesson {};
+/// Opens the lab with the run that the current screen shows.
+struct OpenLab {};
+struct OpenSearch {};
+/// Opens a rule in the reference sheet of the lab's protocol.
+struct OpenRule {
+  std::string code;
+};
+struct OpenReference {
+  std::string page_id;
+};
+struct ToggleTheme {};
+/// Lets the user pick traces or a history to open.
+struct ChooseFiles {};
+
+// --- Handled by RunPlayer: these move the playhead or act on the run.
+
+struct Play {};
+struct Pause {};
+struct SetSpeed {
+  float speed = 1;
+};
+struct Perform {
+  Action action;
+};
+struct Step {
+  Stop until = StepUnit::change;
+};
+struct StepBack {
+  Stop until = StepUnit::change;
+};
+struct ToStart {};
+struct ToEnd {};
+struct SeekEvent {
+  uint64_t event = 0;
+};
+struct SeekTime {
+  TimeUs time_us = 0;
+};
+struct SeekNarration {
+  size_t step = 0;
+};
+struct Undo {};
+struct GoToBranch {
+  size_t branch = 0;
+};
+struct DeleteBranch {
+  size_t branch = 0;
+};
+/// Renames the current branch.
+struct NameBranch {
+  std::string name;
+};
+
+// --- Handled by LabScreen: these change what the lab shows, and need no simulator.
+
+struct SelectServer {
+  ServerId server = 0;
+};
+struct OpenMenu {
+  Item item;
+};
+/// Shows or hides the entries that are chosen, whether or not a server knows it.
+struct ToggleChosen {};
+struct ScrollLog {
+  LogIndex first = 0;  ///< 0 follows the end of the logs.
+};
+/// Shows the cluster on a phone, where other pages hide it.
+struct ShowStage {};
+struct ShowPanel {
+  size_t position = 0;  ///< In panels().
+};
+struct TogglePresenter {};
+/// Marks the current moment, so that others can be compared with it.
+struct MarkMoment {};
+struct Unmark {};
+/// Applies the run menu's breakpoints.
+struct SetPauses {};
+
+// --- Handled by LabScreen: these need a simulator, and most replace its run.
+
+struct Answer {
+  size_t step = 0;
+  size_t choice = 0;
+};
+/// Marks the state of another branch at the current time.
+struct MarkBranch {
+  size_t branch = 0;
+};
+struct CompareWith {
+  RightSide right;  ///< The protocol kNobody closes the comparison.
+};
+/// Returns to the run that the current one replaced.
+struct RestoreRun {};
+struct StartOver {};
+/// Runs another scenario. The user's actions are replayed unless its logs are new.
+struct ApplySetup {
+  std::string toml;
+};
+/// Doubles the scenario's duration and keeps playing.
+struct ExtendRun {};
+struct SetProtocol {
+  std::string id;
+};
+struct SetServers {
+  uint32_t count = 0;
+};
+
+// --- Handled by LabDebugger.
+
+struct ToggleRule {
+  std::string switch_id;
+};
+struct ToggleBreakpoint {
+  std::string stop;  ///< As parse_stop() reads it.
+};
+/// Switches whether breakpoints trap into an attached debugger.
+struct ToggleTrap {};
+/// Searches for a violation with the rules that are disabled.
+struct FindCounterexample {
+  std::string switch_id;  ///< The switch on whose line the user asked.
+};
+struct CancelCounterexample {};
+struct ShowCodeLine {
+  std::string id;  ///< Of a line, a switch or a rule.
+};
+
+// --- Handled by the active screen.
+
+struct Share {
+  ShareKind kind = ShareKind::link;
+  std::string text = {};  ///< See ShareKind. If it is empty, the screen may supply it.
+};
+/// Stops recording a live cluster, or starts again.
+struct ToggleAttached {};
+
+}  // namespace cmd
+
+using AppCommand = std::variant<cmd::Navigate, cmd::LeaveScreen, cmd::LoadScenario, cmd::ReturnToLesson,
+                                cmd::MakeLesson, cmd::TryLesson, cmd::OpenLab, cmd::OpenSearch, cmd::OpenRule,
+                                cmd::OpenReference, cmd::ToggleTheme, cmd::ChooseFiles>;
+using PlayerCommand =
+    std::variant<cmd::Play, cmd::Pause, cmd::SetSpeed, cmd::Perform, cmd::Step, cmd::StepBack, cmd::ToStart,
+                 cmd::ToEnd, cmd::SeekEvent, cmd::SeekTime, cmd::SeekNarration, cmd::Undo, cmd::GoToBranch,
+                 cmd::DeleteBranch, cmd::NameBranch>;
+using ViewCommand =
+    std::variant<cmd::SelectServer, cmd::OpenMenu, cmd::ToggleChosen, cmd::ScrollLog, cmd::ShowStage,
+                 cmd::ShowPanel, cmd::TogglePresenter, cmd::MarkMoment, cmd::Unmark, cmd::SetPauses>;
+using SimulationCommand =
+    std::variant<cmd::Answer, cmd::MarkBranch, cmd::CompareWith, cmd::RestoreRun, cmd::StartOver,
+                 cmd::ApplySetup, cmd::ExtendRun, cmd::SetProtocol, cmd::SetServers>;
+using DebugCommand = std::variant<cmd::ToggleRule, cmd::ToggleBreakpoint, cmd::ToggleTrap,
+                                  cmd::FindCounterexample, cmd::CancelCounterexample, cmd::ShowCodeLine>;
+
+/// Any of the structs in `cmd` converts to this.
+using Command = std::variant<AppCommand, PlayerCommand, ViewCommand, SimulationCommand, DebugCommand,
+                             cmd::Share, cmd::ToggleAttached>;
+
+/// Returns the `Wanted` inside `command`, or null if it is another command.
+template <class Wanted, class... Groups>
+const Wanted* command_if(const std::variant<Groups...>& command) {
+  const Wanted* found = nullptr;
+  const auto look_in = [&found]<class Group>(const Group* group) {
+    if constexpr (std::is_same_v<Group, Wanted>)
+      found = group;
+    else if constexpr (std::is_convertible_v<Wanted, Group>)
+      found = std::get_if<Wanted>(group);
+  };
+  (look_in(std::get_if<Groups>(&command)), ...);
+  return found;
+}
+
+/// Returns whether `command` is one of `Wanted`.
+template <class... Wanted>
+bool is_command(const Command& command) {
+  return ((command_if<Wanted>(command) != nullptr) || ...);
+}
+
+}  // namespace paxoscope::ui
