@@ -93,14 +93,66 @@ LogIndex first_log_conflict(const Observation& seen) {
       if (first != 0 && cell.index >= first) break;
       for (const ServerView& other : seen.servers) {
         const LogCell* theirs = cell_at(other, cell.index);
-        // A trace may give an entry's term and nothing else.
-        const bool terms_differ = theirs != nullptr && cell.epoch.is_term && theirs->epoch.is_term &&
-                                  cell.epoch.number != theirs->epoch.number;
-        if (terms_differ || cells_conflict(cell, theirs)) first = cell.index;
+        if (theirs != nullptr && entries_differ(cell, *theirs)) first = cell.index;
       }
     }
   }
   return first;
+}
+
+std::vector<LogIndex> differing_log_indexes(const World& world) {
+  std::vector<LogIndex> differing;
+  if (!world.traits().has_log) return differing;
+  std::vector<std::pair<DiskFacts, const World::Host*>> logs;
+  for (const World::Host& host : world.hosts()) logs.emplace_back(host.storage().facts(), &host);
+  std::sort(logs.begin(), logs.end(),
+            [](const auto& a, const auto& b) { return a.first.length < b.first.length; });
+  LogIndex index = 1;
+  for (size_t shortest = 0; shortest < logs.size(); ++shortest) {
+    const LogIndex length = logs[shortest].first.length;
+    for (index = std::max(index, length - std::min(length, kComparedEntries) + 1); index <= length; ++index) {
+      uint64_t known = 0;
+      bool differs = false;
+      for (size_t i = shortest; i < logs.size() && !differs; ++i) {
+        const DiskFacts& facts = logs[i].first;
+        const uint64_t identity = logs[i].second->storage().identity(index);
+        const bool hole = identity == 0 && index > std::max(facts.gone, facts.decided);
+        differs = hole || identities_conflict(known, identity);
+        if (identity != 0) known = identity;
+      }
+      if (differs) differing.push_back(index);
+    }
+  }
+  return differing;
+}
+
+std::vector<LogIndex> differing_log_indexes(const Observation& seen) {
+  LogIndex last = 0;
+  for (const ServerView& server : seen.servers)
+    if (!server.cells.empty()) last = std::max(last, server.cells.back().index);
+  std::vector<LogIndex> differing;
+  for (LogIndex index = std::max<LogIndex>(seen.window_first, 1); index <= last; ++index) {
+    const LogCell* known = nullptr;
+    bool differs = false;
+    for (const ServerView& server : seen.servers) {
+      const LogCell* cell = cell_at(server, index);
+      if (cell == nullptr) {
+        differs |= index <= server.log_length && index > std::max(server.trimmed_to, server.snapshot_to);
+        continue;
+      }
+      differs |= known != nullptr && entries_differ(*known, *cell);
+      if (cell->attempt_id != 0 || (known == nullptr && cell->epoch)) known = cell;
+    }
+    if (differs) differing.push_back(index);
+  }
+  return differing;
+}
+
+bool entries_differ(const LogCell& one, const LogCell& other) {
+  // A trace may give an entry's term and nothing else.
+  const bool terms_differ =
+      one.epoch.is_term && other.epoch.is_term && one.epoch.number != other.epoch.number;
+  return terms_differ || identities_conflict(one.attempt_id, other.attempt_id);
 }
 
 void mark_overwritten_entries(Observation& seen, bool violated) {
