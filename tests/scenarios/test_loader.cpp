@@ -233,7 +233,7 @@ TEST_SUITE("loader") {
       REQUIRE_MESSAGE(scenario, scenario.error().text);
       size_t told = 0;
       for (const ScenarioStep& step : scenario->steps) told += step.title.empty() ? 0 : 1;
-      if (scenario->id == "empty-lab") CHECK(scenario->steps.empty());
+      if (scenario->id == "empty-lab" || scenario->id == "lab") CHECK(scenario->steps.empty());
       else CHECK_MESSAGE((told >= 3 && (told <= 8 || scenario->lesson)), scenario->id);
       CHECK_MESSAGE((!scenario->summary.empty() || scenario->lesson), scenario->id);  // a lesson has its steps
       CHECK(!scenario->expectations.empty());
