@@ -3,6 +3,7 @@
 
 #include <exception>
 #include <string>
+#include <string_view>
 #include <tl/expected.hpp>
 #include <utility>
 
@@ -11,12 +12,18 @@ namespace paxoscope {
 /// A sentence for a person: what is wrong and what to do.
 struct Error {
   std::string text;
+  /// Identifies the errors that a caller handles, so that it never has to read `text`. It refers to a constant that is
+  /// declared beside the failing function, and is empty for all other errors.
+  std::string_view id = {};
 };
 
 template <class T, class E = Error>
 using Result = tl::expected<T, E>;
 
 inline tl::unexpected<Error> fail(std::string text) { return tl::unexpected<Error>(Error{std::move(text)}); }
+inline tl::unexpected<Error> fail_as(std::string_view id, std::string text) {
+  return tl::unexpected<Error>(Error{std::move(text), id});
+}
 
 /// Returns the message of an Error, or of another of Paxoscope's error types.
 template <class E>

@@ -2,7 +2,10 @@
 #include "base/text.h"
 #include "multipaxos/factory.h"
 #include "multipaxos/multipaxos_replica.h"
+#include "view/fields.h"
+#include "view/message_text.h"
 #include "view/observation.h"
+#include "view/roles.h"
 #include "view/shown_fields.h"
 #include "view/variables.h"
 
@@ -13,13 +16,19 @@ namespace {
 using namespace multipaxos;
 constexpr uint32_t kMostAttempts = 64;  // a picture of a message, not a copy of it
 
-constexpr MessageKind kKinds[] = {{MessageFamily::heartbeat, "Heartbeat"}, {MessageFamily::heartbeat, "Heartbeat reply"},
-                           {MessageFamily::request, "Prepare"},     {MessageFamily::reply, "Promise"},
-                           {MessageFamily::request, "Accept"},      {MessageFamily::reply, "Accepted"},
-                           {MessageFamily::refusal, "Refused"},     {MessageFamily::decision, "Decide"},
-                           {MessageFamily::request, "Learn"},       {MessageFamily::transfer, "Learnt"},
-                           {MessageFamily::request, "Forward"},     {MessageFamily::request, "Read"},
-                           {MessageFamily::reply, "Read reply"}};
+constexpr MessageKind kKinds[] = {{MessageFamily::heartbeat, "Heartbeat", {}, "ballot {e}"},
+                                  {MessageFamily::heartbeat, "Heartbeat reply", kNeutralReply, "ok"},
+                                  {MessageFamily::request, "Prepare", {}, "ballot {e}"},
+                                  {MessageFamily::reply, "Promise", kPromiseReply, "promise"},
+                                  {MessageFamily::request, "Accept", {}, "slot {n}"},
+                                  {MessageFamily::reply, "Accepted", kAcknowledgement, "accepted"},
+                                  {MessageFamily::refusal, "Refused", kNegativeReply, "no"},
+                                  {MessageFamily::decision, "Decide", {}, "up to slot {n}"},
+                                  {MessageFamily::request, "Learn", {}, "from slot {n}"},
+                                  {MessageFamily::transfer, "Learnt", {}, "up to slot {n}"},
+                                  {MessageFamily::request, "Forward", {}, "{c}"},
+                                  {MessageFamily::request, "Read", {}, "which slot?"},
+                                  {MessageFamily::reply, "Read reply", kPositiveReply, "read after slot {n}"}};
 static_assert(std::size(kKinds) == std::variant_size_v<Body<Command>>);
 
 std::string label_of(const Origin& origin, std::string_view label) {
@@ -46,13 +55,13 @@ struct Summary {
       if (++count <= kMostAttempts) view.attempts.push_back(entry.value.identity());
     }
     if (count > 8) words += ", …";
-    view.fields.push_back({"Entries", text_value(count == 0 ? "none" : words)});
-    if (report.snapshot) view.fields.push_back({"Snapshot up to", index_value(report.snapshot->index)});
+    add_field(view, {"entries", "Entries"}, text_value(count == 0 ? "none" : words));
+    if (report.snapshot) add_field(view, {"snapshot_index", "Snapshot up to"}, index_value(report.snapshot->index));
     view.value = concat(count, count == 1 ? " entry" : " entries");
   }
   void entry(const Origin& origin, const T& command) const {
     view.value = label_of(origin, command.label());
-    view.fields.push_back({"Entry", text_value(view.value)});
+    add_field(view, {"entry", "Entry"}, text_value(view.value));
     view.attempts.push_back(command.identity());
   }
   void operator()(const Prepare& m) const { view.value = epoch_label(epoch_of(m.ballot)); }
@@ -71,6 +80,63 @@ struct Summary {
   template <class Other>
   void operator()(const Other&) const {}
 };
+
+/// Sets a message's summary and detail.
+struct MultiPaxosWording {
+  MessageView& view;
+
+  static std::string of(const Ballot& ballot) { return "ballot " + epoch_label(epoch_of(ballot)); }
+  static std::string decided(LogIndex slot) { return slot == 0 ? "nothing decided" : concat("decided up to slot ", slot); }
+  void operator()(const Heartbeat& m) const { set_text(view, of(m.ballot), decided(m.decided)); }
+  void operator()(const HeartbeatAnswer& m) const { set_text(view, of(m.ballot), "still follows this leader"); }
+  void operator()(const Prepare& m) const { set_text(view, of(m.ballot), concat("for all slots from slot ", m.from, " on")); }
+  void operator()(const Promise<Command>& m) const {
+    Ballot highest;
+    uint32_t count = 0;
+    for (const Slot<Command>& slot : m.report.slots) {
+      if (slot) ++count;
+      highest = std::max(highest, slot.ballot);
+    }
+    set_text(view, promise_text(epoch_of(m.ballot), epoch_of(highest)),
+             concat(entry_count_text(count), " from slot ", m.report.from, " on", count == 0 ? "" : ", highest " + of(highest)));
+  }
+  void operator()(const Accept<Command>& m) const {
+    const std::string label = label_of(m.entry.origin, m.entry.value.label());
+    const std::string entry = is_placeholder(m.entry.value) ? concat("slot ", m.slot) : concat(short_command(label), " at slot ", m.slot);
+    set_text(view, entry, concat(entry, ", ", decided(m.decided)));
+  }
+  void operator()(const Accepted& m) const { set_text(view, concat("slot ", m.slot), concat("has accepted the entry at slot ", m.slot)); }
+  void operator()(const Refused& m) const { set_text(view, "promised " + of(m.promised), "refused: has promised " + of(m.promised)); }
+  void operator()(const Decide& m) const { set_text(view, concat("up to slot ", m.decided), decided(m.decided)); }
+  void operator()(const Learn& m) const {
+    set_text(view, concat("from slot ", m.from), concat("asks for the decided entries from slot ", m.from, " on"));
+  }
+  void operator()(const Learnt<Command>& m) const {
+    set_text(view, concat("up to slot ", m.report.decided),
+             concat(m.report.snapshot ? "a snapshot and " : "", entry_range_text(m.report.from, m.report.slots.size()), ", ",
+                    decided(m.report.decided)));
+  }
+  void operator()(const Forward<Command>& m) const {
+    const std::string label = label_of(m.origin, m.value.label());
+    set_text(view, short_command(label), label + ", for the leader");
+  }
+  void operator()(const Read&) const { set_text(view, "which slot?", "asks after which slot it may read"); }
+  void operator()(const ReadAnswer& m) const {
+    set_text(view, concat("read after slot ", m.index), concat("read once slot ", m.index, " is applied"));
+  }
+};
+
+/// Returns the slot that a message is about, or 0.
+template <class T>
+LogIndex slot_in(const Body<T>& body) {
+  if (const auto* accept = std::get_if<Accept<T>>(&body)) return accept->slot;
+  if (const auto* accepted = std::get_if<Accepted>(&body)) return accepted->slot;
+  if (const auto* decide = std::get_if<Decide>(&body)) return decide->decided;
+  if (const auto* learn = std::get_if<Learn>(&body)) return learn->from;
+  if (const auto* learnt = std::get_if<Learnt<T>>(&body)) return learnt->report.decided;
+  if (const auto* answer = std::get_if<ReadAnswer>(&body)) return answer->index;
+  return 0;
+}
 
 template <class T>
 Ballot ballot_in(const Body<T>& body) {
@@ -96,6 +162,7 @@ void describe_log(const Storage<T>& storage, const LogWindow& window, ServerView
     const Slot<T>* entry = storage.at(index);
     if (entry == nullptr) return false;
     cell.label = label_of(entry->origin, entry->value.label());
+    cell.content = entry->origin.server == 0 ? CellContent::no_op : content_of(entry->value);
     cell.epoch = epoch_of(entry->ballot);
     cell.state = index <= view.decided_index ? CellState::decided : CellState::accepted;
     cell.attempt_id = entry->value.identity();
@@ -106,11 +173,11 @@ void describe_log(const Storage<T>& storage, const LogWindow& window, ServerView
 template <class T>
 void describe_disk(const Storage<T>& storage, const LogWindow& window, ServerView& view) {
   const Values& values = storage.state.values();
-  show_variable(view, "Promised ballot", "promised", epoch_value(epoch_of(values.promised)), true);
-  show_variable(view, "Decided index", "decidedIdx", index_value(storage.decided.length()), true);
-  view.show("Last accepted slot", index_value(storage.length()), true);
-  show_variable(view, "Last ballot number used", "round", count_value(values.number), true);
-  view.show("Incarnation", count_value(values.incarnation), true);
+  add_field(view, {field_id::kPromised, "Promised ballot", "promised"}, epoch_value(epoch_of(values.promised)), true);
+  add_field(view, {field_id::kDecidedIndex, "Decided index", "decidedIdx"}, index_value(storage.decided.length()), true);
+  add_field(view, {field_id::kLogLength, "Last accepted slot"}, index_value(storage.length()), true);
+  add_field(view, {"round", "Last ballot number used", "round"}, count_value(values.number), true);
+  add_field(view, {"incarnation", "Incarnation"}, count_value(values.incarnation), true);
   view.epoch = epoch_of(values.promised);
   describe_log(storage, window, view);
   show_log_variable(view, "slots");
@@ -120,8 +187,13 @@ void describe_disk(const Storage<T>& storage, const LogWindow& window, ServerVie
 
 template <class T>
 MessageLabel BasicMultiPaxosProtocol<T>::label(const Envelope& envelope) const {
-  return {kKinds[envelope.kind].family, kKinds[envelope.kind].name,
-          epoch_of(ballot_in(envelope.letter.as<multipaxos::Message<T>>().body))};
+  const Body<T>& body = envelope.letter.as<multipaxos::Message<T>>().body;
+  const MessageKind& kind = kKinds[envelope.kind];
+  MessageLabel label{kind.family, kind.name, epoch_of(ballot_in(body)), kMessages[envelope.kind], kind.traits, 0, {kind.brief, slot_in(body)}};
+  if (const auto* accepted = std::get_if<Accepted>(&body)) label.acknowledged = accepted->slot;
+  if (const auto* forward = std::get_if<Forward<T>>(&body))
+    label.brief = forward->value.label().empty() ? MessageBrief{"read"} : command_brief(forward->value.label());
+  return label;
 }
 
 template <class T>
@@ -130,13 +202,15 @@ void BasicMultiPaxosProtocol<T>::describe(const Envelope& envelope, MessageView&
   MultiPaxosFields shown(view);
   shown(const_cast<Body<T>&>(body));
   std::visit(Summary<T>{view}, body);
+  const auto* refused = std::get_if<Refused>(&body);
+  view.fencing_epoch = epoch_of(refused != nullptr ? refused->promised : ballot_in(body));
+  // Real servers display no labels.
+  if constexpr (std::is_same_v<T, Command>) std::visit(MultiPaxosWording{view}, body);
 }
 
 template <class T>
 void BasicMultiPaxosDurable<T>::describe(const LogWindow& window, ServerView& view) const {
-  view.role_text = "Down";
-  view.activity = view.state_lost ? "Down, disk lost" : "Down; persistent state is on disk";
-  show_variable(view, "Role", "role", text_value("Down"));
+  show_down(view);
   describe_disk(storage(), window, view);
 }
 
@@ -149,31 +223,31 @@ void BasicMultiPaxosReplica<T>::describe(const LogWindow& window, ServerView& vi
   switch (server_.role()) {
     case multipaxos::Role::leader:
       view.role = paxoscope::Role::leader;
-      view.role_text = "Leader";
+      name_role(view, RoleId::leader);
       view.leads = epoch_of(server_.ballot());
       view.activity = concat("Leader in ballot ", ballot);
       break;
     case multipaxos::Role::candidate:
       view.role = paxoscope::Role::candidate;
-      view.role_text = "Candidate";
+      name_role(view, RoleId::candidate);
       view.support = concat(count_of(server_.promised_by()), " of ", config.promises, " promises");
       view.activity = concat("Phase 1 of ", ballot, ": ", view.support);
       break;
     case multipaxos::Role::follower:
-      view.role_text = "Follower";
+      name_role(view, RoleId::follower);
       view.activity = server_.follows() ? "Follower of " + server_label(server_.follows().server) : "Follower, no known leader";
       break;
   }
-  show_variable(view, "Role", "role", text_value(view.role_text));
-  show_variable(view, "Leader's ballot", "leader", epoch_value(epoch_of(server_.follows())));
-  view.show("Pending requests", count_value(static_cast<int64_t>(server_.requests().size())));
+  show_role(view);
+  add_field(view, {"leader_ballot", "Leader's ballot", "leader"}, epoch_value(epoch_of(server_.follows())));
+  add_field(view, {"requests", "Pending requests"}, count_value(static_cast<int64_t>(server_.requests().size())));
   describe_disk(server_.storage(), window, view);
   show_applied_index(view, "appliedIdx");
-  if (view.leads) show_detail(view, "ballot", epoch_value(view.leads)).leader_only = true;
+  if (view.leads) add_detail(view, field_id::kOwnBallot, "ballot", epoch_value(view.leads)).leader_only = true;
   if (server_.role() == multipaxos::Role::leader)
     for (LogIndex slot = server_.decided() + 1; slot <= server_.storage().length() && slot <= server_.decided() + 8; ++slot)
-      show_variable(view, concat("Slot ", slot, " accepted by"), concat("acceptances[", slot, "]"),
-                    servers_value(servers_of(server_.accepted_by(slot)))).leader_only = true;
+      add_field(view, {concat("acceptances.", slot), concat("Slot ", slot, " accepted by"), concat("acceptances[", slot, "]")},
+                servers_value(servers_of(server_.accepted_by(slot)))).leader_only = true;
   if (server_.role() != multipaxos::Role::leader)
     view.timers.push_back({"election", TimerKind::election, us(server_.ticks_to_election()),
                            us(server_.role() == multipaxos::Role::candidate ? config.election_ticks : server_.timeout_ticks())});

@@ -6,7 +6,9 @@
 #include "omnipaxos/omnipaxos_replica.h"
 #include "omnipaxos/view/describe.h"
 #include "view/describe_text.h"
+#include "view/fields.h"
 #include "view/observation.h"
+#include "view/roles.h"
 #include "view/shown_fields.h"
 #include "view/variables.h"
 
@@ -40,6 +42,7 @@ void describe_log(const omnipaxos::Storage<T>& storage, const LogWindow& window,
   show_log(window, view, [&](LogIndex index, LogCell& cell) {
     const T& entry = storage.log.at(index);
     cell.label = std::string(entry.label());
+    cell.content = is_stop(index) ? CellContent::membership : content_of(entry);
     const omnipaxos::Attempt attempt = storage.attempts.at(index);
     cell.epoch = epoch_of(attempt.tag, configuration_of(index));
     omnipaxos::describe_shadow_entry(attempt, marks, cell);
@@ -77,7 +80,7 @@ void BasicOmniPaxosReplica<T>::describe_idle(const LogWindow& window, ServerView
   // Its ballot ended with the configuration; the stop-sign still says which one that was.
   if (retired && server.storage().log.length() > server.storage().log.trimmed_to())
     view.epoch = epoch_of(server.storage().attempts.at(server.storage().log.length()).tag, values.sealed.back().id);
-  view.role_text = retired ? "Retired" : joining != nullptr ? "Joining" : "Spare";
+  name_role(view, retired ? RoleId::retired : joining != nullptr ? RoleId::joining : RoleId::spare);
   describe_log(server.storage(), window, view);
   if (joining != nullptr) {
     uint64_t fetched = 0;
@@ -93,19 +96,19 @@ void BasicOmniPaxosReplica<T>::describe_idle(const LogWindow& window, ServerView
     std::sort(donors.begin(), donors.end());
     const uint64_t needed = joining->migration.end() - joining->migration.first();
     view.activity = concat("Joining configuration ", joining->next.configuration);
-    view.show("Configuration", text_value(concat("c", joining->next.configuration, ", joining")));
-    show_variable(view, "Entries to fetch", "Entries to fetch", text_value(range_text(joining->migration.first(), needed)));
-    show_variable(view, "Entries fetched", "Entries fetched", count_value(static_cast<int64_t>(fetched)));
-    show_variable(view, "Donors", "Donors", servers_value(donors));
+    add_field(view, {"configuration", "Configuration"}, text_value(concat("c", joining->next.configuration, ", joining")));
+    add_field(view, {"to_fetch", "Entries to fetch", "Entries to fetch"}, text_value(range_text(joining->migration.first(), needed)));
+    add_field(view, {"fetched", "Entries fetched", "Entries fetched"}, count_value(static_cast<int64_t>(fetched)));
+    add_field(view, {"donors", "Donors", "Donors"}, servers_value(donors));
   } else {
     view.activity = !retired            ? "Spare, not yet a member"
                     : server.may_stop() ? "Retired, safe to shut down"
                                         : "Retired, serving its log to the new members";
-    view.show("Configuration", text_value(retired ? "none, retired" : "none, spare"));
+    add_field(view, {"configuration", "Configuration"}, text_value(retired ? "none, retired" : "none, spare"));
   }
-  show_variable(view, "Decided index", "decidedIdx", index_value(values.decided), true);
-  view.show("Log length", index_value(server.storage().log.length()), true);
-  view.show("Incarnation", count_value(values.incarnation), true);
+  add_field(view, {field_id::kDecidedIndex, "Decided index", "decidedIdx"}, index_value(values.decided), true);
+  add_field(view, {field_id::kLogLength, "Log length"}, index_value(server.storage().log.length()), true);
+  add_field(view, {"incarnation", "Incarnation"}, count_value(values.incarnation), true);
 }
 
 template <class T>
@@ -131,11 +134,11 @@ void BasicOmniPaxosReplica<T>::describe(const LogWindow& window, ServerView& vie
               : paxos.overtaken()                ? Role::old_leader
               : paxos.phase() == Phase::recover && values.incarnation > 1 ? Role::recovering
                                                  : Role::follower;
-  view.role_text = preparing                        ? "Preparing"
-                   : view.role == Role::leader      ? "Leader"
-                   : view.role == Role::old_leader  ? "Old leader"
-                   : view.role == Role::recovering  ? "Recovering"
-                                                    : "Follower";
+  name_role(view, preparing                       ? RoleId::preparing
+                  : view.role == Role::leader     ? RoleId::leader
+                  : view.role == Role::old_leader ? RoleId::old_leader
+                  : view.role == Role::recovering ? RoleId::recovering
+                                                  : RoleId::follower);
   view.activity = preparing                        ? "Leader, collecting promises"
                   : view.role == Role::leader      ? (election.quorum_connected() ? "Leader, replicating its log"
                                                                                   : "Leader, not quorum-connected")
@@ -152,39 +155,39 @@ void BasicOmniPaxosReplica<T>::describe(const LogWindow& window, ServerView& vie
   view.members = config.members();
   describe_log(paxos.storage(), window, view);
 
-  show_variable(view, "Role", "role", text_value(view.role == Role::leader || preparing ? "leader"
+  add_field(view, {field_id::kRole, "Role", "role"}, text_value(view.role == Role::leader || preparing ? "leader"
                                      : view.role == Role::old_leader        ? "old leader"
                                                                             : "follower"));
-  show_variable(view, "Promised ballot", "promisedRnd", epoch_value(view.epoch), true);
-  show_variable(view, "Accepted ballot", "acceptedRnd", epoch_value(epoch(values.accepted)), true);
-  show_variable(view, "Leader", "leader", server_value(election.leader().server));
+  add_field(view, {field_id::kPromised, "Promised ballot", "promisedRnd"}, epoch_value(view.epoch), true);
+  add_field(view, {field_id::kAcceptedBallot, "Accepted ballot", "acceptedRnd"}, epoch_value(epoch(values.accepted)), true);
+  add_field(view, {"leader", "Leader", "leader"}, server_value(election.leader().server));
   // Later ones are not needed any more.
   const uint32_t needed = config.prepare_quorum(), promises = paxos.leading() ? std::min(paxos.leader_state().promises(), needed) : 0;
   if (preparing) view.support = concat(promises, " of ", needed, " promises");
-  view.show("Promises", text_value(paxos.leading() ? concat(promises, " of ", needed, " needed") : "–"));
+  add_field(view, {"promises", "Promises"}, text_value(paxos.leading() ? concat(promises, " of ", needed, " needed") : "–"));
   if (paxos.leading()) {
     view.fields.back().variable = "promises";
     view.fields.back().leader_only = true;
-    show_detail(view, "currentRnd", epoch_value(epoch(paxos.leader_state().ballot))).leader_only = true;
+    add_detail(view, "leader_ballot", "currentRnd", epoch_value(epoch(paxos.leader_state().ballot))).leader_only = true;
     for (const auto& follower : paxos.leader_state().followers)
-      show_element(view, "accepted", follower.id, follower.has_accepted ? index_value(follower.accepted) : text_value("–"));
+      add_peer_detail(view, field_id::kMatchIndex, "accepted", follower.id, follower.has_accepted ? index_value(follower.accepted) : text_value("–"));
   }
   show_log_variable(view, "log");
-  show_variable(view, "Decided index", "decidedIdx", index_value(values.decided), true);
-  view.show("Log length", index_value(paxos.storage().log.length()), true);
-  show_variable(view, "Quorum-connected", "qc",
+  add_field(view, {field_id::kDecidedIndex, "Decided index", "decidedIdx"}, index_value(values.decided), true);
+  add_field(view, {field_id::kLogLength, "Log length"}, index_value(paxos.storage().log.length()), true);
+  add_field(view, {"qc", "Quorum-connected", "qc"},
             view.has_quorum_mark ? boolean_value(election.quorum_connected()) : text_value("not yet known"));
   std::vector<ServerId> heard;
   for (size_t i = 0; i < config.peers.size(); ++i)
     if (election.last_round()[i].replied) heard.push_back(config.peers[i]);
-  view.show("Heard from", servers_value(heard));
-  show_variable(view, "Own ballot", "ballot", epoch_value(epoch(election.ballot())));
-  show_variable(view, "Phase", "phase", text_value(phase_text(paxos.phase())));
-  view.show("Quorum synchronized", boolean_value(paxos.sync_decided()));
-  view.show("Pending proposals", count_value(static_cast<int64_t>(paxos.proposer().unsettled())));
-  view.show("Session", text_value(concat(paxos.session().incarnation, ".", paxos.session().counter)));
-  view.show("Incarnation", count_value(values.incarnation), true);
-  view.show("Configuration", text_value(concat("c", configuration)), true);
+  add_field(view, {"heard_from", "Heard from"}, servers_value(heard));
+  add_field(view, {field_id::kOwnBallot, "Own ballot", "ballot"}, epoch_value(epoch(election.ballot())));
+  add_field(view, {"phase", "Phase", "phase"}, text_value(phase_text(paxos.phase())));
+  add_field(view, {"synchronized", "Quorum synchronized"}, boolean_value(paxos.sync_decided()));
+  add_field(view, {"proposals", "Pending proposals"}, count_value(static_cast<int64_t>(paxos.proposer().unsettled())));
+  add_field(view, {"session", "Session"}, text_value(concat(paxos.session().incarnation, ".", paxos.session().counter)));
+  add_field(view, {"incarnation", "Incarnation"}, count_value(values.incarnation), true);
+  add_field(view, {"configuration", "Configuration"}, text_value(concat("c", configuration)), true);
 }
 
 template <class T>
@@ -194,18 +197,18 @@ void BasicOmniPaxosDurable<T>::describe(const LogWindow& window, ServerView& vie
   const ConfigurationId configuration = values.configuration != 0 ? values.configuration : 1;
   view.epoch = values.promised ? epoch_of(values.promised, configuration) : Epoch{};
   view.role = Role::follower;
-  view.role_text = "Down";
+  name_role(view, RoleId::down);
   view.activity = view.state_lost ? "Down, disk lost" : "Down; persistent state is on disk";
   describe_log(durable, window, view);
-  show_variable(view, "Role", "role", text_value("down"));
-  show_variable(view, "Promised ballot", "promisedRnd", epoch_value(view.epoch), true);
-  show_variable(view, "Accepted ballot", "acceptedRnd", epoch_value(values.accepted ? epoch_of(values.accepted, configuration) : Epoch{}), true);
-  show_variable(view, "Decided index", "decidedIdx", index_value(values.decided), true);
-  view.show("Log length", index_value(durable.log.length()), true);
+  add_field(view, {field_id::kRole, "Role", "role"}, text_value("down"));
+  add_field(view, {field_id::kPromised, "Promised ballot", "promisedRnd"}, epoch_value(view.epoch), true);
+  add_field(view, {field_id::kAcceptedBallot, "Accepted ballot", "acceptedRnd"}, epoch_value(values.accepted ? epoch_of(values.accepted, configuration) : Epoch{}), true);
+  add_field(view, {field_id::kDecidedIndex, "Decided index", "decidedIdx"}, index_value(values.decided), true);
+  add_field(view, {field_id::kLogLength, "Log length"}, index_value(durable.log.length()), true);
   show_log_variable(view, "log");
-  view.show("Incarnation", count_value(values.incarnation), true);
+  add_field(view, {"incarnation", "Incarnation"}, count_value(values.incarnation), true);
   if (values.configuration != 0)
-    view.show("Configuration", text_value(concat("c", values.configuration)), true);
+    add_field(view, {"configuration", "Configuration"}, text_value(concat("c", values.configuration)), true);
 }
 
 template <class T>

@@ -3,7 +3,10 @@
 #include "paxos/factory.h"
 #include "paxos/paxos_replica.h"
 #include "view/describe_text.h"
+#include "view/fields.h"
+#include "view/message_text.h"
 #include "view/observation.h"
+#include "view/roles.h"
 #include "view/shown_fields.h"
 #include "view/variables.h"
 
@@ -13,10 +16,38 @@ namespace {
 
 using namespace paxos;
 
-constexpr MessageKind kKinds[] = {{MessageFamily::heartbeat, "Query"},  {MessageFamily::decision, "Decided"},
-                           {MessageFamily::request, "Prepare"},  {MessageFamily::reply, "Promise"},
-                           {MessageFamily::request, "Accept"},   {MessageFamily::reply, "Accepted"},
-                           {MessageFamily::refusal, "Refused"}};
+constexpr MessageKind kKinds[] = {{MessageFamily::heartbeat, "Query", {}, "what was chosen?"},
+                                  {MessageFamily::decision, "Decided", {}, "{c}"},
+                                  {MessageFamily::request, "Prepare", {}, "ballot {e}"},
+                                  {MessageFamily::reply, "Promise", kPromiseReply, "promise"},
+                                  {MessageFamily::request, "Accept", {}, "{c}, ballot {e}"},
+                                  {MessageFamily::reply, "Accepted", kAcknowledgement, "accepted"},
+                                  {MessageFamily::refusal, "Refused", kNegativeReply, "no"}};
+
+/// Sets a message's summary and detail.
+struct PaxosWording {
+  MessageView& view;
+
+  static std::string of(const Ballot& ballot) { return epoch_label(epoch_of(ballot)); }
+  void proposal(const Ballot& ballot, const Command& value, const char* verb) const {
+    set_text(view, concat("ballot ", of(ballot), ", ", short_command(value.label())), concat(verb, " the value ", value.label()));
+  }
+  void operator()(const Query&) const { set_text(view, "what was chosen?", "asks which value was chosen"); }
+  void operator()(const Decided& m) const {
+    set_text(view, "value " + short_command(m.value.label()), concat("the value ", m.value.label(), " is chosen"));
+  }
+  void operator()(const Prepare& m) const { set_text(view, "ballot " + of(m.ballot), "asks for a promise"); }
+  void operator()(const Promise& m) const {
+    if (!m.accepted) return set_text(view, promise_text(epoch_of(m.ballot), {}), "has accepted nothing");
+    set_text(view, concat("accepted ", short_command(m.value.label()), " in ballot ", of(m.accepted)),
+             concat("has accepted the value ", m.value.label(), " in ballot ", of(m.accepted)));
+  }
+  void operator()(const Accept& m) const { proposal(m.ballot, m.value, "proposes"); }
+  void operator()(const Accepted& m) const { proposal(m.ballot, m.value, "has accepted"); }
+  void operator()(const Refused& m) const {
+    set_text(view, "promised ballot " + of(m.promised), "refused: has promised ballot " + of(m.promised));
+  }
+};
 
 struct PaxosFields final : ShownFields<PaxosFields> {
   using ShownFields::ShownFields;
@@ -60,14 +91,15 @@ std::string roles_of(ServerId id, const Roles& roles) {
 
 void describe_disk(const Values& values, ServerView& view) {
   view.accepts = contains(values.roles.acceptors, values.id);
+  view.proposes = contains(values.roles.proposers, values.id);
   view.learns = contains(values.roles.learners | values.roles.proposers, values.id);
   if (view.accepts) {
-    show_variable(view, "Promised ballot", "promised", epoch_value(epoch_of(values.promised)), true);
-    show_variable(view, "Accepted ballot", "acceptedBallot", epoch_value(epoch_of(values.accepted)), true);
-    show_variable(view, "Accepted value", "acceptedValue", text_value(values.accepted ? std::string(values.value.label()) : "none"), true);
+    add_field(view, {field_id::kPromised, "Promised ballot", "promised"}, epoch_value(epoch_of(values.promised)), true);
+    add_field(view, {field_id::kAcceptedBallot, "Accepted ballot", "acceptedBallot"}, epoch_value(epoch_of(values.accepted)), true);
+    add_field(view, {field_id::kAcceptedValue, "Accepted value", "acceptedValue"}, text_value(values.accepted ? std::string(values.value.label()) : "none"), true);
     view.epoch = epoch_of(values.promised);
   }
-  if (view.learns) show_variable(view, "Learned value", "learnedValue", text_value(values.decided ? std::string(values.decision.label()) : "none"), true);
+  if (view.learns) add_field(view, {field_id::kLearnedValue, "Learned value", "learnedValue"}, text_value(values.decided ? std::string(values.decision.label()) : "none"), true);
   view.decided_index = values.decided ? 1 : 0;
   view.log_length = values.decided || values.accepted ? 1 : 0;
   if (view.log_length == 0) return;
@@ -83,8 +115,12 @@ void describe_disk(const Values& values, ServerView& view) {
 }  // namespace
 
 MessageLabel PaxosProtocol::label(const Envelope& envelope) const {
-  return {kKinds[envelope.kind].family, kKinds[envelope.kind].name,
-          epoch_of(ballot_in(envelope.letter.as<paxos::Message>().body))};
+  const Body& body = envelope.letter.as<paxos::Message>().body;
+  const MessageKind& kind = kKinds[envelope.kind];
+  MessageLabel label{kind.family, kind.name, epoch_of(ballot_in(body)), info().message_names[envelope.kind], kind.traits, 0, {kind.brief}};
+  if (std::holds_alternative<Accepted>(body)) label.acknowledged = 1;
+  if (const Command* value = value_in(body)) label.brief.command = value->text;
+  return label;
 }
 
 void PaxosProtocol::describe(const Envelope& envelope, MessageView& view) const {
@@ -94,15 +130,16 @@ void PaxosProtocol::describe(const Envelope& envelope, MessageView& view) const 
   const Command* value = value_in(body);
   const Ballot ballot = ballot_in(body);
   view.value = value != nullptr ? std::string(value->label()) : ballot ? epoch_label(epoch_of(ballot)) : std::string();
+  std::visit(PaxosWording{view}, body);
+  // Proposers and learners count replies whatever they have promised as acceptors.
+  if (std::holds_alternative<Prepare>(body) || std::holds_alternative<Accept>(body)) view.fencing_epoch = epoch_of(ballot);
   if (value == nullptr) return;
-  view.fields.push_back({"Value", text_value(std::string(value->label()))});
+  add_field(view, {"value", "Value"}, text_value(std::string(value->label())));
   view.attempts.push_back(value->identity());
 }
 
 void PaxosDurable::describe(const LogWindow& window, ServerView& view) const {
-  view.role_text = "Down";
-  view.activity = view.state_lost ? "Down, disk lost" : "Down; persistent state is on disk";
-  show_variable(view, "Role", "role", text_value("Down"));
+  show_down(view);
   describe_disk(values(), view);
   if (window.first > 1) view.cells.clear();
 }
@@ -115,7 +152,8 @@ void PaxosReplica::describe(const LogWindow& window, ServerView& view) const {
   const std::string ballot = epoch_label(epoch_of(server_.ballot()));
   const std::string roles = roles_of(config.id, config.roles);
   const bool proposes = contains(config.roles.proposers, config.id), accepts = contains(config.roles.acceptors, config.id);
-  view.role_text = !roles.empty() ? roles : phase == Phase::idle ? "Acceptor" : "Proposer";
+  name_role(view, phase != Phase::idle || (proposes && !accepts) ? RoleId::proposer : accepts ? RoleId::acceptor : RoleId::learner);
+  if (!roles.empty()) view.role_text = roles;
   view.role = phase == Phase::idle ? Role::follower : Role::candidate;
   view.members = count_of(config.members);
   if (phase == Phase::preparing) view.support = concat(answers, " of ", config.promises, " promises");
@@ -127,12 +165,12 @@ void PaxosReplica::describe(const LogWindow& window, ServerView& view) const {
                   : accepts                   ? "Waiting for a proposer"
                   : proposes                  ? "Waiting for a request"
                                               : "Waiting to learn the value";
-  show_variable(view, "Role", "role", text_value(view.role_text));
+  show_role(view);
   if (proposes) {
     const size_t first = view.fields.size();
-    show_variable(view, "Own ballot", "n", epoch_value(epoch_of(server_.ballot())));
-    show_variable(view, "Replies from", "replies", text_value(server_names(server_.answered())));
-    view.show("Pending proposals", count_value(static_cast<int64_t>(server_.requests().size())));
+    add_field(view, {field_id::kOwnBallot, "Own ballot", "n"}, epoch_value(epoch_of(server_.ballot())));
+    add_field(view, {"replies_from", "Replies from", "replies"}, text_value(server_names(server_.answered())));
+    add_field(view, {"proposals", "Pending proposals"}, count_value(static_cast<int64_t>(server_.requests().size())));
     mark_leader_only(view, first);
   }
   view.epoch = epoch_of(server_.ballot());

@@ -6,8 +6,11 @@
 #include "quorum_register/register_replica.h"
 #include "view/client_history.h"
 #include "view/describe_text.h"
+#include "view/fields.h"
 #include "view/futures.h"
+#include "view/message_text.h"
 #include "view/observation.h"
+#include "view/roles.h"
 #include "view/variables.h"
 
 namespace paxoscope {
@@ -29,6 +32,22 @@ const WrittenValue* carried(const RegisterMessage& message) {
   return nullptr;
 }
 
+/// Sets a message's summary and detail. None is ever stale: an older value is acknowledged like a newer one.
+void word_register_message(const RegisterMessage& message, MessageView& view) {
+  if (const auto* query = std::get_if<Query<RegisterKey>>(&message.body))
+    return set_text(view, "key " + short_command(query->key.text.view()), concat("asks for the value of ", query->key.text.view()));
+  const WrittenValue* kept = carried(message);
+  if (kept == nullptr) return set_text(view, "stored", "holds this value or a newer one");
+  const Epoch stamp = stamp_epoch(kept->stamp);
+  if (!stamp) return set_text(view, "no value", "nothing has been written");
+  const auto* store = std::get_if<Store<RegisterValue, RegisterKey>>(&message.body);
+  const std::string_view value = kept->value.text.view();
+  const std::string what = value.empty()      ? "no value"
+                           : store != nullptr ? concat(store->key.text.view(), "=", value)
+                                              : concat("value ", value);
+  set_text(view, concat(short_command(what), ", timestamp ", epoch_label(stamp)), (store != nullptr ? "stores " : "holds ") + what);
+}
+
 void describe_values(const Values& values, ServerView& view) {
   Stamp newest;
   for (const auto& cell : values.cells) {
@@ -37,8 +56,8 @@ void describe_values(const Values& values, ServerView& view) {
   }
   view.epoch = stamp_epoch(newest);
   for (const RegisterCell& cell : view.registers)
-    show_variable(view, "Register " + cell.key, cell.key + ": value, ts", text_value(cell.value + "  " + epoch_label(cell.stamp)), true);
-  show_variable(view, "Incarnation", "incarnation", count_value(values.incarnation), true);
+    add_field(view, {"register." + cell.key, "Register " + cell.key, cell.key + ": value, ts"}, text_value(cell.value + "  " + epoch_label(cell.stamp)), true);
+  add_field(view, {"incarnation", "Incarnation", "incarnation"}, count_value(values.incarnation), true);
 }
 
 const char* const kDoing[] = {"Requests are queued", "Querying ", "Storing ", "Writing back "};
@@ -78,47 +97,59 @@ Epoch stamp_epoch(const WriteStamp& stamp) {
 }
 
 MessageLabel RegisterProtocol::label(const Envelope& envelope) const {
-  const WrittenValue* kept = carried(envelope.letter.as<RegisterMessage>());
-  return {envelope.kind % 2 == 0 ? MessageFamily::request : MessageFamily::reply, kNames[envelope.kind],
-          kept != nullptr ? stamp_epoch(kept->stamp) : Epoch{}};
+  const RegisterMessage& message = envelope.letter.as<RegisterMessage>();
+  const WrittenValue* kept = carried(message);
+  MessageLabel label{envelope.kind % 2 == 0 ? MessageFamily::request : MessageFamily::reply, kNames[envelope.kind],
+                     kept != nullptr ? stamp_epoch(kept->stamp) : Epoch{}, kMessages[envelope.kind]};
+  if (const auto* query = std::get_if<Query<RegisterKey>>(&message.body)) {
+    label.brief = {.format = "key {c}", .command = query->key.text};
+  } else if (kept != nullptr) {
+    label.brief = {.format = kept->value.text.view().empty() ? "no value" : "value {c}", .command = kept->value.text};
+    if (label.family == MessageFamily::reply) label.traits = kNeutralReply;
+  } else {
+    label.brief = {"ok"};
+    label.traits = kPositiveReply;
+  }
+  return label;
 }
 
 void RegisterProtocol::describe(const Envelope& envelope, MessageView& view) const {
   const RegisterMessage& message = envelope.letter.as<RegisterMessage>();
   const auto* query = std::get_if<Query<RegisterKey>>(&message.body);
   const auto* store = std::get_if<Store<RegisterValue, RegisterKey>>(&message.body);
+  word_register_message(message, view);
   if (query != nullptr) view.value = text_of(query->key.text);
   if (query != nullptr || store != nullptr)
-    view.fields.push_back({"Key", text_value(text_of(query != nullptr ? query->key.text : store->key.text))});
+    add_field(view, {"key", "Key"}, text_value(text_of(query != nullptr ? query->key.text : store->key.text)));
   if (const WrittenValue* kept = carried(message)) {
     const std::string value = text_of(kept->value.text);
     view.value = view.epoch ? epoch_label(view.epoch) : "nothing";
-    view.fields.push_back({"Value", text_value(value.empty() ? "none" : value)});
-    view.fields.push_back({"Timestamp", epoch_value(view.epoch)});
-    view.fields.push_back({"Writer", server_value(kept->stamp.writer.server)});
-    view.fields.push_back({"Incarnation, counter", text_value(concat(kept->stamp.writer.incarnation, ", ", kept->stamp.writer.counter))});
+    add_field(view, {"value", "Value"}, text_value(value.empty() ? "none" : value));
+    add_field(view, {"timestamp", "Timestamp"}, epoch_value(view.epoch));
+    add_field(view, {"writer", "Writer"}, server_value(kept->stamp.writer.server));
+    add_field(view, {"writer_counter", "Incarnation, counter"}, text_value(concat(kept->stamp.writer.incarnation, ", ", kept->stamp.writer.counter)));
   }
   if (const auto* answer = std::get_if<QueryAnswer<RegisterValue>>(&message.body); answer != nullptr && answer->repeated)
-    view.fields.push_back({"Duplicate write", boolean_value(true)});
-  view.fields.push_back({"Operation", text_value(concat(message.operation >> 32, ", ", message.operation & UINT32_MAX))});
+    add_field(view, {"duplicate", "Duplicate write"}, boolean_value(true));
+  add_field(view, {"operation", "Operation"}, text_value(concat(message.operation >> 32, ", ", message.operation & UINT32_MAX)));
 }
 
 void RegisterReplica::describe(const LogWindow&, ServerView& view) const {
   const Config& config = server_.config();
   describe_rounds(view);
-  view.role_text = view.rounds.empty() ? "Server" : "Coordinator";
+  name_role(view, view.rounds.empty() ? RoleId::server : RoleId::coordinator);
   if (view.activity.empty()) view.activity = view.rounds.empty() ? "Serving queries and stores" : "Requests are queued";
   view.members = count_of(config.members);
-  show_variable(view, "Role", "role", text_value(view.role_text));
-  view.show("Requests", count_value(static_cast<int64_t>(view.rounds.size())));
-  view.show("Read quorum", count_value(config.to_read()));
-  view.show("Write quorum", count_value(config.to_write()));
-  view.show("Waiting for disk", count_value(static_cast<int64_t>(server_.waiting_for_disk())));
+  show_role(view);
+  add_field(view, {"requests", "Requests"}, count_value(static_cast<int64_t>(view.rounds.size())));
+  add_field(view, {"read_quorum", "Read quorum"}, count_value(config.to_read()));
+  add_field(view, {"write_quorum", "Write quorum"}, count_value(config.to_write()));
+  add_field(view, {"disk_queue", "Waiting for disk"}, count_value(static_cast<int64_t>(server_.waiting_for_disk())));
   for (auto round = view.rounds.begin(); round != view.rounds.end(); ++round) {
-    // A retry runs beside the first attempt, and rows are told apart by their names.
+    // A retry runs beside the first attempt, and rows are told apart by their IDs.
     const auto earlier = std::count_if(view.rounds.begin(), round, [&](const RoundView& other) { return other.id == round->id; });
     const std::string name = earlier == 0 ? "op " + round->id : concat("op ", round->id, " (", earlier + 1, ")");
-    show_detail(view, name, text_value(concat(round->command, ", ", round->answers, " of ", round->needed))).leader_only = true;
+    add_detail(view, concat("round.", round->id, ".", earlier), name, text_value(concat(round->command, ", ", round->answers, " of ", round->needed))).leader_only = true;
   }
   describe_values(server_.values(), view);
   if (const uint32_t ticks = server_.ticks_to_next_timer(); ticks != UINT32_MAX)
@@ -126,9 +157,7 @@ void RegisterReplica::describe(const LogWindow&, ServerView& view) const {
 }
 
 void RegisterDurable::describe(const LogWindow&, ServerView& view) const {
-  view.role_text = "Down";
-  view.activity = view.state_lost ? "Down, disk lost" : "Down; persistent state is on disk";
-  show_variable(view, "Role", "role", text_value("Down"));
+  show_down(view);
   describe_values(storage().values(), view);
 }
 

@@ -2,9 +2,12 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "raft/raft_replica.h"
 #include "raft/raft_view.h"
 #include "view/describe_text.h"
+#include "view/fields.h"
+#include "view/message_text.h"
 #include "view/shown_fields.h"
 
 namespace paxoscope {
@@ -17,36 +20,51 @@ using namespace raft;
 template <class T>
 struct BodyNamer {
   const Message<T>& message;
-  MessageLabel set(MessageFamily family, const char* name, ServerId owner) const {
-    return {family, name, owner != 0 ? term_epoch(message.term, owner) : Epoch{}};
+  MessageLabel set(MessageFamily family, const char* name, ServerId owner, const MessageBrief& brief,
+                   MessageTraits traits = {}) const {
+    return {.family = family, .name = name, .epoch = owner != 0 ? term_epoch(message.term, owner) : Epoch{},
+            .traits = traits, .brief = brief};
   }
+  MessageLabel reply(bool positive, const char* name, const char* brief, MessageTraits traits) const {
+    return positive ? set(MessageFamily::reply, name, to(), {brief}, traits)
+                    : set(MessageFamily::refusal, name, to(), {"no"}, kNegativeReply);
+  }
+  MessageBrief term() const { return {"term {n}", message.term}; }
   ServerId from() const { return message.from; }
   ServerId to() const { return message.to; }
-  MessageLabel operator()(const Heartbeat&) const { return set(MessageFamily::heartbeat, "Heartbeat", 0); }
-  MessageLabel operator()(const HeartbeatAnswer&) const { return set(MessageFamily::heartbeat, "Heartbeat reply", 0); }
-  MessageLabel operator()(const PreVoteRequest&) const { return set(MessageFamily::request, "PreVote", from()); }
-  MessageLabel operator()(const PreVoteAnswer& m) const {
-    return set(m.granted ? MessageFamily::reply : MessageFamily::refusal, "PreVote reply", to());
+  MessageLabel operator()(const Heartbeat&) const { return set(MessageFamily::heartbeat, "Heartbeat", 0, term()); }
+  MessageLabel operator()(const HeartbeatAnswer&) const {
+    return set(MessageFamily::heartbeat, "Heartbeat reply", 0, {"ok"}, kNeutralReply);
   }
-  MessageLabel operator()(const VoteRequest&) const { return set(MessageFamily::request, "RequestVote", from()); }
-  MessageLabel operator()(const VoteAnswer& m) const {
-    return set(m.granted ? MessageFamily::reply : MessageFamily::refusal, "RequestVote reply", to());
-  }
+  MessageLabel operator()(const PreVoteRequest&) const { return set(MessageFamily::request, "PreVote", from(), term()); }
+  MessageLabel operator()(const PreVoteAnswer& m) const { return reply(m.granted, "PreVote reply", "would vote", kPositiveReply); }
+  MessageLabel operator()(const VoteRequest&) const { return set(MessageFamily::request, "RequestVote", from(), term()); }
+  MessageLabel operator()(const VoteAnswer& m) const { return reply(m.granted, "RequestVote reply", "vote", kPromiseReply); }
   MessageLabel operator()(const AppendEntries<T>& m) const {
-    return set(m.entries.empty() ? MessageFamily::decision : MessageFamily::request, "AppendEntries", from());
+    const bool one_command = m.entries.size() == 1 && m.mark.kind == EntryKind::normal && !has_invented_command(m.entries[0]);
+    return set(m.entries.empty() ? MessageFamily::decision : MessageFamily::request, "AppendEntries", from(),
+               one_command ? command_brief(m.entries[0].label()) : MessageBrief{"after {n}", m.previous});
   }
   MessageLabel operator()(const AppendAnswer& m) const {
-    return set(m.taken ? MessageFamily::reply : MessageFamily::refusal, "AppendEntries reply", to());
+    MessageLabel label = reply(m.taken, "AppendEntries reply", "ok", kAcknowledgement);
+    if (m.taken) label.acknowledged = m.match;
+    return label;
   }
-  MessageLabel operator()(const Refused&) const { return set(MessageFamily::refusal, "Refused", from()); }
-  MessageLabel operator()(const TimeoutNow&) const { return set(MessageFamily::decision, "TimeoutNow", from()); }
-  MessageLabel operator()(const Forward<T>&) const { return set(MessageFamily::request, "Forward", 0); }
-  MessageLabel operator()(const ReadRequest&) const { return set(MessageFamily::request, "ReadIndex", 0); }
-  MessageLabel operator()(const ReadAnswer&) const { return set(MessageFamily::reply, "ReadIndex reply", 0); }
-  MessageLabel operator()(const InstallSnapshot<T>&) const {
-    return set(MessageFamily::transfer, "InstallSnapshot", from());
+  MessageLabel operator()(const Refused&) const { return set(MessageFamily::refusal, "Refused", from(), {"no"}, kNegativeReply); }
+  MessageLabel operator()(const TimeoutNow&) const { return set(MessageFamily::decision, "TimeoutNow", from(), term()); }
+  MessageLabel operator()(const Forward<T>& m) const {
+    return set(MessageFamily::request, "Forward", 0, commands_brief(m.entries));
   }
-  MessageLabel operator()(const SnapshotAnswer&) const { return set(MessageFamily::reply, "InstallSnapshot reply", to()); }
+  MessageLabel operator()(const ReadRequest& m) const {
+    return set(MessageFamily::request, "ReadIndex", 0, {"read {n}", m.ticket & UINT32_MAX});
+  }
+  MessageLabel operator()(const ReadAnswer& m) const {
+    return set(MessageFamily::reply, "ReadIndex reply", 0, {"read at index {n}", m.index}, kPositiveReply);
+  }
+  MessageLabel operator()(const InstallSnapshot<T>& m) const {
+    return set(MessageFamily::transfer, "InstallSnapshot", from(), {"up to index {n}", m.index});
+  }
+  MessageLabel operator()(const SnapshotAnswer&) const { return reply(true, "InstallSnapshot reply", "next chunk", kPositiveReply); }
 };
 
 constexpr uint32_t kMostAttempts = 64;  // a picture of a message, not a copy of it
@@ -56,7 +74,7 @@ template <class T>
 struct BodySummary {
   const Message<T>& message;
   MessageView& view;
-  void text(const char* name, std::string value) const { view.fields.push_back({name, text_value(std::move(value))}); }
+  void text(const FieldName& name, std::string value) const { add_field(view, name, text_value(std::move(value))); }
   void operator()(const AppendEntries<T>& m) const {
     const LogIndex from = m.previous + 1;
     const uint32_t size = m.entries.size();
@@ -73,20 +91,20 @@ struct BodySummary {
       }
     });
     if (size > 8) labels += ", …";
-    text("Entries", size == 0 ? "none" : range_text(from, size) + ": " + labels);
-    if (size != 0) text("Entry terms", terms);
+    text({"entries", "Entries"}, size == 0 ? "none" : range_text(from, size) + ": " + labels);
+    if (size != 0) text({"entry_terms", "Entry terms"}, terms);
     m.for_each_run([&](const Mark& mark, LogIndex, LogIndex) {
-      if (mark.membership) text("Membership", membership_label(*mark.membership));
+      if (mark.membership) text({"membership", "Membership"}, membership_label(*mark.membership));
     });
   }
   void operator()(const HeartbeatAnswer& m) const {
     const RoundField field(m.round);
-    if (field.requests_promise()) view.fields.push_back({"Lease promise (ticks)", count_value(field.promise().ticks)});
+    if (field.requests_promise()) add_field(view, {"lease_ticks", "Lease promise (ticks)"}, count_value(field.promise().ticks));
   }
   void operator()(const PreVoteRequest&) const { view.value = std::to_string(message.term); }
   void operator()(const VoteRequest& m) const {
     view.value = std::to_string(message.term);
-    if (m.transfer) view.fields.push_back({"Leadership transfer", boolean_value(true)});
+    if (m.transfer) add_field(view, {"transfer", "Leadership transfer"}, boolean_value(true));
   }
   void operator()(const PreVoteAnswer& m) const { view.value = m.granted ? "yes" : "no"; }
   void operator()(const VoteAnswer& m) const { view.value = m.granted ? "yes" : "no"; }
@@ -101,19 +119,74 @@ struct BodySummary {
     view.value = std::string(m.entries[0].label());
     if (m.entries.size() > 1) view.value += " +" + std::to_string(m.entries.size() - 1);
   }
-  void operator()(const ReadRequest& m) const { text("Read ID", std::to_string(m.ticket & UINT32_MAX)); }
+  void operator()(const ReadRequest& m) const { text({"read_id", "Read ID"}, std::to_string(m.ticket & UINT32_MAX)); }
   void operator()(const ReadAnswer& m) const {
-    text("Read ID", std::to_string(m.ticket & UINT32_MAX));
+    text({"read_id", "Read ID"}, std::to_string(m.ticket & UINT32_MAX));
     view.value = std::to_string(m.index);
   }
   void operator()(const InstallSnapshot<T>& m) const {
-    text("Chunk", std::to_string(m.part + 1) + " of " + std::to_string(m.parts));
-    text("Membership", membership_label(*m.membership));
-    text("Snapshot data", text_of(*m.state));
+    text({"chunk", "Chunk"}, std::to_string(m.part + 1) + " of " + std::to_string(m.parts));
+    text({"membership", "Membership"}, membership_label(*m.membership));
+    text({"snapshot_data", "Snapshot data"}, text_of(*m.state));
     view.value = "up to " + std::to_string(m.index);
   }
   template <class Other>
   void operator()(const Other&) const {}
+};
+
+/// Sets a message's summary and detail.
+template <class T>
+struct RaftWording {
+  Term term;
+  MessageView& view;
+
+  void say(std::string_view after_term, std::string detail) const {
+    set_text(view, concat("term ", term, after_term.empty() ? "" : ", ", after_term), std::move(detail));
+  }
+  static std::string last_entry(LogIndex index, Term last_term) {
+    return index == 0 ? "empty log" : concat("last entry: index ", index, ", term ", last_term);
+  }
+  void operator()(const Heartbeat& m) const { say("", concat("commit index ", m.commit)); }
+  void operator()(const HeartbeatAnswer& m) const { say("", concat("logs match up to index ", m.agreed)); }
+  void operator()(const PreVoteRequest& m) const { set_text(view, concat("for term ", term), last_entry(m.last_index, m.last_term)); }
+  void operator()(const PreVoteAnswer& m) const { say(m.granted ? "granted" : "refused", m.granted ? "would vote" : "would not vote"); }
+  void operator()(const VoteRequest& m) const { say("", last_entry(m.last_index, m.last_term)); }
+  void operator()(const VoteAnswer& m) const { say(m.granted ? "granted" : "refused", m.granted ? "vote granted" : "vote refused"); }
+  void operator()(const AppendEntries<T>& m) const {
+    const std::string entries = entry_range_text(m.previous + 1, m.entries.size());
+    std::string detail = entries;
+    if (m.entries.size() == 1)
+      detail += has_invented_command(m.entries[0])
+                    ? concat(" (term ", m.mark.term, ")")
+                    : concat(" (", entry_label(m.mark, m.entries[0].label()), ", term ", m.mark.term, ")");
+    detail += concat(", after index ", m.previous);
+    if (!m.entries.empty() || m.commit == 0) return say(entries, detail);
+    const std::string commit = concat("commit index ", m.commit);
+    say(commit, concat(detail, ", ", commit));
+  }
+  void operator()(const AppendAnswer& m) const {
+    if (m.taken) return say(concat("up to index ", m.match), concat("success, up to index ", m.match));
+    say("refused", m.match != 0 ? concat("refused: its log no longer reaches index ", m.match)
+                                : concat("refused: no match at index ", m.previous));
+  }
+  void operator()(const Refused&) const { say("refused", "refused: the sender has a newer term"); }
+  void operator()(const TimeoutNow&) const { say("", "start an election at once"); }
+  void operator()(const Forward<T>& m) const {
+    const std::string commands = commands_text(m.entries);
+    set_text(view, commands, commands + ", for the leader");
+  }
+  void operator()(const ReadRequest& m) const {
+    set_text(view, concat("read ", m.ticket & UINT32_MAX), "asks the leader for its commit index");
+  }
+  void operator()(const ReadAnswer& m) const {
+    set_text(view, concat("read at index ", m.index), concat("read once index ", m.index, " is applied"));
+  }
+  void operator()(const InstallSnapshot<T>& m) const {
+    say(concat("up to index ", m.index), concat("snapshot up to index ", m.index, ", chunk ", m.part + 1, " of ", m.parts));
+  }
+  void operator()(const SnapshotAnswer& m) const {
+    say(concat("needs chunk ", m.next + 1), concat("needs chunk ", m.next + 1, " of the snapshot up to index ", m.index));
+  }
 };
 
 }  // namespace
@@ -137,19 +210,24 @@ std::string membership_label(const raft::Membership& membership) {
 template <class T>
 MessageLabel BasicRaftProtocol<T>::label(const Envelope& envelope) const {
   const raft::Message<T>& message = envelope.letter.as<raft::Message<T>>();
-  return std::visit(BodyNamer<T>{message}, message.body);
+  MessageLabel label = std::visit(BodyNamer<T>{message}, message.body);
+  label.type = kMessages[message.body.index()];
+  return label;
 }
 
 template <class T>
 void BasicRaftProtocol<T>::describe(const Envelope& envelope, MessageView& view) const {
   const raft::Message<T>& message = envelope.letter.as<raft::Message<T>>();
-  if (message.term != 0) view.fields.push_back({"Term", count_value(message.term)});
+  if (message.term != 0) add_field(view, {"term", "Term"}, count_value(message.term));
   raft::Body<T> body = message.body;
   if (auto* beat = std::get_if<Heartbeat>(&body)) beat->round = RoundField(beat->round).short_round();
   if (auto* reply = std::get_if<HeartbeatAnswer>(&body)) reply->round = RoundField(reply->round).short_round();
   NamedFields shown(view);
   shown(body);
   std::visit(BodySummary<T>{message, view}, message.body);
+  view.fencing_epoch = term_epoch(message.term, 0);
+  // Real servers display no labels.
+  if constexpr (std::is_same_v<T, Command>) std::visit(RaftWording<T>{message.term, view}, message.body);
 }
 
 template MessageLabel BasicRaftProtocol<Command>::label(const Envelope&) const;

@@ -7,7 +7,9 @@
 #include "raft/factory.h"
 #include "raft/raft_replica.h"
 #include "view/describe_text.h"
+#include "view/fields.h"
 #include "view/observation.h"
+#include "view/roles.h"
 #include "view/shown_fields.h"
 #include "view/variables.h"
 
@@ -29,6 +31,9 @@ void describe_log(const raft::Storage<T>& durable, LogIndex commit, const LogWin
     const raft::Mark& mark = durable.marks.at(index);
     const T& entry = durable.log.at(index);
     cell.label = entry_label(mark, entry.label());
+    cell.content = mark.kind == raft::EntryKind::no_op        ? CellContent::no_op
+                   : mark.kind == raft::EntryKind::membership ? CellContent::membership
+                                                              : content_of(entry);
     cell.epoch = term_epoch(mark.term, 0);
     cell.state = mark.kind == raft::EntryKind::membership ? CellState::stop_sign
                  : index <= commit                         ? CellState::decided
@@ -45,11 +50,11 @@ std::string servers_text(const raft::Servers& servers) {
 const char* const kModes[] = {"probing", "replicating", "snapshot"};
 
 void describe_membership(const RaftMembership& membership, ServerView& view) {
-  view.show("Configuration", text_value("c" + std::to_string(membership.number)), true);
-  view.show("Voters", text_value(membership_label(membership)), true);
+  add_field(view, {"configuration", "Configuration"}, text_value("c" + std::to_string(membership.number)), true);
+  add_field(view, {"voters", "Voters"}, text_value(membership_label(membership)), true);
   raft::Servers learners = membership.learners;
   for (ServerId id : membership.learners_next) learners.add(id);
-  view.show("Learners", text_value(servers_text(learners)), true);
+  add_field(view, {"learners", "Learners"}, text_value(servers_text(learners)), true);
 }
 
 }  // namespace
@@ -62,7 +67,7 @@ void BasicRaftReplica<T>::describe_role(ServerView& view) const {
   switch (raft.role()) {
     case raft::Role::leader:
       view.role = Role::leader;
-      view.role_text = "Leader";
+      name_role(view, RoleId::leader);
       view.leads = view.epoch;
       view.activity = raft.handing_over_to() != 0 ? "Leader, transferring to " + server_label(raft.handing_over_to())
                       : now.joint()               ? "Leader, in joint consensus"
@@ -71,34 +76,34 @@ void BasicRaftReplica<T>::describe_role(ServerView& view) const {
       return;
     case raft::Role::candidate:
       view.role = Role::candidate;
-      view.role_text = "Candidate";
+      name_role(view, RoleId::candidate);
       if (!now.joint()) view.support = concat(raft.granted().size(), " of ", now.voters.size() / 2 + 1, " votes");
       view.activity = "Candidate, " + std::to_string(raft.granted().size()) +
                       (raft.granted().size() == 1 ? " vote in term " : " votes in term ") + std::to_string(raft.term());
       return;
     case raft::Role::pre_candidate:
       view.role = Role::candidate;
-      view.role_text = "Pre-candidate";
+      name_role(view, RoleId::pre_candidate);
       view.activity = "Running PreVote for term " + std::to_string(raft.term() + 1);
       return;
     case raft::Role::follower:
       break;
   }
   view.role = Role::follower;
-  view.role_text = "Follower";
+  name_role(view, RoleId::follower);
   if (takes_part()) {
     view.activity = raft.leader() != 0 ? "Follower of " + server_label(raft.leader()) : "Follower, no known leader";
   } else if (now.listens(self)) {
     view.role = Role::learner;
-    view.role_text = "Learner";
+    name_role(view, RoleId::learner);
     view.activity = "Learner (non-voting), receiving the log";
   } else if (now.voters.empty()) {
     view.role = Role::learner;
-    view.role_text = "Spare";
+    name_role(view, RoleId::spare);
     view.activity = "Spare, waiting to be added";
   } else {
     view.role = Role::retired;
-    view.role_text = "Removed";
+    name_role(view, RoleId::removed);
     view.activity = "Removed from the cluster";
   }
 }
@@ -109,18 +114,18 @@ void BasicRaftReplica<T>::describe_leader(ServerView& view) const {
   const Raft& raft = server_.server();
   for (const Progress<T>& p : raft.progress()) {
     if (p.id == raft.config().id) continue;
-    show_element(view, "nextIndex", p.id, index_value(p.next));
-    show_element(view, "matchIndex", p.id, index_value(p.match));
+    add_peer_detail(view, field_id::kNextIndex, "nextIndex", p.id, index_value(p.next));
+    add_peer_detail(view, field_id::kMatchIndex, "matchIndex", p.id, index_value(p.match));
   }
   const size_t first = view.fields.size();
   for (const Progress<T>& p : raft.progress())
-    view.show("matchIndex, nextIndex " + server_label(p.id),
+    add_field(view, {concat("progress.", p.id), "matchIndex, nextIndex " + server_label(p.id)},
               text_value(std::to_string(p.match) + ", " + std::to_string(p.next) + "  " + kModes[static_cast<size_t>(p.mode)] +
                          (p.paused ? ", paused" : "")));
-  view.show("ReadIndex round",
+  add_field(view, {"read_round", "ReadIndex round"},
             text_value(std::to_string(raft.confirmed_round()) + " of " + std::to_string(raft.round()) + " confirmed"));
   if (raft.config().reads == ReadPath::lease)
-    view.show("Lease", raft.lease_holds()
+    add_field(view, {"lease", "Lease"}, raft.lease_holds()
                             ? duration_value(static_cast<TimeUs>(raft.lease_ticks_left()) * tick_us_)
                             : text_value("none"));
   mark_leader_only(view, first);
@@ -142,29 +147,29 @@ void BasicRaftReplica<T>::describe(const LogWindow& window, ServerView& view) co
   describe_role(view);
   describe_timers(view);
   describe_log(raft.storage(), raft.commit_index(), window, view);
-  show_variable(view, "Role", "role", text_value(view.role_text));
-  show_variable(view, "currentTerm", "currentTerm", count_value(raft.term()), true);
-  show_variable(view, "votedFor", "votedFor", server_value(raft.values().vote), true);
-  show_variable(view, "Leader", "leaderId", server_value(raft.leader()));
-  view.show("Votes", view.role != Role::candidate
+  show_role(view);
+  add_field(view, {"term", "currentTerm", "currentTerm"}, count_value(raft.term()), true);
+  add_field(view, {"voted_for", "votedFor", "votedFor"}, server_value(raft.values().vote), true);
+  add_field(view, {"leader", "Leader", "leaderId"}, server_value(raft.leader()));
+  add_field(view, {"votes", "Votes"}, view.role != Role::candidate
                           ? text_value("–")
                           : text_value(servers_text(raft.granted()) + (raft.refused().empty() ? "" : "; denied by " +
                                                                            servers_text(raft.refused()))));
   if (view.role == Role::candidate) view.fields.back().variable = "votes";
-  show_variable(view, "commitIndex", "commitIndex", index_value(raft.commit_index()), true).optional_on_disk = true;
+  add_field(view, {field_id::kDecidedIndex, "commitIndex", "commitIndex"}, index_value(raft.commit_index()), true).optional_on_disk = true;
   show_applied_index(view, "lastApplied");
   show_log_variable(view, "log");
-  view.show("Log length", index_value(raft.log_length()), true);
-  view.show("lastLogTerm", count_value(raft.storage().marks.last_term()), true);
+  add_field(view, {field_id::kLogLength, "Log length"}, index_value(raft.log_length()), true);
+  add_field(view, {"last_term", "lastLogTerm"}, count_value(raft.storage().marks.last_term()), true);
   describe_membership(now, view);
   if (raft.is_leader())
     describe_leader(view);
   else
-    view.show("Matches leader up to", index_value(raft.agreed()));
+    add_field(view, {"agreed_index", "Matches leader up to"}, index_value(raft.agreed()));
   const size_t proposals = server_.proposals_waiting();
-  view.show("Pending proposals", count_value(static_cast<int64_t>(proposals)));
-  view.show("Pending reads", count_value(static_cast<int64_t>(server_.unsettled() - proposals)));
-  view.show("Incarnation", count_value(raft.values().incarnation), true);
+  add_field(view, {"proposals", "Pending proposals"}, count_value(static_cast<int64_t>(proposals)));
+  add_field(view, {"reads", "Pending reads"}, count_value(static_cast<int64_t>(server_.unsettled() - proposals)));
+  add_field(view, {"incarnation", "Incarnation"}, count_value(raft.values().incarnation), true);
 }
 
 template <class T>
@@ -173,19 +178,17 @@ void BasicRaftDurable<T>::describe(const LogWindow& window, ServerView& view) co
   const raft::RaftValues& values = durable.state.values();
   view.epoch = term_epoch(values.term, values.vote);
   view.role = Role::follower;
-  view.role_text = "Down";
-  view.activity = view.state_lost ? "Down, disk lost" : "Down; persistent state is on disk";
+  show_down(view);
   const LogIndex commit = std::max(values.commit, durable.log.trimmed_to());
   describe_log(durable, commit, window, view);
-  show_variable(view, "Role", "role", text_value("Down"));
-  show_variable(view, "currentTerm", "currentTerm", count_value(values.term), true);
-  show_variable(view, "votedFor", "votedFor", server_value(values.vote), true);
-  show_variable(view, "commitIndex", "commitIndex", index_value(commit), true).optional_on_disk = true;
+  add_field(view, {"term", "currentTerm", "currentTerm"}, count_value(values.term), true);
+  add_field(view, {"voted_for", "votedFor", "votedFor"}, server_value(values.vote), true);
+  add_field(view, {field_id::kDecidedIndex, "commitIndex", "commitIndex"}, index_value(commit), true).optional_on_disk = true;
   show_log_variable(view, "log");
-  view.show("Log length", index_value(durable.log.length()), true);
-  view.show("lastLogTerm", count_value(durable.marks.last_term()), true);
+  add_field(view, {field_id::kLogLength, "Log length"}, index_value(durable.log.length()), true);
+  add_field(view, {"last_term", "lastLogTerm"}, count_value(durable.marks.last_term()), true);
   if (const RaftMembership* newest = newest_membership(durable)) describe_membership(*newest, view);
-  view.show("Incarnation", count_value(values.incarnation), true);
+  add_field(view, {"incarnation", "Incarnation"}, count_value(values.incarnation), true);
 }
 
 template <class T>

@@ -40,6 +40,8 @@ template <class A> void fields(A& a, ShortText& text) {
 struct Command {
   static constexpr size_t kMaxText = ShortText::kMax;
   static constexpr uint16_t kNoSession = UINT16_MAX;  ///< it acts each time that it is applied
+  /// Entries of a scenario's initial logs have no client, and numbers above this one.
+  static constexpr uint32_t kLastProposalNumber = 1'000'000;
 
   uint32_t client = 0;
   uint32_t number = 0;
@@ -73,6 +75,8 @@ struct Operation {
 /// The views point into `text`.
 Operation parse_operation(std::string_view text);
 inline bool is_read(const Command& command) { return command.label().substr(0, 4) == "get " && command.label().size() > 4; }
+/// Whether the command only stands for an entry that a scenario gave by its term alone.
+inline bool is_placeholder(const Command& command) { return command.client == 0 && command.number > Command::kLastProposalNumber; }
 /// It writes nothing, so that nobody minds whether it took effect.
 inline bool only_reads(OperationKind kind) { return kind == OperationKind::get || kind == OperationKind::none; }
 /// Its result tells something: "3", "true". The others answer "".

@@ -14,6 +14,7 @@
 #include "replica/envelope.h"
 #include "replica/facts.h"
 #include "replica/line_tracer.h"
+#include "replica/message_facts.h"
 #include "replica/options.h"
 #include "replica/protocol_info.h"
 #include "storage/state_of.h"
@@ -186,8 +187,12 @@ struct Start {
 /// What is said of a message in a timeline: cheap enough for every one.
 struct MessageLabel {
   MessageFamily family;
-  const char* name;  ///< "Prepare"
+  const char* name;  ///< For display only: "Prepare".
   Epoch epoch;       ///< that colours it; none: neutral
+  const char* type = nullptr;  ///< One of ProtocolInfo::message_names. Read it with type_of().
+  MessageTraits traits = {};
+  LogIndex acknowledged = 0;   ///< With Persisted::entries: the index that it acknowledges.
+  MessageBrief brief = {};
 };
 
 /// A row of the table of protocols.
@@ -199,7 +204,7 @@ class Protocol {
   virtual std::unique_ptr<Durable<T>> empty() const = 0;
   virtual Result<std::unique_ptr<Replica<T>>> start(const Start& start, const Durable<T>& durable) const = 0;
   virtual MessageLabel label(const Envelope& message) const = 0;
-  /// Family, name, value, epoch and fields; ids and times are the host's.
+  /// Adds the value, fields, summary, detail and fencing epoch. The host has set IDs, times and what label() gives.
   virtual void describe(const Envelope& message, MessageView& view) const = 0;
   virtual void add_to(const Envelope& message, Hasher& hasher) const = 0;
   virtual std::string bytes(const Envelope& message) const = 0;

@@ -3,17 +3,36 @@
 #include <iterator>
 
 #include "base/text.h"
+#include "view/fields.h"
+#include "view/message_text.h"
+#include "view/roles.h"
 #include "view/shown_fields.h"
 #include "view/variables.h"
 
 namespace paxoscope::two_phase_commit {
 namespace {
 
-constexpr MessageFamily kFamilies[] = {
-    MessageFamily::request, MessageFamily::request,  MessageFamily::reply,
-    MessageFamily::refusal, MessageFamily::decision, MessageFamily::refusal,
-    MessageFamily::reply,   MessageFamily::request,  MessageFamily::reply};
-static_assert(std::size(kFamilies) == std::variant_size_v<Body>);
+constexpr MessageKind kCommitKinds[] = {{MessageFamily::request, "Forward", {}, "{c}"},
+                                        {MessageFamily::request, "Prepare", {}, "{c}"},
+                                        {MessageFamily::reply, "Yes", kAcknowledgement, "yes"},
+                                        {MessageFamily::refusal, "No", kNegativeReply, "no"},
+                                        {MessageFamily::decision, "Commit", {}, "transaction {e}"},
+                                        {MessageFamily::refusal, "Abort", {}, "transaction {e}"},
+                                        {MessageFamily::reply, "Done", kPositiveReply, "done"},
+                                        {MessageFamily::request, "Ask", {}, "transaction {e}"},
+                                        {MessageFamily::reply, "InDoubt", kNeutralReply, "in doubt"}};
+/// MessageView::detail of each kind. It follows the command, if the message carries one.
+constexpr const char* kCommitDetails[] = {", for the coordinator",
+                                          ", asks for a vote",
+                                          "votes Yes, and holds its lock",
+                                          "votes No",
+                                          "the transaction has committed",
+                                          "the transaction has aborted",
+                                          "has committed, and released its lock",
+                                          "asks for the outcome",
+                                          "has voted Yes, and does not know the outcome"};
+static_assert(std::size(kCommitKinds) == std::variant_size_v<Body>);
+static_assert(std::size(kCommitDetails) == std::variant_size_v<Body>);
 static_assert(std::size(kMessageNames) == std::variant_size_v<Body>);
 
 /// Returns 0 for Forward, whose request has no transaction yet.
@@ -44,11 +63,13 @@ void describe_state(const PersistentState& state, TransactionId decided, const L
   view.epoch = transaction_epoch(state.length());
   view.decided_index = decided;
   view.log_length = state.length();
-  show_variable(view, "Prepared", "prepared", transaction_or_none(state.prepared ? state.length() : 0), true);
-  show_variable(view, "Outcomes", "outcomes", count_value(static_cast<int64_t>(state.outcomes.length())),
-                true);
+  add_field(view, {"prepared", "Prepared", "prepared"},
+            transaction_or_none(state.prepared ? state.length() : 0), true);
+  add_field(view, {"outcomes", "Outcomes", "outcomes"},
+            count_value(static_cast<int64_t>(state.outcomes.length())), true);
   if (view.id == first_of(state.members))
-    show_variable(view, "Commit record", "commitRecord", transaction_or_none(state.commit_record), true);
+    add_field(view, {"commit_record", "Commit record", "commitRecord"},
+              transaction_or_none(state.commit_record), true);
   show_log(window, view, [&](LogIndex index, LogCell& cell) {
     const bool prepared = state.is_prepared(index);
     const Command& command = prepared ? state.prepared_command : state.outcomes.at(index).command;
@@ -65,7 +86,7 @@ void describe_coordinator(const Server& server, ServerView& view) {
   const Coordinator& coordinator = server.coordinator();
   const uint32_t participants = count_of(server.config().participants());
   view.role = Role::leader;
-  view.role_text = "Coordinator";
+  name_role(view, RoleId::coordinator);
   view.activity = "Coordinator, idle";
   if (state.prepared) {
     view.support = concat(count_of(coordinator.yes_votes()), " of ", participants, " votes");
@@ -73,48 +94,62 @@ void describe_coordinator(const Server& server, ServerView& view) {
   } else if (state.commit_record != 0) {
     view.activity = concat("Phase 2: ", count_of(coordinator.acknowledged()), " of ", participants, " done");
   }
-  show_variable(view, "Role", "role", text_value(view.role_text));
+  show_role(view);
   const size_t first = view.fields.size();
-  show_variable(view, "Voted Yes", "votes", servers_value(servers_of(coordinator.yes_votes())));
-  show_variable(view, "Replied Done", "acks", servers_value(servers_of(coordinator.acknowledged())));
-  view.show("Queued requests", count_value(static_cast<int64_t>(coordinator.queued())));
+  add_field(view, {field_id::kYesVotes, "Voted Yes", "votes"},
+            servers_value(servers_of(coordinator.yes_votes())));
+  add_field(view, {field_id::kAcknowledged, "Replied Done", "acks"},
+            servers_value(servers_of(coordinator.acknowledged())));
+  add_field(view, {"requests", "Queued requests"}, count_value(static_cast<int64_t>(coordinator.queued())));
   mark_leader_only(view, first);
 }
 
 void describe_participant(const Server& server, ServerView& view) {
   view.role = Role::follower;
-  view.role_text = "Participant";
+  name_role(view, RoleId::participant);
   view.activity = "Participant, no locks held";
   if (server.participant().is_blocked(server.site())) {
-    view.role_text = "Blocked";
+    name_role(view, RoleId::blocked);
     view.activity = "Blocked, waiting for the coordinator";
   } else if (server.site().state().prepared) {
-    view.role_text = "In doubt";
+    name_role(view, RoleId::in_doubt);
     view.activity = "In doubt, holding its lock";
   }
-  show_variable(view, "Role", "role", text_value("Participant"));
+  add_field(view, {field_id::kRole, "Role", "role"}, text_value("Participant"));
 }
 
 }  // namespace
 
 MessageLabel message_label(const Body& body) {
-  return {kFamilies[body.index()], kMessageNames[body.index()], transaction_epoch(transaction_of(body))};
+  const MessageKind& kind = kCommitKinds[body.index()];
+  const TransactionId transaction = transaction_of(body);
+  MessageLabel label{kind.family, kind.name, transaction_epoch(transaction), kMessageNames[body.index()],
+                     kind.traits};
+  // A transaction's number is its index.
+  if (std::holds_alternative<Yes>(body)) label.acknowledged = transaction;
+  label.brief.format = kind.brief;
+  if (const Command* command = command_of(body)) label.brief.command = command->text;
+  return label;
 }
 
 void describe_message(const Body& body, MessageView& view) {
-  if (const TransactionId transaction = transaction_of(body); transaction != 0)
-    view.fields.push_back({"Transaction", count_value(static_cast<int64_t>(transaction))});
+  // No message is ever stale: an earlier transaction still needs its outcome.
+  const TransactionId transaction = transaction_of(body);
+  if (transaction != 0) {
+    add_field(view, {"transaction", "Transaction"}, count_value(static_cast<int64_t>(transaction)));
+    view.summary = concat("transaction ", transaction);
+  }
   const Command* command = command_of(body);
+  view.detail = concat(command != nullptr ? command->label() : "", kCommitDetails[body.index()]);
   if (command == nullptr) return;
+  view.summary += concat(transaction != 0 ? ", " : "", short_command(command->label()));
   view.value = command->label();
-  view.fields.push_back({"Command", text_value(view.value)});
+  add_field(view, {"command", "Command"}, text_value(view.value));
   view.attempts.push_back(command->identity());
 }
 
 void describe_disk(const PersistentState& state, const LogWindow& window, ServerView& view) {
-  view.role_text = "Down";
-  view.activity = view.state_lost ? "Down, disk lost" : "Down; persistent state is on disk";
-  show_variable(view, "Role", "role", text_value("Down"));
+  show_down(view);
   describe_state(state, state.outcomes.length(), window, view);
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "view/fields.h"
 
 namespace paxoscope {
 namespace {
@@ -17,11 +18,6 @@ struct Pairs {
   }
 };
 
-const Field* field_of(const std::vector<Field>& fields, const std::string& name) {
-  const auto at = std::find_if(fields.begin(), fields.end(), [&](const Field& field) { return field.name == name; });
-  return at == fields.end() ? nullptr : &*at;
-}
-
 std::string text_of(const Field* field) { return field == nullptr ? kNothing : field->value.text; }
 
 std::string status_of(const ServerView& server) {
@@ -31,10 +27,10 @@ std::string status_of(const ServerView& server) {
 void compare_servers(const ServerView& then, const ServerView& now, std::vector<Difference>& found) {
   const Pairs pairs{now.id, found};
   pairs.add("Status", status_of(then), status_of(now));
-  if (field_of(now.fields, "Role") == nullptr) pairs.add("Role", then.role_text, now.role_text);
-  for (const Field& field : now.fields) pairs.add(field.name, text_of(field_of(then.fields, field.name)), field.value.text);
+  if (find_field(now.fields, field_id::kRole) == nullptr) pairs.add("Role", then.role_text, now.role_text);
+  for (const Field& field : now.fields) pairs.add(field.name, text_of(find_field(then, field)), field.value.text);
   for (const Field& field : then.fields)
-    if (field_of(now.fields, field.name) == nullptr) pairs.add(field.name, field.value.text, kNothing);
+    if (find_field(now, field) == nullptr) pairs.add(field.name, field.value.text, kNothing);
   pairs.add("Log length", std::to_string(then.log_length), std::to_string(now.log_length));
   const auto register_text = [](const RegisterCell& cell) { return concat(cell.value, " ", epoch_label(cell.stamp)); };
   for (const RegisterCell& cell : now.registers) {

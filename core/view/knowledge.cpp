@@ -59,6 +59,7 @@ Observation as_seen_by(const Observation& seen, const Timeline& timeline, Server
     blank.role_text = "unknown";
     if (other.id == leader.owner) {
       blank.role = Role::leader;
+      blank.role_id = RoleId::leader;
       blank.role_text = "presumed leader";
       blank.epoch = blank.leads = leader;
     }

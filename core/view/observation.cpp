@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "view/describe_text.h"
+#include "view/roles.h"
 
 namespace paxoscope {
 
@@ -121,7 +122,7 @@ void name_learners(Observation& seen) {
   for (ServerId id : seen.configurations.back().learners)
     for (ServerView& server : seen.servers)
       if (server.id == id && server.role == Role::learner && server.configuration == 0 && server.log_length == 0) {
-        server.role_text = "Learner";
+        name_role(server, RoleId::learner);
         server.activity = "Learner, not yet notified";
       }
 }

@@ -9,6 +9,7 @@
 
 #include "base/epoch.h"
 #include "base/types.h"
+#include "replica/message_facts.h"
 #include "replica/protocol_words.h"
 #include "view/election.h"
 #include "view/shadow_log.h"
@@ -55,9 +56,18 @@ struct Field {
   bool leader_only = false;   ///< Only a leader, proposer or coordinator has it.
   bool optional_on_disk = false;  ///< Volatile in the paper, and stored only as an optimization.
   ServerId peer = 0;          ///< Not 0: the element for this server of the array `variable`.
+  std::string id = {};        ///< Stable, unlike `name`, and unique together with `peer`. See view/fields.h.
 };
 
 enum class Role : uint8_t { follower, leader, old_leader, candidate, preparing, recovering, learner, retired };
+/// A role under its protocol's own name, which is finer than Role. See view/roles.h.
+enum class RoleId : uint8_t {
+  unknown, down, follower, candidate, pre_candidate, preparing, leader, old_leader, recovering,
+  learner, spare, joining, retired, removed,
+  primary, next_primary, backup,
+  proposer, acceptor, server,
+  coordinator, participant, in_doubt, blocked,
+};
 enum class ServerStatus : uint8_t { up, down, paused };
 enum class TimerKind : uint8_t { election, heartbeat, resend };
 
@@ -76,6 +86,19 @@ enum class CellState : uint8_t { accepted, decided, trimmed, snapshot, stop_sign
 /// The label of an entry without a command: it opens a term, or closes a hole.
 inline constexpr const char* kEmptyEntry = "no-op";
 
+/// What an entry holds. Only a command's label is data; the other labels are for display.
+enum class CellContent : uint8_t {
+  command,
+  no_op,
+  membership,
+  placeholder,  ///< A scenario gave only its term, and its command is invented.
+};
+
+/// How a server voted on a transaction, in atomic commit.
+enum class TransactionVote : uint8_t { none, yes, no };
+/// What a server knows of a transaction's outcome, in atomic commit.
+enum class TransactionOutcome : uint8_t { undecided, committed, aborted };
+
 /// One entry in a server's log. `epoch` is the ballot under which it was appended.
 struct LogCell {
   LogIndex index = 0;
@@ -92,6 +115,9 @@ struct LogCell {
   uint64_t low_water_mark = 0;   ///< The proposer's mark that travels with the shadow entry.
   bool cleaned_up = false;       ///< A decided entry carries the proposer's low-water mark past the shadow entry (F8).
   ServerId fetched_from = 0;     ///< Not 0: a joining server got it from this donor, and has not installed it yet.
+  CellContent content = CellContent::command;
+  TransactionVote vote = TransactionVote::none;
+  TransactionOutcome outcome = TransactionOutcome::undecided;
 };
 
 /// A register as one server holds it.
@@ -165,6 +191,8 @@ struct ServerView {
   std::optional<ElectionView> election = {};  ///< Only while it takes part in ballot leader election.
   std::vector<Field> details = {};    ///< Further variables of the paper, which only the inspector shows.
   std::vector<Field> discarded = {};  ///< Fields and details that the last event removed, or that the server lost in its crash.
+  RoleId role_id = RoleId::unknown;   ///< What `role_text` displays.
+  bool proposes = true;               ///< False for a Paxos server that has no proposer role.
 
   /// The next field. `durable`: a crash leaves it.
   void show(std::string name, FieldValue value, bool durable = false) {
@@ -202,6 +230,10 @@ struct MessageView {
   std::string detail = {};   ///< A line for lists, without the epoch: "entry 2 (x=1, term 2), after index 1".
   std::string brief = {};    ///< What follows the name on a timeline's arrow ("after 5"), or stands for a reply ("vote").
   bool stale = false;        ///< Its epoch is below its receiver's.
+  const char* type = nullptr;  ///< Logic reads this ID, with type_of(), and never `name`.
+  MessageTraits traits = {};
+  LogIndex acknowledged = 0;   ///< With Persisted::entries: the index that it acknowledges.
+  Epoch fencing_epoch = {};    ///< What the receiver compares with its own epoch; none if the message is never stale.
 };
 
 /// Why something changed: the rule, the values it looked at, what caused it.
@@ -229,6 +261,7 @@ struct EventView {
   std::string cause_text;   ///< "heartbeat reply from C"
   std::vector<NoteView> notes;
   std::string reasons = {};  ///< One or two sentences under the title, with the values that decided the step.
+  std::vector<Field> deciding_values = {};  ///< The named values that the title and the reasons quote.
 };
 
 struct Violation {
@@ -348,6 +381,8 @@ struct ChosenView {
   std::vector<Learnt> learnt;  ///< who knows it since when, the first first; with a register its first coordinator alone
 };
 
+struct ProtocolKind;  // replica/protocol_kind.h
+
 /// The whole picture. Servers ascend by id; links are ordered by (from, to); messages by id.
 struct Observation {
   std::string protocol;  ///< "omnipaxos"
@@ -373,6 +408,7 @@ struct Observation {
   bool has_ballot_election = false;
   bool retries = true;                 ///< With a shadow log: a cancelled proposal is proposed again automatically.
   std::vector<FutureLife> lives = {};  ///< Of the open futures and the latest settled ones, oldest first.
+  const ProtocolKind* kind = nullptr;  ///< Null if the protocol names none; read it with kind_of() (kinds/kinds.h).
 };
 
 /// "sealed", "running", "joint, not committed": how a configuration stands.

@@ -3,6 +3,7 @@
 
 #include "replica/codec.h"
 #include "view/describe_text.h"
+#include "view/fields.h"
 #include "view/observation.h"
 
 namespace paxoscope {
@@ -11,7 +12,21 @@ namespace paxoscope {
 struct MessageKind {
   MessageFamily family;
   const char* name;
+  MessageTraits traits = {};
+  const char* brief = "";  ///< MessageBrief::format
 };
+
+/// Whether an entry of any type only stands for a term in a scenario's initial log.
+template <class T>
+bool has_invented_command(const T& entry) {
+  if constexpr (std::is_same_v<T, Command>) return is_placeholder(entry);
+  return false;
+}
+
+template <class T>
+CellContent content_of(const T& entry) {
+  return has_invented_command(entry) ? CellContent::placeholder : CellContent::command;
+}
 
 /// The part of a log that the window wants; `view` says how long it is and what is gone. `fill(index, cell)`: what stands there;
 /// false: nothing.
@@ -57,8 +72,9 @@ class ShownFields : public Archive<Own> {
   Own& servers(const char* name, ServerSet& v) { return add(name, servers_value(servers_of(v))); }
 
  protected:
+  /// The name in a `fields` function is the field's ID, and also its label.
   Own& add(const char* name, FieldValue value) {
-    if (shown_) view_.fields.push_back({name, std::move(value)});
+    if (shown_) add_field(view_, {name, name}, std::move(value));
     return own();
   }
   MessageView& view_;

@@ -25,6 +25,9 @@ struct ArrowRecord {
   TimeUs end_us = 0;  ///< delivery or loss; the planned delivery while flying
   uint64_t sent_event = 0;
   uint64_t end_event = 0;  ///< 0 while flying
+  const char* type = nullptr;  ///< Logic reads this ID, with type_of(), and never `name`.
+  MessageTraits traits = {};
+  MessageBrief brief = {};     ///< brief_text() in view/message_text.h turns it into text.
 };
 
 /// A server leads with a ballot, or asks for it, from `from_us` until `to_us` (or still: `to_us` < 0).

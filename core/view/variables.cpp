@@ -4,20 +4,10 @@
 #include <utility>
 
 #include "base/text.h"
+#include "view/fields.h"
+#include "view/roles.h"
 
 namespace paxoscope {
-namespace {
-
-constexpr char kAppliedField[] = "Applied index";
-
-const Field* field_named(const ServerView& server, const std::string& name) {
-  for (const std::vector<Field>* fields : {&server.fields, &server.details})
-    for (const Field& field : *fields)
-      if (field.name == name) return &field;
-  return nullptr;
-}
-
-}  // namespace
 
 Field& show_variable(ServerView& view, std::string name, std::string variable, FieldValue value,
                      bool durable) {
@@ -27,15 +17,21 @@ Field& show_variable(ServerView& view, std::string name, std::string variable, F
 }
 
 Field& show_detail(ServerView& view, const std::string& variable, FieldValue value) {
-  view.details.push_back({.name = variable, .value = std::move(value), .variable = variable});
-  return view.details.back();
+  return add_detail(view, {}, variable, std::move(value));
 }
 
 void show_element(ServerView& view, const std::string& variable, ServerId peer, FieldValue value) {
-  Field& element = show_detail(view, variable, std::move(value));
-  element.name = concat(variable, "[", server_label(peer), "]");
-  element.peer = peer;
-  element.leader_only = true;
+  add_peer_detail(view, {}, variable, peer, std::move(value));
+}
+
+void show_role(ServerView& view) {
+  add_field(view, {field_id::kRole, "Role", "role"}, text_value(view.role_text));
+}
+
+void show_down(ServerView& view) {
+  name_role(view, RoleId::down);
+  view.activity = view.state_lost ? "Down, disk lost" : "Down; persistent state is on disk";
+  show_role(view);
 }
 
 void show_log_variable(ServerView& view, std::string variable, bool durable) {
@@ -46,20 +42,22 @@ void show_log_variable(ServerView& view, std::string variable, bool durable) {
   view.details.push_back({.name = kLogField,
                           .value = text_value(std::move(entries)),
                           .durable = durable,
-                          .variable = std::move(variable)});
+                          .variable = std::move(variable),
+                          .id = field_id::kLog});
 }
 
 void show_applied_index(ServerView& view, std::string variable) {
-  view.details.push_back({.name = kAppliedField,
+  view.details.push_back({.name = "Applied index",
                           .value = index_value(view.decided_index),
                           .durable = true,
                           .variable = std::move(variable),
-                          .optional_on_disk = true});
+                          .optional_on_disk = true,
+                          .id = field_id::kAppliedIndex});
 }
 
 void set_applied_index(ServerView& view, LogIndex applied) {
   for (Field& detail : view.details)
-    if (detail.name == kAppliedField) detail.value = index_value(applied);
+    if (detail.id == field_id::kAppliedIndex) detail.value = index_value(applied);
 }
 
 void mark_leader_only(ServerView& view, size_t first) {
@@ -68,7 +66,7 @@ void mark_leader_only(ServerView& view, size_t first) {
 
 void mark_changed_details(ServerView& now, const ServerView& before) {
   for (Field& detail : now.details)
-    if (const Field* old = field_named(before, detail.name); old != nullptr && old->value != detail.value)
+    if (const Field* old = find_field(before, detail); old != nullptr && old->value != detail.value)
       detail.old = old->value;
 }
 
@@ -79,7 +77,7 @@ void list_discarded(ServerView& now, const ServerView& before) {
                      std::any_of(now.details.begin(), now.details.end(), is_leader_only);
   for (const std::vector<Field>* fields : {&before.fields, &before.details})
     for (const Field& field : *fields)
-      if (crashed ? !field.durable && field_named(now, field.name) == nullptr : field.leader_only && !leads)
+      if (crashed ? !field.durable && find_field(now, field) == nullptr : field.leader_only && !leads)
         now.discarded.push_back(field);
 }
 

@@ -7,9 +7,10 @@
 
 namespace paxoscope {
 
-/// The name of the detail that stands for the log. The inspector draws it from ServerView::cells.
+/// The label of the detail whose ID is field_id::kLog. The inspector draws it from ServerView::cells.
 inline constexpr char kLogField[] = "Log entries";
 
+/// These three add a field without an ID, so its name serves as one. view/fields.h has the forms with an ID.
 /// Adds a field, as ServerView::show() does, that the paper calls `variable`. Returns the field.
 Field& show_variable(ServerView& view, std::string name, std::string variable, FieldValue value,
                      bool durable = false);
@@ -17,6 +18,10 @@ Field& show_variable(ServerView& view, std::string name, std::string variable, F
 Field& show_detail(ServerView& view, const std::string& variable, FieldValue value);
 /// Adds `variable[peer]`, an element of a leader's array, to ServerView::details.
 void show_element(ServerView& view, const std::string& variable, ServerId peer, FieldValue value);
+/// Adds the role as a field, with ServerView::role_text as its value.
+void show_role(ServerView& view);
+/// Describes the role of a server that is down.
+void show_down(ServerView& view);
 /// Adds the log, which the paper calls `variable`. Call it once the view's cells and log length are set.
 void show_log_variable(ServerView& view, std::string variable, bool durable = true);
 /// Adds the index up to which the state machine has applied entries. It is the decided index unless the host

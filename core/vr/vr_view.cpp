@@ -1,6 +1,9 @@
 // What a person sees of Viewstamped Replication: its messages and its servers.
 #include "base/text.h"
+#include "view/fields.h"
+#include "view/message_text.h"
 #include "view/observation.h"
+#include "view/roles.h"
 #include "view/shown_fields.h"
 #include "view/variables.h"
 #include "vr/factory.h"
@@ -14,12 +17,18 @@ using namespace vr;
 
 constexpr uint32_t kMostAttempts = 64;  // a picture of a message, not a copy of it
 
-constexpr MessageKind kKinds[] = {{MessageFamily::heartbeat, "Heartbeat"},     {MessageFamily::request, "Request"},
-                           {MessageFamily::request, "Prepare"},         {MessageFamily::reply, "PrepareOk"},
-                           {MessageFamily::decision, "Commit"},         {MessageFamily::request, "StartViewChange"},
-                           {MessageFamily::reply, "DoViewChange"},      {MessageFamily::decision, "StartView"},
-                           {MessageFamily::request, "GetState"},        {MessageFamily::transfer, "NewState"},
-                           {MessageFamily::request, "Recovery"},        {MessageFamily::transfer, "Recovery reply"}};
+constexpr MessageKind kKinds[] = {{MessageFamily::heartbeat, "Heartbeat", {}, "view {e}"},
+                                  {MessageFamily::request, "Request", {}, "{c}"},
+                                  {MessageFamily::request, "Prepare", {}, "op {n}"},
+                                  {MessageFamily::reply, "PrepareOk", kAcknowledgement, "ok"},
+                                  {MessageFamily::decision, "Commit", {}, "up to op {n}"},
+                                  {MessageFamily::request, "StartViewChange", {}, "view {e}"},
+                                  {MessageFamily::reply, "DoViewChange", {}, "view {e}"},
+                                  {MessageFamily::decision, "StartView", {}, "view {e}"},
+                                  {MessageFamily::request, "GetState", {}, "after op {n}"},
+                                  {MessageFamily::transfer, "NewState", {}, "after op {n}"},
+                                  {MessageFamily::request, "Recovery", {}, "nonce {n}"},
+                                  {MessageFamily::transfer, "Recovery reply", kNeutralReply, "in view {e}"}};
 static_assert(std::size(kKinds) == std::variant_size_v<Body>);
 
 /// What its fields do not say: the value beside its name, and operations in words.
@@ -27,7 +36,7 @@ struct Summary {
   MessageView& view;
 
   void operation(const Command& command) const {
-    view.fields.push_back({"Operation", text_value(std::string(command.label()))});
+    add_field(view, {"operation", "Operation"}, text_value(std::string(command.label())));
     view.attempts.push_back(command.identity());
   }
   /// `at(i)` is operation i, of [first, end).
@@ -40,12 +49,12 @@ struct Summary {
       view.attempts.push_back(command.identity());
     }
     if (end > first + 8) words += ", …";
-    view.fields.push_back({"Operations", text_value(words)});
+    add_field(view, {"operations", "Operations"}, text_value(words));
     view.value = concat(end - first, end - first == 1 ? " operation" : " operations");
   }
   void log(const Log& log) const {
     operations(log.gone() + 1, log.length() + 1, [&](LogIndex i) -> const Command& { return log.operations.at(i).value; });
-    if (log.snapshot) view.fields.push_back({"Snapshot up to", index_value(log.snapshot->index)});
+    if (log.snapshot) add_field(view, {"snapshot_index", "Snapshot up to"}, index_value(log.snapshot->index));
   }
   void operator()(const Request& m) const {
     operation(m.value);
@@ -74,6 +83,49 @@ struct Summary {
   void operator()(const Other&) const {}
 };
 
+/// Sets a message's summary and detail.
+struct VrWording {
+  MessageView& view;
+
+  void say(View number, std::string_view rest, std::string detail) const {
+    set_text(view, concat("view ", number, rest.empty() ? "" : ", ", rest), std::move(detail));
+  }
+  static std::string committed(LogIndex op) { return op == 0 ? "nothing committed" : concat("committed up to op ", op); }
+  static std::string extent(const Log& log) { return log.length() == 0 ? "empty log" : concat("log up to op ", log.length()); }
+  void operator()(const Heartbeat& m) const { say(m.view, "", committed(m.commit)); }
+  void operator()(const Request& m) const { set_text(view, short_command(m.value.label()), concat(m.value.label(), ", for the primary")); }
+  void operator()(const Prepare& m) const {
+    const std::string operation = command_at_text(m.operation.value, "op", m.number);
+    set_text(view, operation, concat(operation, ", ", committed(m.commit)));
+  }
+  void operator()(const PrepareOk& m) const { say(m.view, concat("up to op ", m.number), concat("has every operation up to op ", m.number)); }
+  void operator()(const Commit& m) const { say(m.view, concat("up to op ", m.commit), committed(m.commit)); }
+  void operator()(const StartViewChange& m) const { say(m.view, "", "asks for a view change"); }
+  void operator()(const DoViewChange& m) const {
+    say(m.view, extent(m.log), concat(extent(m.log), ", last normal view ", m.last_normal, ", ", committed(m.commit)));
+  }
+  void operator()(const StartView& m) const { say(m.view, extent(m.log), concat(extent(m.log), ", ", committed(m.commit))); }
+  void operator()(const GetState& m) const { say(m.view, concat("after op ", m.after), concat("asks for the operations after op ", m.after)); }
+  void operator()(const NewState& m) const {
+    const std::string last = concat("up to op ", m.after + m.operations.size());
+    say(m.view, last, concat(m.snapshot ? "a snapshot and " : "", "the operations after op ", m.after, ", ", last));
+  }
+  void operator()(const Recovery& m) const { set_text(view, concat("nonce ", m.nonce), "has lost its state, and asks for it"); }
+  void operator()(const RecoveryAnswer& m) const {
+    say(m.view, m.has_log ? extent(m.log) : "", m.has_log ? "from the primary: " + extent(m.log) : "from a backup, without a log");
+  }
+};
+
+/// Returns the number that a message's brief shows, or 0.
+uint64_t number_in(const Body& body) {
+  if (const auto* prepare = std::get_if<Prepare>(&body)) return prepare->number;
+  if (const auto* commit = std::get_if<Commit>(&body)) return commit->commit;
+  if (const auto* request = std::get_if<GetState>(&body)) return request->after;
+  if (const auto* state = std::get_if<NewState>(&body)) return state->after;
+  if (const auto* recovery = std::get_if<Recovery>(&body)) return recovery->nonce;
+  return 0;
+}
+
 void describe_log(const Storage& storage, const LogWindow& window, ServerView& view) {
   const Log& log = storage.log;
   const Values& values = storage.state.values();
@@ -84,6 +136,7 @@ void describe_log(const Storage& storage, const LogWindow& window, ServerView& v
   show_log(window, view, [&](LogIndex index, LogCell& cell) {
     const vr::Operation& operation = *log.at(index);
     cell.label = std::string(operation.value.label());
+    cell.content = content_of(operation.value);
     cell.epoch = epoch_of(operation.view, values.members);
     cell.state = index <= values.commit ? CellState::decided : CellState::accepted;
     cell.attempt_id = operation.value.identity();
@@ -93,11 +146,11 @@ void describe_log(const Storage& storage, const LogWindow& window, ServerView& v
 
 void describe_state(const Storage& storage, bool on_disk, const LogWindow& window, ServerView& view) {
   const Values& values = storage.state.values();
-  show_variable(view, "view-number", "view-number", count_value(values.view), on_disk);
-  show_variable(view, "Last normal view", "last-normal-view", count_value(values.last_normal), on_disk);
-  show_variable(view, "op-number", "op-number", index_value(storage.log.length()), on_disk);
-  show_variable(view, "commit-number", "commit-number", index_value(values.commit), on_disk);
-  show_variable(view, "Incarnation", "incarnation", count_value(values.starts), true);
+  add_field(view, {"view", "view-number", "view-number"}, count_value(values.view), on_disk);
+  add_field(view, {"normal_view", "Last normal view", "last-normal-view"}, count_value(values.last_normal), on_disk);
+  add_field(view, {field_id::kLogLength, "op-number", "op-number"}, index_value(storage.log.length()), on_disk);
+  add_field(view, {field_id::kDecidedIndex, "commit-number", "commit-number"}, index_value(values.commit), on_disk);
+  add_field(view, {"incarnation", "Incarnation", "incarnation"}, count_value(values.starts), true);
   view.epoch = epoch_of(values.view, values.members);
   describe_log(storage, window, view);
   show_log_variable(view, "log", on_disk);
@@ -116,7 +169,12 @@ MessageLabel VrProtocol::label(const Envelope& envelope) const {
       },
       message.body);
   // Whose a view is follows from its number and the members, whom each message reaches; the colour goes by the number.
-  return {kKinds[envelope.kind].family, kKinds[envelope.kind].name, view == 0 ? Epoch{} : Epoch{1, view, 0, 0, true}};
+  const Epoch epoch = view == 0 ? Epoch{} : Epoch{1, view, 0, 0, true};
+  const MessageKind& kind = kKinds[envelope.kind];
+  MessageLabel label{kind.family, kind.name, epoch, kMessages[envelope.kind], kind.traits, 0, {kind.brief, number_in(message.body)}};
+  if (const auto* ok = std::get_if<PrepareOk>(&message.body)) label.acknowledged = ok->number;
+  if (const auto* request = std::get_if<Request>(&message.body)) label.brief.command = request->value.text;
+  return label;
 }
 
 void VrProtocol::describe(const Envelope& envelope, MessageView& view) const {
@@ -124,12 +182,14 @@ void VrProtocol::describe(const Envelope& envelope, MessageView& view) const {
   NamedFields shown(view);
   shown(const_cast<Body&>(body));
   std::visit(Summary{view}, body);
+  std::visit(VrWording{view}, body);
+  // A recovering server counts replies from any view.
+  if (!std::holds_alternative<RecoveryAnswer>(body)) view.fencing_epoch = view.epoch;
 }
 
 void VrDurable::describe(const LogWindow& window, ServerView& view) const {
-  view.role_text = "Down";
-  view.activity = view.state_lost ? "Down, all state lost" : "Down; persistent state is on disk";
-  show_variable(view, "Role", "role", text_value("Down"));
+  show_down(view);
+  if (view.state_lost) view.activity = "Down, all state lost";
   describe_state(storage(), !view.state_lost, window, view);
 }
 
@@ -143,33 +203,33 @@ void VrReplica::describe(const LogWindow& window, ServerView& view) const {
   switch (server_.status()) {
     case Status::normal:
       view.role = server_.leads() ? Role::leader : Role::follower;
-      view.role_text = server_.leads() ? "Primary" : "Backup";
+      name_role(view, server_.leads() ? RoleId::primary : RoleId::backup);
       if (server_.leads()) view.leads = epoch_of(values.view, values.members);
       view.activity = server_.leads() ? concat("Primary of view ", values.view) : "Backup of " + server_label(primary);
       break;
     case Status::changing:
       view.role = primary == config.id ? Role::candidate : Role::follower;
-      view.role_text = primary == config.id ? "Next primary" : "Backup";
+      name_role(view, primary == config.id ? RoleId::next_primary : RoleId::backup);
       view.support = primary == config.id && server_.told_by() != 0 ? concat(count_of(server_.told_by()), " of ", majority, " logs")
                                                                     : concat(count_of(server_.asked_by()), " of ", majority, " agree");
       view.activity = concat("Changing to view ", values.view, ": ", view.support);
       break;
     case Status::recovering:
       view.role = Role::recovering;
-      view.role_text = "Recovering";
+      name_role(view, RoleId::recovering);
       view.activity = "Recovering its state from the others";
       break;
   }
-  show_variable(view, "Role", "role", text_value(view.role_text));
-  show_detail(view, "status", text_value(server_.status() == Status::normal     ? "normal"
+  show_role(view);
+  add_detail(view, "status", "status", text_value(server_.status() == Status::normal     ? "normal"
                                          : server_.status() == Status::changing ? "view-change"
                                                                                 : "recovering"));
-  show_variable(view, "Primary", "primary", server_value(primary));
+  add_field(view, {"primary", "Primary", "primary"}, server_value(primary));
   describe_state(server_.storage(), config.disks, window, view);
-  view.show("Pending proposals", count_value(static_cast<int64_t>(server_.waiting().size())));
+  add_field(view, {"proposals", "Pending proposals"}, count_value(static_cast<int64_t>(server_.waiting().size())));
   if (server_.leads())
     for (ServerId id : servers_in(config.members)) {
-      Field& element = show_variable(view, "PrepareOk from " + server_label(id), "prepared", index_value(server_.acknowledged(id)));
+      Field& element = add_field(view, {field_id::kMatchIndex, "PrepareOk from " + server_label(id), "prepared"}, index_value(server_.acknowledged(id)));
       element.peer = id;
       element.leader_only = true;
     }

@@ -5,6 +5,9 @@
 #include "replica/configurations.h"
 #include "view/describe_text.h"
 #include "view/difference.h"
+#include "view/fields.h"
+#include "view/message_text.h"
+#include "view/roles.h"
 #include "view/variables.h"
 #include "world/describe_clients.h"
 #include "world/describe_lives.h"
@@ -33,7 +36,7 @@ void compare_with_disk(const Durable<Command>& disk, const LogWindow& window, Se
     });
   for (Field& field : view.fields)
     for (Field& other : there.fields)
-      if (field.durable && field.name == other.name && field.value.text != other.value.text)
+      if (field.durable && same_field(field, other) && field.value.text != other.value.text)
         field.on_disk = std::move(other.value);
 }
 
@@ -68,7 +71,7 @@ void name_old_leaders(std::vector<ServerView>& servers) {
   for (ServerView& view : servers)
     if (view.role == Role::leader && view.leads != highest && view.leads.number < highest.number) {
       view.role = Role::old_leader;
-      view.role_text = "Old leader";
+      name_role(view, RoleId::old_leader);
     }
 }
 
@@ -100,6 +103,10 @@ MessageView describe(const Protocol<Command>& protocol, const FlightInfo& flight
   view.family = label.family;
   view.name = label.name;
   view.epoch = label.epoch;
+  view.type = label.type;
+  view.traits = label.traits;
+  view.acknowledged = label.acknowledged;
+  view.brief = brief_text(label.brief, label.epoch);
   protocol.describe(message, view);
   return view;
 }
@@ -148,6 +155,7 @@ Observation describe(const World& world, const LogWindow& window) {
     MessageView& view = seen.messages.emplace_back(describe(world.protocol(), flight->info, flight->message));
     view.deliver_us = std::max(flight->info.due_us(), world.now_us());
   }
+  mark_stale_messages(seen);
   seen.futures = describe_futures(world.futures(), protocol, world.now_us());
   seen.lives = describe_lives(world, seen);
   seen.operations = describe_operations(world.history());

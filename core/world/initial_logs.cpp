@@ -11,9 +11,6 @@
 namespace paxoscope {
 namespace {
 
-/// Keeps the numbers of initial entries apart from those of the user's proposals, which count from 1.
-constexpr uint32_t kFirstInitialProposal = 1'000'000;
-
 Result<void> begin_initial_log(std::string_view name, std::vector<InitialLog>& logs) {
   const char letter = name[0] >= 'a' && name[0] <= 'z' ? static_cast<char>(name[0] - 'a' + 'A') : name[0];
   const auto server = parse_server(std::string(1, letter));
@@ -93,7 +90,7 @@ InitialState<Command> initial_state(const WorldConfig& config, ServerSet members
       const auto found = std::lower_bound(distinct.begin(), distinct.end(), std::pair(log.terms[i], i));
       const auto number = static_cast<uint32_t>(found - distinct.begin()) + 1;
       state.entries.push_back({initial_ballot(config, log.terms[i]), number,
-                               Command::make(0, kFirstInitialProposal + number, concat("e", number))});
+                               Command::make(0, Command::kLastProposalNumber + number, concat("e", number))});
     }
   }
   return state;

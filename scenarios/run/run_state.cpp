@@ -177,7 +177,7 @@ void notice_action(RunState& state, const RunRecorder& recorder) {
     for (const auto* flight : state.world.flights()) {
       const FlightInfo& info = flight->info;
       const ArrowRecord* arrow = action.message_id == 0 ? timeline->find(info.id) : nullptr;
-      const bool named = arrow != nullptr && arrow->name == action.text && arrow->from == action.a && arrow->to == action.b &&
+      const bool named = arrow != nullptr && type_of(*arrow) == action.text && arrow->from == action.a && arrow->to == action.b &&
                          arrow->end_us != info.deliver_us;
       if (named || info.id == action.message_id) timeline->message_moved(info.id, info.deliver_us);
     }
@@ -215,11 +215,12 @@ void RunRecorder::sent(const FlightInfo& flight, const Envelope& message) {
   if (label.family != MessageFamily::heartbeat) busy_ = true;
   if (parts_ != nullptr) parts_->sent.push_back(describe(protocol_, flight, message));
   if (timeline_ == nullptr && !director_.watches(ConditionKind::message)) return;
-  director_.saw_message(label.name, flight.from, flight.to);
+  director_.saw_message(type_of(label), flight.from, flight.to);
   if (timeline_ == nullptr) return;
   if (!protocol_.info().traits.has_log) timeline_->add_epoch(label.epoch);  // of several registers, each write has its colour
   timeline_->sent({.message_id = flight.id, .from = flight.from, .to = flight.to, .family = label.family, .name = label.name,
-                   .epoch = label.epoch, .sent_us = flight.sent_us, .end_us = flight.deliver_us, .sent_event = flight.sent_event});
+                   .epoch = label.epoch, .sent_us = flight.sent_us, .end_us = flight.deliver_us, .sent_event = flight.sent_event,
+                   .type = label.type, .traits = label.traits, .brief = label.brief});
 }
 
 void RunRecorder::delivered(const FlightInfo& flight) {

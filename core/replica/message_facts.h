@@ -1,0 +1,58 @@
+// What logic may know about a message of any protocol, without reading the text that is displayed for it.
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+
+#include "replica/command.h"
+
+namespace paxoscope {
+
+/// How a reply answers its request.
+enum class ReplyKind : uint8_t {
+  none,      ///< The message is not a reply.
+  neutral,   ///< It only carries information, as a reply to a heartbeat or a query does.
+  positive,  ///< It grants, accepts or acknowledges.
+  negative,  ///< It refuses.
+};
+
+/// What must be on the sender's disk before a message may leave.
+enum class Persisted : uint8_t {
+  nothing,
+  promise,  ///< Its vote or promise for the message's epoch.
+  entries,  ///< The entry at the acknowledged index.
+};
+
+struct MessageTraits {
+  ReplyKind reply = ReplyKind::none;
+  Persisted persisted = Persisted::nothing;
+
+  bool is_reply() const { return reply != ReplyKind::none; }
+  bool operator==(const MessageTraits&) const = default;
+};
+
+inline constexpr MessageTraits kNeutralReply{ReplyKind::neutral};
+inline constexpr MessageTraits kPositiveReply{ReplyKind::positive};
+inline constexpr MessageTraits kNegativeReply{ReplyKind::negative};
+inline constexpr MessageTraits kPromiseReply{ReplyKind::positive, Persisted::promise};
+inline constexpr MessageTraits kAcknowledgement{ReplyKind::positive, Persisted::entries};
+
+/// The few words on a timeline's arrow, as a template with typed values, so that sending a message builds no
+/// string. brief_text() in view/message_text.h replaces {e} with the message's epoch, {n} with `number`, {r}
+/// with the `count` entries from index `number` on, and {c} with `command`.
+struct MessageBrief {
+  const char* format = "";  ///< A string literal.
+  uint64_t number = 0;
+  uint32_t count = 0;
+  ShortText command = {};
+};
+
+/// Returns the stable ID of the type of a MessageLabel, MessageView or ArrowRecord. Scenario files,
+/// actions, breakpoints and traces name messages by it. Where no ID is set, as for a message that was read
+/// from a trace, the name serves as one.
+template <class Message>
+std::string_view type_of(const Message& message) {
+  return message.type != nullptr ? std::string_view(message.type) : std::string_view(message.name);
+}
+
+}  // namespace paxoscope
