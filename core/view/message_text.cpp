@@ -65,6 +65,8 @@ std::string brief_text(const MessageBrief& brief, const Epoch& epoch) {
       append_number(text, brief.number);
     else if (rest[1] == 'r')
       text += entry_range_text(brief.number, brief.count);
+    else if (rest[1] == 'w')
+      text += brief.command.view();
     else
       text += short_command(brief.command.view());
     rest.remove_prefix(is_placeholder ? 3 : 1);
