@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <iterator>
 
 namespace paxoscope::ui {
 namespace {
@@ -11,16 +12,26 @@ constexpr ImU32 rgb(uint32_t hex) {
   return IM_COL32(hex >> 16 & 255, hex >> 8 & 255, hex & 255, 255);
 }
 
+/// The weak fill lies three fifths of the way from the background to the fill.
+constexpr EpochColours epoch_palette(uint32_t stroke, uint32_t fill, uint32_t background, uint32_t text) {
+  uint32_t weak = 0;
+  for (int shift = 0; shift < 24; shift += 8) weak |= (3 * (fill >> shift & 255) + 2 * (background >> shift & 255)) / 5 << shift;
+  return {rgb(stroke), rgb(fill), rgb(weak), rgb(text)};
+}
+constexpr EpochColours on_dark(uint32_t stroke, uint32_t fill) { return epoch_palette(stroke, fill, 0x0F1419, 0xE6EAF0); }
+constexpr EpochColours on_light(uint32_t stroke, uint32_t fill) { return epoch_palette(stroke, fill, 0xFFFFFF, 0x1B232C); }
+constexpr EpochColours on_white(uint32_t stroke, uint32_t fill) { return epoch_palette(stroke, fill, 0xFFFFFF, 0x000000); }
+
+// Epochs are blue, orange, pink, green, violet, lime and red. Hues that a colour-blind user confuses differ in lightness.
 constexpr Theme kDark = {
     .name = ThemeName::dark,
     .bg0 = rgb(0x0F1419), .bg1 = rgb(0x161C24), .bg2 = rgb(0x1E2630), .bg3 = rgb(0x2B3643),
     .line = rgb(0x26303B), .line2 = rgb(0x3D4A58),
     .text = rgb(0xE6EAF0), .text2 = rgb(0x9AA7B5), .text3 = rgb(0x8391A0), .body = rgb(0xC3CCD6),
     .accent = rgb(0x8FA2FF), .on_accent = rgb(0x0F1419), .ok = rgb(0x4CC38A), .danger = rgb(0xFF6B5E), .link = rgb(0x6B7A8A),
-    .neutral = {rgb(0x9AA7B5), rgb(0x3E464F)},
-    .epochs = {{rgb(0x56B4E9), rgb(0x2E566F)}, {rgb(0xE69F00), rgb(0x654E16)}, {rgb(0xCC79A7), rgb(0x5B3F56)},
-               {rgb(0x009E73), rgb(0x0E4D42)}, {rgb(0xF0E442), rgb(0x57582D)}, {rgb(0x3C8FD0), rgb(0x244865)},
-               {rgb(0xD55E00), rgb(0x5F3516)}}};
+    .neutral = on_dark(0x9AA7B5, 0x3E464F),
+    .epochs = {on_dark(0x56B4E9, 0x145B86), on_dark(0xE69F00, 0x533900), on_dark(0xCC79A7, 0x753C5F), on_dark(0x009E73, 0x003F33),
+               on_dark(0x9368F5, 0x3F298A), on_dark(0xEFF969, 0x4D5D00), on_dark(0xE55030, 0x913B33)}};
 
 constexpr Theme kLight = {
     .name = ThemeName::light,
@@ -28,10 +39,9 @@ constexpr Theme kLight = {
     .line = rgb(0xDDE1E6), .line2 = rgb(0xB4BDC7),
     .text = rgb(0x1B232C), .text2 = rgb(0x505D6A), .text3 = rgb(0x616D7A), .body = rgb(0x36424E),
     .accent = rgb(0x4253D1), .on_accent = rgb(0xFFFFFF), .ok = rgb(0x1A7F4B), .danger = rgb(0xC4321C), .link = rgb(0x7C8896),
-    .neutral = {rgb(0x505D6A), rgb(0xD8DBDE)},
-    .epochs = {{rgb(0x1F86C1), rgb(0xB8E0F6)}, {rgb(0xB67800), rgb(0xF5D794)}, {rgb(0xAE5488), rgb(0xEAC7DA)},
-               {rgb(0x00805C), rgb(0x94D6C4)}, {rgb(0x8F8000), rgb(0xF9F4B0)}, {rgb(0x0067A3), rgb(0x94C4DF)},
-               {rgb(0xBC4B00), rgb(0xEDBB94)}}};
+    .neutral = on_light(0x505D6A, 0xD8DBDE),
+    .epochs = {on_light(0x218CC9, 0xAEE4FF), on_light(0xB67D00, 0xFCDE9F), on_light(0xA74E84, 0xE4B0D0), on_light(0x007A54, 0x7FCDAB),
+               on_light(0x6433C4, 0xB2A3FC), on_light(0x676C00, 0xE7F87D), on_light(0x8A0000, 0xED8E6D)}};
 
 constexpr Theme kProjector = {
     .name = ThemeName::projector,
@@ -39,10 +49,9 @@ constexpr Theme kProjector = {
     .line = rgb(0xA9B3BD), .line2 = rgb(0x75818E),
     .text = rgb(0x000000), .text2 = rgb(0x2B3640), .text3 = rgb(0x3A4652), .body = rgb(0x141C24),
     .accent = rgb(0x2537BA), .on_accent = rgb(0xFFFFFF), .ok = rgb(0x0B6638), .danger = rgb(0xA82410), .link = rgb(0x47535F),
-    .neutral = {rgb(0x3A4652), rgb(0xD8DBDE)},
-    .epochs = {{rgb(0x0B6CA3), rgb(0xB8E0F6)}, {rgb(0x8F5D00), rgb(0xF5D794)}, {rgb(0x93396D), rgb(0xEAC7DA)},
-               {rgb(0x006447), rgb(0x94D6C4)}, {rgb(0x6E6200), rgb(0xF9F4B0)}, {rgb(0x004F80), rgb(0x94C4DF)},
-               {rgb(0x9A3B00), rgb(0xEDBB94)}}};
+    .neutral = on_white(0x3A4652, 0xD8DBDE),
+    .epochs = {on_white(0x0571AB, 0xAEE4FF), on_white(0x976505, 0xFCDE9F), on_white(0x90366E, 0xE4B0D0), on_white(0x005E41, 0x7FCDAB),
+               on_white(0x4E1FA9, 0xB2A3FC), on_white(0x646F30, 0xE7F87D), on_white(0x7C0900, 0xED8E6D)}};
 
 float current_scale = 1;
 bool current_phone = false;
@@ -80,8 +89,10 @@ void use_phone(bool phone) {
 }
 
 EpochColours colours_of(const Epoch& epoch, const Timeline& timeline) {
+  constexpr size_t kCount = std::size(kDark.epochs);
+  if (epoch.is_term) return epoch.number == 0 ? ink.neutral : ink.epochs[(epoch.number - 1) % kCount];
   const int slot = epoch ? timeline.slot_of(epoch) : -1;
-  return slot < 0 ? ink.neutral : ink.epochs[slot % 7];
+  return slot < 0 ? ink.neutral : ink.epochs[static_cast<size_t>(slot) % kCount];
 }
 
 ImU32 with_alpha(ImU32 colour, float alpha) {

@@ -11,9 +11,12 @@ namespace paxoscope::ui {
 enum class ThemeName { dark, light, projector };
 inline constexpr float kProjectorScale = 1.25f, kProjectorWeight = 1.5f;
 
+/// The colours of one term, view or ballot.
 struct EpochColours {
-  ImU32 stroke = 0;
-  ImU32 fill = 0;
+  ImU32 stroke = 0;     ///< Outlines, underlines and arrows.
+  ImU32 fill = 0;       ///< Servers, chips, requests and committed entries.
+  ImU32 weak_fill = 0;  ///< Entries that are not committed yet.
+  ImU32 text = 0;       ///< Readable on both fills.
 };
 
 struct Theme {
@@ -57,7 +60,8 @@ void build_fonts();
 /// The scale that the atlas was built for; 0 before.
 float fonts_scale();
 
-/// Stroke and fill of an epoch by its order of appearance in the run; neutral for none.
+/// Returns an epoch's colours, or the neutral ones for no epoch. A term's or view's number fixes its colour. Ballots are not
+/// numbered consecutively, so they take the colours in the order in which they appear in `timeline`.
 EpochColours colours_of(const Epoch& epoch, const Timeline& timeline);
 ImU32 with_alpha(ImU32 colour, float alpha);
 ImU32 mix(ImU32 a, ImU32 b, float share_of_b);
