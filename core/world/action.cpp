@@ -1,5 +1,6 @@
 #include "world/action.h"
 
+#include <algorithm>
 #include <charconv>
 #include <optional>
 #include <utility>
@@ -345,6 +346,22 @@ Result<void> parse_client_change(std::string_view& rest, Action& action) {
   return {};
 }
 
+/// Reads "42" or "42,43,47".
+Result<void> parse_message_ids(std::string_view text, Action& action) {
+  std::vector<uint64_t> ids;
+  for (size_t start = 0; start <= text.size();) {
+    const size_t end = std::min(text.find(',', start), text.size());
+    if (auto read = parse_message_id(text.substr(start, end - start), action); !read) return read;
+    if (std::find(ids.begin(), ids.end(), action.message_id) != ids.end())
+      return fail(concat("message ", action.message_id, " is listed twice"));
+    ids.push_back(action.message_id);
+    start = end + 1;
+  }
+  action.message_id = ids.front();
+  action.more_messages.assign(ids.begin() + 1, ids.end());
+  return {};
+}
+
 /// The one or two words before the amount.
 Result<void> parse_subject(Shape shape, std::string_view& rest, Action& action) {
   switch (shape) {
@@ -374,6 +391,7 @@ Result<void> parse_subject(Shape shape, std::string_view& rest, Action& action) 
     case Shape::message_name:
     case Shape::message_by_time: {
       const bool numbered = rest[0] >= '0' && rest[0] <= '9' && shape != Shape::message_name;
+      if (numbered && action.kind == ActionKind::drop) return parse_message_ids(take_word(rest), action);
       if (numbered) return parse_message_id(take_word(rest), action);
       auto done = parse_message_name(rest, action);
       const bool one = action.a != 0 || shape == Shape::message_by_time;
@@ -526,7 +544,11 @@ std::string format_action(const Action& action) {
     case Shape::server_text:
     case Shape::server_word: return concat(text, letter(action.a), " ", action.text);
     case Shape::message:
-    case Shape::message_name: return concat(text, action.message_id);
+    case Shape::message_name: {
+      std::string ids = concat(text, action.message_id);
+      for (const uint64_t id : action.more_messages) ids += concat(",", id);
+      return ids;
+    }
     case Shape::message_by_time:
       return concat(text, action.message_id, " by ", duration_text(action.amount));
     case Shape::links_time: return concat(text, link_text(action), " ", duration_text(action.amount));

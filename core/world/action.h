@@ -7,6 +7,7 @@
 //   crash A        restart A                pause A      resume A           wipe A (crash and lose the disk)
 //   propose A x=1  fire A election          reconnect A-B
 //   deliver 42     drop 42                  duplicate 42 delay 42 by 20ms
+//   drop 42,43,47  several messages at once
 //   deliver Accept A>C                      lose Accept A>C                 duplicate Accept A>C
 //   delay Accept A>C by 20ms                (the newest one on its way)
 //   delay Accept 20ms                       (every one that is sent from now on)
@@ -65,6 +66,7 @@ struct Action {
   bool open_loop = false;     ///< add_client: it does not wait for answers
   OperationMix mix{};         ///< add_client: what it asks for
   TimeUs hold_us = 0;         ///< Time that passes before the action, with all messages, timers and disks paused.
+  std::vector<uint64_t> more_messages = {};  ///< drop: further messages besides `message_id`, all different.
 
   /// It concerns all messages of a name that are still to be sent.
   bool slows_kind() const { return kind == ActionKind::delay && message_id == 0 && a == 0; }

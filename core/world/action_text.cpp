@@ -103,7 +103,8 @@ std::string describe_action(const Action& action) {
     case ActionKind::fire: return concat(letter(action.a), "'s ", action.text, " timer fires");
     case ActionKind::reconnect: return concat(letter(action.a), " reconnects to ", letter(action.b));
     case ActionKind::deliver: return message + " is delivered now";
-    case ActionKind::drop: return message + " is dropped";
+    case ActionKind::drop:
+      return action.more_messages.empty() ? message + " is dropped" : concat(action.more_messages.size() + 1, " messages are dropped");
     case ActionKind::duplicate: return message + " is duplicated";
     case ActionKind::delay:
       if (action.slows_kind()) return concat("every ", action.text, " is delayed by ", duration_text(action.amount));

@@ -69,6 +69,8 @@ Result<void> World::check_action(const Action& action) const {
     case ActionKind::delay:
       if (action.slows_kind() && slow_kinds_.size() >= kMostSlowKinds)
         return fail(concat("at most ", kMostSlowKinds, " message types can be delayed at once"));
+      for (const uint64_t id : action.more_messages)
+        if (slot_of(id) < 0) return fail(concat("message ", id, " is not in flight"));
       if (action.slows_kind() || slot_of(action) >= 0) return {};
       if (action.message_id == 0)
         return fail(concat("no ", action.text, " is in flight from ", server_label(action.a), " to ", server_label(action.b)));
@@ -352,6 +354,8 @@ Result<void> World::act_on_message(const Action& action, Recorder* recorder) {
     }
     case ActionKind::drop:
       remove_flight(slot, true, recorder);
+      for (const uint64_t id : action.more_messages)
+        if (const int other = slot_of(id); other >= 0) remove_flight(static_cast<uint32_t>(other), true, recorder);
       return {};
     case ActionKind::duplicate: {
       Envelope copy = flight.message;
