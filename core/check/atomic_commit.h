@@ -1,21 +1,21 @@
-// How the invariants of a replicated log apply to atomic commit, whose log holds one outcome per transaction.
+// Which of the built-in invariants apply to a protocol.
 #pragma once
 
 #include <cstdint>
 
-#include "replica/protocol_info.h"
+#include "kinds/kinds.h"
 
 namespace paxoscope {
 
 enum class CheckId : uint8_t;  // check/checker.h
 
-/// Returns whether the protocol solves atomic commit rather than consensus. Such a protocol has a fixed
-/// coordinator instead of a leader, needs every server's vote, and may block while one server is down.
+/// Returns whether the protocol solves atomic commit rather than consensus. Code that serves every protocol
+/// should ask kind_of() for the property that it needs instead.
 inline bool is_atomic_commit(const ProtocolInfo& protocol) {
-  return protocol.has_rule("T1");
+  return &kind_of(protocol) == &kAtomicCommitKind;
 }
 
-/// Returns whether the invariant is meaningful for this protocol, and should be listed for it.
+/// Returns whether the protocol's kind lists the invariant, and its traits do not exclude it.
 bool invariant_applies(CheckId id, const ProtocolInfo& protocol);
 
 }  // namespace paxoscope

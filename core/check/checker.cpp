@@ -56,6 +56,7 @@ void Checker::add_to(Hasher& hasher, const History& history, uint64_t since_even
   }
   history.add_to(hasher, since_event);
   hasher.add(cancelled_sum_, registers_);
+  added_.add_to(hasher);
   for (const Violation& violation : violations_) hasher.add(violation.check);
 }
 

@@ -1,5 +1,5 @@
-// Invariants of a replicated log, or of registers, checked after every event and only where something changed. A value: copy it with the
-// world it watches.
+// The built-in invariants of logs and registers, and those that a protocol or its kind adds, checked after every event and only where
+// something changed. A value: copy it with the world it watches.
 #pragma once
 
 #include <map>
@@ -8,6 +8,7 @@
 
 #include "base/shared_map.h"
 #include "base/text.h"
+#include "check/added_invariants.h"
 #include "check/register_checks.h"
 #include "history/live_history.h"
 #include "replica/key_value.h"
@@ -43,6 +44,8 @@ enum class CheckId : uint8_t {
   count
 };
 
+struct EntryEvidence;  // replica/protocol_kind.h
+
 struct CheckInfo {
   const char* id;
   const char* name;  ///< for a person, once ProtocolWords::say has read it
@@ -67,7 +70,7 @@ class Checker {
   void after_event(const World& world);
   /// Looks at the whole history at once.
   void at_end(const World& world, const LinearizabilityBudget& budget) {
-    if (history_.look_back(world.history(), applied_, budget)) report(CheckId::linearizable, history_.text(), history_.events());
+    if (checks_history_ && history_.look_back(world.history(), applied_, budget)) report(CheckId::linearizable, history_.text(), history_.events());
   }
   const LiveHistory& history() const { return history_; }
   /// Where each client's operation took effect, by operation_key.
@@ -129,6 +132,9 @@ class Checker {
   void check_kept(const World& world, const World::Host& host, ServerSet members, LogIndex index, uint64_t identity);
   uint32_t durable_holders(const World& world, ServerSet members, LogIndex index, uint64_t identity) const;
   void check_reads(const World& world);
+  void check_added(const World& world);
+  /// Describes a violation in the kind's own words, or else as the decision followed by `standard_ending`.
+  std::string explain(CheckId check, const EntryEvidence& evidence, const std::string& standard_ending) const;
   void check_registers(const World& world, const World::Host& host);
   void check_ends(const World& world);
   void check_facts(const World& world, const World::Host& host) {
@@ -159,6 +165,8 @@ class Checker {
   uint64_t looked_at_ = 0;       ///< positions of the history up to here are in failed_
   uint64_t resolved_ = 0;
   const ProtocolInfo* protocol_;
+  AddedInvariants added_;
+  bool checks_history_;          ///< The protocol promises linearizability.
   bool live_;
   LiveHistory history_;
   std::vector<Violation> violations_;

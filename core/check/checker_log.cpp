@@ -8,23 +8,26 @@
 namespace paxoscope {
 
 /// How a sentence about an entry that `host` holds begins.
-static std::string decided_at(const ProtocolInfo& protocol, const World::Host& host, LogIndex index) {
-  const std::string entry = entry_words(*host.storage().at(index));
-  if (protocol.traits.decides_one_value) return concat("server ", server_label(host.id), " learned ", entry);
-  return concat("server ", server_label(host.id), " decided ", entry, " at index ", index);
+static std::string decided_at(const EntryEvidence& evidence) {
+  return concat("server ", server_label(evidence.server), " decided ", entry_words(*evidence.entry), " at index ", evidence.index);
 }
 
-/// Describes a transaction whose outcome at `host` contradicts an earlier one.
-static std::string both_outcomes(const World::Host& host, LogIndex index) {
-  const bool aborted = host.storage().at(index)->label().empty();
-  return concat("server ", server_label(host.id), aborted ? " aborted" : " committed", " transaction ", index, ", which had already ",
-                aborted ? "committed" : "aborted");
+std::string Checker::explain(CheckId check, const EntryEvidence& evidence, const std::string& standard_ending) const {
+  const InvariantWording* own = own_wording(check, *protocol_);
+  return own != nullptr && own->explain != nullptr ? own->explain(evidence) : decided_at(evidence) + standard_ending;
 }
 
 Checker::Checker(const World& world, bool live)
-    : seen_(world.hosts().size()), registers_(world.hosts().size()), protocol_(&world.protocol().info()), live_(live) {
+    : seen_(world.hosts().size()), registers_(world.hosts().size()), protocol_(&world.protocol().info()), added_(*protocol_),
+      checks_history_(invariant_applies(CheckId::linearizable, *protocol_)), live_(live && checks_history_) {
   // A server alone has decided before anything happened.
   for (size_t i = 0; i < seen_.size(); ++i) check_server(world, world.hosts()[i], seen_[i]);
+  if (!added_.empty()) check_added(world);
+}
+
+void Checker::check_added(const World& world) {
+  for (AddedInvariants::Failure& failure : added_.check(world))
+    if (violations_.size() < kMaxViolations) violations_.push_back({failure.invariant->id, std::move(failure.text), {world.event()}});
 }
 
 void Checker::after_event(const World& world) {
@@ -35,7 +38,8 @@ void Checker::after_event(const World& world) {
   if (!world.told().empty()) check_told(world);
   if (protocol_->traits.has_log && looked_at_ < world.history().length()) check_failed(world);
   if (protocol_->traits.reads_beside_log) check_reads(world);
-  if (!protocol_->traits.has_log) check_ends(world);
+  if (world.kind().has_registers) check_ends(world);
+  if (!added_.empty()) check_added(world);
   if (live_ && history_.look(world.history())) report(CheckId::linearizable, history_.text(), history_.events());
 }
 
@@ -46,7 +50,11 @@ void Checker::check_server(const World& world, const World::Host& host,
     registers_.forget(static_cast<size_t>(&seen - seen_.data()));
     return;
   }
-  if (!protocol_->traits.has_log) return check_registers(world, host);
+  if (world.kind().has_registers) return check_registers(world, host);
+  if (!protocol_->traits.has_log) {
+    if (host.server) check_facts(world, host);
+    return;
+  }
   const DiskFacts durable = world.disk_of(host).facts();
   const auto promise = durable.promised <=> seen.promised;
   if (durable.promised.configuration != 0 && promise < 0) {
@@ -105,10 +113,7 @@ void Checker::check_decided(const World& world, const World::Host& host,
     const Chosen& chosen = chosen_.at(index);
     if (log.identity(index) != chosen.identity)
       report(CheckId::decided_agree,
-             is_atomic_commit(*protocol_) ? both_outcomes(host, index)
-                                          : concat(decided_at(*protocol_, host, index), protocol_->traits.decides_one_value
-                                                       ? ", but a different value had already been chosen"
-                                                       : ", but a different entry had already been decided there"),
+             explain(CheckId::decided_agree, {host.id, index, log.at(index)}, ", but a different entry had already been decided there"),
              {chosen.event, world.event()});
   }
 }
@@ -153,17 +158,15 @@ void Checker::choose(const World& world, const World::Host& host,
                                              : command->client <= world.clients().size() &&
                                                    command->number <= world.clients()[command->client - 1].number;
   if (!proposed)
-    report(CheckId::decided_proposed, concat(decided_at(*protocol_, host, index), ", but no client proposed it"),
+    report(CheckId::decided_proposed, explain(CheckId::decided_proposed, {host.id, index, command}, ", but no client proposed it"),
            {world.event()});
   check_chosen(world, host, index, *command);
   const uint64_t identity = log.identity(index);
   for (const auto& [members, count] : {std::pair(quorum.members, quorum.count), std::pair(quorum.outgoing, quorum.outgoing_count)})
     if (const uint32_t holders = durable_holders(world, members, index, identity); holders < count && protocol_->traits.keeps_disks)
       report(CheckId::decided_durable,
-             is_atomic_commit(*protocol_)
-                 ? concat("server ", server_label(host.id), " committed transaction ", index, ", but only ", holders, " of ", count,
-                          " servers have prepared it on disk")
-                 : concat(decided_at(*protocol_, host, index), ", but too few servers have it on disk (found ", holders, ", need ", count, ")"),
+             explain(CheckId::decided_durable, {host.id, index, command, holders, count},
+                     concat(", but too few servers have it on disk (found ", holders, ", need ", count, ")")),
              {world.event()});
   if (protocol_->traits.leader_per_number && quorum.outgoing == 0) check_kept(world, host, quorum.members, index, identity);
   chosen_.append({*command, identity, world.event(), state_.digest, seen_ballot});
@@ -184,7 +187,7 @@ void Checker::check_kept(const World& world, const World::Host& host, ServerSet 
     }
     if (votes <= count_of(members) / 2) continue;
     report(CheckId::leader_complete,
-           concat(decided_at(*protocol_, host, index), ", but ", server_label(candidate.id),
+           concat(decided_at({host.id, index, host.storage().at(index)}), ", but ", server_label(candidate.id),
                   " is missing it and could still be elected"),
            {world.event()});
     return;
@@ -268,13 +271,16 @@ std::vector<CheckView> Checker::describe() const {
         view.detail = concat(chosen_.length(), chosen_.length() == 1 ? " entry" : " entries");
         break;
     }
+    views.push_back(std::move(view));
+  }
+  for (const InvariantInfo* added : added_invariants(*protocol_))
+    views.push_back({added->id, invariant_text(*added).label, concat(seen_.size(), " servers"), true, {}});
+  for (CheckView& view : views)
     for (const Violation& violation : violations_)
-      if (violation.check == info.id && view.holds) {
+      if (violation.check == view.id && view.holds) {
         view.holds = false;
         view.text = violation.text;
       }
-    views.push_back(std::move(view));
-  }
   return views;
 }
 

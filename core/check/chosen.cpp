@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "kinds/kinds.h"
 #include "view/describe_text.h"
 #include "view/difference.h"
 
@@ -39,7 +40,7 @@ void ChosenLog::look_at(const World& world, size_t position) {
     look_at_slots(world, position);
   else if (world.traits().has_log)
     look_at_log(world, position);
-  else if (host.server)
+  else if (world.kind().has_registers && host.server)
     look_at_registers(world, position);
 }
 
@@ -155,7 +156,7 @@ void ChosenLog::look_at_registers(const World& world, size_t position) {
 }
 
 void ChosenLog::describe(const World& world, const LogWindow& window, Observation& seen) const {
-  if (!seen.has_log) return describe_registers(world.event(), seen);
+  if (world.kind().has_registers) return describe_registers(world.event(), seen);
   seen.chosen_length = length() - static_cast<LogIndex>(std::count_if(ahead_.begin(), ahead_.end(), [](const Entry& entry) { return entry.by == 0; }));
   for (LogIndex index = window.first; index < window.first + window.count && index <= length(); ++index) {
     if (at(index).by == 0) continue;

@@ -36,37 +36,47 @@ constexpr const char* kInvariantDescriptions[] = {
 };
 static_assert(std::size(kInvariantDescriptions) == kCheckCount);
 
-/// An invariant that has its own name and meaning when the log holds the outcomes of transactions.
-struct CommitInvariant {
-  CheckId id;
-  const char* title;
-  const char* summary;
-  const char* description;
-};
-
-constexpr CommitInvariant kCommitInvariants[] = {
-    {CheckId::decided_agree, "Atomicity", "no transaction both commits and aborts",
-     "No transaction commits on one server and aborts on another."},
-    {CheckId::decided_durable, "Unanimity", "a commit needs every server's Yes",
-     "A transaction commits only if every server has prepared it on disk, which is what a Yes vote "
-     "promises."},
-    {CheckId::decided_grow, "Stability", "outcomes survive crashes",
-     "A server never loses an outcome that it has persisted, even in a crash."},
-};
-
 }  // namespace
 
+const InvariantWording* own_wording(CheckId id, const ProtocolInfo& protocol) {
+  for (const InvariantWording& wording : kind_of(protocol).wordings)
+    if (std::string_view(wording.id) == check_info(id).id) return &wording;
+  return nullptr;
+}
+
+InvariantText invariant_text(const InvariantInfo& invariant) {
+  return {invariant.title, concat(invariant.title, ": ", invariant.summary), invariant.description,
+          invariant.id};
+}
+
+std::vector<InvariantText> invariants_of(const ProtocolInfo& protocol) {
+  std::vector<InvariantText> all;
+  for (size_t i = 0; i < kCheckCount; ++i)
+    if (const auto id = static_cast<CheckId>(i); invariant_applies(id, protocol))
+      all.push_back(invariant_text(id, protocol));
+  for (const InvariantInfo* added : added_invariants(protocol)) all.push_back(invariant_text(*added));
+  return all;
+}
+
+std::optional<InvariantText> find_invariant(std::string_view id, const ProtocolInfo& protocol) {
+  for (const InvariantInfo* added : added_invariants(protocol))
+    if (id == added->id) return invariant_text(*added);
+  for (size_t i = 0; i < kCheckCount; ++i)
+    if (const auto check = static_cast<CheckId>(i); id == check_info(check).id)
+      return invariant_text(check, protocol);
+  return std::nullopt;
+}
+
 InvariantText invariant_text(CheckId id, const ProtocolInfo& protocol) {
-  for (const CommitInvariant& own : kCommitInvariants)
-    if (own.id == id && is_atomic_commit(protocol))
-      return {own.title, concat(own.title, ": ", own.summary), own.description};
+  if (const InvariantWording* own = own_wording(id, protocol); own != nullptr && own->title != nullptr)
+    return invariant_text(InvariantInfo{own->id, own->title, own->summary, own->description});
   const std::string name = protocol.words.say(check_info(id).name);
   const size_t colon = name.find(':');
   // The Raft paper has its own name for agreement.
   const bool raft_name = id == CheckId::decided_agree && protocol.traits.leader_per_number;
   const std::string title = raft_name ? "State Machine Safety" : name.substr(0, colon);
   return {title, title + name.substr(colon),
-          protocol.words.say(kInvariantDescriptions[static_cast<size_t>(id)])};
+          protocol.words.say(kInvariantDescriptions[static_cast<size_t>(id)]), check_info(id).id};
 }
 
 }  // namespace paxoscope

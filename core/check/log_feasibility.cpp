@@ -24,7 +24,7 @@ LogEnd end_of_prefix(const std::vector<uint32_t>& terms, size_t length) {
 class InitialLogJudge {
  public:
   InitialLogJudge(const WorldConfig& config, const ProtocolInfo& protocol)
-      : traits_(protocol.traits), epoch_(protocol.words.epoch), rotates_(epoch_ == "view") {
+      : traits_(protocol.traits), epoch_(protocol.words.epoch), rotates_(protocol.traits.rotates_leaders) {
     const ServerSet members = first_members(config, traits_.reconfigures);
     voters_ = members & ~(traits_.has_learners ? standing_learners(config) : 0);
     // Violations are reported at the later of two logs, so the logs keep the order in which they were typed.

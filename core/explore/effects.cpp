@@ -69,7 +69,8 @@ uint32_t Effects::number_server(const World& world, size_t position) {
   const uint64_t situation = world.server_situation(position);
   const auto [at, fresh] = server_numbers_.insert({situation, static_cast<uint32_t>(servers_.size())});
   const World::Host& host = world.hosts()[position];
-  if (fresh) servers_.push_back({situation, sight_of(host), host.status});
+  // An invariant that the protocol or its kind adds may read anything of a server.
+  if (fresh) servers_.push_back({situation, added_invariants(world.protocol().info()).empty() ? sight_of(host) : situation, host.status});
   return at->second;
 }
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "kinds/kinds.h"
 #include "multipaxos/multipaxos.h"
 #include "multipaxos/preload.h"
 #include "replica/coded.h"
@@ -179,7 +180,8 @@ class BasicMultiPaxosProtocol final
                            .reconnect = !kActsOnce,
                            .initial_logs = true},
               .pseudo_code = multipaxos::pseudo_code(),
-              .code_features = candidates_beat ? "candidates-beat" : ""},
+              .code_features = candidates_beat ? "candidates-beat" : "",
+              .kind = &kReplicatedLogKind},
         candidates_beat_(candidates_beat) {}
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<T>> empty() const override {

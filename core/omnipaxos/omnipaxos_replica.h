@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "kinds/kinds.h"
 #include "omnipaxos/log/preload.h"
 #include "omnipaxos/service.h"
 #include "replica/coded.h"
@@ -288,7 +289,8 @@ class BasicOmniPaxosProtocol
                                                  .log_reads = true,
                                                  .reconnect = true,
                                                  .initial_logs = true},
-                                    .pseudo_code = omnipaxos::pseudo_code()};
+                                    .pseudo_code = omnipaxos::pseudo_code(),
+                                    .kind = &kReplicatedLogKind};
     return kInfo;
   }
   std::unique_ptr<Durable<T>> empty() const override {

@@ -1,6 +1,7 @@
 // Paxos behind the face of all protocols (replica/replica.h): a log with room for one entry. Nobody leads.
 #pragma once
 
+#include "kinds/kinds.h"
 #include "paxos/paxos.h"
 #include "replica/coded.h"
 #include "replica/key_value.h"
@@ -108,14 +109,15 @@ class PaxosProtocol final : public CodedProtocol<Command, paxos::Message, PaxosD
                                                .reads_beside_log = true,
                                                .reconfigures = false,
                                                .compacts = false},
-                                    .words = {.decide = "choose", .final = "chosen"},
+                                    .words = {.decide = "choose", .final = "chosen", .leader = "proposer"},
                                     .rules = paxos::rules(),
                                     .switches = paxos::switches(),
                                     .timers = kTimers,
                                     .message_kinds = std::variant_size_v<paxos::Body>,
                                     .message_names = kMessages,
                                     .supports = {.roles = true, .election_timeout = true, .resend = true},
-                                    .pseudo_code = paxos::pseudo_code()};
+                                    .pseudo_code = paxos::pseudo_code(),
+                                    .kind = &kSingleValueKind};
     return kInfo;
   }
   std::unique_ptr<Durable<Command>> empty() const override { return std::make_unique<PaxosDurable>(paxos::Paxos::State()); }

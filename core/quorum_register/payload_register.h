@@ -4,6 +4,7 @@
 
 #include <string>
 
+#include "kinds/kinds.h"
 #include "quorum_register/quorum_register.h"
 #include "replica/coded.h"
 #include "replica/payload.h"
@@ -96,11 +97,12 @@ class PayloadRegisterProtocol : public CodedProtocol<Payload, PayloadRegisterMes
     static const ProtocolInfo kInfo{.id = "register",
                                     .name = "Quorum register",
                                     .traits = {.has_log = false, .reconfigures = false, .compacts = false},
-                                    .words = {.epoch = "timestamp", .decide = "write", .final = "written", .stored = "stored"},
+                                    .words = {.epoch = "timestamp", .decide = "write", .final = "written", .stored = "stored", .leader = "coordinator"},
                                     .rules = quorum_register::rules(),
                                     .switches = quorum_register::switches(),
                                     .timers = kTimers,
-                                    .message_kinds = 4};
+                                    .message_kinds = 4,
+                                    .kind = &kRegisterKind};
     return kInfo;
   }
   std::unique_ptr<Durable<Payload>> empty() const override { return std::make_unique<PayloadRegisterDurable>(PayloadRegisterStorage(true)); }

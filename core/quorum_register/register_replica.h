@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "base/text.h"
+#include "kinds/kinds.h"
 #include "quorum_register/quorum_register.h"
 #include "replica/coded.h"
 #include "replica/command.h"
@@ -163,7 +164,7 @@ class RegisterProtocol final : public CodedProtocol<Command, RegisterMessage, Re
                          .has_log = false,
                          .reconfigures = false,
                          .compacts = false},
-              .words = {.epoch = "timestamp", .decide = "write", .final = "written", .stored = "stored"},
+              .words = {.epoch = "timestamp", .decide = "write", .final = "written", .stored = "stored", .leader = "coordinator"},
               .rules = quorum_register::rules(),
               .switches = quorum_register::switches(),
               .timers = kTimers,
@@ -171,7 +172,8 @@ class RegisterProtocol final : public CodedProtocol<Command, RegisterMessage, Re
               .message_names = kMessages,
               .supports = {.resend = true, .one_at_a_time = true, .reconnect = true},
               .pseudo_code = quorum_register::pseudo_code(),
-              .code_features = local_reads ? "local" : ""} {}
+              .code_features = local_reads ? "local" : "",
+              .kind = &kRegisterKind} {}
 
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<Command>> empty() const override { return std::make_unique<RegisterDurable>(RegisterStorage(true)); }

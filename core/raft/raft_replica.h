@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "kinds/kinds.h"
 #include "raft/log/preload.h"
 #include "raft/log/promise_record.h"
 #include "raft/raft_view.h"
@@ -285,7 +286,8 @@ class BasicRaftProtocol final : public CodedProtocol<T, raft::Message<T>, BasicR
                          .flexible_quorums = false,
                          .seals_logs = false,
                          .reads_beside_log = true,
-                         .has_learners = true},
+                         .has_learners = true,
+                         .epochs_are_terms = true},
               .words = {"term", "configuration", "joined", "follows", "superseded", "commit", "committed", "stored", "vote"},
               .rules = raft::rules(),
               .switches = raft::switches(),
@@ -299,7 +301,8 @@ class BasicRaftProtocol final : public CodedProtocol<T, raft::Message<T>, BasicR
               .code_features = pre_vote && check_quorum ? "prevote checkquorum loyal-followers"
                                : pre_vote               ? "prevote loyal-followers"
                                : check_quorum           ? "checkquorum loyal-followers"
-                                                        : ""},
+                                                        : "",
+              .kind = &kReplicatedLogKind},
         pre_vote_(pre_vote) {}
   /// The same, whose servers keep their steps: BasicRaftReplica::raft().steps().
   BasicRaftProtocol traced() const {

@@ -6,9 +6,12 @@
 #include <string_view>
 
 #include "base/rules.h"
+#include "replica/invariant.h"
 #include "replica/protocol_words.h"
 
 namespace paxoscope {
+
+struct ProtocolKind;  // replica/protocol_kind.h
 
 struct ProtocolTraits {
   bool draws_timeouts = false;   ///< its timeouts are random: each start gets a number of its own
@@ -26,13 +29,15 @@ struct ProtocolTraits {
   bool reads_beside_log = false;  ///< reads need not be entries: Replica::read
   bool reads_locally = false;    ///< a read promises nothing: it gives what its own server holds
   bool has_gaps = false;         ///< entries are accepted one by one: logs have gaps, and may end with some that are never decided
-  bool has_log = true;           ///< false: keys are registers, and nobody leads
+  bool has_log = true;           ///< Servers apply a log to a state machine. Without a kind, false means registers.
   bool keeps_disks = true;       ///< false: a crash loses all but a count of starts, and who returns needs a majority
   bool reconfigures = true;
   bool compacts = true;
   bool has_shadow_log = false;       ///< Each entry has a shadow entry, and each future ends for certain (OmniPaxos).
   bool has_ballot_election = false;  ///< Leaders come from ballot leader election: ServerView::election.
   bool has_learners = false;  ///< Members can receive the log without a vote: Replica::set_learners.
+  bool epochs_are_terms = false;  ///< An epoch is named by its number alone (Epoch::is_term).
+  bool rotates_leaders = false;   ///< Members lead in turn, so an epoch's number determines its leader.
 };
 
 /// The settings (ReplicaOptions) and calls that have an effect on a protocol, so that a host can warn about the others.
@@ -72,6 +77,10 @@ struct ProtocolInfo {
   SupportedOptions supports = {};
   const char* pseudo_code = "";    ///< In the format of view/pseudo_code.h; read it with pseudo_code_of().
   const char* code_features = "";  ///< Selects this variant's lines of the pseudo-code: "prevote checkquorum".
+  /// The problem that it solves. Read it with kind_of() (kinds/kinds.h), which derives a null one from the traits.
+  const ProtocolKind* kind = nullptr;
+  std::span<const InvariantInfo> invariants = {};  ///< Its own, beyond those of its kind.
+  const char* narration = "";  ///< Sentences for its steps, in the format of world/narration.h.
 
   bool has_timer(std::string_view timer) const {
     for (const char* one : timers)

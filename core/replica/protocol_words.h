@@ -17,6 +17,7 @@ struct ProtocolWords {
   const char* final = "decided";        ///< such an entry: "committed"
   const char* stored = "accepted";      ///< one that a server has, whatever becomes of it
   const char* promise = "promise";      ///< what a candidate gets: "vote"
+  const char* leader = "leader";        ///< The server that drives a round: "primary". say() does not replace this word.
 
   /// "Decided logs agree" → "Committed logs agree". Only whole beginnings of words are replaced: "undecided" stays.
   std::string say(std::string_view sentence) const;

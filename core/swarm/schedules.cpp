@@ -4,7 +4,7 @@
 
 #include "base/rng.h"
 #include "base/text.h"
-#include "check/atomic_commit.h"
+#include "replica/protocol_kind.h"
 #include "swarm/commit_schedule.h"
 #include "swarm/leader_schedules.h"
 #include "swarm/swarm_faults.h"
@@ -258,7 +258,7 @@ void play_schedule(FaultKind kind, uint64_t draw, ControlledNetwork& network) {
   SchedulePlayer player(network, draw);
   // A cut link would lose the messages that the schedule is about to select.
   if (network.world().now_us() > 0) network.perform(server_action(ActionKind::heal_all, 0));
-  if (is_atomic_commit(network.world().protocol().info())) return interleave_transaction(draw, network);
+  if (network.world().kind().has_fixed_coordinator) return interleave_transaction(draw, network);
   if (kind == FaultKind::rival_proposers) player.rival_proposers();
   if (kind == FaultKind::replay_after_restart) player.replay_after_restart();
   if (kind == FaultKind::orphan_messages) player.orphan_messages();

@@ -1,7 +1,7 @@
 #include "swarm/swarm.h"
 
 #include "base/text.h"
-#include "check/atomic_commit.h"
+#include "replica/protocol_kind.h"
 #include "swarm/schedules.h"
 #include "swarm/swarm_play.h"
 
@@ -43,18 +43,19 @@ SwarmResult SwarmPlay::play() {
   if (case_.liveness && !result_.failure) {
     calm();
     Rng rng(case_.heal_draw);
-    const bool atomic_commit = is_atomic_commit(world_.protocol().info());
-    if (atomic_commit) {
-      finish_transactions(rng);
-    } else if (!traits().has_log) {
-      if (!case_.quiet || rng.chance_permille(500)) serve_somewhere(rng);
+    const ProtocolKind& kind = world_.kind();
+    if (!traits().has_log) {
+      // Registers need only a quorum. Of other kinds, progress is required only once everything is repaired.
+      if (kind.has_registers && (!case_.quiet || rng.chance_permille(500))) serve_somewhere(rng);
       if (!result_.failure) serve_everywhere();
+    } else if (kind.has_fixed_coordinator) {
+      finish_transactions(rng);
     } else if (!result_.failure && !(case_.quiet && rng.chance_permille(500))) {
       if (newest().open && traits().hub_suffices) hand_over_with_few(rng);
       if (!result_.failure && newest().open) hand_over();
       if (!result_.failure) decide_somewhere(rng);
     }
-    if (!result_.failure && traits().has_log && !atomic_commit) settle_everywhere();
+    if (!result_.failure && traits().has_log && !kind.has_fixed_coordinator) settle_everywhere();
   }
   if (!result_.failure) {
     checker_.at_end(world_, {.steps = 300'000, .cache_bytes = 8u << 20});

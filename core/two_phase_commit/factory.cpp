@@ -2,6 +2,7 @@
 // transaction: its command if it is prepared or committed, and a no-op if it has aborted.
 #include "two_phase_commit/factory.h"
 
+#include "kinds/kinds.h"
 #include "replica/coded.h"
 #include "two_phase_commit/views.h"
 
@@ -10,6 +11,16 @@ namespace {
 
 /// Differs from every command's identity, so that logs with different outcomes disagree.
 constexpr uint64_t kAbortedIdentity = UINT64_MAX;
+
+/// Adds the outcomes to the cells, and the votes that the persistent state implies.
+void describe_transactions(const PersistentState& state, ServerView& view) {
+  for (LogCell& cell : view.cells) {
+    if (!state.is_prepared(cell.index))
+      cell.outcome =
+          state.has_committed(cell.index) ? TransactionOutcome::committed : TransactionOutcome::aborted;
+    if (cell.outcome != TransactionOutcome::aborted) cell.vote = TransactionVote::yes;
+  }
+}
 
 class CommitDurable final : public CodedDurable<Command, CommitDurable, Storage> {
  public:
@@ -51,6 +62,7 @@ class CommitDurable final : public CodedDurable<Command, CommitDurable, Storage>
   void registers(std::vector<HeldValue>&) const override {}
   void describe(const LogWindow& window, ServerView& view) const override {
     describe_disk(state(), window, view);
+    describe_transactions(state(), view);
   }
   void add_to(Hasher& hasher) const override { HashWriter(hasher).value(storage()); }
   void learn_decided(const Durable&) override {}
@@ -90,6 +102,10 @@ class CommitReplica final : public CodedReplica<Command, CommitReplica, Server, 
   }
   void describe(const LogWindow& window, ServerView& view) const override {
     describe_server(server_, tick_us_, window, view);
+    describe_transactions(server_.site().state(), view);
+    for (LogCell& cell : view.cells)
+      if (const std::optional<bool> yes = server_.site().vote_on(cell.index))
+        cell.vote = *yes ? TransactionVote::yes : TransactionVote::no;
   }
   void fire(std::string_view) override { server_.fire_timer(); }
   void trace_lines(LineTracer tracer) override { server_.trace_lines(tracer); }
@@ -110,15 +126,21 @@ class CommitProtocol final : public CodedProtocol<Command, Message, CommitDurabl
                    .flexible_quorums = false,
                    .has_gaps = true,  // Each transaction is settled on its own.
                    .reconfigures = false,
-                   .compacts = false},
-        .words = {.epoch = "transaction", .joined = "reached", .stored = "prepared", .promise = "vote"},
+                   .compacts = false,
+                   .epochs_are_terms = true},
+        .words = {.epoch = "transaction",
+                  .joined = "reached",
+                  .stored = "prepared",
+                  .promise = "vote",
+                  .leader = "coordinator"},
         .rules = rules(),
         .switches = switches(),
         .timers = kTimers,
         .message_kinds = std::variant_size_v<Body>,
         .message_names = kMessageNames,
         .supports = {.election_timeout = true, .resend = true, .log_reads = true},
-        .pseudo_code = pseudo_code()};
+        .pseudo_code = pseudo_code(),
+        .kind = &kAtomicCommitKind};
     return kInfo;
   }
   std::unique_ptr<Durable<Command>> empty() const override {

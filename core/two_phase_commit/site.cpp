@@ -38,11 +38,27 @@ void Site::abort_unprepared(TransactionId last) {
   while (!next.prepared && next.outcomes.length() < last) next.outcomes.append(Outcome());
 }
 
+std::optional<bool> Site::vote_on(TransactionId transaction) const {
+  const CastVote& vote = votes_[transaction % votes_.size()];
+  return vote.transaction == transaction ? std::optional(vote.yes) : std::nullopt;
+}
+
+void Site::remember_vote(const Body& body) {
+  const auto* yes = std::get_if<Yes>(&body);
+  const auto* no = std::get_if<No>(&body);
+  if (yes == nullptr && no == nullptr) return;
+  const TransactionId transaction = yes != nullptr ? yes->transaction : no->transaction;
+  CastVote& vote = votes_[transaction % votes_.size()];
+  if (vote.transaction < transaction) vote = {transaction, yes != nullptr};
+}
+
 void Site::send(ServerSet receivers, const Body& body) {
+  remember_vote(body);
   for (const ServerId to : servers_in(receivers)) outbox_.at_once.push_back({config_.id, to, body});
 }
 
 void Site::send_when_durable(ServerSet receivers, const Body& body) {
+  remember_vote(body);
   for (const ServerId to : servers_in(receivers)) outbox_.send_after(newest_write(), {config_.id, to, body});
 }
 

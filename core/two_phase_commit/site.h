@@ -1,6 +1,8 @@
 // What the coordinator and a participant have in common: a log of outcomes, a disk, a clock and an outbox.
 #pragma once
 
+#include <array>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -60,6 +62,10 @@ class Site {
   /// Returns how many outcomes are on disk. Only these are applied or reported to clients.
   TransactionId decided() const { return decided_; }
 
+  /// Returns whether this server's first vote on a recent transaction was Yes, or nothing if it has sent none
+  /// since it started. Only the screen uses it, because an abort leaves no record of the vote.
+  std::optional<bool> vote_on(TransactionId transaction) const;
+
   /// Takes the lock for the next transaction. No transaction may be prepared.
   void prepare(const Command& command);
   /// Records the outcome of the prepared transaction and releases the lock.
@@ -94,7 +100,13 @@ class Site {
     TransactionId outcomes;
   };
 
+  struct CastVote {
+    TransactionId transaction = 0;
+    bool yes = false;
+  };
+
   void advance_decided();
+  void remember_vote(const Body& body);
 
   Config config_;
   Storage storage_;
@@ -104,6 +116,7 @@ class Site {
   std::vector<PendingWrite> pending_writes_;
   Outbox<Message, 1024> outbox_;
   Notes notes_;
+  std::array<CastVote, 8> votes_ = {};  ///< A ring, indexed by transaction. It is not hashed.
 };
 
 }  // namespace paxoscope::two_phase_commit

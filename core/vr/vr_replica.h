@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "kinds/kinds.h"
 #include "replica/coded.h"
 #include "replica/command.h"
 #include "replica/key_value.h"
@@ -169,9 +170,11 @@ class VrProtocol final : public CodedProtocol<Command, vr::Message, VrDurable, v
                          .flexible_quorums = false,
                          .seals_logs = false,
                          .keeps_disks = disks,
-                         .reconfigures = false},
+                         .reconfigures = false,
+                         .epochs_are_terms = true,
+                         .rotates_leaders = true},
               .words = {"view", "configuration", "joined", "follows", "superseded", "commit", "committed",
-                        "prepared", "promise"},
+                        "prepared", "promise", "primary"},
               .rules = vr::rules(),
               .switches = vr::switches(),
               .timers = kTimers,
@@ -179,7 +182,8 @@ class VrProtocol final : public CodedProtocol<Command, vr::Message, VrDurable, v
               .message_names = kMessages,
               .supports = {.first_leader = true, .election_timeout = true, .resend = true, .log_reads = true, .initial_logs = disks},
               .pseudo_code = vr::pseudo_code(),
-              .code_features = disks ? "disks" : ""} {}
+              .code_features = disks ? "disks" : "",
+              .kind = &kReplicatedLogKind} {}
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<Command>> empty() const override { return std::make_unique<VrDurable>(vr::Storage()); }
   std::unique_ptr<Durable<Command>> preloaded(const InitialState<Command>& initial) const override {

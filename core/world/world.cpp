@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <new>
 
+#include "kinds/kinds.h"
 #include "world/initial_logs.h"
 #include "world/placement.h"
 
@@ -11,6 +12,7 @@ namespace paxoscope {
 
 World::World(const Protocol<Command>& protocol, const WorldConfig& config, const SwitchSet& switches, uint64_t seed, bool explain)
     : protocol_(&protocol),
+      kind_(&kind_of(protocol.info())),
       config_(config),
       switches_(switches),
       explain_(explain),
@@ -251,7 +253,7 @@ void World::pump(uint32_t position, Recorder* recorder) {
     if (news.fate == Fate::placed) note_placed(host, news);
   if (host.applied < host.facts.decided) apply_decided(host);
   for (const News<Command>& news : output_.news)
-    if (news.fate == Fate::readable || (news.fate == Fate::decided && !traits().has_log)) answer_beside_log(host, news);
+    if (news.fate == Fate::readable || (news.fate == Fate::decided && kind_->clients.result != nullptr)) answer_beside_log(host, news);
   for (const News<Command>& news : output_.news)
     if (news.fate != Fate::placed) settle_future(host, news);
 }

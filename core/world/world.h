@@ -136,6 +136,7 @@ class World {
   ServerId touched() const { return touched_; }
   const Protocol<Command>& protocol() const { return *protocol_; }
   const ProtocolTraits& traits() const { return protocol_->info().traits; }
+  const ProtocolKind& kind() const { return *kind_; }
   const WorldConfig& config() const { return config_; }
   const SwitchSet& switches() const { return switches_; }
   const std::vector<Host>& hosts() const { return hosts_; }
@@ -275,6 +276,7 @@ class World {
   Result<uint64_t> ask_server(const Action& action);
 
   const Protocol<Command>* protocol_;
+  const ProtocolKind* kind_;
   WorldConfig config_;
   SwitchSet switches_;
   bool explain_;

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "kinds/kinds.h"
 #include "world/placement.h"
 #include "world/world.h"
 
@@ -42,7 +43,7 @@ Result<void> World::check_action(const Action& action) const {
       uint32_t weights = 0, register_weights = 0;
       for (size_t kind = 0; kind < action.mix.size(); ++kind)
         (kind < 2 ? register_weights : weights) += action.mix[kind];
-      if (!traits().has_log && weights != 0) return fail("a register supports only put and get");
+      if (kind_->clients.only_put_and_get && weights != 0) return fail(concat("a ", kind_->name, " supports only put and get"));
       if (weights + register_weights == 0 || action.amount <= 0) return fail("a client needs at least one kind of operation and a positive interval");
       return {};
     }

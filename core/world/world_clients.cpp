@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "kinds/kinds.h"
 #include "world/world.h"
 
 namespace paxoscope {
@@ -68,8 +69,8 @@ void World::answer_beside_log(Host& host, const News<Command>& news) {
   const Command command = future->command;
   const FutureRecord* record = futures_.find_kept(future->record);
   const uint64_t asked = record == nullptr ? 0 : record->made_event;
-  if (!traits().has_log) {
-    answer(host, command, news.value ? ShortText(parse_operation(news.value->label()).value) : ShortText());
+  if (kind_->clients.result != nullptr) {
+    answer(host, command, kind_->clients.result(news));
     reads_.push_back({command, 0, asked, news.stamp});
     return;
   }
@@ -165,7 +166,7 @@ void World::future_cancelled(const Host& host, const OpenFuture& future) {
     Waiting& waiting = client.open[i];
     if (waiting.command.identity() != command.identity() || waiting.at != host.id || !waiting.asked) continue;
     move_on(client, host.id);
-    if (may_try(client, waiting) && !traits().decides_one_value) return retry_later(position, i);
+    if (may_try(client, waiting) && kind_->clients.retries_cancelled) return retry_later(position, i);
     return end_operation(position, i, waiting.certain ? HistoryEventKind::failed : HistoryEventKind::unknown, host.id,
                          ShortText(kCancelled));
   }
@@ -217,9 +218,10 @@ void World::schedule_client(uint32_t position) {
 /// that what is read tells where it came from.
 ShortText World::next_text(Client& client, uint32_t position) {
   static constexpr char kKeys[] = {'x', 'y', 'z', 'w', 'v', 'u', 't', 's'};
-  const bool has_log = traits().has_log;
+  const ClientSemantics& semantics = kind_->clients;
+  if (semantics.command != nullptr) return ShortText(semantics.command);
   OperationMix mix = client.config.mix;
-  if (!has_log) mix = {mix[0], mix[1]};  // a register is read and written
+  if (semantics.only_put_and_get) mix = {mix[0], mix[1]};
   uint32_t weights = 0;
   for (uint16_t weight : mix) weights += weight;
   const bool only_puts = weights == mix[0];
@@ -244,7 +246,7 @@ ShortText World::next_text(Client& client, uint32_t position) {
       return ShortText(concat("cas ", key, " ", fits ? std::string(seen) : "0", " ", fresh));
     }
     default:
-      return ShortText(concat(key, "=", only_puts && has_log ? std::string(1, static_cast<char>('1' + rng_.below(9))) : fresh));
+      return ShortText(concat(key, "=", only_puts && !semantics.unique_values ? std::string(1, static_cast<char>('1' + rng_.below(9))) : fresh));
   }
 }
 

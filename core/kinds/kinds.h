@@ -1,0 +1,23 @@
+// The standard kinds of protocol, and how to find the kind of a protocol or an observation.
+#pragma once
+
+#include "replica/protocol_info.h"
+#include "replica/protocol_kind.h"
+
+namespace paxoscope {
+
+/// Servers agree on a growing sequence of entries, which a leader orders.
+extern const ProtocolKind kReplicatedLogKind;
+/// Servers choose one value, for good. The simulator sees a log with room for one entry.
+extern const ProtocolKind kSingleValueKind;
+/// Servers emulate shared read/write registers, without consensus.
+extern const ProtocolKind kRegisterKind;
+/// Servers commit each transaction everywhere or nowhere. The simulator sees a log of outcomes.
+extern const ProtocolKind kAtomicCommitKind;
+
+/// Returns the kind that the protocol names. If it names none, the kind follows from its traits.
+const ProtocolKind& kind_of(const ProtocolInfo& protocol);
+/// Returns the kind of the observed protocol, in the same way.
+const ProtocolKind& kind_of(const Observation& seen);
+
+}  // namespace paxoscope
