@@ -78,7 +78,7 @@ uint64_t Effects::number_messages(const World& world, uint64_t from_event, std::
   uint64_t contents = 0;
   for (const World::Flight* flight : world.flights()) {
     if (flight->info.sent_event < from_event) continue;
-    if (std::find(lost_.begin(), lost_.end(), world.protocol().label(flight->message).name) != lost_.end()) continue;
+    if (std::find(lost_.begin(), lost_.end(), type_of(world.protocol().label(flight->message))) != lost_.end()) continue;
     const uint64_t content = content_of(world, *flight);
     const auto [at, fresh] = message_numbers_.insert({content, static_cast<uint32_t>(messages_.size())});
     if (fresh) messages_.push_back({content, position_in(world, flight->info.to)});

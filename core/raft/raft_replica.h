@@ -302,7 +302,8 @@ class BasicRaftProtocol final : public CodedProtocol<T, raft::Message<T>, BasicR
                                : pre_vote               ? "prevote loyal-followers"
                                : check_quorum           ? "checkquorum loyal-followers"
                                                         : "",
-              .kind = &kReplicatedLogKind},
+              .kind = &kReplicatedLogKind,
+              .extension = pre_vote && check_quorum ? "PreVote and CheckQuorum" : nullptr},
         pre_vote_(pre_vote) {}
   /// The same, whose servers keep their steps: BasicRaftReplica::raft().steps().
   BasicRaftProtocol traced() const {

@@ -73,7 +73,7 @@ struct ProtocolInfo {
   std::span<const SwitchInfo> switches;
   std::span<const char* const> timers;  ///< that a person may fire: "election"
   uint8_t message_kinds;                ///< heartbeats come first
-  std::span<const char* const> message_names = {};  ///< Every name that Protocol::label can return; empty if not listed.
+  std::span<const char* const> message_names = {};  ///< Every type_of() a Protocol::label, in the order of the message kinds; or empty.
   SupportedOptions supports = {};
   const char* pseudo_code = "";    ///< In the format of view/pseudo_code.h; read it with pseudo_code_of().
   const char* code_features = "";  ///< Selects this variant's lines of the pseudo-code: "prevote checkquorum".
@@ -81,6 +81,7 @@ struct ProtocolInfo {
   const ProtocolKind* kind = nullptr;
   std::span<const InvariantInfo> invariants = {};  ///< Its own, beyond those of its kind.
   const char* narration = "";  ///< Sentences for its steps, in the format of world/narration.h.
+  const char* extension = nullptr;  ///< What a variant adds, spelled out, if `name` abbreviates it after its " + ".
 
   bool has_timer(std::string_view timer) const {
     for (const char* one : timers)

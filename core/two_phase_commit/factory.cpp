@@ -5,6 +5,7 @@
 #include "kinds/kinds.h"
 #include "replica/coded.h"
 #include "two_phase_commit/views.h"
+#include "view/observation.h"
 
 namespace paxoscope::two_phase_commit {
 namespace {

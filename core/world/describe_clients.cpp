@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "kinds/kinds.h"
 
 namespace paxoscope {
 
@@ -27,9 +28,8 @@ std::string reason_of(const FutureRecord& record, const ProtocolInfo& protocol) 
     case FutureState::cancelled: return with_ballot(record.reason, record.ballot);
     default: break;
   }
-  if (!traits.has_log) return "waiting for a quorum";
   if (record.index != 0) return "not decided yet" + before;
-  if (protocol.has_rule("T1")) return "waiting for the coordinator";  // two-phase commit has no leader
+  if (const char* awaited = kind_of(protocol).clients.waits_for) return concat("waiting for ", awaited);
   if (record.epoch) return "proposed, not yet in this server's log" + before;
   if (traits.reads_beside_log && parse_operation(record.command.label()).kind == OperationKind::get)
     return "read waiting for the leader's confirmation" + before;

@@ -322,14 +322,14 @@ int World::slot_of(const Action& action) const {
   for (size_t i = 0; i < slots_.size(); ++i) {
     if (!slots_[i] || slots_[i]->info.from != action.a || slots_[i]->info.to != action.b) continue;
     const bool newer = newest < 0 || slots_[static_cast<size_t>(newest)]->info.id < slots_[i]->info.id;
-    if (newer && action.text == protocol_->label(slots_[i]->message).name) newest = static_cast<int>(i);
+    if (newer && action.text == type_of(protocol_->label(slots_[i]->message))) newest = static_cast<int>(i);
   }
   return newest;
 }
 
 TimeUs World::extra_us(const Envelope& message) const {
   for (const SlowKind& slow : slow_kinds_)
-    if (slow.name.view() == protocol_->label(message).name) return slow.by_us;
+    if (slow.name.view() == type_of(protocol_->label(message))) return slow.by_us;
   return 0;
 }
 

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "check/atomic_commit.h"
+#include "kinds/kinds.h"
 #include "protocols.h"
 #include "scenarios/debug/diagnosis.h"
 #include "scenarios/debug/known_counterexamples.h"
@@ -82,10 +82,10 @@ void CounterexampleSearch::add_models(const ProtocolInfo& protocol) {
     models_.push_back(std::move(model));
   };
   // The smaller a model is, the deeper the search gets before it reaches the limit on states.
-  if (!protocol.traits.has_log) {
+  if (kind_of(protocol).has_registers) {
     add(0, 0, {request(1, "x=1"), request(2, "get x"), request(3, "get x")});
     add(0, 1, {request(1, "x=1"), request(2, "x=2"), request(3, "get x")});
-  } else if (protocol.traits.decides_one_value || is_atomic_commit(protocol)) {
+  } else if (!kind_of(protocol).elects_leaders) {
     add(0, 0, {request(1, "x=1"), request(2, "x=2")});
     add(1, 1, {request(1, "x=1"), request(2, "x=2")});
   } else {

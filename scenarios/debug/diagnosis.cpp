@@ -70,10 +70,8 @@ std::vector<std::string> disabled_switches(const Run& run) {
 
 std::string invariant_title(std::string_view check_id, const std::string& protocol) {
   const auto* found = find_protocol(protocol);
-  for (size_t i = 0; found != nullptr && i < kCheckCount; ++i)
-    if (const auto id = static_cast<CheckId>(i); check_id == check_info(id).id)
-      return invariant_text(id, found->info()).title;
-  return std::string(check_id);
+  const auto invariant = found != nullptr ? find_invariant(check_id, found->info()) : std::nullopt;
+  return invariant ? invariant->title : std::string(check_id);
 }
 
 std::string line_location(const PseudoCode& code, std::string_view line_id) {

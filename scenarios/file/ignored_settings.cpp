@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "check/atomic_commit.h"
+#include "kinds/kinds.h"
 #include "world/placement.h"
 
 namespace paxoscope {
@@ -44,8 +44,7 @@ WorldConfig without_ignored_settings(WorldConfig world, const ProtocolInfo& prot
   keep_if(world.reads == ReadPath::lease ? supports.lease_reads : supports.log_reads, &WorldConfig::reads);
   keep_if(world.reads == ReadPath::lease, &WorldConfig::clock_drift_permille);
   keep_if(traits.keeps_disks, &WorldConfig::disk);
-  if (!traits.has_log || traits.decides_one_value || is_atomic_commit(protocol))
-    world.disk.values_first = false;
+  if (!kind_of(protocol).elects_leaders) world.disk.values_first = false;
   return world;
 }
 

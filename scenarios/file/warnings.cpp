@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "base/text.h"
-#include "check/atomic_commit.h"
 #include "check/log_feasibility.h"
+#include "kinds/kinds.h"
 #include "protocols.h"
 #include "scenarios/file/ignored_settings.h"
 #include "world/action_text.h"
@@ -77,7 +77,7 @@ class SupportCheck {
   void check_quorums() {
     const uint32_t servers = count_of(voters());
     const uint32_t majority = servers / 2 + 1;
-    if (is_atomic_commit(protocol_)) {
+    if (kind_of(protocol_).has_fixed_coordinator) {
       ignores(world_.read_quorum != 0, "read_quorum", "it needs every server's vote");
       ignores(world_.write_quorum != 0, "write_quorum", "it needs every server's vote");
       return;
@@ -150,7 +150,7 @@ class SupportCheck {
     for (const ClientConfig& client : world_.clients) {
       const bool beyond_put_and_get =
           std::any_of(client.mix.begin() + 2, client.mix.end(), [](auto n) { return n != 0; });
-      if (beyond_put_and_get && !protocol_.traits.has_log)
+      if (beyond_put_and_get && kind_of(protocol_).clients.only_put_and_get)
         warn(concat(protocol_.id, " supports only put and get: the other operations in 'mix' fail"));
     }
   }
@@ -160,8 +160,7 @@ class SupportCheck {
     ignores(world_.disk.max_us != 0 && !traits.keeps_disks, "latency",
             "it has no disk, so [disk] does not apply");
     ignores(world_.disk.torn && !traits.keeps_disks, "torn", "it has no disk");
-    ignores(world_.disk.values_first && (!traits.keeps_disks || !traits.has_log || traits.decides_one_value ||
-                                         is_atomic_commit(protocol_)),
+    ignores(world_.disk.values_first && (!traits.keeps_disks || !kind_of(protocol_).elects_leaders),
             "values_first", "it stores no decided index");
   }
 
@@ -212,8 +211,6 @@ class SupportCheck {
 
   /// A step whose condition cannot hold also blocks every step after it.
   void check_condition(const Condition& when) {
-    const bool has_leader =
-        protocol_.traits.has_log && !protocol_.traits.decides_one_value && !is_atomic_commit(protocol_);
     bool impossible = false;
     switch (when.kind) {
       case ConditionKind::message:
@@ -223,14 +220,14 @@ class SupportCheck {
         impossible = !protocol_.has_rule(when.text);
         break;
       case ConditionKind::leader:
-        impossible = !has_leader;
+        impossible = !kind_of(protocol_).elects_leaders;
         break;
       case ConditionKind::decided:
       case ConditionKind::decided_more:
         impossible = !protocol_.traits.has_log && when.value != 0;
         break;
       case ConditionKind::not_quorum_connected:
-        impossible = !protocol_.has_rule("B1") && !protocol_.traits.leader_keeps_quorum;
+        impossible = !protocol_.traits.has_ballot_election && !protocol_.traits.leader_keeps_quorum;
         break;
       case ConditionKind::sealed:
       case ConditionKind::configuration:

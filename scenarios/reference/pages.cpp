@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "check/atomic_commit.h"
 #include "check/invariant_text.h"
 #include "protocols.h"
 #include "scenarios/file/glossary.h"
@@ -65,12 +64,8 @@ constexpr char kInvariantNote[] = "The simulator checks these after every event.
 
 Section invariant_section(const ProtocolInfo& protocol) {
   Section section{SectionKind::invariants, "Invariants", kInvariantNote};
-  for (size_t i = 0; i < kCheckCount; ++i) {
-    const auto id = static_cast<CheckId>(i);
-    if (!invariant_applies(id, protocol)) continue;
-    const InvariantText text = invariant_text(id, protocol);
-    section.rows.push_back({text.title, text.description, "", {check_info(id).id}});
-  }
+  for (const InvariantText& text : invariants_of(protocol))
+    section.rows.push_back({text.title, text.description, "", {text.id}});
   return section;
 }
 

@@ -7,7 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "base/text.h"
-#include "check/atomic_commit.h"
+#include "kinds/kinds.h"
 #include "ui/cli/command.h"
 #include "ui/cli/ordered_jobs.h"
 #include "scenarios/file/scenario.h"
@@ -120,8 +120,7 @@ std::vector<TableRow> table_rows(const std::string& only_protocol) {
   for (const SurvivalScript& script : survival_scripts())
     for (const Protocol<Command>* protocol : protocols()) {
       const ProtocolInfo& info = protocol->info();
-      const bool replicates = info.traits.has_log && !info.traits.decides_one_value && info.traits.keeps_disks &&
-                              !is_atomic_commit(info);
+      const bool replicates = kind_of(info).elects_leaders && info.traits.keeps_disks;
       if (!replicates || (!only_protocol.empty() && only_protocol != info.id)) continue;
       for (const uint32_t servers : script.servers)
         if (servers != 0) rows.push_back({&script, protocol, servers});
