@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "base/text.h"
+#include "kinds/kinds.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/layout_recorder.h"
 #include "ui/kit/scroll.h"
@@ -22,19 +23,10 @@ constexpr Symbol kLogSymbols[] = {Symbol::decided,   Symbol::accepted, Symbol::u
 
 /// Whether the pictures of this protocol have it.
 bool stands(Symbol symbol, const Observation& seen) {
-  switch (symbol) {
-    case Symbol::quorum:
-      // They count whom they hear, though none may have come to the end of it.
-      return std::any_of(seen.servers.begin(), seen.servers.end(), [](const ServerView& server) { return server.heard > 0; });
-    case Symbol::old_leader:
-    case Symbol::heartbeat:
-    case Symbol::transfer: return seen.has_log && seen.protocol != "2pc";
-    case Symbol::leader:
-    case Symbol::refusal:
-    case Symbol::decision: return seen.has_log;
-    default:
-      return true;
-  }
+  // They count whom they hear, though none may have come to the end of it.
+  if (symbol == Symbol::quorum)
+    return std::any_of(seen.servers.begin(), seen.servers.end(), [](const ServerView& server) { return server.heard > 0; });
+  return kind_has_symbol(symbol, seen);
 }
 
 /// Samples take the colours of the newest term, which most of the picture has.
@@ -63,7 +55,7 @@ std::vector<LegendItem> log_items(const Frame& frame, bool all) {
     }
   std::vector<LegendItem> items;
   for (const Symbol symbol : kLogSymbols) {
-    if (!frame.observation.has_log || !(all || shown.has(symbol))) continue;
+    if (!frame.observation.has_log || kind_of(frame.observation).state_table != nullptr || !(all || shown.has(symbol))) continue;
     items.push_back(legend_item(symbol, frame, sample_epoch(frame)));
     if (symbol == Symbol::accepted && phone() && !all) items.back().meaning = frame.observation.words.stored;
   }
@@ -123,10 +115,11 @@ void draw_log_legend(Context& context, const Rect& row) {
 void draw_stage_legend(Context& context, const Rect& row) {
   const Observation& seen = context.frame.observation;
   const float end = draw_row_with_more(context, row, cluster_items(context.frame), "show legend");
+  const KindLegend& legend = kind_of(seen).legend;
   context.semantics.add("stage legend", SemanticRole::text, "Cluster view legend",
-                        concat(seen.protocol == "2pc" ? "A crown marks the coordinator. "
-                               : seen.has_log         ? "A crown marks the leader. QC means quorum-connected. Dots are heartbeats. "
-                                                      : "",
+                        concat(legend.crown != nullptr ? concat("A crown marks the ", legend.crown, ". ") : "",
+                               stands(Symbol::quorum, seen) ? "QC means quorum-connected. " : "",
+                               legend.dot != nullptr ? concat("A dot is a ", legend.dot, ". ") : "",
                                 "Filled capsules are requests and outlined capsules are replies. The colour indicates the ", seen.words.epoch, "."),
                         row.min, {end, row.max.y});
 }

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "base/text.h"
+#include "kinds/kinds.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/logs/entry_focus.h"
 #include "ui/views/logs/log_cells.h"
@@ -118,8 +119,6 @@ LegendItem epochs_item(const Frame& frame) {
   for (const Epoch& epoch : epochs) longest = std::max(longest, epoch_label(epoch).size());
   const float chip = 0.6f * static_cast<float>(longest) + 0.5f;
   const float width = (chip + kChipGap) * static_cast<float>(epochs.size()) - kChipGap;
-  const auto same_label = [](const Epoch& a, const Epoch& b) { return epoch_label(a) == epoch_label(b); };
-  const bool contested = std::adjacent_find(epochs.begin(), epochs.end(), same_label) != epochs.end();
   const auto draw = [epochs, chip, width](const Context& context, const Rect& rect) {
     const float em = rect.width() / width;
     float x = rect.min.x;
@@ -132,8 +131,20 @@ LegendItem epochs_item(const Frame& frame) {
       x += (chip + kChipGap) * em;
     }
   };
-  return {concat(frame.observation.words.epoch, contested ? " (one colour per candidate)" : ""), width, draw};
+  return {frame.observation.words.epoch, width, draw};
 }
+
+struct KindSymbol {
+  Symbol symbol;
+  const char* KindLegend::*meaning;
+};
+
+/// The symbols whose meaning depends on the kind of protocol.
+constexpr KindSymbol kKindSymbols[] = {
+    {Symbol::leader, &KindLegend::crown},     {Symbol::old_leader, &KindLegend::hollow_crown},
+    {Symbol::timer, &KindLegend::ring},       {Symbol::heartbeat, &KindLegend::dot},
+    {Symbol::refusal, &KindLegend::refusal},  {Symbol::decision, &KindLegend::decision},
+    {Symbol::transfer, &KindLegend::transfer}};
 
 float legend_item_width(const LegendItem& item, float text_size) {
   return px((item.width + kSampleGap) * text_size) + text_width(Font::regular, text_size, item.meaning);
@@ -155,6 +166,12 @@ void SymbolSet::add_logs(const Observation& seen, bool shows_overwritten) {
   }
 }
 
+bool kind_has_symbol(Symbol symbol, const Observation& seen) {
+  for (const KindSymbol& known : kKindSymbols)
+    if (known.symbol == symbol) return kind_of(seen).legend.*known.meaning != nullptr;
+  return true;
+}
+
 LegendItem legend_item(Symbol symbol, const Frame& frame, const Epoch& epoch) {
   const Observation& seen = frame.observation;
   const auto item = [&](std::string meaning, float width = 2) {
@@ -163,9 +180,14 @@ LegendItem legend_item(Symbol symbol, const Frame& frame, const Epoch& epoch) {
     };
     return LegendItem{std::move(meaning), width, draw};
   };
+  // A trace may show a symbol that its protocol's kind does not have. It then has its usual meaning.
+  const auto meaning = [&](const char* KindLegend::*member) {
+    const char* own = kind_of(seen).legend.*member;
+    return own != nullptr ? own : kReplicatedLogKind.legend.*member;
+  };
   switch (symbol) {
     case Symbol::leader:
-      return item(seen.protocol == "2pc" ? "coordinator" : "leader", 1.2f);
+      return item(meaning(&KindLegend::crown), 1.2f);
     case Symbol::quorum:
       return item("quorum-connected (QC)", 1.2f);
     case Symbol::request:
@@ -191,22 +213,21 @@ LegendItem legend_item(Symbol symbol, const Frame& frame, const Epoch& epoch) {
     case Symbol::target:
       return item("select one of these", 1.3f);
     case Symbol::heartbeat:
-      return item("heartbeat", 0.5f);
+      return item(meaning(&KindLegend::dot), 0.5f);
     case Symbol::timer:
-      if (seen.protocol == "2pc") return item("timeout", 1.2f);
-      return item(seen.has_log ? "election timeout" : "quorum progress", 1.2f);
+      return item(meaning(&KindLegend::ring), 1.2f);
     case Symbol::refusal:
-      return item("rejection");
+      return item(meaning(&KindLegend::refusal));
     case Symbol::decision:
-      return item("decision");
+      return item(meaning(&KindLegend::decision));
     case Symbol::lost:
       return item("lost message", 0.85f);
     case Symbol::transfer:
-      return item("log segment or snapshot");
+      return item(meaning(&KindLegend::transfer));
     case Symbol::delayed:
       return item("delayed message", 2.3f);
     case Symbol::old_leader:
-      return item("old leader", 1.2f);
+      return item(meaning(&KindLegend::hollow_crown), 1.2f);
     case Symbol::message_run:
       return item("group of messages (timeline)", 2.3f);
     case Symbol::unpersisted:
@@ -229,11 +250,13 @@ std::vector<LegendItem> legend_items(const SymbolSet& symbols, const Frame& fram
   for (int number = 0; number <= static_cast<int>(Symbol::missing); ++number) {
     const auto symbol = static_cast<Symbol>(number);
     if (!symbols.has(symbol) || (brief && symbol == Symbol::decided_line)) continue;
+    if (symbol == Symbol::leader && !kind_has_symbol(symbol, frame.observation)) continue;
     LegendItem item = legend_item(symbol, frame);
     if (symbol == Symbol::epochs &&
         (item.width <= 0 || item.width > kMaxEpochsWidth || (brief && items.size() >= 3)))
       continue;
-    if (symbol == Symbol::leader) item.meaning = symbols.leader_name;
+    if (symbol == Symbol::leader && kind_of(frame.observation).elects_leaders)
+      item.meaning = symbols.leader_name;
     if (symbol == Symbol::request && !symbols.unlabelled_requests.empty())
       item.meaning = symbols.unlabelled_requests;
     if (symbol == Symbol::reply && !symbols.unlabelled_replies.empty())

@@ -65,6 +65,8 @@ struct LegendItem {
   std::function<void(const Context&, const Rect&)> draw_sample;
 };
 
+/// Returns false if the observed protocol's kind never shows this symbol.
+bool kind_has_symbol(Symbol symbol, const Observation& seen);
 /// Returns a symbol's sample in the colours of `epoch`, and its meaning in the protocol's terminology.
 LegendItem legend_item(Symbol symbol, const Frame& frame, const Epoch& epoch = {});
 /// Returns the items for a set of symbols. `brief` selects shorter wording for narrow screens.
