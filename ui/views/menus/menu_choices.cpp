@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "ui/views/cluster/armed_action.h"
 #include "ui/views/cluster/links.h"
 #include "ui/views/cluster/messages.h"
 #include "ui/views/cluster/stage.h"
@@ -144,9 +145,13 @@ Choices fault_choices(const Observation& observation) {
   for (const ServerView& server : observation.servers)
     if (server.status == ServerStatus::down)
       choices.push_back(row("Restart " + server_label(server.id), make(ActionKind::restart, server.id), icon::play));
+  choices.push_back(page_row("Pause or resume a server…", Page::pause));
+  choices.push_back(page_row("Disk faults…", Page::disk));
+  choices.push_back(page_row("Clock offset and drift…", Page::clock));
   choices.push_back(page_row("Partition\xe2\x80\xa6", Page::sides));
   separate(choices);
-  choices.push_back(page_row("Network\xe2\x80\xa6", Page::network, "L"));
+  choices.push_back(page_row("Cut a link in one direction…", Page::one_way));
+  choices.push_back(page_row("Latency, loss and duplication…", Page::network, "L"));
   choices.push_back(row("Heal all links", make(ActionKind::heal_all), icon::check));
   separate(choices);
   choices.back().entry.enabled = has_cut_link(observation, 0);
@@ -154,10 +159,10 @@ Choices fault_choices(const Observation& observation) {
 }
 
 Choices manage_choices(const Observation& observation) {
-  Choices choices = {page_row("Clients…", Page::clients)};
-  if (!observation.has_log) return choices;
-  choices.push_back(page_row("Reconfigure…", Page::members));
-  choices.push_back(page_row("Snapshot or trim…", Page::snapshot));
+  Choices choices;
+  if (observation.has_log) choices.push_back(page_row("Change the members…", Page::members));
+  choices.push_back(page_row("Clients…", Page::clients));
+  if (observation.has_log) choices.push_back(page_row("Snapshot or trim…", Page::snapshot));
   return choices;
 }
 
@@ -201,14 +206,6 @@ Choices client_choices(const Observation& observation) {
   return choices;
 }
 
-/// Returns a write that the user has not proposed before, so that it can be told apart in the logs: x=1, y=2, z=3, x=4.
-std::string next_write(const Observation& observation) {
-  uint32_t proposed = 0;
-  for (const OperationView& operation : observation.operations)
-    if (operation.client == 0) proposed = std::max(proposed, operation.number);
-  return concat(std::string(1, "xyz"[proposed % 3]), "=", proposed + 1);
-}
-
 /// Offers the next write at every server, a command of the user's own at `selected`, and automatic retry.
 Choices proposer_choices(const Observation& observation, ServerId selected) {
   Choices choices;
@@ -223,7 +220,8 @@ Choices proposer_choices(const Observation& observation, ServerId selected) {
                                  .icon = icon::pencil,
                                  .enabled = server->status == ServerStatus::up,
                                  .separator_above = true},
-                       .types_at = selected});
+                       .next = Page::propose,
+                       .about = selected});
   }
   if (observation.has_shadow_log) {
     choices.push_back({.entry = {.label = "Retry automatically", .checked = observation.retries, .separator_above = true},
@@ -242,6 +240,54 @@ Choices each_server(const Observation& observation, ActionKind kind) {
   return choices;
 }
 
+Choices pause_choices(const Observation& observation) {
+  Choices choices;
+  for (const ServerView& server : observation.servers) {
+    const bool paused = server.status == ServerStatus::paused;
+    choices.push_back(row(concat(paused ? "Resume " : "Pause ", server_label(server.id)),
+                          make(paused ? ActionKind::resume : ActionKind::pause, server.id), paused ? icon::play : icon::pause));
+    choices.back().entry.enabled = server.status != ServerStatus::down;
+  }
+  return choices;
+}
+
+/// Leads to the page `next` of the server that the user picks.
+Choices pick_server(const Observation& observation, const char* prefix, Page next) {
+  Choices choices;
+  for (const ServerView& server : observation.servers)
+    choices.push_back({.entry = {.label = concat(prefix, server_label(server.id), "…")}, .next = next, .about = server.id});
+  return choices;
+}
+
+Choices one_way_choices(const Observation& observation, ServerId from) {
+  Choices choices;
+  for (const LinkView& link : observation.links) {
+    if (link.from != from) continue;
+    choices.push_back(row(concat(link.up ? "Cut " : "Heal ", server_label(from), " to ", server_label(link.to)),
+                          make(link.up ? ActionKind::cut : ActionKind::heal, from, link.to, true),
+                          link.up ? icon::times : icon::check, link.up));
+  }
+  return choices;
+}
+
+/// Returns a page of the menus that concern the whole cluster.
+Choices cluster_choices(const Observation& observation, const Item& item, Page page, const Draft& draft, std::string& title) {
+  const auto titled = [&](const char* words, Choices choices) { return title = words, choices; };
+  switch (page) {
+    case Page::members: return titled("Next configuration", member_choices(observation, draft));
+    case Page::clients: return titled("Clients", client_choices(observation));
+    case Page::snapshot: return titled("Snapshot or trim", snapshot_choices(observation));
+    case Page::crash: return titled("Crash", each_server(observation, ActionKind::crash));
+    case Page::isolate: return titled("Isolate", each_server(observation, ActionKind::isolate));
+    case Page::pause: return titled("Pause or resume", pause_choices(observation));
+    case Page::disk: return titled("Disk faults", pick_server(observation, "Server ", Page::disk));
+    case Page::clock: return titled("Clock offset and drift", pick_server(observation, "Server ", Page::network));
+    case Page::one_way: return titled("Cut a link in one direction", pick_server(observation, "From ", Page::one_way));
+    default:
+      return item == kManageMenu ? titled("Reconfigure", manage_choices(observation)) : titled("More faults", fault_choices(observation));
+  }
+}
+
 }  // namespace
 
 ServerId next_lead(ServerSet members, ServerId lead) {
@@ -254,25 +300,12 @@ Choices choices_of(const Observation& observation, const Item& item, Page page, 
     title = "Propose " + next_write(observation);
     return proposer_choices(observation, draft.proposer);
   }
-  if (item.kind == Item::Kind::server && item.a == 0) {
-    title = page == Page::crash      ? "Crash"
-            : page == Page::isolate  ? "Isolate"
-            : page == Page::members  ? "Next configuration"
-            : page == Page::snapshot ? "Snapshot or trim"
-            : page == Page::clients  ? "Clients"
-            : item == kManageMenu    ? "Manage the cluster"
-                                     : "Inject fault";
-    if (page == Page::members) return member_choices(observation, draft);
-    if (page == Page::clients) return client_choices(observation);
-    if (page == Page::snapshot) return snapshot_choices(observation);
-    if (page == Page::crash) return each_server(observation, ActionKind::crash);
-    if (page == Page::isolate) return each_server(observation, ActionKind::isolate);
-    return item == kManageMenu ? manage_choices(observation) : fault_choices(observation);
-  }
+  if (item.kind == Item::Kind::server && item.a == 0) return cluster_choices(observation, item, page, draft, title);
   if (item.kind == Item::Kind::server) {
     const ServerView* server = server_of(observation, item.a);
     title = "Server " + server_label(item.a);
     if (page == Page::disk) return disk_choices(item.a);
+    if (page == Page::one_way) return one_way_choices(observation, item.a);
     if (page == Page::client_kind) return client_kind_choices(item.a);
     return server != nullptr ? server_choices(*server, observation.has_log) : Choices{};
   }

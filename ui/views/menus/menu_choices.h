@@ -9,7 +9,7 @@
 
 namespace paxoscope::ui {
 
-enum class Page : uint8_t { main, delay, propose, isolate, crash, members, snapshot, disk, network, sides, clients, client_kind, proposers };
+enum class Page : uint8_t { main, delay, propose, isolate, crash, members, snapshot, disk, network, sides, clients, client_kind, proposers, pause, clock, one_way };
 
 /// A configuration while a person puts it together.
 struct Draft {
@@ -27,7 +27,7 @@ struct Choice {
   ServerId eyes = 0;        ///< shows what this server can know
   bool moves_lead = false;  ///< the next member leads first
   bool stays_open = false;  ///< The menu stays open after `action`.
-  ServerId types_at = 0;    ///< Opens the field in which a command for this server is typed.
+  ServerId about = 0;       ///< Not 0: `next` is a page of this server's menu.
 };
 
 using Choices = std::vector<Choice>;

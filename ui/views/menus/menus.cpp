@@ -148,8 +148,8 @@ void draw_menus(Context& context) {
     return close(context);
   }
   if (choice.moves_lead) return void(kept.draft.lead = next_lead(kept.draft.members, kept.draft.lead));
-  if (choice.types_at != 0) {
-    context.commands.push_back(menu_command(context.memory, {Item::Kind::server, choice.types_at, 0, 0}, kept.at, Page::propose));
+  if (choice.about != 0) {
+    context.commands.push_back(menu_command(context.memory, {Item::Kind::server, choice.about, 0, 0}, kept.at, choice.next));
     return;
   }
   if (choice.next == Page::main) {

@@ -10,6 +10,7 @@
 #include "ui/kit/widgets.h"
 #include "ui/views/algorithm/debug_state.h"
 #include "ui/views/menus/menus.h"
+#include "ui/views/menus/speeds.h"
 #include "view/describe_text.h"
 
 namespace paxoscope::ui {
@@ -70,6 +71,7 @@ std::vector<Row> stop_rows(const RunMenu& menu, const ProtocolWords& words) {
   const std::string count = menu.pauses.empty() ? "" : std::to_string(menu.pauses.size());
   if (menu.page == RunPage::until) {
     rows.push_back(to_page("A message is sent\xe2\x80\xa6", RunPage::until_message));
+    rows.push_back(asking("The run ends", cmd::ToEnd{}, "End"));
     rows.push_back(to_page("Rewind until\xe2\x80\xa6", RunPage::back, {}, true));
     rows.push_back(to_page("Breakpoints\xe2\x80\xa6", RunPage::pauses, count));
   } else if (menu.page == RunPage::pauses) {
@@ -181,6 +183,16 @@ std::vector<Row> server_rows(const Frame& frame) {
   return rows;
 }
 
+std::vector<Row> speed_rows(const RunMenu& menu) {
+  std::vector<Row> rows;
+  for (int i = 0; i < kSpeedCount; ++i) {
+    const auto played_ms = static_cast<int>(kSpeeds[i] * kPlayedPerSecondUs / 1000);
+    rows.push_back(asking(concat("Speed ", speed_label(i)), cmd::SetSpeed{kSpeeds[i]}, concat(played_ms, " ms per second")));
+    rows.back().entry.checked = kSpeeds[i] == menu.speed;
+  }
+  return rows;
+}
+
 struct Titled {
   const char* title = "";
   std::vector<Row> rows = {};
@@ -198,6 +210,7 @@ Titled page_of(const RunMenu& menu, const Context& context) {
     case RunPage::branches: return {"Branches", branch_rows(menu, frame, context.selection.nobody_knows)};
     case RunPage::shown: return {"Show these messages", shown_rows(menu, frame.timeline)};
     case RunPage::servers: return {"Cluster size", server_rows(frame)};
+    case RunPage::speed: return {"Playback speed", speed_rows(menu)};
     default: return {};
   }
 }

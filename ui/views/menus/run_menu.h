@@ -9,7 +9,7 @@ namespace paxoscope::ui {
 
 /// What they keep between frames.
 struct RunMenu {
-  enum class Page : uint8_t { closed, until, until_message, back, pauses, pause_message, branches, branch_name, servers, shown, pause_invariant };
+  enum class Page : uint8_t { closed, until, until_message, back, pauses, pause_message, branches, branch_name, servers, shown, pause_invariant, speed };
   Page page = Page::closed;
   ImVec2 at;
   bool fresh = false;        ///< opened in this frame: the click that opened it must not close it
@@ -17,6 +17,7 @@ struct RunMenu {
   std::vector<std::string> hidden;  ///< names of messages that are not drawn
   std::string previous_run;    ///< The protocol of the run that can be restored; empty if there is none.
   bool undo_restores = false;  ///< Undo restores that run instead of taking back an action.
+  float speed = 1;             ///< The playback speed, which the page of speeds ticks.
   char name[kMaxBranchName + 1] = "";
 
   void open(Page which, ImVec2 where) {

@@ -1,0 +1,205 @@
+#include "ui/chrome/control_bar.h"
+
+#include <algorithm>
+#include <cmath>
+#include <functional>
+#include <utility>
+#include <vector>
+
+#include "scenarios/run/run.h"
+#include "ui/kit/bar_button.h"
+#include "ui/views/cluster/armed_action.h"
+#include "ui/views/cluster/stage.h"
+#include "ui/views/menus/menus.h"
+
+namespace paxoscope::ui {
+namespace {
+
+struct Control {
+  const char* key;
+  BarButton look;
+  /// Receives the button's rectangle, at which a menu opens.
+  std::function<void(const Rect&)> press;
+  float min_width = 0;  ///< In CSS pixels. It keeps the row still while the button's word changes.
+
+  [[nodiscard]] float width() const { return std::max(bar_button_width(look), px(min_width)); }
+};
+using Controls = std::vector<Control>;
+
+/// How much a row leaves out in order to fit. Each level includes the ones before it.
+enum class RowDensity : uint8_t { full, no_playback_words, no_action_icons, essentials };
+
+Control command_control(Context& context, const char* key, const BarButton& look, Command command) {
+  return {key, look, [&context, command = std::move(command)](const Rect&) { ask(context, command); }};
+}
+
+Controls playback_controls(Context& context, RunMenu& menu, RowDensity density) {
+  const bool playing = context.frame.playing, words = density == RowDensity::full;
+  const char* play = playing ? "Pause" : "Play";
+  Controls controls = {
+      command_control(context, "to start", {.icon = icon::fast_back, .label = "Jump to start"},
+                      cmd::ToStart{}),
+      command_control(context, "step back",
+                      {.word = words ? "Back" : "", .icon = icon::step_back, .label = "Step back"},
+                      cmd::StepBack{}),
+      command_control(context, "play",
+                      {.word = words ? play : "",
+                       .icon = playing ? icon::pause : icon::play,
+                       .label = play,
+                       .style = ButtonStyle::primary},
+                      play_or_pause(playing)),
+      command_control(context, "step",
+                      {.word = words ? "Step" : "", .icon = icon::step_forward, .label = "Step forward"},
+                      cmd::Step{}),
+  };
+  controls[2].min_width = words ? 84 : 44;
+  if (words)
+    controls.push_back(command_control(context, "to end",
+                                       {.icon = icon::fast_forward, .label = "Jump to end"}, cmd::ToEnd{}));
+  const auto position = static_cast<int>(std::find(kSpeeds, kSpeeds + kSpeedCount, menu.speed) - kSpeeds);
+  const char* speed = speed_label(std::min(position, kSpeedCount - 1));
+  controls.push_back({"speed",
+                      {.word = speed, .label = "Playback speed", .value = speed, .opens_menu = true},
+                      [&menu](const Rect& rect) { menu.open(RunMenu::Page::speed, rect.min); }});
+  return controls;
+}
+
+Control armed_control(Context& context, const char* key, const char* word, const char* shape,
+                      ArmedAction action) {
+  return {key,
+          {.word = word,
+           .icon = shape,
+           .style = ButtonStyle::filled,
+           .selected = context.selection.armed == action},
+          [&context, action](const Rect&) { toggle_armed(context, action); }};
+}
+
+Control menu_control(Context& context, const char* key, const char* word, const Item& item,
+                     bool proposes = false) {
+  return {key,
+          {.word = word, .style = ButtonStyle::filled, .opens_menu = true},
+          [&context, item, proposes](const Rect& rect) {
+            disarm(context);
+            open_menu(context, item, {rect.min.x, rect.max.y + px(4)});
+            context.memory.of<MenuRequest>(kMenuRequest).proposes = proposes;
+          }};
+}
+
+/// While an action waits for clicks, its own buttons take the place of the two menus.
+void add_menu_controls(Context& context, Controls& controls) {
+  constexpr Item kWholeCluster{Item::Kind::server, 0, 0, 0};
+  const ArmedAction armed = context.selection.armed;
+  if (armed == ArmedAction::none) {
+    controls.push_back(menu_control(context, "add fault", "More faults", kWholeCluster));
+    controls.push_back(menu_control(context, "manage", "Reconfigure", kManageMenu));
+    return;
+  }
+  if (armed == ArmedAction::propose)
+    controls.push_back(menu_control(context, "proposal options", "Options", kWholeCluster, true));
+  if (armed == ArmedAction::partition)
+    controls.push_back({"apply partition",
+                        {.word = "Apply",
+                         .icon = icon::check,
+                         .label = "Apply the partition",
+                         .style = ButtonStyle::primary,
+                         .enabled = can_apply_partition(context)},
+                        [&context](const Rect&) { apply_partition(context); }});
+  controls.push_back({"cancel action", {.word = "Cancel"}, [&context](const Rect&) { disarm(context); }});
+}
+
+Controls action_controls(Context& context, RowDensity density) {
+  if (context.frame.read_only) return {};
+  const std::vector<LinkView>& links = context.frame.observation.links;
+  const bool cut = std::any_of(links.begin(), links.end(), [](const LinkView& link) { return !link.up; });
+  Controls controls = {
+      armed_control(context, "propose", "Propose", icon::plus, ArmedAction::propose),
+      armed_control(context, "crash", "Crash", icon::bolt, ArmedAction::crash),
+      armed_control(context, "partition", "Partition", icon::scissors, ArmedAction::partition)};
+  if (density != RowDensity::essentials) {  // The menu of faults heals too, and Pending fires timeouts.
+    controls.push_back(command_control(
+        context, "heal", {.word = "Heal", .icon = icon::link, .style = ButtonStyle::filled, .enabled = cut},
+        cmd::Perform{{.kind = ActionKind::heal_all}}));
+    controls.push_back(armed_control(context, "time out", "Time out", icon::clock, ArmedAction::time_out));
+  }
+  if (density >= RowDensity::no_action_icons)
+    for (Control& control : controls) control.look.icon = nullptr;
+  add_menu_controls(context, controls);
+  return controls;
+}
+
+Control undo_control(Context& context, const char* label, bool enabled, bool with_word) {
+  return command_control(
+      context, "undo",
+      {.word = with_word ? "Undo" : "", .icon = icon::undo, .label = label, .enabled = enabled}, cmd::Undo{});
+}
+
+float row_width(const Controls& controls, float gap) {
+  float width = 0;
+  for (const Control& control : controls) width += control.width() + gap;
+  return width;
+}
+
+void draw_control(Context& context, const Control& control, const Rect& rect) {
+  if (bar_button(context, control.key, rect, control.look)) control.press(rect);
+}
+
+/// Returns where the next control would begin.
+float draw_control_row(Context& context, const Controls& controls, ImVec2 at, float gap) {
+  for (const Control& control : controls) {
+    draw_control(context, control, {at, {at.x + control.width(), at.y + px(32)}});
+    at.x += control.width() + gap;
+  }
+  return at.x;
+}
+
+/// Chooses by the row's width alone, so that no button moves when an action is armed or the speed changes.
+RowDensity density_for(const Context& context, float width) {
+  if (context.frame.read_only || width >= px(1270)) return RowDensity::full;
+  if (width >= px(1080)) return RowDensity::no_playback_words;
+  return width >= px(920) ? RowDensity::no_action_icons : RowDensity::essentials;
+}
+
+}  // namespace
+
+void draw_transport(Context& context, const Rect& area, float speed, RunMenu& menu) {
+  canvas().AddRectFilled(area.min, area.max, ink.bg1);
+  hairline(canvas(), area.min, {area.max.x, area.min.y}, ink.line);
+  menu.speed = speed;
+  const RowDensity density = density_for(context, area.width());
+  const bool tight = density >= RowDensity::no_action_icons;
+  const float gap = px(tight ? 4 : 8), margin = px(tight ? 8 : 16),
+              top = std::round(area.middle().y - px(16));
+  Controls playback = playback_controls(context, menu, density);
+  const Controls actions = action_controls(context, density);
+  Controls undo;
+  if (const Run* run = context.frame.run)
+    undo.push_back(undo_control(context, undo_label(menu), run->can_undo() || menu.undo_restores,
+                                density == RowDensity::full));
+  playback.back().min_width = 76;
+  if (row_width(playback, gap) + row_width(actions, gap) + row_width(undo, gap) + 2 * margin + gap >
+      area.width())
+    playback.pop_back();  // The keys [ and ] still change the speed.
+
+  const float x = draw_control_row(context, playback, {area.min.x + margin, top}, gap);
+  if (!actions.empty()) hairline(canvas(), {x, top + px(2)}, {x, top + px(30)}, ink.line2);
+  draw_control_row(context, actions, {x + gap, top}, gap);
+  draw_control_row(context, undo, {area.max.x - margin - row_width(undo, 0), top}, gap);
+}
+
+void draw_act_sheet(Context& context, const Rect& area) {
+  constexpr size_t kColumns = 3;
+  Controls controls = action_controls(context, RowDensity::full);
+  if (const Run* run = context.frame.run)
+    controls.insert(controls.begin() + 5,
+                    undo_control(context, "Undo the last action", run->can_undo(), true));
+  const float gap = px(8), height = px(44);
+  const float width = std::floor((area.width() - gap * (kColumns + 1)) / kColumns);
+  ImVec2 at{area.min.x + gap, area.min.y + gap};
+  for (size_t i = 0; i < controls.size(); ++i) {
+    if (i > 0 && i % kColumns == 0) at = {area.min.x + gap, at.y + height + gap};
+    draw_control(context, controls[i], {at, {at.x + width, at.y + height}});
+    at.x += width + gap;
+  }
+}
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,15 @@
+// The lab's controls: playback on the left, then the actions on the cluster, and Undo.
+#pragma once
+
+#include "ui/kit/view.h"
+#include "ui/views/menus/run_menu.h"
+#include "ui/views/menus/speeds.h"
+
+namespace paxoscope::ui {
+
+/// Draws the row of controls. In a narrow row, the playback buttons lose their words before the actions do.
+void draw_transport(Context& context, const Rect& area, float speed, RunMenu& menu);
+/// Draws the actions as a grid of buttons, for a phone.
+void draw_act_sheet(Context& context, const Rect& area);
+
+}  // namespace paxoscope::ui

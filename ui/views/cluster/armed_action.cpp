@@ -1,0 +1,108 @@
+#include "ui/views/cluster/armed_action.h"
+
+#include <algorithm>
+
+#include "base/text.h"
+#include "ui/kit/widgets.h"
+#include "view/describe_text.h"
+#include "view/lookup.h"
+
+namespace paxoscope::ui {
+namespace {
+
+ServerSet unpicked_servers(const Context& context) {
+  ServerSet all = 0;
+  for (const ServerView& server : context.frame.observation.servers) all |= server_bit(server.id);
+  return all & ~context.selection.picked;
+}
+
+/// Prefers the election timeout. A leader has none, so its other timer fires instead.
+std::string timer_to_fire(const ServerView& server) {
+  for (const TimerView& timer : server.timers)
+    if (timer.kind == TimerKind::election) return timer.id;
+  return server.timers.empty() ? "" : server.timers.front().id;
+}
+
+}  // namespace
+
+std::string next_write(const Observation& observation) {
+  uint32_t proposed = 0;
+  for (const OperationView& operation : observation.operations)
+    if (operation.client == 0) proposed = std::max(proposed, operation.number);
+  return concat(std::string(1, "xyz"[proposed % 3]), "=", proposed + 1);
+}
+
+void toggle_armed(Context& context, ArmedAction action) {
+  const bool waiting = context.selection.armed == action;
+  disarm(context);
+  if (waiting) return;
+  context.selection.armed = action;
+  context.semantics.say(armed_prompt(context));
+}
+
+void disarm(Context& context) {
+  context.selection.armed = ArmedAction::none;
+  context.selection.picked = 0;
+  context.animating = true;
+}
+
+std::string armed_prompt(const Context& context) {
+  switch (context.selection.armed) {
+    case ArmedAction::none:
+      break;
+    case ArmedAction::propose:
+      return concat("Click the server that proposes ", next_write(context.frame.observation));
+    case ArmedAction::crash:
+      return "Click a server to crash or restart it";
+    case ArmedAction::time_out:
+      return "Click the server whose timeout expires";
+    case ArmedAction::partition:
+      if (!can_apply_partition(context)) return "Click the servers on one side of the partition";
+      return concat("Add more servers, or press Apply to cut off ", labels_of(context.selection.picked));
+  }
+  return {};
+}
+
+bool act_on_server(Context& context, ServerId id) {
+  const ServerView* server = server_of(context.frame.observation, id);
+  if (server == nullptr || context.frame.read_only) return false;
+  switch (context.selection.armed) {
+    case ArmedAction::none:
+      return false;
+    case ArmedAction::partition:
+      context.selection.picked ^= server_bit(id);
+      context.semantics.say(armed_prompt(context));
+      context.animating = true;
+      return true;
+    case ArmedAction::propose:
+      perform(context, {.kind = ActionKind::propose, .a = id, .text = next_write(context.frame.observation)});
+      break;
+    case ArmedAction::crash:
+      perform(
+          context,
+          {.kind = server->status == ServerStatus::down ? ActionKind::restart : ActionKind::crash, .a = id});
+      break;
+    case ArmedAction::time_out:
+      if (server->status == ServerStatus::up && server->timers.empty()) {
+        context.semantics.say(concat("Server ", server_label(id), " has no running timer."));
+        return true;
+      }
+      perform(context, {.kind = ActionKind::fire, .a = id, .text = timer_to_fire(*server)});
+      break;
+  }
+  disarm(context);
+  return true;
+}
+
+bool can_apply_partition(const Context& context) {
+  return context.selection.armed == ArmedAction::partition && context.selection.picked != 0 &&
+         unpicked_servers(context) != 0;
+}
+
+void apply_partition(Context& context) {
+  perform(context,
+          {.kind = ActionKind::partition, .groups = {context.selection.picked, unpicked_servers(context)}});
+  disarm(context);
+}
+
+}  // namespace paxoscope::ui

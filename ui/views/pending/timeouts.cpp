@@ -1,0 +1,93 @@
+#include "ui/views/pending/timeouts.h"
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "base/text.h"
+#include "ui/kit/bar_button.h"
+#include "view/describe_text.h"
+
+namespace paxoscope::ui {
+namespace {
+
+constexpr float kTimeoutsHeading = 32, kTimeoutsMargin = 16, kTimerNameWidth = 84, kTimerGap = 4;
+
+struct TimerButton {
+  ServerId server = 0;
+  const TimerView* timer = nullptr;
+  Rect rect;  ///< Relative to the area's corner.
+  bool starts_group = false;
+};
+
+/// Gives each kind of timer a row of server letters, which wraps. That fits 16 servers with two timers each.
+std::vector<TimerButton> place_timer_buttons(const Observation& observation, float width) {
+  std::vector<std::string> ids;
+  for (const ServerView& server : observation.servers)
+    for (const TimerView& timer : server.timers)
+      if (std::find(ids.begin(), ids.end(), timer.id) == ids.end()) ids.push_back(timer.id);
+  std::sort(ids.begin(), ids.end());
+
+  const float height = px(phone() ? 44 : 28), gap = px(kTimerGap),
+              left = px(kTimeoutsMargin + kTimerNameWidth);
+  const float button_width = phone() || observation.servers.size() <= 5 ? px(48) : px(30);
+  std::vector<TimerButton> buttons;
+  float y = px(kTimeoutsHeading);
+  for (const std::string& id : ids) {
+    const size_t first = buttons.size();
+    float x = left;
+    for (const ServerView& server : observation.servers) {
+      const auto timer = std::find_if(server.timers.begin(), server.timers.end(),
+                                      [&](const TimerView& one) { return one.id == id; });
+      if (timer == server.timers.end()) continue;
+      if (x > left && x + button_width > width - px(8)) {
+        x = left;
+        y += height + gap;
+      }
+      buttons.push_back(
+          {server.id, &*timer, {{x, y}, {x + button_width, y + height}}, buttons.size() == first});
+      x += button_width + gap;
+    }
+    y += height + gap;
+  }
+  return buttons;
+}
+
+}  // namespace
+
+float timeouts_height(const Observation& observation, float width) {
+  const std::vector<TimerButton> buttons = place_timer_buttons(observation, width);
+  return buttons.empty() ? 0 : buttons.back().rect.max.y + px(8);
+}
+
+void draw_timeouts(Context& context, const Rect& area) {
+  const std::vector<TimerButton> buttons = place_timer_buttons(context.frame.observation, area.width());
+  if (buttons.empty()) return;
+  hairline(canvas(), area.min, {area.max.x, area.min.y}, ink.line);
+  const ImVec2 heading{area.min.x + px(kTimeoutsMargin), area.min.y + px(17)};
+  const float used = text(heading, Font::semibold, 14, ink.text, "Timeouts");
+  text({heading.x + used + px(10), heading.y}, Font::regular, 13, ink.text2,
+       "click a server to fire its timeout");
+  for (const TimerButton& button : buttons) {
+    const Rect rect{{area.min.x + button.rect.min.x, area.min.y + button.rect.min.y},
+                    {area.min.x + button.rect.max.x, area.min.y + button.rect.max.y}};
+    const std::string& id = button.timer->id;
+    if (button.starts_group) text({heading.x, rect.middle().y}, Font::regular, 13, ink.text2, capital(id));
+    const std::string letter = server_label(button.server),
+                      label = concat("Fire: ", letter, "'s ", id, " timer");
+    const std::string due = concat("expires in ", (button.timer->remaining_us + 500) / 1000, " ms");
+    if (hovered(rect)) {
+      context.selection.hovering = {Item::Kind::server, button.server, 0, 0};
+      tooltip(concat(letter, "'s ", id, " timeout ", due));
+    }
+    if (bar_button(context, concat("timer ", letter, " ", id), rect,
+                   {.word = letter,
+                    .icon = rect.width() > px(40) ? icon::clock : nullptr,
+                    .label = label,
+                    .value = due,
+                    .style = ButtonStyle::filled}))
+      perform(context, {.kind = ActionKind::fire, .a = button.server, .text = id});
+  }
+}
+
+}  // namespace paxoscope::ui
