@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "kinds/kinds.h"
 #include "ui/views/cluster/armed_action.h"
 #include "ui/views/cluster/links.h"
 #include "ui/views/cluster/messages.h"
@@ -32,7 +33,7 @@ bool has_cut_link(const Observation& observation, ServerId id) {
                      [&](const LinkView& link) { return !link.up && (id == 0 || link.from == id || link.to == id); });
 }
 
-Choices server_choices(const ServerView& server, bool has_log) {
+Choices server_choices(const ServerView& server, bool compacts) {
   Choices choices;
   const ServerId id = server.id;
   if (server.status == ServerStatus::down) return {row("Restart", make(ActionKind::restart, id), icon::play)};
@@ -41,7 +42,7 @@ Choices server_choices(const ServerView& server, bool has_log) {
   choices.push_back(paused ? row("Resume", make(ActionKind::resume, id), icon::play) : row("Pause", make(ActionKind::pause, id), icon::pause));
   for (const TimerView& timer : server.timers)
     choices.push_back(row(concat("Trigger the ", timer.id, " timeout"), {.kind = ActionKind::fire, .a = id, .text = timer.id}, icon::clock));
-  if (has_log) choices.push_back(row("Take a snapshot", make(ActionKind::snapshot, id))), separate(choices);
+  if (compacts) choices.push_back(row("Take a snapshot", make(ActionKind::snapshot, id))), separate(choices);
   choices.push_back(page_row("Disk\xe2\x80\xa6", Page::disk));
   choices.push_back(page_row("Clock\xe2\x80\xa6", Page::network));
   choices.push_back(page_row("Add a client\xe2\x80\xa6", Page::client_kind));
@@ -137,8 +138,8 @@ Choices fault_choices(const Observation& observation) {
   for (const ServerView& server : observation.servers) {
     if (server.role != Role::leader || server.status == ServerStatus::down) continue;
     const std::string name = server_label(server.id);
-    choices.push_back(row("Crash leader " + name, make(ActionKind::crash, server.id), icon::bolt, true));
-    choices.push_back(row("Isolate leader " + name, make(ActionKind::isolate, server.id), icon::times, true));
+    choices.push_back(row(concat("Crash ", observation.words.leader, " ", name), make(ActionKind::crash, server.id), icon::bolt, true));
+    choices.push_back(row(concat("Isolate ", observation.words.leader, " ", name), make(ActionKind::isolate, server.id), icon::times, true));
   }
   choices.push_back(page_row("Crash a server\xe2\x80\xa6", Page::crash));
   choices.push_back(page_row("Isolate a server\xe2\x80\xa6", Page::isolate));
@@ -160,9 +161,9 @@ Choices fault_choices(const Observation& observation) {
 
 Choices manage_choices(const Observation& observation) {
   Choices choices;
-  if (observation.has_log) choices.push_back(page_row("Change the members…", Page::members));
+  if (kind_of(observation).elects_leaders) choices.push_back(page_row("Change the members…", Page::members));
   choices.push_back(page_row("Clients…", Page::clients));
-  if (observation.has_log) choices.push_back(page_row("Snapshot or trim…", Page::snapshot));
+  if (kind_of(observation).elects_leaders) choices.push_back(page_row("Snapshot or trim…", Page::snapshot));
   return choices;
 }
 
@@ -307,7 +308,7 @@ Choices choices_of(const Observation& observation, const Item& item, Page page, 
     if (page == Page::disk) return disk_choices(item.a);
     if (page == Page::one_way) return one_way_choices(observation, item.a);
     if (page == Page::client_kind) return client_kind_choices(item.a);
-    return server != nullptr ? server_choices(*server, observation.has_log) : Choices{};
+    return server != nullptr ? server_choices(*server, kind_of(observation).elects_leaders) : Choices{};
   }
   if (item.kind == Item::Kind::link) {
     std::vector<LinkPair> pairs;

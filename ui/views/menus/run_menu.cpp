@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "kinds/kinds.h"
 #include "protocols.h"
 #include "scenarios/debug/diagnosis.h"
 #include "scenarios/run/run.h"
@@ -65,9 +66,11 @@ Row about(const RunMenu& menu, const Stop& stop, std::string label) {
   return row;
 }
 
-std::vector<Row> stop_rows(const RunMenu& menu, const ProtocolWords& words) {
+std::vector<Row> stop_rows(const RunMenu& menu, const Observation& observation) {
+  const ProtocolWords& words = observation.words;
   std::vector<Row> rows;
-  for (const StopName& stop : kStops) rows.push_back(about(menu, stop.unit, words.say(stop.words)));
+  for (const StopName& stop : kStops)
+    if (stop.unit != StepUnit::leader || kind_of(observation).elects_leaders) rows.push_back(about(menu, stop.unit, words.say(stop.words)));
   const std::string count = menu.pauses.empty() ? "" : std::to_string(menu.pauses.size());
   if (menu.page == RunPage::until) {
     rows.push_back(to_page("A message is sent\xe2\x80\xa6", RunPage::until_message));
@@ -82,7 +85,7 @@ std::vector<Row> stop_rows(const RunMenu& menu, const ProtocolWords& words) {
 
 /// Lists the kinds of stop, then the breakpoints on lines, which are set in the Algorithm panel.
 std::vector<Row> breakpoint_rows(const RunMenu& menu, const Frame& frame) {
-  std::vector<Row> rows = stop_rows(menu, frame.observation.words);
+  std::vector<Row> rows = stop_rows(menu, frame.observation);
   if (frame.run == nullptr) return rows;
   rows.push_back(to_page("This invariant is violated\xe2\x80\xa6", RunPage::pause_invariant));
   const size_t first_line = rows.size();
@@ -108,8 +111,8 @@ std::vector<std::string> message_names(const Timeline& timeline, bool heartbeats
   std::vector<std::string> names;
   for (const ArrowRecord& arrow : timeline.arrows) {
     if (!heartbeats && arrow.family == MessageFamily::heartbeat) continue;
-    if (std::find(names.begin(), names.end(), arrow.name) != names.end()) continue;
-    names.push_back(arrow.name);
+    if (std::find(names.begin(), names.end(), type_of(arrow)) != names.end()) continue;
+    names.emplace_back(type_of(arrow));
     if (names.size() == kMostNames) break;
   }
   std::sort(names.begin(), names.end());
@@ -201,8 +204,8 @@ struct Titled {
 Titled page_of(const RunMenu& menu, const Context& context) {
   const Frame& frame = context.frame;
   switch (menu.page) {
-    case RunPage::until: return {"Run until", stop_rows(menu, frame.observation.words)};
-    case RunPage::back: return {"Rewind until", stop_rows(menu, frame.observation.words)};
+    case RunPage::until: return {"Run until", stop_rows(menu, frame.observation)};
+    case RunPage::back: return {"Rewind until", stop_rows(menu, frame.observation)};
     case RunPage::pauses: return {"Pause when", breakpoint_rows(menu, frame)};
     case RunPage::pause_invariant: return {"Pause when this invariant is violated", invariant_rows(menu, frame.observation)};
     case RunPage::until_message: return {"Run until this message is sent", message_rows(menu, frame)};
