@@ -42,6 +42,8 @@ std::span<const RuleInfo> rules();
 std::span<const SwitchInfo> switches();
 /// Returns the text for ProtocolInfo::pseudo_code.
 const char* pseudo_code();
+/// Returns the sentences for its steps, in the format of world/narration.h.
+const char* narration();
 /// Returns the switch with this id, or nothing if there is none.
 inline std::optional<Switch> find_switch(std::string_view id) {
   for (size_t position = 0; position < switches().size(); ++position)

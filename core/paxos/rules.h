@@ -26,5 +26,7 @@ std::span<const RuleInfo> rules();
 std::span<const SwitchInfo> switches();
 /// Returns the pseudo-code, in the format of view/pseudo_code.h.
 const char* pseudo_code();
+/// Returns the sentences for its steps, in the format of world/narration.h.
+const char* narration();
 
 }  // namespace paxoscope::paxos

@@ -32,7 +32,9 @@ NoteView render_note(const Note& note, std::span<const RuleInfo> rules) {
     view.source = rules[note.rule].source;
   }
   for (uint8_t i = 0; i < note.value_count; ++i)
-    view.values.push_back({note.values[i].name, value_of(note.values[i], note.configuration)});
+    view.values.push_back({.name = note.values[i].name,
+                           .value = value_of(note.values[i], note.configuration),
+                           .id = note.values[i].id});
   for (const char* c = note.sentence; *c != '\0'; ++c) {
     if (c[0] == '{' && c[1] == 's' && c[2] == '}') {
       view.sentence += server_label(note.server);

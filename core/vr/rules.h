@@ -27,5 +27,7 @@ std::span<const RuleInfo> rules();
 std::span<const SwitchInfo> switches();
 /// Returns the text for ProtocolInfo::pseudo_code.
 const char* pseudo_code();
+/// Returns the sentences for its steps, in the format of world/narration.h.
+const char* narration();
 
 }  // namespace paxoscope::vr

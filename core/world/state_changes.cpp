@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "view/assignments.h"
 #include "view/difference.h"
+#include "view/fields.h"
 #include "view/variables.h"
 
 namespace paxoscope {
@@ -16,7 +17,7 @@ namespace {
 /// Entries that are replaced without a change of length are noticed this far from the log's end.
 constexpr uint32_t kInspectedEntries = 32;
 /// Stands for ServerView::support, such as "2 of 3 votes".
-constexpr char kTallyField[] = "its tally";
+constexpr FieldName kTallyField = {"tally", "its tally"};
 
 /// The changes that one note reports.
 struct ChangeGroup {
@@ -25,13 +26,6 @@ struct ChangeGroup {
   std::vector<std::string> phrases = {};
   std::vector<Field> values = {};
 };
-
-const Field* find_inspected_field(const ServerView& server, const std::string& name) {
-  for (const std::vector<Field>* fields : {&server.fields, &server.details})
-    for (const Field& field : *fields)
-      if (field.name == name) return &field;
-  return nullptr;
-}
 
 bool has_replaced_entry(const ServerView& before, const ServerView& after) {
   return std::any_of(after.cells.begin(), after.cells.end(), [&](const LogCell& cell) {
@@ -65,12 +59,12 @@ std::string spoken_value(const FieldValue& value) {
 
 /// Returns a variable's name in the pseudo-code, with its subscript, or else the inspector's label in quotes.
 std::string spoken_name(const Field& field) {
-  if (field.peer != 0 || field.name == kTallyField) return field.name;
+  if (field.peer != 0 || field.id == kTallyField.id) return field.name;
   return field.variable.empty() ? concat("“", field.name, "”") : field.variable;
 }
 
 std::string change_phrase(const Field& field, const ServerView& before, const ServerView& after) {
-  if (field.name == kLogField) return log_change_phrase(before, after);
+  if (field.id == field_id::kLog) return log_change_phrase(before, after);
   const std::string name = spoken_name(field);
   if (!field.old) return concat("sets ", name, " to ", spoken_value(field.value));
   if (field.value == FieldValue()) return concat("discards ", name);
@@ -110,7 +104,8 @@ std::string_view prevailing_rule(const EventTrace& event, ServerId server, const
 void add_change(ChangeGroup& group, const Field& field, const ServerView& before, const ServerView& after) {
   group.phrases.push_back(change_phrase(field, before, after));
   if (field.value.kind != FieldKind::text)
-    group.values.push_back({.name = field.name, .value = field.value, .old = field.old});
+    group.values.push_back(
+        {.name = field.name, .value = field.value, .old = field.old, .peer = field.peer, .id = field.id});
 }
 
 NoteView note_of_group(const ChangeGroup& group, ServerId server, const EventTrace& event) {
@@ -149,7 +144,7 @@ ServerView inspect_server(const World::Host& host) {
   host.server->describe({length > kInspectedEntries ? length - kInspectedEntries + 1 : 1, kInspectedEntries},
                         view);
   set_applied_index(view, host.applied);
-  if (!view.support.empty()) view.show(kTallyField, text_value(view.support));
+  if (!view.support.empty()) add_field(view, kTallyField, text_value(view.support));
   return view;
 }
 
@@ -157,12 +152,13 @@ std::vector<Field> changed_fields(const ServerView& before, const ServerView& af
   std::vector<Field> changed;
   for (const std::vector<Field>* fields : {&after.fields, &after.details})
     for (const Field& field : *fields) {
-      const Field* old = find_inspected_field(before, field.name);
+      const Field* old = find_field(before, field);
       if (field.value.kind == FieldKind::duration) continue;
       if (old != nullptr) {
         if (old->value.kind == FieldKind::duration) continue;
-        if (field.name == kLogField ? !log_has_changed(before, after) : old->value == field.value) continue;
-      } else if (field.name == kLogField && !log_has_changed(before, after)) {
+        if (field.id == field_id::kLog ? !log_has_changed(before, after) : old->value == field.value)
+          continue;
+      } else if (field.id == field_id::kLog && !log_has_changed(before, after)) {
         continue;
       }
       changed.push_back(field);
@@ -170,7 +166,7 @@ std::vector<Field> changed_fields(const ServerView& before, const ServerView& af
     }
   for (const std::vector<Field>* fields : {&before.fields, &before.details})
     for (const Field& field : *fields)
-      if (field.name != kLogField && find_inspected_field(after, field.name) == nullptr) {
+      if (field.id != field_id::kLog && find_field(after, field) == nullptr) {
         changed.push_back(field);
         changed.back().old = std::exchange(changed.back().value, {});
       }

@@ -1,0 +1,62 @@
+#include "view/spoken.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/text.h"
+
+namespace paxoscope {
+
+namespace {
+
+std::string joined_with_and(const std::vector<std::string>& items) {
+  std::string text;
+  for (size_t i = 0; i < items.size(); ++i)
+    text += concat(i == 0 ? "" : i + 1 == items.size() ? " and " : ", ", items[i]);
+  return text;
+}
+
+}  // namespace
+
+std::string spoken_list(const std::vector<std::string>& items) {
+  if (items.size() <= 3) return joined_with_and(items);
+  return concat(items[0], ", ", items[1], " and ", items.size() - 2, " more");
+}
+
+FieldValue list_value(const std::vector<std::string>& items) {
+  FieldValue value = text_value(spoken_list(items));
+  value.number = static_cast<int64_t>(items.size());
+  return value;
+}
+
+std::string spoken_servers(ServerSet servers) {
+  const uint32_t count = count_of(servers);
+  std::vector<std::string> names;
+  ServerId last = 0;
+  for (const ServerId id : servers_in(servers)) names.push_back(server_label(last = id));
+  if (count >= 5 && last - first_of(servers) + 1 == count) return concat(names.front(), " to ", names.back());
+  return count > 6 ? concat(count, " servers") : joined_with_and(names);
+}
+
+std::string spoken_messages(std::span<const MessageView> messages) {
+  const auto is_heartbeat = [](const MessageView& message) {
+    return message.family == MessageFamily::heartbeat;
+  };
+  const bool only_heartbeats = std::all_of(messages.begin(), messages.end(), is_heartbeat);
+  std::vector<std::pair<const MessageView*, ServerSet>> groups;
+  for (const MessageView& message : messages) {
+    if (is_heartbeat(message) && !only_heartbeats) continue;
+    auto group = std::find_if(groups.begin(), groups.end(),
+                              [&](const auto& other) { return type_of(*other.first) == type_of(message); });
+    if (group == groups.end()) group = groups.insert(group, {&message, 0});
+    group->second |= server_bit(message.to);
+  }
+  std::string text;
+  for (size_t i = 0; i < groups.size(); ++i) {
+    const char* separator = i == 0 ? "" : i + 1 == groups.size() ? ", and " : ", ";
+    text += concat(separator, groups[i].first->name, " to ", spoken_servers(groups[i].second));
+  }
+  return text;
+}
+
+}  // namespace paxoscope
