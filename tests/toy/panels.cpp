@@ -1,4 +1,4 @@
-// The table of panels with three more rows.
+// The table of panels with two more rows.
 #include "ui/views/panels/panels.h"
 
 #include <vector>
@@ -14,9 +14,10 @@ DrawPanel draw_cuts;
 std::span<const Panel> panels() {
   static const std::vector<Panel> kAll = [] {
     std::vector<Panel> all(usual_panels().begin(), usual_panels().end());
-    all.push_back({.name = "Cuts", .key = ';', .is_there = always, .draw = draw_cuts});
-    all.push_back({.name = "Side cuts", .draw = draw_cuts, .place = PanelPlace::side, .side_width = 448});
-    all.push_back({.name = "Wide cuts", .draw = draw_cuts, .protocols = "omnipaxos", .place = PanelPlace::wide});
+    const auto custom = [](int n) { return static_cast<PanelId>(static_cast<int>(PanelId::first_custom) + n); };
+    all.push_back({.id = custom(0), .name = "Cuts", .key = ';', .draw = draw_cuts});
+    all.push_back({.id = custom(1), .name = "Shadow cuts",
+                   .applies = [](const Frame& frame) { return frame.observation.has_shadow_log; }, .draw = draw_cuts});
     return all;
   }();
   return kAll;

@@ -55,50 +55,40 @@ TEST_SUITE("a protocol is a folder and a row") {
 }
 
 TEST_SUITE("a panel is a file and a row") {
-  TEST_CASE("its tab and its key open it") {
+  TEST_CASE("the More menu and its key open it, and it keeps a tab") {
     ui::Shown shown("quorum-loss", 4, 1440);
     CHECK(shown.find("B cannot reach C") == nullptr);
+    shown.press("More tools");
     shown.press("Cuts");
-    CHECK(shown.find("B cannot reach C") != nullptr);
-    shown.press("Next");
+    REQUIRE(shown.find("B cannot reach C") != nullptr);
+    CHECK(shown.find("B cannot reach C")->width == 456);
+    shown.press("Pending");
     CHECK(shown.find("B cannot reach C") == nullptr);
+    CHECK(shown.find("Cuts") != nullptr);
     shown.type(';');
     CHECK(shown.find("B cannot reach C") != nullptr);
   }
-  TEST_CASE("a side panel is in the left column, or under the cluster where there is none") {
+  TEST_CASE("a panel exists only for the protocols that have its trait") {
     ui::Shown shown("quorum-loss", 4, 1440);
-    shown.press("Side cuts");
-    CHECK(shown.find("B cannot reach C")->x == 0);
-    CHECK(shown.find("B cannot reach C")->width == 448);
-    CHECK(shown.find("Logs")->state == 1);
-    shown.press("Script");
-    CHECK(shown.find("B cannot reach C") == nullptr);
-    shown.start(1100, 900);
-    shown.settle();
-    shown.press("Side cuts");
-    CHECK(shown.find("B cannot reach C")->width == 1100);
-  }
-  TEST_CASE("a wide panel spans the inspector's column, and exists only for its protocols") {
-    ui::Shown shown("quorum-loss", 4, 1440);
-    if (shown.find("Wide cuts") == nullptr) shown.press("More tabs");
-    shown.press("Wide cuts");
-    CHECK(shown.find("B cannot reach C")->width == 1440 - 288);
-    CHECK(shown.find("Expand the timeline") != nullptr);
+    shown.press("More tools");
+    shown.press("Shadow cuts");
+    CHECK(shown.find("B cannot reach C") != nullptr);
     REQUIRE(shown.app.load_scenario_by_id("raft-quorum-loss"));
     shown.settle();
-    CHECK(shown.find("Wide cuts") == nullptr);
-    CHECK(shown.find("Collapse the timeline") != nullptr);
+    shown.press("More tools");
+    CHECK(shown.find("Cuts") != nullptr);
+    CHECK(shown.find("Shadow cuts") == nullptr);
   }
   TEST_CASE("the help names its key") {
     ui::Shown shown("quorum-loss", 0, 1440);
     shown.press("Help and shortcuts");
     CHECK(shown.value("cuts") == ";");
   }
-  TEST_CASE("a phone has it on its page") {
+  TEST_CASE("a phone has it among its tools") {
     ui::Shown shown("quorum-loss", 4, 390);
     CHECK(shown.find("Cuts") == nullptr);
-    shown.press("Logs");
-    if (shown.find("Cuts") == nullptr) shown.press("More tabs");
+    shown.press("Tools");
+    shown.press("More tools");
     shown.press("Cuts");
     CHECK(shown.find("B cannot reach C") != nullptr);
   }

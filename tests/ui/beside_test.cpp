@@ -1,7 +1,6 @@
 // Two runs under one clock in the lab.
 #include "protocols.h"
 #include "tests/ui/shown.h"
-#include "ui/screens/lab/beside.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -80,24 +79,6 @@ TEST_CASE("what stands beside the run is in the file that is saved") {
   REQUIRE(scenario.has_value());
   REQUIRE(scenario->right.has_value());
   CHECK(scenario->right->protocol == "raft-prevote");
-}
-
-TEST_CASE("both sides fit every screen") {
-  for (const auto& size : {std::pair{1440, 852}, {1280, 672}, {1000, 560}, {390, 788}, {800, 402}}) {
-    const int width = size.first, height = size.second;
-    CAPTURE(width);
-    const Rect area{{0, 48}, {static_cast<float>(width), static_cast<float>(height + 48)}};
-    const Screen screen;
-    const BesideLayout layout = lay_out_beside(area, 5);
-    for (const BesideLayout::Part& part : layout.parts) {
-      CHECK(part.stage.height() > 100);
-      CHECK(part.stage.width() > 300);
-      CHECK(part.stage.min.x >= area.min.x);
-      CHECK(part.stage.max.y <= layout.transport.min.y);
-    }
-    const Rect &one = layout.parts[0].stage, &other = layout.parts[1].stage;
-    CHECK((one.max.x <= other.min.x || one.max.y <= other.min.y));
-  }
 }
 
 }  // namespace

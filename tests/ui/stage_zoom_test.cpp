@@ -89,8 +89,8 @@ TEST_CASE("two fingers move a stage that is near; so does the wheel, and with Ct
 
 TEST_CASE("what a near stage leaves out of sight is under no pointer, and its neighbours are as before") {
   Touched shown(main_fixture());
-  const Layout layout = lay_out(1440, 900, 5);
-  shown.spread({layout.stage.min.x + 10, 300}, 3);
+  const Layout layout = lay_out(1440, 900);
+  shown.spread({layout.run.cluster.min.x + 10, 300}, 3);
   CHECK(shown.find("Server B")->width == 0);
   int seen = 0;
   for (const SemanticItem& item : shown.app.semantics().items()) {
@@ -99,10 +99,10 @@ TEST_CASE("what a near stage leaves out of sight is under no pointer, and its ne
     if (item.role != static_cast<uint32_t>(SemanticRole::button) || item.width == 0) continue;
     ++seen;
     CAPTURE(label);
-    CHECK(item.x >= layout.stage.min.x);
-    CHECK(item.x + item.width <= layout.stage.max.x);
-    CHECK(item.y >= layout.stage.min.y);
-    CHECK(item.y + item.height <= layout.stage.max.y);
+    CHECK(item.x >= layout.run.cluster.min.x);
+    CHECK(item.x + item.width <= layout.run.cluster.max.x);
+    CHECK(item.y >= layout.run.cluster.min.y);
+    CHECK(item.y + item.height <= layout.run.cluster.max.y);
   }
   CHECK(seen > 0);
   // The keyboard brings it back.

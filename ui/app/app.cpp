@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "scenarios/exam/question_text.h"
 #include "ui/app/run_memo.h"
+#include "ui/chrome/lab_menu.h"
 #include "ui/chrome/navigation.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/common/builtins.h"
@@ -456,8 +457,6 @@ Settings App::settings() const {
   settings.speed = lab_.player().playback().speed;
   settings.lab = prefers_lab_;
   settings.hidden = lab_.hidden_messages();
-  settings.sizes = lab_.workspace().sizes;
-  settings.folds = lab_.workspace().folds;
   settings.progress = shell_.progress;
   return settings;
 }
@@ -469,8 +468,6 @@ void App::use(const Settings& settings) {
   lab_.player().playback().speed = settings.speed;
   prefers_lab_ = settings.lab;
   lab_.hidden_messages() = settings.hidden;
-  lab_.workspace().sizes = settings.sizes;
-  lab_.workspace().folds = settings.folds;
   shell_.progress = settings.progress;
   wake();
 }

@@ -11,8 +11,6 @@ namespace paxoscope::ui {
 namespace {
 
 constexpr std::string_view kThemes[] = {"dark", "light", "projector"};
-constexpr std::string_view kPartKeys[kParts] = {"side-width", "tabs-height", "timeline-height"};
-constexpr std::pair<std::string_view, Fold PartFolds::*> kFoldKeys[] = {{"side-panel", &PartFolds::side}, {"inspector", &PartFolds::inspector}, {"timeline", &PartFolds::timeline}};
 constexpr size_t kMaxKind = 48;
 
 /// The number that `text` is, if it lies in these bounds; else `otherwise`.
@@ -54,10 +52,6 @@ void take(std::string_view key, std::string_view value, Settings& settings) {
   } else if (key == "height") {
     settings.height = number(value, 240, 8192, 0);
   }
-  for (size_t part = 0; part < kParts; ++part)
-    if (key == kPartKeys[part]) settings.sizes[part] = number(value, kLeastPart, kMostPart, 0);
-  for (const auto& [name, part] : kFoldKeys)
-    if (key == name) settings.folds.*part = value == "open" ? Fold::open : value == "collapsed" ? Fold::collapsed : Fold::automatic;
 }
 
 }  // namespace
@@ -75,10 +69,6 @@ std::string write_settings(const Settings& settings) {
   if (settings.lab) text += "lab=on\n";
   text += concat("speed-percent=", static_cast<int>(settings.speed * 100), "\n");
   if (settings.width > 0 && settings.height > 0) text += concat("width=", settings.width, "\nheight=", settings.height, "\n");
-  for (size_t part = 0; part < kParts; ++part)
-    if (settings.sizes[part] > 0) text += concat(kPartKeys[part], "=", settings.sizes[part], "\n");
-  for (const auto& [name, part] : kFoldKeys)
-    if (settings.folds.*part != Fold::automatic) text += concat(name, settings.folds.*part == Fold::open ? "=open\n" : "=collapsed\n");
   const Progress& progress = settings.progress;
   if (!progress.left.empty()) text += concat("left=", progress.left, " ", progress.step, " ", progress.steps, "\n");
   for (const Review& review : progress.reviews) text += concat("review=", review_text(review), "\n");

@@ -7,7 +7,6 @@
 #include <string_view>
 #include <vector>
 
-#include "ui/chrome/layout.h"
 #include "ui/kit/theme.h"
 #include "ui/screens/common/progress.h"
 
@@ -21,8 +20,6 @@ struct Settings {
   float speed = 1;                  ///< one of kSpeeds
   bool lab = false;                 ///< lessons are opened in the lab
   std::vector<std::string> hidden;  ///< kinds of messages that are not drawn
-  PartSizes sizes{};                ///< of the screen's parts
-  PartFolds folds;
   Progress progress;
   int width = 0, height = 0;        ///< the window's in CSS pixels; 0: not known
 };

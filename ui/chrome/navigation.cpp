@@ -20,10 +20,10 @@ constexpr SectionTab kSectionTabs[] = {{Section::course, "Course", icon::book},
                                        {Section::lab, "Lab", icon::flask},
                                        {Section::practice, "Practice", icon::checked_box},
                                        {Section::reference, "Reference", icon::map}};
-constexpr float kLogoWidth = 52, kSectionsLeft = 168, kMenuButtonWidth = 60;
+constexpr float kLogoWidth = 52, kSectionsLeft = 158, kMenuButtonWidth = 60;
 
 float section_tab_width(const SectionTab& tab) {
-  return std::ceil(text_width(Font::semibold, 14, tab.title)) + px(26);
+  return std::ceil(text_width(Font::semibold, 14, tab.title)) + px(20);
 }
 
 /// Breaks `title` at spaces into lines that are at most `width` wide, except for single long words.
@@ -55,7 +55,7 @@ float NavigationBar::room_beside_sections(const Rect& area) {
 }
 
 NavigationBar::NavigationBar(Context& context, const Rect& area, TopBarView& view, float content_width,
-                             TopMenu phone_menu)
+                             TopMenu menu)
     : context_(context), view_(view) {
   canvas().AddRectFilled(area.min, area.max, ink.bg1);
   hairline(canvas(), {area.min.x, area.max.y - px(1)}, {area.max.x, area.max.y - px(1)}, ink.line);
@@ -64,15 +64,15 @@ NavigationBar::NavigationBar(Context& context, const Rect& area, TopBarView& vie
   const bool has_room = content_width <= room_beside_sections(area);
   draw_home_link(area, phone() ? content_width + px(232) <= area.width() : has_room);
   if (phone()) {
-    draw_menu_button(take(kMenuButtonWidth), phone_menu);
+    draw_menu_button(take(kMenuButtonWidth), menu);
   } else if (in_lms_package()) {
     return;  // A package is one assignment, so it does not lead elsewhere.
   } else if (has_room) {
     draw_sections(area);
-  } else {
-    const Rect menu{free_.min, {free_.min.x + px(kMenuButtonWidth), free_.max.y}};
-    draw_menu_button(menu, TopMenu::sections);
-    free_.min.x = menu.max.x + px(8);
+  } else if (menu == TopMenu::sections) {
+    const Rect rect{free_.min, {free_.min.x + px(kMenuButtonWidth), free_.max.y}};
+    draw_menu_button(rect, menu);
+    free_.min.x = rect.max.x + px(8);
   }
 }
 
@@ -94,7 +94,7 @@ void NavigationBar::draw_sections(const Rect& area) {
     text(canvas(), tab.middle(), Align::centre, current ? Font::semibold : Font::regular, 14,
          current || hovered(tab) ? ink.text : ink.text2, entry.title);
     if (current)
-      canvas().AddRectFilled({tab.min.x + px(10), tab.max.y - px(2)}, {tab.max.x - px(10), tab.max.y},
+      canvas().AddRectFilled({tab.min.x + px(6), tab.max.y - px(2)}, {tab.max.x - px(6), tab.max.y},
                              ink.accent);
     if (hot_area(context_, concat("section tab ", entry.title), tab, concat("Show: ", entry.title), "",
                  SemanticRole::tab, current ? 1 : 0))

@@ -16,9 +16,10 @@ Rect navigation_area(const Rect& view);
 class NavigationBar {
  public:
   /// The sections move into a Menu button if they would leave less than `content_width` for the screen.
-  /// On a phone they always do, and that button opens `phone_menu`.
+  /// On a phone they always do. That button opens `menu`. A screen that passes another menu than the
+  /// sections' adds the button itself, except on a phone.
   NavigationBar(Context& context, const Rect& area, TopBarView& view, float content_width,
-                TopMenu phone_menu = TopMenu::sections);
+                TopMenu menu = TopMenu::sections);
 
   /// Returns the width that a bar in `area` has for the screen's controls while it shows the sections.
   static float room_beside_sections(const Rect& area);

@@ -8,6 +8,15 @@
 #include "ui/kit/widgets.h"
 
 namespace paxoscope::ui {
+namespace {
+
+constexpr float kNoticeMargins = 16 + 24 + 48;
+
+float notice_width(const Rect& area) {
+  return area.width() > 0 ? std::min(px(480), area.width() - px(32)) : px(480);
+}
+
+}  // namespace
 
 void NoticeCard::show_error(std::string message) {
   message_ = std::move(message);
@@ -31,14 +40,21 @@ void NoticeCard::dismiss_notice() {
   if (!is_error_) dismiss();
 }
 
+float NoticeCard::height(const Rect& area) const {
+  if (!visible()) return 0;
+  return paragraph(nullptr, {}, notice_width(area) - px(kNoticeMargins), 13, 20, 0, message_) + px(24);
+}
+
 void NoticeCard::draw(Context& context, const Rect& area) {
-  if (expires_s_ && context.frame.now_s > *expires_s_) dismiss();
+  if (visible() && expires_s_ && context.frame.now_s > *expires_s_) {
+    dismiss();
+    context.animating = true;  // The screen may have made room for the card.
+  }
   if (!visible()) return;
   const OnTop on_top;
-  const float width = std::min(px(480), area.width() - px(32)), inner = width - px(16 + 24 + 48);
-  const float height = paragraph(nullptr, {0, 0}, inner, 13, 20, ink.body, message_);
+  const float width = notice_width(area), inner = width - px(kNoticeMargins);
   const float left = std::round(area.middle().x - width / 2), top = area.min.y + px(16);
-  const Rect card{{left, top}, {left + width, top + height + px(24)}};
+  const Rect card{{left, top}, {left + width, top + height(area)}};
   cover(card);
   rounded_rect(overlay(), card, px(8), ink.bg2, is_error_ ? ink.danger : ink.accent, px(1));
   const ImVec2 mark{left + px(24), top + px(22)};

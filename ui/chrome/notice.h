@@ -25,6 +25,8 @@ class NoticeCard {
   void dismiss_notice();
   [[nodiscard]] bool visible() const { return !message_.empty(); }
 
+  /// Returns the height that the card would have in `area`; 0 if there is none.
+  [[nodiscard]] float height(const Rect& area) const;
   /// Draws the card, if there is one, at the top of `area`.
   void draw(Context& context, const Rect& area);
 

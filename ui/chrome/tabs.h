@@ -1,20 +1,18 @@
-// The bar over the lower middle part: which panel it shows, and the ballots in sight.
+// The tabs above the lab's tool, and their More menu.
 #pragma once
+
+#include <span>
 
 #include "ui/views/panels/panels.h"
 
 namespace paxoscope::ui {
 
-/// Height of the bar, CSS pixels.
-inline constexpr float kTabBar = 40;
+/// Draws a tab for each of the `offered` panels that always has one, and for `last_used` unless it is null.
+/// The others, and tabs that do not fit, are in the More menu. `open` is null while no tool is shown.
+void draw_tabs(Context& context, const Rect& row, std::span<const Panel* const> offered,
+               const Panel* last_used, const Panel* open);
 
-/// What of a place is below the bar.
-inline Rect below_tabs(const Rect& area) { return {{area.min.x, area.min.y + px(kTabBar + 1)}, area.max}; }
-
-/// On a phone only the panels that share a page with `shown`. With `side_column`, side panels have their tabs there instead. Tabs that
-/// do not fit are in a menu at the end.
-void draw_tabs(Context& context, const Rect& area, const Panel& shown, bool side_column);
-/// The tabs of the left column: the script, and the side panels. `shown` null: the script. Returns the one that is shown next.
-const Panel* draw_side_tabs(Context& context, const Rect& area, const Panel* shown);
+/// Returns whether the More menu is open, in which case it handles the Escape key.
+bool more_menu_is_open(Memory& memory);
 
 }  // namespace paxoscope::ui

@@ -8,107 +8,71 @@
 #include "base/text.h"
 #include "protocols.h"
 #include "scenarios/run/run.h"
+#include "ui/chrome/lab_menu.h"
 #include "ui/chrome/marks.h"
 #include "ui/chrome/navigation.h"
-#include "ui/chrome/phone.h"
-#include "ui/kit/widgets.h"
+#include "ui/kit/bar_button.h"
+#include "ui/kit/quantity.h"
 #include "ui/views/live/live_view.h"
+#include "ui/views/script/steps.h"
 
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kPickerPadding = 62;  ///< its icon and its arrow
+constexpr float kPickerPadding = 44;  ///< its margins and its chevron
 
 std::string picker_title(const Frame& frame) { return frame.scenario.title.empty() ? "Choose a scenario" : frame.scenario.title; }
 
 /// The width of the picker with its title on one line, or on two in smaller type.
 float picker_width(const Frame& frame, bool wrapped) {
   const std::string off = rules_off(frame);
-  const float title = text_width(Font::semibold, 13, picker_title(frame));
+  const float title = text_width(Font::semibold, 13, picker_title(frame)) + px(2);
   if (!off.empty()) return std::ceil(std::max(title, text_width(Font::regular, 12, "Rule disabled: " + off))) + px(kPickerPadding);
   return std::ceil(wrapped ? std::min(title, title / 2 + px(32)) : title) + px(kPickerPadding);
-}
-
-float protocol_box_width(const char* place, const std::string& id) {
-  return std::ceil((*place != 0 ? text_width(Font::regular, 13, place) + px(8) : 0) + text_width(Font::semibold, 13, protocol_name(id))) + px(44);
-}
-
-/// "Raft + both" behind another kind of Raft is "+ both".
-std::string segment_words(const std::vector<std::string>& shown, const std::string& id) {
-  const std::string name = protocol_name(id), first = protocol_name(shown[0]);
-  const size_t kind = name.find(" + ");
-  const bool again = id != shown[0] && kind != std::string::npos && name.substr(0, kind) == first.substr(0, first.find(" + "));
-  return again ? name.substr(kind + 1) : name;
 }
 
 void ask_protocol(Context& context, const std::string& id) {
   if (id != context.frame.observation.protocol) ask(context, cmd::SetProtocol{id});
 }
 
-/// One segment; the last of them opens the menu.
-bool draw_segment(Context& context, const Rect& segment, const std::string& key, const std::string& label,
-                  const std::string& words, bool lit, bool opens) {
-  if (lit) canvas().AddRectFilled(segment.min, segment.max, ink.bg3, px(4));
-  const float middle = segment.middle().y;
-  text({segment.min.x + px(12), middle}, lit ? Font::semibold : Font::regular, 13, lit ? ink.text : ink.text2, words);
-  if (opens)
-    text(canvas(), {segment.max.x - px(14), middle}, Align::centre, Font::icon, 11, ink.text2, icon::chevron_down);
-  return hot_area(context, key, segment, label, opens ? words : "", opens ? SemanticRole::button : SemanticRole::tab,
-                  lit, 4);
+/// A button that opens the protocol menu of a run.
+struct ProtocolButton {
+  TopMenu opens;
+  const char* label;
+  std::string id;
+  std::string word;
+
+  BarButton look() const { return {.word = word, .label = label, .opens_menu = true, .bold = true}; }
+};
+
+/// Returns one button for a single run, two for a comparison, and none for a recording.
+std::vector<ProtocolButton> protocol_buttons(const Frame& frame, const TopBarView& view, bool brief) {
+  const std::string& id = frame.observation.protocol;
+  if (frame.read_only || id.empty()) return {};
+  if (!view.beside.empty())
+    return {{TopMenu::protocols, "Protocol on the left", id, brief ? "Left" : protocol_name(id)},
+            {TopMenu::beside, "Protocol on the right", view.beside, brief ? "Right" : "vs. " + protocol_name(view.beside)}};
+  const std::string servers = brief ? "" : ", " + quantity(frame.observation.servers.size(), "server");
+  return {{TopMenu::protocols, "Protocol", id, protocol_name(id) + servers}};
 }
 
-/// The scenario's protocols as segments and the others behind a menu; all of them behind it where there is no room.
-/// Returns the left edge of what opens the menu.
-float draw_protocols(Context& context, float x, float right, float top, TopBarView& view) {
-  const std::string& current = context.frame.observation.protocol;
-  std::vector<std::string> shown = view.narrow ? std::vector<std::string>{} : context.frame.scenario.protocols;
-  const auto width_of = [](const std::string& words) { return std::ceil(text_width(Font::semibold, 13, words)) + px(24); };
-  const auto last_words = [&] {
-    return std::find(shown.begin(), shown.end(), current) == shown.end() ? protocol_name(current) : "Others";
-  };
-  const auto total = [&] {
-    float sum = px(4 + 16) + width_of(last_words());
-    for (const std::string& id : shown) sum += width_of(segment_words(shown, id));
-    return sum;
-  };
-  if (x + total() > right) shown.clear();
-  if (current.empty() || x + total() > right + px(2)) return x;
-  rounded_rect(canvas(), {x, top}, {x + total(), top + px(32)}, px(6), ink.bg0, ink.line, px(1));
-  x += px(2);
-  const auto place = [&](float width) {
-    const Rect segment{{x, top + px(2)}, {x + width, top + px(30)}};
-    x += width;
-    return segment;
-  };
-  for (const std::string& id : shown)
-    if (draw_segment(context, place(width_of(segment_words(shown, id))), "protocol " + id, protocol_name(id),
-                     segment_words(shown, id), id == current, false))
-      ask_protocol(context, id);
-  const std::string last = last_words();
-  const bool off = last != "Others";
-  if (draw_segment(context, place(width_of(last) + px(16)), "protocols", "Protocol", last, off, true))
-    view.toggle(TopMenu::protocols);
-  return x - width_of(last) - px(18);
+float protocol_buttons_width(const std::vector<ProtocolButton>& buttons) {
+  float width = 0;
+  for (const ProtocolButton& one : buttons) width += bar_button_width(one.look()) + px(8);
+  return width;
 }
 
-/// Of two runs: a box for the protocol of each, which opens its menu.
-void draw_both_protocols(Context& context, float x, float right, float top, TopBarView& view) {
-  const auto box = [&](const char* place, const std::string& id, TopMenu opens) {
-    const std::string name = protocol_name(id);
-    const float aside = text_width(Font::regular, 13, place) + px(8);
-    const Rect rect{{x, top}, {std::min(x + protocol_box_width(place, id), right), top + px(32)}};
-    if (rect.width() < px(64)) return;
-    const float middle = top + px(16);
-    rounded_rect(canvas(), rect, px(6), ink.bg0, hovered(rect) || view.menu == opens ? ink.line2 : ink.line, px(1));
-    text({x + px(12), middle}, Font::regular, 13, ink.text2, place);
-    text({x + px(12) + aside, middle}, Font::semibold, 13, ink.text, name, rect.max.x - x - aside - px(34));
-    text(canvas(), {rect.max.x - px(14), middle}, Align::centre, Font::icon, 11, ink.text2, icon::chevron_down);
-    if (hot_area(context, concat("protocol ", place), rect, concat("Protocol on the ", place), name)) view.toggle(opens);
-    (opens == TopMenu::beside ? view.beside_left : view.protocol_left) = x;
-    x = rect.max.x + px(8);
-  };
-  box("left", context.frame.observation.protocol, TopMenu::protocols);
-  box("right", view.beside, TopMenu::beside);
+void draw_protocol_buttons(Context& context, ImVec2 at, const std::vector<ProtocolButton>& buttons, TopBarView& view) {
+  for (const ProtocolButton& one : buttons) {
+    const std::string name = protocol_name(one.id);
+    BarButton look = one.look();
+    look.value = name;
+    look.selected = view.menu == one.opens;
+    const Rect rect{at, {at.x + bar_button_width(look), at.y + px(32)}};
+    if (bar_button(context, one.label, rect, look)) view.toggle(one.opens);
+    (one.opens == TopMenu::beside ? view.beside_left : view.protocol_left) = at.x;
+    at.x = rect.max.x + px(8);
+  }
 }
 
 /// Those that the scenario was written for, then the others.
@@ -134,18 +98,29 @@ void protocol_menu(Context& context, const Rect& whole, float top, TopBarView& v
                        .hint = scripted && entries.size() >= own ? "not scripted" : "",
                        .checked = id == context.frame.observation.protocol,
                        .separator_above = entries.size() == own && own > 0});
+  constexpr uint32_t kUsualSizes[] = {3, 5, 7};
+  for (const uint32_t size : kUsualSizes)
+    entries.push_back({.label = quantity(size, "server"), .checked = size == context.frame.observation.servers.size(),
+                       .separator_above = size == kUsualSizes[0]});
+  entries.push_back({.label = "Another size\u2026"});
   const bool alone = view.beside.empty();
   entries.push_back({.label = alone ? "Compare side by side\u2026" : "Right side\u2026", .hint = alone ? "" : protocol_name(view.beside),
                      .icon = icon::columns, .separator_above = true});
   const int chosen = popup_menu(context, "protocol", {view.protocol_left, top}, whole, alone ? "" : "Left side", entries, 208);
   if (chosen == kMenuOpen) return;
   view.menu = TopMenu::none;
-  if (chosen == static_cast<int>(ids.size())) {
+  context.animating = true;
+  if (chosen == kMenuClosed) return;
+  const auto entry = static_cast<size_t>(chosen);
+  if (entry < ids.size()) {
+    ask_protocol(context, ids[entry]);
+  } else if (entry < ids.size() + std::size(kUsualSizes)) {
+    if (!entries[entry].checked) ask(context, cmd::SetServers{kUsualSizes[entry - ids.size()]});
+  } else if (entry + 1 < entries.size()) {
+    view.run_page = RunMenu::Page::servers;
+  } else {
     if (alone) view.beside_left = view.protocol_left;
     view.menu = TopMenu::beside;
-    context.animating = true;
-  } else if (chosen >= 0) {
-    ask_protocol(context, ids[static_cast<size_t>(chosen)]);
   }
 }
 
@@ -232,11 +207,47 @@ void share_menu(Context& context, const Rect& whole, float top, TopBarView& view
   if (chosen >= 0) ask_share(context, *kinds[static_cast<size_t>(chosen)]);
 }
 
-/// A button with only an icon, which its tooltip explains.
-bool bar_icon_button(Context& context, const char* key, const Rect& rect, const char* label, const char* shape, bool selected = false) {
-  if (hovered(rect)) tooltip(label);
-  return button(context, key, rect, ButtonStyle::outline, label, "", shape, true, selected);
-}
+/// The buttons at the right end of the lab's bar.
+class BarTools {
+ public:
+  BarTools(const Frame& frame, const TopBarView& view, bool words)
+      : has_compare_(!frame.read_only), has_lesson_(view.lesson_left) {
+    const auto word = [&](const char* text) { return words ? text : ""; };
+    const bool alone = view.beside.empty();
+    menu_ = {.word = "Menu", .opens_menu = true, .selected = view.menu == TopMenu::more};
+    share_ = {.word = word("Share"), .icon = icon::share, .label = "Share", .selected = view.menu == TopMenu::share};
+    present_ = {.word = word("Present"), .icon = icon::desktop, .label = "Presenter mode"};
+    compare_ = {.word = word("Compare"), .icon = icon::columns, .label = alone ? "Compare side by side" : "Close the comparison", .selected = !alone};
+    lesson_ = {.word = word("Lesson"), .icon = icon::book, .label = "Back to the lesson"};
+  }
+
+  float width() const {
+    const auto place = [](const BarButton& look) { return bar_button_width(look) + px(8); };
+    return place(menu_) + px(40) + place(share_) + place(present_) + (has_compare_ ? place(compare_) : 0) + (has_lesson_ ? place(lesson_) : 0);
+  }
+
+  void draw(Context& context, NavigationBar& bar, TopBarView& view) const {
+    const auto take = [&](const BarButton& look) { return bar.take(bar_button_width(look) / scale()); };
+    if (bar_button(context, "menu", take(menu_), menu_)) view.toggle(TopMenu::more);
+    const Rect search = bar.take(32);
+    if (bar_button(context, "open search", search, {.label = "Search"})) ask(context, cmd::OpenSearch{});
+    draw_magnifier(search.middle(), ink.text);
+    if (bar_button(context, "share", take(share_), share_)) view.toggle(TopMenu::share);
+    if (bar_button(context, "present", take(present_), present_)) ask(context, cmd::TogglePresenter{});
+    if (has_compare_) {
+      const Rect rect = take(compare_);
+      if (bar_button(context, "beside", rect, compare_)) {
+        if (!view.beside.empty()) ask_comparison(context, {kNobody});
+        else view.toggle(TopMenu::beside), view.beside_left = rect.min.x;
+      }
+    }
+    if (has_lesson_ && bar_button(context, "back to lesson", take(lesson_), lesson_)) ask(context, cmd::ReturnToLesson{});
+  }
+
+ private:
+  bool has_compare_, has_lesson_;
+  BarButton menu_, share_, present_, compare_, lesson_;
+};
 
 }  // namespace
 
@@ -267,84 +278,74 @@ const char* next_theme_icon(ThemeName present) {
   return kIcons[static_cast<int>(next_theme(present))];
 }
 
-void draw_scenario_picker(Context& context, const Rect& rect) {
+void draw_scenario_picker(Context& context, const Rect& rect, TopBarView& view) {
   const Frame& frame = context.frame;
   const std::string off = rules_off(frame), protocol = protocol_name(frame.observation.protocol);
   const float middle = rect.middle().y;
   if (phone()) {
     draw_bar_title(rect, picker_title(frame), off.empty() ? protocol : protocol + " without " + off, off.empty() ? ink.text2 : ink.danger);
   } else {
-    rounded_rect(canvas(), rect, px(6), ink.bg0, hovered(rect) ? ink.line2 : ink.line, px(1));
-    text(canvas(), {rect.min.x + px(18), middle}, Align::centre, Font::icon, 13, off.empty() ? ink.text2 : ink.danger, icon::map);
-    draw_bar_title({{rect.min.x + px(34), rect.min.y}, {rect.max.x - px(kPickerPadding - 34), rect.max.y}}, picker_title(frame),
+    rounded_rect(canvas(), rect, px(6), hovered(rect) ? ink.bg2 : 0, off.empty() ? ink.line2 : ink.danger, px(1));
+    draw_bar_title({{rect.min.x + px(12), rect.min.y}, {rect.max.x - px(kPickerPadding - 12), rect.max.y}}, picker_title(frame),
                    off.empty() ? "" : "Rule disabled: " + off, ink.danger);
-    text(canvas(), {rect.max.x - px(16), middle}, Align::centre, Font::icon, 11, ink.text2, icon::chevron_down);
+    draw_chevron({rect.max.x - px(17), middle}, ink.text2);
   }
+  view.scenario_left = rect.min.x;
   if (hot_area(context, "scenario picker", rect, "Scenario", off.empty() ? frame.scenario.title : frame.scenario.title + ", rule disabled: " + off))
-    navigate(context, Section::course);
+    view.toggle(TopMenu::scenarios);
 }
 
 void draw_top_bar(Context& context, const Rect& area, TopBarView& view) {
   const Frame& frame = context.frame;
-  const bool alone = view.beside.empty(), tools = !view.narrow && !frame.read_only;
-  const std::string& protocol = frame.observation.protocol;
-  const float protocols = frame.live != nullptr ? px(kLiveBarWidth + 8)
-                          : frame.read_only ? 0
-                          : alone         ? protocol_box_width("", protocol) + px(8)
-                                          : protocol_box_width("left", protocol) + protocol_box_width("right", view.beside) + px(16);
-  // The title is never cut: first the buttons lose their words, then it wraps, and then the sections fold into a menu.
-  const float icons = px(40) * static_cast<float>(5 + (tools ? 2 : 0) + (view.lesson_left ? 1 : 0) + (view.narrow && alone ? 1 : 0));
-  NavigationBar bar(context, area, view, icons + protocols + picker_width(frame, true));
-  float spare = bar.remaining().width() - icons - protocols - picker_width(frame, false);
-  const auto word_fits = [&](float css_width) { return px(css_width - 32) <= spare ? (spare -= px(css_width - 32), true) : false; };
-  const bool back_word = view.lesson_left && word_fits(152), share_word = word_fits(88), drawer_word = view.narrow && alone && word_fits(104);
+  // As room runs out, the title wraps, the sections fold into Menu, the buttons lose their words, and the protocol is abbreviated.
+  const float live = frame.live != nullptr ? px(kLiveBarWidth + 8) : 0, title = picker_width(frame, true);
+  const float widest = area.width() - px(52 + 16) - live - title;
+  std::vector<ProtocolButton> protocols = protocol_buttons(frame, view, false);
+  const BarTools tools(frame, view, BarTools(frame, view, true).width() + protocol_buttons_width(protocols) <= widest);
+  if (tools.width() + protocol_buttons_width(protocols) > widest) protocols = protocol_buttons(frame, view, true);
+  const float after_title = live + protocol_buttons_width(protocols), content = tools.width() + after_title + title;
+  view.sections_folded = content > NavigationBar::room_beside_sections(area);
+  NavigationBar bar(context, area, view, content, TopMenu::more);
+  tools.draw(context, bar, view);
 
-  bar.add_help_and_theme();
-  if (button(context, "share", bar.take(share_word ? 88 : 32), ButtonStyle::filled, "Share", share_word ? "Share" : "", icon::share, true,
-             view.menu == TopMenu::share))
-    view.toggle(TopMenu::share);
-  bar.add_search_button();
-  if (bar_icon_button(context, "present", bar.take(32), "Presenter mode", icon::expand)) ask(context, cmd::TogglePresenter{});
-  if (tools) {
-    if (bar_icon_button(context, "make lesson", bar.take(32), "Create a lesson from this run", icon::pencil)) ask(context, cmd::MakeLesson{});
-    const Rect beside = bar.take(32);
-    if (bar_icon_button(context, "beside", beside, alone ? "Compare side by side" : "Close the comparison", icon::columns, !alone)) {
-      if (!alone) ask_comparison(context, {kNobody});
-      else view.toggle(TopMenu::beside), view.beside_left = beside.min.x;
-    }
-  }
-  if (view.lesson_left && button(context, "back to lesson", bar.take(back_word ? 152 : 32), ButtonStyle::outline, "Back to the lesson",
-                                 back_word ? "Back to the lesson" : "", icon::book))
-    ask(context, cmd::ReturnToLesson{});
-  if (view.narrow && alone && button(context, "inspector drawer", bar.take(drawer_word ? 104 : 32), ButtonStyle::outline,
-                                     view.drawer_open ? "Hide inspector" : "Show inspector", drawer_word ? "Inspector" : "", icon::bars, true, view.drawer_open))
-    view.drawer_open = !view.drawer_open;
   const Rect rest = bar.remaining();
-  const float width = std::min(picker_width(frame, false), std::max(rest.width() - protocols, px(120)));
-  draw_scenario_picker(context, {rest.min, {rest.min.x + width, rest.max.y}});
-  if (frame.live != nullptr) draw_live_bar(context, {{rest.min.x + width + px(8), rest.min.y}, rest.max});
-  if (frame.read_only) return;
-  if (alone) view.protocol_left = draw_protocols(context, rest.min.x + width + px(8), rest.max.x, rest.min.y, view);
-  else draw_both_protocols(context, rest.min.x + width + px(8), rest.max.x, rest.min.y, view);
+  const float right = rest.min.x + std::min(picker_width(frame, false), std::max(rest.width() - after_title, px(120)));
+  draw_scenario_picker(context, {rest.min, {right, rest.max.y}}, view);
+  if (frame.live != nullptr) draw_live_bar(context, {{right + px(8), rest.min.y}, rest.max});
+  draw_protocol_buttons(context, {right + px(8), rest.min.y}, protocols, view);
 }
 
-void draw_presenter_bar(Context& context, const Rect& area, bool* panel_open) {
+void draw_presenter_bar(Context& context, const Rect& area, bool* panel_open, bool script_shown) {
   canvas().AddRectFilled(area.min, area.max, ink.bg1);
   hairline(canvas(), {area.min.x, area.max.y - px(1)}, {area.max.x, area.max.y - px(1)}, ink.line);
   const float middle = std::round(area.middle().y);
-  const Rect exit{{area.max.x - px(112), middle - px(16)}, {area.max.x - px(8), middle + px(16)}};
-  if (button(context, "present", exit, ButtonStyle::outline, "Exit presenter mode", "Exit (Esc)", icon::times)) ask(context, cmd::TogglePresenter{});
-  const Rect panel{{exit.min.x - px(88), exit.min.y}, {exit.min.x - px(8), exit.max.y}};
+  float right = area.max.x - px(16);
+  const auto press = [&](const char* key, const BarButton& look) {
+    const Rect rect{{right - bar_button_width(look), middle - px(16)}, {right, middle + px(16)}};
+    right = rect.min.x - px(8);
+    return bar_button(context, key, rect, look);
+  };
+  if (press("present", {.word = "Exit (Esc)", .icon = icon::times, .label = "Exit presenter mode"})) ask(context, cmd::TogglePresenter{});
   if (panel_open != nullptr &&
-      button(context, "presenter panel", panel, ButtonStyle::outline, *panel_open ? "Hide the panel" : "Show the panel", "Panel", icon::columns, true, *panel_open))
+      press("presenter panel", {.word = "Panel", .icon = icon::columns, .label = *panel_open ? "Hide the panel" : "Show the panel", .selected = *panel_open}))
     *panel_open = !*panel_open;
-  const std::string off = rules_off(context.frame);
-  const std::string note = panel_open == nullptr ? "" : concat(protocol_name(context.frame.observation.protocol), off.empty() ? "" : " without ", off);
-  const Rect title{{area.min.x + px(16), exit.min.y}, {panel.min.x - px(8), exit.max.y}};
-  // The narration below repeats the title.
-  if (panel_open != nullptr && !context.frame.lesson.empty()) text({title.min.x, middle}, Font::semibold, 14, off.empty() ? ink.text : ink.danger, note, title.width());
-  else draw_bar_title(title, context.frame.scenario.title, note, off.empty() ? ink.text2 : ink.danger);
-  context.semantics.add("presenter title", SemanticRole::heading, picker_title(context.frame), note, title);
+  const Frame& frame = context.frame;
+  const std::string off = rules_off(frame);
+  const std::string note = panel_open == nullptr ? "" : concat(protocol_name(frame.observation.protocol), off.empty() ? "" : " without ", off);
+  Rect title{{area.min.x + px(16), middle - px(20)}, {right - px(8), middle + px(20)}};
+  const int step = present_step(frame.lesson);
+  if (!frame.lesson.empty()) {
+    // The open Script tool has these arrows too, under the same keys.
+    if (!script_shown) draw_arrows(context, right, middle, {32, 32});
+    title.max.x -= px(72);
+  }
+  if (step >= 0 && !script_shown) {
+    const float split = title.min.x + std::min(picker_width(frame, true), title.width() * 0.3f);
+    draw_narration(context, {{split + px(8), area.min.y + px(2)}, {title.max.x, area.max.y - px(3)}}, frame.lesson[static_cast<size_t>(step)]);
+    title.max.x = split;
+  }
+  draw_bar_title(title, frame.scenario.title, note, off.empty() ? ink.text2 : ink.danger);
+  context.semantics.add("presenter title", SemanticRole::heading, picker_title(frame), note, title);
 }
 
 void draw_top_menu(Context& context, const Rect& whole, const Rect& bar, TopBarView& view) {
@@ -355,8 +356,9 @@ void draw_top_menu(Context& context, const Rect& whole, const Rect& bar, TopBarV
     case TopMenu::protocols: return protocol_menu(context, whole, top, view);
     case TopMenu::beside: return beside_menu(context, whole, top, view);
     case TopMenu::rules: return rules_menu(context, whole, top, view);
-    case TopMenu::more:
-    case TopMenu::speeds: return draw_phone_menu(context, whole, top, view);
+    case TopMenu::scenarios: return draw_scenario_menu(context, whole, top, view);
+    case TopMenu::more: return draw_lab_menu(context, whole, top, view);
+    case TopMenu::speeds: return draw_speed_menu(context, whole, top, view);
     case TopMenu::share: return share_menu(context, whole, top, view);
   }
 }

@@ -9,12 +9,13 @@
 
 namespace paxoscope::ui {
 
-enum class TopMenu : uint8_t { none, sections, protocols, beside, rules, more, speeds, share };
+enum class TopMenu : uint8_t { none, sections, scenarios, protocols, beside, rules, more, speeds, share };
 
 /// What the bar needs beyond the frame and keeps between frames.
 struct TopBarView {
   Section section = Section::home;     ///< highlighted in the navigation
   TopMenu menu = TopMenu::none;        ///< open
+  float scenario_left = 0;             ///< where the scenario's menu stands
   float protocol_left = 0;             ///< where the protocols' menu stands
   float beside_left = 0;               ///< and that of what stands on the right
   std::string beside;                  ///< the protocol there; empty: the run is alone
@@ -22,11 +23,10 @@ struct TopBarView {
   bool on_white = false;               ///< drawings that are saved are light, whatever the theme
   StepView figure = StepView::logs;    ///< What the Share menu exports as "the logs": the open tab's view.
   bool help_open = false;
-  bool drawer_open = false;  ///< narrow screens: the inspector is shown
-  bool narrow = false;
+  bool sections_folded = false;  ///< The lab's bar has no room for the sections, so its Menu lists them.
   bool lesson_left = false;  ///< there is a lesson to go back to
   int speed_index = 0;       ///< of kSpeeds
-  RunMenu::Page run_page = RunMenu::Page::closed;  ///< the phone's menu asks for this one
+  RunMenu::Page run_page = RunMenu::Page::closed;  ///< a menu of the bar asks for this one
 
   void toggle(TopMenu which) { menu = menu == which ? TopMenu::none : which; }
 };
@@ -34,9 +34,10 @@ struct TopBarView {
 /// The lab's bar.
 void draw_top_bar(Context& context, const Rect& area, TopBarView& view);
 /// Replaces it in presenter mode: the title and the way out. Unless `panel_open` is null, it has a toggle for the panel.
-void draw_presenter_bar(Context& context, const Rect& area, bool* panel_open);
-/// The scenario's title, as a button that leads to the course map. It fills `rect`, but has a frame only off phones.
-void draw_scenario_picker(Context& context, const Rect& rect);
+/// It also has the script's current step, unless that is `script_shown` as the tool.
+void draw_presenter_bar(Context& context, const Rect& area, bool* panel_open, bool script_shown);
+/// The scenario's title, as a button that opens its menu. It fills `rect`, but has a frame only off phones.
+void draw_scenario_picker(Context& context, const Rect& rect, TopBarView& view);
 /// The open menu, above everything; call after the views.
 void draw_top_menu(Context& context, const Rect& whole, const Rect& bar, TopBarView& view);
 

@@ -8,9 +8,11 @@
 #include <type_traits>
 #include <variant>
 
+#include "imgui.h"
 #include "scenarios/run/run_types.h"
 #include "ui/kit/destinations.h"
 #include "ui/kit/item.h"
+#include "ui/kit/panel_id.h"
 
 namespace paxoscope::ui {
 namespace cmd {
@@ -97,10 +99,14 @@ struct ToggleChosen {};
 struct ScrollLog {
   LogIndex first = 0;  ///< 0 follows the end of the logs.
 };
-/// Shows the cluster on a phone, where other pages hide it.
+/// Closes a phone's sheet, which hides the logs.
 struct ShowStage {};
 struct ShowPanel {
-  size_t position = 0;  ///< In panels().
+  PanelId id = PanelId::state;
+};
+/// Opens the menu of the message types that are drawn.
+struct OpenMessageFilter {
+  ImVec2 at;
 };
 struct TogglePresenter {};
 /// Marks the current moment, so that others can be compared with it.
@@ -175,9 +181,9 @@ using PlayerCommand =
     std::variant<cmd::Play, cmd::Pause, cmd::SetSpeed, cmd::Perform, cmd::Step, cmd::StepBack, cmd::ToStart,
                  cmd::ToEnd, cmd::SeekEvent, cmd::SeekTime, cmd::SeekNarration, cmd::Undo, cmd::GoToBranch,
                  cmd::DeleteBranch, cmd::NameBranch>;
-using ViewCommand =
-    std::variant<cmd::SelectServer, cmd::OpenMenu, cmd::ToggleChosen, cmd::ScrollLog, cmd::ShowStage,
-                 cmd::ShowPanel, cmd::TogglePresenter, cmd::MarkMoment, cmd::Unmark, cmd::SetPauses>;
+using ViewCommand = std::variant<cmd::SelectServer, cmd::OpenMenu, cmd::ToggleChosen, cmd::ScrollLog,
+                                 cmd::ShowStage, cmd::ShowPanel, cmd::OpenMessageFilter, cmd::TogglePresenter,
+                                 cmd::MarkMoment, cmd::Unmark, cmd::SetPauses>;
 using SimulationCommand =
     std::variant<cmd::Answer, cmd::MarkBranch, cmd::CompareWith, cmd::RestoreRun, cmd::StartOver,
                  cmd::ApplySetup, cmd::ExtendRun, cmd::SetProtocol, cmd::SetServers>;

@@ -112,16 +112,16 @@ TEST_CASE("workspace: a control in the inspector scrolls into view when it gets 
   CHECK(in_view(shown, chip));
 }
 
-TEST_CASE("workspace: columns and the timeline collapse, and that is remembered") {
+TEST_CASE("workspace: settings with the positions of dividers still open, and move nothing") {
   Shown shown("quorum-loss", 0, 1440);
-  for (const char* label : {"Collapse the side panel", "Collapse the inspector", "Collapse the timeline"})
-    shown.press(label);
-  CHECK(shown.find("Script") == nullptr);
-  CHECK(shown.find("Why") == nullptr);
-  CHECK(read_settings(write_settings(shown.app.settings())).folds ==
-        PartFolds{Fold::collapsed, Fold::collapsed, Fold::collapsed});
-  shown.press("Expand the inspector");
-  CHECK(shown.find("Why") != nullptr);
+  const uint32_t before = shown.app.semantics().hash();
+  const Settings settings = read_settings(
+      "side-width=300\ntabs-height=200\ntimeline-height=90\nside-panel=collapsed\ninspector=collapsed\n"
+      "timeline=collapsed\nletter-keys=off\n");
+  CHECK_FALSE(settings.letter_keys);
+  shown.app.use(settings);
+  shown.settle();
+  CHECK(shown.app.semantics().hash() == before);
 }
 
 TEST_CASE("workspace: presenter mode enlarges the type and has a visible exit") {
@@ -163,16 +163,6 @@ TEST_CASE("workspace: the header never cuts the longest built-in title") {
     for (const LayoutBox& text : recorder.boxes)
       if (text.kind == LayoutBox::Kind::text && box.contains(text.rect.middle())) drawn += text.name + " ";
     CHECK_MESSAGE(drawn.find(longest->title) != std::string::npos, drawn);
-  }
-}
-
-TEST_CASE("workspace: a panel can be limited to some protocols") {
-  const Panel panel{.name = "Example", .draw = nullptr, .protocols = "omnipaxos raft"};
-  const App::Fixed fixed{};
-  for (const auto& [protocol, expected] : {std::pair{"raft", true}, {"omnipaxos", true}, {"paxos", false}}) {
-    Observation observation;
-    observation.protocol = protocol;
-    CHECK(applies(panel, Frame{{fixed.scenario, fixed.lesson}, observation, fixed.timeline}) == expected);
   }
 }
 

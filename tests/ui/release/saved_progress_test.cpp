@@ -35,7 +35,6 @@ TEST_CASE("settings that the release saved keep every value") {
   CHECK(settings.speed == 2.0F);
   CHECK(settings.width == 1280);
   CHECK(settings.height == 720);
-  CHECK(settings.sizes[0] == 300);
   CHECK(settings.hidden == std::vector<std::string>{"Heartbeat"});
 }
 

@@ -4,7 +4,7 @@
 
 #include "base/text.h"
 #include "scenarios/run/run_inputs.h"
-#include "ui/chrome/topbar.h"
+#include "ui/chrome/lab_menu.h"
 #include "ui/kit/widgets.h"
 
 namespace paxoscope::ui {

@@ -7,18 +7,18 @@
 
 namespace paxoscope::ui {
 
-/// The scenario behind it.
-inline constexpr char kEmptyLab[] = "empty-lab";
+/// The empty lab of released links, which retries cancelled proposals by itself. No page offers it.
+inline constexpr char kReleasedEmptyLab[] = "empty-lab";
 
 class EmptyLabCard {
  public:
   float height(float width) const;
-  /// Opening it goes out as a command with a link, "#v1/empty-lab/raft?n=5", since that says all of it.
+  /// Opening it goes out as a command with a link, "#v1/lab/raft?n=5", since that says all of it.
   void draw(Context& context, const Rect& card, const Scroll& scroll);
 
  private:
-  std::string protocol_ = "raft";
-  uint32_t servers_ = 3;
+  std::string protocol_ = "omnipaxos";
+  uint32_t servers_ = 5;
 };
 
 }  // namespace paxoscope::ui

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "base/text.h"
+#include "ui/chrome/lab_menu.h"
 #include "ui/chrome/marks.h"
 #include "ui/chrome/search/wrapped_text.h"
 #include "ui/screens/course/topic_cards.h"
@@ -68,7 +69,8 @@ std::vector<const BuiltinScenario*> CourseMap::entries(bool lessons, const Progr
   const BuiltinScenario* all = builtin_scenarios(&count);
   std::vector<const BuiltinScenario*> found;
   for (const BuiltinScenario* entry = all; entry != all + count; ++entry) {
-    if ((entry->minutes != 0) != lessons || entry->id == std::string_view(kEmptyLab)) continue;
+    const std::string_view id = entry->id;
+    if ((entry->minutes != 0) != lessons || id == kEmptyLab || id == kReleasedEmptyLab) continue;
     const bool passes = filter == kNotCompleted ? lessons && !progress.has(entry->id)
                                                 : filter == 0 || protocol_family(*entry) == kFilters[filter];
     if (passes) found.push_back(entry);

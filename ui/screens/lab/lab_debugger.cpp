@@ -155,7 +155,7 @@ void LabDebugger::show_line(const std::string& name) {
     return shell_.notice.add_notice(concat("This variant's pseudo-code has no line for ", name, "."));
   state_.requested_line = line->id;
   ++state_.line_requests;
-  workspace_.show_panel(panel_named("Algorithm"));
+  workspace_.show_panel(PanelId::algorithm);
 }
 
 // --- Breakpoints
@@ -245,7 +245,7 @@ void LabDebugger::open_counterexample(const CounterexampleProgress& found, const
   (*run)->seek(0);
   runs_.replace_undoably(std::move(*run));
   show_run_();
-  workspace_.show_script();
+  workspace_.show_panel(PanelId::script);
   diagnosis_due_ = true;
   update_diagnosis(*player_.simulator());
   const std::string invariant = state_.diagnosis ? state_.diagnosis->invariant : "";

@@ -7,9 +7,11 @@
 #include "ui/chrome/transport.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/common/run_player.h"
+#include "ui/views/log_area/log_area.h"
 #include "ui/views/menus/menus.h"
 #include "ui/views/panels/panels.h"
 #include "ui/views/script/steps.h"
+#include "view/lookup.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -49,7 +51,12 @@ void handle_lab_key(Context& context, unsigned character, float speed, RunMenu& 
   const unsigned key = character >= 'A' && character <= 'Z' ? character - 'A' + 'a' : character;
   const TimeUs end_us = std::max(frame.end_us, frame.timeline.last_time_us);
   const ImVec2 size = ImGui::GetIO().DisplaySize;
-  if (key >= 'a' && key <= 'i') return ask(context, cmd::SelectServer{static_cast<ServerId>(key - 'a' + 1)});
+  if (key >= 'a' && key <= 'i') {
+    const auto server = static_cast<ServerId>(key - 'a' + 1);
+    if (server_of(frame.observation, server) == nullptr) return;
+    ask(context, cmd::SelectServer{server});
+    return ask(context, cmd::ShowPanel{PanelId::state});
+  }
   switch (key) {
     case '[':
       return change_speed(context, speed, -1);
@@ -78,6 +85,10 @@ void handle_lab_key(Context& context, unsigned character, float speed, RunMenu& 
       return ask(context, cmd::ToggleChosen{});
     case 'v':
       return ask(context, frame.marked != nullptr ? Command(cmd::Unmark{}) : cmd::MarkMoment{});
+    case '8':
+      if (frame.observation.has_shadow_log)
+        show_shadow_entries(context.memory, !shows_shadow_entries(context.memory, frame.observation));
+      return;
     case 'y':
       context.selection.eyes = context.selection.eyes != 0 ? 0 : context.selection.server;
       return;
@@ -93,7 +104,7 @@ void handle_lab_key(Context& context, unsigned character, float speed, RunMenu& 
     default:
       for (const Panel& panel : panels())
         if (static_cast<unsigned char>(panel.key) == key && applies(panel, frame))
-          ask(context, cmd::ShowPanel{position_of(panel)});
+          ask(context, cmd::ShowPanel{panel.id});
   }
 }
 
@@ -114,6 +125,7 @@ HelpWords lab_help(const Frame& frame) {
     add({{"X", "inject a fault"}, {"L", "network settings"}, {"Ctrl Z", "undo the last action"}});
   add({{"J", "back to the lesson"}, {"N  P", "next or previous lesson step"}});
   add(panel_key_lines(frame));
+  if (frame.observation.has_shadow_log) add({{"8", "show or hide shadow entries"}});
   add({{"+  -  0", "zoom the timeline in, out or to fit"},
        {"Q", "presenter mode"},
        {"/", "search"},

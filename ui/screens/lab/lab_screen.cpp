@@ -14,20 +14,19 @@
 #include "ui/screens/lab/lab_export.h"
 #include "ui/screens/lab/lab_keys.h"
 #include "ui/screens/lesson/look.h"
-#include "ui/views/cluster/stage_layout.h"
 #include "ui/views/following/server_following.h"
 #include "ui/views/legend/lab_legend.h"
+#include "ui/views/log_area/log_area.h"
 #include "ui/views/menus/menus.h"
-#include "ui/views/metrics/metrics_panel.h"
-#include "ui/views/panels/logs.h"
 #include "ui/views/script/steps.h"
 #include "view/lookup.h"
 
 namespace paxoscope::ui {
 namespace {
 
-/// Presenter mode scales a layout of at least this size, in CSS pixels, to fill the view.
-constexpr float kPresenterWidth = 848, kPresenterHeight = 480;
+/// Presenter mode scales a layout of at least this size, in CSS pixels, to fill the view. Without a tool, a
+/// smaller one makes the cluster and the logs larger.
+const ImVec2 kPresenterSize{1280, 720}, kBarePresenterSize{1024, 640};
 
 /// Returns whether `player` is at the end of a simulation without a script, which has no natural end.
 bool at_open_end(const RunPlayer& player) {
@@ -47,25 +46,11 @@ std::string step_announcement(const std::vector<LessonStep>& steps, size_t step)
   return spoken(reached.question == nullptr ? words : concat(words, " Predict: ", reached.question->words));
 }
 
-/// Gives the inspector's space to its neighbours. In a comparison it could show only the left run.
-Layout without_inspector(Layout layout) {
-  if (layout.inspector.width() > 0 || layout.inspector_rail.width() > 0)
-    layout.stage.max.x = layout.logs.max.x = layout.view.max.x;
-  layout.inspector = layout.inspector_rail = layout.drawer = {};
-  layout.boundaries[static_cast<size_t>(Part::side)] = {};
-  return layout;
-}
-
-/// Returns the area at whose top the notice card stands. It keeps clear of the event's headline and the
-/// buttons beside it. At a breakpoint, it also keeps clear of the servers, which the user has stopped to look
-/// at.
-Rect lab_notice_area(const Layout& layout, bool at_breakpoint) {
-  if (layout.stage.width() <= 0) return layout.view;
-  if (layout.timeline.width() > 0 && layout.timeline.height() >= px(112)) return layout.timeline;
-  if (at_breakpoint)
-    for (const Rect& part : {layout.sheet, below_tabs(layout.logs)})
-      if (part.width() > 0 && part.height() >= px(112)) return part;
-  return {{layout.stage.min.x, layout.stage.min.y + px(kStageTitle - 16)}, layout.stage.max};
+/// Returns the area at whose top the notice card stands, which is `height` high. The card keeps clear of the
+/// cluster and the controls: it stands at the foot of the tool, or over the top bar if there is none.
+Rect lab_notice_area(const Layout& layout, float height) {
+  if (layout.tool.width() <= 0) return {{layout.view.min.x, layout.view.min.y - px(12)}, layout.view.max};
+  return {{layout.tool.min.x, layout.tool.max.y - height - px(24)}, layout.tool.max};
 }
 
 }  // namespace
@@ -74,11 +59,13 @@ Rect lab_notice_area(const Layout& layout, bool at_breakpoint) {
 
 void LabScreen::show(std::unique_ptr<Run> run) {
   runs_.replace(std::move(run));
+  workspace_.reset();
   start(runs_.source());
 }
 
 void LabScreen::show_source(std::unique_ptr<RunSource> source) {
   runs_.replace(nullptr);
+  workspace_.reset();
   const Recording* recording = source ? source->recording() : nullptr;
   start(std::move(source));
   if (recording != nullptr && recording->truncated()) add_notice(recording->warnings().front());
@@ -108,6 +95,7 @@ void LabScreen::show_copy(std::unique_ptr<Run> run) {
 
 void LabScreen::borrow(BorrowedRun lesson) {
   runs_.borrow(std::move(lesson));
+  workspace_.reset();
   start(runs_.source());
 }
 
@@ -133,11 +121,9 @@ void LabScreen::start(std::unique_ptr<RunSource> source) {
   dismiss_cards();
   shell_.bar.menu = TopMenu::none;
   run_menu_.page = RunMenu::Page::closed;
-  workspace_.phone.up = false;
   comparison_ = {};
   predictions_ = {};
   marked_.clear();
-  first_log_index_ = 0;
   announced_event_ = announced_step_ = 0;
   if (const auto& servers = player_.observation().servers; !servers.empty())
     selection_.server = servers.front().id;
@@ -146,6 +132,7 @@ void LabScreen::start(std::unique_ptr<RunSource> source) {
 void LabScreen::select_server(ServerId id) {
   selection_.server = id;
   stop_following_servers(memory_);
+  workspace_.choose_panel(PanelId::state);
 }
 
 void LabScreen::on_hidden() {
@@ -183,26 +170,32 @@ Frame LabScreen::make_frame() const {
   return frame;
 }
 
+bool LabScreen::compares() const {
+  return player_.simulator() != nullptr && player_.simulator()->beside() != nullptr;
+}
+
 Layout LabScreen::make_layout() const {
-  return workspace_.layout(shell_.view, make_frame(), shell_.bar.drawer_open);
+  return workspace_.layout(shell_.view, compares());
 }
 
 float LabScreen::presentation_scale() const {
   if (!workspace_.presenting) return 0;
-  const float fitting =
-      std::min(shell_.view.width() / kPresenterWidth, shell_.view.height() / kPresenterHeight);
+  const ImVec2 size = workspace_.presenter_panel || compares() ? kPresenterSize : kBarePresenterSize;
+  const float fitting = std::min(shell_.view.width() / size.x, shell_.view.height() / size.y);
   return std::clamp(std::floor(fitting * 8) / 8, 0.5f, 4.0f);  // Eighths keep lines sharp.
 }
 
 bool LabScreen::wants_zoom(ImVec2 pointer) const {
   const Layout layout = make_layout();
-  return layout.stage.contains(pointer) || layout.timeline.contains(pointer);
+  const bool over_timeline_tool = workspace_.shows_panel(PanelId::timeline) && layout.tool.contains(pointer);
+  return layout.run.cluster.contains(pointer) || layout.right_run.cluster.contains(pointer) ||
+         layout.timeline.contains(pointer) || over_timeline_tool;
 }
 
 bool LabScreen::wants_wheel(ImVec2 pointer) const {
   const Layout layout = make_layout();
-  const Rect scrolling[] = {layout.timeline, layout.logs, layout.lesson, layout.inspector, layout.sheet};
-  return selection_.legend != 0 || (selection_.zoom.factor > 1 && layout.stage.contains(pointer)) ||
+  const Rect scrolling[] = {layout.timeline, layout.run.logs, layout.right_run.logs, layout.tool};
+  return selection_.legend != 0 || (selection_.zoom.factor > 1 && layout.run.cluster.contains(pointer)) ||
          std::any_of(std::begin(scrolling), std::end(scrolling),
                      [&](const Rect& part) { return part.contains(pointer); });
 }
@@ -211,13 +204,12 @@ bool LabScreen::draw() {
   if (live_) live_->advance(player_);
   bool animating = player_.advance(shell_.now_s);
   animating |= debugger_.update(animating);
-  animating |= workspace_.animate(shell_.now_s, shell_.reduced_motion);
   const Layout layout = make_layout();
   use_phone(layout.phone);
-  refresh(layout);
+  refresh();
   announce_event();
   announce_end();
-  update_menus(layout);
+  update_menus();
   if (live_) live_->size_timeline(timeline_view_);
   const TimeUs shown_us = player_.playback().shown_us();
   if (std::exchange(followed_us_, shown_us) != shown_us || timeline_view_.length_us() <= 0)
@@ -227,55 +219,46 @@ bool LabScreen::draw() {
   Context context = begin_frame(frame, animating);
   if (player_.source() != nullptr) follow_acting_server(context);
   handle_keys(context);
-  const Rect body{{layout.view.min.x, layout.top_bar.max.y}, layout.view.max};
-  if (frame.run == nullptr || frame.run->beside() == nullptr) {
-    workspace_.draw(context, layout, player_.cluster_observation(), player_.playback().speed, run_menu_);
-  } else if (layout.logs.width() > 0 && workspace_.open_panel(frame, !layout.narrow).draw == draw_metrics) {
-    Layout rest = layout.phone ? layout : without_inspector(layout);
-    if (const Rect stage = std::exchange(rest.stage, {}); stage.width() > 0)
-      comparison_.draw_one_side(context, stage);
-    workspace_.draw(context, rest, player_.cluster_observation(), player_.playback().speed, run_menu_);
-  } else {
-    comparison_.draw(context, body, player_.playback().speed, run_menu_);
-  }
+  // A tall tool makes room for the notice, so that the card hides none of its buttons.
+  const float notice = shell_.notice.height(layout.tool);
+  const bool has_room = notice > 0 && layout.tool.height() - notice >= px(240);
+  workspace_.draw(context, layout,
+                  {player_.cluster_observation(), compares() ? &comparison_ : nullptr,
+                   player_.playback().speed, run_menu_, has_room ? notice + px(16) : 0});
   draw_bar(context, layout);
   draw_legend_card(context, layout.view);
   if (frame.read_only) selection_.menu = {};  // Every context menu acts on the simulation.
   draw_menus(context);
   draw_run_menu(context, layout.view, run_menu_);
-  shell_.bar.figure = workspace_.open_panel(frame, !layout.narrow).figure;
+  shell_.bar.figure = workspace_.open_panel(frame, layout).figure;
+  if (shell_.bar.figure == StepView::logs && shows_shadow_entries(memory_, frame.observation))
+    shell_.bar.figure = StepView::shadow_log;
   if (shell_.bar.menu != TopMenu::sections) draw_top_menu(context, layout.view, layout.top_bar, shell_.bar);
   if (const RunMenu::Page page = std::exchange(shell_.bar.run_page, RunMenu::Page::closed);
       page != RunMenu::Page::closed)
-    run_menu_.open(page, {layout.view.max.x, layout.top_bar.max.y});
-  const bool at_breakpoint = shell_.notice.visible() && frame.run != nullptr && frame.run->at_pause();
-  end_frame(context, lab_notice_area(layout, at_breakpoint));
+    run_menu_.open(page, {layout.phone ? layout.view.max.x : shell_.bar.protocol_left, layout.top_bar.max.y});
+  end_frame(context, lab_notice_area(layout, shell_.notice.height(layout.tool)));
   return animating;
 }
 
 void LabScreen::draw_bar(Context& context, const Layout& layout) {
   if (workspace_.presenting)
-    draw_presenter_bar(context, layout.top_bar,
-                       shell_.bar.beside.empty() ? &workspace_.presenter_panel : nullptr);
+    draw_presenter_bar(
+        context, layout.top_bar, compares() ? nullptr : &workspace_.presenter_panel,
+        workspace_.shows_tool(layout) && workspace_.open_panel(context.frame, layout).id == PanelId::script);
   else if (layout.phone)
     draw_phone_bar(context, layout.top_bar, shell_.bar);
   else
     draw_top_bar(context, layout.top_bar, shell_.bar);
 }
 
-void LabScreen::refresh(const Layout& layout) {
-  const bool read = player_.refresh([&](const Observation& last) {
-    LogIndex longest = 0;
-    for (const ServerView& server : last.servers) longest = std::max(longest, server.log_length);
-    return log_window(layout.logs, longest, first_log_index_, configuration_ends(last),
-                      player_.first_conflict());
-  });
+void LabScreen::refresh() {
+  const bool read = player_.refresh([&](const Observation& last) { return log_area_window(memory_, last); });
+  const Run* run = player_.simulator();
+  if (compares()) comparison_.refresh(*run, player_.observation(), read);
   if (!read) return;
   marked_.refresh(*player_.source());
-  if (const Run* run = player_.simulator()) {
-    if (run->beside() != nullptr) comparison_.read(*run, player_.observation(), player_.window());
-    predictions_.refresh(*run);
-  }
+  if (run != nullptr) predictions_.refresh(*run);
   if (!borrows() || !runs_.borrowed()->hides_future()) return;
   for (LessonStep& step : player_.narration()) {
     if (step.state != LessonState::to_come) continue;
@@ -308,14 +291,13 @@ void LabScreen::announce_end() {
       player_.end_us() < kMaxScenarioDurationUs ? ". Press Play to extend it." : ", which is the limit."));
 }
 
-void LabScreen::update_menus(const Layout& layout) {
+void LabScreen::update_menus() {
   const Run* run = player_.simulator();
   const Run* previous = run != nullptr ? runs_.previous().top() : nullptr;
   run_menu_.previous_run = previous == nullptr ? "" : protocol_name(previous->options().protocol);
   run_menu_.undo_restores = previous != nullptr && runs_.previous().undo_restores(*run);
   TopBarView& bar = shell_.bar;
   const Run* right = run != nullptr ? run->beside() : nullptr;
-  bar.narrow = layout.narrow;
   bar.beside = right != nullptr ? right->options().protocol : "";
   bar.beside_off = right != nullptr ? right->options().switches_off : std::vector<std::string>();
   bar.speed_index =
@@ -339,16 +321,21 @@ void LabScreen::handle_keys(Context& context) {
 
 /// Closes the topmost thing. Menus, the legend and gestures handle the key themselves.
 void LabScreen::handle_escape() {
-  if (selection_.gesture || selection_.menu.kind != Item::Kind::none || shell_.bar.menu != TopMenu::none ||
-      run_menu_.page != RunMenu::Page::closed || selection_.legend != 0 || dismiss_cards())
+  if (std::exchange(selection_.armed, ArmedAction::none) != ArmedAction::none) {
+    selection_.picked = 0;
+    return;
+  }
+  if (more_menu_is_open(memory_) || selection_.gesture || selection_.menu.kind != Item::Kind::none ||
+      shell_.bar.menu != TopMenu::none || run_menu_.page != RunMenu::Page::closed || selection_.legend != 0 ||
+      dismiss_cards())
     return;
   if (workspace_.presenting) {
     send(cmd::TogglePresenter{});
-  } else if (workspace_.phone.up) {
-    workspace_.phone.up = false;
+  } else if (workspace_.sheet != PhoneSheet::none) {
+    workspace_.sheet = PhoneSheet::none;
   } else if (selection_.eyes != 0) {
     selection_.eyes = 0;
-  } else if (marked_.is_set() && workspace_.shows_panel(panel_named("Compare"))) {
+  } else if (marked_.is_set() && workspace_.shows_panel(PanelId::differences)) {
     send(cmd::Unmark{});
   } else {
     selection_.server = 0;
@@ -390,29 +377,34 @@ void LabScreen::apply_to_player(const PlayerCommand& command) {
 
 void LabScreen::apply_to_view(const ViewCommand& command) {
   RunSource* source = player_.source();
-  std::visit(
-      Overloaded{
-          [&](const cmd::SelectServer& select) {
-            if (select.server != 0 && server_of(player_.observation(), select.server) == nullptr) return;
-            select_server(select.server);
-            selection_.chosen = {};
-          },
-          [&](const cmd::OpenMenu& open) { selection_.menu = open.item; },
-          [&](const cmd::ToggleChosen&) { selection_.nobody_knows = !selection_.nobody_knows; },
-          [&](const cmd::ScrollLog& scroll) { first_log_index_ = scroll.first; },
-          [&](const cmd::ShowStage&) { workspace_.phone.page = PhonePage::stage; },
-          [&](const cmd::ShowPanel& panel) { workspace_.show_panel(panel.position); },
-          [&](const cmd::TogglePresenter&) { workspace_.presenting = !workspace_.presenting && !phone(); },
-          [&](const cmd::Unmark&) { unmark(); },
-          [&](const cmd::SetPauses&) {
-            if (source != nullptr) source->pause_at(run_menu_.pauses);
-          },
-          [&](const cmd::MarkMoment&) {
-            if (source != nullptr) marked_.mark(*source);
-            show_marked_moment();
-          },
-      },
-      command);
+  std::visit(Overloaded{
+                 [&](const cmd::SelectServer& select) {
+                   if (select.server != 0 && server_of(player_.observation(), select.server) == nullptr)
+                     return;
+                   selection_.server = select.server;
+                   stop_following_servers(memory_);
+                   selection_.chosen = {};
+                 },
+                 [&](const cmd::OpenMenu& open) { selection_.menu = open.item; },
+                 [&](const cmd::ToggleChosen&) { selection_.nobody_knows = !selection_.nobody_knows; },
+                 [](const cmd::ScrollLog&) {},  // The log column scrolls by itself.
+                 [&](const cmd::ShowStage&) { workspace_.sheet = PhoneSheet::none; },
+                 [&](const cmd::ShowPanel& panel) { workspace_.show_panel(panel.id); },
+                 [&](const cmd::OpenMessageFilter& open) { run_menu_.open(RunMenu::Page::shown, open.at); },
+                 [&](const cmd::TogglePresenter&) {
+                   workspace_.presenting = !workspace_.presenting && !phone();
+                   workspace_.presenter_panel = false;
+                 },
+                 [&](const cmd::Unmark&) { unmark(); },
+                 [&](const cmd::SetPauses&) {
+                   if (source != nullptr) source->pause_at(run_menu_.pauses);
+                 },
+                 [&](const cmd::MarkMoment&) {
+                   if (source != nullptr) marked_.mark(*source);
+                   show_marked_moment();
+                 },
+             },
+             command);
 }
 
 void LabScreen::apply_to_simulation(const SimulationCommand& command, Run& run) {
@@ -459,15 +451,13 @@ void LabScreen::apply_to_simulation(const SimulationCommand& command, Run& run) 
 
 void LabScreen::show_marked_moment() {
   if (!marked_.is_set()) return;
-  const PhonePage page = workspace_.phone.page;
-  workspace_.show_panel(panel_named("Compare"));
-  workspace_.phone.page = page;  // The cluster view shows the differences too.
+  workspace_.choose_panel(PanelId::differences);
   player_.invalidate();
 }
 
 void LabScreen::unmark() {
   marked_.clear();
-  workspace_.close_panel(panel_named("Compare"));
+  workspace_.close_panel(PanelId::differences);
 }
 
 void LabScreen::start_over(const RunOptions& options, bool replay) {
@@ -485,6 +475,7 @@ void LabScreen::compare_with(const RightSide& right) {
     show_copy(std::move(*copy));
   }
   Run& run = *player_.simulator();
+  const bool compared_before = compares();
   shell_.notice.dismiss();
   if (right.protocol == kNobody)
     run.stand_alone();
@@ -493,6 +484,8 @@ void LabScreen::compare_with(const RightSide& right) {
   else
     show_warnings();
   unmark();
+  if (compares() && !compared_before) workspace_.choose_panel(PanelId::metrics);
+  if (!compares()) workspace_.close_panel(PanelId::metrics);
   player_.follow_run();
 }
 

@@ -38,14 +38,12 @@ class LabScreen final : public AppScreen {
   [[nodiscard]] Result<std::unique_ptr<Run>> copy_for_author() const;
   /// Shows a notice about what the run's protocols ignore in its scenario, if there is anything.
   void show_warnings();
-  /// Shows a server in the inspector, which then stops following the one that acts.
+  /// Shows a server in the State tool, which then stops following the one that acts.
   void select_server(ServerId id);
   LabDebugger& debugger() { return debugger_; }
 
   RunPlayer& player() { return player_; }
   [[nodiscard]] const RunPlayer& player() const { return player_; }
-  Workspace& workspace() { return workspace_; }
-  [[nodiscard]] const Workspace& workspace() const { return workspace_; }
   /// Holds the names of the messages that the user has filtered out.
   std::vector<std::string>& hidden_messages() { return run_menu_.hidden; }
   [[nodiscard]] const std::vector<std::string>& hidden_messages() const { return run_menu_.hidden; }
@@ -64,11 +62,12 @@ class LabScreen final : public AppScreen {
   /// Shows `source` and resets everything that belongs to the previous run.
   void start(std::unique_ptr<RunSource> source);
   [[nodiscard]] Frame make_frame() const;
+  [[nodiscard]] bool compares() const;
   [[nodiscard]] Layout make_layout() const;
-  void refresh(const Layout& layout);
+  void refresh();
   void announce_event();
   void announce_end();
-  void update_menus(const Layout& layout);
+  void update_menus();
   void handle_keys(Context& context);
   void handle_escape();
   void draw_bar(Context& context, const Layout& layout);
@@ -95,8 +94,7 @@ class LabScreen final : public AppScreen {
   RunMenu run_menu_;
   LabDebugger debugger_{
       shell_, runs_, player_, workspace_, run_menu_.pauses, [this] { start(runs_.source()); }};
-  LogIndex first_log_index_ = 0;  ///< The first entry that the user scrolled to; 0 follows the end.
-  TimeUs followed_us_ = -1;       ///< The playhead's position when the timeline last followed it.
+  TimeUs followed_us_ = -1;  ///< The playhead's position when the timeline last followed it.
   bool announced_end_ = false;
   uint64_t announced_event_ = 0;
   size_t announced_step_ = 0;  ///< Counted from 1; 0 before the first step.

@@ -1,194 +1,162 @@
 #include "ui/screens/lab/workspace.h"
 
+#include <algorithm>
+#include <utility>
+
+#include "scenarios/run/run.h"
+#include "ui/chrome/control_bar.h"
+#include "ui/chrome/run_stage.h"
+#include "ui/chrome/step_bar.h"
 #include "ui/chrome/tabs.h"
-#include "ui/chrome/transport.h"
+#include "ui/chrome/time_bar.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/cluster/stage.h"
-#include "ui/views/panels/inspector.h"
-#include "ui/views/panels/logs.h"
-#include "ui/views/script/steps.h"
-#include "ui/views/timeline/timeline.h"
 
 namespace paxoscope::ui {
 namespace {
 
-struct FoldButton {
-  const char* key;  ///< The same in both states, so that the button keeps the keyboard focus.
-  const char* label;
-  const char* icon;
-  const char* word = "";
-};
+constexpr float kPresenterRadius = 40;
 
-/// Draws a button that collapses a part if it is `open`, and expands it otherwise.
-void draw_fold_button(Context& context, const Rect& rect, const FoldButton& look, bool open, Fold& fold) {
-  const bool has_word = *look.word != 0;
-  if (hovered(rect) && !has_word) tooltip(look.label);
-  if (!button(context, look.key, rect, has_word ? ButtonStyle::outline : ButtonStyle::plain, look.label,
-              look.word, look.icon))
-    return;
-  fold = open ? Fold::collapsed : Fold::open;
-  context.animating = true;
+bool is_offered(const Panel& panel, const Frame& frame, const Layout& layout) {
+  return applies(panel, frame) && (panel.id != PanelId::timeline || layout.timeline_folded());
 }
 
-Rect fold_button_at(float right, float top) {
-  return {{right - px(36), top + px(4)}, {right - px(4), top + px(36)}};
+/// Returns the tool with which a run opens.
+const Panel& first_panel(const Frame& frame) {
+  if (frame.live != nullptr) return panel_of(PanelId::servers);
+  if (frame.recording != nullptr) return panel_of(PanelId::recording);
+  if (frame.run != nullptr && frame.run->beside() != nullptr && frame.lesson.empty())
+    return panel_of(PanelId::metrics);
+  return panel_of(frame.lesson.empty() && frame.scenario.steps.empty() ? PanelId::state : PanelId::script);
+}
+
+bool plots_replace_timeline(const Panel& panel, const Layout& layout) {
+  return panel.draw_plots != nullptr && !layout.timeline_folded();
 }
 
 }  // namespace
 
-Layout Workspace::layout(const Rect& view, const Frame& frame, bool drawer_open) const {
-  if (presenting)
-    return lay_out_presenter(view.width(), view.height(), !frame.lesson.empty(), presenter_panel);
-  const Panel &lower = open_panel(frame, true), *side = open_side_panel(frame);
-  auto shown_folds = folds;
-  if (side != nullptr && side->folds_timeline && folds.timeline == Fold::automatic)
-    shown_folds.timeline = Fold::collapsed;
-  const Arrangement arrangement{.drawer_open = drawer_open,
-                                .below_log = lower.below_log,
-                                .page = phone.page,
-                                .sheet = eased(phone.way),
-                                .sizes = sizes,
-                                .folds = shown_folds,
-                                .wide_panel = lower.place == PanelPlace::wide,
-                                .side_width = side != nullptr ? side->side_width : 0};
-  return lay_out(view.width(), view.height(), static_cast<int>(frame.observation.servers.size()),
-                 arrangement);
+Layout Workspace::layout(const Rect& view, bool comparison) const {
+  const LayoutMode mode = comparison                       ? LayoutMode::comparison
+                          : presenting && !presenter_panel ? LayoutMode::presenter
+                                                           : LayoutMode::one_run;
+  return lay_out(view.width(), view.height(), mode);
 }
 
-bool Workspace::animate(double now_s, bool reduced_motion) {
-  bool moving = false;
-  sheet_share(phone, now_s, reduced_motion, moving);
-  return moving;
+void Workspace::choose_panel(PanelId id) {
+  open_ = id;
+  if (panel_of(id).place != PanelPlace::tab) last_used_ = id;
 }
 
-void Workspace::show_panel(size_t position) {
-  const Panel& panel = panels()[position];
-  panel_ = position;
-  phone.page = panel.page;
-  phone.panels[static_cast<size_t>(panel.page)] = position;
+void Workspace::show_panel(PanelId id) {
+  choose_panel(id);
+  if (phone()) sheet = PhoneSheet::tools;
   presenter_panel |= presenting;
-  if (panel.place == PanelPlace::side) {
-    side_panel_ = &panel;
-    if (folds.side == Fold::collapsed) folds.side = Fold::automatic;
-    return;
+}
+
+void Workspace::close_panel(PanelId id) {
+  if (open_ == id) open_.reset();
+  if (last_used_ == id) last_used_.reset();
+}
+
+void Workspace::reset() {
+  open_.reset();
+  sheet = PhoneSheet::none;
+  was_violated_ = false;
+}
+
+const Panel& Workspace::open_panel(const Frame& frame, const Layout& layout) const {
+  return open_ && is_offered(panel_of(*open_), frame, layout) ? panel_of(*open_) : first_panel(frame);
+}
+
+bool Workspace::shows_tool(const Layout& layout) const {
+  return layout.phone ? sheet == PhoneSheet::tools : layout.tool.width() > 0;
+}
+
+void Workspace::draw(Context& context, const Layout& layout, const WorkspaceContent& content) {
+  const Frame& frame = context.frame;
+  if (!layout.phone || (frame.read_only && sheet == PhoneSheet::actions)) sheet = PhoneSheet::none;
+  // A new violation is explained at once, unless the user is working with another tool.
+  const bool violated = is_violated(frame.observation);
+  if (!std::exchange(was_violated_, violated) && violated && open_panel(frame, layout).id == PanelId::state)
+    choose_panel(PanelId::invariants);
+
+  const Item chosen_before = context.selection.chosen;
+  draw_runs(context, layout, content);
+  context.selection.numbered_messages.clear();  // The Pending tool fills it for the next frame.
+  const Item& chosen = context.selection.chosen;
+  if (chosen != chosen_before && chosen.kind == Item::Kind::message && !shows_panel(PanelId::pending))
+    ask(context, cmd::ShowPanel{PanelId::state});
+
+  if (shows_tool(layout)) {
+    draw_tool(context, layout, content);
+  } else if (sheet == PhoneSheet::actions) {
+    const Rect area = layout.tool_column();
+    canvas().AddRectFilled(area.min, area.max, ink.bg1);
+    hairline(canvas(), area.min, {area.max.x, area.min.y}, ink.line2);
+    draw_act_sheet(context, area);
   }
-  if (panel.place == PanelPlace::wide && lower_panel_ != position && folds.timeline == Fold::open)
-    folds.timeline = Fold::automatic;
-  lower_panel_ = position;
+  draw_foot(context, layout, content);
+  if (content.comparison != nullptr) content.comparison->draw_right_menus(context);
 }
 
-void Workspace::show_script() {
-  side_panel_ = nullptr;
-  if (folds.side == Fold::collapsed) folds.side = Fold::automatic;
-  phone.page = PhonePage::stage;
-  phone.up = ui::phone();
-}
-
-void Workspace::close_panel(size_t position) {
-  if (panel_ == position) panel_ = 0;
-  if (lower_panel_ == position) lower_panel_ = 0;
-}
-
-const Panel& Workspace::open_panel(const Frame& frame, bool has_side_column) const {
-  const Panel& wanted = panels()[has_side_column ? lower_panel_ : panel_];
-  return applies(wanted, frame) ? wanted : *first_panel(frame, PhonePage::logs);
-}
-
-const Panel* Workspace::open_side_panel(const Frame& frame) const {
-  if (side_panel_ != nullptr && applies(*side_panel_, frame)) return side_panel_;
-  // A recording has no script to fall back on.
-  for (const Panel& panel : panels())
-    if (frame.recording != nullptr && panel.place == PanelPlace::side && applies(panel, frame)) return &panel;
-  return nullptr;
-}
-
-void Workspace::draw(Context& context, const Layout& layout, const Observation& cluster, float speed,
-                     RunMenu& menu) {
-  move_dividers(context, layout, divider_, sizes);
-  if (layout.stage.width() > 0) {
-    const Frame frame = context.frame.with(cluster, context.frame.timeline);
-    Context cluster_context = context.with(frame);
-    draw_stage(cluster_context, layout.stage);
+void Workspace::draw_runs(Context& context, Layout layout, const WorkspaceContent& content) {
+  if (sheet != PhoneSheet::none) {
+    const Rect covered = layout.tool_column();
+    for (RunLayout* run : {&layout.run, &layout.right_run})
+      for (Rect* part : {&run->step, &run->cluster, &run->logs})
+        if (overlap(*part, covered)) *part = {};
   }
-  if (layout.log_strip.height() > 0 && context.frame.observation.has_log)
-    draw_log_strip(context, layout.log_strip);
-  if (layout.logs.width() > 0) draw_panel(context, layout);
-  if (layout.phone) {
-    if (layout.inspector.width() > 0) draw_inspector(context, layout.inspector);
-    if (layout.transport.width() > 0) draw_phone_transport(context, layout.transport);
-    if (layout.sheet.width() > 0) draw_sheet(context, layout.sheet, phone);
-    // The panel that was open may not apply to this run, and its replacement may be on another page.
-    if (layout.logs.width() > 0) phone.page = open_panel(context.frame, false).page;
-    draw_phone_pages(context, layout.pages, phone);
-    return;
-  }
-  draw_side_column(context, layout);
-  draw_inspector_column(context, layout);
-  draw_time_controls(context, layout, speed, menu);
-  draw_dividers(context, layout, divider_, sizes);
+  if (content.comparison != nullptr) return content.comparison->draw_runs(context, layout);
+  const bool large = presenting && !presenter_panel;
+  draw_run_stage(context, layout.run, content.cluster, {.max_radius = large ? kPresenterRadius : 0});
 }
 
-void Workspace::draw_panel(Context& context, const Layout& layout) const {
-  const bool has_side_column = !layout.narrow;
-  const Panel& panel = open_panel(context.frame, has_side_column);
-  draw_tabs(context, layout.logs, panel, has_side_column);
-  panel.draw(context, below_tabs(layout.logs));
-  if (presenting) hairline(canvas(), layout.logs.min, {layout.logs.min.x, layout.logs.max.y}, ink.line);
-}
-
-void Workspace::draw_side_column(Context& context, const Layout& layout) {
-  if (layout.lesson_strip) {
-    if (layout.lesson.width() > 0) draw_lesson(context, layout.lesson);
-    return;
+void Workspace::draw_tool(Context& context, const Layout& layout, const WorkspaceContent& content) {
+  const Frame& frame = context.frame;
+  const Panel& open = open_panel(frame, layout);
+  if (open.place != PanelPlace::tab) last_used_ = open.id;
+  std::vector<const Panel*> offered;
+  const Panel* last_used = nullptr;
+  for (const Panel& panel : panels()) {
+    if (!is_offered(panel, frame, layout)) continue;
+    offered.push_back(&panel);
+    if (panel.id == last_used_) last_used = &panel;
   }
-  const bool open = layout.lesson.width() > 0;
-  const Rect& column = open ? layout.lesson : layout.side_rail;
+
+  const Rect column = layout.tool_column();
   canvas().AddRectFilled(column.min, column.max, ink.bg1);
-  if (open) {
-    const Panel* shown = open_side_panel(context.frame);
-    if (const Panel* next = draw_side_tabs(context, column, shown); next != shown) {
-      side_panel_ = next;
-      context.animating = true;
-    }
-    (shown != nullptr ? shown->draw : draw_lesson)(context, below_tabs(column));
-  }
-  draw_fold_button(context, fold_button_at(column.max.x, column.min.y),
-                   {"fold side", open ? "Collapse the side panel" : "Expand the side panel",
-                    open ? icon::angle_left : icon::angle_right},
-                   open, folds.side);
-  hairline(canvas(), {column.max.x - px(1), column.min.y}, {column.max.x - px(1), column.max.y}, ink.line);
-}
-
-void Workspace::draw_inspector_column(Context& context, const Layout& layout) {
-  const bool open = layout.inspector.width() > 0;
-  const Rect& column = open ? layout.inspector : layout.inspector_rail;
-  if (column.width() <= 0) return;
-  if (open)
-    draw_inspector(context, column);
+  draw_tabs(context, layout.tabs, offered, last_used, &open);
+  const Rect body{layout.tool.min, {layout.tool.max.x, layout.tool.max.y - content.notice_height}};
+  if (content.comparison != nullptr)
+    content.comparison->draw_tool(context, body, open);
   else
-    canvas().AddRectFilled(column.min, column.max, ink.bg1);
-  hairline(canvas(), column.min, {column.min.x, column.max.y}, ink.line);
-  if (layout.narrow) return;  // The drawer has its button in the top bar.
-  draw_fold_button(context, fold_button_at(column.max.x, column.max.y - px(kInspectorFoot)),
-                   {"fold inspector", open ? "Collapse the inspector" : "Expand the inspector",
-                    open ? icon::angle_right : icon::angle_left},
-                   open, folds.inspector);
+    (plots_replace_timeline(open, layout) ? open.draw_summary : open.draw)(context, body);
+  if (column.min.x > 0)
+    hairline(canvas(), column.min, {column.min.x, column.max.y}, ink.line);
+  else
+    hairline(canvas(), column.min, {column.max.x, column.min.y}, layout.phone ? ink.line2 : ink.line);
 }
 
-void Workspace::draw_time_controls(Context& context, const Layout& layout, float speed, RunMenu& menu) {
-  const Rect& bar = layout.transport;
-  if (presenting) return draw_transport(context, bar, speed, menu);
-  const bool open = layout.timeline.height() > 0;
-  const Rect toggle{{bar.max.x - px(layout.narrow ? 48 : 120), bar.min.y + px(8)},
-                    {bar.max.x - px(16), bar.max.y - px(8)}};
-  canvas().AddRectFilled(bar.min, bar.max, ink.bg1);
-  hairline(canvas(), bar.min, {bar.max.x, bar.min.y}, ink.line);
-  draw_transport(context, {bar.min, {toggle.min.x + px(8), bar.max.y}}, speed, menu);
-  draw_fold_button(context, toggle,
-                   {"fold timeline", open ? "Collapse the timeline" : "Expand the timeline",
-                    open ? icon::chevron_down : icon::chevron_up, layout.narrow ? "" : "Timeline"},
-                   open, folds.timeline);
-  if (open) draw_timeline(context, layout.timeline);
+void Workspace::draw_foot(Context& context, const Layout& layout, const WorkspaceContent& content) {
+  const bool scrubber_covered = sheet != PhoneSheet::none && overlap(layout.scrubber, layout.tool_column());
+  if (layout.phone)
+    draw_phone_controls(context, layout.controls, sheet);
+  else
+    draw_transport(context, layout.controls, content.speed, content.menu);
+
+  const Rect& area = layout.timeline_folded() ? layout.scrubber : layout.timeline;
+  if (scrubber_covered) return;
+  canvas().AddRectFilled(area.min, area.max, ink.bg1);
+  if (const Panel& open = open_panel(context.frame, layout); layout.timeline_folded()) {
+    draw_scrubber(context, area, content.menu, true);
+  } else if (shows_tool(layout) && plots_replace_timeline(open, layout)) {
+    const float split = area.min.y + px(44);
+    draw_scrubber(context, {area.min, {area.max.x, split}}, content.menu, false);
+    open.draw_plots(context, {{area.min.x, split}, area.max});
+  } else {
+    draw_timeline_area(context, area, content.menu);
+  }
+  hairline(canvas(), area.min, {area.max.x, area.min.y}, ink.line);
 }
 
 }  // namespace paxoscope::ui

@@ -1,47 +1,55 @@
-// The arrangement of the lab's views: which panels are open, which parts are collapsed, and how large they
-// are.
+// Arranges the lab's views, and remembers which tool is open.
 #pragma once
 
-#include "ui/chrome/dividers.h"
+#include <optional>
+#include <vector>
+
+#include "ui/chrome/layout.h"
 #include "ui/chrome/phone.h"
+#include "ui/screens/lab/beside.h"
+#include "ui/views/panels/panels.h"
 
 namespace paxoscope::ui {
 
+/// What the workspace draws besides the frame.
+struct WorkspaceContent {
+  const Observation& cluster;  ///< What the cluster view shows, which may lag behind the frame.
+  BesideLab* comparison;       ///< Null for a single run.
+  float speed;
+  RunMenu& menu;
+  float notice_height;  ///< The height to leave free for a notice at the foot of the tool.
+};
+
 class Workspace {
  public:
-  /// Returns the places of the views for `frame`. `drawer_open` applies to narrow views.
-  [[nodiscard]] Layout layout(const Rect& view, const Frame& frame, bool drawer_open) const;
-  /// Moves a phone's sheet. Returns whether it is still moving.
-  bool animate(double now_s, bool reduced_motion);
-  /// Draws the views of one run. The cluster view shows `cluster`, which may lag behind the frame.
-  void draw(Context& context, const Layout& layout, const Observation& cluster, float speed, RunMenu& menu);
+  [[nodiscard]] Layout layout(const Rect& view, bool comparison) const;
+  void draw(Context& context, const Layout& layout, const WorkspaceContent& content);
 
-  /// Opens the panel at `position` in panels().
-  void show_panel(size_t position);
-  /// Opens the Script tab, or on a phone the page that has the script.
-  void show_script();
-  /// Returns to the first panel if the one at `position` is open.
-  void close_panel(size_t position);
-  [[nodiscard]] bool shows_panel(size_t position) const { return panel_ == position; }
+  /// Opens a tool, and whatever has to be open for it to be seen.
+  void show_panel(PanelId id);
+  /// Chooses the tool without opening a phone's sheet or the presenter's panel.
+  void choose_panel(PanelId id);
+  /// Returns to the run's first tool if `id` is the open one.
+  void close_panel(PanelId id);
+  /// Forgets the user's choice, so that the next run starts with the tool that suits it.
+  void reset();
+  [[nodiscard]] bool shows_panel(PanelId id) const { return open_ == id; }
+  [[nodiscard]] const Panel& open_panel(const Frame& frame, const Layout& layout) const;
+  /// Returns whether the tool can be seen.
+  [[nodiscard]] bool shows_tool(const Layout& layout) const;
 
-  PhoneView phone;
-  PartSizes sizes{};
-  PartFolds folds;
+  PhoneSheet sheet = PhoneSheet::none;
   bool presenting = false;
-  bool presenter_panel = false;  ///< Presenter mode shows the panel beside the cluster.
-  [[nodiscard]] const Panel& open_panel(const Frame& frame, bool has_side_column) const;
+  bool presenter_panel = false;  ///< Presenter mode has the three columns.
 
  private:
-  [[nodiscard]] const Panel* open_side_panel(const Frame& frame) const;
-  void draw_panel(Context& context, const Layout& layout) const;
-  void draw_side_column(Context& context, const Layout& layout);
-  void draw_inspector_column(Context& context, const Layout& layout);
-  void draw_time_controls(Context& context, const Layout& layout, float speed, RunMenu& menu);
+  void draw_runs(Context& context, Layout layout, const WorkspaceContent& content);
+  void draw_tool(Context& context, const Layout& layout, const WorkspaceContent& content);
+  void draw_foot(Context& context, const Layout& layout, const WorkspaceContent& content);
 
-  size_t panel_ = 0;                   ///< The panel that was opened last, wherever its place is.
-  size_t lower_panel_ = 0;             ///< The last one whose place is under the cluster.
-  const Panel* side_panel_ = nullptr;  ///< Null for the script.
-  DividerHand divider_;
+  std::optional<PanelId> open_;       ///< Unset until a tool has been chosen for this run.
+  std::optional<PanelId> last_used_;  ///< The last open panel that has no tab of its own.
+  bool was_violated_ = false;
 };
 
 }  // namespace paxoscope::ui

@@ -1,8 +1,8 @@
-#include "ui/views/cluster/stage.h"
+#include <algorithm>
 
 #include "base/text.h"
-#include "ui/kit/draw.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/cluster/stage.h"
 #include "view/knowledge.h"
 
 namespace paxoscope::ui {
@@ -16,35 +16,23 @@ Timeline colours_only(const Timeline& timeline) {
   return plain;
 }
 
-void draw_eyes(Context& context, const Rect& row) {
+float draw_beliefs(Context& context, const Rect& area) {
   const ServerId id = context.selection.eyes;
-  const float middle = row.middle().y, width = px(116);
-  rounded_rect(canvas(), row, px(6), mix(ink.bg1, ink.accent, 0.16f), ink.accent, px(1));
-  const Rect back{{row.max.x - width, row.min.y}, row.max};
-  const float end = back.min.x - px(8);
-  const std::string title = concat(server_label(id), "'s point of view");
-  float x = row.min.x + px(12);
-  x += text({x, middle}, Font::semibold, 12, ink.text, title) + px(16);
-  std::string spoken;
+  std::string spoken, shown;
   for (const Belief& belief : beliefs_of(context.frame.observation, context.frame.timeline, id)) {
     const std::string held = concat(belief.what, ": ", belief.believed);
-    const std::string truth = belief.holds() ? "" : concat("actually ", belief.truth);
-    spoken += concat(spoken.empty() ? "" : "; ", held, truth.empty() ? "" : ", ", truth);
-    if (x > end - px(40)) continue;
-    x += text({x, middle}, Font::regular, 12, ink.text, held, end - x) + px(6);
-    if (!truth.empty() && x < end - px(24)) {
-      cross(canvas(), {x + px(4), middle}, px(3), ink.danger, 1.5f * scale());
-      x += px(14);
-      x += text({x, middle}, Font::regular, 12, ink.text2, truth, end - x);
-    }
-    x += px(16);
+    spoken += concat(spoken.empty() ? "" : "; ", held, belief.holds() ? "" : ", actually " + belief.truth);
+    shown += belief.holds() ? held + ". " : concat(held, ", **actually ", belief.truth, "**. ");
   }
-  constexpr char kUnknown[] = "It cannot see cut links or other servers' messages";
-  if (x + text_width(Font::regular, 12, kUnknown) < end)
-    text(canvas(), {end, middle}, Align::right, Font::regular, 12, ink.text2, kUnknown);
-  context.semantics.add("eyes", SemanticRole::text, title, spoken, row.min, {end, row.max.y});
-  if (button(context, "all eyes", back, ButtonStyle::plain, "Global view", "Global view", nullptr))
-    context.selection.eyes = 0;
+  if (area.height() >= px(400)) shown += "It cannot see cut links or other servers' messages.";
+  // The card has room for two lines at least, so that the ring rarely moves when a belief changes.
+  const float width = area.width() - px(40);
+  const float lines = std::max(paragraph(nullptr, {}, width, 12, 16, 0, shown), px(32));
+  const Rect card{{area.min.x + px(8), area.max.y - lines - px(16)}, {area.max.x - px(8), area.max.y - px(4)}};
+  rounded_rect(canvas(), card, px(6), mix(ink.bg1, ink.accent, 0.16f), ink.accent, px(1));
+  paragraph(&canvas(), {card.min.x + px(12), card.min.y + px(6)}, width, 12, 16, ink.body, shown);
+  context.semantics.add("eyes", SemanticRole::text, concat(server_label(id), "'s point of view"), spoken, card);
+  return area.max.y - card.min.y;
 }
 
 }  // namespace paxoscope::ui

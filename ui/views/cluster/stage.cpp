@@ -4,13 +4,9 @@
 #include <cmath>
 
 #include "base/text.h"
-#include "scenarios/recording/recording.h"
-#include "scenarios/trace/text_pool.h"
-#include "ui/kit/draw.h"
-#include "ui/kit/widgets.h"
+#include "ui/kit/bar_button.h"
+#include "ui/views/cluster/armed_action.h"
 #include "ui/views/cluster/cluster_view.h"
-#include "ui/views/cluster/stage_layout.h"
-#include "ui/views/legend/lab_legend.h"
 #include "ui/views/live/live_view.h"
 #include "view/knowledge.h"
 #include "view/lookup.h"
@@ -18,118 +14,138 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kLegend = 26, kLegendFrom = 330;  ///< a low stage needs its height for the servers
-
-void open_faults(Context& context, const Rect& fault, std::string_view word) {
-  if (context.frame.live != nullptr) draw_back_to_live(context, fault);
-  if (context.frame.read_only) return;
-  if (button(context, "add fault", fault, ButtonStyle::outline, "Inject fault", word, icon::bolt))
-    open_menu(context, {Item::Kind::server, 0, 0, 0}, {fault.min.x, fault.max.y + px(4)});
-}
-
-/// Draws the Manage and Propose buttons to the left of `fault`, and returns the place of the leftmost one.
-Rect open_proposers(Context& context, const Rect& fault) {
-  if (context.frame.live != nullptr) return fault;  // The Back to live button is there.
-  if (context.frame.read_only) return {{fault.max.x + px(8), fault.min.y}, {fault.max.x + px(8), fault.max.y}};
-  const float gap = px(phone() ? 4 : 8), width = px(phone() ? 44 : 96);
-  const Rect manage{{fault.min.x - gap - fault.height(), fault.min.y}, {fault.min.x - gap, fault.max.y}};
-  if (hovered(manage)) tooltip("Manage clients, members and snapshots");
-  if (button(context, "manage", manage, ButtonStyle::outline, "Manage the cluster", "", icon::sitemap))
-    open_menu(context, kManageMenu, {manage.min.x, manage.max.y + px(4)});
-  const Rect rect{{manage.min.x - gap - width, fault.min.y}, {manage.min.x - gap, fault.max.y}};
-  if (button(context, "propose", rect, ButtonStyle::outline, "Propose", phone() ? "" : "Propose", icon::plus)) {
-    open_menu(context, {Item::Kind::server, 0, 0, 0}, {rect.min.x, rect.max.y + px(4)});
-    context.memory.of<MenuRequest>(kMenuRequest).proposes = true;
+/// Returns the groups into which the network is partitioned. The result is empty unless all links within each
+/// group are up and all links between groups are cut.
+std::vector<ServerSet> partition_groups(const Observation& seen) {
+  std::vector<ServerSet> groups;
+  for (const ServerView& server : seen.servers) {
+    ServerSet reached = server_bit(server.id);
+    for (const LinkView& link : seen.links)
+      if (link.up && link.from == server.id) reached |= server_bit(link.to);
+    if (std::find(groups.begin(), groups.end(), reached) != groups.end()) continue;
+    if (std::any_of(groups.begin(), groups.end(), [&](ServerSet group) { return (group & reached) != 0; }))
+      return {};
+    groups.push_back(reached);
   }
-  return rect;
+  return groups;
 }
 
-/// Left of the faults, where there is no row for the legend.
-Rect open_legend(Context& context, const Rect& fault) {
-  const Rect rect{{fault.min.x - px(80), fault.min.y}, {fault.min.x - px(8), fault.max.y}};
-  legend_button(context, "show legend", rect, "Legend", ButtonStyle::outline);
-  return rect;
-}
-
-/// Left of what stands in the title: shows all again.
-float open_whole(Context& context, const Rect& area, float right) {
-  if (context.selection.zoom.factor <= 1) return right;
-  const Rect rect{{right - px(phone() ? 52 : 92), area.min.y + px(phone() ? 4 : 8)}, {right - px(8), area.min.y + px(phone() ? 48 : 40)}};
-  const std::string near = concat(std::lround(context.selection.zoom.factor * 100), "%");
-  if (button(context, "whole stage", rect, ButtonStyle::outline, concat("Reset the zoom, currently ", near), phone() ? "" : near,
-             icon::expand))
-    context.selection.zoom = {}, context.animating = true;  // the next frame shows it
-  return rect.min.x;
-}
-
-/// A phone has room for the event alone, in up to two lines.
-void draw_phone_title(Context& context, const Rect& area, std::string_view title) {
-  const Rect fault{{area.max.x - px(52), area.min.y + px(4)}, {area.max.x - px(8), area.min.y + px(48)}};
-  const float x = area.min.x + px(16), room = open_whole(context, area, open_proposers(context, fault).min.x) - x - px(8);
-  const std::string bold = concat("**", title, "**");
-  const float height = paragraph(nullptr, {0, 0}, room, 14, 20, 0, bold);
-  if (height > px(44))
-    elided_text({x, area.min.y + px(25)}, Font::semibold, 14, ink.text, title, room);
-  else
-    paragraph(&canvas(), {x, area.min.y + px(25) - std::round(height / 2)}, room, 14, 20, ink.text, bold);
-  context.semantics.add("stage title", SemanticRole::heading, title, context.frame.observation.event.subtitle,
-                        {x, area.min.y + px(4)}, {x + room, area.min.y + px(48)});
-  open_faults(context, fault, "");
-}
-
-/// While a live cluster only exchanges heartbeats, the headline keeps its latest milestone.
-std::string stage_headline(const Frame& frame) {
-  const EventView& event = frame.observation.event;
-  const std::vector<MarkRecord>& marks = frame.timeline.marks;
-  if (frame.live != nullptr && frame.recording != nullptr && frame.playing && event.heartbeat && !marks.empty() &&
-      marks.back().event <= event.number)
-    return traces::without_markup("Latest: " + frame.recording->title(marks.back().event));
-  return event.title.empty() ? "Initial state" : event.title;
-}
-
-void draw_title(Context& context, const Rect& area, bool has_legend) {
-  const EventView& event = context.frame.observation.event;
-  const std::string title = stage_headline(context.frame);
-  if (phone()) return draw_phone_title(context, area, title);
-  const float width = px(120), x = area.min.x + px(16);
-  const Rect fault{{area.max.x - px(16) - width, area.min.y + px(8)},
-                   {area.max.x - px(16), area.min.y + px(40)}};
-  const Rect propose = open_proposers(context, fault);
-  const float room = open_whole(context, area, (has_legend ? propose : open_legend(context, propose)).min.x) - x - px(16);
-  const bool fits = text_width(Font::semibold, 16, title) <= room;
-  elided_text({x, area.min.y + px(20)}, Font::semibold, fits ? 16 : 14, ink.text, title, room);
-  elided_text({x, area.min.y + px(43)}, Font::regular, 12, ink.text2, event.subtitle, room);
-  context.semantics.add("stage title", SemanticRole::heading, title, event.subtitle, {x, area.min.y + px(8)},
-                        {x + room, area.min.y + px(52)});
-  open_faults(context, fault, "Inject fault");
-}
-
-/// The stage of what the frame says; `truth`: what is written below it speaks of that.
-void draw_picture(Context& context, Context& truth, const Rect& area) {
-  const bool limited = truth.selection.eyes != 0;
-  const bool with_legend = (area.height() >= px(kLegendFrom) && !phone()) || limited;
-  const Rect legend{{area.min.x + px(16), area.max.y - px(kLegend)}, {area.max.x - px(16), area.max.y - px(4)}};
-  const float foot = with_legend ? legend.min.y : area.max.y;
-  draw_title(context, area, with_legend && !limited);
-  draw_cluster(context, {area.min, {area.max.x, foot}}, {.top_margin = kStageTitle});
-  if (limited) {
-    draw_eyes(truth, legend);
-  } else if (with_legend) {
-    draw_stage_legend(context, legend);
+std::string partition_text(const std::vector<ServerSet>& groups) {
+  std::string words = "Partition";
+  for (const ServerSet group : groups) {
+    const char* separator = group == groups.front() ? " " : " | ";
+    for (const ServerId id : servers_in(group)) words += std::exchange(separator, ", ") + server_label(id);
   }
+  return words;
+}
+
+/// Draws the heading's buttons from `right` leftwards, and returns where they begin.
+float draw_stage_buttons(Context& context, const Rect& row, float right, bool with_legend) {
+  const auto take = [&](float width) {
+    const float half = px(phone() ? 22 : 14);
+    const Rect rect{{right - width, row.middle().y - half}, {right, row.middle().y + half}};
+    right = rect.min.x - px(4);
+    return rect;
+  };
+  const auto press = [&](const char* key, const BarButton& look) {
+    return bar_button(context, key, take(bar_button_width(look)), look);
+  };
+  Selection& selection = context.selection;
+  if (selection.eyes != 0) {
+    if (press("all eyes", {.word = "Global view"})) selection.eyes = 0, context.animating = true;
+  } else if (with_legend &&
+             press("show legend",
+                   {.word = "Legend", .label = "Full legend", .style = ButtonStyle::plain, .opens_menu = true})) {
+    selection.legend = 1;
+    context.animating = true;
+  }
+  if (const LiveView* live = context.frame.live; live != nullptr && (phone() || !live->following))
+    draw_back_to_live(context, take(px(phone() ? 44 : 120)));
+  if (selection.zoom.factor > 1) {
+    const std::string percent = concat(std::lround(selection.zoom.factor * 100), "%");
+    const std::string label = "Reset the zoom, currently " + percent;
+    if (press("whole stage", {.word = phone() ? std::string_view() : percent, .icon = icon::expand, .label = label}))
+      selection.zoom = {}, context.animating = true;
+  }
+  return right;
+}
+
+/// Says what to click for the action that is waiting.
+void draw_prompt(Context& context, const Rect& row, const std::string& prompt) {
+  const Rect card{{row.min.x + px(8), row.min.y + px(4)}, {row.max.x - px(8), row.max.y - px(4)}};
+  rounded_rect(canvas(), card, px(6), mix(ink.bg0, ink.accent, 0.16f), ink.accent, px(1));
+  const float width = card.width() - px(16), size = text_width(Font::regular, 14, prompt) <= width ? 14 : 12;
+  const float height = paragraph(nullptr, {}, width, size, 15, 0, prompt);
+  paragraph(&canvas(), {card.min.x + px(8), std::round(card.middle().y - height / 2)}, width, size, 15, ink.text, prompt);
+  context.semantics.add("armed prompt", SemanticRole::text, prompt, "", card);
+}
+
+void draw_stage_heading(Context& context, const Rect& row, const StageStyle& style) {
+  const bool shares_row = style.heading_right > 0;
+  if (const std::string prompt = armed_prompt(context); !prompt.empty())
+    return draw_prompt(context, {row.min, {shares_row ? style.heading_right : row.max.x, row.max.y}}, prompt);
+  const float right =
+      draw_stage_buttons(context, row, shares_row ? style.heading_right - px(4) : row.max.x - px(6), !phone());
+  const Rect box{{row.min.x + px(16), row.min.y}, {std::max(right - px(4), row.min.x + px(16)), row.max.y}};
+  const ImVec2 at{box.min.x, box.middle().y};
+  const ServerId eyes = context.selection.eyes;
+  // One server cannot see which links are cut.
+  const std::vector<std::string> wordings =
+      eyes != 0 ? std::vector{concat(server_label(eyes), "'s point of view"), concat(server_label(eyes), "'s view")}
+                : network_headings(context.frame);
+  if (!style.name.empty()) {
+    elided_text(at, Font::semibold, fitting_size(Font::semibold, 14, 11, style.name, box.width()), ink.text,
+                style.name, box.width());
+    context.semantics.add("run name", SemanticRole::heading, style.name, wordings.front(), box);
+    return;
+  }
+  const auto fitting = std::find_if(wordings.begin(), wordings.end(), [&](const std::string& words) {
+    return text_width(Font::regular, 14, words) <= box.width();
+  });
+  if (fitting != wordings.end()) text(at, Font::regular, 14, eyes != 0 ? ink.accent : ink.text2, *fitting);
+  if (eyes == 0) context.semantics.add("network", SemanticRole::text, "Links", wordings.front(), box);
 }
 
 }  // namespace
 
-void draw_stage(Context& context, const Rect& area) {
-  const ServerId eyes = context.selection.eyes;
-  if (server_of(context.frame.observation, eyes) == nullptr) context.selection.eyes = 0;
-  if (context.selection.eyes == 0) return draw_picture(context, context, area);
+std::vector<std::string> network_headings(const Frame& frame) {
+  const Observation& seen = frame.observation;
+  if (frame.recording != nullptr) return {frame.live != nullptr ? "Live cluster" : "Recorded cluster"};
+  size_t cut = 0, one_way = 0;
+  for (const LinkView& link : seen.links) {
+    if (link.up) continue;
+    const bool back_is_up = std::any_of(seen.links.begin(), seen.links.end(), [&](const LinkView& back) {
+      return back.up && back.from == link.to && back.to == link.from;
+    });
+    one_way += back_is_up ? 1 : 0;
+    cut += back_is_up || link.from < link.to ? 1 : 0;
+  }
+  if (cut == 0) {
+    const std::vector<CutSpan>& cuts = frame.timeline.cuts;
+    const bool healed = !cuts.empty() && cuts.front().to_us >= 0 && cuts.front().to_us <= seen.time_us &&
+                        cuts.front().from_us < seen.time_us;
+    if (healed) return {"The network has healed: all links are up", "All links are up"};
+    return {"All links are up"};
+  }
+  if (const std::vector<ServerSet> groups = partition_groups(seen); groups.size() > 1)
+    return {partition_text(groups), concat("Partitioned into ", groups.size(), " groups"), "Partitioned"};
+  const std::string count = concat(cut, cut == 1 ? " link is cut" : " links are cut");
+  if (one_way == 0) return {count};
+  return {cut == one_way ? count + " in one direction" : concat(count, ", ", one_way, " in one direction"), count};
+}
+
+void draw_stage(Context& context, const Rect& area, const StageStyle& style) {
+  ServerId& eyes = context.selection.eyes;
+  if (server_of(context.frame.observation, eyes) == nullptr) eyes = 0;
+  ClusterStyle cluster{.top_margin = kStageHeading};
+  if (style.max_radius > 0) cluster.max_radius = style.max_radius;
+  draw_stage_heading(context, {area.min, {area.max.x, area.min.y + px(kStageHeading)}}, style);
+  if (eyes == 0) return void(draw_cluster(context, area, cluster));
   const Observation known = as_seen_by(context.frame.observation, context.frame.timeline, eyes);
   const Timeline colours = colours_only(context.frame.timeline);
   const Frame limited = context.frame.with(known, colours);
   Context picture = context.with(limited);
-  draw_picture(picture, context, area);
+  draw_cluster(picture, {area.min, {area.max.x, area.max.y - draw_beliefs(context, area)}}, cluster);
 }
 
 }  // namespace paxoscope::ui

@@ -1,5 +1,9 @@
-// The lab's stage: the cluster view under a title that says what just happened, and above its legend.
+// The lab's cluster square: the cluster view under a heading that describes the network.
 #pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
 
 #include "ui/kit/view.h"
 
@@ -8,13 +12,24 @@ namespace paxoscope::ui {
 /// The menu of clients, reconfiguration and log compaction.
 inline constexpr Item kManageMenu{Item::Kind::server, 0, 0, 1};
 
-void draw_stage(Context& context, const Rect& area);
+/// The height of the heading, in CSS pixels.
+inline constexpr float kStageHeading = 44;
 
-// With the eyes of one server.
+struct StageStyle {
+  std::string_view name = {};  ///< The run's name in a comparison. It replaces the network's description.
+  float heading_right = 0;     ///< Where the heading ends if the caller draws the rest of the row; else 0.
+  float max_radius = 0;        ///< Of a server, in CSS pixels; 0 for the usual one.
+};
 
-/// A row that says whose eyes these are, what it believes and where that is not so; its button shows everything again.
-void draw_eyes(Context& context, const Rect& row);
-/// What colours need of a timeline, without the messages of others.
+void draw_stage(Context& context, const Rect& area, const StageStyle& style = {});
+
+/// Describes the links from the longest wording to the shortest: "Partition A, B | C, D, E", "Partitioned".
+std::vector<std::string> network_headings(const Frame& frame);
+
+/// Draws what the server in `Selection::eyes` believes, and where it is wrong, at the foot of `area`. Returns
+/// the height that this takes.
+float draw_beliefs(Context& context, const Rect& area);
+/// Returns what colours need of a timeline, without the messages of other servers.
 Timeline colours_only(const Timeline& timeline);
 
 }  // namespace paxoscope::ui

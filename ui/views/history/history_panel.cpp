@@ -114,17 +114,16 @@ void draw_problem(Context& context, const Rect& row, const std::string& problem)
   context.semantics.add("history problem", SemanticRole::text, "Not linearizable", problem, row);
 }
 
-}  // namespace
+void draw_no_operations(Context& context, const Rect& area) {
+  draw_nothing_yet(context, area, "No operations yet",
+                   "This panel shows each client operation from invocation to response. Add a client or "
+                   "propose a command to fill it.");
+}
 
-void draw_history(Context& context, const Rect& area) {
-  const std::vector<OperationView>& operations = context.frame.observation.operations;
-  if (operations.empty())
-    return draw_nothing_yet(context, area, "No operations yet",
-                            "This panel shows each client operation from invocation to response. Add a client or "
-                            "propose a command to fill it.");
+/// Draws the operations' bars and, unless it is empty, `problem` under them.
+void draw_history_lanes(Context& context, const Rect& area, const std::string& problem) {
   HistoryView view(context, {});
   const float zones = ZonesView::height(context.frame.observation.zones), height = zones + view.height();
-  const std::string problem = problem_of(operations);
   const float said = problem.empty() ? 0 : std::min(paragraph(nullptr, {}, area.width() - px(72), 12, 18, 0, problem), px(54));
   const float sentence = problem.empty() ? 0 : said + px(12);
   // A low view needs its height for the lanes.
@@ -155,6 +154,54 @@ void draw_history(Context& context, const Rect& area) {
   if (context.selection.hovering.kind != Item::Kind::none || !hovered(ground)) return;
   hand_cursor();
   if (clicked(ground)) ask_time(context, std::max<TimeUs>(times.time_at(ImGui::GetIO().MousePos.x), 0));
+}
+
+void draw_operation_row(Context& context, const Rect& row, const OperationView& operation) {
+  constexpr const char* kEnds[] = {"pending", "completed", "failed", "unknown"};
+  const char* end = kEnds[static_cast<size_t>(operation.end)];
+  const std::string label = operation_label(operation);
+  const bool lit = offer_proposal(context, "listed " + operation.id, row, "Operation " + operation.id, concat(label, ", ", end),
+                                  proposal_item(operation.attempt_id, operation.invoked_event), operation.invoked_event, operation.returned_event);
+  if (lit) canvas().AddRectFilled(row.min, row.max, mix(ink.bg1, ink.accent, 0.16f), px(4));
+  const float middle = row.middle().y, left = row.min.x + px(8), right = row.max.x - px(8);
+  elided_text({left, middle}, Font::mono, 12, ink.text2, operation.id, px(68));
+  elided_text({left + px(72), middle}, Font::mono, 13, operation.cannot_be_ordered ? ink.danger : ink.text, label, right - left - px(72 + 152));
+  text({right - px(144), middle}, Font::regular, 12, operation.end == OperationEnd::failed ? ink.danger : ink.text2, end);
+  text(canvas(), {right, middle}, Align::right, Font::mono, 12, ink.text2, time_label(operation.invoked_us));
+}
+
+}  // namespace
+
+void draw_history(Context& context, const Rect& area) {
+  const std::vector<OperationView>& operations = context.frame.observation.operations;
+  operations.empty() ? draw_no_operations(context, area) : draw_history_lanes(context, area, problem_of(operations));
+}
+
+void draw_history_plot(Context& context, const Rect& area) { draw_history_lanes(context, area, ""); }
+
+void draw_history_summary(Context& context, const Rect& area) {
+  const std::vector<OperationView>& operations = context.frame.observation.operations;
+  if (operations.empty()) return draw_no_operations(context, area);
+  const float left = area.min.x + px(16), right = area.max.x - px(16), pitch = px(28);
+  const std::string count = concat(operations.size(), ", newest first");
+  text({left, area.min.y + px(22)}, Font::semibold, 14, ink.text, "Client operations");
+  text(canvas(), {right, area.min.y + px(22)}, Align::right, Font::regular, 12, ink.text2, count);
+  float top = area.min.y + px(40);
+  context.semantics.add("operations", SemanticRole::heading, "Client operations", count, area.min, {area.max.x, top});
+  if (const std::string problem = problem_of(operations); !problem.empty()) {
+    const float height = paragraph(nullptr, {}, right - left - px(40), 12, 18, 0, problem) + px(8);
+    draw_problem(context, {{left, top}, {right, top + height}}, problem);
+    top += height + px(8);
+  }
+  const Rect list{{area.min.x, top}, area.max};
+  const float height = pitch * static_cast<float>(operations.size());
+  Scroll& scroll = context.memory.of<Scroll>("history list");
+  scroll.begin(context, list, height);
+  const Within within(context, list);
+  float y = scroll.top();
+  for (auto operation = operations.rbegin(); operation != operations.rend() && y < list.max.y; ++operation, y += pitch)
+    if (scroll.visible(y, y + pitch)) draw_operation_row(context, {{left - px(8), y}, {right + px(8), y + pitch}}, *operation);
+  scroll.end(height);
 }
 
 }  // namespace paxoscope::ui

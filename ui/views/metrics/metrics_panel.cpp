@@ -72,28 +72,71 @@ void draw_one_plot(Context& context, const Rect& area, std::span<const MetricsSe
   if (shown == PlotKind::latency) draw_metrics_legend(area.min.x, area.max.x, area.max.y - px(10), series);
 }
 
-}  // namespace
+bool has_operations(const Experiment& experiment) {
+  const auto completes = [](const MetricsSeries& side) { return side.runs.front().total.completed > 0; };
+  return experiment.finished_seeds() > 0 &&
+         std::any_of(experiment.series().begin(), experiment.series().end(), completes);
+}
 
-void draw_metrics(Context& context, const Rect& area) {
-  auto& state = context.memory.of<MetricsPanelState>("metrics");
+/// Advances the experiment and returns it. If it has no results, draws the reason and returns null.
+Experiment* results_or_reason(Context& context, const Rect& area, MetricsPanelState& state) {
   const Run& run = *context.frame.run;
   if (!state.experiment || !state.experiment->matches(run))
     state.experiment = std::make_shared<Experiment>(run, ExperimentOptions{});
   Experiment& experiment = *state.experiment;
   simulate_for_one_frame(context, experiment);
-  if (experiment.finished_seeds() == 0) return draw_simulation_progress(context, area, experiment.progress());
-
-  const std::vector<MetricsSeries>& series = experiment.series();
-  const auto has_operations = [](const MetricsSeries& side) { return side.runs.front().total.completed > 0; };
-  if (std::none_of(series.begin(), series.end(), has_operations)) {
-    const Rect link = around({std::round(area.middle().x), area.max.y - px(30)}, px(120), px(22));
-    draw_nothing_yet(
-        context, {area.min, {area.max.x, link.min.y}}, "No operation completes in this run",
-        "This panel plots the latency and throughput of client operations. Add clients in the Setup tab, or "
-        "propose a command.");
-    return draw_connectivity_link(context, link);
+  if (has_operations(experiment)) return &experiment;
+  if (experiment.finished_seeds() == 0) {
+    draw_simulation_progress(context, area, experiment.progress());
+    return nullptr;
   }
+  const Rect link = around({std::round(area.middle().x), area.max.y - px(30)}, px(120), px(22));
+  draw_nothing_yet(
+      context, {area.min, {area.max.x, link.min.y}}, "No operation completes in this run",
+      "This panel plots the latency and throughput of client operations. Add clients in the Setup tab, or "
+      "propose a command.");
+  draw_connectivity_link(context, link);
+  return nullptr;
+}
 
+void draw_summary_column(Context& context, const Rect& area, MetricsPanelState& state) {
+  const float margin = px(16), height = std::max(summary_card_height() + 2 * margin, area.height());
+  state.scroll.begin(context, area, height);
+  const Within within(context, area);
+  const Rect content{{area.min.x, state.scroll.top()}, {area.max.x, state.scroll.top() + height}};
+  draw_summary_card(context, grown(content, -margin), *state.experiment);
+  state.scroll.end(height);
+}
+
+}  // namespace
+
+void draw_metrics_summary(Context& context, const Rect& area) {
+  auto& state = context.memory.of<MetricsPanelState>("metrics");
+  if (results_or_reason(context, area, state) != nullptr) draw_summary_column(context, area, state);
+}
+
+void draw_metrics_plots(Context& context, const Rect& area) {
+  const auto& experiment = context.memory.of<MetricsPanelState>("metrics").experiment;
+  if (!experiment || !has_operations(*experiment)) return;
+  const std::vector<MetricsSeries>& series = experiment->series();
+  const float split = std::round(area.middle().x), margin = px(16);
+  const Rect latency{{area.min.x + margin, area.min.y}, {split - margin, area.max.y}};
+  draw_metrics_plot(context, latency, series, {PlotKind::latency, true, true});
+  draw_metrics_legend(latency.min.x + px(210), latency.max.x - px(12), area.min.y + px(16), series);
+  draw_metrics_plot(context, {{split + margin, area.min.y}, {area.max.x - margin, area.max.y}}, series,
+                    {PlotKind::throughput, true, true});
+}
+
+void draw_metrics(Context& context, const Rect& area) {
+  auto& state = context.memory.of<MetricsPanelState>("metrics");
+  if (results_or_reason(context, area, state) == nullptr) return;
+  Experiment& experiment = *state.experiment;
+  const std::vector<MetricsSeries>& series = experiment.series();
+  if (area.width() >= px(kMinWidthBesideCard) && area.height() < px(kStackedPlotsHeight)) {
+    const float split = area.max.x - px(kSummaryCardWidth + 32);
+    draw_metrics_plots(context, {area.min, {split + px(16), area.max.y}});
+    return draw_summary_column(context, {{split, area.min.y}, area.max}, state);
+  }
   const bool stacked = area.width() < px(kMinWidthBesideCard);
   const float margin = px(8), plots_height = stacked ? px(kStackedPlotsHeight) : 0;
   const float height = std::max(plots_height + summary_card_height() + 2 * margin, area.height());

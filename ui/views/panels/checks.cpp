@@ -95,7 +95,6 @@ float draw_check(Context& context, const Rect& area, float top, const CheckView&
 }  // namespace
 
 float draw_checks(Context& context, const Rect& area) {
-  hairline(canvas(), area.min, {area.max.x, area.min.y}, ink.line);
   const std::vector<CheckView>& checks = context.frame.observation.checks;
   size_t hold = 0;
   for (const CheckView& check : checks) hold += check.holds;

@@ -9,12 +9,13 @@
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/logs/log_cells.h"
+#include "ui/views/logs/proposals.h"
 #include "view/difference.h"
 
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kCompareHead = 36, kCompareRow = 24, kLetter = 44, kCellPitch = 76, kStop = 124;
+constexpr float kCompareHead = 60, kCompareRow = 24, kLetter = 44, kCellPitch = 76, kStop = 124;
 
 Scroll& compare_scroll(const Context& context) { return context.memory.of<Scroll>("compare"); }
 
@@ -23,8 +24,8 @@ struct Columns {
   explicit Columns(const Rect& body) {
     const float free = body.width() - px(kLetter + 16);
     name = body.min.x + px(kLetter);
-    then = name + std::floor(free * 0.28f);
-    now = then + std::floor(free * 0.36f);
+    then = name + std::floor(free * 0.34f);
+    now = then + std::floor(free * 0.33f);
     end = body.max.x - px(16);
   }
   float name, then, now, end;
@@ -40,11 +41,11 @@ std::string present_words(const Frame& frame) {
 
 void draw_head(Context& context, const Rect& body, const Columns& columns) {
   const Frame& frame = context.frame;
-  const float middle = body.min.y + px(kCompareHead / 2);
+  const float middle = body.min.y + px(kCompareHead / 2), half = px(phone() ? 22 : 14), left = body.min.x + px(16);
   const std::string then = moment_words(frame.marked->branch, frame.marked->seen), now = present_words(frame);
-  const Rect stop{{columns.end - px(kStop), middle - px(13)}, {columns.end, middle + px(13)}};
-  text({columns.then, middle}, Font::semibold, 12, ink.text2, then, columns.now - columns.then - px(12));
-  text({columns.now, middle}, Font::semibold, 12, ink.text, now, stop.min.x - columns.now - px(8));
+  const Rect stop{{columns.end - px(kStop), middle - half}, {columns.end, middle + half}};
+  elided_text({left, middle - px(10)}, Font::regular, 12, ink.text2, "Marked: " + then, stop.min.x - left - px(8));
+  elided_text({left, middle + px(10)}, Font::semibold, 12, ink.text, "Now: " + now, stop.min.x - left - px(8));
   context.semantics.add("compared moments", SemanticRole::heading, "Compared: " + then, "with " + now, body.min,
                         {stop.min.x, body.min.y + px(kCompareHead)});
   if (button(context, "stop comparing", stop, ButtonStyle::outline, "Stop comparing", "Stop comparing", nullptr))
@@ -55,10 +56,10 @@ void draw_head(Context& context, const Rect& body, const Columns& columns) {
 void draw_row(Context& context, const Columns& columns, float top, const Difference& one, bool first_of_server) {
   const float middle = top + px(kCompareRow / 2);
   if (first_of_server && one.server != 0) server_badge(&canvas(), columns.name - px(28), middle, one.server);
-  text({columns.name, middle}, Font::regular, 13, ink.text2, one.name, columns.then - columns.name - px(12));
-  text({columns.then, middle}, Font::mono, 12, ink.text2, one.then, columns.now - columns.then - px(12));
+  elided_text({columns.name, middle}, Font::regular, 13, ink.text2, one.name, columns.then - columns.name - px(12));
+  elided_text({columns.then, middle}, Font::mono, 12, ink.text2, one.then, columns.now - columns.then - px(12));
   canvas().AddRectFilled({columns.now - px(8), top + px(4)}, {columns.now - px(6), top + px(kCompareRow - 4)}, ink.accent);
-  text({columns.now, middle}, Font::mono, 12, ink.text, one.now, columns.end - columns.now);
+  elided_text({columns.now, middle}, Font::mono, 12, ink.text, one.now, columns.end - columns.now);
   const std::string whose = one.server == 0 ? one.name : concat(server_label(one.server), ": ", one.name);
   const Rect seen = compare_scroll(context).clipped({{columns.name, top}, {columns.end, top + px(kCompareRow)}});
   context.semantics.add("differs " + whose, SemanticRole::text, whose, concat(one.then, ", now ", one.now), seen);
@@ -125,7 +126,13 @@ float draw_server(Context& context, const Columns& columns, float top, const std
 
 void draw_compare(Context& context, const Rect& area) {
   const Frame& frame = context.frame;
-  if (frame.marked == nullptr || frame.compared == nullptr) return;
+  if (frame.marked == nullptr || frame.compared == nullptr) {
+    const Rect mark = around({std::round(area.middle().x), std::min(std::round(area.middle().y) + px(80), area.max.y - px(30))}, px(80), px(phone() ? 22 : 16));
+    draw_nothing_yet(context, {area.min, {area.max.x, mark.min.y}}, "No moment is marked",
+                     "Mark a moment, then step or switch branches to see what differs from it.");
+    if (button(context, "mark moment", mark, ButtonStyle::primary, "Mark this moment", "Mark this moment", nullptr)) ask(context, cmd::MarkMoment{});
+    return;
+  }
   const Columns columns(area);
   draw_head(context, area, columns);
   const std::vector<Difference> all = differences(frame.marked->seen, *frame.compared);

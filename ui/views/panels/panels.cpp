@@ -2,77 +2,103 @@
 
 #include <algorithm>
 
+#include "kinds/kinds.h"
 #include "ui/views/algorithm/algorithm_panel.h"
 #include "ui/views/election/election_view.h"
 #include "ui/views/live/live_view.h"
 #include "ui/views/metrics/metrics_panel.h"
+#include "ui/views/panels/inspector.h"
+#include "ui/views/pending/pending_panel.h"
 #include "ui/views/recording/recording_panel.h"
+#include "ui/views/script/steps.h"
 #include "ui/views/setup/setup_panel.h"
-#include "ui/views/shadow/shadow_panel.h"
 #include "ui/views/timeline/timeline.h"
-#include "view/describe_text.h"
 
 namespace paxoscope::ui {
 
-/// Each in the file of its name.
-using DrawPanel = void(Context&, const Rect& area);
-DrawPanel draw_ballots, draw_compare, draw_futures, draw_history, draw_logs, draw_next, draw_registers, draw_search, draw_stores;
+DrawPanel draw_ballots, draw_breakpoints, draw_compare, draw_futures, draw_history, draw_history_summary,
+    draw_history_plot, draw_search, draw_stores;
 
 namespace {
 
-/// How many futures have not settled; nothing when all have.
 std::string waiting_futures(const Observation& observation) {
-  const auto count = std::count_if(observation.futures.begin(), observation.futures.end(), [](const FutureView& future) {
-    return future.state == FutureState::pending || future.state == FutureState::accepted;
-  });
+  const auto count =
+      std::count_if(observation.futures.begin(), observation.futures.end(), [](const FutureView& future) {
+        return future.state == FutureState::pending || future.state == FutureState::accepted;
+      });
   return count == 0 ? "" : count > 999 ? "999+" : std::to_string(count);
 }
 
-bool always(const Frame&) { return true; }
-bool has_log(const Frame& frame) { return frame.observation.has_log; }
-bool has_ballots(const Frame& frame) { return has_log(frame) && frame.observation.protocol != "2pc"; }
-bool has_registers(const Frame& frame) { return !frame.observation.has_log; }
-bool has_shadow_log(const Frame& frame) { return frame.observation.has_shadow_log; }
-bool has_ballot_election(const Frame& frame) { return frame.observation.has_ballot_election; }
-bool can_act(const Frame& frame) { return !frame.read_only; }
-bool is_recorded(const Frame& frame) { return frame.recording != nullptr; }
-bool is_simulated(const Frame& frame) { return !is_recorded(frame); }
-bool has_stores(const Frame& frame) { return has_log(frame) && is_simulated(frame); }
-bool is_live(const Frame& frame) { return frame.live != nullptr; }
-bool has_run(const Frame& frame) { return frame.run != nullptr; }
-bool on_phone(const Frame&) { return phone(); }  // elsewhere the timeline always stands at the foot
-bool is_compared(const Frame& frame) { return frame.marked != nullptr; }
+bool has_epochs(const Frame& frame) {
+  return frame.observation.has_log && !kind_of(frame.observation).has_fixed_coordinator;
+}
+bool has_ballot_election(const Frame& frame) {
+  return frame.observation.has_ballot_election;
+}
+bool can_act(const Frame& frame) {
+  return !frame.read_only;
+}
+bool is_recorded(const Frame& frame) {
+  return frame.recording != nullptr;
+}
+bool is_simulated(const Frame& frame) {
+  return !is_recorded(frame);
+}
+bool has_stores(const Frame& frame) {
+  return frame.observation.has_log && is_simulated(frame);
+}
+bool is_live(const Frame& frame) {
+  return frame.live != nullptr;
+}
+bool has_run(const Frame& frame) {
+  return frame.run != nullptr;
+}
+bool has_debugger(const Frame& frame) {
+  return has_run(frame) && frame.debug != nullptr;
+}
 
+constexpr auto kTab = PanelPlace::tab, kUnlisted = PanelPlace::unlisted;
+constexpr auto kEachRun = PanelScope::each_run, kBothRuns = PanelScope::both_runs;
+
+// clang-format off
 constexpr Panel kPanels[] = {
-    {.name = "Logs", .key = '1', .is_there = has_log, .draw = draw_logs},
-    {.name = "Registers", .key = '1', .is_there = has_registers, .draw = draw_registers},
-    {.name = "Shadow log", .key = '8', .is_there = has_shadow_log, .page = PhonePage::futures, .draw = draw_shadow_log,
-     .place = PanelPlace::wide, .figure = StepView::shadow_log},
-    {.name = "Election", .key = '9', .is_there = has_ballot_election, .page = PhonePage::futures, .draw = draw_election,
-     .place = PanelPlace::wide, .figure = StepView::election},
-    {.name = nullptr, .key = '4', .is_there = has_ballots, .draw = draw_ballots},
-    {.name = "Next", .key = '6', .is_there = can_act, .draw = draw_next},
-    {.name = "Futures", .key = '2', .is_there = is_simulated, .page = PhonePage::futures, .draw = draw_futures, .waiting = waiting_futures, .below_log = true},
-    {.name = "History", .key = '5', .is_there = always, .page = PhonePage::futures, .draw = draw_history, .below_log = true},
-    {.name = "Metrics", .is_there = has_run, .page = PhonePage::futures, .draw = draw_metrics, .place = PanelPlace::wide},
-    {.name = "Key-value", .key = '3', .is_there = has_stores, .draw = draw_stores, .below_log = true},
-    {.name = "Setup", .is_there = has_run, .page = PhonePage::setup, .draw = draw_setup, .place = PanelPlace::side,
-     .side_width = 320, .folds_timeline = true},
-    {.name = "Model checker", .key = '7', .is_there = has_run, .draw = draw_search},
-    {.name = "Servers", .is_there = is_live, .draw = draw_live_servers, .place = PanelPlace::side, .side_width = 300},
-    {.name = "Recording", .is_there = is_recorded, .draw = draw_recording_panel, .place = PanelPlace::side, .side_width = 300},
-    {.name = "Timeline", .is_there = on_phone, .draw = draw_timeline},
-    {.name = "Compare", .is_there = is_compared, .draw = draw_compare, .below_log = true},
-    {.name = "Algorithm", .is_there = has_algorithm, .page = PhonePage::algorithm, .draw = draw_algorithm,
-     .place = PanelPlace::side, .side_width = kAlgorithmWidth},
+    {.id = PanelId::state, .name = "State", .key = '1', .place = kTab, .scope = kEachRun, .draw = draw_state},
+    {.id = PanelId::algorithm, .name = "Algorithm", .place = kTab, .applies = has_algorithm,
+     .draw = draw_algorithm},
+    {.id = PanelId::pending, .name = "Pending", .key = '6', .place = kTab, .applies = can_act,
+     .draw = draw_next},
+    {.id = PanelId::setup, .name = "Setup", .place = kTab, .scope = kBothRuns, .applies = has_run,
+     .draw = draw_setup},
+    {.id = PanelId::servers, .name = "Servers", .place = kTab, .applies = is_live, .draw = draw_live_servers},
+    {.id = PanelId::recording, .name = "Recording", .place = kTab, .applies = is_recorded,
+     .draw = draw_recording_panel},
+    {.id = PanelId::script, .name = "Script", .scope = kBothRuns, .applies = has_script, .draw = draw_script},
+    {.id = PanelId::futures, .name = "Futures", .key = '2', .scope = kEachRun, .applies = is_simulated,
+     .draw = draw_futures, .waiting = waiting_futures},
+    {.id = PanelId::election, .name = "Election", .key = '9', .scope = kEachRun,
+     .applies = has_ballot_election, .draw = draw_election, .figure = StepView::election},
+    {.id = PanelId::epochs, .key = '4', .scope = kEachRun, .applies = has_epochs, .draw = draw_ballots},
+    {.id = PanelId::key_value, .name = "Key-value", .key = '3', .scope = kEachRun, .applies = has_stores,
+     .draw = draw_stores},
+    {.id = PanelId::history, .name = "History", .key = '5', .scope = kEachRun, .draw = draw_history,
+     .draw_plots = draw_history_plot, .draw_summary = draw_history_summary},
+    {.id = PanelId::metrics, .name = "Metrics", .scope = kBothRuns, .applies = has_run, .draw = draw_metrics,
+     .draw_plots = draw_metrics_plots, .draw_summary = draw_metrics_summary},
+    {.id = PanelId::model_checker, .name = "Model checker", .short_name = "Checker", .key = '7',
+     .applies = has_run, .draw = draw_search},
+    {.id = PanelId::breakpoints, .name = "Breakpoints", .applies = has_debugger, .draw = draw_breakpoints},
+    {.id = PanelId::differences, .name = "Differences", .draw = draw_compare},
+    {.id = PanelId::timeline, .name = "Timeline", .scope = kEachRun, .draw = draw_timeline},
+    {.id = PanelId::why, .name = "Why", .place = kUnlisted, .scope = kEachRun, .draw = draw_why_panel},
+    {.id = PanelId::invariants, .name = "Invariants", .place = kUnlisted, .scope = kEachRun,
+     .draw = draw_invariants},
 };
+// clang-format on
 
 }  // namespace
 
-std::span<const Panel> panels() { return kPanels; }
-
-std::string name_of(const Panel& panel, const Observation& observation) {
-  return panel.name != nullptr ? panel.name : capital(observation.words.epoch) + "s";
+std::span<const Panel> panels() {
+  return kPanels;
 }
 
 }  // namespace paxoscope::ui

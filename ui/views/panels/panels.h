@@ -1,69 +1,64 @@
-// The table of panels: the views that are tabs of the lab, below the stage or in the left column. A new one is a file in this folder and a row in
-// panels.cpp; tabs, keys, the help card and a phone's pages read the table.
+// The table of the lab's tools. A new one is a file with a drawing function and a row in panels.cpp; the tabs,
+// the More menu, the keys and the help card read the table.
 #pragma once
 
-#include <cassert>
 #include <span>
 #include <string>
 #include <string_view>
 
+#include "ui/kit/panel_id.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {
 
-/// What a phone shows between its title and its row of pages.
-enum class PhonePage : uint8_t { stage, logs, futures, why, algorithm, setup };
+using DrawPanel = void(Context&, const Rect& area);
 
-/// Where the lab shows a panel.
+/// Where the user finds a panel. One without a tab of its own gets the last tab once it has been opened.
 enum class PanelPlace : uint8_t {
-  below,  ///< Under the cluster.
-  wide,   ///< Under the cluster and the inspector, with the timeline collapsed.
-  side,   ///< In the left column, beside the Script tab. Where there is no such column, it is a tab under the cluster.
+  more,      ///< In the More menu.
+  tab,       ///< It always has a tab.
+  unlisted,  ///< A button elsewhere opens it.
+};
+
+/// What a panel shows of a comparison.
+enum class PanelScope : uint8_t {
+  left_run,   ///< It needs the simulator, which only the left side's frame has.
+  each_run,   ///< It is drawn once for each side.
+  both_runs,  ///< It is drawn once, across the whole width.
 };
 
 struct Panel {
-  const char* name;  ///< of its tab; null: the word for ballots here ("Ballots", "Terms")
-  char key = 0;      ///< that opens it, 0: none
-  bool (*is_there)(const Frame&) = nullptr;  ///< null: always; see applies()
-  PhonePage page = PhonePage::logs;  ///< whose tab it is on a phone
-  /// `area`: the place below the tabs.
-  void (*draw)(Context&, const Rect& area);
-  std::string (*waiting)(const Observation&) = nullptr;  ///< how much waits there, beside its name; empty: nothing
-  bool below_log = false;  ///< it speaks of entries, so that one server's log stands above it where there is room
-  std::string_view protocols = {};  ///< The ids of the protocols that have this panel, separated by spaces; empty: all.
-  PanelPlace place = PanelPlace::below;
-  float side_width = 0;  ///< The width that a side panel wants for its column, in CSS pixels; 0: the usual one.
-  StepView figure = StepView::logs;  ///< What the Share menu exports in place of the logs while this panel is open.
-  bool folds_timeline = false;  ///< A side panel that needs the whole height collapses the timeline, unless the user opens it.
+  PanelId id = PanelId::first_custom;
+  const char* name = nullptr;        ///< Null: the protocol's word for its epochs, such as "Terms".
+  const char* short_name = nullptr;  ///< For a tab that has no room for `name`.
+  char key = 0;                      ///< The shortcut that opens it; 0 if there is none.
+  PanelPlace place = PanelPlace::more;
+  PanelScope scope = PanelScope::left_run;
+  bool (*applies)(const Frame&) = nullptr;  ///< Null if the panel is offered for every run.
+  /// Draws the panel into the tool column, which is at least 390 CSS pixels wide except on small phones.
+  DrawPanel* draw = nullptr;
+  /// If the timeline is open, these two replace `draw`: the plots take the timeline's place, and the summary
+  /// the tool column. Both are null for a panel without plots.
+  DrawPanel* draw_plots = nullptr;
+  DrawPanel* draw_summary = nullptr;
+  /// Returns how many items are waiting in the panel; empty if none are.
+  std::string (*waiting)(const Observation&) = nullptr;
+  StepView figure = StepView::logs;  ///< What the Share menu exports in place of the logs while it is open.
 };
+
+/// Returns all panels, in the order of the tabs and of the More menu.
+std::span<const Panel> panels();
+
+/// Returns the panel with this id, which must be in the table.
+const Panel& panel_of(PanelId id);
+std::string name_of(const Panel& panel, const Observation& observation);
 
 /// Returns whether the lab offers `panel` for this frame's protocol and run.
 inline bool applies(const Panel& panel, const Frame& frame) {
-  if (panel.is_there != nullptr && !panel.is_there(frame)) return false;
-  return panel.protocols.empty() || (" " + std::string(panel.protocols) + " ").find(" " + frame.observation.protocol + " ") != std::string::npos;
+  return panel.applies == nullptr || panel.applies(frame);
 }
 
-/// In the order of the tabs.
-std::span<const Panel> panels();
-
-std::string name_of(const Panel& panel, const Observation& observation);
-/// Its position in the table, which `cmd::ShowPanel` takes.
-inline size_t position_of(const Panel& panel) { return static_cast<size_t>(&panel - panels().data()); }
-/// Position of the one of this name; asserts that there is one.
-inline size_t panel_named(std::string_view name) {
-  for (const Panel& panel : panels())
-    if (panel.name != nullptr && panel.name == name) return position_of(panel);
-  assert(false);
-  return 0;
-}
-/// The one that a phone's page is named after, and first shows; null: the page has no tabs.
-inline const Panel* first_panel(const Frame& frame, PhonePage page) {
-  for (const Panel& panel : panels())
-    if (panel.page == page && (panel.place == PanelPlace::below || page >= PhonePage::algorithm) && applies(panel, frame)) return &panel;
-  return nullptr;
-}
-
-/// Below this width a panel puts below each other what else stands side by side, CSS pixels.
+/// Below this width, in CSS pixels, a panel stacks the parts that it would otherwise put side by side.
 inline constexpr float kNarrowPanel = 600;
 
 }  // namespace paxoscope::ui

@@ -1,7 +1,7 @@
 #include "ui/views/script/steps.h"
 
 #include <algorithm>
-#include <cstdio>
+#include <cmath>
 
 #include "base/text.h"
 #include "scenarios/debug/diagnosis.h"
@@ -45,12 +45,55 @@ void draw_mark(ImVec2 c, LessonState state) {
   }
 }
 
+/// Says that steps may never be reached because the user has acted or another protocol runs; else empty.
+std::string off_script(const Frame& frame) {
+  if (frame.scenario.lesson && frame.run != nullptr && frame.run->can_undo())
+    return "**Off script.** Your actions have changed the run, so some steps may never be reached.";
+  const std::vector<std::string>& own = frame.scenario.protocols;
+  const std::string& running = frame.observation.protocol;
+  if (frame.lesson.empty() || own.empty() || running.empty() || std::find(own.begin(), own.end(), running) != own.end()) return {};
+  std::string names;
+  for (size_t i = 0; i < own.size(); ++i)
+    names += concat(i == 0 ? "" : i + 1 == own.size() ? " and " : ", ", protocol_name(own[i]));
+  return concat("**Off script.** This scenario was written for ", names, ". With ", protocol_name(running),
+                ", some steps may never be reached.");
+}
+
+std::string lesson_caption(const Frame& frame) {
+  const int present = present_step(frame.lesson);
+  const size_t count = frame.lesson.size();
+  if (present < 0) return concat("Scenario, ", count, count == 1 ? " step" : " steps");
+  return concat("Step ", present + 1, " of ", count, off_script(frame).empty() ? "" : ", off script");
+}
+
+void draw_segments(const Rect& row, const std::vector<LessonStep>& steps) {
+  if (steps.empty()) return;
+  const auto count = static_cast<float>(steps.size());
+  const float gap = 4 * scale(), width = (row.width() - gap * (count - 1)) / count;
+  float x = row.min.x;
+  for (const LessonStep& step : steps) {
+    const ImU32 colour = step.state == LessonState::done      ? ink.text2
+                         : step.state == LessonState::current ? ink.accent
+                                                              : ink.bg3;
+    canvas().AddRectFilled({x, row.min.y}, {x + width, row.max.y}, colour, px(2));
+    x += width + gap;
+  }
+}
+
 /// Returns where it ends.
 float draw_head(Context& context, const Rect& area) {
   const std::string caption = lesson_caption(context.frame);
   const float x = area.min.x + px(16);
+  if (area.height() < px(320)) {  // A low tool leaves the scenario's title to the top bar.
+    const float bottom = area.min.y + px(44), middle = area.min.y + px(22), arrow = phone() ? 44 : 32;
+    const float dashes = x + text({x, middle}, Font::regular, 12, ink.text2, caption) + px(16), right = area.max.x - px(2 * arrow + 16);
+    draw_segments({{dashes, middle - px(2)}, {std::min(right, dashes + px(320)), middle + px(2)}}, context.frame.lesson);
+    draw_arrows(context, area.max.x - px(8), middle, {arrow, arrow});
+    context.semantics.add("lesson", SemanticRole::heading, context.frame.scenario.title, caption, {x, area.min.y}, {right, bottom});
+    return bottom;
+  }
   text({x, area.min.y + px(20)}, Font::regular, 12, ink.text2, caption);
-  draw_arrows(context, area.max.x - px(8), area.min.y + px(20), kArrow);
+  draw_arrows(context, area.max.x - px(8), area.min.y + px(phone() ? 22 : 20), phone() ? ImVec2{44, 44} : kArrow);
   const std::string& title = context.frame.scenario.title;
   const float width = area.width() - px(32), top = area.min.y + px(34);
   float y = top + px(20);
@@ -80,8 +123,10 @@ float draw_current(Context& context, const Rect& area, float top, const LessonSt
   return height + px(4);
 }
 
-float draw_step(Context& context, const Rect& area, float top, size_t number) {
-  const LessonStep& step = context.frame.lesson[number];
+/// `concealed`: the step's title might give away the answer to an open question.
+float draw_step(Context& context, const Rect& area, float top, size_t number, bool concealed) {
+  const LessonStep hidden{.title = "…", .text = {}};
+  const LessonStep& step = concealed ? hidden : context.frame.lesson[number];
   const std::string key = concat("step ", number);
   const std::string label = concat("Step ", number + 1, ": ", step.title);
   const char* state = step.state == LessonState::done      ? "done"
@@ -193,103 +238,16 @@ void draw_expectations(Context& context, const Rect& card) {
   text(canvas(), {card.max.x - px(12), card.min.y + px(20)}, Align::right, Font::regular, 12, ink.text2, words);
 }
 
-/// One row over the stage when the view is narrow.
-void draw_strip(Context& context, const Rect& area) {
-  const int present = present_step(context.frame.lesson);
-  const std::string caption = lesson_caption(context.frame);
-  const float x = area.min.x + px(16), right = area.max.x - px(72);
-  const float used = text({x, area.min.y + px(18)}, Font::semibold, 14, ink.text,
-                          context.frame.scenario.title, right - x - text_width(Font::regular, 12, caption) - px(12));
-  text({x + used + px(12), area.min.y + px(18)}, Font::regular, 12, ink.text2, caption);
-  context.semantics.add("lesson", SemanticRole::heading, context.frame.scenario.title, caption,
-                        {x, area.min.y}, {right, area.min.y + px(32)});
-  if (present >= 0) {
-    const LessonStep& step = context.frame.lesson[static_cast<size_t>(present)];
-    canvas().PushClipRect({x, area.min.y}, {right, area.max.y - px(2)}, true);
-    paragraph(&canvas(), {x, area.min.y + px(30)}, right - x, 13, 18, ink.body,
-              concat("**", step.title, ".** ", step.text));
-    canvas().PopClipRect();
-    context.semantics.add("narration", SemanticRole::text, step.title, step.text, {x, area.min.y + px(32)},
-                          {right, area.max.y});
-  } else {
-    const std::string off = off_script(context.frame);
-    canvas().PushClipRect({x, area.min.y}, {right, area.max.y - px(2)}, true);
-    paragraph(&canvas(), {x, area.min.y + px(30)}, right - x, 13, 18, ink.body,
-              off.empty() ? context.frame.scenario.summary : off);
-    canvas().PopClipRect();
+/// Returns the first step, from the current one on, whose question has not been answered; SIZE_MAX if there is none.
+size_t first_open_question(const Frame& frame, int present) {
+  for (auto step = static_cast<size_t>(std::max(present, 0)); step < frame.lesson.size(); ++step) {
+    const auto answers_it = [&](const GivenAnswer& given) { return given.step == step; };
+    if (asks(frame, static_cast<int>(step)) && std::none_of(frame.answers->begin(), frame.answers->end(), answers_it)) return step;
   }
-  draw_arrows(context, area.max.x - px(12), area.middle().y, kArrow);
-  hairline(canvas(), {area.min.x, area.max.y - px(1)}, {area.max.x, area.max.y - px(1)}, ink.line);
+  return SIZE_MAX;
 }
 
-}  // namespace
-
-int present_step(const std::vector<LessonStep>& steps) {
-  int present = -1;
-  for (size_t i = 0; i < steps.size(); ++i)
-    if (steps[i].state != LessonState::to_come) present = static_cast<int>(i);
-  return present;
-}
-
-std::string off_script(const Frame& frame) {
-  if (frame.scenario.lesson && frame.run != nullptr && frame.run->can_undo())
-    return "**Off script.** Your actions have changed the run, so some steps may never be reached.";
-  const std::vector<std::string>& own = frame.scenario.protocols;
-  const std::string& running = frame.observation.protocol;
-  if (frame.lesson.empty() || own.empty() || running.empty() || std::find(own.begin(), own.end(), running) != own.end()) return {};
-  std::string names;
-  for (size_t i = 0; i < own.size(); ++i)
-    names += concat(i == 0 ? "" : i + 1 == own.size() ? " and " : ", ", protocol_name(own[i]));
-  return concat("**Off script.** This scenario was written for ", names, ". With ", protocol_name(running),
-                ", some steps may never be reached.");
-}
-
-std::string lesson_caption(const Frame& frame) {
-  const int present = present_step(frame.lesson);
-  const size_t count = frame.lesson.size();
-  if (frame.recording != nullptr) return "Recording";
-  if (present < 0) return concat("Scenario, ", count, count == 1 ? " step" : " steps");
-  return concat("Step ", present + 1, " of ", count, off_script(frame).empty() ? "" : ", off script");
-}
-
-void draw_segments(const Rect& row, const std::vector<LessonStep>& steps) {
-  if (steps.empty()) return;
-  const auto count = static_cast<float>(steps.size());
-  const float gap = 4 * scale(), width = (row.width() - gap * (count - 1)) / count;
-  float x = row.min.x;
-  for (const LessonStep& step : steps) {
-    const ImU32 colour = step.state == LessonState::done      ? ink.text2
-                         : step.state == LessonState::current ? ink.accent
-                                                              : ink.bg3;
-    canvas().AddRectFilled({x, row.min.y}, {x + width, row.max.y}, colour, px(2));
-    x += width + gap;
-  }
-}
-
-void draw_arrows(Context& context, float right, float middle, ImVec2 css_size) {
-  if (context.frame.recording != nullptr) return;
-  const std::vector<LessonStep>& steps = context.frame.lesson;
-  const int present = present_step(steps);
-  const float width = px(css_size.x), top = middle - px(css_size.y) / 2, bottom = top + px(css_size.y);
-  const Rect back{{right - 2 * width, top}, {right - width, bottom}};
-  const Rect next{{right - width, top}, {right, bottom}};
-  if (button(context, "lesson back", back, ButtonStyle::plain, "Previous step", "", icon::angle_left,
-             present > 0)) {
-    go_to(context, static_cast<size_t>(present - 1));
-  }
-  if (button(context, "lesson next", next, ButtonStyle::plain, "Next step", "", icon::angle_right,
-             present + 1 < static_cast<int>(steps.size()))) {
-    go_to(context, static_cast<size_t>(present + 1));
-  }
-}
-
-void draw_lesson(Context& context, const Rect& area) {
-  canvas().AddRectFilled(area.min, area.max, ink.bg1);
-  if (area.height() < px(120)) return draw_strip(context, area);
-  const float top = draw_head(context, area);
-  draw_all_steps(context, {{area.min.x, top}, area.max});
-}
-
+/// Draws all steps, their narration and the expected outcome in a list that scrolls.
 void draw_all_steps(Context& context, const Rect& area) {
   const int present = present_step(context.frame.lesson);
   // A question comes first; what is expected stands there again with the next step.
@@ -317,8 +275,9 @@ void draw_all_steps(Context& context, const Rect& area) {
                           {area.min.x, y}, {area.max.x, y + used});
     y += used + px(12);
   }
+  const size_t open_question = first_open_question(context.frame, present);
   for (size_t i = 0; i < context.frame.lesson.size(); ++i) {
-    const float height = draw_step(context, area, y, i);
+    const float height = draw_step(context, area, y, i, i > open_question);
     if (static_cast<int>(i) == present && kept.revealed != present)
       rows.reveal(context, y - px(40), y + height + px(40));
     y += height;
@@ -336,6 +295,54 @@ void draw_all_steps(Context& context, const Rect& area) {
   }
   rows.end(y - rows.top() + px(8));
   if (fixed_foot) draw_foot();
+}
+
+}  // namespace
+
+int present_step(const std::vector<LessonStep>& steps) {
+  int present = -1;
+  for (size_t i = 0; i < steps.size(); ++i)
+    if (steps[i].state != LessonState::to_come) present = static_cast<int>(i);
+  return present;
+}
+
+void draw_arrows(Context& context, float right, float middle, ImVec2 css_size) {
+  if (context.frame.recording != nullptr) return;
+  const std::vector<LessonStep>& steps = context.frame.lesson;
+  const int present = present_step(steps);
+  const float width = px(css_size.x), top = middle - px(css_size.y) / 2, bottom = top + px(css_size.y);
+  const Rect back{{right - 2 * width, top}, {right - width, bottom}};
+  const Rect next{{right - width, top}, {right, bottom}};
+  if (button(context, "lesson back", back, ButtonStyle::plain, "Previous step", "", icon::angle_left,
+             present > 0)) {
+    go_to(context, static_cast<size_t>(present - 1));
+  }
+  if (button(context, "lesson next", next, ButtonStyle::plain, "Next step", "", icon::angle_right,
+             present + 1 < static_cast<int>(steps.size()))) {
+    go_to(context, static_cast<size_t>(present + 1));
+  }
+}
+
+bool has_script(const Frame& frame) {
+  if (frame.recording != nullptr) return false;
+  const std::vector<Expectation>& written = frame.scenario.expectations;
+  const auto is_specific = [](const Expectation& one) { return one.kind != Expectation::Kind::no_violation; };
+  return !frame.lesson.empty() || !frame.scenario.steps.empty() || expectation_count(frame) > written.size() ||
+         std::any_of(written.begin(), written.end(), is_specific);
+}
+
+void draw_script(Context& context, const Rect& area) {
+  const float top = draw_head(context, area);
+  draw_all_steps(context, {{area.min.x, top}, area.max});
+}
+
+void draw_narration(Context& context, const Rect& area, const LessonStep& step) {
+  const std::string title = concat("**", step.title, "**"), whole = concat("**", step.title, ".** ", step.text);
+  const bool fits = !step.text.empty() && paragraph(nullptr, {}, area.width(), 12, 14, 0, whole) <= area.height();
+  const float size = fits ? 12 : 14, line = fits ? 14 : 18, height = paragraph(nullptr, {}, area.width(), size, line, 0, fits ? whole : title);
+  paragraph(&canvas(), {area.min.x, std::round(area.middle().y - height / 2)}, area.width(), size, line, ink.body, fits ? whole : title);
+  if (!fits && hovered(area)) tooltip(step.text);
+  context.semantics.add("narration", SemanticRole::text, step.title, step.text, area);
 }
 
 }  // namespace paxoscope::ui

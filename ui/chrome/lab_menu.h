@@ -1,0 +1,18 @@
+// The menus of the lab's top bar that lead elsewhere: Menu, and the scenario's menu.
+#pragma once
+
+#include "ui/chrome/topbar.h"
+
+namespace paxoscope::ui {
+
+/// The scenario that the lab opens with.
+inline constexpr char kEmptyLab[] = "lab";
+
+// Each of these draws its menu below `top`. Call them after the views.
+
+/// Draws Menu. On a phone it also holds what the bars have no room for.
+void draw_lab_menu(Context& context, const Rect& whole, float top, TopBarView& view);
+void draw_speed_menu(Context& context, const Rect& whole, float top, TopBarView& view);
+void draw_scenario_menu(Context& context, const Rect& whole, float top, TopBarView& view);
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,89 @@
+#include "ui/chrome/step_bar.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "base/text.h"
+#include "scenarios/recording/recording.h"
+#include "scenarios/trace/text_pool.h"
+#include "ui/chrome/step_text.h"
+#include "ui/kit/bar_button.h"
+
+namespace paxoscope::ui {
+namespace {
+
+/// While a live cluster only exchanges heartbeats, the headline keeps its latest milestone.
+bool shows_milestone(const Frame& frame) {
+  const EventView& event = frame.observation.event;
+  return frame.live != nullptr && frame.recording != nullptr && frame.playing && event.heartbeat &&
+         !frame.timeline.marks.empty() && frame.timeline.marks.back().event <= event.number;
+}
+
+std::string step_headline(const Frame& frame) {
+  if (shows_milestone(frame))
+    return traces::without_markup("Latest: " + frame.recording->title(frame.timeline.marks.back().event));
+  return frame.observation.event.title.empty() ? "Initial state" : frame.observation.event.title;
+}
+
+/// The button is equally wide in both states, so that a violation does not rewrap the headline.
+void draw_safety_button(Context& context, const Rect& row) {
+  const Observation& seen = context.frame.observation;
+  const auto holding = std::count_if(seen.checks.begin(), seen.checks.end(),
+                                     [](const CheckView& check) { return check.holds; });
+  const bool safe = !is_violated(seen);
+  const char* word = safe ? "Safe" : "Unsafe";
+  const Rect rect{{row.max.x - px(84), row.min.y}, row.max};
+  const ImU32 colour = safe ? ink.ok : ink.danger;
+  rounded_rect(canvas(), rect, px(6),
+               !safe           ? mix(ink.bg0, ink.danger, 0.16f)
+               : hovered(rect) ? ink.bg2
+                               : 0,
+               safe ? ink.line2 : ink.danger, px(1));
+  const Font face = safe ? Font::regular : Font::semibold;
+  const float x = std::round(rect.middle().x - (text_width(face, 14, word) + px(21)) / 2);
+  quorum_mark(canvas(), {x + px(8), rect.middle().y}, 8, safe);
+  text({x + px(21), rect.middle().y}, face, 14, colour, word);
+  if (hot_area(context, "safety", rect, word,
+               concat(holding, " of ", seen.checks.size(), " invariants hold")))
+    ask(context, cmd::ShowPanel{PanelId::invariants});
+}
+
+}  // namespace
+
+bool is_violated(const Observation& seen) {
+  return std::any_of(seen.checks.begin(), seen.checks.end(),
+                     [](const CheckView& check) { return !check.holds; });
+}
+
+float draw_step_bar(Context& context, const Rect& area, const Rect& buttons) {
+  const EventView& event = context.frame.observation.event;
+  const std::string headline = step_headline(context.frame);
+  const std::string& reasons = event.reasons.empty() ? event.subtitle : event.reasons;
+  const float why_right = buttons.max.x - px(84 + (phone() ? 4 : 8));
+  const Rect why{{why_right - px(56), buttons.min.y}, {why_right, buttons.max.y}};
+  const bool beside_buttons = inside(buttons, area);
+  const Rect box{{area.min.x + px(16), area.min.y + px(beside_buttons ? 9 : 6)},
+                 {area.max.x - px(16), area.max.y - px(4)}};
+  const StepTextBox space{beside_buttons ? why.min.x - px(12) - box.min.x : box.width(), box.width(),
+                          box.height(), beside_buttons ? buttons.max.y + px(3) - box.min.y : 0};
+  StepText fitted = fit_step_text(headline, reasons, space, area.width() < px(700) ? 16 : 20);
+
+  fitted.headline_style.colour = ink.text;
+  fitted.reasons_style.colour = ink.body;
+  wrapped_text(&canvas(), box.min, space.headline_width, fitted.headline_style,
+               fitted.headline.empty() ? "Open Why? to read about this step." : fitted.headline);
+  wrapped_text(&canvas(),
+               {box.min.x, box.min.y + std::max(fitted.headline_height, space.min_headline_height)},
+               space.width, fitted.reasons_style, fitted.reasons);
+  context.semantics.add("stage title", SemanticRole::heading, headline, reasons,
+                        Rect{box.min, {box.min.x + space.headline_width, box.max.y}});
+  hairline(canvas(), {area.min.x, area.max.y - px(1)}, {area.max.x, area.max.y - px(1)}, ink.line);
+
+  if (bar_button(context, "open why", why, {.word = "Why?"})) ask(context, cmd::ShowPanel{PanelId::why});
+  // The dot says that the explanation goes on in that tool.
+  if (!fitted.complete) canvas().AddCircleFilled({why.max.x - px(2), why.min.y + px(2)}, px(4), ink.accent);
+  draw_safety_button(context, buttons);
+  return why.min.x;
+}
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,15 @@
+// The bar that says what the current event did and why.
+#pragma once
+
+#include "ui/kit/view.h"
+
+namespace paxoscope::ui {
+
+/// Draws the headline and the reasons. The Why? and Safe buttons stand in `buttons`, from its right edge,
+/// which may lie outside `area`. Returns where they begin.
+float draw_step_bar(Context& context, const Rect& area, const Rect& buttons);
+
+/// Returns whether an invariant is violated at the frame's moment.
+bool is_violated(const Observation& seen);
+
+}  // namespace paxoscope::ui

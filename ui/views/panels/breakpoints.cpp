@@ -1,0 +1,115 @@
+// The Breakpoints tool: a checkbox for everything at which playing can pause.
+#include <algorithm>
+#include <string>
+
+#include "base/text.h"
+#include "protocols.h"
+#include "scenarios/debug/diagnosis.h"
+#include "scenarios/run/run.h"
+#include "ui/kit/checkbox.h"
+#include "ui/kit/scroll.h"
+#include "ui/kit/widgets.h"
+#include "ui/views/algorithm/debug_state.h"
+#include "view/describe_text.h"
+
+namespace paxoscope::ui {
+namespace {
+
+/// Draws the tool's rows from the top down.
+class BreakpointList {
+ public:
+  BreakpointList(Context& context, Scroll& scroll)
+      : context_(context),
+        scroll_(scroll),
+        left_(scroll.area().min.x + px(16)),
+        right_(scroll.area().max.x - px(16)),
+        y_(scroll.top()) {}
+
+  void heading(std::string_view title) {
+    const Rect row{{left_, y_ + px(12)}, {right_, y_ + px(36)}};
+    text({left_, row.middle().y}, Font::semibold, 14, ink.text, title);
+    context_.semantics.add(concat("breakpoints ", title), SemanticRole::heading, title, "", row);
+    y_ = row.max.y;
+  }
+
+  void note(std::string_view words) {
+    const float top = y_;
+    y_ += paragraph(&canvas(), {left_, top}, right_ - left_, 13, 20, ink.text2, words);
+    context_.semantics.add(words, SemanticRole::text, words, "", Rect{{left_, top}, {right_, y_}});
+  }
+
+  /// `stop` is written as parse_stop() reads it.
+  void breakpoint(const std::string& stop, const std::string& label) {
+    const std::vector<Stop>& active = *context_.frame.debug->breakpoints;
+    const auto parsed = parse_stop(stop);
+    const bool checked = parsed && std::find(active.begin(), active.end(), *parsed) != active.end();
+    if (option(stop, label, concat("Pause when: ", label), checked))
+      ask(context_, cmd::ToggleBreakpoint{stop});
+  }
+
+  bool option(const std::string& key, const std::string& label, const std::string& name, bool checked) {
+    const float indent = px(26), width = right_ - left_ - indent;
+    const float lines = paragraph(nullptr, {}, width, 13, 18, 0, label);
+    const Rect row{{left_, y_}, {right_, y_ + std::max(px(phone() ? 44 : 28), lines + px(10))}};
+    y_ = row.max.y;
+    draw_check_square({left_ + px(8), row.middle().y}, checked, hovered(row) ? ink.text2 : ink.line2);
+    paragraph(&canvas(), {left_ + indent, row.middle().y - lines / 2}, width, 13, 18, ink.text, label);
+    const std::string id = "breakpoint " + key;
+    if (context_.semantics.focused(id) && !inside(row, scroll_.area()))
+      scroll_.reveal(context_, row.min.y, row.max.y);
+    return hot_area(context_, id, row, name, "", SemanticRole::toggle, checked ? 1 : 0);
+  }
+
+  [[nodiscard]] float height() const { return y_ + px(12) - scroll_.top(); }
+
+ private:
+  Context& context_;
+  Scroll& scroll_;
+  float left_, right_, y_;
+};
+
+void list_line_breakpoints(BreakpointList& list, const Frame& frame) {
+  list.heading("Lines");
+  for (const Stop& stop : *frame.debug->breakpoints)
+    if (stop.unit == StepUnit::line)
+      list.breakpoint("line " + stop.message, capital(line_location(frame.run->pseudo_code(), stop.message)));
+  list.note("Click a line number in Algorithm to pause there.");
+}
+
+void list_event_breakpoints(BreakpointList& list, const Frame& frame) {
+  constexpr std::pair<const char*, const char*> kEvents[] = {{"leader", "A leader is elected"},
+                                                             {"decided", "An entry is decided"},
+                                                             {"settled", "A future is resolved or cancelled"},
+                                                             {"violation", "An invariant is violated"},
+                                                             {"delivery", "A message arrives"}};
+  list.heading("Events");
+  for (const auto& [stop, label] : kEvents) list.breakpoint(stop, frame.observation.words.say(label));
+  if (!frame.lesson.empty()) list.breakpoint("narration", "The next lesson step is reached");
+}
+
+}  // namespace
+
+void draw_breakpoints(Context& context, const Rect& area) {
+  const Frame& frame = context.frame;
+  auto& scroll = context.memory.of<Scroll>("breakpoints");
+  scroll.begin(context, area);
+  const Within within(context, area);
+  BreakpointList list(context, scroll);
+  list_event_breakpoints(list, frame);
+  list_line_breakpoints(list, frame);
+  list.heading("Messages");
+  for (const char* name : find_protocol(frame.observation.protocol)->info().message_names)
+    list.breakpoint(concat("message ", name), concat(name, " is sent"));
+  list.heading("Invariants");
+  for (const CheckView& check : frame.observation.checks)
+    list.breakpoint("invariant " + check.id,
+                    invariant_title(check.id, frame.observation.protocol) + " is violated");
+  if (frame.debug->can_trap) {
+    constexpr char kTrap[] = "Trap into an attached debugger";
+    list.heading("Debugger");
+    if (list.option("trap", kTrap, kTrap, frame.debug->traps)) ask(context, cmd::ToggleTrap{});
+  }
+  scroll.end(list.height());
+}
+
+}  // namespace paxoscope::ui
