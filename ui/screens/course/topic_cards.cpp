@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numeric>
 
 #include "base/text.h"
+#include "scenarios/run/run_inputs.h"
 #include "ui/chrome/search/wrapped_text.h"
 #include "ui/chrome/topbar.h"
 #include "ui/kit/widgets.h"
@@ -98,6 +100,32 @@ void TopicCards::toggle(const Card& card) {
   if (std::erase(toggled_topics_, card.key()) == 0) toggled_topics_.push_back(card.key());
 }
 
+/// The track about the default protocol can be seen without scrolling: it heads the second column, or follows
+/// the first track if there is only one column.
+std::vector<size_t> TopicCards::arrange(std::vector<Card>& cards, std::vector<float>& heights,
+                                        size_t columns) {
+  const std::string protocol = known_protocols().front();
+  const auto featured = std::find_if(cards.begin() + 1, cards.end(), [&](const Card& card) {
+    return card.has_lessons() &&
+           std::all_of(card.entries.begin(), card.entries.end(),
+                       [&](const BuiltinScenario* entry) { return entry->protocol == protocol; });
+  });
+  if (featured == cards.end()) return balance_columns(heights, columns);
+  const std::ptrdiff_t from = featured - cards.begin();
+  const float share = std::accumulate(heights.begin(), heights.end(), 0.0f) / static_cast<float>(columns);
+  std::ptrdiff_t to = 1;
+  for (float used = heights[0];
+       columns > 1 && to < from && used + heights[static_cast<size_t>(to)] / 2 <= share; ++to)
+    used += heights[static_cast<size_t>(to)];
+  std::rotate(cards.begin() + to, featured, featured + 1);
+  std::rotate(heights.begin() + to, heights.begin() + from, heights.begin() + from + 1);
+  if (columns == 1) return {cards.size()};
+  std::vector<size_t> ends = {static_cast<size_t>(to)};
+  for (const size_t end : balance_columns({heights.begin() + to, heights.end()}, columns - 1))
+    ends.push_back(ends.front() + end);
+  return ends;
+}
+
 float TopicCards::draw(const std::vector<const BuiltinScenario*>& entries, ImVec2 top_left, float width,
                        size_t columns) {
   if (entries.empty()) return top_left.y;
@@ -121,7 +149,7 @@ float TopicCards::draw(const std::vector<const BuiltinScenario*>& entries, ImVec
   };
   std::vector<Column> layout;
   float tallest = 0;
-  for (const size_t end : balance_columns(heights, columns)) {
+  for (const size_t end : arrange(cards, heights, columns)) {
     Column column{layout.empty() ? 0 : layout.back().end, end};
     for (size_t i = column.begin; i < end; ++i) {
       column.rows += cards[i].shown;

@@ -33,6 +33,8 @@ class TopicCards {
     [[nodiscard]] std::string key() const { return (has_lessons() ? "track " : "topic ") + topic; }
   };
 
+  /// Orders the cards, whose `heights` it keeps in step, and returns where each column ends.
+  static std::vector<size_t> arrange(std::vector<Card>& cards, std::vector<float>& heights, size_t columns);
   [[nodiscard]] size_t shown_entries(const Card& card) const;
   void toggle(const Card& card);
   // These return their height. With `visible` false they only measure. `slack` is extra padding for each row.

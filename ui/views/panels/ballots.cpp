@@ -252,9 +252,13 @@ void draw_legend(Context& context, const Rect& row) {
 
 void draw_ballots(Context& context, const Rect& area) {
   // A trace does not say whom a server follows, which is what the table adds.
-  const bool wide = area.width() >= px(kNarrowPanel) && context.frame.recording == nullptr;
-  const Rect diagram{area.min,
-                     {area.max.x - (wide ? px(kTable) : 0), area.max.y - px(kBallotsLegend)}};
+  const bool has_table = context.frame.recording == nullptr, wide = has_table && area.width() >= px(kNarrowPanel);
+  // In a column the table stands under the diagram, if both have room.
+  const auto servers = static_cast<float>(context.frame.observation.servers.size());
+  const float room = area.height() - px(kBallotsLegend), table_height = px(36 + 26 * servers);
+  const bool stacked = has_table && !wide && room >= 2 * table_height;
+  const float height = std::min(room - (stacked ? table_height : 0), px(36 + 56 * servers));
+  const Rect diagram{area.min, {area.max.x - (wide ? px(kTable) : 0), area.min.y + height}};
   const Lanes lanes(context.frame, diagram, context.timeline_view);
   const Rect ground{{lanes.left, lanes.area.min.y}, {lanes.right, lanes.bottom}};
   canvas().PushClipRect({lanes.left - px(1), diagram.min.y}, {lanes.right + px(1), diagram.max.y}, true);
@@ -272,7 +276,13 @@ void draw_ballots(Context& context, const Rect& area) {
   draw_heads(context, lanes);
   if (wide)
     draw_table(context, {{diagram.max.x + px(8), diagram.min.y}, {area.max.x - px(16), lanes.bottom}}, lanes);
-  draw_legend(context, {{area.min.x + px(16), area.max.y - px(kBallotsLegend)}, {area.max.x - px(16), area.max.y}});
+  const float legend_bottom = diagram.max.y + px(kBallotsLegend);
+  draw_legend(context, {{area.min.x + px(16), diagram.max.y}, {area.max.x - px(16), legend_bottom}});
+  if (stacked) {
+    const Lanes rows(context.frame, {{area.min.x, legend_bottom}, {area.max.x, legend_bottom + table_height}}, context.timeline_view);
+    for (const ServerView& server : context.frame.observation.servers) server_badge(&canvas(), area.min.x + px(17), rows.y_of(server.id), server.id);
+    draw_table(context, {{rows.left, legend_bottom}, {rows.left + px(kTable), rows.bottom}}, rows);
+  }
   if (hovered(ground)) hand_cursor();
   if (clicked(ground)) ask_time(context, std::max<TimeUs>(lanes.time_at(ImGui::GetIO().MousePos.x), 0));
 }

@@ -67,11 +67,8 @@ float draw_violation(Context& context, const Rect& area, float row_top, float ro
 /// Returns the full statement of an invariant, or an empty string if the protocol or the invariant is unknown.
 std::string statement_of(const CheckView& check, const Observation& seen) {
   const auto* protocol = find_protocol(seen.protocol);
-  for (size_t i = 0; protocol != nullptr && i < kCheckCount; ++i) {
-    const auto id = static_cast<CheckId>(i);
-    if (check.id == check_info(id).id) return invariant_text(id, protocol->info()).description;
-  }
-  return {};
+  const auto invariant = protocol != nullptr ? find_invariant(check.id, protocol->info()) : std::nullopt;
+  return invariant ? invariant->description : "";
 }
 
 float draw_check(Context& context, const Rect& area, float top, const CheckView& check) {

@@ -5,12 +5,14 @@
 #include <utility>
 
 #include "base/text.h"
+#include "kinds/kinds.h"
 #include "scenarios/debug/counterexample.h"
 #include "scenarios/debug/diagnosis.h"
 #include "scenarios/run/run.h"
 #include "scenarios/run/search.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/quantity.h"
+#include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 
 namespace paxoscope::ui {
@@ -43,7 +45,7 @@ struct Search {
 std::vector<Sought> sought_in(const Observation& seen) {
   std::vector<Sought> aims = {{"an invariant is violated", "violation"}};
   if (!seen.has_log) return aims;
-  if (!seen.decides_one_value && seen.protocol != "2pc") aims.push_back({"there are two leaders", "two leaders"});
+  if (kind_of(seen).elects_leaders) aims.push_back({"there are two leaders", "two leaders"});
   std::vector<std::string> labels;
   for (const ServerView& server : seen.servers)
     for (size_t i = server.cells.size(); i-- > 0;) {
@@ -138,8 +140,8 @@ void show_found(Context& context, const Search& search) {
   ask(context, cmd::ShowStage{});
 }
 
-/// The button stands before the words, so that a low panel has room for both.
-void draw_outcome(Context& context, Search& search, const Rect& row) {
+/// The button stands before the words, so that a low panel has room for both. Returns where they end.
+float draw_outcome(Context& context, Search& search, const Rect& row) {
   const bool found = !search.result.path.empty();
   const Rect press{row.min, {row.min.x + px(88), row.max.y}};
   const std::string words = result_of(search, context.frame);
@@ -149,6 +151,7 @@ void draw_outcome(Context& context, Search& search, const Rect& row) {
   context.semantics.add("search result", SemanticRole::text, words, "", {left, top}, {row.max.x, top + height});
   if (found && button(context, "search show", press, ButtonStyle::primary, "Open as a branch", "Open", nullptr)) show_found(context, search);
   if (search.explorer && button(context, "search stop", press, ButtonStyle::outline, "Stop the search", "Stop", nullptr)) search = {};
+  return std::max(row.max.y, top + height);
 }
 
 }  // namespace
@@ -158,7 +161,10 @@ void draw_search(Context& context, const Rect& area) {
   Search& search = context.memory.of<Search>("search");
   if (actions_before(*context.frame.run, search.event) != search.past) search = {};  // its moment lies in another branch
   const float height = px(phone() ? 44 : 32), left = area.min.x + px(16), right = area.max.x - px(16);
-  float y = area.min.y + px(8);
+  Scroll& scroll = context.memory.of<Scroll>("search scroll");
+  scroll.begin(context, area);
+  const Within within(context, area);
+  float y = scroll.top() + px(8);
   const float heading = text({left, y + height / 2}, Font::semibold, 14, ink.text, "Find a run in which\u2026");
   float x = left + heading + px(12);
   for (const Sought& aim : sought_in(context.frame.observation)) {
@@ -171,7 +177,7 @@ void draw_search(Context& context, const Rect& area) {
   }
   if (search.explorer) go_on(context, search);
   y += height + px(8);
-  draw_outcome(context, search, {{left, y}, {right, y + height}});
+  scroll.end(draw_outcome(context, search, {{left, y}, {right, y + height}}) + px(12) - scroll.top());
 }
 
 }  // namespace paxoscope::ui

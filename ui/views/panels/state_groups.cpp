@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <optional>
 #include <span>
 #include <utility>
 
@@ -12,7 +13,8 @@
 #include "ui/views/algorithm/debug_state.h"
 #include "ui/views/panels/field_row.h"
 #include "ui/views/panels/inspector.h"
-#include "view/variables.h"
+#include "view/describe_text.h"
+#include "view/fields.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -42,11 +44,14 @@ std::vector<StateRow> rows_of(const ServerView& server, StateGroup group) {
   return rows;
 }
 
-/// Returns what the protocol calls a server that has leader-only state.
-const char* leader_name(const Observation& seen) {
-  if (seen.decides_one_value) return "Proposer";
-  if (!seen.has_log || seen.protocol == "2pc") return "Coordinator";
-  return std::string_view(seen.words.epoch) == "view" ? "Primary" : "Leader";
+/// Returns the low-water marks of the server's shadow log as a field; nothing if it has none.
+std::optional<Field> low_water_marks(const ServerView& server) {
+  std::string marks;
+  for (const LowWaterMark& mark : server.shadow_log.marks)
+    marks +=
+        concat(marks.empty() ? "" : ", ", shadow_name({mark.proposer, mark.incarnation, mark.counter, {}}));
+  if (marks.empty()) return std::nullopt;
+  return Field{.name = "Low-water marks", .value = text_value(std::move(marks))};
 }
 
 class StateGroups {
@@ -93,7 +98,10 @@ class StateGroups {
   }
 
   void draw_group(StateGroup group) {
-    const std::vector<StateRow> rows = rows_of(server_, group);
+    std::vector<StateRow> rows = rows_of(server_, group);
+    const std::optional<Field> marks =
+        group == StateGroup::transient ? low_water_marks(server_) : std::nullopt;
+    if (marks) rows.push_back({&*marks});
     if (y_ > area_.min.y) hairline(canvas(), {area_.min.x, y_}, {area_.max.x, y_}, ink.line);
     draw_heading(group, rows);
     // A protocol that names no variables has all of its fields shown.
@@ -138,7 +146,7 @@ class StateGroups {
       title = "Volatile";
       text(canvas(), symbol, Align::centre, Font::icon, 13, ink.text2, icon::bolt);
     } else {
-      title = concat(leader_name(context_.frame.observation), " only");
+      title = concat(capital(context_.frame.observation.words.leader), " only");
       crown(canvas(), symbol, px(13), ink.text2, true);
     }
     const std::string note = heading_note(group, rows);
@@ -154,7 +162,7 @@ class StateGroups {
     const Field& field = *row.field;
     std::string value = row.discarded ? concat(is_down() ? "lost" : "discarded", ", was ", field.value.text)
                                       : spoken_value(field);
-    if (field.name == kLogField && !row.discarded && shows_part_of_log())
+    if (field.id == field_id::kLog && !row.discarded && shows_part_of_log())
       value += concat(" (indexes ", server_.cells.front().index, " to ", server_.cells.back().index, " of ",
                       server_.log_length, ")");
     context_.semantics.add("field " + field.name, SemanticRole::text, field.name, value,
@@ -169,7 +177,7 @@ class StateGroups {
 
   void draw_variable(const StateRow& state) {
     const Field& field = *state.field;
-    const bool is_log = field.name == kLogField && !state.discarded;
+    const bool is_log = field.id == field_id::kLog && !state.discarded;
     const Rect row =
         next_row(is_log || state.discarded ? kStateRow : field_row_height(context_, area_, field));
     mirror(state, row);

@@ -75,6 +75,11 @@ void Fields::finish() {
     state_.menu_choice = static_cast<size_t>(chosen);
 }
 
+void Fields::keep_visible(const Rect& rect) {
+  if (rect.height() + px(2) <= area_.height() && !inside(rect, area_))
+    state_.scroll.reveal(context_, rect.min.y - px(1), rect.max.y + px(1));
+}
+
 Rect Fields::row(float height) {
   const float top = bottom_;
   bottom_ += height + px(6);

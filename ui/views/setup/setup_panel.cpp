@@ -90,6 +90,8 @@ void load_draft(SetupDraft& draft, const Run& run) {
 std::string draft_error(const SetupDraft& draft) {
   if (!draft.fields.invalid.empty()) return draft.fields.invalid.begin()->second.message;
   if (!draft.logs.error().empty()) return "Correct the initial logs first.";
+  if (!draft.world.roles.fit(set_of(draft.world.servers)))
+    return "The cluster needs at least one proposer, one acceptor and one learner.";
   return draft.source ? "" : concat("Cannot apply: ", draft.source.error().text, ".");
 }
 
@@ -107,6 +109,7 @@ class SetupSections {
     if (std::exchange(draft_.edited_field, draft_.fields.editing) != draft_.fields.editing)
       draft_.world_before_edit = world_;
     cluster();
+    roles();
     timeouts();
     network();
     workload();
@@ -141,7 +144,7 @@ class SetupSections {
     return static_cast<uint32_t>(world_.servers.size()) - member_count();
   }
 
-  /// A comparison takes the place of this panel, so the edits are applied first.
+  /// Applies the edits first, so that both sides run with them.
   void compare_with(const std::string& protocol) {
     if (protocol != kNobody && *draft_.source != draft_.original_source)
       ask(context_, cmd::ApplySetup{*draft_.source});
@@ -176,6 +179,32 @@ class SetupSections {
             fields_.stepper("Spares", "spare", spare_count(), {"", 1, 0, kMaxServers - member_count()}))) {
       restart_edit();
       set_cluster_size(world_, member_count(), static_cast<uint32_t>(*count));
+    }
+  }
+
+  void roles() {
+    Roles& roles = world_.roles;
+    if (roles == Roles{} && !either_protocol([](const ProtocolInfo& info) { return info.supports.roles; }))
+      return;
+    // An option's position plus one is the set of its roles, with a bit for each of `sets`.
+    const std::vector<std::string> options = {"Proposer", "Acceptor",          "Proposer, acceptor",
+                                              "Learner",  "Proposer, learner", "Acceptor, learner",
+                                              "All three"};
+    ServerSet* const sets[] = {&roles.proposers, &roles.acceptors, &roles.learners};
+    const ServerSet all = set_of(world_.servers);
+    fields_.section("Roles", "proposer, acceptor, learner");
+    int count = 0;
+    for (const ServerId id : world_.servers) {
+      if (count++ % 2 == 0) fields_.columns(2);
+      size_t held = 0;
+      for (size_t i = 0; i < std::size(sets); ++i) held |= contains(*sets[i], id) ? size_t{1} << i : 0;
+      const auto chosen = edited(fields_.select(concat("Roles of server ", server_label(id)), options,
+                                                held - 1, concat("Server ", server_label(id))));
+      for (size_t i = 0; chosen && i < std::size(sets); ++i) {
+        const ServerSet others = *sets[i] & all & ~server_bit(id);
+        const ServerSet servers = ((*chosen + 1) >> i & 1) != 0 ? others | server_bit(id) : others;
+        *sets[i] = servers == all ? Roles::kAll : servers;
+      }
     }
   }
 
@@ -258,7 +287,6 @@ class SetupSections {
       // Whoever types logs wants to choose the candidate, so nobody gets a head start.
       if (last != 0 && !has_initial_entries(context_.frame.scenario.world)) world_.first_leader = 0;
     }
-    draft_.logs.draw_verdict(context_, fields_);
   }
 
   void region_latencies() {
@@ -377,24 +405,31 @@ void draw_setup(Context& context, const Rect& area) {
   auto& draft = context.memory.of<SetupDraft>("setup");
   if (!draft.loaded) load_draft(draft, *context.frame.run);
 
-  const float left = area.min.x + px(16), right = std::min(area.max.x - px(16), left + px(480));
+  // The verdict, the error and the buttons stay in view: under the fields, or beside them in a wide tool.
+  const bool beside = area.width() >= px(900);
+  const float left = area.min.x + px(beside ? 544 : 16),
+              right = std::min(area.max.x - px(16), left + px(480));
   const Rect buttons{{left, area.max.y - px(phone() ? 52 : 44)}, {right, area.max.y - px(phone() ? 8 : 12)}};
   const std::string error = draft_error(draft);
-  const float error_height =
-      error.empty() ? 0 : paragraph(nullptr, {0, 0}, right - left, 12, 18, 0, error) + px(8);
-  const float foot = buttons.min.y - px(phone() ? 8 : 12) - error_height;
+  const auto with_gap = [](float height) { return height > 0 ? height + px(8) : 0; };
+  const float error_height = with_gap(paragraph(nullptr, {0, 0}, right - left, 12, 18, 0, error));
+  const float verdict_height = with_gap(draft.logs.verdict_height(right - left));
+  const float foot = buttons.min.y - px(phone() ? 8 : 12) - error_height - verdict_height;
 
-  Fields fields(context, draft.fields, {area.min, {area.max.x, foot}});
+  Fields fields(context, draft.fields,
+                {area.min, beside ? ImVec2{left - px(24), area.max.y} : ImVec2{area.max.x, foot}});
   if (SetupSections(context, draft, fields).draw()) {
     validate_draft(draft, context.frame.run->scenario());
     context.animating = true;
   }
   fields.finish();
 
-  hairline(canvas(), {area.min.x, foot}, {area.max.x, foot}, ink.line);
+  if (!beside) hairline(canvas(), {area.min.x, foot}, {area.max.x, foot}, ink.line);
+  const float error_top = foot + verdict_height;
+  draft.logs.draw_verdict(context, {{left, foot + px(8)}, {right, error_top}});
   if (!error.empty()) {
-    paragraph(&canvas(), {left, foot + px(8)}, right - left, 12, 18, ink.danger, error);
-    context.semantics.add("setup error", SemanticRole::text, "Setup error", error, {left, foot},
+    paragraph(&canvas(), {left, error_top + px(8)}, right - left, 12, 18, ink.danger, error);
+    context.semantics.add("setup error", SemanticRole::text, "Setup error", error, {left, error_top},
                           {right, buttons.min.y});
   }
   draw_setup_buttons(context, draft, buttons);

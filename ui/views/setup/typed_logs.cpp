@@ -62,9 +62,12 @@ void TypedLogs::judge(const WorldConfig& world, const ProtocolInfo& protocol) {
 }
 
 bool TypedLogs::edit(Fields& fields, bool has_keyboard) {
-  const auto line_count = std::clamp<std::ptrdiff_t>(std::count(text_.begin(), text_.end(), '\n') + 1, 5, 17);
+  // The text must not scroll inside its box, or it would part from the marker and the preview. So the box has
+  // a spare line, and stays wholly in view while the user types.
+  const auto line_count = std::clamp<std::ptrdiff_t>(std::count(text_.begin(), text_.end(), '\n') + 2, 5, 18);
   const Rect box = fields.row(Fields::line_height() * static_cast<float>(line_count) +
                               2 * Fields::lines_padding() + px(2));
+  if (has_keyboard) fields.keep_visible(box);
   rounded_rect(canvas(), box, px(6), ink.bg0, has_keyboard ? ink.accent : ink.line2, px(1));
 
   // The preview gives way to long lines, and has no row for a second log on one line.
@@ -115,19 +118,26 @@ void TypedLogs::draw_preview(const Rect& area) const {
   }
 }
 
-void TypedLogs::draw_verdict(Context& context, Fields& fields) const {
-  if (status_ == Status::empty) return;
+std::string TypedLogs::shown_verdict() const {
   // paragraph() reads these characters as markup, and an error may quote the user's text.
   std::string message = message_;
   std::erase_if(message, [](char character) { return character == '*' || character == '`'; });
-  const float indent = px(22), width = fields.width() - indent;
-  const Rect row = fields.row(paragraph(nullptr, {0, 0}, width, 12, 18, 0, message));
+  return message;
+}
+
+float TypedLogs::verdict_height(float width) const {
+  return paragraph(nullptr, {0, 0}, width - px(22), 12, 18, 0, shown_verdict());
+}
+
+void TypedLogs::draw_verdict(Context& context, const Rect& row) const {
+  if (status_ == Status::empty) return;
+  const float indent = px(22), width = row.width() - indent;
   const ImVec2 mark{row.min.x + px(8), row.min.y + px(9)};
   if (status_ == Status::unknown)
     text(canvas(), mark, Align::centre, Font::icon, 14, ink.text2, icon::question_circle);
   else
     quorum_mark(canvas(), mark, 7, status_ == Status::possible);
-  paragraph(&canvas(), {row.min.x + indent, row.min.y}, width, 12, 18, ink.body, message);
+  paragraph(&canvas(), {row.min.x + indent, row.min.y}, width, 12, 18, ink.body, shown_verdict());
   context.semantics.add("setup verdict", SemanticRole::text, "Initial log check", message_, row);
 }
 

@@ -20,7 +20,9 @@ class TypedLogs {
   bool edit(Fields& fields, bool has_keyboard);
   /// Judges the logs as those of `world`. Call it after the text, the cluster or the protocol has changed.
   void judge(const WorldConfig& world, const ProtocolInfo& protocol);
-  void draw_verdict(Context& context, Fields& fields) const;
+  /// Returns the height of the verdict at this width; 0 if there is none.
+  [[nodiscard]] float verdict_height(float width) const;
+  void draw_verdict(Context& context, const Rect& row) const;
 
   /// Returns the logs up to the first syntax error.
   [[nodiscard]] const std::vector<InitialLog>& logs() const { return logs_; }
@@ -32,6 +34,7 @@ class TypedLogs {
 
   void parse();
   void report(Status status, size_t line, const std::string& message);
+  [[nodiscard]] std::string shown_verdict() const;
   void draw_preview(const Rect& area) const;
 
   std::string text_;
