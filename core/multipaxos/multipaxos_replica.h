@@ -181,7 +181,8 @@ class BasicMultiPaxosProtocol final
                            .initial_logs = true},
               .pseudo_code = multipaxos::pseudo_code(),
               .code_features = candidates_beat ? "candidates-beat" : "",
-              .kind = &kReplicatedLogKind},
+              .kind = &kReplicatedLogKind,
+              .narration = multipaxos::narration()},
         candidates_beat_(candidates_beat) {}
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<T>> empty() const override {

@@ -290,7 +290,8 @@ class BasicOmniPaxosProtocol
                                                  .reconnect = true,
                                                  .initial_logs = true},
                                     .pseudo_code = omnipaxos::pseudo_code(),
-                                    .kind = &kReplicatedLogKind};
+                                    .kind = &kReplicatedLogKind,
+                                    .narration = omnipaxos::narration()};
     return kInfo;
   }
   std::unique_ptr<Durable<T>> empty() const override {

@@ -117,7 +117,8 @@ class PaxosProtocol final : public CodedProtocol<Command, paxos::Message, PaxosD
                                     .message_names = kMessages,
                                     .supports = {.roles = true, .election_timeout = true, .resend = true},
                                     .pseudo_code = paxos::pseudo_code(),
-                                    .kind = &kSingleValueKind};
+                                    .kind = &kSingleValueKind,
+                                    .narration = paxos::narration()};
     return kInfo;
   }
   std::unique_ptr<Durable<Command>> empty() const override { return std::make_unique<PaxosDurable>(paxos::Paxos::State()); }

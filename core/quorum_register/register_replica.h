@@ -173,7 +173,8 @@ class RegisterProtocol final : public CodedProtocol<Command, RegisterMessage, Re
               .supports = {.resend = true, .one_at_a_time = true, .reconnect = true},
               .pseudo_code = quorum_register::pseudo_code(),
               .code_features = local_reads ? "local" : "",
-              .kind = &kRegisterKind} {}
+              .kind = &kRegisterKind,
+              .narration = quorum_register::narration()} {}
 
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<Command>> empty() const override { return std::make_unique<RegisterDurable>(RegisterStorage(true)); }

@@ -303,6 +303,7 @@ class BasicRaftProtocol final : public CodedProtocol<T, raft::Message<T>, BasicR
                                : check_quorum           ? "checkquorum loyal-followers"
                                                         : "",
               .kind = &kReplicatedLogKind,
+              .narration = raft::narration(),
               .extension = pre_vote && check_quorum ? "PreVote and CheckQuorum" : nullptr},
         pre_vote_(pre_vote) {}
   /// The same, whose servers keep their steps: BasicRaftReplica::raft().steps().

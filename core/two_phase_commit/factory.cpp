@@ -141,7 +141,8 @@ class CommitProtocol final : public CodedProtocol<Command, Message, CommitDurabl
         .message_names = kMessageNames,
         .supports = {.election_timeout = true, .resend = true, .log_reads = true},
         .pseudo_code = pseudo_code(),
-        .kind = &kAtomicCommitKind};
+        .kind = &kAtomicCommitKind,
+        .narration = narration()};
     return kInfo;
   }
   std::unique_ptr<Durable<Command>> empty() const override {

@@ -183,7 +183,8 @@ class VrProtocol final : public CodedProtocol<Command, vr::Message, VrDurable, v
               .supports = {.first_leader = true, .election_timeout = true, .resend = true, .log_reads = true, .initial_logs = disks},
               .pseudo_code = vr::pseudo_code(),
               .code_features = disks ? "disks" : "",
-              .kind = &kReplicatedLogKind} {}
+              .kind = &kReplicatedLogKind,
+              .narration = vr::narration()} {}
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<Command>> empty() const override { return std::make_unique<VrDurable>(vr::Storage()); }
   std::unique_ptr<Durable<Command>> preloaded(const InitialState<Command>& initial) const override {
