@@ -58,6 +58,8 @@ export interface EventDescription {
   messageId: number;
   heartbeat: boolean;
   title: string;
+  /** The sentences under the title, with the values that decided the step. */
+  reasons: string;
   subtitle: string;
   causeEvent: number;
   causeText: string;

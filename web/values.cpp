@@ -129,7 +129,7 @@ val event_value(const EventView& event) {
   object.number("number", event.number).number("timeUs", event.time_us).set("kind", std::string(event_kind_name(event.kind)));
   object.set("server", label_or_none(event.server));
   object.number("messageId", event.message_id).set("heartbeat", event.heartbeat);
-  object.set("title", event.title).set("subtitle", event.subtitle);
+  object.set("title", event.title).set("reasons", event.reasons).set("subtitle", event.subtitle);
   object.number("causeEvent", event.cause_event).set("causeText", event.cause_text);
   return object.set("notes", list(event.notes, note_value));
 }

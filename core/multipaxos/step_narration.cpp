@@ -10,8 +10,8 @@ when lead.role promise.count(promised by) lead.inherited(last reported slot)
 = {s} finishes phase 1 and becomes leader with ballot {epoch}.
 = {s} finishes phase 1 and becomes leader.
 - {promised by} {promised by|has|have} promised, which is a quorum.
-- [lead.each(_first)] It proposes {slots(_first, last(_first))} again, because an earlier leader may have had
-  {last(_first) - _first + 1|it|them} chosen.
+- [lead.each(_first)] It must first finish {slots(_first, last(_first))}, where an earlier leader may have had
+  {last(_first) - _first + 1|a value|values} chosen.
 | No promise reports an undecided slot, so new commands need only phase 2.
 - [lead.gap(_slot)] No promise reports a value for {all(_slot)|slot|slots} {all(_slot)}, so it proposes a no-op there.
 
@@ -28,11 +28,13 @@ when refused.follow refused.on(ballot, promised)
 
 when ^refused.on(ballot)
 = {s} ignores {from}'s refusal, which is stale.
+= {s} ignores its own refusal, which is stale.
 - The refusal is for ballot {ballot}, which {s} is no longer running.
 
 when ^prepare.on(ballot) prepare.lower+(_, promised)
 = {s} refuses Prepare: it has promised ballot {promised}.
 - {from}'s ballot, {ballot}, is lower, and an acceptor never goes back on a promise.
+| Its own ballot, {ballot}, was overtaken before its Prepare could leave.
 
 when ^prepare.on(ballot, first slot) prepare.promise(previous promise) report.slots(_, slots reported)
 = [{previous promise = ballot}] {s} repeats its promise of ballot {ballot}.
@@ -41,6 +43,7 @@ when ^prepare.on(ballot, first slot) prepare.promise(previous promise) report.sl
 | That is higher than its previous promise, {previous promise}.
 | It had promised nothing before.
 - [report.compacted+] Its Promise carries a snapshot, because it has compacted slot {first slot}.
+| [report.compacted!] It has compacted slot {first slot}, and its Promise says nothing about it.
 | [{slots reported}] Its Promise reports what it has accepted from slot {first slot} on.
 | It has nothing to report from slot {first slot} on.
 - [!{sent} {writing}] The reply leaves once the promise is on disk.
@@ -63,7 +66,7 @@ when ^accept.on(ballot, slot)
 when accepted.decide(previous decided slot) accepted.quorum+(acceptances, needed)
 = [{request}] {s} proposes {request} and decides it at once.
 = {s} decides {slots(previous decided slot + 1, decided)}.
-- {acceptances} {acceptances|acceptor has|acceptors have} accepted slot {previous decided slot + 1} in ballot {epoch},
+- Slot {previous decided slot + 1} has been accepted by {acceptances} {acceptances|acceptor|acceptors} in ballot {epoch},
   which is a quorum.
 - [{decided > previous decided slot + 1}] The slots after it were chosen earlier, but slots are decided in order.
 
@@ -107,7 +110,7 @@ when learn.missing+(decided slot, leader's decided slot)
 when fetch.on(first slot)
 = [fetch.known+] {s} sends {from} the decided slots from {first slot} on.
 = {s} cannot give {from} slot {first slot}.
-- {from} has missed that slot, and {s} has decided up to slot {decided}.
+- {from} has missed slot {first slot}, and {s} has decided up to slot {decided}.
 
 when read.reply(confirmations, needed, read index)
 = {s} confirms that a read may be served at slot {read index}.
@@ -201,7 +204,8 @@ when campaign.prepare(ballot, _, unanswered)
 
 when beat.send(ballot, decided slot)
 = {s} sends heartbeats for ballot {ballot}.
-- They keep the others from starting phase 1, and tell them that the log is decided up to slot {decided slot}.
+- [{decided slot = 0}] They keep the others from starting phase 1.
+| They keep the others from starting phase 1, and tell them that the log is decided up to slot {decided slot}.
 
 when {message} {lines = 0}
 = {s} ignores {from}'s {message}.

@@ -8,7 +8,8 @@ const char* narration() {
   return R"text(
 when restart.on
 = Server {s} restarts and begins to recover.
-- It loads its promise of ballot {epoch} and a log that ends at index {length} from its disk.
+- [{length = 0}] It loads its promise of ballot {epoch} and an empty log from its disk.
+| It loads its promise of ballot {epoch} and a log that ends at index {length} from its disk.
 | It has promised no ballot yet.
 - [restart.request] It sends PrepareRequest, so that the leader will synchronize it.
 
@@ -22,10 +23,10 @@ when seal.seal(configuration, sealed at) seal.member(members)
 - [seal.member+] The new members are {members}, and {s} already has the whole log.
 | The new members are {members}. {s} stays up to hand out the log until a majority of them has it.
 
-when join.on(configuration) join.log(sealed at)
+when join.on(configuration) join.log(log length)
 = [join.member+] {s} finishes the migration and starts configuration {configuration}.
 = {s} learns that the stop-sign has removed it.
-- [fetch.missing!] It has the log only up to index {sealed at}.
+- [fetch.missing!] It does not have the whole log up to the stop-sign.
 | It now has the decided log up to the stop-sign, and tells the other servers with Complete.
 - [!join.member+ join.member(members)] The members of configuration {configuration} are {members}.
 
@@ -117,20 +118,20 @@ when adopt.phase(adopted ballot, adopted length) adopt.quorum-(promises, needed)
 = [{adopted length = 0}] {s} has a quorum of promises, and starts with an empty log.
 = [adopt.better+] {s} has a quorum of promises, and adopts a more recent log.
 = {s} has a quorum of promises, and keeps its own log.
-- [{adopted length = 0}] Of the {promises} {promises|server|servers} that promised ballot {epoch}, none has a more
-  recent log.
+- [{promises = 1}] Its own promise of ballot {epoch} is a quorum, so there is no other log to compare.
+| [{adopted length = 0}] Of the {promises} servers that promised ballot {epoch}, none has a more recent log.
 | [adopt.rank|promise.rank!] It picks the longest log of the quorum, which ends at index {adopted length}.
-| Of the {promises} {promises|log|logs} in the quorum, this one is the most recent: it was accepted in ballot
+| Of the {promises} logs in the quorum, this one is the most recent: it was accepted in ballot
   {adopted ballot} and ends at index {adopted length}.
 | The most recent log in the quorum ends at index {adopted length}.
-- [sync.on(_follower)] {s} sends it to {all(_follower)} with AcceptSync.
+- [sync.on(_follower)] {s} synchronizes {all(_follower)} with AcceptSync.
 
 when round.take-over(previous leader, ballot) round.quorum(heard, quorum)
 = [lead.promise] {s} raises its ballot to {ballot} and takes over as leader.
 = {s} raises its ballot to {ballot}.
 - [{owner(previous leader) = s}] Its own ballot is below {previous leader}, which it had before it restarted.
-| The leader of ballot {previous leader}, {owner(previous leader)}, did not answer this heartbeat round as a
-  quorum-connected leader.
+| No quorum-connected server answered with the leader's ballot, {previous leader}, so {s} gives up on
+  {owner(previous leader)}.
 | No quorum-connected server has a ballot yet.
 - [round.quorum-] {s} reaches {heard} {heard|server|servers}, counting itself, which is a quorum.
 - [lead.prepare] It sends Prepare.
@@ -179,6 +180,8 @@ when sync.trimmed+(_, trimmed to) sync.on(follower)
 when promise.late+ sync.send(ballot, _, _, sync index, entries)
 = {s} synchronizes {from}, whose Promise came after the quorum's.
 - [sync.snapshot+] The AcceptSync carries a snapshot of the log up to index {sync index}.
+| [sync.clip!] {s} assumes that {from}'s log matches up to index {sync index}, although the adopted log was shorter.
+| [{entries = 0} {sync index = 0}] {s}'s log is empty, so the AcceptSync has no entries.
 | [{entries = 0}] {from}'s log matches up to index {sync index}, where {s}'s ends, so the AcceptSync has no entries.
 | [{sync index = 0}] The AcceptSync carries {s}'s whole log.
 | {from} keeps its log up to index {sync index}, and the AcceptSync replaces the rest.
@@ -220,6 +223,7 @@ when accept-sync.log(previous length, log length) accept-sync.on(ballot, _, _, s
 - [accept-sync.snapshot+] The snapshot replaces everything up to index {sync index}, and the log now ends at index
   {log length}.
 | [{entries = 0} {previous length = log length}] The logs were already the same, so the AcceptSync adds nothing.
+| [{log length = 0}] {from}'s log is empty, so {s} drops all of its own entries.
 | [{entries = 0}] {from}'s log ends at index {sync index}, so {s} drops everything after it.
 | [{sync index = 0}] It takes {entries(1, log length)} from the AcceptSync.
 | It keeps its log up to index {sync index}, and takes {entries(sync index + 1, log length)} from the AcceptSync.
@@ -266,6 +270,7 @@ when deliver.decided(previous decided index, decided index)
 | The leader had already announced the decision, and {s}'s own copy is now on disk.
 
 when accepted.stale+(_, _, ballot)
+= [{from = s}] {s} ignores its own Accepted, which is stale.
 = {s} ignores {from}'s Accepted, which is stale.
 - The reply is for ballot {ballot}, and {s} is not leading that ballot any more.
 
@@ -278,8 +283,9 @@ when accepted.keep(_, previously accepted, accepted)
 - [accepted.gap+] {from} has the log only up to index {accepted}, so {s} continues from there.
 | [count.synced] With {from}, a quorum is synchronized in ballot {epoch}. Older proposals that this log lacks can now be
   cancelled.
+| [count.own|count.own-ballot!] {s} counts its own copy towards a quorum too early.
 | [deliver.nothing+] A quorum has accepted more, but {s} decides only what is on its own disk.
-| [{accepted > decided}] No quorum has accepted anything after index {decided} yet, so nothing is decided.
+| [{accepted > decided}] No quorum has confirmed index {decided + 1} yet, so nothing is decided.
 | [{accepted = 0}] {from} is now synchronized in ballot {epoch}.
 | {s} has already decided up to index {decided}.
 
@@ -291,6 +297,7 @@ when learn.on(leader's decided index) decide.on|accept.on
 | [learn.synced+] Proposals from before ballot {epoch} that this log lacks can now be cancelled, and {s} has none.
 | [{leader's decided index > length}] {from} has decided up to index {leader's decided index}, but {s}'s log ends at
   index {length}.
+| [{length = 0}] The message has no entries, and only asks whether {s} is still synchronized.
 | [accept.on] {s} already has the log up to index {length}, so it only acknowledges again.
 | {s} has already decided up to index {decided}.
 
@@ -356,6 +363,7 @@ when report.on(proposer, relay's decided index)
 = {s} hears from {from} what has been decided.
 - [report.further+] {proposer} cannot reach the leader, so it learns of its proposals through relays.
 | [report.stale+] It is from before {s}'s restart, or an earlier report is missing.
+| [{relay's decided index = 0}] Nothing is decided yet, as far as the relay knows.
 | The log is decided up to index {relay's decided index}, and the report lists {s}'s proposals in it.
 
 when pending.own(proposals, ballot)
@@ -421,13 +429,14 @@ when pending.message(ballot, _, _, _, proposal)
 | The proposal has been waiting for a path to a leader, and is tagged with ballot {ballot}.
 
 when fetch.resend {sent}
-= {s} repeats its unanswered messages of the reconfiguration.
+= {s} resends its unanswered reconfiguration messages.
 - [fetch.request(_donor)] Segments of the log are still missing, so it asks {all(_donor)}.
 | Some new members have not confirmed that they have the log up to the stop-sign.
 
 when round.quorum(heard, quorum) round.next(_, round)
 = {s} starts heartbeat round {round}.
 - [round.quorum+] It is still not quorum-connected: it reached {heard} of the {quorum} servers that it needs.
+| [{heard = 1} round.top(highest ballot)] It heard nobody else in the last round, and keeps ballot {highest ballot}.
 | [round.top(highest ballot)] In the last round it reached {heard} {heard|server|servers}, counting itself. The highest
   ballot is still {highest ballot}, so the leader stays.
 
@@ -460,6 +469,7 @@ when prepare.reply(ballot)
 ~ A promise must survive a crash, so it leaves only once it is on disk.
 
 when accept.reply(ballot, accepted)
+= [{accepted = 0}] {s} acknowledges the empty log of ballot {ballot}.
 = {s} acknowledges the log up to index {accepted} in ballot {ballot}.
 ~ A follower acknowledges only entries that would survive its crash.
 
@@ -475,10 +485,6 @@ when {message} {lines = 0}
 = [{sent}] {s} answers {from}'s {message} with a PrepareRequest.
 = {s} ignores {from}'s {message}.
 - The message belongs to a configuration that {s} is not running.
-
-when {request} {lines = 0} !{sent}
-= {s} cannot propose {request} now.
-- It is not running any configuration at the moment.
 
 also {new epoch} !{quoted(epoch)} !seal.seal|join.on
 < Now in ballot {epoch},

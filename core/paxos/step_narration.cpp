@@ -95,10 +95,6 @@ when ^accept.on(ballot, value) accept.lower(_, promised)
 - [accept.store] A value is chosen only when a quorum has accepted it in the same ballot.
 - [!{sent} {writing}] The reply leaves once the value is on disk.
 
-when ^accept.on(ballot, value)
-= {s} accepts {value} in ballot {ballot}.
-- It has promised no higher ballot.
-
 when promise.stale+ promise.on(ballot)
 = {s} no longer needs {from}'s Promise.
 = {s} no longer needs its own promise.
@@ -110,6 +106,15 @@ when promise.quorum+(promises, needed) promise.on(ballot, accepted ballot, accep
 - It has {promises} of the {needed} promises that ballot {ballot} needs.
 - [promise.adopt] This one reports {accepted value} from ballot {accepted ballot}, the highest so far.
 
+when accept.store(_, ballot, _, value)
+= {s} accepts its own proposal, {value}, in ballot {ballot}.
+- A proposer is an acceptor too, and its acceptance counts once it is on disk.
+
+when prepare.promise(previous promise, ballot) !{previous promise = ballot}
+= {s} promises its own ballot {ballot}.
+- A proposer is an acceptor too, and its promise counts once it is on disk.
+- It sends {sent}.
+
 when learn.known+ learn.on(ballot, value, acceptor)
 = {s} hears that {acceptor} has accepted {value}.
 - It has already learned the chosen value, so it no longer counts acceptances.
@@ -117,9 +122,11 @@ when learn.known+ learn.on(ballot, value, acceptor)
 when learn.quorum+(acceptances, needed) learn.on(ballot, value, acceptor) learn.add(accepted by)
 = [{acceptor = s}] {s} counts its own acceptance of {value}, but needs more.
 = {s} hears that {acceptor} has accepted {value}, but needs more.
-- It knows of {acceptances} of the {needed} acceptances that ballot {ballot} needs: {accepted by}.
+- As far as it knows, {accepted by} {accepted by|has|have} accepted in ballot {ballot}, and a quorum is {needed}
+  acceptors.
 
 when request.learned+
+= {s} cancels {cancelled}, because {entry(1)} is already chosen.
 = {s} answers {request} with the value that is already chosen.
 - Single-decree Paxos chooses one value for good, and {s} has learned that it is {entry(1)}.
 
@@ -148,8 +155,8 @@ when query.send
 also {new epoch} !{quoted(epoch)}
 > It has now promised ballot {epoch}.
 
-also {cancelled}
-> It cancels {cancelled}.
+also {cancelled} !{quoted(cancelled)}
+> Its own {cancelled|proposal|proposals}, {cancelled}, {cancelled|is|are} cancelled.
 )text";
 }
 

@@ -12,27 +12,28 @@ when request.local+
 - It asks no quorum, so the value may be older than a write that has completed.
 
 when stored.answer(value) stored.count(acknowledgements)
-= [stored.quorum!] {s} completes the write of {value} too early.
-= {s} completes the operation, with the value {value}.
+= [stored.quorum!] {s} completes the write of the value {value} too early.
+= [stored.read|stored.quorum(_kind)] {s} completes the {_kind}, now that a quorum has acknowledged it.
+= {s} completes the operation.
 - [stored.quorum!(_, _, needed)] Only {last(acknowledgements)} of the {needed} servers needed
   {last(acknowledgements)|has|have} stored it.
 | It has {last(acknowledgements)} {last(acknowledgements)|acknowledgement|acknowledgements}, which is a write quorum.
 ~ Every later read quorum overlaps these servers, so it finds this value or a newer one.
 
 when stamp.value(value) begin.send(timestamp) stamp.number(highest number)
-= {s} writes {value} with timestamp {timestamp}.
+= {s} writes the value {value} with timestamp {timestamp}.
 - [request.query!] It takes the timestamp from its own copy alone.
-| [found.count(replies)] The highest timestamp among {last(replies)} {last(replies)|reply|replies} has the number
-  {highest number}, so it takes the next.
+| [{highest number = 0}] Its read quorum knows of no earlier write, so it takes the first timestamp.
+| The highest timestamp in its read quorum has the number {highest number}, so it takes the next.
 - Phase 2 stores the value on a write quorum.
 
 when begin.send(timestamp, value) found.count(replies)
-= [{timestamp}] {s} writes back {value}, which has timestamp {timestamp}.
+= [{timestamp}] {s} writes back the value {value} with timestamp {timestamp}.
 = {s} finds that the register has never been written.
 - [found.write+] A server has already stored this write, so {s} finishes it instead of repeating it.
 | [found.older!] It uses the last reply, although an earlier one had a higher timestamp.
-| [{timestamp}] That is the highest timestamp among {last(replies)} {last(replies)|reply|replies}.
-| None of its {last(replies)} {last(replies)|reply|replies} has a timestamp.
+| [{timestamp}] That is the highest timestamp in its read quorum.
+| No server in its read quorum has a value.
 - [{timestamp} found.write-] Before it answers, a quorum must store the value, so that no later read returns an older one.
 | [found.write-] Phase 2 still runs, but has nothing to store.
 
@@ -47,13 +48,13 @@ when request.on
 | [request.send] Phase 1 finds the newest value, and needs replies from a read quorum.
 | Too many other operations are running at {s}.
 
-when ^query.on query.reply(timestamp, value)
-= {s} reports {value} with timestamp {timestamp} to {from}.
+when query.on {from} query.reply(timestamp, value)
+= {s} reports the value {value} with timestamp {timestamp} to {from}.
 = {s} tells {from} that it has no value for this register.
 - A Query changes nothing. {from} will take the highest timestamp that a quorum reports.
 
-when ^store.on(_, timestamp, value)
-= [store.newer+] {s} stores {value} with timestamp {timestamp}.
+when store.on(_, timestamp, value) {from}
+= [store.newer+] {s} stores the value {value} with timestamp {timestamp}.
 = [store.older!] {s} overwrites a newer value with {value}.
 = [store.newer] {s} keeps its value, and acknowledges {from}'s Store.
 = {s} has nothing to store for {from}.
@@ -64,11 +65,12 @@ when ^store.on(_, timestamp, value)
 | {from}'s read found a register that has never been written.
 - [!{sent} {writing}] It acknowledges once its disk write completes.
 
-when ^found.on|stored.on found.none|stored.none+
+when found.none|stored.none+ {from}
 = {s} no longer needs {from}'s {message}.
 - That phase of the operation is over, so late replies are ignored.
 
 when found.repeat|stored.repeat+(server)
+= [{server = s}] {s} ignores a duplicate of its own reply.
 = {s} ignores a duplicate reply from {server}.
 - Each server counts only once towards a quorum.
 

@@ -8,7 +8,8 @@ const char* narration() {
   return R"text(
 when start.on(currentTerm, _vote, last index)
 = Server {s} restarts as a follower.
-- [{currentTerm}] It loads currentTerm {currentTerm} and a log that ends at index {last index} from its disk.
+- [{currentTerm} {last index = 0}] It loads currentTerm {currentTerm} and an empty log from its disk.
+| [{currentTerm}] It loads currentTerm {currentTerm} and a log that ends at index {last index} from its disk.
 | Its disk holds no term yet.
 - It also remembers that it voted for {_vote} in this term.
 - It knows of no leader until one contacts it.
@@ -68,7 +69,8 @@ when vote.stale+(term, currentTerm)
 
 when vote.log-term+(candidate's last term, own last term)
 = {s} refuses its vote: {from}'s log is less up-to-date.
-- {from}'s last term is {candidate's last term}, but {s}'s is {own last term}.
+- [{candidate's last term = 0}] {from}'s last term is 0, because its log is empty, but {s}'s is {own last term}.
+| {from}'s last term is {candidate's last term}, but {s}'s is {own last term}.
 - The later last term wins, however long the logs are.
 ~ A leader must hold every committed entry, and {from} might lack one.
 
@@ -104,6 +106,7 @@ when vote.grant(_before) vote.on(term, _, candidate's last index, candidate's la
 | {from}'s log ends at index {candidate's last index} with term {candidate's last term}, and {s}'s at index {length}
   with term {last term}.
 - [!{_before}] {s} had not voted in this term.
+| [{_before = s}] {s} had already voted for itself in this term.
 | [!{_before = from}] {s} had already voted for {_before} in this term.
 - [!{sent} {writing}] The reply leaves once the vote is on disk.
 
@@ -140,6 +143,7 @@ when tally.pending+(votes, needed, _joint, _own) tally.on|tally.prevote-on(term,
 = [{granted}] {s} gets {from}'s vote in term {epoch}, but needs more.
 = {from} refused, so {s} waits for the other replies.
 - [{_joint}] So far it has {votes|the vote|the votes} of {votes}, and a joint configuration needs both majorities.
+| [{votes = s}] So far it has only its own vote, and a majority is {needed} {needed|vote|votes}.
 | So far it has {votes|the vote|the votes} of {votes}, and a majority is {needed} {needed|vote|votes}.
 
 # Membership and leadership
@@ -158,7 +162,9 @@ when change.track
 = {s} appends a new configuration at index {length}.
 - [change.catch-up+] New servers receive the log without a vote, and become voters once they have caught up.
 | [change.joint+(voters)] Several voters change, so commits need a majority of the old voters and one of {voters}.
-| [change.joint-(voters)] At most one voter changes, so the old and the new majority overlap. The voters are {voters}.
+| [change.joint!(voters)] Several voters change in one step, to {voters}, so two majorities need not overlap.
+| [change.joint-(voters)] At most one voter changes, so no joint configuration is needed. From now on {voters}
+  {voters|votes|vote}.
 - A configuration takes effect when it is appended, not when it commits.
 
 when change.on(voters)
@@ -188,6 +194,7 @@ when transfer.on(successor)
 
 when append.stale|term.stale+(term, currentTerm)
 = [append.refuse|term.refuse] {s} refuses {from}'s {message}, which is stale.
+= [term.refused] {s} ignores {from}'s refusal, which is stale.
 = {s} ignores {from}'s {message}, which is stale.
 - The message is from term {term}, but {s} is already in term {currentTerm}.
 - [append.refuse|term.refuse] The refusal tells {from} about the newer term.
@@ -210,7 +217,7 @@ when append.truncate(first deleted, last deleted)
 - [!{old term(first deleted) = term(s, first deleted)} append.append] {s}'s entry {first deleted} had term
   {old term(first deleted)}, but the leader's has term {term(s, first deleted)}. The leader's log always wins.
 | The message follows index {first deleted - 1}, and {s} keeps nothing after that.
-- [append.append(_first, _last)] {s} appends {entries(_first, _last)}.
+- [append.append(_first, _last)] {s} then appends {entries(_first, _last)}.
 
 when append.append(first new, last new) append.on(term, prevLogIndex, prevLogTerm)
 = {s} appends {entries(first new, last new)} from {from}.
@@ -253,6 +260,7 @@ when append.covered+
 - Those entries are in {s}'s snapshot, so it only acknowledges them.
 
 when append.follow append.on(term, prevLogIndex, prevLogTerm, entries)
+= [{entries = 0} {prevLogIndex = 0}] {s} accepts an empty AppendEntries from {from}.
 = [{entries = 0}] {s} confirms that its log matches {from}'s up to index {prevLogIndex}.
 = {s} already has {entries(prevLogIndex + 1, prevLogIndex + entries)}.
 - [{entries = 0}] The AppendEntries carries no entries, and only probes where the logs agree.
@@ -272,7 +280,8 @@ when heartbeat.follow heartbeat.on(term, leaderCommit)
 when term.adopt(previous term, term)
 = [{was leader}] {s} learns of term {epoch} and steps down as leader.
 = {s} moves to term {epoch} as a follower.
-- {from}'s {message} carries term {term}, and {s} was in term {previous term}.
+- [term.refused] {from}'s refusal carries term {term}, and {s} was in term {previous term}.
+| {from}'s {message} carries term {term}, and {s} was in term {previous term}.
 - A server that sees a higher term always adopts it and becomes a follower.
 
 when ack.reset(previous matchIndex)
@@ -345,8 +354,8 @@ when read.reply(readIndex, _reader)
 when ack.match(previous matchIndex, matchIndex, nextIndex)
 = {s} raises matchIndex[{from}] from {previous matchIndex} to {matchIndex}.
 - {from} has confirmed that its log matches {s}'s up to index {matchIndex}.
-- [!{matchIndex > decided}] That is already committed.
-| No majority has confirmed anything after index {decided} yet, so commitIndex stays.
+- [!{matchIndex > decided}] That much is already committed.
+| No majority has confirmed index {decided + 1} yet, so nothing commits.
 - [transfer.ready+] {from} now has the whole log, so {s} sends it TimeoutNow.
 | [send.entries] {s} sends it the next entries.
 | [send.notice(_, _commit)] {s} tells it that index {_commit} is committed.
@@ -371,7 +380,7 @@ when tally.role+
 | {s} is no longer waiting for replies to that request.
 
 when beat-reply.missing+(follower's last index)
-= {s} sends {from} the entries after index {follower's last index} again.
+= {s} sends {from} the entries from index {follower's last index + 1} on again.
 - {from} has answered a heartbeat that left after those entries, yet it lacks them, so they were probably lost.
 
 when send.snapshot(chunk, chunks)
@@ -426,7 +435,7 @@ when request.overdue
 
 when send.entries(follower, prevLogIndex) beat-reply.on|install.reply-on
 = {s} tries AppendEntries again, now that {from} has answered.
-- Its last attempt got no reply, so it repeats the one that follows index {prevLogIndex}.
+- Its last attempt has had no reply, so it sends the log from index {prevLogIndex + 1} on again.
 
 when beat-reply.on(term, round)
 = {s} notes that {from} has answered its heartbeat.
@@ -448,6 +457,7 @@ when check.on
 | A leader does not start an election when its election timer fires.
 
 when append.reply(term, _, index)
+= [{index = 0}] {s} acknowledges the leader's AppendEntries.
 = {s} acknowledges the log up to index {index}.
 ~ A follower acknowledges only entries that would survive its crash.
 
@@ -472,7 +482,7 @@ also {new epoch} !{quoted(epoch)}
 
 also {cancelled}
 > It cancels {cancelled}.
-- Another entry was committed in the place of {cancelled}.
+~ What is now committed rules out {cancelled} for good, so a retry is safe.
 
 also append.append|append.truncate append.commit(_before, _after) {_after > _before}
 - It also learns that index {_after} is committed.

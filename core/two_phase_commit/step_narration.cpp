@@ -73,7 +73,7 @@ when done.on(transaction)
 
 when done.resend commit.send(missing)
 = {s} sends Commit to {missing} again.
-- No Done has arrived from {missing|there|them}, and a participant keeps its lock until it learns the outcome.
+- {missing} {missing|has|have} not replied Done, and a participant keeps its lock until it learns the outcome.
 
 when presume.on(transaction)
 = [presume.commit+] {s} tells {from} that transaction {transaction} has committed.
@@ -125,6 +125,7 @@ when ^prepare.on(transaction, command)
 - [prepare.yes !{sent} {writing}] The vote leaves once it is on disk.
 
 when outcome.commit(transaction)
+= [outcome.done] {s} hears again that transaction {transaction} has committed.
 = {s} has no prepared transaction {transaction} to commit.
 - [outcome.done] It has already committed that transaction, so the Commit is a duplicate.
 | It never prepared that transaction, or has already aborted it.
@@ -155,7 +156,7 @@ when blocked.on(transaction)
 | {s} already knows the outcome itself.
 
 also {cancelled}
-> It cancels {cancelled}.
+> Its {cancelled|request|requests} {cancelled} {cancelled|is|are} cancelled.
 
 also prepare.lock(_transaction) !^prepare.on
 - Transaction {_transaction} was waiting for the lock, and {s} now votes Yes on it.

@@ -10,7 +10,8 @@ const char* narration() {
 when restart.on restart.changing(view-number, last normal view)
 = [restart.changing+] Server {s} restarts in the middle of the change to view {epoch}.
 = Server {s} restarts in view {epoch}.
-- It loads view-number {view-number} and a log that ends at op-number {length} from its disk.
+- [{length = 0}] It loads view-number {view-number} and an empty log from its disk.
+| It loads view-number {view-number} and a log that ends at op-number {length} from its disk.
 
 when recover.on
 = Server {s} restarts without any state, and begins to recover.
@@ -31,7 +32,8 @@ when collect.best(log from, last normal view, op-number) collect.keep(logs)
 = {s} becomes the primary of view {epoch}, with {log from}'s log.
 - [collect.rank!] It picks the longest log, with op-number {op-number}, although its last normal view is only
   {last normal view}.
-| Of the {size(last(logs))} {last(logs)|log|logs} that it has collected, this one is the most recent: last normal view
+| [{size(last(logs)) = 1}] Its own log is a majority, so there is no other to compare.
+| Of the {size(last(logs))} logs that it has collected, this one is the most recent: last normal view
   {last normal view}, op-number {op-number}.
 ~ A majority's most recent log contains every committed operation.
 
@@ -47,7 +49,8 @@ when new-state.newer+ enter.on(view, op-number)
 when start.enter enter.log(previous op-number, op-number)
 = [{overwritten}] {s} enters view {epoch}, whose log overwrites {old entry(overwritten)}.
 = {s} enters view {epoch} and takes {from}'s log.
-- StartView replaces its whole log, which now ends at op-number {op-number}.
+- [{op-number = 0}] StartView replaces its whole log with an empty one.
+| StartView replaces its whole log, which now ends at op-number {op-number}.
 - [{op-number > decided}] It acknowledges the uncommitted operations with PrepareOk.
 
 when change.view(previous view, view)
@@ -68,7 +71,7 @@ when collect.quorum+(logs, needed, logs from)
 when vote.send(view, last normal view, _, op-number) vote.count(votes)
 = [{owner(epoch) = s}] {s} has a majority for view {epoch}, which it will lead.
 = {s} sends its log to {owner(epoch)}, the primary of view {epoch}.
-- {votes} want the view change, which is a majority.
+- {votes} {votes|wants|want} the view change, which is a majority.
 - The DoViewChange reports last normal view {last normal view} and op-number {op-number}.
 
 when collect.stale+ ^collect.on(view)
@@ -96,8 +99,8 @@ when start.old|start.late+(view, view-number)
 when ok.commit(previous commit-number, commit-number) ok.quorum(_, majority)
 = [{request} {commit-number = length}] {s} assigns op-number {commit-number} to {request} and commits it at once.
 = {s} commits {operations(previous commit-number + 1, commit-number)}.
-- [^ok.on] With {from}'s PrepareOk, a majority of {majority} has prepared op-number {commit-number} in view {epoch}.
-| With its own copy, a majority of {majority} has prepared op-number {commit-number} in view {epoch}.
+- [^ok.on] With {from}'s PrepareOk, a majority has prepared op-number {commit-number} in view {epoch}.
+| With its own copy, a majority has prepared op-number {commit-number} in view {epoch}.
 ~ Every later view will start with {commit-number - previous commit-number|it|them}.
 
 when request.append(_, op-number, operation)
@@ -125,7 +128,7 @@ when client.on(operation)
 when prepare.next+(op-number) prepare.on(view, _, operation)
 = {s} appends {operation} as op-number {op-number}.
 - [prepare.leaving!] The Prepare is from view {view}, which {s} has already left.
-| The Prepare is from its current view, {view}, and is the next in order.
+| The Prepare is from view {view}, its current view, and is the next in order.
 - [{sent}] It replies PrepareOk.
 | [{writing}] It replies once the operation is on disk.
 
@@ -133,8 +136,9 @@ when transfer.on(view) transfer.after(_after)
 = [transfer.send+] {s} has fallen behind, and asks {from} for a state transfer.
 = {s} has fallen behind, and waits for its state transfer.
 - [transfer.newer+(_, last normal view)] {from} is in view {view}, but {s}'s log is from view {last normal view}.
-| [prepare.gap+(op-number)] The Prepare is for op-number {op-number}, but {s}'s log ends at op-number {_after}.
-| [hear.missing+(commit-number)] {from} has committed op-number {commit-number}, but {s}'s log ends at op-number {_after}.
+| [prepare.gap+(op-number)] The Prepare is for op-number {op-number}, but {s} is still missing op-number {_after + 1}.
+| [hear.missing+(commit-number)] {from} has committed up to op-number {commit-number}, but {s} is still missing
+  op-number {_after + 1}.
 | {from} is active in view {view}, but {s}'s status is not normal.
 
 when hear.old+(view, view-number)
@@ -167,8 +171,8 @@ when ok.keep(replica, _, prepared) ok.quorum(_, majority)
 
 # State transfer and recovery
 
-when get-state.on(view, after op-number)
-= [get-state.reply] {s} sends {from} its log after op-number {after op-number}.
+when get-state.on(view, last known op-number)
+= [get-state.reply] {s} sends {from} its log from op-number {last known op-number + 1} on.
 = {s} cannot answer {from}'s GetState.
 - [get-state.reply] {from} has fallen behind in view {view}.
 | {s} is not active in view {view}, or lacks those operations too.

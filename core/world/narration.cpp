@@ -99,7 +99,8 @@ bool is_speakable(const FieldValue& value) {
 bool line_has_outcome(const ExecutedLine& line, char outcome) {
   if (outcome == '!') return line.would_change;
   if (outcome == '-') return line.condition.has_value() && !*line.condition;
-  return !line.disabled && (outcome != '+' || line.condition.value_or(false));
+  if (outcome == '+') return !line.disabled && line.condition.value_or(false);
+  return !line.disabled || line.condition.has_value();  // A disabled condition is still evaluated.
 }
 
 /// Interprets a narration for one step. It reads the text as it goes, because most blocks fail at their first

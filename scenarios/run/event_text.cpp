@@ -1,157 +1,210 @@
 #include "scenarios/run/event_text.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/text.h"
+#include "scenarios/run/action_sentences.h"
 #include "view/describe_text.h"
+#include "view/spoken.h"
+#include "world/describe.h"
+#include "world/step_facts.h"
 
 namespace paxoscope {
 
 namespace {
 
-std::string with_value(const MessageView& message) {
-  return message.value.empty() ? message.name : concat(message.name, " ", message.value);
+bool is_performed(const EventInfo& info) {
+  return info.kind == EventKind::action || info.kind == EventKind::script;
 }
 
-/// Names a message together with its term or ballot: "Prepare 5·A", "RequestVote (term 2)", "Accept 8 (ballot 5·A)".
-std::string message_caption(const MessageView& message, const ProtocolWords& words) {
-  if (!message.epoch) return with_value(message);
-  const std::string epoch = epoch_label(message.epoch);
-  const std::string suffix = concat(" (", words.epoch, " ", epoch, ")");
-  if (message.value != epoch) return with_value(message) + suffix;
-  if (!message.epoch.is_term) return with_value(message);
-  // A bare number is the term only in these messages. In the others it is an index that happens to equal the term.
-  const bool value_is_term =
-      message.name == "RequestVote" || message.name == "PreVote" || message.name == "Refused" || message.name == "StartViewChange";
-  return (value_is_term ? message.name : with_value(message)) + suffix;
+bool performs(const EventInfo& info, ActionKind kind) {
+  return is_performed(info) && info.action.kind == kind;
 }
 
-/// "Prepare", "Accept and Decide": what left that is no heartbeat.
-std::string sent_names(const std::vector<MessageView>& sent) {
-  std::vector<std::string> names;
-  for (const MessageView& message : sent) {
-    if (message.family == MessageFamily::heartbeat) continue;
-    if (std::find(names.begin(), names.end(), message.name) == names.end()) names.push_back(message.name);
-  }
-  std::string text;
-  for (size_t i = 0; i < names.size(); ++i) {
-    if (i > 0) text += i + 1 == names.size() ? " and " : ", ";
-    text += names[i];
-  }
-  return text;
+/// Returns the message that an action names by its type, sender and receiver: the newest one that fits.
+std::optional<MessageView> message_named_by(const Action& action, const World& world) {
+  const bool names_message = action.kind == ActionKind::deliver || action.kind == ActionKind::drop ||
+                             action.kind == ActionKind::duplicate || action.kind == ActionKind::delay;
+  std::optional<MessageView> newest;
+  if (!names_message) return newest;
+  for (const World::Flight* flight : world.flights())
+    if (flight->info.from == action.a && flight->info.to == action.b &&
+        type_of(world.protocol().label(flight->message)) == action.text)
+      newest = describe(world.protocol(), flight->info, flight->message);
+  return newest;
 }
 
-/// Counting (who is heard, how many have promised) is less news than what follows from it.
-const NoteView& main_note(const std::vector<NoteView>& notes) {
-  for (const NoteView& note : notes)
-    if (note.rule != "B1" && note.rule != "P2") return note;
-  return notes[0];
+/// Returns the operation that a client sent in the event, or null.
+const HistoryEvent* client_request(const EventParts& parts) {
+  const auto found = std::find_if(parts.clients.begin(), parts.clients.end(),
+                                  [](const HistoryEvent& event) { return !event.ends(); });
+  return found == parts.clients.end() ? nullptr : &*found;
 }
 
-/// A rule's sentence without its reasons.
-std::string headline(const std::string& sentence) {
-  const size_t end = std::min(sentence.find(": "), sentence.find("; "));
-  return sentence.substr(0, end);
+std::string client_name(const Command& command) {
+  return command.client == 0 ? "The client" : concat("Client k", command.client);
 }
 
-std::string plain_title(const EventParts& parts, const ProtocolWords& words) {
-  const EventInfo& info = parts.info;
-  if (parts.moment) return kMomentWords;
-  const std::string server = server_label(info.server);
-  switch (info.kind) {
-    case EventKind::initial: return "The run starts";
-    case EventKind::action:
-    case EventKind::script: return capital(describe_action(info.action));
-    case EventKind::timer: return concat(server, "'s ", info.timer, " timer fires");
-    case EventKind::disk:
-      if (info.lied) return server + "'s disk falsely reports a write as durable";
-      return server + "'s disk write completes";
-    case EventKind::client: {
-      for (const HistoryEvent& one : parts.clients) {
-        if (one.ends()) continue;
-        const char* verb = one.kind == HistoryEventKind::asked ? " resends " : " sends ";
-        return concat("Client k", one.command.client, verb, one.command.label(), " to ", server);
-      }
-      return "A client's timer fires";
-    }
-    case EventKind::delivery:
-      if (!parts.arrived) return "A message reaches " + server;
-      if (parts.arrived_lost) return concat(message_caption(*parts.arrived, words), " from ", server_label(parts.arrived->from),
-                                             " is lost because ", server, " is down");
-      return concat(server, " receives ", message_caption(*parts.arrived, words), " from ", server_label(parts.arrived->from));
-  }
+/// Returns what the first disabled rule that mattered would have done, or "".
+std::string disabled_rule_sentence(const PseudoCode& code, std::span<const ExecutedLine> lines) {
+  for (const ExecutedLine& line : lines)
+    if (line.would_change && !code.at(line.position).effect.empty())
+      return concat("If the disabled rule were in force, ", server_label(line.server), " ",
+                    code.at(line.position).effect, ".");
   return {};
 }
 
-/// What clients heard, and which futures ended without an answer that tells it: "; k1 gets 3; op#1 is resolved at 8".
-std::string ends_text(const EventParts& parts) {
-  std::string text;
-  for (const HistoryEvent& one : parts.clients) {
-    if (!one.ends() || one.command.client == 0) continue;
-    const std::string result(one.text.view());
-    const std::string client = concat("k", one.command.client);
-    const std::string id = operation_id(one.command.client, one.command.number);
-    switch (one.kind) {
-      case HistoryEventKind::ok: text += concat("; ", client, " receives ",
-                                                 result.empty() ? "its reply" : result); break;
-      case HistoryEventKind::failed: text += concat("; ", id, " fails: ", result); break;
-      default: text += concat("; ", client, " gives up on ", id);
-    }
-  }
-  for (const FutureRecord& one : parts.settled) {
-    const std::string id = operation_id(one.command.client, one.command.number);
-    if (one.state == FutureState::cancelled) text += concat("; future ", id, " is cancelled");
-    if (one.state == FutureState::unknown) text += concat("; future ", id, " is lost");
-    if (one.state == FutureState::resolved && one.command.client == 0)
-      text += one.index == 0 ? concat("; ", id, " completes") : concat("; future ", id, " resolves at index ", one.index);
-  }
-  return text;
+const ServerView* server_in(const Observation& seen, ServerId id) {
+  const auto found = std::find_if(seen.servers.begin(), seen.servers.end(),
+                                  [&](const ServerView& server) { return server.id == id; });
+  return found == seen.servers.end() ? nullptr : &*found;
 }
 
-std::string title_of(const EventParts& parts, const ProtocolWords& words) {
-  const bool by_hand = parts.info.kind == EventKind::action || parts.info.kind == EventKind::script;
-  if (by_hand && parts.info.action.kind == ActionKind::deliver && parts.arrived) {
-    EventParts delivery = parts;  // what the message does says more than its number
-    delivery.info.kind = EventKind::delivery;
-    delivery.info.server = parts.arrived->to;
-    return title_of(delivery, words);
-  }
-  const bool explained = !parts.notes.empty() && !by_hand && parts.info.kind != EventKind::client;
-  std::string title = plain_title(parts, words);
-  if (explained) title = headline(main_note(parts.notes).sentence);
-  const std::string names = sent_names(parts.sent);
-  const bool names_them = explained && title.find(" sends ") != std::string::npos;
-  if (!names.empty() && !by_hand && !names_them) {
-    const bool server_is_subject = explained || parts.info.kind == EventKind::delivery;
-    title += concat(server_is_subject ? " and" : "; " + server_label(parts.info.server), " sends ", names);
-  }
-  return title;
+bool has_status(const Observation& seen, ServerId id, ServerStatus status) {
+  const ServerView* server = server_in(seen, id);
+  return server != nullptr && server->status == status;
 }
 
-struct LinkCount {
-  size_t up = 0;
-  size_t cut = 0;
-  std::vector<ServerId> full;  ///< servers all of whose links are up
-};
+// --- Sentences for the events that the protocol does not explain
 
-LinkCount count_links(const Observation& seen) {
-  LinkCount count;
-  const auto is_up = [&](ServerId from, ServerId to) {
-    for (const LinkView& link : seen.links)
-      if (link.from == from && link.to == to) return link.up;
-    return false;
-  };
-  for (const ServerView& a : seen.servers) {
-    bool all = true;
-    for (const ServerView& b : seen.servers) {
-      if (a.id == b.id) continue;
-      const bool both = is_up(a.id, b.id) && is_up(b.id, a.id);
-      all = all && both;
-      if (a.id < b.id) ++(both ? count.up : count.cut);
-    }
-    if (all) count.full.push_back(a.id);
+StepSentences delivery_sentences(const MessageView& message, const Observation& after) {
+  const std::string sender = server_label(message.from), receiver = server_label(message.to);
+  if (has_status(after, message.to, ServerStatus::down))
+    return {concat(sender, "'s ", message.name, " is lost, because ", receiver, " is down."),
+            {concat(sender, " is not told, and cannot tell a crashed server from a slow one.")}};
+  return {concat(receiver, " receives ", message.name, " from ", sender, ".")};
+}
+
+StepSentences request_sentences(const HistoryEvent& request, const EventParts& parts, const Observation& after) {
+  const std::string server = server_label(request.server);
+  const bool again = request.kind == HistoryEventKind::asked;
+  StepSentences sentences{concat(client_name(request.command), again ? " resends " : " sends ",
+                                 request.command.label(), " to ", server, ".")};
+  const bool answered = std::any_of(parts.clients.begin(), parts.clients.end(), [&](const HistoryEvent& end) {
+    return end.kind == HistoryEventKind::ok && end.command.identity() == request.command.identity();
+  });
+  if (!has_status(after, request.server, ServerStatus::up))
+    sentences.reasons.push_back(concat(server, " is not running, so the client will time out."));
+  else if (again && answered)
+    sentences.reasons.push_back(concat(server, " has already applied that operation, and repeats its result."));
+  else if (parts.notes.empty() && parts.sent.empty())
+    sentences.reasons.push_back(concat(server, " cannot take requests at the moment."));
+  return sentences;
+}
+
+StepSentences disk_sentences(const EventParts& parts) {
+  const std::string server = server_label(parts.info.server);
+  if (parts.info.lied)
+    return {server + "'s disk falsely reports a write as durable.",
+            {"The server carries on as if it were, but a crash will lose it."}};
+  if (parts.sent.empty())
+    return {server + "'s disk write completes.", {"What it wrote would now survive a crash."}};
+  return {server + "'s disk write completes, and releases its messages.",
+          {"They had to wait until the state that they report would survive a crash."}};
+}
+
+StepSentences plain_sentences(const EventParts& parts, const Observation& after) {
+  const EventInfo& info = parts.info;
+  if (parts.moment) return {concat(kMomentWords, "."), {"No server does anything at this moment."}};
+  if (info.kind == EventKind::initial) return initial_sentences(after);
+  if (info.kind == EventKind::disk) return disk_sentences(parts);
+  if (const HistoryEvent* request = client_request(parts)) return request_sentences(*request, parts, after);
+  if (info.kind == EventKind::client && !parts.clients.empty())
+    return {client_name(parts.clients.front().command) + " times out."};
+  if (info.kind == EventKind::client)
+    return {"One of the clients skips its turn.",
+            {"It has finished, or too many of its operations are still unanswered."}};
+  if (info.kind == EventKind::timer || performs(info, ActionKind::fire))
+    return {concat(server_label(info.server), "'s ", is_performed(info) ? info.action.text : info.timer,
+                   " timer fires.")};
+  const MessageView* message = parts.arrived ? &*parts.arrived : nullptr;
+  const bool delivers = info.kind == EventKind::delivery || performs(info, ActionKind::deliver);
+  if (delivers && message != nullptr && !has_status(after, message->to, ServerStatus::paused))
+    return delivery_sentences(*message, after);
+  return action_sentences(info.action, message, after);
+}
+
+/// Says what the server did, from its notes and messages.
+void add_plain_effects(const EventParts& parts, std::vector<std::string>& reasons) {
+  for (const NoteView& note : parts.notes)
+    reasons.push_back(note.sentence.ends_with('.') ? note.sentence : note.sentence + ".");
+  if (!parts.sent.empty() && !performs(parts.info, ActionKind::duplicate))
+    reasons.push_back(
+        concat(server_label(parts.sent.front().from), " sends ", spoken_messages(parts.sent), "."));
+}
+
+// --- Sentences that any event may get
+
+/// Says how the step came about, where the protocol's sentences leave that out.
+void add_trigger(const EventParts& parts, StepSentences& sentences) {
+  const std::string server = server_label(parts.info.server);
+  if (parts.info.kind == EventKind::disk)
+    sentences.reasons.push_back(
+        concat("This happens now because ", server,
+               parts.info.lied ? "'s disk has falsely reported a write as durable." : "'s disk write has completed."));
+  if (performs(parts.info, ActionKind::resume))
+    sentences.headline = concat("Server ", server, " resumes. ", sentences.headline);
+  if (const HistoryEvent* request = client_request(parts); request != nullptr && request->command.client != 0)
+    sentences.reasons.push_back(concat(request->kind == HistoryEventKind::asked ? "This is a retry by client k"
+                                                                                : "The request is from client k",
+                                       request->command.client, "."));
+}
+
+std::string operation_end_sentence(const HistoryEvent& end) {
+  const std::string client = client_name(end.command);
+  const std::string_view command = end.command.label(), result = end.text.view();
+  if (end.kind == HistoryEventKind::failed) return concat(client, " is told that ", command, " has failed.");
+  if (end.kind == HistoryEventKind::unknown)
+    return concat(client, " gives up on ", command, ", and does not know whether it took effect.");
+  if (!result.empty()) return concat(client, " gets the result ", result, " for ", command, ".");
+  return concat(client, is_read(end.command) ? " gets no value for " : " gets its reply for ", command, ".");
+}
+
+/// Says which operations ended, and which messages the network lost.
+void add_outcomes(const EventParts& parts, std::vector<std::string>& reasons) {
+  constexpr size_t kMaxNamedEnds = 2;
+  size_t ends = 0;
+  for (const HistoryEvent& event : parts.clients)
+    if (event.ends() && ++ends <= kMaxNamedEnds) reasons.push_back(operation_end_sentence(event));
+  if (ends > kMaxNamedEnds) reasons.push_back(concat("In all, ", ends, " client operations end."));
+  if (!parts.lost.empty() && !parts.chatter)
+    reasons.push_back(concat("The network loses the ", spoken_messages(parts.lost), "."));
+}
+
+/// Names the futures that resolved, where the protocol has futures to show.
+void add_resolved_futures(const EventParts& parts, std::vector<std::string>& reasons) {
+  std::vector<std::string> commands;
+  for (const FutureRecord& future : parts.settled)
+    if (future.state == FutureState::resolved && future.index != 0)
+      commands.push_back(concat("index ", future.index));
+  if (commands.empty()) return;
+  reasons.push_back(concat(server_label(parts.settled.front().server),
+                           commands.size() == 1 ? "'s future for " : "'s futures for ", spoken_list(commands),
+                           commands.size() == 1 ? " resolves." : " resolve."));
+}
+
+StepSentences event_sentences(const EventParts& parts, const Observation& after) {
+  StepSentences sentences = parts.sentences;
+  if (!sentences.headline.empty()) {
+    add_trigger(parts, sentences);
+  } else {
+    sentences = plain_sentences(parts, after);
+    add_plain_effects(parts, sentences.reasons);
+    sentences.reasons.insert(sentences.reasons.end(), parts.sentences.reasons.begin(),
+                             parts.sentences.reasons.end());
   }
-  return count;
+  if (after.has_shadow_log) add_resolved_futures(parts, sentences.reasons);
+  add_outcomes(parts, sentences.reasons);
+  if (!sentences.reasons.empty()) return sentences;
+
+  if (!parts.change_notes.empty())
+    sentences.reasons.push_back(concat("This changes only ", server_label(parts.change_notes.front().server),
+                                       "'s own state, and no message is sent."));
+  else
+    sentences.reasons.emplace_back(parts.arrived ? "The message calls for no change and no reply."
+                                                 : "Nothing is due, so nothing is sent.");
+  return sentences;
 }
 
 std::string subtitle_of(const Observation& after) {
@@ -163,17 +216,37 @@ std::string subtitle_of(const Observation& after) {
   return text;
 }
 
+std::string cause_text_of(const EventParts& parts) {
+  if (parts.info.cause_event == 0) return {};
+  if (!parts.arrived) return server_label(parts.info.server) + "'s disk write";
+  const MessageView& message = *parts.arrived;
+  return concat(message.name, " from ", server_label(message.from),
+                message.summary.empty() ? "" : concat(" (", message.summary, ")"));
+}
+
 }  // namespace
 
-std::string links_sentence(const Observation& seen) {
-  const LinkCount count = count_links(seen);
-  const auto links = [](size_t n) { return concat(n, n == 1 ? " link" : " links"); };
-  if (seen.servers.size() == 1) return "A single server";
-  if (count.cut == 0) return count.up == 1 ? "The only link is up" : concat("All ", links(count.up), " are up");
-  std::string text = concat(links(count.up), " up, ", count.cut, " cut");
-  if (count.full.size() == 1 && seen.servers.size() > 2)
-    text = concat("Only ", server_label(count.full[0]), " can reach every server: ", text);
-  return text;
+void explain_event(EventParts& parts, const World& before, const World& after, const PseudoCode& code,
+                   std::span<const ExecutedLine> lines) {
+  if (!parts.arrived && is_performed(parts.info)) parts.arrived = message_named_by(parts.info.action, before);
+  const std::vector<const World::Flight*> flights = after.flights();
+  for (const MessageView& message : parts.sent)
+    if (std::none_of(flights.begin(), flights.end(),
+                     [&](const World::Flight* flight) { return flight->info.id == message.id; }))
+      parts.lost.push_back(message);
+
+  const World::Host* host = after.host(after.touched());
+  const bool takes_step = host != nullptr && host->status == ServerStatus::up && !parts.moment &&
+                          !performs(parts.info, ActionKind::add_spare);
+  if (!takes_step) return;
+  const HistoryEvent* request = client_request(parts);
+  const StepFacts facts({before, after, parts.arrived ? &*parts.arrived : nullptr, parts.sent,
+                         request != nullptr ? &request->command : nullptr});
+  parts.sentences = narrate_step(after.protocol().info().narration, lines, facts);
+  if (std::string disabled = disabled_rule_sentence(code, lines); !disabled.empty()) {
+    std::vector<std::string>& reasons = parts.sentences.reasons;
+    reasons.insert(reasons.begin() + (reasons.empty() ? 0 : 1), std::move(disabled));
+  }
 }
 
 EventView describe_event(const EventParts& parts, const Observation& after) {
@@ -187,12 +260,13 @@ EventView describe_event(const EventParts& parts, const Observation& after) {
   view.notes = parts.notes;
   view.notes.insert(view.notes.end(), parts.change_notes.begin(), parts.change_notes.end());
   view.cause_event = parts.info.cause_event;
-  if (parts.arrived && parts.info.cause_event != 0)
-    view.cause_text = concat(message_caption(*parts.arrived, after.words), " from ", server_label(parts.arrived->from));
-  if (parts.info.kind == EventKind::disk && parts.info.cause_event != 0)
-    view.cause_text = server_label(parts.info.server) + "'s disk write";
-  view.title = title_of(parts, after.words) + ends_text(parts);
+  view.cause_text = cause_text_of(parts);
   view.subtitle = subtitle_of(after);
+  StepSentences sentences = event_sentences(parts, after);
+  view.title = std::move(sentences.headline);
+  for (const std::string& reason : sentences.reasons)
+    view.reasons += concat(view.reasons.empty() ? "" : " ", reason);
+  view.deciding_values = std::move(sentences.values);
   return view;
 }
 

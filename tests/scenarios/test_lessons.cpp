@@ -259,7 +259,7 @@ TEST_SUITE("the format of lessons") {
     CHECK(lesson[2].event == lesson[1].event + 1);
     CHECK(times[lesson[3].event] == 107'123);
     run->seek(lesson[1].event);
-    CHECK(run->observe({}).event.title == "Time passes");
+    CHECK(run->observe({}).event.title == "Time passes.");
     // Elsewhere steps wait for what happens, and share it.
     auto other = start(load(kStart + lead + steps));
     other->run_to_end();

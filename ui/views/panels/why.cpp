@@ -1,6 +1,8 @@
+// Why?: the step's whole sentence, the values that decided it, its chain of causes, and on request its rules.
 #include <cmath>
 
 #include "base/text.h"
+#include "scenarios/trace/text_pool.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/values.h"
@@ -10,17 +12,17 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kWhyHead = 46;
+constexpr float kWhyHead = 40;
 
 struct WhyMemory {
   uint64_t unfolded = UINT64_MAX;  ///< the event whose causes are all shown
+  bool shows_rules = false;
 };
 
 WhyMemory& why_memory(const Context& context) { return context.memory.of<WhyMemory>("why"); }
 
 void draw_head(Context& context, const Rect& area) {
-  const float middle = area.min.y + px(24);
-  hairline(canvas(), area.min, {area.max.x, area.min.y}, ink.line);
+  const float middle = area.min.y + px(22);
   text(canvas(), {area.min.x + px(23), middle}, Align::centre, Font::icon, 14, ink.accent, icon::lightbulb);
   text({area.min.x + px(36), middle}, Font::semibold, 14, ink.text, "Why");
   const std::string event = concat("event ", context.frame.observation.event.number);
@@ -29,44 +31,104 @@ void draw_head(Context& context, const Rect& area) {
                         inspector_scroll(context).clipped({area.min, {area.max.x, area.min.y + px(kWhyHead)}}));
 }
 
-/// The rule's name in a box and where it comes from.
-void draw_rule(Context& context, const Rect& area, float middle, const NoteView& note, size_t number) {
-  const float x = area.min.x + px(16);
+// Each of the following draws from `top` and returns its bottom.
+
+/// Draws a wrapped sentence, and registers it as `label`. A command in it is never taken for markup.
+float draw_why_text(Context& context, const Rect& area, float top, std::string_view label, const std::string& words,
+                    bool bold = false) {
+  if (words.empty()) return top;
+  const std::string plain = traces::without_markup(words);
+  const float bottom = top + paragraph(&canvas(), {area.min.x + px(16), top}, area.width() - px(32), 14, 20,
+                                       bold ? ink.text : ink.body, bold ? concat("**", plain, " **") : plain);
+  context.semantics.add(concat("why ", label), SemanticRole::text, label, words,
+                        inspector_scroll(context).clipped({{area.min.x, top}, {area.max.x, bottom}}));
+  return bottom + px(4);
+}
+
+float draw_why_caption(Context& context, const Rect& area, float top, std::string_view caption) {
+  const Rect row{{area.min.x, top + px(4)}, {area.max.x, top + px(28)}};
+  text({area.min.x + px(16), row.middle().y}, Font::semibold, 12, ink.text2, caption);
+  context.semantics.add(concat("why ", caption), SemanticRole::heading, caption, "",
+                        inspector_scroll(context).clipped(row));
+  return row.max.y;
+}
+
+/// Name and value pairs that flow from left to right. `group` keeps their keys apart from those of other lists.
+float draw_why_values(Context& context, const Rect& area, float top, std::string_view group,
+                      const std::vector<Field>& values) {
+  if (values.empty()) return top;
+  const float left = area.min.x + px(16), right = area.max.x - px(16), pitch = px(26);
+  float x = left;
+  for (size_t i = 0; i < values.size(); ++i) {
+    const Field& field = values[i];
+    const float name = text_width(Font::regular, 13, field.name) + px(6);
+    const float value = draw_value(nullptr, context, 0, 0, field.value, 0, 13);
+    if (x > left && x + name + value > right) x = left, top += pitch;
+    const Rect place{{x, top}, {std::min(x + name + value, right), top + pitch}};
+    text({x, place.middle().y}, Font::regular, 13, ink.text2, field.name);
+    draw_value(&canvas(), context, x + name, place.middle().y, field.value, ink.text, 13,
+               std::max(right - x - name, px(24)));
+    context.semantics.add(concat("why ", group, " value ", i), SemanticRole::text, "Value of " + field.name,
+                          spoken_value(field), inspector_scroll(context).clipped(place));
+    x += name + value + px(20);
+  }
+  return top + pitch;
+}
+
+/// A trace, or a protocol without sentences of its own, has values only in its notes.
+const std::vector<Field>& deciding_values_of(const EventView& event) {
+  return event.deciding_values.empty() && !event.notes.empty() ? event.notes.front().values : event.deciding_values;
+}
+
+/// Returns the step's reasons. A trace may have only notes, or nothing.
+std::string reasons_of(const EventView& event) {
+  if (!event.reasons.empty()) return event.reasons;
+  std::string reasons;
+  for (const NoteView& note : event.notes)
+    reasons += concat(reasons.empty() ? "" : " ", note.sentence, note.sentence.ends_with('.') ? "" : ".");
+  if (!reasons.empty()) return reasons;
+  return event.kind == EventKind::initial ? "Nothing has happened yet." : "The trace has no explanation for this event.";
+}
+
+/// The rule's code in a box, and its source.
+float draw_rule(Context& context, const Rect& area, float top, const NoteView& note, size_t number) {
+  const float x = area.min.x + px(16), middle = top + px(phone() ? 22 : 12);
+  const Rect row{{x, top}, {area.max.x - px(16), 2 * middle - top}};
   const float width = std::ceil(text_width(Font::mono, 12, note.rule)) + px(16);
   rounded_rect(canvas(), {x, middle - px(10)}, {x + width, middle + px(10)}, px(4),
                mix(ink.bg1, ink.accent, 0.16f), ink.accent, px(1));
   text(canvas(), {x + width / 2, middle}, Align::centre, Font::mono, 12, ink.text, note.rule);
-  text({x + width + px(10), middle}, Font::regular, 12, ink.text2, note.source, area.max.x - px(16) - x - width - px(10));
+  text({x + width + px(10), middle}, Font::regular, 12, ink.text2, note.source, row.width() - width - px(10));
   const std::string key = concat("rule ", number);
-  const Rect seen = inspector_scroll(context).clipped({{x, middle - px(10)}, {area.max.x - px(16), middle + px(10)}});
-  reveal_when_focused(context, key, {{x, middle - px(10)}, {area.max.x, middle + px(10)}});
+  const Rect seen = inspector_scroll(context).clipped(row);
+  reveal_when_focused(context, key, row);
   if (hovered(seen)) tooltip("Open this rule in the reference");
-  if (hot_area(context, key, seen, "Rule " + note.rule, note.sentence, SemanticRole::button, 0, 4))
+  if (hot_area(context, key, seen, "Rule " + note.rule, note.source, SemanticRole::button, 0, 4))
     ask(context, cmd::OpenRule{note.rule});
+  return row.max.y + px(4);
 }
 
-/// Name and value pairs that flow from left to right; returns the height used.
-float draw_values(const Context& context, const Rect& area, float top, const std::vector<Field>& values) {
-  const float left = area.min.x + px(16), right = area.max.x - px(16);
-  float x = left, middle = top + px(12);
-  for (const Field& field : values) {
-    const float name = text_width(Font::regular, 12, field.name) + px(6);
-    const float value = draw_value(nullptr, context, 0, 0, field.value, 0, 12);
-    if (x > left && x + name + value > right) x = left, middle += px(26);
-    text({x, middle}, Font::regular, 12, ink.text2, field.name);
-    draw_value(&canvas(), context, x + name, middle, field.value, ink.text, 12,
-               std::max(right - x - name, px(24)));
-    x += name + value + px(16);
+/// The button that unfolds the rules behind the step, and those rules with their notes.
+float draw_why_rules(Context& context, const Rect& area, float top) {
+  const std::vector<NoteView>& notes = context.frame.observation.event.notes;
+  if (notes.empty()) return top;
+  bool& shown = why_memory(context).shows_rules;
+  const char* label = shown ? "Hide the rule" : "Show the rule";
+  const Rect row{{area.min.x + px(16), top + px(8)}, {area.max.x - px(16), top + px(phone() ? 52 : 36)}};
+  const float width = text({row.min.x, row.middle().y}, Font::regular, 14, ink.accent, label);
+  reveal_when_focused(context, "why rules", row);
+  if (hot_area(context, "why rules",
+               inspector_scroll(context).clipped({{row.min.x - px(4), row.min.y}, {row.min.x + width + px(4), row.max.y}}),
+               label, "of this step"))
+    shown = !shown;
+  top = row.max.y;
+  for (size_t i = 0; shown && i < notes.size(); ++i) {
+    if (!notes[i].rule.empty()) top = draw_rule(context, area, top, notes[i], i);
+    const std::string name = concat("Note ", i + 1);
+    top = draw_why_text(context, area, top, name, notes[i].sentence);
+    top = draw_why_values(context, area, top, name, notes[i].values) + px(8);
   }
-  return values.empty() ? 0 : middle - top + px(16);
-}
-
-float draw_note(Context& context, const Rect& area, float top, const NoteView& note, size_t number) {
-  const float width = area.width() - px(32);
-  const float used =
-      paragraph(&canvas(), {area.min.x + px(16), top}, width, 13, 20, ink.body, note.sentence) + px(6);
-  draw_rule(context, area, top + used + px(12), note, number);
-  return used + px(32);
+  return top;
 }
 
 /// A row that goes to an event of the chain of causes, and names it if asked to. Returns whether the pointer is on it.
@@ -87,8 +149,9 @@ bool draw_cause_row(Context& context, const Rect& row, std::string_view key, std
   return over;
 }
 
-std::string words_of(const ArrowRecord& arrow) {
-  return concat(arrow.name, arrow.epoch ? " " : "", arrow.epoch ? epoch_label(arrow.epoch) : "", " from ", server_label(arrow.from));
+std::string words_of(const ArrowRecord& arrow, const ProtocolWords& words) {
+  const std::string epoch = arrow.epoch ? concat(" (", words.epoch, " ", epoch_label(arrow.epoch), ")") : "";
+  return concat(arrow.name, " from ", server_label(arrow.from), epoch);
 }
 
 const char* sign_of(const Timeline& timeline, uint64_t event) {
@@ -96,19 +159,20 @@ const char* sign_of(const Timeline& timeline, uint64_t event) {
   return kind == EventKind::timer ? icon::clock : kind == EventKind::client ? icon::external : icon::bolt;
 }
 
-/// The way back to what began it all, a row for each step; a long one is folded in its middle.
-float draw_causes(Context& context, const Rect& area, const float top) {
+/// The way back to what began it all, a row for each step; a long one is folded in its middle. Returns its bottom.
+float draw_causes(Context& context, const Rect& area, float top) {
   constexpr size_t kAtStart = 2, kUnfolded = 5;
   const Timeline& timeline = context.frame.timeline;
   const EventView& event = context.frame.observation.event;
   const std::vector<CauseStep> steps = causes_of(timeline, event.number);
-  if (event.cause_event == 0 && event.cause_text.empty() && steps.empty()) return 0;
+  if (event.cause_event == 0 && event.cause_text.empty() && steps.empty()) return top;
+  top = draw_why_caption(context, area, top, "Chain of causes");
   const float left = area.min.x + px(16), right = area.max.x - px(16), height = px(phone() ? 44 : 28), pitch = height + px(4);
   Rect row{{left, top}, {right, top + height}};
   const auto next_row = [&] { row.min.y += pitch, row.max.y += pitch; };
   if (steps.empty()) {
     draw_cause_row(context, row, "cause", "Cause", icon::reply, event.cause_event, event.cause_text, true);
-    return pitch + px(4);
+    return top + pitch;
   }
   const bool folded = steps.size() > kUnfolded && why_memory(context).unfolded != event.number;
   const size_t hidden = folded ? steps.size() - kAtStart - 1 : 0;
@@ -126,7 +190,7 @@ float draw_causes(Context& context, const Rect& area, const float top) {
       next_row();
     }
     const std::string words = i == 0 && !event.cause_text.empty() ? event.cause_text
-                              : steps[i].message != nullptr       ? words_of(*steps[i].message)
+                              : steps[i].message != nullptr       ? words_of(*steps[i].message, context.frame.observation.words)
                                                                   : server_label(timeline.origins[steps[i].event].server) + "'s disk write";
     const std::string number = i == 0 ? "" : concat(" ", i + 1);
     if (draw_cause_row(context, row, "cause" + number, "Cause" + number, icon::reply, steps[i].event, words, true)) lit = i + 1;
@@ -139,7 +203,7 @@ float draw_causes(Context& context, const Rect& area, const float top) {
   }
   for (size_t i = 0; i < lit; ++i)
     if (steps[i].message != nullptr) context.selection.path.push_back(steps[i].message->message_id);
-  return row.min.y - top + px(4);
+  return row.min.y;
 }
 
 }  // namespace
@@ -147,32 +211,12 @@ float draw_causes(Context& context, const Rect& area, const float top) {
 float draw_why(Context& context, const Rect& area) {
   draw_head(context, area);
   const EventView& event = context.frame.observation.event;
-  float y = area.min.y + px(kWhyHead);
-  if (event.notes.empty()) {
-    const std::string_view words =
-        event.kind == EventKind::initial
-            ? std::string_view("Nothing has happened yet. Press Play, or step with the arrow keys.")
-        : context.frame.recording != nullptr ? std::string_view("The trace has no explanation for this event.")
-        : event.kind == EventKind::action ? std::string_view("You performed this action.")
-        : event.kind == EventKind::script ? std::string_view("This event is part of the scenario's script.")
-            : std::string_view("No state change.");
-    y +=
-        paragraph(&canvas(), {area.min.x + px(16), y}, area.width() - px(32), 13, 20, ink.text2, words) + px(8);
-    context.semantics.add("why nothing", SemanticRole::text, words, "",
-                          inspector_scroll(context).clipped({{area.min.x, y - px(28)}, {area.max.x, y}}));
-  }
-  // The cause stays near the first rule, where the eye is; further rules follow.
-  for (size_t i = 0; i < event.notes.size(); ++i) {
-    y += draw_note(context, area, y, event.notes[i], i);
-    if (i == 0) y += draw_causes(context, area, y);
-    y += draw_values(context, area, y, event.notes[i].values);
-    if (i + 1 < event.notes.size()) {
-      hairline(canvas(), {area.min.x + px(16), y}, {area.max.x - px(16), y}, ink.line);
-      y += px(8);
-    }
-  }
-  if (event.notes.empty()) y += draw_causes(context, area, y);
-  return y + px(4);
+  float y = draw_why_text(context, area, area.min.y + px(kWhyHead), "What happened", event.title, true);
+  y = draw_why_text(context, area, y, "Reasons", reasons_of(event));
+  if (const std::vector<Field>& values = deciding_values_of(event); !values.empty())
+    y = draw_why_values(context, area, draw_why_caption(context, area, y, "Deciding values"), "deciding", values);
+  y = draw_causes(context, area, y);
+  return draw_why_rules(context, area, y) + px(8);
 }
 
 }  // namespace paxoscope::ui
