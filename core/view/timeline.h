@@ -37,6 +37,9 @@ struct LeaderSpan {
   TimeUs from_us = 0;
   TimeUs to_us = -1;
   bool has_followers = false;  ///< a quorum promised; without it the server is a candidate
+  uint64_t from_event = 0;     ///< These three order what happens at one instant; 0 if the source does not say.
+  uint64_t elected_event = 0;  ///< Valid if `has_followers`.
+  uint64_t to_event = 0;       ///< Valid unless `to_us` is negative.
 };
 
 /// The lane's colour: the ballot promised from `from_us` on.
@@ -44,6 +47,7 @@ struct EpochChange {
   ServerId server = 0;
   TimeUs from_us = 0;
   Epoch epoch;
+  uint64_t from_event = 0;
 };
 
 struct DownSpan {
@@ -52,6 +56,8 @@ struct DownSpan {
   TimeUs to_us = -1;
   bool paused = false;
   bool state_lost = false;
+  uint64_t from_event = 0;
+  uint64_t to_event = 0;  ///< Valid unless `to_us` is negative.
 };
 
 /// A time during which links were cut; `label` says how.
@@ -59,6 +65,8 @@ struct CutSpan {
   TimeUs from_us = 0;
   TimeUs to_us = -1;
   std::string label;
+  uint64_t from_event = 0;
+  uint64_t to_event = 0;  ///< Valid unless `to_us` is negative.
 };
 
 /// What a lane says besides the promised ballot.

@@ -112,7 +112,7 @@ void TimelineBuilder::add_epoch(const Epoch& epoch) {
 
 void TimelineBuilder::promised(ServerId server, const Epoch& epoch) {
   add_epoch(epoch);
-  timeline_.lanes.push_back({server, now_us(), epoch});
+  timeline_.lanes.push_back({server, now_us(), epoch, event()});
 }
 
 void TimelineBuilder::lane_changed(LaneChange change) {
@@ -123,7 +123,7 @@ void TimelineBuilder::lane_changed(LaneChange change) {
 void TimelineBuilder::starts_to_lead(ServerId server, const Epoch& epoch) {
   stops_leading(server);
   add_epoch(epoch);
-  timeline_.leaders.push_back({.server = server, .epoch = epoch, .from_us = now_us()});
+  timeline_.leaders.push_back({.server = server, .epoch = epoch, .from_us = now_us(), .from_event = event()});
 }
 
 void TimelineBuilder::has_followers(ServerId server, const Epoch& epoch) {
@@ -132,12 +132,15 @@ void TimelineBuilder::has_followers(ServerId server, const Epoch& epoch) {
     if (span.server != server || span.to_us >= 0) continue;
     if (span.epoch != epoch) break;
     if (!span.has_followers && span.from_us < now_us()) break;  // the candidacy keeps its own span
-    if (!span.has_followers) altered(Change::leader_followed, i, 0);
+    if (span.has_followers) return;
+    altered(Change::leader_followed, i, 0);
     span.has_followers = true;
+    span.elected_event = event();
     return;
   }
   starts_to_lead(server, epoch);
   timeline_.leaders.back().has_followers = true;
+  timeline_.leaders.back().elected_event = event();
 }
 
 void TimelineBuilder::stops_leading(ServerId server) {
@@ -146,12 +149,13 @@ void TimelineBuilder::stops_leading(ServerId server) {
     if (span.server != server || span.to_us >= 0) continue;
     altered(Change::leader_ended, i, span.to_us);
     span.to_us = now_us();
+    span.to_event = event();
   }
 }
 
 void TimelineBuilder::goes_down(ServerId server, bool paused, bool state_lost) {
   comes_up(server);
-  timeline_.downs.push_back({.server = server, .from_us = now_us(), .paused = paused, .state_lost = state_lost});
+  timeline_.downs.push_back({.server = server, .from_us = now_us(), .paused = paused, .state_lost = state_lost, .from_event = event()});
 }
 
 void TimelineBuilder::comes_up(ServerId server) {
@@ -160,6 +164,7 @@ void TimelineBuilder::comes_up(ServerId server) {
     if (span.server != server || span.to_us >= 0) continue;
     altered(Change::down_ended, i, span.to_us);
     span.to_us = now_us();
+    span.to_event = event();
   }
 }
 
@@ -169,10 +174,11 @@ void TimelineBuilder::links_changed(const std::string& label) {
     CutSpan& last = timeline_.cuts.back();
     altered(Change::cut_ended, timeline_.cuts.size() - 1, last.to_us);
     last.to_us = now_us();
+    last.to_event = event();
     // Several cuts at one moment are one span.
     if (last.from_us == now_us() && !label.empty()) text = concat(last.label, "; ", label);
   }
-  if (!label.empty()) timeline_.cuts.push_back({now_us(), -1, text});
+  if (!label.empty()) timeline_.cuts.push_back({now_us(), -1, text, event()});
 }
 
 void TimelineBuilder::mark(MarkKind kind, ServerId server, std::string label) {
