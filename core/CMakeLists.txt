@@ -4,7 +4,14 @@ list(FILTER sources EXCLUDE REGEX "/core/(node|examples)/")
 if(EMSCRIPTEN)
   list(FILTER sources EXCLUDE REGEX "/core/(swarm|library)/")
 endif()
-paxoscope_join_folders(sources base+replica+view quorum_register paxos multipaxos vr two_phase_commit world history+check explore swarm)
+paxoscope_join_folders(sources base+replica+view+kinds quorum_register paxos multipaxos vr two_phase_commit world history+check explore swarm)
+# A server writes and decodes lines, and must not link the file reader, which needs the simulator's protocols.
+paxoscope_join(sources core_trace_files "/core/trace/(trace_reader|trace_merge|etcd_events|event_list)\\.cpp$")
+paxoscope_join(sources core_trace_lines "/core/trace/")
+if(EMSCRIPTEN)
+  set_source_files_properties(${PROJECT_BINARY_DIR}/joined/core_trace_files.cpp ${PROJECT_BINARY_DIR}/joined/core_trace_lines.cpp
+                              PROPERTIES COMPILE_OPTIONS "-Oz;-finline-functions" SKIP_PRECOMPILE_HEADERS ON)
+endif()
 # The views of these make the protocol's templates, each a part of them: they stay apart.
 foreach(protocol omnipaxos raft)
   paxoscope_join(sources core_${protocol} "/core/${protocol}/(log/.*|view/.*|[a-z]+|ballot_.*|${protocol}_view)\\.cpp$")
@@ -19,6 +26,19 @@ if(PAXOSCOPE_PARTS STREQUAL "library")
   include_directories(${PROJECT_SOURCE_DIR})  # for joined sources; a parent project must not see tests/ or ui/
 else()
   target_include_directories(paxoscope_core PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}> $<BUILD_INTERFACE:${PAXOSCOPE_GENERATED_DIR}>)
+endif()
+
+# Readers for recorded client histories. They need nlohmann-json, so they are not part of the installed library.
+if(NOT PAXOSCOPE_PARTS STREQUAL "library")
+  paxoscope_require_headers(header_json nlohmann-json nlohmann-json3-dev nlohmann_json)
+  file(GLOB reader_sources CONFIGURE_DEPENDS history/readers/*.cpp)
+  paxoscope_join_folders(reader_sources history/readers)
+  paxoscope_library(paxoscope_history_readers ${reader_sources})
+  set_target_properties(paxoscope_history_readers PROPERTIES EXCLUDE_FROM_ALL ON)
+  target_link_libraries(paxoscope_history_readers PUBLIC paxoscope_core PRIVATE header_json)
+  if(EMSCRIPTEN)
+    paxoscope_small(paxoscope_history_readers)
+  endif()
 endif()
 
 if(NOT EMSCRIPTEN AND NOT PAXOSCOPE_FUZZ)

@@ -50,25 +50,24 @@ add_custom_command(
   DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed_counterexamples.py ${broken_scenarios}
   COMMENT "Embedding counterexamples" VERBATIM)
 
-file(GLOB sources CONFIGURE_DEPENDS debug/*.cpp file/*.cpp run/*.cpp run/analysis/*.cpp lesson/*.cpp measure/*.cpp metrics/*.cpp export/*.cpp exam/*.cpp grading/*.cpp reference/*.cpp recording/*.cpp trace/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS debug/*.cpp file/*.cpp run/*.cpp run/analysis/*.cpp lesson/*.cpp measure/*.cpp metrics/*.cpp export/*.cpp exam/*.cpp grading/*.cpp reference/*.cpp recording/*.cpp)
 if(EMSCRIPTEN)  # only the command writes it
   list(FILTER sources EXCLUDE REGEX "/export/etcd_[a-z]+\\.cpp$")
 endif()
-paxoscope_join_folders(sources run+export run/analysis+metrics+debug file+lesson measure exam+grading+reference recording+trace)
+paxoscope_join_folders(sources run+export run/analysis+metrics+debug file+lesson measure exam+grading+reference recording)
 paxoscope_library(paxoscope_scenarios ${sources} ${generated}/known_counterexamples.cpp ${generated}/builtin.cpp ${generated}/builtin.h)
 add_dependencies(paxoscope_scenarios scenario-sources)
 paxoscope_without_exceptions(paxoscope_scenarios)
 paxoscope_precompile(paxoscope_scenarios)
 target_link_libraries(paxoscope_scenarios PUBLIC paxoscope_core)
 
-# Readers for recorded client histories. Built only for the programs that link them.
-paxoscope_require_headers(header_json nlohmann-json nlohmann-json3-dev nlohmann_json)
-file(GLOB history_sources CONFIGURE_DEPENDS history/*.cpp history/picture/*.cpp)
-paxoscope_join_folders(history_sources history history/picture)
+# The picture of a recorded client history. Built only for the programs that link it.
+file(GLOB history_sources CONFIGURE_DEPENDS history/*.cpp)
+paxoscope_join_folders(history_sources history)
 paxoscope_library(paxoscope_histories ${history_sources})
 set_target_properties(paxoscope_histories PROPERTIES EXCLUDE_FROM_ALL ON)
 target_include_directories(paxoscope_histories PUBLIC ${PROJECT_SOURCE_DIR})
-target_link_libraries(paxoscope_histories PUBLIC paxoscope_scenarios PRIVATE header_json)
+target_link_libraries(paxoscope_histories PUBLIC paxoscope_scenarios paxoscope_history_readers)
 
 if(EMSCRIPTEN)
   paxoscope_small(paxoscope_scenarios paxoscope_histories)  # not natively, where `paxoscope bench` would lose a tenth

@@ -9,20 +9,33 @@
 #include <fstream>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
+#include <string_view>
 
 #include "node/live/watch_protocol.h"
 #include "replica/payload.h"
 #include "replica/replica.h"
+#include "trace/limits.h"
+
+namespace paxoscope::traces {
+class TextPool;
+struct EventExtension;
+struct StateReport;
+struct TraceHeader;
+struct TraceLine;
+}  // namespace paxoscope::traces
 
 namespace paxoscope::native {
 
 class Trace {
  public:
-  static constexpr uint64_t kMostBytes = uint64_t{1} << 30;  ///< then it ends with a line that says so
+  static constexpr uint64_t kMostBytes = traces::kMaxFileBytes;  ///< then it ends with a line that says so
 
   /// Writes no file, so events reach only the listener.
-  Trace(const Protocol<Payload>& protocol, ServerId own) : protocol_(protocol), own_(own) {}
+  Trace(const Protocol<Payload>& protocol, ServerId own);
+  Trace(Trace&&) noexcept;
+  ~Trace();
   /// Begins a new file, and sets an earlier one aside. Here and below, `more` holds further JSON members, each after a comma.
   static Result<std::unique_ptr<Trace>> open(const std::string& path, const Protocol<Payload>& protocol, ServerId own, uint32_t incarnation,
                                              const std::string& more = {});
@@ -43,23 +56,39 @@ class Trace {
   /// Makes the next state() report everything.
   void forget_state();
   /// Reports an event of any kind.
-  void event(const char* kind, const std::string& more) { line(kind, more); }
+  void event(const char* kind, const std::string& more);
   void flush() { file_.flush(); }
+
+  // The typed interface, which Paxoscope's own server uses. Its types are in trace/trace_line.h, and are not installed.
+
+  /// Continues or sets aside the file like resume(), and writes `header` with this server's ID. Call it before any event.
+  Result<void> begin_file(const std::string& path, traces::TraceHeader header, uint32_t incarnation, uint64_t directory);
+  /// Holds the texts of the next event. Each report clears it.
+  traces::TextPool& texts() { return *texts_; }
+  /// Returns the send or receive event of a message. `number` is as in message().
+  traces::TraceLine message_event(const Envelope& message, uint64_t number);
+  void report(const traces::TraceLine& event);
+  /// Reports an event that message_event() returned.
+  void report(const traces::TraceLine& event, const Envelope& message, uint64_t number);
+  /// Reports `changes`, together with what has changed in `facts` since the last state event.
+  void report_state(const Facts& facts, traces::StateReport changes);
 
   std::function<void(const ReportedEvent&)> listener;  ///< Gets each event, also after the file is full. Optional.
 
  private:
-  Trace(std::ofstream file, const Protocol<Payload>& protocol, ServerId own) : file_(std::move(file)), protocol_(protocol), own_(own) {}
-  static Result<std::unique_ptr<Trace>> append_header(const std::string& path, const Protocol<Payload>& protocol, ServerId own,
-                                                      uint32_t incarnation, const std::string& more);
-  void line(const char* kind, const std::string& rest, ServerId sender = 0, uint64_t message = 0);
+  Result<void> continue_file(const std::string& path, traces::TraceHeader header, uint32_t incarnation, uint64_t directory,
+                             std::string_view more);
+  Result<void> append_header(const std::string& path, traces::TraceHeader header, uint32_t incarnation, std::string_view more);
+  void add_changes(const Facts& facts, traces::StateReport& state);
+  void line(const traces::TraceLine& event, const traces::EventExtension& extension, ServerId sender = 0, uint64_t message = 0);
 
   std::ofstream file_;
   const Protocol<Payload>& protocol_;
   ServerId own_;
   uint64_t lines_ = 0;
   uint64_t bytes_ = 0;
-  std::string promised_, leads_;
+  std::unique_ptr<traces::TextPool> texts_;
+  std::optional<Epoch> promised_, leads_;
   LogIndex decided_ = 0, length_ = 0;
 };
 

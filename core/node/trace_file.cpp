@@ -1,19 +1,17 @@
 #include "node/trace_file.h"
 
 #include <algorithm>
-#include <charconv>
 #include <filesystem>
 #include <fstream>
 
 #include "base/hash.h"
 #include "base/text.h"
+#include "trace/line_decoder.h"
 
 namespace paxoscope::native {
 
 namespace {
 
-/// A recording takes 256 headers from up to 16 servers.
-constexpr uint32_t kMaxStartsPerTraceFile = 16;
 constexpr uint64_t kTraceBlockBytes = uint64_t{1} << 16U;
 
 /// Returns 0 for a missing file, a pipe or a device.
@@ -30,15 +28,11 @@ std::string read_trace_block(std::ifstream& file, uint64_t offset, uint64_t size
   return block;
 }
 
-bool is_header_of_earlier_start(std::string_view header, uint64_t directory, uint32_t incarnation) {
-  constexpr std::string_view kKey = R"("incarnation":)";
-  const size_t key = header.find(kKey);
-  if (key == std::string_view::npos ||
-      header.find(trace_directory_member(directory)) == std::string_view::npos)
-    return false;
-  uint32_t first = 0;
-  std::from_chars(header.data() + key + kKey.size(), header.data() + header.size(), first);
-  return first < incarnation && incarnation - first < kMaxStartsPerTraceFile;
+bool is_header_of_earlier_start(std::string_view line, uint64_t directory, uint32_t incarnation) {
+  traces::TextPool texts;
+  const Result<traces::TraceHeader> header = traces::read_header(line, texts);
+  return header && texts.raw(header->directory) == hex16(directory) && header->incarnation < incarnation &&
+         incarnation - header->incarnation < traces::kMaxStartsPerFile;
 }
 
 /// Returns the size of the file's whole lines if it can be continued, and otherwise 0.

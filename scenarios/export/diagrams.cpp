@@ -4,9 +4,9 @@
 #include <array>
 #include <numeric>
 
+#include "base/plain_line.h"
 #include "base/sort_indexes.h"
 #include "base/text.h"
-#include "scenarios/export/plain_line.h"
 #include "scenarios/run/journal_text.h"
 
 namespace paxoscope {
@@ -104,6 +104,20 @@ std::string clock_text(const Clock& clock) {
 }
 
 }  // namespace
+
+std::string mermaid_text(std::string_view text) {
+  // Statement ends, comments, directives, HTML, Markdown fences and math.
+  constexpr std::string_view kSpecial = ";#:%<>&\"`$\\";
+  std::string escaped;
+  for (const char c : plain_line(text)) {
+    if (kSpecial.find(c) == std::string_view::npos)
+      escaped += c;
+    else
+      escaped += concat("#", static_cast<int>(c), ";");
+  }
+  // Mermaid rejects a note without text.
+  return escaped.find_first_not_of(' ') == std::string::npos ? "#32;" : escaped;
+}
 
 std::string mermaid_diagram(const Run& run, TimeUs from_us, TimeUs to_us) {
   std::string text = "sequenceDiagram\n";

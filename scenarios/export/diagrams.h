@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include "scenarios/run/run.h"
 
@@ -10,6 +11,8 @@ namespace paxoscope {
 /// Diagrams show at most so many messages; the text says when there were more.
 inline constexpr size_t kMaxDiagramMessages = 300;
 
+/// Returns `text` as a single line in which everything that Mermaid would interpret is an entity code.
+std::string mermaid_text(std::string_view text);
 /// A Mermaid sequence diagram of the messages delivered or lost in [from_us, to_us], heartbeats left out, and of what
 /// people and the scenario did meanwhile.
 std::string mermaid_diagram(const Run& run, TimeUs from_us, TimeUs to_us);

@@ -1,19 +1,2 @@
-// Makes arbitrary text safe for line-oriented export formats.
 #pragma once
-
-#include <string>
-#include <string_view>
-
-namespace paxoscope {
-
-/// Returns `text` as a single line of valid UTF-8. Control characters and Unicode line separators become
-/// spaces; invalid bytes, U+FFFE and U+FFFF become U+FFFD.
-std::string plain_line(std::string_view text);
-
-/// Returns `text` as a single line in which everything that Mermaid would interpret is an entity code.
-std::string mermaid_text(std::string_view text);
-
-/// Returns `text` as a JSON string literal that is valid UTF-8 and contains no raw control character.
-std::string json_string_literal(std::string_view text);
-
-}  // namespace paxoscope
+#include "base/plain_line.h"

@@ -1,9 +1,10 @@
 #include "scenarios/export/trace.h"
 
 #include "base/hash.h"
+#include "base/plain_line.h"
 #include "base/text.h"
-#include "scenarios/export/plain_line.h"
 #include "scenarios/run/event_text.h"
+#include "trace/trace_line.h"
 
 namespace paxoscope {
 
@@ -38,8 +39,12 @@ std::string trace_line(const Run& run) {
                              json_string_literal(event_kind_name(event.kind)));
   if (event.server != 0) line += ",\"server\":" + json_string_literal(server_label(event.server));
   if (event.message_id != 0) line += concat(",\"message\":", event.message_id);
+  if (const ArrowRecord* arrow = run.timeline().arrow(event.message_id))
+    line += concat(",\"from\":", json_string_literal(server_label(arrow->from)), ",\"name\":", json_string_literal(type_of(*arrow)),
+                   ",\"family\":", json_string_literal(traces::kFamilyNames[static_cast<size_t>(arrow->family)]));
   if (event.cause_event != 0) line += concat(",\"cause\":", event.cause_event);
   line += ",\"title\":" + json_string_literal(event.title);
+  if (!event.reasons.empty()) line += ",\"reasons\":" + json_string_literal(event.reasons);
   if (event.heartbeat) line += ",\"heartbeat\":true";
   if (!event.notes.empty()) line += ",\"notes\":" + notes_json(event.notes);
   if (const std::string violations = violations_json(run); !violations.empty()) line += ",\"violations\":[" + violations + "]";

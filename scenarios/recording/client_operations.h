@@ -5,7 +5,7 @@
 #include <unordered_map>
 
 #include "scenarios/recording/recording.h"
-#include "scenarios/trace/trace_line.h"
+#include "trace/trace_line.h"
 
 namespace paxoscope::traces {
 

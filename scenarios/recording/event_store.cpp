@@ -111,7 +111,8 @@ std::string EventStore::apply(const TraceLine& line, std::optional<uint64_t> ord
       timeline_.change_link(line.server, line.peer, line.up);
       break;
     case LineKind::note:
-      notes_.push_back({line.server, line.name, line.text});
+      notes_.push_back({line.server, line.name, line.text, line.reasons});
+      if (line.reasons) return plain_title(line, texts_);  // Even a heartbeat may have them.
       break;
     case LineKind::gap:
       ++gaps_;
@@ -153,7 +154,7 @@ std::string EventStore::apply_state(const TraceLine& line) {
 }
 
 std::string EventStore::apply_message(const TraceLine& line) {
-  const ArrowRecord* arrow = timeline_.add_message(line);
+  const ArrowRecord* arrow = timeline_.add_message(line, words());
   if (line.kind == LineKind::receive) {
     stops_here(StepUnit::delivery);
     if (arrow != nullptr && !line.same_step) timeline_.set_delivered(arrow->message_id);
@@ -207,7 +208,7 @@ bool EventStore::meets(const Stop& stop, uint64_t event) const {
   auto arrow = std::partition_point(arrows.begin(), arrows.end(),
                                     [event](const ArrowRecord& one) { return one.sent_event < event; });
   for (; arrow != arrows.end() && arrow->sent_event == event; ++arrow)
-    if (arrow->name == stop.message) return true;
+    if (type_of(*arrow) == stop.message) return true;
   return false;
 }
 

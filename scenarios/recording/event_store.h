@@ -19,6 +19,7 @@ struct RecordedEvent {
 struct RecordedNote {
   ServerId server = 0;
   TextId rule = 0, text = 0;
+  bool reasons = false;  ///< See TraceLine::reasons.
 };
 
 class EventStore {

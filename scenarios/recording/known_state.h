@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "scenarios/trace/trace_line.h"
+#include "trace/trace_line.h"
 
 namespace paxoscope::traces {
 

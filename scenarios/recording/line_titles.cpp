@@ -46,7 +46,7 @@ std::string message_title(const TraceLine& line, const ArrowRecord* arrow, const
                         : line.name != 0 ? texts.shown(line.name)
                                          : "a message";
   if (line.text != 0) message += " " + texts.shown(line.text);
-  const bool sends = line.kind == LineKind::send;
+  const bool sends = is_send(line.kind);
   const ServerId peer = arrow == nullptr ? line.peer : sends ? arrow->to : arrow->from;
   if (line.kind == LineKind::drop)
     return arrow == nullptr ? "A message is lost"
@@ -93,8 +93,14 @@ std::string plain_title(const TraceLine& line, const TextPool& texts) {
     case LineKind::gap:
       return line.server != 0 ? concat("Events from ", server, " are missing here")
                               : "Events are missing here";
-    default:
-      return line.server != 0 ? concat(subject, ": ", texts.shown(line.name)) : texts.shown(line.name);
+    case LineKind::late_send:
+      return message_title(line, nullptr, texts) + " (reported after it arrived)";
+    default: {
+      const std::string kind = line.kind == LineKind::other
+                                   ? texts.shown(line.name)
+                                   : std::string(kLineKindNames[static_cast<size_t>(line.kind)]);
+      return line.server != 0 ? concat(subject, ": ", kind) : kind;
+    }
   }
 }
 

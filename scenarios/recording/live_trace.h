@@ -3,43 +3,54 @@
 
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "scenarios/run/run.h"
+#include "trace/description_diff.h"
+#include "trace/trace_line.h"
 
 namespace paxoscope {
 
-/// Converts the events of one run to trace lines. A recording of them has the same event numbers as the run.
+/// Converts the events of one run to trace lines. A trace that begins at event 0 has the run's event numbers.
 class LiveTraceWriter {
  public:
   /// `explain` adds titles, notes and the inspector's rows, which takes several times as long.
   explicit LiveTraceWriter(bool explain = true) : explain_(explain) {}
 
-  /// Returns the lines of the run's present event. Call it for every event in order; event 0 includes the
-  /// header.
+  /// Returns the lines of the run's present event. Call it for consecutive events. The first call, which may
+  /// be at any event, returns the header and the whole state.
   std::string lines(const Run& run);
 
  private:
   /// What the trace has said about a server so far.
   struct Reported {
     ServerView view;
-    std::string disk;
-    std::map<LogIndex, std::string> entries;
-    std::map<std::string, std::string> registers, fields;
+    traces::DescriptionDiff description;
+    std::optional<std::pair<Epoch, LogIndex>> disk;     ///< The promise and the log length.
+    std::map<LogIndex, traces::ReportedEntry> entries;  ///< Their texts are in `entry_texts_`.
   };
-  void write_header(const Run& run, const World& world);
+  void begin(const Run& run, const World& world);
   void write_cause(const Run& run);
   void write_links(const World& world);
   void write_server(const World& world, const World::Host& host);
-  static std::string changed_entries(const ServerView& view, LogIndex first, Reported& reported);
+  void add_changed_entries(const ServerView& view, LogIndex first, Reported& reported,
+                           traces::StateReport& state);
   void write_messages(const Run& run, const World& world);
+  void write_drop(const ArrowRecord& arrow);
   void write_operations(const History& history);
-  void write_line(ServerId server, std::string_view kind, const std::string& rest = {});
+  void write(ServerId server, traces::TraceLine event);
 
   bool explain_;
+  traces::TextPool texts_;  ///< For the line that is being written.
+  traces::TextPool entry_texts_;
   std::string text_;
-  std::string line_start_;  ///< The keys that all lines of the present event share.
-  std::string title_;       ///< Goes into the event's first line.
+  std::optional<uint64_t> first_event_;
+  uint64_t step_ = 0;  ///< The present event, counted from `first_event_`.
+  TimeUs time_us_ = 0;
+  std::string title_;  ///< Goes into the event's first line.
   std::map<ServerId, Reported> servers_;
   std::map<ServerId, ServerSet> cut_links_;
   std::vector<size_t> flying_;  ///< Positions among the timeline's arrows.
@@ -48,7 +59,12 @@ class LiveTraceWriter {
   bool history_ended_ = false;
 };
 
-/// Passes the lines of each event, from 0 to the present one, to `write`. The run ends where it stood.
-void write_live_trace(Run& run, const std::function<void(const std::string&)>& write);
+/// Passes the lines of each event, from `first` to the present one, to `write`. The run ends where it stood.
+void write_live_trace(Run& run, const std::function<void(const std::string&)>& write, uint64_t first = 0);
+
+/// Bounds the time for which exporting a trace blocks the lab.
+inline constexpr uint64_t kMaxExportedEvents = 5'000;
+/// Returns a trace of the latest kMaxExportedEvents events, up to the present one.
+std::string latest_live_trace(Run& run);
 
 }  // namespace paxoscope

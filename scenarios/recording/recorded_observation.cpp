@@ -4,6 +4,9 @@
 #include "protocols.h"
 #include "scenarios/recording/line_titles.h"
 #include "view/describe_text.h"
+#include "view/fields.h"
+#include "view/message_text.h"
+#include "view/roles.h"
 
 namespace paxoscope::traces {
 namespace {
@@ -44,9 +47,11 @@ void describe_reported_role(const TextPool& texts, const ServerState& state, Ser
   view.role = state.role;
   view.epoch = state.promised;
   view.leads = state.leads;
-  view.role_text = state.role_text != 0    ? texts.shown(state.role_text)
-                   : state.reported_us < 0 ? "Unknown"
-                                           : role_label(state.role);
+  const std::string key = state.role_text != 0    ? texts.shown(state.role_text)
+                          : state.reported_us < 0 ? role_key(RoleId::unknown)
+                                                  : role_label(state.role);
+  name_role(view, parse_role_key(key));
+  if (view.role_id == RoleId::unknown) view.role_text = key;  // The trace has a name of its own.
   view.activity = state.activity != 0     ? texts.shown(state.activity)
                   : state.reported_us < 0 ? "No state reported"
                                           : view.role_text;
@@ -55,6 +60,7 @@ void describe_reported_role(const TextPool& texts, const ServerState& state, Ser
   if (view.status == ServerStatus::paused) return;
   if (view.leads) view.role = Role::follower;
   view.leads = {};
+  view.role_id = RoleId::down;
   view.activity = view.role_text = kStopped[static_cast<size_t>(*state.stopped)];
 }
 
@@ -77,6 +83,7 @@ void describe_reported_log(const EventStore& store, const ServerHistory& history
       continue;
     }
     cell.label = entry.label != 0 ? store.texts().shown(entry.label) : kUnreportedEntry;
+    if (store.texts().raw(entry.label) == kEmptyEntry) cell.content = CellContent::no_op;
     cell.epoch = entry.epoch;
     cell.state = entry.stop_sign                           ? CellState::stop_sign
                  : entry.decided || index <= state.decided ? CellState::decided
@@ -84,8 +91,8 @@ void describe_reported_log(const EventStore& store, const ServerHistory& history
     cell.durable = index <= state.disk_length.value_or(index);
     cell.changed =
         entry != history.entry(index, previous) || (index > decided_before && index <= state.decided);
-    // Without an id, entries are the same if they have the same index and label.
-    cell.attempt_id = entry.id != 0 ? entry.id : index << 32U | entry.label;
+    // Without an id, entries are the same if they have the same index and label. 0 means unknown.
+    cell.attempt_id = entry.id != 0 || entry.label == 0 ? entry.id : index << 32U | entry.label;
   }
   for (const auto& [key, versions] : history.registers()) {
     if (view.registers.size() == kMaxShownRegisters) break;
@@ -109,7 +116,7 @@ ServerView describe_reported_server(const EventStore& store, ServerId id, uint64
   view.fields = reported_fields(store, id, event, has_log);
   for (const Field& old : reported_fields(store, id, event == 0 ? 0 : event - 1, has_log))
     for (Field& field : view.fields)
-      if (field.name == old.name && field.value.text != old.value.text) field.old = old.value;
+      if (same_field(field, old) && field.value.text != old.value.text) field.old = old.value;
   view.fields.insert(
       view.fields.begin(),
       {"Last reported", text_value(state.reported_us < 0 ? "never" : time_label(state.reported_us))});
@@ -124,7 +131,7 @@ void mark_old_leaders(std::vector<ServerView>& servers) {
   for (ServerView& server : servers)
     if (server.role == Role::leader && server.leads && server.leads.number < highest.number) {
       server.role = Role::old_leader;
-      server.role_text = role_label(Role::old_leader);
+      name_role(server, RoleId::old_leader);
     }
 }
 
@@ -146,12 +153,12 @@ EventView describe_recorded_event(const EventStore& store, uint64_t number) {
     event.cause_text = concat(arrow->name, " from ", server_label(arrow->from));
   }
   for (const RecordedNote& note : store.notes(number)) {
-    if (event.notes.size() == kMaxShownNotes) break;
-    event.notes.push_back({store.texts().shown(note.rule),
-                           note.server,
-                           without_markup(store.texts().shown(note.text, TextPool::kMaxNoteBytes)),
-                           {},
-                           {}});
+    if (!note.reasons && event.notes.size() == kMaxShownNotes) continue;
+    std::string text = without_markup(store.texts().shown(note.text, TextPool::kMaxNoteBytes));
+    if (note.reasons)
+      event.reasons = std::move(text);
+    else
+      event.notes.push_back({store.texts().shown(note.rule), note.server, std::move(text), {}, {}});
   }
   return event;
 }
@@ -178,6 +185,7 @@ Observation observe_recorded(const EventStore& store, uint64_t event, const LogW
   seen.protocol = store.protocol();
   seen.words = store.words();
   if (const auto* known = find_protocol(seen.protocol); known != nullptr) {
+    seen.kind = known->info().kind;
     seen.has_log = known->info().traits.has_log;
     seen.decides_one_value = known->info().traits.decides_one_value;
   } else {
@@ -194,7 +202,8 @@ Observation observe_recorded(const EventStore& store, uint64_t event, const LogW
     configuration.members.push_back(id);
   }
   mark_old_leaders(seen.servers);
-  seen.messages = store.timeline().messages(event);
+  seen.messages = store.timeline().messages(event, seen.words);
+  mark_stale_messages(seen);
   describe_recorded_links(store, event, seen);
   seen.operations = store.operations().describe(event);
   for (const TraceVerdict& verdict : store.verdicts(event)) {

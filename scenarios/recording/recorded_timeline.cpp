@@ -1,6 +1,7 @@
 #include "scenarios/recording/recorded_timeline.h"
 
 #include "base/text.h"
+#include "scenarios/recording/reported_messages.h"
 #include "scenarios/recording/safety_checks.h"
 
 namespace paxoscope::traces {
@@ -30,26 +31,29 @@ void RecordedTimeline::begin_event(TimeUs time_us, const OriginRecord& origin) {
   timeline_.origins.push_back(origin);
 }
 
-ArrowRecord& RecordedTimeline::add_arrow(const TraceLine& line, ServerId from, ServerId to) {
+ArrowRecord& RecordedTimeline::add_arrow(const TraceLine& line, ServerId from, ServerId to,
+                                         const ProtocolWords& words) {
   add_epoch(line.epoch);
   values_.push_back(line.text);
-  return timeline_.arrows.emplace_back(
-      ArrowRecord{.message_id = timeline_.arrows.size() + 1,
-                  .from = from,
-                  .to = to,
-                  .family = line.family,
-                  .name = line.name != 0 ? texts_.shown(line.name) : "Message",
-                  .epoch = line.epoch,
-                  .sent_us = timeline_.last_time_us,
-                  .end_us = timeline_.last_time_us + kAssumedFlightUs,
-                  .sent_event = timeline_.last_event});
+  ArrowRecord& arrow =
+      timeline_.arrows.emplace_back(ArrowRecord{.message_id = timeline_.arrows.size() + 1,
+                                                .from = from,
+                                                .to = to,
+                                                .family = line.family,
+                                                .name = line.name != 0 ? texts_.shown(line.name) : "Message",
+                                                .epoch = line.epoch,
+                                                .sent_us = timeline_.last_time_us,
+                                                .end_us = timeline_.last_time_us + kAssumedFlightUs,
+                                                .sent_event = timeline_.last_event});
+  complete_reported_arrow(arrow, words);
+  return arrow;
 }
 
-const ArrowRecord* RecordedTimeline::add_message(const TraceLine& line) {
+const ArrowRecord* RecordedTimeline::add_message(const TraceLine& line, const ProtocolWords& words) {
   if (arrows_by_text_.size() <= line.id) arrows_by_text_.resize(texts_.size());
   if (line.kind != LineKind::drop && line.peer == line.server) return nullptr;
   if (line.kind == LineKind::send) {
-    const ArrowRecord& sent = add_arrow(line, line.server, line.peer);
+    const ArrowRecord& sent = add_arrow(line, line.server, line.peer, words);
     if (line.id != 0) arrows_by_text_[line.id] = static_cast<uint32_t>(sent.message_id);
     return &sent;
   }
@@ -59,7 +63,7 @@ const ArrowRecord* RecordedTimeline::add_message(const TraceLine& line) {
   if (arrow == nullptr || arrow->fate != MessageFate::flying || (received && arrow->to != line.server)) {
     // The send is not in the trace, or the network duplicated the message. Only the arrow's end is known.
     if (!received || line.peer == 0) return nullptr;
-    arrow = &add_arrow(line, line.peer, line.server);
+    arrow = &add_arrow(line, line.peer, line.server, words);
   }
   arrow->fate = received ? MessageFate::delivered : MessageFate::lost;
   arrow->end_us = timeline_.last_time_us;
@@ -131,7 +135,7 @@ bool RecordedTimeline::link_is_up(ServerId from, ServerId to, uint64_t event) co
   return cut == cuts_.end() || !cut->second.at(event);
 }
 
-std::vector<MessageView> RecordedTimeline::messages(uint64_t event) const {
+std::vector<MessageView> RecordedTimeline::messages(uint64_t event, const ProtocolWords& words) const {
   const std::vector<ArrowRecord>& arrows = timeline_.arrows;
   const TimeUs now_us = timeline_.event_times_us[event];
   auto arrow = std::partition_point(arrows.begin(), arrows.end(),
@@ -150,6 +154,7 @@ std::vector<MessageView> RecordedTimeline::messages(uint64_t event) const {
     view.epoch = arrow->epoch;
     view.sent_us = arrow->sent_us;
     view.deliver_us = arrow->end_us;
+    describe_reported_message(*arrow, words, view);
   }
   std::reverse(views.begin(), views.end());
   return views;

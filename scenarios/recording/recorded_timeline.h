@@ -20,7 +20,7 @@ class RecordedTimeline {
   void begin_event(TimeUs time_us, const OriginRecord& origin);
   /// Records a `send`, `receive` or `drop` line. Returns the message's arrow, which is valid until the next
   /// call; null if the line has none, as for a message to oneself.
-  const ArrowRecord* add_message(const TraceLine& line);
+  const ArrowRecord* add_message(const TraceLine& line, const ProtocolWords& words);
   /// Makes the current event the delivery of a message.
   void set_delivered(uint64_t message_id) { timeline_.origins.back().message_id = message_id; }
   void change_state(ServerId server, const ServerState& before, const ServerState& after);
@@ -32,10 +32,10 @@ class RecordedTimeline {
   [[nodiscard]] const Timeline& timeline() const { return timeline_; }
   [[nodiscard]] bool link_is_up(ServerId from, ServerId to, uint64_t event) const;
   /// Returns the messages that are in flight after `event`.
-  [[nodiscard]] std::vector<MessageView> messages(uint64_t event) const;
+  [[nodiscard]] std::vector<MessageView> messages(uint64_t event, const ProtocolWords& words) const;
 
  private:
-  ArrowRecord& add_arrow(const TraceLine& line, ServerId from, ServerId to);
+  ArrowRecord& add_arrow(const TraceLine& line, ServerId from, ServerId to, const ProtocolWords& words);
 
   const TextPool& texts_;
   Timeline timeline_;

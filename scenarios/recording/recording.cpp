@@ -1,10 +1,10 @@
 #include "scenarios/recording/recording.h"
 
+#include "base/plain_line.h"
 #include "base/text.h"
-#include "scenarios/export/plain_line.h"
 #include "scenarios/recording/recorded_observation.h"
-#include "scenarios/trace/trace_merge.h"
-#include "scenarios/trace/trace_reader.h"
+#include "trace/trace_merge.h"
+#include "trace/trace_reader.h"
 
 namespace paxoscope {
 

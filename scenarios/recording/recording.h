@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "scenarios/run/run_source.h"
-#include "scenarios/trace/trace_input.h"
+#include "trace/trace_input.h"
 
 namespace paxoscope {
 

@@ -109,7 +109,7 @@ std::optional<Violation> SafetyChecks::check_persistence(uint64_t event, const T
     if (!disk.durable) disk.durable = line.number - 1;
     disk.event = event;
   }
-  if (!line.claim || line.kind != LineKind::send) return {};
+  if (!line.claim || !is_send(line.kind)) return {};
   const PersistenceClaim& claim = *line.claim;
   if ((claim.promises && disk.promise_known) || (claim.acks != 0 && disk.length_known) ||
       (claim.write != 0 && disk.durable))

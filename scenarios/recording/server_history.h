@@ -5,7 +5,7 @@
 #include <set>
 
 #include "scenarios/recording/versioned.h"
-#include "scenarios/trace/trace_line.h"
+#include "trace/trace_line.h"
 
 namespace paxoscope::traces {
 

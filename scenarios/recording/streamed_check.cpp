@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "scenarios/trace/trace_merge.h"
+#include "trace/trace_merge.h"
 
 namespace paxoscope::traces {
 namespace {
@@ -25,7 +25,7 @@ Result<void> StreamedCheck::add(std::string_view bytes) {
   const size_t last_end = bytes.rfind('\n');
   // The reader reports a line that is too long.
   if (last_end == std::string_view::npos)
-    return unfinished_line_.size() > TraceReader::kMaxLineBytes ? end_file() : Result<void>();
+    return unfinished_line_.size() > kMaxLineBytes ? end_file() : Result<void>();
   const size_t whole = unfinished_line_.size() - bytes.size() + last_end + 1;
   Result<void> read = read_lines(std::string_view(unfinished_line_).substr(0, whole));
   unfinished_line_.erase(0, whole);

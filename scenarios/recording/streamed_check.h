@@ -3,7 +3,7 @@
 
 #include "scenarios/recording/client_operations.h"
 #include "scenarios/recording/safety_checks.h"
-#include "scenarios/trace/trace_reader.h"
+#include "trace/trace_reader.h"
 
 namespace paxoscope::traces {
 

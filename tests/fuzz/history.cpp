@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "history/history_monitor.h"
-#include "scenarios/history/history_reader.h"
+#include "history/readers/history_reader.h"
 
 namespace {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "scenarios/export/plain_line.h"
+#include "base/plain_line.h"
 #include "scenarios/recording/recording.h"
 
 namespace {

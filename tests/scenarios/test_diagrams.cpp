@@ -4,8 +4,8 @@
 #include <map>
 #include <sstream>
 
+#include "base/plain_line.h"
 #include "scenarios/export/diagrams.h"
-#include "scenarios/export/plain_line.h"
 
 using namespace paxoscope;
 using namespace paxoscope::test;

@@ -7,10 +7,10 @@
 #include <memory>
 
 #include "history/linearizability.h"
+#include "history/readers/history_reader.h"
+#include "scenarios/history/history_html.h"
 #include "ui/cli/command.h"
 #include "ui/cli/reports/history_report.h"
-#include "scenarios/history/history_reader.h"
-#include "scenarios/history/picture/history_html.h"
 
 namespace paxoscope::command {
 

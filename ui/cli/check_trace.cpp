@@ -1,5 +1,5 @@
 // paxoscope check-trace
-#include "scenarios/export/plain_line.h"
+#include "base/plain_line.h"
 #include "scenarios/recording/opened_files.h"
 #include "scenarios/recording/streamed_check.h"
 #include "ui/cli/command.h"

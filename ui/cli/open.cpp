@@ -7,9 +7,9 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "base/plain_line.h"
+#include "history/readers/history_reader.h"
 #include "node/site/site_server.h"
-#include "scenarios/export/plain_line.h"
-#include "scenarios/history/history_reader.h"
 #include "scenarios/link/link.h"
 #include "scenarios/recording/opened_files.h"
 #include "ui/cli/browser.h"

@@ -2,7 +2,7 @@
 
 #include <cstdio>
 
-#include "scenarios/export/plain_line.h"
+#include "base/plain_line.h"
 #include "scenarios/recording/opened_files.h"
 #include "ui/app/app.h"
 

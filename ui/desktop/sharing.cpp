@@ -145,6 +145,7 @@ void Sharing::share(const ShareRequest& request) {
     case ShareKind::handout: return save("html", text);
     case ShareKind::mermaid: return save("mmd", text);
     case ShareKind::shiviz: return save("shiviz.log", text);
+    case ShareKind::state_trace:
     case ShareKind::trace: return save("jsonl", text);
     case ShareKind::screenshot:
       picture_frames_ = kFramesToPicture;

@@ -39,6 +39,7 @@ enum class ShareKind : uint8_t {
   metrics_csv,         ///< Text: latency and throughput over time.
   connectivity_table,  ///< Open the table of how the protocols cope with partial connectivity.
   history_html,        ///< Text: the picture of a recorded history.
+  state_trace,         ///< Text: a trace that reopens with the servers' state.
 };
 
 }  // namespace paxoscope::ui

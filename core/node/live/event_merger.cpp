@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "node/live/reported_event.h"
 #include "node/trace.h"
 
 namespace paxoscope::native {
@@ -10,9 +11,9 @@ void EventMerger::push(ServerId server, ReportedEvent event) {
   if (event.sender != 0) sources_.try_emplace(event.sender);
   Source& source = sources_[server];
   if (event.sender == server) source.sends.push_back(event.message);
-  constexpr std::string_view kSend = R"("k":"send")";
-  if (event.message <= source.received_message && event.members.starts_with(kSend))
-    event.members.replace(0, kSend.size(), R"("k":"late_send")");
+  if (event.sender == server && event.message <= source.received_message &&
+      kind_of(event) == traces::LineKind::send)
+    mark_as_late(event);
   source.bytes += sizeof event + event.members.size();
   source.events.push_back(std::move(event));
 }

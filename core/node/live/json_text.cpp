@@ -1,8 +1,10 @@
 #include "node/live/json_text.h"
 
 #include "base/hash.h"
+#include "base/plain_line.h"
 #include "base/text.h"
 #include "base/utf8.h"
+#include "trace/trace_writer.h"
 
 namespace paxoscope::native {
 
@@ -31,29 +33,25 @@ bool is_shown_whole(std::string_view bytes) {
 }  // namespace
 
 std::string json_string(std::string_view text) {
-  std::string json = "\"";
+  std::string printable;
   while (!text.empty()) {
     const size_t length = printable_length(text);
-    if (text.front() == '"' || text.front() == '\\') json += '\\';
-    json += length != 0                                       ? text.substr(0, length)
-            : static_cast<unsigned char>(text.front()) < 0x80 ? " "
-                                                              : "?";
+    printable += length != 0                                       ? text.substr(0, length)
+                 : static_cast<unsigned char>(text.front()) < 0x80 ? " "
+                                                                   : "?";
     text.remove_prefix(length != 0 ? length : 1);
   }
-  return json + '"';
+  return json_string_literal(printable);
 }
 
 std::string json_epoch(const Epoch& epoch) {
-  const bool is_plain = !epoch || (epoch.configuration == 1 && epoch.priority == 0);
-  return concat("[", epoch.number, ",", epoch.owner,
-                is_plain ? "" : concat(",", epoch.configuration, ",", epoch.priority), "]");
+  return traces::ballot_json(epoch ? epoch : Epoch{});
 }
 
 std::string json_servers(const std::vector<ServerAddress>& servers) {
   std::string json;
   for (const ServerAddress& server : servers)
-    json += concat(json.empty() ? "" : ",", R"({"id":)", server.id, R"(,"at":)", json_string(text_of(server)),
-                   "}");
+    json += concat(json.empty() ? "" : ",", traces::server_json(server.id, text_of(server)));
   return "[" + json + "]";
 }
 

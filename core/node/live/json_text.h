@@ -1,4 +1,5 @@
-// Values as they are written in a trace.
+// Shortens keys and values for a trace. The json_ functions serve programs that pass JSON members to Trace
+// or Reporter as text.
 #pragma once
 
 #include <string>

@@ -1,12 +1,12 @@
 #include "node/live/reporter.h"
 
-#include <algorithm>
-#include <array>
 #include <fstream>
 
+#include "base/plain_line.h"
 #include "base/text.h"
 #include "node/clock.h"
-#include "node/live/json_text.h"
+#include "node/live/reported_event.h"
+#include "trace/events.h"
 
 namespace paxoscope::native {
 
@@ -18,6 +18,12 @@ std::string boot_clock_name() {
   std::string name;
   std::ifstream("/proc/sys/kernel/random/boot_id") >> name;
   return name;
+}
+
+traces::TraceLine disk_event(traces::LineKind kind, uint64_t write) {
+  traces::TraceLine event = traces::plain_event(kind);
+  event.number = write;
+  return event;
 }
 
 }  // namespace
@@ -32,17 +38,18 @@ Reporter::Reporter(Server server)
 }
 
 Result<void> Reporter::open_file(const std::string& path, bool complete) {
-  const std::string clock = boot_clock_name();
-  const std::string header =
-      concat(R"(,"t":)", now_us(), R"(,"servers":)", json_servers(server_.members()),
-             clock.empty() ? "" : R"(,"clock":)" + json_string(clock), complete ? R"(,"complete":true)" : "");
-  auto trace = Trace::resume(path, server_.protocol, server_.identity.id, server_.identity.incarnation,
-                             server_.identity.directory, header);
-  if (!trace) return tl::unexpected<Error>(trace.error());
-  (*trace)->listener = std::move(trace_->listener);
-  trace_ = std::move(*trace);
+  traces::TextPool& texts = trace_->texts();
+  traces::TraceHeader header = traces::header_for(server_.protocol.info(), texts);
+  add_members(server_.members(), header, texts);
+  header.time_us = now_us();
+  header.clock = texts.intern(boot_clock_name());
+  header.complete = complete;
+  const WatchWelcome& identity = server_.identity;
+  if (auto begun = trace_->begin_file(path, std::move(header), identity.incarnation, identity.directory);
+      !begun)
+    return begun;
   has_file_ = active_ = true;
-  trace_->event("start", "");
+  trace_->report(traces::plain_event(traces::LineKind::start));
   state_.emplace(server_.replica, program.label_entry, *trace_);
   return {};
 }
@@ -60,37 +67,35 @@ std::string Reporter::add_watcher(std::shared_ptr<Channel> channel, const WatchR
 }
 
 void Reporter::close() {
-  if (active_) trace_->event("stop", R"(,"why":"exit")");
+  if (active_) trace_->report(traces::stop_event(traces::StopReason::exit));
   flush();
   feed_.close();
   has_file_ = active_ = false;
 }
 
-void Reporter::sent(const Envelope& message, uint64_t number) {
-  constexpr std::array kFamilies = {"request", "reply", "refusal", "decision", "heartbeat", "transfer"};
-  if (!server_.protocol.info().traits.has_log) return trace_->message("send", message, number);
-  const MessageLabel label = server_.protocol.label(message);
-  MessageView view;
-  server_.protocol.describe(message, view);
-  trace_->message("send", message, number,
-                  concat(R"(,"family":")", kFamilies.at(static_cast<size_t>(label.family)), "\"",
-                         view.value.empty() ? "" : R"(,"value":)" + json_string(view.value),
-                         durability_claims(label, view)));
+void Reporter::received(const Envelope& message, uint64_t number) {
+  trace_->report(trace_->message_event(message, number), message, number);
 }
 
-/// Says what must be on disk before this message may leave.
-std::string Reporter::durability_claims(const MessageLabel& label, const MessageView& view) const {
-  const std::string_view name = label.name;
-  if (label.family != MessageFamily::reply || disk_.empty()) return {};
-  if (name == "RequestVote reply" || name == "Promise") return R"(,"promises":)" + json_epoch(label.epoch);
-  // A reply that waited for the disk can be older than a new leader's truncation of the log.
+void Reporter::sent(const Envelope& message, uint64_t number) {
+  traces::TraceLine event = trace_->message_event(message, number);
+  // The register that servers run does not describe its messages.
+  if (server_.protocol.info().traits.has_log) {
+    const MessageLabel label = server_.protocol.label(message);
+    MessageView view;
+    server_.protocol.describe(message, view);
+    traces::add_description(label.family, view.value, event, trace_->texts());
+    // A server cannot report its disk while it is writing. A reply that waited for the disk can therefore
+    // follow a new leader's truncation of the log, of which the trace says nothing yet.
+    const LogIndex acknowledged = label.acknowledged != 0 && is_current(label.epoch) ? label.acknowledged : 0;
+    if (disk_) traces::add_persistence_claim(label.traits.persisted, acknowledged, event);
+  }
+  trace_->report(event, message, number);
+}
+
+bool Reporter::is_current(const Epoch& epoch) const {
   const Epoch promised = server_.replica.facts().promised;
-  const bool is_current = promised.is_term ? label.epoch.number == promised.number : label.epoch == promised;
-  const auto index =
-      std::ranges::find(view.fields, FieldKind::index, [](const Field& f) { return f.value.kind; });
-  if ((name != "AppendEntries reply" && name != "Accepted") || !is_current || index == view.fields.end())
-    return {};
-  return concat(R"(,"acks":)", index->value.number);
+  return promised.is_term ? epoch.number == promised.number : epoch == promised;
 }
 
 void Reporter::stepped(const std::vector<Note>& notes) {
@@ -98,14 +103,31 @@ void Reporter::stepped(const std::vector<Note>& notes) {
   state_->report();
 }
 
+void Reporter::began_write(uint64_t write) {
+  trace_->report(disk_event(traces::LineKind::write, write));
+}
+
 void Reporter::finished_write(uint64_t write) {
-  trace_->write("durable", write);
+  trace_->report(disk_event(traces::LineKind::durable, write));
   report_disk();
 }
 
+std::string Reporter::next_operation() {
+  return concat(server_.identity.id, ".", server_.identity.incarnation, ".", ++operations_);
+}
+
+std::string Reporter::report_request(const traces::ClientRequest& request) {
+  std::string operation = next_operation();
+  trace_->report(traces::ask_event(operation, request, trace_->texts()));
+  return operation;
+}
+
+void Reporter::report_response(const std::string& operation, const traces::ClientResponse& response) {
+  trace_->report(traces::answer_event(operation, response, trace_->texts()));
+}
+
 std::string Reporter::asked(const std::string& members) {
-  std::string operation =
-      concat(R"(,"op":")", server_.identity.id, ".", server_.identity.incarnation, ".", ++operations_, "\"");
+  std::string operation = R"(,"op":)" + json_string_literal(next_operation());
   trace_->event("ask", operation + members);
   return operation;
 }
@@ -132,7 +154,7 @@ ServerSummary Reporter::summary() const {
 void Reporter::report_full_state() {
   state_.emplace(server_.replica, program.label_entry, *trace_);
   state_->report();
-  disk_.clear();
+  disk_.reset();
   report_disk();
   flush();
 }
@@ -141,11 +163,12 @@ void Reporter::report_disk() {
   const Durable<Payload>* disk = server_.disk();
   if (disk == nullptr || !server_.protocol.info().traits.has_log) return;
   const DiskFacts facts = disk->facts();
-  std::string members =
-      concat(R"(,"disk_promised":)", json_epoch(facts.promised), R"(,"disk_length":)", facts.length);
-  if (members == disk_) return;
-  disk_ = std::move(members);
-  trace_->event("state", disk_);
+  const std::pair on_disk(facts.promised, facts.length);
+  if (std::exchange(disk_, on_disk) == on_disk) return;
+  traces::StateReport state;
+  state.disk_promised = facts.promised;
+  state.disk_length = facts.length;
+  trace_->report(*traces::state_event(std::move(state)));
 }
 
 }  // namespace paxoscope::native

@@ -5,11 +5,17 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "node/live/event_feed.h"
 #include "node/live/state_reporter.h"
 #include "node/trace.h"
+
+namespace paxoscope::traces {
+struct ClientRequest;
+struct ClientResponse;
+}  // namespace paxoscope::traces
 
 namespace paxoscope::native {
 
@@ -48,16 +54,19 @@ class Reporter {
   [[nodiscard]] ServerId server() const { return server_.identity.id; }
 
   // The events. Each requires active().
-  void received(const Envelope& message, uint64_t number) { trace_->message("receive", message, number); }
+  void received(const Envelope& message, uint64_t number);
   void sent(const Envelope& message, uint64_t number);
   /// Reports the rules that fired in a round, and the resulting state.
   void stepped(const std::vector<Note>& notes);
-  void began_write(uint64_t write) { trace_->write("write", write); }
+  void began_write(uint64_t write);
   void finished_write(uint64_t write);
   void applied(LogIndex index) { trace_->step(index); }
   /// Reports a client's request and returns its id. `members` are further JSON members, each after a comma.
   std::string asked(const std::string& members);
   void answered(const std::string& operation, const std::string& members);
+  /// The typed forms of asked() and answered(). Their types are in trace/events.h, which is not installed.
+  std::string report_request(const traces::ClientRequest& request);
+  void report_response(const std::string& operation, const traces::ClientResponse& response);
   /// Passes the events on. They must leave before the messages that they describe.
   void flush();
 
@@ -66,7 +75,8 @@ class Reporter {
 
  private:
   [[nodiscard]] ServerSummary summary() const;
-  [[nodiscard]] std::string durability_claims(const MessageLabel& label, const MessageView& view) const;
+  [[nodiscard]] bool is_current(const Epoch& epoch) const;
+  std::string next_operation();
   void report_full_state();
   void report_disk();
 
@@ -75,7 +85,8 @@ class Reporter {
   std::optional<StateReporter> state_;
   EventFeed feed_;
   bool has_file_ = false, active_ = false;
-  std::string disk_;  ///< As last reported; empty if it has not been since the full state.
+  /// The promise and the log length on disk, if they have been reported since the full state.
+  std::optional<std::pair<Epoch, LogIndex>> disk_;
   uint64_t operations_ = 0;
 };
 

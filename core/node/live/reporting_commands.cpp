@@ -3,6 +3,7 @@
 #include "base/text.h"
 #include "node/clients/command_entry.h"
 #include "node/live/json_text.h"
+#include "trace/events.h"
 
 namespace paxoscope::native {
 
@@ -21,15 +22,20 @@ std::string label_of_command(resp::Words words) {
   return words.size() > 2 ? label + " …" : label;
 }
 
-/// Returns the members of an `answer` event for a reply in the Redis protocol.
-std::string answer_members(std::string_view reply, bool has_value) {
-  if (reply.starts_with('-'))
-    return reply.starts_with("-UNKNOWN") ? R"(,"result":"unknown")" : R"(,"result":"failed")";
-  if (!has_value) return R"(,"result":"ok")";
-  if (!reply.starts_with('$') || reply.starts_with("$-")) return R"(,"result":"ok","value":null)";
-  const size_t begin = reply.find('\n') + 1;
-  return R"(,"result":"ok","value":)" +
-         json_string(fingerprinted(reply.substr(begin, reply.size() - begin - 2)));
+/// Reports a reply in the Redis protocol. `reads`: it answers a GET.
+void report_reply(Reporter& reporter, const std::string& operation, std::string_view reply, bool reads) {
+  traces::ClientResponse response;
+  std::string value;
+  if (reply.starts_with('-')) {
+    response.end = reply.starts_with("-UNKNOWN") ? OperationEnd::unknown : OperationEnd::failed;
+  } else if (reads && (!reply.starts_with('$') || reply.starts_with("$-"))) {
+    response.key_missing = true;
+  } else if (reads) {
+    const size_t begin = reply.find('\n') + 1;
+    value = fingerprinted(reply.substr(begin, reply.size() - begin - 2));
+    response.value = value;
+  }
+  reporter.report_response(operation, response);
 }
 
 }  // namespace
@@ -38,35 +44,35 @@ void ReportingCommands::take(Client& client, const ClientCommand& command, resp:
   if (!reporter_.active() || (command.read == nullptr && command.write == nullptr))
     return inner_.take(client, command, words, std::move(answer));
   const bool has_one_key = command.first_key == 1 && (command.last_key == 1 || words.size() == 2);
-  std::string_view function = command.write != nullptr && command.name != "SESSION" ? "other" : "none";
-  if (command.name == "GET" && !client.reads_here) function = "get";
-  if (command.name == "DEL" && has_one_key) function = "del";
-  if (is_plain_set(words)) function = "put";
+  using traces::OperationType;
+  OperationType type =
+      command.write != nullptr && command.name != "SESSION" ? OperationType::other : OperationType::none;
+  if (command.name == "GET" && !client.reads_here) type = OperationType::get;
+  if (command.name == "DEL" && has_one_key) type = OperationType::del;
+  if (is_plain_set(words)) type = OperationType::put;
   // The register's JSON route writes this key without passing through here.
-  if (is_register_ && has_one_key && words[1] == "register") function = "other";
-  const std::string members =
-      concat(has_one_key ? R"(,"key":)" + json_string(fingerprinted(words[1])) : "",
-             function == "put" ? R"(,"value":)" + json_string(fingerprinted(words[2])) : "", R"(,"label":)",
-             json_string(label_of_command(words)));
-  inner_.take(client, command, words, report(client, function, members, std::move(answer)));
+  if (is_register_ && has_one_key && words[1] == "register") type = OperationType::other;
+  const std::string key = has_one_key ? fingerprinted(words[1]) : "", label = label_of_command(words);
+  const std::string value = type == OperationType::put ? fingerprinted(words[2]) : "";
+  traces::ClientRequest request{.type = type, .key = key, .label = label};
+  if (type == OperationType::put) request.value = value;
+  inner_.take(client, command, words, report(client, request, std::move(answer)));
 }
 
 void ReportingCommands::execute(Client& client, const Transaction& transaction, const Answer& answer) {
   if (!reporter_.active()) return inner_.execute(client, transaction, answer);
-  inner_.execute(client, transaction,
-                 report(client, transaction.writes ? "other" : "none", R"(,"label":"exec")", answer));
+  const auto type = transaction.writes ? traces::OperationType::other : traces::OperationType::none;
+  inner_.execute(client, transaction, report(client, {.type = type, .label = "exec"}, answer));
 }
 
-Commands::Answer ReportingCommands::report(const Client& client, std::string_view function,
-                                           const std::string& members, Answer answer) {
+Commands::Answer ReportingCommands::report(const Client& client, traces::ClientRequest request,
+                                           Answer answer) {
   // Each server numbers its connections from 1, and a lane per connection would make thousands.
-  constexpr uint64_t kLanesPerServer = 10;
-  const uint64_t lane = reporter_.server() * kLanesPerServer + client.id % kLanesPerServer;
-  std::string operation =
-      reporter_.asked(concat(R"(,"client":)", lane, R"(,"f":")", function, "\"", members));
-  return [&reporter = reporter_, operation = std::move(operation), has_value = function == "get",
-          answer = std::move(answer)](std::string reply) {
-    if (reporter.active()) reporter.answered(operation, answer_members(reply, has_value));
+  constexpr uint32_t kLanesPerServer = 10;
+  request.client = reporter_.server() * kLanesPerServer + static_cast<uint32_t>(client.id % kLanesPerServer);
+  return [&reporter = reporter_, operation = reporter_.report_request(request),
+          reads = request.type == traces::OperationType::get, answer = std::move(answer)](std::string reply) {
+    if (reporter.active()) report_reply(reporter, operation, reply, reads);
     answer(std::move(reply));
   };
 }

@@ -22,7 +22,7 @@ class ReportingCommands final : public Commands {
 
  private:
   /// Reports the request, and returns a callback that reports the reply before it calls `answer`.
-  Answer report(const Client& client, std::string_view function, const std::string& members, Answer answer);
+  Answer report(const Client& client, traces::ClientRequest request, Answer answer);
 
   Commands& inner_;
   Reporter& reporter_;

@@ -3,12 +3,13 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 
 #include "base/text.h"
 #include "node/clock.h"
 #include "node/live/json_text.h"
 #include "node/loop.h"
+#include "trace/description_diff.h"
+#include "trace/events.h"
 
 namespace paxoscope::native {
 
@@ -39,27 +40,26 @@ std::string label_of_entry(std::string_view entry, const StateReporter::EntryLab
   }
 }
 
-std::string description_json(const ServerView& view) {
-  constexpr std::array kRoles = {"follower",  "leader",     "old_leader", "candidate",
-                                 "preparing", "recovering", "learner",    "retired"};
-  std::string json = concat(R"(,"role":")", kRoles.at(static_cast<size_t>(view.role)), R"(","role_text":)",
-                            json_string(view.role_text), R"(,"activity":)", json_string(view.activity),
-                            R"(,"fields":{"Process":")", ::getpid(), "\"");
+/// Reduces a server's description to what its trace reports.
+void shorten_description(ServerView& view) {
   // The other fields change with nearly every event.
-  for (const Field& field : view.fields)
-    if (field.value.kind == FieldKind::server)
-      json += concat(",", json_string(field.name), ":", json_string(field.value.text));
-  json += "}";
-  if (view.registers.empty()) return json;
-  json += R"(,"registers":[)";
-  for (const RegisterCell& cell : view.registers)
-    json += concat(R"({"key":)", json_string(fingerprinted(cell.key)), R"(,"label":)",
-                   json_string(abbreviated(cell.value)), R"(,"epoch":)", json_epoch(cell.stamp), "},");
-  json.back() = ']';
-  return json;
+  std::erase_if(view.fields, [](const Field& field) { return field.value.kind != FieldKind::server; });
+  view.fields.insert(view.fields.begin(), {"Process", text_value(concat(::getpid()))});
+  for (RegisterCell& cell : view.registers) {
+    cell.key = fingerprinted(cell.key);
+    cell.value = abbreviated(cell.value);
+  }
 }
 
 }  // namespace
+
+StateReporter::StateReporter(const Replica<Payload>& replica, const EntryLabeller& labeller, Trace& trace)
+    : replica_(replica),
+      labeller_(labeller),
+      trace_(trace),
+      description_(std::make_unique<traces::DescriptionDiff>()) {}
+StateReporter::StateReporter(StateReporter&&) noexcept = default;
+StateReporter::~StateReporter() = default;
 
 bool StateReporter::EntryMark::operator==(const EntryMark& other) const {
   if (!payload || !other.payload) return !payload && !other.payload;
@@ -77,9 +77,8 @@ void StateReporter::report() {
     trace_.forget_state();
   }
   const bool stays_leader = !is_first && facts.leads == leads_;
-  const std::string description = changed_description(facts);
-  std::string more;
-  if (std::exchange(gone_, gone) != gone) more += concat(R"(,"snapshot":)", gone);
+  traces::StateReport state;
+  if (std::exchange(gone_, gone) != gone) state.snapshot = state.trimmed = gone;
   // Each line must be consistent in itself, so none commits an entry that a later one reports, and only
   // the one with the whole log announces a new leader.
   LogIndex first = first_changed_entry(facts, gone);
@@ -88,11 +87,11 @@ void StateReporter::report() {
     so_far.length = std::min(facts.length, first + kEntriesPerLine - 1);
     so_far.decided = std::min(facts.decided, so_far.length);
     if (so_far.length == facts.length)
-      more += description;
+      add_description(facts, state);
     else if (!stays_leader)
       so_far.leads = {};
-    if (first <= so_far.length) more += entries_json(first, so_far.length);
-    trace_.state(so_far, std::exchange(more, {}));
+    if (first <= so_far.length) add_entries(first, so_far.length, facts.decided, state);
+    trace_.report_state(so_far, std::exchange(state, {}));
     first = so_far.length + 1;
   } while (first <= facts.length);
 }
@@ -124,47 +123,39 @@ LogIndex StateReporter::first_changed_entry(const Facts& facts, LogIndex gone) {
   return first;
 }
 
-std::string StateReporter::entries_json(LogIndex first, LogIndex last) const {
+void StateReporter::add_entries(LogIndex first, LogIndex last, LogIndex commit_index,
+                                traces::StateReport& state) const {
   const Durable<Payload>& log = replica_.durable();
   ServerView view;
   replica_.describe({first, static_cast<uint32_t>(last - first + 1)}, view);
-  std::string json = concat(R"(,"first":)", first, R"(,"entries":[)");
-  auto cell = view.cells.begin();
-  for (LogIndex index = first; index <= last; ++index) {
-    while (cell != view.cells.end() && cell->index < index) ++cell;
-    const Payload* entry = log.at(index);
-    if (entry == nullptr || cell == view.cells.end() || cell->index != index) {
-      json += "null,";
-      continue;
-    }
-    const std::string label =
-        entry->bytes().empty() ? cell->label : label_of_entry(entry->bytes(), labeller_);
-    json += concat(R"({"label":)", json_string(label.empty() ? kEmptyEntry : label), R"(,"epoch":)",
-                   json_epoch(cell->epoch));
+  state.first = first;
+  state.entries.assign(last - first + 1, traces::kHole);
+  for (LogCell& cell : view.cells) {
+    const Payload* entry = cell.index >= first && cell.index <= last ? log.at(cell.index) : nullptr;
+    if (entry == nullptr) continue;
+    const bool has_bytes = !entry->bytes().empty();
+    if (has_bytes) cell.label = label_of_entry(entry->bytes(), labeller_);
     // Labels are shortened, so different entries can share one.
-    if (!entry->bytes().empty()) json += concat(R"(,"id":")", hex16(entry->identity()), "\"");
-    json += cell->state == CellState::stop_sign ? R"(,"stop_sign":true},)" : "},";
+    state.entries[cell.index - first] =
+        traces::entry_of(cell, has_bytes ? hex16(entry->identity()) : "", commit_index, trace_.texts());
   }
-  json.back() = ']';
-  return json;
 }
 
 /// Describing a replica is slow, so it happens in every round only while its ballots change or it has no log.
-std::string StateReporter::changed_description(const Facts& facts) {
+void StateReporter::add_description(const Facts& facts, traces::StateReport& state) {
   constexpr int64_t kIntervalUs = 10'000;
   const Epoch stands = replica_.aims().stands;
   const int64_t now = now_us();
   const bool same_ballots = facts.promised == promised_ && facts.leads == leads_ && stands == stands_;
-  if (facts.length != 0 && same_ballots && now < described_us_ + kIntervalUs) return {};
+  if (facts.length != 0 && same_ballots && now < described_us_ + kIntervalUs) return;
   promised_ = facts.promised;
   leads_ = facts.leads;
   stands_ = stands;
   described_us_ = now;
   ServerView view;
   replica_.describe({1, 0}, view);
-  std::string json = description_json(view);
-  if (json == description_) return {};
-  return description_ = std::move(json);
+  shorten_description(view);
+  description_->add_changes(view, state, trace_.texts());
 }
 
 }  // namespace paxoscope::native

@@ -3,12 +3,17 @@
 
 #include <deque>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 
 #include "node/trace.h"
 #include "view/observation.h"
+
+namespace paxoscope::traces {
+class DescriptionDiff;
+}  // namespace paxoscope::traces
 
 namespace paxoscope::native {
 
@@ -22,8 +27,9 @@ class StateReporter {
   static constexpr LogIndex kRecentEntries = 64;
 
   /// The first report() has the full state.
-  StateReporter(const Replica<Payload>& replica, const EntryLabeller& labeller, Trace& trace)
-      : replica_(replica), labeller_(labeller), trace_(trace) {}
+  StateReporter(const Replica<Payload>& replica, const EntryLabeller& labeller, Trace& trace);
+  StateReporter(StateReporter&&) noexcept;
+  ~StateReporter();
 
   void report();
 
@@ -39,8 +45,8 @@ class StateReporter {
   [[nodiscard]] EntryMark mark_of(LogIndex index) const;
   /// Returns the first index whose entry has to be reported, and updates the marks.
   LogIndex first_changed_entry(const Facts& facts, LogIndex gone);
-  [[nodiscard]] std::string entries_json(LogIndex first, LogIndex last) const;
-  std::string changed_description(const Facts& facts);
+  void add_entries(LogIndex first, LogIndex last, LogIndex commit_index, traces::StateReport& state) const;
+  void add_description(const Facts& facts, traces::StateReport& state);
 
   const Replica<Payload>& replica_;
   const EntryLabeller& labeller_;
@@ -49,7 +55,7 @@ class StateReporter {
   LogIndex settled_ = 0;  ///< Entries up to here are committed and need no further report.
   LogIndex gone_ = 0;
   std::deque<EntryMark> marks_;  ///< Of the reported entries after `settled_`.
-  std::string description_;
+  std::unique_ptr<traces::DescriptionDiff> description_;
   Epoch promised_, leads_, stands_;  ///< As of the last description.
   int64_t described_us_ = 0;
 };

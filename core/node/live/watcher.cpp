@@ -2,19 +2,31 @@
 
 #include <algorithm>
 
+#include "base/plain_line.h"
 #include "base/text.h"
 #include "node/clock.h"
-#include "node/live/json_text.h"
+#include "node/live/reported_event.h"
+#include "trace/events.h"
+#include "trace/trace_writer.h"
 
 namespace paxoscope::native {
 
 namespace {
 
-constexpr const char* kGapEvent = R"("k":"gap")";
-
 int64_t utc_now_us() {
   const auto now = std::chrono::system_clock::now().time_since_epoch();
   return std::chrono::duration_cast<std::chrono::microseconds>(now).count();
+}
+
+/// Returns the header of a trace that begins at `time_us` on this machine's clock.
+std::string watched_header(const WatchWelcome& first, int64_t time_us) {
+  traces::TextPool texts;
+  traces::TraceHeader header;
+  header.protocol = texts.intern(first.protocol);
+  add_members(first.summary.members, header, texts);
+  header.utc_us = utc_now_us() - (now_us() - time_us);
+  header.time_us = time_us;
+  return traces::header_line(header, texts);
 }
 
 }  // namespace
@@ -62,13 +74,16 @@ std::string Watcher::status_line() const {
     const ServerLink& link = *watched.link;
     const std::string problem = problem_of(link);
     if (!link.connected() && problem.empty()) continue;
-    servers += concat(servers.empty() ? "" : ",", R"({"id":)", link.address.id, R"(,"at":)",
-                      json_string(text_of(link.address)), R"(,"problem":)", json_string(problem));
+    servers +=
+        concat(servers.empty() ? "" : ",", R"({"id":)", link.address.id, R"(,"at":)",
+               json_string_literal(text_of(link.address)), R"(,"problem":)", json_string_literal(problem));
+    if (watched.replaced) servers += R"(,"problem_id":"new_data_directory")";
     if (link.connected())
-      servers += concat(R"(,"page":)", link.welcome()->page_port, R"(,"directory":")",
-                        hex16(link.welcome()->directory), R"(","role":)", json_string(link.summary().role),
-                        R"(,"lag_us":)", std::max<int64_t>(now_us() - link.complete_us(), 0),
-                        R"(,"disk_write_us":)", link.summary().disk_write_us);
+      servers +=
+          concat(R"(,"page":)", link.welcome()->page_port, R"(,"directory":")",
+                 hex16(link.welcome()->directory), R"(","role":)", json_string_literal(link.summary().role),
+                 R"(,"lag_us":)", std::max<int64_t>(now_us() - link.complete_us(), 0), R"(,"disk_write_us":)",
+                 link.summary().disk_write_us);
     servers += "}";
   }
   return concat(R"({"status":{"utc_us":)", utc_now_us(), R"(,"servers":[)", servers, "]}}\n");
@@ -78,7 +93,7 @@ void Watcher::add_link(const ServerAddress& address, bool given) {
   Watched& watched = servers_.emplace_back();
   watched.given = given;
   const auto event = [this, &watched](ServerLink& link, ReportedEvent reported) {
-    watched.reported_down = reported.members.starts_with(R"("k":"stop")");
+    watched.reported_down = reported.sender == 0 && kind_of(reported) == traces::LineKind::stop;
     merger_.push(link.address.id, std::move(reported));
   };
   watched.link = std::make_shared<ServerLink>(
@@ -87,7 +102,7 @@ void Watcher::add_link(const ServerAddress& address, bool given) {
           .welcomed = [this, &watched](ServerLink&,
                                        const WatchWelcome& said) { return welcome(watched, said); },
           .event = event,
-          .gap = [this](ServerLink& link) { add_event(link, link.complete_us(), kGapEvent); },
+          .gap = [this](ServerLink& link) { add_event(link, traces::LineKind::gap); },
           .lost = [this, &watched](ServerLink&) { report_down(watched, now_us()); }});
 }
 
@@ -129,29 +144,27 @@ std::string Watcher::welcome(Watched& watched, const WatchWelcome& said) {
   if (link.address.id != 0 && link.address.id != said.id) return concat("it is server ", said.id);
   if (cluster_ && cluster_->cluster != said.cluster) return "it belongs to a different cluster";
   // Its terms and its log would contradict the earlier events.
-  if (before && before->directory != said.directory)
-    return "it has a new data directory; start a new recording";
+  watched.replaced = before && before->directory != said.directory;
+  if (watched.replaced) return "it has a new data directory; start a new recording";
   link.address.id = said.id;
   ++welcomes_;
-  if (!cluster_ && !options_.continues)
-    header_ = concat(R"({"trace":1,"protocol":)", json_string(said.protocol), R"(,"servers":)",
-                     json_servers(said.summary.members), R"(,"utc_us":)",
-                     utc_now_us() - (now_us() - link.complete_us()), R"(,"t":)", link.complete_us(), "}\n");
+  if (!cluster_ && !options_.continues) header_ = watched_header(said, link.complete_us());
   if (!cluster_) cluster_ = said;
   const bool was_down = std::exchange(watched.reported_down, false);
   const bool restarted = before && before->incarnation != said.incarnation;
-  if (was_down) add_event(link, link.complete_us(), restarted ? R"("k":"start")" : R"("k":"resume")");
-  if (was_down || options_.continues) add_event(link, link.complete_us(), kGapEvent);
+  if (was_down) add_event(link, restarted ? traces::LineKind::start : traces::LineKind::resume);
+  if (was_down || options_.continues) add_event(link, traces::LineKind::gap);
   return {};
 }
 
-void Watcher::add_event(const ServerLink& link, int64_t time_us, std::string members) {
-  merger_.push(link.address.id, {.time_us = time_us, .members = std::move(members)});
+void Watcher::add_event(const ServerLink& link, traces::LineKind kind) {
+  merger_.push(link.address.id, observed_event(traces::plain_event(kind), link.complete_us()));
 }
 
 void Watcher::report_down(Watched& watched, int64_t time_us) {
-  if (watched.link->address.id != 0 && !std::exchange(watched.reported_down, true))
-    add_event(*watched.link, time_us, R"("k":"stop","why":"unreachable")");
+  const ServerId id = watched.link->address.id;
+  if (id != 0 && !std::exchange(watched.reported_down, true))
+    merger_.push(id, observed_event(traces::stop_event(traces::StopReason::unreachable), time_us));
 }
 
 bool Watcher::may_connect(const ServerAddress& address) const {

@@ -11,6 +11,10 @@
 #include "node/live/event_merger.h"
 #include "node/live/server_link.h"
 
+namespace paxoscope::traces {
+enum class LineKind : uint8_t;
+}  // namespace paxoscope::traces
+
 namespace paxoscope::native {
 
 struct WatchOptions {
@@ -53,12 +57,13 @@ class Watcher {
     std::shared_ptr<ServerLink> link;
     bool given = false;          ///< Its address comes from the options, and is never replaced.
     bool reported_down = false;  ///< The trace says that it cannot be reached.
+    bool replaced = false;       ///< It last answered with a different data directory.
   };
 
   void add_link(const ServerAddress& address, bool given);
   void follow_members();
   std::string welcome(Watched& watched, const WatchWelcome& said);
-  void add_event(const ServerLink& link, int64_t time_us, std::string members);
+  void add_event(const ServerLink& link, traces::LineKind kind);
   void report_down(Watched& watched, int64_t time_us);
   [[nodiscard]] bool may_connect(const ServerAddress& address) const;
   [[nodiscard]] std::string problem_of(const ServerLink& link) const;

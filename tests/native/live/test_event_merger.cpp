@@ -51,6 +51,21 @@ TEST_CASE("live: a message is sent before it is received, whatever the clocks sa
   CHECK(lines.ends_with(R"({"s":3,"n":1,"t":130,"k":"late_send"})" + std::string("\n")));
 }
 
+TEST_CASE("live: a late send keeps its details, and other events pass through unchanged") {
+  EventMerger merger;
+  merger.push(2, {1, 10, 1, 7, R"("k":"receive","m":"1.1.7","from_a_later_release":true)"});
+  std::string lines;
+  merger.take(20, SIZE_MAX, lines);
+  // Release 0.1.0 wrote a term as a ballot without an owner.
+  const std::string details =
+      R"(,"to":2,"m":"1.1.7","name":"Vote \"k\":\"send\"","family":"reply","epoch":[3,0],"promises":[3,0])";
+  merger.push(1, {1, 5, 1, 7, R"("k":"send")" + details});
+  merger.take(20, SIZE_MAX, lines);
+  CHECK(lines == R"({"s":2,"n":1,"t":10,"k":"receive","m":"1.1.7","from_a_later_release":true}
+{"s":1,"n":1,"t":10,"k":"late_send")" +
+                     details + "}\n");
+}
+
 TEST_CASE("live: a message that was sent before the watcher came holds nothing up") {
   EventMerger merger;
   merger.push(1, {1, 10, 2, 4, R"("k":"receive")"});

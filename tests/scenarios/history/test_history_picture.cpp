@@ -4,9 +4,9 @@
 #include <algorithm>
 
 #include "base/rng.h"
-#include "scenarios/history/history_reader.h"
-#include "scenarios/history/picture/history_html.h"
-#include "scenarios/history/picture/history_layout.h"
+#include "history/readers/history_reader.h"
+#include "scenarios/history/history_html.h"
+#include "scenarios/history/history_layout.h"
 #include "tests/scenarios/calling.h"
 #include "tests/scenarios/history/example_histories.h"
 

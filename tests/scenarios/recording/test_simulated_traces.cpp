@@ -230,6 +230,7 @@ TEST_SUITE("simulated traces") {
         read->seek(event);
         const EventView shown = read->observe({}).event;
         CHECK(shown.title == expected.title);
+        CHECK(shown.reasons == expected.reasons);
         CHECK(shown.time_us == expected.time_us);
         CHECK(shown.notes.size() == expected.notes.size());
         if (expected.kind == EventKind::delivery && shown.kind == EventKind::delivery)

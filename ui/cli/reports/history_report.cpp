@@ -2,8 +2,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "scenarios/history/diagnosis.h"
-#include "scenarios/history/history_reader.h"
+#include "history/readers/diagnosis.h"
+#include "history/readers/history_reader.h"
 #include "ui/cli/reports/terminal.h"
 
 namespace paxoscope::command {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "history/linearizability.h"
-#include "scenarios/history/recorded_history.h"
+#include "history/readers/recorded_history.h"
 
 namespace paxoscope::command {
 

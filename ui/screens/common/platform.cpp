@@ -36,6 +36,7 @@ std::string share_id(const ShareRequest& request) {
     case ShareKind::shiviz:
       return "shiviz";
     case ShareKind::trace:
+    case ShareKind::state_trace:
       return "trace";
     case ShareKind::scenario_file:
       return "toml";

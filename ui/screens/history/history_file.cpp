@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "scenarios/history/history_reader.h"
+#include "history/readers/history_reader.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -18,7 +18,8 @@ Result<histories::RecordedHistory> read_allowing_collections(const std::string& 
   // There is no command line to pass the flag on, so follow the error's advice. The screen says that it did.
   for (const bool independent : {false, true}) {
     if (history || options.independent ||
-        !history.error().text.ends_with(independent ? "--independent yes" : "--independent no"))
+        history.error().id !=
+            (independent ? histories::kNeedsIndependentYes : histories::kNeedsIndependentNo))
       continue;
     options.independent = independent;
     if (auto retried = histories::read_history_text(text, name, options)) return retried;

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "base/result.h"
-#include "scenarios/history/picture/checked_history.h"
+#include "scenarios/history/checked_history.h"
 
 namespace paxoscope::ui {
 

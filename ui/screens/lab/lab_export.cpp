@@ -6,6 +6,7 @@
 #include "scenarios/export/diagrams.h"
 #include "scenarios/export/trace.h"
 #include "scenarios/file/writer.h"
+#include "scenarios/recording/live_trace.h"
 #include "scenarios/run/played.h"
 #include "scenarios/run/run_inputs.h"
 #include "ui/views/print/focus_figure.h"
@@ -50,6 +51,8 @@ Result<std::string> export_simulation(ShareKind kind, Run& run, const TimelineVi
       return mermaid_diagram(run, sight.from_us, sight.to_us);
     case ShareKind::shiviz:
       return shiviz_log(run);
+    case ShareKind::state_trace:
+      return latest_live_trace(run);
     case ShareKind::trace:
       return latest_trace(run);
     case ShareKind::bug_report:

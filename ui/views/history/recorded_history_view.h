@@ -4,7 +4,7 @@
 
 #include <optional>
 
-#include "scenarios/history/picture/history_layout.h"
+#include "scenarios/history/history_layout.h"
 #include "ui/kit/scroll.h"
 
 namespace paxoscope::ui {

@@ -7,7 +7,7 @@
 
 #include "base/text.h"
 #include "scenarios/recording/recording.h"
-#include "scenarios/trace/text_pool.h"
+#include "trace/text_pool.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/fonts.h"
 #include "ui/kit/scroll.h"

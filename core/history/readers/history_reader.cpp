@@ -1,0 +1,111 @@
+#include "history/readers/history_reader.h"
+
+#include "history/readers/history_builder.h"
+
+namespace paxoscope::histories {
+
+namespace {
+
+/// Holds back the first events until the workload can be detected from them, then streams into a builder.
+class DetectingBuilder {
+ public:
+  DetectingBuilder(const TextInput& input, Format format, const ReadOptions& options)
+      : input_(input), format_(format), options_(options) {}
+
+  Result<void> add(Event event) {
+    constexpr uint64_t kSampleBytes = uint64_t{1} << 20;
+    if (builder_) return builder_->add(event);
+    // The sample is measured from the first invocation, since a log may start with pages of setup.
+    if (!sample_end_ && !event.from_nemesis()) sample_end_ = input_.offset() + kSampleBytes;
+    if (event.from_nemesis()) event.fields = Value::object({{"process", "nemesis"}, {"f", event.word("f")}});
+    sample_.push_back(std::move(event));
+    constexpr size_t kMaxSampleEvents = 100'000;
+    const bool enough =
+        input_.offset() >= sample_end_.value_or(UINT64_MAX) || sample_.size() >= kMaxSampleEvents;
+    return enough ? flush() : Result<void>();
+  }
+
+  /// Detects the workload and processes the events that were held back, unless that is already done.
+  Result<void> flush() {
+    if (builder_ || sample_.empty()) return {};
+    const std::vector<Event> events = std::exchange(sample_, {});
+    const Result<Workload> workload = detect_workload(events, options_);
+    if (!workload) return tl::unexpected<Error>(workload.error());
+    builder_.emplace(format_, *workload, options_);
+    for (const Event& event : events)
+      if (auto added = builder_->add(event); !added) return added;
+    return {};
+  }
+
+  /// The history, or nothing if there was no event. Call flush() first.
+  std::optional<RecordedHistory> finish() {
+    if (!builder_) return std::nullopt;
+    return std::move(*builder_).finish();
+  }
+
+ private:
+  const TextInput& input_;
+  Format format_;
+  const ReadOptions& options_;
+  std::vector<Event> sample_;
+  std::optional<uint64_t> sample_end_;
+  std::optional<HistoryBuilder> builder_;
+};
+
+Result<void> read_events(TextInput& input, Format format, const EventSink& sink) {
+  if (format == Format::edn) return read_edn_events(input, sink);
+  if (format == Format::log_text) return read_log_events(input, sink);
+  return read_json_events(input, format == Format::json_array, sink);
+}
+
+Result<RecordedHistory> read_input(TextInput& input, const ReadOptions& options) {
+  if (input.lookahead(2) == "\x1f\x8b")
+    return fail_at(1, "the file is compressed with gzip; use: zcat FILE | paxoscope check-history -");
+  const Format format = detect_format(input);
+  const std::string start(input.lookahead(64));
+  DetectingBuilder builder(input, format, options);
+  const Result<void> read =
+      read_events(input, format, [&](Event event) { return builder.add(std::move(event)); });
+  // To a parser, input that failed looks truncated, so the real cause takes precedence.
+  if (!input.error().empty()) return fail_at(input.line(), input.error());
+  // Events that were held back precede a syntax error in the file.
+  if (const auto flushed = builder.flush(); !flushed) return tl::unexpected<Error>(flushed.error());
+  if (!read) return tl::unexpected<Error>(read.error());
+  if (std::optional<RecordedHistory> history = builder.finish()) return std::move(*history);
+  if (start.empty()) return fail_at(1, "no operations found; the file is empty");
+  return fail_at(
+      1, concat("no operations found; the file starts with ", quote(start.substr(0, start.find('\n'))),
+                ", but must hold JSON lines, a JSON array, Jepsen EDN or Jepsen log text"));
+}
+
+}  // namespace
+
+const char* model_name(HistoryModel model) {
+  if (model == HistoryModel::kv) return "kv";
+  return model == HistoryModel::cas_register ? "cas-register" : "register";
+}
+
+Result<HistoryModel> parse_model(std::string_view name) {
+  for (const HistoryModel model : {HistoryModel::register_, HistoryModel::cas_register, HistoryModel::kv})
+    if (name == model_name(model)) return model;
+  return fail(concat("the model ", quote(name), " is not supported; choose register, cas-register or kv"));
+}
+
+Result<RecordedHistory> read_history(ByteSource source, const std::string& name, const ReadOptions& options) {
+  TextInput input(std::move(source), options.max_bytes);
+  Result<RecordedHistory> history = read_input(input, options);
+  if (!history) return fail_as(history.error().id, concat(name, ":", history.error().text));
+  return history;
+}
+
+Result<RecordedHistory> read_history_text(std::string_view text, const std::string& name,
+                                          const ReadOptions& options) {
+  const auto source = [&text](char* buffer, size_t capacity) -> Result<size_t> {
+    const size_t count = text.copy(buffer, capacity);
+    text.remove_prefix(count);
+    return count;
+  };
+  return read_history(source, name, options);
+}
+
+}  // namespace paxoscope::histories

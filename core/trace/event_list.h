@@ -1,0 +1,27 @@
+// Reads the event lists that `paxoscope run --trace` writes by default. They have titles, notes and
+// deliveries, but no state.
+#pragma once
+
+#include <map>
+
+#include "trace/json_line.h"
+#include "trace/trace_line.h"
+
+namespace paxoscope::traces {
+
+/// Collects the lines of one file.
+class EventListReader {
+ public:
+  explicit EventListReader(TextPool& texts) : texts_(texts) {}
+
+  static bool recognizes(const JsonValue& json);
+  Result<void> add(const JsonValue& json, uint32_t file, uint32_t file_line);
+  TracePart finish();
+
+ private:
+  TextPool& texts_;
+  std::map<uint64_t, std::vector<TraceLine>>
+      events_;  ///< By number. A delivery adds a send to the event that caused it.
+};
+
+}  // namespace paxoscope::traces

@@ -1,0 +1,30 @@
+// The limits of the trace format, for its writers and its readers. web/docs/traces.md lists them.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+
+#include "base/types.h"
+
+namespace paxoscope::traces {
+
+// One line.
+inline constexpr size_t kMaxLineBytes = size_t{64} << 20U;  ///< A restart may report a whole log in one line.
+inline constexpr size_t kMaxJsonValues = 4'000'000;
+inline constexpr int kMaxJsonDepth = 32;
+/// The largest time that a trace may contain. Sums of a few hundred of them do not overflow.
+inline constexpr int64_t kMaxTraceTimeUs = int64_t{1} << 53U;
+inline constexpr uint64_t kMaxTraceIndex = 1'000'000'000'000;
+
+// One recording, over all its files. Of longer files, it holds the beginnings.
+inline constexpr size_t kMaxTraceBytes = size_t{256} << 20U;
+inline constexpr size_t kMaxTraceLines = 2'000'000;
+inline constexpr size_t kMaxStateEntries = 4'000'000;  ///< Log entries and registers in all state events.
+inline constexpr size_t kMaxHeaders = 256;
+
+// One file that a server or a watcher writes.
+inline constexpr uint64_t kMaxFileBytes = uint64_t{1} << 30U;
+/// Each start writes a header, and the files of all servers must fit into one recording.
+inline constexpr uint32_t kMaxStartsPerFile = kMaxHeaders / kMaxServers;
+
+}  // namespace paxoscope::traces

@@ -1,0 +1,260 @@
+#include "trace/trace_writer.h"
+
+#include <algorithm>
+#include <span>
+
+#include "base/plain_line.h"
+#include "base/text.h"
+
+namespace paxoscope::traces {
+namespace {
+
+std::string epoch_json(const Epoch& epoch) {
+  if (!epoch) return "null";
+  const bool is_number = epoch.is_term && epoch.owner == 0 && epoch.configuration == 1 && epoch.priority == 0;
+  return is_number ? concat(epoch.number) : ballot_json(epoch);
+}
+
+/// Returns whether `text` is a JSON number that a double holds exactly.
+bool is_small_number(std::string_view text) {
+  constexpr size_t kMaxExactDigits = 15;
+  return !text.empty() && text.size() <= kMaxExactDigits && text.front() != '0' &&
+         text.find_first_not_of("0123456789") == std::string_view::npos;
+}
+
+/// Collects the members of a JSON object. The methods whose names end in `_if_set` leave out a zero value.
+class MemberList {
+ public:
+  explicit MemberList(const TextPool& texts) : texts_(texts) {}
+
+  void json(std::string_view key, std::string_view value) {
+    members_.append(members_.empty() ? "\"" : ",\"").append(key).append("\":").append(value);
+  }
+  void number(std::string_view key, uint64_t value) { json(key, concat(value)); }
+  void number_if_set(std::string_view key, uint64_t value) {
+    if (value != 0) number(key, value);
+  }
+  void flag(std::string_view key, bool value) { json(key, value ? "true" : "false"); }
+  void flag_if_set(std::string_view key, bool value) {
+    if (value) flag(key, value);
+  }
+  void string(std::string_view key, std::string_view value) { json(key, json_string_literal(value)); }
+  void text(std::string_view key, TextId value) { string(key, texts_.raw(value)); }
+  void text_if_set(std::string_view key, TextId value) {
+    if (value != 0) text(key, value);
+  }
+  void epoch(std::string_view key, const Epoch& value) { json(key, epoch_json(value)); }
+  void epoch_if_set(std::string_view key, const Epoch& value) {
+    if (value) epoch(key, value);
+  }
+  template <class Enum>
+  void choice(std::string_view key, std::span<const std::string_view> names, Enum value) {
+    string(key, names[static_cast<size_t>(value)]);
+  }
+
+  [[nodiscard]] const TextPool& texts() const { return texts_; }
+  [[nodiscard]] std::string take() { return std::move(members_); }
+
+ private:
+  const TextPool& texts_;
+  std::string members_;
+};
+
+/// Returns what `to_json` makes of each item, separated by commas.
+template <class Items, class ToJson>
+std::string joined_json(const Items& items, const ToJson& to_json) {
+  std::string json;
+  for (const auto& item : items) json.append(json.empty() ? "" : ",").append(to_json(item));
+  return json;
+}
+
+void write_entry(const ReportedEntry& entry, MemberList& out) {
+  out.text("label", entry.label);
+  out.epoch("epoch", entry.epoch);
+  out.text_if_set("id", entry.id);
+  out.flag_if_set("stop_sign", entry.stop_sign);
+  out.flag_if_set("decided", entry.decided);
+}
+
+void write_state_lists(const StateReport& state, MemberList& out) {
+  const TextPool& texts = out.texts();
+  const auto entry_json = [&texts](const ReportedEntry& entry) -> std::string {
+    if (entry.kind != ReportedEntry::Kind::entry) return "null";
+    MemberList members(texts);
+    write_entry(entry, members);
+    return concat("{", members.take(), "}");
+  };
+  const auto register_json = [&texts](const std::pair<TextId, ReportedEntry>& cell) {
+    MemberList members(texts);
+    members.text("key", cell.first);
+    if (cell.second.kind == ReportedEntry::Kind::entry) write_entry(cell.second, members);
+    return concat("{", members.take(), "}");
+  };
+  const auto field_json = [&texts](const std::pair<TextId, TextId>& field) {
+    return concat(json_string_literal(texts.raw(field.first)), ":",
+                  field.second != 0 ? json_string_literal(texts.raw(field.second)) : "null");
+  };
+  if (!state.entries.empty()) {
+    out.number("first", state.first);
+    out.json("entries", concat("[", joined_json(state.entries, entry_json), "]"));
+  }
+  if (!state.registers.empty())
+    out.json("registers", concat("[", joined_json(state.registers, register_json), "]"));
+  if (!state.fields.empty()) out.json("fields", concat("{", joined_json(state.fields, field_json), "}"));
+}
+
+void write_state(const StateReport& state, MemberList& out) {
+  if (state.role) out.choice("role", kRoleNames, *state.role);
+  if (state.role_text) out.text("role_text", *state.role_text);
+  if (state.activity) out.text("activity", *state.activity);
+  if (state.promised) out.epoch("promised", *state.promised);
+  if (state.leads) out.epoch("leads", *state.leads);
+  out.number_if_set("voted_for", state.voted_for);
+  if (state.length) out.number("length", *state.length);
+  if (state.decided) out.number("decided", *state.decided);
+  if (state.snapshot) out.number("snapshot", *state.snapshot);
+  if (state.trimmed) out.number("trimmed", *state.trimmed);
+  if (state.disk_promised) out.epoch("disk_promised", *state.disk_promised);
+  if (state.disk_length) out.number("disk_length", *state.disk_length);
+  write_state_lists(state, out);
+}
+
+void write_message(const TraceLine& event, MemberList& out) {
+  out.number_if_set(is_send(event.kind) ? "to" : "from", event.peer);
+  if (const std::string& id = out.texts().raw(event.id); is_small_number(id))
+    out.json("m", id);
+  else
+    out.text_if_set("m", event.id);
+  out.text_if_set("name", event.name);
+  if (event.states_family) out.choice("family", kFamilyNames, event.family);
+  out.epoch_if_set("epoch", event.epoch);
+  out.text_if_set("value", event.text);
+  if (!event.claim) return;
+  out.epoch_if_set("promises", event.claim->promises);
+  out.number_if_set("acks", event.claim->acks);
+  out.number_if_set("write", event.claim->write);
+}
+
+void write_operation(const TraceLine& event, MemberList& out) {
+  const OperationReport& operation = *event.operation;
+  out.text("op", event.id);
+  if (event.kind == LineKind::answer) {
+    out.choice("result", kOperationEndNames, operation.end);
+  } else {
+    out.number("client", operation.client);
+    if (operation.type == OperationType::other && event.name != 0)
+      out.text("f", event.name);
+    else
+      out.choice("f", kOperationTypeNames, operation.type);
+  }
+  out.text_if_set("key", operation.key);
+  if (operation.key_missing)
+    out.json("value", "null");
+  else if (operation.has_value)
+    out.text("value", event.text);
+  if (operation.type == OperationType::cas) out.text("expected", operation.expected);
+  out.text_if_set("label", operation.label);
+  out.flag_if_set("cut", operation.cut);
+}
+
+void write_details(const TraceLine& event, MemberList& out) {
+  switch (event.kind) {
+    case LineKind::start:
+      return out.text_if_set("at", event.text);
+    case LineKind::stop:
+      return out.choice("why", kStopReasonNames, event.why);
+    case LineKind::state:
+      return write_state(*event.state, out);
+    case LineKind::send:
+    case LineKind::late_send:
+    case LineKind::receive:
+    case LineKind::drop:
+      return write_message(event, out);
+    case LineKind::link:
+      out.number("to", event.peer);
+      return out.flag("up", event.up);
+    case LineKind::write:
+    case LineKind::durable:
+      return out.number_if_set("write", event.number);
+    case LineKind::timer:
+      return out.text_if_set("name", event.name);
+    case LineKind::step:
+      return out.number("applied", event.number);
+    case LineKind::ask:
+    case LineKind::answer:
+      return write_operation(event, out);
+    case LineKind::note:
+      out.text_if_set("rule", event.name);
+      out.text("text", event.text);
+      return out.flag_if_set("reasons", event.reasons);
+    case LineKind::resume:
+    case LineKind::gap:
+    case LineKind::action:
+    case LineKind::event:
+    case LineKind::other:
+      return;
+  }
+}
+
+}  // namespace
+
+std::string header_line(const TraceHeader& header, const TextPool& texts, std::string_view more) {
+  MemberList out(texts);
+  out.number("trace", kFormatVersion);
+  out.text_if_set("protocol", header.protocol);
+  out.text_if_set("title", header.title);
+  out.number_if_set("server", header.server);
+  if (header.server != 0 || header.incarnation != 0) out.number("incarnation", header.incarnation);
+  out.text_if_set("directory", header.directory);
+  const auto listed = [&](ServerId id) {
+    const auto address = std::find_if(header.addresses.begin(), header.addresses.end(),
+                                      [id](const auto& known) { return known.first == id; });
+    return address == header.addresses.end() ? concat(id) : server_json(id, texts.raw(address->second));
+  };
+  if (header.servers != 0)
+    out.json("servers", concat("[", joined_json(servers_in(header.servers), listed), "]"));
+  if (header.utc_us) out.json("utc_us", concat(*header.utc_us));
+  if (header.time_us) out.json("t", concat(*header.time_us));
+  out.text_if_set("clock", header.clock);
+  if (header.states_terms) out.flag("terms", header.terms);
+  out.flag_if_set("complete", header.complete);
+  return concat("{", out.take(), more, "}\n");
+}
+
+std::string event_line(const TraceLine& event, const TextPool& texts, uint64_t count,
+                       std::optional<uint64_t> step) {
+  return stamped_line({event.server, event.time_us, count, step}, event_members(event, texts));
+}
+
+std::string event_members(const TraceLine& event, const TextPool& texts, const EventExtension& extension) {
+  MemberList out(texts);
+  if (!extension.kind.empty())
+    out.string("k", extension.kind);
+  else if (event.kind == LineKind::other)
+    out.text("k", event.name);
+  else
+    out.choice("k", kLineKindNames, event.kind);
+  write_details(event, out);
+  out.text_if_set("title", event.title);
+  std::string members = out.take();
+  members += extension.members;
+  return members;
+}
+
+std::string stamped_line(const LineStamp& stamp, std::string_view members) {
+  return concat("{", stamp.step ? concat("\"e\":", *stamp.step, ",") : "", "\"s\":", stamp.server,
+                stamp.count != 0 ? concat(",\"n\":", stamp.count) : "", ",\"t\":", stamp.time_us, ",",
+                members, "}\n");
+}
+
+std::string ballot_json(const Epoch& epoch) {
+  const bool is_plain = epoch.configuration == 1 && epoch.priority == 0;
+  return concat("[", epoch.number, ",", epoch.owner,
+                is_plain ? "" : concat(",", epoch.configuration, ",", epoch.priority), "]");
+}
+
+std::string server_json(ServerId id, std::string_view address) {
+  return concat("{\"id\":", id, ",\"at\":", json_string_literal(address), "}");
+}
+
+}  // namespace paxoscope::traces

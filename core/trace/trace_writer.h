@@ -1,0 +1,46 @@
+// Writes headers and events in Paxoscope's trace format (web/docs/traces.md). LineDecoder reads them back.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "trace/trace_line.h"
+
+namespace paxoscope::traces {
+
+/// Places an event in its trace. A watcher changes the time without touching the event's own members.
+struct LineStamp {
+  ServerId server = 0;
+  TimeUs time_us = 0;
+  uint64_t count = 0;                 ///< `n`: the server's count of its lines; 0 if they are not counted.
+  std::optional<uint64_t> step = {};  ///< `e`: consecutive lines with the same step are shown together.
+};
+
+/// What a program adds to an event through the text interface of native::Trace.
+struct EventExtension {
+  std::string_view kind = {};     ///< Replaces the name of the event's kind, unless it is empty.
+  std::string_view members = {};  ///< Further JSON members, each after a comma.
+};
+
+/// Returns a header with its line break. `more` holds further JSON members, each after a comma.
+std::string header_line(const TraceHeader& header, const TextPool& texts, std::string_view more = {});
+
+/// Returns an event with its line break. `count` and `step` are as in LineStamp.
+std::string event_line(const TraceLine& event, const TextPool& texts, uint64_t count = 0,
+                       std::optional<uint64_t> step = {});
+
+// The two halves of event_line(), between which an event travels from a server to a watcher.
+
+/// Returns the members that do not belong to the stamp. The first is "k", as watchers of release 0.1.0
+/// expect.
+std::string event_members(const TraceLine& event, const TextPool& texts,
+                          const EventExtension& extension = {});
+std::string stamped_line(const LineStamp& stamp, std::string_view members);
+
+/// Returns `[number,owner]`, followed by the configuration and the priority unless they have their defaults.
+std::string ballot_json(const Epoch& epoch);
+/// Returns an element of a header's `servers` that has an address.
+std::string server_json(ServerId id, std::string_view address);
+
+}  // namespace paxoscope::traces

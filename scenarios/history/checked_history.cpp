@@ -1,0 +1,119 @@
+#include "scenarios/history/checked_history.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/text.h"
+#include "history/readers/history_reader.h"
+
+namespace paxoscope::histories {
+
+namespace {
+
+std::string counted(uint64_t count, const char* noun) {
+  return concat(count, " ", noun, count == 1 ? "" : "s");
+}
+
+bool starts_character(char byte) {
+  return (static_cast<unsigned char>(byte) & 0xC0) != 0x80;
+}
+
+}  // namespace
+
+std::string abbreviated(std::string_view text, size_t max_characters) {
+  // Returns the length in bytes of the first `count` characters from `first` on. A character has at most four
+  // bytes.
+  const auto span = [](auto first, auto last, size_t count, bool backwards) {
+    size_t bytes = 0;
+    for (size_t seen = 0; first != last && bytes < 4 * count; ++first, ++bytes) {
+      if (backwards ? seen == count : seen == count && starts_character(*first)) break;
+      seen += starts_character(*first) ? 1 : 0;
+    }
+    return bytes;
+  };
+  std::string line;
+  if (span(text.begin(), text.end(), max_characters, false) == text.size()) {
+    line = text;
+  } else if (max_characters > 0) {
+    const size_t tail = span(text.rbegin(), text.rend(), (max_characters - 1) / 2, true);
+    line = concat(text.substr(0, span(text.begin(), text.end(), max_characters / 2, false)), "\u2026",
+                  text.substr(text.size() - tail));
+  }
+  std::replace_if(
+      line.begin(), line.end(),
+      [](char byte) { return static_cast<unsigned char>(byte) < 0x20 || byte == 0x7f; }, ' ');
+  return line;
+}
+
+CheckedHistory::CheckedHistory(std::string file_name, RecordedHistory recorded, LinearizabilityResult outcome,
+                               const LinearizabilityBudget& limits)
+    : name(std::move(file_name)), history(std::move(recorded)), result(std::move(outcome)), budget(limits) {
+  if (result.verdict == Linearizable::no) conflict = find_conflict(history, result, budget);
+}
+
+const char* CheckedHistory::verdict() const {
+  if (result.verdict == Linearizable::undecided) return "Inconclusive";
+  return result.verdict == Linearizable::yes ? "Linearizable" : "Not linearizable";
+}
+
+std::string CheckedHistory::summary() const {
+  return concat(model_name(history.model), ", ", counted(history.operations.size(), "operation"), ", ",
+                counted(result.keys.size(), "key"));
+}
+
+std::string CheckedHistory::explanation() const {
+  if (history.operations.empty())
+    return "No client operation in this file can have taken effect, so there is nothing to order.";
+  if (result.verdict == Linearizable::yes)
+    return "The line joins the linearization points of one valid order. Each lies between its operation's "
+           "invocation and completion.";
+  if (result.verdict == Linearizable::undecided) {
+    const auto undecided = std::count_if(result.keys.begin(), result.keys.end(), [](const KeyOrder& key) {
+      return key.verdict == Linearizable::undecided;
+    });
+    return concat("The search reached its limit of ",
+                  result.steps >= budget.steps ? counted(budget.steps, "step")
+                                               : concat(budget.cache_bytes >> 20, " MiB"),
+                  " with ", undecided, " of ", counted(result.keys.size(), "key"),
+                  " not fully checked. The history may or may not be linearizable.");
+  }
+  const RecordedOperation& failing = history.records[result.failing_operation];
+  const size_t size = conflict.operations.size();
+  return concat("No valid order exists from event ", result.failing_event,
+                shares_line(failing) ? "" : concat(" (line ", failing.returned_line, " of the file)"), " on",
+                result.prefix_is_shortest ? "" : " (possibly earlier)", ". The ",
+                size == 1 ? "marked operation" : concat(size, " marked operations"), " cannot be ordered",
+                conflict.earlier_operations == 0
+                    ? ""
+                    : concat(", given the key's ", counted(conflict.earlier_operations, "earlier operation")),
+                !conflict.minimal ? "; the search reached its limit, so fewer may suffice"
+                : size > 1        ? concat(", and all ", size, " are needed for the violation")
+                                  : "",
+                ".");
+}
+
+bool CheckedHistory::in_conflict(uint32_t operation) const {
+  return std::binary_search(conflict.operations.begin(), conflict.operations.end(), operation);
+}
+
+std::string CheckedHistory::label(uint32_t operation, bool with_key, size_t max_characters) const {
+  const RecordedOperation& record = history.records[operation];
+  const HistoryOperation& checked = history.operations[operation];
+  const std::string key = with_key && !history.keys[checked.key].empty() ? " " + key_name(checked.key) : "";
+  const std::string value =
+      abbreviated(record.value, 60) + (checked.applied == Applied::no ? " not applied" : "");
+  const bool has_result = checked.kind == HistoryKind::read && !value.empty();
+  std::string whole = concat(record.f, key, has_result ? " \u2192 " : value.empty() ? "" : " ", value);
+  if (abbreviated(whole, max_characters) == whole) return whole;
+  return abbreviated(concat(std::string_view(record.f, 1), key, " ", value), max_characters);
+}
+
+std::string CheckedHistory::description(uint32_t operation) const {
+  return abbreviated(operation_text(history, operation), 240);
+}
+
+std::string CheckedHistory::key_name(uint64_t key) const {
+  return history.keys[key].empty() ? "(unnamed)" : abbreviated(recorded_name(history.keys[key]), 24);
+}
+
+}  // namespace paxoscope::histories
