@@ -18,11 +18,13 @@ constexpr size_t kMaxConceptQuestionBytes = 240;
 
 LessonHook read_hook(StepReader& from, const TomlNode& table) {
   TomlReader& reader = from.reader();
-  reader.check_keys(table, "in [lesson.hook]", {"text", "answer", "without", "step"});
+  reader.check_keys(table, "in [lesson.hook]", {"text", "answer", "without", "step", "draws", "answer_draws"});
   for (const char* key : {"text", "answer", "step"}) reader.require(table, "in [lesson.hook]", key);
   LessonHook hook;
   reader.text(table, "text", hook.text, kMaxTextBytes, true);
   reader.text(table, "answer", hook.answer, kMaxTextBytes);
+  hook.draws = from.read_topics(table, "draws", TopicList::drawn);
+  hook.answer_draws = from.read_topics(table, "answer_draws", TopicList::drawn);
   hook.switches_off = from.read_switches(table, "without");
   for (const TomlNode* step : reader.tables(table, "step", kMaxScenarioSteps)) hook.steps.push_back(from.read_step(*step));
   if (hook.steps.empty()) reader.report(table, "[lesson.hook] needs at least one [[lesson.hook.step]]");
@@ -81,11 +83,12 @@ void read_beginning(StepReader& from, const TomlNode& table, LessonTask& task) {
 
 LessonTask read_task(StepReader& from, const TomlNode& table) {
   TomlReader& reader = from.reader();
-  reader.check_keys(table, "in [[task]]", {"say", "from", "side", "servers", "client", "tools", "budget", "goal", "stations", "missed", "solved", "within", "solution", "hints"});
+  reader.check_keys(table, "in [[task]]", {"say", "from", "side", "servers", "client", "tools", "budget", "goal", "stations", "missed", "solved", "within", "solution", "hints", "draws"});
   for (const char* key : {"say", "tools", "budget", "goal", "within", "solution"}) reader.require(table, "in [[task]]", key);
   LessonTask task;
   const std::vector<ServerId> servers = from.scenario().world.servers;
   reader.text(table, "say", task.words, kMaxTextBytes);
+  task.draws = from.read_topics(table, "draws", TopicList::drawn);
   read_beginning(from, table, task);
   task.side = from.read_side(table).value_or(Side::left);
   reader.integer(table, "budget", task.budget, 1, kMaxUses);
@@ -152,9 +155,11 @@ std::vector<std::string> read_lesson_summary(TomlReader& reader, const TomlNode&
 
 void read_lesson(StepReader& from, const TomlNode& table) {
   TomlReader& reader = from.reader();
-  reader.check_keys(table, "in [lesson]", {"track", "minutes", "needs", "learnt", "answer", "summary", "switch", "ends", "consequence", "hook"});
+  reader.check_keys(table, "in [lesson]", {"track", "minutes", "needs", "learnt", "answer", "summary", "switch", "ends", "consequence", "hook",
+                                           "answer_draws", "consequence_draws"});
   for (const char* key : {"track", "minutes", "learnt", "answer"}) reader.require(table, "in [lesson]", key);
-  for (const auto& [key, other] : {std::pair{"switch", "ends"}, std::pair{"ends", "switch"}, std::pair{"consequence", "switch"}})
+  for (const auto& [key, other] : {std::pair{"switch", "ends"}, std::pair{"ends", "switch"}, std::pair{"consequence", "switch"},
+                                   std::pair{"consequence_draws", "switch"}})
     if (table.contains(key) && !table.contains(other)) reader.report(*table.get(key), concat("'", key, "' needs '", other, "'"));
   Lesson& lesson = from.scenario().lesson.emplace();
   reader.text(table, "track", lesson.track, kMaxTitleBytes);
@@ -164,6 +169,8 @@ void read_lesson(StepReader& from, const TomlNode& table) {
   reader.text(table, "answer", lesson.answer, kMaxTextBytes);
   lesson.summary = read_lesson_summary(reader, table);
   reader.text(table, "consequence", lesson.consequence, kMaxTextBytes);
+  lesson.answer_draws = from.read_topics(table, "answer_draws", TopicList::drawn);
+  lesson.consequence_draws = from.read_topics(table, "consequence_draws", TopicList::drawn);
   const std::vector<std::string> switches = from.read_switches(table, "switch");
   if (switches.size() > 1) reader.report(*table.get("switch"), "'switch' must name exactly one rule");
   if (!switches.empty()) lesson.rule_switch = switches.front();

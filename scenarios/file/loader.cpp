@@ -32,6 +32,7 @@ class Loader : private StepReader {
     if (const TomlNode* table = reader_.table(root, "lesson")) read_lesson(*this, *table);
     for (const TomlNode* table : reader_.tables(root, "step", kMaxScenarioSteps)) scenario_.steps.push_back(read_step(*table));
     read_lesson_end(*this, root);
+    if (!scenario_.states_topics) infer_topics_from_narration(scenario_);
     scenario_.expectations = read_expectations(root, "expect");
     return std::move(scenario_);
   }

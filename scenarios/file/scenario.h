@@ -10,6 +10,7 @@
 #include "base/types.h"
 #include "scenarios/file/claim.h"
 #include "scenarios/file/state_claim.h"
+#include "scenarios/file/topics.h"
 #include "world/action.h"
 #include "world/world_config.h"
 
@@ -95,11 +96,19 @@ struct Question {
   std::vector<Answer> answers;
   bool judged_here = false;  ///< at the very moment at which it is asked
   std::vector<std::string> tells = {};  ///< phrases that would answer it
+  Topics about = {};
+  std::string entry = {};  ///< The picture concentrates on the entry whose command this contains, if there is exactly one.
 };
 
 /// What a lesson shows below the cluster.
 enum class StepView : uint8_t { logs, shadow_log, election, configurations };
 inline constexpr std::string_view kStepViewNames[] = {"logs", "shadow log", "election", "configurations"};
+
+/// What a narrated step says about its picture.
+struct StepPicture {
+  Topics draws = {};
+  std::vector<std::string> introduces = {};  ///< IDs of the protocol variants whose full name is shown from this step on.
+};
 
 /// One step: at a time, or a time after the step before, and when a condition holds; actions; a narration. Steps are
 /// reached in order; in a lesson each by an event of its own, also when nothing happens at its time.
@@ -117,6 +126,7 @@ struct ScenarioStep {
   Side side = Side::both; ///< of two runs: where its actions are done; the other one reaches it without them
   std::optional<StepView> view = {};  ///< Shown from this step on. None: the earlier step's view stays.
   std::string future = {};            ///< The future whose life is shown from this step on: "op#2". May be empty.
+  StepPicture picture = {};
 };
 
 // --- lessons
@@ -155,6 +165,7 @@ struct LessonTask {
   std::vector<TaskMove> solution;
   std::vector<std::string> hints = {};  ///< told one by one, when somebody asks
   std::string solved = {};  ///< Shown once the goal is reached: why any solution works. May be empty.
+  Topics draws = {};
 };
 
 /// What a lesson opens with: a short run without a rule, told by one sentence where it ends. Nobody leads at first.
@@ -163,6 +174,8 @@ struct LessonHook {
   std::string answer;  ///< told over the same picture behind the last step
   std::vector<std::string> switches_off;
   std::vector<ScenarioStep> steps;
+  Topics draws = {};
+  Topics answer_draws = {};
 };
 
 struct Lesson {
@@ -178,6 +191,8 @@ struct Lesson {
   std::optional<LessonTask> task;
   std::optional<Question> concept_question;
   std::vector<std::string> summary = {};  ///< The main points, shown when the lesson ends: at most three lines. May be empty.
+  Topics answer_draws = {};
+  Topics consequence_draws = {};
 };
 
 struct Scenario {
@@ -193,6 +208,7 @@ struct Scenario {
   std::optional<Lesson> lesson;  ///< it keeps the rules of lesson_check.h
   std::optional<RightSide> right;
   std::string edited_source = {};  ///< The scenario's TOML text if the user changed its setup, so that links store it.
+  bool states_topics = false;      ///< False: the topics of its pictures come from infer_topics_from_narration().
 };
 
 /// The view that a step shows, and the future that is selected in it.

@@ -4,11 +4,13 @@
 #include <numeric>
 
 #include "base/text.h"
+#include "kinds/kinds.h"
 #include "scenarios/file/omnipaxos_claim.h"
 
 namespace paxoscope {
 
 constexpr size_t kMaxQuestionBytes = 240;
+constexpr size_t kMaxTopics = 32;
 
 // --- servers and switches
 
@@ -47,7 +49,7 @@ bool StepReader::asks_for_more(const OperationMix& mix) {
 }
 
 void StepReader::check_registers(const TomlNode& node, const char* what) {
-  if (any_protocol([](const ProtocolInfo& p) { return !p.traits.has_log; }))
+  if (any_protocol([](const ProtocolInfo& p) { return kind_of(p).clients.only_put_and_get; }))
     reader_.report(node, concat("a register supports only writes (x=1) and reads (get x), but ", what));
 }
 
@@ -56,7 +58,7 @@ void StepReader::check_registers(const TomlNode& node, const char* what) {
 ScenarioStep StepReader::read_step(const TomlNode& table) {
   reader_.check_keys(table, "in [[step]]",
                      {"at", "after", "when", "then", "do", "side", "say", "text", "shows", "seeds", "ask", "answers", "judged",
-                      "tells", "view", "future"});
+                      "tells", "view", "future", "draws", "introduces", "about", "entry"});
   ScenarioStep step;
   reader_.duration(table, "at", step.at_us, 0, kMaxScenarioDurationUs);
   reader_.duration(table, "after", step.after_us, 0, kMaxScenarioDurationUs);
@@ -78,10 +80,13 @@ ScenarioStep StepReader::read_step(const TomlNode& table) {
   if (!table.contains("say") && table.contains("text")) reader_.report(*table.get("text"), "'text' requires 'say'");
   for (const auto& [key, other] : {std::pair{"then", "when"}, std::pair{"side", "do"}, std::pair{"shows", "say"}, std::pair{"ask", "say"},
                                    std::pair{"ask", "answers"}, std::pair{"answers", "ask"}, std::pair{"judged", "ask"},
-                                   std::pair{"tells", "ask"}, std::pair{"view", "say"}, std::pair{"future", "say"}})
+                                   std::pair{"tells", "ask"}, std::pair{"view", "say"}, std::pair{"future", "say"},
+                                   std::pair{"draws", "say"}, std::pair{"introduces", "say"}, std::pair{"about", "ask"},
+                                   std::pair{"entry", "ask"}})
     if (table.contains(key) && !table.contains(other))
       reader_.report(*table.get(key), concat("'", key, "' requires '", other, "'"));
   read_focus(table, step);
+  step.picture = read_picture(table);
   step.shows = read_expectations(table, "shows");
   step.question = read_question(table);
   for (const Answer& answer : step.question.answers)
@@ -108,6 +113,25 @@ void StepReader::read_focus(const TomlNode& table, ScenarioStep& step) {
   }
 }
 
+Topics StepReader::read_topics(const TomlNode& table, std::string_view key, TopicList list) {
+  Topics topics;
+  if (table.contains(key)) scenario_.states_topics = true;
+  for (const TomlString& name : reader_.strings(table, key, kMaxTopics))
+    if (const auto added = add_topic(topics, list, name.text); !added) reader_.report(*name.node, added.error().text);
+  return topics;
+}
+
+StepPicture StepReader::read_picture(const TomlNode& table) {
+  StepPicture picture{read_topics(table, "draws", TopicList::drawn)};
+  if (table.contains("introduces")) scenario_.states_topics = true;
+  for (const TomlString& id : reader_.strings(table, "introduces", kMaxTopics)) {
+    if (find_protocol(id.text) == nullptr)
+      reader_.report(*id.node, concat("unknown protocol ", quote(id.text), "; known: ", protocol_list()));
+    picture.introduces.emplace_back(id.text);
+  }
+  return picture;
+}
+
 StepFocus step_focus(const std::vector<ScenarioStep>& steps, size_t position) {
   StepFocus focus;
   for (size_t i = 0; i <= position && i < steps.size(); ++i) {
@@ -132,6 +156,9 @@ void StepReader::check_side(const TomlNode& node) {
 Question StepReader::read_question(const TomlNode& table) {
   Question question;
   reader_.text(table, "ask", question.words, kMaxQuestionBytes);
+  question.about = read_topics(table, "about", TopicList::asked);
+  reader_.text(table, "entry", question.entry, Command::kMaxText);
+  if (table.contains("entry")) scenario_.states_topics = true;
   if (scenario_.lesson) question.judged = 1;
   reader_.integer(table, "judged", question.judged, 0, kMaxScenarioSteps);
   question.judged_here = table.contains("judged") && question.judged == 0;

@@ -23,6 +23,8 @@ class StepReader {
   ScenarioStep read_step(const TomlNode& table);
   /// With `answers`, and without what only steps have.
   void read_focus(const TomlNode& table, ScenarioStep& step);
+  /// Reads a list of topics. A file that has one states all of its topics itself.
+  Topics read_topics(const TomlNode& table, std::string_view key, TopicList list);
   Question read_question(const TomlNode& table);
   void read_action(const TomlString& text, std::vector<Action>& actions);
   std::vector<Expectation> read_expectations(const TomlNode& table, std::string_view key);
@@ -62,6 +64,7 @@ class StepReader {
 
  private:
   void read_condition(const TomlString& text, Condition& target);
+  StepPicture read_picture(const TomlNode& table);
   void check_side(const TomlNode& node);
   void check_claim(const Claim& claim, const TomlNode& node);
   void check_state(const StateClaim& claim, const TomlNode& node);

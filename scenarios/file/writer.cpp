@@ -62,6 +62,10 @@ class Writer {
     for (const std::string& value : values) line("  " + in_quotes(value) + ",");
     line("]");
   }
+  /// Inferred topics are left out, because the loader infers them again.
+  void topics(const char* name, const Topics& stated) {
+    if (scenario_.states_topics) list(name, stated.names());
+  }
 
   void head() {
     text("title", scenario_.title);
@@ -206,16 +210,22 @@ class Writer {
     list("needs", lesson.needs);
     text("learnt", lesson.learnt);
     text("answer", lesson.answer);
+    topics("answer_draws", lesson.answer_draws);
+    // Even an empty list tells the loader not to infer any topics.
+    if (scenario_.states_topics && lesson.answer_draws == Topics()) key("answer_draws", "[]");
     list("summary", lesson.summary);
     if (!lesson.rule_switch.empty()) {
       text("switch", lesson.rule_switch);
       text("ends", lesson.ends.text);
       if (!lesson.consequence.empty()) text("consequence", lesson.consequence);
+      topics("consequence_draws", lesson.consequence_draws);
     }
     if (!lesson.hook) return;
     line("\n[lesson.hook]");
     text("text", lesson.hook->text);
     text("answer", lesson.hook->answer);
+    topics("draws", lesson.hook->draws);
+    topics("answer_draws", lesson.hook->answer_draws);
     list("without", lesson.hook->switches_off);
     for (const ScenarioStep& step : lesson.hook->steps) write_step("lesson.hook.step", step);
   }
@@ -223,6 +233,7 @@ class Writer {
   void write_task(const LessonTask& task) {
     line("\n[[task]]");
     text("say", task.words);
+    topics("draws", task.draws);
     if (task.from != 0) key("from", std::to_string(task.from));
     if (task.side != Side::left) side(task.side);
     if (task.servers != 0) key("servers", std::to_string(task.servers));
@@ -255,6 +266,8 @@ class Writer {
     if (step.side != Side::both) side(step.side);
     if (!step.title.empty()) text("say", step.title);
     if (!step.text.empty()) text("text", step.text);
+    topics("draws", step.picture.draws);
+    if (scenario_.states_topics) list("introduces", step.picture.introduces);
     if (step.view) text("view", std::string(kStepViewNames[static_cast<size_t>(*step.view)]));
     if (!step.future.empty()) text("future", step.future);
     claims("shows", step.shows);
@@ -265,6 +278,8 @@ class Writer {
   void write_question(const Question& question) {
     if (question.words.empty()) return;
     text("ask", question.words);
+    topics("about", question.about);
+    if (scenario_.states_topics && !question.entry.empty()) text("entry", question.entry);
     list_answers("answers", question.answers);
     const bool of_run = scenario_.lesson && question.judged == 1;  // what a lesson says by itself
     if ((question.judged != 0 && !of_run) || question.judged_here) key("judged", std::to_string(question.judged));

@@ -29,7 +29,7 @@ std::vector<std::string> values_in(const Observation& seen) {
   std::vector<std::string> values;
   for (auto operation = seen.operations.rbegin(); operation != seen.operations.rend(); ++operation)
     if (values.size() < kMostValues && std::find(values.begin(), values.end(), operation->command) == values.end() &&
-        !operation->command.starts_with("get "))
+        parse_operation(operation->command).kind != OperationKind::get)
       values.push_back(operation->command);
   return values;
 }
@@ -243,6 +243,7 @@ Result<Scenario> Draft::lesson(const Run& run) const {
   lesson.learnt = title;
   lesson.summary = summary;
   lesson.task = task;
+  infer_topics_from_narration(scenario);  // The editor has no field for them.
   if (task && task->from != 0) {
     // Cards may have been added or removed, so the task's step is found again by its event.
     const auto start = std::find_if(told.begin(), told.end(), [&](const ToldMoment& moment) { return moment.event == task_event; });

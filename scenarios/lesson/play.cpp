@@ -138,6 +138,29 @@ std::string LessonPlay::text() const {
   return {};
 }
 
+Topics LessonPlay::draws() const {
+  switch (place_) {
+    case LessonPlace::step:
+    case LessonPlace::question: return told(step_).picture.draws;
+    case LessonPlace::task: return lesson().task->draws;
+    case LessonPlace::rule_off: return lesson().consequence_draws;
+    case LessonPlace::last_question:
+    case LessonPlace::recall: return {};
+    case LessonPlace::end: return lesson().answer_draws;
+    case LessonPlace::hook: return lesson().hook->draws;
+    case LessonPlace::hook_again: return lesson().hook->answer_draws;
+  }
+  return {};
+}
+
+bool LessonPlay::has_introduced(std::string_view protocol, size_t step) const {
+  for (size_t i = 0; i <= step && i < told_.size(); ++i) {
+    const std::vector<std::string>& ids = told(i).picture.introduces;
+    if (std::find(ids.begin(), ids.end(), protocol) != ids.end()) return true;
+  }
+  return false;
+}
+
 // --- going on
 
 TimeUs LessonPlay::time_of(uint64_t event) const {
@@ -194,7 +217,7 @@ bool LessonPlay::next() {
     return true;
   }
   // Where something is to be broken, the task is what the lesson is about.
-  const bool breaks = has_task() && !lesson().task->goal.empty() && lesson().task->goal.back().text.starts_with("violation");
+  const bool breaks = has_task() && !lesson().task->goal.empty() && lesson().task->goal.back().kind == Expectation::Kind::violated;
   if (place_ == LessonPlace::step && breaks && !std::exchange(led_to_task_, true)) return begin_task();
   if (place_ == LessonPlace::step && lesson().concept_question) return stand_at_end(LessonPlace::last_question);
   if (place_ == LessonPlace::recall) return stand_at_end(LessonPlace::end);

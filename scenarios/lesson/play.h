@@ -43,6 +43,10 @@ class LessonPlay {
   /// Of a step, and what else stands there: a task has its name as title, a concept question and the end a question.
   std::string title() const;
   std::string text() const;
+  /// Returns what the picture adds at this place.
+  Topics draws() const;
+  /// Whether a step up to `step` has introduced this protocol variant by name.
+  bool has_introduced(std::string_view protocol, size_t step) const;
   const Lesson& lesson() const { return *scenario_.lesson; }
   const Scenario& scenario() const { return scenario_; }
   /// The options of the lesson's own run. Those of run() may differ in a task or with the rule disabled.

@@ -33,8 +33,8 @@ float draw_block(Context& context, const char* key, const Rect& box, const Sente
   return bottom;
 }
 
-std::string_view open_question(const BareComparison& shown) {
-  return shown.asked != nullptr && shown.asked->open ? std::string_view(shown.title) : std::string_view();
+const Asked* open_question(const BareComparison& shown) {
+  return shown.asked != nullptr && shown.asked->open ? shown.asked : nullptr;
 }
 
 void draw_lecture_legend(Context& context, const Rect& row, const BareComparison& shown, bool with_clock) {

@@ -238,15 +238,17 @@ LessonScreen::Wish LessonScreen::press_next() {
 LessonLook LessonScreen::look_of(const Observation& seen, const Timeline& timeline, LessonForm form,
                                  const LessonSizes& sizes) const {
   LessonLook look{seen, timeline, shown_us_, still_, form, sizes, entry_in_question(seen)};
-  if (const EntryInQuestion named = entry_named(seen, asked_.open ? asked_.words : std::string()); named.index != 0) look.entry = named;
-  const std::string words = told_.text + play_->text();
-  look.heartbeats = words.find("eartbeat") != std::string::npos;
-  const auto mentions = [&](std::string_view word) { return words.find(word) != std::string::npos; };
-  look.clients = mentions("client") || mentions("Client");
-  look.waits = mentions("wait");
-  look.timers = mentions(" timer") || mentions("timeout") || mentions("times out");
-  look.news = mentions("tells");
-  for (const MessageView& message : seen.messages) look.news |= message.family == MessageFamily::decision && mentions(message.name);
+  if (const EntryInQuestion named = entry_named(seen, asked_.open ? asked_.entry : std::string()); named.index != 0) look.entry = named;
+  // While the run moves from one step to the next, the picture has the topics of both.
+  Topics draws = play_->draws();
+  draws.add_all(told_.draws);
+  look.heartbeats = draws.has(Topic::heartbeats);
+  look.clients = draws.has(Topic::clients);
+  look.waits = draws.has(Topic::waiting);
+  look.timers = draws.has(Topic::timers);
+  look.news = draws.has(Topic::decisions);
+  for (const MessageView& message : seen.messages)
+    look.news |= message.family == MessageFamily::decision && draws.has_message_type(type_of(message));
   look.rests = movement_.way.empty();
   // Without its rule the run has two truths: neither replaces the other.
   look.hides = play_->hides() || told_.place == LessonPlace::rule_off;
@@ -277,9 +279,8 @@ Rect LessonScreen::draw_both(Context& context, const Rect& area, const LessonLoo
 }
 
 std::array<std::string, 2> LessonScreen::names_of_sides() const {
-  std::string told;
-  for (size_t i = 0; i <= told_.step; ++i) told += play_->run().lesson()[i].text;
-  return side_names(seen_, *beside_, told);
+  return side_names(seen_, *beside_,
+                    {play_->has_introduced(seen_.protocol, told_.step), play_->has_introduced(beside_->protocol, told_.step)});
 }
 
 bool LessonScreen::shows_bare_sides(LessonForm form) const {

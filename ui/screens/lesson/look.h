@@ -58,8 +58,8 @@ struct LessonLook {
   LessonForm form;
   const LessonSizes& sizes;
   EntryInQuestion entry;
-  bool heartbeats = false, clients = false, waits = false, timers = false;  ///< the words speak of them…
-  bool news = false;      ///< …and of how servers learn what is final
+  bool heartbeats = false, clients = false, waits = false, timers = false;  ///< the lesson draws them…
+  bool news = false;      ///< …and how servers learn what is final
   bool rests = true;      ///< the run does not move
   bool hides = false;     ///< a question is open: nothing from outside that would answer it
   Aim aim = Aim::nothing;

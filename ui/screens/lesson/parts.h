@@ -34,6 +34,8 @@ struct Asked {
   std::optional<size_t> given, right;
   std::string because;       ///< of the one that was given, else of the right one
   bool open = true;
+  Topics about = {};         ///< Question::about
+  std::string entry = {};    ///< Question::entry
   size_t typing = SIZE_MAX;  ///< the count that a person types
   /// Options have numbers as keys, unless they are numbers themselves.
   bool numbered() const {

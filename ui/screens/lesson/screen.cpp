@@ -81,7 +81,7 @@ void LessonScreen::arrive() {
   run.seek(play_->moment());
   look();
   shown_us_ = run.now_us();
-  told_ = {play_->title(), play_->text(), play_->step(), play_->place()};
+  told_ = {play_->title(), play_->text(), play_->step(), play_->place(), play_->draws()};
   read_question();
   read_terms();
   read_tools();
@@ -183,6 +183,8 @@ void LessonScreen::read_question() {
   if (question == nullptr) return;
   // A concept question is the title already.
   asked_.words = play_->place() == LessonPlace::last_question ? "" : question->words;
+  asked_.about = question->about;
+  asked_.entry = question->entry;
   asked_.options.resize(question->answers.size());
   for (size_t i = 0; i < question->answers.size(); ++i) asked_.options[i].words = question->answers[i].words;
   asked_.given = play_->given();
@@ -196,8 +198,10 @@ void LessonScreen::read_terms() {
   terms_ = {};
   terms_.resting = ImGui::GetIO().MousePos;
   if (play_->lesson().hook && told_.place != LessonPlace::hook) terms_.met = play_->lesson().hook->text;
+  const bool at_step = told_.place == LessonPlace::step || told_.place == LessonPlace::question;
+  size_t narrated = 0;
   for (const ScenarioStep& step : play_->scenario().steps) {
-    if (told_.place == LessonPlace::hook || step.title == told_.title) break;
+    if (told_.place == LessonPlace::hook || (at_step && !step.title.empty() && narrated++ == told_.step)) break;
     terms_.met += " " + step.text;
   }
   for (char& c : terms_.met)

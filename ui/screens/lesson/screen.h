@@ -72,6 +72,7 @@ class LessonScreen {
     std::string title, text;
     size_t step = 0;
     LessonPlace place = LessonPlace::step;
+    Topics draws = {};
   };
   struct Movement {
     std::vector<LessonPlay::Stretch> way;

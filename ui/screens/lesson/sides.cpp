@@ -4,9 +4,11 @@
 #include <cmath>
 
 #include "base/text.h"
+#include "protocols.h"
 #include "ui/chrome/topbar.h"
 #include "ui/kit/values.h"
 #include "ui/kit/widgets.h"
+#include "ui/screens/lesson/parts.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -161,16 +163,13 @@ class Corner {
   bool one_line_ = false;  ///< the addition fits after the protocol
 };
 
-bool mentions_any(std::string_view text, std::initializer_list<std::string_view> words) {
-  return std::any_of(words.begin(), words.end(), [&](std::string_view word) { return text.find(word) != std::string_view::npos; });
-}
-
 /// Leaves in the picture only what an open question is about.
-void focus_on_question(std::string_view question, const Observation& seen, ClusterStyle& style) {
-  const auto is_named = [&](const MessageView& message) { return mentions_any(question, {message.name}); };
-  style.messages = mentions_any(question, {"message", "reply"}) || std::any_of(seen.messages.begin(), seen.messages.end(), is_named);
-  if (!mentions_any(question, {"timeout", "timer", "times out"})) style.timers = ClusterStyle::Timers::none;
-  if (!mentions_any(question, {" log", "index"}) && entry_named(seen, question).index == 0 && !logs_differ(seen)) style.entry_index = 0;
+void focus_on_question(const Asked& question, const Observation& seen, ClusterStyle& style) {
+  const Topics& about = question.about;
+  const auto is_named = [&](const MessageView& message) { return about.has_message_type(type_of(message)); };
+  style.messages = about.has(Topic::messages) || std::any_of(seen.messages.begin(), seen.messages.end(), is_named);
+  if (!about.has(Topic::timers)) style.timers = ClusterStyle::Timers::none;
+  if (!about.has(Topic::logs) && entry_named(seen, question.entry).index == 0 && !logs_differ(seen)) style.entry_index = 0;
 }
 
 void draw_clock(Context& context, const SidesLayout& layout, TimeUs shown_us) {
@@ -228,17 +227,18 @@ SidesLayout lay_out_sides(LessonForm form, const Rect& area, size_t rows, bool l
   return layout;
 }
 
-std::array<std::string, 2> side_names(const Observation& left, const Observation& right, const std::string& told) {
+std::array<std::string, 2> side_names(const Observation& left, const Observation& right, std::array<bool, 2> introduced) {
   if (left.protocol == right.protocol) return {"Left", "Right"};
-  const auto name_of = [&](const std::string& id) {
+  const auto name_of = [](const std::string& id, bool known) {
     const std::string name = protocol_name(id);
     const size_t plus = name.find(" + ");
     if (plus == std::string::npos) return name;
-    const std::string addition = id == "raft-both" ? "PreVote and CheckQuorum" : name.substr(plus + 3);
-    const bool known = told.find(addition.substr(addition.rfind(' ') + 1)) != std::string::npos;
+    const auto* protocol = find_protocol(id);
+    const char* extension = protocol != nullptr ? protocol->info().extension : nullptr;
+    const std::string addition = extension != nullptr ? extension : name.substr(plus + 3);
     return concat(name.substr(0, plus), " with ", known ? addition : "an extension");
   };
-  return {name_of(left.protocol), name_of(right.protocol)};
+  return {name_of(left.protocol, introduced[0]), name_of(right.protocol, introduced[1])};
 }
 
 void draw_sides(Context& context, const SidesLayout& layout, const std::array<std::string, 2>& names,
@@ -263,9 +263,9 @@ void draw_sides(Context& context, const SidesLayout& layout, const std::array<st
 }
 
 bool draw_bare_sides(Context& context, const std::array<Rect, 2>& areas, const std::array<std::string, 2>& names,
-                     const std::array<LessonLook*, 2>& looks, std::string_view question) {
+                     const std::array<LessonLook*, 2>& looks, const Asked* question) {
   const bool lecture = looks[0]->form == LessonForm::lecture;
-  const bool with_status = question.empty() || mentions_any(question, {"client"});
+  const bool with_status = question == nullptr || question->about.has(Topic::clients);
   const std::array<Corner, 2> corners{Corner(areas[0], names[0], lecture), Corner(areas[1], names[1], lecture)};
   // Both sides keep the same corner free, so that their servers stand alike.
   const float corner_height = std::max(corners[0].rect().height(), corners[1].rect().height());
@@ -282,7 +282,7 @@ bool draw_bare_sides(Context& context, const std::array<Rect, 2>& areas, const s
     style.message_size = lecture ? 18 : 11;
     style.cell = {style.label_size * 4.6f, std::round(style.label_size * 1.6f)};
     if (lecture) style.links = ClusterStyle::Links::bold;
-    if (!question.empty()) focus_on_question(question, look.seen, style);
+    if (question != nullptr) focus_on_question(*question, look.seen, style);
     context.semantics.name_side(kPlaces[i]);
     corners[i].draw(context, with_status ? asked_last(look) : nullptr, look);
     draw_lesson_cluster(context, areas[i], style, look);
