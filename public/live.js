@@ -3,7 +3,7 @@ import {say} from './cards.js';
 
 /**
  * A server's present condition, from a status line. Only `id`, `at` and `problem` are there while it cannot be watched.
- * @typedef {{id: number, at: string, problem: string, page?: number, directory?: string, role?: string, lag_us?: number,
+ * @typedef {{id: number, at: string, problem: string, problem_id?: string, page?: number, directory?: string, role?: string, lag_us?: number,
  *   disk_write_us?: number}} ServerStatus
  */
 
@@ -109,7 +109,7 @@ export function watchCluster(app, wake) {
     if (watched.length === 0 && servers.length > 0) return reportProblem(`No server can be watched. ${servers[0].at}: ${servers[0].problem}.`);
     if (watched.length === 0) return;
     wasHeard = true;
-    if (servers.some(({problem}) => problem.includes('new data directory'))) app.liveEnd('Another cluster has taken the place of this one.');
+    if (servers.some((server) => server.problem_id === 'new_data_directory')) app.liveEnd('Another cluster has taken the place of this one.');
     const known = servers.filter(({id}) => id > 0).sort((a, b) => a.id - b.id);
     app.liveServers(timeOfDay(utcUs), known.map((server) => ({role: '', lag_us: 0, disk_write_us: 0, ...server})));
   }

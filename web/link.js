@@ -24,12 +24,15 @@ function fromBase64Url(text) {
   }
 }
 
+/** Thrown for a link whose scenario unpacks to more than the limit. */
+class TooLongError extends Error {}
+
 async function pump(bytes, stream, limit) {
   const parts = [];
   let length = 0;
   for await (const part of readAll(new Blob([bytes]).stream().pipeThrough(stream))) {
     length += part.length;
-    if (length > limit) throw new Error(`The scenario in the link is longer than ${limit} bytes.`);
+    if (length > limit) throw new TooLongError(`The scenario in the link is longer than ${limit} bytes.`);
     parts.push(part);
   }
   return new Uint8Array(await new Blob(parts).arrayBuffer());
@@ -111,7 +114,7 @@ export async function decodeLink(hash) {
     try {
       source = await pump(packed, new DecompressionStream('deflate'), kMaxSourceBytes);
     } catch (error) {
-      throw new Error(error.message.startsWith('The scenario') ? error.message
+      throw new Error(error instanceof TooLongError ? error.message
         : 'The link is damaged: its scenario cannot be unpacked.');
     }
     link.source = new TextDecoder().decode(source);

@@ -1,4 +1,5 @@
 // What a person sees of Multi-Paxos: its messages and its servers.
+#include "base/quantity.h"
 #include "base/text.h"
 #include "multipaxos/factory.h"
 #include "multipaxos/multipaxos_replica.h"
@@ -57,7 +58,7 @@ struct Summary {
     if (count > 8) words += ", …";
     add_field(view, {"entries", "Entries"}, text_value(count == 0 ? "none" : words));
     if (report.snapshot) add_field(view, {"snapshot_index", "Snapshot up to"}, index_value(report.snapshot->index));
-    view.value = concat(count, count == 1 ? " entry" : " entries");
+    view.value = quantity(count, "entry", "entries");
   }
   void entry(const Origin& origin, const T& command) const {
     view.value = label_of(origin, command.label());

@@ -1,6 +1,7 @@
 // OmniPaxos' messages, named and described.
 #include <string>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "omnipaxos/omnipaxos_replica.h"
 #include "view/message_text.h"
@@ -242,7 +243,7 @@ struct OmniPaxosWording {
   }
   void operator()(const Report& m) const {
     const uint64_t decided = decided_attempts(m);
-    const std::string count = concat(decided, decided == 1 ? " proposal" : " proposals", " decided");
+    const std::string count = quantity(decided, "proposal", "proposals") + " decided";
     set_text(view, count, concat(count, " for ", server_label(m.proposer), ", ", up_to(m.decided)));
   }
 };

@@ -134,7 +134,7 @@ void PaxosProtocol::describe(const Envelope& envelope, MessageView& view) const 
   // Proposers and learners count replies whatever they have promised as acceptors.
   if (std::holds_alternative<Prepare>(body) || std::holds_alternative<Accept>(body)) view.fencing_epoch = epoch_of(ballot);
   if (value == nullptr) return;
-  add_field(view, {"value", "Value"}, text_value(std::string(value->label())));
+  add_field(view, {field_id::kValue, "Value"}, text_value(std::string(value->label())));
   view.attempts.push_back(value->identity());
 }
 

@@ -124,7 +124,7 @@ void RegisterProtocol::describe(const Envelope& envelope, MessageView& view) con
   if (const WrittenValue* kept = carried(message)) {
     const std::string value = text_of(kept->value.text);
     view.value = view.epoch ? epoch_label(view.epoch) : "nothing";
-    add_field(view, {"value", "Value"}, text_value(value.empty() ? "none" : value));
+    add_field(view, {field_id::kValue, "Value"}, text_value(value.empty() ? "none" : value));
     add_field(view, {"timestamp", "Timestamp"}, epoch_value(view.epoch));
     add_field(view, {"writer", "Writer"}, server_value(kept->stamp.writer.server));
     add_field(view, {"writer_counter", "Incarnation, counter"}, text_value(concat(kept->stamp.writer.incarnation, ", ", kept->stamp.writer.counter)));

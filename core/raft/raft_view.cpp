@@ -119,9 +119,10 @@ void BasicRaftReplica<T>::describe_leader(ServerView& view) const {
   }
   const size_t first = view.fields.size();
   for (const Progress<T>& p : raft.progress())
-    add_field(view, {concat("progress.", p.id), "matchIndex, nextIndex " + server_label(p.id)},
+    add_field(view, {p.id == raft.config().id ? field_id::kOwnProgress : concat("progress.", p.id), "matchIndex, nextIndex " + server_label(p.id)},
               text_value(std::to_string(p.match) + ", " + std::to_string(p.next) + "  " + kModes[static_cast<size_t>(p.mode)] +
-                         (p.paused ? ", paused" : "")));
+                         (p.paused ? ", paused" : "")))
+        .value.number = static_cast<int64_t>(p.match);
   add_field(view, {"read_round", "ReadIndex round"},
             text_value(std::to_string(raft.confirmed_round()) + " of " + std::to_string(raft.round()) + " confirmed"));
   if (raft.config().reads == ReadPath::lease)

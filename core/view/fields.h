@@ -9,7 +9,7 @@
 
 namespace paxoscope {
 
-/// The IDs of the server fields that code outside a protocol reads. A protocol gives its other fields IDs of
+/// The IDs of the fields that code outside a protocol reads. A protocol gives its other fields IDs of
 /// its own.
 namespace field_id {
 inline constexpr char kRole[] = "role";
@@ -21,6 +21,8 @@ inline constexpr char kNextIndex[] = "next_index";  ///< An index per peer, at a
 /// An index per peer, up to which a Raft, OmniPaxos or VR leader knows the peer to hold its log. Its kind is
 /// text until the peer has answered an OmniPaxos leader.
 inline constexpr char kMatchIndex[] = "match_index";
+/// A Raft leader's row about itself. Its value's number is its own matchIndex.
+inline constexpr char kOwnProgress[] = "own_progress";
 inline constexpr char kPromised[] = "promised";               ///< An epoch.
 inline constexpr char kAcceptedBallot[] = "accepted_ballot";  ///< An epoch.
 inline constexpr char kAcceptedValue[] = "accepted_value";    ///< A command, if there is an accepted ballot.
@@ -28,6 +30,7 @@ inline constexpr char kLearnedValue[] = "learned_value";      ///< A command, if
 inline constexpr char kOwnBallot[] = "own_ballot";            ///< An epoch.
 inline constexpr char kYesVotes[] = "yes_votes";              ///< Servers, at a transaction's coordinator.
 inline constexpr char kAcknowledged[] = "acknowledged";       ///< Servers, at a transaction's coordinator.
+inline constexpr char kValue[] = "value";  ///< The value that a Paxos or register message carries.
 }  // namespace field_id
 
 struct FieldName {

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "view/describe_text.h"
 #include "view/lookup.h"
@@ -23,7 +24,7 @@ std::string entry_range_text(LogIndex first, uint64_t count) {
 }
 
 std::string entry_count_text(uint64_t count) {
-  return count == 0 ? "no entries" : concat(count, count == 1 ? " entry" : " entries");
+  return count == 0 ? "no entries" : quantity(count, "entry", "entries");
 }
 
 std::string short_command(std::string_view command) {

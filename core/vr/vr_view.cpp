@@ -1,4 +1,5 @@
 // What a person sees of Viewstamped Replication: its messages and its servers.
+#include "base/quantity.h"
 #include "base/text.h"
 #include "view/fields.h"
 #include "view/message_text.h"
@@ -50,7 +51,7 @@ struct Summary {
     }
     if (end > first + 8) words += ", …";
     add_field(view, {"operations", "Operations"}, text_value(words));
-    view.value = concat(end - first, end - first == 1 ? " operation" : " operations");
+    view.value = quantity(end - first, "operation", "operations");
   }
   void log(const Log& log) const {
     operations(log.gone() + 1, log.length() + 1, [&](LogIndex i) -> const Command& { return log.operations.at(i).value; });

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "base/text.h"
+#include "check/added_invariants.h"
 #include "protocols.h"
 #include "scenarios/debug/diagnosis.h"
 #include "scenarios/run/run.h"
@@ -22,6 +23,7 @@ std::vector<std::string> breakpoint_names(StepUnit unit, const Run& run) {
     for (size_t i = 0; i < kCheckCount; ++i)
       if (const auto id = static_cast<CheckId>(i); applies(id, protocol.traits))
         names.emplace_back(check_info(id).id);
+    for (const InvariantInfo* added : added_invariants(protocol)) names.emplace_back(added->id);
   } else {
     for (const CodeHandler& handler : run.pseudo_code().handlers)
       for (const CodeLine& line : handler.lines)
@@ -54,7 +56,7 @@ std::string breakpoint_reason(const Stop& breakpoint, const Run& run) {
                       line_location(run.pseudo_code(), line.id), ".");
   } else if (breakpoint.unit == StepUnit::message) {
     for (const ArrowRecord& arrow : run.timeline().arrows)
-      if (arrow.sent_event == run.event() && arrow.name == breakpoint.message)
+      if (arrow.sent_event == run.event() && type_of(arrow) == breakpoint.message)
         return concat("Server ", server_label(arrow.from), " sent ", arrow.name, ".");
   } else if (breakpoint.unit == StepUnit::violation && !breakpoint.message.empty()) {
     return concat(capital(invariant_title(breakpoint.message, run.options().protocol)), " is violated.");

@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "scenarios/exam/draft.h"
 #include "scenarios/exam/kinds.h"
+#include "view/fields.h"
 
 namespace paxoscope::exam {
 
@@ -53,7 +54,7 @@ bool draw_acceptor(Rng& rng, Level level, Question& question) {
     if (flight->info.id != message.id) run.act(concat("drop ", flight->info.id));
 
   const MessageView asked = seen(run.world(), *find(run.world(), message.id));
-  const bool accepts = asked.name == "Accept";
+  const bool accepts = type_of(asked) == "Accept";
   if (accepts != wants_accept) return false;
   bool accepted_before = false;
   for (const World::Host& host : run.world().hosts()) accepted_before |= bool(host.storage().accepted().ballot);
@@ -64,17 +65,21 @@ bool draw_acceptor(Rng& rng, Level level, Question& question) {
   MessageView reply;
   for (const World::Flight* flight : after.world().flights())
     if (flight->info.from == message.to && flight->info.to == message.from) reply = seen(after.world(), *flight);
-  if (reply.name.empty()) return false;
-  const bool refused = reply.name == "Refused", chosen = after.chosen().length() > 0;
-  const std::string reported = reply.attempts.empty() ? "" : reply.value;
+  if (reply.from == 0) return false;
+  const bool refused = reply.traits.reply == ReplyKind::negative, chosen = after.chosen().length() > 0;
+  const auto value_in = [](const MessageView& view) {
+    const Field* value = find_field(view.fields, field_id::kValue);
+    return value != nullptr ? value->value.text : std::string();
+  };
+  const std::string proposed = value_in(asked), reported = value_in(reply);
   if (refused != (way == 0) || (!refused && (accepts ? chosen : !reported.empty()) != (way == 2))) return false;
 
   const std::string from = server_label(message.from), to = server_label(message.to), ballot = epoch_label(asked.epoch);
-  question.text = accepts ? concat("In Paxos, ", to, " receives Accept (ballot ", ballot, ", ", asked.value, ") from ", from, ". What happens?")
+  question.text = accepts ? concat("In Paxos, ", to, " receives Accept (ballot ", ballot, ", ", proposed, ") from ", from, ". What happens?")
                           : concat("In Paxos, ", to, " receives Prepare (ballot ", ballot, ") from ", from, ". How does it reply?");
   question.detail = "Ballots are ordered by number, then by letter. All other messages are lost.";
   if (accepts) {
-    question.options = {{concat(to, " accepts; ", asked.value, " is chosen"), !refused && chosen},
+    question.options = {{concat(to, " accepts; ", proposed, " is chosen"), !refused && chosen},
                         {concat(to, " accepts; nothing is chosen yet"), !refused && !chosen},
                         {concat(to, " rejects the request"), refused}};
   } else {
@@ -83,7 +88,7 @@ bool draw_acceptor(Rng& rng, Level level, Question& question) {
     question.options.push_back({"It rejects the request", refused});
   }
   question.answer = refused   ? concat(to, " rejects the request: it has promised a higher ballot.")
-                    : accepts ? concat(to, " accepts, ", chosen ? concat("and ", asked.value, " is chosen.") : "but nothing is chosen yet.")
+                    : accepts ? concat(to, " accepts, ", chosen ? concat("and ", proposed, " is chosen.") : "but nothing is chosen yet.")
                               : concat(to, " sends a Promise ", reported.empty() ? "with no accepted value." : concat("that reports ", reported, "."));
   question.rule = refused   ? "An acceptor compares a request with the highest ballot it has promised, not with the ballot it last accepted."
                   : accepts ? concat("It has promised no ballot above ", ballot, ". A value is chosen once a majority has accepted it in the same ballot.")

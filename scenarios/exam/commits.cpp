@@ -33,14 +33,6 @@ const World::Flight* last_answer(const Draft& run, ServerId leader, ServerSet li
   return last;
 }
 
-std::string match_in(const World& world, const World::Flight& flight) {
-  MessageView view;
-  world.protocol().describe(flight.message, view);
-  for (const Field& field : view.fields)
-    if (field.name == "Match index") return field.value.text;
-  return {};
-}
-
 }  // namespace
 
 bool draw_commit(Rng& rng, Level level, Question& question) {
@@ -70,7 +62,7 @@ bool draw_commit(Rng& rng, Level level, Question& question) {
   const uint64_t id = answer->info.id;
   const World::Host &own = now.host(leader), &other = now.host(slow);
   const LogIndex copied = common(own, other), before = own.facts.decided, length = own.facts.length;
-  if (length < 3 || match_in(now.world(), *answer) != std::to_string(copied) || copied <= before) return false;
+  if (length < 3 || now.world().protocol().label(answer->message).acknowledged != copied || copied <= before) return false;
   for (const World::Flight* flight : now.world().flights())
     if (flight->info.id != id) now.act(concat("drop ", flight->info.id));
 

@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "protocols.h"
 #include "view/observation.h"
+#include "world/describe.h"
 
 namespace paxoscope::exam {
 
@@ -104,13 +105,7 @@ std::unique_ptr<Run> open(const Moment& moment) {
 }
 
 MessageView seen(const World& world, const World::Flight& flight) {
-  MessageView view;
-  view.from = flight.info.from;
-  view.to = flight.info.to;
-  view.name = world.protocol().label(flight.message).name;
-  view.epoch = world.protocol().label(flight.message).epoch;
-  world.protocol().describe(flight.message, view);
-  return view;
+  return describe(world.protocol(), flight.info, flight.message);
 }
 
 uint64_t wanted(const Question& question, uint64_t ways) { return Rng(question.seed * 101 + question.kind).below(ways); }

@@ -28,7 +28,7 @@ std::vector<Seen> operations(const History& history) {
   for (uint64_t at = 1; at <= history.length(); ++at) {
     const HistoryEvent& event = history.at(at);
     const std::string label(event.command.label());
-    const bool reads = label.starts_with("get");
+    const bool reads = is_read(event.command);
     if (event.kind == HistoryEventKind::invoked) {
       all.push_back({event.server, concat(server_label(event.server), reads ? " reads" : " writes " + label.substr(label.find('=') + 1))});
       numbers.push_back(event.command.number);
@@ -51,7 +51,7 @@ void pass(Draft& run, Rng& rng, TimeUs length_us, uint64_t& known) {
     uint64_t newest = known;
     for (const World::Flight* flight : run.world().flights()) {
       newest = std::max(newest, flight->info.id);
-      if (flight->info.id > known && std::string_view(run.world().protocol().label(flight->message).name) == "Store")
+      if (flight->info.id > known && type_of(run.world().protocol().label(flight->message)) == "Store")
         stores.push_back(flight->info.id);
     }
     known = newest;

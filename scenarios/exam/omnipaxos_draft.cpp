@@ -1,6 +1,7 @@
 #include "scenarios/exam/omnipaxos_draft.h"
 
 #include "base/text.h"
+#include "view/fields.h"
 
 namespace paxoscope::exam {
 
@@ -62,9 +63,8 @@ std::optional<Draft> take_over(Draft& run, ServerId leader, ServerSet group) {
 Epoch accepted_ballot(const Draft& run, ServerId server) {
   ServerView view;
   run.host(server).server->describe({1, 1}, view);
-  for (const Field& field : view.fields)
-    if (field.name == "Accepted ballot") return field.value.epoch;
-  return {};
+  const Field* accepted = find_field(view, field_id::kAcceptedBallot);
+  return accepted != nullptr ? accepted->value.epoch : Epoch{};
 }
 
 }  // namespace paxoscope::exam

@@ -39,7 +39,7 @@ Proof old_value(const Draft& start, ServerSet readers, ServerSet writers) {
   const ServerSet all = all_servers(static_cast<uint32_t>(run.world().hosts().size()));
   const auto on_its_way = [&](std::string_view name) {
     for (const World::Flight* flight : run.world().flights())
-      if (name == run.world().protocol().label(flight->message).name) return true;
+      if (name == type_of(run.world().protocol().label(flight->message))) return true;
     return false;
   };
   const auto only = [&](ServerSet group) { run.act(concat("partition ", letters(group), "|", letters(all & ~group))); };

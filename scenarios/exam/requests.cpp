@@ -50,7 +50,7 @@ void play(Draft& run, const Ballot& ballot, const char* wish, uint64_t& late) {
       const auto flights = run.world().flights();
       const auto next = std::find_if(flights.begin(), flights.end(), [&](const World::Flight* flight) { return flight->info.id != late; });
       if (next == flights.end()) break;
-      const std::string_view what = run.world().protocol().label((*next)->message).name;
+      const std::string_view what = type_of(run.world().protocol().label((*next)->message));
       const FlightInfo info = (*next)->info;
       if (what == "Accept" && info.to == ballot.late && late == 0) {
         late = info.id;

@@ -63,7 +63,7 @@ std::string history(const Observation& seen) {
     const OperationView& one = seen.operations[i];
     const int left = x_of(one.invoked_event), width = x_of(one.returned_event) - left;
     const uint32_t top = kLane * (one.server - 1) + 18;
-    const bool reads = one.command.starts_with("get");
+    const bool reads = parse_operation(one.command).kind == OperationKind::get;
     svg += concat("<rect x=\"", left, "\" y=\"", top, "\" width=\"", width, "\" height=\"20\" fill=\"", reads ? "#fff" : "#d5e4f3", "\" stroke=\"#333\"/><text x=\"", left + 4,
                   "\" y=\"", top + 14, "\">", operation_letter(i), "</text><text x=\"", left, "\" y=\"", top - 4, "\">",
                   xml_escaped(reads ? concat("reads ", one.result.empty() ? "no value" : one.result) : "writes " + one.command.substr(2)), "</text>");

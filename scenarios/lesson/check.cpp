@@ -23,7 +23,7 @@ std::vector<const Run*> sides_of(const Run& run) {
 std::string picture_of(const Observation& seen, StepView view) {
   std::string picture;
   for (const ServerView& server : seen.servers) {
-    picture += concat(server_label(server.id), static_cast<int>(server.status), server.role_text, server.epoch.number, ":");
+    picture += concat(server_label(server.id), static_cast<int>(server.status), ".", static_cast<int>(server.role_id), ".", server.epoch.number, ":");
     for (const LogCell& cell : server.cells) picture += concat(cell.label, cell.epoch.number, static_cast<int>(cell.state), ",");
   }
   for (const LinkView& link : seen.links) picture += link.up ? '+' : '-';

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "check/atomic_commit.h"
 #include "base/assert.h"
 #include "base/text.h"
+#include "kinds/kinds.h"
 #include "replica/configurations.h"
 #include "view/notes.h"
 #include "world/describe.h"
@@ -16,8 +16,7 @@ namespace {
 bool says_quorum_lost(const Note& note) {
   for (uint8_t i = 0; i < note.value_count; ++i) {
     const NoteValue& value = note.values[i];
-    if (value.kind == NoteValue::Kind::boolean && std::string_view(value.name) == "quorum-connected")
-      return value.number == 0;
+    if (std::string_view(value.id) == kQuorumConnectedNote) return value.number == 0;
   }
   return false;
 }
@@ -153,7 +152,7 @@ uint8_t notice_server(RunState& state, size_t position, TimelineBuilder* timelin
       if (timeline != nullptr) timeline->mark(MarkKind::decided, host.id, std::to_string(decided));
     }
     // A new transaction is not a leader change.
-    const Epoch ballot = is_atomic_commit(state.world.protocol().info()) ? Epoch{} : shown(promised);
+    const Epoch ballot = state.world.kind().has_fixed_coordinator ? Epoch{} : shown(promised);
     state.progress.decided(state.world.now_us(), host.id, decided, ballot);
   }
   if (decided != known.decided) flags |= kFlagChange;

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "scenarios/file/omnipaxos_claim.h"
 #include "scenarios/run/analysis/outlook.h"
+#include "view/fields.h"
 
 namespace paxoscope {
 namespace {
@@ -22,7 +23,9 @@ ServerView view_of(const World::Host& host) {
 
 /// Whether `name`, as written in a scenario file, refers to this entry. A no-op may also be written "empty".
 bool names_entry(const std::string& name, const LogCell& cell) {
-  return cell.label == name || (name == "empty" && cell.label == kEmptyEntry);
+  if (cell.content == CellContent::no_op) return name == "no-op" || name == "empty";
+  if (cell.outcome == TransactionOutcome::aborted) return name == "abort";
+  return cell.label == name;
 }
 
 const LogCell* entry_of(const ServerView& view, const std::string& label) {
@@ -106,7 +109,7 @@ bool in_flight(const World& world, const StateClaim& claim) {
       found = found || label.family != MessageFamily::heartbeat;
     else
       found =
-          found || (claim.text == label.name &&
+          found || (claim.text == type_of(label) &&
                     (claim.from == 0 || (claim.from == flight->info.from && claim.to == flight->info.to)));
   }
   return claim.text.empty() ? !found : found;
@@ -156,8 +159,7 @@ bool has_returned(const History& history, const StateClaim& claim) {
   return false;
 }
 
-/// Checks a nextIndex or matchIndex claim against what the newest leader shows for `follower`: "3, 4
-/// replicating".
+/// Checks a nextIndex or matchIndex claim against what the newest leader knows of `follower`.
 bool leader_has_index(const World& world, ServerId follower, const StateClaim& claim) {
   const World::Host* leader = nullptr;
   for (const World::Host& host : world.hosts())
@@ -166,13 +168,13 @@ bool leader_has_index(const World& world, ServerId follower, const StateClaim& c
       leader = &host;
   if (leader == nullptr) return false;
   const ServerView view = view_of(*leader);
-  for (const Field& field : view.fields) {
-    if (field.name != "matchIndex, nextIndex " + server_label(follower)) continue;
-    const auto words = split_words(field.value.text);
-    return claim.kind == StateKind::match_index ? words[0] == concat(claim.number, ",")
-                                                : words[1] == concat(claim.number);
-  }
-  return false;
+  const bool is_match = claim.kind == StateKind::match_index;
+  if (const Field* own = find_field(view, field_id::kOwnProgress); own != nullptr && follower == leader->id)
+    return static_cast<uint64_t>(own->value.number) + (is_match ? 0 : 1) == claim.number;
+  // Both claims are about Raft, the only protocol that has a nextIndex.
+  const Field* next = find_field(view, field_id::kNextIndex, follower);
+  const Field* index = next != nullptr && is_match ? find_field(view, field_id::kMatchIndex, follower) : next;
+  return index != nullptr && static_cast<uint64_t>(index->value.number) == claim.number;
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include "ui/kit/draw.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lesson/look.h"
+#include "view/fields.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -63,8 +64,8 @@ void draw_value(const Rect& rect, const LogCell& cell, bool known, const LessonL
 /// value instead once there is one.
 LogCell accepted_cell(const ServerView& server) {
   LogCell cell = server.cells.front();
-  for (const Field& field : server.fields)
-    if (cell.epoch && field.variable == "acceptedValue") cell.label = field.value.text;
+  const Field* accepted = find_field(server, field_id::kAcceptedValue);
+  if (cell.epoch && accepted != nullptr) cell.label = accepted->value.text;
   return cell;
 }
 

@@ -19,7 +19,7 @@ constexpr size_t kMaxLaneRows = 6;
 constexpr size_t kMaxOfferedBars = 300;
 
 bool is_read(const OperationView& operation) {
-  return operation.command.starts_with("get");
+  return parse_operation(operation.command).kind == OperationKind::get;
 }
 
 std::string describe_outcome(const OperationView& operation) {
