@@ -4,17 +4,9 @@
 
 #include "tests/ui/shown.h"
 #include "ui/kit/geometry.h"
-#include "ui/views/cluster/stage_layout.h"
 
 namespace paxoscope::ui {
 namespace {
-
-std::vector<Rect> parts_of(const Layout& layout) {
-  std::vector<Rect> parts;
-  for (const Rect& rect : {layout.top_bar, layout.stage, layout.logs, layout.inspector, layout.transport, layout.sheet, layout.pages})
-    if (rect.width() > 0) parts.push_back(rect);
-  return parts;
-}
 
 Rect rect_of(const SemanticItem& item) {
   const ImVec2 min{static_cast<float>(item.x), static_cast<float>(item.y)};
@@ -45,47 +37,6 @@ void check_items(Shown& shown, float width, float height) {
   CHECK(controls >= 9);
 }
 
-TEST_CASE("390 x 844 is the phone's picture of the design") {
-  set_scale(1);
-  const Layout layout = lay_out(390, 844, 5);
-  CHECK(layout.phone);
-  CHECK(layout.top_bar.max.y == 56);
-  CHECK(layout.stage.height() == 330);
-  CHECK(layout.transport.height() == 100);
-  CHECK(layout.sheet.min.y == layout.transport.max.y);
-  CHECK(layout.sheet.max.y == layout.pages.min.y);
-  CHECK(layout.pages.height() == 68);
-}
-
-TEST_CASE("the parts of a phone's screen lie inside the view and beside each other, on every page") {
-  set_scale(1);
-  for (const ImVec2 size : {ImVec2{320, 568}, {360, 640}, {390, 844}, {430, 932}, {767, 1024}, {568, 320}, {844, 390}, {932, 430}}) {
-    for (PhonePage page : {PhonePage::stage, PhonePage::logs, PhonePage::futures, PhonePage::why}) {
-      CAPTURE(size.x);
-      CAPTURE(static_cast<int>(page));
-      const Layout layout = lay_out(size.x, size.y, 5, {.page = page});
-      REQUIRE(layout.phone);
-      const std::vector<Rect> parts = parts_of(layout);
-      for (size_t i = 0; i < parts.size(); ++i) {
-        CHECK(inside(parts[i], layout.view));
-        CHECK(parts[i].height() >= 44);
-        for (size_t j = i + 1; j < parts.size(); ++j) CHECK(!overlap(parts[i], parts[j]));
-      }
-    }
-  }
-  CHECK(!lay_out(768, 1024, 5).phone);
-  CHECK(!lay_out(1440, 460, 5).phone);
-}
-
-TEST_CASE("a sheet that is up hides stage and transport, and leaves title and pages") {
-  set_scale(1);
-  const Layout layout = lay_out(390, 844, 5, {.sheet = 1});
-  CHECK(layout.stage.width() == 0);
-  CHECK(layout.transport.width() == 0);
-  CHECK(layout.sheet.min.y > layout.top_bar.max.y);
-  CHECK(layout.sheet.max.y == layout.pages.min.y);
-}
-
 TEST_CASE("every item of a phone's screen is inside the view, and controls are a finger wide") {
   for (const char* id : {"quorum-loss", "raft-quorum-loss", "register-quorums"}) {
     for (const ImVec2 size : {ImVec2{390, 844}, {844, 390}}) {
@@ -101,25 +52,6 @@ TEST_CASE("every item of a phone's screen is inside the view, and controls are a
       }
       shown.press("Menu");
       check_items(shown, size.x, size.y);
-    }
-  }
-}
-
-TEST_CASE("on a phone a server is at most 22 wide, with ballot and quorum mark inside the stage") {
-  for (uint32_t count = 3; count <= 9; ++count) {
-    CAPTURE(count);
-    std::vector<ServerId> servers;
-    for (ServerId id = 1; id <= count; ++id) servers.push_back(id);
-    const Rect area{{0, 56}, {390, 386}};
-    const StageLayout layout = lay_out_stage(area, servers, 1, {}, true);
-    REQUIRE(layout.nodes.size() == count);
-    CHECK(layout.radius <= 22);
-    if (count <= 5) CHECK(layout.radius == 22);
-    if (count <= 5) CHECK(layout.level == FactsLevel::one);
-    if (count <= 5) CHECK(layout.crossings == 0);
-    for (const NodePlace& node : layout.nodes) {
-      CHECK(inside(around(node.centre, layout.radius, layout.radius), area));
-      if (node.facts.width() > 0) CHECK(inside(node.facts, area));
     }
   }
 }

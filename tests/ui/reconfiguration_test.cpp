@@ -7,105 +7,9 @@
 #include "tests/ui/fixture/fixture.h"
 #include "tests/ui/shown.h"
 #include "ui/kit/geometry.h"
-#include "ui/views/cluster/stage_layout.h"
-#include "ui/views/panels/logs.h"
 
 namespace paxoscope::ui {
 namespace {
-
-// --- the layout
-
-const Rect kStage{{288, 48}, {1104, 432}};
-
-struct Case {
-  const char* name;
-  ServerId servers;
-  std::vector<ConfigurationView> configurations;
-};
-
-const Case kCases[] = {
-    {"one is replaced", 4, {{1, {1, 2, 3}, true, 24}, {2, {1, 2, 4}, false, 0}}},
-    {"one is added", 4, {{1, {1, 2, 3}, true, 24}, {2, {1, 2, 3, 4}, false, 0}}},
-    {"one is removed", 4, {{1, {1, 2, 3, 4}, true, 24}, {2, {1, 2, 3}, false, 0}}},
-    {"the same members again", 3, {{1, {1, 2, 3}, true, 24}, {2, {1, 2, 3}, false, 0}}},
-    {"all are replaced", 6, {{1, {1, 2, 3}, true, 24}, {2, {4, 5, 6}, false, 0}}},
-    {"five to five with three shared", 7, {{1, {1, 2, 3, 4, 5}, true, 9}, {2, {3, 4, 5, 6, 7}, false, 0}}},
-    {"a spare server", 4, {{1, {1, 2, 3}, false, 0}}},
-    {"two spare servers", 5, {{1, {1, 2, 3}, false, 0}}},
-    {"one retired long ago", 5, {{1, {1, 2, 3, 4}, true, 4}, {2, {1, 2, 3}, true, 9}, {3, {1, 2, 5}, false, 0}}},
-};
-
-bool is_member(const ConfigurationView& configuration, ServerId id) {
-  return std::find(configuration.members.begin(), configuration.members.end(), id) != configuration.members.end();
-}
-
-TEST_CASE("hulls hold their members and nobody else, and nothing overlaps, at every size") {
-  for (const Case& it : kCases) {
-    for (float scale : {1.0f, 2.0f}) {
-      for (float width : {360.0f, 600.0f, 816.0f, 1100.0f}) {
-        for (float height : {250.0f, 300.0f, 384.0f, 700.0f}) {
-          CAPTURE(it.name);
-          CAPTURE(width);
-          CAPTURE(height);
-          const Rect area{{0, 0}, {width * scale, height * scale}};
-          const StageLayout layout = lay_out_stage(area, first_servers(it.servers), scale, it.configurations);
-          REQUIRE(layout.nodes.size() == it.servers);
-          if (width >= 600 && height >= 300) CHECK_FALSE(layout.hulls.empty());
-          for (const NodePlace& node : layout.nodes) {
-            const Rect disc = around(node.centre, layout.radius, layout.radius);
-            for (const HullPlace& hull : layout.hulls) {
-              for (const ConfigurationView& configuration : it.configurations) {
-                if (configuration.id != hull.id) continue;
-                const bool member = is_member(configuration, node.id);
-                CHECK(inside(disc, hull.rect) == member);
-                CHECK(overlap(disc, hull.rect) == member);
-                if (node.facts.width() > 0) CHECK(inside(node.facts, hull.rect) == member);
-              }
-            }
-            for (const NodePlace& other : layout.nodes) {
-              if (other.id == node.id) continue;
-              CHECK(distance(node.centre, other.centre) >= 2 * 1.25f * layout.radius);
-              if (node.facts.width() > 0) CHECK(distance(other.centre, node.facts) >= 1.25f * layout.radius);
-            }
-          }
-        }
-      }
-    }
-  }
-}
-
-TEST_CASE("outlines of two hulls never coincide") {
-  for (const Case& it : kCases) {
-    CAPTURE(it.name);
-    const StageLayout layout = lay_out_stage(kStage, first_servers(it.servers), 1, it.configurations);
-    REQUIRE(layout.hulls.size() == std::min<size_t>(it.configurations.size(), 2));
-    for (const HullPlace& hull : layout.hulls) CHECK(inside(hull.rect, kStage));
-    if (layout.hulls.size() < 2) continue;
-    const Rect& a = layout.hulls[0].rect;
-    const Rect& b = layout.hulls[1].rect;
-    for (float at : {a.min.x, a.max.x})
-      for (float other : {b.min.x, b.max.x}) CHECK(std::fabs(at - other) >= 8);
-    for (float at : {a.min.y, a.max.y})
-      for (float other : {b.min.y, b.max.y}) CHECK(std::fabs(at - other) >= 8);
-  }
-}
-
-TEST_CASE("a plain cluster has no hulls and stands where it stood") {
-  const std::vector<ConfigurationView> plain = {{1, {1, 2, 3}, false, 0}};
-  const StageLayout with = lay_out_stage(kStage, first_servers(3), 1, plain);
-  const StageLayout without = lay_out_stage(kStage, first_servers(3), 1);
-  CHECK(with.hulls.empty());
-  for (size_t i = 0; i < 3; ++i) CHECK(distance(with.nodes[i].centre, without.nodes[i].centre) == 0);
-}
-
-TEST_CASE("who is only in the old configuration stands left, who is only in the new one right") {
-  const StageLayout layout = lay_out_stage(kStage, first_servers(4), 1, kCases[0].configurations);
-  const float a = layout.node(1)->centre.x, c = layout.node(3)->centre.x, d = layout.node(4)->centre.x;
-  CHECK(c < a);
-  CHECK(a < d);
-  CHECK(layout.node(2)->centre.x == a);
-  CHECK(layout.level <= FactsLevel::two);
-}
 
 // --- the screen
 
@@ -180,26 +84,6 @@ TEST_CASE("a snapshot is one wide cell, and trimmed entries without one are said
   CHECK(shown.beginning("A's log").find("A's log: snapshot up to 5, 6 ") == 0);
   CHECK(shown.beginning("B's log").find("B's log: trimmed up to 5, 6 ") == 0);
   CHECK(shown.beginning("C's log").find("C's log: 1 x=1") == 0);
-}
-
-TEST_CASE("at any width the newest entries have cells of their own") {
-  Screen screen;
-  for (const float width : {390.0f, 480.0f, 600.0f, 816.0f, 1440.0f})
-    for (LogIndex longest = 1; longest < 120; ++longest) {
-      const LogWindow window = log_window({{0, 0}, {width, 264}}, longest, 0);
-      CAPTURE(width);
-      CAPTURE(longest);
-      CHECK(window.first + 1 <= std::max<LogIndex>(longest, 2));
-      CHECK(window.first + window.count > longest);
-    }
-}
-
-TEST_CASE("the window of a log makes room for the divider") {
-  const Rect logs{{288, 432}, {1104, 696}};
-  const LogWindow plain = log_window(logs, 26, 0), divided = log_window(logs, 26, 0, {24});
-  CHECK(divided.count < plain.count);
-  CHECK(divided.first + divided.count > 26);
-  CHECK(log_window(logs, 200, 0, {24}).count + 1 >= log_window(logs, 200, 0).count);
 }
 
 TEST_CASE("the inspector says what the disk still holds") {

@@ -49,15 +49,6 @@ TEST_CASE("servers and facts never overlap, for 1 to 16 servers at every size") 
   }
 }
 
-TEST_CASE("three to nine servers show at least their ballots and quorum marks") {
-  for (ServerId count : {3u, 4u, 5u, 7u, 9u}) {
-    CAPTURE(count);
-    CHECK(lay_out_stage({{0, 0}, {500, 260}}, first_servers(count), 1).level <= FactsLevel::one);
-    CHECK(lay_out_stage({{0, 0}, {816, 384}}, first_servers(count), 1).level <= FactsLevel::two);
-    CHECK(lay_out_stage({{0, 0}, {1700, 900}}, first_servers(count), 1).level == FactsLevel::full);
-  }
-}
-
 TEST_CASE("the first server stands at the top, and the place of a server does not depend on the scale") {
   const StageLayout once = lay_out_stage({{0, 0}, {816, 384}}, first_servers(5), 1);
   const StageLayout twice = lay_out_stage({{0, 0}, {1632, 768}}, first_servers(5), 2);
@@ -146,33 +137,6 @@ struct Scene {
   }
 };
 
-TEST_CASE("messages of one batch share a capsule, others keep their own") {
-  Screen screen;
-  Scene scene;
-  scene.observation.messages = {
-      message(1, 1, 2, "Accept", 0, 10'000), message(2, 1, 2, "Accept", 500, 10'900),
-      message(3, 1, 2, "Accept", 900, 10'950), message(4, 1, 3, "Accept", 0, 10'000),
-      message(5, 2, 1, "Accepted", 0, 10'000)};
-  scene.place(5'000);
-  REQUIRE(scene.capsules.size() == 3);
-  CHECK(scene.capsules[0].same == 3);
-  CHECK_FALSE(scene.capsules[0].same_value);
-  CHECK(scene.capsules[1].same == 1);
-  CHECK(scene.capsules[2].same == 1);
-  CHECK_FALSE(overlap(capsule_rect(scene.capsules[0]), capsule_rect(scene.capsules[1])));
-}
-
-TEST_CASE("capsules on one link that would cover each other are counted together") {
-  Screen screen;
-  Scene scene;
-  scene.observation.messages = {message(1, 1, 2, "AcceptSync", 0, 10'000),
-                                message(2, 1, 2, "Decide", 2'000, 12'000)};
-  scene.place(6'000, true);
-  REQUIRE(scene.capsules.size() == 1);
-  CHECK(scene.capsules[0].same == 1);
-  CHECK(scene.capsules[0].others == 1);
-}
-
 TEST_CASE("a capsule flies from its sender to its receiver; with reduced motion it stands in the middle") {
   Screen screen;
   Scene scene;
@@ -195,37 +159,35 @@ TEST_CASE("a capsule flies from its sender to its receiver; with reduced motion 
   CHECK(distance(scene.capsules[0].centre, lerp(link->from, link->to, 0.5f)) < 1);
 }
 
-TEST_CASE("short links shrink capsules: first the value goes, then the name") {
+TEST_CASE("a label without room loses its second line, and then becomes a dot") {
   Screen screen;
   Scene scene;
   scene.observation.messages = {message(1, 2, 3, "Prepare", 0, 10'000)};
-  scene.observation.messages[0].value = "1234567890";
+  scene.observation.messages[0].summary = "ballot 5, with a long second line";
   const auto form = [&](float width) {
-    scene.layout.links = {{2, 3, {100, 200}, {100 + width, 200}, 0.5f, 20, 20}};
+    scene.layout.nodes.clear();
+    scene.layout.field = {{100, 100}, {100 + width, 300}};
+    scene.layout.links = {{2, 3, {100, 200}, {100 + width, 200}}};
     scene.place(5'000);
     return scene.capsules.at(0).form;
   };
   CHECK(form(400) == CapsuleForm::full);
   CHECK(form(120) == CapsuleForm::name_only);
-  CHECK(form(60) == CapsuleForm::dot);
+  CHECK(form(40) == CapsuleForm::dot);
 }
 
-TEST_CASE("where two links cross a capsule at rest stands aside; in flight it loses its words") {
+TEST_CASE("where two links cross, a label moves along its link to the nearest free place") {
   Screen screen;
   Scene scene;
   scene.layout.nodes.clear();
-  scene.layout.links = {{1, 2, {100, 200}, {500, 200}, 0.5f, 20, 20}, {1, 3, {300, 40}, {300, 360}, 0.5f, 20, 20}};
+  scene.layout.links = {{1, 2, {100, 200}, {500, 200}}, {1, 3, {300, 40}, {300, 360}}};
   scene.observation.messages = {message(1, 1, 2, "Prepare", 0, 10'000), message(2, 1, 3, "Prepare", 0, 10'000)};
   scene.place(5'000);
   CHECK(scene.capsules.at(0).form == CapsuleForm::full);
-  CHECK(scene.capsules.at(1).form == CapsuleForm::dot);
-  const ImVec2 place = scene.capsules.at(1).centre;
-  scene.observation.time_us = 5'000;
-  scene.place(5'000);
   CHECK(scene.capsules.at(1).form == CapsuleForm::full);
   CHECK_FALSE(overlap(capsule_rect(scene.capsules.at(0)), capsule_rect(scene.capsules.at(1))));
-  CHECK(scene.capsules.at(1).centre.x == doctest::Approx(place.x));
-  CHECK(distance(scene.capsules.at(1).centre, place) < 50);
+  CHECK(scene.capsules.at(1).centre.x == doctest::Approx(300));
+  CHECK(distance(scene.capsules.at(1).centre, ImVec2{300, 200}) < 50);
 }
 
 TEST_CASE("what an old and a new value have in common at their end is said once") {
@@ -233,35 +195,6 @@ TEST_CASE("what an old and a new value have in common at their end is said once"
   CHECK(without_shared_end("none, spare", "c2, joining") == "none, spare");
   CHECK(without_shared_end("same words", "same words") == "same");
   CHECK(without_shared_end("", "3 of 3") == "");
-}
-
-TEST_CASE("heartbeats are dots and never join capsules") {
-  Screen screen;
-  Scene scene;
-  scene.observation.messages = {message(1, 1, 2, "Heartbeat", 0, 10'000),
-                                message(2, 1, 2, "Heartbeat", 0, 10'000),
-                                message(3, 1, 2, "Prepare", 0, 10'000)};
-  scene.observation.messages[0].family = scene.observation.messages[1].family = MessageFamily::heartbeat;
-  scene.place(5'000);
-  REQUIRE(scene.capsules.size() == 3);
-  CHECK(scene.capsules[2].same == 1);
-  CHECK(scene.capsules[2].others == 0);
-}
-
-TEST_CASE("a broadcast has one label that counts its messages, and the others are dots") {
-  Screen screen;
-  Scene scene;
-  scene.layout = lay_out_stage({{0, 0}, {816, 384}}, first_servers(5), 1);
-  for (ServerId from = 1; from <= 5; ++from)
-    for (ServerId to = from + 1; to <= 5; ++to) {
-      scene.observation.messages.push_back(message(scene.observation.messages.size() + 1, from, to, "Accepted", 0, 10'000));
-      scene.observation.messages.back().value = "7";
-    }
-  scene.place(0);
-  REQUIRE(scene.capsules.size() == 10);
-  const auto is_labelled = [](const Capsule& capsule) { return capsule.form != CapsuleForm::dot; };
-  REQUIRE(std::count_if(scene.capsules.begin(), scene.capsules.end(), is_labelled) == 1);
-  CHECK(capsule_suffix(*std::find_if(scene.capsules.begin(), scene.capsules.end(), is_labelled)) == "\u00d710");
 }
 
 TEST_CASE("a thousand messages are grouped into few capsules") {

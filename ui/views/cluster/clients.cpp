@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "base/text.h"
+#include "replica/command.h"
 #include "ui/kit/layout_recorder.h"
 #include "ui/kit/widgets.h"
 
@@ -23,7 +24,7 @@ std::string client_outcome(const OperationView& operation, const ClusterStyle& s
       break;
   }
   if (!operation.result.empty()) return "got " + operation.result;
-  return operation.command.starts_with("get ") ? "got no value" : "done";
+  return parse_operation(operation.command).kind == OperationKind::get ? "got no value" : "done";
 }
 
 /// The positions of a pill's contents, measured from its left edge.

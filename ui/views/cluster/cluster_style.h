@@ -15,7 +15,7 @@ enum class Aim : uint8_t { nothing, server, running_server, down_server, link, m
 struct ClusterStyle {
   /// What stands beside each server.
   enum class Labels : uint8_t {
-    status,        ///< Its term, role, quorum and decided index. Configurations are outlined too.
+    status,        ///< Its role and term, on a regular ring. Configurations are outlined too.
     one_entry,     ///< Its role unless it is a follower, and its copy of the entry at `entry_index`.
     last_entries,  ///< Its role and the last `cell_count` entries of its log.
   };
@@ -53,14 +53,15 @@ struct ClusterStyle {
   bool messages = true;
   bool heartbeats = true;
   bool decisions = true;
-  /// Labels a message in two lines, its name and then its term and entries, instead of by name and value.
+  /// Draws messages for a lesson: a label names the commands that it carries instead of their indexes.
   bool explains_messages = false;
   bool clients = false;
   bool clients_wait = false;  ///< A pending request reads "waiting" instead of "sent".
   bool shows_overwritten = true;
 
-  bool glides = false;  ///< Servers move smoothly to their new places when the area changes.
-  int instance = 0;     ///< Tells apart several cluster views that share one `Memory`.
+  bool glides = false;        ///< Servers move smoothly to their new places when the area changes.
+  int instance = 0;           ///< Tells apart several cluster views that share one `Memory`.
+  bool quorum_marks = false;  ///< Shows who is quorum-connected even while no link is cut.
 };
 
 /// Returns the style of a lesson, with servers of up to `radius` and labels of `label_size`.

@@ -8,12 +8,16 @@
 #include "ui/kit/layout_recorder.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/cluster/clients.h"
+#include "ui/views/cluster/configurations.h"
 #include "ui/views/cluster/gestures.h"
 #include "ui/views/cluster/links.h"
+#include "ui/views/cluster/message_label.h"
 #include "ui/views/cluster/messages.h"
 #include "ui/views/cluster/nodes.h"
 #include "ui/views/cluster/server_labels.h"
 #include "ui/views/cluster/stage_zoom.h"
+#include "ui/views/cluster/status_label.h"
+#include "ui/views/regions/region_plan.h"
 #include "ui/views/regions/region_view.h"
 
 namespace paxoscope::ui {
@@ -39,18 +43,6 @@ struct ClusterMemory {
   ClusterMemory() { epoch_raised_s.fill(-10); }
 };
 
-/// Returns a hash that changes with the servers, and with the members and state of the configurations.
-uint64_t hash_membership(const Observation& seen, const std::vector<ConfigurationView>& configurations) {
-  uint64_t hash = 0;
-  const auto add = [&](uint64_t value) { hash = (hash ^ value) * 0x9e3779b97f4a7c15ULL + 1; };
-  for (const ServerView& server : seen.servers) add(server.id);
-  for (const ConfigurationView& configuration : configurations) {
-    add((static_cast<uint64_t>(configuration.id) << 32) | set_of(configuration.members));
-    add(configuration.sealed ? 1 : 0);
-  }
-  return hash;
-}
-
 StageMetrics metrics_of(const ClusterStyle& style) {
   StageMetrics metrics;
   metrics.title = style.top_margin;
@@ -62,18 +54,16 @@ StageMetrics metrics_of(const ClusterStyle& style) {
   metrics.crown_in_label = style.crown_in_label;
   metrics.keep_clear = style.keep_clear;
   metrics.label_sizes = entry_label_sizes(style);
-  metrics.capsule_half = {style.message_size * 4.4f,
-                          style.message_size * (style.explains_messages ? 1.5f : 1)};
+  metrics.label_width = style.message_size * 8.8f;
   return metrics;
 }
 
-/// Recomputes the layout if the area or the membership has changed. It does not depend on what servers do, so
-/// that they stay in place while their labels change.
+/// Recomputes the layout if the area, the servers or their regions have changed. It does not depend on what
+/// servers do, so that they stay in place while their labels change.
 void update_layout(const Frame& frame, const Rect& area, const ClusterStyle& style, ClusterMemory& memory) {
   const Observation& seen = frame.observation;
-  const std::vector<ConfigurationView> none;
-  const auto& configurations = style.labels == ClusterStyle::Labels::status ? seen.configurations : none;
-  uint64_t membership = hash_membership(seen, configurations);
+  uint64_t membership = 0;
+  for (const ServerView& server : seen.servers) membership |= server_bit(server.id);
   std::vector<ServerSet> regions;
   if (style.labels == ClusterStyle::Labels::status)
     for (const ShownRegion& region : shown_regions(frame)) regions.push_back(region.servers);
@@ -94,7 +84,7 @@ void update_layout(const Frame& frame, const Rect& area, const ClusterStyle& sty
   std::vector<ServerId> servers;
   servers.reserve(seen.servers.size());
   for (const ServerView& server : seen.servers) servers.push_back(server.id);
-  memory.layout = lay_out_stage(area, servers, scale(), configurations, phone(), metrics);
+  memory.layout = lay_out_stage(area, servers, scale(), metrics);
 }
 
 /// Returns the layout that lies `share` of the way between two layouts of the same servers.
@@ -211,19 +201,51 @@ class ClusterPainter {
       place_entry_label(seen_, server, layout_, *place, style_, label_parts_);
     }
     for (const LabelPart& part : label_parts_) obstacles_.push_back(part.rect);
+    if (status) place_status_parts();
     if (style_.clients) clients_ = place_clients(context_.frame, layout_, field_, style_, obstacles_);
     for (const ClientPill& client : clients_) obstacles_.push_back(client.rect);
     merge_links(seen_.links, memory_.pairs);
     memory_.drawn_pairs = memory_.pairs;
     if (layout_.has_regions) place_regions();
-    place_messages(context_.frame, layout_, memory_.capsules, style_, obstacles_);
+    place_messages(context_.frame, layout_, memory_.capsules, style_, obstacles_, message_focus());
     if (interactive_) hold_message(context_, layout_, memory_.capsules);
+  }
+
+  void place_status_parts() {
+    configurations_ = place_configurations(seen_, layout_);
+    for (const ShownConfiguration& one : configurations_) obstacles_.push_back(one.key);
+    inner_labels_ = place_inner_labels(seen_, layout_, interactive_ ? context_.selection.server : 0);
+    std::erase_if(inner_labels_, [&](const NodePlace& label) {
+      return !is_known(label.id) ||
+             std::any_of(configurations_.begin(), configurations_.end(),
+                         [&](const ShownConfiguration& one) { return overlap(one.key, label.facts); });
+    });
+    for (const NodePlace& label : inner_labels_) obstacles_.push_back(label.facts);
+  }
+
+  /// A hovered dot shows a card instead of a label, which might move it away from the pointer. A numbered
+  /// disc can have a label, because it keeps reacting at its own place.
+  MessageFocus message_focus() const {
+    if (!interactive_) return {};
+    const Selection& selection = context_.selection;
+    MessageFocus focus{.numbered = selection.numbered_messages};
+    if (selection.chosen.kind == Item::Kind::message) focus.labelled = selection.chosen.number;
+    if (selection.hovered.kind == Item::Kind::message && !focus.numbered.empty())
+      focus.labelled = selection.hovered.number;
+    return focus;
+  }
+
+  /// From one server's point of view, the others have no labels.
+  bool is_known(ServerId id) const {
+    return !interactive_ || context_.selection.eyes == 0 || context_.selection.eyes == id;
   }
 
   void place_regions() {
     regions_ = shown_regions(context_.frame);
     for (size_t i = 0; i < regions_.size(); ++i) regions_[i].box = layout_.hulls[i].rect;
     for (const Rect& tag : region_latency_tags(seen_, regions_)) obstacles_.push_back(tag);
+    for (const ShownRegion& region : regions_)
+      obstacles_.push_back({region.box.min, {region.box.max.x, region.box.min.y + px(kRegionHeader - 4)}});
     std::erase_if(memory_.drawn_pairs, [&](const LinkPair& pair) {
       return std::any_of(regions_.begin(), regions_.end(), [&](const ShownRegion& region) {
         return contains(region.servers, pair.a) != contains(region.servers, pair.b);
@@ -232,10 +254,11 @@ class ClusterPainter {
   }
 
   void paint() {
-    const ServerId viewpoint = interactive_ ? context_.selection.eyes : 0;
-    if (style_.labels == ClusterStyle::Labels::status) {
-      layout_.has_regions ? draw_regions(context_, regions_) : draw_hulls(seen_, layout_);
-      speak_configurations(context_, layout_, area_);
+    const bool status = style_.labels == ClusterStyle::Labels::status;
+    const bool quorum_marks = status && shows_quorum_marks(seen_, style_);
+    if (status) {
+      layout_.has_regions ? draw_regions(context_, regions_) : draw_configurations(configurations_);
+      describe_configurations(context_, configurations_, area_);
     }
     draw_links(context_, layout_, memory_.drawn_pairs, memory_.capsules, style_, obstacles_, result_.symbols);
     if (interactive_) {
@@ -251,22 +274,23 @@ class ClusterPainter {
       const CanvasGroup group(
           [&] { return concat("Server ", server_label(server.id), ": ", server_state(server, seen_)); });
       draw_node(context_, layout_, *place, server, ripple_of(server), style_);
-      const bool known = viewpoint == 0 || viewpoint == server.id;
-      if (known && style_.labels == ClusterStyle::Labels::status)
-        draw_facts(context_, layout_, *place, server);
+      if (status && is_known(server.id))
+        draw_status_label(context_, *place, layout_.radius, server, quorum_marks);
+      for (const NodePlace& label : inner_labels_)
+        if (label.id == server.id) draw_inner_label(context_, label, layout_.radius, server, quorum_marks);
       for (const LabelPart& part : label_parts_)
         if (part.server == &server) draw_label_part(context_, part, style_, result_.symbols);
-      note_symbols(server);
+      note_symbols(server, quorum_marks);
     }
-    if (interactive_ && viewpoint == 0) draw_difference_marks(context_, layout_);
+    if (interactive_ && context_.selection.eyes == 0) draw_difference_marks(context_, layout_);
   }
 
-  void note_symbols(const ServerView& server) {
+  void note_symbols(const ServerView& server, bool quorum_marks) {
     SymbolSet& symbols = result_.symbols;
     const bool down = server.status == ServerStatus::down;
     symbols.add(Symbol::down, down);
     symbols.add(Symbol::timer, style_.timers == ClusterStyle::Timers::all);
-    symbols.add(Symbol::quorum, style_.labels == ClusterStyle::Labels::status && server.has_quorum_mark);
+    symbols.add(Symbol::quorum, quorum_marks && server.has_quorum_mark);
     if (server.role != Role::leader || down) return;
     symbols.add(Symbol::leader);
     symbols.leader_name = role_word(server);
@@ -308,8 +332,8 @@ class ClusterPainter {
     const MessageView& message = seen_.messages[capsule.message];
     const bool heartbeat = capsule.form == CapsuleForm::heartbeat;
     const std::string key = concat("message ", message.id);
-    const std::string details =
-        heartbeat || capsule.details.empty() ? "" : concat(" (", capsule.details, ")");
+    const std::string words = heartbeat ? "" : message_details(message, seen_, style_);
+    const std::string details = words.empty() ? "" : concat(" (", words, ")");
     const std::string name = concat(heartbeat ? "Heartbeat" : message.name, details, " from ",
                                     server_label(message.from), " to ", server_label(message.to));
     const Rect rect = capsule_rect(capsule);
@@ -336,6 +360,8 @@ class ClusterPainter {
   std::vector<LabelPart> label_parts_;
   std::vector<ClientPill> clients_;
   std::vector<ShownRegion> regions_;
+  std::vector<ShownConfiguration> configurations_;
+  std::vector<NodePlace> inner_labels_;
   std::vector<Rect> obstacles_;
   ClusterResult result_;
 };

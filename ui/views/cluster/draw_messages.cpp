@@ -6,6 +6,7 @@
 #include "ui/kit/draw.h"
 #include "ui/kit/layout_recorder.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/cluster/message_label.h"
 #include "ui/views/cluster/messages.h"
 #include "ui/views/logs/proposals.h"
 #include "ui/views/timeline/in_sight.h"
@@ -23,38 +24,18 @@ bool is_lit(const Selection& selection, const MessageView& message) {
 
 bool is_reply(MessageFamily family) { return family == MessageFamily::reply || family == MessageFamily::refusal; }
 
-/// `unit`: device pixels per pixel of a capsule with text of size 12.
+/// Draws the arrowhead, and a label's tail. `unit`: device pixels per pixel of a capsule with text of size 12.
 void draw_trail(Canvas& list, const Capsule& capsule, ImU32 colour, float unit) {
-  if (capsule.in_broadcast) unit *= 0.6f;
-  const float length = std::min(58 * unit, std::max(capsule.behind, 0.0f));
-  if (length > 4 * unit) wedge(list, along(capsule.centre, capsule.unit, -length), capsule.centre, 4 * unit, colour);
-  const float edge = reach(capsule.half_width, capsule.half_height, capsule.unit);
-  const float tip = std::min(edge + 16 * unit, std::max(capsule.ahead, edge + 8 * unit));
-  arrow_head(list, along(capsule.centre, capsule.unit, tip), capsule.unit, std::min(11 * unit, tip - edge), colour);
-}
-
-/// Draws the cross of a refusal or the tick of a decision. Returns whether the message has one.
-bool draw_outcome_mark(Canvas& list, MessageFamily family, ImVec2 at, float unit) {
-  if (family == MessageFamily::refusal) cross(list, at, 3 * unit, ink.danger, 1.6f * unit);
-  if (family == MessageFamily::decision) tick(list, at, ink.text, 4 * unit, 1.6f * unit);
-  return family == MessageFamily::refusal || family == MessageFamily::decision;
-}
-
-void draw_words(Canvas& list, const MessageView& message, const Capsule& capsule, const Rect& rect, const ClusterStyle& style) {
-  const float size = style.message_size, unit = size / 12 * scale(), gap = 5 * unit, padding = (style.explains_messages ? 8 : 10) * unit;
-  float middle = rect.middle().y, x = rect.min.x + padding;
-  if (draw_outcome_mark(list, message.family, {x + 4 * unit, middle}, unit)) x += 14 * unit;
-  const std::string suffix = capsule_suffix(capsule);
-  const bool two_lines = shows_details(capsule) && style.explains_messages;
-  if (two_lines) {
-    const float centre = (x + rect.max.x - padding) / 2, half_line = px(size * 0.57f);
-    text(list, {centre, middle + half_line}, Align::centre, Font::regular, size, ink.text, capsule.details);
-    x = centre - (text_width(Font::semibold, size, message.name) + (suffix.empty() ? 0 : gap + text_width(Font::mono, size, suffix))) / 2;
-    middle -= half_line;
-  }
-  x += text(list, {x, middle}, Align::left, Font::semibold, size, ink.text, message.name) + gap;
-  if (shows_details(capsule) && !two_lines) x += text(list, {x, middle}, Align::left, Font::mono, size, ink.text, capsule.details) + gap;
-  text(list, {x, middle}, Align::left, Font::mono, size, ink.text, suffix);
+  if (!capsule.labelled())
+    return arrow_head(list, along(capsule.centre, capsule.unit, capsule.half_width + 9 * unit), capsule.unit, 9 * unit, colour);
+  const Rect rect = capsule_rect(capsule);
+  const ImVec2 at = capsule.on_link();
+  const float back = exit_distance(capsule, {-capsule.unit.x, -capsule.unit.y}), front = exit_distance(capsule, capsule.unit);
+  const float tail = std::min(back + 24 * unit, capsule.behind);
+  if (tail > back + 4 * unit) wedge(list, along(at, capsule.unit, -tail), along(at, capsule.unit, 4 * unit - back), 5 * unit, colour);
+  const float tip = std::min(front + 16 * unit, std::max(capsule.ahead, front + 9 * unit));
+  arrow_head(list, along(at, capsule.unit, tip), capsule.unit, std::min(12 * unit, tip - front), colour);
+  if (!rect.contains(at)) list.AddLine(at, capsule.centre, colour, 1.5f * unit);
 }
 
 void draw_capsule(const Context& context, const MessageView& message, const Capsule& capsule, const ClusterStyle& style, bool lit) {
@@ -69,22 +50,21 @@ void draw_capsule(const Context& context, const MessageView& message, const Caps
     list.AddCircleFilled(capsule.centre, (lit ? 4.5f : 3) * unit, lit ? ink.text : ink.neutral.stroke, 12);
     return;
   }
-  if (lit) rounded_rect(list, grown(rect, 4 * scale()), rect.height(), 0, ink.accent, 2 * scale());
-  rounded_rect(list, rect, 12 * unit, is_reply(message.family) ? ink.bg0 : colours.fill, colours.stroke, 1.5f * unit);
+  const float radius = capsule.labelled() ? 10 * unit : capsule.half_height;
+  const ImU32 fill = is_reply(message.family) ? ink.bg0 : colours.fill;
+  if (lit) rounded_rect(list, grown(rect, 4 * scale()), radius + 4 * scale(), 0, ink.accent, 2 * scale());
+  if (capsule.count > 1) {
+    const Rect under = around(along(rect.middle(), capsule.unit, -5 * unit), capsule.half_width, capsule.half_height);
+    rounded_rect(list, under, radius, fill, colours.stroke, 1.5f * unit);
+  }
+  rounded_rect(list, rect, radius, fill, colours.stroke, 1.5f * unit);
   if (capsule.held) {
-    const ImVec2 corner{rect.max.x - px(2), rect.min.y + px(1)};
+    const ImVec2 corner = capsule.labelled() ? ImVec2{rect.max.x - px(2), rect.min.y + px(1)} : ImVec2{rect.max.x + px(3), rect.min.y - px(3)};
     list.AddCircleFilled(corner, px(8), ink.bg0, 20);
     clock_symbol(list, corner, px(5.5f), ink.text);
   }
-  const uint32_t count = capsule.count() + capsule.others;
-  if (capsule.form != CapsuleForm::dot) {
-    register_label(rect, message.name);
-    draw_words(list, message, capsule, rect, style);
-  } else if (count > 1 && !capsule.covered) {
-    text(list, rect.middle(), Align::centre, Font::mono, style.message_size - (style.message_size > 11 ? 1 : 0), ink.text, std::to_string(count));
-  } else {
-    draw_outcome_mark(list, message.family, rect.middle(), unit * (capsule.in_broadcast ? 0.7f : 1));
-  }
+  if (capsule.labelled()) register_label(rect, message.name);
+  draw_capsule_text(message, capsule, style);
 }
 
 /// Returns the names of the requests or the replies that are only dots, joined by "or".
@@ -95,14 +75,14 @@ std::string unlabelled_names(const std::vector<MessageView>& messages, const std
     for (const Capsule& capsule : capsules) {
       const MessageView& message = messages[capsule.message];
       if (capsule.form == CapsuleForm::heartbeat || (capsule.form == CapsuleForm::dot) != dots || is_reply(message.family) != replies) continue;
-      if (std::find(names.begin(), names.end(), message.name) != names.end()) continue;
-      names.push_back(message.name);
+      if (std::find(names.begin(), names.end(), type_of(message)) != names.end()) continue;
+      names.push_back(type_of(message));
       if (dots) unlabelled += concat(unlabelled.empty() ? "" : " or ", message.name);
     }
   return unlabelled;
 }
 
-/// While playing a delivered capsule stays at its end for 120 ms and fades.
+/// While playing a delivered message stays at the end of its link as a dot for 120 ms, and fades.
 void draw_delivered(const Context& context, const StageLayout& layout) {
   constexpr TimeUs kFadeUs = 4'800;  // 120 ms at normal speed
   const Frame& frame = context.frame;
@@ -112,21 +92,12 @@ void draw_delivered(const Context& context, const StageLayout& layout) {
     const ArrowRecord* arrow = after - 1;
     const TimeUs age = frame.shown_us - arrow->end_us;
     if (arrow->fate != MessageFate::delivered || arrow->family == MessageFamily::heartbeat) continue;
-    if (is_hidden(frame, arrow->family, arrow->name)) continue;
+    if (is_hidden(frame, arrow->family, std::string(type_of(*arrow)))) continue;
     const LinkPlace* link = layout.link(arrow->from, arrow->to);
     if (age < 0 || age >= kFadeUs || link == nullptr) continue;
-    const bool forth = link->a == arrow->from;
-    const ImVec2 from = forth ? link->from : link->to, to = forth ? link->to : link->from;
-    const ImVec2 at = along(to, direction(to, from), forth ? link->start_at_b : link->start_at_a);
     const float alpha = 1 - static_cast<float>(age) / static_cast<float>(kFadeUs);
-    const EpochColours colours = colours_of(arrow->epoch, frame.timeline);
-    const bool outlined = is_reply(arrow->family);
-    const float half = std::ceil(text_width(Font::semibold, 12, arrow->name) / 2) + px(10);
-    if (2 * half + px(24) > distance(from, to)) continue;
-    const Rect rect = around({std::round(at.x), std::round(at.y)}, half, px(11));
-    rounded_rect(canvas(), rect, px(11), with_alpha(outlined ? ink.bg0 : colours.fill, alpha),
-                 with_alpha(colours.stroke, alpha), 1.5f * scale());
-    text({rect.min.x + px(10), std::round(at.y)}, Font::semibold, 12, with_alpha(ink.text, alpha), arrow->name);
+    canvas().AddCircleFilled(link->a == arrow->from ? link->to : link->from, px(5),
+                             with_alpha(colours_of(arrow->epoch, frame.timeline).stroke, alpha));
   }
 }
 
@@ -139,7 +110,7 @@ void draw_lost(const Context& context, const StageLayout& layout) {
     const ArrowRecord* arrow = after - 1;
     const bool lost = arrow->fate == MessageFate::lost || arrow->fate == MessageFate::dropped;
     if (!lost || arrow->family == MessageFamily::heartbeat || arrow->end_us > frame.shown_us) continue;
-    if (is_hidden(frame, arrow->family, arrow->name)) continue;
+    if (is_hidden(frame, arrow->family, std::string(type_of(*arrow)))) continue;
     const bool now = arrow->end_event == frame.observation.event.number;
     const float age = static_cast<float>(frame.shown_us - arrow->end_us) / static_cast<float>(kFadeUs);
     if (!now && (!frame.playing || age >= 1)) continue;
@@ -195,10 +166,11 @@ bool react_to_messages(Context& context, const std::vector<Capsule>& capsules, b
     const MessageView& message = messages[capsule.message];
     const bool heartbeat = capsule.form == CapsuleForm::heartbeat;
     const Rect rect = grown(capsule_rect(capsule), heartbeat ? 3 * scale() : 0);
-    if (!taken && hovered(rect) && (under == nullptr || !heartbeat)) under = &capsule;
+    const bool pointed = hovered(rect) || (capsule.number != 0 && hovered(capsule.disc));
+    if (!taken && pointed && (under == nullptr || capsule.form <= under->form)) under = &capsule;
     if (heartbeat || ++registered > kMaxRegistered) continue;
     const std::string key = concat("message ", message.id);
-    const uint32_t more = capsule.same + capsule.others - 1;
+    const uint32_t more = capsule.count - 1;
     const std::string value = more > 0 ? concat("and ", more, " more") : capsule.held ? "in flight, delayed" : "in flight";
     const Item self{Item::Kind::message, 0, 0, message.id};
     if (context.semantics.add(key, SemanticRole::button, message_name(message), value, rect, context.selection.chosen == self))
@@ -206,13 +178,13 @@ bool react_to_messages(Context& context, const std::vector<Capsule>& capsules, b
     if (context.semantics.focused(key)) focus_ring(rect, 11);
   }
   if (under == nullptr) return false;
-  const Rect rect = grown(capsule_rect(*under), 3 * scale());
+  const bool on_disc = under->number != 0 && hovered(under->disc);
+  const Rect rect = grown(on_disc ? under->disc : capsule_rect(*under), 3 * scale());
   const MessageView& message = messages[under->message];
   const Item self{Item::Kind::message, 0, 0, message.id};
   hand_cursor();
   context.selection.hovering = self;
-  const uint32_t more = under->same + under->others - 1;
-  tooltip(more == 0 ? message_name(message) : concat(message_name(message), ", and ", more, " more"));
+  if (!context.selection.gesture && context.selection.menu != self) draw_message_card(message, under->count - 1, capsule_rect(*under));
   if (clicked(rect)) context.selection.chosen = context.selection.chosen == self ? Item{} : self;
   if (menu_clicked(rect)) open_menu(context, self, ImGui::GetIO().MousePos);
   return true;

@@ -102,11 +102,12 @@ float kinship(const Observation& observation, ServerId a, ServerId b) {
 }
 
 /// How strongly a working link is drawn, from 0 to 1. `most_cut`: what is left is what matters.
-float strength_of(const Observation& seen, const LinkPair& pair, const ClusterStyle& style, bool most_cut) {
+float strength_of(const Observation& seen, const StageLayout& layout, const LinkPair& pair, const ClusterStyle& style, bool most_cut) {
   const bool dead = !is_up(seen, pair.a) || !is_up(seen, pair.b);
   if (style.links == ClusterStyle::Links::busy) {
-    const float kin = pair.in_use || pair.slow || pair.loss_permille > 0 ? 1 : kinship(seen, pair.a, pair.b);
-    return kin * (dead ? 0.35f : pair.in_use ? 1.0f : 0.55f);
+    const bool notable = pair.in_use || pair.slow || pair.loss_permille > 0 || pair.one_way();
+    if (layout.crowded && !notable && !most_cut) return 0;
+    return (notable ? 1 : kinship(seen, pair.a, pair.b)) * (dead ? 0.25f : pair.in_use ? 1.0f : 0.55f);
   }
   if (style.aim == Aim::link || pair.one_way() || (pair.in_use && style.messages)) return 1;
   if (dead) return 0;
@@ -125,7 +126,7 @@ void draw_link(const Context& context, const StageLayout& layout, const LinkPlac
   const bool busy = style.links == ClusterStyle::Links::busy, bold = style.links == ClusterStyle::Links::bold;
   const float weight = busy ? 1 : std::max(1.0f, layout.radius / px(bold ? 24 : 30));
   if (pair.cut()) return cut_line(list, place.from, place.to, share, weight * (lit ? 1.3f : 1), lit ? 1.0f : bold ? 0.65f : kCutAlpha);
-  const float strength = lit ? 1 : strength_of(context.frame.observation, pair, style, most_cut);
+  const float strength = lit ? 1 : strength_of(context.frame.observation, layout, pair, style, most_cut);
   if (strength <= 0) return;
   const float thick = bold ? layout.radius * 0.136f : line_width(lit ? 2.5f : pair.in_use || !busy ? 2 * weight : 1.5f);
   const ImU32 colour = lit ? ink.text2 : with_alpha(bold ? ink.text2 : ink.link, strength);
@@ -188,19 +189,20 @@ void draw_links(const Context& context, const StageLayout& layout, const std::ve
       symbols.add(Symbol::working_link, !cut && cut_count > 0 && style.links == ClusterStyle::Links::bold);
       draw_link(context, layout, *place, pair, cut ? free_share(layout, *place, pair, capsules, still) : 0, style, most_cut);
     }
-  // Tags lie on all lines. One that would lie on another or under a capsule at rest is left out: the pointer finds it.
+  // Tags lie on all lines. One that would lie on another, under a label or under a dot at rest is left out: the pointer finds it.
   std::vector<Rect> tags;
   const float size = std::max(12.0f, style.message_size);
   for (const LinkPair& pair : pairs) {
     const LinkPlace* place = layout.link(pair.a, pair.b);
     const std::string words = place == nullptr ? std::string() : tag_words(pair);
-    if (words.empty() || strength_of(context.frame.observation, pair, style, most_cut) <= 0) continue;
+    if (words.empty() || strength_of(context.frame.observation, layout, pair, style, most_cut) <= 0) continue;
     const Rect box = tag_box(lerp(place->from, place->to, free_share(layout, *place, pair, capsules, still, size)), words, size);
     const auto covers = [&](const Rect& other) { return overlap(box, other); };
     const auto touches_server = [&](const NodePlace& node) { return distance(node.centre, box) < layout.radius; };
     const bool taken = std::any_of(tags.begin(), tags.end(), covers) || std::any_of(obstacles.begin(), obstacles.end(), covers) ||
                        std::any_of(layout.nodes.begin(), layout.nodes.end(), touches_server);
-    if (taken || (still && under_capsules(box, capsules))) continue;
+    const auto labels_it = [&](const Capsule& capsule) { return capsule.labelled() && overlap(box, capsule_rect(capsule)); };
+    if (taken || (still ? under_capsules(box, capsules) : std::any_of(capsules.begin(), capsules.end(), labels_it))) continue;
     draw_tag(canvas(), box, words, size);
     tags.push_back(box);
   }

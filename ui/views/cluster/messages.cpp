@@ -1,245 +1,37 @@
-// Finding capsules: positions, batches, crowding. Drawing is in draw_messages.cpp.
+// Placing messages on their links. Their text is in message_label.cpp, and their drawing in
+// draw_messages.cpp.
 #include "ui/views/cluster/messages.h"
 
 #include <algorithm>
+#include <cmath>
+#include <numeric>
+#include <span>
 #include <tuple>
 
 #include "base/sort_indexes.h"
 #include "base/text.h"
-#include "ui/kit/draw.h"
+#include "ui/views/cluster/message_label.h"
 
 namespace paxoscope::ui {
 namespace {
 
-constexpr TimeUs kBatchUs = 1000;
-constexpr size_t kMostMarked = 100;
-/// More equal messages than this are a broadcast, which gets one label.
+/// More labels than this cannot be read at once, and looking for room for them would slow the frame down.
+constexpr size_t kMaxLabels = 10;
+constexpr size_t kMaxLabelSearches = 24;
+/// More equal messages than this are a broadcast, of which only two get a label.
 constexpr size_t kMaxEqualLabels = 4;
-
-bool has_mark(MessageFamily family) {
-  return family == MessageFamily::refusal || family == MessageFamily::decision;
-}
-
-const LogCell* cell_with_attempt(uint64_t attempt, const Observation& seen) {
-  for (const ServerView& server : seen.servers)
-    for (const LogCell& cell : server.cells)
-      if (cell.attempt_id == attempt) return &cell;
-  return nullptr;
-}
-
-/// "x=1", "x=1, x=2", "4 entries"
-std::string carried(const MessageView& message, const Observation& seen) {
-  std::string words;
-  for (uint64_t attempt : message.attempts) {
-    const LogCell* cell = cell_with_attempt(attempt, seen);
-    if (cell == nullptr) return message.value;
-    if (message.attempts.size() > 2 || (message.attempts.size() == 2 && cell->label == kEmptyEntry))
-      return concat(message.attempts.size(), " entries");
-    words += (words.empty() ? "" : ", ") + cell->label;
-  }
-  return words;
-}
-
-/// "term 2, x=1"
-std::string explained(const MessageView& message, const Observation& seen) {
-  const bool refusal = message.family == MessageFamily::refusal, reply = refusal || message.family == MessageFamily::reply;
-  // In single-decree Paxos the value matters in both phases, because a Promise reports one.
-  const bool shows_value = message.family == MessageFamily::decision || (seen.decides_one_value && !refusal && message.name != "Accepted");
-  const bool vote = message.value == "yes" || message.value == "no";
-  const std::string value = shows_value || vote ? message.value : reply ? "" : carried(message, seen);
-  if (!message.epoch) return value;
-  const std::string label = epoch_label(message.epoch);
-  return concat(seen.words.epoch, " ", label, value.empty() || value == label ? "" : ", " + value);
-}
-
-/// Gives a capsule this form and the size that goes with it.
-void shape_capsule(const MessageView& message, const ClusterStyle& style, CapsuleForm form, Capsule& capsule) {
-  const float size = style.message_size, unit = size / 12 * scale();
-  capsule.form = form;
-  if (form == CapsuleForm::heartbeat || form == CapsuleForm::dot) {
-    const bool numbered = capsule.count() + capsule.others > 1;
-    capsule.half_width = capsule.half_height = (form == CapsuleForm::heartbeat ? 3 : capsule.in_broadcast && !numbered ? 6 : 9) * unit;
-    return;
-  }
-  const std::string suffix = capsule_suffix(capsule);
-  float width = text_width(Font::semibold, size, message.name) + (suffix.empty() ? 0 : 5 * unit + text_width(Font::mono, size, suffix));
-  const bool two_lines = shows_details(capsule) && style.explains_messages;
-  if (two_lines) width = std::max(width, text_width(Font::regular, size, capsule.details));
-  else if (shows_details(capsule)) width += 5 * unit + text_width(Font::mono, size, capsule.details);
-  capsule.half_width = std::ceil((width + (has_mark(message.family) ? 14 * unit : 0)) / 2 + (style.explains_messages ? 8 : 10) * unit);
-  capsule.half_height = std::round((two_lines ? 16.5f : 11) * unit);
-}
-
-/// Picks the richest form that the link's length allows and sets the capsule's size.
-void size_capsule(const MessageView& message, const ClusterStyle& style, float length, Capsule& capsule) {
-  if (message.family == MessageFamily::heartbeat) return shape_capsule(message, style, CapsuleForm::heartbeat, capsule);
-  for (CapsuleForm form : {CapsuleForm::full, CapsuleForm::name_only}) {
-    shape_capsule(message, style, form, capsule);
-    if (2 * reach(capsule.half_width, capsule.half_height, capsule.unit) + (style.explains_messages ? 12 : 24) * scale() <= length) return;
-  }
-  shape_capsule(message, style, CapsuleForm::dot, capsule);
-}
-
-/// One direction of one link while its messages are gone through.
-struct Lane {
-  ImVec2 from, unit;
-  float length = 0, start = 0, end = 0;  ///< free ends for capsules
-  float aside = 0;                       ///< to the right of the flight, when both directions carry capsules
-};
-
-Lane lane_of(const StageLayout& layout, ServerId from, ServerId to, bool both_ways, const ClusterStyle& style) {
-  Lane lane;
-  const LinkPlace* link = layout.link(from, to);
-  if (link == nullptr) return lane;
-  const bool forth = link->a == from;
-  const ImVec2 target = forth ? link->to : link->from;
-  lane.from = forth ? link->from : link->to;
-  lane.unit = direction(lane.from, target);
-  lane.length = distance(lane.from, target);
-  lane.start = forth ? link->start_at_a : link->start_at_b;
-  lane.end = forth ? link->start_at_b : link->start_at_a;
-  if (both_ways) lane.aside = style.message_size * (style.explains_messages ? 1.45f : 1) / std::max(std::fabs(lane.unit.x), 0.8f) * scale();
-  return lane;
-}
-
-void place_on_lane(const Lane& lane, const MessageView& message, const ClusterStyle& style, bool still, Capsule& capsule) {
-  const bool dot = message.family == MessageFamily::heartbeat;
-  capsule.unit = lane.unit;
-  size_capsule(message, style, lane.length, capsule);
-  // A lesson rests where a message has just been sent, so a long label must start clear of its sender.
-  const float edge = style.explains_messages ? reach(capsule.half_width, capsule.half_height, lane.unit) + px(style.message_size) : 0;
-  const float first = dot ? 0 : std::min(std::max(lane.start, edge), lane.length / 2);
-  const float last = lane.length - (dot ? 0 : std::min(std::max(lane.end, edge), lane.length / 2));
-  float at = first + (last - first) * capsule.progress;
-  // Standing capsules of both directions: on steep links, where they are not apart by standing aside, one
-  // behind another.
-  const bool steep = std::fabs(lane.unit.x) < 0.8f;
-  if (still && steep && lane.aside > 0 && !dot)
-    at = lane.length / 2 - (12 * scale() + lane.aside * std::fabs(lane.unit.x)) / std::fabs(lane.unit.y);
-  const float aside = dot ? 0 : lane.aside;
-  capsule.centre = along(along(lane.from, lane.unit, at), {-lane.unit.y, lane.unit.x}, aside);
-  capsule.behind = at;
-  capsule.ahead = lane.length - at;
-}
-
-/// Whether two capsules of one lane would cover each other.
-bool meet(const Capsule& front, const Capsule& next) {
-  const float gap = distance(front.centre, next.centre);
-  return gap < reach(front.half_width + next.half_width, front.half_height + next.half_height, front.unit);
-}
-
-/// As far as its size goes: the digits of its suffix, and whether the value is shown.
-int size_class(const Capsule& capsule) {
-  const auto of_count = [](uint32_t count, uint32_t least) { return (count > least ? 1 : 0) + (count > 9 ? 1 : 0); };
-  return of_count(capsule.same, 1) + 3 * of_count(capsule.others, 0) + (capsule.same_value ? 9 : 0);
-}
-
-/// Puts a message into the capsule before it when both are one batch or there is no room. Returns whether it
-/// did.
-bool join(const std::vector<MessageView>& messages, const Lane& lane, const ClusterStyle& style, Capsule& front, const Capsule& next) {
-  const MessageView& a = messages[front.message];
-  const MessageView& b = messages[next.message];
-  if (a.family == MessageFamily::heartbeat || b.family == MessageFamily::heartbeat) return false;
-  if (!same_batch(a, b) && !meet(front, next)) return false;
-  const int size_before = size_class(front);
-  if (a.name == b.name) {
-    ++front.same;
-    front.same_value = front.same_value && front.details == next.details;
-  } else {
-    ++front.others;
-  }
-  if (size_class(front) != size_before) size_capsule(a, style, lane.length, front);
-  return true;
-}
-
-/// Gives each broadcast one label, on its longest link, and turns its other capsules into dots.
-void group_broadcasts(const std::vector<MessageView>& messages, const ClusterStyle& style, std::vector<Capsule>& capsules) {
-  constexpr size_t kMaxGrouped = 256;
-  if (capsules.size() <= kMaxEqualLabels || capsules.size() > kMaxGrouped) return;
-  std::vector<Capsule*> group;
-  for (size_t i = 0; i < capsules.size(); ++i) {
-    const Capsule& first = capsules[i];
-    if (first.form == CapsuleForm::heartbeat || first.in_broadcast || first.broadcast > 0) continue;
-    const MessageView& sample = messages[first.message];
-    group.clear();
-    for (size_t j = i; j < capsules.size(); ++j) {
-      const MessageView& message = messages[capsules[j].message];
-      if (message.family == sample.family && message.epoch == sample.epoch && message.name == sample.name && capsules[j].details == first.details)
-        group.push_back(&capsules[j]);
-    }
-    if (group.size() <= kMaxEqualLabels) continue;
-    const auto length_of = [](const Capsule* capsule) { return std::round(capsule->behind + capsule->ahead); };
-    Capsule& labelled = **std::max_element(group.begin(), group.end(), [&](const Capsule* a, const Capsule* b) { return length_of(a) < length_of(b); });
-    for (Capsule* capsule : group) {
-      labelled.broadcast += capsule->same;
-      if (capsule == &labelled) continue;
-      capsule->in_broadcast = true;
-      shape_capsule(sample, style, CapsuleForm::dot, *capsule);
-    }
-    size_capsule(sample, style, length_of(&labelled), labelled);
-  }
-}
-
-/// Moves a capsule along its link to the nearest place where nothing covers it, at most `steps` steps away. Returns whether it did.
-template <class Covered>
-bool step_aside(Capsule& capsule, int steps, const Covered& covered) {
-  const float edge = reach(capsule.half_width, capsule.half_height, capsule.unit);
-  const ImVec2 centre = capsule.centre;
-  for (int step = 1; step <= steps; ++step)
-    for (const float way : {-1.0f, 1.0f}) {
-      const float moved = way * static_cast<float>(step) * 7 * scale();
-      if (capsule.behind + moved < edge || capsule.ahead - moved < edge) continue;
-      capsule.centre = along(centre, capsule.unit, moved);
-      if (covered()) continue;
-      capsule.behind += moved;
-      capsule.ahead -= moved;
-      return true;
-    }
-  capsule.centre = centre;
-  return false;
-}
-
-/// A capsule that would lie on another one, on a server or on an obstacle gives up its value, then its name; at rest it first
-/// tries to stand before or after its place. The label of a broadcast, and then who arrives first, keeps its words.
-void make_room(const std::vector<MessageView>& messages, const StageLayout& layout, const ClusterStyle& style,
-               const std::vector<Rect>& obstacles, bool at_rest, std::vector<Capsule>& capsules) {
-  constexpr size_t kMost = 128;
-  std::vector<uint32_t> placed;
-  for (uint32_t i = 0; i < capsules.size(); ++i)
-    if (capsules[i].form != CapsuleForm::heartbeat) placed.push_back(i);
-  if (placed.size() > kMost) return;
-  const auto rank = [&](uint32_t i) {
-    return std::tuple(capsules[i].form == CapsuleForm::dot, capsules[i].broadcast == 0, messages[capsules[i].message].deliver_us, i);
-  };
-  sort_indexes(placed, [&](uint32_t a, uint32_t b) { return rank(a) < rank(b); });
-  std::vector<Rect> taken = obstacles;
-  for (const uint32_t index : placed) {
-    Capsule& capsule = capsules[index];
-    const auto covered = [&] {
-      const Rect rect = capsule_rect(capsule);
-      if (style.input != ClusterStyle::Input::all && !inside(rect, layout.area)) return true;
-      return std::any_of(taken.begin(), taken.end(), [&](const Rect& other) { return overlap(rect, other); }) ||
-             std::any_of(layout.nodes.begin(), layout.nodes.end(), [&](const NodePlace& node) { return distance(node.centre, rect) < layout.radius; });
-    };
-    const int steps = !at_rest ? 0 : style.explains_messages || capsule.broadcast > 0 ? 40 : 6;
-    while (covered() && !step_aside(capsule, steps, covered)) {
-      capsule.covered = capsule.form == CapsuleForm::dot;
-      if (capsule.covered) break;
-      shape_capsule(messages[capsule.message], style, shows_details(capsule) ? CapsuleForm::name_only : CapsuleForm::dot, capsule);
-    }
-    taken.push_back(capsule_rect(capsule));
-  }
-}
+/// With more messages than this, dots stay where they are even if something covers them.
+constexpr size_t kMaxMovedDots = 128;
 
 bool is_shown(const Frame& frame, const MessageView& message, const ClusterStyle& style) {
-  if (!style.messages || message.from > kMaxServers || message.to > kMaxServers) return false;
+  if (!style.messages) return false;
   if (style.explains_messages && message.sent_us > frame.shown_us) return false;
   if (message.family == MessageFamily::heartbeat && !style.heartbeats) return false;
   if (message.family == MessageFamily::decision && !style.decisions) return false;
-  return !is_hidden(frame, message.family, message.name);
+  return !is_hidden(frame, message.family, std::string(type_of(message)));
 }
 
-/// A link's latency is drawn from a range around what is known of it; twice that is beyond any.
+/// A message's latency is drawn from a range around its link's, and never reaches twice that.
 bool is_held(const Observation& observation, const MessageView& message) {
   for (const LinkView& link : observation.links)
     if (link.from == message.from && link.to == message.to)
@@ -247,21 +39,393 @@ bool is_held(const Observation& observation, const MessageView& message) {
   return false;
 }
 
-using Order = std::vector<uint32_t>;
-
-/// By way, then who arrives first.
-void sort_by_lane(const std::vector<MessageView>& messages, Order& order) {
-  order.resize(messages.size());
-  for (uint32_t i = 0; i < order.size(); ++i) order[i] = i;
-  std::sort(order.begin(), order.end(), [&](uint32_t left, uint32_t right) {
-    const MessageView& a = messages[left];
-    const MessageView& b = messages[right];
-    if (a.from != b.from) return a.from < b.from;
-    if (a.to != b.to) return a.to < b.to;
-    if (a.deliver_us != b.deliver_us) return a.deliver_us < b.deliver_us;
-    return a.id < b.id;
-  });
+bool sent_in_this_step(const Frame& frame, const MessageView& message) {
+  const ArrowRecord* arrow = frame.timeline.arrow(message.id);
+  return arrow != nullptr ? arrow->sent_event == frame.observation.event.number
+                          : message.sent_us == frame.observation.time_us;
 }
+
+float link_length(const Capsule& capsule) {
+  return capsule.behind + capsule.ahead;
+}
+
+/// Moves a capsule to `behind` from the start of its link, and `aside` to the right of it.
+void move_capsule(Capsule& capsule, float behind, float aside) {
+  const float forward = behind - capsule.behind;
+  capsule.centre = along(along(capsule.centre, capsule.unit, forward), {-capsule.unit.y, capsule.unit.x},
+                         aside - capsule.aside);
+  capsule.ahead -= forward;
+  capsule.behind = behind;
+  capsule.aside = aside;
+}
+
+/// Returns how near to an end of its link a capsule's centre may come.
+float end_margin(const Capsule& capsule) {
+  if (capsule.form == CapsuleForm::heartbeat) return 0;
+  const float edge = reach(capsule.half_width, capsule.half_height, capsule.unit);
+  return std::min(edge + px(capsule.labelled() ? 12 : 4), link_length(capsule) / 2);
+}
+
+/// Returns where along its link a capsule belongs if nothing is in its way.
+float natural_place(const Capsule& capsule) {
+  const float margin = end_margin(capsule);
+  return margin + (link_length(capsule) - 2 * margin) * capsule.progress;
+}
+
+/// Returns a capsule's rectangle, enlarged to hold its arrowhead, without which its direction would be
+/// unclear.
+Rect rect_with_arrowhead(const Capsule& capsule) {
+  const Rect rect = capsule_rect(capsule);
+  const float edge = capsule.labelled() ? exit_distance(capsule, capsule.unit) : capsule.half_width;
+  const ImVec2 tip = along(capsule.labelled() ? capsule.on_link() : rect.middle(), capsule.unit,
+                           edge + px(capsule.labelled() ? 11 : 6));
+  return {{std::min(rect.min.x, tip.x), std::min(rect.min.y, tip.y)},
+          {std::max(rect.max.x, tip.x), std::max(rect.max.y, tip.y)}};
+}
+
+/// The parts of the cluster view that a message must not cover.
+class Occupancy {
+ public:
+  Occupancy(const StageLayout& layout, const std::vector<Rect>& obstacles)
+      : layout_(layout), obstacles_(obstacles) {}
+
+  /// Takes the capsule's place, and returns a handle for `release`.
+  size_t take(const Capsule& capsule) {
+    taken_.push_back(rect_with_arrowhead(capsule));
+    return taken_.size() - 1;
+  }
+  void release(size_t handle) { taken_[handle] = {}; }
+
+  bool is_free(const Capsule& capsule) const {
+    const Rect rect = capsule_rect(capsule);
+    const float clearance = layout_.radius * (capsule.labelled() ? std::min(layout_.ring, 1.25f) : 1);
+    const auto hits_server = [&](const NodePlace& node) {
+      return overlap(around(node.centre, clearance, clearance), rect) &&
+             distance(node.centre, rect) < clearance;
+    };
+    const auto hits_any = [](const Rect& one, const std::vector<Rect>& others) {
+      return std::any_of(others.begin(), others.end(),
+                         [&](const Rect& other) { return overlap(one, other); });
+    };
+    return inside(rect, layout_.field) && !hits_any(grown(rect_with_arrowhead(capsule), px(2)), taken_) &&
+           !hits_any(rect, obstacles_) &&
+           std::none_of(layout_.nodes.begin(), layout_.nodes.end(), hits_server);
+  }
+
+  /// Moves a capsule to the nearest free place at most `range` along its link. It tries the distances from
+  /// the link in `offsets` in order, each on both sides. Returns false, and moves nothing, if there is none.
+  bool move_to_free_place(Capsule& capsule, float range, std::span<const float> offsets) const {
+    const float start = capsule.behind;
+    const float step = px(6);
+    const float margin = end_margin(capsule) / 2;
+    const float last = link_length(capsule) - margin;
+    const int steps = static_cast<int>(std::min(range, link_length(capsule)) / step);
+    const ImVec2 centre = capsule.centre;
+    for (const float offset : offsets) {
+      for (int i = 0; i <= 2 * steps; ++i) {
+        const int nth = (i + 1) / 2;
+        const float behind = start + static_cast<float>(i % 2 == 0 ? -nth : nth) * step;
+        if (i > 0 && (behind < margin || behind > last)) continue;
+        for (const float side : {offset, -offset}) {
+          move_capsule(capsule, behind, side);
+          if (is_free(capsule)) return true;
+          if (offset == 0) break;
+        }
+      }
+    }
+    move_capsule(capsule, start, 0);
+    capsule.centre = centre;
+    return false;
+  }
+
+ private:
+  const StageLayout& layout_;
+  const std::vector<Rect>& obstacles_;
+  std::vector<Rect> taken_;
+};
+
+class MessagePlacer {
+ public:
+  MessagePlacer(const Frame& frame, const StageLayout& layout, const ClusterStyle& style,
+                const std::vector<Rect>& obstacles, const MessageFocus& focus, std::vector<Capsule>& capsules)
+      : frame_(frame),
+        messages_(frame.observation.messages),
+        layout_(layout),
+        style_(style),
+        obstacles_(obstacles),
+        focus_(focus),
+        capsules_(capsules) {}
+
+  void place() {
+    const std::vector<Capsule> previous = std::move(capsules_);
+    capsules_.clear();
+    add_dots();
+    if (!focus_.numbered.empty()) return place_numbered();
+    Occupancy occupancy(layout_, obstacles_);
+    if (frame_.playing) carry_labels_over(previous, occupancy);
+    add_labels(previous, occupancy);
+    if (!frame_.playing && capsules_.size() <= kMaxMovedDots) uncover_dots(occupancy);
+    stack_dots();
+    if (style_.explains_messages || capsules_.size() > kMaxMovedDots) return;
+    for (Capsule& capsule : capsules_) capsule.held = is_held(frame_.observation, message_of(capsule));
+  }
+
+ private:
+  const MessageView& message_of(const Capsule& capsule) const { return messages_[capsule.message]; }
+
+  bool share_lane(const Capsule& a, const Capsule& b) const {
+    return message_of(a).from == message_of(b).from && message_of(a).to == message_of(b).to;
+  }
+
+  /// Adds a dot for each message, ordered by link and then by arrival.
+  void add_dots() {
+    std::vector<uint32_t> order(messages_.size());
+    std::iota(order.begin(), order.end(), 0);
+    const auto rank = [&](uint32_t i) {
+      return std::tuple(messages_[i].from, messages_[i].to, messages_[i].deliver_us, messages_[i].id);
+    };
+    sort_indexes(order, [&](uint32_t a, uint32_t b) { return rank(a) < rank(b); });
+    // A lesson shows which message is ahead even with reduced motion, because it jumps from rest to rest.
+    const bool still = frame_.reduced_motion && !style_.explains_messages;
+    for (const uint32_t i : order) {
+      const MessageView& message = messages_[i];
+      const auto row = std::find(focus_.numbered.begin(), focus_.numbered.end(), message.id);
+      const bool numbered = row != focus_.numbered.end();
+      if (focus_.numbered.empty() ? !is_shown(frame_, message, style_) : !numbered) continue;
+      const LinkPlace* link = layout_.link(message.from, message.to);
+      if (link == nullptr) continue;
+      const ImVec2 target = link->a == message.from ? link->to : link->from;
+      Capsule& capsule = capsules_.emplace_back();
+      capsule.message = i;
+      capsule.id = message.id;
+      capsule.number = numbered ? static_cast<uint32_t>(row - focus_.numbered.begin()) + 1 : 0;
+      capsule.progress = flight_progress(message, frame_.shown_us, still);
+      capsule.centre = link->a == message.from ? link->from : link->to;
+      capsule.unit = direction(capsule.centre, target);
+      capsule.ahead = distance(capsule.centre, target);
+      const bool heartbeat = message.family == MessageFamily::heartbeat && !numbered;
+      reshape(capsule, heartbeat ? CapsuleForm::heartbeat : CapsuleForm::dot);
+    }
+  }
+
+  void reshape(Capsule& capsule, CapsuleForm form) const {
+    shape_capsule(message_of(capsule), style_, form, capsule);
+    move_capsule(capsule, natural_place(capsule), 0);
+  }
+
+  Capsule as_label(Capsule capsule, CapsuleForm form) const {
+    capsule.details = message_details(message_of(capsule), frame_.observation, style_);
+    reshape(capsule, form);
+    return capsule;
+  }
+
+  /// Gives a capsule a label if there is room for one within `range` of its natural place.
+  bool try_label(Capsule& capsule, CapsuleForm form, float range, const Occupancy& occupancy) const {
+    Capsule label = as_label(capsule, form);
+    // At the first three offsets the link runs through the label. At the last, the label lies beside the
+    // link.
+    const ImVec2 normal{-label.unit.y, label.unit.x};
+    const float across = reach(label.half_width, label.half_height, normal);
+    const float beside =
+        label.half_width * std::fabs(normal.x) + label.half_height * std::fabs(normal.y) + px(12);
+    const float offsets[] = {0, across * 0.45f, across * 0.85f, beside};
+    const bool may_leave_link = layout_.has_regions || capsule.id == focus_.labelled;
+    if (!occupancy.move_to_free_place(label, range, {offsets, may_leave_link ? 4U : 3U})) return false;
+    capsule = std::move(label);
+    return true;
+  }
+
+  /// Keeps the previous frame's labels. Each follows its message, but never backward and only as far as it is
+  /// free.
+  void carry_labels_over(const std::vector<Capsule>& previous, Occupancy& occupancy) {
+    struct KeptLabel {
+      Capsule* label;
+      size_t handle;
+      float goal;
+    };
+    std::vector<KeptLabel> kept;
+    for (const Capsule& old : previous) {
+      if (!old.labelled() || old.number != 0) continue;
+      const auto found = std::find_if(capsules_.begin(), capsules_.end(),
+                                      [&](const Capsule& capsule) { return capsule.id == old.id; });
+      if (found == capsules_.end() || found->form != CapsuleForm::dot || found->progress < old.progress)
+        continue;
+      Capsule label = as_label(*found, old.form);
+      move_capsule(label, old.behind * link_length(label) / std::max(link_length(old), 1.0f), old.aside);
+      if (distance(label.centre, old.centre) < 0.01f) label.centre = old.centre;
+      if (!occupancy.is_free(label)) continue;
+      // It covers the same share of its remaining way as its message does, but at most twice as fast.
+      const float flown = label.progress - old.progress;
+      const float remaining = link_length(label) - end_margin(label) - label.behind;
+      const float advance =
+          std::min(remaining / std::max(1 - old.progress, 1e-3f), 2 * link_length(label)) * flown;
+      *found = std::move(label);
+      kept.push_back({&*found, occupancy.take(*found), found->behind + advance});
+    }
+    for (const KeptLabel& one : kept) {
+      Capsule& label = *one.label;
+      occupancy.release(one.handle);
+      if (one.goal > label.behind) {
+        Capsule moved = label;
+        move_capsule(moved, one.goal, label.aside);
+        if (occupancy.is_free(moved)) label = std::move(moved);
+      }
+      occupancy.take(label);
+    }
+  }
+
+  /// Returns the dots that may get a label, the most important first.
+  std::vector<uint32_t> label_candidates() const {
+    std::vector<uint32_t> candidates;
+    std::vector<int> priority(capsules_.size());
+    for (uint32_t i = 0; i < capsules_.size(); ++i) {
+      const Capsule& capsule = capsules_[i];
+      const bool current = sent_in_this_step(frame_, message_of(capsule));
+      priority[i] = capsule.id == focus_.labelled ? 0 : current ? 1 : 2;
+      // Heartbeats stay small unless the user has chosen one, or has stopped at a step that only sends them.
+      const bool heartbeat_step = current && frame_.observation.event.heartbeat && !style_.explains_messages;
+      const bool notable = !frame_.playing && (priority[i] == 0 || heartbeat_step);
+      if (capsule.form == CapsuleForm::dot || (capsule.form == CapsuleForm::heartbeat && notable))
+        candidates.push_back(i);
+    }
+    const auto rank = [&](uint32_t i) {
+      return std::tuple(priority[i], message_of(capsules_[i]).deliver_us, i);
+    };
+    sort_indexes(candidates, [&](uint32_t a, uint32_t b) { return rank(a) < rank(b); });
+    return candidates;
+  }
+
+  /// Returns whether a message belongs to a broadcast that has enough labels already.
+  bool repeats_broadcast(const MessageView& message) const {
+    size_t equal = 0;
+    size_t labels = 0;
+    for (const Capsule& capsule : capsules_) {
+      const MessageView& other = message_of(capsule);
+      if (other.epoch != message.epoch || type_of(other) != type_of(message) || other.value != message.value)
+        continue;
+      ++equal;
+      labels += capsule.labelled() ? 1 : 0;
+    }
+    return equal > kMaxEqualLabels && labels >= 2;
+  }
+
+  void add_labels(const std::vector<Capsule>& previous, Occupancy& occupancy) {
+    auto labels = static_cast<size_t>(
+        std::count_if(capsules_.begin(), capsules_.end(), [](const Capsule& one) { return one.labelled(); }));
+    size_t searches = 0;
+    std::vector<uint32_t> candidates = label_candidates();
+    candidates.resize(std::min(candidates.size(), 2 * kMaxLabelSearches));
+    for (const uint32_t index : candidates) {
+      Capsule& capsule = capsules_[index];
+      const MessageView& message = message_of(capsule);
+      if (labels >= kMaxLabels || searches >= kMaxLabelSearches) break;
+      if (capsule.id != focus_.labelled && repeats_broadcast(message)) continue;
+      // A dot that is already under way gets its label where it is, and not just before it arrives.
+      const auto is_same = [&](const Capsule& old) { return old.id == capsule.id; };
+      const bool under_way = frame_.playing && std::any_of(previous.begin(), previous.end(), is_same);
+      if (under_way && capsule.progress > 0.6f) continue;
+      ++searches;
+      const float range = under_way ? px(24) : link_length(capsule);
+      const auto names_it = [&](const Capsule& one) {
+        return one.labelled() && type_of(message_of(one)) == type_of(message);
+      };
+      if (!try_label(capsule, CapsuleForm::full, range, occupancy)) {
+        const bool needs_name =
+            style_.explains_messages || std::none_of(capsules_.begin(), capsules_.end(), names_it);
+        if (!needs_name || !try_label(capsule, CapsuleForm::name_only, range, occupancy)) continue;
+      }
+      occupancy.take(capsule);
+      ++labels;
+    }
+  }
+
+  /// Moves dots out from under labels and each other, so that each can be pointed at.
+  void uncover_dots(Occupancy& occupancy) {
+    const float offsets[] = {0, px(16), px(32)};
+    for (Capsule& capsule : capsules_)
+      if (capsule.form == CapsuleForm::dot &&
+          occupancy.move_to_free_place(capsule, link_length(capsule), offsets))
+        occupancy.take(capsule);
+  }
+
+  /// Merges the dots on a link that still cover each other, and in heavy traffic also those that are near.
+  void stack_dots() {
+    const float near = px(capsules_.size() > kMaxMovedDots ? 56 : style_.message_size * 1.2f);
+    size_t kept = 0;
+    size_t top = capsules_.size();
+    for (size_t i = 0; i < capsules_.size(); ++i) {
+      const Capsule& capsule = capsules_[i];
+      if (capsule.form == CapsuleForm::dot) {
+        if (top < kept && share_lane(capsules_[top], capsule) &&
+            distance(capsules_[top].centre, capsule.centre) < near) {
+          ++capsules_[top].count;
+          continue;
+        }
+        top = kept;
+      }
+      if (kept != i) capsules_[kept] = std::move(capsules_[i]);
+      ++kept;
+    }
+    capsules_.resize(kept);
+  }
+
+  /// Spreads the discs evenly over their links, since messages that are delivered by hand share one instant.
+  void place_numbered() {
+    for (size_t first = 0, end = 0; first < capsules_.size(); first = end) {
+      while (end < capsules_.size() && share_lane(capsules_[first], capsules_[end])) ++end;
+      for (size_t i = first; i < end; ++i) {
+        capsules_[i].progress = 0.8f * static_cast<float>(end - i) / static_cast<float>(end - first + 1);
+        reshape(capsules_[i], CapsuleForm::dot);
+      }
+    }
+    Occupancy occupancy(layout_, obstacles_);
+    std::vector<size_t> handles;
+    for (Capsule& capsule : capsules_) {
+      if (capsules_.size() <= kMaxMovedDots) find_place_for_disc(capsule, occupancy);
+      handles.push_back(occupancy.take(capsule));
+      capsule.disc = capsule_rect(capsule);
+    }
+    for (size_t i = 0; i < capsules_.size(); ++i) {
+      if (capsules_[i].id != focus_.labelled) continue;
+      occupancy.release(handles[i]);
+      label_disc(capsules_[i], occupancy);
+    }
+  }
+
+  static void find_place_for_disc(Capsule& capsule, const Occupancy& occupancy) {
+    const float offsets[] = {0, px(22), px(44), px(66), px(88)};
+    occupancy.move_to_free_place(capsule, link_length(capsule), offsets);
+  }
+
+  /// The other discs stay in place if the label fits between them, and otherwise make way for it.
+  void label_disc(Capsule& chosen, const Occupancy& with_discs) {
+    if (try_label(chosen, CapsuleForm::full, link_length(chosen), with_discs)) return;
+    Occupancy occupancy(layout_, obstacles_);
+    if (!try_label(chosen, CapsuleForm::full, link_length(chosen), occupancy)) return;
+    occupancy.take(chosen);
+    std::vector<Capsule*> displaced;
+    for (Capsule& capsule : capsules_) {
+      if (&capsule == &chosen) continue;
+      if (occupancy.is_free(capsule))
+        occupancy.take(capsule);
+      else
+        displaced.push_back(&capsule);
+    }
+    for (Capsule* capsule : displaced) {
+      if (capsules_.size() <= kMaxMovedDots) find_place_for_disc(*capsule, occupancy);
+      occupancy.take(*capsule);
+      capsule->disc = capsule_rect(*capsule);
+    }
+  }
+
+  const Frame& frame_;
+  const std::vector<MessageView>& messages_;
+  const StageLayout& layout_;
+  const ClusterStyle& style_;
+  const std::vector<Rect>& obstacles_;
+  const MessageFocus& focus_;
+  std::vector<Capsule>& capsules_;
+};
 
 }  // namespace
 
@@ -272,70 +436,28 @@ float flight_progress(const MessageView& message, TimeUs shown_us, bool reduced_
   return static_cast<float>(std::clamp(share, 0.0, 1.0));
 }
 
-bool same_batch(const MessageView& a, const MessageView& b) {
-  return a.from == b.from && a.to == b.to && a.family == b.family && a.name == b.name &&
-         std::abs(a.sent_us - b.sent_us) <= kBatchUs && std::abs(a.deliver_us - b.deliver_us) <= kBatchUs;
+void place_messages(const Frame& frame, const StageLayout& layout, std::vector<Capsule>& capsules,
+                    const ClusterStyle& style, const std::vector<Rect>& obstacles,
+                    const MessageFocus& focus) {
+  MessagePlacer(frame, layout, style, obstacles, focus, capsules).place();
 }
 
-void place_messages(const Frame& frame, const StageLayout& layout, std::vector<Capsule>& capsules, const ClusterStyle& style,
-                    const std::vector<Rect>& obstacles) {
-  const std::vector<MessageView>& messages = frame.observation.messages;
-  capsules.clear();
-  Order order;
-  sort_by_lane(messages, order);
-  ServerSet carries[kMaxServers + 1] = {};  // [from] → servers that get a capsule from it
-  for (const MessageView& message : messages) {
-    if (message.family == MessageFamily::heartbeat || !is_shown(frame, message, style)) continue;
-    carries[message.from] |= server_bit(message.to);
-  }
-  // A lesson shows which message is ahead even with reduced motion, because it jumps from one rest to the next.
-  const bool still = frame.reduced_motion && !style.explains_messages;
-  Lane lane;
-  ServerId from = 0, to = 0;
-  size_t last_on_lane = SIZE_MAX;
-  for (uint32_t i : order) {
-    const MessageView& message = messages[i];
-    if (!is_shown(frame, message, style)) continue;
-    if (message.from != from || message.to != to) {
-      from = message.from, to = message.to;
-      last_on_lane = SIZE_MAX;
-      lane = lane_of(layout, from, to, contains(carries[from], to) && contains(carries[to], from), style);
-    }
-    if (lane.length <= 0) continue;
-    Capsule capsule;
-    capsule.message = i;
-    capsule.progress = flight_progress(message, frame.shown_us, still);
-    capsule.details = style.explains_messages ? explained(message, frame.observation) : message.value;
-    place_on_lane(lane, message, style, still, capsule);
-    if (last_on_lane != SIZE_MAX && join(messages, lane, style, capsules[last_on_lane], capsule)) continue;
-    if (capsules.size() < kMostMarked && !style.explains_messages) capsule.held = is_held(frame.observation, message);
-    capsules.push_back(std::move(capsule));
-    if (message.family != MessageFamily::heartbeat) last_on_lane = capsules.size() - 1;
-  }
-  group_broadcasts(messages, style, capsules);
-  // While a lesson moves, its messages keep their labels and may pass over each other.
-  if (style.explains_messages && frame.playing) return;
-  make_room(messages, layout, style, obstacles, style.explains_messages || frame.shown_us == frame.observation.time_us, capsules);
-}
-
-std::string capsule_suffix(const Capsule& capsule) {
-  std::string suffix = capsule.count() > 1 ? concat("\xc3\x97", capsule.count()) : "";
-  if (capsule.others > 0) suffix += concat(suffix.empty() ? "+" : " +", capsule.others);
-  return suffix;
-}
-
-bool shows_details(const Capsule& capsule) {
-  return capsule.form == CapsuleForm::full && capsule.same_value && !capsule.details.empty();
+float exit_distance(const Capsule& capsule, ImVec2 unit) {
+  const Rect rect = capsule_rect(capsule);
+  const ImVec2 from = capsule.on_link();
+  if (!rect.contains(from)) return 0;
+  return reach(unit.x > 0 ? rect.max.x - from.x : from.x - rect.min.x,
+               unit.y > 0 ? rect.max.y - from.y : from.y - rect.min.y, unit);
 }
 
 Rect capsule_rect(const Capsule& capsule) {
-  const ImVec2 c{std::round(capsule.centre.x), std::round(capsule.centre.y)};
-  return around(c, capsule.half_width, capsule.half_height);
+  return around({std::round(capsule.centre.x), std::round(capsule.centre.y)}, capsule.half_width,
+                capsule.half_height);
 }
 
 std::string message_name(const MessageView& message) {
-  return concat(message.name, message.value.empty() ? "" : " ", message.value, " from ", server_label(message.from), " to ",
-                server_label(message.to));
+  return concat(message.name, message.value.empty() ? "" : " ", message.value, " from ",
+                server_label(message.from), " to ", server_label(message.to));
 }
 
 }  // namespace paxoscope::ui

@@ -1,4 +1,4 @@
-// Messages on the stage: where they are, which ones share a capsule, how they look.
+// Messages in the cluster view: which of them get a label, where they are, and how they are drawn.
 #pragma once
 
 #include <string>
@@ -11,62 +11,62 @@
 
 namespace paxoscope::ui {
 
-/// How much of a message fits on its link.
 enum class CapsuleForm : uint8_t {
-  full,  ///< name and value
-  name_only,
-  dot,        ///< a dot, with the number of messages if there are several
-  heartbeat,  ///< a small neutral dot
+  full,       ///< A label with the message's name and details.
+  name_only,  ///< A label in one line.
+  dot,        ///< A dot, or a disc with the message's number.
+  heartbeat,  ///< A small neutral dot.
 };
 
-/// One drawn message, or several that share a capsule.
+/// One drawn message, in device pixels.
 struct Capsule {
-  uint32_t message = 0;  ///< position in Observation::messages; the one that arrives first
-  uint32_t same = 1;     ///< messages of this name in it
-  uint32_t others = 0;   ///< further messages of other names
-  CapsuleForm form = CapsuleForm::full;
-  bool same_value = true;  ///< all carry the same value
-  bool held = false;       ///< it takes longer than its link lets a message take
-  float progress = 0;      ///< 0 sent, 1 delivered
-  ImVec2 centre;           ///< device pixels
-  ImVec2 unit;             ///< direction of flight
+  uint32_t message = 0;  ///< Its position in Observation::messages.
+  uint64_t id = 0;       ///< The message's id, by which the next frame finds its label.
+  uint32_t count = 1;    ///< Dots that would cover each other on a link are drawn as one stack.
+  uint32_t number = 0;   ///< Its row in the Pending tool, or 0.
+  CapsuleForm form = CapsuleForm::dot;
+  bool held = false;   ///< It takes longer than its link's latency explains.
+  float progress = 0;  ///< 0 when sent, 1 when delivered.
+  ImVec2 centre;
+  ImVec2 unit;  ///< The direction of flight.
   float half_width = 0, half_height = 0;
-  float behind = 0, ahead = 0;  ///< free link behind and ahead of the centre, px
-  std::string details;  ///< What follows the name: the message's value, or its term and entries.
-  /// A broadcast has one label. Its capsule counts all the messages here; the others are dots with `in_broadcast` set.
-  uint32_t broadcast = 0;
-  bool in_broadcast = false;
-  bool covered = false;  ///< It is a dot that has found no free place, so it shows no number.
+  float behind = 0, ahead = 0;  ///< The lengths of link behind and ahead of it.
+  float aside = 0;              ///< How far `centre` lies to the right of the link.
+  Rect disc = {};               ///< A numbered message reacts to the pointer here, also while it has a label.
+  std::string details;          ///< A label's second line.
 
-  /// The number after "×".
-  uint32_t count() const { return broadcast > 0 ? broadcast : same; }
+  bool labelled() const { return form == CapsuleForm::full || form == CapsuleForm::name_only; }
+  ImVec2 on_link() const { return along(centre, {unit.y, -unit.x}, aside); }
 };
 
-/// Share of the flight at a moment: 0 when sent, 1 when delivered; always a half with reduced motion.
+/// The messages that the user is attending to.
+struct MessageFocus {
+  uint64_t labelled = 0;  ///< This message gets a label before all others.
+  /// If not empty, only these messages are drawn, as discs numbered from 1.
+  std::vector<uint64_t> numbered = {};
+};
+
+/// Returns the share of its flight that a message has completed; always a half with reduced motion.
 float flight_progress(const MessageView& message, TimeUs shown_us, bool reduced_motion);
 
-/// Messages that are of one batch: same way, same name, sent and due within a millisecond.
-bool same_batch(const MessageView& a, const MessageView& b);
-
-/// Finds capsules for everything in flight, ordered by link. Reuses the vector's memory. Labelled capsules keep clear of
-/// servers, `obstacles` and each other.
-void place_messages(const Frame& frame, const StageLayout& layout, std::vector<Capsule>& capsules, const ClusterStyle& style = {},
-                    const std::vector<Rect>& obstacles = {});
-/// Returns what follows a capsule's name in its first line: "×3", "+2" or both.
-std::string capsule_suffix(const Capsule& capsule);
-/// Returns whether a capsule shows its details.
-bool shows_details(const Capsule& capsule);
-/// Where and how wide each capsule is drawn.
+/// Places the messages in flight, ordered by link. No label covers a server, an obstacle or another label.
+/// On entry `capsules` holds the previous frame's result: while the run plays, a label stays with its message
+/// and waits if its way is blocked. At rest the result does not depend on the previous frame.
+void place_messages(const Frame& frame, const StageLayout& layout, std::vector<Capsule>& capsules,
+                    const ClusterStyle& style = {}, const std::vector<Rect>& obstacles = {},
+                    const MessageFocus& focus = {});
 Rect capsule_rect(const Capsule& capsule);
+/// Returns how far from `on_link()`, in direction `unit`, the link leaves a label; 0 if the label lies beside
+/// it.
+float exit_distance(const Capsule& capsule, ImVec2 unit);
 
-/// Wedges, capsules and heads; lost messages end in a cross.
-void draw_messages(const Context& context, const StageLayout& layout, const std::vector<Capsule>& capsules, const ClusterStyle& style,
-                   SymbolSet& symbols);
-/// Registers the messages and reacts; returns whether the pointer is on one. `taken`: it is on something
-/// above.
+/// Draws the capsules with their trails and arrowheads, and a cross for each message that was just lost.
+void draw_messages(const Context& context, const StageLayout& layout, const std::vector<Capsule>& capsules,
+                   const ClusterStyle& style, SymbolSet& symbols);
+/// Registers the messages and handles the pointer. Returns whether it is on one. `taken`: it is on a server.
 bool react_to_messages(Context& context, const std::vector<Capsule>& capsules, bool taken);
 
-/// "Prepare 5·A from A to B"
+/// Returns a message's accessible name, such as "Prepare 5·A from A to B".
 std::string message_name(const MessageView& message);
 
 }  // namespace paxoscope::ui

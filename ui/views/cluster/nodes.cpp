@@ -4,6 +4,7 @@
 #include "ui/kit/draw.h"
 #include "ui/kit/layout_recorder.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/cluster/armed_action.h"
 #include "ui/views/logs/chosen.h"
 #include "view/difference.h"
 #include "view/lookup.h"
@@ -22,7 +23,7 @@ struct Paint {
 Paint paint_of(const ServerView& server, const Timeline& timeline) {
   const EpochColours colours = colours_of(server.epoch, timeline);
   Paint paint{colours.fill, colours.stroke, ink.text, 2, 0.85f, false};
-  if (server.status == ServerStatus::down) return {ink.bg0, ink.line2, ink.text3, 2, 1, true};
+  if (server.status == ServerStatus::down) return {ink.bg0, ink.text3, ink.text3, 1.5f, 1, true};
   switch (server.role) {
     case Role::leader:
       paint.ring = 5, paint.alpha = 1;
@@ -61,12 +62,13 @@ void draw_timer(const Context& context, const ServerView& server, ImVec2 centre,
     // A full ring on a new candidate would hide that its timeout has just expired.
     if (server.role == Role::candidate && timer->remaining_us > timer->period_us * 9 / 10) return;
   }
-  list.AddCircle(centre, ring, ink.line, 0, thick);
-  if (const RoundView* round = running_round(server)) {
+  const RoundView* round = running_round(server);
+  if (round == nullptr && (timer == nullptr || server.status != ServerStatus::up)) return;
+  list.AddCircle(centre, ring, ink.line, 0, shown == ClusterStyle::Timers::all ? line_width(1) : thick);
+  if (round != nullptr) {
     arc(list, centre, ring, 0, round_share(*round), colours_of(round->stamp, context.frame.timeline).stroke, thick);
     return;
   }
-  if (timer == nullptr || server.status != ServerStatus::up) return;
   const TimeUs passed = std::max<TimeUs>(context.frame.shown_us - context.frame.observation.time_us, 0);
   const double left =
       static_cast<double>(std::clamp<TimeUs>(timer->remaining_us - passed, 0, timer->period_us));
@@ -84,14 +86,48 @@ const Field* changed_epoch(const ServerView& server) {
   return nullptr;
 }
 
+/// While an action waits for a click, every server is a target, and those already picked are filled.
+void draw_target(const Context& context, const StageLayout& layout, const NodePlace& place) {
+  const Selection& selection = context.selection;
+  const float radius = layout.radius * 1.43f;
+  const bool picked = contains(selection.picked, place.id);
+  if (picked) canvas().AddCircleFilled(place.centre, radius, with_alpha(ink.accent, 0.45f));
+  if (picked || selection.hovered == Item{Item::Kind::server, place.id, 0, 0})
+    canvas().AddCircle(place.centre, radius, ink.accent, 0, line_width(3));
+  else
+    dashed_circle(canvas(), place.centre, radius, ink.accent, line_width(2), px(7), px(6));
+}
+
 void draw_highlight(const Context& context, const StageLayout& layout, const NodePlace& place) {
   const Item self{Item::Kind::server, place.id, 0, 0};
   const Selection& selection = context.selection;
+  if (selection.armed != ArmedAction::none) return draw_target(context, layout, place);
   const bool selected = selection.server == place.id;
   const bool lit = selection.hovered == self || selection.menu == self;
   if (!selected && !lit) return;
   const ImU32 colour = selected ? ink.accent : with_alpha(ink.accent, 0.5f);
-  canvas().AddCircle(place.centre, layout.radius * 1.5f, colour, 0, line_width(2));
+  canvas().AddCircle(place.centre, layout.radius * 1.43f, colour, 0, line_width(2));
+}
+
+/// Returns the entries that a joining server holds already, and how many it needs.
+uint64_t fetched_entries(const ServerView& server, uint64_t* needed) {
+  uint64_t fetched = 0;
+  *needed = 0;
+  for (const CatchUpPiece& piece : server.catch_up) {
+    *needed += piece.to - piece.from;
+    if (piece.done) fetched += piece.to - piece.from;
+  }
+  return fetched;
+}
+
+/// Returns what a server's label has no room for.
+std::string server_tooltip(const ServerView& server, const Observation& seen) {
+  std::string words = concat(server_label(server.id), ": ", server_state(server, seen));
+  if (server.has_quorum_mark && server.status == ServerStatus::up)
+    words += concat(", hears ", server.heard, " of ", server.members, " servers");
+  if (server.clock_offset_us != 0)
+    words += concat(", clock ", std::abs(server.clock_offset_us) / 1000, server.clock_offset_us > 0 ? " ms ahead" : " ms behind");
+  return words;
 }
 
 }  // namespace
@@ -106,10 +142,11 @@ void draw_node(const Context& context, const StageLayout& layout, const NodePlac
     const float out = r + (7 + 17 * ring_share) * s;
     list.AddCircle(c, out, with_alpha(paint.stroke, 1 - ring_share), 0, line_width(2));
   }
-  if (style.input == ClusterStyle::Input::all) draw_highlight(context, layout, place);
+  const bool status = style.labels == ClusterStyle::Labels::status;
   register_server(c, r);
-  list.AddCircleFilled(c, r * std::min(1.3f, layout.ring * 0.9f), ink.bg0);  // links and capsules end at the ring
-  draw_timer(context, server, c, r * std::min(1.25f, layout.ring * 0.9f + 0.06f), line_width(3) * std::min(s / scale(), 1.15f), style.timers);
+  list.AddCircleFilled(c, r * (status ? 1.21f : std::min(1.3f, layout.ring * 0.9f)), ink.bg0);  // links and capsules end at the ring
+  if (style.input == ClusterStyle::Input::all) draw_highlight(context, layout, place);
+  draw_timer(context, server, c, r * (status ? 1.21f : std::min(1.25f, layout.ring * 0.9f + 0.06f)), line_width(3) * std::min(s / scale(), 1.15f), style.timers);
   list.AddCircleFilled(c, r - scale() * 0.5f, paint.fill);
   const float ring = line_width(paint.ring) * std::max(s / scale(), 0.5f);
   const float at = r - (paint.ring > 3 ? ring * 0.4f : s);
@@ -119,6 +156,11 @@ void draw_node(const Context& context, const StageLayout& layout, const NodePlac
     list.AddCircle(c, at, with_alpha(paint.stroke, paint.alpha), 0, ring);
   const float size = r > 32 * scale() ? std::round(r / scale() * 0.786f) : r >= 20 * scale() ? 22 : r >= 14 * scale() ? 16 : 12;
   text(list, c, Align::centre, Font::semibold, size, paint.letter, server_label(server.id));
+  if (status && server.clock_offset_us != 0) {
+    const ImVec2 badge{c.x + r * 0.9f, c.y - r * 0.9f};
+    list.AddCircleFilled(badge, px(8), ink.bg2);
+    clock_symbol(list, badge, px(5.5f), ink.text);
+  }
   if (server.status == ServerStatus::paused) {
     const ImVec2 badge{c.x + r * 0.9f, c.y + r * 0.9f};
     list.AddCircleFilled(badge, std::max(9 * s, 7 * scale()), ink.bg2);
@@ -188,6 +230,12 @@ float round_share(const RoundView& round) {
   return std::min(1.0f, static_cast<float>(round.answers) / static_cast<float>(std::max(round.needed, 1u)));
 }
 
+std::string role_words(const ServerView& server) {
+  if (server.status == ServerStatus::down) return server.state_lost ? "down, disk wiped" : "down";
+  const std::string role = server.joining != 0 ? "Catching up" : server.role_text;
+  return server.status == ServerStatus::paused ? role + ", paused" : role;
+}
+
 std::string server_state(const ServerView& server, const Observation& seen) {
   std::string state = role_words(server);
   if (server.epoch) state += concat(", ", seen.words.epoch, " ", epoch_label(server.epoch));
@@ -221,10 +269,12 @@ bool react_to_nodes(Context& context, const StageLayout& layout) {
       context.selection.hovering = {Item::Kind::server, server.id, 0, 0};
       const Rect& hit = over ? area : place->facts;
       hand_cursor();
+      if (context.selection.armed == ArmedAction::none && !context.selection.gesture)
+        tooltip(server_tooltip(server, context.frame.observation));
       selected |= clicked(grown(hit, px(8)));
       if (menu_clicked(grown(hit, px(8)))) open_menu(context, context.selection.hovering, pointer);
     }
-    if (!selected) continue;
+    if (!selected || act_on_server(context, server.id)) continue;
     ask(context, cmd::SelectServer{server.id});
     context.selection.chosen = {};
   }

@@ -1,4 +1,4 @@
-// Servers on the stage: discs, role rings, crowns, timer arcs, the facts beside them, and around them their configurations.
+// Servers on the stage: discs, role rings, crowns, timer arcs.
 #pragma once
 
 #include "ui/kit/view.h"
@@ -19,12 +19,8 @@ void draw_difference_marks(const Context& context, const StageLayout& layout);
 /// Disc, rings and timer. `ring_share` ≥ 0: the ring of a ballot raised just now, from 0 to 1.
 void draw_node(const Context& context, const StageLayout& layout, const NodePlace& place,
                const ServerView& server, float ring_share, const ClusterStyle& style);
-void draw_facts(const Context& context, const StageLayout& layout, const NodePlace& place,
-                const ServerView& server);
 /// "Leader", "Leader, paused", "down"…
 std::string role_words(const ServerView& server);
-/// Entries that a joining server holds already, and how many it needs.
-uint64_t fetched_entries(const ServerView& server, uint64_t* needed);
 /// Registers the servers and reacts; returns whether the pointer is on one.
 bool react_to_nodes(Context& context, const StageLayout& layout);
 
@@ -34,11 +30,6 @@ const char* round_word(RoundPhase phase);
 const RoundView* running_round(const ServerView& server);
 /// How much of its quorum has answered, 0 to 1.
 float round_share(const RoundView& round);
-
-/// Outlines around the members of each configuration, with its name and state.
-void draw_hulls(const Observation& observation, const StageLayout& layout);
-/// Registers every configuration with its members and state, also when there is no room for hulls.
-void speak_configurations(Context& context, const StageLayout& layout, const Rect& area);
 
 /// "Leader, ballot 5·A, decided 7, quorum-connected"
 std::string server_state(const ServerView& server, const Observation& seen);

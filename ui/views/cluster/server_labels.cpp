@@ -10,6 +10,7 @@
 #include "ui/views/logs/log_cells.h"
 #include "view/describe_text.h"
 #include "view/difference.h"
+#include "view/fields.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -169,8 +170,8 @@ void place_entry_label(const Observation& seen, const ServerView& server, const 
 }
 
 LogCell cell_for_label(const ServerView& server, LogCell cell) {
-  for (const Field& field : server.fields)
-    if (field.variable == "acceptedValue" && field.value.text != cell.label) cell.epoch = {};
+  const Field* accepted = find_field(server, field_id::kAcceptedValue);
+  if (accepted != nullptr && accepted->value.text != cell.label) cell.epoch = {};
   return cell;
 }
 
@@ -205,19 +206,20 @@ void draw_label_part(const Context& context, const LabelPart& part, const Cluste
 
 std::string role_word(const ServerView& server) {
   // Two-phase commit has no leader, and its participants have states that are worth naming.
-  if (server.role_text == "Coordinator") return "coordinator";
-  if (server.role_text == "In doubt") return "in doubt";
-  if (server.role_text == "Blocked") return "blocked";
+  if (server.role_id == RoleId::coordinator) return "coordinator";
+  if (server.role_id == RoleId::in_doubt) return "in doubt";
+  if (server.role_id == RoleId::blocked) return "blocked";
   const bool aspires = server.role == Role::candidate || server.role == Role::preparing;
   if (server.role == Role::old_leader) return "old leader";
   if (server.role != Role::leader && !aspires) return {};
-  if (server.role_text.ends_with("rimary")) return aspires ? "next primary" : "primary";
+  if (server.role_id == RoleId::primary || server.role_id == RoleId::next_primary)
+    return aspires ? "next primary" : "primary";
   return aspires ? "candidate" : "leader";
 }
 
 std::string brief_server_state(const ServerView& server, const Observation& seen) {
   std::string state = notable_role(server, seen);
-  if (server.role_text == "Participant" && state.empty()) state = "participant";
+  if (server.role_id == RoleId::participant && state.empty()) state = "participant";
   if (state.empty()) state = one_value(seen) ? "server" : "follower";
   if (server.epoch) state += concat(", ", seen.words.epoch, " ", epoch_label(server.epoch));
   return state;

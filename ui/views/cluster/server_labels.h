@@ -1,4 +1,5 @@
-// The labels that show a server's role and log entries beside it. The lab's status labels are in facts.cpp.
+// The labels that show a server's role and log entries beside it. The lab's status labels are in
+// status_label.h.
 #pragma once
 
 #include <array>

@@ -1,6 +1,6 @@
 #include "ui/views/cluster/stage_layout.h"
 
-#include "ui/views/cluster/stage_plan.h"
+#include "ui/views/cluster/ring_layout.h"
 #include "ui/views/regions/region_plan.h"
 
 namespace paxoscope::ui {
@@ -14,8 +14,7 @@ struct Attempt {
   float radius;  ///< CSS
   float widen;   ///< exponent on the horizontal share: below 1 pushes servers to the sides
   float even;    ///< 0: heights of a polygon, 1: evenly spaced heights
-  bool under = false;  ///< facts may stand below a server, flush with its inner side: servers come closer to the edge
-  /// Where a layout that spreads keeps room for labels.
+  /// Where the layout keeps room for labels.
   enum class Margin : uint8_t { sides, slim, none, bottom } margin = Margin::sides;
 };
 
@@ -28,23 +27,21 @@ float link_end(float clearance) {
   return clearance * (1.43f / 1.54f);
 }
 
-/// CSS size of the facts at this level; a column below a server has room for a third row.
-ImVec2 facts_size(const StageMetrics& metrics, FactsLevel level, bool below) {
-  if (below && level == FactsLevel::two) level = FactsLevel::full;
+/// CSS size of the facts at this level.
+ImVec2 facts_size(const StageMetrics& metrics, FactsLevel level) {
   return level == FactsLevel::none ? ImVec2{0, 0} : metrics.label_sizes[static_cast<size_t>(level)];
 }
 
 float attempt_cost(const Attempt& a, const StageMetrics& metrics) {
   const float level = 4 * static_cast<float>(a.level);
-  if (!metrics.spreads) return level + (32 - a.radius) * 0.3f + a.even + std::fabs(a.widen - 0.7f) - (a.under ? 3 : 0);
   return level + (1 - a.radius / metrics.max_radius) * 14 + a.even + (1 - a.widen) + (a.radius < metrics.min_radius ? 20 : 0);
 }
 
-/// Places nodes and facts of one attempt.
+/// Places nodes and facts of one attempt at a layout that spreads.
 class Placer {
  public:
-  Placer(const StagePlan& plan, float scale, const Attempt& attempt, const StageMetrics& metrics)
-      : scale_(scale), attempt_(attempt), plan_(plan), metrics_(metrics) {
+  Placer(const Rect& room, const std::vector<ServerId>& servers, float scale, const Attempt& attempt, const StageMetrics& metrics)
+      : scale_(scale), attempt_(attempt), room_(room), servers_(servers), metrics_(metrics) {
     layout_.ring = metrics.ring;
     layout_.crowns_above = !metrics.crown_in_label || attempt.level >= FactsLevel::one;
     layout_.radius = css(attempt.radius);
@@ -56,7 +53,6 @@ class Placer {
   /// Links through facts, and facts on a side where nobody expects them.
   float flaws() const {
     const float crossings = 4.5f * static_cast<float>(layout_.crossings);
-    if (!metrics_.spreads) return crossings + 2 * static_cast<float>(unusual_);
     return crossings + 0.3f * static_cast<float>(unusual_) + 12 * shortage();
   }
 
@@ -70,14 +66,14 @@ class Placer {
     const size_t count = layout_.nodes.size();
     const auto lack = [&](size_t i, size_t j) {
       const float length = distance(layout_.nodes[i].centre, layout_.nodes[j].centre) - 2 * link_end(clearance());
-      return std::clamp(1 - length / css(metrics_.capsule_half.x * 2.8f), 0.0f, 1.0f);
+      return std::clamp(1 - length / css(metrics_.label_width * 1.4f), 0.0f, 1.0f);
     };
     float sum = 0;
     for (size_t i = 0; i < count && count > 1; ++i) sum += lack(i, (i + 1) % count) / static_cast<float>(count);
     return count == 4 ? std::max(sum, lack(0, 2)) : sum;
   }
 
-  /// Where the polygon of a zone stands: its middle, half its width and height, and its lowest corner as a
+  /// Where the polygon stands: its middle, half its width and height, and its lowest corner as a
   /// share of the height.
   struct Polygon {
     ImVec2 middle;
@@ -85,67 +81,32 @@ class Placer {
   };
 
   bool place_nodes() {
-    Polygon polygons[4];
-    for (int z = 0; z < plan_.zone_count; ++z)
-      if (!fit_polygon(plan_.zones[z], polygons[z])) return false;
-    for (ServerId id = 1; id <= kMaxServers; ++id)
-      for (int z = 0; z < plan_.zone_count; ++z)
-        if (contains(plan_.zones[z].servers, id)) place_node(plan_.zones[z].servers, id, polygons[z]);
+    Polygon polygon;
+    if (!spread_polygon(polygon)) return false;
+    for (uint32_t i = 0; i < servers_.size(); ++i) place_node(i, polygon);
     return nodes_are_apart();
   }
 
-  const Zone& zone_of(ServerId id) const {
-    for (const Zone& zone : plan_.zones)
-      if (contains(zone.servers, id)) return zone;
-    return plan_.zones[0];
-  }
-
-  /// The polygon takes all of the zone but the attempt's margin.
-  bool spread_polygon(const Zone& zone, Polygon& polygon) const {
-    const uint32_t n = count_of(zone.servers);
-    const ImVec2 facts = facts_size(metrics_, attempt_.level, false);
-    const float top = zone.area.min.y + clearance() + (layout_.crowns_above ? layout_.radius * 0.72f : 0);
+  /// The polygon takes all of the room but the attempt's margin.
+  bool spread_polygon(Polygon& polygon) const {
+    const auto n = static_cast<uint32_t>(servers_.size());
+    const ImVec2 facts = facts_size(metrics_, attempt_.level);
+    const float top = room_.min.y + clearance() + (layout_.crowns_above ? layout_.radius * 0.72f : 0);
     const float below = attempt_.margin == Attempt::Margin::bottom ? css(facts.y + 4) + layout_.radius * 0.1f : 0;
-    const float bottom = zone.area.max.y - clearance() - below;
+    const float bottom = room_.max.y - clearance() - below;
     const float side = attempt_.margin == Attempt::Margin::sides ? facts_gap(clearance()) + css(facts.x) : std::max(clearance(), css(facts.x / 2));
-    const float room = (zone.area.width() / 2 - side - css(2)) * (attempt_.margin == Attempt::Margin::slim ? 0.88f : 1);
+    const float room = (room_.width() / 2 - side - css(2)) * (attempt_.margin == Attempt::Margin::slim ? 0.88f : 1);
     const float lowest = n == 1 ? -1 : -std::cos(2 * kPi * static_cast<float>(n / 2) / static_cast<float>(n));
     const float depth = 1 + std::max(lowest, 0.0f), widest = n == 3 ? std::pow(0.866f, attempt_.widen) : 1;
     const float height = n == 1 ? 0 : std::min({(bottom - top) / depth, room * 1.25f, css(340)});
     if (bottom < top || room < css(20)) return false;
     const float width = std::min(room / widest, std::max(2.3f * height, css(240)));
-    polygon = {{zone.area.middle().x, top + height + (bottom - top - height * depth) / 2}, width, height, lowest};
+    polygon = {{room_.middle().x, top + height + (bottom - top - height * depth) / 2}, width, height, lowest};
     return true;
   }
 
-  bool fit_polygon(const Zone& zone, Polygon& polygon) const {
-    if (metrics_.spreads) return spread_polygon(zone, polygon);
-    const float r = attempt_.radius, outer = r * layout_.ring;
-    const uint32_t n = count_of(zone.servers);
-    const bool whole = plan_.hull_count == 0;
-    const ImVec2 facts = facts_size(metrics_, attempt_.level, zone.narrow);
-    const bool below = zone.narrow && facts.y > 0;
-    const float top = zone.area.min.y + css(r * (whole || !below ? 2.29f : 1.64f));
-    const float bottom = zone.area.max.y - css(below ? r * 1.64f + facts.y : whole ? r * 2 - 4 : r * 1.64f);
-    const float lowest = n == 1 ? -1 : -std::cos(2 * kPi * static_cast<float>(n / 2) / static_cast<float>(n));
-    const float height = n == 1 ? 0 : std::min((bottom - top) / (1 + std::max(lowest, 0.0f)), css(340));
-    const float beside = attempt_.under ? facts.x - kUnder : facts.x + facts_gap(outer);
-    const float side = facts.x > 0 && !below ? beside : r + (whole ? 16 : 4);
-    const float width = std::min(zone.area.width() / 2 - css((whole ? 8 : 4) + side),
-                                 std::max(2.0f * height, css(320)));
-    const bool column = n <= 2 && !whole;  // needs no width
-    if (bottom < top || (height < css(12) && n > 1) || (!column && width < css(40))) return false;
-    if (column && zone.area.width() < css(2 * outer)) return false;
-    // One or two servers have their facts on the right: both together stand in the middle of a tight zone.
-    const float aside = !column || below || facts.x <= 0 ? 0 : css(facts.x + facts_gap(outer) - link_end(outer)) / 2;
-    const float shift = zone.area.width() > css(300) ? std::min(aside, css(48)) : aside;
-    polygon = {{zone.area.middle().x - shift,
-                top + height + (bottom - top - height * (1 + std::max(lowest, 0.0f))) / 2}, width, height, lowest};
-    return true;
-  }
-
-  void place_node(ServerSet zone, ServerId id, const Polygon& polygon) {
-    const uint32_t n = count_of(zone), i = count_of(zone & (server_bit(id) - 1));
+  void place_node(uint32_t i, const Polygon& polygon) {
+    const auto n = static_cast<uint32_t>(servers_.size());
     const float turn = static_cast<float>(i) / static_cast<float>(n);
     const float sine = std::sin(2 * kPi * turn), cosine = std::cos(2 * kPi * turn);
     const float x =
@@ -154,7 +115,7 @@ class Placer {
     const float even = -1 + step * (1 + std::max(polygon.lowest, 0.0f));
     const float y = n == 1 ? 0 : -cosine + (even + cosine) * attempt_.even;
     NodePlace place;
-    place.id = id;
+    place.id = servers_[i];
     place.centre = {std::round(polygon.middle.x + x * polygon.width),
                     std::round(polygon.middle.y + y * polygon.height)};
     layout_.nodes.push_back(place);
@@ -179,17 +140,17 @@ class Placer {
   bool place_facts() {
     if (attempt_.level == FactsLevel::none) return true;
     for (size_t i = 0; i < layout_.nodes.size(); ++i) {
-      const ImVec2 css_size = facts_size(metrics_, attempt_.level, zone_of(layout_.nodes[i].id).narrow);
+      const ImVec2 css_size = facts_size(metrics_, attempt_.level);
       const ImVec2 size{css(css_size.x), css(css_size.y)};
-      int best = -2, best_crossings = 1000;
-      for (int option = attempt_.under ? -1 : 0; option < kOptions && best_crossings > 0; ++option) {
+      int best = -1, best_crossings = 1000;
+      for (int option = 0; option < kOptions && best_crossings > 0; ++option) {
         FactsSide side = FactsSide::right;
         const Rect rect = facts_at(i, option, size, &side);
         if (!facts_fit(i, rect)) continue;
-        const int crossings = count_crossings(rect, side == FactsSide::left);
+        const int crossings = count_crossings(rect);
         if (crossings < best_crossings) best = option, best_crossings = crossings;
       }
-      if (best < -1) return false;
+      if (best < 0) return false;
       NodePlace& node = layout_.nodes[i];
       node.facts = facts_at(i, best, size, &node.side);
       layout_.crossings += best_crossings;
@@ -199,36 +160,21 @@ class Placer {
   }
 
   static constexpr int kOptions = 12, kOutward = 5;
-  static constexpr float kUnder = 10;  ///< facts below a server begin so far inside its middle
 
   /// Options from the best one on: outward at the height that suits, then higher and lower, then the other
   /// sides.
   Rect facts_at(size_t i, int option, ImVec2 size, FactsSide* side) const {
     const NodePlace& node = layout_.nodes[i];
-    const Zone& zone = zone_of(node.id);
-    const float middle = zone.area.middle().x, r = layout_.radius;
+    const float middle = room_.middle().x, r = layout_.radius;
     const float dx = node.centre.x - middle;
-    const bool column = count_of(zone.servers) <= 2 && plan_.hull_count > 0;
-    const bool central = column || std::fabs(dx) < css(8);
-    const bool outward_right = column || dx > -css(8);
-    const bool upper = node.centre.y < zone.area.middle().y;
-    if (zone.narrow) {
-      if (side != nullptr) *side = FactsSide::below;
-      return box({node.centre.x - size.x / 2, node.centre.y + r * 1.64f}, size);
-    }
-    const bool alone = column && count_of(zone.servers) == 1;
-    const float first = !central || alone ? css(1) : (upper ? -1.0f : 1.0f) * (metrics_.spreads ? size.y * 0.35f : css(21));
+    const bool central = std::fabs(dx) < css(8);
+    const bool outward_right = dx > -css(8);
+    const bool upper = node.centre.y < room_.middle().y;
+    const float first = !central ? css(1) : (upper ? -1.0f : 1.0f) * size.y * 0.35f;
     const float heights[] = {first, first - size.y / 2, first + size.y / 2, first - size.y / 4,
                              first + size.y / 4};
     FactsSide which = FactsSide::right;
     float offset = 0;
-    if (option < 0) {
-      // Who stands low or in the middle has them beside it.
-      if (side != nullptr) *side = outward_right ? FactsSide::right : FactsSide::left;
-      if (central || node.centre.y > zone.area.max.y - r * 1.64f - size.y) return {{-1e6f, 0}, {-1e6f, 0}};
-      const float inner = css(kUnder);
-      return box({outward_right ? node.centre.x - inner : node.centre.x + inner - size.x, node.centre.y + r * 1.64f}, size);
-    }
     if (option < kOutward) {
       which = outward_right ? FactsSide::right : FactsSide::left;
       offset = heights[option];
@@ -239,30 +185,29 @@ class Placer {
       offset = heights[option - 7];
     }
     if (side != nullptr) *side = which;
-    const float gap = facts_gap(clearance()), below = clearance() + r * 0.1f + (metrics_.spreads ? css(3) : 0);
+    const float gap = facts_gap(clearance()), below = clearance() + r * 0.1f + css(3);
     const float above = layout_.crowns_above ? clearance() + r * 0.82f : below;
     const ImVec2 c = node.centre;
     switch (which) {
-      case FactsSide::right: return beside(zone.area, {c.x + gap, c.y + offset - size.y / 2}, size);
-      case FactsSide::left: return beside(zone.area, {c.x - gap - size.x, c.y + offset - size.y / 2}, size);
-      case FactsSide::above: return across(zone.area, {c.x - size.x / 2, c.y - above - size.y}, size);
+      case FactsSide::right: return beside(room_, {c.x + gap, c.y + offset - size.y / 2}, size);
+      case FactsSide::left: return beside(room_, {c.x - gap - size.x, c.y + offset - size.y / 2}, size);
+      case FactsSide::above: return across(room_, {c.x - size.x / 2, c.y - above - size.y}, size);
       default:
-        return across(zone.area, {c.x - size.x / 2, c.y + below}, size);
+        return across(room_, {c.x - size.x / 2, c.y + below}, size);
     }
   }
 
-  /// In a layout that spreads, a label above or below a server moves outwards, away from its links.
+  /// A label above or below a server moves outwards, away from its links.
   Rect across(const Rect& room, ImVec2 min, ImVec2 size) const {
-    if (!metrics_.spreads) return box(min, size);
     const float from_middle = min.x + size.x / 2 - room.middle().x;
     if (std::fabs(from_middle) > css(8)) min.x += std::copysign(size.x * 0.25f, from_middle);
     return box({std::max(std::min(min.x, room.max.x - size.x - 1), room.min.x + 1), min.y}, size);
   }
 
-  /// A little out of the room is moved back into it.
+  /// A label that sticks out of the room is moved back into it.
   Rect beside(const Rect& room, ImVec2 min, ImVec2 size) const {
     const float kept = std::max(std::min(min.y, room.max.y - size.y), std::ceil(room.min.y));
-    return box({min.x, metrics_.spreads || std::fabs(kept - min.y) <= css(12) ? kept : min.y}, size);
+    return box({min.x, kept}, size);
   }
 
   static Rect box(ImVec2 min, ImVec2 size) {
@@ -271,7 +216,7 @@ class Placer {
   }
 
   bool facts_fit(size_t i, const Rect& rect) const {
-    if (!inside(rect, zone_of(layout_.nodes[i].id).area) || overlap(rect, metrics_.keep_clear)) return false;
+    if (!inside(rect, room_) || overlap(rect, metrics_.keep_clear)) return false;
     for (size_t j = 0; j < layout_.nodes.size(); ++j) {
       if (distance(layout_.nodes[j].centre, rect) < clearance() + css(2)) return false;
       if (layout_.crowns_above && overlap(rect, grown(crown_box(j), css(2)))) return false;
@@ -280,26 +225,22 @@ class Placer {
     return true;
   }
 
-  /// Links that run through the words. The last of three rows is shorter than the others.
-  int count_crossings(const Rect& rect, bool mirrored) const {
+  /// Links that run through the words.
+  int count_crossings(const Rect& rect) const {
     int crossings = 0;
-    Rect wide = grown(rect, css(2)), last = wide;
-    if (attempt_.level == FactsLevel::full && !metrics_.spreads) {
-      wide.max.y -= css(20);
-      last.min.y = wide.max.y;
-      (mirrored ? last.min.x : last.max.x) += css(mirrored ? 52 : -52);
-    }
+    const Rect wide = grown(rect, css(2));
     for (size_t a = 0; a < layout_.nodes.size(); ++a)
       for (size_t b = a + 1; b < layout_.nodes.size(); ++b) {
         const ImVec2 from = layout_.nodes[a].centre, to = layout_.nodes[b].centre;
-        crossings += touches(from, to, wide) || touches(from, to, last);
+        crossings += touches(from, to, wide);
       }
     return crossings;
   }
 
   float scale_;
   Attempt attempt_;
-  const StagePlan& plan_;
+  const Rect room_;
+  const std::vector<ServerId>& servers_;
   const StageMetrics& metrics_;
   StageLayout layout_;
   int unusual_ = 0;
@@ -352,44 +293,27 @@ void place_marks(StageLayout& layout, float scale) {
   }
 }
 
-/// Pushes the first capsules of each sender apart: their boxes on neighbouring links must not meet.
-void place_starts(StageLayout& layout, float scale, ImVec2 capsule_half) {
-  const float half_width = capsule_half.x * scale, half_height = capsule_half.y * scale;
-  struct Lane {
-    LinkPlace* link;
-    bool at_a;
-    ImVec2 unit, from;
-    float start, limit;
+/// Tries all sizes. Nothing is placed if the room is too small for the servers.
+StageLayout spread_layout(const Rect& room, const std::vector<ServerId>& servers, float scale, const StageMetrics& metrics) {
+  StageLayout best;
+  float best_cost = 1e9f;
+  const auto attempt = [&](const Attempt& way) {
+    const float cost = attempt_cost(way, metrics);
+    if (cost >= best_cost) return;
+    Placer placer(room, servers, scale, way, metrics);
+    if (!placer.place()) return;
+    const float whole = cost + placer.flaws();
+    if (whole < best_cost) best_cost = whole, best = std::move(placer.layout());
   };
-  for (const NodePlace& node : layout.nodes) {
-    std::vector<Lane> lanes;
-    for (LinkPlace& link : layout.links) {
-      if (link.a != node.id && link.b != node.id) continue;
-      const bool at_a = link.a == node.id;
-      const ImVec2 from = at_a ? link.from : link.to, to = at_a ? link.to : link.from;
-      const ImVec2 unit = direction(from, to);
-      const float limit = distance(from, to) * 0.45f;
-      lanes.push_back({&link, at_a, unit, from,
-                       std::min(reach(half_width, half_height, unit) + 4 * scale, limit), limit});
-    }
-    for (int round = 0; round < 40; ++round) {
-      bool moved = false;
-      for (size_t i = 0; i < lanes.size(); ++i) {
-        for (size_t j = i + 1; j < lanes.size(); ++j) {
-          const ImVec2 p = along(lanes[i].from, lanes[i].unit, lanes[i].start);
-          const ImVec2 q = along(lanes[j].from, lanes[j].unit, lanes[j].start);
-          if (std::fabs(p.x - q.x) >= 2 * half_width || std::fabs(p.y - q.y) >= 2 * half_height) continue;
-          // The steeper one moves: there a short way clears the other's height.
-          Lane& lane = std::fabs(lanes[i].unit.y) > std::fabs(lanes[j].unit.y) + 1e-3f ? lanes[i] : lanes[j];
-          if (lane.start >= lane.limit) continue;
-          lane.start = std::min(lane.start + 4 * scale, lane.limit);
-          moved = true;
-        }
-      }
-      if (!moved) break;
-    }
-    for (const Lane& lane : lanes) (lane.at_a ? lane.link->start_at_a : lane.link->start_at_b) = lane.start;
+  for (int number = 0; number < 4; ++number) {
+    const auto level = static_cast<FactsLevel>(number);
+    if (level != FactsLevel::none && facts_size(metrics, level).x <= 0) continue;
+    for (const float share : {1.0f, 0.92f, 0.84f, 0.76f, 0.69f, 0.63f, 0.54f, 0.45f, 0.35f, 0.25f})
+      for (const auto margin : {Attempt::Margin::sides, Attempt::Margin::slim, Attempt::Margin::none, Attempt::Margin::bottom})
+        for (const float even : {0.0f, 0.6f})
+          for (const float widen : {1.0f, 0.7f}) attempt({level, metrics.max_radius * share, widen, even, margin});
   }
+  return best;
 }
 
 }  // namespace
@@ -407,6 +331,12 @@ const LinkPlace* StageLayout::link(ServerId one, ServerId other) const {
   return nullptr;
 }
 
+ImVec2 StageLayout::centre() const {
+  ImVec2 sum;
+  for (const NodePlace& node : nodes) sum = along(sum, node.centre, 1 / static_cast<float>(nodes.size()));
+  return sum;
+}
+
 Rect StageLayout::crown_box(const NodePlace& place) const {
   const ImVec2 c = place.centre;
   return {{c.x - radius * 0.46f, c.y - radius * (ring + 0.71f)}, {c.x + radius * 0.46f, c.y - radius * (ring + 0.06f)}};
@@ -415,70 +345,19 @@ Rect StageLayout::crown_box(const NodePlace& place) const {
 bool StageMetrics::operator==(const StageMetrics& other) const {
   const auto same = [](ImVec2 a, ImVec2 b) { return a.x == b.x && a.y == b.y; };
   return spreads == other.spreads && max_radius == other.max_radius && min_radius == other.min_radius && ring == other.ring &&
-         std::equal(label_sizes.begin(), label_sizes.end(), other.label_sizes.begin(), same) && same(capsule_half, other.capsule_half) &&
+         std::equal(label_sizes.begin(), label_sizes.end(), other.label_sizes.begin(), same) && label_width == other.label_width &&
          title == other.title && crown_in_label == other.crown_in_label && keep_clear == other.keep_clear;
 }
 
-namespace {
-
-/// Tries all sizes. Nothing placed: the plan has no room for its servers.
-StageLayout best_layout(const StagePlan& plan, const Rect& area, float scale, bool phone, const StageMetrics& metrics) {
-  static constexpr float kRadii[] = {32, 28, 25, 22, 20, 18, 16, 14, 12, 10, 8};
-  static constexpr float kLeastRadius[] = {18, 16, 12, 8};
-  const bool large = area.width() >= 1200 * scale && area.height() >= 640 * scale;
-  StageLayout best;
-  float best_cost = 1e9f;
-  const auto attempt = [&](const Attempt& way) {
-    const float cost = attempt_cost(way, metrics);
-    if (cost >= best_cost) return;
-    Placer placer(plan, scale, way, metrics);
-    if (!placer.place()) return;
-    const float whole = cost + placer.flaws();
-    if (whole < best_cost) best_cost = whole, best = std::move(placer.layout());
-  };
-  for (int number = 0; number < 4 && metrics.spreads; ++number) {
-    const auto level = static_cast<FactsLevel>(number);
-    if (level != FactsLevel::none && facts_size(metrics, level, false).x <= 0) continue;
-    for (const float share : {1.0f, 0.92f, 0.84f, 0.76f, 0.69f, 0.63f, 0.54f, 0.45f, 0.35f, 0.25f})
-      for (const auto margin : {Attempt::Margin::sides, Attempt::Margin::slim, Attempt::Margin::none, Attempt::Margin::bottom})
-        for (const float even : {0.0f, 0.6f})
-          for (const float widen : {1.0f, 0.7f}) attempt({level, metrics.max_radius * share, widen, even, false, margin});
-  }
-  for (int level = phone ? 2 : 0; level < 4 && !metrics.spreads; ++level) {
-    for (float radius : kRadii) {
-      if (radius < kLeastRadius[level] || (radius > 28 && !large) || (radius > 22 && phone)) continue;
-      for (float even : {0.0f, 0.5f, 1.0f})
-        for (float widen : {0.7f, 1.0f, 0.5f}) {
-          attempt({static_cast<FactsLevel>(level), radius, widen, even});
-          if (phone && level == 2) attempt({FactsLevel::one, radius, widen + 0.3f, even, true});
-        }
-    }
-  }
-  best.hulls.assign(plan.hulls, plan.hulls + plan.hull_count);
-  return best;
-}
-
-}  // namespace
-
-StageLayout lay_out_stage(const Rect& area, const std::vector<ServerId>& servers, float scale,
-                          const std::vector<ConfigurationView>& configurations, bool phone, const StageMetrics& metrics) {
-  StageLayout best;
-  StagePlan hulls = plan_hulls(area, servers, configurations, scale, metrics.title);
-  const bool planned = hulls.zone_count > 0;
-  if (planned) best = best_layout(hulls, area, scale, phone, metrics);
-  // A low stage may have more room beside its servers than below them.
-  if (planned && (best.nodes.empty() || best.level >= FactsLevel::one)) {
-    for (Zone& zone : hulls.zones) zone.narrow = false;
-    StageLayout beside = best_layout(hulls, area, scale, phone, metrics);
-    if (beside.nodes.size() == servers.size() && (best.nodes.empty() || beside.level < best.level))
-      best = std::move(beside);
-  }
-  if (best.nodes.size() != servers.size()) best = best_layout(plan_whole(area, servers, scale, metrics.title), area, scale, phone, metrics);
-  best.area = area;
-  add_links(best);
-  place_marks(best, metrics.spreads ? std::max(scale, best.radius / 26) : scale);
-  place_starts(best, scale, metrics.capsule_half);
-  return best;
+StageLayout lay_out_stage(const Rect& area, const std::vector<ServerId>& servers, float scale, const StageMetrics& metrics) {
+  const Rect field{{area.min.x, area.min.y + metrics.title * scale}, area.max};
+  const float edge = 4 * scale;
+  const Rect room{{field.min.x + edge, field.min.y}, {field.max.x - edge, field.max.y - edge}};
+  StageLayout layout = metrics.spreads ? spread_layout(room, servers, scale, metrics) : lay_out_ring(area, servers, scale, metrics.title);
+  layout.field = field;
+  add_links(layout);
+  place_marks(layout, metrics.spreads ? std::max(scale, layout.radius / 26) : scale);
+  return layout;
 }
 
 std::optional<StageLayout> lay_out_regions(const Rect& area, const std::vector<ServerSet>& regions, float scale,
@@ -487,7 +366,8 @@ std::optional<StageLayout> lay_out_regions(const Rect& area, const std::vector<S
   const std::optional<RegionPlan> plan = plan_regions(field, regions, scale);
   if (!plan) return std::nullopt;
   StageLayout layout;
-  layout.area = area;
+  layout.field = {{area.min.x, area.min.y + metrics.title * scale}, area.max};
+  layout.crowns_above = false;
   layout.radius = plan->radius;
   layout.level = plan->label_rows == 2 ? FactsLevel::two : plan->label_rows == 1 ? FactsLevel::one : FactsLevel::none;
   layout.has_regions = true;

@@ -12,15 +12,15 @@ struct RegionDetail {
   int label_rows;
 
   [[nodiscard]] ImVec2 label() const {
-    return label_rows == 2 ? ImVec2{132, 42} : label_rows == 1 ? ImVec2{76, 20} : ImVec2{0, 0};
+    return label_rows == 2 ? ImVec2{72, 40} : label_rows == 1 ? ImVec2{64, 20} : ImVec2{0, 0};
   }
-  /// The room for one server with its crown, its rings and its label.
+  /// The room for one server with its rings and its label.
   [[nodiscard]] ImVec2 cell() const {
-    return {std::max(label().x + 4, radius * 4.4f), radius * 3.9f + label().y + 4};
+    return {std::max(label().x + 4, radius * 3.6f), radius * 3.14f + label().y + 6};
   }
 };
-constexpr RegionDetail kRegionDetails[] = {{28, 2}, {22, 2}, {18, 2}, {24, 1}, {20, 1},
-                                           {16, 1}, {13, 1}, {16, 0}, {12, 0}, {9, 0}};
+constexpr RegionDetail kRegionDetails[] = {{24, 2}, {20, 2}, {17, 2}, {20, 1}, {16, 1},
+                                           {13, 1}, {16, 0}, {12, 0}, {9, 0}};
 
 struct RegionArrangement {
   RegionDetail detail;
@@ -75,7 +75,7 @@ void place_region_servers(ServerSet servers, const Rect& box, const RegionArrang
   for (const ServerId id : servers_in(servers)) {
     const uint32_t row = placed / columns;
     const float column = static_cast<float>(placed++ % columns) - static_cast<float>(columns - 1) / 2;
-    const float below_top = kRegionHeader - 4 + cell.y * static_cast<float>(row) + how.detail.radius * 2.25f;
+    const float below_top = kRegionHeader + cell.y * static_cast<float>(row) + how.detail.radius * 1.5f;
     const ImVec2 centre{std::round(box.middle().x + column * cell.x * scale),
                         std::round(box.min.y + below_top * scale)};
     const ImVec2 corner{std::round(centre.x - label.x * scale / 2),

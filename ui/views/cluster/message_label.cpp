@@ -1,0 +1,175 @@
+#include "ui/views/cluster/message_label.h"
+
+#include <algorithm>
+#include <cmath>
+#include <optional>
+#include <vector>
+
+#include "base/quantity.h"
+#include "base/text.h"
+#include "ui/kit/draw.h"
+
+namespace paxoscope::ui {
+namespace {
+
+/// Widths in a label whose text has size 12.
+constexpr float kLabelPadding = 8;
+constexpr float kOutcomeWidth = 14;
+constexpr float kNumberWidth = 22;
+
+const std::string& summary_of(const MessageView& message) {
+  return message.summary.empty() ? message.value : message.summary;
+}
+
+const LogCell* cell_with_attempt(uint64_t attempt, const Observation& seen) {
+  for (const ServerView& server : seen.servers)
+    for (const LogCell& cell : server.cells)
+      if (cell.attempt_id == attempt) return &cell;
+  return nullptr;
+}
+
+/// Returns "x=1", "x=1, x=2" or "4 entries".
+std::string carried_commands(const MessageView& message, const Observation& seen) {
+  const size_t count = message.attempts.size();
+  std::string words;
+  for (const uint64_t attempt : message.attempts) {
+    const LogCell* cell = cell_with_attempt(attempt, seen);
+    if (cell == nullptr || count > 2 || (count == 2 && cell->content == CellContent::no_op))
+      return quantity(count, "entry", "entries");
+    words += (words.empty() ? "" : ", ") + cell->label;
+  }
+  return words;
+}
+
+/// Returns what a lesson's label says after the epoch, or nothing if the message's summary says it better.
+std::optional<std::string> lesson_subject(const MessageView& message, const Observation& seen) {
+  const bool refusal = message.family == MessageFamily::refusal;
+  const bool reply = refusal || message.family == MessageFamily::reply;
+  if (!refusal && message.traits.persisted == Persisted::entries) return "";
+  // In single-decree Paxos the value matters in both phases, because a Promise reports one.
+  if (seen.decides_one_value) return refusal ? "" : message.value;
+  if (message.family == MessageFamily::decision) return std::nullopt;
+  if (!reply) return carried_commands(message, seen);
+  if (!message.epoch.is_term) return "";
+  if (!refusal && message.traits.persisted == Persisted::promise) return "yes";
+  return std::nullopt;
+}
+
+bool has_outcome_mark(MessageFamily family) {
+  return family == MessageFamily::refusal || family == MessageFamily::decision;
+}
+
+/// Draws the cross of a refusal or the tick of a decision.
+void draw_outcome_mark(MessageFamily family, ImVec2 at, float unit) {
+  if (family == MessageFamily::refusal) cross(canvas(), at, 3.5f * unit, ink.danger, 1.8f * unit);
+  if (family == MessageFamily::decision) tick(canvas(), at, ink.text, 4 * unit, 1.6f * unit);
+}
+
+float first_line_width(const MessageView& message, const Capsule& capsule, float size) {
+  const float marks =
+      (capsule.number != 0 ? kNumberWidth : 0) + (has_outcome_mark(message.family) ? kOutcomeWidth : 0);
+  return text_width(Font::semibold, size, message.name) + marks * size / 12 * scale();
+}
+
+}  // namespace
+
+std::string message_details(const MessageView& message, const Observation& seen, const ClusterStyle& style) {
+  if (!style.explains_messages) return summary_of(message);
+  if (!message.epoch && seen.decides_one_value) return message.value;
+  const std::optional<std::string> subject = lesson_subject(message, seen);
+  if (!message.epoch || !subject) return summary_of(message);
+  const std::string label = epoch_label(message.epoch);
+  return concat(seen.words.epoch, " ", label, subject->empty() || *subject == label ? "" : ", " + *subject);
+}
+
+void shape_capsule(const MessageView& message, const ClusterStyle& style, CapsuleForm form,
+                   Capsule& capsule) {
+  const float size = style.message_size;
+  const float unit = size / 12 * scale();
+  capsule.form = form == CapsuleForm::full && capsule.details.empty() ? CapsuleForm::name_only : form;
+  if (!capsule.labelled()) {
+    const float radius = form == CapsuleForm::heartbeat ? 3 : capsule.number != 0 ? 10 : 7;
+    capsule.half_width = capsule.half_height = std::round(radius * unit);
+    return;
+  }
+  const bool two_lines = capsule.form == CapsuleForm::full;
+  const float second_line = two_lines ? text_width(Font::regular, size, capsule.details) : 0;
+  const float width = std::max(first_line_width(message, capsule, size), second_line);
+  capsule.half_width = std::ceil(width / 2 + kLabelPadding * unit);
+  capsule.half_height = std::round((!two_lines ? 11 : style.explains_messages ? 16.5f : 19) * unit);
+}
+
+void draw_capsule_text(const MessageView& message, const Capsule& capsule, const ClusterStyle& style) {
+  const float size = style.message_size;
+  const float unit = size / 12 * scale();
+  const ImVec2 middle = capsule_rect(capsule).middle();
+  const auto draw_number = [&](ImVec2 at, ImU32 colour) {
+    text(canvas(), at, Align::centre, Font::semibold, capsule.number > 9 ? 11 : 12, colour,
+         std::to_string(capsule.number));
+  };
+  if (!capsule.labelled()) {
+    capsule.number != 0 ? draw_number(middle, ink.text)
+                        : draw_outcome_mark(message.family, middle, unit * 0.75f);
+    return;
+  }
+  const bool two_lines = capsule.form == CapsuleForm::full;
+  const float half_line = two_lines ? px(size * (style.explains_messages ? 0.57f : 0.66f)) : 0;
+  ImVec2 at{middle.x - first_line_width(message, capsule, size) / 2, middle.y - half_line};
+  if (capsule.number != 0) {
+    canvas().AddCircleFilled({at.x + 8 * unit, at.y}, 8 * unit, ink.accent);
+    draw_number({at.x + 8 * unit, at.y}, ink.on_accent);
+    at.x += kNumberWidth * unit;
+  }
+  if (has_outcome_mark(message.family)) {
+    draw_outcome_mark(message.family, {at.x + 4 * unit, at.y}, unit);
+    at.x += kOutcomeWidth * unit;
+  }
+  text(canvas(), at, Align::left, Font::semibold, size, ink.text, message.name);
+  if (two_lines)
+    text(canvas(), {middle.x, middle.y + half_line}, Align::centre, Font::regular, size, ink.text,
+         capsule.details);
+}
+
+void draw_message_card(const MessageView& message, uint32_t others, const Rect& anchor) {
+  const ImVec2 display = ImGui::GetIO().DisplaySize;
+  const float line = px(18);
+  const float padding = px(10);
+  const std::string title =
+      concat(message.name, " from ", server_label(message.from), " to ", server_label(message.to));
+  std::vector<std::string> notes;
+  if (!summary_of(message).empty()) notes.push_back(summary_of(message));
+  if (others > 0) notes.push_back("and " + quantity(others, "more message"));
+  float names = 0;
+  float values = 0;
+  for (const Field& field : message.fields) {
+    names = std::max(names, text_width(Font::regular, 12, field.name) + px(12));
+    values = std::max(values, text_width(Font::mono, 12, field.value.text));
+  }
+  float width = std::max(text_width(Font::semibold, 12, title), names + values);
+  for (const std::string& note : notes) width = std::max(width, text_width(Font::regular, 12, note));
+  width = std::min(std::ceil(width) + 1, std::min(px(400), display.x - 4 * padding));
+  const float gap = message.fields.empty() ? 0 : px(6);
+  const ImVec2 size{width + 2 * padding,
+                    line * static_cast<float>(1 + notes.size() + message.fields.size()) + gap + padding};
+  const bool below = anchor.max.y + px(12) + size.y <= display.y;
+  const ImVec2 corner{
+      std::round(std::max(std::min(anchor.middle().x - size.x / 2, display.x - size.x - px(4)), px(4))),
+      std::round(below ? anchor.max.y + px(8) : std::max(anchor.min.y - px(8) - size.y, 0.0f))};
+  rounded_rect(overlay(), corner, along(corner, size, 1), px(8), ink.bg2, ink.line2, px(1));
+  ImVec2 at{corner.x + padding, corner.y + (padding + line) / 2};
+  text(overlay(), at, Align::left, Font::semibold, 12, ink.text, title, width);
+  for (const std::string& note : notes) {
+    at.y += line;
+    text(overlay(), at, Align::left, Font::regular, 12, ink.text, note, width);
+  }
+  at.y += gap;
+  for (const Field& field : message.fields) {
+    at.y += line;
+    text(overlay(), at, Align::left, Font::regular, 12, ink.text2, field.name, width);
+    if (names < width)
+      text(overlay(), {at.x + names, at.y}, Align::left, Font::mono, 12, ink.text, field.value.text,
+           width - names);
+  }
+}
+
+}  // namespace paxoscope::ui
