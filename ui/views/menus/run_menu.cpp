@@ -7,6 +7,7 @@
 #include "protocols.h"
 #include "scenarios/debug/diagnosis.h"
 #include "scenarios/run/run.h"
+#include "ui/kit/bar_button.h"
 #include "ui/kit/quantity.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/algorithm/debug_state.h"
@@ -245,7 +246,7 @@ void turn_page(Context& context, RunMenu& menu, RunPage next) {
 }  // namespace
 
 void draw_until_button(Context& context, const Rect& rect, RunMenu& menu) {
-  if (button(context, "until", rect, ButtonStyle::outline, "Run until", "", icon::flag, true, !menu.pauses.empty()))
+  if (bar_button(context, "until", rect, {.word = "Run until", .style = ButtonStyle::plain, .opens_menu = true, .selected = !menu.pauses.empty()}))
     menu.open(RunPage::until, {rect.min.x, rect.min.y});
 }
 
@@ -255,12 +256,12 @@ void draw_branch_button(Context& context, const Rect& rect, RunMenu& menu) {
   const std::string& name = frame.run->branches()[frame.run->branch()].name;
   const size_t count = frame.run->branches().size();
   const std::string more = count == 1 ? "" : concat(count, " branches");
-  rounded_rect(canvas(), rect, px(6), ink.bg0, hovered(rect) ? ink.line2 : ink.line, px(1));
+  if (hovered(rect)) rounded_rect(canvas(), rect, px(6), ink.bg2, 0, 0);
   const float middle = rect.middle().y;
   text(canvas(), {rect.min.x + px(16), middle}, Align::centre, Font::icon, 13, ink.text2, icon::fork);
   if (rect.width() > px(64)) {
     const float room = rect.width() - px(56), aside = more.empty() ? 0 : text_width(Font::regular, 12, more) + px(8);
-    const float used = text({rect.min.x + px(30), middle}, Font::semibold, 13, ink.text, name,
+    const float used = elided_text({rect.min.x + px(30), middle}, Font::regular, 14, ink.text2, name,
                             std::max(room - aside, px(40)));
     if (used + aside <= room + px(8))
       text({rect.min.x + px(38) + used, middle}, Font::regular, 12, ink.text2, more);

@@ -12,7 +12,7 @@
 #include "ui/views/recording/recording_panel.h"
 #include "ui/views/script/steps.h"
 #include "ui/views/setup/setup_panel.h"
-#include "ui/views/timeline/timeline.h"
+#include "ui/views/timeline/lab_timeline.h"
 
 namespace paxoscope::ui {
 
@@ -88,7 +88,7 @@ constexpr Panel kPanels[] = {
      .applies = has_run, .draw = draw_search},
     {.id = PanelId::breakpoints, .name = "Breakpoints", .applies = has_debugger, .draw = draw_breakpoints},
     {.id = PanelId::differences, .name = "Differences", .draw = draw_compare},
-    {.id = PanelId::timeline, .name = "Timeline", .scope = kEachRun, .draw = draw_timeline},
+    {.id = PanelId::timeline, .name = "Timeline", .scope = kEachRun, .draw = draw_timeline_tool},
     {.id = PanelId::why, .name = "Why", .place = kUnlisted, .scope = kEachRun, .draw = draw_why_panel},
     {.id = PanelId::invariants, .name = "Invariants", .place = kUnlisted, .scope = kEachRun,
      .draw = draw_invariants},

@@ -10,6 +10,7 @@
 #include "ui/views/cluster/nodes.h"
 #include "ui/views/panels/registers.h"
 #include "ui/views/print/pictures.h"
+#include "ui/views/timeline/lab_timeline.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -140,12 +141,13 @@ Figure logs_figure(const Frame& frame) {
 Figure timeline_figure(const Frame& frame, const TimelineView& visible) {
   Figure figure;
   figure.title = frame.scenario.title;
-  figure.description =
-      concat("Messages from ", time_label(visible.from_us), " to ", time_label(visible.to_us));
+  figure.description = visible.event_order ? "Messages in the order of their events"
+                                           : concat("Messages from ", time_label(visible.from_us), " to ",
+                                                    time_label(visible.to_us));
   figure.size = {1200, 36 + 44 * static_cast<float>(frame.observation.servers.size())};
   figure.draw = [visible](Context& context, const Rect& area) {
     context.timeline_view = visible;
-    draw_timeline(context, area);
+    draw_chosen_timeline(context, area);
     SymbolSet symbols;
     symbols.add(Symbol::leader, !context.frame.timeline.leaders.empty());
     symbols.add(Symbol::epochs);

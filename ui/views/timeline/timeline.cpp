@@ -12,6 +12,7 @@ namespace {
 
 constexpr TimeUs kFirstLength = 400'000;  // a message of 10 ms is then about 34 px long at 1440
 constexpr TimeUs kShortest = 5'000;
+constexpr float kMinEventZoom = 0.25f, kMaxEventZoom = 3;
 
 void clamp_window(TimelineView& view, TimeUs length, TimeUs end_us) {
   const TimeUs whole = std::max(end_us, kShortest);
@@ -49,30 +50,35 @@ void handle_pointer(Context& context, TimelineView& view, const Lanes& lanes, bo
   ask_time(context, std::clamp<TimeUs>(lanes.time_at(std::clamp(io.MousePos.x, lanes.left, lanes.right)), 0, end));
 }
 
-/// Letters at the left; pressing one selects its server.
+/// Letters at the left. Where the lanes are closer than a letter is high, they alternate between two columns.
 void draw_letters(Context& context, const Lanes& lanes) {
+  const bool staggered = lanes.pitch < px(16);
+  bool second = false;
   for (const ServerView& server : context.frame.observation.servers) {
-    const float y = lanes.y_of(server.id);
-    const Rect cell{{lanes.area.min.x + px(12), y - lanes.pitch / 2},
-                    {lanes.area.min.x + px(44), y + lanes.pitch / 2}};
-    const Item item{Item::Kind::server, server.id, 0, 0};
-    if (hovered(cell)) context.selection.hovering = item;
-    const bool lit = context.selection.server == server.id || context.selection.hovered == item;
-    if (lit) canvas().AddRectFilled(cell.min, {cell.max.x, cell.max.y}, with_alpha(ink.accent, 0.16f), px(4));
-    text(canvas(), {lanes.area.min.x + px(28), y}, Align::centre, Font::semibold, 13, lit ? ink.text : ink.text2,
-         server_label(server.id));
-    if (server.clock_offset_us != 0) {
+    const float y = lanes.y_of(server.id), half = staggered ? lanes.pitch : lanes.pitch / 2;
+    const float left = lanes.area.min.x + px(second ? 28 : 12);
+    draw_lane_letter(context, {{left, y - half}, {left + px(staggered ? 16 : 32), y + half}}, server);
+    second = staggered && !second;
+    if (server.clock_offset_us != 0 && !staggered) {
       const std::string skew = concat(server.clock_offset_us > 0 ? "+" : "\xe2\x88\x92",
                                        std::llabs(server.clock_offset_us) / 1000);
       text({lanes.area.min.x + px(38), y}, Font::mono, 11, ink.text3, skew);
     }
-    const std::string name = server_label(server.id);
-    if (hot_area(context, "lane " + name, cell, "Timeline row for server " + name, server.role_text))
-      ask(context, cmd::SelectServer{server.id});
   }
 }
 
 }  // namespace
+
+void draw_lane_letter(Context& context, const Rect& cell, const ServerView& server) {
+  const Item item{Item::Kind::server, server.id, 0, 0};
+  if (hovered(cell)) context.selection.hovering = item;
+  const bool lit = context.selection.server == server.id || context.selection.hovered == item;
+  if (lit) canvas().AddRectFilled(cell.min, cell.max, with_alpha(ink.accent, 0.16f), px(4));
+  const std::string name = server_label(server.id);
+  text(canvas(), cell.middle(), Align::centre, Font::semibold, 13, lit ? ink.text : ink.text2, name);
+  if (hot_area(context, "lane " + name, cell, "Timeline row for server " + name, server.role_text))
+    ask(context, cmd::SelectServer{server.id});
+}
 
 void follow_playhead(TimelineView& view, TimeUs shown_us, TimeUs end_us) {
   TimeUs length = view.length_us();
@@ -84,6 +90,7 @@ void follow_playhead(TimelineView& view, TimeUs shown_us, TimeUs end_us) {
 }
 
 void zoom_timeline(TimelineView& view, float factor, TimeUs around_us, TimeUs end_us) {
+  if (view.event_order) return void(view.event_zoom = std::clamp(view.event_zoom * factor, kMinEventZoom, kMaxEventZoom));
   const auto old_length = static_cast<double>(std::max(view.length_us(), kShortest));
   const auto length =
       std::clamp(old_length / static_cast<double>(std::max(factor, 0.01f)), static_cast<double>(kShortest),
@@ -94,6 +101,7 @@ void zoom_timeline(TimelineView& view, float factor, TimeUs around_us, TimeUs en
 }
 
 void fit_timeline(TimelineView& view, TimeUs end_us) {
+  if (view.event_order) return void(view.event_zoom = kMinEventZoom);
   view.from_us = 0;
   clamp_window(view, end_us, end_us);
 }

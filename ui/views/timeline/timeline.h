@@ -14,6 +14,11 @@ struct TimelineView {
   bool scrubbing = false;   ///< the pointer holds the playhead
   bool strip_held = false;  ///< the pointer holds the overview strip
   std::vector<uint64_t> opened;  ///< runs of messages that are drawn one by one: the first's id when it was opened
+  bool event_order = false;      ///< The lab's timeline gives every event a column, instead of showing simulated time.
+  bool order_chosen = false;     ///< The user or playing has decided `event_order`.
+  uint64_t anchor_event = 0;     ///< The event around which the timeline in event order is laid out.
+  uint64_t followed_event = 0;   ///< The playhead's event when the timeline in event order last followed it.
+  float event_zoom = 1;          ///< Scales the gaps between events.
   TimeUs length_us() const { return to_us - from_us; }
 };
 
@@ -24,6 +29,9 @@ void follow_playhead(TimelineView& view, TimeUs shown_us, TimeUs end_us);
 void zoom_timeline(TimelineView& view, float factor, TimeUs around_us, TimeUs end_us);
 /// Shows everything.
 void fit_timeline(TimelineView& view, TimeUs end_us);
+
+/// Draws the letter at the start of a server's lane. Pressing it selects the server.
+void draw_lane_letter(Context& context, const Rect& cell, const ServerView& server);
 
 /// Axis (24 high), lanes below.
 void draw_timeline(Context& context, const Rect& area);

@@ -1,0 +1,78 @@
+#include "ui/views/timeline/lab_timeline.h"
+
+#include <cmath>
+
+#include "scenarios/run/run.h"
+#include "ui/kit/bar_button.h"
+#include "ui/views/timeline/event_timeline.h"
+#include "ui/views/timeline/timeline.h"
+
+namespace paxoscope::ui {
+namespace {
+
+float timeline_control_half() {
+  return px(phone() ? 22 : 14);
+}
+
+}  // namespace
+
+void choose_timeline_order(Context& context) {
+  TimelineView& view = context.timeline_view;
+  if (view.order_chosen) return;
+  const Run* run = context.frame.run;
+  view.order_chosen = context.frame.playing;
+  view.event_order = run != nullptr && run->beside() == nullptr && !context.frame.playing;
+}
+
+float draw_order_switch(Context& context, ImVec2 left_middle) {
+  TimelineView& view = context.timeline_view;
+  const float half = timeline_control_half(), split = left_middle.x + px(96);
+  const Rect whole{{left_middle.x, left_middle.y - half}, {split + px(52), left_middle.y + half}};
+  rounded_rect(canvas(), whole, px(6), 0, ink.line2, px(1));
+  for (const bool event_order : {true, false}) {
+    const Rect segment =
+        event_order ? Rect{whole.min, {split, whole.max.y}} : Rect{{split, whole.min.y}, whole.max};
+    const bool current = view.event_order == event_order;
+    const char* label = event_order ? "Event order" : "Simulated time";
+    if (current) rounded_rect(canvas(), grown(segment, -px(2)), px(4), ink.bg3, 0, 0);
+    text(canvas(), segment.middle(), Align::centre, current ? Font::semibold : Font::regular, 14,
+         current || hovered(segment) ? ink.text : ink.text2, event_order ? label : "Time");
+    if (!hot_area(context, label, segment, label, "", SemanticRole::toggle, current ? 1 : 0)) continue;
+    view.event_order = event_order;
+    view.order_chosen = true;
+    view.anchor_event = context.frame.observation.event.number;
+    context.animating = true;
+  }
+  return whole.max.x;
+}
+
+float draw_timeline_export(Context& context, ImVec2 right_middle) {
+  const BarButton look{.word = "Export", .label = "Export this timeline", .style = ButtonStyle::plain};
+  const float half = timeline_control_half();
+  const Rect rect{{right_middle.x - bar_button_width(look), right_middle.y - half},
+                  {right_middle.x, right_middle.y + half}};
+  if (bar_button(context, "export timeline", rect, look)) ask(context, cmd::Share{ShareKind::timeline_svg});
+  return rect.min.x;
+}
+
+void draw_chosen_timeline(Context& context, const Rect& area) {
+  if (context.timeline_view.event_order)
+    draw_event_timeline(context, area, false);
+  else
+    draw_timeline(context, area);
+}
+
+void draw_timeline_tool(Context& context, const Rect& area) {
+  choose_timeline_order(context);
+  const float split = area.min.y + px(phone() ? 52 : 44), middle = std::round((area.min.y + split) / 2);
+  draw_order_switch(context, {area.min.x + px(16), middle});
+  draw_timeline_export(context, {area.max.x - px(8), middle});
+  const Rect diagram{{area.min.x, split}, area.max};
+  // A tool that is wider than it is high has more room for events across.
+  if (context.timeline_view.event_order && diagram.width() < 2 * diagram.height())
+    draw_event_timeline(context, diagram, true);
+  else
+    draw_chosen_timeline(context, diagram);
+}
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,22 @@
+// The lab's timeline, which is either in event order or in simulated time, and the controls that it shares
+// between its places.
+#pragma once
+
+#include "ui/kit/view.h"
+
+namespace paxoscope::ui {
+
+/// A simulation is shown in event order until it is first played or the user chooses. Call this before
+/// drawing.
+void choose_timeline_order(Context& context);
+/// Draws the switch between event order and time from `left_middle` on, and returns its right edge.
+float draw_order_switch(Context& context, ImVec2 left_middle);
+/// Draws the button that exports the diagram up to `right_middle`, and returns its left edge.
+float draw_timeline_export(Context& context, ImVec2 right_middle);
+
+/// Draws the diagram in the chosen order, running to the right.
+void draw_chosen_timeline(Context& context, const Rect& area);
+/// Draws the Timeline tool, in which events run downwards.
+void draw_timeline_tool(Context& context, const Rect& area);
+
+}  // namespace paxoscope::ui
