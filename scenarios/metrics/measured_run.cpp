@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "scenarios/run/script_action.h"
+#include "scenarios/run/event_loop.h"
 
 namespace paxoscope {
 namespace {
@@ -25,11 +25,11 @@ Action with_message_named(const World& world, Action action) {
 }  // namespace
 
 MeasuredInputs::MeasuredInputs(const Run& run)
-    : scenario(run.scenario()), options(run.options()), journal(run.journal()) {
-  const Situation situation = run.situation();
-  protocol = &situation.world.protocol();
-  switches = situation.world.switches();
-}
+    : scenario(run.scenario()),
+      options(run.options()),
+      protocol(&run.world().protocol()),
+      switches(run.world().switches()),
+      journal(run.journal()) {}
 
 MeasuredRun::MeasuredRun(const MeasuredInputs& inputs, TimeUs end_us)
     : MeasuredRun(inputs, end_us, inputs.options.seed, {}) {
@@ -44,16 +44,20 @@ MeasuredRun::MeasuredRun(const MeasuredInputs& inputs, TimeUs end_us, uint64_t s
       actions_(std::move(actions)),
       state_(*inputs.protocol, inputs.scenario, inputs.switches, seed, inputs.options.plays),
       faults_(state_.world) {
-  RunRecorder recorder(*inputs.protocol, state_.director, nullptr, nullptr);
-  recorder.event_begins(EventInfo{});
-  for (const World::Flight* flight : state_.world.flights()) recorder.sent(flight->info, flight->message);
-  after_event(state_, recorder);
-  after_steps(state_, inputs.scenario, 0, nullptr);
+  play_initial_event(state_, inputs.scenario, nullptr);
 }
 
 bool MeasuredRun::advance(uint64_t max_events) {
-  for (uint64_t i = 0; i < max_events; ++i)
-    if (at_limit() || !play_event()) return false;
+  const auto play_user_action = [this](RunRecorder& recorder) {
+    return follows_journal_ ? play_journal_action(recorder) : play_scheduled_action(recorder);
+  };
+  for (uint64_t i = 0; i < max_events; ++i) {
+    if (at_limit()) return false;
+    const std::optional<PlayedEvent> played =
+        play_event(state_, inputs_.scenario, end_us_, {}, play_user_action);
+    if (!played) return false;
+    if (played->is_action) faults_.observe(state_.world);
+  }
   return true;
 }
 
@@ -61,48 +65,26 @@ bool MeasuredRun::at_limit() const {
   return state_.world.event() >= kMaxRunEvents || state_.world.history().full();
 }
 
-TimeUs MeasuredRun::next_event_us() {
-  TimeUs soonest_us = INT64_MAX;
-  for (const TimeUs time_us :
-       {state_.world.next_event_us(), state_.director.due_us(now_us(), state_.progress)})
-    if (time_us >= 0) soonest_us = std::min(soonest_us, time_us);
-  return soonest_us;
+bool MeasuredRun::play_journal_action(RunRecorder& recorder) {
+  World& world = state_.world;
+  if (next_action_ == inputs_.journal.size() || inputs_.journal[next_action_].after_event != world.event())
+    return false;
+  const JournalEntry& entry = inputs_.journal[next_action_];
+  const TimeUs time_us = journal_entry_us(state_, inputs_.scenario, entry);
+  if (time_us > end_us_) return false;
+  ++next_action_;
+  world.advance_to(time_us);
+  actions_.push_back({time_us, with_message_named(world, entry.action)});
+  return act_on_world(state_, entry.action, recorder, EventKind::action).has_value();
 }
 
-bool MeasuredRun::play_user_action(RunRecorder& recorder) {
-  World& world = state_.world;
-  if (follows_journal_) {
-    if (next_action_ == inputs_.journal.size() || inputs_.journal[next_action_].after_event != world.event())
-      return false;
-    const JournalEntry& entry = inputs_.journal[next_action_];
-    const TimeUs time_us =
-        std::max(now_us(), std::min({entry.at_us, inputs_.scenario.duration_us, next_event_us()}));
-    if (time_us > end_us_) return false;
-    ++next_action_;
-    world.advance_to(time_us);
-    actions_.push_back({time_us, with_message_named(world, entry.action)});
-    return act_on_world(state_, entry.action, recorder, EventKind::action).has_value();
-  }
-  while (next_action_ < actions_.size() && actions_[next_action_].time_us < next_event_us()) {
+bool MeasuredRun::play_scheduled_action(RunRecorder& recorder) {
+  while (next_action_ < actions_.size() && actions_[next_action_].time_us < next_due_us(state_)) {
     const ScheduledAction& due = actions_[next_action_++];
-    world.advance_to(std::max(now_us(), due.time_us));
+    state_.world.advance_to(std::max(now_us(), due.time_us));
     if (act_on_world(state_, due.action, recorder, EventKind::action)) return true;
   }
   return false;
-}
-
-bool MeasuredRun::play_event() {
-  RunRecorder recorder(*inputs_.protocol, state_.director, nullptr, nullptr);
-  const size_t steps_reached = state_.director.reached().size();
-  const bool acted = play_user_action(recorder) || play_script_action(state_, end_us_, recorder);
-  if (!acted) {
-    const TimeUs next_us = state_.world.next_event_us();
-    if (next_us < 0 || next_us > end_us_ || !step_world(state_, recorder)) return false;
-  }
-  after_event(state_, recorder);
-  after_steps(state_, inputs_.scenario, steps_reached, nullptr);
-  if (acted) faults_.observe(state_.world);
-  return true;
 }
 
 RunMetrics MeasuredRun::metrics(TimeUs window_us) const {

@@ -21,12 +21,6 @@ struct MeasuredInputs {
   std::vector<JournalEntry> journal;
 };
 
-/// A user's action in a form that applies to any seed: it has a time, and names a message by its type.
-struct ScheduledAction {
-  TimeUs time_us = 0;
-  Action action;
-};
-
 class MeasuredRun {
  public:
   /// Repeats the run of `inputs` event for event, up to `end_us`. `inputs` must outlive this object.
@@ -46,10 +40,9 @@ class MeasuredRun {
 
  private:
   [[nodiscard]] bool at_limit() const;
-  bool play_event();
-  bool play_user_action(RunRecorder& recorder);
-  /// Returns when the script or the simulator acts next, or INT64_MAX.
-  TimeUs next_event_us();
+  // Each performs the user's next action if it is due, and returns whether it did.
+  bool play_journal_action(RunRecorder& recorder);
+  bool play_scheduled_action(RunRecorder& recorder);
 
   const MeasuredInputs& inputs_;
   TimeUs end_us_;

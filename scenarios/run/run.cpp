@@ -1,43 +1,12 @@
 #include "scenarios/run/run.h"
 
+#include "base/assert.h"
 #include "base/text.h"
 #include "protocols.h"
 #include "world/initial_logs.h"
 #include "world/placement.h"
 
 namespace paxoscope {
-
-namespace {
-
-/// Switches of a scenario that belong to another of its protocols are skipped.
-Result<SwitchSet> read_switches(const ProtocolInfo& protocol, const Scenario& scenario, const RunOptions& options) {
-  SwitchSet set;
-  for (const std::string& id : scenario.switches_off) protocol.turn_off(id, set);
-  for (const std::string& id : options.switches_off)
-    if (!protocol.turn_off(id, set)) return fail(concat(protocol.name, " has no rule named ", quote(id)));
-  return set;
-}
-
-}  // namespace
-
-Result<Stop> parse_stop(std::string_view text) {
-  constexpr std::pair<std::string_view, StepUnit> kUnits[] = {
-      {"event", StepUnit::event},     {"delivery", StepUnit::delivery},   {"change", StepUnit::change},
-      {"decided", StepUnit::decided}, {"leader", StepUnit::leader},       {"narration", StepUnit::narration},
-      {"settled", StepUnit::settled}, {"violation", StepUnit::violation}};
-  for (const auto& [name, unit] : kUnits)
-    if (name == text) return unit;
-  constexpr std::string_view kMessage = "message ";
-  if (text.starts_with(kMessage) && text.size() > kMessage.size())
-    return Stop(StepUnit::message, std::string(text.substr(kMessage.size())));
-  constexpr std::string_view kLine = "line ";
-  if (text.starts_with(kLine) && text.size() > kLine.size()) return Stop(StepUnit::line, std::string(text.substr(kLine.size())));
-  constexpr std::string_view kInvariant = "invariant ";
-  if (text.starts_with(kInvariant) && text.size() > kInvariant.size())
-    return Stop(StepUnit::violation, std::string(text.substr(kInvariant.size())));
-  return fail(concat("unknown step unit ", quote(text),
-                     "; expected event, delivery, change, decided, leader, narration, settled, violation, message NAME, line ID or invariant ID"));
-}
 
 std::vector<std::string> known_protocols() {
   std::vector<std::string> ids;
@@ -51,7 +20,7 @@ Result<std::unique_ptr<Run>> Run::create(const Scenario& scenario, const RunOpti
   const Protocol<Command>* protocol = find_protocol(chosen.protocol);
   if (protocol == nullptr) return fail(concat("unknown protocol ", quote(chosen.protocol), "; expected one of: ",
                                                protocol_list()));
-  const auto switches = read_switches(protocol->info(), scenario, chosen);
+  const auto switches = disabled_rules(protocol->info(), scenario, chosen.switches_off);
   if (!switches) return tl::unexpected<Error>(switches.error());
   Scenario played = scenario;
   if (chosen.servers > kMaxServers) return fail(concat("a cluster can have at most ", kMaxServers, " servers"));
@@ -59,7 +28,7 @@ Result<std::unique_ptr<Run>> Run::create(const Scenario& scenario, const RunOpti
   if (has_initial_entries(played.world) && !protocol->info().supports.initial_logs)
     return fail(concat(protocol->info().name, " cannot start from initial logs; remove them, or choose OmniPaxos, Raft, Multi-Paxos ",
                        "or Viewstamped Replication with disks"));
-  std::unique_ptr<Run> run(new Run(*protocol, played, chosen, *switches));
+  std::unique_ptr<Run> run(new Run(*protocol, std::move(played), chosen));
   const std::optional<RightSide> right = chosen.right ? chosen.right : scenario.right;
   if (!right || right->protocol == kNobody) return run;
   const auto beside = run->stand_beside(*right);
@@ -67,54 +36,90 @@ Result<std::unique_ptr<Run>> Run::create(const Scenario& scenario, const RunOpti
   return run;
 }
 
-void Run::take_rules(const std::vector<std::string>& switches_off) {
-  if (switches_off == options_.switches_off) return;
-  options_.switches_off = switches_off;
-  switches_ = *read_switches(protocol_.info(), scenario_, options_);
-  journal_.clear();
-  start();
+Run::Run(const Protocol<Command>& protocol, Scenario scenario, RunOptions options)
+    : simulation_(protocol, std::move(scenario), std::move(options)),
+      code_(simulation_),
+      stepper_(simulation_, code_),
+      describer_(simulation_, code_),
+      branches_(simulation_, [this] {
+        if (comparison_) comparison_->sync_actions();
+      }) {}
+
+Run::~Run() = default;
+
+bool Run::seek(uint64_t event) {
+  const uint64_t from = simulation_.event();
+  simulation_.seek(event);
+  if (comparison_) comparison_->sync_clock();
+  return simulation_.event() != from;
 }
 
-bool Run::restore_branches(std::vector<Branch> branches, size_t present) {
-  if (branches.size() > kMaxBranches || present >= branches.size()) return false;
-  for (size_t i = 0; i < branches.size(); ++i) {
-    const Branch& branch = branches[i];
-    RunOptions options = options_;
-    options.switches_off = branch.switches_off;
-    const auto out_of_order = [](const JournalEntry& a, const JournalEntry& b) { return a.after_event >= b.after_event; };
-    if (branch.parent >= std::max<size_t>(i, 1) || !read_switches(protocol_.info(), scenario_, options) ||
-        std::adjacent_find(branch.journal.begin(), branch.journal.end(), out_of_order) != branch.journal.end())
-      return false;
+void Run::pause_at(std::vector<Stop> stops) {
+  stepper_.set_breakpoints(std::move(stops));
+  if (comparison_) comparison_->sync_breakpoints();
+}
+
+std::vector<Violation> Run::violations() const {
+  std::vector<Violation> violations = simulation_.state().checker.violations();
+  if (!comparison_) return violations;
+  const std::vector<Violation>& right = beside()->simulation().state().checker.violations();
+  violations.insert(violations.end(), right.begin(), right.end());
+  return violations;
+}
+
+Result<void> Run::perform(const Action& action, TimeUs at_us) {
+  const TimeUs time_us = std::max(at_us, now_us());
+  return branches_.perform(action, time_us, time_us);
+}
+
+Result<void> Run::load_journal(std::vector<JournalEntry> journal, JournalMismatch mismatch) {
+  if (Result<void> loaded = simulation_.load_journal(std::move(journal), mismatch); !loaded) return loaded;
+  branches_.reset();
+  if (!comparison_) return {};
+  // The right side repeats the actions at the same times, which are known once the left has played them.
+  if (!simulation_.journal().empty()) seek(simulation_.journal().back().after_event);
+  comparison_->sync_actions();
+  seek(0);
+  return {};
+}
+
+std::vector<SkippedAction> Run::replay_actions_of(Run& source) {
+  PAXO_ASSERT(&source != this);
+  std::vector<SkippedAction> skipped;
+  for (const auto& [time_us, action] : portable_actions(source.simulation_)) {
+    stepper_.catch_up(time_us);
+    if (const auto performed = branches_.perform(action, time_us, std::max(now_us(), time_us)); !performed)
+      skipped.push_back({time_us, action, performed.error().text});
   }
-  branches_ = std::move(branches);
-  branch_ = present;
-  return true;
+  stepper_.catch_up(source.now_us());
+  if (comparison_) comparison_->sync_clock();
+  return skipped;
 }
 
 Result<std::vector<SkippedAction>> Run::branch_with_rules(std::vector<std::string> switches_off, std::string_view name) {
-  if (branches_.size() >= kMaxBranches)
-    return fail(concat("this run has reached the limit of ", kMaxBranches, " branches; delete one to start another"));
-  RunOptions changed = options_;
+  if (const Result<void> room = branches_.check_room(); !room) return tl::unexpected<Error>(room.error());
+  RunOptions changed = options();
   changed.switches_off = std::move(switches_off);
-  changed.servers = 0;  // scenario_ has that size already.
+  changed.servers = 0;  // scenario() has that size already.
   changed.right = RightSide{kNobody};
-  const auto created = create(scenario_, changed);
-  if (!created) return tl::unexpected<Error>(created.error());
-  Run& replay = **created;
-  std::vector<SkippedAction> skipped = replay.replay_actions_of(*this);
-  // Several events can share a time. Stay on the same one if the runs have not diverged before it.
-  const bool same_event = event() <= replay.tip_event() && replay.timeline().event_times_us[event()] == own_us();
-  const uint64_t present = same_event ? event() : replay.event();
-
-  leave_branch();
-  Branch fork{"", static_cast<uint32_t>(branch_)};
-  fork.inherited = replay.journal_.size();
-  branches_.push_back(std::move(fork));
-  branch_ = branches_.size() - 1;
-  name_branch(branch_, name);
-  take_rules(changed.switches_off);
-  take_journal(replay.journal_, replay.tip_event(), present);
+  const auto replay = create(scenario(), changed);
+  if (!replay) return tl::unexpected<Error>(replay.error());
+  std::vector<SkippedAction> skipped = (*replay)->replay_actions_of(*this);
+  branches_.fork_from((*replay)->simulation(), name);
   return skipped;
+}
+
+Result<void> Run::stand_beside(const RightSide& right) {
+  RunOptions changed = options();
+  if (!right.protocol.empty()) changed.protocol = right.protocol;
+  changed.seed = right.seed.value_or(changed.seed);
+  changed.switches_off = right.switches_off;
+  changed.plays = Side::right;
+  changed.right = RightSide{kNobody};
+  auto run = create(scenario(), changed);
+  if (!run) return tl::unexpected<Error>(run.error());
+  comparison_.emplace(simulation_, stepper_, std::move(*run));
+  return {};
 }
 
 }  // namespace paxoscope

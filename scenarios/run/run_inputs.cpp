@@ -54,8 +54,8 @@ Result<std::unique_ptr<Run>> start_run(std::string_view toml, const RunInputs& i
   auto journal = parse_journal(inputs.journal);
   if (!journal) return tl::unexpected<Error>(journal.error());
   if (journal->empty()) return run;
-  const auto misfit = inputs.version < kLinkVersion ? Run::Misfit::ends_journal : Run::Misfit::is_error;
-  const auto loaded = (*run)->load_journal(std::move(*journal), misfit);
+  const auto mismatch = inputs.version < kLinkVersion ? JournalMismatch::truncate : JournalMismatch::fail;
+  const auto loaded = (*run)->load_journal(std::move(*journal), mismatch);
   if (!loaded) return tl::unexpected<Error>(loaded.error());
   return run;
 }

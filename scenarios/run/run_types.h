@@ -115,6 +115,13 @@ struct PerformedAction {
   std::optional<Action> action = {};    ///< none: a lesson's run only stood still there
 };
 
+/// A user's action in a form that applies to any seed or protocol: it has a time, and names a message by its type.
+struct ScheduledAction {
+  TimeUs time_us = 0;
+  Action action;
+  bool operator==(const ScheduledAction&) const = default;
+};
+
 /// A user action that could not be repeated in another run.
 struct SkippedAction {
   TimeUs time_us = 0;

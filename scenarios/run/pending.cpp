@@ -1,9 +1,9 @@
-// What can happen next, and what cannot and why.
+#include "scenarios/run/pending.h"
+
 #include <numeric>
 
 #include "base/sort_indexes.h"
 #include "base/text.h"
-#include "scenarios/run/run.h"
 #include "view/lookup.h"
 #include "world/describe.h"
 
@@ -86,13 +86,13 @@ void add_hindrances(const Observation& seen, Items& items) {
 
 }  // namespace
 
-std::vector<PendingItem> Run::pending() const {
+std::vector<PendingItem> pending_items(const World& world) {
   Items items;
-  const Observation seen = describe(now_.world, LogWindow{1, 0});
+  const Observation seen = describe(world, LogWindow{1, 0});
   add_messages(seen, items);
   add_timers(seen, items);
-  add_disks(now_.world, items);
-  add_clients(now_.world, items);
+  add_disks(world, items);
+  add_clients(world, items);
   std::vector<uint32_t> order(items.size());
   std::iota(order.begin(), order.end(), 0u);
   sort_indexes(order, [&](uint32_t a, uint32_t b) {

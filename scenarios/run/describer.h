@@ -1,0 +1,41 @@
+// Describes a simulation's current event as an Observation: the state, what changed, and why.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+
+#include "scenarios/run/code_trace.h"
+#include "scenarios/run/simulation.h"
+#include "view/observation.h"
+
+namespace paxoscope {
+
+/// Nothing is described while a simulation plays. The current event is replayed when somebody looks at it,
+/// and the result is cached for the frames that follow.
+class Describer {
+ public:
+  Describer(const Simulation& simulation, const CodeTrace& code) : simulation_(simulation), code_(code) {}
+
+  /// Returns the state after the current event, with the log entries in `window`.
+  [[nodiscard]] Observation observe(const LogWindow& window) const;
+
+ private:
+  struct ReplayedEvent {
+    uint64_t event = 0;
+    std::optional<RunState> before = {};  ///< Empty for event 0.
+    EventParts parts = {};
+  };
+
+  const ReplayedEvent& current_event() const;
+  /// Lists, for each server that is down, the values that it lost in its crash.
+  void mark_lost(Observation& seen) const;
+
+  const Simulation& simulation_;
+  const CodeTrace& code_;
+  mutable uint64_t revision_ = 0;  ///< The simulation's revision for which the caches below are valid.
+  mutable std::optional<ReplayedEvent> replayed_;
+  mutable std::map<uint64_t, ServerView> before_crash_;  ///< By the event of a crash: the server before it.
+};
+
+}  // namespace paxoscope

@@ -1,0 +1,50 @@
+// Moves a simulation by steps and by time, and pauses it at violations and breakpoints.
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "scenarios/run/code_trace.h"
+#include "scenarios/run/simulation.h"
+
+namespace paxoscope {
+
+class Stepper {
+ public:
+  Stepper(Simulation& simulation, const CodeTrace& code) : simulation_(simulation), code_(code) {}
+
+  [[nodiscard]] const Simulation& simulation() const { return simulation_; }
+
+  /// Moves to the next event that meets `to`, is a violation or hits a breakpoint. Returns false if nothing
+  /// moved, and also at a violation, so that a caller's loop ends there.
+  bool step(const Stop& to);
+  /// Moves to the previous event that meets `to`, or to event 0. Returns false if it was at event 0.
+  bool step_back(const Stop& to);
+  /// Plays the events up to and including `until_us`. Returns false if nothing moved, or if a violation or a
+  /// breakpoint paused it.
+  bool run_until(TimeUs until_us);
+  /// Moves to the last event at or before `time_us`. Beyond the computed events it pauses as run_until()
+  /// does. Returns whether it moved.
+  bool seek_time(TimeUs time_us);
+  /// Moves to the last event at or before `time_us` without pausing.
+  void catch_up(TimeUs time_us);
+
+  void set_breakpoints(std::vector<Stop> breakpoints) { breakpoints_ = std::move(breakpoints); }
+  [[nodiscard]] const std::vector<Stop>& breakpoints() const { return breakpoints_; }
+  [[nodiscard]] bool at_breakpoint() const { return hits_breakpoint(simulation_.event()); }
+  /// Returns whether `event`, which must have been computed, meets `stop`.
+  [[nodiscard]] bool meets(const Stop& stop, uint64_t event) const;
+
+ private:
+  [[nodiscard]] bool hits_breakpoint(uint64_t event) const;
+  [[nodiscard]] bool violates(std::string_view check_id, uint64_t event) const;
+  [[nodiscard]] bool sends(std::string_view message, uint64_t event) const;
+
+  Simulation& simulation_;
+  const CodeTrace& code_;
+  std::vector<Stop> breakpoints_;
+};
+
+}  // namespace paxoscope
