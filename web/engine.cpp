@@ -1,4 +1,5 @@
 #include "web/engine.h"
+#include "scenarios/run/pending.h"
 
 #include <algorithm>
 #include <cmath>
@@ -143,9 +144,9 @@ val Engine::observe(double first_index, double count) {
   return to_value(run()->observe(window));
 }
 
-val Engine::pending() { return run() ? to_value(run()->pending()) : val::undefined(); }
-val Engine::pseudo_code() { return run() ? to_value(run()->pseudo_code()) : val::undefined(); }
-val Engine::executed_lines() { return run() ? to_value(run()->executed_lines(), run()->pseudo_code()) : val::undefined(); }
+val Engine::pending() { return run() ? to_value(pending_items(run()->world())) : val::undefined(); }
+val Engine::pseudo_code() { return run() ? to_value(run()->code().pseudo_code()) : val::undefined(); }
+val Engine::executed_lines() { return run() ? to_value(run()->code().executed_lines(), run()->code().pseudo_code()) : val::undefined(); }
 val Engine::violations() { return run() ? to_value(run()->violations()) : val::undefined(); }
 val Engine::warnings() {
   val sentences = val::array();
@@ -156,7 +157,7 @@ val Engine::warnings() {
   return sentences;
 }
 val Engine::lesson() { return run() ? to_value(run()->lesson()) : val::undefined(); }
-val Engine::summary() { return run() ? to_value(run()->summary()) : val::undefined(); }
+val Engine::summary() { return run() ? to_value(summarize(*run())) : val::undefined(); }
 
 std::string Engine::script() {
   if (const Scenario* lesson = place_->taught_scenario()) return std::to_string(script_of(*lesson));

@@ -13,10 +13,11 @@ Action with_message_named(const World& world, Action action) {
   if (action.message_id == 0) return action;
   for (const World::Flight* flight : world.flights()) {
     if (flight->info.id != action.message_id) continue;
-    action.text = world.protocol().label(flight->message).name;
+    action.text = type_of(world.protocol().label(flight->message));
     action.a = flight->info.from;
     action.b = flight->info.to;
     action.message_id = 0;
+    action.more_messages.clear();
     break;
   }
   return action;

@@ -37,9 +37,9 @@ std::vector<ScheduledAction> portable_actions(Simulation& simulation) {
     Action action = entry.action;
     if (action.message_id != 0) {
       const ArrowRecord* message = timeline.arrow(action.message_id);
-      if (message == nullptr) continue;
+      if (message == nullptr || !action.more_messages.empty()) continue;
       action.message_id = 0;
-      action.text = message->name;
+      action.text = type_of(*message);
       action.a = message->from;
       action.b = message->to;
     }

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "scenarios/run/analysis/log_conflicts.h"
 #include "view/difference.h"
+#include "view/fields.h"
 #include "view/variables.h"
 #include "world/describe.h"
 #include "world/state_changes.h"
@@ -37,7 +38,7 @@ uint64_t cause_of_timer(const Simulation& simulation, const EventParts& parts, s
   ServerId leader = 0;
   for (const NoteView& note : parts.notes)
     for (const Field& value : note.values)
-      if (value.name == "previous leader") leader = value.value.epoch.owner;
+      if (value.id == kPreviousLeaderNote) leader = value.value.epoch.owner;
   const TimeUs since_us = simulation.now_us() - 2 * simulation.scenario().world.election_timeout_us;
   const ArrowRecord* best = nullptr;
   const auto& arrows = simulation.timeline().arrows;
@@ -45,7 +46,7 @@ uint64_t cause_of_timer(const Simulation& simulation, const EventParts& parts, s
     const ArrowRecord& arrow = arrows[i];
     const bool heard = arrow.to == parts.info.server && arrow.fate == MessageFate::delivered &&
                        arrow.end_event != 0 && arrow.end_event < parts.info.number &&
-                       arrow.name == "Heartbeat reply";
+                       arrow.family == MessageFamily::heartbeat && arrow.traits.is_reply();
     if (!heard) continue;
     const bool better =
         best == nullptr || (best->from != leader && arrow.from == leader) ||
@@ -97,7 +98,7 @@ void mark_changed_values(Observation& seen, const Observation& before) {
     const ServerView& old = before.servers[i];
     for (Field& field : server.fields)
       for (const Field& was : old.fields)
-        if (was.name == field.name && !(was.value == field.value)) field.old = was.value;
+        if (same_field(was, field) && !(was.value == field.value)) field.old = was.value;
     mark_changed_details(server, old);
     if (server.status != ServerStatus::down) list_discarded(server, old);
     for (RegisterCell& cell : server.registers)
@@ -131,6 +132,7 @@ const Describer::ReplayedEvent& Describer::current_event() const {
       parts.arrived = describe(protocol, flight->info, flight->message);
   add_client_activity(before, simulation_.state().world, parts);
   parts.chatter = !simulation_.has_flag(event, kFlagChange);
+  explain_event(parts, before, after.world, code_.pseudo_code(), lines);
   return replayed;
 }
 

@@ -11,6 +11,7 @@ void say(ScenarioStep& step, const ScenarioStep& words) {
   step.text = words.text;
   step.question = words.question;
   step.shows = words.shows;
+  step.picture = words.picture;
 }
 
 /// Puts together the steps of a script from what was done, on either side, and what is told.
@@ -68,7 +69,7 @@ class Script {
 class RightDeeds {
  public:
   RightDeeds(const Run* run, Script& script) : run_(run), script_(script) {
-    if (run != nullptr) deeds_ = run->deeds();
+    if (run != nullptr) deeds_ = run->simulation().performed_actions();
   }
   /// Those that come before this time, or are the first to happen then: a step that is told holds up what stands behind it.
   void put_before(TimeUs time_us) {
@@ -121,7 +122,7 @@ Scenario scenario_as_played(const Run& run, const std::vector<ToldMoment>& told)
       script.told(*next, times[next->event]);
     }
   };
-  for (const PerformedAction& deed : run.deeds()) {
+  for (const PerformedAction& deed : run.simulation().performed_actions()) {
     tell_before(deed.event);
     others.put_before(deed.time_us);
     script.done(deed, Side::left);

@@ -65,7 +65,7 @@ Result<std::unique_ptr<Explorer>> search_from(const Run& run, const std::string&
   if (run.scenario().world.disk.max_us != 0) return fail("The model checker needs instantaneous disk writes, but this scenario sets a disk latency.");
   const auto goal = parse_goal({claim});
   if (!goal) return tl::unexpected<Error>(goal.error());
-  Situation start = run.situation();
+  Situation start = run.simulation().situation();
   ExploreBounds bounds;
   // A situation holds a number for each message on its way.
   bounds.situations = std::min<uint64_t>(500'000, 10'000'000 / (1 + start.world.flight_count()));

@@ -69,7 +69,7 @@ bool Stepper::sends(std::string_view message, uint64_t event) const {
   auto arrow = std::partition_point(arrows.begin(), arrows.end(),
                                     [&](const ArrowRecord& record) { return record.sent_event < event; });
   for (; arrow != arrows.end() && arrow->sent_event == event; ++arrow)
-    if (arrow->name == message) return true;
+    if (type_of(*arrow) == message) return true;
   return false;
 }
 

@@ -37,7 +37,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   (*run)->seek(event / 2);
   (*run)->seek(event);
   if ((*run)->state_hash() != hash) std::abort();
-  (*run)->summary();
+  summarize(**run);
   go_through(*scenario);
   return 0;
 }

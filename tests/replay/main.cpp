@@ -49,7 +49,7 @@ int main(int count, char** arguments) {
     run->run_until(std::strtoll(arguments[4], nullptr, 10));
   }
   std::printf("{\"stateHash\":\"%s\",\"event\":%" PRIu64 ",\"decided\":[", hex16(run->state_hash()).c_str(), run->event());
-  const RunSummary summary = run->summary();
+  const RunSummary summary = summarize(*run);
   for (size_t i = 0; i < summary.servers.size(); ++i)
     std::printf("%s%" PRIu64, i == 0 ? "" : ",", summary.servers[i].decided);
   std::printf("]}\n");

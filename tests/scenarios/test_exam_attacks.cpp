@@ -78,7 +78,7 @@ Attack stale_read(const Question& question, Run& run) {
   const TimeUs asked_us = run.now_us();
   const auto hears = [&](const EventView& event) { return event.kind == EventKind::delivery && event.server == leader; };
   while (!hears(run.observe({1, 1}).event)) REQUIRE(run.seek(run.event() - 1));
-  World from = run.situation().world;
+  World from = run.world();
   REQUIRE(from.perform({.kind = ActionKind::isolate, .a = leader}));
   const auto overtaken = [=](const World& world) {
     return world.now_us() <= asked_us && count_hosts(world, [](const Host& host) { return has_committed(host, "x=2"); }) > 0;
@@ -160,7 +160,7 @@ Attack partition(const Question& question, const World& now) {
 
 Attack attack_on(const Question& question) {
   const std::unique_ptr<Run> run = open(question.at);
-  const World now = run->situation().world;
+  const World now = run->world();
   switch (question.kind) {
     case 2: return lost_entry(question, now);
     case 3: return stale_read(question, *run);
@@ -180,7 +180,7 @@ bool is_shown(const Question& question, const Claim& claim) {
     const std::unique_ptr<Run> run = open(proof.until);
     for (uint64_t event = proof.from != 0 ? proof.from : question.at.event; event <= proof.until.event; ++event) {
       run->seek(event);
-      if (claim.holds(run->situation().world)) return true;
+      if (claim.holds(run->world())) return true;
     }
   }
   return false;

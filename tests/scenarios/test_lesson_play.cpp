@@ -24,7 +24,7 @@ std::unique_ptr<LessonPlay> play(const std::string& id, uint64_t seed = 1) {
 
 std::vector<std::string> logs(const LessonPlay& play) {
   std::vector<std::string> logs;
-  for (ServerId id : play.run().scenario().world.servers) logs.push_back(play.run().log_text(id));
+  for (ServerId id : play.run().scenario().world.servers) logs.push_back(log_text(play.run().world(), id));
   return logs;
 }
 
@@ -34,8 +34,8 @@ TEST_SUITE("going through a lesson") {
   TEST_CASE("Next alone leads from the hook to the end, and each step stands at its own event") {
     auto lesson = play("raft-one-entry");
     CHECK(lesson->place() == LessonPlace::hook);
-    CHECK(lesson->run().shows(*parse_expectation("holds A x=1", 1)));
-    CHECK(lesson->run().shows(*parse_expectation("holds B x=2", 1)));
+    CHECK(claim_holds(lesson->run(), *parse_expectation("holds A x=1", 1)));
+    CHECK(claim_holds(lesson->run(), *parse_expectation("holds B x=2", 1)));
     std::vector<LessonPlace> places;
     uint64_t before = 0;
     while (lesson->next()) {
@@ -53,7 +53,7 @@ TEST_SUITE("going through a lesson") {
     CHECK(lesson->title() == "When can a leader tell a client that its write has succeeded?");  // asked before it is answered
     CHECK(lesson->text().find("majority") == std::string::npos);
     REQUIRE(lesson->back());
-    CHECK(lesson->run().shows(*parse_expectation("holds B x=2", 1)));
+    CHECK(claim_holds(lesson->run(), *parse_expectation("holds B x=2", 1)));
     CHECK(lesson->text() == lesson->lesson().hook->answer);
     for (size_t i = 0; i < 10; ++i) CHECK(lesson->back());
     CHECK(lesson->place() == LessonPlace::hook);

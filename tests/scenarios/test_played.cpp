@@ -33,7 +33,7 @@ TEST_SUITE("a run as a scenario") {
     run->run_until(60'000);
     act(*run, "propose A x=1");
     // With equal delays B and C receive it at the same time: A crashes in between.
-    const auto holds = [&](const char* claim) { return run->shows(*parse_expectation(claim, 1)); };
+    const auto holds = [&](const char* claim) { return claim_holds(*run, *parse_expectation(claim, 1)); };
     while (!holds("holds B x=1") && !holds("holds C x=1")) REQUIRE(run->step(StepUnit::event));
     CHECK(holds("holds B x=1") != holds("holds C x=1"));
     act(*run, "crash A");
@@ -84,7 +84,7 @@ TEST_SUITE("a run as a scenario") {
       // The right side of a lesson may stand still once more, where only the left one did something.
       if (!scenario.lesson) CHECK(again->beside()->state_hash() == run->beside()->state_hash());
       CHECK(again->beside()->now_us() == run->beside()->now_us());
-      for (ServerId server : scenario.world.servers) CHECK(again->beside()->log_text(server) == run->beside()->log_text(server));
+      for (ServerId server : scenario.world.servers) CHECK(log_text(again->beside()->world(), server) == log_text(run->beside()->world(), server));
     }
   }
 
@@ -101,7 +101,7 @@ TEST_SUITE("a run as a scenario") {
       again->seek(kept[i].event);
       CHECK(kept[i].title == told[i].title);
       CHECK(again->now_us() == run->now_us());
-      for (ServerId id : {1, 2, 3}) CHECK(again->log_text(id) == run->log_text(id));
+      for (ServerId id : {1, 2, 3}) CHECK(log_text(again->world(), id) == log_text(run->world(), id));
     }
   }
 }

@@ -66,12 +66,12 @@ TEST_SUITE("questions") {
       CAPTURE(judged);
       const Scenario scenario = asking(judged);
       auto run = start(scenario);
-      CHECK_FALSE(run->right_answer(0).has_value());  // not reached yet
+      CHECK_FALSE(right_answer(*run, 0).has_value());  // not reached yet
       REQUIRE(run->step(StepUnit::narration));
       const uint64_t event = run->event(), hash = run->state_hash();
-      CHECK(run->right_answer(0) == std::optional<size_t>(right));
-      CHECK_FALSE(run->right_answer(1).has_value());  // asks nothing
-      CHECK_FALSE(run->right_answer(9).has_value());
+      CHECK(right_answer(*run, 0) == std::optional<size_t>(right));
+      CHECK_FALSE(right_answer(*run, 1).has_value());  // asks nothing
+      CHECK_FALSE(right_answer(*run, 9).has_value());
       CHECK(run->event() == event);
       CHECK(run->state_hash() == hash);
     }
@@ -87,9 +87,9 @@ TEST_SUITE("questions") {
       for (size_t i = 0; i < lesson.size(); ++i)
         if (lesson[i].state == LessonState::current && lesson[i].question != nullptr) asked = i, found = true;
     }
-    REQUIRE(run->right_answer(asked) == std::optional<size_t>(0));
+    REQUIRE(right_answer(*run, asked) == std::optional<size_t>(0));
     REQUIRE(run->perform(action("heal all")));
     REQUIRE(run->perform(action("isolate A")));
-    CHECK(run->right_answer(asked) != std::optional<size_t>(0));
+    CHECK(right_answer(*run, asked) != std::optional<size_t>(0));
   }
 }

@@ -84,7 +84,7 @@ TEST_SUITE("Raft scenarios: memberships, reads, sessions") {
     for (uint64_t seed = 1; seed <= kSeedsOff; ++seed) {
       const auto run = played(learner, "raft", seed, {"R10.caught_up"});
       CHECK_FALSE(run->violated());
-      CHECK_MESSAGE(run->summary().longest_stall_us > 1'000'000, "seed " << seed);
+      CHECK_MESSAGE(summarize(*run).longest_stall_us > 1'000'000, "seed " << seed);
     }
     const Scenario twice = load_file("no-sessions");
     for (const std::string& protocol : twice.protocols)

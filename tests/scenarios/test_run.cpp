@@ -3,6 +3,7 @@
 
 #include "base/text.h"
 #include "scenarios/run/journal_text.h"
+#include "scenarios/run/pending.h"
 
 #include <rapidcheck.h>
 
@@ -194,7 +195,7 @@ TEST_SUITE("runs: acting") {
     CHECK(run->event() == 101);
     CHECK(run->timeline().last_event == 101);
     CHECK(run->observe({}).event.kind == EventKind::action);
-    CHECK(run->observe({}).event.title == "Cut A–B");
+    CHECK(run->observe({}).event.title == "The link between A and B is cut.");
     CHECK(run->journal() == std::vector<JournalEntry>{{100, action("cut A-B")}});
     run->run_to_end();
     CHECK(run->state_hash() != untouched->state_hash());
@@ -235,7 +236,7 @@ TEST_SUITE("runs: acting") {
     run->seek(250);
     const uint64_t cut_hash = run->state_hash();
     CHECK(run->branches().size() == 2);
-    CHECK(run->branch() == 1);
+    CHECK(run->branches().current() == 1);
     CHECK(run->branches()[1].name == "cut A–B");
     CHECK(run->branches()[1].fork_event == 100);
     run->seek(180);
@@ -245,31 +246,31 @@ TEST_SUITE("runs: acting") {
     run->seek(300);
     const uint64_t crash_hash = run->state_hash(), crash_event = run->event();
 
-    REQUIRE(run->go_to_branch(0));
+    REQUIRE(run->branches().switch_to(0));
     CHECK(run->event() == 100);
     CHECK(run->timeline().last_event == 400);
     CHECK(run->journal().empty());
     run->seek(400);
     CHECK(run->state_hash() == main_hash);
-    REQUIRE(run->go_to_branch(1));
+    REQUIRE(run->branches().switch_to(1));
     run->seek(250);
     CHECK(run->state_hash() == cut_hash);
-    REQUIRE(run->go_to_branch(2));
+    REQUIRE(run->branches().switch_to(2));
     CHECK(run->event() == crash_event);
     CHECK(run->state_hash() == crash_hash);
-    CHECK(!run->go_to_branch(2));
-    CHECK(!run->go_to_branch(3));
+    CHECK(!run->branches().switch_to(2));
+    CHECK(!run->branches().switch_to(3));
 
-    run->name_branch(2, "what if C stops?");
+    run->branches().rename(2, "what if C stops?");
     CHECK(run->branches()[2].name == "what if C stops?");
-    CHECK(!run->delete_branch(0));
-    REQUIRE(run->delete_branch(1));
-    CHECK(run->branch() == 1);
+    CHECK(!run->branches().remove(0));
+    REQUIRE(run->branches().remove(1));
+    CHECK(run->branches().current() == 1);
     CHECK(run->branches()[1].name == "what if C stops?");
     CHECK(run->branches()[1].parent == 0);
     CHECK(run->state_hash() == crash_hash);
-    REQUIRE(run->delete_branch(1));
-    CHECK(run->branch() == 0);
+    REQUIRE(run->branches().remove(1));
+    CHECK(run->branches().current() == 0);
     run->seek(400);
     CHECK(run->state_hash() == main_hash);
   }
@@ -284,7 +285,7 @@ TEST_SUITE("runs: acting") {
     REQUIRE(run->perform(action("crash C")));
     REQUIRE(run->undo());
     CHECK(run->branches().size() == 2);
-    CHECK(run->branch() == 1);
+    CHECK(run->branches().current() == 1);
     CHECK(run->event() == 150);
     CHECK(run->timeline().last_event == 200);
     REQUIRE(run->undo());
@@ -434,7 +435,7 @@ TEST_SUITE("runs: acting") {
 
   TEST_CASE("what can happen next names messages and timers, soonest first") {
     auto run = start(load("title = \"t\"\nduration = \"1s\"\n"));
-    const auto items = run->pending();
+    const auto items = pending_items(run->world());
     REQUIRE(items.size() == 12);  // two heartbeats and two timers for each of three servers
     CHECK(std::is_sorted(items.begin(), items.end(),
                          [](const PendingItem& a, const PendingItem& b) { return a.due_us < b.due_us; }));
@@ -449,7 +450,7 @@ TEST_SUITE("runs: acting") {
     run->run_until(300'000);
     REQUIRE(run->perform(action("cut A>B")));
     REQUIRE(run->perform(action("pause B")));
-    const auto items = run->pending();
+    const auto items = pending_items(run->world());
     const auto reason_of = [&](const std::string& id) {
       for (const PendingItem& item : items)
         if (item.id == id) return (item.possible ? "possible: " : "") + item.reason;
@@ -513,7 +514,7 @@ TEST_SUITE("runs: looking") {
     CHECK(!field(lost.servers[0], "Quorum-connected").old.has_value());
     REQUIRE(run->step(StepUnit::narration));  // A raises its ballot
     const Observation raised = run->observe({});
-    CHECK(raised.event.title == "A raises its ballot to 2·A and sends Prepare");
+    CHECK(raised.event.title == "A raises its ballot to 2·A and takes over as leader.");
     CHECK(raised.event.subtitle == "Only A can reach every server: 4 links up, 6 cut");
     REQUIRE(!raised.event.notes.empty());
     CHECK(raised.event.notes[0].rule == "B3");

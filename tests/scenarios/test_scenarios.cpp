@@ -23,7 +23,7 @@ Sample run_seeds(const std::string& id) {
       INFO(id, ", ", protocol, ", seed ", seed);
       auto run = start(scenario, seed, {}, protocol);
       run->run_to_end();
-      const RunSummary summary = run->summary();
+      const RunSummary summary = summarize(*run);
       REQUIRE(summary.violations.empty());
       for (const ExpectationResult& result : summary.expectations) {
         CHECK_MESSAGE(result.known, result.text);
@@ -32,7 +32,7 @@ Sample run_seeds(const std::string& id) {
       const std::vector<LessonStep> lesson = run->lesson();
       for (size_t i = 0; i < lesson.size(); ++i) {
         CHECK_MESSAGE(lesson[i].reached, lesson[i].title);
-        if (lesson[i].question != nullptr) CHECK_MESSAGE(run->right_answer(i).has_value(), lesson[i].question->words);
+        if (lesson[i].question != nullptr) CHECK_MESSAGE(right_answer(*run, i).has_value(), lesson[i].question->words);
       }
       sample.stalls.push_back(summary.longest_stall_us);
     }
@@ -158,7 +158,7 @@ TEST_SUITE("scenarios, 200 seeds each") {
       for (uint64_t seed = 1; seed <= kSeeds; ++seed) {
         auto run = start(scenario, seed, {lesson.without});
         run->run_to_end();
-        const auto violations = run->summary().violations;
+        const auto violations = summarize(*run).violations;
         REQUIRE_MESSAGE(!violations.empty(), lesson.id << " seed " << seed);
         CHECK_MESSAGE(violations.front().check == lesson.check, lesson.id << " seed " << seed);
       }
@@ -191,7 +191,7 @@ TEST_SUITE("scenarios, 200 seeds each") {
           INFO(lesson.id, ", ", protocol, ", seed ", seed);
           auto run = start(scenario, seed, {lesson.without}, protocol);
           run->run_to_end();
-          const auto violations = run->summary().violations;
+          const auto violations = summarize(*run).violations;
           REQUIRE(!violations.empty());
           CHECK(violations.front().check == lesson.check);
         }

@@ -127,7 +127,7 @@ TEST_SUITE("two sides") {
     CHECK(crash_us(*run) == crash_us(*run->beside()));
     CHECK(crash_us(*run) < 210'000);
     run->run_until(400'000);
-    REQUIRE(run->go_to_branch(0));
+    REQUIRE(run->branches().switch_to(0));
     CHECK(crash_us(*run->beside()) >= 300'000);
     REQUIRE(run->undo());
     CHECK(crash_us(*run->beside()) == -1);
@@ -167,7 +167,7 @@ TEST_SUITE("two sides") {
   TEST_CASE("a claim may speak of one side, of both, or of one alone") {
     const auto run = pair(kPlain, {"omnipaxos"});
     run->run_until(150'000);  // only Raft's leader has added an entry of its own
-    const auto holds = [&](const std::string& claim) { return run->shows(*parse_expectation(claim, 100'000)); };
+    const auto holds = [&](const std::string& claim) { return claim_holds(*run, *parse_expectation(claim, 100'000)); };
     CHECK(holds("role A leader"));
     CHECK(holds("left committed empty"));
     CHECK(holds("only left committed empty"));

@@ -11,7 +11,7 @@ namespace {
 bool shown(const Run& run, const std::string& claim) {
   const auto read = parse_expectation(claim, 100'000);
   REQUIRE_MESSAGE(read, read.error().text);
-  return run.shows(*read);
+  return claim_holds(run, *read);
 }
 
 std::string refused(const std::string& claim) {

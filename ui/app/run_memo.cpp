@@ -135,7 +135,7 @@ void visit_memo(Archive& archive, RunMemo& memo) {
 }  // namespace
 
 std::string write_run_memo(const Run& run, const Draft* draft) {
-  RunMemo memo{run.event(), run.branches(), run.branch(), std::nullopt};
+  RunMemo memo{run.event(), run.branches().all(), run.branches().current(), std::nullopt};
   if (draft != nullptr) memo.draft = *draft;
   MemoWriter writer;
   writer.text(kRunMemoFormat);

@@ -58,8 +58,8 @@ TEST_SUITE("debugger") {
     CHECK(diagnosis.invariant == "Leader Completeness");
     CHECK(diagnosis.last_event == 8);
     CHECK(diagnosis.guilty_event == 7);
-    REQUIRE(run->pseudo_code().find(diagnosis.guilty_line) != nullptr);
-    CHECK(run->pseudo_code().find(diagnosis.guilty_line)->switch_id == "R2.uptodate");
+    REQUIRE(run->code().pseudo_code().find(diagnosis.guilty_line) != nullptr);
+    CHECK(run->code().pseudo_code().find(diagnosis.guilty_line)->switch_id == "R2.uptodate");
     CHECK(run->expectations().size() == 1);  // A step that cannot be performed would add one.
 
     const std::vector<LessonStep> steps = run->lesson();
@@ -150,7 +150,7 @@ TEST_SUITE("debugger") {
     const auto skipped = run->branch_with_rules({"R5.noop"}, "without R5.noop");
     REQUIRE(skipped.has_value());
     CHECK(skipped->empty());
-    CHECK(run->branches().back().name == "without R5.noop");
+    CHECK(run->branches().all().back().name == "without R5.noop");
     CHECK(run->timeline().downs.size() == 1);
     const uint64_t without_rule = run->state_hash();
     CHECK(without_rule != with_rule);
@@ -159,10 +159,10 @@ TEST_SUITE("debugger") {
     linked->seek(run->event());
     CHECK(linked->state_hash() == without_rule);
 
-    run->go_to_branch(0);
+    run->branches().switch_to(0);
     CHECK(run->options().switches_off.empty());
     CHECK(run->state_hash() == with_rule);
-    run->go_to_branch(1);
+    run->branches().switch_to(1);
     CHECK(run->state_hash() == without_rule);
 
     REQUIRE(run->perform(*parse_action("crash B")).has_value());

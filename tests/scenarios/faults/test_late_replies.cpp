@@ -26,7 +26,7 @@ std::string step_at(const char* time, const char* actions) {
 }
 
 LogIndex decided_at_last_server(const Run& run) {
-  return run.summary().servers.back().decided;
+  return summarize(run).servers.back().decided;
 }
 
 /// Returns whether the client's server decides two more entries between two times.

@@ -115,7 +115,7 @@ think = "100us"
     const auto run = play(toml, "omnipaxos");
     Experiment experiment(*run, {});
     experiment.finish();
-    CHECK(run->summary().elected_leader_changes == 1);
+    CHECK(summarize(*run).elected_leader_changes == 1);
     CHECK(experiment.series().front().runs.front().leader_changes == 1);
   }
 

@@ -88,10 +88,10 @@ void check_stats(const LatencyStats& stats, const std::vector<TimeUs>& latencies
 /// Compares `metrics` with the history of `run`, which has been played to its end.
 void check_against_history(const RunMetrics& metrics, const Run& run) {
   for (const MetricsWindow& window : metrics.windows)
-    check_stats(window.stats, latencies_between(run.history(), window.from_us,
+    check_stats(window.stats, latencies_between(run.world().history(), window.from_us,
                                                 window.to_us + (window.to_us == run.end_us() ? 1 : 0)));
-  check_stats(metrics.total, latencies_between(run.history(), 0, INT64_MAX));
-  const RunScores scores = score_run(run.history(), run.timeline(), run.event(), run.end_us());
+  check_stats(metrics.total, latencies_between(run.world().history(), 0, INT64_MAX));
+  const RunScores scores = score_run(run.world().history(), run.timeline(), run.event(), run.end_us());
   CHECK(metrics.leader_changes == scores.leader_changes);
   CHECK(metrics.downtime_us == scores.longest_stall_us);
 }

@@ -13,7 +13,7 @@ namespace paxoscope::paxos_family_lines_test {
 
 /// Returns the values and the verdict of the line's first execution in the present event, or "not executed".
 std::string shown(const Run& run, const std::string& id) {
-  for (const ExecutedLine& line : run.executed_lines()) {
+  for (const ExecutedLine& line : run.code().executed_lines()) {
     if (line.id != id) continue;
     return line.condition ? concat(line.values, *line.condition ? " true" : " false") : line.values;
   }
@@ -30,7 +30,7 @@ std::unique_ptr<Run> run_to_line(const std::string& scenario, const std::string&
 /// Returns what each server holds, in memory and on disk, followed by the hash of the whole simulator.
 std::vector<uint64_t> hashes_of(const Run& run) {
   std::vector<uint64_t> hashes;
-  const World& world = run.situation().world;
+  const World& world = run.world();
   for (size_t position = 0; position < world.hosts().size(); ++position)
     hashes.push_back(world.server_situation(position));
   hashes.push_back(run.state_hash());
@@ -86,7 +86,7 @@ TEST_CASE("pseudo-code: in the Paxos family, a disabled line claims an effect on
         const auto run = test::start(scenario, 1, {switch_id});
         bool claimed = false;
         while (!claimed && run->event() < kEvents && run->step(StepUnit::event))
-          for (const ExecutedLine& line : run->executed_lines()) {
+          for (const ExecutedLine& line : run->code().executed_lines()) {
             claimed = claimed || line.would_change;
             harmless += line.disabled && !line.would_change ? 1 : 0;
           }

@@ -43,7 +43,7 @@ size_t columns_of(const CodeLine& line) {
 /// Returns the last execution of a line in the present event, or null.
 const ExecutedLine* executed(const Run& run, const std::string& id) {
   const ExecutedLine* found = nullptr;
-  for (const ExecutedLine& line : run.executed_lines())
+  for (const ExecutedLine& line : run.code().executed_lines())
     if (line.id == id) found = &line;
   return found;
 }
@@ -51,7 +51,7 @@ const ExecutedLine* executed(const Run& run, const std::string& id) {
 /// Returns whether two runs are in different states. The state hash omits timers and some storage.
 bool differ(const Run& one, const Run& other) {
   if (one.state_hash() != other.state_hash() || one.violated() != other.violated()) return true;
-  const World first = one.situation().world, second = other.situation().world;
+  const World first = one.world(), second = other.world();
   for (size_t position = 0; position < first.hosts().size(); ++position)
     if (first.server_situation(position) != second.server_situation(position) ||
         first.hosts()[position].facts.timer_ticks != second.hosts()[position].facts.timer_ticks)
@@ -140,7 +140,7 @@ TEST_CASE("pseudo-code: every line is executed by some scenario") {
         if (lines.empty()) continue;
         const auto run = test::start(scenario, 1, {}, protocol);
         for (uint64_t event = 1; !lines.empty() && run->seek(event); ++event)
-          for (const ExecutedLine& line : run->executed_lines()) lines.erase(line.id);
+          for (const ExecutedLine& line : run->code().executed_lines()) lines.erase(line.id);
       }
     }
   }
@@ -158,11 +158,12 @@ TEST_CASE("pseudo-code: in each broken scenario the disabled line would have cha
     const std::string switch_id = scenario.switches_off.at(0);
     const auto without = test::start(scenario);
     const auto blames_switch = [&](const ExecutedLine& line) {
-      return line.would_change && without->pseudo_code().at(line.position).switch_id == switch_id;
+      return line.would_change && without->code().pseudo_code().at(line.position).switch_id == switch_id;
     };
     bool blamed = false;
     while (!blamed && without->seek(without->event() + 1)) {
-      blamed = std::any_of(without->executed_lines().begin(), without->executed_lines().end(), blames_switch);
+      blamed = std::any_of(without->code().executed_lines().begin(), without->code().executed_lines().end(),
+                           blames_switch);
     }
     CHECK(blamed);
     if (!blamed) continue;
@@ -171,7 +172,7 @@ TEST_CASE("pseudo-code: in each broken scenario the disabled line would have cha
     scenario.switches_off.clear();
     const auto with = test::start(scenario);
     with->seek(without->event());
-    for (const ExecutedLine& line : with->executed_lines()) CHECK_FALSE(line.disabled);
+    for (const ExecutedLine& line : with->code().executed_lines()) CHECK_FALSE(line.disabled);
     CHECK(differ(*with, *without));
   }
 }
@@ -189,7 +190,7 @@ TEST_CASE("pseudo-code: a disabled line that has no effect does not claim one") 
     const auto run = test::start(test::load_file(one.scenario), 1, {switch_id});
     size_t reached = 0;
     while (run->step(StepUnit::event))
-      for (const ExecutedLine& line : run->executed_lines()) {
+      for (const ExecutedLine& line : run->code().executed_lines()) {
         reached += line.disabled ? 1 : 0;
         CHECK_FALSE(line.would_change);
       }
@@ -204,7 +205,7 @@ TEST_CASE("pseudo-code: tracing changes no state hash") {
     CAPTURE(id);
     const auto run = test::start(test::load_file(id));
     run->run_until(run->end_us() / 2);
-    World plain = run->situation().world;
+    World plain = run->world();
     World traced = plain;
     LineRecorder recorder;
     traced.trace_lines(&recorder);
@@ -231,8 +232,8 @@ TEST_CASE("pseudo-code: a vote's lines carry the values that the server saw") {
   CHECK(executed(*run, "vote.grant")->values == "null → A");
   CHECK(executed(*run, "vote.log-term")->condition == false);
   CHECK(executed(*run, "vote.log-term.then") == nullptr);
-  CHECK(run->executed_lines().back().id == "vote.reply");
-  CHECK(run->pseudo_code().handlers.at(main_handler(run->executed_lines()).value_or(0)).title ==
+  CHECK(run->code().executed_lines().back().id == "vote.reply");
+  CHECK(run->code().pseudo_code().handlers.at(main_handler(run->code().executed_lines()).value_or(0)).title ==
         "RequestVote handler");
 }
 
@@ -250,7 +251,7 @@ TEST_CASE("pseudo-code: a run pauses at a line, in both directions and on a new 
   CHECK(run->event() == first);
 
   // The lines of an event that an action has replaced must not be remembered.
-  CHECK_FALSE(run->executed_lines(first + 1).empty());
+  CHECK_FALSE(run->code().executed_lines(first + 1).empty());
   REQUIRE(run->perform(test::action("propose A x=7")).has_value());
   REQUIRE(run->event() == first + 1);
   REQUIRE(executed(*run, "request.on") != nullptr);

@@ -40,17 +40,17 @@ TEST_CASE("pseudo-code: a candidate steps down when the leader of its own term c
   for (const char* action : {"cut B-C", "fire A election", "fire B election"})
     REQUIRE(run->perform(test::action(action)).has_value());
   REQUIRE(run->step(*parse_stop("line append.yield.then")));
-  for (const ExecutedLine& line : run->executed_lines()) {
+  for (const ExecutedLine& line : run->code().executed_lines()) {
     CHECK(line.server == 2);
     CHECK(line.id != "append.adopt");
   }
 }
 
 TEST_CASE("pseudo-code: plain Raft shows the PreVote lines if one server uses PreVote") {
-  CHECK(start_with("raft", "")->pseudo_code().find("timeout.prevote") == nullptr);
+  CHECK(start_with("raft", "")->code().pseudo_code().find("timeout.prevote") == nullptr);
   const auto run = start_with("raft", "[[server]]\nname = \"B\"\npre_vote = true\n");
   REQUIRE(run->perform(test::action("fire B election")).has_value());
-  CHECK(run->executed_lines().back().id == "timeout.prevote");
+  CHECK(run->code().executed_lines().back().id == "timeout.prevote");
 }
 
 }  // namespace paxoscope::raft_explanations_test

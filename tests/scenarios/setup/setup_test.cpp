@@ -38,7 +38,7 @@ std::string error_with(const std::string& tables) {
 }
 
 bool leads(const Run& run, ServerId id) {
-  return static_cast<bool>(run.situation().world.host(id)->facts.leads);
+  return static_cast<bool>(run.world().host(id)->facts.leads);
 }
 
 /// Returns the logs that a few leaders leave behind when each reaches random followers. They need not have
@@ -66,7 +66,7 @@ TEST_CASE("setup: an election among typed logs follows the election restriction"
   for (ServerId candidate = 1; candidate <= 5; ++candidate) {
     CAPTURE(candidate);
     const auto run = start(with_logs(kExamLogs, 5));
-    CHECK(run->log_text(4) == "|11222");
+    CHECK(log_text(run->world(), 4) == "|11222");
     REQUIRE(run->perform(action(concat("fire ", candidate, " election"))));
     run->run_until(30'000);
     CHECK(leads(*run, candidate) == (candidate != 3 && candidate != 5));
@@ -79,10 +79,10 @@ TEST_CASE("setup: the first leader's term is above every typed one, and all logs
     const auto run =
         start(with_logs("A 1 2, B 1 2 2, C 1", 3, "[[client]]\nserver = \"A\"\noperations = 2\ntries = 0\n"),
               1, {}, protocol);
-    CHECK(run->log_text(2) == "|122");
+    CHECK(log_text(run->world(), 2) == "|122");
     CHECK(run->timeline().slot_of(run->observe({1, 1}).servers[1].cells.at(0).epoch) == 0);
     run->run_to_end();
-    const World world = run->situation().world;
+    const World world = run->world();
     for (const World::Host& host : world.hosts()) {
       CHECK(host.facts.promised.number > 2);
       REQUIRE(host.facts.decided >= 4);
@@ -124,7 +124,7 @@ TEST_CASE("setup: logs that real runs produce are recognized") {
       WorldConfig world = run->scenario().world;
       for (const ServerId server : world.servers) {
         InitialLog& log = world.initial_logs.emplace_back(InitialLog{server});
-        for (const char term : run->log_text(server))
+        for (const char term : log_text(run->world(), server))
           if (term != '|') log.terms.push_back(static_cast<uint32_t>(term - '0'));
       }
       const LogVerdict verdict = judge_initial_logs(world, find_protocol("raft")->info());
@@ -155,7 +155,7 @@ TEST_CASE("setup: possible logs raise no alarm, and impossible ones still run") 
       }
       ++possible;
       CHECK_MESSAGE(run->violations().empty(), run->violations().front().text);
-      CHECK_FALSE(run->situation().chosen.changed());
+      CHECK_FALSE(run->simulation().situation().chosen.changed());
     }
   }
   CHECK(possible > 10);
@@ -173,7 +173,7 @@ TEST_CASE("setup: a protocol without a stored log refuses initial logs") {
 TEST_CASE("setup: regions and jitter determine each link's latency, also for a spare that is added later") {
   const auto run = start(load_file("three-regions"));
   REQUIRE(run->perform(action("spare G")));
-  const World world = run->situation().world;
+  const World world = run->world();
   const auto range = [&](ServerId from, ServerId to) {
     return concat(world.link(from, to).latency.min_us, "-", world.link(from, to).latency.max_us);
   };
@@ -187,7 +187,7 @@ TEST_CASE("setup: healing does not add links that the topology lacks") {
   for (const std::string topology : {"chain", "star"}) {
     const auto run = start(load(text_with("[network]\ntopology = \"" + topology + "\"\n")));
     for (const char* text : {"partition A|B,C", "heal all"}) REQUIRE(run->perform(action(text)));
-    const World world = run->situation().world;
+    const World world = run->world();
     CHECK(world.link(2, 1).up);
     CHECK(world.link(1, 3).up == (topology == "star"));
     CHECK(world.link(2, 3).up == (topology == "chain"));
@@ -199,7 +199,7 @@ TEST_CASE("setup: a standing learner receives the log but never votes or leads")
       start(load(text_with("[cluster]\nservers = 3\n[[server]]\nname = \"C\"\nlearner = true\n"
                            "election_timeout = \"10ms\"\n")));
   run->run_until(600'000);
-  CHECK(run->situation().world.host(3)->facts.decided > 0);
+  CHECK(run->world().host(3)->facts.decided > 0);
   const ServerId leader = leads(*run, 1) ? 1 : 2;
   REQUIRE(leads(*run, leader));
   REQUIRE(run->perform(action(concat("crash ", leader))));
@@ -214,7 +214,7 @@ TEST_CASE("setup: a server's own election timeout, PreVote and disk latency appl
       start(load(text_with("[[server]]\nname = \"A\"\npre_vote = true\n[[server]]\nname = \"B\"\n"
                            "election_timeout = \"10ms\"\n[network]\nloss = \"100%\"\n")));
   isolated->run_to_end();
-  const World world = isolated->situation().world;
+  const World world = isolated->world();
   CHECK(world.host(1)->facts.promised.number == 0);
   CHECK(world.host(2)->facts.promised.number > 50);
   CHECK(world.host(3)->facts.promised.number < 16);
@@ -222,7 +222,7 @@ TEST_CASE("setup: a server's own election timeout, PreVote and disk latency appl
   const auto slow = start(load(
       text_with("[cluster]\nfirst_leader = \"A\"\n[[server]]\nname = \"C\"\ndisk_latency = \"500ms\"\n")));
   slow->run_until(200'000);
-  const World early = slow->situation().world;
+  const World early = slow->world();
   CHECK(early.disk_of(*early.host(2)).facts().length == 1);
   CHECK(early.disk_of(*early.host(3)).facts().length == 0);
 }
