@@ -87,11 +87,11 @@ class AttemptText {
                    : concat("forwarded to ", server_label(sent_in.owner));
       case LifeStageKind::accepted:
         if (count_of(stage.holders) >= stage.quorum) return concat("on ", list_in_words(stage.holders));
-        return concat("on ", list_in_words(stage.holders), " only: no ", quorum_);
+        return concat("on ", list_in_words(stage.holders), " only: a ", quorum_, " is ", stage.quorum);
       case LifeStageKind::overwritten:
         if (!stage.ballot) return "by the sealed log";
         if (stage.ballot.owner == attempt_.entry.proposer) return concat("by the log adopted for ", cause);
-        return concat("by AcceptSync ", cause, " from ", server_label(stage.ballot.owner));
+        return concat("by ", server_label(stage.ballot.owner), "'s AcceptSync, ballot ", cause);
       case LifeStageKind::resolved:
         return concat("decided at index ", stage.index);
       case LifeStageKind::cancelled:
@@ -119,7 +119,7 @@ class AttemptText {
       life.rule = "F9";
       reason = concat("a relay has reported ", where, " as decided, and relays report only what is certain");
     }
-    life.why = concat("The outcome is now certain because ", reason, ".");
+    life.why = capital(reason) + ".";
     life.earlier = concat("One step earlier, ", proposer_,
                           " could not rule out that a new leader would adopt a log without it.");
   }
@@ -146,13 +146,13 @@ class AttemptText {
       risk = concat(name_, " would be decided before the configuration ended");
     } else {
       life.certain = false;
-      life.why = concat("The outcome is not certain. With ", life.rule, " disabled, ", proposer_,
-                        " cancelled ", name_, " before it knew that a ", quorum_,
+      life.why = concat("With ", life.rule, " disabled, ", proposer_, " cancelled ", name_,
+                        " before it knew that a ", quorum_,
                         " had accepted a log without it. A later leader may still decide it.");
       life.rule.resize(life.rule.find('.'));
       return;
     }
-    life.why = concat("The outcome is now certain because ", reason, ".");
+    life.why = capital(reason) + ".";
     life.earlier = concat("One step earlier, ", proposer_, " could not rule out that ", risk, ".");
   }
 

@@ -179,7 +179,7 @@ TEST_SUITE("observing OmniPaxos") {
     run.act("retry off");
     propose_on_both_sides(run);
     CHECK(titles_of(run.life(0).attempts.at(0)) == "Pending, Accepted at 1");
-    CHECK(run.life(0).last_stage().detail == "on A and B only: no majority");
+    CHECK(run.life(0).last_stage().detail == "on A and B only: a majority is 3");
     CHECK_FALSE(run.life(0).certain);
     CHECK(titles_of(run.life(1).attempts.at(0)) == "Pending, Accepted at 1, Resolved");
     run.act("heal all");

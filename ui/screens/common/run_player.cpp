@@ -28,16 +28,17 @@ bool awaits_first_election(const Run& run, const Observation& seen) {
 }
 
 /// A recording has no simulator to ask, so the entries after the committed prefix of `last` are observed.
-LogIndex find_first_conflict(const RunSource& source, const Run* simulator, const Observation& last) {
+std::vector<LogIndex> find_differing_indexes(const RunSource& source, const Run* simulator,
+                                             const Observation& last) {
   constexpr uint32_t kObservedEntries = 128;
-  if (simulator != nullptr) return simulator->first_conflict();
+  if (simulator != nullptr) return differing_log_indexes(simulator->world());
   LogIndex committed = UINT64_MAX, longest = 0;
   for (const ServerView& server : last.servers) {
     committed = std::min(committed, server.decided_index);
     longest = std::max(longest, server.log_length);
   }
   if (longest <= kObservedEntries) committed = 0;  // A faulty cluster may have committed conflicting entries.
-  return first_log_conflict(source.observe({committed + 1, kObservedEntries}));
+  return differing_log_indexes(source.observe({committed + 1, kObservedEntries}));
 }
 
 }  // namespace
@@ -47,7 +48,7 @@ void RunPlayer::show(std::unique_ptr<RunSource> source) {
   still_.reset();
   observation_ = source_ ? source_->observe(window_) : Observation();  // The first layout depends on it.
   narration_.clear();
-  first_conflict_ = 0;
+  differing_indexes_.clear();
   playback_.stop();
   follow_run();
 }
@@ -74,7 +75,7 @@ bool RunPlayer::advance(double now_s) {
 
 bool RunPlayer::refresh(const WindowChoice& choose) {
   if (!source_) return false;
-  if (stale_) first_conflict_ = find_first_conflict(*source_, simulator(), observation_);
+  if (stale_) differing_indexes_ = find_differing_indexes(*source_, simulator(), observation_);
   const LogWindow wanted = choose(observation_);
   if (!stale_ && wanted.first == window_.first && wanted.count == window_.count) return false;
   window_ = wanted;
@@ -215,7 +216,7 @@ Frame RunPlayer::frame(const Shell& shell) const {
                              .spread = shell.platform.spread,
                              .read_only = !still_ && simulator() == nullptr,
                              .recording = source_ ? source_->recording() : nullptr,
-                             .first_conflict = first_conflict_};
+                             .differing_indexes = &differing_indexes_};
   return {setting, observation_, timeline()};
 }
 

@@ -54,8 +54,6 @@ class RunPlayer {
   /// Returns the state that the cluster view shows: the previous one while messages glide to the new moment.
   [[nodiscard]] const Observation& cluster_observation() const;
   [[nodiscard]] const LogWindow& window() const { return window_; }
-  /// Returns the lowest index at which two logs conflict, inside the window or not; 0 if none do.
-  [[nodiscard]] LogIndex first_conflict() const { return first_conflict_; }
   [[nodiscard]] const Timeline& timeline() const;
   [[nodiscard]] TimeUs end_us() const;
   /// Returns the narration as last read. The caller may blank out steps until the next refresh().
@@ -76,7 +74,7 @@ class RunPlayer {
   std::optional<StillFrame> still_;
   Playback playback_;
   LogWindow window_;
-  LogIndex first_conflict_ = 0;
+  std::vector<LogIndex> differing_indexes_;
   Observation observation_, before_glide_;
   std::vector<LessonStep> narration_;
   std::vector<Violation> violations_;

@@ -16,14 +16,12 @@ namespace {
 constexpr float kFocusMargin = 12;
 
 ShadowStyle shadow_style_of(const FocusStyle& style) {
-  return {
-      .zoom = style.zoom, .inspectable = false, .shows_overwritten = !style.hides, .legend = style.legend};
+  return {.zoom = style.zoom, .shows_overwritten = !style.hides, .legend = style.legend};
 }
 
 LifeStyle life_style_of(const FocusStyle& style) {
   return {.zoom = style.zoom,
           .verdict = style.verdict,
-          .interactive = false,
           .brief = phone() || style.life == FocusStyle::Life::beside};
 }
 

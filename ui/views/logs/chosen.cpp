@@ -11,6 +11,7 @@ namespace {
 
 std::string name_of(const ChosenView& chosen, const Observation& seen) {
   if (!seen.has_log) return concat(chosen.key, "=", chosen.cell.label);
+  if (is_typed(chosen.cell)) return concat(chosen.cell.index, " ", seen.words.epoch, " ", epoch_label(chosen.cell.epoch));
   return concat(chosen.cell.index, " ", chosen.cell.state == CellState::stop_sign ? capital(seen.words.stop_sign) : chosen.cell.label);
 }
 
@@ -33,8 +34,8 @@ void draw_chosen_row(Context& context, const Rect& row, const Rect& head) {
   const Observation& seen = context.frame.observation;
   const float middle = std::round(row.middle().y);
   dashed_rect(canvas(), {row.min.x, row.min.y + px(1)}, {row.max.x, row.max.y - px(1)}, px(6), ink.text3, line_width(1), px(4), px(3));
-  const char* name = head.width() < px(200) ? "Global view" : seen.has_log ? "Global view: chosen" : "Global view: stored on a quorum";
-  text({head.min.x + px(5), middle}, Font::regular, 12, ink.text, name, head.width() - px(5));
+  const char* name = head.width() < px(80) ? "Chosen" : head.width() < px(200) ? "Global view" : seen.has_log ? "Global view: chosen" : "Global view: stored on a quorum";
+  text({head.min.x + px(3), middle}, Font::regular, head.width() < px(56) ? 11 : 12, ink.text, name, head.width() - px(3));
   std::string words;
   for (const ChosenView& chosen : seen.chosen)
     words += concat(words.empty() ? "" : ", ", name_of(chosen, seen), chosen.learnt.empty() ? " (not yet learned by any server)" : "");

@@ -44,7 +44,7 @@ EntryInQuestion entry_in_question(const Observation& seen) {
   for (const ServerView& server : seen.servers) {
     for (const LogCell& cell : server.cells) {
       if (cell.index != entry.index) continue;
-      empty = empty && cell.label == kEmptyEntry;
+      empty = empty && cell.content == CellContent::no_op;
       if (entry.held == 0) entry.attempt = cell.attempt_id;
       if (entry.attempt != cell.attempt_id) entry.attempt = 0;
       ++entry.held;
@@ -58,7 +58,7 @@ EntryInQuestion entry_named(const Observation& seen, std::string_view words) {
   EntryInQuestion entry;
   for (const ServerView& server : seen.servers)
     for (const LogCell& cell : server.cells) {
-      if (cell.label == kEmptyEntry || words.find(cell.label) == std::string_view::npos) continue;
+      if (cell.content == CellContent::no_op || words.find(cell.label) == std::string_view::npos) continue;
       if (entry.held > 0 && entry.attempt != cell.attempt_id) return {};
       entry.index = cell.index, entry.attempt = cell.attempt_id;
       ++entry.held;

@@ -26,47 +26,74 @@ void cell_line(const Rect& rect, float middle_y, float size, ImU32 colour, std::
               Align::centre);
 }
 
-/// Draws the term, a separator and the command side by side. Returns false if the room left for the command is less than
-/// `min_command_width`.
-bool term_and_command(const Rect& rect, std::string_view term, std::string_view command, float size, float min_command_width) {
-  const float term_size = std::max(kMinCellText, std::round(size * 0.85f));
-  const float term_width = text_width(Font::mono, term_size, term), spare = rect.width() - term_width - min_command_width;
-  if (spare < px(9)) return false;
-  const float gap = std::min(px(size * 0.45f), spare / 3), middle = rect.middle().y, split = rect.min.x + gap + term_width + gap / 2;
-  text({rect.min.x + gap, middle}, Font::mono, term_size, ink.body, term);
-  if (gap >= px(4)) hairline(canvas(), {split + px(1), middle - px(size * 0.45f)}, {split + px(1), middle + px(size * 0.45f)}, with_alpha(ink.text2, 0.5f));
-  elided_text({(split + rect.max.x - gap / 2) / 2, middle}, Font::mono, size, ink.text, command, rect.max.x - split - gap, Align::centre);
+/// Returns the largest whole font size from `min_size` to `max_size` at which `words` fit into `room`.
+float size_for(Font face, float max_size, float min_size, std::string_view words, float room) {
+  const float width = text_width(face, 14, words);
+  float size = std::max(min_size, std::floor(std::min(max_size, 14 * room / std::max(width, 1.0f))));
+  while (size > min_size && text_width(face, size, words) > room) --size;
+  return size;
+}
+
+/// Draws a term or ballot alone, as large as fits.
+void term_line(const Rect& rect, float middle_y, float size, std::string_view term) {
+  const float room = rect.width() - px(rect.width() < px(40) ? 4 : 10);
+  elided_text({rect.middle().x, middle_y}, Font::semibold, size_for(Font::semibold, size, kMinCellText, term, room), ink.text, term,
+              room, Align::centre);
+}
+
+/// Draws the term at up to `term_size`, and the command beside it. Returns false if that would make the term smaller than the
+/// command, or leave less than `min_command_width` for the command.
+bool term_and_command(const Rect& rect, std::string_view term, float term_size, std::string_view command, float size,
+                      float min_command_width) {
+  const float room = rect.width() - min_command_width - px(12);
+  if (text_width(Font::semibold, size, term) > room) return false;
+  term_size = size_for(Font::semibold, term_size, size, term, room - px(8));
+  const float term_width = text_width(Font::semibold, term_size, term), middle = rect.middle().y;
+  const float gap = std::min((rect.width() - term_width - min_command_width) / 3, px(16));
+  const float split = rect.min.x + gap + term_width + gap / 2, right = rect.max.x - gap / 2;
+  text({rect.min.x + gap, middle}, Font::semibold, term_size, ink.text, term);
+  elided_text({(split + right) / 2, middle}, Font::mono, size, ink.text, command, right - split, Align::centre);
   return true;
 }
 
-/// Two pixels in the ballot's colour near the lower edge; at the edge of low cells.
+/// Draws the bar near the lower edge of a committed entry.
 void underline(const Rect& rect, ImU32 colour) {
-  const float below = rect.height() >= px(22) ? px(1) : 0;
-  canvas().AddRectFilled({rect.min.x + px(4), rect.max.y - below - px(2)},
-                         {rect.max.x - px(4), rect.max.y - below}, colour);
+  const bool tall = rect.height() >= px(28);
+  const float bottom = rect.max.y - px(tall ? 2 : rect.height() >= px(22) ? 1 : 0);
+  canvas().AddRectFilled({rect.min.x + px(3), bottom - px(tall ? 3 : 2)}, {rect.max.x - px(3), bottom}, colour, px(1));
 }
 
-/// Marks an entry whose loss violates safety.
-void mark_lost_entry(const Rect& rect, float radius, float weight) {
-  hatch(canvas(), rect, with_alpha(ink.danger, 0.45f), px(6));
-  dashed_rect(canvas(), rect, radius, ink.danger, weight, 4 * scale(), 3 * scale());
-}
-
-void draw_frame(const Rect& rect, const EpochColours& colours, bool decided, bool overwritten, float fill) {
+/// `doomed`: the entry conflicts with a log that will replace it. If it is committed too, safety is at stake.
+void draw_frame(const Rect& rect, const EpochColours& colours, bool decided, bool doomed, float fill) {
   Canvas& list = canvas();
-  const float radius = px(rect.height() > px(40) ? 6 : 4), weight = line_width(rect.height() > px(26) ? 2 : 1.5f);
-  if (!decided && overwritten) {
-    rounded_rect(list, rect, radius, ink.bg0, 0, 0);
-    hatch(list, rect, with_alpha(colours.stroke, 0.35f), px(6));
+  const float radius = px(rect.height() > px(48) ? 6 : 4), weight = line_width(1.5f);
+  if (!decided && doomed) {
+    rounded_rect(list, rect, radius, colours.weak_fill, 0, 0);
+    hatch(list, grown(rect, -px(1)), with_alpha(colours.stroke, 0.35f), px(7));
     return dashed_rect(list, rect, radius, colours.stroke, weight, 4 * scale(), 3 * scale());
   }
-  if (!decided || fill < 1) rounded_rect(list, rect, radius, ink.bg0, colours.stroke, weight);
+  if (!decided || fill < 1) rounded_rect(list, rect, radius, colours.weak_fill, colours.stroke, weight);
   if (!decided) return;
   if (fill < 1) list.PushClipRect(rect.min, {rect.min.x + rect.width() * fill, rect.max.y}, true);
   list.AddRectFilled(rect.min, rect.max, colours.fill, radius);
   underline(rect, colours.stroke);
   if (fill < 1) list.PopClipRect();
-  if (overwritten) mark_lost_entry(rect, radius, weight);
+  if (doomed) rounded_rect(list, rect, radius, 0, ink.danger, line_width(rect.height() >= px(22) ? 3 : 2));
+}
+
+/// Draws a red octagon with a bar, and the entry's label if there is room beside it.
+void draw_stop_sign(const Rect& rect, const LogCell& cell, float text_size) {
+  const float radius = std::min(std::min(rect.width(), rect.height()) * 0.42f, px(text_size * 0.85f));
+  const float room = rect.width() - 2 * radius - px(12);
+  const float size = fitting_size(Font::mono, std::min(text_size, std::max(kMinCellText, rect.height() / scale() * 0.6f)), kMinCellText,
+                                  cell.label, room);
+  const float words = text_width(Font::mono, size, cell.label);
+  const bool labelled = !cell.label.empty() && words <= room;
+  const ImVec2 centre{std::round(rect.middle().x - (labelled ? (words + px(4)) / 2 : 0)), std::round(rect.middle().y)};
+  octagon(canvas(), centre, radius, ink.danger, 0, 0);
+  const Rect bar = around(centre, std::round(radius * 0.55f), std::max(px(1), std::round(radius * 0.15f)));
+  canvas().AddRectFilled(bar.min, bar.max, ink.bg0);
+  if (labelled) text({centre.x + radius + px(4), centre.y}, Font::mono, size, ink.text, cell.label);
 }
 
 /// Two sheets, one behind the other.
@@ -97,26 +124,36 @@ std::string cell_epoch_label(const LogCell& cell) {
   return epoch_label(epoch);
 }
 
+std::string_view cell_command(const LogCell& cell) {
+  return is_typed(cell) ? std::string_view() : cell.label;
+}
+
 void draw_cell_text(const Rect& rect, const LogCell& cell, const CellStyle& style) {
   const float height = rect.height() / scale(), middle = rect.middle().y;
-  const float size = std::max(kMinCellText, std::min(style.text_size, std::round(height * 0.6f)));
-  if (!style.shows_epoch || !cell.epoch) return cell_line(rect, middle, size, ink.text, cell.label);
+  const float size = std::max(kMinCellText, std::min(style.text_size, std::round(height * 0.62f)));
+  const std::string_view command = cell_command(cell);
+  if (!cell.epoch || (!style.shows_epoch && !is_typed(cell))) return cell_line(rect, middle, size, ink.text, command);
   // An entry that a joining server has fetched but not installed shows its donor in place of its term.
-  const std::string term = cell.fetched_from != 0 ? "\u2190" + server_label(cell.fetched_from) : cell_epoch_label(cell);
+  const bool fetched = cell.fetched_from != 0;
+  const std::string term = fetched ? "\u2190" + server_label(cell.fetched_from) : cell_epoch_label(cell);
+  // A ballot has three characters where a term has one, so it needs less size to stand out.
+  const float emphasis = cell.epoch.is_term && !fetched ? 1.72f : 1.3f;
+  const float large = std::max(size, std::min(std::round(style.text_size * emphasis), std::round(height * 0.62f)));
+  if (command.empty() || !style.shows_command) return term_line(rect, middle, large, term);
   const bool stacks = style.large_epoch ? height >= 46 : height >= 29 && rect.width() < 1.35f * rect.height();
   if (!stacks) {
     for (float shrunk = size; shrunk >= std::max(kMinCellText, size * 0.75f); --shrunk)
-      if (term_and_command(rect, term, cell.label, shrunk, text_width(Font::mono, shrunk, cell.label))) return;
+      if (term_and_command(rect, term, large, command, shrunk, text_width(Font::mono, shrunk, command))) return;
   }
-  if (style.command_first) return cell_line(rect, middle, size, ink.text, cell.label);
+  if (style.command_first) return cell_line(rect, middle, size, ink.text, command);
   if (height >= 29 && rect.width() >= px(40)) {
-    const float upper = style.large_epoch ? std::min(26.0f, height * 0.42f) : std::min(size, height * 0.36f);
-    const float lower = std::clamp(std::min(size, height * 0.38f), kMinCellText, style.large_epoch ? 13 : size);
-    cell_line(rect, middle - px(lower * 0.56f), std::max(upper, kMinCellText), style.large_epoch ? ink.text : ink.body, term);
-    return cell_line(rect, middle + px(std::max(upper, kMinCellText) * 0.52f), lower, ink.text, cell.label);
+    const float upper = std::max(kMinCellText, std::floor(std::min(style.large_epoch ? 26.0f : large, height * 0.42f)));
+    const float lower = std::clamp(std::min(size, height * 0.34f), kMinCellText, style.large_epoch ? 13 : size);
+    term_line(rect, middle - px(lower * 0.56f), upper, term);
+    return cell_line(rect, middle + px(upper * 0.52f), lower, ink.text, command);
   }
   // A long command is shortened to four characters at least, and below that only the term remains.
-  if (!term_and_command(rect, term, cell.label, kMinCellText, px(28))) cell_line(rect, middle, size, ink.text, term);
+  if (!term_and_command(rect, term, kMinCellText, command, kMinCellText, px(28))) term_line(rect, middle, large, term);
 }
 
 void draw_log_cell(const Context& context, const Rect& rect, const LogCell& cell, bool decided, const CellStyle& style) {
@@ -125,10 +162,12 @@ void draw_log_cell(const Context& context, const Rect& rect, const LogCell& cell
   register_label(rect, cell.label);
   switch (cell.state) {
     case CellState::decided:
-    case CellState::accepted: {
-      draw_frame(rect, colours, decided, cell.will_be_overwritten && style.shows_overwritten, style.fill);
-      const float raise = decided ? px(1) : 0;  // clear of the underline
-      draw_cell_text({{rect.min.x, rect.min.y - raise}, {rect.max.x, rect.max.y - raise}}, cell, style);
+    case CellState::accepted:
+    case CellState::stop_sign: {
+      draw_frame(rect, colours, decided, style.shows_overwritten && (cell.will_be_overwritten || style.conflicts), style.fill);
+      const float raise = decided ? px(rect.height() >= px(28) ? 2 : 1) : 0;  // clear of the underline
+      const Rect content{{rect.min.x, rect.min.y - raise}, {rect.max.x, rect.max.y - raise}};
+      cell.state == CellState::stop_sign ? draw_stop_sign(content, cell, style.text_size) : draw_cell_text(content, cell, style);
       break;
     }
     case CellState::trimmed:
@@ -138,22 +177,14 @@ void draw_log_cell(const Context& context, const Rect& rect, const LogCell& cell
     case CellState::snapshot:
       draw_gone_cell(rect, cell.index, true);
       break;
-    case CellState::stop_sign:
-      octagon(list, middle_of(rect), std::min(rect.width(), rect.height() + px(6)) / 2,
-              decided ? mix(ink.bg0, ink.danger, 0.24f) : ink.bg0, ink.danger, (decided ? 2 : 1.25f) * scale());
-      if (cell.will_be_overwritten && style.shows_overwritten) mark_lost_entry(rect, px(4), line_width(1.5f));
-      text(list, middle_of(rect), Align::centre, Font::semibold, 11, ink.text, cell.label);
-      break;
   }
   if (style.details && !cell.durable) draw_memory_edge(rect);
-  if (style.details && cell.awaited)
-    draw_awaited(cell.state == CellState::stop_sign ? around(middle_of(rect), px(14), px(13)) : rect, cell.future, colours);
+  if (style.details && style.shows_future && cell.awaited) draw_awaited(rect, cell.future, colours);
   if (style.details && cell.changed)
-    list.AddRectFilled({rect.min.x - px(3), rect.min.y + px(2)}, {rect.min.x, rect.max.y - px(2)}, ink.accent,
-                       px(1.5f));
+    list.AddRectFilled({rect.min.x - px(3), rect.min.y}, {rect.min.x, rect.max.y}, ink.accent);
   if (!style.lit) return;
   const Rect ring = grown(rect, px(2));
-  rounded_rect(list, ring, px(5), 0, ink.accent, line_width(1));
+  rounded_rect(list, ring, px(5), 0, ink.accent, line_width(1.5f));
 }
 
 void draw_missing_cell(const Rect& rect) {
@@ -178,23 +209,21 @@ void draw_gone_cell(const Rect& rect, LogIndex last, bool snapshot) {
   if (fits) text(list, {mark.x + px(12), c.y}, Align::left, Font::mono, 12, snapshot ? ink.text : ink.text2, words);
 }
 
-void draw_folded_cell(const Rect& rect, LogIndex entries, LogIndex gone, bool decided, bool hot, bool conflicting) {
+float folded_cell_width(LogIndex entries) {
+  // Zeros keep the width the same for all counts with as many digits.
+  return std::ceil(text_width(Font::regular, 11, std::string(concat(entries).size(), '0') + " entries")) + px(8);
+}
+
+void draw_folded_cell(const Rect& rect, LogIndex entries, bool decided) {
   Canvas& list = canvas();
-  rounded_rect(list, {rect.min.x + px(4), rect.min.y - px(2)}, {rect.max.x + px(4), rect.max.y - px(3)},
-               px(4), 0, with_alpha(ink.neutral.stroke, 0.5f), px(1));
-  const ImU32 stroke = hot ? ink.text : conflicting ? ink.danger : ink.neutral.stroke;
-  if (decided) {
-    list.AddRectFilled(rect.min, rect.max, ink.neutral.fill, px(4));
-    underline(rect, stroke);
-  } else {
-    rounded_rect(list, rect, px(4), ink.bg0, stroke, line_width(1.5f));
-  }
-  std::string words = gone > 0 ? concat("up to ", gone, ", +", entries) : concat(entries, entries == 1 ? " entry" : " entries");
-  const bool low = rect.height() < px(20) || text_width(Font::regular, 12, words) > rect.width() - px(6);
-  if (text_width(Font::regular, 11, words) > rect.width() - px(6)) words = concat("+", entries);
-  const ImVec2 c = middle_of(rect);
-  text(list, {c.x, c.y - (decided ? px(low ? 2 : 1) : 0)}, Align::centre, Font::regular, low ? 11 : 12, ink.text, words,
-       rect.width() - px(6));
+  rounded_rect(list, {rect.min.x + px(3), rect.min.y - px(2)}, {rect.max.x + px(3), rect.max.y - px(3)}, px(4), 0,
+               with_alpha(ink.neutral.stroke, 0.5f), px(1));
+  draw_frame(rect, ink.neutral, decided, false, 1);
+  const ImVec2 c{rect.middle().x, rect.middle().y - px(decided ? 1 : 0)};
+  const char* noun = entries == 1 ? "entry" : "entries";
+  if (rect.height() < px(38)) return void(text(list, c, Align::centre, Font::regular, 11, ink.text, concat(entries, " ", noun)));
+  text(list, {c.x, c.y - px(8)}, Align::centre, Font::semibold, 14, ink.text, concat(entries));
+  text(list, {c.x, c.y + px(6)}, Align::centre, Font::regular, 11, ink.text, noun);
 }
 
 }  // namespace paxoscope::ui

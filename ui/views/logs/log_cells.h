@@ -12,6 +12,9 @@ struct CellStyle {
   bool large_epoch = false;       ///< Puts the term in large type above the command, if the cell is tall enough.
   bool shows_overwritten = true;  ///< Hatches an entry that contradicts what is decided, which its server cannot know.
   bool details = true;            ///< Marks entries that are not yet persisted, have a future or have just changed.
+  bool shows_command = true;      ///< Otherwise a cell shows only its term or ballot.
+  bool shows_future = true;       ///< With `details`: marks the corner of an entry that has a future.
+  bool conflicts = false;         ///< Marks the entry as if `will_be_overwritten` were set.
   bool lit = false;
   float fill = 1;  ///< Below 1 while the entry is being decided and fills from the left.
 };
@@ -19,6 +22,10 @@ struct CellStyle {
 void draw_log_cell(const Context& context, const Rect& rect, const LogCell& cell, bool decided, const CellStyle& style = {});
 /// Draws only the term and the command, for cells with a frame of their own.
 void draw_cell_text(const Rect& rect, const LogCell& cell, const CellStyle& style);
+/// Returns whether an entry comes from a log that was typed into the scenario, and so has no real command.
+inline bool is_typed(const LogCell& cell) { return cell.content == CellContent::placeholder; }
+/// Returns the command that a cell shows, which is empty for an entry of a typed log.
+std::string_view cell_command(const LogCell& cell);
 /// Returns an entry's term or ballot without its configuration, which the log shows by a boundary.
 std::string cell_epoch_label(const LogCell& cell);
 /// The lower edge of a cell that a crash would lose: dashed.
@@ -28,8 +35,9 @@ void draw_gone_cell(const Rect& rect, LogIndex last, bool snapshot);
 /// The corner of a cell that a future of this server stands behind.
 void draw_awaited(const Rect& rect, FutureState state, const EpochColours& colours);
 void draw_missing_cell(const Rect& rect);
-/// A run that is not shown: a wide cell with a second outline behind, and how many entries it stands for; `gone` ≠ 0: the
-/// entries up to there come before them, trimmed or in a snapshot.
-void draw_folded_cell(const Rect& rect, LogIndex entries, LogIndex gone, bool decided, bool hot, bool conflicting = false);
+/// Draws the cell that stands for `entries` folded entries, with a second outline behind it.
+void draw_folded_cell(const Rect& rect, LogIndex entries, bool decided);
+/// Returns the width that such a cell needs for its text.
+float folded_cell_width(LogIndex entries);
 
 }  // namespace paxoscope::ui

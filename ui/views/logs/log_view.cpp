@@ -33,12 +33,13 @@ float advance_fill(Context& context) {
   return static_cast<float>(age / kFillSeconds);
 }
 
-std::string describe_cell(const LogCell& cell, LogIndex decided, const ProtocolWords& words) {
-  std::string result = cell.state == CellState::stop_sign ? capital(words.stop_sign) : cell.label;
+std::string describe_cell(const LogCell& cell, bool decided, bool conflicts, const ProtocolWords& words) {
+  std::string result = is_typed(cell) ? "The entry" : cell.label;
+  if (cell.state == CellState::stop_sign) result = concat(capital(words.stop_sign), " (", cell.label, ")");
   result +=
       concat(" at index ", cell.index, ", ", words.stored, " in ", words.epoch, " ", epoch_label(cell.epoch));
-  if (cell.index <= decided) result += concat(", ", words.final);
-  if (cell.will_be_overwritten) result += ", will be overwritten";
+  if (decided) result += concat(", ", words.final);
+  if (conflicts) result += decided ? ", but the leader's log lacks it" : ", will be overwritten";
   if (cell.fetched_from != 0) result += concat(", fetched from ", server_label(cell.fetched_from));
   if (!cell.durable) result += ", not yet persisted (a crash now would lose it)";
   if (cell.awaited) result += concat("; this server's future for it is ", future_word(cell.future));
@@ -51,7 +52,8 @@ std::string describe_log(const ServerView& server, const ProtocolWords& words) {
   if (gone > 0) entries = concat(server.snapshot_to >= gone ? "snapshot up to " : "trimmed up to ", gone);
   for (const LogCell& cell : server.cells) {
     if (cell.index <= gone) continue;
-    entries += concat(entries.empty() ? "" : ", ", cell.index, " ", cell.label);
+    entries += concat(entries.empty() ? "" : ", ", cell.index, " ",
+                      is_typed(cell) ? concat(words.epoch, " ", epoch_label(cell.epoch)) : cell.label);
     if (cell.fetched_from != 0) entries += concat(" fetched from ", server_label(cell.fetched_from));
     if (!cell.durable) entries += " not yet persisted";
     if (cell.awaited) entries += concat(", future ", future_word(cell.future));
@@ -68,22 +70,15 @@ class LogPainter {
   void draw() {
     draw_highlight();
     draw_header();
-    draw_configuration_ends();
-    const bool all_rows = style_.only_server == 0;
-    if (style_.inspectable && all_rows && context_.selection.nobody_knows) draw_global_row();
-    if (style_.inspectable && all_rows && drawing_on_screen()) fill_ = advance_fill(context_);
+    if (grid_.global_row) draw_global_row();
+    if (style_.inspectable && drawing_on_screen()) fill_ = advance_fill(context_);
     for (size_t row = 0; row < grid_.servers.size(); ++row) draw_row(row, *grid_.servers[row]);
-    if (style_.decided_line && all_rows) draw_decided_line();
+    if (style_.decided_line) draw_decided_line();
   }
 
  private:
   float half_gap() const { return (grid_.pitch - grid_.cell_width) / 2; }
   float header_middle() const { return grid_.area.min.y + px(style_.header * 0.5f); }
-
-  Rect folded_cell(size_t row) const {
-    const Rect first = grid_.cell(row, grid_.first);
-    return {{grid_.cells_left, first.min.y}, {grid_.cells_left + grid_.fold_width - px(9), first.max.y}};
-  }
 
   void draw_highlight() const {
     const LogIndex index = style_.highlighted_index;
@@ -97,61 +92,17 @@ class LogPainter {
          Font::semibold, style_.cell.text_size, ink.text, style_.highlight_caption);
   }
 
-  /// Returns the first index at which the logs conflict if the fold hides it, and otherwise 0.
-  LogIndex folded_conflict() const {
-    const LogIndex conflict = context_.frame.first_conflict;
-    return grid_.fold_width > 0 && style_.inspectable && conflict < grid_.first ? conflict : 0;
-  }
-
-  /// Heads the fold with a link to the conflict that it hides.
-  void draw_conflict_link(LogIndex conflict) const {
-    const Rect place{{grid_.cells_left, grid_.area.min.y},
-                     {grid_.cells_left + grid_.fold_width - px(4), grid_.area.min.y + px(style_.header)}};
-    elided_text(place.middle(), Font::semibold, 11, ink.danger, concat("differ at ", conflict), place.width(),
-                Align::centre);
-    if (hot_area(context_, concat("log conflict ", style_.only_server), place,
-                 concat("Show index ", conflict, ", where the logs differ"), ""))
-      ask(context_, cmd::ScrollLog{conflict == 2 ? 1 : conflict});
-  }
-
   void draw_header() const {
     const float middle = header_middle();
-    if (const LogIndex conflict = folded_conflict(); conflict != 0) {
-      draw_conflict_link(conflict);
-    } else if (grid_.fold_width > 0) {
-      const Rect fold = folded_cell(0);
-      elided_text({fold.middle().x, middle}, Font::mono, 12, ink.text2, concat("1\u2013", grid_.first - 1),
-                  grid_.fold_width, Align::centre);
+    if (grid_.fold_width > 0) {
+      elided_text({grid_.folded_cell(0).middle().x, middle}, Font::mono, std::min(12.0f, style_.index_size),
+                  ink.text2, concat("1\u2013", grid_.first - 1), grid_.fold_width, Align::centre);
     }
     const float size =
         fitting_size(Font::mono, style_.index_size, 11, concat(grid_.last()), grid_.pitch - px(2));
     for (LogIndex index = grid_.first; index <= grid_.last(); ++index) {
       text(canvas(), {grid_.column_x(index) + grid_.cell_width / 2, middle}, Align::centre, Font::mono, size,
            index == style_.highlighted_index ? ink.text : ink.text2, std::to_string(index));
-    }
-    if (style_.totals) draw_totals(middle, Font::regular, 11, seen_.words.final, "length", ink.text2);
-  }
-
-  void draw_totals(float middle, Font face, float size, std::string_view decided, std::string_view length,
-                   ImU32 colour) const {
-    text(canvas(), {grid_.area.max.x - px(68), middle}, Align::right, face, size, colour, decided);
-    text(canvas(), {grid_.area.max.x - px(16), middle}, Align::right, face, size, ink.text2, length);
-  }
-
-  /// Draws a dotted line where a configuration ends, and the name of the next one over its entries.
-  void draw_configuration_ends() {
-    for (const LogIndex end : grid_.configuration_ends) {
-      const float x = std::floor(grid_.column_x(end + 1) - px(kConfigurationGap) + px(4)) + 0.5f;
-      const float top = grid_.area.min.y + px(3);
-      dashed_line(canvas(), {x, top}, {x, grid_.bottom()}, ink.text2, px(1), px(2), px(3));
-      ConfigurationId next = 2;
-      for (const ConfigurationView& configuration : seen_.configurations)
-        if (configuration.sealed && configuration.sealed_length == end) next = configuration.id + 1;
-      const std::string name = concat("config ", next);
-      text({x + px(10), header_middle()}, Font::regular, 12, ink.text2, name);
-      context_.semantics.add(concat("log divider ", end), SemanticRole::text,
-                             concat(name, " begins after index ", end), "", {x, top},
-                             {x + px(kConfigurationGap - 8), grid_.bottom()});
     }
   }
 
@@ -165,14 +116,11 @@ class LogPainter {
     const Rect row = raised(grid_.row(0));
     draw_chosen_row(context_, row, {row.min, {grid_.cells_left - px(4), row.max.y}});
     if (grid_.fold_width > 0 && seen_.chosen_length > 0)
-      draw_folded_cell(raised(folded_cell(0)), std::min(seen_.chosen_length, grid_.first - 1), 0, false,
-                       false);
+      draw_folded_cell(raised(grid_.folded_cell(0)), std::min(seen_.chosen_length, grid_.first - 1), false);
     for (const ChosenView& chosen : seen_.chosen) {
       if (chosen.cell.index >= grid_.first && chosen.cell.index <= grid_.last())
         draw_chosen_cell(context_, raised(grid_.cell(0, chosen.cell.index)), chosen);
     }
-    if (style_.totals)
-      draw_totals(std::round(row.middle().y), Font::mono, 13, "", concat(seen_.chosen_length), ink.text);
   }
 
   void draw_row(size_t row, const ServerView& server) {
@@ -182,18 +130,16 @@ class LogPainter {
     const ImVec2 badge = grid_.badge(row);
     const Item self{Item::Kind::server, server.id, 0, 0};
     const bool selected = context_.selection.server == server.id;
-    if (style_.inspectable && (selected || context_.selection.hovered == self))
-      canvas().AddRectFilled(whole.min, whole.max, mix(ink.bg0, ink.accent, selected ? 0.1f : 0.05f), px(6));
+    if (style_.inspectable && (selected || context_.selection.hovered == self)) {
+      const float bottom = whole.max.y - (grid_.band_is_part_of_entry ? 0 : grid_.band_height);
+      canvas().AddRectFilled(whole.min, {whole.max.x, bottom},
+                             mix(ink.bg0, ink.accent, selected ? 0.1f : 0.05f), px(6));
+    }
     draw_badge(badge, server);
-    if (style_.inspectable && server.epoch) draw_server_epoch({grid_.left + px(48), badge.y}, server.epoch);
     if (server.id == style_.hidden_server) {
       text({grid_.cells_left, badge.y}, Font::regular, 14, ink.text2, "hidden (length unknown)");
     } else {
       draw_cells(row, server);
-    }
-    if (style_.totals) {
-      draw_totals(badge.y, Font::mono, 13, server.learns ? concat(server.decided_index) : "\u2013",
-                  concat(server.log_length), ink.text);
     }
 
     const std::string key = concat("log ", server.id);
@@ -208,7 +154,11 @@ class LogPainter {
     if (!style_.inspectable || !hovered(whole)) return;
     if (context_.selection.hovering.kind == Item::Kind::none) context_.selection.hovering = self;
     const Rect head{whole.min, {grid_.cells_left - px(8), whole.max.y}};
-    if (hovered(head)) hand_cursor();
+    if (hovered(head)) {
+      hand_cursor();
+      tooltip(concat(name, " has length ", server.log_length, ", and is ", seen_.words.final, " up to index ",
+                     server.decided_index));
+    }
     if (clicked(head)) {
       ask(context_, cmd::SelectServer{server.id});
       context_.selection.chosen = {};
@@ -224,25 +174,18 @@ class LogPainter {
       dashed_circle(canvas(), centre, radius, ink.line2, px(1.5f), px(4), px(3));
     } else if (style_.coloured_badges) {
       canvas().AddCircleFilled(centre, radius, colours.fill);
-      canvas().AddCircle(centre, radius, colours.stroke, 0, line_width(leader ? 4 : 1.5f));
+      canvas().AddCircle(centre, radius, colours.stroke, 0,
+                         line_width(!leader            ? 1.25f
+                                    : radius >= px(11) ? 3.5f
+                                                       : 2));
     } else if (radius >= px(9)) {
       canvas().AddCircle(centre, radius, ink.line2, 0, line_width(1.5f));
     }
-    text(canvas(), centre, Align::centre, Font::semibold, std::max(12.0f, radius / scale() * 1.1f),
-         down ? ink.text3 : ink.text, server_label(server.id));
+    text(canvas(), centre, Align::centre, Font::semibold,
+         std::max(radius < px(9) ? 11.0f : 12.0f, radius / scale() * 1.1f), down ? ink.text3 : ink.text,
+         server_label(server.id));
     if (style_.crowns && leader)
       crown(canvas(), {centre.x - radius - px(15), centre.y + px(1)}, px(21), colours.stroke, true);
-  }
-
-  /// Draws the term that a server has promised: as a chip, or as a dot and a label if the rows are low.
-  void draw_server_epoch(ImVec2 at, const Epoch& epoch) const {
-    if (grid_.row_height >= px(24)) {
-      epoch_chip(&canvas(), at.x, at.y, epoch, context_.frame.timeline);
-      return;
-    }
-    canvas().AddCircleFilled({at.x + px(4), at.y}, 4 * scale(),
-                             colours_of(epoch, context_.frame.timeline).stroke);
-    text({at.x + px(14), at.y}, Font::mono, 11, ink.text, epoch_label(epoch));
   }
 
   /// Draws the wide cell that stands for the folded entries, and for a snapshot or trimmed entries that reach
@@ -253,7 +196,7 @@ class LogPainter {
     const LogIndex all_gone = std::max(server.trimmed_to, server.snapshot_to);
     const LogIndex gone = std::min(all_gone, grid_.last());
     if (!folded && gone < grid_.first) return grid_.first;
-    Rect rect = folded_cell(row);
+    Rect rect = grid_.folded_cell(row);
     if (gone >= grid_.first) rect.max.x = grid_.cell(row, gone).max.x;
     const bool hot = style_.inspectable && hovered(rect);
     if (gone != 0 && gone >= before) {
@@ -266,14 +209,11 @@ class LogPainter {
             snapshot ? "A snapshot replaces the entries up to index " : "The log is trimmed up to index ",
             all_gone));
     } else if (before > 0) {
-      const bool conflicting = folded_conflict() != 0 && folded_conflict() <= before;
-      draw_folded_cell(rect, before - gone, gone, server.decided_index >= before, hot, conflicting);
+      draw_folded_cell(rect, before, server.decided_index >= before);
+      if (hot && gone > 0) tooltip(concat("The entries up to index ", gone, " have been compacted"));
     } else {
       draw_missing_cell(rect);
     }
-    if (folded && hot) hand_cursor();
-    if (folded && hot && clicked(rect))
-      ask(context_, cmd::ScrollLog{grid_.first > grid_.columns ? grid_.first - grid_.columns : 1});
     return std::max(gone + 1, grid_.first);
   }
 
@@ -287,20 +227,20 @@ class LogPainter {
       if (index >= first_own && cell == nullptr) draw_missing_cell(grid_.cell(row, index));
       if (style_.draw_band) style_.draw_band(server, index, cell, grid_.band(row, index));
     }
-    if (server.log_length > grid_.last())  // The view has been scrolled back.
-      text({grid_.right() + px(3), grid_.badge(row).y}, Font::regular, 12, ink.text2, "\u2026");
   }
 
-  void draw_entry(const Rect& rect, const ServerView& server, const LogCell& cell) {
+  void draw_entry(Rect rect, const ServerView& server, const LogCell& cell) {
     const Item self{Item::Kind::entry, 0, 0, cell.attempt_id};
     const bool selectable = style_.inspectable && cell.attempt_id != 0;
     if (selectable && hovered(rect)) context_.selection.hovering = self;
     CellStyle cell_style = style_.cell;
     cell_style.lit = selectable && context_.selection.lit(self);
     cell_style.fill = cell.changed ? fill_ : 1;
-    draw_log_cell(context_, rect, cell,
-                  cell.index <= server.decided_index || cell.state == CellState::decided, cell_style);
-    if (style_.inspectable && hovered(rect)) tooltip(describe_cell(cell, server.decided_index, seen_.words));
+    if (style_.adjust_cell) style_.adjust_cell(server, cell, rect, cell_style);
+    const bool decided = is_decided(server, cell);
+    draw_log_cell(context_, rect, cell, decided, cell_style);
+    if (style_.inspectable && hovered(rect))
+      tooltip(describe_cell(cell, decided, cell.will_be_overwritten || cell_style.conflicts, seen_.words));
   }
 
   /// Draws one line that steps down along the right edge of every row's last decided cell.
@@ -312,7 +252,8 @@ class LogPainter {
     for (size_t i = 0; i < grid_.servers.size(); ++i) {
       const Rect row = grid_.row(i);
       const LogIndex decided = std::min(grid_.servers[i]->decided_index, grid_.last());
-      if (decided != 0 && decided + 1 < grid_.first) {  // It lies inside the folded cell.
+      const bool before_view = decided + 1 < grid_.first && (decided != 0 || grid_.fold_width <= 0);
+      if (before_view || grid_.servers[i]->decided_index > grid_.last()) {
         last_x = -1;
         continue;
       }

@@ -11,29 +11,24 @@
 
 namespace paxoscope::ui {
 
-/// Sizes are in CSS pixels. The defaults are the lab's.
+/// Sizes are in CSS pixels.
 struct LogStyle {
-  ImVec2 pitch{76, 32};  ///< From one cell to the next. Rows shrink to fit the area.
+  ImVec2 pitch{76, 32};  ///< From one cell to the next. Rows and columns shrink to fit the area.
   float cell_height = 24;
   CellStyle cell;
   float header = 25;  ///< The height of the row of indexes.
   float index_size = 12;
   float badge_radius = 11;
-  float head_width = 104;  ///< The space to the left of the cells.
+  float head_width = 46;  ///< The space to the left of the cells.
   float right_margin = 12;
 
-  /// If 0, the view shows the observation's window at a fixed pitch, and folds earlier entries into one cell.
-  /// Otherwise it shows the newest entries in this many columns, which shrink to fit.
-  uint32_t columns = 0;
+  uint32_t columns = 4;  ///< The view shows the newest entries in at most this many columns.
   bool centred = false;
 
-  /// Adds each server's term, configuration boundaries, tooltips, selection and the global view.
-  bool inspectable = true;
-  bool totals = false;           ///< Shows the decided index and the log length in the right margin.
+  bool inspectable = false;      ///< Adds tooltips, selection and the global view.
   bool crowns = false;           ///< Marks the leader's row.
   bool coloured_badges = false;  ///< Colours each badge by its term, for screens without a cluster view.
   bool decided_line = true;
-  ServerId only_server = 0;    ///< If not 0, the only row.
   ServerId hidden_server = 0;  ///< This server's row says that its log is hidden.
 
   LogIndex highlighted_index = 0;
@@ -45,12 +40,13 @@ struct LogStyle {
   float band_height = 0;
   std::function<void(const ServerView&, LogIndex, const LogCell*, const Rect&)> draw_band;
 
+  /// Lets the caller change the place and style of one entry before it is drawn.
+  std::function<void(const ServerView&, const LogCell&, Rect&, CellStyle&)> adjust_cell;
+
   /// Returns what a screen reader says about a server's log. If empty, it reads the lab's full description.
   std::function<std::string(const ServerView&)> describe;
 };
 
-/// Returns the lab's style for an area. Narrow areas get narrower cells, with the term above the command.
-LogStyle lab_log_style(const Rect& area);
 /// Returns a style for teaching, without the lab's details, that is sized for cells with text of `text_size`.
 LogStyle teaching_log_style(const Observation& seen, float text_size);
 
@@ -60,8 +56,7 @@ struct LogGrid {
   std::vector<const ServerView*> servers;  ///< One for each row.
   LogIndex first = 1;                      ///< The first index that has its own column.
   uint32_t columns = 0;
-  std::vector<LogIndex> configuration_ends;  ///< The indexes after which a boundary is drawn.
-  float left = 0;                            ///< The left edge of the rows.
+  float left = 0;        ///< The left edge of the rows.
   float cells_left = 0;  ///< The left edge of the folded cell, or else of the first column.
   float fold_width = 0;  ///< 0 if no entries are folded.
   float pitch = 0;
@@ -72,6 +67,8 @@ struct LogGrid {
   float band_height = 0;
   float badge_x = 0;
   float badge_radius = 0;
+  bool band_is_part_of_entry = false;  ///< Badges and the selection then span both the cell and its band.
+  bool global_row = false;             ///< The chosen entries stand in a row above `top`.
 
   LogIndex last() const { return first + columns - 1; }
   float column_x(LogIndex index) const;
@@ -81,27 +78,20 @@ struct LogGrid {
   Rect row(size_t number) const;
   Rect cell(size_t row_number, LogIndex index) const;
   Rect band(size_t row_number, LogIndex index) const;
-  ImVec2 badge(size_t row_number) const { return {badge_x, cell(row_number, first).middle().y}; }
+  /// Returns the cell that stands for the entries before `first`. Requires `fold_width` > 0.
+  Rect folded_cell(size_t row_number) const;
+  ImVec2 badge(size_t row_number) const;
 };
 
-/// Lays out the logs of `context.frame.observation`, which must outlive the result.
+/// Lays out the newest entries of `context.frame.observation`, which must outlive the result.
 LogGrid lay_out_logs(const Context& context, const Rect& area, const LogStyle& style);
 void draw_log_view(Context& context, const LogGrid& grid, const LogStyle& style);
 
-/// Returns the part of the logs to observe for a view with a fixed pitch. `asked_first` is the first index
-/// that the user has scrolled to, or 0 to follow the end. `ends` are the indexes at which configurations end.
-/// The entries from index `conflict` on, unless it is 0, are not folded if they all fit.
-LogWindow visible_log_window(const Rect& area, const LogStyle& style, LogIndex longest, LogIndex asked_first,
-                             const std::vector<LogIndex>& ends, LogIndex conflict = 0);
-/// Returns `style` with columns just narrow enough to show all entries from index `conflict` on. If that is
-/// 0, or if even the narrowest columns are too wide, the style is unchanged.
-LogStyle narrowed_for_conflict(const Rect& area, const LogStyle& style, LogIndex longest,
-                               const std::vector<LogIndex>& ends, LogIndex conflict);
-/// Returns the indexes of decided stop-signs in ascending order.
-std::vector<LogIndex> configuration_ends(const Observation& observation);
+/// Returns whether a server knows that its entry is decided. A fetched entry comes from a sealed log.
+inline bool is_decided(const ServerView& server, const LogCell& cell) {
+  return cell.index <= server.decided_index || cell.state == CellState::decided || cell.fetched_from != 0;
+}
+/// Returns the highest index at which any server has an entry.
 LogIndex longest_log(const Observation& observation);
-
-/// The width of the boundary between two configurations, in CSS pixels.
-inline constexpr float kConfigurationGap = 72;
 
 }  // namespace paxoscope::ui

@@ -1,14 +1,17 @@
-// What servers have promised to tell about proposals, a row each: its state, where it stands and how long it took. Oldest
-// first, the end in sight; draws only what is visible.
+// The Futures tool: the life of the selected future, or the list of all futures with their states and ages. The list is
+// oldest first, keeps its end in view, and draws only the rows that are visible.
 #include <algorithm>
 #include <cmath>
 
 #include "base/text.h"
+#include "ui/kit/bar_button.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/panels/panels.h"
 #include "ui/views/logs/proposals.h"
+#include "ui/views/shadow/future_page.h"
+#include "ui/views/shadow/future_selection.h"
 #include "ui/views/timeline/timeline.h"
 #include "view/describe_text.h"
 
@@ -56,7 +59,8 @@ void draw_age_bar(const Rect& bar, const FutureView& future, TimeUs full_us, ImU
 /// Draws one frame of the view.
 class FuturesView {
  public:
-  FuturesView(Context& context, const Rect& area, bool wide) : context_(context), area_(area), wide_(wide) {}
+  FuturesView(Context& context, const Rect& area, bool wide) 
+      : context_(context), lives_(context.frame.observation.lives), area_(area), wide_(wide) {}
 
   float pitch() const { return px(wide_ ? kFuturesRow : kTallRow); }
 
@@ -84,11 +88,14 @@ class FuturesView {
     const std::string why = outcome(future), age = age_text(future.age_us);
     const Rect seen = futures_scroll(context_).clipped(row);
     const std::string key = concat("future ", future.id, " ", future.made_event);
+    const size_t commands = context_.commands.size();
     const bool lit = offer_proposal(
         context_, key, seen, concat("Future ", future.id, " ", future.command),
         concat(future_word(future.state), why.empty() ? "" : " ", why, ", at server ", server_label(future.server),
                 ", ", context_.frame.observation.words.epoch, " ", epoch_label(future.epoch), ", ", age),
         self, future.made_event, future.settled_event);
+    const bool has_life = std::any_of(lives_.begin(), lives_.end(), [&](const FutureLife& life) { return life.attempt_id == future.attempt_id; });
+    if (has_life && context_.commands.size() > commands) lists_all_futures(context_.memory) = false;
     if (context_.semantics.focused(key) && seen.height() < row.height())
       futures_scroll(context_).reveal(context_, row.min.y, row.max.y);
     if (lit) canvas().AddRectFilled(row.min, row.max, mix(ink.bg0, ink.accent, 0.12f), px(6));
@@ -153,21 +160,15 @@ class FuturesView {
   }
 
   Context& context_;
+  const std::vector<FutureLife>& lives_;
   Rect area_;
   bool wide_;
   TimeUs full_us_ = 1;
 };
 
-}  // namespace
-
-void draw_futures(Context& context, const Rect& area) {
+void draw_future_list(Context& context, const Rect& area) {
   const std::vector<FutureView>& futures = context.frame.observation.futures;
   Rect list = area;
-  if (futures.empty())
-    return draw_nothing_yet(context, list, "No futures yet",
-                            context.frame.observation.words.say(
-                                "A server returns a future for each proposal. The future resolves with the index at which the command was decided, or "
-                                "is cancelled if it never will be. Add a client, or choose Propose\xe2\x80\xa6 in a server's menu."));
   const bool wide = area.width() >= px(kNarrowPanel);
   FuturesView view(context, area, wide);
   if (wide) {
@@ -187,6 +188,40 @@ void draw_futures(Context& context, const Rect& area) {
     view.draw(futures[i], {{area.min.x + px(8), y}, {area.max.x - px(8), y + pitch}});
   }
   rows.end(height);
+}
+
+}  // namespace
+
+void draw_futures(Context& context, const Rect& area) {
+  const Observation& seen = context.frame.observation;
+  if (seen.futures.empty() && seen.lives.empty())
+    return draw_nothing_yet(context, area, "No futures yet",
+                            seen.words.say("A server returns a future for each proposal. The future resolves with the index at which the command "
+                                           "was decided, or is cancelled if it never will be. Choose Propose and click a server, or add a client."));
+  // Only a shadow log records the stages of a future.
+  if (seen.lives.empty()) return draw_future_list(context, area);
+
+  bool& lists_all = lists_all_futures(context.memory);
+  const std::string all = concat("All ", seen.futures.size());
+  const BarButton toggle{.word = all, .label = "All futures", .opens_menu = true, .selected = lists_all};
+  const float middle = area.min.y + px(26), half = px(phone() ? 22 : 14), right = area.max.x - px(16);
+  const Rect button{{right - bar_button_width(toggle), middle - half}, {right, middle + half}};
+  const Rect title{{area.min.x + px(16), button.min.y}, {button.min.x - px(8), button.max.y}};
+  const Rect body{{area.min.x, area.min.y + px(50)}, area.max};
+  const FutureLife* life = selected_life(seen, context.selection);
+  if (lists_all) {
+    text({title.min.x, middle}, Font::semibold, 16, ink.text, "All futures");
+    draw_future_list(context, body);
+  } else if (life != nullptr) {
+    draw_future_title(context, title, *life);
+    draw_future_page(context, body, *life);
+  } else {
+    draw_nothing_yet(context, body, "No future selected",
+                     "This entry's future was resolved or cancelled long ago, so its history is no longer available. Rewind to see it.");
+  }
+  if (!bar_button(context, "all futures", button, toggle)) return;
+  lists_all = !lists_all;
+  context.animating = true;
 }
 
 }  // namespace paxoscope::ui

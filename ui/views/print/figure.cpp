@@ -3,13 +3,16 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "kinds/kinds.h"
 #include "ui/kit/svg/svg_canvas.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/cluster/cluster_view.h"
 #include "ui/views/cluster/links.h"
 #include "ui/views/cluster/nodes.h"
-#include "ui/views/panels/registers.h"
+#include "ui/views/log_area/log_grid.h"
+#include "ui/views/log_area/registers.h"
 #include "ui/views/print/pictures.h"
+#include "ui/views/state_table/state_table.h"
 #include "ui/views/timeline/lab_timeline.h"
 
 namespace paxoscope::ui {
@@ -45,7 +48,8 @@ std::string describe_cluster(const Frame& frame) {
 
 Figure untitled_logs_figure(const Frame& frame) {
   Figure figure;
-  figure.title = concat(frame.observation.has_log ? "Logs at " : "Registers at ", time_label(frame.shown_us));
+  figure.title = concat(kind_of(frame.observation).has_registers ? "Registers at " : "Logs at ",
+                        time_label(frame.shown_us));
   figure.subtitle = concat(frame.scenario.title, ", ", frame.observation.protocol);
   figure.description = frame.scenario.title;
   return figure;
@@ -120,22 +124,30 @@ Figure logs_figure(const Frame& frame, const LogStyle& style) {
 
 Figure logs_figure(const Frame& frame) {
   const Observation& seen = frame.observation;
-  if (!seen.has_log) {
-    Figure figure = untitled_logs_figure(frame);
-    figure.size = {960, 80 + 32 * static_cast<float>(seen.servers.size())};
+  const auto rows = static_cast<float>(seen.servers.size());
+  Figure figure = untitled_logs_figure(frame);
+  if (has_state_table(seen)) {
+    figure.title = concat(state_table_heading(seen).title, " at ", time_label(frame.shown_us));
+    figure.size = {720, state_table_height(seen) / scale()};
+    figure.draw = [](Context& context, const Rect& area) {
+      draw_state_table(context, area);
+      return SymbolSet();
+    };
+  } else if (kind_of(seen).has_registers) {
+    figure.size = {960, 80 + 32 * rows};
     figure.draw = [](Context& context, const Rect& area) {
       draw_registers(context, area);
       return SymbolSet();
     };
-    return figure;
+  } else {
+    figure.size = {960, LabLogGrid::kIndexRow + 56 * rows + 1};
+    figure.draw = [](Context& context, const Rect& area) {
+      SymbolSet symbols = LabLogGrid(context, area, {.shadow_entries = false}).draw().common;
+      symbols.add(Symbol::epochs);
+      return symbols;
+    };
   }
-  LogIndex last_observed = seen.window_first;
-  for (const ServerView& server : seen.servers)
-    if (!server.cells.empty()) last_observed = std::max(last_observed, server.cells.back().index);
-  LogStyle style = lab_log_style({{0, 0}, {px(960), 0}});
-  style.head_width = 112;
-  style.columns = static_cast<uint32_t>(std::clamp<LogIndex>(last_observed + 1 - seen.window_first, 6, 12));
-  return logs_figure(frame, style);
+  return figure;
 }
 
 Figure timeline_figure(const Frame& frame, const TimelineView& visible) {

@@ -7,7 +7,6 @@
 
 #include "base/text.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/algorithm/algorithm_panel.h"
 #include "ui/views/logs/proposals.h"
 
 namespace paxoscope::ui {
@@ -107,7 +106,7 @@ class LifeCard {
       if (last) draw_now(stage, {after, mark.y});
       if (!last) draw_connector(attempt, stage, {after, mark.y}, {x + stage_width_ - size(6), mark.y});
       text({x, top + size(34)}, Font::semibold, type(13), title_colour(stage), stage.title);
-      offer(number, i, {{x - size(4), top}, {x + std::min(width, stage_width_), end}});
+      mirror(number, i, {{x - size(4), top}, {x + std::min(width, stage_width_), end}});
     }
     return bottom;
   }
@@ -136,7 +135,7 @@ class LifeCard {
           draw_now(stage, {after, mark.y});
         else
           draw_connector(attempt, stage, {mark.x, mark.y + size(12)}, {mark.x, end});
-        offer(number, i, {{left_ - size(4), y}, {right_, end}});
+        mirror(number, i, {{left_ - size(4), y}, {right_, end}});
       }
       y = end;
     }
@@ -144,8 +143,11 @@ class LifeCard {
   }
 
   float verdict(float top) {
-    std::string sentences = with_bold_lead(
-        life_.why, life_.certain ? "The outcome is now certain" : "The outcome is not certain.");
+    const bool doubtful = !life_.certain && life_.last_stage().kind == LifeStageKind::cancelled;
+    std::string sentences = concat(life_.certain ? "**The outcome is now certain.** "
+                                   : doubtful    ? "**The outcome is not certain.** "
+                                                 : "",
+                                   life_.why);
     if (!life_.earlier.empty()) sentences += " " + with_bold_lead(life_.earlier, "One step earlier,");
     const float middle = top + size(vertical_ ? 24 : 18);
     const float chip_width = text_width(Font::mono, type(12), life_.rule) + size(14);
@@ -163,10 +165,6 @@ class LifeCard {
     context_->semantics.add("life verdict", SemanticRole::text, verdict_heading(life_),
                             concat(life_.why, life_.earlier.empty() ? "" : " ", life_.earlier),
                             Rect{at, {right_, bottom}});
-    if (style_.interactive && hot_area(*context_, "life rule", phone() ? grown(chip, px(12)) : chip,
-                                       concat("Open rule ", life_.rule), ""))
-      ask(*context_, has_algorithm(context_->frame) ? Command(cmd::ShowCodeLine{life_.rule.substr(0, 2)})
-                                                    : cmd::OpenRule{life_.rule.substr(0, 2)});
     return bottom;
   }
 
@@ -223,19 +221,13 @@ class LifeCard {
     text(canvas(), pill.middle(), Align::centre, Font::semibold, type(11), ink.on_accent, "now");
   }
 
-  void offer(size_t number, size_t position, const Rect& rect) const {
+  void mirror(size_t number, size_t position, const Rect& rect) const {
     const LifeAttempt& attempt = life_.attempts[number];
     const LifeStage& stage = attempt.stages[position];
     const std::string key = concat("life stage ", number, " ", position);
     const std::string label = concat(shadow_name(attempt.entry), " stage ", position + 1, ": ", stage.title);
     const std::string value = concat(stage.detail, ", at ", time_label(stage.time_us));
-    if (!style_.interactive) {
-      context_->semantics.add(key, SemanticRole::text, label, value, rect);
-    } else if (hot_area(*context_, key, rect, label, value)) {
-      // The selection is pinned, because another future may be the latest to change at that earlier moment.
-      context_->selection.chosen = proposal_item(life_.attempt_id, 0);
-      ask(*context_, cmd::SeekEvent{stage.event});
-    }
+    context_->semantics.add(key, SemanticRole::text, label, value, rect);
   }
 
   Context* context_;

@@ -1,4 +1,5 @@
-// The life of one future: a line of stages for each attempt, and why the outcome is certain or not yet.
+// The life of one future in a lesson or figure: a line of stages for each attempt, and why the outcome is
+// certain or not yet.
 #pragma once
 
 #include "ui/kit/view.h"
@@ -6,10 +7,9 @@
 namespace paxoscope::ui {
 
 struct LifeStyle {
-  float zoom = 1;           ///< Multiplies every size; lessons and lectures draw larger than the lab.
-  bool verdict = true;      ///< Shows "Why now?". A lesson hides it while it would answer an open question.
-  bool interactive = true;  ///< A stage jumps to its event, and the rule chip opens the rule.
-  bool brief = false;       ///< Where stages run downwards, only the last one has its detail.
+  float zoom = 1;       ///< Multiplies every size.
+  bool verdict = true;  ///< Shows "Why now?". A lesson hides it while it would answer an open question.
+  bool brief = false;   ///< Where stages run downwards, only the last one has its detail.
 };
 
 /// Returns the height, in device pixels, that the card of `life` needs at this width.

@@ -1,4 +1,5 @@
-// What each server of a quorum register holds, and the operations that it coordinates. Stands where the logs do.
+// What each server of a quorum register holds, and the operations that it coordinates. Stands where the logs
+// do.
 #pragma once
 
 #include "ui/kit/view.h"
