@@ -101,6 +101,7 @@ TEST_CASE("playing moves the run in slow motion and pausing stops it") {
 
 TEST_CASE("the speed is a choice, by button and by key") {
   Person person;
+  person.press("Playback speed");
   person.press("Speed 4\xc3\x97");
   person.type(' ');
   REQUIRE(person.app.playing());

@@ -78,7 +78,7 @@ TEST_CASE("every item has a name and an id of its own, in both themes and at eve
         CHECK(ids.insert(item.id).second);
       }
       for (const char* label :
-           {"Play", "Step forward", "Step back", "Jump to start", "Jump to end", "Scenario", "Speed 2\xc3\x97"}) {
+           {"Play", "Step forward", "Step back", "Jump to start", "Scenario", "Playback speed", "Why?", "More tools"}) {
         CAPTURE(label);
         CHECK(find(app.semantics(), label) != nullptr);
       }
@@ -94,19 +94,20 @@ TEST_CASE("a click and an activation both press a button") {
   double now = 0;
   settle(app, now);
   CHECK(app.theme_name() == ThemeName::dark);
-  const SemanticItem* item = find(app.semantics(), "Light theme");
-  REQUIRE(item != nullptr);
-  click(app, now, middle_of(*item));
+  const auto theme_entry = [&](const char* label) {
+    settle(app, now);
+    app.semantics().activate(find(app.semantics(), "Menu")->id);
+    settle(app, now);
+    const SemanticItem* item = find(app.semantics(), label);
+    REQUIRE(item != nullptr);
+    return *item;
+  };
+  click(app, now, middle_of(theme_entry("Light theme")));
   CHECK(app.theme_name() == ThemeName::light);
-  settle(app, now);
-  item = find(app.semantics(), "Projector theme");
-  REQUIRE(item != nullptr);
-  app.semantics().activate(item->id);
+  app.semantics().activate(theme_entry("Projector theme").id);
   settle(app, now);
   CHECK(app.theme_name() == ThemeName::projector);
-  item = find(app.semantics(), "Dark theme");
-  REQUIRE(item != nullptr);
-  app.semantics().activate(item->id);
+  app.semantics().activate(theme_entry("Dark theme").id);
   settle(app, now);
   CHECK(app.theme_name() == ThemeName::dark);
 }
@@ -157,14 +158,14 @@ TEST_CASE("a menu on top keeps its clicks from what lies below") {
   REQUIRE(picker != nullptr);
   click(app, now, middle_of(*picker));
   settle(app, now);
-  const SemanticItem* theme_button = find(app.semantics(), "Light theme");
-  REQUIRE(theme_button != nullptr);
-  const ImVec2 beside = middle_of(*theme_button);
+  const SemanticItem* present = find(app.semantics(), "Presenter mode");
+  REQUIRE(present != nullptr);
+  const ImVec2 beside = middle_of(*present);
   click(app, now, beside);  // closes the menu, nothing else
-  CHECK(app.theme_name() == ThemeName::dark);
+  CHECK_FALSE(app.presenting());
   settle(app, now);
   click(app, now, beside);
-  CHECK(app.theme_name() == ThemeName::light);
+  CHECK(app.presenting());
 }
 
 TEST_CASE("every size from 1024 to 2560 draws") {

@@ -32,7 +32,8 @@ TEST_CASE("one side goes on where the other one is stuck, and the numbers say so
   CAPTURE(left);
   CAPTURE(right);
   CHECK(std::stod(left) * 2 < std::stod(right));
-  CHECK(shown.value("Right: Clients were kept waiting") != "0 times");
+  shown.open_tool("Timeline");
+  CHECK(shown.value("Right: Clients were kept waiting").starts_with("1 time"));
 }
 
 TEST_CASE("the same protocol stands beside itself without a rule") {
@@ -52,7 +53,9 @@ TEST_CASE("what is done on the right is done on both sides") {
   shown.press("Raft");
   shown.to(200'000);
   shown.press("Right: Server B");
-  CHECK(shown.find("Crash") == nullptr);
+  CHECK(shown.count("Right: Crash") == 0);
+  CHECK(shown.find("Left: Inspect B")->state == 1);
+  CHECK(shown.find("Right: Inspect B")->state == 1);
   const SemanticItem* server = shown.find("Right: Server B");
   REQUIRE(server != nullptr);
   ImGuiIO& io = ImGui::GetIO();

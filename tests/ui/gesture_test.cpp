@@ -338,8 +338,8 @@ TEST_CASE("with Shift, or the card's toggle, a line cuts one direction") {
   CHECK(one == "Cut A" + std::string(kArrow) + "B");
   CHECK(shown.journal() == "cut A>B;");
   CHECK(shown.value("Link A" + std::string(kDash) + "B") == "one-way from B to A");
-  shown.press("Inject fault");
-  shown.press("Network" + std::string(kMore));
+  shown.press("More faults");
+  shown.press("Latency, loss and duplication" + std::string(kMore));
   shown.press("Drawn lines cut links in one direction only");
   CHECK(shown.find("Drawn lines cut links in one direction only")->state == 1);
   shown.press("Close");
@@ -379,7 +379,7 @@ TEST_CASE("a line on a phone cuts as well") {
 
 TEST_CASE("the sides of a partition are toggles, for the keyboard") {
   Handed shown;
-  shown.press("Inject fault");
+  shown.press("More faults");
   shown.press("Partition" + std::string(kMore));
   const SemanticItem* b = shown.find("B on the other side");
   REQUIRE(b != nullptr);
@@ -471,11 +471,11 @@ TEST_CASE("clients are added at a server and removed, and have a lane from the s
   Handed shown;
   const size_t before = shown.app.run()->observe({}).clients.size();
   const std::string added = "k" + std::to_string(before + 1);
-  shown.press("Manage the cluster");
+  shown.press("Reconfigure");
   shown.press("Clients" + std::string(kMore));
   shown.press("Add a client at C");
   CHECK(shown.journal() == "client add C closed 50ms put 1, get 1;");
-  shown.press("History");
+  shown.open_tool("History");
   CHECK(shown.value("Client " + added) == "at C: 50% writes, 50% reads, every 50 ms, closed loop, 0 pending");
   shown.app.run()->run_until(shown.app.run()->now_us() + 600'000);
   shown.app.run_changed();

@@ -25,23 +25,16 @@ bool seen_whole(Shown& shown, std::string_view label, int height, const Size& vi
   return item != nullptr && item->height >= height && item->y + item->height <= view.height - 8;
 }
 
-/// Behind the phone's menu, or a button of its own.
-void open(Shown& shown, std::string_view in_menu, std::string_view button) {
-  const bool menu = shown.find("Cluster") != nullptr;
-  if (menu) shown.press("Menu");
-  shown.press(menu ? in_menu : button);
-}
-
 TEST_CASE("every line of the help has its room, and what does not fit can be scrolled to") {
   for (const Size& size : kSizes) {
     CAPTURE(size.width);
     Shown shown(main_fixture(), size.width, size.height);
-    open(shown, "Help and shortcuts", "Help and shortcuts");
+    shown.choose("Help and shortcuts");
     const std::string_view longest = "show chosen values (global view)";
     const SemanticItem* line = shown.find(longest);
     REQUIRE(line != nullptr);
     CHECK(static_cast<float>(line->width) >= px(104) + text_width(Font::regular, 13, longest));
-    const bool fingers_first = size.width < 768 || size.height < 480;  // a phone has no keys
+    const bool fingers_first = phone();  // a phone has no keys
     CHECK(seen_whole(shown, fingers_first ? "Mouse and touch" : "play or pause", 24, size));
     to_end(shown, "Close help");
     CHECK(seen_whole(shown, fingers_first ? "close or deselect" : "Mouse and touch", 24, size));
@@ -50,7 +43,7 @@ TEST_CASE("every line of the help has its room, and what does not fit can be scr
 
 TEST_CASE("a scroll bar that is dragged down moves the map up") {
   Shown shown("quorum-loss", 0, 1440);
-  shown.press("Scenario");
+  shown.open_course();
   const auto first_lesson = [&] { return shown.find(shown.beginning("Log replication")); };
   REQUIRE(first_lesson() != nullptr);
   const int before = first_lesson()->y;
@@ -66,7 +59,7 @@ TEST_CASE("every mark of the legend can be scrolled to") {
   for (const Size& size : kSizes) {
     CAPTURE(size.width);
     Shown shown(main_fixture(), size.width, size.height);
-    open(shown, "Legend", "Full legend");
+    phone() ? shown.choose("Legend") : shown.press("Full legend");
     CHECK(seen_whole(shown, "leader", 24, size));
     to_end(shown, "Close the legend");
     CHECK(seen_whole(shown, "decided up to here", 24, size));

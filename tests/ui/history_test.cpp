@@ -6,7 +6,7 @@ namespace {
 
 TEST_CASE("an operation says who asked what, how it ended and where it may have happened") {
   Shown shown(history_fixture());
-  shown.press("History");
+  shown.open_tool("History");
   CHECK(shown.count("Client ") == 3);
   CHECK(shown.value("k1#2 get x \xe2\x86\x92 1").find("completed, invoked at 1.200 s, took 140 ms, sent to server A, linearization point at 1.270 s") == 0);
   CHECK(shown.value("k1#5 w=1").find("pending") == 0);
@@ -20,7 +20,7 @@ TEST_CASE("what cannot be ordered is named and drawn in red, and only that") {
     if (!wrong)
       for (OperationView& operation : fixed.observation.operations) operation.cannot_be_ordered = false;
     Shown shown(std::move(fixed));
-    shown.press("History");
+    shown.open_tool("History");
     if (wrong) {
       CHECK(shown.value("Not linearizable") ==
             "**The history is not linearizable** for `x`. No valid order exists for k2#2 `x=3`, k1#3 `get x \xe2\x86\x92 3`, k1#4 `get x \xe2\x86\x92 1`.");
@@ -40,7 +40,7 @@ TEST_CASE("operations of one client that overlap stand in rows of their own") {
   OperationView& second = fixed.observation.operations[3];
   second.invoked_us = 1'060'000;  // while the first of the same client still runs
   Shown shown(std::move(fixed));
-  shown.press("History");
+  shown.open_tool("History");
   const SemanticItem* first = shown.find("k1#1 x=1");
   const SemanticItem* other = shown.find("k1#2 get x \xe2\x86\x92 1");
   REQUIRE(first != nullptr);
@@ -50,7 +50,7 @@ TEST_CASE("operations of one client that overlap stand in rows of their own") {
 
 TEST_CASE("the pointer on an operation lights the log cell of its command") {
   Shown shown(history_fixture());
-  shown.press("History");
+  shown.open_tool("History");
   shown.point(ImVec2{10, 10});
   const int before = shown.drawn(theme_of(ThemeName::dark).accent);
   shown.point("k3#1 z=2");
@@ -70,7 +70,7 @@ TEST_CASE("two thousand operations: only those in the timeline's window are draw
     operation.returned_us = operation.invoked_us + 100'000;
   }
   Shown shown(std::move(fixed));
-  shown.press("History");
+  shown.open_tool("History");
   CHECK(shown.find("k1#0 x=1") == nullptr);  // before the window
   CHECK(shown.count("k") > 20);
   CHECK(shown.count("k") <= 300);
@@ -79,7 +79,7 @@ TEST_CASE("two thousand operations: only those in the timeline's window are draw
 
 TEST_CASE("without operations the view says what it will show") {
   Shown shown(main_fixture());
-  shown.press("History");
+  shown.open_tool("History");
   CHECK(shown.value("No operations yet").size() > 20);
 }
 
@@ -87,7 +87,7 @@ TEST_CASE("without operations the view says what it will show") {
 
 TEST_CASE("each server's values stand side by side with the index it has applied and the entry that wrote them") {
   Shown shown(history_fixture());
-  shown.press("Key-value");
+  shown.open_tool("Key-value");
   CHECK(shown.value("State machine of server A") == "applied 7");
   CHECK(shown.value("State machine of server E") == "applied 6, 1 behind");
   CHECK(shown.value("x at A") == "3, written at index 4");
@@ -100,7 +100,7 @@ TEST_CASE("different values are normal behind, and wrong where as much is applie
   App::Fixed fixed = history_fixture();
   fixed.observation.stores[2].rows[0].value = "9";
   Shown shown(std::move(fixed));
-  shown.press("Key-value");
+  shown.open_tool("Key-value");
   CHECK(shown.value("x at C").find("diverges from another server") != std::string::npos);
   CHECK(shown.value("x at E").find("differs") == std::string::npos);
   CHECK(shown.value("z at E").find("differs") == std::string::npos);
@@ -112,7 +112,7 @@ TEST_CASE("a key that a server does not have, and a server that is down, say so"
   fixed.observation.stores[4].rows.back().index = 0;
   fixed.observation.stores.erase(fixed.observation.stores.begin() + 1);
   Shown shown(std::move(fixed));
-  shown.press("Key-value");
+  shown.open_tool("Key-value");
   CHECK(shown.value("z at E") == "not set, stale: applied only up to index 6");
   CHECK(shown.value("y at E") == "7, from a snapshot");
   CHECK(shown.value("State machine of server B") == "down");
@@ -122,8 +122,7 @@ TEST_CASE("a key that a server does not have, and a server that is down, say so"
 TEST_CASE("on a phone every server's column is inside the view") {
   App::Fixed fixed = history_fixture();
   Shown shown(std::move(fixed), 390, 844);
-  shown.press("Logs");
-  shown.press("Key-value");
+  shown.open_tool("Key-value");
   for (const char* name : {"A", "B", "C", "D", "E"}) {
     CAPTURE(name);
     const SemanticItem* item = shown.find(std::string("State machine of server ") + name);
@@ -135,7 +134,7 @@ TEST_CASE("on a phone every server's column is inside the view") {
 
 TEST_CASE("without keys the view says where they come from") {
   Shown shown(main_fixture());
-  shown.press("Key-value");
+  shown.open_tool("Key-value");
   CHECK(shown.value("No keys yet").size() > 20);
 }
 

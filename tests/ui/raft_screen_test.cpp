@@ -34,7 +34,7 @@ TEST_CASE("a phone's bar keeps protocol, theme and help behind one button") {
   shown.press("OmniPaxos");
   CHECK(shown.app.run()->options().protocol == "omnipaxos");
   shown.press("Menu");
-  shown.press("Light theme");
+  shown.choose("Light theme");
   CHECK(shown.app.theme_name() == ThemeName::light);
 }
 
@@ -58,7 +58,7 @@ TEST_CASE("Raft's memberships: joint, being replaced, superseded") {
 
 TEST_CASE("Raft's servers join terms and follow leaders") {
   Shown shown("raft-quorum-loss", 1, 1440);
-  shown.press("Terms");
+  shown.open_tool("Terms");
   CHECK(shown.value("A's terms").find("joined 1, follows C") != std::string::npos);
   CHECK(shown.beginning("A has joined") == "A has joined 1");
 }

@@ -57,10 +57,10 @@ TEST_CASE("the steps under the pointer light their messages on the timeline") {
 
 TEST_CASE("a marked moment is compared with the present one until Escape") {
   Shown shown("quorum-loss", 0, 1440);
-  CHECK(shown.find("Compare") == nullptr);
+  CHECK(shown.find("Differences") == nullptr);
   shown.to(400'000);
   type(shown, 'v');
-  REQUIRE(shown.find("Compare") != nullptr);
+  REQUIRE(shown.find("Differences") != nullptr);
   CHECK(shown.find("No differences") != nullptr);
   const uint64_t marked = shown.app.run()->event();
   shown.app.run()->run_to_end();
@@ -71,11 +71,11 @@ TEST_CASE("a marked moment is compared with the present one until Escape") {
   CHECK(now.find(", now ") != std::string::npos);
   CHECK(shown.find("No differences") == nullptr);
   shown.press("Stop comparing");
-  CHECK(shown.find("Compare") == nullptr);
+  CHECK(shown.find("Differences") == nullptr);
   type(shown, 'v');
-  CHECK(shown.find("Compare") != nullptr);
+  CHECK(shown.find("Differences") != nullptr);
   press_key(shown, ImGuiKey_Escape);
-  CHECK(shown.find("Compare") == nullptr);
+  CHECK(shown.find("Differences") == nullptr);
 }
 
 TEST_CASE("another branch is compared at the same time, and both stay where they were") {

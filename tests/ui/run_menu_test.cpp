@@ -161,7 +161,7 @@ TEST_CASE("keys of one letter can be switched off; Space still plays") {
   type(' ');
   CHECK(shown.app.playing());
   type(' ');
-  shown.press("Help and shortcuts");
+  shown.choose("Help and shortcuts");
   shown.press("Single-key shortcuts");
   type('r');
   CHECK(shown.find("A future is resolved or cancelled") != nullptr);

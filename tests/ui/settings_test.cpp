@@ -10,9 +10,9 @@ namespace {
 TEST_CASE("a projector's text is a quarter larger and its lines are thicker") {
   Shown shown(main_fixture());
   const float small = font(Font::semibold, 22)->FontSize, thin = line_width(2);
-  shown.press("Light theme");
+  shown.choose("Light theme");
   CHECK(shown.app.drawn_scale() == 1);
-  shown.press("Projector theme");
+  shown.choose("Projector theme");
   CHECK(shown.app.drawn_scale() == 1.25f);
   CHECK(fonts_scale() == 1);  // the platform's turn
   build_fonts();
@@ -51,13 +51,13 @@ TEST_CASE("a projector's larger type pushes nothing out of the view, and no butt
       for (const SemanticItem& other : items)
         if (item.id < other.id && item.y < 40 && other.y < 40) CHECK(!overlap_each_other(item, other));
     }
-    if (shown.find("Expand the timeline") != nullptr) shown.press("Expand the timeline");
-    for (const char* whole : {"Play", "Inject fault", "Server E", "Timeline row for server E"}) {
+    if (shown.find("Show the timeline") != nullptr) shown.press("Show the timeline");
+    for (const char* whole : {"Play", "More faults", "Server E", "Timeline row for server E"}) {
       CAPTURE(whole);
       CHECK(shown.find(whole)->height >= static_cast<int>(px(16)));
     }
     CHECK(shown.beginning("E's log") != "nothing");
-    shown.press("Help and shortcuts");
+    shown.choose("Help and shortcuts");
     CHECK(shown.find("play or pause")->height == static_cast<int>(px(24)));
     CHECK(shown.find("Single-key shortcuts")->height == static_cast<int>(px(32)));
     use_theme(ThemeName::dark);
@@ -70,7 +70,7 @@ TEST_CASE("a chosen theme stays, whatever the system wishes") {
   shown.settle();  // the button's name is of the frame
   CHECK(shown.app.theme_name() == ThemeName::light);
   CHECK(!shown.app.settings().theme);
-  shown.press("Projector theme");
+  shown.choose("Projector theme");
   shown.app.follow_theme(ThemeName::dark);
   CHECK(shown.app.theme_name() == ThemeName::projector);
   CHECK(shown.app.settings().theme == ThemeName::projector);

@@ -40,7 +40,7 @@ struct Shown {
     start(width, width < 600 ? 844 : 900);
     REQUIRE(app.load_scenario_by_id(id));
     settle();
-    for (int i = 0; i < steps; ++i) press("Next step");
+    for (int i = 0; i < steps; ++i) find("Next step") != nullptr ? press("Next step") : type('n');
   }
   void start(int width = 1440, int height = 900) {
     app.set_size(width, height, 1);
@@ -76,6 +76,41 @@ struct Shown {
     REQUIRE(item != nullptr);
     app.semantics().activate(item->id);
     settle();
+  }
+  /// Like find(), but ignores headings and texts, which may have a tool's name too.
+  const SemanticItem* find_control(std::string_view label) {
+    for (const SemanticItem& item : app.semantics().items()) {
+      const auto role = static_cast<SemanticRole>(item.role);
+      if ((role == SemanticRole::button || role == SemanticRole::tab) && label_of(app.semantics(), item) == label) return &item;
+    }
+    return nullptr;
+  }
+  /// Opens one of the lab's tools by its tab, or else through the More menu.
+  void open_tool(std::string_view name) {
+    if (find("More tools") == nullptr) press("Tools");
+    if (find_control(name) == nullptr) press("More tools");
+    const SemanticItem* item = find_control(name);
+    REQUIRE_MESSAGE(item != nullptr, std::string(name));
+    app.semantics().activate(item->id);
+    settle();
+  }
+  /// Returns whether the lab has a tab or a More entry for this tool.
+  bool offers_tool(std::string_view name) {
+    if (find("More tools") == nullptr) press("Tools");
+    press("More tools");
+    const bool offered = find_control(name) != nullptr;
+    press("More tools");
+    return offered;
+  }
+  /// Chooses an entry of the top bar's Menu.
+  void choose(std::string_view entry) {
+    press("Menu");
+    press(entry);
+  }
+  /// Goes from the lab to the course map.
+  void open_course() {
+    press("Scenario");
+    press("Lessons and experiments\u2026");
   }
   void type(char character) {
     ImGui::GetIO().AddInputCharacter(static_cast<unsigned char>(character));

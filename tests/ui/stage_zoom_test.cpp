@@ -37,7 +37,7 @@ struct Touched : Shown {
   float apart() { return middle("Server B").x - middle("Server E").x; }
 };
 
-const ImVec2 kMiddle{696, 260};
+const ImVec2 kMiddle{240, 400};
 
 TEST_CASE("what is between the fingers stays there, within the field and three times as near at most") {
   const Rect field{{100, 50}, {500, 250}};

@@ -53,7 +53,7 @@ TEST_CASE("reload: the editor returns with its draft, including unfinished cards
   std::string lesson;
   {
     Shown author("empty-lab", 0, 1440);
-    author.press("Create a lesson from this run");
+    author.choose("Create a lesson from this run");
     author.press("Run to the next committed entry");
     author.press("Capture a moment");
     type_text(author, "A back\\slash");
@@ -83,7 +83,7 @@ TEST_CASE("reload: a draft of an existing lesson keeps its summary and task, at 
     std::string lesson;
     {
       Shown author("what-is-consensus", 4, 1440);
-      author.press("Create a lesson from this run");
+      author.choose("Create a lesson from this run");
       if (at_start) author.press("Jump to start");
       lesson = shared_lesson(author);
       REQUIRE(lesson.find("[[task]]") != std::string::npos);

@@ -71,7 +71,8 @@ TEST_CASE("router: the lab, a lesson and practice all keep their state while oth
   Visit visit;
   visit.press("Show: Lab");
   REQUIRE(visit.app.run() != nullptr);
-  CHECK(visit.app.run()->scenario().id == "empty-lab");
+  CHECK(visit.app.run()->scenario().id == "lab");
+  CHECK(visit.app.run()->options().protocol == "omnipaxos");
   visit.crash_a();
   const Run* lab_run = visit.app.run();
 
@@ -118,7 +119,7 @@ TEST_CASE(
     visit.press(section);
   }
   CHECK(visit.find("Play") != nullptr);
-  visit.press("Scenario");
+  visit.open_course();
   visit.press("What is consensus?");
   CHECK(visit.find("Menu") != nullptr);
   visit.start();

@@ -51,23 +51,29 @@ class StoredRun final : public RunSource {
 
 TEST_CASE("workspace: the lab plays a run without a simulator, and leaves out the controls that need one") {
   Shown shown("quorum-loss", 0, 1440);
-  const char* const needs_simulator[] = {
-      "Protocol",      "Inject fault",         "Next",
-      "Model checker", "Compare side by side", "Create a lesson from this run"};
-  for (const std::string label : needs_simulator) CHECK_MESSAGE(shown.find(label) != nullptr, label);
+  const auto check_controls = [&](bool offered) {
+    for (const std::string label : {"Protocol", "More faults", "Compare side by side"})
+      CHECK_MESSAGE((shown.find(label) != nullptr) == offered, label);
+    for (const std::string tool : {"Pending", "Setup", "Model checker", "Breakpoints"})
+      CHECK_MESSAGE(shown.offers_tool(tool) == offered, tool);
+    shown.press("Menu");
+    CHECK((shown.find("Create a lesson from this run") != nullptr) == offered);
+    press_key(shown, ImGuiKey_Escape);
+  };
+  check_controls(true);
   shown.app.load_source(std::make_unique<StoredRun>(*shown.app.run()));
   shown.settle();
   CHECK(shown.app.run() == nullptr);
-  for (const std::string label : needs_simulator) CHECK_MESSAGE(shown.find(label) == nullptr, label);
+  check_controls(false);
 
   CHECK(shown.find("Link A–B")->role == static_cast<uint32_t>(SemanticRole::text));
 
   shown.press("Step forward");
   CHECK(shown.value("Event") == "1 / 39");
   shown.type('v');
-  shown.press("Jump to end");
+  press_key(shown, ImGuiKey_End);
   CHECK(shown.value("Event") == "39 / 39");
-  CHECK(shown.find("Compare") != nullptr);
+  CHECK(shown.find("Differences") != nullptr);
   for (const char key : std::string("1234567xlrr")) shown.type(key);
   shown.press("Jump to start");
   shown.press("Play");
@@ -81,35 +87,113 @@ TEST_CASE("workspace: the lab plays a run without a simulator, and leaves out th
   CHECK(figure.find("<svg") != std::string::npos);
 }
 
-TEST_CASE(
-    "workspace: at 1366 x 768 the inspector shows all of a server's variables, and scrolls on to the "
-    "invariants") {
+TEST_CASE("workspace: at 1366 x 768 State shows all of a server's variables, and details are a click away") {
   Shown shown("quorum-loss", 2, 1440);
   shown.start(1366, 768);
   shown.settle();
-  shown.press("Inspect A");
+  shown.press("Server A");
   const std::vector<Field> fields = shown.app.run()->observe({}).servers.front().fields;
   REQUIRE(fields.size() >= 16);
   for (const Field& field : fields)
     CHECK_MESSAGE(in_view(shown, field.name) == !field.variable.empty(), field.name);
   shown.press("Implementation details");
+  shown.point({1200, 500}, -20);
   CHECK(in_view(shown, "Incarnation"));
+  CHECK(in_view(shown, "Low-water marks"));
   const std::string invariant = shown.app.run()->observe({}).checks.at(5).name;
   CHECK_FALSE(in_view(shown, invariant));
-  shown.press("Scroll to: Invariants");
+  shown.press("Safe");
   CHECK(in_view(shown, invariant));
 }
 
-TEST_CASE("workspace: a control in the inspector scrolls into view when it gets the keyboard focus") {
-  Shown shown("quorum-loss", 0, 1440);
-  shown.start(1280, 600);
-  for (int i = 0; i < 50 && shown.count("Rule ") == 0; ++i) press_key(shown, ImGuiKey_RightArrow);
-  const std::string chip = shown.beginning("Rule ");
-  REQUIRE(shown.find(chip) != nullptr);
-  REQUIRE_FALSE(in_view(shown, chip));
-  shown.app.semantics().focus(shown.find(chip)->id);
+TEST_CASE("workspace: a control in a tool scrolls into view when it gets the keyboard focus") {
+  Shown shown("quorum-loss", 2, 1440);
+  shown.start(1280, 480);
   shown.settle();
-  CHECK(in_view(shown, chip));
+  shown.press("Server C");
+  REQUIRE(shown.find("Implementation details") != nullptr);
+  REQUIRE_FALSE(in_view(shown, "Implementation details"));
+  shown.app.semantics().focus(shown.find("Implementation details")->id);
+  shown.settle();
+  CHECK(in_view(shown, "Implementation details"));
+}
+
+bool is_open(Shown& shown, std::string_view tool) {
+  return shown.find_control(tool) != nullptr && shown.find_control(tool)->state == 1;
+}
+
+TEST_CASE("workspace: a script opens first, and the last tool from More keeps a tab") {
+  Shown shown("quorum-loss", 0, 1440);
+  CHECK(is_open(shown, "Script"));
+  shown.open_tool("Key-value");
+  shown.press("Server B");
+  CHECK(is_open(shown, "State"));
+  CHECK(shown.find_control("Key-value") != nullptr);
+  CHECK(shown.find_control("Script") == nullptr);
+  shown.press("Why?");
+  CHECK(is_open(shown, "Why"));
+
+  REQUIRE(shown.app.load_scenario_by_id("lab"));
+  shown.settle();
+  CHECK(is_open(shown, "State"));
+  CHECK_FALSE(shown.offers_tool("Script"));
+  shown.open_tool("Pending");
+  shown.press("Protocol");
+  shown.press("7 servers");
+  CHECK(shown.find("Server G") != nullptr);
+  CHECK(is_open(shown, "Pending"));
+}
+
+TEST_CASE("workspace: the plots of History take the timeline's place, or the tool's if it is folded") {
+  Shown shown("steady-replication", 0, 1440);
+  shown.to(500'000);
+  shown.open_tool("History");
+  CHECK(shown.find("Client k1")->y > shown.find("Play")->y);
+  CHECK(shown.find("Client operations")->y < shown.find("Play")->y);
+  shown.start(1280, 720);
+  shown.settle();
+  CHECK(shown.find("Client k1")->y < shown.find("Play")->y);
+}
+
+TEST_CASE("workspace: a breakpoint that is ticked in its tool pauses the run") {
+  Shown shown("quorum-loss", 0, 1440);
+  shown.open_tool("Breakpoints");
+  shown.press("Pause when: Promise is sent");
+  CHECK(shown.find("Pause when: Promise is sent")->state == 1);
+  press_key(shown, ImGuiKey_End);
+  CHECK(shown.app.run()->at_pause());
+  CHECK(shown.value("Notice").find("Promise") != std::string::npos);
+}
+
+TEST_CASE("workspace: the cluster's heading describes the links") {
+  Shown shown("lab", 0, 1440);
+  const auto after = [&](const char* action) {
+    shown.to(shown.app.run()->now_us() + 50'000);
+    REQUIRE(shown.app.run()->perform(*parse_action(action)).has_value());
+    shown.app.run_changed();
+    shown.settle();
+    return shown.value("Links");
+  };
+  CHECK(shown.value("Links") == "All links are up");
+  CHECK(after("cut A-B") == "1 link is cut");
+  CHECK(after("heal all") == "The network has healed: all links are up");
+  CHECK(after("partition A,B|C,D,E") == "Partition A, B | C, D, E");
+  CHECK(after("cut C-D") == "7 links are cut");
+}
+
+TEST_CASE(
+    "workspace: on a phone a tap on a server shows its state, in a sheet that leaves the cluster free") {
+  Shown shown("quorum-loss", 2, 390);
+  CHECK(shown.find("More tools") == nullptr);
+  reference_test::click_item(shown, "Server D");
+  REQUIRE(is_open(shown, "State"));
+  CHECK(shown.find("Inspect D")->state == 1);
+  CHECK(shown.find_control("State")->y >= shown.find("Server D")->y + shown.find("Server D")->height);
+  shown.press("Act");
+  CHECK(shown.find("More tools") == nullptr);
+  CHECK(in_view(shown, "Crash"));
+  shown.press("Act");
+  CHECK(shown.beginning("A's log") != "nothing");
 }
 
 TEST_CASE("workspace: settings with the positions of dividers still open, and move nothing") {
@@ -129,11 +213,14 @@ TEST_CASE("workspace: presenter mode enlarges the type and has a visible exit") 
   shown.start(1280, 720);
   shown.type('q');
   CHECK(shown.app.presenting());
-  CHECK(shown.app.drawn_scale() == 1.5f);
+  CHECK(shown.app.drawn_scale() == 1.125f);
   CHECK(shown.find("Show: Course") == nullptr);
   CHECK(in_view(shown, "Exit presenter mode"));
+  CHECK(shown.find("More tools") == nullptr);
+  CHECK(shown.beginning("A's log") != "nothing");
   shown.type('1');
-  CHECK(shown.find("Logs") != nullptr);
+  CHECK(is_open(shown, "State"));
+  CHECK(shown.app.drawn_scale() == 1);
   press_key(shown, ImGuiKey_Escape);
   CHECK_FALSE(shown.app.presenting());
   shown.press("Presenter mode");
@@ -148,7 +235,7 @@ TEST_CASE("workspace: the header never cuts the longest built-in title") {
         return std::string(a.title).size() < std::string(b.title).size();
       });
   Shown shown("quorum-loss", 0, 1440);
-  shown.press("Scenario");
+  shown.open_course();
   shown.press("Log replication");  // "Back to the lesson" takes room as well.
   REQUIRE(shown.app.load_scenario_by_id(longest->id));
   for (const int width : {1440, 1280, 1200, 1024, 768, 390}) {

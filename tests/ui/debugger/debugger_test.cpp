@@ -193,9 +193,10 @@ TEST_CASE("debugger: Play stops at a breakpoint, says why, and traps once") {
   CHECK(shown.value("Notice") ==
         "Breakpoint at event " + std::to_string(shown.app.run()->event()) + ". " + reason);
   CHECK(traps == std::vector<std::string>{shown.value("Notice")});
-  const SemanticItem *notice = shown.find("Notice"), *fault = shown.find("Inject fault");
+  const SemanticItem *notice = shown.find("Notice"), *fault = shown.find("More faults");
   REQUIRE((notice != nullptr && fault != nullptr));
-  CHECK(notice->y > fault->y + fault->height);
+  CHECK(notice->y + notice->height <= fault->y);
+  CHECK(notice->x >= shown.find("State")->x - 8);
 }
 
 TEST_CASE("debugger: a breakpoint on an invariant is met by that invariant alone") {
@@ -226,6 +227,7 @@ std::string group_of_field(Shown& shown, std::string_view name) {
 TEST_CASE("debugger: the inspector groups Raft's state, and follows the server that acts") {
   Shown shown(kStaleCandidate);
   shown.to(195'000);
+  shown.open_tool("State");
   shown.press("Inspect A");
   CHECK(group_of_field(shown, "currentTerm") == "Persistent");
   CHECK(group_of_field(shown, "commitIndex") == "Volatile");
@@ -251,6 +253,7 @@ TEST_CASE("debugger: the inspector shows what a crash lost for as long as the se
   for (const char* action : {"crash A", "isolate A"})
     REQUIRE(shown.app.run()->perform(*parse_action(action)).has_value());
   shown.to(205'000);
+  shown.open_tool("State");
   shown.press("Inspect A");
   CHECK(shown.value("Volatile") == "lost in the crash");
   CHECK(shown.value("nextIndex[B]") == "lost, was 3");

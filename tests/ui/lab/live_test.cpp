@@ -108,8 +108,7 @@ TEST_CASE("layout: the live view") {
     };
     live.press("Pause");
     check("paused");
-    if (live.find("Servers") == nullptr) live.press("Logs");
-    live.press("Servers");
+    live.open_tool("Servers");
     check("servers");
     live.append(elected(2, 1));
     live.session().set_reconnecting("No server can be reached.");

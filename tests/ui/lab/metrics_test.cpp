@@ -39,7 +39,7 @@ std::vector<MetricsSeries> measured(const Run& run) {
 
 TEST_CASE("metrics panel: it shows the whole run, follows the user's actions, and seeks on a click") {
   Shown shown(kPartitionScenario);
-  shown.press("Metrics");
+  shown.open_tool("Metrics");
   wait_for(shown, "Whole run");
   CHECK(shown.app.run()->event() == 0);
   CHECK(shown.value("Faults") == "Partition, 0.5\u20131.5 s");
@@ -71,7 +71,7 @@ TEST_CASE("metrics panel: a comparison has two columns, many seeds can be stoppe
     REQUIRE(shown.app.run()->stand_beside({"raft"}).has_value());
     shown.app.run_changed();
     shown.settle();
-    shown.press("Metrics");
+    shown.open_tool("Metrics");
     wait_for(shown, "Commit latency plot");
     CHECK(layout_faults_of(shown) == "");
     if (width < 600) continue;
@@ -83,8 +83,6 @@ TEST_CASE("metrics panel: a comparison has two columns, many seeds can be stoppe
     CHECK(shared.text == metrics_csv(measured(*shown.app.run())));
     shown.press("Partial-connectivity table");
     CHECK(shared.kind == ShareKind::connectivity_table);
-    shown.press("Show Raft");
-    CHECK(layout_faults_of(shown) == "");
 
     shown.app.semantics().activate(shown.find("Run 100 seeds")->id);
     wait_for(shown, "Stop");
@@ -94,7 +92,8 @@ TEST_CASE("metrics panel: a comparison has two columns, many seeds can be stoppe
     if (shown.find("Stop") != nullptr) shown.press("Stop");
     shown.press("This run only");
     CHECK(shown.find("Whole run") != nullptr);
-    shown.press("Side by side");
+    CHECK(shown.count("Left: Server A") + shown.count("Right: Server A") == 2);
+    shown.open_tool("State");
     CHECK(shown.find("Commit latency plot") == nullptr);
   }
 }

@@ -135,13 +135,19 @@ TEST_CASE("restoring the previous run keeps what the user did in its successor")
 }
 
 TEST_CASE("the course map, menus and help close when a run, a lesson or an exam is opened") {
-  for (const char* opener : {"Scenario", "Share", "Help and shortcuts"}) {
+  const std::vector<const char*> openers[] = {{"Scenario"},
+                                              {"Scenario", "Lessons and experiments…"},
+                                              {"Share"},
+                                              {"More tools"},
+                                              {"Menu", "Help and shortcuts"}};
+  for (const std::vector<const char*>& opener : openers) {
     for (const std::string target : {"quorum-loss", "raft-one-entry", "exam"}) {
-      CAPTURE(opener);
+      CAPTURE(opener.back());
       CAPTURE(target);
       const auto labels_after = [&](bool covered) {
         Shown shown("empty-lab", 0, 1440);
-        if (covered) shown.press(opener);
+        for (const char* label : opener)
+          if (covered) shown.press(label);
         if (target == "exam") {
           REQUIRE(shown.app.open_exam("exam-9-1-2").has_value());
         } else {
@@ -178,7 +184,7 @@ TEST_CASE("a lesson does not show the answers of the lesson that was open before
 
 TEST_CASE("an error is shown on top of the course map") {
   Shown shown("empty-lab", 0, 1440);
-  shown.press("Scenario");
+  shown.open_course();
   shown.app.show_error("This link is damaged.");
   shown.settle();
   CHECK(shown.value("Error") == "This link is damaged.");

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <functional>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -14,7 +13,6 @@
 #include "tests/ui/shown.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/cluster/cluster_view.h"
-#include "ui/views/panels/panels.h"
 
 namespace paxoscope::ui::screens_test {
 
@@ -124,40 +122,6 @@ TEST_CASE("layout: every screen of every lesson") {
   });
 }
 
-/// Returns the names of the panels and of a phone's pages that the current frame offers.
-std::vector<std::string> tab_names(Shown& shown) {
-  std::set<std::string> known = {"Cluster", "Analysis", "Why"};
-  const Observation seen = shown.app.run()->observe({1, 1});
-  for (const Panel& panel : panels()) known.insert(name_of(panel, seen));
-  std::vector<std::string> names;
-  for (const SemanticItem& item : shown.app.semantics().items()) {
-    const std::string label = label_of(shown.app.semantics(), item);
-    if (static_cast<SemanticRole>(item.role) == SemanticRole::tab && known.contains(label))
-      names.push_back(label);
-  }
-  return names;
-}
-
-/// Opens the tab called `name`, if there is one. A heading may have the same name.
-void open_tab(Shown& shown, std::string_view name) {
-  Semantics& semantics = shown.app.semantics();
-  for (const SemanticItem& item : semantics.items())
-    if (static_cast<SemanticRole>(item.role) == SemanticRole::tab && label_of(semantics, item) == name)
-      semantics.activate(item.id);
-  shown.settle();
-}
-
-/// Opens every tab that can be reached from the current frame, and calls `check` on each.
-void visit_tabs(Shown& shown, std::set<std::string>& visited,
-                const std::function<void(const std::string&)>& check) {
-  for (const std::string& name : tab_names(shown)) {
-    if (shown.find(name) == nullptr || !visited.insert(name).second) continue;
-    open_tab(shown, name);
-    check(name);
-    visit_tabs(shown, visited, check);
-  }
-}
-
 struct LabMoment {
   const char* scenario;
   int steps;
@@ -167,33 +131,30 @@ struct LabMoment {
 constexpr LabMoment kLabMoments[] = {{"quorum-loss", 4},   {"replace-one", 4},        {"figure-7", 5},
                                      {"raft-snapshot", 6}, {"register-inversion", 6}, {"paxos-roles", 4}};
 
-TEST_CASE("layout: every panel of the lab") {
+TEST_CASE("layout: scripted moments in the lab, with the tools that differ by protocol") {
   for (const Viewport& view : kViewports) {
     Shown shown(App::Fixed(), view.width, view.height);
-    std::set<std::string> all_tabs;
     for (const LabMoment& moment : kLabMoments) {
+      const auto check = [&](const char* what, const ClusterMinimum& minimum) {
+        const std::vector<LayoutBox> boxes = record_frame(shown);
+        const std::string faults = layout_faults(boxes, shown.app.semantics(), minimum);
+        CHECK_MESSAGE(faults.empty(), concat(moment.scenario, " at ", view.width, ", ", what, "\n", faults));
+      };
       REQUIRE(shown.app.load_scenario_by_id(moment.scenario));
       shown.settle();
-      if (shown.find("Script") != nullptr) shown.press("Script");
-      for (int step = 0; step < moment.steps; ++step) shown.press("Next step");
-      std::set<std::string> visited;
-      visit_tabs(shown, visited, [&](const std::string& tab) {
-        const std::vector<LayoutBox> boxes = record_frame(shown);
-        const std::string faults = layout_faults(boxes, shown.app.semantics(), kLabCluster);
-        CHECK_MESSAGE(faults.empty(),
-                      concat(moment.scenario, " at ", view.width, ", tab ", tab, "\n", faults));
-      });
-      all_tabs.merge(visited);
-      for (const char* tab : {"Script", "Cluster"}) open_tab(shown, tab);
+      for (int step = 0; step < moment.steps; ++step) shown.type('n');
+      check("at first", kLabCluster);
+      for (const char* tool : {"State", "Algorithm", "Setup", "History"}) {
+        shown.open_tool(tool);
+        check(tool, kLabCluster);
+      }
       if (!view.lecture) continue;
       shown.type('q');
-      const std::vector<LayoutBox> boxes = record_frame(shown);
-      const std::string faults = layout_faults(boxes, shown.app.semantics(), view.lesson_cluster);
-      CHECK_MESSAGE(faults.empty(), concat(moment.scenario, " in presenter mode\n", faults));
+      check("presenter mode", view.lesson_cluster);
+      shown.press("Show the panel");
+      check("presenter mode with its panel", kLabCluster);
       shown.type('q');
     }
-    for (const char* tab : {"Logs", "Registers", "Setup", "Algorithm", "History"})
-      CHECK(all_tabs.contains(tab));
   }
 }
 
@@ -219,7 +180,7 @@ TEST_CASE("layout: the course map, where each track's heading keeps clear of its
   constexpr float kMinGap = 10;
   for (const Viewport& view : kViewports) {
     Shown shown("quorum-loss", 0, 1440);
-    shown.press("Scenario");
+    shown.open_course();
     shown.start(view.width, view.height);
     shown.settle();
     const std::vector<LayoutBox> boxes = record_frame(shown);
@@ -235,6 +196,9 @@ TEST_CASE("layout: the course map, where each track's heading keeps clear of its
           CHECK_MESSAGE(!overlap(other.rect, gap), concat(other.name, " at ", view.width));
     }
     CHECK(counts >= 3);
+    const SemanticItem* track = shown.find("Track: OmniPaxos");
+    REQUIRE(track != nullptr);
+    CHECK_MESSAGE(track->height >= 30, concat("the OmniPaxos track needs scrolling at ", view.width));
   }
 }
 

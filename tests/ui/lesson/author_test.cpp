@@ -18,7 +18,7 @@ struct Author : Shown {
     app.platform().share = [this](const ShareRequest& request) {
       if (request.kind == ShareKind::lesson_link || request.kind == ShareKind::scenario_file) shared = request.text;
     };
-    press("Create a lesson from this run");
+    choose("Create a lesson from this run");
   }
   void write(const std::string& place, const std::string& words) {
     press(place);

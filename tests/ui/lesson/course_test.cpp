@@ -15,7 +15,7 @@ Settings after_two_lessons() {
 TEST_CASE("the course map has all lessons by track, and marks those that are done") {
   Shown shown("quorum-loss", 0, 1440);
   shown.app.use(after_two_lessons());
-  shown.press("Scenario");
+  shown.open_course();
   CHECK(shown.value("Log replication").ends_with(", completed"));
   CHECK(shown.value("Single-decree Paxos").ends_with("minutes, Paxos"));
   CHECK(shown.find("Quorum loss in OmniPaxos") != nullptr);
@@ -28,7 +28,7 @@ TEST_CASE("the course map has all lessons by track, and marks those that are don
 
 TEST_CASE("the course map shows every lesson's question under its title") {
   Shown shown("quorum-loss", 0, 1440);
-  shown.press("Scenario");
+  shown.open_course();
   size_t count = 0;
   const BuiltinScenario* all = builtin_scenarios(&count);
   for (size_t i = 0; i < count; ++i) {
@@ -43,7 +43,7 @@ TEST_CASE("the course map shows every lesson's question under its title") {
 TEST_CASE("the course map shows one protocol alone, or what is not done") {
   Shown shown("quorum-loss", 0, 1440);
   shown.app.use(after_two_lessons());
-  shown.press("Scenario");
+  shown.open_course();
   shown.press("Show: Paxos");
   CHECK(shown.find("Single-decree Paxos") != nullptr);
   CHECK(shown.find("Multi-Paxos") != nullptr);
@@ -66,7 +66,7 @@ TEST_CASE("the course map's tabs lead to the experiments and to practice") {
 
 TEST_CASE("on a phone, only the current track starts expanded") {
   Shown shown("quorum-loss", 0, 390);
-  shown.press("Scenario");
+  shown.open_course();
   CHECK(shown.find("What is consensus?") != nullptr);
   CHECK(shown.find("Voting twice in a term") == nullptr);
   shown.press("Track: Break it");
@@ -83,7 +83,7 @@ TEST_CASE("the course map goes on where a lesson was left") {
       if (id == all[i].id) shown.app.open(std::move(*Run::create(*load_scenario({all[i].toml, all[i].size}, id), {})));
     return true;
   };
-  shown.press("Scenario");
+  shown.open_course();
   shown.press(shown.beginning("Continue: "));
   REQUIRE(shown.app.lesson_screen().in_front());
   CHECK(shown.app.lesson_screen().scenario().id == "raft-leader-gone");
@@ -98,9 +98,9 @@ TEST_CASE("an empty lab is opened with the protocol and the servers that were ch
   shown.press("Empty lab with Paxos");
   shown.press("Add a server");
   shown.press("Add a server");
-  CHECK(shown.find("5 servers") != nullptr);
+  CHECK(shown.find("7 servers") != nullptr);
   shown.press("Open the empty lab");
-  CHECK(asked == "#v1/empty-lab/paxos?n=5");
+  CHECK(asked == "#v1/lab/paxos?n=7");
   CHECK(shown.find("Play") != nullptr);  // the map has closed
 }
 
@@ -112,7 +112,7 @@ TEST_CASE("progress goes to another device by a link, and can be cleared") {
     here.app.platform().share = [&](const ShareRequest& request) {
       if (request.kind == ShareKind::progress_link) link = request.text;
     };
-    here.press("Scenario");
+    here.open_course();
     here.press("Export progress");
     here.press("Reset progress");
     CHECK_FALSE(here.app.settings().progress.done.empty());

@@ -13,7 +13,7 @@ using reference_test::press_key;
 using reference_test::type_text;
 
 struct Editor : Shown {
-  Editor() : Shown("empty-lab", 0, 1440) { press("Create a lesson from this run"); }
+  Editor() : Shown("empty-lab", 0, 1440) { choose("Create a lesson from this run"); }
   /// Returns the number of lines in the field that has the keyboard.
   static std::ptrdiff_t lines() {
     const ImGuiInputTextState& field = ImGui::GetCurrentContext()->InputTextState;

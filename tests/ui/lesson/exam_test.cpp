@@ -202,7 +202,7 @@ TEST_CASE("the lab finds a run in which there are two leaders, and opens it as a
   Shown shown("raft-one-entry", 0, 1440);
   SUBCASE("on one thread") {}
   SUBCASE("on three") { shown.app.platform().spread = spread_over(3); }
-  shown.press("Model checker");
+  shown.open_tool("Model checker");
   shown.press("Find a run in which there are two leaders");
   for (int i = 0; i < 1000 && shown.find("Open as a branch") == nullptr; ++i) shown.settle();
   shown.press("Open as a branch");

@@ -101,7 +101,7 @@ TEST_SUITE("lesson screen") {
     CHECK(pupil.reads("Step 1 of 9"));
     pupil.press("Open the lab");
     CHECK(pupil.app.settings().lab);
-    pupil.press("Scenario");
+    pupil.open_course();
     pupil.press("Split votes and randomized timeouts");
     CHECK(pupil.app.lesson_screen().in_front());
     CHECK(pupil.value("Lesson") == "Split votes and randomized timeouts");

@@ -22,6 +22,15 @@ TEST_SUITE("questions on the screen") {
     CHECK(shown.value("Predictions") == "1 of 1 correct");
   }
 
+  TEST_CASE("the titles of later steps are hidden until the question is answered") {
+    Shown shown("quorum-loss", 3, 1440);
+    const std::string next = "Step 4: " + shown.app.run()->lesson().at(3).title;
+    CHECK(shown.find(next) == nullptr);
+    CHECK(shown.find("Step 4: …") != nullptr);
+    shown.press("Answer: C");
+    CHECK(shown.find(next) != nullptr);
+  }
+
   TEST_CASE("a wrong answer shows the right one") {
     Shown shown("quorum-loss", 3, 1440);
     shown.press("Answer: C");

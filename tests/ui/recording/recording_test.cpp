@@ -31,18 +31,20 @@ TEST_CASE("recording: the lab shows a trace with its findings, and without the s
   CHECK(!open_text(shown, "{\"trace\":1}\n"));
   CHECK(shown.app.run() != nullptr);
   const Recording& recording = **open_text(shown, kTwoLeaders);
-  for (const char* absent :
-       {"Inject fault", "Propose", "Next", "Model checker", "Script", "Futures", "Key-value"})
-    CHECK_MESSAGE(shown.find(absent) == nullptr, absent);
+  for (const char* absent : {"More faults", "Propose"}) CHECK_MESSAGE(shown.find(absent) == nullptr, absent);
+  for (const char* absent : {"Pending", "Model checker", "Script", "Futures", "Key-value"})
+    CHECK_MESSAGE(!shown.offers_tool(absent), absent);
   CHECK(shown.beginning("run.jsonl is truncated at line 8") != "nothing");
   shown.press("Dismiss the notice");
   CHECK(shown.find("Servers A and B were both leader in term 7.") != nullptr);
   shown.press("Event 4: B becomes leader in term 7");
   CHECK(recording.event() == 4);
-  CHECK(shown.value("Invariants") == "2 of 3 hold");
+  CHECK(shown.value("Unsafe") == "2 of 3 invariants hold");
+  shown.open_tool("State");
   CHECK(shown.find("Last reported") != nullptr);
   CHECK(shown.find("Volatile") == nullptr);
 
+  shown.open_tool("Recording");
   reference_test::click_item(shown, "Search the events");
   reference_test::type_text(shown, "appendentries");
   CHECK(shown.find("2 events") != nullptr);
@@ -58,9 +60,9 @@ TEST_CASE("recording: the lab shows a trace with its findings, and without the s
   CHECK(pickers == 1);
 
   // Extreme times, indexes and ids draw in every panel.
-  shown.press("Jump to end");
+  reference_test::press_key(shown, ImGuiKey_End);
   CHECK(recording.event() == 4);  // It stops at the violation first.
-  shown.press("Jump to end");
+  reference_test::press_key(shown, ImGuiKey_End);
   for (const char key : std::string("123456789")) shown.type(key);
   CHECK(recording.event() == recording.last_event());
 }
@@ -76,8 +78,8 @@ TEST_CASE("layout: a recording's panels") {
     (*open_text(shown, text))->seek(120);
     shown.app.run_changed();
     shown.settle();
-    for (const char* tab : {"Logs", "Recording", "Terms"}) {
-      shown.press(tab);
+    for (const char* tab : {"State", "Recording", "Terms", "History", "Differences"}) {
+      shown.open_tool(tab);
       const LayoutRecorder recorder;
       shown.app.frame(shown.now += 0.02);
       const std::string faults = layout_faults(recorder.boxes, shown.app.semantics(), {200, 12});

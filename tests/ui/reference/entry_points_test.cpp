@@ -8,7 +8,7 @@
 namespace paxoscope::ui::reference_test {
 
 void open_first_lesson(Shown& shown) {
-  shown.press("Scenario");
+  shown.open_course();
   shown.press("What is consensus?");
   REQUIRE(shown.app.lesson_screen().in_front());
 }

@@ -8,7 +8,7 @@
 namespace paxoscope::ui::reference_test {
 
 void search_from_map(Shown& shown, std::string_view query) {
-  shown.press("Scenario");
+  shown.open_course();
   shown.press("Search");
   type_text(shown, query);
 }
@@ -97,7 +97,7 @@ TEST_CASE("search screen: a supplied scenario text is searched from then on") {
 
 TEST_CASE("reference screen: pages are reached from the map and scroll by keyboard") {
   Shown shown("quorum-loss", 0, 1440);
-  shown.press("Scenario");
+  shown.open_course();
   shown.press("Reference: Raft");
   CHECK(shown.value("votedFor").ends_with("Persistent"));
   shown.press("Go to Differences from the paper");
@@ -114,7 +114,7 @@ TEST_CASE("reference screen: pages are reached from the map and scroll by keyboa
 TEST_CASE("course map: a lesson that receives the keyboard focus scrolls into view") {
   Shown shown("quorum-loss", 0, 1440);
   shown.start(1280, 500);
-  shown.press("Scenario");
+  shown.open_course();
   REQUIRE_FALSE(in_view(shown, "Cancelling on AcceptSync"));
   shown.app.semantics().focus(shown.find("Cancelling on AcceptSync")->id);
   shown.settle();

@@ -61,7 +61,7 @@ TEST_CASE("setup: the notice leaves the buttons free, and goes once it has been 
   lab.press("Add a server");
   lab.press("Apply and rerun");
   REQUIRE(lab.find("Notice") != nullptr);
-  for (const char* name : {"Propose", "Manage the cluster", "Inject fault"}) {
+  for (const char* name : {"Propose", "Reconfigure", "More faults", "Server A", "Apply and rerun"}) {
     REQUIRE(lab.find(name) != nullptr);
     CHECK_FALSE(overlap(rect_of(*lab.find("Notice")), rect_of(*lab.find(name))));
   }

@@ -97,6 +97,42 @@ TEST_CASE("regions: a server can be dragged into another region") {
   CHECK(lab.app.run()->journal().empty());
 }
 
+TEST_CASE(
+    "setup panel: the verdict on typed logs, and the whole text box, stay above Apply in a low window") {
+  Lab lab;
+  lab.start(1366, 768);
+  lab.settle();
+  lab.fill("Initial logs as terms", "A 1 3");
+  for (const char* line : {"B 1", "C 1", "D 1", "E 2 3", "F 1"}) {
+    press_key(lab, ImGuiKey_Enter);
+    type_text(lab, line);
+  }
+  const SemanticItem *box = lab.find("Initial logs as terms"), *verdict = lab.find("Initial log check");
+  REQUIRE((box != nullptr && verdict != nullptr));
+  CHECK(static_cast<float>(box->height) >= 7 * font(Font::mono, 13)->FontSize);
+  CHECK(verdict->height >= 18);
+  CHECK(verdict->y >= box->y + box->height);
+  CHECK(verdict->y + verdict->height <= lab.find("Apply and rerun")->y);
+}
+
+TEST_CASE("setup panel: a Paxos cluster's roles can be chosen, as long as each role has a server") {
+  Lab lab;
+  CHECK(lab.find("Roles of server A") == nullptr);
+  lab.press("Protocol");
+  lab.press("Paxos");
+  const auto assign = [&](const char* server, const char* roles) {
+    lab.press(std::string("Roles of server ") + server);
+    lab.press(roles);
+  };
+  for (const char* server : {"A", "B", "C"}) assign(server, "Acceptor, learner");
+  CHECK(lab.value("Setup error") == "The cluster needs at least one proposer, one acceptor and one learner.");
+  assign("A", "Proposer");
+  lab.press("Apply and rerun");
+  CHECK(lab.world().roles.proposers == server_bit(1));
+  CHECK(lab.world().roles.acceptors == (server_bit(2) | server_bit(3)));
+  CHECK(lab.value("Roles of server A") == "Proposer");
+}
+
 TEST_CASE("layout: regions") {
   Lab lab("three-regions");
   lab.to(1'500'000);
@@ -104,7 +140,6 @@ TEST_CASE("layout: regions") {
     CAPTURE(size.x);
     lab.start(static_cast<int>(size.x), static_cast<int>(size.y));
     lab.settle();
-    if (lab.find("Cluster") != nullptr && size.x < 600) lab.press("Cluster");
     const LayoutRecorder recorder;
     lab.app.frame(lab.now += 0.02);
     CHECK(layout_faults(recorder.boxes, lab.app.semantics(), {240, 12}) == "");

@@ -1,0 +1,66 @@
+#include "tests/ui/layout/lab_check.h"
+
+#include <algorithm>
+
+#include "base/text.h"
+
+namespace paxoscope::ui {
+namespace {
+
+/// Lines are broken at spaces, which are not drawn, so texts are compared without them.
+std::string without_spaces(std::string text) {
+  std::erase(text, ' ');
+  return text;
+}
+
+}  // namespace
+
+StagePlaces::StagePlaces(const std::vector<LayoutBox>& boxes, const Semantics& semantics, const Rect& logs)
+    : logs_covered_(logs.width() <= 0) {
+  for (const LayoutBox& box : boxes)
+    if (box.kind == LayoutBox::Kind::cluster || box.kind == LayoutBox::Kind::server)
+      cluster_.push_back(box.rect);
+  for (const SemanticItem& item : semantics.items()) {
+    const ImVec2 corner{static_cast<float>(item.x), static_cast<float>(item.y)};
+    const Rect rect{corner,
+                    {corner.x + static_cast<float>(item.width), corner.y + static_cast<float>(item.height)}};
+    if (item.width > 0 && item.height > 0 && logs.contains(rect.middle()))
+      logs_.push_back({item.id, semantics.text().substr(item.label_at, item.label_length), rect});
+  }
+}
+
+std::string StagePlaces::moves_since(const StagePlaces& before) const {
+  std::string faults = cluster_ == before.cluster_ ? "" : "the cluster moved\n";
+  if (logs_covered_) return faults;
+  for (const LogItem& earlier : before.logs_) {
+    const auto is_in_place = [&](const LogItem& item) {
+      return item.id == earlier.id && item.rect == earlier.rect;
+    };
+    if (std::none_of(logs_.begin(), logs_.end(), is_in_place))
+      return concat(faults, "the logs moved: \"", earlier.label, "\"\n");
+  }
+  return faults;
+}
+
+std::string sentence_faults(const std::vector<LayoutBox>& boxes, const Rect& step_bar,
+                            const EventView& event) {
+  constexpr std::ptrdiff_t kMinSpacesInSentence = 4;
+  std::string faults, drawn;
+  for (const LayoutBox& box : boxes) {
+    if (box.kind != LayoutBox::Kind::text) continue;
+    if (box.name.ends_with("…") && std::count(box.name.begin(), box.name.end(), ' ') >= kMinSpacesInSentence)
+      faults += concat("elided: \"", box.name, "\"\n");
+    const bool is_button = box.name == "Why?" || box.name == "Safe" || box.name == "Unsafe";
+    if (!is_button && !box.on_overlay && step_bar.contains(box.rect.middle())) drawn += box.name;
+  }
+  drawn = without_spaces(drawn);
+  const std::string title = without_spaces(event.title.empty() ? "Initial state" : event.title);
+  const std::string whole = title + without_spaces(event.reasons.empty() ? event.subtitle : event.reasons);
+  const bool ends_sentence =
+      drawn == title || drawn == whole || drawn.find_last_of(".?!") + 1 == drawn.size();
+  if (!drawn.starts_with(title) || !whole.starts_with(drawn) || !ends_sentence)
+    faults += concat("the step's sentence is cut off: \"", drawn, "\" of \"", whole, "\"\n");
+  return faults;
+}
+
+}  // namespace paxoscope::ui
