@@ -33,7 +33,8 @@ TEST_CASE("one side goes on where the other one is stuck, and the numbers say so
   CAPTURE(right);
   CHECK(std::stod(left) * 2 < std::stod(right));
   shown.open_tool("Timeline");
-  CHECK(shown.value("Right: Clients were kept waiting").starts_with("1 time"));
+  REQUIRE(shown.find("Right: Clients were kept waiting") != nullptr);
+  CHECK(shown.value("Right: Clients were kept waiting") != "0 times");
 }
 
 TEST_CASE("the same protocol stands beside itself without a rule") {

@@ -90,7 +90,7 @@ TEST_CASE("two fingers move a stage that is near; so does the wheel, and with Ct
 TEST_CASE("what a near stage leaves out of sight is under no pointer, and its neighbours are as before") {
   Touched shown(main_fixture());
   const Layout layout = lay_out(1440, 900);
-  shown.spread({layout.run.cluster.min.x + 10, 300}, 3);
+  shown.spread(shown.middle("Server E"), 3);
   CHECK(shown.find("Server B")->width == 0);
   int seen = 0;
   for (const SemanticItem& item : shown.app.semantics().items()) {
@@ -161,9 +161,9 @@ TEST_CASE("fingers that come down beside the stage, and strange ones, do nothing
 TEST_CASE("a phone's stage zooms too") {
   Touched shown(main_fixture(), 390, 844);
   const float before = shown.apart();
-  shown.spread({195, 220}, 2);
+  shown.spread({195, 340}, 2);
   CHECK(shown.find("Reset the zoom, currently 200%") != nullptr);
-  shown.spread({195, 220}, 0.2f);
+  shown.spread({195, 340}, 0.2f);
   CHECK(shown.apart() == before);
 }
 

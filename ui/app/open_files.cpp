@@ -1,7 +1,7 @@
 #include "ui/app/open_files.h"
 
+#include "base/plain_line.h"
 #include "base/text.h"
-#include "scenarios/export/plain_line.h"
 #include "ui/app/app.h"
 
 namespace paxoscope::ui {

@@ -1,12 +1,19 @@
 // The card that reports an error or a notice without blocking the screen.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 
+#include "ui/kit/scroll.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {
+
+enum class NoticePlace : uint8_t {
+  top,   ///< A narrow card at the top of its area.
+  foot,  ///< A wide card at the foot of its area, which it never leaves: a long text scrolls.
+};
 
 class NoticeCard {
  public:
@@ -25,14 +32,18 @@ class NoticeCard {
   void dismiss_notice();
   [[nodiscard]] bool visible() const { return !message_.empty(); }
 
-  /// Returns the height that the card would have in `area`; 0 if there is none.
-  [[nodiscard]] float height(const Rect& area) const;
-  /// Draws the card, if there is one, at the top of `area`.
-  void draw(Context& context, const Rect& area);
+  /// Returns the height that the card would take at the foot of `area`, with its margins; 0 if there is none.
+  [[nodiscard]] float foot_height(const Rect& area) const;
+  /// Draws the card, if there is one.
+  void draw(Context& context, const Rect& area, NoticePlace place = NoticePlace::top);
 
  private:
+  [[nodiscard]] float text_height(float card_width) const;
+  [[nodiscard]] Rect card_in(const Rect& area, NoticePlace place) const;
+
   Semantics& semantics_;
   std::string message_;
+  Scroll scroll_;
   bool is_error_ = false;
   std::optional<double> expires_s_;
 };

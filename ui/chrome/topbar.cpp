@@ -180,6 +180,7 @@ constexpr ShareRow kShares[] = {
     {ShareKind::lms_package, "Export an LMS package", "SCORM"},
     {ShareKind::mermaid, "Export a sequence diagram", "Mermaid"},
     {ShareKind::shiviz, "Export the event log", "ShiViz"},
+    {ShareKind::state_trace, "Export a trace with the servers' state", "JSONL"},
     {ShareKind::trace, "Export a trace of recent events", "JSONL"},
     {ShareKind::scenario_file, "Save this scenario", "TOML"},
     {ShareKind::open_file, "Open a scenario\xe2\x80\xa6", "TOML", false},
@@ -188,15 +189,20 @@ constexpr ShareRow kShares[] = {
 void share_menu(Context& context, const Rect& whole, float top, TopBarView& view) {
   std::vector<MenuEntry> entries;
   std::vector<std::optional<ShareKind>> kinds;
+  std::optional<int> figure_entry;
   for (const auto& [kind, label, hint, needs_simulator] : kShares) {
     if (needs_simulator && context.frame.read_only) continue;
     kinds.push_back(kind);
     const bool begins_group = kind == ShareKind::screenshot || kind == ShareKind::mermaid || kind == ShareKind::scenario_file;
-    entries.push_back({.label = kind == ShareKind::logs_svg ? concat("Export the ", kStepViewNames[static_cast<size_t>(view.figure)]) : label,
+    entries.push_back({.label = label,
                        .hint = hint,
                        .enabled = (kind != ShareKind::handout && kind != ShareKind::lms_package) || context.frame.scenario.lesson.has_value(),
                        .checked = !kind && view.on_white,
                        .separator_above = begins_group && !entries.empty()});
+    if (kind != ShareKind::logs_svg || view.figure == StepView::logs) continue;
+    figure_entry = static_cast<int>(entries.size());
+    kinds.push_back(kind);
+    entries.push_back({.label = concat("Export the ", kStepViewNames[static_cast<size_t>(view.figure)]), .hint = hint});
   }
   entries.push_back({.label = "Open a trace or history\u2026"});
   const int chosen = popup_menu(context, "share", {whole.max.x - px(phone() ? 16 : 320), top}, whole, "", entries, 232);
@@ -204,6 +210,7 @@ void share_menu(Context& context, const Rect& whole, float top, TopBarView& view
   if (chosen == static_cast<int>(kinds.size())) return view.menu = TopMenu::none, ask(context, cmd::ChooseFiles{});
   if (chosen >= 0 && !kinds[static_cast<size_t>(chosen)]) return void(view.on_white = !view.on_white);  // the menu stays, for what is to be drawn
   view.menu = TopMenu::none;
+  view.exports_figure = figure_entry == chosen;
   if (chosen >= 0) ask_share(context, *kinds[static_cast<size_t>(chosen)]);
 }
 

@@ -21,7 +21,8 @@ struct TopBarView {
   std::string beside;                  ///< the protocol there; empty: the run is alone
   std::vector<std::string> beside_off; ///< the rules that are off there
   bool on_white = false;               ///< drawings that are saved are light, whatever the theme
-  StepView figure = StepView::logs;    ///< What the Share menu exports as "the logs": the open tab's view.
+  StepView figure = StepView::logs;    ///< A view that the Share menu offers besides the logs, if it is another.
+  bool exports_figure = false;         ///< The user last chose that view rather than the logs.
   bool help_open = false;
   bool sections_folded = false;  ///< The lab's bar has no room for the sections, so its Menu lists them.
   bool lesson_left = false;  ///< there is a lesson to go back to

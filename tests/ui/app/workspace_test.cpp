@@ -149,7 +149,7 @@ TEST_CASE("workspace: the plots of History take the timeline's place, or the too
   shown.to(500'000);
   shown.open_tool("History");
   CHECK(shown.find("Client k1")->y > shown.find("Play")->y);
-  CHECK(shown.find("Client operations")->y < shown.find("Play")->y);
+  CHECK(shown.find("Operations")->y < shown.find("Play")->y);
   shown.start(1280, 720);
   shown.settle();
   CHECK(shown.find("Client k1")->y < shown.find("Play")->y);
@@ -168,7 +168,7 @@ TEST_CASE("workspace: a breakpoint that is ticked in its tool pauses the run") {
 TEST_CASE("workspace: the cluster's heading describes the links") {
   Shown shown("lab", 0, 1440);
   const auto after = [&](const char* action) {
-    shown.to(shown.app.run()->now_us() + 50'000);
+    shown.to(shown.app.run()->now_us() + 500'000);
     REQUIRE(shown.app.run()->perform(*parse_action(action)).has_value());
     shown.app.run_changed();
     shown.settle();

@@ -9,8 +9,8 @@
 #include "base/text.h"
 #include "tests/ui/layout/lab_check.h"
 #include "tests/ui/shown.h"
-#include "ui/chrome/step_text.h"
 #include "ui/kit/widgets.h"
+#include "ui/screens/lab/step_text.h"
 #include "ui/views/panels/panels.h"
 
 namespace paxoscope::ui::tools_test {

@@ -55,6 +55,21 @@ TEST_CASE("setup: new logs start without the earlier actions, which Undo restore
   CHECK(lab.app.run()->journal().size() == 1);
 }
 
+TEST_CASE("a notice of any length covers neither the cluster nor the controls") {
+  Lab lab;
+  std::string message;
+  for (int i = 0; i < 100; ++i) message += "This warning is very long. ";
+  lab.app.show_error(message);
+  for (const auto& [width, height] :
+       {std::pair{1440, 900}, {1280, 720}, {1024, 768}, {390, 844}, {844, 390}}) {
+    lab.start(width, height);
+    lab.settle();
+    REQUIRE(lab.value("Error") == message);
+    for (const char* name : {"Server A", "Server B", "Server C", "Play", "Step forward", "Menu"})
+      CHECK_FALSE(overlap(rect_of(*lab.find("Error")), rect_of(*lab.find(name))));
+  }
+}
+
 TEST_CASE("setup: the notice leaves the buttons free, and goes once it has been read") {
   Lab lab;
   lab.crash_a_server();

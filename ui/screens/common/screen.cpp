@@ -30,10 +30,10 @@ Context AppScreen::context_for(const Frame& frame, bool& animating) {
   return {frame, selection_, timeline_view_, memory_, shell_.semantics, shell_.commands, animating};
 }
 
-void AppScreen::end_frame(Context& context, const Rect& notice_area) {
+void AppScreen::end_frame(Context& context, const Rect& notice_area, NoticePlace place) {
   const Rect& view = shell_.view;
   const Rect bar = navigation_area(view);
-  shell_.notice.draw(context, notice_area);
+  shell_.notice.draw(context, notice_area, place);
   if (shell_.bar.help_open) {
     HelpWords words = help(context.frame);
     const auto last = words.keys.end() - (words.keys.back().keys == "Esc" ? 1 : 0);

@@ -70,8 +70,8 @@ class AppScreen {
 
   /// Clears the view and returns the context for this frame's views.
   Context begin_frame(const Frame& frame, bool& animating);
-  /// Draws the notice at the top of `notice_area`, then the help card, the bar's menu and the tooltip.
-  void end_frame(Context& context, const Rect& notice_area);
+  /// Draws the notice in `notice_area`, then the help card, the bar's menu and the tooltip.
+  void end_frame(Context& context, const Rect& notice_area, NoticePlace place = NoticePlace::top);
   /// Handles a character that means the same on every screen. Returns whether it was one.
   bool handle_common_key(unsigned character);
   /// Closes the help card and the notice. Returns whether one was open.

@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 #include "scenarios/run/run_inputs.h"
-#include "ui/chrome/run_stage.h"
+#include "ui/screens/lab/run_stage.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lab/standing_view.h"
 #include "ui/views/log_area/log_area.h"
@@ -46,7 +46,7 @@ void BesideLab::refresh(const Run& run, const Observation& left, bool moved) {
   right_ = right.observe(window_);
 }
 
-void BesideLab::draw_runs(Context& context, const Layout& layout) {
+void BesideLab::draw_runs(Context& context, const Layout& layout, StageStyle style) {
   const Item mine = std::exchange(selection_.hovering, {});
   if (context.selection.hovered.kind == Item::Kind::none && is_shared(mine)) context.selection.hovered = mine;
   selection_.hovered = is_shared(context.selection.hovered) ? context.selection.hovered : mine;
@@ -54,7 +54,8 @@ void BesideLab::draw_runs(Context& context, const Layout& layout) {
 
   const auto draw_run = [&](size_t side, const RunLayout& place) {
     const auto first_command = static_cast<std::ptrdiff_t>(context.commands.size());
-    on_side(context, side, [&](Context& one) { draw_run_stage(one, place, one.frame.observation, {.name = names_[side]}); });
+    style.name = names_[side];
+    on_side(context, side, [&](Context& one) { draw_run_stage(one, place, one.frame.observation, style); });
     if (std::any_of(context.commands.begin() + first_command, context.commands.end(), is_command<cmd::ShowPanel>)) tool_side_ = side;
   };
   const RunLayout& right = layout.right_run;

@@ -8,6 +8,7 @@
 
 #include "ui/chrome/layout.h"
 #include "ui/screens/lab/standing.h"
+#include "ui/views/cluster/stage.h"
 #include "ui/views/panels/panels.h"
 #include "ui/views/timeline/timeline.h"
 
@@ -26,7 +27,7 @@ class BesideLab {
 
   /// Draws each side's step, cluster and logs. If the layout has room for one side only, it gets the side on
   /// which the user last opened a tool.
-  void draw_runs(Context& context, const Layout& layout);
+  void draw_runs(Context& context, const Layout& layout, StageStyle style);
   void draw_tool(Context& context, const Rect& area, const Panel& panel);
   /// Draws the right side's context menu, if it is open.
   void draw_right_menus(Context& context);

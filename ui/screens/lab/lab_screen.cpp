@@ -46,11 +46,9 @@ std::string step_announcement(const std::vector<LessonStep>& steps, size_t step)
   return spoken(reached.question == nullptr ? words : concat(words, " Predict: ", reached.question->words));
 }
 
-/// Returns the area at whose top the notice card stands, which is `height` high. The card keeps clear of the
-/// cluster and the controls: it stands at the foot of the tool, or over the top bar if there is none.
-Rect lab_notice_area(const Layout& layout, float height) {
-  if (layout.tool.width() <= 0) return {{layout.view.min.x, layout.view.min.y - px(12)}, layout.view.max};
-  return {{layout.tool.min.x, layout.tool.max.y - height - px(24)}, layout.tool.max};
+/// Returns the area at whose foot the notice stands. It keeps clear of the cluster and the controls.
+Rect lab_notice_area(const Layout& layout) {
+  return layout.tool.width() > 0 ? layout.tool : layout.run.step;
 }
 
 }  // namespace
@@ -220,11 +218,11 @@ bool LabScreen::draw() {
   if (player_.source() != nullptr) follow_acting_server(context);
   handle_keys(context);
   // A tall tool makes room for the notice, so that the card hides none of its buttons.
-  const float notice = shell_.notice.height(layout.tool);
+  const float notice = shell_.notice.foot_height(lab_notice_area(layout));
   const bool has_room = notice > 0 && layout.tool.height() - notice >= px(240);
   workspace_.draw(context, layout,
                   {player_.cluster_observation(), compares() ? &comparison_ : nullptr,
-                   player_.playback().speed, run_menu_, has_room ? notice + px(16) : 0});
+                   player_.playback().speed, run_menu_, has_room ? notice : 0});
   draw_bar(context, layout);
   draw_legend_card(context, layout.view);
   if (frame.read_only) selection_.menu = {};  // Every context menu acts on the simulation.
@@ -237,7 +235,7 @@ bool LabScreen::draw() {
   if (const RunMenu::Page page = std::exchange(shell_.bar.run_page, RunMenu::Page::closed);
       page != RunMenu::Page::closed)
     run_menu_.open(page, {layout.phone ? layout.view.max.x : shell_.bar.protocol_left, layout.top_bar.max.y});
-  end_frame(context, lab_notice_area(layout, shell_.notice.height(layout.tool)));
+  end_frame(context, lab_notice_area(layout), NoticePlace::foot);
   return animating;
 }
 
@@ -493,7 +491,7 @@ void LabScreen::share(const cmd::Share& command) {
   if (!command.text.empty()) return AppScreen::apply(command);
   if (shell_.bar.on_white) use_theme(ThemeName::light);  // The next frame sets its own theme again.
   const Frame frame = make_frame();
-  if (command.kind == ShareKind::logs_svg && shell_.bar.figure != StepView::logs)
+  if (command.kind == ShareKind::logs_svg && shell_.bar.exports_figure)
     return shell_.share({command.kind, export_view(frame, shell_.bar.figure, selection_)});
   const auto text = export_text(command.kind, frame, player_.simulator(), timeline_view_,
                                 borrows() ? runs_.borrowed()->scenario() : frame.scenario);

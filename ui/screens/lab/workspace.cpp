@@ -5,16 +5,15 @@
 
 #include "scenarios/run/run.h"
 #include "ui/chrome/control_bar.h"
-#include "ui/chrome/run_stage.h"
-#include "ui/chrome/step_bar.h"
 #include "ui/chrome/tabs.h"
 #include "ui/chrome/time_bar.h"
 #include "ui/kit/widgets.h"
+#include "ui/screens/lab/run_stage.h"
+#include "ui/screens/lab/step_bar.h"
+#include "ui/views/script/steps.h"
 
 namespace paxoscope::ui {
 namespace {
-
-constexpr float kPresenterRadius = 40;
 
 bool is_offered(const Panel& panel, const Frame& frame, const Layout& layout) {
   return applies(panel, frame) && (panel.id != PanelId::timeline || layout.timeline_folded());
@@ -26,7 +25,7 @@ const Panel& first_panel(const Frame& frame) {
   if (frame.recording != nullptr) return panel_of(PanelId::recording);
   if (frame.run != nullptr && frame.run->beside() != nullptr && frame.lesson.empty())
     return panel_of(PanelId::metrics);
-  return panel_of(frame.lesson.empty() && frame.scenario.steps.empty() ? PanelId::state : PanelId::script);
+  return panel_of(has_script(frame) ? PanelId::script : PanelId::state);
 }
 
 bool plots_replace_timeline(const Panel& panel, const Layout& layout) {
@@ -75,6 +74,7 @@ bool Workspace::shows_tool(const Layout& layout) const {
 void Workspace::draw(Context& context, const Layout& layout, const WorkspaceContent& content) {
   const Frame& frame = context.frame;
   if (!layout.phone || (frame.read_only && sheet == PhoneSheet::actions)) sheet = PhoneSheet::none;
+  if (!open_) choose_panel(first_panel(frame).id);
   // A new violation is explained at once, unless the user is working with another tool.
   const bool violated = is_violated(frame.observation);
   if (!std::exchange(was_violated_, violated) && violated && open_panel(frame, layout).id == PanelId::state)
@@ -106,9 +106,9 @@ void Workspace::draw_runs(Context& context, Layout layout, const WorkspaceConten
       for (Rect* part : {&run->step, &run->cluster, &run->logs})
         if (overlap(*part, covered)) *part = {};
   }
-  if (content.comparison != nullptr) return content.comparison->draw_runs(context, layout);
-  const bool large = presenting && !presenter_panel;
-  draw_run_stage(context, layout.run, content.cluster, {.max_radius = large ? kPresenterRadius : 0});
+  const StageStyle style{.quorum_marks = shows_tool(layout) && shows_panel(PanelId::election)};
+  if (content.comparison != nullptr) return content.comparison->draw_runs(context, layout, style);
+  draw_run_stage(context, layout.run, content.cluster, style);
 }
 
 void Workspace::draw_tool(Context& context, const Layout& layout, const WorkspaceContent& content) {

@@ -138,7 +138,7 @@ void draw_stage(Context& context, const Rect& area, const StageStyle& style) {
   ServerId& eyes = context.selection.eyes;
   if (server_of(context.frame.observation, eyes) == nullptr) eyes = 0;
   ClusterStyle cluster{.top_margin = kStageHeading};
-  if (style.max_radius > 0) cluster.max_radius = style.max_radius;
+  cluster.quorum_marks = style.quorum_marks;
   draw_stage_heading(context, {area.min, {area.max.x, area.min.y + px(kStageHeading)}}, style);
   if (eyes == 0) return void(draw_cluster(context, area, cluster));
   const Observation known = as_seen_by(context.frame.observation, context.frame.timeline, eyes);

@@ -18,7 +18,7 @@ inline constexpr float kStageHeading = 44;
 struct StageStyle {
   std::string_view name = {};  ///< The run's name in a comparison. It replaces the network's description.
   float heading_right = 0;     ///< Where the heading ends if the caller draws the rest of the row; else 0.
-  float max_radius = 0;        ///< Of a server, in CSS pixels; 0 for the usual one.
+  bool quorum_marks = false;  ///< Shows who is quorum-connected even while no link is cut.
 };
 
 void draw_stage(Context& context, const Rect& area, const StageStyle& style = {});

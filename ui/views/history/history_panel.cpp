@@ -184,10 +184,10 @@ void draw_history_summary(Context& context, const Rect& area) {
   if (operations.empty()) return draw_no_operations(context, area);
   const float left = area.min.x + px(16), right = area.max.x - px(16), pitch = px(28);
   const std::string count = concat(operations.size(), ", newest first");
-  text({left, area.min.y + px(22)}, Font::semibold, 14, ink.text, "Client operations");
+  text({left, area.min.y + px(22)}, Font::semibold, 14, ink.text, "Operations");
   text(canvas(), {right, area.min.y + px(22)}, Align::right, Font::regular, 12, ink.text2, count);
   float top = area.min.y + px(40);
-  context.semantics.add("operations", SemanticRole::heading, "Client operations", count, area.min, {area.max.x, top});
+  context.semantics.add("operations", SemanticRole::heading, "Operations", count, area.min, {area.max.x, top});
   if (const std::string problem = problem_of(operations); !problem.empty()) {
     const float height = paragraph(nullptr, {}, right - left - px(40), 12, 18, 0, problem) + px(8);
     draw_problem(context, {{left, top}, {right, top + height}}, problem);

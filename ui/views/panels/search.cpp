@@ -50,7 +50,7 @@ std::vector<Sought> sought_in(const Observation& seen) {
   for (const ServerView& server : seen.servers)
     for (size_t i = server.cells.size(); i-- > 0;) {
       const std::string& label = server.cells[i].label;
-      if (label != kEmptyEntry && std::find(labels.begin(), labels.end(), label) == labels.end()) labels.push_back(label);
+      if (server.cells[i].content != CellContent::no_op && std::find(labels.begin(), labels.end(), label) == labels.end()) labels.push_back(label);
     }
   labels.resize(std::min(labels.size(), kMostEntries));
   for (const std::string& label : labels) aims.push_back({label + " is lost", "nowhere " + label});

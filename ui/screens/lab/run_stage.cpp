@@ -1,9 +1,9 @@
-#include "ui/chrome/run_stage.h"
+#include "ui/screens/lab/run_stage.h"
 
 #include <algorithm>
 
-#include "ui/chrome/step_bar.h"
 #include "ui/kit/widgets.h"
+#include "ui/screens/lab/step_bar.h"
 #include "ui/views/log_area/log_area.h"
 
 namespace paxoscope::ui {

@@ -1,4 +1,4 @@
-#include "ui/chrome/step_text.h"
+#include "ui/screens/lab/step_text.h"
 
 #include <algorithm>
 

@@ -1,13 +1,13 @@
-#include "ui/chrome/step_bar.h"
+#include "ui/screens/lab/step_bar.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include "base/text.h"
 #include "scenarios/recording/recording.h"
-#include "scenarios/trace/text_pool.h"
-#include "ui/chrome/step_text.h"
+#include "trace/text_pool.h"
 #include "ui/kit/bar_button.h"
+#include "ui/screens/lab/step_text.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -77,7 +77,8 @@ float draw_step_bar(Context& context, const Rect& area, const Rect& buttons) {
                space.width, fitted.reasons_style, fitted.reasons);
   context.semantics.add("stage title", SemanticRole::heading, headline, reasons,
                         Rect{box.min, {box.min.x + space.headline_width, box.max.y}});
-  hairline(canvas(), {area.min.x, area.max.y - px(1)}, {area.max.x, area.max.y - px(1)}, ink.line);
+  if (beside_buttons)
+    hairline(canvas(), {area.min.x, area.max.y - px(1)}, {area.max.x, area.max.y - px(1)}, ink.line);
 
   if (bar_button(context, "open why", why, {.word = "Why?"})) ask(context, cmd::ShowPanel{PanelId::why});
   // The dot says that the explanation goes on in that tool.
