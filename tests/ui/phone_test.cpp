@@ -13,12 +13,11 @@ Rect rect_of(const SemanticItem& item) {
   return {min, {min.x + static_cast<float>(item.width), min.y + static_cast<float>(item.height)}};
 }
 
-/// What bars, sheet and pages offer; servers, links and messages are as large as the picture makes them.
+/// What the bars and sheets offer; servers, links and messages are as large as the picture makes them.
 bool is_control(const std::string& label) {
-  for (const char* name : {"Scenario", "Share", "Menu", "Inject fault", "Step back", "Play", "Step forward", "Position in the run",
-                           "Show all steps", "Hide the steps", "Next step", "Cluster", "Logs", "Registers", "Analysis", "Why",
-                           "Logs view", "Registers view", "Futures view", "Ballots", "Next", "Key-value", "Timeline",
-                           "History", "Cause", "Inspect A", "Inspect C", "Protocol\xe2\x80\xa6", "Branches"})
+  for (const char* name : {"Scenario", "Share", "Menu", "Step back", "Play", "Step forward", "Position in the run", "Act", "Tools", "Why?",
+                           "Safe", "More tools", "State", "Algorithm", "Pending", "Setup", "Script", "Next step", "Crash", "Propose",
+                           "More faults", "Protocol\xe2\x80\xa6", "Branches"})
     if (label == name) return true;
   return false;
 }
@@ -29,7 +28,7 @@ void check_items(Shown& shown, float width, float height) {
     const std::string label = label_of(shown.app.semantics(), item);
     CAPTURE(label);
     CHECK(inside(rect_of(item), {{0, 0}, {width, height}}));
-    if (!is_control(label)) continue;
+    if (!is_control(label) || item.role == static_cast<uint32_t>(SemanticRole::heading)) continue;
     ++controls;
     CHECK(item.width >= 44);
     CHECK(item.height >= 44);
@@ -44,10 +43,10 @@ TEST_CASE("every item of a phone's screen is inside the view, and controls are a
       CAPTURE(id);
       shown.app.set_size(static_cast<int>(size.x), static_cast<int>(size.y), 1);
       shown.settle();
-      const bool log = shown.find("Logs") != nullptr;
-      for (const char* page : {"Why", "Analysis", log ? "Logs" : "Registers", "Cluster"}) {
-        CAPTURE(page);
-        shown.press(page);
+      check_items(shown, size.x, size.y);
+      for (const char* button : {"Tools", "State", "Act", "Act"}) {
+        CAPTURE(button);
+        shown.press(button);
         check_items(shown, size.x, size.y);
       }
       shown.press("Menu");
@@ -56,43 +55,30 @@ TEST_CASE("every item of a phone's screen is inside the view, and controls are a
   }
 }
 
-TEST_CASE("from 768 on the protocols' menu and the inspector's drawer are in the bar") {
+TEST_CASE("from 768 on the protocols' menu is in the bar, and the tool under the controls") {
   for (int width : {768, 1024, 1199}) {
     CAPTURE(width);
     Shown shown(main_fixture(), width, 1024);
     CHECK(shown.value("Protocol") == "OmniPaxos");
-    const SemanticItem* protocol = shown.find("Protocol");
-    const SemanticItem* drawer = shown.find("Show inspector");
+    const SemanticItem *protocol = shown.find("Protocol"), *compare = shown.find("Compare side by side");
     REQUIRE(protocol != nullptr);
-    REQUIRE(drawer != nullptr);
-    CHECK(protocol->x + protocol->width <= drawer->x);
+    REQUIRE(compare != nullptr);
+    CHECK(protocol->x + protocol->width <= compare->x);
+    CHECK(shown.find_control("State")->y > shown.find("Play")->y);
   }
 }
 
-TEST_CASE("the grip pulls up all steps, and the narration is whole when it is down") {
+TEST_CASE("Tools opens and closes the sheet with the script, and the controls stay") {
   Shown shown("quorum-loss", 3, 390);
-  CHECK(shown.find("Hide the steps") == nullptr);
   const std::string first = "Step 1: " + shown.app.run()->lesson()[0].title;
   CHECK(shown.find(first) == nullptr);
-  shown.press("Show all steps");
+  shown.press("Tools");
   CHECK(shown.find(first) != nullptr);
-  CHECK(shown.find("Play") == nullptr);
-  shown.press("Hide the steps");
-  CHECK(shown.find(first) == nullptr);
   CHECK(shown.find("Play") != nullptr);
-}
-
-TEST_CASE("a finger pulls the sheet up by its head") {
-  Shown shown("quorum-loss", 2, 390);
-  ImGuiIO& io = ImGui::GetIO();
-  const SemanticItem* grip = shown.find("Show all steps");
-  REQUIRE(grip != nullptr);
-  shown.point({195, static_cast<float>(grip->y) + 10});
-  io.MouseDown[0] = true;
-  for (float y = static_cast<float>(grip->y) + 10; y > 150; y -= 40) shown.point({195, y});
-  io.MouseDown[0] = false;
-  shown.settle();
-  CHECK(shown.find("Hide the steps") != nullptr);
+  CHECK(shown.beginning("A's log") == "nothing");
+  shown.press("Tools");
+  CHECK(shown.find(first) == nullptr);
+  CHECK(shown.beginning("A's log") != "nothing");
 }
 
 TEST_CASE("a finger on the strip scrubs, and the menu of a phone goes to start and end") {
@@ -100,12 +86,12 @@ TEST_CASE("a finger on the strip scrubs, and the menu of a phone goes to start a
   ImGuiIO& io = ImGui::GetIO();
   const SemanticItem* strip = shown.find("Position in the run");
   REQUIRE(strip != nullptr);
-  const float y = static_cast<float>(strip->y) + 22;
-  shown.point({60, y});
+  const float y = static_cast<float>(strip->y) + 22, left = static_cast<float>(strip->x) + 10;
+  shown.point({left, y});
   io.MouseDown[0] = true;
-  shown.point({60, y});
+  shown.point({left, y});
   const TimeUs early = shown.app.shown_us();
-  shown.point({200, y});
+  shown.point({left + 100, y});
   io.MouseDown[0] = false;
   shown.settle();
   CHECK(shown.app.shown_us() > early);

@@ -7,6 +7,10 @@
 #include "tests/ui/fixture/fixture.h"
 #include "tests/ui/shown.h"
 #include "ui/kit/geometry.h"
+<<<<<<< ours
+=======
+#include "ui/views/cluster/stage_layout.h"
+>>>>>>> theirs
 
 namespace paxoscope::ui {
 namespace {
@@ -123,8 +127,8 @@ think = "20ms"
 TEST_CASE("a person puts a configuration together, and the world says why it refuses another") {
   Shown shown(kRemoval);
   shown.to(600'000);
-  shown.press("Manage the cluster");
-  shown.press("Reconfigure\xe2\x80\xa6");
+  shown.press("Reconfigure");
+  shown.press("Change the members\xe2\x80\xa6");
   REQUIRE(shown.find("Propose {A,B,C,D}") != nullptr);
   shown.press("Member D");
   shown.press("First leader");
@@ -143,8 +147,8 @@ TEST_CASE("a person puts a configuration together, and the world says why it ref
   }
   shown.app.run_changed();
   shown.settle();
-  shown.press("Manage the cluster");
-  shown.press("Reconfigure\xe2\x80\xa6");
+  shown.press("Reconfigure");
+  shown.press("Change the members\xe2\x80\xa6");
   shown.press("Member C");
   shown.press("Propose {A,B,D}");
   CHECK(shown.app.run()->journal().size() == 5);
@@ -196,13 +200,11 @@ TEST_CASE("ballots over time: what is promised, raised and elected, and a press 
   const TimeUs at_us = raised->from_us;
   const std::string owner = server_label(raised->server), ballot = epoch_label(epoch);
   shown.to(at_us + 100'000);
-  shown.press("Ballots");
-  CHECK(shown.beginning("A's log") == "nothing");
+  shown.open_tool("Ballots");
   CHECK(shown.value(owner + "'s ballots").find("own " + ballot + ", promised ") == 0);
   CHECK(shown.find(owner + " elected " + owner + " with " + ballot) != nullptr);
   shown.press(owner + " raises its ballot to " + ballot);
   CHECK(shown.app.run()->now_us() == at_us);
-  shown.press("Logs");
   CHECK(shown.beginning("A's log") != "nothing");
 }
 

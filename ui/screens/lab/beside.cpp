@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "scenarios/run/analysis/log_conflicts.h"
 #include "scenarios/run/run_inputs.h"
 #include "ui/screens/lab/run_stage.h"
 #include "ui/kit/widgets.h"
@@ -37,6 +38,7 @@ void BesideLab::refresh(const Run& run, const Observation& left, bool moved) {
     names_ = {name_of_side(run, right), name_of_side(right, run)};
     if (names_[0] == names_[1]) names_ = {concat(names_[0], ", left"), concat(names_[1], ", right")};
     right_ = right.observe(window_);
+    differing_indexes_ = differing_log_indexes(right.world());
     violations_ = right.violations();
     standings_ = {standing_of(run, left, run.now_us()), standing_of(right, right_, run.now_us())};
   }
@@ -113,8 +115,7 @@ void BesideLab::on_side(Context& context, size_t side, const std::function<void(
   setting.run = nullptr;  // Its branches and what may come next are those of the left one.
   setting.marked = nullptr;
   setting.violations = &violations_;
-  setting.first_conflict = 0;
-  setting.differing_indexes = nullptr;
+  setting.differing_indexes = &differing_indexes_;
   const Frame frame{setting, right_, context.frame.run->beside()->timeline()};
   std::vector<Command> commands;
   Selection& shared = context.selection;

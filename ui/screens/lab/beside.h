@@ -47,6 +47,7 @@ class BesideLab {
   Observation right_;
   LogWindow window_;
   std::vector<Violation> violations_;
+  std::vector<LogIndex> differing_indexes_;
   Selection selection_;
   Memory memory_;
   TimelineView timeline_;
