@@ -311,7 +311,7 @@ TEST_CASE("a line across a link cuts it, across several cuts them by one action,
   CHECK(shown.value("Link A" + std::string(kDash) + "B") == "cut");
   // Below A, from the left to the right of everything.
   const ImVec2 a = shown.server(1);
-  const std::vector<ImVec2> under{{a.x - 250, a.y + 50}, {a.x, a.y + 50}, {a.x + 250, a.y + 50}};
+  const std::vector<ImVec2> under{{a.x - 200, a.y + 50}, {a.x, a.y + 50}, {a.x + 200, a.y + 50}};
   shown.draw(under);
   CHECK(shown.value("On release") == "Cut 3 links");
   shown.up();

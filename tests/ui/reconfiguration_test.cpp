@@ -7,10 +7,6 @@
 #include "tests/ui/fixture/fixture.h"
 #include "tests/ui/shown.h"
 #include "ui/kit/geometry.h"
-<<<<<<< ours
-=======
-#include "ui/views/cluster/stage_layout.h"
->>>>>>> theirs
 
 namespace paxoscope::ui {
 namespace {
