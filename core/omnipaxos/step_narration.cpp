@@ -20,21 +20,21 @@ when seal.seal(configuration, sealed at) seal.member(members)
 = [seal.member+] {s} decides the stop-sign and starts configuration {configuration + 1}.
 = {s} decides the stop-sign and leaves the cluster.
 - The stop-sign at index {sealed at} ends configuration {configuration}: nothing can be decided after it there.
-- [seal.member+] The new members are {members}, and {s} already has the whole log.
-| The new members are {members}. {s} stays up to hand out the log until a majority of them has it.
+- [seal.member+] The new configuration consists of {members}, and {s} already has the whole log.
+| The new configuration consists of {members}. {s} stays up as a donor until a majority of it has the log.
 
 when join.on(configuration) join.log(log length)
 = [join.member+] {s} finishes the migration and starts configuration {configuration}.
 = {s} learns that the stop-sign has removed it.
 - [fetch.missing!] It does not have the whole log up to the stop-sign.
 | It now has the decided log up to the stop-sign, and tells the other servers with Complete.
-- [!join.member+ join.member(members)] The members of configuration {configuration} are {members}.
+- [!join.member+ join.member(members)] Configuration {configuration} consists of {members}.
 
 when {new stop-sign}
 = [adopt.phase {new stop-sign > old length} !pending.own|forward.append] {s} adopts a log that ends with a stop-sign.
 = [pending.own|forward.append] {s} appends the stop-sign at index {new stop-sign}.
 = {s} accepts the stop-sign at index {new stop-sign}.
-- [reconfigure.on(members)] It proposes that {members} {members|forms|form} the next configuration.
+- [reconfigure.on(members)] The next configuration is to consist of {members}.
 - No entry may follow a stop-sign. Once it is decided, this configuration ends and the next one starts.
 
 when reconfigure.on(members)
@@ -75,8 +75,9 @@ when complete.on(configuration)
 = [complete.stop] {s} is no longer needed as a donor, and may shut down.
 = {s} notes that {from} has the log for configuration {configuration}.
 - [complete.keep(complete)] Of the new members, {complete} {complete|is|are} known to have the whole sealed log.
+| [complete.keep] {from} is not one of the new members.
 | That is not the configuration that {s} is handing over to.
-- [complete.removed+ !complete.stop] {s} has been removed, but stays up until a majority of them has it.
+- [complete.removed+ !complete.stop] {s} has been removed, but stays up until a majority of the new members has the log.
 
 when seal.late(message's configuration, configuration)
 = {s} tells {from} that configuration {message's configuration} has ended.
@@ -94,7 +95,7 @@ when cancel.on(proposal) missing.absent+(proposed in, ballot) accept-sync.log
 = {s} adopts {from}'s log, which lacks {cancelled}, and cancels {cancelled|that proposal|those proposals}.
 - Just before this step, only {old holders(cancelled index)} held {cancelled}, while
   {old deciders(cancelled index)} had decided {entry(cancelled index)} at the same index.
-| [!accept-sync.futures|accept-sync.field!] A quorum has accepted the log of ballot {ballot}, and the proposal from
+| [!accept-sync.futures|accept-sync.field!] A quorum has accepted the log of ballot {ballot}, and what {s} proposed in
   ballot {proposed in} is not in it.
 | The proposal is from ballot {proposed in}, and {s} does not know that a quorum has accepted this log.
 - [{cancelled index}] {old holders(cancelled index) - s} still {old holders(cancelled index) - s|holds|hold}
@@ -106,7 +107,7 @@ when cancel.on(proposal) {cancelled}
 = {s} cancels its {cancelled|proposal|proposals} {cancelled}.
 - [rejected.pending!] {from} rejected the proposal, but an earlier copy may still be in some log.
 | [adopt.futures!] The log that {s} has just adopted lacks the proposal, but no quorum has accepted that log yet.
-| [missing.absent+(proposed in, ballot)] A quorum has accepted the log of ballot {ballot}, and the proposal from
+| [missing.absent+(proposed in, ballot)] A quorum has accepted the log of ballot {ballot}, and what {s} proposed in
   ballot {proposed in} is not in it.
 | [report.absent+] {from} reports that a newer ballot's log lacks the proposal.
 | A later proposal of {s}'s has been decided, and one server's proposals are decided in order.
@@ -195,6 +196,10 @@ when promise.keep adopt.quorum(promises, needed)
 when promise.keep
 = {s} cannot synchronize {from} yet.
 - {from} has decided more than {s}'s log holds, so a higher ballot must exist.
+
+when route.cut-off+ not-accepted.leader+ not-accepted.on(higher ballot)
+= {s} steps down, because a peer follows ballot {higher ballot}.
+- {s} is not quorum-connected, and a heartbeat reply offers it a path to that leader.
 
 when not-accepted.on(promised)
 = [not-accepted.stale+] {s} ignores {from}'s NotAccepted.
@@ -492,6 +497,7 @@ also {new epoch} !{quoted(epoch)} !seal.seal|join.on
 also {cancelled} !{quoted(cancelled)}
 > [cancel.resubmit+] It cancels and retries {cancelled}.
 > [!cancel.resubmit+] It cancels {cancelled}.
+~ [seal.seal|join.on] What is not in the log before the stop-sign can never be decided in that configuration.
 
 also deliver.decided(_, _decided) accept.append|accept-sync.log !seal.seal !cancel.on
 - It also learns that index {_decided} is decided.

@@ -365,6 +365,7 @@ when ack.rejected|ack.lost+
 - The refusal answers an earlier AppendEntries, and {s} has already moved on from that attempt.
 
 when ack.old+(index, matchIndex)
+= [send.entries {index = 0}] {from} has answered, so {s} sends it the log from the start.
 = [send.entries] {from}'s log matches up to index {index}, so {s} sends the rest.
 = {s} learns nothing new from {from}'s reply.
 - {from} acknowledges index {index}, and matchIndex[{from}] is already {matchIndex}.

@@ -155,7 +155,11 @@ when blocked.on(transaction)
 | [blocked.all-] Another participant may still know the outcome.
 | {s} already knows the outcome itself.
 
-also {cancelled}
+when {cancelled}
+= {s} cancels {cancelled}.
+- The abort of {cancelled|its transaction|their transactions} is now on disk, so the client can be told.
+
+also {cancelled} !{quoted(cancelled)}
 > Its {cancelled|request|requests} {cancelled} {cancelled|is|are} cancelled.
 
 also prepare.lock(_transaction) !^prepare.on

@@ -109,7 +109,7 @@ class Narrator {
  public:
   Narrator(std::span<const ExecutedLine> lines, const StepFacts& facts) : lines_(lines), facts_(facts) {}
 
-  /// Applies the blocks that begin with `keyword`: all of them, or only the first whose conditions hold.
+  /// Applies the blocks that begin with `keyword`: all of them, or only the first that yields a headline.
   void apply_blocks(std::string_view narration, std::string_view keyword, bool only_first) {
     for (size_t at = narration.find(keyword); at != kNowhere; at = narration.find(keyword, at + 1)) {
       std::string_view rest = narration.substr(at + keyword.size());
@@ -117,7 +117,9 @@ class Narrator {
       if (!conditions_hold(take_statement(rest))) continue;
       if (only_first) list_values();
       apply_sentences(rest);
-      if (only_first) return;
+      if (!only_first) continue;
+      if (!result_.headline.empty()) return;
+      result_ = {};
     }
   }
 

@@ -6,9 +6,9 @@
 //     | Its log ends at index {own last index}.
 //     ~ A follower accepts only entries that extend its log.
 //
-// The first "when" block whose conditions hold explains the step, and then every "also" block whose
-// conditions hold adds to it. An indented line continues the one above, and "#" starts a comment. Within a
-// block:
+// The first "when" block whose conditions hold and that has a headline explains the step, and then every
+// "also" block whose conditions hold adds to it. An indented line continues the one above, and "#" starts a
+// comment. Within a block:
 //
 //     =   the headline; the first one that applies is used
 //     -   a reason
@@ -20,8 +20,8 @@
 // value in braces, which must exist and be neither zero, false nor empty, or an executed line of the
 // pseudo-code:
 //
-//     id    ran                  id+   was a condition that held       id!   is disabled, and would have
-//     mattered ^id   ran first            id-   was one that did not hold       a|b   either line
+//     id    ran                id+   is a condition that held           id!   is disabled, and mattered
+//     ^id   ran first          id-   is a condition that did not hold   a|b   either line
 //
 // "!" before a condition negates it. Names in parentheses stand for the line's operands, in order. Why? lists
 // them as the deciding values, except those that begin with "_".

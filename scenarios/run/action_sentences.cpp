@@ -149,7 +149,7 @@ const char* consequence_of_setting(const Action& action) {
     case ActionKind::reconfigure:
       return "The members change only once the cluster has agreed on it.";
     case ActionKind::reconnect:
-      return "This protocol does nothing special when a connection comes back.";
+      return "Messages may have been lost while the connection was down.";
     default:
       return "The receivers cannot tell a lost message from a slow one.";
   }

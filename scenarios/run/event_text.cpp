@@ -174,14 +174,13 @@ void add_outcomes(const EventParts& parts, std::vector<std::string>& reasons) {
 
 /// Names the futures that resolved, where the protocol has futures to show.
 void add_resolved_futures(const EventParts& parts, std::vector<std::string>& reasons) {
-  std::vector<std::string> commands;
+  std::vector<std::string> indexes;
   for (const FutureRecord& future : parts.settled)
-    if (future.state == FutureState::resolved && future.index != 0)
-      commands.push_back(concat("index ", future.index));
-  if (commands.empty()) return;
+    if (future.state == FutureState::resolved && future.index != 0) indexes.push_back(concat(future.index));
+  if (indexes.empty()) return;
   reasons.push_back(concat(server_label(parts.settled.front().server),
-                           commands.size() == 1 ? "'s future for " : "'s futures for ", spoken_list(commands),
-                           commands.size() == 1 ? " resolves." : " resolve."));
+                           indexes.size() == 1 ? "'s future resolves at index " : "'s futures resolve at indexes ",
+                           spoken_list(indexes), "."));
 }
 
 StepSentences event_sentences(const EventParts& parts, const Observation& after) {
