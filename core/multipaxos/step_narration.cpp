@@ -6,9 +6,8 @@ namespace paxoscope::multipaxos {
 
 const char* narration() {
   return R"text(
-when lead.role promise.count(promised by) lead.inherited(last reported slot)
-= {s} finishes phase 1 and becomes leader with ballot {epoch}.
-= {s} finishes phase 1 and becomes leader.
+when lead.role promise.count(promised by) lead.inherited(last reported slot) promise.stale-(_, ballot)
+= {s} finishes phase 1 and becomes leader with ballot {ballot}.
 - {promised by} {promised by|has|have} promised, which is a quorum.
 - [lead.each(_first)] It must first finish {slots(_first, last(_first))}, where an earlier leader may have had
   {last(_first) - _first + 1|a value|values} chosen.
@@ -63,10 +62,10 @@ when ^accept.on(ballot, slot)
 = {s} ignores {from}'s Accept for slot {slot}.
 - That is too far ahead: {s} has decided only up to slot {decided}.
 
-when accepted.decide(previous decided slot) accepted.quorum+(acceptances, needed)
+when accepted.decide(previous decided slot) accepted.quorum+(acceptances, needed) accepted.stale-(_, ballot)
 = [{request}] {s} proposes {request} and decides it at once.
 = {s} decides {slots(previous decided slot + 1, decided)}.
-- Slot {previous decided slot + 1} has been accepted by {acceptances} {acceptances|acceptor|acceptors} in ballot {epoch},
+- Slot {previous decided slot + 1} has been accepted by {acceptances} {acceptances|acceptor|acceptors} in ballot {ballot},
   which is a quorum.
 - [{decided > previous decided slot + 1}] The slots after it were chosen earlier, but slots are decided in order.
 
@@ -168,7 +167,7 @@ when hear.leader(previous leader, ballot) hear.follow+ !{previous leader = ballo
 = [{was leader}] {s} steps down and follows {from}, which has ballot {ballot}.
 = {s} follows {from}, which has ballot {ballot}.
 - That is higher than ballot {previous leader}, the highest that it had heard of.
-| It had heard of no leader before.
+| It had heard of no other leader before.
 
 when ^beat.on(ballot)
 = [hear.follow+] {s} hears {from}'s heartbeat and restarts its election timer.

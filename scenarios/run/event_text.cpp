@@ -100,8 +100,11 @@ StepSentences disk_sentences(const EventParts& parts) {
             {"The server carries on as if it were, but a crash will lose it."}};
   if (parts.sent.empty())
     return {server + "'s disk write completes.", {"What it wrote would now survive a crash."}};
-  return {server + "'s disk write completes, and releases its messages.",
-          {"They had to wait until the state that they report would survive a crash."}};
+  const MessageView& first = parts.sent.front();
+  const bool one_type = std::all_of(parts.sent.begin(), parts.sent.end(),
+                                    [&](const MessageView& message) { return type_of(message) == type_of(first); });
+  return {concat(server, "'s disk write completes, so it sends ", one_type ? "its " + first.name : "its messages", "."),
+          {"A message must wait until the state that it reports would survive a crash."}};
 }
 
 StepSentences plain_sentences(const EventParts& parts, const Observation& after) {

@@ -2,7 +2,7 @@
 #include <cmath>
 
 #include "base/text.h"
-#include "scenarios/trace/text_pool.h"
+#include "trace/text_pool.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/values.h"
