@@ -26,7 +26,7 @@ TEST_CASE("what is chosen is shown on demand, in a row of its own that says when
   to_first_chosen(shown);
   CHECK(shown.find(kRow) == nullptr);
   const float before = static_cast<float>(shown.find("Server A")->y);
-  shown.press("Branches");
+  shown.press("View");
   shown.press("Show chosen values (global view)");
   REQUIRE(shown.find(kRow) != nullptr);
   CHECK(shown.value(kRow).find("1 entry is chosen: 1 ") == 0);

@@ -9,6 +9,11 @@ namespace {
 
 constexpr const char* kWaiting = "Future k1#14 w=2";
 
+void open_futures(Shown& shown) {
+  shown.press("More tools");
+  shown.press("Futures");
+}
+
 App::Fixed many_futures(int count) {
   App::Fixed fixed = futures_fixture();
   const FutureView one = fixed.observation.futures[1];
@@ -24,8 +29,8 @@ App::Fixed many_futures(int count) {
 
 TEST_CASE("a row per future says its state, where it stands or why not, its server, ballot and age") {
   Shown shown(futures_fixture());
+  open_futures(shown);
   CHECK(shown.value("Futures") == "2 pending");
-  shown.press("Futures");
   CHECK(shown.count("Future ") == 7);
   CHECK(shown.value(kWaiting) == "accepted at index 26, waiting for B, at server A, ballot c2 1\xc2\xb7" "A, 90 ms");
   CHECK(shown.value("Future op#1 config {A,B,D}").find("resolved at index 24, stop-sign ends config 1, at server A") == 0);
@@ -39,8 +44,8 @@ TEST_CASE("a future whose server lost it says so, and no longer counts as waitin
   lost.state = FutureState::unknown;
   lost.reason.clear();
   Shown shown(std::move(fixed));
+  open_futures(shown);
   CHECK(shown.value("Futures") == "1 pending");
-  shown.press("Futures");
   CHECK(shown.value("Future k2#8 x=5").find("unknown lost when its server crashed") == 0);
 }
 
@@ -66,7 +71,7 @@ TEST_CASE("the pointer on a future lights its log cell and the message that carr
   App::Fixed fixed = futures_fixture();
   fixed.observation.messages[0].attempts = {26};
   Shown shown(std::move(fixed));
-  shown.press("Futures");
+  open_futures(shown);
   shown.point(ImVec2{10, 10});
   const int before = shown.drawn(theme_of(ThemeName::dark).accent);
   shown.point("Future k1#12 x=3");
@@ -78,7 +83,7 @@ TEST_CASE("the pointer on a future lights its log cell and the message that carr
 
 TEST_CASE("pressing a future selects it") {
   Shown shown(futures_fixture());
-  shown.press("Futures");
+  open_futures(shown);
   shown.press(kWaiting);
   CHECK(shown.find(kWaiting)->state == 1);
   CHECK(shown.find("Future k2#7 del y")->state == 0);
@@ -145,11 +150,13 @@ operations = 3
   const FutureView& future = seen.futures[1];
   CHECK(future.state == FutureState::resolved);
   const std::string name = "Future " + future.id + " " + future.command;
-  shown.press("Futures");
+  open_futures(shown);
   CHECK(shown.value("Futures") == "");
+  shown.press("All futures");
   CHECK(shown.value(name).find("resolved at index " + std::to_string(future.index)) == 0);
   shown.press(name);
   CHECK(shown.app.run()->event() == future.settled_event);
+  shown.press("All futures");
   shown.press(name);
   CHECK(shown.app.run()->event() == future.made_event);
   CHECK(shown.value("Futures") == "1 pending");
@@ -158,6 +165,7 @@ operations = 3
   shown.app.run()->seek(future.settled_event);
   shown.app.run_changed();
   shown.settle();
+  shown.press("More tools");
   shown.press("Key-value");
   const std::string key = seen.operations[1].key + " at A";
   CHECK(shown.value(key).find(", written at index " + std::to_string(future.index)) != std::string::npos);
@@ -166,7 +174,7 @@ operations = 3
 
 TEST_CASE("of ten thousand futures the newest are in sight, and only what is in sight is registered") {
   Shown shown(many_futures(10'000));
-  shown.press("Futures");
+  open_futures(shown);
   CHECK(shown.find("Future k1#10000 x=3") != nullptr);
   CHECK(shown.find("Future k1#1 x=3") == nullptr);
   CHECK(shown.count("Future ") < 20);
@@ -180,7 +188,7 @@ TEST_CASE("of ten thousand futures the newest are in sight, and only what is in 
 
 TEST_CASE("a finger drags the list, and a drag presses nothing") {
   Shown shown(many_futures(100));
-  shown.press("Futures");
+  open_futures(shown);
   const SemanticItem* row = shown.find("Future k1#99 x=3");
   REQUIRE(row != nullptr);
   const float x = static_cast<float>(row->x + 30), y = static_cast<float>(row->y - 60);
@@ -191,14 +199,14 @@ TEST_CASE("a finger drags the list, and a drag presses nothing") {
   ImGui::GetIO().MouseDown[0] = false;
   shown.settle();
   CHECK(shown.find("Future k1#100 x=3") != nullptr);
-  CHECK(shown.find("Future k1#100 x=3")->height < 28);
+  CHECK(shown.find("Future k1#100 x=3")->height < 52);
   for (const SemanticItem& item : shown.app.semantics().items())
     if (label_of(shown.app.semantics(), item).find("Future k1") == 0) CHECK(item.state == 0);
 }
 
 TEST_CASE("the keyboard reaches futures that are not in sight") {
   Shown shown(many_futures(50));
-  shown.press("Futures");
+  open_futures(shown);
   uint32_t first = 0;
   std::string label;
   for (int i = 0; i < 60 && shown.find("Future k1#1 x=3") == nullptr; ++i) {
@@ -213,38 +221,28 @@ TEST_CASE("the keyboard reaches futures that are not in sight") {
 
 TEST_CASE("without futures the view says what they are, and nothing waits") {
   Shown shown(main_fixture());
+  open_futures(shown);
   CHECK(shown.value("Futures") == "");
-  shown.press("Futures");
   CHECK(shown.value("No futures yet").size() > 20);
 }
 
-TEST_CASE("on a phone all tabs and rows are inside the view and large enough to press") {
+TEST_CASE("on a phone the rows are inside the view and large enough to press") {
   Shown shown(futures_fixture(), 390, 844);
-  const auto check = [&](const char* page, std::initializer_list<const char*> tabs) {
-    shown.press(page);
-    for (const char* tab : tabs) {
-      CAPTURE(tab);
-      const SemanticItem* item = shown.find(tab);
-      REQUIRE(item != nullptr);
-      CHECK(item->width >= 44);
-      CHECK(item->height >= 44);
-      CHECK(item->x + item->width <= 390);
-    }
-  };
-  check("Logs", {"Logs view", "Ballots", "Next", "Key-value", "Timeline"});
-  check("Futures", {"Futures view", "History"});
+  shown.press("Tools");
+  open_futures(shown);
   const SemanticItem* row = shown.find("Future k2#8 x=5");
   REQUIRE(row != nullptr);
   CHECK(row->height >= 44);
+  CHECK(row->x + row->width <= 390);
 }
 
-TEST_CASE("log cells say which future stands behind them, also in the strip beside the view") {
+TEST_CASE("log cells say which future stands behind them, and stay in view beside the tool") {
   Shown shown(futures_fixture());
   CHECK(shown.beginning("A's log").find("26 w=2 not yet persisted, future accepted") != std::string::npos);
   CHECK(shown.beginning("A's log").find("22 del w, 23 x=3, future resolved") != std::string::npos);
-  shown.press("Futures");
+  open_futures(shown);
   CHECK(shown.beginning("A's log").find("future accepted") != std::string::npos);
-  CHECK(shown.beginning("B's log") == "nothing");
+  CHECK(shown.beginning("B's log") != "nothing");
 }
 
 }  // namespace

@@ -47,11 +47,12 @@ TEST_CASE("what is not on the disk yet, and what a server that is down keeps") {
   CHECK(shown.value("Registers on server A").find("down") == 0);
 }
 
-TEST_CASE("there is no tab for leaders or logs, and zones stand over the history") {
+TEST_CASE("there is no tool for leaders or logs, and zones stand over the history") {
   Shown shown(world("[[step]]\nat = \"10ms\"\ndo = \"propose A x=1\"\n[[step]]\nat = \"100ms\"\ndo = \"propose B x=2\"\n"
                     "[[step]]\nat = \"200ms\"\ndo = \"propose C get x\"\n").c_str());
   shown.to(300'000);
   CHECK(shown.find("Logs") == nullptr);
+  shown.press("More tools");
   CHECK(shown.find("Timestamps") == nullptr);
   CHECK(shown.find("Key-value") == nullptr);
   CHECK(shown.find("Registers") != nullptr);
@@ -92,7 +93,6 @@ TEST_CASE("on a phone every register and operation is inside the view") {
   shown.app.set_size(390, 844, 1);
   shown.app.load(std::move(*run));
   shown.to(35'000);
-  shown.press("Registers");
   for (const char* label : {"x at A", "y at C", "op#1 x=1"}) {
     const SemanticItem* item = shown.find(label);
     REQUIRE_MESSAGE(item != nullptr, label);

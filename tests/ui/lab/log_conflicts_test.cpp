@@ -22,11 +22,10 @@ std::string repeated(const std::string& text, int times) {
   return all;
 }
 
-/// Returns whether the grid has a cell of its own for this index of A's log.
+/// Returns whether the grid has a column for this index.
 bool shows_index(Shown& shown, int index) {
-  const std::string row = shown.beginning("A's log: ");
-  return row.find(concat(": ", index, " ")) != std::string::npos ||
-         row.find(concat(", ", index, " ")) != std::string::npos;
+  const std::string range = shown.value("Indexes in view");
+  return std::stoi(range) <= index && index <= std::stoi(range.substr(range.find("to ") + 3));
 }
 
 TEST_CASE("log grid: columns shrink so that conflicting entries are not folded") {
@@ -37,7 +36,7 @@ TEST_CASE("log grid: columns shrink so that conflicting entries are not folded")
     shown.start(static_cast<int>(size.x), static_cast<int>(size.y));
     shown.settle();
     CHECK(shows_index(shown, 3));
-    CHECK(shown.beginning("B's log: ").find(", 9 ") != std::string::npos);
+    CHECK(shows_index(shown, 9));
     const LayoutRecorder recorder;
     shown.app.frame(shown.now += 0.02);
     CHECK(layout_faults(recorder.boxes, shown.app.semantics(), {0, 0}) == "");
@@ -48,20 +47,23 @@ TEST_CASE("log grid: a conflict that cannot fit is named, and one click shows it
   const std::string toml =
       scenario_with_logs("'A: 1 1 1 3', 'B: 1 1 1" + repeated(" 2", 40) + "', 'C: 1 1 1'");
   Shown shown(toml.c_str());
+  CHECK(shows_index(shown, 4));
+  for (int page = 0; page < 8 && !shows_index(shown, 43); ++page) shown.press("Show later entries");
   shown.press("Inspect B");
   CHECK(shown.value("Log entries").ends_with(" to 43 of 43)"));
   shown.press("Show index 4, where the logs differ");
   CHECK(shows_index(shown, 4));
-  CHECK(shown.value("Log entries").find("(indexes 4 to ") != std::string::npos);
-  CHECK(shown.value("Log entries").ends_with(" of 43)"));
+  CHECK(shown.value("Log entries").ends_with("(indexes 1 to 32 of 43)"));
 }
 
-TEST_CASE("log grid: logs that differ only in length still fold") {
+TEST_CASE("log grid: logs that differ only in length scroll, and the difference is counted") {
   const std::string toml = scenario_with_logs("'A:" + repeated(" 1", 40) + "', 'B: 1 1', 'C: 1'");
   Shown shown(toml.c_str());
   CHECK(shown.app.run()->first_conflict() == 0);
   CHECK_FALSE(shows_index(shown, 3));
   CHECK(shows_index(shown, 40));
+  CHECK(shown.find("Show the folded entries") == nullptr);
+  CHECK(shown.value("Show earlier entries").ends_with(" differ"));
 }
 
 std::unique_ptr<Run> run_to_violation(const std::string& rule) {

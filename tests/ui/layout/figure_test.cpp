@@ -50,6 +50,8 @@ TEST_CASE("the lab's log cells show their ballot and their command, on screen an
   const std::string svg = export_figure(shown, [](const Frame& frame) { return logs_figure(frame); });
   CHECK(has_text(svg, cell.label));
 
+  shown.press("View");
+  shown.press("Ballot and command");
   const LayoutRecorder recorder;
   shown.app.frame(shown.now += 0.02);
   int cells = 0;

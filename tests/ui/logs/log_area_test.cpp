@@ -320,7 +320,7 @@ TEST_CASE("log column: a replacement shows the stop-sign and the migration") {
   logs.step_until([&] { return says(logs.value("Legend of the logs"), "fetched from"); });
   CHECK(says(logs.value("Legend of the logs"), "D has "));
   CHECK(logs.value("Indexes in view") == "1 to 5 of 5");
-  CHECK(says(logs.all_text(), "|from "));
+  CHECK(logs.drawn("←A") + logs.drawn("←B") + logs.drawn("←C") > 1);  // The legend has one.
   CHECK(logs.find("config 2 begins after index 5") != nullptr);
   CHECK(logs.faults() == "");
 }

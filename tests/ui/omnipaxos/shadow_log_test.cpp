@@ -65,6 +65,7 @@ void run_until(Shown& shown, const char* what) {
 
 void propose_at(Shown& shown, const char* server) {
   shown.press("Propose");
+  shown.press("Options");
   shown.press(std::string("At server ") + server);
 }
 
@@ -74,16 +75,17 @@ void propose_on_both_sides(Shown& shown, bool retry) {
   run_until(shown, "A leader is elected");
   propose_at(shown, "A");
   run_until(shown, "A future is resolved or cancelled");
-  for (const char* label : {"Inject fault", "Partition…", "A on the other side", "B on the other side",
+  for (const char* label : {"More faults", "Partition…", "A on the other side", "B on the other side",
                             "Partition A, B from C, D, E"})
     shown.press(label);
   shown.press("Propose");
+  shown.press("Options");
   if (!retry) shown.press("Retry automatically");
   shown.press("At server B");
   run_until(shown, "A leader is elected");
   propose_at(shown, "C");
   run_until(shown, "A future is resolved or cancelled");
-  shown.press("Shadow log");
+  shown.type('2');
 }
 
 /// Returns the file that a row of the Share menu saves.
@@ -97,8 +99,7 @@ std::string exported(Shown& shown, const char* row) {
 }
 
 void heal_and_settle(Shown& shown) {
-  shown.press("Inject fault");
-  shown.press("Heal all links");
+  shown.press("Heal");
   run_until(shown, "A future is resolved or cancelled");
 }
 
@@ -110,29 +111,57 @@ TEST_CASE("a proposal in the minority reads pending, accepted, overwritten and c
   CHECK(contains_text(shown.value("Selected future"), "z=3"));
   shown.press("B#1 at index 2 on A");
   CHECK(shown.value("Selected future") == "op#2 y=2, shadow entry B#1 · 1·A");
-  CHECK(shown.value("B#1 stage 2: Accepted at 2").starts_with("on A and B only: no majority"));
-  CHECK(contains_text(shown.value("No outcome yet"), "has not learned that this index is decided"));
+  CHECK(shown.value("B#1 stage 2: Accepted at index 2").starts_with("On A and B only: a majority is 3"));
+  CHECK(contains_text(shown.value("Why not yet?"), "has not learned that this index is decided"));
+  CHECK(shown.find("Retry y=2") == nullptr);
 
   heal_and_settle(shown);
-  for (const char* stage :
-       {"1: Pending", "2: Accepted at 2", "3: Overwritten", "4: Pending again", "5: Cancelled"})
+  for (const char* stage : {"1: Pending", "2: Accepted at index 2", "3: Overwritten", "4: Cancelled"})
     CHECK_MESSAGE(shown.find(std::string("B#1 stage ") + stage) != nullptr, std::string(stage));
-  CHECK(contains_text(shown.value("Final outcome"), "every later leader must start from that log"));
+  CHECK(contains_text(shown.value("Why is this certain?"), "every later leader must start from that log"));
   CHECK(shown.value("Cancelled shadow entry B#1 · 1·A") == "y=2, will never be decided");
 
   const std::string figure = exported(shown, "Export the shadow log");
   CHECK(contains_text(figure, ">Overwritten<"));
   CHECK(contains_text(figure, ">B#1 · 1·A<"));
 
-  shown.press("B#1 stage 2: Accepted at 2");
+  shown.press("B#1 stage 2: Accepted at index 2");
   CHECK(shown.count("B#1 stage ") == 2);
+}
+
+TEST_CASE("Retry adds a second life under the cancelled one, and the rule is one click away") {
+  Shown shown(kEmptyOmniPaxos);
+  propose_on_both_sides(shown, false);
+  heal_and_settle(shown);
+  shown.press("Retry y=2");
+  CHECK(shown.value("Retry 1").starts_with("op#4 y=2, shadow entry B#2"));
+  CHECK(shown.find("Retry y=2") == nullptr);
+  run_until(shown, "A future is resolved or cancelled");
+  CHECK(shown.find("B#1 stage 4: Cancelled") != nullptr);
+  CHECK(shown.find("B#2 stage 3: Resolved") != nullptr);
+
+  shown.press("All futures");
+  CHECK(shown.count("Future op#") == 4);
+  shown.press("Future op#3 z=3");
+  CHECK(shown.value("Selected future").starts_with("op#3 z=3"));
+  shown.press("Show the rule");
+  CHECK(shown.find("Algorithm")->state == 1);
+  shown.press("C#1 at index 2 on C");
+  CHECK(shown.find("Futures")->state == 1);
+}
+
+TEST_CASE("the new empty lab does not retry by itself, and the released one still does") {
+  for (const bool released : {false, true}) {
+    Shown shown(released ? "empty-lab" : "lab", 0, 1440);
+    CHECK(shown.app.run()->observe({1, 1}).retries == released);
+  }
 }
 
 TEST_CASE("with automatic retry the future gets a second line") {
   Shown shown(kEmptyOmniPaxos);
   propose_on_both_sides(shown, true);
   heal_and_settle(shown);
-  CHECK(shown.find("B#1 stage 5: Cancelled") != nullptr);
+  CHECK(shown.find("B#1 stage 4: Cancelled") != nullptr);
   CHECK(shown.value("Retry 1").starts_with("op#2 y=2, shadow entry B#2"));
   CHECK(shown.find("B#2 stage 3: Resolved") != nullptr);
 }
@@ -140,14 +169,14 @@ TEST_CASE("with automatic retry the future gets a second line") {
 TEST_CASE("a shadow entry fades once a later decided entry carries the mark past it") {
   Shown shown(kEmptyOmniPaxos);
   run_until(shown, "A leader is elected");
-  shown.press("Shadow log");
   for (int proposal = 0; proposal < 2; ++proposal) {
     propose_at(shown, "B");
     run_until(shown, "A future is resolved or cancelled");
     CHECK(contains_text(shown.value("B#1 at index 1 on B"), "cleaned up") == (proposal == 1));
   }
   CHECK_FALSE(contains_text(shown.value("B#2 at index 2 on B"), "cleaned up"));
-  CHECK(shown.value("Low-water marks at A") == "B#2");
+  shown.press("Inspect A");
+  CHECK(shown.value("Low-water marks") == "B#2");
 }
 
 TEST_CASE("the election view says what each server heard and elected") {
@@ -155,6 +184,7 @@ TEST_CASE("the election view says what each server heard and elected") {
   propose_on_both_sides(shown, false);
   shown.to(shown.app.run()->now_us() +
            800'000);  // Rounds are not synchronized, so A needs two more of its own.
+  shown.press("More tools");
   shown.press("Election");
   const std::string minority = shown.value("Election at A");
   CHECK(minority.starts_with("Its replies carry ballot 1·A, not quorum-connected"));
@@ -164,13 +194,18 @@ TEST_CASE("the election view says what each server heard and elected") {
   CHECK(contains_text(shown.value("Explanation"), "can neither elect a leader nor be elected"));
 }
 
-TEST_CASE("Raft's lab has neither tab, and no retry switch") {
+TEST_CASE("Raft's lab has no shadow entries, no Election tool and no retry switch") {
   std::string raft = kEmptyOmniPaxos;
   raft.replace(raft.find("omnipaxos"), 9, "raft");
   Shown shown(raft.c_str());
-  CHECK(shown.find("Shadow log") == nullptr);
+  shown.press("View");
+  CHECK(shown.find("Shadow entries") == nullptr);
+  shown.press("As much as fits");
+  shown.press("More tools");
   CHECK(shown.find("Election") == nullptr);
+  shown.press("Futures");
   shown.press("Propose");
+  shown.press("Options");
   CHECK(shown.find("At server A") != nullptr);
   CHECK(shown.find("Retry automatically") == nullptr);
 }
@@ -179,7 +214,7 @@ TEST_CASE("a spare is added from the menu, replaces a member, and fills its row 
   Shown shown(kEmptyOmniPaxos);
   run_until(shown, "A leader is elected");
   for (int entry = 0; entry < 5; ++entry) propose_at(shown, "A");
-  for (const char* label : {"Manage the cluster", "Reconfigure…", "Add a spare server", "Member F",
+  for (const char* label : {"Reconfigure", "Change the members…", "Add a spare server", "Member F",
                             "Member E", "Propose {A,B,C,D,F}"})
     shown.press(label);
   for (int event = 0; event < 200 && !contains_text(shown.beginning("F's log"), "fetched from"); ++event) {
@@ -191,16 +226,16 @@ TEST_CASE("a spare is added from the menu, replaces a member, and fills its row 
   CHECK(contains_text(shown.beginning("A's log"), "6 stop"));
 }
 
-TEST_CASE("both tabs are laid out without clipped or overlapping text on every screen") {
+TEST_CASE("both tools are laid out without clipped or overlapping text on every screen") {
   Shown shown(kEmptyOmniPaxos);
   propose_on_both_sides(shown, true);
   heal_and_settle(shown);
   for (int proposal = 0; proposal < 3; ++proposal) propose_at(shown, "D");
-  shown.press("B#2 at index 3 on B");
+  shown.press(shown.beginning("B#2 at index 3 on"));
   for (const ImVec2 size : {ImVec2{1440, 900}, ImVec2{1280, 720}, ImVec2{390, 844}}) {
     shown.start(static_cast<int>(size.x), static_cast<int>(size.y));
     shown.settle();
-    for (const char* tab : {"Election", "Shadow log"}) {
+    for (const char* tab : {"Election", "Futures"}) {
       shown.type(tab[0] == 'E' ? '9' : '8');
       const LayoutRecorder recorder;
       shown.app.frame(shown.now += 0.02);

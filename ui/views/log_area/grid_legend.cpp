@@ -145,7 +145,8 @@ void draw_grid_legend(Context& context, const Rect& area, int lines, const GridS
   place(band_items(symbols, text_size), rows.size() - 1);
   place(minor_items(context.frame, symbols, text_size), 0);
   const float height = area.height() / static_cast<float>(lines);
-  float top = area.min.y;
+  std::erase_if(rows, [](const std::vector<LegendItem>& row) { return row.empty(); });
+  float top = area.max.y - height * static_cast<float>(rows.size());
   for (std::vector<LegendItem>& row : rows) {
     draw_legend_row(context, {{area.min.x, top}, {area.max.x, top + height}}, std::move(row), text_size,
                     Align::left);

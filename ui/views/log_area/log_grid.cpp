@@ -253,15 +253,20 @@ void LabLogGrid::note_symbols(const ServerView& server, const LogCell& cell, con
   if (!symbols_.shadow) symbols_.shadow = cell.shadow;
 }
 
-/// Says after each row that its server is down, joining or outside the cluster, if there is room.
+/// Says that a server is down, joining or outside the cluster: after its row, or else in its last cell if
+/// that is empty.
 void LabLogGrid::draw_status_words(const LogGrid& grid) const {
-  const float x = grid.right() + px(12);
-  for (size_t row = 0; row < grid.servers.size() && unplaced_width_ <= 0; ++row) {
+  for (size_t row = 0; row < grid.servers.size(); ++row) {
     const ServerView& server = *grid.servers[row];
     const char* word = status_word(server);
-    if (x + text_width(Font::regular, 13, word) > grid.area.max.x - px(8)) continue;
-    text({x, grid.cell(row, grid.first).middle().y}, Font::regular, 13,
-         server.status == ServerStatus::down ? ink.danger : ink.text2, word);
+    const ImU32 colour = server.status == ServerStatus::down ? ink.danger : ink.text2;
+    const Rect last = grid.cell(row, grid.last());
+    const float width = text_width(Font::regular, 12, word), after = last.max.x + px(12);
+    const bool last_is_empty = server.log_length < grid.last() && cell_at(server, grid.last()) == nullptr;
+    if (unplaced_width_ <= 0 && after + width <= grid.area.max.x - px(8))
+      text({after, last.middle().y}, Font::regular, 12, colour, word);
+    else if (last_is_empty && width + px(4) <= last.width())
+      text(canvas(), last.middle(), Align::centre, Font::regular, 12, colour, word);
   }
 }
 

@@ -35,9 +35,10 @@ GridShadows::GridShadows(Context& context, bool banded, float text_size)
 void GridShadows::draw_band(const ServerView& server, const LogCell& cell, const Rect& band) const {
   if (cell.index <= std::max(server.trimmed_to, server.snapshot_to)) return;
   if (cell.fetched_from != 0) {
-    const std::string donor = server_label(cell.fetched_from), words = "from " + donor;
-    const bool fits = text_width(Font::semibold, 12, words) <= band.width();
-    text(canvas(), band.middle(), Align::centre, Font::semibold, 12, ink.text, fits ? words : "←" + donor);
+    // A narrow cell has lost its command, and names the donor itself.
+    if (band.width() >= px(64))
+      text(canvas(), band.middle(), Align::centre, Font::semibold, 12, ink.text,
+           "from " + server_label(cell.fetched_from));
     return;
   }
   draw_shadow_band(band, cell, selected_, text_size_);
@@ -53,12 +54,12 @@ void GridShadows::draw_band(const ServerView& server, const LogCell& cell, const
 }
 
 void GridShadows::adjust_cell(const LogCell& cell, Rect& rect, CellStyle& style) const {
+  style.shows_future = !banded_;  // A click on the band shows the future instead.
   if (!cell.shadow) return;
   if (hovered(rect)) hand_cursor();
   if (clicked(rect)) show_future(context_, cell.attempt_id);
   if (banded_) {
-    // The band has the ballot and the highlight, and the Futures tool has the future's state.
-    style.shows_future = false;
+    // The band has the highlight of the selected future.
     style.lit = context_.selection.hovered == proposal_item(cell.attempt_id, 0);
     return;
   }

@@ -62,14 +62,17 @@ void draw_shadow_chip(const Rect& chip, const ShadowEntry& entry, const ShadowLo
   else if (look.selected)
     dashed_rect(canvas(), chip, px(4), ink.accent, line_width(1), px(3), px(2));
   const ImU32 colour = look.cleaned_up ? ink.text3 : look.selected ? ink.on_accent : ink.text;
-  draw_band_text(chip, Font::mono, look.text_size, colour, shadow_label(entry), shadow_name(entry));
+  // The ballot's configuration goes first, because the stop-signs show it too.
+  ShadowEntry shown = entry;
+  if (text_width(Font::mono, 12, shadow_label(entry)) > chip.width() - px(4)) shown.ballot.configuration = 1;
+  draw_band_text(chip, Font::mono, look.text_size, colour, shadow_label(shown), shadow_name(entry));
 }
 
 void draw_shadow_band(const Rect& band, const LogCell& cell, const FutureLife* selected, float text_size) {
   if (cell.shadow)
     draw_shadow_chip(band, cell.shadow, {text_size, belongs_to(cell.shadow, selected), cell.cleaned_up});
   else if (!is_typed(cell))
-    draw_band_text(band, Font::regular, std::min(text_size, 12.0f), ink.text3, "cleaned up", "–");
+    draw_band_text(band, Font::regular, std::min(text_size, 12.0f), ink.text3, "cleaned up", "");
 }
 
 void draw_unplaced_cell(const Rect& cell, const UnplacedEntry& entry, float text_size) {
