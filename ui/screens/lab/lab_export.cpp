@@ -12,7 +12,7 @@
 #include "ui/views/print/focus_figure.h"
 #include "ui/views/print/pictures.h"
 #include "ui/views/print/sheet.h"
-#include "ui/views/shadow/shadow_panel.h"
+#include "ui/views/shadow/future_selection.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -1,4 +1,0 @@
-// Forwards to future_selection.h.
-#pragma once
-
-#include "ui/views/shadow/future_selection.h"
