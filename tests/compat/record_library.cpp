@@ -161,7 +161,6 @@ void write_saved_progress(const std::string& settings_path, const std::string& l
   settings.speed = 2;
   settings.width = 1280;
   settings.height = 720;
-  settings.sizes[0] = 300;
   settings.hidden = {"Heartbeat"};
   settings.progress = {
       {"raft-one-entry", "omni-chain"}, "raft-five-logs", 3, 8, {{1, 0, 20811}, {9, 1, 20790}}};

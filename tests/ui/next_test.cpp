@@ -6,7 +6,7 @@ namespace {
 
 TEST_CASE("what can happen next: messages are delivered and timers fired from the list") {
   Shown shown("steady-replication", 0, 1440);
-  shown.press("Next");
+  shown.press("Pending");
   const uint64_t before = shown.app.run()->event();
   const std::string fire = shown.beginning("Fire: A's election timer");
   shown.press(fire);
@@ -28,14 +28,15 @@ TEST_CASE("what cannot happen says why and offers nothing") {
   crash.a = 2;
   REQUIRE(shown.app.run()->perform(crash));
   shown.app.run_changed();
-  shown.press("Next");
+  shown.press("Pending");
+  shown.press("Disks, clients and faults");
   CHECK(shown.value("B's timers") == "the server is down");
   CHECK(shown.find("Fire: B's election timer") == nullptr);
 }
 
 TEST_CASE("the list follows the run") {
   Shown shown("steady-replication", 0, 1440);
-  shown.press("Next");
+  shown.press("Pending");
   for (TimeUs time : {100'000, 405'000, 20'000}) {
     shown.to(time);
     CHECK(static_cast<size_t>(shown.count("Deliver: ")) == shown.app.run()->observe({1, 1}).messages.size());

@@ -253,21 +253,13 @@ void draw_until_button(Context& context, const Rect& rect, RunMenu& menu) {
 void draw_branch_button(Context& context, const Rect& rect, RunMenu& menu) {
   const Frame& frame = context.frame;
   if (frame.run == nullptr) return;
-  const std::string& name = frame.run->branches()[frame.run->branch()].name;
-  const size_t count = frame.run->branches().size();
-  const std::string more = count == 1 ? "" : concat(count, " branches");
-  if (hovered(rect)) rounded_rect(canvas(), rect, px(6), ink.bg2, 0, 0);
-  const float middle = rect.middle().y;
-  text(canvas(), {rect.min.x + px(16), middle}, Align::centre, Font::icon, 13, ink.text2, icon::fork);
-  if (rect.width() > px(64)) {
-    const float room = rect.width() - px(56), aside = more.empty() ? 0 : text_width(Font::regular, 12, more) + px(8);
-    const float used = elided_text({rect.min.x + px(30), middle}, Font::regular, 14, ink.text2, name,
-                            std::max(room - aside, px(40)));
-    if (used + aside <= room + px(8))
-      text({rect.min.x + px(38) + used, middle}, Font::regular, 12, ink.text2, more);
-    text(canvas(), {rect.max.x - px(14), middle}, Align::centre, Font::icon, 11, ink.text2, icon::chevron_down);
-  }
-  if (hot_area(context, "branches", rect, "Branches", more.empty() ? name : concat(name, ", ", more)))
+  const Branches& branches = frame.run->branches();
+  const std::string& name = branches[branches.current()].name;
+  const std::string value = branches.size() == 1 ? name : concat(name, ", ", branches.size(), " branches");
+  const std::string word = branches.size() == 1 ? name : concat(branches.size(), " branches");
+  const bool fits = text_width(Font::regular, 14, word) + px(52) <= rect.width();
+  if (fits && hovered(rect)) tooltip(value);
+  if (bar_button(context, "branches", rect, {.word = fits ? std::string_view(word) : "", .icon = icon::fork, .label = "Branches", .value = value, .style = ButtonStyle::plain, .opens_menu = true}))
     menu.open(RunPage::branches, {rect.min.x, rect.min.y});
 }
 

@@ -68,6 +68,7 @@ std::string pending_detail(const MessageView& message) {
 
 void PendingRows::draw_words(const Rect& area, const MessageView& message, size_t number) {
   const Frame& frame = context_.frame;
+  const Epoch& epoch = message.epoch ? message.epoch : message.fencing_epoch;
   const ImVec2 disc{area.min.x + px(24), area.middle().y};
   if (number != 0) {
     const EpochColours colours = colours_of(message.epoch, frame.timeline);
@@ -82,10 +83,10 @@ void PendingRows::draw_words(const Rect& area, const MessageView& message, size_
   const float name_right = name_left + elided_text({name_left, first}, Font::semibold, 14, ink.text,
                                                    message.name, area.max.x - name_left);
   float detail_left = left;
-  if (message.epoch) {
+  if (epoch) {
     // The chip follows the name if it fits there, and otherwise begins the second line.
     const ProtocolWords& words = frame.observation.words;
-    const float chip = epoch_chip(nullptr, 0, 0, message.epoch, frame.timeline, words);
+    const float chip = epoch_chip(nullptr, 0, 0, epoch, frame.timeline, words);
     const bool fits = name_right + px(8) + chip <= area.max.x;
     epoch_chip(&canvas(), fits ? name_right + px(8) : left, fits ? first : second, message.epoch,
                frame.timeline, words);

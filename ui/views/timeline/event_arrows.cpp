@@ -13,7 +13,7 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kArrowLabelSize = 12, kArrowLabelHalf = 9, kArrowLabelPadding = 6, kReplyMarkWidth = 12;
+constexpr float kArrowLabelSize = 12, kArrowLabelHalf = 8, kArrowLabelPadding = 6, kReplyMarkWidth = 12;
 /// A message that was sent this many events before the first column can still end in view.
 constexpr uint64_t kArrowLookBack = 400;
 constexpr size_t kMaxLanesWithReplyWords = 5;
@@ -59,6 +59,19 @@ struct PlacedArrow {
   bool background;
 };
 
+/// Returns where an arrow meets `server`'s lane: outside the bar of a leader or candidate, on the side of
+/// `other`.
+ImVec2 arrow_end(const Timeline& timeline, const EventPlane& plane, uint64_t event, ServerId server,
+                 ServerId other) {
+  const bool on_bar =
+      std::any_of(timeline.leaders.rbegin(), timeline.leaders.rend(), [&](const LeaderSpan& span) {
+        return span.server == server && span.from_event <= event &&
+               (span.to_us < 0 || event <= span.to_event);
+      });
+  const float inset = on_bar ? plane.span_half() : 0, across = plane.across(server);
+  return plane.point(plane.along(event), plane.across(other) > across ? across + inset : across - inset);
+}
+
 std::vector<PlacedArrow> place_arrows(const Context& context, const EventPlane& plane) {
   const Frame& frame = context.frame;
   const uint64_t first = plane.columns.first();
@@ -70,8 +83,8 @@ std::vector<PlacedArrow> place_arrows(const Context& context, const EventPlane& 
     if (!lit && is_hidden(frame, arrow.family, std::string(type_of(arrow)))) continue;
     if (!lit && arrow.fate == MessageFate::flying && arrow.sent_event != frame.observation.event.number)
       continue;
-    const ImVec2 from = plane.at(arrow.sent_event, arrow.from);
-    ImVec2 to = plane.at(arrow.end_event, arrow.to);
+    const ImVec2 from = arrow_end(frame.timeline, plane, arrow.sent_event, arrow.from, arrow.to);
+    ImVec2 to = arrow_end(frame.timeline, plane, arrow.end_event, arrow.to, arrow.from);
     if (arrow.fate == MessageFate::flying) {
       to = plane.point(plane.along(plane.columns.last()) + px(plane.downwards ? 32 : 64),
                        plane.across(arrow.to));
@@ -143,7 +156,11 @@ bool find_label_place(const EventPlane& plane, const PlacedArrow& placed, float 
       1.0f, std::abs(plane.across(placed.arrow->to) - plane.across(placed.arrow->from)) / plane.pitch());
   for (const float shift : {0.0f, -0.4f, 0.4f}) {
     for (float lane = 0.5f; lane < lanes_crossed; lane += 1) {
-      ImVec2 centre = lerp(placed.from, placed.to, lane / lanes_crossed);
+      const float share = lane / lanes_crossed;
+      const ImVec2 on_arrow = lerp(placed.from, placed.to, share);
+      const float between =
+          std::lerp(plane.across(placed.arrow->from), plane.across(placed.arrow->to), share);
+      ImVec2 centre = plane.point(plane.downwards ? on_arrow.y : on_arrow.x, between);
       if (plane.downwards)
         centre.y += shift * px(40);
       else

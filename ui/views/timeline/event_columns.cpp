@@ -9,6 +9,8 @@ namespace {
 
 /// Gaps shrink to this share of their width before the timeline begins to scroll.
 constexpr float kMinGapShare = 0.45f;
+/// A short run spreads out up to this much, which leaves more room for labels.
+constexpr float kMaxGapShare = 1.7f;
 constexpr float kShareAfterAnchor = 0.15f;
 constexpr float kOutsideOffset = 48;
 
@@ -43,7 +45,7 @@ EventColumns::EventColumns(uint64_t last_event, uint64_t anchor, float length, c
   extend(false, room);
   extend(true, room);
 
-  const float share = used > length ? length / used : 1;
+  const float share = used * kMaxGapShare > length ? length / used : kMaxGapShare;
   offsets_.reserve(gaps.size() + 1);
   offsets_.push_back(0);
   for (const float one : gaps) offsets_.push_back(offsets_.back() + one * share);

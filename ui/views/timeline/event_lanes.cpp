@@ -37,10 +37,6 @@ EventRange event_range_of(const Timeline& timeline, const Span& span) {
           open ? timeline.last_event : event_or_at(timeline, span.to_event, span.to_us), open};
 }
 
-float span_half(const EventPlane& plane) {
-  return std::clamp(std::floor(plane.pitch() / 2 - px(1)), px(3), px(plane.downwards ? 5 : 8));
-}
-
 void draw_lane_terms(const Timeline& timeline, const EventPlane& plane, ServerId id) {
   const float across = plane.across(id);
   canvas().AddLine(plane.point(plane.start() - px(12), across), plane.point(plane.end(), across), ink.line2,
@@ -96,7 +92,7 @@ void draw_event_span(Context& context, const EventPlane& plane, const LeaderSpan
   if (!range.in_view(plane)) return;
   const EpochColours colours = colours_of(span.epoch, context.frame.timeline);
   const Rect rect =
-      plane.band(range.start(plane), range.end(plane), plane.across(span.server), span_half(plane));
+      plane.band(range.start(plane), range.end(plane), plane.across(span.server), plane.span_half());
   rounded_rect(canvas(), rect, px(4), leads ? colours.fill : colours.weak_fill, leads ? colours.stroke : 0,
                line_width(1));
   if (!leads) dashed_rect(canvas(), rect, px(4), colours.stroke, line_width(1), px(3), px(3));
@@ -153,7 +149,7 @@ void draw_event_lanes(const Context& context, const EventPlane& plane) {
     const EventRange range = event_range_of(timeline, down);
     if (!range.in_view(plane)) continue;
     const Rect rect = plane.band(range.start(plane), range.open ? plane.end() + px(4) : range.end(plane),
-                                 plane.across(down.server), span_half(plane));
+                                 plane.across(down.server), plane.span_half());
     canvas().AddRectFilled(rect.min, rect.max, ink.bg1, px(3));
     dashed_rect(canvas(), rect, px(3), ink.line2, line_width(1), px(3), px(3));
   }
@@ -205,7 +201,7 @@ void draw_event_marks(Context& context, const EventPlane& plane, LabelRoom& room
       canvas().AddRectFilled(line.min, line.max, with_alpha(colour, 0.5f));
     }
     if (mark->kind == MarkKind::stop_sign)
-      octagon(canvas(), at, span_half(plane), mix(ink.bg1, ink.danger, 0.3f), ink.danger, line_width(1.5f));
+      octagon(canvas(), at, plane.span_half(), mix(ink.bg1, ink.danger, 0.3f), ink.danger, line_width(1.5f));
     else
       canvas().AddCircleFilled(at, px(3.5f), colour);
     // A narration's title could give away the answer to an open question.

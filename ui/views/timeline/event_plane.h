@@ -20,6 +20,10 @@ struct EventPlane {
     return (downwards ? lanes.width() : lanes.height()) /
            static_cast<float>(std::max<size_t>(servers.size(), 1));
   }
+  /// Returns half the thickness of the bar that marks a leader or a candidate.
+  [[nodiscard]] float span_half() const {
+    return std::clamp(std::floor(pitch() / 2 - px(1)), px(3), px(downwards ? 5 : 8));
+  }
   [[nodiscard]] float along(uint64_t event) const { return start() + columns.offset_of(event); }
   [[nodiscard]] float across(ServerId id) const {
     const auto position = static_cast<float>(std::find(servers.begin(), servers.end(), id) - servers.begin());
@@ -51,7 +55,7 @@ class LabelRoom {
   explicit LabelRoom(const Rect& bounds) : bounds_(bounds) {}
   /// Returns false, and takes nothing, if `rect` is not free or not inside the bounds.
   bool take(const Rect& rect) {
-    const auto covers = [&](const Rect& other) { return overlap(grown(rect, 1), other); };
+    const auto covers = [&](const Rect& other) { return overlap(rect, other); };
     if (!inside(rect, bounds_) || std::any_of(taken_.begin(), taken_.end(), covers)) return false;
     taken_.push_back(rect);
     return true;
