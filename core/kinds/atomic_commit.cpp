@@ -120,7 +120,7 @@ StateTable atomic_commit_table(const Observation& seen) {
                    .subtitle = "each server's vote and outcome",
                    .legend = {{StateTable::Style::tentative, "voted Yes"},
                               {StateTable::Style::final, "committed"},
-                              {StateTable::Style::negative, "voted No, or aborted"}},
+                              {StateTable::Style::negative, "No or Abort"}},
                    .is_history = true};
   if (seen.servers.empty()) return table;
   LogIndex last = seen.window_first;

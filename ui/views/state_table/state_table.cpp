@@ -6,6 +6,7 @@
 #include "base/assert.h"
 #include "base/text.h"
 #include "kinds/kinds.h"
+#include "ui/kit/layout_recorder.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/legend/legend.h"
@@ -54,7 +55,7 @@ class StateTableView {
     const float top = layout_.header.min.y;
     for (const StateTableLayout::Group& group : layout_.groups) {
       const std::string& heading = table_.columns[group.position].group;
-      const float room = group.right - group.left;
+      const float room = group.right - group.left + px(10);  // A heading may reach into the gaps.
       elided_text({(group.left + group.right) / 2, top + px(9)}, Font::semibold,
                   fitting_size(Font::semibold, 13, 11, heading, room), ink.text, heading, room,
                   Align::centre);
@@ -87,12 +88,13 @@ class StateTableView {
       canvas().AddRectFilled(whole.min, whole.max, mix(ink.bg0, ink.accent, selected ? 0.1f : 0.05f), px(6));
     draw_badge(server, {layout_.badge.x, whole.min.y + layout_.badge.y});
     const float top = std::round(whole.middle().y - layout_.cell_height / 2);
-    for (const StateTableLayout::Column& column : layout_.columns)
-      draw_table_cell({{column.left, top}, {column.right, top + layout_.cell_height}},
-                      is_unknown(server)
-                          ? StateTable::Cell{.style = StateTable::Style::empty, .note = "unknown"}
-                          : row.cells[column.position],
-                      context_.frame.timeline);
+    const StateTable::Cell unknown{.style = StateTable::Style::empty, .note = "unknown"};
+    for (const StateTableLayout::Column& column : layout_.columns) {
+      const Rect rect{{column.left, top}, {column.right, top + layout_.cell_height}};
+      const StateTable::Cell& cell = is_unknown(server) ? unknown : row.cells[column.position];
+      if (!cell.text.empty() && inside(rect, visible)) register_label(rect, cell.text);
+      draw_table_cell(rect, cell, context_.frame.timeline);
+    }
 
     context_.semantics.add(concat("state row ", server.id), SemanticRole::text, description, "", visible);
     if (!hovered(visible)) return;

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "ui/kit/layout_recorder.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/logs/log_cells.h"
 
@@ -34,7 +33,7 @@ void draw_table_cell_frame(const Rect& rect, StateTable::Style style, const Epoc
 
 void draw_table_cell_text(const Rect& rect, const StateTable::Cell& cell) {
   const float height = rect.height() / scale();
-  const float room = rect.width() - px(8);
+  const float room = rect.width() - px(rect.width() >= px(70) ? 12 : 8);
   const ImVec2 middle = rect.middle();
   if (cell.text.empty()) {
     if (!cell.note.empty())
@@ -43,7 +42,7 @@ void draw_table_cell_text(const Rect& rect, const StateTable::Cell& cell) {
     return;
   }
   const bool has_note = !cell.note.empty() && height >= 38 &&
-                        text_width(Font::regular, kSmallestTableText, cell.note) <= room + px(4);
+                        text_width(Font::regular, kSmallestTableText, cell.note) <= rect.width() - px(4);
   const float largest = has_note ? 18 : std::clamp(std::floor(height * 0.3f) * 2, 12.0f, 24.0f);
   const float size = fitting_size(Font::semibold, largest, kSmallestTableText, cell.text, room);
   elided_text({middle.x, middle.y - (has_note ? px(7) : 0)}, Font::semibold, size, ink.text, cell.text, room,
@@ -58,7 +57,6 @@ void draw_table_cell_text(const Rect& rect, const StateTable::Cell& cell) {
 void draw_table_cell(const Rect& rect, const StateTable::Cell& cell, const Timeline& timeline) {
   if (cell.style == StateTable::Style::absent) return;
   draw_table_cell_frame(rect, cell.style, colours_of(cell.epoch, timeline));
-  if (!cell.text.empty()) register_label(rect, cell.text);
   draw_table_cell_text(rect, cell);
   if (!cell.durable) draw_memory_edge(rect);
   if (cell.changed) rounded_rect(canvas(), grown(rect, px(2)), px(6), 0, ink.accent, line_width(2));
