@@ -14,7 +14,7 @@
 namespace paxoscope::ui {
 namespace {
 
-// The most important symbols come first, because a row shows only as many as fit.
+// The most important symbols come first.
 constexpr Symbol kClusterSymbols[] = {Symbol::leader,   Symbol::quorum,  Symbol::request,    Symbol::reply,      Symbol::heartbeat,
                                       Symbol::timer,    Symbol::cut_link, Symbol::refusal,   Symbol::decision,   Symbol::lost,
                                       Symbol::transfer, Symbol::delayed, Symbol::old_leader, Symbol::message_run};
@@ -36,41 +36,47 @@ Epoch sample_epoch(const Frame& frame) {
   return newest;
 }
 
+/// Returns the item for messages that have no room for a label. `dots` of them lie on one spot.
+LegendItem dot_item(const char* meaning, int dots, const Epoch& epoch) {
+  return {meaning, 2, [dots, epoch](const Context& context, const Rect& rect) {
+            const EpochColours colours = colours_of(epoch, context.frame.timeline);
+            const ImVec2 centre{rect.middle().x - px(2), rect.middle().y};
+            for (int behind = dots - 1; behind >= 0; --behind)
+              rounded_rect(canvas(), around({centre.x - px(5) * static_cast<float>(behind), centre.y}, px(7), px(7)), px(7), colours.fill,
+                           colours.stroke, line_width(1.5f));
+            arrow_head(canvas(), {centre.x + px(16), centre.y}, {1, 0}, px(9), colours.stroke);
+          }};
+}
+
 std::vector<LegendItem> cluster_items(const Frame& frame) {
+  const Epoch epoch = sample_epoch(frame);
   std::vector<LegendItem> items;
-  for (const Symbol symbol : kClusterSymbols)
-    if (stands(symbol, frame.observation)) items.push_back(legend_item(symbol, frame, sample_epoch(frame)));
-  return items;
-}
-
-/// The symbols that the logs show at the moment, or with `all` every one that they can show.
-std::vector<LegendItem> log_items(const Frame& frame, bool all) {
-  SymbolSet shown;
-  shown.add_logs(frame.observation, true);
-  for (const Symbol symbol : {Symbol::decided, Symbol::accepted, Symbol::missing, Symbol::decided_line}) shown.add(symbol);
-  for (const ServerView& server : frame.observation.servers)
-    for (const LogCell& cell : server.cells) {
-      shown.add(Symbol::unpersisted, !cell.durable);
-      shown.add(Symbol::awaited, cell.awaited);
-    }
-  std::vector<LegendItem> items;
-  for (const Symbol symbol : kLogSymbols) {
-    if (!frame.observation.has_log || kind_of(frame.observation).state_table != nullptr || !(all || shown.has(symbol))) continue;
-    items.push_back(legend_item(symbol, frame, sample_epoch(frame)));
-    if (symbol == Symbol::accepted && phone() && !all) items.back().meaning = frame.observation.words.stored;
+  for (const Symbol symbol : kClusterSymbols) {
+    if (stands(symbol, frame.observation)) items.push_back(legend_item(symbol, frame, epoch));
+    if (symbol != Symbol::reply) continue;
+    items.push_back(dot_item("message; hover for its label", 1, epoch));
+    items.push_back(dot_item("several messages", 2, epoch));
   }
+  const std::vector<ServerView>& servers = frame.observation.servers;
+  if (std::any_of(servers.begin(), servers.end(), [](const ServerView& server) { return server.clock_offset_us != 0; }))
+    items.push_back({"skewed clock", 1.2f, [](const Context&, const Rect& rect) { clock_symbol(canvas(), rect.middle(), px(5.5f), ink.text); }});
   return items;
 }
 
-/// Draws the items that fit. If some do not, a button follows that opens the card. Returns where the items end.
-float draw_row_with_more(Context& context, const Rect& row, std::vector<LegendItem> items, std::string_view button_key) {
-  constexpr float kMore = 60;
-  if (legend_width(items, 12) <= row.width()) return draw_legend_row(context, row, std::move(items), 12, Align::left);
-  const float end = draw_legend_row(context, {row.min, {row.max.x - px(kMore + 8), row.max.y}}, std::move(items), 12, Align::left);
-  const float middle = std::round(row.middle().y);
-  legend_button(context, button_key, {{end + px(8), middle - px(12)}, {end + px(8 + kMore), middle + px(12)}}, "more\xe2\x80\xa6",
-                ButtonStyle::plain);
-  return end;
+/// Returns every symbol that the logs can show. A state table has a legend of its own.
+std::vector<LegendItem> log_items(const Frame& frame) {
+  std::vector<LegendItem> items;
+  if (!frame.observation.has_log || kind_of(frame.observation).state_table != nullptr) return items;
+  for (const Symbol symbol : kLogSymbols) items.push_back(legend_item(symbol, frame, sample_epoch(frame)));
+  return items;
+}
+
+/// Describes the symbols' shapes, for a user who cannot see the samples.
+std::string describe_symbols(const Observation& seen) {
+  const KindLegend& legend = kind_of(seen).legend;
+  return concat(legend.crown != nullptr ? concat("A crown marks the ", legend.crown, ". ") : "",
+                legend.dot != nullptr ? concat("A small grey dot is a ", legend.dot, ". ") : "",
+                "Filled labels are requests and outlined labels are replies. The colour indicates the ", seen.words.epoch, ".");
 }
 
 constexpr float kCardHead = 44, kCardRow = 24, kCardColumn = 288;
@@ -92,44 +98,12 @@ struct Column {
 
 }  // namespace
 
-void legend_button(Context& context, std::string_view key, const Rect& rect, std::string_view word, ButtonStyle style) {
-  if (button(context, key, rect, style, "Full legend", word, nullptr)) context.selection.legend = 1, context.animating = true;
-}
-
-void draw_log_legend(Context& context, const Rect& row) {
-  const Observation& seen = context.frame.observation;
-  const std::vector<LegendItem> items = log_items(context.frame, false);
-  const std::string note = concat("each cell shows its ", seen.words.epoch, ", then its command");
-  const float end = draw_row_with_more(context, row, items, "more log legend");
-  if (legend_width(items, 12) + px(24) + text_width(Font::regular, 12, note) <= row.width())
-    text(canvas(), {row.max.x, std::round(row.middle().y)}, Align::right, Font::regular, 12, ink.text2, note);
-  context.semantics.add(
-      "logs legend", SemanticRole::text, "Legend",
-      concat(seen.words.say("Filled cells are decided and outlined cells are accepted. The colour indicates the ballot"),
-              ". A dashed lower edge means that the entry is not yet persisted. An octagon is a ",
-              seen.words.stop_sign, ". A mark in the corner shows the state of this server's future for the entry: pending, "
-              "accepted, resolved, cancelled or lost."),
-      row.min, {end, row.max.y});
-}
-
-void draw_stage_legend(Context& context, const Rect& row) {
-  const Observation& seen = context.frame.observation;
-  const float end = draw_row_with_more(context, row, cluster_items(context.frame), "show legend");
-  const KindLegend& legend = kind_of(seen).legend;
-  context.semantics.add("stage legend", SemanticRole::text, "Cluster view legend",
-                        concat(legend.crown != nullptr ? concat("A crown marks the ", legend.crown, ". ") : "",
-                               stands(Symbol::quorum, seen) ? "QC means quorum-connected. " : "",
-                               legend.dot != nullptr ? concat("A dot is a ", legend.dot, ". ") : "",
-                                "Filled capsules are requests and outlined capsules are replies. The colour indicates the ", seen.words.epoch, "."),
-                        row.min, {end, row.max.y});
-}
-
 void draw_legend_card(Context& context, const Rect& view) {
   Scroll& scroll = context.memory.of<Scroll>("legend");
   uint8_t& state = context.selection.legend;
   if (state == 0) return scroll.to_top();
   const OnTop on_top;
-  const std::vector<LegendItem> of_cluster = cluster_items(context.frame), of_logs = log_items(context.frame, true);
+  const std::vector<LegendItem> of_cluster = cluster_items(context.frame), of_logs = log_items(context.frame);
   const auto marks = static_cast<float>(of_cluster.size());
   const float cells = of_logs.empty() ? 0 : static_cast<float>(of_logs.size()) + 0.5f;
   const bool beside = cells > 0 && px(kCardHead + kCardRow * (marks + cells) + 24) > view.height() &&
@@ -143,7 +117,8 @@ void draw_legend_card(Context& context, const Rect& view) {
   register_sheet(card);
   rounded_rect(canvas(), card, px(8), ink.bg2, ink.line2, px(1));
   text({min.x + px(16), min.y + px(22)}, Font::semibold, 14, ink.text, "Legend");
-  context.semantics.add("legend card", SemanticRole::heading, "Legend of all symbols", "", min, {card.max.x - px(48), min.y + px(kCardHead)});
+  context.semantics.add("legend card", SemanticRole::heading, "Legend of all symbols", describe_symbols(context.frame.observation), min,
+                        {card.max.x - px(48), min.y + px(kCardHead)});
   scroll.begin(context, {{min.x, min.y + px(kCardHead)}, {card.max.x, card.max.y - px(1)}});
   const float first = scroll.top() + px(kCardRow / 2);
   Column column{context, scroll, min.x, first};
