@@ -1,8 +1,9 @@
-// The table of protocols with one row more.
+// The table of protocols with two more rows.
 #include "protocols.h"
 
 #include <vector>
 
+#include "tests/toy/ring/token_ring.h"
 #include "tests/toy/single/single_replica.h"
 
 #define protocols usual_protocols
@@ -13,9 +14,11 @@ namespace paxoscope {
 
 std::span<const Protocol<Command>* const> protocols() {
   static const single::SingleProtocol kSingle;
+  static const token_ring::RingProtocol kTokenRing;
   static const std::vector<const Protocol<Command>*> kAll = [] {
     std::vector<const Protocol<Command>*> all(usual_protocols().begin(), usual_protocols().end());
     all.push_back(&kSingle);
+    all.push_back(&kTokenRing);
     return all;
   }();
   return kAll;
