@@ -86,6 +86,17 @@ TEST_CASE("the chosen message gets a label first, then the current step's, and t
   scene.check_apart();
 }
 
+TEST_CASE("of earlier steps only the four newest messages get labels, and no stale one") {
+  Scene scene;
+  scene.seen.event.number = 9;
+  for (ServerId from = 1; from <= 5; ++from)
+    for (ServerId to = from + 1; to <= 5; ++to) scene.send(from, to).summary = "term 4";
+  scene.seen.messages.back().stale = true;
+  scene.place(5'000);
+  for (const Capsule& capsule : scene.capsules)
+    CHECK(capsule.labelled() == (capsule.id >= 6 && capsule.id <= 9));
+}
+
 TEST_CASE("a broadcast has two labels, and a dot for each other message") {
   Scene scene;
   for (ServerId from = 1; from <= 5; ++from)

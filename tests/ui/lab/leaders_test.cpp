@@ -47,7 +47,7 @@ TEST_CASE("the timeline shows a Raft candidate as leader only from the moment it
   CHECK(spans[0].to_us < 0);
 }
 
-TEST_CASE("with two leaders in one term, each entry has the colour of its own leader") {
+TEST_CASE("with two leaders in one term, each entry is attributed to its own leader") {
   Shown shown(kDoubleVotes);
   Run& run = *shown.app.run();
   for (const char* action : {"cut A-B", "fire A election", "fire B election"}) act(run, action);

@@ -268,6 +268,7 @@ class ClusterPainter {
     if (layout_.crowns_above) draw_crowns(context_, layout_);
     for (const ClientPill& client : clients_) draw_client(context_, client, layout_);
     draw_messages(context_, layout_, memory_.capsules, style_, result_.symbols);
+    draw_region_latencies(seen_, regions_);
     for (const ServerView& server : seen_.servers) {
       const NodePlace* place = layout_.node(server.id);
       if (place == nullptr) continue;

@@ -18,6 +18,8 @@ namespace {
 /// More labels than this cannot be read at once, and looking for room for them would slow the frame down.
 constexpr size_t kMaxLabels = 10;
 constexpr size_t kMaxLabelSearches = 24;
+/// Outside a lesson, messages from earlier steps get labels only until there are this many in all.
+constexpr size_t kMaxLabelsWithEarlier = 4;
 /// More equal messages than this are a broadcast, of which only two get a label.
 constexpr size_t kMaxEqualLabels = 4;
 /// With more messages than this, dots stay where they are even if something covers them.
@@ -282,14 +284,20 @@ class MessagePlacer {
       const Capsule& capsule = capsules_[i];
       const bool current = sent_in_this_step(frame_, message_of(capsule));
       priority[i] = capsule.id == focus_.labelled ? 0 : current ? 1 : 2;
-      // Heartbeats stay small unless the user has chosen one, or has stopped at a step that only sends them.
-      const bool heartbeat_step = current && frame_.observation.event.heartbeat && !style_.explains_messages;
+      if (priority[i] == 2 && message_of(capsule).stale && !style_.explains_messages) continue;
+      // Heartbeats stay small unless the user has chosen one, or has stopped the lab at a step that only
+      // sends them.
+      const bool heartbeat_step =
+          current && frame_.observation.event.heartbeat && style_.labels == ClusterStyle::Labels::status;
       const bool notable = !frame_.playing && (priority[i] == 0 || heartbeat_step);
       if (capsule.form == CapsuleForm::dot || (capsule.form == CapsuleForm::heartbeat && notable))
         candidates.push_back(i);
     }
+    // A lesson is about the message that arrives next. In the lab, the newest messages matter most.
     const auto rank = [&](uint32_t i) {
-      return std::tuple(priority[i], message_of(capsules_[i]).deliver_us, i);
+      const MessageView& message = message_of(capsules_[i]);
+      const TimeUs urgency = style_.explains_messages ? message.deliver_us : -static_cast<TimeUs>(message.id);
+      return std::tuple(priority[i], urgency, i);
     };
     sort_indexes(candidates, [&](uint32_t a, uint32_t b) { return rank(a) < rank(b); });
     return candidates;
@@ -319,6 +327,8 @@ class MessagePlacer {
       Capsule& capsule = capsules_[index];
       const MessageView& message = message_of(capsule);
       if (labels >= kMaxLabels || searches >= kMaxLabelSearches) break;
+      const bool earlier = capsule.id != focus_.labelled && !sent_in_this_step(frame_, message);
+      if (earlier && !style_.explains_messages && labels >= kMaxLabelsWithEarlier) break;
       if (capsule.id != focus_.labelled && repeats_broadcast(message)) continue;
       // A dot that is already under way gets its label where it is, and not just before it arrives.
       const auto is_same = [&](const Capsule& old) { return old.id == capsule.id; };
@@ -326,12 +336,9 @@ class MessagePlacer {
       if (under_way && capsule.progress > 0.6f) continue;
       ++searches;
       const float range = under_way ? px(24) : link_length(capsule);
-      const auto names_it = [&](const Capsule& one) {
-        return one.labelled() && type_of(message_of(one)) == type_of(message);
-      };
       if (!try_label(capsule, CapsuleForm::full, range, occupancy)) {
-        const bool needs_name =
-            style_.explains_messages || std::none_of(capsules_.begin(), capsules_.end(), names_it);
+        // A name alone is better than nothing in a lesson, and where not even one whole label fits.
+        const bool needs_name = style_.explains_messages || labels == 0;
         if (!needs_name || !try_label(capsule, CapsuleForm::name_only, range, occupancy)) continue;
       }
       occupancy.take(capsule);

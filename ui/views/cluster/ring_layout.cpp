@@ -143,12 +143,13 @@ class RingPlacer {
     return true;
   }
 
-  bool is_free(size_t position, const Rect& rect) const {
+  /// `gap` is the least distance from other labels, in CSS pixels.
+  bool is_free(size_t position, const Rect& rect, float gap = 2) const {
     if (!inside(rect, field_)) return false;
     const std::vector<NodePlace>& nodes = layout_.nodes;
     for (size_t i = 0; i < nodes.size(); ++i) {
       if (distance(nodes[i].centre, rect) < layout_.radius * kRingClearance) return false;
-      if (i != position && nodes[i].facts.width() > 0 && overlap(grown(rect, 2 * scale_), nodes[i].facts))
+      if (i != position && nodes[i].facts.width() > 0 && overlap(grown(rect, gap * scale_), nodes[i].facts))
         return false;
       // A radial label lies outside the ring, where no link runs.
       for (size_t j = 0; j < i && !attempt_.radial; ++j)
@@ -169,7 +170,8 @@ class RingPlacer {
           Rect wider = label;
           (left ? wider.min.x : wider.max.x) += left ? -step : step;
           const FactsSide towards_server = left ? FactsSide::right : FactsSide::left;
-          if (layout_.nodes[i].side == towards_server || wider.width() > max_width || !is_free(i, wider))
+          if (layout_.nodes[i].side == towards_server || wider.width() > max_width ||
+              !is_free(i, wider, attempt_.radial ? 2 : 10))
             continue;
           label = wider;
           widened = true;

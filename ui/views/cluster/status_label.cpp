@@ -94,7 +94,8 @@ class StatusLabelPainter {
   float begin_row(float width, float y, float half_height) const {
     const float x =
         std::round(std::max(std::min(place_.centre.x - width / 2, box_.max.x - width), box_.min.x));
-    if (width > 0)
+    // A configuration's outline may run under the label. Regions have boxes of their own instead.
+    if (width > 0 && frame_.scenario.world.regions.empty())
       canvas().AddRectFilled({x - px(2), y - half_height}, {x + width + px(2), y + half_height}, ink.bg0,
                              px(4));
     return x;

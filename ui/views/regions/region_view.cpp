@@ -167,13 +167,23 @@ void draw_regions(const Context& context, const std::vector<ShownRegion>& region
       const auto [from, to] = region_line(regions[i].box, regions[j].box);
       if (bundle.working > 0) canvas().AddLine(from, to, ink.link, line_width(2));
       if (bundle.working < bundle.links) cut_line(canvas(), from, to, 0.18f, 1, 0.5f);
+    }
+  }
+  for (const ShownRegion& region : regions) draw_region_box(context, region);
+}
+
+void draw_region_latencies(const Observation& seen, const std::vector<ShownRegion>& regions) {
+  for (size_t i = 0; i < regions.size(); ++i) {
+    for (size_t j = i + 1; j < regions.size(); ++j) {
+      const LinkBundle bundle = bundle_between(seen, regions[i].servers, regions[j].servers);
+      if (bundle.links == 0) continue;
+      const auto [from, to] = region_line(regions[i].box, regions[j].box);
       const std::string latency = bundle_latency(bundle);
       const Rect tag = latency_tag(from, to, latency);
       rounded_rect(canvas(), tag, px(4), ink.bg0, ink.line2, px(1));
       text(canvas(), tag.middle(), Align::centre, Font::mono, 12, ink.text, latency);
     }
   }
-  for (const ShownRegion& region : regions) draw_region_box(context, region);
 }
 
 std::vector<Rect> region_latency_tags(const Observation& seen, const std::vector<ShownRegion>& regions) {

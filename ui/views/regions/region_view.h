@@ -19,8 +19,10 @@ std::vector<ShownRegion> shown_regions(const Frame& frame);
 
 /// Returns the places of the latencies, which messages should keep clear of.
 std::vector<Rect> region_latency_tags(const Observation& seen, const std::vector<ShownRegion>& regions);
-/// Draws the lines, the latencies and the boxes, which belong under servers and messages.
+/// Draws the lines and the boxes, which belong under servers and messages.
 void draw_regions(const Context& context, const std::vector<ShownRegion>& regions);
+/// Draws the latencies, which belong above the dots of messages.
+void draw_region_latencies(const Observation& seen, const std::vector<ShownRegion>& regions);
 /// Draws the partition buttons, and handles clicks on them, on the lines and on the latencies.
 /// `pointer_taken`: the pointer is on a server or a message.
 void react_to_regions(Context& context, const std::vector<ShownRegion>& regions, bool pointer_taken);
