@@ -30,12 +30,14 @@ say = "One"
 text = "With PreVote, a timeout passes without a heartbeat."
 ask = "Is x=1 in the log?"
 answers = ["Yes | holds A x=1", "No"]
-)", more, R"(
+)",
+                              more, R"(
 [[step]]
 at = "2ms"
 say = "Two"
 text = "Another timeout."
-)"), "t.toml");
+)"),
+                       "t.toml");
 }
 
 std::string error_of(const std::string& more) {
@@ -56,7 +58,9 @@ TEST_SUITE("lesson topics") {
 
   TEST_CASE("a lesson that states any gets only those, also once it has been saved") {
     const Scenario stated =
-        lesson_with("draws = ['clients', 'Decide']\nabout = 'timers'\nentry = 'y=2'\nintroduces = 'raft-both'").value();
+        lesson_with(
+            "draws = ['clients', 'Decide']\nabout = 'timers'\nentry = 'y=2'\nintroduces = 'raft-both'")
+            .value();
     for (const Scenario& scenario : {stated, load_scenario(*write_scenario(stated), "saved").value()}) {
       CHECK(scenario.steps[0].question.about.names() == Names{"timers"});
       CHECK(scenario.steps[0].question.entry == "y=2");
@@ -76,10 +80,12 @@ TEST_SUITE("lesson topics") {
   }
 
   TEST_CASE("an error lists what is allowed") {
-    CHECK(error_of("draws = 'logs'")
-              .ends_with("unknown topic 'logs'; expected heartbeats, clients, waiting, timers, decisions, or a "
-                         "message such as Decide"));
-    CHECK(error_of("about = 'waiting'").find("expected clients, timers, messages, logs,") != std::string::npos);
+    CHECK(
+        error_of("draws = 'logs'")
+            .ends_with("unknown topic 'logs'; expected heartbeats, clients, waiting, timers, decisions, or a "
+                       "message such as Decide"));
+    CHECK(error_of("about = 'waiting'").find("expected clients, timers, messages, logs,") !=
+          std::string::npos);
     CHECK(error_of("introduces = 'PreVote'").find("unknown protocol 'PreVote'") != std::string::npos);
     CHECK(error_of("[[step]]\nat = '1ms'\ndraws = 'timers'").ends_with("'draws' requires 'say'"));
   }
