@@ -1,0 +1,245 @@
+#include "tests/scramble/scrambled_protocol.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "view/fields.h"
+#include "view/observation.h"
+
+namespace paxoscope::scramble {
+namespace {
+
+bool is_letter(char c) {
+  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+}
+
+/// Scrambles the sentences of a protocol's narration, but neither its conditions nor its placeholders.
+std::string scrambled_narration(std::string_view text) {
+  std::string result;
+  bool in_sentence = false;
+  int depth = 0;
+  for (size_t at = 0; at < text.size();) {
+    const char c = text[at];
+    if ((at == 0 || text[at - 1] == '\n') && c != ' ')
+      in_sentence = std::string_view("=-~|<>").find(c) != std::string_view::npos;
+    depth += static_cast<int>(c == '{' || c == '[') - static_cast<int>(c == '}' || c == ']');
+    size_t end = at + 1;
+    while (is_letter(c) && end < text.size() && is_letter(text[end])) ++end;
+    const std::string_view piece = text.substr(at, end - at);
+    result += in_sentence && depth == 0 ? scrambled(piece) : std::string(piece);
+    at = end;
+  }
+  return result;
+}
+
+void scramble_fields(std::vector<Field>& fields) {
+  for (Field& field : fields) {
+    // These hold a client's command, which is data.
+    const bool is_data = field.id == field_id::kValue || field.id == field_id::kAcceptedValue ||
+                         field.id == field_id::kLearnedValue;
+    field.name = scrambled(field.name);
+    if (!is_data) field.value.text = scrambled(field.value.text);
+  }
+}
+
+void scramble_server(ServerView& view) {
+  for (std::string* text : {&view.role_text, &view.activity, &view.support}) *text = scrambled(*text);
+  scramble_fields(view.fields);
+  scramble_fields(view.details);
+  for (LogCell& cell : view.cells)
+    if (cell.content == CellContent::no_op || cell.outcome == TransactionOutcome::aborted)
+      cell.label = scrambled(cell.label);
+}
+
+template <class T>
+Result<T> scrambled_error(Result<T> result) {
+  if (!result) result.error().text = scrambled(result.error().text);
+  return result;
+}
+
+class ScrambledDurable final : public Durable<Command> {
+ public:
+  /// Owns `original`.
+  explicit ScrambledDurable(std::unique_ptr<Durable> original)
+      : owned_(std::move(original)), original_(owned_.get()) {}
+  /// A read-only view, for Replica::durable().
+  ScrambledDurable() = default;
+  const ScrambledDurable& view(const Durable& original) {
+    original_ = &original;
+    return *this;
+  }
+  static const Durable& original_of(const Durable& scrambled_durable) {
+    return *static_cast<const ScrambledDurable&>(scrambled_durable).original_;
+  }
+
+  void describe(const LogWindow& window, ServerView& view) const override {
+    original_->describe(window, view);
+    scramble_server(view);
+  }
+
+  std::unique_ptr<Durable> copy() const override {
+    return std::make_unique<ScrambledDurable>(original_->copy());
+  }
+  DiskFacts facts() const override { return original_->facts(); }
+  const Command* at(LogIndex index) const override { return original_->at(index); }
+  uint64_t identity(LogIndex index) const override { return original_->identity(index); }
+  AttemptName attempt(LogIndex index) const override { return original_->attempt(index); }
+  Snapshot snapshot() const override { return original_->snapshot(); }
+  AcceptedLog accepted() const override { return original_->accepted(); }
+  Epoch accepted_in(LogIndex index) const override { return original_->accepted_in(index); }
+  void configurations(std::vector<Configuration>& out) const override { original_->configurations(out); }
+  void registers(std::vector<HeldValue>& held) const override { original_->registers(held); }
+  void add_to(Hasher& hasher) const override { original_->add_to(hasher); }
+  std::string bytes() const override { return original_->bytes(); }
+  std::string changes(const Durable& before) const override {
+    return original_->changes(original_of(before));
+  }
+  Result<void> apply(std::string_view changes) override { return scrambled_error(owned_->apply(changes)); }
+  void learn_decided(const Durable& other) override { owned_->learn_decided(original_of(other)); }
+  void forget() override { owned_->forget(); }
+
+ private:
+  std::unique_ptr<Durable> owned_;
+  const Durable* original_ = nullptr;
+};
+
+class ScrambledReplica final : public Replica<Command> {
+ public:
+  ScrambledReplica(const ScrambledProtocol& protocol, std::unique_ptr<Replica> original)
+      : protocol_(protocol), original_(std::move(original)) {}
+
+  void take(Output<Command>& out) override {
+    const size_t old_notes = out.notes.size();
+    const size_t old_news = out.news.size();
+    original_->take(out);
+    for (size_t i = old_notes; i < out.notes.size(); ++i) {
+      Note& note = out.notes[i];
+      note.sentence = protocol_.scrambled_literal(note.sentence);
+      for (NoteValue& value : note.values) value.name = protocol_.scrambled_literal(value.name);
+    }
+    for (size_t i = old_news; i < out.news.size(); ++i)
+      out.news[i].reason = protocol_.scrambled_literal(out.news[i].reason);
+  }
+  void describe(const LogWindow& window, ServerView& view) const override {
+    original_->describe(window, view);
+    scramble_server(view);
+  }
+  Facts facts() const override {
+    Facts facts = original_->facts();
+    if (facts.broken != nullptr) facts.broken = protocol_.scrambled_literal(facts.broken);
+    return facts;
+  }
+  Result<uint64_t> propose(const Command& entry) override {
+    return scrambled_error(original_->propose(entry));
+  }
+  Result<uint64_t> read() override { return scrambled_error(original_->read()); }
+  Result<uint64_t> reconfigure(const Command& entry, ServerSet members, ServerId leader) override {
+    return scrambled_error(original_->reconfigure(entry, members, leader));
+  }
+  Result<void> compact(LogIndex index, Compaction how) override {
+    return scrambled_error(original_->compact(index, how));
+  }
+  Result<void> set_learners(ServerSet learners) override {
+    return scrambled_error(original_->set_learners(learners));
+  }
+
+  std::unique_ptr<Replica> copy() const override {
+    return std::make_unique<ScrambledReplica>(protocol_, original_->copy());
+  }
+  const Durable<Command>& durable() const override { return durable_.view(original_->durable()); }
+  void tick(uint32_t ticks) override { original_->tick(ticks); }
+  void completed(uint64_t write) override { original_->completed(write); }
+  void deliver(const Envelope& message) override { original_->deliver(message); }
+  Aims aims() const override { return original_->aims(); }
+  Quorum quorum(LogIndex index) const override { return original_->quorum(index); }
+  void add_to(Hasher& hasher) const override { original_->add_to(hasher); }
+  void reconnected(ServerId peer) override { original_->reconnected(peer); }
+  void fire(std::string_view timer) override { original_->fire(timer); }
+  void set_resubmit(bool on) override { original_->set_resubmit(on); }
+  void trace_lines(LineTracer tracer) override { original_->trace_lines(tracer); }
+  ServerSet learners() const override { return original_->learners(); }
+
+ private:
+  const ScrambledProtocol& protocol_;
+  std::unique_ptr<Replica> original_;
+  mutable ScrambledDurable durable_;
+};
+
+std::unique_ptr<Durable<Command>> wrapped(std::unique_ptr<Durable<Command>> original) {
+  if (original == nullptr) return nullptr;
+  return std::make_unique<ScrambledDurable>(std::move(original));
+}
+
+}  // namespace
+
+std::string scrambled(std::string_view text) {
+  std::string result(text);
+  for (auto word = result.begin(); word != result.end();) {
+    word = std::find_if(word, result.end(), is_letter);
+    const auto end = std::find_if_not(word, result.end(), is_letter);
+    std::reverse(word, end);
+    word = end;
+  }
+  return result;
+}
+
+ScrambledProtocol::ScrambledProtocol(const Protocol<Command>& original)
+    : original_(original),
+      narration_(scrambled_narration(original.info().narration)),
+      info_(original.info()) {
+  ProtocolWords& words = info_.words;
+  for (const char** text :
+       {&info_.name, &words.epoch, &words.stop_sign, &words.joined, &words.chosen, &words.ended,
+        &words.decide, &words.final, &words.stored, &words.promise, &words.leader})
+    *text = scrambled_literal(*text);
+  if (info_.extension != nullptr) info_.extension = scrambled_literal(info_.extension);
+  for (const RuleInfo& rule : info_.rules)
+    rules_.push_back({rule.id, scrambled_literal(rule.text), scrambled_literal(rule.source)});
+  for (const SwitchInfo& one : info_.switches)
+    switches_.push_back({one.id, one.kind, scrambled_literal(one.text)});
+  info_.rules = rules_;
+  info_.switches = switches_;
+  info_.narration = narration_.c_str();
+}
+
+const char* ScrambledProtocol::scrambled_literal(const char* literal) const {
+  const auto [entry, is_new] = literals_.try_emplace(literal);
+  if (is_new) entry->second = scrambled(literal);
+  return entry->second.c_str();
+}
+
+std::unique_ptr<Durable<Command>> ScrambledProtocol::empty() const {
+  return wrapped(original_.empty());
+}
+
+Result<std::unique_ptr<Replica<Command>>> ScrambledProtocol::start(const Start& start,
+                                                                   const Durable<Command>& durable) const {
+  auto replica = scrambled_error(original_.start(start, ScrambledDurable::original_of(durable)));
+  if (replica) *replica = std::make_unique<ScrambledReplica>(*this, std::move(*replica));
+  return replica;
+}
+
+MessageLabel ScrambledProtocol::label(const Envelope& message) const {
+  MessageLabel label = original_.label(message);
+  label.name = scrambled_literal(label.name);
+  label.brief.format = scrambled_literal(label.brief.format);
+  return label;
+}
+
+void ScrambledProtocol::describe(const Envelope& message, MessageView& view) const {
+  original_.describe(message, view);
+  for (std::string* text : {&view.value, &view.summary, &view.detail}) *text = scrambled(*text);
+  scramble_fields(view.fields);
+}
+
+Result<std::unique_ptr<Durable<Command>>> ScrambledProtocol::read(std::string_view bytes) const {
+  auto durable = scrambled_error(original_.read(bytes));
+  if (durable) *durable = wrapped(std::move(*durable));
+  return durable;
+}
+
+std::unique_ptr<Durable<Command>> ScrambledProtocol::preloaded(const InitialState<Command>& state) const {
+  return wrapped(original_.preloaded(state));
+}
+
+}  // namespace paxoscope::scramble
