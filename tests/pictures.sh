@@ -27,10 +27,12 @@ picture() {
 at() {
   name=$1 size=$2 scenario=$3 steps=$4
   shift 4
+  [ "$size" != 390x844 ] || set -- --press Tools "$@"  # On a phone the script is in a sheet, which is opened and closed again.
   while [ "$steps" -gt 0 ]; do
     set -- --press "Next step" "$@"
     steps=$((steps - 1))
   done
+  [ "$size" != 390x844 ] || set -- --press Tools "$@"
   picture "$name" "$size" "$scenario" "$@"
 }
 
@@ -38,26 +40,26 @@ at() {
 for theme in dark light; do
   picture "design-main-$theme" 1440x900 --fixture main --theme "$theme"
   picture "design-reconfiguration-$theme" 1440x900 --fixture reconfiguration --theme "$theme" --select D
-  picture "design-futures-$theme" 1440x900 --fixture futures --theme "$theme" --select D --press "Futures"
-  picture "design-history-$theme" 1440x900 --fixture history --theme "$theme" --press "History"
+  picture "design-futures-$theme" 1440x900 --fixture futures --theme "$theme" --select D --press "More tools" --press Futures
+  picture "design-history-$theme" 1440x900 --fixture history --theme "$theme" --press "More tools" --press History
   picture "design-phone-$theme" 390x844 --fixture main --theme "$theme"
-  at "main-$theme" 1440x900 quorum-loss 4 --theme "$theme" --select A
+  at "main-$theme" 1440x900 quorum-loss 4 --theme "$theme" --press "Server A"
   at "predict-$theme" 1440x900 quorum-loss 3 --theme "$theme" --press "Answer: A"
-  at "reconfiguration-$theme" 1440x900 replace-one 4 --theme "$theme" --select D --press "Futures"
+  at "reconfiguration-$theme" 1440x900 replace-one 4 --theme "$theme" --press "Server D" --press "More tools" --press Futures
   at "phone-$theme" 390x844 quorum-loss 4 --theme "$theme"
-  for page in Logs Analysis Why; do at "phone-$page-$theme" 390x844 quorum-loss 5 --theme "$theme" --press "$page"; done
+  for sheet in Act Tools; do at "phone-$sheet-$theme" 390x844 quorum-loss 5 --theme "$theme" --press "$sheet"; done
 done
 # Before people: larger type in the space of the same screen.
-for size in 1280x720 1440x900 1920x1080; do at "projector-$size" "$size" quorum-loss 4 --theme projector --select A; done
-at projector-reconfiguration 1920x1080 replace-one 4 --theme projector --select D --press "Futures"
-picture projector-history 1440x900 --fixture history --theme projector --press "History"
-at projector-keys 1440x900 quorum-loss 4 --theme projector --press "Help and shortcuts"
-for size in 1024x768 1920x1080 2560x1440; do at "main-$size" "$size" quorum-loss 4 --select A; done
+for size in 1280x720 1440x900 1920x1080; do at "projector-$size" "$size" quorum-loss 4 --theme projector --press "Server A"; done
+at projector-reconfiguration 1920x1080 replace-one 4 --theme projector --press "Server D" --press "More tools" --press Futures
+picture projector-history 1440x900 --fixture history --theme projector --press "More tools" --press History
+at projector-keys 1440x900 quorum-loss 4 --theme projector --press Menu --press "Help and shortcuts"
+for size in 1024x768 1920x1080 2560x1440; do at "main-$size" "$size" quorum-loss 4 --press "Server A"; done
 
 # Two runs side by side, and a lesson in the making.
 for theme in dark light; do
   at "beside-$theme" 1440x900 quorum-loss 4 --theme "$theme" --press "Compare side by side" --press "Raft + PreVote"
-  picture "author-$theme" 1440x900 quorum-loss --theme "$theme" --press "Create a lesson from this run"
+  picture "author-$theme" 1440x900 quorum-loss --theme "$theme" --press Menu --press "Create a lesson from this run"
 done
 
 # Decisive moments: the step of the lesson at which what it is about happens.
@@ -79,6 +81,7 @@ donor-crash 5
 duplicate-command 6
 duplicate-forward 3
 empty-lab 0
+lab 0
 early-change 4
 figure-7 7
 figure-8 6

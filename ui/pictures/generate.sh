@@ -60,12 +60,11 @@ film() {
 
 "$PAXOSCOPE_BUILD/paxoscope" run raft-quorum-loss --trace "$scratch/run.jsonl" --trace-format live >/dev/null
 
-# The README's picture shows a step without an open question, because the script's later titles would answer it.
-lab main.png quorum-loss 4 --select A
-lab futures.png cancelled 5 --select D --press "Shadow log"
-lab reconfiguration.png replace-one 4 --select D
+lab main.png quorum-loss 4 --press State
+lab futures.png cancelled 5 --press "More tools" --press Futures
+lab reconfiguration.png replace-one 4
 lab beside.png '#v1/quorum-loss/omnipaxos?right=raft-prevote' 7
-lab phone.png quorum-loss 4 --size 390x844
+desktop phone.png quorum-loss --at-event 929 --size 390x844
 lab share.png quorum-loss 5 --press Share
 desktop home.png --theme dark
 desktop course.png --press "Show: Course"
@@ -73,11 +72,11 @@ desktop lesson.png raft-five-logs --step 3
 desktop lecture.png raft-one-entry --step 3 --size 1280x720 --press Lecture
 desktop practice.png '#v1/practice-1-1-10'
 desktop teachers.png --press "For teachers" --press "Topic: Leader changes" --press "Topic: Log replication"
-desktop editor.png '#v1/empty-lab/raft' --press "Create a lesson from this run" --press "Run to the next committed entry" \
-  --press "Capture a moment"
+desktop editor.png '#v1/lab/raft?n=3' --press Menu --press "Create a lesson from this run" \
+  --press "Run to the next committed entry" --press "Capture a moment"
 desktop setup.png three-regions --at-us 3000000 --press Setup
 desktop algorithm.png split-vote --at-event 4 --press Algorithm
-browser metrics.png tests/pictures/page_at_rest.mjs '#v1/three-regions/omnipaxos?at=1000' Metrics
+browser metrics.png tests/pictures/page_at_rest.mjs '#v1/three-regions/omnipaxos?at=1000' "More tools" Metrics
 desktop recording.png "$scratch/run.jsonl" --at-us 1500000
 desktop history.png tests/pictures/stale-read.edn --size 1280x620
 browser live.png tests/pictures/live_view.mjs
