@@ -42,7 +42,7 @@ bool at_open_end(const RunPlayer& player) {
 std::string step_announcement(const std::vector<LessonStep>& steps, size_t step) {
   const LessonStep& reached = steps[step - 1];
   const std::string words =
-      concat(". Step ", step, " of ", steps.size(), ": ", reached.title, ". ", reached.text);
+      concat("Step ", step, " of ", steps.size(), ": ", reached.title, ". ", reached.text);
   return spoken(reached.question == nullptr ? words : concat(words, " Predict: ", reached.question->words));
 }
 
@@ -274,8 +274,10 @@ void LabScreen::announce_event() {
   std::string words = event.title;
   const int index = present_step(player_.narration());
   const size_t step = index < 0 ? 0 : static_cast<size_t>(index) + 1;
-  if (std::exchange(announced_step_, step) != step && step > 0)
+  if (std::exchange(announced_step_, step) != step && step > 0) {
+    if (!words.empty()) words += words.ends_with('.') ? " " : ". ";
     words += step_announcement(player_.narration(), step);
+  }
   if (!words.empty()) shell_.semantics.say(words);
 }
 
