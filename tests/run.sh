@@ -247,6 +247,7 @@ native_suites() {
   subcommands subcommands native
   suite ui "build/native/test-ui tests/compat" doctest build/native/test-ui
   suite toy "build/native/test-toy build/native/paxoscope-toy" doctest build/native/test-toy
+  suite scramble "build/native/test-scramble build/native/paxoscope-facts" doctest build/native/test-scramble
   suite scenario-runs "build/native/paxoscope scenarios" scenario_runs build/native/paxoscope
   if can_run desktop xvfb-run; then
     suite desktop build/native/paxoscope-desktop desktop_window
@@ -328,7 +329,7 @@ wait_for_groups() {
   groups=''
 }
 all_code="core scenarios ui web public tests .ci .clang-tidy .clang-format eslint.config.mjs ruff.toml package-lock.json"
-native_programs="paxoscope paxoscope-desktop paxoscope-pictures test-core test-scenarios test-native test-ui test-toy samples replay"
+native_programs="paxoscope paxoscope-desktop paxoscope-pictures test-core test-scenarios test-native test-ui test-toy test-scramble samples replay"
 sanitized_programs="paxoscope test-core test-scenarios test-native samples sanitizer-canary"
 swarm_seeds=500
 browsers=4  # at a time: one that does not paint waits half of its time

@@ -10,7 +10,7 @@ namespace {
 bool same_kind(const ArrowRecord& a, const ArrowRecord& b) {
   const bool heartbeat = a.family == MessageFamily::heartbeat;
   if (heartbeat || b.family == MessageFamily::heartbeat) return heartbeat && b.family == MessageFamily::heartbeat;
-  return a.epoch == b.epoch && a.name == b.name;
+  return a.epoch == b.epoch && type_of(a) == type_of(b);
 }
 
 /// Numbers the kinds of messages, those met last first: there are few, and one follows another of its own.

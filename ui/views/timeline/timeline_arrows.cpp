@@ -127,7 +127,7 @@ void draw_arrows(Context& context, const Lanes& lanes, const std::vector<Bead>& 
       const bool on_path = std::find(path.begin(), path.end(), arrow->message_id) != path.end();
       const Bead* bead = beads.empty() ? nullptr : bead_of(beads, static_cast<size_t>(arrow - timeline.arrows.data()));
       const bool noise = chatter && !chatter_shown && bead == nullptr;
-      if (!on_path && (noise || is_hidden(context.frame, arrow->family, arrow->name))) continue;
+      if (!on_path && (noise || is_hidden(context.frame, arrow->family, std::string(type_of(*arrow))))) continue;
       const Item item{Item::Kind::message, 0, 0, arrow->message_id};
       const bool lit = on_path || context.selection.hovered == item ||
                        std::find(carriers.begin(), carriers.end(), item.number) != carriers.end();

@@ -53,7 +53,7 @@ std::vector<Bead> place_beads(const Frame& frame, const Lanes& lanes, const Time
     const float from = lanes.x_of(run.from_us), to = lanes.x_of(run.to_us);
     const float left = std::max(from, lanes.left), right = std::min(to, lanes.right);
     if (right < left || to - from > px(kApart) * static_cast<float>(run.count)) continue;
-    if (is_hidden(frame, arrows[run.first].family, arrows[run.first].name)) continue;
+    if (is_hidden(frame, arrows[run.first].family, std::string(type_of(arrows[run.first])))) continue;
     if (std::find(lanes.servers.begin(), lanes.servers.end(), run.sender) == lanes.servers.end()) continue;
     Bead bead{run, {0, lanes.y_of(run.sender)}};
     bead.half_width = std::ceil((text_width(Font::mono, 11, count_words(run)) + px(run.lost > 0 ? 24 : 12)) / 2);
