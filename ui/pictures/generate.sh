@@ -45,6 +45,23 @@ lab() {
   desktop "$1" "$2" "${presses[@]}" "${@:4}"
 }
 
+# by_hand FILE LINK: Raft after two elections and a crash, with every message delivered from Pending.
+by_hand() {
+  local presses=(--press Pending)
+  exchange() { presses+=(--press "Deliver: $1 from $2 to $3" --press "Deliver: $1 reply from $3 to $2"); }
+  exchange RequestVote A B
+  exchange RequestVote A C
+  exchange AppendEntries A B
+  exchange AppendEntries A E
+  presses+=(--press Propose --press "Server A")
+  exchange AppendEntries A B
+  presses+=(--press Crash --press "Server A" --press "Fire: E's election timer")
+  exchange RequestVote E B
+  exchange RequestVote E C
+  exchange RequestVote E D
+  desktop "$1" "$2" "${presses[@]}"
+}
+
 # browser FILE SCRIPT ARGUMENT…: a screenshot that needs the page itself.
 browser() {
   wanted "$1" || return 0
@@ -75,6 +92,7 @@ desktop teachers.png --press "For teachers" --press "Topic: Leader changes" --pr
 desktop editor.png '#v1/lab/raft?n=3' --press Menu --press "Create a lesson from this run" \
   --press "Run to the next committed entry" --press "Capture a moment"
 desktop setup.png three-regions --at-us 3000000 --press Setup
+by_hand pending.png '#v1/lab/raft'
 desktop algorithm.png split-vote --at-event 4 --press Algorithm
 browser metrics.png tests/pictures/page_at_rest.mjs '#v1/three-regions/omnipaxos?at=1000' "More tools" Metrics
 desktop recording.png "$scratch/run.jsonl" --at-us 1500000
