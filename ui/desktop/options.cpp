@@ -64,7 +64,7 @@ const char* usage() {
          "  --step N              Start at step N of a lesson.\n"
          "  --at-event N          Start at event N.\n"
          "  --at-us T             Start at T microseconds of simulated time.\n"
-         "  --select SERVER       Show this server (A, B, ...) in the inspector.\n"
+         "  --select SERVER       Open the State tool for this server (A, B, ...).\n"
          "  --break WHERE         Set a breakpoint: 'line ID', 'message NAME' or 'invariant ID'. Can be repeated.\n"
          "                        Under a debugger, the program traps just before such an event runs.\n"
          "  --size WIDTHxHEIGHT   Window size, from 320x240 to 8192x8192.\n"
