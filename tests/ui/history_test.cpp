@@ -53,7 +53,7 @@ TEST_CASE("the pointer on an operation lights the log cell of its command") {
   shown.open_tool("History");
   shown.point(ImVec2{10, 10});
   const int before = shown.drawn(theme_of(ThemeName::dark).accent);
-  shown.point("k3#1 z=2");
+  shown.point("k2#5 y=9");
   CHECK(shown.drawn(theme_of(ThemeName::dark).accent) > before);
 }
 

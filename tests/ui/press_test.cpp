@@ -84,12 +84,21 @@ TEST_CASE("a press on a link cuts it, the next one heals it; so does the keyboar
   CHECK(driven.value(kLinkCE) == "cut");
 }
 
+/// The control bar has a button of this name too, which comes first.
+const SemanticItem* crash_entry(const Semantics& semantics) {
+  for (const SemanticItem* item = item_named(semantics, "Crash") + 1; item != semantics.items().data() + semantics.items().size(); ++item)
+    if (semantics.text().compare(item->label_at, item->label_length, "Crash") == 0) return item;
+  return nullptr;
+}
+
 TEST_CASE("a press on a server selects it, its menu crashes and restarts it") {
   Driven driven;
   driven.press("Server D");
   CHECK(item_named(driven.app.semantics(), "Server D")->state == 1);
   driven.press("Server B", 1);
-  driven.press("Crash");
+  const SemanticItem* crash = crash_entry(driven.app.semantics());
+  REQUIRE(crash != nullptr);
+  driven.press(ImVec2{static_cast<float>(crash->x + 20), static_cast<float>(crash->y + 10)});
   CHECK(driven.value("Server B").find("down") != std::string::npos);
   driven.press("Server B", 1);
   driven.press("Restart");
@@ -100,9 +109,9 @@ TEST_CASE("a press on a server selects it, its menu crashes and restarts it") {
 TEST_CASE("a menu closes by a press beside it and does nothing") {
   Driven driven;
   driven.press("Server B", 1);
-  CHECK(item_named(driven.app.semantics(), "Crash") != nullptr);
+  CHECK(crash_entry(driven.app.semantics()) != nullptr);
   driven.press(ImVec2{40, 880});
-  CHECK(item_named(driven.app.semantics(), "Crash") == nullptr);
+  CHECK(crash_entry(driven.app.semantics()) == nullptr);
   CHECK(driven.app.run()->journal().empty());
 }
 

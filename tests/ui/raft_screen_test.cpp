@@ -22,6 +22,7 @@ TEST_CASE("not scripted the lesson says whom it was written for") {
   shown.press("Protocol");
   shown.press("OmniPaxos");
   CHECK(shown.value("Off script").find("written for Raft and Raft + both. With OmniPaxos") != std::string::npos);
+  shown.press("Protocol");
   shown.press("Raft");
   CHECK(shown.find("Off script") == nullptr);
 }
@@ -33,7 +34,6 @@ TEST_CASE("a phone's bar keeps protocol, theme and help behind one button") {
   shown.press("Protocol\xe2\x80\xa6");
   shown.press("OmniPaxos");
   CHECK(shown.app.run()->options().protocol == "omnipaxos");
-  shown.press("Menu");
   shown.choose("Light theme");
   CHECK(shown.app.theme_name() == ThemeName::light);
 }
@@ -66,6 +66,7 @@ TEST_CASE("Raft's servers join terms and follow leaders") {
 TEST_CASE("what last started a Raft server's election timer is its cause") {
   Shown shown("raft-quorum-loss", 4, 1440);
   CHECK(shown.app.run()->observe({1, 4}).event.kind == EventKind::timer);
+  shown.press("Why?");
   const std::string cause = shown.value("Cause");
   CHECK(cause.find("last Heartbeat from C") != std::string::npos);
   const Timeline& timeline = shown.app.run()->timeline();

@@ -37,6 +37,7 @@ TEST_CASE("the chain of causes leads back to the request that began it, and ever
   Shown shown("steady-replication", 0, 1440);
   const uint64_t event = go_to_chain(shown, 3);
   const std::vector<CauseStep> steps = causes_of(shown.app.run()->timeline(), event);
+  shown.press("Why?");
   CHECK(shown.find("Cause") != nullptr);
   CHECK(shown.find("Cause 3") != nullptr);
   CHECK(shown.value("Cause 2").find("Event " + std::to_string(steps[1].event) + " ") == 0);
@@ -48,7 +49,8 @@ TEST_CASE("the chain of causes leads back to the request that began it, and ever
 TEST_CASE("the steps under the pointer light their messages on the timeline") {
   Shown shown("steady-replication", 0, 1440);
   go_to_chain(shown, 3);
-  shown.press("Scroll to: Why");
+  shown.press("Simulated time");
+  shown.press("Why?");
   const ImU32 full = ink.epochs[0].stroke;  // other messages are fainter
   const int before = shown.drawn(full);
   shown.point("Cause 2");
@@ -125,7 +127,7 @@ TEST_CASE("with the eyes of a server: its beliefs beside the truth, no cut link 
   CHECK(known.servers[0].fields.empty());
   press_key(shown, ImGuiKey_Escape);
   CHECK(shown.find("B's point of view") == nullptr);
-  CHECK(shown.find("Cluster view legend") != nullptr);
+  CHECK(shown.find("Full legend") != nullptr);
 }
 
 }  // namespace

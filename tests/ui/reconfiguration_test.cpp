@@ -88,6 +88,7 @@ TEST_CASE("a snapshot is one wide cell, and trimmed entries without one are said
 
 TEST_CASE("the inspector says what the disk still holds") {
   Shown shown(reconfiguration_fixture());
+  shown.open_tool("State");
   CHECK(shown.value("Decided index") == "25, on disk 24");
   CHECK(shown.value("Log length") == "26, on disk 25");
   CHECK(shown.value("Configuration") == "c2");

@@ -80,6 +80,7 @@ TEST_CASE("acting in the past starts a branch: it can be shown, named, undone an
   shown.press("Branches");
   shown.press("main");
   CHECK(shown.app.run()->timeline().last_event == far);
+  shown.press("Simulated time");
   shown.to(350'000);
   CHECK(shown.find("branch: B crashes") != nullptr);
   shown.press("branch: B crashes");

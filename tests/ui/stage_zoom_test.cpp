@@ -34,10 +34,11 @@ struct Touched : Shown {
     ImGui::GetIO().KeyCtrl = false;
     settle();
   }
-  float apart() { return middle("Server B").x - middle("Server E").x; }
+  float apart() { return middle("Server C").x - middle("Server D").x; }
 };
 
-const ImVec2 kMiddle{240, 400};
+/// Below C and D, which stay in view when the stage is enlarged around it.
+const ImVec2 kMiddle{240, 604};
 
 TEST_CASE("what is between the fingers stays there, within the field and three times as near at most") {
   const Rect field{{100, 50}, {500, 250}};
@@ -78,11 +79,11 @@ TEST_CASE("two fingers move a stage that is near; so does the wheel, and with Ct
   const float before = shown.apart();
   shown.wheel(kMiddle, 2);
   CHECK(shown.apart() == doctest::Approx(before * 1.5625f).epsilon(0.02));
-  const ImVec2 at = shown.middle("Server E");
+  const ImVec2 at = shown.middle("Server D");
   shown.spread(kMiddle, 1, {30, 0});
-  CHECK(shown.middle("Server E").x == doctest::Approx(at.x + 30).epsilon(0.005));
+  CHECK(shown.middle("Server D").x == doctest::Approx(at.x + 30).epsilon(0.005));
   shown.point(kMiddle, 1);
-  CHECK(shown.middle("Server E").y == doctest::Approx(at.y + 48).epsilon(0.01));
+  CHECK(shown.middle("Server D").y == doctest::Approx(at.y + 48).epsilon(0.01));
   shown.wheel(kMiddle, -9);
   CHECK(shown.apart() == before);
 }
@@ -126,7 +127,7 @@ TEST_CASE("a double click on nothing shows the whole stage again; one on a serve
   };
   twice(shown.middle("Server D"));
   CHECK(shown.apart() > before);
-  twice({310, 360});
+  twice(kMiddle);
   CHECK(shown.apart() == before);
 }
 

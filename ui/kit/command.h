@@ -96,9 +96,6 @@ struct OpenMenu {
 };
 /// Shows or hides the entries that are chosen, whether or not a server knows it.
 struct ToggleChosen {};
-struct ScrollLog {
-  LogIndex first = 0;  ///< 0 follows the end of the logs.
-};
 /// Closes a phone's sheet, which hides the logs.
 struct ShowStage {};
 struct ShowPanel {
@@ -181,9 +178,9 @@ using PlayerCommand =
     std::variant<cmd::Play, cmd::Pause, cmd::SetSpeed, cmd::Perform, cmd::Step, cmd::StepBack, cmd::ToStart,
                  cmd::ToEnd, cmd::SeekEvent, cmd::SeekTime, cmd::SeekNarration, cmd::Undo, cmd::GoToBranch,
                  cmd::DeleteBranch, cmd::NameBranch>;
-using ViewCommand = std::variant<cmd::SelectServer, cmd::OpenMenu, cmd::ToggleChosen, cmd::ScrollLog,
-                                 cmd::ShowStage, cmd::ShowPanel, cmd::OpenMessageFilter, cmd::TogglePresenter,
-                                 cmd::MarkMoment, cmd::Unmark, cmd::SetPauses>;
+using ViewCommand =
+    std::variant<cmd::SelectServer, cmd::OpenMenu, cmd::ToggleChosen, cmd::ShowStage, cmd::ShowPanel,
+                 cmd::OpenMessageFilter, cmd::TogglePresenter, cmd::MarkMoment, cmd::Unmark, cmd::SetPauses>;
 using SimulationCommand =
     std::variant<cmd::Answer, cmd::MarkBranch, cmd::CompareWith, cmd::RestoreRun, cmd::StartOver,
                  cmd::ApplySetup, cmd::ExtendRun, cmd::SetProtocol, cmd::SetServers>;

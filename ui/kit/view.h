@@ -107,7 +107,6 @@ struct FrameSetting {
   bool read_only = false;                ///< The run cannot be acted on, so views leave out the controls that would.
   const DebugState* debug = nullptr;     ///< Breakpoints and the search for a counterexample; null outside the lab.
   const Recording* recording = nullptr;  ///< The recorded run that is shown; null for a simulation.
-  LogIndex first_conflict = 0;           ///< The lowest index at which two logs conflict; 0 if none does, or if that is unknown.
   const LiveView* live = nullptr;        ///< Null unless the run is being recorded from a live cluster.
   const std::vector<LogIndex>* differing_indexes = nullptr;  ///< Ascending: where two logs conflict or one has a hole. Null if unknown.
 };

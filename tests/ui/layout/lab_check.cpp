@@ -13,6 +13,18 @@ std::string without_spaces(std::string text) {
   return text;
 }
 
+/// Returns whether a label or value that ends with a full stop begins with `start`.
+bool begins_sentence(const Semantics& semantics, std::string_view start) {
+  const std::string_view all = semantics.text();
+  const auto matches = [&](std::string_view words) {
+    return words.starts_with(start) && words.ends_with('.');
+  };
+  return std::any_of(semantics.items().begin(), semantics.items().end(), [&](const SemanticItem& item) {
+    return matches(all.substr(item.label_at, item.label_length)) ||
+           matches(all.substr(item.value_at, item.value_length));
+  });
+}
+
 }  // namespace
 
 StagePlaces::StagePlaces(const std::vector<LayoutBox>& boxes, const Semantics& semantics, const Rect& logs)
@@ -42,16 +54,18 @@ std::string StagePlaces::moves_since(const StagePlaces& before) const {
   return faults;
 }
 
-std::string sentence_faults(const std::vector<LayoutBox>& boxes, const Rect& step_bar,
-                            const EventView& event) {
-  constexpr std::ptrdiff_t kMinSpacesInSentence = 4;
+std::string sentence_faults(const std::vector<LayoutBox>& boxes, const Semantics& semantics,
+                            const Rect& step_bar, const EventView& event) {
+  constexpr std::string_view kEllipsis = "…";
   std::string faults, drawn;
   for (const LayoutBox& box : boxes) {
     if (box.kind != LayoutBox::Kind::text) continue;
-    if (box.name.ends_with("…") && std::count(box.name.begin(), box.name.end(), ' ') >= kMinSpacesInSentence)
+    const bool in_bar = step_bar.contains(box.rect.middle());
+    if (box.name.size() > kEllipsis.size() && box.name.ends_with(kEllipsis) &&
+        (in_bar || begins_sentence(semantics, box.name.substr(0, box.name.size() - kEllipsis.size()))))
       faults += concat("elided: \"", box.name, "\"\n");
     const bool is_button = box.name == "Why?" || box.name == "Safe" || box.name == "Unsafe";
-    if (!is_button && !box.on_overlay && step_bar.contains(box.rect.middle())) drawn += box.name;
+    if (!is_button && !box.on_overlay && in_bar) drawn += box.name;
   }
   drawn = without_spaces(drawn);
   const std::string title = without_spaces(event.title.empty() ? "Initial state" : event.title);

@@ -31,9 +31,10 @@ class StagePlaces {
   bool logs_covered_;
 };
 
-/// Returns a line for each sentence that ends in an ellipsis, and one if the text in `step_bar` is anything
-/// but the event's whole title followed by whole sentences of its reasons.
-std::string sentence_faults(const std::vector<LayoutBox>& boxes, const Rect& step_bar,
-                            const EventView& event);
+/// Returns a line for each sentence that is drawn with an ellipsis, and one if the text in `step_bar` is
+/// anything but the event's whole title followed by whole sentences of its reasons. Outside the step bar, a
+/// sentence is a text that ends with a full stop in the accessibility tree.
+std::string sentence_faults(const std::vector<LayoutBox>& boxes, const Semantics& semantics,
+                            const Rect& step_bar, const EventView& event);
 
 }  // namespace paxoscope::ui

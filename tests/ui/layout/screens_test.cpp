@@ -30,6 +30,7 @@ constexpr Viewport kViewports[] = {{1440, 900, false, {240, 24}, {240, 24}},
                                    {390, 844, false, {170, 16}, {150, 16}}};
 
 constexpr ClusterMinimum kLabCluster{240, 12};
+constexpr ClusterMinimum kPresenterCluster{440, 26};  ///< Six or seven servers have the smallest discs.
 
 std::vector<LayoutBox> record_frame(Shown& shown) {
   const LayoutRecorder recorder;
@@ -150,7 +151,7 @@ TEST_CASE("layout: scripted moments in the lab, with the tools that differ by pr
       }
       if (!view.lecture) continue;
       shown.type('q');
-      check("presenter mode", view.lesson_cluster);
+      check("presenter mode", kPresenterCluster);
       shown.press("Show the panel");
       check("presenter mode with its panel", kLabCluster);
       shown.type('q');

@@ -1,6 +1,7 @@
 // The lab's layout test: every tool, at every size of window and of cluster, in states from randomized runs.
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <set>
 #include <string>
 #include <vector>
@@ -87,8 +88,18 @@ struct CheckedLab : Shown {
   void activate(std::string_view label) {
     const SemanticItem* item = find_control(label);
     REQUIRE_MESSAGE(item != nullptr, std::string(label));
-    app.semantics().activate(item->id);
+    activate(*item);
+  }
+  void activate(const SemanticItem& item) {
+    app.semantics().activate(item.id);
     app.frame(now += 0.02);
+  }
+  const SemanticItem* tab(std::string_view name) {
+    for (const SemanticItem& item : app.semantics().items())
+      if (static_cast<SemanticRole>(item.role) == SemanticRole::tab &&
+          label_of(app.semantics(), item) == name)
+        return &item;
+    return nullptr;
   }
   /// Opens a tool as the user would, and records the frame that shows it. Returns false if it is not offered.
   bool open(const Panel& panel, const Observation& seen) {
@@ -97,18 +108,25 @@ struct CheckedLab : Shown {
       activate("Why?");
     } else if (panel.id == PanelId::invariants) {
       activate(find("Safe") != nullptr ? "Safe" : "Unsafe");
-    } else if (find_control(name) != nullptr) {
-      activate(name);
+    } else if (tab(name) != nullptr) {
+      activate(*tab(name));
     } else {
+      const std::vector<SemanticItem> closed = app.semantics().items();
       activate("More tools");
-      const bool offered = find_control(name) != nullptr;
-      activate(offered ? name : "More tools");
-      if (!offered) return false;
+      const std::vector<SemanticItem>& items = app.semantics().items();
+      const auto entry = std::find_if(items.begin(), items.end(), [&](const SemanticItem& item) {
+        return label_of(app.semantics(), item) == name &&
+               std::none_of(closed.begin(), closed.end(),
+                            [&](const SemanticItem& old) { return old.id == item.id; });
+      });
+      if (entry == items.end()) return activate("More tools"), record(), false;
+      activate(*entry);
     }
+    if (panel.id == PanelId::pending) record();  // The cluster numbers its messages in the next frame.
     if (panel.id == PanelId::metrics) settle();  // It simulates the run in the background.
     record();
-    REQUIRE(find_control(name) != nullptr);
-    CHECK(find_control(name)->state == 1);
+    REQUIRE(tab(name) != nullptr);
+    CHECK(tab(name)->state == 1);
     return true;
   }
   [[nodiscard]] StagePlaces places(bool logs_covered = false) {
@@ -116,7 +134,7 @@ struct CheckedLab : Shown {
   }
   [[nodiscard]] std::string faults() {
     return layout_faults(boxes, app.semantics(), kClusterMinimum) +
-           sentence_faults(boxes, layout.run.step, app.run()->observe({1, 1}).event);
+           sentence_faults(boxes, app.semantics(), layout.run.step, app.run()->observe({1, 1}).event);
   }
 };
 

@@ -65,7 +65,10 @@ TEST_CASE("search entry: there is no search during an exam") {
 
 TEST_CASE("reference entry: a rule chip opens its rule, and the sheet can be printed") {
   Shown shown("quorum-loss", 0, 1440);
-  for (int i = 0; i < 50 && shown.count("Rule ") == 0; ++i) press_key(shown, ImGuiKey_RightArrow);
+  shown.press("Why?");
+  for (int i = 0; i < 50 && shown.find("Show the rule") == nullptr; ++i)
+    press_key(shown, ImGuiKey_RightArrow);
+  shown.press("Show the rule");
   const std::string chip = shown.beginning("Rule ");
   const uint64_t event = shown.app.run()->event();
   shown.press(chip);

@@ -57,6 +57,8 @@ TEST_CASE("setup panel: a bad number blocks Apply, and applying keeps the user's
 
 TEST_CASE("setup panel: fields, menus and buttons react to the mouse") {
   Lab lab;
+  lab.start(2400, 1440);  // All of these fields are then in view.
+  lab.settle();
   for (const char* control : {"Protocol: Raft", "Multi-Paxos", "Add a server", "Clients"})
     reference_test::click_item(lab, control);
   type_text(lab, "3");
@@ -117,11 +119,11 @@ TEST_CASE(
 
 TEST_CASE("setup panel: a Paxos cluster's roles can be chosen, as long as each role has a server") {
   Lab lab;
-  CHECK(lab.find("Roles of server A") == nullptr);
+  CHECK(lab.count("Roles of server") == 0);
   lab.press("Protocol");
   lab.press("Paxos");
   const auto assign = [&](const char* server, const char* roles) {
-    lab.press(std::string("Roles of server ") + server);
+    lab.press(lab.beginning(std::string("Roles of server ") + server));
     lab.press(roles);
   };
   for (const char* server : {"A", "B", "C"}) assign(server, "Acceptor, learner");
@@ -130,7 +132,7 @@ TEST_CASE("setup panel: a Paxos cluster's roles can be chosen, as long as each r
   lab.press("Apply and rerun");
   CHECK(lab.world().roles.proposers == server_bit(1));
   CHECK(lab.world().roles.acceptors == (server_bit(2) | server_bit(3)));
-  CHECK(lab.value("Roles of server A") == "Proposer");
+  CHECK(lab.find("Roles of server A: Proposer") != nullptr);
 }
 
 TEST_CASE("layout: regions") {

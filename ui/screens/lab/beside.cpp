@@ -96,7 +96,10 @@ void BesideLab::draw_side_tool(Context& context, const Rect& area, const Panel& 
     if (!applies(panel, one.frame)) return draw_nothing_yet(one, area, concat(name, " does not apply to this run"), names_[side]);
     if (panel.id != PanelId::timeline) return panel.draw(one, area);
     const float split = area.max.y - px(kWaitsHeight);
+    // The sides share a clock, but no event numbers.
+    const bool event_order = std::exchange(one.timeline_view.event_order, false);
     draw_timeline(one, {area.min, {area.max.x, split}});
+    one.timeline_view.event_order = event_order;
     draw_waits(one, {{area.min.x, split}, area.max}, standings_[side]);
   });
 }
@@ -156,7 +159,7 @@ void BesideLab::hand_on(Context& context, std::vector<Command> commands) {
       const MessageView* message = message_of(right_, action.message_id);
       if (message == nullptr) continue;
       action.message_id = 0;
-      action.text = message->name;
+      action.text = type_of(*message);
       action.a = message->from;
       action.b = message->to;
       command = cmd::Perform{std::move(action)};

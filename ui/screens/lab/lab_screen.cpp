@@ -314,9 +314,14 @@ void LabScreen::handle_keys(Context& context) {
   handle_transport_keys(context);
   if (key_pressed(ImGuiKey_Escape)) handle_escape();
   if (!shell_.letter_keys) return;
+  // The zoom keys act on simulated time while a view with that axis is open.
+  const bool event_order = timeline_view_.event_order;
+  if (compares() || workspace_.shows_panel(PanelId::history) || workspace_.shows_panel(PanelId::epochs))
+    timeline_view_.event_order = false;
   for (const unsigned character : typed_shortcuts())
     if (!handle_common_key(character))
       handle_lab_key(context, character, player_.playback().speed, run_menu_);
+  timeline_view_.event_order = event_order;
 }
 
 /// Closes the topmost thing. Menus, the legend and gestures handle the key themselves.
@@ -387,7 +392,6 @@ void LabScreen::apply_to_view(const ViewCommand& command) {
                  },
                  [&](const cmd::OpenMenu& open) { selection_.menu = open.item; },
                  [&](const cmd::ToggleChosen&) { selection_.nobody_knows = !selection_.nobody_knows; },
-                 [](const cmd::ScrollLog&) {},  // The log column scrolls by itself.
                  [&](const cmd::ShowStage&) { workspace_.sheet = PhoneSheet::none; },
                  [&](const cmd::ShowPanel& panel) { workspace_.show_panel(panel.id); },
                  [&](const cmd::OpenMessageFilter& open) { run_menu_.open(RunMenu::Page::shown, open.at); },
@@ -475,7 +479,6 @@ void LabScreen::compare_with(const RightSide& right) {
     show_copy(std::move(*copy));
   }
   Run& run = *player_.simulator();
-  const bool compared_before = compares();
   shell_.notice.dismiss();
   if (right.protocol == kNobody)
     run.stand_alone();
@@ -484,8 +487,6 @@ void LabScreen::compare_with(const RightSide& right) {
   else
     show_warnings();
   unmark();
-  if (compares() && !compared_before) workspace_.choose_panel(PanelId::metrics);
-  if (!compares()) workspace_.close_panel(PanelId::metrics);
   player_.follow_run();
 }
 

@@ -74,15 +74,21 @@ bool Workspace::shows_tool(const Layout& layout) const {
 void Workspace::draw(Context& context, const Layout& layout, const WorkspaceContent& content) {
   const Frame& frame = context.frame;
   if (!layout.phone || (frame.read_only && sheet == PhoneSheet::actions)) sheet = PhoneSheet::none;
+  // A comparison begins with Metrics, unless it comes with a script.
+  const bool comparing = content.comparison != nullptr;
+  if (std::exchange(was_comparing_, comparing) != comparing && open_)
+    comparing ? choose_panel(PanelId::metrics) : close_panel(PanelId::metrics);
   if (!open_) choose_panel(first_panel(frame).id);
   // A new violation is explained at once, unless the user is working with another tool.
   const bool violated = is_violated(frame.observation);
   if (!std::exchange(was_violated_, violated) && violated && open_panel(frame, layout).id == PanelId::state)
     choose_panel(PanelId::invariants);
 
+  // Pending is drawn after the cluster, so the cluster shows the numbers that it gave in the last frame.
+  if (!shows_tool(layout) || !shows_panel(PanelId::pending)) context.selection.numbered_messages.clear();
   const Item chosen_before = context.selection.chosen;
   draw_runs(context, layout, content);
-  context.selection.numbered_messages.clear();  // The Pending tool fills it for the next frame.
+  context.selection.numbered_messages.clear();
   const Item& chosen = context.selection.chosen;
   if (chosen != chosen_before && chosen.kind == Item::Kind::message && !shows_panel(PanelId::pending))
     ask(context, cmd::ShowPanel{PanelId::state});

@@ -50,6 +50,7 @@ class Workspace {
   std::optional<PanelId> open_;       ///< Unset until a tool has been chosen for this run.
   std::optional<PanelId> last_used_;  ///< The last open panel that has no tab of its own.
   bool was_violated_ = false;
+  bool was_comparing_ = false;
 };
 
 }  // namespace paxoscope::ui

@@ -54,6 +54,14 @@ class BallotsView {
     return true;
   }
 
+  /// Whether the box that marks a server as down covers a part of this horizontal range.
+  bool is_down_within(ServerId id, float left, float right) const {
+    return std::any_of(timeline().downs.begin(), timeline().downs.end(), [&](const DownSpan& down) {
+      float from = 0, to = 0;
+      return down.server == id && place(down.from_us, end_of(down.to_us, timeline()), &from, &to) && from < right && left < to;
+    });
+  }
+
   void offer(const std::string& label, TimeUs from_us, const Rect& rect) {
     if (++items_ > kMostItems) return;
     const std::string key = concat("ballots ", label, " ", from_us);
@@ -73,7 +81,7 @@ class BallotsView {
     rounded_rect(canvas(), rect, px(4), colours.fill, lit ? ink.text : colours.stroke, px(lit ? 2 : 1));
     const std::string label = epoch_label(epoch);
     const float left = std::max(from, lanes_.left) + px(6), width = text_width(Font::mono, 11, label);
-    if (strip.height() >= px(10) && left + width + px(4) < std::min(to, lanes_.right))
+    if (strip.height() >= px(10) && left + width + px(4) < std::min(to, lanes_.right) && !is_down_within(id, left, left + width))
       text({left, rect.middle().y}, Font::mono, 11, ink.text, label);
     if (hovered(rect)) context_.selection.hovering = self;
     offer(concat(server_label(id), " has ", context_.frame.observation.words.joined, " ", label), from_us,
@@ -155,8 +163,10 @@ class BallotsView {
       const ImVec2 min{from, strips.own.min.y}, max{to, strips.follows.max.y};
       canvas().AddRectFilled(min, max, with_alpha(ink.bg0, 0.8f));
       dashed_rect(canvas(), min, max, px(3), ink.line2, px(1), px(2), px(3));
-      text({std::max(from, lanes_.left) + px(8), (min.y + max.y) / 2}, Font::regular, 11, ink.text2,
-           down.paused ? "paused" : "down", to - from - px(10));
+      const char* word = down.paused ? "paused" : "down";
+      const float left = std::max(from, lanes_.left) + px(8);
+      if (left + text_width(Font::regular, 11, word) + px(2) <= std::min(to, lanes_.right))
+        text({left, (min.y + max.y) / 2}, Font::regular, 11, ink.text2, word);
     }
   }
 

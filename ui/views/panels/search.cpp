@@ -165,7 +165,7 @@ void draw_search(Context& context, const Rect& area) {
   scroll.begin(context, area);
   const Within within(context, area);
   float y = scroll.top() + px(8);
-  const float heading = text({left, y + height / 2}, Font::semibold, 14, ink.text, "Find a run in which\u2026");
+  const float heading = text({left, y + height / 2}, Font::semibold, 14, ink.text, "Find a run in which:");
   float x = left + heading + px(12);
   for (const Sought& aim : sought_in(context.frame.observation)) {
     const float width = text_width(Font::semibold, 13, aim.words) + px(24);
