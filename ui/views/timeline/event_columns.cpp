@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <deque>
 #include <iterator>
+#include <memory>
 
 namespace paxoscope::ui {
 namespace {
@@ -68,7 +69,7 @@ std::span<const ArrowRecord> arrows_sent_by(const Timeline& timeline, uint64_t f
                                          [&](const ArrowRecord& arrow) { return arrow.sent_event < first; });
   const auto to = std::partition_point(from, timeline.arrows.end(),
                                        [&](const ArrowRecord& arrow) { return arrow.sent_event <= last; });
-  return {from, to};
+  return {std::to_address(from), static_cast<size_t>(to - from)};
 }
 
 uint64_t event_or_at(const Timeline& timeline, uint64_t event, TimeUs time_us) {
