@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "base/text.h"
+#include "kinds/kinds.h"
 #include "scenarios/run/analysis/log_conflicts.h"
 #include "view/difference.h"
 #include "view/fields.h"
@@ -185,8 +186,9 @@ Observation Describer::observe(const LogWindow& window) const {
   state.authors.attribute(simulation_.timeline(), seen);
   seen.protocol = simulation_.options().protocol;
   seen.checks = state.checker.describe();
-  if (!seen.has_log) seen.zones = zones_of(seen.operations);
-  mark_order(seen.operations, state.checker.applied(), state.checker.history(), !seen.has_log);
+  const bool has_registers = kind_of(seen).has_registers;
+  if (has_registers) seen.zones = zones_of(seen.operations);
+  mark_order(seen.operations, state.checker.applied(), state.checker.history(), has_registers);
   seen.event = describe_event(replayed.parts, seen);
   if (seen.event.cause_event == 0)
     seen.event.cause_event =
