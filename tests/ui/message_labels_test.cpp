@@ -142,6 +142,18 @@ TEST_CASE("numbered messages of one instant hide each other nowhere, whichever h
   }
 }
 
+TEST_CASE("if there are too many numbered messages, the last become plain dots") {
+  Scene scene;
+  MessageFocus focus;
+  for (int i = 0; i < 200; ++i) focus.numbered.push_back(scene.send(1, 2).id);
+  scene.place(0, focus);
+  REQUIRE(scene.capsules.size() == 200);
+  CHECK(scene.capsule(1).number == 1);
+  CHECK(scene.capsule(200).number == 0);
+  std::erase_if(scene.capsules, [](const Capsule& capsule) { return capsule.number == 0; });
+  scene.check_apart();
+}
+
 /// Draws the cluster view on its own, frame after frame.
 struct View {
   Screen screen;

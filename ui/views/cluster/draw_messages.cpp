@@ -154,7 +154,7 @@ void draw_messages(const Context& context, const StageLayout& layout, const std:
     for (const Capsule& capsule : capsules) {
       const MessageView& message = messages[capsule.message];
       const bool lit = style.input == ClusterStyle::Input::all && is_lit(context.selection, message);
-      if (layer == (lit ? 2 : capsule.form >= CapsuleForm::dot ? 0 : 1)) draw_capsule(context, message, capsule, style, lit);
+      if (layer == (lit ? 2 : capsule.labelled() || capsule.number != 0 ? 1 : 0)) draw_capsule(context, message, capsule, style, lit);
     }
 }
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cmath>
 #include <numeric>
+#include <optional>
 #include <span>
 #include <tuple>
 
@@ -386,16 +387,39 @@ class MessagePlacer {
       }
     }
     Occupancy occupancy(layout_, obstacles_);
-    std::vector<size_t> handles;
-    for (Capsule& capsule : capsules_) {
-      if (capsules_.size() <= kMaxMovedDots) find_place_for_disc(capsule, occupancy);
-      handles.push_back(occupancy.take(capsule));
+    std::vector<uint32_t> by_number(capsules_.size());
+    std::iota(by_number.begin(), by_number.end(), 0);
+    sort_indexes(by_number,
+                 [&](uint32_t a, uint32_t b) { return capsules_[a].number < capsules_[b].number; });
+    Capsule* chosen = nullptr;
+    std::optional<size_t> chosen_handle;
+    for (const uint32_t index : by_number) {
+      Capsule& capsule = capsules_[index];
+      if (capsule.number <= kMaxMovedDots) find_place_for_disc(capsule, occupancy);
       capsule.disc = capsule_rect(capsule);
+      if (capsule.id == focus_.labelled) chosen = &capsule;
+      if (!occupancy.is_free(capsule)) continue;
+      const size_t handle = occupancy.take(capsule);
+      if (&capsule == chosen) chosen_handle = handle;
     }
-    for (size_t i = 0; i < capsules_.size(); ++i) {
-      if (capsules_[i].id != focus_.labelled) continue;
-      occupancy.release(handles[i]);
-      label_disc(capsules_[i], occupancy);
+    if (chosen_handle) occupancy.release(*chosen_handle);
+    if (chosen != nullptr) label_disc(*chosen, occupancy);
+    unnumber_covered_discs(by_number, chosen);
+  }
+
+  /// A disc that has found no free place becomes a plain dot, so that every number on screen can be read.
+  void unnumber_covered_discs(const std::vector<uint32_t>& by_number, const Capsule* chosen) {
+    Occupancy occupancy(layout_, obstacles_);
+    if (chosen != nullptr && chosen->labelled()) occupancy.take(*chosen);
+    for (const uint32_t index : by_number) {
+      Capsule& capsule = capsules_[index];
+      if (capsule.labelled()) continue;
+      if (occupancy.is_free(capsule)) {
+        occupancy.take(capsule);
+      } else {
+        capsule.number = 0;
+        shape_capsule(message_of(capsule), style_, CapsuleForm::dot, capsule);
+      }
     }
   }
 

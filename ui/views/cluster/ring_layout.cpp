@@ -64,6 +64,9 @@ class RingPlacer {
     return {2 * position == count ? 0 : std::sin(angle), -std::cos(angle)};
   }
 
+  /// Rounds to whole CSS pixels, so that the ring is the same at every scale.
+  float snap(float value) const { return std::round(std::round(value / scale_) * scale_); }
+
   void place_servers(const std::vector<ServerId>& servers) {
     const size_t count = servers.size();
     const float disc = layout_.radius;
@@ -82,7 +85,7 @@ class RingPlacer {
     const ImVec2 centre{field_.middle().x, field_.min.y + above + ring + (height - ring * depth) / 2};
     for (size_t i = 0; i < count; ++i) {
       const ImVec2 at = along(centre, outward(i, count), ring);
-      layout_.nodes.push_back({.id = servers[i], .centre = {std::round(at.x), std::round(at.y)}});
+      layout_.nodes.push_back({.id = servers[i], .centre = {snap(at.x), snap(at.y)}});
     }
     if (count > 1)
       layout_.radius = std::min(disc, distance(layout_.nodes[0].centre, layout_.nodes[1].centre) / 2.7f);
