@@ -43,11 +43,11 @@ add_custom_command(
   COMMENT "Embedding scenarios" VERBATIM)
 add_custom_target(scenario-sources DEPENDS ${generated}/builtin.h)
 
-file(GLOB broken_scenarios CONFIGURE_DEPENDS broken/*.toml)
+file(GLOB counterexample_files CONFIGURE_DEPENDS broken/*.toml counterexamples/*.txt)
 add_custom_command(
   OUTPUT ${generated}/known_counterexamples.cpp
-  COMMAND ${PAXOSCOPE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed_counterexamples.py ${generated}/known_counterexamples.cpp ${broken_scenarios}
-  DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed_counterexamples.py ${broken_scenarios}
+  COMMAND ${PAXOSCOPE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed_counterexamples.py ${generated}/known_counterexamples.cpp ${counterexample_files}
+  DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed_counterexamples.py ${counterexample_files}
   COMMENT "Embedding counterexamples" VERBATIM)
 
 file(GLOB sources CONFIGURE_DEPENDS debug/*.cpp file/*.cpp run/*.cpp run/analysis/*.cpp lesson/*.cpp measure/*.cpp metrics/*.cpp export/*.cpp exam/*.cpp grading/*.cpp reference/*.cpp recording/*.cpp)

@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "kinds/kinds.h"
 #include "protocols.h"
+#include "scenarios/debug/counterexample_script.h"
 #include "scenarios/debug/diagnosis.h"
 #include "scenarios/debug/known_counterexamples.h"
 #include "scenarios/file/writer.h"
@@ -14,7 +16,6 @@
 namespace paxoscope {
 namespace {
 
-constexpr TimeUs kStepUs = 30'000;  ///< The time between two steps of a counterexample.
 constexpr uint64_t kStatesPerAdvance = 64;
 /// A regression scenario is written for one variant and seed 1. Another variant may need other random
 /// numbers.
@@ -24,14 +25,9 @@ Action request(ServerId server, std::string command) {
   return {.kind = ActionKind::propose, .a = server, .text = std::move(command)};
 }
 
-std::string counted(size_t count, const char* one, const char* many) {
-  return concat(count, " ", count == 1 ? one : many);
-}
-
 std::string bounds_text(const ExploreBounds& bounds) {
-  return concat(counted(bounds.timers, "timeout", "timeouts"), ", ",
-                counted(bounds.crashes, "crash", "crashes"), " and ",
-                counted(bounds.wishes.size(), "request", "requests"));
+  return concat(quantity(bounds.timers, "timeout"), ", ", quantity(bounds.crashes, "crash", "crashes"),
+                " and ", quantity(bounds.wishes.size(), "request"));
 }
 
 bool affects_safety(const ProtocolInfo& protocol, const std::vector<std::string>& switches_off) {
@@ -57,7 +53,8 @@ std::unique_ptr<Run> played_out(const Scenario& scenario, const RunOptions& opti
 }  // namespace
 
 std::vector<Action> spread_in_time(std::vector<Action> path, TimeUs available_us) {
-  const TimeUs step_us = std::clamp<TimeUs>(available_us / static_cast<TimeUs>(path.size() + 1), 0, kStepUs);
+  const TimeUs step_us =
+      std::clamp<TimeUs>(available_us / static_cast<TimeUs>(path.size() + 1), 0, kCounterexampleStepUs);
   for (Action& action : path) action.hold_us = step_us;
   return path;
 }
@@ -74,7 +71,7 @@ void CounterexampleSearch::add_models(const ProtocolInfo& protocol) {
     model.scenario.protocols = {protocol.id};
     model.scenario.duration_us = kMaxScenarioDurationUs;
     model.scenario.world.servers = {1, 2, 3};
-    model.scenario.world.latency = {kStepUs, kStepUs};
+    model.scenario.world.latency = {kCounterexampleStepUs, kCounterexampleStepUs};
     model.bounds.situations = models_.empty() ? query_.max_states : query_.max_states / 4;
     model.bounds.timers = timeouts;
     model.bounds.crashes = crashes;
@@ -102,13 +99,28 @@ RunOptions CounterexampleSearch::options(uint64_t seed) const {
 
 bool CounterexampleSearch::advance() {
   if (progress_.status != SearchStatus::searching) return false;
-  if (next_model_ < models_.size())
+  if (!std::exchange(started_, true))
+    play_script_for(query_.switches_off);
+  else if (next_model_ < models_.size())
     check_model();
+  else if (next_script_ < query_.switches_off.size())
+    play_script_for({query_.switches_off[next_script_++]});
   else if (replays_ < query_.switches_off.size() * kReplaySeeds)
     replay_known_scenario();
   else
     give_up();
   return progress_.status == SearchStatus::searching;
+}
+
+void CounterexampleSearch::play_script_for(const std::vector<std::string>& rules) {
+  const CounterexampleScript* script = find_counterexample_script(query_.protocol, rules);
+  if (script == nullptr) return;
+  // Another disabled rule may change the run so that a step is impossible, or so that nothing goes wrong.
+  const auto run = play_counterexample_script(*script, options(1));
+  if (!run || !(*run)->violated()) return;
+  finish(narrate_violation(**run, concat("This is the built-in counterexample for ", rules.front(),
+                                         ". Messages that no step delivers are delayed or lost.")),
+         1);
 }
 
 void CounterexampleSearch::check_model() {
@@ -153,8 +165,7 @@ void CounterexampleSearch::replay_known_scenario() {
   auto scenario = load_scenario(text, rule);
   if (!scenario) return;
   scenario->id.clear();
-  // Only a scenario that disables the rule itself may have quorums that do not intersect.
-  if (!rule.ends_with(".intersect")) scenario->switches_off.clear();
+  if (!is_quorum_switch(rule)) scenario->switches_off.clear();
   if (const auto* own = find_protocol(scenario->protocols.front()); own->info().id != query_.protocol)
     hint_ = concat(" To see ", rule, " at work, choose ", own->info().name, " and search again.");
   scenario->protocols = {query_.protocol};
@@ -193,6 +204,11 @@ void CounterexampleSearch::give_up() {
     text = "No safety rule is disabled, so the model checker has no violation to look for. ";
   text += concat("The regression scenarios for the disabled rules did not fail with seeds 1 to ",
                  kReplaySeeds, ". A counterexample may exist beyond these bounds.", hint_);
+  const std::vector<std::string>& disabled = query_.switches_off;
+  for (const std::string& rule : disabled)
+    for (const std::string& companion : companion_switches(query_.protocol, rule))
+      if (std::find(disabled.begin(), disabled.end(), companion) == disabled.end())
+        text += concat(" To see ", rule, " at work, also disable ", companion, " and search again.");
 }
 
 }  // namespace paxoscope

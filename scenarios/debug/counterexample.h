@@ -28,9 +28,11 @@ struct CounterexampleProgress {
   std::string bounds;    ///< If inconclusive: sentences that say what was searched.
 };
 
-/// Model-checks a few configurations of three servers. Some rules matter only with disk delays, clocks,
-/// reconfiguration or long runs, which are out of the model checker's reach, so the search then replays each
-/// rule's regression scenario. Either way, the result has been seen to go wrong with exactly these rules.
+/// Plays the short script for exactly the disabled rules, if there is one. Otherwise it model-checks a few
+/// configurations of three servers. Some rules matter only with disk delays, clocks, reconfiguration or long
+/// runs, which are out of the model checker's reach, so it then tries each rule's own script, and finally
+/// each rule's regression scenario. In every case, the result has been seen to go wrong with exactly these
+/// rules.
 class CounterexampleSearch {
  public:
   explicit CounterexampleSearch(CounterexampleQuery query);
@@ -47,6 +49,7 @@ class CounterexampleSearch {
   };
 
   void add_models(const ProtocolInfo& protocol);
+  void play_script_for(const std::vector<std::string>& rules);
   void check_model();
   void replay_known_scenario();
   void finish(const Scenario& counterexample, uint64_t seed);
@@ -55,10 +58,12 @@ class CounterexampleSearch {
 
   CounterexampleQuery query_;
   CounterexampleProgress progress_;
+  bool started_ = false;
   std::vector<Model> models_;
   size_t next_model_ = 0;
   std::unique_ptr<Explorer> explorer_;  ///< Checks `models_[next_model_]`; null until that has begun.
   uint64_t finished_states_ = 0;        ///< The states of the models before it.
+  size_t next_script_ = 0;  ///< The position in the query of the next rule whose own script is tried.
   size_t replays_ = 0;
   std::string hint_;  ///< Names another variant of the protocol for which a regression scenario is written.
 };

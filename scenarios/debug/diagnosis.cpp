@@ -1,10 +1,14 @@
 #include "scenarios/debug/diagnosis.h"
 
 #include <algorithm>
+#include <array>
+#include <optional>
 #include <set>
+#include <utility>
 #include <vector>
 
 #include "base/text.h"
+#include "check/checker.h"
 #include "check/invariant_text.h"
 #include "protocols.h"
 #include "scenarios/file/step_reader.h"
@@ -16,6 +20,10 @@ namespace {
 
 /// A link can claim to hold a counterexample of any length, and tracing is slow, so only the end is traced.
 constexpr uint64_t kMaxTracedEvents = 5'000;
+/// A diagnosis looks for the damage within this many events of the first violation.
+constexpr uint64_t kMaxEventsToDamage = 60;
+/// In a run of at most this many events, every event gets a step.
+constexpr uint64_t kMaxFullyNarratedEvents = 60;
 /// A counterexample continues for this long, so that its last step is not at the timeline's edge.
 constexpr TimeUs kEpilogueUs = 15'000;
 
@@ -23,7 +31,7 @@ constexpr TimeUs kEpilogueUs = 15'000;
 void find_guilty_line(const Run& run, Diagnosis& diagnosis) {
   const uint64_t last = run.event();
   for (uint64_t event = last - std::min(last, kMaxTracedEvents) + 1; event <= last; ++event) {
-    const std::vector<ExecutedLine>& lines = run.executed_lines(event);
+    const std::vector<ExecutedLine>& lines = run.code().executed_lines(event);
     const auto guilty =
         std::find_if(lines.begin(), lines.end(), [](const ExecutedLine& line) { return line.would_change; });
     if (guilty == lines.end()) continue;
@@ -43,16 +51,92 @@ std::string as_sentence(const std::string& text) {
   return text.ends_with('.') ? text : text + ".";
 }
 
-/// Returns the events that get a step: actions, elections, the evidence for the violation, and its cause.
-std::set<uint64_t> events_to_narrate(const Run& run, const Violation& violation, uint64_t guilty_event) {
-  std::set<uint64_t> events(violation.events.begin(), violation.events.end());
-  events.insert({guilty_event, run.event()});
-  for (const PerformedAction& performed : run.deeds()) events.insert(performed.event);
+/// A violation, and the event at which the checker reported it.
+struct DatedViolation {
+  Violation violation;
+  uint64_t event = 0;
+};
+
+/// Returns whether a user of the cluster could notice this violation. The other invariants are internal: they
+/// fail earlier, while the damage is only possible.
+bool is_damage(const Violation& violation) {
+  constexpr std::array kDamages = {CheckId::decided_agree,   CheckId::decided_once, CheckId::resolved_decided,
+                                   CheckId::cancelled_never, CheckId::applied_once, CheckId::failed_never,
+                                   CheckId::reads_fresh,     CheckId::linearizable};
+  return std::any_of(kDamages.begin(), kDamages.end(),
+                     [&](CheckId id) { return violation.check == check_info(id).id; });
+}
+
+/// Plays `run` on from its first violation, at most to `last_event`, and returns the first damage.
+std::optional<DatedViolation> play_to_damage(Run& run, uint64_t last_event) {
+  for (;;) {
+    const std::vector<Violation> violations = run.violations();
+    const auto damage = std::find_if(violations.begin(), violations.end(), is_damage);
+    if (damage != violations.end()) return DatedViolation{*damage, run.event()};
+    if (run.event() >= last_event || !run.seek(run.event() + 1)) return std::nullopt;
+  }
+}
+
+std::string violation_sentence(const Violation& violation) {
+  return as_sentence(capital(violation.text));
+}
+
+/// What the narration of a counterexample points out.
+struct Findings {
+  DatedViolation first;
+  std::optional<DatedViolation> damage;
+  Diagnosis cause;  ///< Only the guilty line and event are set.
+};
+
+/// Returns the events up to the present one that get a step. In a short run, all do. In a long one, they are
+/// actions, elections, the evidence for the violation, and its cause.
+std::set<uint64_t> events_to_narrate(const Run& run, const Findings& findings) {
+  const std::vector<uint64_t>& evidence = findings.first.violation.events;
+  std::set<uint64_t> events(evidence.begin(), evidence.end());
+  events.insert({findings.cause.guilty_event, findings.first.event, run.event()});
+  if (run.event() <= kMaxFullyNarratedEvents)
+    for (uint64_t event = 1; event < run.event(); ++event) events.insert(event);
+  for (const PerformedAction& performed : run.simulation().performed_actions())
+    events.insert(performed.event);
   for (const MarkRecord& mark : run.timeline().marks)
     if (mark.kind == MarkKind::leader_change) events.insert(mark.event);
   events.erase(0);
   events.erase(events.upper_bound(run.event()), events.end());
   return events;
+}
+
+void append_sentence(std::string& text, const std::string& sentence) {
+  if (!text.empty() && !sentence.empty()) text += ' ';
+  text += sentence;
+}
+
+/// Returns the narration of the present event of `run`.
+ScenarioStep narrate_event(const Run& run, const Findings& findings) {
+  const uint64_t event = run.event();
+  const EventView view = run.observe({1, 1}).event;
+  const bool is_first = event == findings.first.event;
+  const bool shows_damage = findings.damage && event == findings.damage->event;
+  ScenarioStep step;
+  step.title = view.title;
+  if (is_first || shows_damage) {
+    const Violation& violation = is_first ? findings.first.violation : findings.damage->violation;
+    step.title =
+        concat(is_first ? "" : "The damage: ", invariant_title(violation.check, run.options().protocol),
+               " is violated");
+    step.text = view.title;
+  }
+  append_sentence(step.text, view.reasons);
+  if (event == findings.cause.guilty_event) {
+    const std::string location = line_location(run.code().pseudo_code(), findings.cause.guilty_line);
+    append_sentence(step.text, concat("**", capital(location), " is disabled.**"));
+  }
+  if (is_first) append_sentence(step.text, concat("**", violation_sentence(findings.first.violation), "**"));
+  if (shows_damage && !is_damage(findings.first.violation))
+    append_sentence(step.text, concat("**", violation_sentence(findings.damage->violation), "**"));
+  if (is_first && findings.damage && !shows_damage)
+    append_sentence(step.text, "No client can notice this yet, so the run continues until the damage shows.");
+  step.title = within_title_limit(std::move(step.title));
+  return step;
 }
 
 }  // namespace
@@ -98,37 +182,30 @@ Diagnosis diagnose(Run& run) {
     if (diagnosis.missed_expectation.empty()) return diagnosis;
   }
   find_guilty_line(run, diagnosis);
+  if (!run.violated()) return diagnosis;
+  if (const auto damage = play_to_damage(run, diagnosis.last_event + kMaxEventsToDamage)) {
+    diagnosis.damage = violation_sentence(damage->violation);
+    diagnosis.damage_event = damage->event;
+  }
+  run.seek(diagnosis.last_event);
   return diagnosis;
 }
 
 Scenario narrate_violation(Run& run, const std::string& origin) {
-  const Violation violation = run.violations().front();
-  const std::string invariant = invariant_title(violation.check, run.options().protocol);
   const uint64_t last_event = run.event();
   const TimeUs end_us = run.now_us() + kEpilogueUs;
-  Diagnosis cause;
-  find_guilty_line(run, cause);
+  run.seek(0);
+  run.run_to_end();  // It pauses at the first violation.
+  Findings findings;
+  findings.first = {run.violations().front(), run.event()};
+  find_guilty_line(run, findings.cause);
+  findings.damage = play_to_damage(run, last_event);
 
+  run.seek(last_event);
   std::vector<ToldMoment> moments;
-  for (const uint64_t event : events_to_narrate(run, violation, cause.guilty_event)) {
+  for (const uint64_t event : events_to_narrate(run, findings)) {
     run.seek(event);
-    const EventView view = run.observe({1, 1}).event;
-    ScenarioStep step;
-    step.title = view.title;
-    if (!view.notes.empty() && !view.title.starts_with(view.notes.front().sentence))
-      step.text = as_sentence(view.notes.front().sentence);
-    if (event == last_event) {
-      step.title = concat(invariant, " is violated");
-      step.text = concat(view.title, ". **", as_sentence(capital(violation.text)), "**");
-    }
-    if (event == cause.guilty_event) {
-      const CodeLine& line = *run.pseudo_code().find(cause.guilty_line);
-      step.text +=
-          concat(step.text.empty() ? "" : " ", "**", capital(line_location(run.pseudo_code(), line.id)),
-                 " is disabled.** It ", line.effect.empty() ? "would have mattered" : line.effect, " here.");
-    }
-    step.title = within_title_limit(std::move(step.title));
-    moments.push_back({event, std::move(step)});
+    moments.push_back({event, narrate_event(run, findings)});
   }
 
   Scenario scenario = scenario_as_played(run, moments);
@@ -139,7 +216,9 @@ Scenario narrate_violation(Run& run, const std::string& origin) {
   scenario.topic = kCounterexampleTopic;
   scenario.duration_us = std::min(end_us, kMaxScenarioDurationUs);
   scenario.switches_off = run.scenario().switches_off;
-  scenario.expectations = {*parse_expectation("violation " + violation.check, 1)};
+  scenario.expectations = {*parse_expectation("violation " + findings.first.violation.check, 1)};
+  if (findings.damage && !is_damage(findings.first.violation))
+    scenario.expectations.push_back(*parse_expectation("violation " + findings.damage->violation.check, 1));
   return scenario;
 }
 

@@ -21,14 +21,18 @@ struct Diagnosis {
   /// The id of the disabled line that last changed an outcome, up to `last_event`; empty if there is none.
   std::string guilty_line;
   uint64_t guilty_event = 0;
+  /// A sentence about the first harm that a user of the cluster could notice, such as two different decided
+  /// entries or a stale read; empty if the run shows none soon after `last_event`.
+  std::string damage;
+  uint64_t damage_event = 0;  ///< At or after `last_event`.
 };
 
 /// Plays `run` from its start to its first violation or to its end, and leaves it there.
 Diagnosis diagnose(Run& run);
 
-/// Returns a scenario that repeats `run`, which must stand at its first violation, with a titled step for
-/// every event that matters. `origin` says where the run comes from. The scenario expects the violation, but
-/// leaves disabling the rules to the options of whoever runs it.
+/// Returns a scenario that repeats `run`, which must stand at or after its first violation, with a titled
+/// step for every event that matters. `origin` says where the run comes from. The scenario expects the
+/// violation and any damage that follows, but leaves disabling the rules to the options of whoever runs it.
 Scenario narrate_violation(Run& run, const std::string& origin);
 
 /// Returns the switches that the scenario or the options of `run` disable, in the protocol's order.

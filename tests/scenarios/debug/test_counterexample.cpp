@@ -49,7 +49,8 @@ std::unique_ptr<Run> replay(const CounterexampleProgress& found, const Counterex
 
 TEST_SUITE("debugger") {
   TEST_CASE("the model checker finds why Raft needs the election restriction") {
-    const CounterexampleQuery query{"raft", {"R2.uptodate"}};
+    // No script is written for two rules. The second one has no effect without snapshots.
+    const CounterexampleQuery query{"raft", {"R2.uptodate", "R13.commit"}};
     const CounterexampleProgress found = search(query);
     REQUIRE(found.status == SearchStatus::found);
     const auto run = replay(found, query);
@@ -72,7 +73,8 @@ TEST_SUITE("debugger") {
     CHECK(diagnose(*with_rule).invariant.empty());
   }
 
-  TEST_CASE("each regression scenario gives a counterexample that goes wrong again when it is read back") {
+  TEST_CASE(
+      "each rule with a regression scenario has a counterexample that goes wrong when it is read back") {
     std::set<std::string> all;
     for (const Protocol<Command>* protocol : protocols())
       for (const SwitchInfo& rule : protocol->info().switches)
@@ -91,6 +93,25 @@ TEST_SUITE("debugger") {
       };
       CHECK_MESSAGE(std::any_of(protocols().begin(), protocols().end(), shows_it), rule);
     }
+  }
+
+  TEST_CASE(
+      "beyond the model checker, a rule's script is tried with the other rules, then its regression "
+      "scenario") {
+    size_t scripts = 0, regressions = 0;
+    for (const char* rule : {"R1.once", "R2.uptodate", "R4.durable", "R4.own", "R7.members", "R7.one"}) {
+      const CounterexampleQuery query{"raft", {rule, "R5.noop"}, 8};
+      const CounterexampleProgress found = search(query);
+      if (found.status != SearchStatus::found) continue;
+      const auto run = replay(found, query);
+      const std::string& summary = run->scenario().summary;
+      if (summary.find(rule) == std::string::npos) continue;
+      CHECK_MESSAGE(!diagnose(*run).invariant.empty(), rule);
+      scripts += summary.starts_with("This is the built-in counterexample") ? 1 : 0;
+      regressions += summary.starts_with("This run is the regression scenario") ? 1 : 0;
+    }
+    CHECK(scripts > 0);
+    CHECK(regressions > 0);
   }
 
   TEST_CASE("a search that finds nothing is inconclusive, and states its bounds") {

@@ -50,9 +50,12 @@ std::string verdict_of(const Diagnosis& diagnosis, const Run& run) {
   else
     return "**With the current rules, nothing goes wrong in this run.** The steps describe the run without "
            "them.";
-  if (diagnosis.guilty_line.empty()) return verdict;
-  return concat(verdict, " ", capital(line_location(run.pseudo_code(), diagnosis.guilty_line)),
-                " is disabled, and last changed the outcome at event ", diagnosis.guilty_event, ".");
+  if (!diagnosis.guilty_line.empty())
+    verdict += concat(" ", capital(line_location(run.code().pseudo_code(), diagnosis.guilty_line)),
+                      " is disabled, and last changed the outcome at event ", diagnosis.guilty_event, ".");
+  if (diagnosis.damage_event > diagnosis.last_event)
+    verdict += concat(" **The damage shows** at event ", diagnosis.damage_event, ". ", diagnosis.damage);
+  return verdict;
 }
 
 }  // namespace

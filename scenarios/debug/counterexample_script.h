@@ -1,0 +1,34 @@
+// Finds and plays the short counterexamples of scenarios/counterexamples.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/result.h"
+#include "scenarios/debug/known_counterexamples.h"
+#include "scenarios/run/run_types.h"
+
+namespace paxoscope {
+
+/// The time between two steps of a counterexample, and the latency of its network.
+inline constexpr TimeUs kCounterexampleStepUs = 30'000;
+
+/// Returns the script for `protocol` that needs exactly `switches_off`, in any order; null if there is none.
+const CounterexampleScript* find_counterexample_script(std::string_view protocol,
+                                                       const std::vector<std::string>& switches_off);
+
+/// Returns the other switches that must be disabled for the script of `switch_id` to violate an invariant.
+std::vector<std::string> companion_switches(std::string_view protocol, std::string_view switch_id);
+
+/// Returns a run that stands at the script's last step. Fails if a step is impossible with the protocol and
+/// the rules of `options`.
+Result<std::unique_ptr<Run>> play_counterexample_script(const CounterexampleScript& script,
+                                                        const RunOptions& options);
+
+/// Returns whether a scenario must itself disable this switch, because its quorums do not intersect and the
+/// loader would refuse them otherwise.
+bool is_quorum_switch(std::string_view switch_id);
+
+}  // namespace paxoscope
