@@ -68,17 +68,19 @@ TEST_CASE("states differ by shape: without colours and words the marks have diff
 }
 
 TEST_CASE("the pointer on a future lights its log cell and the message that carries it") {
-  App::Fixed fixed = futures_fixture();
-  fixed.observation.messages[0].attempts = {26};
-  Shown shown(std::move(fixed));
-  open_futures(shown);
-  shown.point(ImVec2{10, 10});
-  const int before = shown.drawn(theme_of(ThemeName::dark).accent);
-  shown.point("Future k1#12 x=3");
-  const int cell = shown.drawn(theme_of(ThemeName::dark).accent);
-  CHECK(cell > before);  // rings around its cells and the stretch of the timeline
-  shown.point(kWaiting);
-  CHECK(shown.drawn(theme_of(ThemeName::dark).accent) > cell);  // and one around the message
+  const auto lit_by_pointer = [](bool carried) {
+    App::Fixed fixed = futures_fixture();
+    if (carried) fixed.observation.messages[0].attempts = {26};
+    Shown shown(std::move(fixed));
+    open_futures(shown);
+    shown.point(ImVec2{10, 10});
+    const int before = shown.drawn(theme_of(ThemeName::dark).accent);
+    shown.point(kWaiting);
+    return shown.drawn(theme_of(ThemeName::dark).accent) - before;
+  };
+  const int cells = lit_by_pointer(false);
+  CHECK(cells > 0);                     // rings around its cells and the stretch of the timeline
+  CHECK(lit_by_pointer(true) > cells);  // and one around the message
 }
 
 TEST_CASE("pressing a future selects it") {

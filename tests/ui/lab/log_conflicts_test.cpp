@@ -8,6 +8,7 @@
 #include "tests/ui/reference/typing.h"
 #include "ui/views/cluster/server_labels.h"
 #include "view/difference.h"
+#include "view/fields.h"
 
 namespace paxoscope::ui::log_conflicts_test {
 
@@ -128,7 +129,7 @@ TEST_CASE("a server that has learned another value is not listed as having learn
 TEST_CASE("a learned value is not labelled with the ballot of another accepted value") {
   ServerView server;
   server.fields.push_back(
-      {.name = "Accepted value", .value = text_value("cancel"), .variable = "acceptedValue"});
+      {.name = "Accepted value", .value = text_value("cancel"), .id = field_id::kAcceptedValue});
   LogCell cell;
   cell.epoch = {1, 1, 0, 3};
   cell.label = "cancel";

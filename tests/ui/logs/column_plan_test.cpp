@@ -77,7 +77,7 @@ TEST_CASE("log columns: logs of equal length with different entries are not fold
 }
 
 TEST_CASE("log columns: what can be neither folded nor shrunk scrolls to the focus") {
-  for (const LogIndex focus : {3, 20, 40}) {
+  for (const LogIndex focus : {2, 3, 20, 40}) {
     const ColumnPlan plan = plan_for({Terms(40, 1), {1, 1}}, 2, focus);
     CHECK(plan.compact);
     CHECK(plan.first <= focus);

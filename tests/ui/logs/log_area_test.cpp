@@ -211,7 +211,9 @@ TEST_CASE("log column: a committed entry that the leader lacks is in danger, not
   for (const char* action : {"isolate C", "propose A x=1"}) REQUIRE(logs.act(action));
   logs.wait(400'000);
   for (const char* action : {"heal B-C", "fire C election"}) REQUIRE(logs.act(action));
-  logs.step_until([&] { return logs.find("C's progress") != nullptr; });
+  logs.wait(100'000);
+  logs.draw();
+  REQUIRE(logs.find("C's progress") != nullptr);
   CHECK(says(logs.value("Legend of the logs"), "committed, but in danger"));
   CHECK_FALSE(says(logs.value("Legend of the logs"), "will be overwritten"));
 }

@@ -236,7 +236,7 @@ TEST_CASE("both tools are laid out without clipped or overlapping text on every 
     shown.start(static_cast<int>(size.x), static_cast<int>(size.y));
     shown.settle();
     for (const char* tab : {"Election", "Futures"}) {
-      shown.type(tab[0] == 'E' ? '9' : '8');
+      shown.type(tab[0] == 'E' ? '9' : '2');
       const LayoutRecorder recorder;
       shown.app.frame(shown.now += 0.02);
       const std::string faults = layout_faults(recorder.boxes, shown.app.semantics(), {});

@@ -54,18 +54,21 @@ ColumnPlan plan_around_focus(const LogExtent& extent, const ColumnWidths& widths
                              const ColumnRequest& request) {
   ColumnPlan plan;
   plan.compact = widths.min_compact > 0;
-  const LogIndex focus = std::clamp(request.focus, std::min(extent.foldable + 1, request.last), request.last);
+  const LogIndex focus = std::clamp(request.focus, std::max<LogIndex>(extent.foldable, 1), request.last);
   const LogIndex columns = std::max<LogIndex>(
       fitting_columns(widths.room, plan.compact ? widths.min_compact : widths.min_full), 1);
   const LogIndex margin = columns >= 5 ? 1 : 0;
   const LogIndex earliest = focus + margin >= columns ? focus + margin + 1 - columns : 1;
   const LogIndex latest = std::max(earliest, focus - std::min(margin, focus - 1));
   const LogIndex wanted = request.previous_first != 0 ? request.previous_first : latest;
-  const LogIndex first = std::max(std::clamp(wanted, earliest, latest), extent.foldable + 1);
-  const ColumnPlan near = scrolled_to(plan, first, extent, widths, request.last);
-  if (near.last() >= focus) return near;
-  // The fold took the focus's column. One index further on, nothing is folded.
-  return scrolled_to(plan, std::min(first + 1, focus), extent, widths, request.last);
+  // A follower that catches up extends the common prefix, and its newest entries must not fold at once.
+  const LogIndex lowest =
+      focus == extent.foldable ? focus - std::min(focus - 1, columns / 3) : extent.foldable + 1;
+  // The fold may take the focus's column, so this moves on until the focus is in view.
+  for (LogIndex first = std::max(std::clamp(wanted, earliest, latest), lowest);; ++first) {
+    const ColumnPlan near = scrolled_to(plan, first, extent, widths, request.last);
+    if (near.last() >= focus || first >= focus) return near;
+  }
 }
 
 }  // namespace

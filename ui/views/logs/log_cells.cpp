@@ -115,6 +115,8 @@ void draw_memory_edge(const Rect& rect) {
 void draw_awaited(const Rect& rect, FutureState state, const EpochColours& colours) {
   const ImVec2 corner{rect.max.x - px(5), rect.min.y + px(1)};
   canvas().AddCircleFilled(corner, 7 * scale(), ink.bg0);
+  // The question mark of an unknown outcome would not fit into a corner.
+  if (state == FutureState::unknown) return dashed_circle(canvas(), corner, 5 * scale(), ink.text2, line_width(1.25f), px(3), px(2));
   draw_future_mark(corner, 5.5f * scale(), state, ink.bg0, colours.stroke);
 }
 
