@@ -89,7 +89,7 @@ TEST_CASE("acting in the past starts a branch: it can be shown, named, undone an
   shown.press("Delete this branch");
   CHECK(shown.app.run()->branches().size() == 1);
   CHECK(shown.app.run()->timeline().last_event == far);
-  CHECK(shown.find(kUndo) == nullptr);
+  CHECK(shown.value(kUndo) == "unavailable");
 }
 
 TEST_CASE("a branch's name is typed in") {
