@@ -1,5 +1,5 @@
 # The library, a folder per room. node/ needs files and sockets, and the page has no use for the swarm.
-file(GLOB sources CONFIGURE_DEPENDS *.cpp */*.cpp omnipaxos/view/*.cpp raft/log/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS *.cpp */*.cpp)
 list(FILTER sources EXCLUDE REGEX "/core/(node|examples)/")
 if(EMSCRIPTEN)
   list(FILTER sources EXCLUDE REGEX "/core/(swarm|library)/")
@@ -14,7 +14,7 @@ if(EMSCRIPTEN)
 endif()
 # The views of these make the protocol's templates, each a part of them: they stay apart.
 foreach(protocol omnipaxos raft)
-  paxoscope_join(sources core_${protocol} "/core/${protocol}/(log/.*|view/.*|[a-z]+|ballot_.*|${protocol}_view)\\.cpp$")
+  paxoscope_join(sources core_${protocol} "/core/${protocol}/([a-z]+|pseudo_code|ballot_.*|${protocol}_view)\\.cpp$")
 endforeach()
 # It is optimised for speed on the page too: -Oz would slow the simulator by a quarter.
 paxoscope_library(paxoscope_core ${sources})

@@ -17,7 +17,7 @@ set(groups kit+kit/glyphs+kit/svg app+chrome+chrome/search
     views/timeline+views/menus+views/setup+views/following+views/pending
     views/shadow+views/metrics+views/algorithm+views/script
     screens/common+screens/lab+screens/history+screens/home+screens/course
-    screens/lesson+screens/lesson/closing+screens/lesson/host+screens/author
+    screens/lesson+screens/lesson/host+screens/author
     screens/practice+screens/teachers+screens/reference)
 set(folders ${sources})
 list(TRANSFORM folders REPLACE "^.*/ui/(.*)/[^/]+$" "\\1")

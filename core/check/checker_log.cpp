@@ -1,6 +1,7 @@
 // Checker: what servers say of their logs, against each other and against their disks.
 #include <algorithm>
 
+#include "base/quantity.h"
 #include "check/atomic_commit.h"
 #include "check/checker.h"
 #include "check/invariant_text.h"
@@ -248,18 +249,18 @@ std::vector<CheckView> Checker::describe() const {
         view.detail = std::to_string(leaders_.size()) + " " + protocol_->words.epoch + (leaders_.size() == 1 ? "" : "s");
         break;
       case CheckId::resolved_decided:
-        view.detail = concat(resolved_, resolved_ == 1 ? " future" : " futures");
+        view.detail = quantity(resolved_, "future");
         break;
       case CheckId::linearizable:
-        view.detail = concat(history_.operations(), history_.operations() == 1 ? " operation" : " operations");
+        view.detail = quantity(history_.operations(), "operation");
         if (history_.verdict() == Linearizable::undecided) view.detail += ", not all checked";
         break;
       case CheckId::stamps_unique:
-        view.detail = concat(registers_.writes(), registers_.writes() == 1 ? " write" : " writes");
+        view.detail = quantity(registers_.writes(), "write");
         break;
       case CheckId::acknowledged_held:
       case CheckId::stamps_ordered:
-        view.detail = concat(registers_.ended(), registers_.ended() == 1 ? " operation" : " operations");
+        view.detail = quantity(registers_.ended(), "operation");
         break;
       case CheckId::stamps_grow:
       case CheckId::stores_agree:
@@ -268,7 +269,7 @@ std::vector<CheckView> Checker::describe() const {
         view.detail = concat(seen_.size(), " servers");
         break;
       default:
-        view.detail = concat(chosen_.length(), chosen_.length() == 1 ? " entry" : " entries");
+        view.detail = quantity(chosen_.length(), "entry", "entries");
         break;
     }
     views.push_back(std::move(view));

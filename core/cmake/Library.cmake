@@ -32,7 +32,13 @@ foreach(component ${components})
   install(TARGETS paxoscope_${component} EXPORT ${component} COMPONENT library)
   install(EXPORT ${component} NAMESPACE paxoscope:: DESTINATION ${package} FILE paxoscope-${component}.cmake COMPONENT library)
 endforeach()
-install(DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/ DESTINATION include/paxoscope COMPONENT library FILES_MATCHING PATTERN "*.h")
+# A header that a release installs is frozen, so only the listed ones are installed.
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/installed-headers.txt)
+file(STRINGS ${CMAKE_CURRENT_LIST_DIR}/installed-headers.txt headers REGEX "^[^#]")
+foreach(header ${headers})
+  get_filename_component(directory ${header} DIRECTORY)
+  install(FILES ${header} DESTINATION include/paxoscope/${directory} COMPONENT library)
+endforeach()
 
 configure_file(${CMAKE_CURRENT_LIST_DIR}/paxoscope-config.cmake.in paxoscope-config.cmake @ONLY)
 # A release keeps everything that earlier ones offered, so any newer version will do.

@@ -6,7 +6,7 @@
 #include <variant>
 #include <vector>
 
-#include "omnipaxos/log/log_entry.h"
+#include "omnipaxos/log_entry.h"
 
 namespace paxoscope::omnipaxos {
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "kinds/kinds.h"
-#include "omnipaxos/log/preload.h"
+#include "omnipaxos/preload.h"
 #include "omnipaxos/service.h"
 #include "replica/coded.h"
 #include "replica/command.h"

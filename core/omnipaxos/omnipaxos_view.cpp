@@ -4,7 +4,7 @@
 #include "base/text.h"
 #include "omnipaxos/factory.h"
 #include "omnipaxos/omnipaxos_replica.h"
-#include "omnipaxos/view/describe.h"
+#include "omnipaxos/describe.h"
 #include "view/describe_text.h"
 #include "view/fields.h"
 #include "view/observation.h"

@@ -4,8 +4,8 @@
 #include <variant>
 #include <vector>
 
-#include "base/templates/variant_index.h"
-#include "raft/log/storage.h"
+#include "base/variant_index.h"
+#include "raft/storage.h"
 #include "storage/entries.h"
 
 namespace paxoscope::raft {

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "raft/log/storage.h"
+#include "raft/storage.h"
 
 namespace paxoscope::raft {
 

@@ -15,7 +15,7 @@
 #include "raft/config.h"
 #include "raft/election_backoff.h"
 #include "raft/line_hooks.h"
-#include "raft/log/flush_log.h"
+#include "raft/flush_log.h"
 #include "raft/messages.h"
 #include "raft/progress.h"
 #include "raft/quorum.h"

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "kinds/kinds.h"
-#include "raft/log/preload.h"
-#include "raft/log/promise_record.h"
+#include "raft/preload.h"
+#include "raft/promise_record.h"
 #include "raft/raft_view.h"
 #include "raft/service.h"
 #include "replica/coded.h"

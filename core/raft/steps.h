@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "raft/log/marks.h"
+#include "raft/marks.h"
 
 namespace paxoscope::raft {
 

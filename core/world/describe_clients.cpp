@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "kinds/kinds.h"
 
@@ -20,7 +21,7 @@ std::string with_ballot(std::string_view text, const Epoch& ballot) {
 std::string reason_of(const FutureRecord& record, const ProtocolInfo& protocol) {
   const ProtocolTraits& traits = protocol.traits;
   std::string before =
-      record.again == 0 ? "" : concat("after ", record.again, record.again == 1 ? " retry" : " retries");
+      record.again == 0 ? "" : concat("after ", quantity(record.again, "retry", "retries"));
   if (record.state == FutureState::resolved) return before;
   if (!before.empty()) before.insert(0, ", ");
   switch (record.state) {

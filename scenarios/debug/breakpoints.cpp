@@ -25,7 +25,7 @@ std::vector<std::string> breakpoint_names(StepUnit unit, const Run& run) {
         names.emplace_back(check_info(id).id);
     for (const InvariantInfo* added : added_invariants(protocol)) names.emplace_back(added->id);
   } else {
-    for (const CodeHandler& handler : run.pseudo_code().handlers)
+    for (const CodeHandler& handler : run.code().pseudo_code().handlers)
       for (const CodeLine& line : handler.lines)
         if (line.kind == CodeLineKind::statement) names.push_back(line.id);
   }
@@ -50,10 +50,10 @@ Result<Stop> parse_breakpoint(std::string_view text, const Run& run) {
 
 std::string breakpoint_reason(const Stop& breakpoint, const Run& run) {
   if (breakpoint.unit == StepUnit::line) {
-    for (const ExecutedLine& line : run.executed_lines())
+    for (const ExecutedLine& line : run.code().executed_lines())
       if (line.id == breakpoint.message)
         return concat("Server ", server_label(line.server), " reached ",
-                      line_location(run.pseudo_code(), line.id), ".");
+                      line_location(run.code().pseudo_code(), line.id), ".");
   } else if (breakpoint.unit == StepUnit::message) {
     for (const ArrowRecord& arrow : run.timeline().arrows)
       if (arrow.sent_event == run.event() && type_of(arrow) == breakpoint.message)

@@ -132,7 +132,8 @@ void CounterexampleSearch::check_model() {
       progress_.bounds = start.error().text;
       return;
     }
-    explorer_ = std::make_unique<Explorer>((*start)->situation(), model.bounds, *parse_goal({"violation"}));
+    explorer_ = std::make_unique<Explorer>((*start)->simulation().situation(), model.bounds,
+                                           *parse_goal({"violation"}));
   }
   const bool continues = explorer_->go_on(kStatesPerAdvance);
   const Exploration& result = explorer_->result();

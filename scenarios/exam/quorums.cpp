@@ -1,6 +1,7 @@
 // Kind 9: sizes of quorums. The answer comes from trying all sets, not from a formula.
 #include <algorithm>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "scenarios/exam/draft.h"
 #include "scenarios/exam/kinds.h"
@@ -66,7 +67,7 @@ Proof with_down(const Draft& start, uint32_t down) {
   run.settle();
   run.act("propose A get x");
   run.settle();
-  return {concat(down, down == 1 ? " server down" : " servers down"), run.moment()};
+  return {quantity(down, "server down", "servers down"), run.moment()};
 }
 
 }  // namespace

@@ -160,7 +160,7 @@ std::string shiviz_log(const Run& run) {
 }
 
 std::string problem_report(const Run& run) {
-  const RunSummary summary = run.summary();
+  const RunSummary summary = summarize(run);
   std::string text = concat("Scenario: ", plain_line(run.scenario().title), " (", plain_line(summary.scenario), ")\nProtocol: ", summary.protocol,
                             "\nSeed: ", summary.seed, "\nEvent: ", summary.events, ", ", time_label(summary.time_us),
                             "\nState hash: ", hex16(summary.state_hash), "\n");

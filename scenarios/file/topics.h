@@ -16,7 +16,7 @@ struct Scenario;
 enum class Topic : uint8_t {
   heartbeats,
   clients,
-  waiting,    ///< That a client is waiting for its reply.
+  waiting,  ///< That a client is waiting for its reply.
   timers,
   decisions,  ///< The messages that announce what is decided.
   messages,

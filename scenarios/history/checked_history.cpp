@@ -3,16 +3,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "history/readers/history_reader.h"
 
 namespace paxoscope::histories {
 
 namespace {
-
-std::string counted(uint64_t count, const char* noun) {
-  return concat(count, " ", noun, count == 1 ? "" : "s");
-}
 
 bool starts_character(char byte) {
   return (static_cast<unsigned char>(byte) & 0xC0) != 0x80;
@@ -57,8 +54,8 @@ const char* CheckedHistory::verdict() const {
 }
 
 std::string CheckedHistory::summary() const {
-  return concat(model_name(history.model), ", ", counted(history.operations.size(), "operation"), ", ",
-                counted(result.keys.size(), "key"));
+  return concat(model_name(history.model), ", ", quantity(history.operations.size(), "operation"), ", ",
+                quantity(result.keys.size(), "key"));
 }
 
 std::string CheckedHistory::explanation() const {
@@ -72,24 +69,25 @@ std::string CheckedHistory::explanation() const {
       return key.verdict == Linearizable::undecided;
     });
     return concat("The search reached its limit of ",
-                  result.steps >= budget.steps ? counted(budget.steps, "step")
+                  result.steps >= budget.steps ? quantity(budget.steps, "step")
                                                : concat(budget.cache_bytes >> 20, " MiB"),
-                  " with ", undecided, " of ", counted(result.keys.size(), "key"),
+                  " with ", undecided, " of ", quantity(result.keys.size(), "key"),
                   " not fully checked. The history may or may not be linearizable.");
   }
   const RecordedOperation& failing = history.records[result.failing_operation];
   const size_t size = conflict.operations.size();
-  return concat("No valid order exists from event ", result.failing_event,
-                shares_line(failing) ? "" : concat(" (line ", failing.returned_line, " of the file)"), " on",
-                result.prefix_is_shortest ? "" : " (possibly earlier)", ". The ",
-                size == 1 ? "marked operation" : concat(size, " marked operations"), " cannot be ordered",
-                conflict.earlier_operations == 0
-                    ? ""
-                    : concat(", given the key's ", counted(conflict.earlier_operations, "earlier operation")),
-                !conflict.minimal ? "; the search reached its limit, so fewer may suffice"
-                : size > 1        ? concat(", and all ", size, " are needed for the violation")
-                                  : "",
-                ".");
+  return concat(
+      "No valid order exists from event ", result.failing_event,
+      shares_line(failing) ? "" : concat(" (line ", failing.returned_line, " of the file)"), " on",
+      result.prefix_is_shortest ? "" : " (possibly earlier)", ". The ",
+      size == 1 ? "marked operation" : concat(size, " marked operations"), " cannot be ordered",
+      conflict.earlier_operations == 0
+          ? ""
+          : concat(", given the key's ", quantity(conflict.earlier_operations, "earlier operation")),
+      !conflict.minimal ? "; the search reached its limit, so fewer may suffice"
+      : size > 1        ? concat(", and all ", size, " are needed for the violation")
+                        : "",
+      ".");
 }
 
 bool CheckedHistory::in_conflict(uint32_t operation) const {

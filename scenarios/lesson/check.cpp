@@ -147,17 +147,17 @@ class LessonChecker {
 
   void check_claims(const Run& run, const std::string& where, const std::vector<Expectation>& claims) {
     for (const Expectation& claim : claims) {
-      if (run.shows(claim)) continue;
+      if (claim_holds(run, claim)) continue;
       std::string logs;
       for (const Run* side : sides_of(run))
         for (ServerId id : servers_in(claim.state.kind == StateKind::log ? claim.state.servers : 0))
-            logs += concat(logs.empty() ? "; the actual logs are " : ", ", server_label(id), " ", side->log_text(id));
+            logs += concat(logs.empty() ? "; the actual logs are " : ", ", server_label(id), " ", log_text(side->world(), id));
       say(where, concat("'", claim.text, "' does not hold at this step", logs));
     }
   }
 
   void check_question(const Run& run, size_t step) {
-    const std::vector<size_t> right = run.right_answers(step);
+    const std::vector<size_t> right = right_answers(run, step);
     const std::string where = "the question of " + step_name(scenario_, step);
     if (right.empty()) say(where, "none of the answers is correct in this run");
     if (right.size() > 1)

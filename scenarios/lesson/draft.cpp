@@ -43,8 +43,8 @@ void describe(DraftCard& card, const Run& run) {
   card.logs.clear();
   if (!is_log(card.seen)) return;
   for (const ServerView& server : card.seen.servers) {
-    const std::string claim = concat("log ", server_label(server.id), " ", run.log_text(server.id));
-    if (const auto read = parse_expectation(claim, run.scenario().world.election_timeout_us); read && run.shows(*read))
+    const std::string claim = concat("log ", server_label(server.id), " ", log_text(run.world(), server.id));
+    if (const auto read = parse_expectation(claim, run.scenario().world.election_timeout_us); read && claim_holds(run, *read))
       card.logs.push_back(claim);
   }
 }
@@ -225,7 +225,7 @@ std::vector<size_t> Draft::right(size_t card, const Run& run) const {
   const auto played = Run::create(*scenario, options);
   if (!played) return {};
   (*played)->seek(cards[card].event);
-  return (*played)->right_answers(step);
+  return right_answers(**played, step);
 }
 
 Result<Scenario> Draft::lesson(const Run& run) const {

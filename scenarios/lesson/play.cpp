@@ -169,7 +169,7 @@ TimeUs LessonPlay::time_of(uint64_t event) const {
 }
 
 void LessonPlay::return_to_script() {
-  if (lesson_->branch() != 0) lesson_->go_to_branch(0);
+  if (lesson_->branches().current() != 0) lesson_->branches().switch_to(0);
   if (!lesson_->journal().empty()) lesson_ = *Run::create(scenario_, options_);  // it was created before
 }
 
@@ -314,7 +314,7 @@ std::optional<size_t> LessonPlay::right() const { return asked() == nullptr ? st
 /// What became of a question: the run says what is right, or the lesson where no run can.
 void LessonPlay::settle(size_t slot, std::optional<size_t> picked) {
   Given& given = given_[slot];
-  given = {true, picked, slot < told_.size() ? lesson_->right_answer(slot) : std::nullopt};
+  given = {true, picked, slot < told_.size() ? right_answer(*lesson_, slot) : std::nullopt};
   if (slot < told_.size()) return;
   const std::vector<Answer>& answers = question_of(slot)->answers;
   for (size_t i = 0; i < answers.size(); ++i)

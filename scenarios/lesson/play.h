@@ -65,7 +65,7 @@ class LessonPlay {
   std::vector<Stretch> stretches() const;  ///< quiet times between them are left out; empty: there is no way to show
   /// A person has acted in the lesson's own run (in the lab): what the step says may no longer hold. Going anywhere returns to
   /// the script; what was done stays a branch.
-  bool strayed() const { return !side_ && (lesson_->branch() != 0 || !lesson_->journal().empty()); }
+  bool strayed() const { return !side_ && (lesson_->branches().current() != 0 || !lesson_->journal().empty()); }
 
   // --- a question, of a step or at the end
   const Question* question() const;             ///< null: none is open here

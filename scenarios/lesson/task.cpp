@@ -96,7 +96,7 @@ Result<void> LessonPlay::use(const Action& action) {
 
 std::optional<uint64_t> LessonPlay::goal_event() const {
   if (!looked_ || looked_->moment != moment() || looked_->journal != side_->journal())
-    looked_ = Looked{moment(), side_->journal(), side_->first_event(lesson().task->goal, task_event_, moment())};
+    looked_ = Looked{moment(), side_->journal(), first_event_where(*side_, lesson().task->goal, task_event_, moment())};
   return looked_->goal;
 }
 
@@ -110,7 +110,7 @@ std::vector<LessonPlay::Station> LessonPlay::stations() const {
   std::vector<Station> stations;
   if (place_ != LessonPlace::task) return stations;
   for (const Answer& station : lesson().task->stations)
-    stations.push_back({station.words, side_->first_event({*station.when}, task_event_, moment()).has_value()});
+    stations.push_back({station.words, first_event_where(*side_, {*station.when}, task_event_, moment()).has_value()});
   return stations;
 }
 
@@ -119,9 +119,9 @@ std::string LessonPlay::lacked() const {
   if (judged() != Judged::missed || task.missed.empty()) return {};
   // What never came to hold says more than what did not last.
   for (size_t i = 0; i < task.goal.size(); ++i)
-    if (!side_->first_event({task.goal[i]}, task_event_, moment())) return task.missed[i];
+    if (!first_event_where(*side_, {task.goal[i]}, task_event_, moment())) return task.missed[i];
   for (size_t i = 0; i < task.goal.size(); ++i)
-    if (!side_->shows(task.goal[i])) return task.missed[i];
+    if (!claim_holds(*side_, task.goal[i])) return task.missed[i];
   return task.missed.back();
 }
 
@@ -207,7 +207,7 @@ std::optional<TimeUs> play_to_difference(Run& run, Run& usual, const Expectation
   TimeUs from_us = 0;
   for (size_t step = 0; step < run.lesson().size(); ++step, from_us = run.now_us()) {
     if (!play_to(run, step) || !play_to(usual, step)) return std::nullopt;
-    if (run.shows(claim) && !usual.shows(claim)) return from_us;
+    if (claim_holds(run, claim) && !claim_holds(usual, claim)) return from_us;
   }
   return std::nullopt;
 }

@@ -4,6 +4,7 @@
 #include <array>
 #include <map>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "history/linearizability.h"
 #include "scenarios/recording/safety_checks.h"
@@ -168,9 +169,9 @@ std::pair<TraceVerdict, std::optional<Violation>> ClientOperations::check(const 
                          {.steps = kBaseSearchSteps + kSearchStepsPerOperation * history.size()});
   if (result.verdict == Linearizable::undecided) return skip("inconclusive: the search reached its limit");
   verdict.outcome = TraceVerdict::Outcome::holds;
-  verdict.detail = counted(history.size(), "operation");
+  verdict.detail = quantity(history.size(), "operation");
   if (opaque_operations != 0)
-    verdict.detail += concat("; ", counted(opaque_operations, "operation"),
+    verdict.detail += concat("; ", quantity(opaque_operations, "operation"),
                              " of another kind or with a shortened value ended the check of a key early");
   if (result.verdict == Linearizable::yes) return {verdict, std::nullopt};
   for (const uint32_t position : result.cannot_be_ordered) sources[position]->cannot_be_ordered = true;

@@ -1,5 +1,6 @@
 #include "scenarios/recording/recorded_timeline.h"
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "scenarios/recording/reported_messages.h"
 #include "scenarios/recording/safety_checks.h"
@@ -111,7 +112,7 @@ void RecordedTimeline::change_link(ServerId from, ServerId to, bool up) {
     if (spans.back().from_us == spans.back().to_us) spans.pop_back();
   }
   cut_links_ = up ? cut_links_ - 1 : cut_links_ + 1;
-  if (cut_links_ != 0) spans.push_back({timeline_.last_time_us, -1, counted(cut_links_, "link") + " cut"});
+  if (cut_links_ != 0) spans.push_back({timeline_.last_time_us, -1, quantity(cut_links_, "link") + " cut"});
 }
 
 void RecordedTimeline::add_epoch(const Epoch& epoch) {

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "protocols.h"
 #include "scenarios/recording/proof.h"
@@ -20,15 +21,10 @@ constexpr size_t kMaxFailedChecks = 64;
 
 }  // namespace
 
-std::string counted(uint64_t count, std::string_view singular, std::string_view plural) {
-  if (count == 1) return concat("1 ", singular);
-  return plural.empty() ? concat(count, " ", singular, "s") : concat(count, " ", plural);
-}
-
 std::vector<std::string> missing_event_warnings(uint64_t gaps, ServerSet silent) {
   std::vector<std::string> warnings;
   if (gaps != 0)
-    warnings.push_back(concat("The recording has ", counted(gaps, "gap"), " in which events were lost."));
+    warnings.push_back(concat("The recording has ", quantity(gaps, "gap"), " in which events were lost."));
   if (silent != 0)
     warnings.push_back(concat("The recording has no events from ",
                               count_of(silent) == 1 ? "server " : "servers ", labels_of(silent), "."));
@@ -156,18 +152,18 @@ std::vector<TraceVerdict> SafetyChecks::verdicts(const TraceVerdict& clients,
   const char* const not_raft = "the header does not say that the protocol is Raft";
   std::vector<TraceVerdict> all = {
       verdict(kOneLeader, concat("One leader per ", words_.epoch), leaders_.size(),
-              counted(leaders_.size(), words_.epoch), "no server reports that it is leader"),
+              quantity(leaders_.size(), words_.epoch), "no server reports that it is leader"),
       verdict(kPersistedFirst, "Persisted before acknowledged", claims_checked_,
-              counted(claims_checked_, "message"),
+              quantity(claims_checked_, "message"),
               "no message says what must be persisted first, or no server reports its disk writes"),
       verdict(kDecidedAgree, words_.say("Decided logs agree"), logs_.entries_checked(),
-              counted(logs_.entries_checked(), "entry", "entries"),
+              quantity(logs_.entries_checked(), "entry", "entries"),
               "no server reports the contents of a committed entry"),
       clients,
-      verdict(kOneVote, "One vote per term", votes_.votes(), counted(votes_.votes(), "vote"),
+      verdict(kOneVote, "One vote per term", votes_.votes(), quantity(votes_.votes(), "vote"),
               rules_.one_vote ? "no server reports a vote in a term" : not_raft),
       verdict(kLeaderComplete, "Leader completeness", logs_.leaders_checked(),
-              counted(logs_.leaders_checked(), "leader"),
+              quantity(logs_.leaders_checked(), "leader"),
               rules_.complete_leaders ? "no leader reports the length of its log" : not_raft)};
   for (const Violation& violation : violations) {
     if (violation.events.back() > event) continue;

@@ -80,7 +80,4 @@ class SafetyChecks {
 /// Returns the warnings for a recording with `gaps` gaps and no events from the servers in `silent`.
 std::vector<std::string> missing_event_warnings(uint64_t gaps, ServerSet silent);
 
-/// Returns "1 term" or "2 terms".
-std::string counted(uint64_t count, std::string_view singular, std::string_view plural = {});
-
 }  // namespace paxoscope::traces

@@ -41,9 +41,10 @@ Section sheet_section(SectionKind kind, std::string_view title, std::string_view
 }
 
 Section rule_section(const ProtocolInfo& protocol, std::span<const RuleTitle> titles) {
-  Section section{SectionKind::rules, "Rules",
-                  "The lab's Why panel cites these codes. A switch disables one part of a rule, so that you "
-                  "can see what it prevents."};
+  Section section{
+      SectionKind::rules, "Rules",
+      "The lab's Algorithm tool cites these codes. A switch disables one part of a rule, so that you "
+      "can see what it prevents."};
   for (const RuleInfo& rule : protocol.rules) {
     Row row{rule.id, rule.text, rule.source};
     for (const RuleTitle& entry : titles)

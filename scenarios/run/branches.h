@@ -23,7 +23,6 @@ class Branches {
   Branches& operator=(const Branches&) = delete;
 
   [[nodiscard]] const std::vector<Branch>& all() const { return branches_; }
-  operator const std::vector<Branch>&() const { return branches_; }  // Temporary forwarding
   [[nodiscard]] size_t size() const { return branches_.size(); }
   [[nodiscard]] const Branch& operator[](size_t branch) const { return branches_[branch]; }
   [[nodiscard]] size_t current() const { return current_; }

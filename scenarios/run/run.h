@@ -14,8 +14,6 @@
 #include "scenarios/run/comparison.h"
 #include "scenarios/run/describer.h"
 #include "scenarios/run/narration.h"
-#include "scenarios/run/pending.h"  // Temporary forwarding
-#include "scenarios/run/analysis/log_conflicts.h"  // Temporary forwarding
 #include "scenarios/run/run_types.h"
 #include "scenarios/run/simulation.h"
 #include "scenarios/run/stepper.h"
@@ -94,32 +92,6 @@ class Run {
   Result<void> stand_beside(const RightSide& right);
   void stand_alone() { comparison_.reset(); }
 
-  // BEGIN temporary forwarding, until all callers use the parts.
-  size_t branch() const { return branches_.current(); }
-  bool go_to_branch(size_t branch) { return branches_.switch_to(branch); }
-  bool delete_branch(size_t branch) { return branches_.remove(branch); }
-  void name_branch(size_t branch, std::string_view name) { branches_.rename(branch, name); }
-  bool restore_branches(std::vector<Branch> branches, size_t current) { return branches_.restore(std::move(branches), current); }
-  bool meets(const Stop& stop, uint64_t event) const { return stepper_.meets(stop, event); }
-  void repeat_event(const std::function<void()>& before) const { simulation_.repeat_event(before); }
-  Situation situation() const { return simulation_.situation(); }
-  std::vector<PerformedAction> deeds() const { return simulation_.performed_actions(); }
-  const PseudoCode& pseudo_code() const { return code_.pseudo_code(); }
-  const std::vector<ExecutedLine>& executed_lines() const { return code_.executed_lines(); }
-  const std::vector<ExecutedLine>& executed_lines(uint64_t event) const { return code_.executed_lines(event); }
-  const History& history() const { return world().history(); }
-  LogIndex first_conflict() const { return first_log_conflict(world()); }
-  std::string log_text(ServerId server) const { return paxoscope::log_text(world(), server); }
-  std::vector<PendingItem> pending() const { return pending_items(world()); }
-  std::vector<size_t> right_answers(size_t step) const { return paxoscope::right_answers(*this, step); }
-  std::optional<size_t> right_answer(size_t step) const { return paxoscope::right_answer(*this, step); }
-  bool shows(const Expectation& claim) const { return claim_holds(*this, claim); }
-  std::optional<uint64_t> first_event(const std::vector<Expectation>& claims, uint64_t from, uint64_t to) const {
-    return first_event_where(*this, claims, from, to);
-  }
-  RunSummary summary() const { return summarize(*this); }
-
-  // END temporary forwarding
  private:
   friend class Comparison;  // It moves its right side through stepper_.
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/assert.h"
+#include "base/quantity.h"
 #include "base/text.h"
 #include "kinds/kinds.h"
 #include "replica/configurations.h"
@@ -38,7 +39,7 @@ std::string cut_label(const World& world, const Action& action) {
       if (from.id < to.id && !(world.link(from.id, to.id).up && world.link(to.id, from.id).up)) ++cut;
   if (cut == 0) return {};
   if (cuts_links(action.kind)) return describe_action(action);
-  return concat(cut, cut == 1 ? " link cut" : " links cut");
+  return quantity(cut, "link cut", "links cut");
 }
 
 /// By LaneKind.

@@ -117,7 +117,7 @@ TEST_SUITE("diagrams") {
     for (const std::string& part :
          {"Scenario: " + run->scenario().title + " (quorum-loss)", std::string("Protocol: omnipaxos"),
           std::string("Seed: 7"), std::string("crash B"), hex16(run->state_hash()),
-          "Expected: " + run->summary().expectations.at(0).text})
+          "Expected: " + summarize(*run).expectations.at(0).text})
       CHECK_MESSAGE(report.find(part) != std::string::npos, part);
   }
 }

@@ -21,7 +21,7 @@ TEST_SUITE("a protocol is a folder and a row") {
     CHECK(run.options().protocol == "single");
     run.run_to_end();
     CHECK_FALSE(run.violated());
-    for (const auto& server : run.summary().servers) CHECK(server.decided > 5);
+    for (const auto& server : summarize(run).servers) CHECK(server.decided > 5);
     shown.app.run_changed();
     shown.settle();
     CHECK(shown.find("Server A") != nullptr);

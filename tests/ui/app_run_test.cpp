@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 #include "tests/ui/shown.h"
-#include "ui/chrome/transport.h"
+#include "ui/chrome/control_bar.h"
 
 namespace paxoscope::ui {
 namespace {

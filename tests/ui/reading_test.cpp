@@ -95,7 +95,7 @@ TEST_CASE("another branch is compared at the same time, and both stay where they
   shown.press("Branches");
   shown.press("Compare with main");
   CHECK(shown.value("B: Status") == "up, now down");
-  CHECK(shown.app.run()->branch() == 1);
+  CHECK(shown.app.run()->branches().current() == 1);
   CHECK(shown.app.run()->event() == here);
   CHECK(shown.app.run()->state_hash() == hash);
   CHECK(shown.app.run()->branches()[0].event <= far);

@@ -84,7 +84,7 @@ TEST_CASE("acting in the past starts a branch: it can be shown, named, undone an
   shown.to(350'000);
   CHECK(shown.find("branch: B crashes") != nullptr);
   shown.press("branch: B crashes");
-  CHECK(shown.app.run()->branch() == 1);
+  CHECK(shown.app.run()->branches().current() == 1);
   shown.press("Branches");
   shown.press("Delete this branch");
   CHECK(shown.app.run()->branches().size() == 1);
@@ -118,7 +118,7 @@ TEST_CASE("a run can start over with another number of servers, and without any 
   CHECK(shown.app.run()->observe({1, 1}).servers.size() == 7);
   shown.app.run()->run_to_end();
   CHECK(shown.app.run()->violations().empty());
-  CHECK(shown.app.run()->summary().servers[6].decided > 10);
+  CHECK(summarize(*shown.app.run()).servers[6].decided > 10);
   shown.press("Menu");
   shown.press("Branches");
   shown.press("Start over without my actions");

@@ -435,7 +435,7 @@ void App::recall_run(std::string_view memo) {
   }
   if (kept->draft) start_authoring();
   if (kept->draft && run_owner_ == &author_) author_.resume(std::move(*kept->draft));
-  run()->restore_branches(std::move(kept->branches), kept->branch);
+  run()->branches().restore(std::move(kept->branches), kept->branch);
   run_changed();
 }
 

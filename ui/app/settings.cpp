@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "ui/chrome/transport.h"
+#include "ui/chrome/control_bar.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -6,9 +6,9 @@
 
 #include "base/text.h"
 #include "scenarios/run/run.h"
+#include "ui/chrome/control_bar.h"
 #include "ui/chrome/lms_package.h"
 #include "ui/chrome/navigation.h"
-#include "ui/chrome/transport.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -53,9 +53,10 @@ void add_phone_run_entries(ActionMenu& menu, const Frame& frame, const Rect& who
   menu.separate();
   menu.add({.label = "Run until…", .icon = icon::flag}, [&view] { view.run_page = RunMenu::Page::until; });
   if (frame.run != nullptr)
-    menu.add(
-        {.label = "Branches", .hint = frame.run->branches()[frame.run->branch()].name, .icon = icon::fork},
-        [&view] { view.run_page = RunMenu::Page::branches; });
+    menu.add({.label = "Branches",
+              .hint = frame.run->branches()[frame.run->branches().current()].name,
+              .icon = icon::fork},
+             [&view] { view.run_page = RunMenu::Page::branches; });
   menu.separate();
   menu.add_command({.label = "Jump to start", .icon = icon::fast_back}, cmd::ToStart{});
   menu.add_command({.label = "Jump to end", .icon = icon::fast_forward}, cmd::ToEnd{});

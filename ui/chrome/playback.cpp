@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "ui/chrome/transport.h"
+#include "ui/chrome/control_bar.h"
 #include "ui/kit/draw.h"
 
 namespace paxoscope::ui {

@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "protocols.h"
 #include "scenarios/run/run.h"
@@ -12,7 +13,6 @@
 #include "ui/chrome/marks.h"
 #include "ui/chrome/navigation.h"
 #include "ui/kit/bar_button.h"
-#include "ui/kit/quantity.h"
 #include "ui/views/live/live_view.h"
 #include "ui/views/script/steps.h"
 

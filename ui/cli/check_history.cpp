@@ -6,6 +6,7 @@
 #include <fstream>
 #include <memory>
 
+#include "base/quantity.h"
 #include "history/linearizability.h"
 #include "history/readers/history_reader.h"
 #include "scenarios/history/history_html.h"
@@ -67,7 +68,7 @@ int print_verdict(const HistoryReport& report, const LinearizabilityBudget& budg
     const auto undecided = std::count_if(result.keys.begin(), result.keys.end(), [](const KeyOrder& key) {
       return key.verdict == Linearizable::undecided;
     });
-    return bad_input(concat(report.file, ": inconclusive: ", undecided, " of ", count_of(result.keys.size(), "key"), " not fully checked within ",
+    return bad_input(concat(report.file, ": inconclusive: ", undecided, " of ", quantity(result.keys.size(), "key"), " not fully checked within ",
                             result.steps >= budget.steps ? concat(result.steps, " steps. Raise --steps")
                                                          : concat(budget.cache_bytes >> 20, " MiB. Raise --memory"),
                             " to search further."));

@@ -1,5 +1,6 @@
 // paxoscope check-trace
 #include "base/plain_line.h"
+#include "base/quantity.h"
 #include "scenarios/recording/opened_files.h"
 #include "scenarios/recording/streamed_check.h"
 #include "ui/cli/command.h"
@@ -75,8 +76,8 @@ Result<TraceReport> check_trace_files(std::vector<NamedText> files) {
 }
 
 void print_trace_report(const TraceReport& report) {
-  say(report.title, ": ", count_of(report.events, "event"), " of ",
-      count_of(paxoscope::count_of(report.servers), "server"), " in ", time_label(report.duration_us));
+  say(report.title, ": ", quantity(report.events, "event"), " of ",
+      quantity(paxoscope::count_of(report.servers), "server"), " in ", time_label(report.duration_us));
   for (const std::string& warning : report.warnings) say("  warning: ", warning);
   for (const TraceVerdict& verdict : report.verdicts) {
     const auto events = report.proof(verdict);

@@ -1,6 +1,7 @@
 // paxoscope explore
 #include <nlohmann/json.hpp>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "ui/cli/command.h"
 #include "ui/cli/open_run.h"
@@ -44,14 +45,14 @@ void play_path(Run& run, const Exploration& found) {
 
 void print_text(const Exploration& result, const std::vector<std::string>& steps, const std::string& link, uint64_t max_states) {
   if (result.end == ExploreEnd::found)
-    say("Found a shortest run that reaches the goal, in ", count_of(result.path.size(), "step"), ":");
+    say("Found a shortest run that reaches the goal, in ", quantity(result.path.size(), "step"), ":");
   else if (result.end == ExploreEnd::none)
     say("No run reaches the goal within the bounds on timeouts, crashes and duplicated messages.");
   else
-    say("Inconclusive: stopped at the limit of ", count_of(max_states, "state"), ". Raise --states to search further.");
+    say("Inconclusive: stopped at the limit of ", quantity(max_states, "state"), ". Raise --states to search further.");
   for (const std::string& step : steps) say("  ", step);
   if (!link.empty()) say(link);
-  say("Explored ", count_of(result.situations, "state"), " and ", count_of(result.steps, "transition"), ".");
+  say("Explored ", quantity(result.situations, "state"), " and ", quantity(result.steps, "transition"), ".");
 }
 
 }  // namespace
@@ -70,7 +71,7 @@ int explore(const ExploreArguments& arguments) {
   if (!arguments.until.empty() || opened->at) play(*opened);
   if (run.scenario().world.disk.max_us != 0) return bad_input("the model checker requires instant disk writes; remove the disk latency from this scenario");
 
-  Explorer explorer(run.situation(), *bounds, *goal);
+  Explorer explorer(run.simulation().situation(), *bounds, *goal);
   explorer.go_on(UINT64_MAX, spread_over(arguments.threads));
   const Exploration& result = explorer.result();
   std::vector<std::string> steps;

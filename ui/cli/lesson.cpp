@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <set>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "ui/cli/command.h"
 #include "scenarios/file/lesson_text.h"
@@ -41,7 +42,7 @@ int lesson(const LessonArguments& arguments) {
     std::vector<std::string> faults = check_lesson(*scenario, arguments.seeds);
     if (const std::string fault = tools.look_at(*scenario); !fault.empty()) faults.push_back(fault);
     say(scenario->id, ": ", scenario->title, ", ", told_steps(*scenario).size(), " steps, seeds 1 to ", arguments.seeds, ": ",
-        faults.empty() ? "passed" : count_of(faults.size(), "problem"));
+        faults.empty() ? "passed" : quantity(faults.size(), "problem"));
     for (const std::string& fault : faults) say("  ", fault);
     if (!faults.empty()) worst = kNotHeld;
   }

@@ -124,7 +124,7 @@ Result<void> write_trace(const std::string& format, Run& run, std::ostream& trac
 std::vector<std::string> warnings_of(const Run& run) { return scenario_warnings(run.scenario(), run.options().protocol); }
 
 Json result_json(const RunArguments& arguments, const Opened& opened) {
-  Json json = summary_json(opened.run->summary());
+  Json json = summary_json(summarize(*opened.run));
   json["warnings"] = warnings_of(*opened.run);
   if (arguments.print_link) json["link"] = encode_link(link_to(*opened.run, opened.source));
   return json;
@@ -176,7 +176,7 @@ int run_one(const RunArguments& arguments, Opened opened) {
       return bad_input(written.error().text);
     if (!trace.flush()) return bad_input("cannot write " + arguments.trace);
   }
-  const RunSummary summary = run.summary();
+  const RunSummary summary = summarize(run);
   Json json = result_json(arguments, opened);  // Before --compare adds a second side to the run.
   const auto series = arguments.metrics.empty() ? std::vector<MetricsSeries>() : write_metrics(arguments, *measuring, run);
   if (!series) return bad_input(series.error().text);
@@ -213,7 +213,7 @@ int run_links(const RunArguments& arguments) {
     } else {
       say(json_line(Json{{"error", opened.error().text}}));
     }
-    const bool fine = opened && held(opened->run->scenario(), opened->run->summary());
+    const bool fine = opened && held(opened->run->scenario(), summarize(*opened->run));
     worst = std::max(worst, !opened ? kBadInput : fine ? kHeld : kNotHeld);
   }
   return worst;

@@ -22,7 +22,7 @@
 
 #include "base/hash.h"
 #include "base/result.h"
-#include "omnipaxos/log/storage_changes.h"
+#include "omnipaxos/storage_changes.h"
 #include "node/files/storage_format.h"
 #include "node/files/storage_prelude.h"
 #include "node/files/storage_recovery.h"

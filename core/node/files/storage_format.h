@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "node/files/storage_recovery.h"
-#include "omnipaxos/log/storage.h"
+#include "omnipaxos/storage.h"
 #include "replica/codec.h"
 
 namespace paxoscope::native {

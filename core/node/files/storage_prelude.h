@@ -9,7 +9,7 @@
 
 #include "base/result.h"
 #include "node/files/storage_format.h"
-#include "omnipaxos/log/storage_changes.h"
+#include "omnipaxos/storage_changes.h"
 
 namespace paxoscope::native {
 

@@ -54,10 +54,10 @@ class Proofreader {
     place_ = concat(name, ", event ", event.number, ": ", event.title, " / ", event.reasons);
     check_form(event);
     if (event.number == 0) return;
-    const std::vector<ExecutedLine> lines = run.executed_lines();
-    const World after = run.situation().world;
+    const std::vector<ExecutedLine> lines = run.code().executed_lines();
+    const World after = run.world();
     run.seek(event.number - 1);
-    const World before = run.situation().world;
+    const World before = run.world();
     run.seek(event.number);
 
     const bool broken =

@@ -114,7 +114,7 @@ TEST_CASE("reload: branches that the link leaves out return") {
   Shown reloaded{App::Fixed()};
   kept->restore(reloaded);
   Run& run = *reloaded.app.run();
-  REQUIRE(run.go_to_branch(0));
+  REQUIRE(run.branches().switch_to(0));
   run.seek(run.timeline().last_event);
   CHECK(run.state_hash() == main_hash);
 }
@@ -125,9 +125,9 @@ TEST_CASE("reload: a damaged memo changes nothing") {
   REQUIRE(read_run_memo(memo));
   for (size_t length = 0; length < memo.size(); ++length) CHECK_FALSE(read_run_memo(memo.substr(0, length)));
   Run& run = *lab.app.run();
-  CHECK_FALSE(run.restore_branches({Branch{"main"}}, 1));
-  CHECK_FALSE(run.restore_branches({Branch{"main"}, Branch{"its own parent", 1}}, 0));
-  CHECK_FALSE(run.restore_branches({Branch{"main"}, Branch{.name = "x", .switches_off = {"Z9.none"}}}, 0));
+  CHECK_FALSE(run.branches().restore({Branch{"main"}}, 1));
+  CHECK_FALSE(run.branches().restore({Branch{"main"}, Branch{"its own parent", 1}}, 0));
+  CHECK_FALSE(run.branches().restore({Branch{"main"}, Branch{.name = "x", .switches_off = {"Z9.none"}}}, 0));
   CHECK(run.branches().size() == 1);
 }
 

@@ -154,7 +154,8 @@ TEST_CASE("home: the simulation goes through its phases without a violation, and
     for (const LessonStep& step : run.lesson()) reached += step.state != LessonState::to_come ? 1 : 0;
     if (phases.empty() || phases.back() != reached) phases.push_back(reached);
     if (frame != 195) continue;  // The last caption says that all servers agree again.
-    for (const ServerId server : {2, 3, 4, 5}) CHECK(run.log_text(server) == run.log_text(1));
+    for (const ServerId server : {2, 3, 4, 5})
+      CHECK(log_text(run.world(), server) == log_text(run.world(), 1));
   }
   CHECK(phases == std::vector<size_t>{1, 2, 3, 4, 1});
 }
@@ -183,7 +184,8 @@ TEST_CASE("home: cutting a link stops the script, and the run can be opened in t
   CHECK(run->journal().size() == 1);
   run->run_to_end();
   CHECK_FALSE(run->violated());
-  CHECK(run->log_text(1) != run->log_text(5));  // The script would have healed the partition.
+  CHECK(log_text(run->world(), 1) !=
+        log_text(run->world(), 5));  // The script would have healed the partition.
 }
 
 }  // namespace paxoscope::ui::router_test

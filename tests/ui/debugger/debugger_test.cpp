@@ -34,7 +34,7 @@ bool has_part(const std::string& text, std::string_view part) {
 
 /// Returns the number by which the panel calls the line with this id.
 std::string number_of(Shown& shown, const char* id) {
-  const CodeLine* line = shown.app.run()->pseudo_code().find(id);
+  const CodeLine* line = shown.app.run()->code().pseudo_code().find(id);
   REQUIRE(line != nullptr);
   return std::to_string(line->number);
 }

@@ -29,6 +29,7 @@ void run_past_violations(Run& run, TimeUs until_us) {
 
 TEST_CASE("the timeline shows a Raft candidate as leader only from the moment it wins") {
   Shown shown(kDoubleVotes);
+  shown.press("Simulated time");
   Run& run = *shown.app.run();
   act(run, "fire A election");
   shown.to(100'000);

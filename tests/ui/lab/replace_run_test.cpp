@@ -40,7 +40,7 @@ TEST_CASE("another protocol replays the user's actions at the same times, and Un
   CHECK(replayed.journal().size() == 2);
   REQUIRE(replayed.timeline().downs.size() == 1);
   CHECK(replayed.timeline().downs[0].from_us == crash_us);
-  CHECK(replayed.summary().servers[0].decided == 1);
+  CHECK(summarize(replayed).servers[0].decided == 1);
   CHECK(shown.value("Notice") == "Replayed your 2 actions. Undo restores the previous run.");
 
   act(shown, 2'000'000, "restart C");

@@ -1,9 +1,9 @@
 // What becomes of the user's edits and actions when the setup is applied, and when they act while paused.
 #include <algorithm>
 
+#include "base/quantity.h"
 #include "tests/ui/reference/typing.h"
 #include "ui/kit/layout_recorder.h"
-#include "ui/kit/quantity.h"
 
 namespace paxoscope::ui::setup_edits_test {
 

@@ -27,7 +27,7 @@ TEST_CASE("setup panel: typed logs grow the cluster, are checked, run, and can b
   CHECK(lab.value("Initial log check").starts_with("Line 2: impossible. Log Matching"));
   CHECK(lab.value("Servers") == "5");
   lab.press("Apply and rerun");
-  CHECK(lab.app.run()->log_text(5) == "|23");
+  CHECK(log_text(lab.app.run()->world(), 5) == "|23");
   lab.press("Undo: restore the previous run");
   CHECK(lab.world().servers.size() == 3);
   CHECK(lab.app.run()->scenario().edited_source.empty());
@@ -68,7 +68,7 @@ TEST_CASE("setup panel: fields, menus and buttons react to the mouse") {
   CHECK(lab.app.run()->options().protocol == "multipaxos");
   CHECK(lab.world().servers.size() == 4);
   CHECK(lab.world().clients.size() == 3);
-  CHECK(lab.app.run()->log_text(1) == "|11");
+  CHECK(log_text(lab.app.run()->world(), 1) == "|11");
 }
 
 TEST_CASE("regions: one click partitions a region, and a latency can be typed") {

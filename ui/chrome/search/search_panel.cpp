@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "ui/chrome/marks.h"
 #include "ui/chrome/search/wrapped_text.h"
@@ -103,7 +104,7 @@ void SearchPanel::close() {
 std::string SearchPanel::status() const {
   const size_t count = model_.result_count();
   if (count == 0) return concat("No results for “", model_.query(), "”");
-  return concat(count, count == 1 ? " result" : " results");
+  return quantity(count, "result");
 }
 
 void SearchPanel::activate(const SearchModel::Item& item) {

@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "base/quantity.h"
 #include "history/readers/diagnosis.h"
 #include "history/readers/history_reader.h"
 #include "ui/cli/reports/terminal.h"
@@ -38,7 +39,7 @@ void print_history_text(const HistoryReport& report) {
   const auto& [file, history, result, hints] = report;
   const bool linearizable = result.verdict == Linearizable::yes;
   say(file, linearizable ? ": " : ": NOT ", "linearizable (", histories::model_name(history.model), ", ",
-      count_of(history.operations.size(), "operation"), ", ", count_of(result.keys.size(), "key"), ")");
+      quantity(history.operations.size(), "operation"), ", ", quantity(result.keys.size(), "key"), ")");
   if (linearizable) return;
   const histories::RecordedOperation& failing = history.records[result.failing_operation];
   say("  No valid linearization exists from ",

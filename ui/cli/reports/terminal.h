@@ -23,9 +23,4 @@ void say(const Pieces&... pieces) {
   print_safe_line(stdout, concat(pieces...));
 }
 
-/// "1 key" or "2 keys", for a noun with a regular plural.
-inline std::string count_of(uint64_t count, const char* noun) {
-  return concat(count, " ", noun, count == 1 ? "" : "s");
-}
-
 }  // namespace paxoscope::command

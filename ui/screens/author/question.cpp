@@ -28,7 +28,7 @@ bool draw_next(Context& context, const Rect& area, size_t number, bool there) {
 /// Plays the lesson as it is, if it has changed since the last time.
 void AuthorScreen::judge(const Run& run) {
   const DraftCard& card = draft_->cards[*present_];
-  std::string all = concat(card.event, " ", draft_->cards.size(), " ", run.journal().size(), " ", run.branch());
+  std::string all = concat(card.event, " ", draft_->cards.size(), " ", run.journal().size(), " ", run.branches().current());
   for (const DraftAnswer& answer : card.answers) all += concat("|", answer.meaning.claim);
   for (const DraftCard& each : draft_->cards) all += concat("|", each.event, each.title.empty() ? "" : "t");
   if (all == judged_) return;

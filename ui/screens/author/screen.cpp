@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "ui/chrome/navigation.h"
 #include "ui/kit/widgets.h"
@@ -222,7 +223,7 @@ void AuthorScreen::draw_transport(Context& context, const Rect& row) {
   press("undo", "Undo the last action", icon::undo, cmd::Undo{}, context.frame.run->can_undo());
   x += px(8);
   x += text({x, middle}, Font::mono, 13, ink.text, time_label(context.frame.shown_us)) + px(24);
-  std::string note = concat(draft_->cards.size(), draft_->cards.size() == 1 ? " moment" : " moments", " captured");
+  std::string note = concat(quantity(draft_->cards.size(), "moment"), " captured");
   const auto wide = [&](const char* name) { return tight ? px(32) : std::ceil(text_width(Font::semibold, 13, name)) + px(44); };
   for (const Tool& tool : kTools) {
     const bool held = hand_ == tool.kind;

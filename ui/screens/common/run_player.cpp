@@ -6,7 +6,7 @@
 #include "base/overloaded.h"
 #include "scenarios/run/analysis/log_conflicts.h"
 #include "scenarios/run/run.h"
-#include "ui/chrome/transport.h"
+#include "ui/chrome/control_bar.h"
 #include "ui/kit/widgets.h"
 
 namespace paxoscope::ui {
@@ -119,28 +119,29 @@ void RunPlayer::apply(const PlayerCommand& command, Shell& shell) {
   const auto edit = [&](const auto& change) {
     if (run != nullptr) move(change);
   };
-  std::visit(
-      Overloaded{
-          [&](const cmd::SetSpeed& set) { playback_.speed = set.speed; },
-          [&](const cmd::Play&) {
-            shell.notice.dismiss_notice();
-            play(true);
-          },
-          [&](const cmd::Pause&) { play(false); },
-          [&](const cmd::Perform& perform) { act(perform.action, shell); },
-          [&](const cmd::Step& step) { move([&] { source_->step(step.until); }); },
-          [&](const cmd::StepBack& step) { move([&] { source_->step_back(step.until); }); },
-          [&](const cmd::ToStart&) { move([&] { source_->seek(0); }); },
-          [&](const cmd::ToEnd&) { move([&] { source_->run_until(source_->end_us()); }); },
-          [&](const cmd::SeekEvent& seek) { move([&] { source_->seek(seek.event); }); },
-          [&](const cmd::SeekTime& seek) { move([&] { source_->seek_time(seek.time_us); }); },
-          [&](const cmd::SeekNarration& seek) { move([&] { go_to_narration_step(seek.step); }); },
-          [&](const cmd::Undo&) { edit([&] { run->undo(); }); },
-          [&](const cmd::GoToBranch& to) { edit([&] { run->go_to_branch(to.branch); }); },
-          [&](const cmd::DeleteBranch& which) { edit([&] { run->delete_branch(which.branch); }); },
-          [&](const cmd::NameBranch& rename) { edit([&] { run->name_branch(run->branch(), rename.name); }); },
-      },
-      command);
+  std::visit(Overloaded{
+                 [&](const cmd::SetSpeed& set) { playback_.speed = set.speed; },
+                 [&](const cmd::Play&) {
+                   shell.notice.dismiss_notice();
+                   play(true);
+                 },
+                 [&](const cmd::Pause&) { play(false); },
+                 [&](const cmd::Perform& perform) { act(perform.action, shell); },
+                 [&](const cmd::Step& step) { move([&] { source_->step(step.until); }); },
+                 [&](const cmd::StepBack& step) { move([&] { source_->step_back(step.until); }); },
+                 [&](const cmd::ToStart&) { move([&] { source_->seek(0); }); },
+                 [&](const cmd::ToEnd&) { move([&] { source_->run_until(source_->end_us()); }); },
+                 [&](const cmd::SeekEvent& seek) { move([&] { source_->seek(seek.event); }); },
+                 [&](const cmd::SeekTime& seek) { move([&] { source_->seek_time(seek.time_us); }); },
+                 [&](const cmd::SeekNarration& seek) { move([&] { go_to_narration_step(seek.step); }); },
+                 [&](const cmd::Undo&) { edit([&] { run->undo(); }); },
+                 [&](const cmd::GoToBranch& to) { edit([&] { run->branches().switch_to(to.branch); }); },
+                 [&](const cmd::DeleteBranch& which) { edit([&] { run->branches().remove(which.branch); }); },
+                 [&](const cmd::NameBranch& rename) {
+                   edit([&] { run->branches().rename(run->branches().current(), rename.name); });
+                 },
+             },
+             command);
 }
 
 void RunPlayer::act(const Action& action, Shell& shell) {

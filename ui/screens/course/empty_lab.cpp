@@ -2,6 +2,7 @@
 
 #include <cmath>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "scenarios/run/run_inputs.h"
 #include "ui/chrome/lab_menu.h"
@@ -58,7 +59,7 @@ void EmptyLabCard::draw(Context& context, const Rect& card, const Scroll& scroll
   y += px(12);
   const float height = chip_height();
   const Rect fewer{{left, y}, {left + height, y + height}};
-  const std::string count = concat(servers_, servers_ == 1 ? " server" : " servers");
+  const std::string count = quantity(servers_, "server");
   const float words = std::ceil(text_width(Font::semibold, 13, "16 servers")) + px(16);
   const Rect more{{fewer.max.x + words, y}, {fewer.max.x + words + height, y + height}};
   if (press("fewer servers", fewer, ButtonStyle::outline, "Remove a server", "", icon::minus, servers_ > 1)) --servers_;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "ui/chrome/lab_menu.h"
 #include "ui/chrome/marks.h"
@@ -147,7 +148,7 @@ float CourseMap::draw_filters(Context& context, ImVec2 at, float width) {
 float CourseMap::draw_experiments(Context& context, ImVec2 at, float width, const Progress& progress) {
   const std::vector<const BuiltinScenario*> experiments = entries(false, progress);
   if (experiments.empty()) return at.y;
-  const std::string summary = concat(experiments.size(), experiments.size() == 1 ? " scenario" : " scenarios",
+  const std::string summary = concat(quantity(experiments.size(), "scenario"),
                                      " to explore in the lab");
   const float title = text({at.x, at.y + px(20)}, Font::semibold, 20, ink.text, "Experiments");
   const float summary_left = at.x + title + px(16);

@@ -93,7 +93,7 @@ void HomeDemo::restart(bool reduced_motion) {
 
 void HomeDemo::drop_script() {
   Scenario scenario = run_->scenario();
-  const std::vector<PerformedAction> performed = run_->deeds();
+  const std::vector<PerformedAction> performed = run_->simulation().performed_actions();
   auto actions = static_cast<size_t>(std::count_if(
       performed.begin(), performed.end(),
       [&](const PerformedAction& action) { return action.action && action.event <= run_->event(); }));

@@ -17,20 +17,21 @@ void MarkedMoment::choose_window(const Observation& current) {
 void MarkedMoment::mark(const RunSource& source) {
   choose_window(source.observe({1, 0}));
   const Run* run = source.simulator();
-  marked_ = Marked{source.observe(window_), run != nullptr ? run->branches()[run->branch()].name : "marked"};
+  marked_ = Marked{source.observe(window_),
+                   run != nullptr ? run->branches()[run->branches().current()].name : "marked"};
 }
 
 void MarkedMoment::mark_branch(Run& run, size_t branch) {
-  if (branch >= run.branches().size() || branch == run.branch()) return;
+  if (branch >= run.branches().size() || branch == run.branches().current()) return;
   choose_window(run.observe({1, 0}));
-  const size_t own_branch = run.branch();
+  const size_t own_branch = run.branches().current();
   const uint64_t own_event = run.event(), other_event = run.branches()[branch].event;
   const TimeUs now_us = run.now_us();
-  run.go_to_branch(branch);
+  run.branches().switch_to(branch);
   run.seek_time(now_us);
   marked_ = Marked{run.observe(window_), run.branches()[branch].name};
   run.seek(other_event);
-  run.go_to_branch(own_branch);
+  run.branches().switch_to(own_branch);
   run.seek(own_event);
 }
 
@@ -48,7 +49,7 @@ std::string Predictions::answer(const Run& run, size_t step, size_t choice) {
   if (std::any_of(answers_.begin(), answers_.end(),
                   [&](const GivenAnswer& given) { return given.step == step; }))
     return {};
-  const std::optional<size_t> right = run.right_answer(step);
+  const std::optional<size_t> right = right_answer(run, step);
   answers_.push_back({step, choice, right});
   judged_journal_ = run.journal();
   if (!right) return "This run does not answer the question.";
@@ -60,7 +61,7 @@ std::string Predictions::answer(const Run& run, size_t step, size_t choice) {
 void Predictions::refresh(const Run& run) {
   if (answers_.empty() || judged_journal_ == run.journal()) return;
   judged_journal_ = run.journal();
-  for (GivenAnswer& given : answers_) given.right = run.right_answer(given.step);
+  for (GivenAnswer& given : answers_) given.right = right_answer(run, given.step);
 }
 
 }  // namespace paxoscope::ui

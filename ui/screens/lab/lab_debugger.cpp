@@ -150,7 +150,7 @@ Result<void> LabDebugger::make_rules_editable(const std::string& switch_id) {
 }
 
 void LabDebugger::show_line(const std::string& name) {
-  const CodeLine* line = line_named(player_.simulator()->pseudo_code(), name);
+  const CodeLine* line = line_named(player_.simulator()->code().pseudo_code(), name);
   if (line == nullptr)
     return shell_.notice.add_notice(concat("This variant's pseudo-code has no line for ", name, "."));
   state_.requested_line = line->id;
@@ -179,13 +179,15 @@ void LabDebugger::toggle_breakpoint(const std::string& text) {
 
 void LabDebugger::report_breakpoint(const Run& run) {
   for (const Stop& breakpoint : breakpoints_) {
-    const std::string reason = run.meets(breakpoint, run.event()) ? breakpoint_reason(breakpoint, run) : "";
+    const std::string reason =
+        run.stepper().meets(breakpoint, run.event()) ? breakpoint_reason(breakpoint, run) : "";
     if (reason.empty()) continue;
     const std::string message = concat("Breakpoint at event ", run.event(), ". ", reason);
     shell_.notice.add_notice(message);
     if (breakpoint.unit == StepUnit::line) show_line(breakpoint.message);
     // Whether an event meets a breakpoint is known only afterwards, so the debugger gets a repeat of it.
-    if (state_.can_trap && state_.traps) run.repeat_event([&] { shell_.platform.trap(message); });
+    if (state_.can_trap && state_.traps)
+      run.simulation().repeat_event([&] { shell_.platform.trap(message); });
     return;
   }
 }

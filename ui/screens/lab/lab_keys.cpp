@@ -4,7 +4,7 @@
 #include <cctype>
 
 #include "base/text.h"
-#include "ui/chrome/transport.h"
+#include "ui/chrome/control_bar.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/common/run_player.h"
 #include "ui/views/log_area/log_area.h"

@@ -8,8 +8,8 @@
 #include "base/overloaded.h"
 #include "base/text.h"
 #include "scenarios/recording/recording.h"
+#include "ui/chrome/control_bar.h"
 #include "ui/chrome/tabs.h"
-#include "ui/chrome/transport.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lab/lab_export.h"
 #include "ui/screens/lab/lab_keys.h"
@@ -35,7 +35,7 @@ bool at_open_end(const RunPlayer& player) {
   const TimeUs left_us = run->end_us() - player.playback().shown_us();
   // "Jump to the end" stops at the last event, shortly before the end.
   return left_us <= 0 || (left_us <= 2 * run->scenario().world.election_timeout_us &&
-                          run->situation().world.next_event_us() > run->end_us());
+                          run->simulation().situation().world.next_event_us() > run->end_us());
 }
 
 /// Returns what a screen reader says on reaching `step`, which is counted from 1.

@@ -23,7 +23,7 @@ bool PreviousRuns::undo_restores(const Run& current) const {
   if (entries_.empty()) return false;
   // A branch can differ from the first one by its rules alone.
   return !current.can_undo() ||
-         (current.branch() == 0 && current.journal() == entries_.back().initial_actions);
+         (current.branches().current() == 0 && current.journal() == entries_.back().initial_actions);
 }
 
 bool has_user_actions(const Run& run) {

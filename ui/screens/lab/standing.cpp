@@ -7,7 +7,7 @@ namespace paxoscope::ui {
 Standing standing_of(const Run& run, const Observation& seen, TimeUs now_us) {
   Standing standing;
   standing.has_log = seen.has_log;
-  standing.scores = score_run(run.history(), run.timeline(), run.event(), now_us);
+  standing.scores = score_run(run.world().history(), run.timeline(), run.event(), now_us);
   const TimeUs patience_us = run.scenario().world.election_timeout_us / 2;
   for (const OperationView& operation : seen.operations) {
     const bool open = operation.end == OperationEnd::open;

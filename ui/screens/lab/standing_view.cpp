@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/quantity.h"
 #include "base/text.h"
-#include "ui/kit/quantity.h"
 #include "ui/kit/values.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/metrics/plot.h"

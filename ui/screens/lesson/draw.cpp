@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/quantity.h"
 #include "base/text.h"
-#include "ui/kit/quantity.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lesson/bare_comparison.h"
 #include "ui/screens/lesson/focus_layout.h"
@@ -38,7 +38,7 @@ std::string LessonScreen::heading() const {
 std::string LessonScreen::solved_text() const {
   const LessonTask& task = *play_->lesson().task;
   const uint32_t moves = task.budget - play_->budget_left();
-  const std::string count = concat(moves, moves == 1 ? " move" : " moves");
+  const std::string count = quantity(moves, "move");
   const std::string outcome = solution_shown_ ? concat("This solution takes ", count) : moves == 0 ? "Solved without any moves" : concat("Solved in ", count);
   return concat("**", outcome, ".**", task.solved.empty() ? "" : " ", task.solved);
 }
@@ -187,7 +187,7 @@ FootLook LessonScreen::foot(const std::string& next_title) const {
       if (lecture_) foot.note = concat("Show of hands: press 1 to ", asked_.options.size(), " to count votes.");
       break;
     case LessonPlace::step:
-      if (lecture_ && asked_.all_hands() > 0) foot.note = concat(asked_.all_hands(), asked_.all_hands() == 1 ? " vote" : " votes");
+      if (lecture_ && asked_.all_hands() > 0) foot.note = quantity(asked_.all_hands(), "vote");
       break;
     case LessonPlace::last_question:
       if (asked_.open) foot.next = "Show the answer";

@@ -64,7 +64,7 @@ void LessonScreen::open_lab() {
 void LessonScreen::return_to_lesson() {
   in_lab_ = false;
   Run& run = play_->run();
-  if (play_->strayed()) run.go_to_branch(0);  // what was done in the lab stays a branch
+  if (play_->strayed()) run.branches().switch_to(0);  // what was done in the lab stays a branch
   arrive();
 }
 

@@ -1,6 +1,7 @@
 // The tools of a task: what is left of each, and what costs nothing.
 #include <algorithm>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/widgets.h"
@@ -102,7 +103,7 @@ FreeAct draw_tools(Context& context, const Rect& area, const LessonLook& look, T
     for (const LessonPlay::ToolLeft& tool : box.tools) single += tool.left;
     if (single > box.budget)  // fewer uses than tokens
       text(canvas(), {card.max.x - px(20), card.min.y + px(24)}, Align::right, Font::regular, 14, ink.text2,
-           concat(box.budget, box.budget == 1 ? " move left" : " moves left in total"));
+           quantity(box.budget, "move left", "moves left in total"));
   }
   for (const LessonPlay::ToolLeft& tool : box.tools) {
     draw_tool(context, {{area.min.x + margin, y}, {area.max.x - margin, y + pitch - px(8)}}, tool, box);

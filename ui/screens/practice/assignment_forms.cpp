@@ -2,10 +2,10 @@
 
 #include <utility>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "scenarios/grading/gradebook.h"
 #include "ui/chrome/lms_package.h"
-#include "ui/kit/quantity.h"
 #include "ui/screens/common/form.h"
 
 namespace paxoscope::ui {
@@ -28,8 +28,8 @@ bool draw_name_form(Context& context, const Rect& area, const grading::Assignmen
   Form form(context, state.scroll, area, kAssignmentFormWidth);
   form.title("Before you start");
   form.paragraph(
-      concat("This exam has ", assignment.plan.count, assignment.plan.count == 1 ? " question" : " questions",
-             ", and the pass mark is ", assignment.pass_mark.value_or(0),
+      concat("This exam has ", quantity(assignment.plan.count, "question"), ", and the pass mark is ",
+             assignment.pass_mark.value_or(0),
              "%. You can end it early; unanswered questions then count as wrong. At the end you get "
              "a result code with your name in it, to send to your teacher."));
   form.heading("Name");

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/widgets.h"
@@ -80,7 +81,7 @@ float draw_due(Context& context, ImVec2 top_left, float width, const Rect& sight
   const float middle = top_left.y + height / 2;
   rounded_rect(canvas(), top_left, {right, top_left.y + height}, px(8), ink.bg2, 0, 0);
   canvas().AddRectFilled(top_left, {top_left.x + px(3), top_left.y + height}, ink.accent, px(2));
-  const std::string count = concat(kinds.size(), kinds.size() == 1 ? " topic is due for review" : " topics are due for review");
+  const std::string count = quantity(kinds.size(), "topic is due for review", "topics are due for review");
   std::string names;
   for (const uint32_t kind : kinds)
     if (const exam::Kind* known = exam::find_kind(kind)) names += concat(names.empty() ? "" : ", ", known->name);

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "ui/chrome/navigation.h"
-#include "ui/kit/quantity.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "ui/chrome/navigation.h"
 #include "ui/screens/lesson/parts.h"
@@ -16,14 +17,9 @@ constexpr size_t kListedLines = 12;
 /// Each step takes a few milliseconds at most, so the page stays responsive while it marks.
 constexpr int kMarkingStepsPerFrame = 8;
 
-std::string counted_noun(size_t count, const char* noun) {
-  return concat(count, " ", noun, count == 1 ? "" : "s");
-}
-
 std::string summarize_import(const grading::ImportReport& report) {
-  std::string summary = concat("Added ", counted_noun(report.added, "result"), ".");
-  if (report.duplicates > 0)
-    summary += concat(" Skipped ", counted_noun(report.duplicates, "duplicate"), ".");
+  std::string summary = concat("Added ", quantity(report.added, "result"), ".");
+  if (report.duplicates > 0) summary += concat(" Skipped ", quantity(report.duplicates, "duplicate"), ".");
   if (const std::vector<size_t>& lines = report.lines_without_code; !lines.empty()) {
     summary += lines.size() == 1 ? " Found no code on line " : " Found no code on lines ";
     for (size_t i = 0; i < std::min(lines.size(), kListedLines); ++i)
@@ -31,7 +27,7 @@ std::string summarize_import(const grading::ImportReport& report) {
     summary += lines.size() > kListedLines ? concat(" and ", lines.size() - kListedLines, " more.") : ".";
   }
   if (!report.errors.empty())
-    summary += concat(" Rejected ", counted_noun(report.errors.size(), "code"),
+    summary += concat(" Rejected ", quantity(report.errors.size(), "code"),
                       ". Lines without a code remain in the box.");
   return summary;
 }
@@ -95,7 +91,7 @@ std::string summarize_class(const grading::Gradebook& gradebook) {
     passed += grading::passes(assignment, score).value_or(false) ? 1 : 0;
   }
   return concat(
-      counted_noun(students, "student"), ", mean score ",
+      quantity(students, "student"), ", mean score ",
       grading::percent(correct, students * assignment.plan.count), "%",
       assignment.pass_mark ? concat(", ", passed, " passed (pass mark ", *assignment.pass_mark, "%).") : ".");
 }
@@ -133,7 +129,7 @@ void ResultsView::draw_input(Context& context, Form& form) {
     confirming_clear_ = form.action("Clear the table", ButtonStyle::outline, !gradebook_.students().empty());
   } else {
     if (form.action("Keep the table")) confirming_clear_ = false;
-    if (form.action(concat("Remove ", counted_noun(gradebook_.students().size(), "result")))) {
+    if (form.action(concat("Remove ", quantity(gradebook_.students().size(), "result")))) {
       gradebook_ = {};
       summary_.clear();
       errors_.clear();
@@ -221,7 +217,7 @@ void ResultsView::draw_questions(Context& context, Form& form) const {
     std::string detail = concat(exam::find_kind(question.kind)->name, ": ", spoken(question.text));
     if (statistics.common_mistake_count > 0) {
       detail += concat(" Most common wrong answer: ", spoken(statistics.common_mistake), " (",
-                       counted_noun(statistics.common_mistake_count, "student"), ").");
+                       quantity(statistics.common_mistake_count, "student"), ").");
     }
     form.paragraph(detail, ink.text2);
     form.space(4);

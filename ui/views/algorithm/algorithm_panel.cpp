@@ -50,7 +50,7 @@ void show_handler(AlgorithmMemory& kept, uint32_t handler) {
 
 /// Chooses the handler to show, after the run has moved or a line was requested.
 void follow_run_and_requests(const Frame& frame, AlgorithmMemory& kept) {
-  const std::vector<ExecutedLine>& lines = frame.run->executed_lines();
+  const std::vector<ExecutedLine>& lines = frame.run->code().executed_lines();
   const bool moved = std::exchange(kept.shown_event, frame.run->event()) != frame.run->event();
   // Heartbeats would make the panel flicker during playback.
   const bool is_chatter = frame.playing && frame.observation.event.heartbeat;
@@ -61,14 +61,14 @@ void follow_run_and_requests(const Frame& frame, AlgorithmMemory& kept) {
   }
   if (std::exchange(kept.line_requests, frame.debug->line_requests) == frame.debug->line_requests) return;
   CodePosition position;
-  if (frame.run->pseudo_code().find(frame.debug->requested_line, &position) == nullptr) return;
+  if (frame.run->code().pseudo_code().find(frame.debug->requested_line, &position) == nullptr) return;
   show_handler(kept, position.handler);
   kept.line_to_reveal = frame.debug->requested_line;
 }
 
 void draw_handler_menu(Context& context, AlgorithmMemory& kept, const Rect& box) {
   const Run& run = *context.frame.run;
-  const std::vector<CodeHandler>& handlers = run.pseudo_code().handlers;
+  const std::vector<CodeHandler>& handlers = run.code().pseudo_code().handlers;
   rounded_rect(canvas(), box, px(6), ink.bg0, hovered(box) ? ink.text3 : ink.line2, px(1));
   constexpr std::string_view kSuffix = " handler";
   std::string_view title = handlers[kept.handler].title;
@@ -87,7 +87,7 @@ void draw_handler_menu(Context& context, AlgorithmMemory& kept, const Rect& box)
   std::vector<MenuEntry> entries;
   for (uint32_t i = 0; i < handlers.size(); ++i)
     entries.push_back({.label = handlers[i].title,
-                       .hint = handler_ran(run.executed_lines(), i) ? "ran" : "",
+                       .hint = handler_ran(run.code().executed_lines(), i) ? "ran" : "",
                        .checked = i == kept.handler});
   const int chosen = popup_menu(context, "handlers", {box.min.x, box.max.y + px(2)},
                                 {{0, 0}, ImGui::GetIO().DisplaySize}, "", entries, 240);
@@ -103,7 +103,7 @@ float draw_algorithm_header(Context& context, AlgorithmMemory& kept, const Rect&
   const float top = area.min.y + px(phone() ? 4 : 10), bottom = top + px(phone() ? 44 : 32);
   const char* follow_label = phone() ? "Follow" : "Follow the run";
   const float follow_left = area.max.x - px(12) - checkbox_width(follow_label);
-  const std::vector<ExecutedLine>& lines = context.frame.run->executed_lines();
+  const std::vector<ExecutedLine>& lines = context.frame.run->code().executed_lines();
   const std::string status = !handler_ran(lines, kept.handler) ? "did not run"
                              : phone() ? concat("on ", server_label(lines.front().server))
                                        : concat("on server ", server_label(lines.front().server));
@@ -137,10 +137,11 @@ float draw_other_handlers(Context& context, AlgorithmMemory& kept, const Rect& a
   const Run& run = *context.frame.run;
   const float height = px(phone() ? 44 : 26);
   float y = top;
-  for (uint32_t i = 0; i < run.pseudo_code().handlers.size(); ++i) {
-    if (i == kept.handler || !handler_ran(run.executed_lines(), i)) continue;
-    const std::string label = concat(handler_ran(run.executed_lines(), kept.handler) ? "Also ran: " : "Ran: ",
-                                     run.pseudo_code().handlers[i].title);
+  for (uint32_t i = 0; i < run.code().pseudo_code().handlers.size(); ++i) {
+    if (i == kept.handler || !handler_ran(run.code().executed_lines(), i)) continue;
+    const std::string label =
+        concat(handler_ran(run.code().executed_lines(), kept.handler) ? "Also ran: " : "Ran: ",
+               run.code().pseudo_code().handlers[i].title);
     const Rect row{{area.min.x + px(8), y}, {area.max.x - px(8), y + height}};
     if (hovered(row)) canvas().AddRectFilled(row.min, row.max, ink.bg2, px(4));
     text({row.min.x + px(8), row.middle().y}, Font::regular, 13, ink.accent, label, row.width() - px(16));
@@ -196,12 +197,12 @@ void reveal_in_listing(Context& context, AlgorithmMemory& kept, const ListingLay
 }  // namespace
 
 bool has_algorithm(const Frame& frame) {
-  return frame.run != nullptr && frame.debug != nullptr && !frame.run->pseudo_code().handlers.empty();
+  return frame.run != nullptr && frame.debug != nullptr && !frame.run->code().pseudo_code().handlers.empty();
 }
 
 void draw_algorithm(Context& context, const Rect& area) {
   auto& kept = context.memory.of<AlgorithmMemory>("algorithm");
-  const std::vector<CodeHandler>& handlers = context.frame.run->pseudo_code().handlers;
+  const std::vector<CodeHandler>& handlers = context.frame.run->code().pseudo_code().handlers;
   if (kept.handler >= handlers.size()) kept.handler = 0;
   follow_run_and_requests(context.frame, kept);
 

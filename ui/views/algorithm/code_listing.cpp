@@ -13,6 +13,7 @@
 #include "ui/kit/widgets.h"
 #include "ui/views/algorithm/counterexample_view.h"
 #include "ui/views/algorithm/debug_state.h"
+#include "view/lookup.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -20,6 +21,21 @@ namespace {
 constexpr float kCodeSize = 12, kCodeRow = 21, kCommentRow = 24;
 constexpr std::string_view kKeywords[] = {"and", "each", "else", "for",  "if",   "in",
                                           "not", "on",   "or",   "upon", "while"};
+
+/// Shows in a tooltip what a variable of the pseudo-code holds on the server that the step concerns.
+void show_variable_value(const Context& context, std::string_view variable) {
+  const Observation& seen = context.frame.observation;
+  const ServerView* server =
+      server_of(seen, seen.event.server != 0 ? seen.event.server : context.selection.server);
+  if (server == nullptr) return;
+  std::string values;
+  for (const std::vector<Field>* fields : {&server->fields, &server->details})
+    for (const Field& field : *fields)
+      if (field.variable == variable && !field.value.text.empty())
+        values += concat(values.empty() ? "" : ", ", field.peer == 0 ? "" : server_label(field.peer) + ": ",
+                         field.value.text);
+  if (!values.empty()) tooltip(concat(server_label(server->id), "'s ", variable, " is ", values));
+}
 
 bool is_keyword(std::string_view word) {
   return std::find(std::begin(kKeywords), std::end(kKeywords), word) != std::end(kKeywords);
@@ -96,7 +112,7 @@ class Listing {
       : context_(context),
         run_(*context.frame.run),
         handler_(handler),
-        lines_(run_.pseudo_code().handlers[handler].lines),
+        lines_(run_.code().pseudo_code().handlers[handler].lines),
         disabled_(disabled_switches(run_)),
         wanted_id_(wanted_id),
         left_(column.min.x + px(phone() ? 0 : 8)),
@@ -135,7 +151,7 @@ class Listing {
     Statement statement{.rows = lines_.subspan(first, end - first)};
     statement.disabled =
         std::find(disabled_.begin(), disabled_.end(), lines_[first].switch_id) != disabled_.end();
-    for (const ExecutedLine& executed : run_.executed_lines()) {
+    for (const ExecutedLine& executed : run_.code().executed_lines()) {
       if (executed.position.handler != handler_) continue;
       statement.ran_last = executed.position.line == first;
       if (!statement.ran_last) continue;
@@ -351,7 +367,7 @@ class Listing {
         drawn = to;
       } else if (!word.empty() && hovered(area) &&
                  hovered({{x_at(from), area.min.y}, {x_at(to), area.max.y}})) {
-        context_.memory.of<std::string>(kHoveredVariable) = word;
+        show_variable_value(context_, word);
       }
     }
     put(drawn, code.size(), plain);

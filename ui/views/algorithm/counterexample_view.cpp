@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "scenarios/run/run.h"
-#include "ui/kit/quantity.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/algorithm/debug_state.h"
 #include "view/describe_text.h"

@@ -31,8 +31,4 @@ struct DebugState {
   }
 };
 
-/// The key in Context::memory of a std::string: the pseudo-code variable under the pointer. The Algorithm
-/// panel sets it, and the inspector takes it.
-inline constexpr char kHoveredVariable[] = "hovered variable";
-
 }  // namespace paxoscope::ui

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "ui/kit/bar_button.h"
 #include "ui/views/cluster/armed_action.h"
@@ -129,7 +130,7 @@ std::vector<std::string> network_headings(const Frame& frame) {
   }
   if (const std::vector<ServerSet> groups = partition_groups(seen); groups.size() > 1)
     return {partition_text(groups), concat("Partitioned into ", groups.size(), " groups"), "Partitioned"};
-  const std::string count = concat(cut, cut == 1 ? " link is cut" : " links are cut");
+  const std::string count = quantity(cut, "link is cut", "links are cut");
   if (one_way == 0) return {count};
   return {cut == one_way ? count + " in one direction" : concat(count, ", ", one_way, " in one direction"), count};
 }

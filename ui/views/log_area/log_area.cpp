@@ -4,6 +4,7 @@
 #include <cmath>
 #include <string>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "kinds/kinds.h"
 #include "ui/kit/widgets.h"
@@ -57,7 +58,7 @@ void draw_hidden_arrow(Context& context, const Rect& place, const LabLogGrid& gr
   const ColumnPlan& plan = grid.plan();
   const uint64_t differences = extent.differences(side.first, side.last);
   const std::string count = concat(side.last - side.first + 1, side.earlier ? " earlier" : " later");
-  const std::string differ = concat(differences, differences == 1 ? " differs" : " differ");
+  const std::string differ = quantity(differences, "differs", "differ");
   const std::string whole = differences == 0 ? count : concat(count, ", ", differ);
   const auto with_arrow = [&](const std::string& words) {
     return side.earlier ? "← " + words : words + " →";

@@ -1,5 +1,6 @@
 #include "ui/views/logs/chosen.h"
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/widgets.h"
@@ -39,7 +40,7 @@ void draw_chosen_row(Context& context, const Rect& row, const Rect& head) {
   std::string words;
   for (const ChosenView& chosen : seen.chosen)
     words += concat(words.empty() ? "" : ", ", name_of(chosen, seen), chosen.learnt.empty() ? " (not yet learned by any server)" : "");
-  const std::string count = !seen.has_log ? "" : concat(seen.chosen_length, seen.chosen_length == 1 ? " entry is chosen: " : " entries are chosen: ");
+  const std::string count = !seen.has_log ? "" : quantity(seen.chosen_length, "entry is chosen: ", "entries are chosen: ");
   context.semantics.add("chosen", SemanticRole::text, "Global view of chosen values", concat(count, words.empty() ? "nothing" : words), row);
   if (hovered(head))
     tooltip(seen.has_log ? "An entry is chosen once a quorum has persisted it in the same ballot or term, and can then never be lost. Hatched entries are chosen, but no server has learned that yet."

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "kinds/kinds.h"
 #include "protocols.h"
 #include "scenarios/debug/diagnosis.h"
 #include "scenarios/run/run.h"
 #include "ui/kit/bar_button.h"
-#include "ui/kit/quantity.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/algorithm/debug_state.h"
 #include "ui/views/menus/menus.h"
@@ -91,7 +91,7 @@ std::vector<Row> breakpoint_rows(const RunMenu& menu, const Frame& frame) {
   rows.push_back(to_page("This invariant is violated\xe2\x80\xa6", RunPage::pause_invariant));
   const size_t first_line = rows.size();
   for (const Stop& stop : menu.pauses)
-    if (stop.unit == StepUnit::line) rows.push_back(about(menu, stop, capital(line_location(frame.run->pseudo_code(), stop.message))));
+    if (stop.unit == StepUnit::line) rows.push_back(about(menu, stop, capital(line_location(frame.run->code().pseudo_code(), stop.message))));
   if (rows.size() > first_line) rows[first_line].entry.separator_above = true;
   if (frame.debug == nullptr || !frame.debug->can_trap) return rows;
   rows.push_back(asking("Trap into an attached debugger", cmd::ToggleTrap{}));
@@ -149,7 +149,7 @@ std::vector<Row> branch_rows(const RunMenu& menu, const Frame& frame, bool shows
   for (size_t i = 0; i < frame.run->branches().size(); ++i) {
     const Branch& branch = frame.run->branches()[i];
     rows.push_back(asking(branch.name, cmd::GoToBranch{i}, i == 0 ? "" : "at " + time_label(branch.fork_us)));
-    rows.back().entry.checked = i == frame.run->branch();
+    rows.back().entry.checked = i == frame.run->branches().current();
   }
   rows.push_back(asking(undo_label(menu), cmd::Undo{}));
   rows.back().entry.icon = icon::undo;
@@ -162,11 +162,11 @@ std::vector<Row> branch_rows(const RunMenu& menu, const Frame& frame, bool shows
                         marked ? Command(cmd::Unmark{}) : cmd::MarkMoment{}, "V"));
   rows.back().entry.separator_above = true;
   for (size_t i = 0; i < frame.run->branches().size() && !marked; ++i)
-    if (i != frame.run->branch())
+    if (i != frame.run->branches().current())
       rows.push_back(asking("Compare with " + frame.run->branches()[i].name, cmd::MarkBranch{i}, "at the same simulated time"));
   rows.push_back(to_page("Rename this branch\xe2\x80\xa6", RunPage::branch_name));
-  rows.push_back(asking("Delete this branch", cmd::DeleteBranch{frame.run->branch()}));
-  rows.back().entry.enabled = frame.run->branch() != 0;
+  rows.push_back(asking("Delete this branch", cmd::DeleteBranch{frame.run->branches().current()}));
+  rows.back().entry.enabled = frame.run->branches().current() != 0;
   rows.push_back(asking("Show chosen values (global view)", cmd::ToggleChosen{}, "U"));
   rows.back().entry.checked = shows_chosen;
   rows.back().entry.separator_above = true;
@@ -239,7 +239,7 @@ void turn_page(Context& context, RunMenu& menu, RunPage next) {
   menu.fresh = true;
   context.animating = true;
   if (next != RunPage::branch_name) return;
-  const std::string& name = context.frame.run->branches()[context.frame.run->branch()].name;
+  const std::string& name = context.frame.run->branches()[context.frame.run->branches().current()].name;
   menu.name[name.copy(menu.name, sizeof menu.name - 1)] = 0;
 }
 

@@ -72,7 +72,8 @@ void list_line_breakpoints(BreakpointList& list, const Frame& frame) {
   list.heading("Lines");
   for (const Stop& stop : *frame.debug->breakpoints)
     if (stop.unit == StepUnit::line)
-      list.breakpoint("line " + stop.message, capital(line_location(frame.run->pseudo_code(), stop.message)));
+      list.breakpoint("line " + stop.message,
+                      capital(line_location(frame.run->code().pseudo_code(), stop.message)));
   list.note("Click a line number in Algorithm to pause there.");
 }
 

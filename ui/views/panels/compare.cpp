@@ -36,7 +36,7 @@ std::string moment_words(const std::string& branch, const Observation& seen) {
 }
 
 std::string present_words(const Frame& frame) {
-  return moment_words(frame.run != nullptr ? frame.run->branches()[frame.run->branch()].name : "now", *frame.compared);
+  return moment_words(frame.run != nullptr ? frame.run->branches()[frame.run->branches().current()].name : "now", *frame.compared);
 }
 
 void draw_head(Context& context, const Rect& body, const Columns& columns) {

@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "kinds/kinds.h"
 #include "scenarios/debug/counterexample.h"
@@ -11,7 +12,6 @@
 #include "scenarios/run/run.h"
 #include "scenarios/run/search.h"
 #include "ui/kit/draw.h"
-#include "ui/kit/quantity.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 
@@ -74,7 +74,7 @@ void begin(Search& search, const Sought& aim, const Frame& frame) {
     return;
   }
   search.explorer = std::move(*explorer);
-  search.start = std::make_shared<const Situation>(frame.run->situation());
+  search.start = std::make_shared<const Situation>(frame.run->simulation().situation());
   search.start_us = frame.run->now_us();
   if (frame.start_search != nullptr) search.apart = frame.start_search(*frame.run, aim.claim);
 }
@@ -130,7 +130,7 @@ std::string result_of(const Search& search, const Frame& frame) {
     case ExploreEnd::found: break;
   }
   if (result.path.empty()) return concat("This is already true in the current state: ", search.aim.words, ". Step back to search from an earlier state.", reason_of(search, frame));
-  return concat("The shortest ", run, " has ", result.path.size(), result.path.size() == 1 ? " step." : " steps.", reason_of(search, frame));
+  return concat("The shortest ", run, " has ", quantity(result.path.size(), "step.", "steps."), reason_of(search, frame));
 }
 
 void show_found(Context& context, const Search& search) {

@@ -6,11 +6,10 @@
 #include <span>
 #include <utility>
 
+#include "base/quantity.h"
 #include "base/text.h"
-#include "ui/kit/quantity.h"
 #include "ui/kit/values.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/algorithm/debug_state.h"
 #include "ui/views/panels/field_row.h"
 #include "ui/views/panels/inspector.h"
 #include "view/describe_text.h"
@@ -60,7 +59,6 @@ class StateGroups {
       : context_(context),
         area_(area),
         server_(server),
-        hovered_variable_(std::exchange(context.memory.of<std::string>(kHoveredVariable), {})),
         shows_all_(context.memory.of<bool>("inspector shows all")),
         y_(area.min.y) {}
 
@@ -169,12 +167,6 @@ class StateGroups {
                            inspector_scroll(context_).clipped(place));
   }
 
-  /// Outlines the row of the variable that the pointer is on in the Algorithm panel.
-  void mark_if_hovered(const Field& field, const Rect& row) const {
-    if (!hovered_variable_.empty() && hovered_variable_ == field.variable)
-      rounded_rect(canvas(), row, px(4), 0, ink.accent, px(2));
-  }
-
   void draw_variable(const StateRow& state) {
     const Field& field = *state.field;
     const bool is_log = field.id == field_id::kLog && !state.discarded;
@@ -188,7 +180,6 @@ class StateGroups {
       draw_log(field, row);
     else
       draw_field_row(context_, area_, row, field);
-    mark_if_hovered(field, row);
   }
 
   void draw_name(std::string_view name, const Rect& row, bool changed) const {
@@ -294,7 +285,6 @@ class StateGroups {
                  {cell.middle().x + width / 2 + px(2), std::round(middle)}, ink.text2);
       mirror(element, cell);
     }
-    mark_if_hovered(*elements.front().field, row);
   }
 
   void draw_more_button() {
@@ -315,7 +305,6 @@ class StateGroups {
   Context& context_;
   const Rect area_;
   const ServerView& server_;
-  const std::string hovered_variable_;
   bool& shows_all_;
   float y_;
   size_t extra_fields_ = 0;  ///< The fields so far that are not variables of the paper.

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/run/run_types.h"
 #include "view/observation.h"
-#include "world/action.h"
 
 namespace paxoscope::ui {
 

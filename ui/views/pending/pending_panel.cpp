@@ -6,7 +6,9 @@
 #include <utility>
 #include <vector>
 
+#include "base/quantity.h"
 #include "base/text.h"
+#include "scenarios/run/pending.h"
 #include "scenarios/run/run.h"
 #include "ui/kit/bar_button.h"
 #include "ui/kit/scroll.h"
@@ -66,6 +68,7 @@ std::string pending_detail(const MessageView& message) {
   return message.detail.empty() ? message.value : message.detail;
 }
 
+/// The first line stays inside `area`, and the second may run on under the buttons.
 void PendingRows::draw_words(const Rect& area, const MessageView& message, size_t number) {
   const Frame& frame = context_.frame;
   const Epoch& epoch = message.epoch ? message.epoch : message.fencing_epoch;
@@ -76,7 +79,7 @@ void PendingRows::draw_words(const Rect& area, const MessageView& message, size_
     canvas().AddCircle(disc, px(11), colours.stroke, 0, line_width(1.5f));
     text(canvas(), disc, Align::centre, Font::semibold, 12, colours.text, std::to_string(number));
   }
-  const float left = area.min.x + px(44), first = area.min.y + px(17), second = area.min.y + px(38);
+  const float left = area.min.x + px(44), first = area.min.y + px(19), second = area.min.y + px(42);
   const float name_left = left + px(8) +
                           text({left, first}, Font::semibold, 14, ink.text,
                                concat(server_label(message.from), " → ", server_label(message.to)));
@@ -88,12 +91,12 @@ void PendingRows::draw_words(const Rect& area, const MessageView& message, size_
     const ProtocolWords& words = frame.observation.words;
     const float chip = epoch_chip(nullptr, 0, 0, epoch, frame.timeline, words);
     const bool fits = name_right + px(8) + chip <= area.max.x;
-    epoch_chip(&canvas(), fits ? name_right + px(8) : left, fits ? first : second, message.epoch,
-               frame.timeline, words);
+    epoch_chip(&canvas(), fits ? name_right + px(8) : left, fits ? first : second, epoch, frame.timeline,
+               words);
     if (!fits) detail_left += chip + px(6);
   }
   const std::string detail = pending_detail(message);
-  const float room = area.max.x - detail_left;
+  const float room = (phone() ? area.max.x : scroll_.area().max.x - px(12)) - detail_left;
   elided_text({detail_left, second}, Font::regular, fitting_size(Font::regular, 13, 11, detail, room),
               ink.text2, detail, room);
 }
@@ -128,7 +131,7 @@ void PendingRows::add_message(const MessageView& message, size_t number, bool re
   const bool chosen = selection.chosen == self, visible = scroll_.visible(row.min.y, row.max.y);
   if (chosen && reveal) scroll_.reveal(context_, row.min.y, row.max.y);
   if (!visible && ++offscreen_rows_ > kMaxOffscreenRows) return;
-  const float half = px(phone() ? 22 : 15), middle = row.middle().y;
+  const float half = px(phone() ? 22 : 13), middle = phone() ? row.middle().y : row.min.y + px(19);
   const Rect drop{{row.max.x - px(12 + 48), middle - half}, {row.max.x - px(12), middle + half}};
   const Rect deliver{{drop.min.x - px(6 + 64), drop.min.y}, {drop.min.x - px(6), drop.max.y}};
   if (visible) {
@@ -219,7 +222,7 @@ void draw_group_rows(Context& context, Rect free, const PendingGroups& groups, s
     const std::string name = server_label(waiting.receiver);
     const size_t count = waiting.messages.size();
     const FoldedGroup group{"pending waiting " + name,
-                            concat(count, count == 1 ? " waits for " : " wait for ", name),
+                            concat(quantity(count, "waits for ", "wait for "), name),
                             "which is down",
                             "Restart " + name,
                             {{.kind = ActionKind::restart, .a = waiting.receiver}}};
@@ -227,7 +230,7 @@ void draw_group_rows(Context& context, Rect free, const PendingGroups& groups, s
       state.open_waiting ^= server_bit(waiting.receiver);
   }
   if (const size_t count = groups.stale.size(); count > 0) {
-    const FoldedGroup group{"pending stale", concat(count, count == 1 ? " is stale" : " are stale"),
+    const FoldedGroup group{"pending stale", quantity(count, "is stale", "are stale"),
                             concat("from an older ", context.frame.observation.words.epoch), "Drop stale",
                             stale_drops(context.frame, groups.stale)};
     state.open_stale ^= draw_group_row(context, free, group, state.open_stale);
@@ -260,7 +263,7 @@ bool handle_pending_keys(Context& context, const std::vector<uint64_t>& ids) {
 }
 
 std::vector<PendingItem> background_items(const Run& run) {
-  std::vector<PendingItem> items = run.pending();
+  std::vector<PendingItem> items = pending_items(run.world());
   std::erase_if(items, [](const PendingItem& item) {
     return item.possible || item.action.kind == ActionKind::deliver;
   });

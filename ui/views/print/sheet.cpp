@@ -33,7 +33,7 @@ class Sheet {
       if (!play_to_step(run_, step)) return fail(concat("The step ", quote(lesson_[step].title), " is never reached."));
       run_.seek(run_.lesson()[step].event);
       html += concat("<section><h2>", step + 1, ". ", marked_html(lesson_[step].title), "</h2>\n<p>", marked_html(lesson_[step].text), "</p>\n", pictures(lesson_[step]));
-      if (const Question* question = lesson_[step].question) html += asked(*question, run_.right_answer(step));
+      if (const Question* question = lesson_[step].question) html += asked(*question, right_answer(run_, step));
       html += "</section>\n";
     }
     if (const auto& last = about.concept_question) {

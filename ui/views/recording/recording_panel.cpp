@@ -5,6 +5,7 @@
 #include <cmath>
 #include <utility>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "scenarios/recording/recording.h"
 #include "trace/text_pool.h"
@@ -185,11 +186,10 @@ void draw_event_matches(Context& context, RecordingColumn& column, RecordingPane
   const size_t first = std::min(static_cast<size_t>(next - matches.begin()), matches.size() - 1) /
                        kMaxListedMatches * kMaxListedMatches;
   const size_t end = std::min(matches.size(), first + kMaxListedMatches);
-  column.sentence(
-      end - first == matches.size()
-          ? concat(matches.size(), matches.size() == 1 ? " event" : " events")
-          : concat("Events ", first + 1, " to ", end, " of ", matches.size(), ", near the playhead"),
-      ink.text2);
+  column.sentence(end - first == matches.size() ? quantity(matches.size(), "event")
+                                                : concat("Events ", first + 1, " to ", end, " of ",
+                                                         matches.size(), ", near the playhead"),
+                  ink.text2);
   for (size_t i = first; i < end; ++i) column.event("match", matches[i]);
 }
 

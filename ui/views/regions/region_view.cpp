@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "scenarios/file/setup_edit.h"
 #include "ui/kit/widgets.h"
@@ -78,7 +79,7 @@ std::string region_note(const Observation& seen, ServerSet servers) {
   const auto clients = std::count_if(seen.clients.begin(), seen.clients.end(), [&](const ClientView& client) {
     return !client.gone && contains(servers, client.server);
   });
-  return clients == 0 ? "" : concat(clients, clients == 1 ? " client" : " clients");
+  return clients == 0 ? "" : quantity(clients, "client");
 }
 
 void draw_region_box(const Context& context, const ShownRegion& region) {

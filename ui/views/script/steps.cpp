@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "scenarios/debug/diagnosis.h"
 #include "scenarios/run/run.h"
@@ -62,7 +63,7 @@ std::string off_script(const Frame& frame) {
 std::string lesson_caption(const Frame& frame) {
   const int present = present_step(frame.lesson);
   const size_t count = frame.lesson.size();
-  if (present < 0) return concat("Scenario, ", count, count == 1 ? " step" : " steps");
+  if (present < 0) return concat("Scenario, ", quantity(count, "step"));
   return concat("Step ", present + 1, " of ", count, off_script(frame).empty() ? "" : ", off script");
 }
 

@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "kinds/kinds.h"
+#include "scenarios/run/run.h"
 #include "ui/kit/layout_recorder.h"
 #include "ui/kit/widgets.h"
 #include "view/describe_text.h"
@@ -35,6 +36,11 @@ EventRange event_range_of(const Timeline& timeline, const Span& span) {
   const bool open = span.to_us < 0;
   return {event_or_at(timeline, span.from_event, span.from_us),
           open ? timeline.last_event : event_or_at(timeline, span.to_event, span.to_us), open};
+}
+
+/// Where nobody is elected, as in single-decree Paxos, a server that asks for promises is no candidate.
+std::string span_role(const Observation& seen, bool leads) {
+  return leads || !kind_of(seen).elects_leaders ? capital(seen.words.leader) : "Candidate";
 }
 
 void draw_lane_terms(const Timeline& timeline, const EventPlane& plane, ServerId id) {
@@ -67,7 +73,7 @@ void label_span(const Context& context, const EventPlane& plane, const Rect& spa
   const bool crowned = leads && kind_of(context.frame.observation).elects_leaders;
   const std::string chip = epoch_chip_text(epoch, words);
   if (!plane.downwards && span.height() < px(14)) return;
-  for (const std::string& label : {concat(leads ? capital(words.leader) : "Candidate", ", ", chip), chip}) {
+  for (const std::string& label : {concat(span_role(context.frame.observation, leads), ", ", chip), chip}) {
     const float width = std::ceil(text_width(Font::regular, kLaneLabelSize, label)) + px(crowned ? 28 : 12);
     const float wanted =
         plane.downwards ? std::min(span.middle().x - width / 2, plane.lanes.max.x - width) : span.min.x;
@@ -99,7 +105,7 @@ void draw_event_span(Context& context, const EventPlane& plane, const LeaderSpan
   label_span(context, plane, rect, span.epoch, leads, room);
   const ProtocolWords& words = context.frame.observation.words;
   const std::string label =
-      concat(leads ? capital(words.leader) : "Candidate", " ", server_label(span.server), ", ", words.epoch,
+      concat(span_role(context.frame.observation, leads), " ", server_label(span.server), ", ", words.epoch,
              " ", epoch_label(span.epoch));
   context.semantics.add(concat("span ", range.from, " ", label), SemanticRole::text, label,
                         concat("from event ", range.from), rect);
@@ -177,6 +183,27 @@ void draw_event_spans(Context& context, const EventPlane& plane, LabelRoom& room
     context.semantics.add(concat("down ", down.server, " ", range.from), SemanticRole::text,
                           concat(server_label(down.server), " is ", state), concat("from event ", range.from),
                           rect);
+  }
+}
+
+void draw_event_forks(Context& context, const EventPlane& plane, LabelRoom& room) {
+  if (context.frame.run == nullptr) return;
+  const Branches& branches = context.frame.run->branches();
+  for (size_t i = 1; i < branches.size(); ++i) {
+    const Branch& branch = branches[i];
+    if (branch.parent != branches.current() || i == branches.current() ||
+        !plane.columns.shows(branch.fork_event))
+      continue;
+    const float along = std::round(plane.along(branch.fork_event));
+    const Rect line = plane.stripe(along, along + px(1));
+    canvas().AddRectFilled(line.min, line.max, with_alpha(ink.accent, 0.5f));
+    const std::string words = "branch: " + branch.name;
+    const ImVec2 at = plane.point(along, (plane.downwards ? plane.lanes.max.x : plane.lanes.max.y) - px(9));
+    canvas().AddCircleFilled(at, px(4), ink.accent);
+    const Rect spot = label_point(plane, at, words, ink.accent, room);
+    if (hovered(spot)) tooltip(words);
+    if (hot_area(context, concat("fork ", i), spot, words, concat("after event ", branch.fork_event)))
+      ask(context, cmd::GoToBranch{i});
   }
 }
 

@@ -118,6 +118,7 @@ void draw_event_timeline(Context& context, const Rect& area, bool downwards) {
     draw_event_lanes(context, plane);
     draw_event_arrows(context, plane);
     draw_event_spans(context, plane, room);
+    draw_event_forks(context, plane, room);
     draw_event_arrow_labels(context, plane, room);
     draw_event_marks(context, plane, room);
   }

@@ -132,7 +132,7 @@ void draw_forks(Context& context, const Lanes& lanes, Places& places) {
   for (size_t i = 1; i < context.frame.run->branches().size(); ++i) {
     const Branch& branch = context.frame.run->branches()[i];
     const float x = lanes.x_of(branch.fork_us);
-    if (branch.parent != context.frame.run->branch() || i == context.frame.run->branch() || x < lanes.left || x > lanes.right) continue;
+    if (branch.parent != context.frame.run->branches().current() || i == context.frame.run->branches().current() || x < lanes.left || x > lanes.right) continue;
     hairline(canvas(), {x, lanes.top}, {x, lanes.bottom}, with_alpha(ink.accent, 0.5f));
     const std::string words = "branch: " + branch.name;
     const float width = text_width(Font::regular, 11, words);

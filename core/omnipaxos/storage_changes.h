@@ -6,7 +6,7 @@
 
 #include "base/result.h"
 #include "base/text.h"
-#include "omnipaxos/log/storage.h"
+#include "omnipaxos/storage.h"
 #include "replica/codec.h"
 #include "storage/deep_copy.h"
 

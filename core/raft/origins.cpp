@@ -1,4 +1,4 @@
-#include "raft/log/origins.h"
+#include "raft/origins.h"
 
 namespace paxoscope::raft {
 

@@ -1,4 +1,4 @@
-#include "raft/log/marks.h"
+#include "raft/marks.h"
 
 namespace paxoscope::raft {
 

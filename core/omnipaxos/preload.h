@@ -1,0 +1,26 @@
+// Builds OmniPaxos's durable state from an initial log.
+#pragma once
+
+#include "omnipaxos/storage.h"
+#include "replica/initial_state.h"
+
+namespace paxoscope::omnipaxos {
+
+/// Returns the storage of a server that has run once, and accepted its log in the ballot of the last entry.
+template <class T>
+Storage<T> preload(const InitialState<T>& initial) {
+  Storage<T> storage{{}, {}, MemoryState(true), {}};
+  PaxosValues& values = storage.state.edit();
+  values.promised = initial.highest;
+  values.incarnation = 1;
+  values.configuration = 1;
+  values.members = initial.members;
+  for (const auto& entry : initial.entries) {
+    storage.log.append(entry.value);
+    storage.attempts.append(Attempt{entry.ballot.server, values.incarnation, entry.id, entry.ballot, 0});
+    values.accepted = entry.ballot;
+  }
+  return storage;
+}
+
+}  // namespace paxoscope::omnipaxos

@@ -1,2 +1,0 @@
-#pragma once
-#include "trace/text_pool.h"

@@ -1,0 +1,39 @@
+"""The installed headers are those of the releases, those that the manual documents, and what they include."""
+
+import json
+import re
+import unittest
+from pathlib import Path
+
+SOURCE = Path(__file__).resolve().parents[2]
+CORE = SOURCE / "core"
+INSTALLED = {line for line in (CORE / "cmake/installed-headers.txt").read_text().splitlines() if not line.startswith("#")}
+
+
+def public_headers():
+    headers = {path.relative_to(CORE).as_posix() for path in (CORE / "compat").rglob("*.h")}
+    for interface in (SOURCE / "tests/compat").glob("*/interface.json"):
+        released = json.loads(interface.read_text()).get("headers", [])
+        headers |= {name.removeprefix("paxoscope/") for name in released if name.endswith(".h")}
+    for page in [*(SOURCE / "web/docs").glob("*.md"), *(CORE / "examples").glob("*.cpp")]:
+        headers |= set(re.findall(r"<paxoscope/([\w/]+\.h)>", page.read_text()))
+    return {header for header in headers if (CORE / header).is_file()}
+
+
+def with_includes(headers):
+    found, waiting = set(), list(headers)
+    while waiting:
+        header = waiting.pop()
+        if header not in found and (CORE / header).is_file():
+            found.add(header)
+            waiting += re.findall(r'#include "(.+)"', (CORE / header).read_text())
+    return found
+
+
+class InstalledHeadersTest(unittest.TestCase):
+    def test_every_public_header_is_installed_with_what_it_includes(self):
+        self.assertIn("node/node.h", public_headers())
+        self.assertEqual(sorted(with_includes(public_headers()) - INSTALLED), [])
+
+    def test_no_internal_header_is_installed(self):
+        self.assertEqual(sorted(INSTALLED - with_includes(public_headers())), [])

@@ -1,3 +1,0 @@
-#pragma once
-
-#include "ui/chrome/control_bar.h"
