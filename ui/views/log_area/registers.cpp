@@ -6,6 +6,7 @@
 #include "base/quantity.h"
 #include "base/text.h"
 #include "ui/kit/draw.h"
+#include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/cluster/nodes.h"
 #include "ui/views/logs/chosen.h"
@@ -18,6 +19,7 @@ namespace {
 
 // CSS pixels.
 constexpr float kRegisterHead = 26, kRegisterLegend = 36, kRegisterCellsAt = 56, kRegisterCell = 52;
+constexpr float kMinRegisterRow = 18;
 constexpr float kRegisterColumn = 108, kNarrowRegisterColumn = 62;
 constexpr float kRoundCommand = 60, kRoundPhase = 68, kRoundChip = 42, kRoundSlot = 18, kRoundCount = 50;
 constexpr float kWideRegisters = 600;  ///< From this width on, operations stand beside the values.
@@ -280,9 +282,17 @@ class RegistersView {
 }  // namespace
 
 void draw_registers(Context& context, const Rect& area) {
-  canvas().PushClipRect(area.min, area.max, true);
-  RegistersView(context, area).draw();
-  canvas().PopClipRect();
+  const size_t rows = context.frame.observation.servers.size() + (context.selection.nobody_knows ? 1 : 0);
+  const float height =
+      std::max(area.height(), px(kRegisterHead) + px(kMinRegisterRow) * static_cast<float>(rows));
+  // It scrolls only where many servers meet a low area, as on a phone.
+  auto& scroll = context.memory.of<Scroll>("registers");
+  scroll.begin(context, area, height);
+  {
+    const Within within(context, area);
+    RegistersView(context, {{area.min.x, scroll.top()}, {area.max.x, scroll.top() + height}}).draw();
+  }
+  scroll.end(height);
 }
 
 }  // namespace paxoscope::ui
