@@ -7,7 +7,8 @@ from pathlib import Path
 
 SOURCE = Path(__file__).resolve().parents[2]
 CORE = SOURCE / "core"
-INSTALLED = {line for line in (CORE / "cmake/installed-headers.txt").read_text().splitlines() if not line.startswith("#")}
+LISTED = (CORE / "cmake/installed-headers.txt").read_text().splitlines()
+INSTALLED = {line for line in LISTED if not line.startswith("#")}
 
 
 def public_headers():
