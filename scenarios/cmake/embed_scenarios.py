@@ -1,5 +1,5 @@
 """embed_scenarios.py OUTPUT_FOLDER FILE…: the built-in scenarios, in the given order, as C++ (builtin.h, builtin.cpp) and
-for the page (builtin_page.cpp, scenarios.json), which fetches all texts but two when they are wanted."""
+for the page (builtin_page.cpp, scenarios.json), which fetches all texts but three when they are wanted."""
 
 import json
 import os
@@ -86,8 +86,8 @@ def main(folder, *files):
         name = os.path.splitext(os.path.basename(path))[0]
         head = head_of(name, data)
         question = question_of(data)
-        # Most published links lead to the first Raft lesson, so it opens without a second download too.
-        first = not rows or name == "raft-one-entry"
+        # Most published links lead to the first Raft lesson, and the navigation bar to the lab, so they need no second download either.
+        first = not rows or name in ("raft-one-entry", "lab")
         rows.append(row(name, head, data, question))
         page_rows.append(row(name, head, data if first else b"", question))
         if not first:
