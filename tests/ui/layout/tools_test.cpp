@@ -52,7 +52,7 @@ say = "The cluster starts"
 )"),
                     "random");
   REQUIRE_MESSAGE(scenario.has_value(), scenario.error().text);
-  auto run = Run::create(*scenario, {.protocol = protocol, .seed = seed});
+  auto run = Run::create(*scenario, {.protocol = protocol, .seed = seed, .switches_off = {}});
   REQUIRE_MESSAGE(run.has_value(), run.error().text);
   Rng rng(seed);
   for (int i = 0; i < 8; ++i) {

@@ -206,7 +206,7 @@ TEST_CASE("log column: nextIndex and matchIndex are marked, with the old value w
 
 TEST_CASE("log column: a committed entry that the leader lacks is in danger, not hatched") {
   LogColumn logs("raft", 3, "first_leader = 'A'\nelection_timeout = '1s'\n");
-  logs.run = std::move(*Run::create(logs.run->scenario(), {.switches_off = {"R2.uptodate"}}));
+  logs.run = std::move(*Run::create(logs.run->scenario(), {.protocol = "", .switches_off = {"R2.uptodate"}}));
   logs.wait(1'500'000);
   for (const char* action : {"isolate C", "propose A x=1"}) REQUIRE(logs.act(action));
   logs.wait(400'000);
