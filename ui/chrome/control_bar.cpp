@@ -70,7 +70,8 @@ Control armed_control(Context& context, const char* key, const char* word, const
           {.word = word,
            .icon = shape,
            .style = ButtonStyle::filled,
-           .selected = context.selection.armed == action},
+           .selected = context.selection.armed == action,
+           .toggles = true},
           [&context, action](const Rect&) { toggle_armed(context, action); }};
 }
 

@@ -32,7 +32,7 @@ void draw_phone_controls(Context& context, const Rect& row, PhoneSheet& sheet) {
     return bar_button(context, key, rect, look);
   };
   const auto toggle = [&](const char* word, const char* shape, PhoneSheet which) {
-    if (!press(word, {.word = word, .icon = shape, .style = ButtonStyle::filled, .selected = sheet == which}))
+    if (!press(word, {.word = word, .icon = shape, .style = ButtonStyle::filled, .selected = sheet == which, .toggles = true}))
       return;
     sheet = sheet == which ? PhoneSheet::none : which;
     context.animating = true;

@@ -51,34 +51,43 @@ void draw_tab(Context& context, const Rect& spot, const ToolTab& tab, bool selec
     ask(context, cmd::ShowPanel{tab.panel->id});
 }
 
-void draw_more_menu(Context& context, const Rect& button_rect, const std::vector<const Panel*>& listed) {
-  constexpr float kMenuWidth = 224;
-  const Observation& seen = context.frame.observation;
-  std::vector<MenuEntry> entries;
-  entries.reserve(listed.size());
-  for (const Panel* panel : listed)
-    entries.push_back({.label = name_of(*panel, seen), .hint = waiting_in(*panel, seen)});
-  const int chosen = popup_menu(context, kMoreMenu, {button_rect.max.x - px(kMenuWidth), button_rect.max.y},
-                                {{0, 0}, ImGui::GetIO().DisplaySize}, "", entries, kMenuWidth);
-  context.memory.of<bool>(kMoreMenu) = chosen == kMenuOpen;
-  if (chosen >= 0) ask(context, cmd::ShowPanel{listed[static_cast<size_t>(chosen)]->id});
-}
+/// What the tabs leave for `draw_more_menu`.
+struct MoreMenu {
+  bool open = false;
+  Rect button;
+  std::vector<const Panel*> listed;
+};
 
 }  // namespace
 
+void draw_more_menu(Context& context) {
+  constexpr float kMenuWidth = 224;
+  auto& menu = context.memory.of<MoreMenu>(kMoreMenu);
+  if (!menu.open) return;
+  const Observation& seen = context.frame.observation;
+  std::vector<MenuEntry> entries;
+  entries.reserve(menu.listed.size());
+  for (const Panel* panel : menu.listed)
+    entries.push_back({.label = name_of(*panel, seen), .hint = waiting_in(*panel, seen)});
+  const int chosen = popup_menu(context, kMoreMenu, {menu.button.max.x - px(kMenuWidth), menu.button.max.y},
+                                {{0, 0}, ImGui::GetIO().DisplaySize}, "", entries, kMenuWidth);
+  menu.open = chosen == kMenuOpen;
+  if (chosen >= 0) ask(context, cmd::ShowPanel{menu.listed[static_cast<size_t>(chosen)]->id});
+}
+
 bool more_menu_is_open(Memory& memory) {
-  return memory.of<bool>(kMoreMenu);
+  return memory.of<MoreMenu>(kMoreMenu).open;
 }
 
 void draw_tabs(Context& context, const Rect& row, std::span<const Panel* const> offered,
                const Panel* last_used, const Panel* open) {
   const Observation& seen = context.frame.observation;
-  bool& menu_open = context.memory.of<bool>(kMoreMenu);
+  auto& menu = context.memory.of<MoreMenu>(kMoreMenu);
   const BarButton more{.word = "More",
                        .label = "More tools",
                        .style = ButtonStyle::plain,
                        .opens_menu = true,
-                       .selected = menu_open};
+                       .selected = menu.open};
   const float inset = px(phone() ? 0 : 6), right = row.max.x - px(6);
   const Rect more_rect{{right - bar_button_width(more), row.min.y + inset}, {right, row.max.y - inset}};
 
@@ -87,9 +96,9 @@ void draw_tabs(Context& context, const Rect& row, std::span<const Panel* const> 
     if (panel->place == PanelPlace::tab) tabs.push_back(tool_tab(*panel, seen));
   const float left = row.min.x + px(kTabsMargin - kMinTabGap / 2), room = more_rect.min.x - left;
   // The gaps leave room for a typical last tab, so that they do not change when one appears.
-  const float gap = std::clamp(
-      std::floor((room - tab_words_width(tabs) - px(84)) / static_cast<float>(tabs.size() + 1)),
-      px(kMinTabGap), px(kMaxTabGap));
+  const float gap =
+      std::clamp(std::floor((room - tab_words_width(tabs) - px(84)) / static_cast<float>(tabs.size() + 1)),
+                 px(kMinTabGap), px(kMaxTabGap));
   if (last_used != nullptr) tabs.push_back(tool_tab(*last_used, seen));
   while (tabs.size() > 1 && tab_words_width(tabs) + gap * static_cast<float>(tabs.size()) > room)
     tabs.erase(tabs.end() - (tabs.back().panel == open ? 2 : 1));
@@ -100,16 +109,16 @@ void draw_tabs(Context& context, const Rect& row, std::span<const Panel* const> 
     draw_tab(context, {{x, row.min.y}, {x + tab.width + gap, row.max.y}}, tab, tab.panel == open);
     x += tab.width + gap;
   }
-  if (bar_button(context, kMoreMenu, more_rect, more)) menu_open = !menu_open;
-  if (!menu_open) return;
-  std::vector<const Panel*> listed;
+  if (bar_button(context, kMoreMenu, more_rect, more)) menu.open = !menu.open;
+  if (!menu.open) return;
+  menu.button = more_rect;
+  menu.listed.clear();
   for (const Panel* panel : offered) {
     const bool has_tab =
         std::any_of(tabs.begin(), tabs.end(), [&](const ToolTab& tab) { return tab.panel == panel; });
     if (panel->place == PanelPlace::more || (panel->place == PanelPlace::tab && !has_tab))
-      listed.push_back(panel);
+      menu.listed.push_back(panel);
   }
-  draw_more_menu(context, more_rect, listed);
 }
 
 }  // namespace paxoscope::ui

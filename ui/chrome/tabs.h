@@ -12,6 +12,10 @@ namespace paxoscope::ui {
 void draw_tabs(Context& context, const Rect& row, std::span<const Panel* const> offered,
                const Panel* last_used, const Panel* open);
 
+/// Draws the More menu if it is open. Call it in the same frame as `draw_tabs`, after everything that the
+/// menu may cover: the accessibility mirror stacks items in the order of drawing.
+void draw_more_menu(Context& context);
+
 /// Returns whether the More menu is open, in which case it handles the Escape key.
 bool more_menu_is_open(Memory& memory);
 

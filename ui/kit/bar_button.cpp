@@ -68,7 +68,8 @@ bool bar_button(Context& context, std::string_view key, const Rect& rect, const 
     context.semantics.add(key, SemanticRole::text, label, "unavailable", rect);
     return false;
   }
-  return hot_area(context, key, rect, label, look.value, SemanticRole::button, look.selected ? 1 : 0);
+  const SemanticRole role = look.toggles ? SemanticRole::toggle : SemanticRole::button;
+  return hot_area(context, key, rect, label, look.value, role, look.selected ? 1 : 0);
 }
 
 }  // namespace paxoscope::ui

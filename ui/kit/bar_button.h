@@ -17,6 +17,7 @@ struct BarButton {
   bool bold = false;
   bool enabled = true;
   bool selected = false;
+  bool toggles = false;  ///< Screen readers say whether it is `selected`.
 };
 
 /// Returns the width that fits the button's icon, word and chevron, in device pixels.

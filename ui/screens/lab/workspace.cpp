@@ -93,7 +93,8 @@ void Workspace::draw(Context& context, const Layout& layout, const WorkspaceCont
   if (chosen != chosen_before && chosen.kind == Item::Kind::message && !shows_panel(PanelId::pending))
     ask(context, cmd::ShowPanel{PanelId::state});
 
-  if (shows_tool(layout)) {
+  const bool has_tool = shows_tool(layout);
+  if (has_tool) {
     draw_tool(context, layout, content);
   } else if (sheet == PhoneSheet::actions) {
     const Rect area = layout.tool_column();
@@ -102,6 +103,7 @@ void Workspace::draw(Context& context, const Layout& layout, const WorkspaceCont
     draw_act_sheet(context, area);
   }
   draw_foot(context, layout, content);
+  if (has_tool) draw_more_menu(context);
   if (content.comparison != nullptr) content.comparison->draw_right_menus(context);
 }
 
