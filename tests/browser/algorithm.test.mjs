@@ -6,7 +6,7 @@ import {reopen, stop, until, withPage} from './page.mjs';
 after(stop);
 
 test('without the election restriction, the counterexample leads to the line that would have refused', async (t) => {
-  await withPage({hash: '#v1/empty-lab/raft'}, async (page, {press, button, settled, position, observe, ready}) => {
+  await withPage({hash: '#v1/empty-lab/raft'}, async (page, {press, openTool, button, settled, position, observe, ready}) => {
     const mirror = async () => await page.locator('#mirror').textContent() ?? '';
     for (const name of ['Algorithm', 'Handler', 'RequestVote handler']) await press(name);
     await page.getByRole('button', {name: /^Rule R2\.uptodate on line/}).first().click();
@@ -16,29 +16,29 @@ test('without the election restriction, the counterexample leads to the line tha
     await button('Find counterexample').click();
     await until(async () => /Leader Completeness is violated/.test(await mirror()), 'the search ends');
     t.diagnostic(`| the counterexample for the election restriction: ${(performance.now() - began).toFixed(0)} ms`);
-    assert.match(await mirror(), /The model checker found this run/);
+    assert.match(await mirror(), /built-in counterexample for R2\.uptodate/);
 
     const times = [];
-    while (!/is disabled\.\W* It would have refused here/.test(await mirror())) {
-      assert.ok(times.length < 8, 'a step names the disabled line');
+    while (!/would have refused\..{0,80}is disabled\./.test(await mirror())) {
+      assert.ok(times.length < 11, 'a step names the disabled line');
       await press('Next step');
       times.push((await position()).timeUs);
     }
-    assert.deepEqual(times, [1, 2, 3, 4, 5, 6, 7].map((step) => step * 30_000));
+    assert.deepEqual(times, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10].map((step) => step * 30_000));
     await press('Algorithm');
     assert.match(await mirror(), /if lastLogTerm < log\.last\.term.*Disabled: would have refused here/s);
 
-    await press('Script');
+    await openTool('Script');
     await press('Next step');
     assert.ok((await observe()).checks.some(({id, holds}) => id === 'leader-complete' && !holds));
 
     // The link holds the whole counterexample.
-    await until(() => page.evaluate(() => /^#v1\/~\/raft.*at=8/.test(location.hash)), 'the link has the run');
+    await until(() => page.evaluate(() => /^#v1\/~\/raft.*at=11/.test(location.hash)), 'the link has the run');
     await reopen(page);
     await ready();
     await settled();
     await press('Go to the offending line');
-    assert.equal((await position()).event, 7);
+    assert.equal((await position()).event, 10);
     assert.match(await mirror(), /Disabled: would have refused here/);
   });
 });

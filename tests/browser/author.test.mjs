@@ -35,6 +35,7 @@ test('a lesson of six steps with a question is made by hand, and its link is gon
   await withPage({hash: '#v1/empty-lab/raft', permissions: ['clipboard-read', 'clipboard-write']}, async (page, tools) => {
     const {press} = tools;
     const {write, use, capture, answer} = author(page, tools);
+    await press('Menu');
     await press('Create a lesson from this run');
     await write('Lesson title', 'The leader stops');
     await press('Run to the next committed entry');

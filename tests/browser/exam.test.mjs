@@ -112,8 +112,8 @@ test('the page goes on while questions are searched for, and who gives up ends t
 });
 
 test('the page goes on while the lab searches, and who gives up ends the search', async (t) => {
-  await withPage({before: endless, serviceWorkers: 'block', faults: true}, async (page, {press, button}) => {
-    await press('Model checker');
+  await withPage({before: endless, serviceWorkers: 'block', faults: true}, async (page, {press, openTool, button}) => {
+    await openTool('Model checker');
     await press('Find a run in which an invariant is violated');
     await drawAndGiveUp(t, page, 'a search of the lab', button('Stop the search'));
   });
@@ -132,9 +132,9 @@ const listening = (page) => page.addInitScript(() => {
 });
 
 test('a run that a Worker has found opens as a branch', async (t) => {
-  await withPage({hash: '#v1/raft-one-entry/raft?at=30', before: listening}, async (page, {press, button, observe}) => {
+  await withPage({hash: '#v1/raft-one-entry/raft?at=30', before: listening}, async (page, {press, openTool, button, observe}) => {
     const report = () => page.evaluate(() => globalThis.reports.at(-1));
-    await press('Model checker');
+    await openTool('Model checker');
     await press('Find a run in which there are two leaders');
     await press('Open as a branch');
     assert.match((await report()).path, /fire . election/);
@@ -148,8 +148,8 @@ test('a run that a Worker has found opens as a branch', async (t) => {
 
 test('without its Worker the lab searches by itself', async () => {
   const before = (page) => page.context().route('**/worker.js', (route) => route.abort());
-  await withPage({hash: '#v1/raft-one-entry/raft?at=30', before, serviceWorkers: 'block', faults: true}, async (page, {press, observe}) => {
-    await press('Model checker');
+  await withPage({hash: '#v1/raft-one-entry/raft?at=30', before, serviceWorkers: 'block', faults: true}, async (page, {press, openTool, observe}) => {
+    await openTool('Model checker');
     await press('Find a run in which there are two leaders');
     await press('Open as a branch');
     assert.equal((await observe()).servers.filter(({role}) => /leader/i.test(role)).length, 2);

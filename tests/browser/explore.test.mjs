@@ -22,7 +22,7 @@ test('an action in the past starts a branch; the other one can be shown again', 
   await withPage({hash: '#v1/steady-replication/omnipaxos?at=300'}, async (page, {press, button, position, settled}) => {
     await settled();
     await press('Step back');
-    await press('Inject fault');
+    await press('More faults');
     await press('Crash leader A');
     assert.match((await position()).journal, /crash A/);
     await press('Branches');
@@ -35,7 +35,7 @@ test('an action in the past starts a branch; the other one can be shown again', 
 test('a message is delivered from the list of what can happen next', async () => {
   await withPage({hash: '#v1/steady-replication/omnipaxos?at=20'}, async (page, {press, event, settled}) => {
     await settled();
-    await press('Next');
+    await press('Pending');
     const before = await event();
     await page.getByRole('button', {name: /^Deliver: /}).first().click();
     await settled();

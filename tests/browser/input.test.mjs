@@ -9,6 +9,8 @@ const kHash = '#v1/quorum-loss/omnipaxos?seed=1&at=400';
 const selected = (page) => page.locator('#mirror > h2', {hasText: /^Server [A-E]:/});
 const expectSelected = (page, name) =>
   until(async () => (await selected(page).textContent()).startsWith(`Server ${name}:`), `server ${name} is selected`);
+/** The entry of a server's menu. The control bar, which is drawn before it, has a button of the same name. */
+const crashEntry = (button) => button('Crash').nth(1);
 const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** Fingers through the browser's own input pipeline. */
@@ -60,13 +62,13 @@ for (const [ratio, size] of kScreens.slice(0, effort(3, 1))) {
       const at = await middle('Server C');
       await page.mouse.click(at.x, at.y, {button: 'right'});
       await settled();
-      await button('Crash').waitFor();
+      await crashEntry(button).waitFor();
       await page.keyboard.press('Escape');
-      await until(async () => await button('Crash').count() === 0, 'the menu closes');
+      await until(async () => await crashEntry(button).count() === 0, 'the menu closes');
       assert.equal((await position()).journal, '');
       await page.mouse.click(at.x, at.y, {button: 'right'});
       await settled();
-      await button('Crash').click();
+      await crashEntry(button).click();
       await until(async () => (await position()).journal === '400 crash C\n', 'C crashes');
     });
   });
@@ -95,24 +97,27 @@ for (const [ratio, size] of kScreens.slice(0, effort(3, 1))) {
 
   test(`ratio ${ratio}: the wheel acts on the timeline and is left to the page elsewhere`, async () => {
     await open(async (page, {button, middle, press, settled}) => {
-      if (await button('Expand the timeline').count()) await press('Expand the timeline');  // a low window starts without it
+      if (await button('Show the timeline').count()) await press('Show the timeline');  // a low window starts without it
       await page.evaluate(() => {
         window.wheels = [];
         window.addEventListener('wheel', (event) => window.wheels.push(event.defaultPrevented));
       });
       const lane = await page.getByRole('slider', {name: 'Timeline'}).boundingBox();
       const picture = () => page.screenshot({clip: lane});
-      await page.mouse.move(lane.x + lane.width / 2, lane.y + lane.height / 2);
-      await settled();
-      const before = await picture();
-      await page.mouse.wheel(0, -300);
-      await until(async () => !before.equals(await picture()), 'the timeline moves');
+      for (const order of ['Event order', 'Simulated time']) {
+        await press(order);
+        await page.mouse.move(lane.x + lane.width / 2, lane.y + lane.height / 2);
+        await settled();
+        const before = await picture();
+        await page.mouse.wheel(0, -300);
+        await until(async () => !before.equals(await picture()), `the timeline moves: ${order}`);
+      }
       const stage = await middle('Server A');
       await page.mouse.move(stage.x + 120, stage.y + 60);
       await settled();
       await page.mouse.wheel(0, 300);
-      await until(async () => (await page.evaluate(() => window.wheels.length)) >= 2, 'the wheel is seen');
-      assert.deepEqual(await page.evaluate(() => window.wheels), [true, false]);
+      await until(async () => (await page.evaluate(() => window.wheels.length)) >= 3, 'the wheel is seen');
+      assert.deepEqual(await page.evaluate(() => window.wheels), [true, true, false]);
     }, {pixels: true});
   });
 
@@ -191,7 +196,7 @@ for (const [ratio, size] of kScreens.slice(0, effort(3, 1))) {
       await pause(700);
       await finger.up();
       await settled();
-      await button('Crash').waitFor();
+      await crashEntry(button).waitFor();
       assert.equal((await position()).journal, journal);
       await expectSelected(page, 'D');  // a long press is no tap
     }, {hasTouch: true});
@@ -215,7 +220,8 @@ for (const [ratio, size] of kScreens.slice(0, effort(3, 1))) {
 }
 
 test('a second finger cancels the press', async () => {
-  await withPage({hash: kHash, hasTouch: true}, async (page, {middle, settled, position}) => {
+  await withPage({hash: kHash, hasTouch: true}, async (page, {middle, settled, position, press}) => {
+    await press('State');
     const finger = await touchscreen(page);
     const before = await selected(page).textContent();
     const server = await middle('Server D');
@@ -231,8 +237,10 @@ test('a second finger cancels the press', async () => {
 
 test('two fingers show stage and timeline from nearer and press nothing', async () => {
   await withPage({hash: kHash, hasTouch: true, pixels: true}, async (page, {middle, settled, position, press}) => {
+    await press('State');
     const finger = await touchscreen(page);
-    const apart = async () => (await middle('Server B')).x - (await middle('Server E')).x;
+    // B and E would leave the view.
+    const apart = async () => (await middle('Server C')).x - (await middle('Server D')).x;
     const spread = async ({x, y}, from, to) => {
       const pair = (half) => [{x: x - half, y}, {x: x + half, y}];
       await Promise.all([finger.down(...pair(from)), ...[0.3, 0.7, 1].map((way) => finger.move(...pair(from + (to - from) * way))),

@@ -17,11 +17,10 @@ async function savedText(page, action) {
 }
 
 test('OmniPaxos and Raft are compared over three regions with a partition, and the CSV is exported', async () => {
-  await withPage({}, async (page, {button, press, settled}) => {
-    for (const name of ['Show: Lab', 'Three regions, one partition', 'Compare side by side']) await press(name);
-    await button('Raft').last().click();  // The menu's entry; the top bar has a button of that name too.
-    await settled();
-    await press('Metrics');
+  await withPage({}, async (page, {press, pressAll, scrollTo}) => {
+    await pressAll('Scenario', 'Lessons and experiments…');
+    await scrollTo('Three regions, one partition', {x: 500, y: 500});
+    await pressAll('Three regions, one partition', 'Compare side by side', 'Raft');
     const shown = await page.locator('#mirror').textContent() ?? '';
     assert.match(shown, /Faults: Partition, 10–20 s/);
 

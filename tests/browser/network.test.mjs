@@ -98,7 +98,7 @@ test('a finger draws a line on a phone', async () => {
 test('the keyboard parts servers, with toggles', async () => {
   await withPage({hash: kHash}, async (page, {button, observe, settled}) => {
     await settled();
-    await button('Inject fault').press('Enter');
+    await button('More faults').press('Enter');
     await button('Partition…').press('Enter');
     const toggle = button('B on the other side');
     assert.equal(await toggle.getAttribute('aria-pressed'), 'false');
@@ -130,17 +130,17 @@ test('a slider changes every link, by arrow keys', async () => {
 });
 
 test('a client is added and removed', async () => {
-  await withPage({hash: kHash}, async (page, {press, observe, settled}) => {
+  await withPage({hash: kHash}, async (page, {press, openTool, observe, settled}) => {
     await settled();
     const before = (await observe()).clients.length;
-    await press('Manage the cluster');
+    await press('Reconfigure');
     await press('Clients…');
     await press('Add a client at C');
     const {clients} = await observe();
     assert.equal(clients.length, before + 1);
     const {id, ...added} = clients.at(-1);
     assert.deepEqual(added, {server: 'C', gone: false, loop: 'closed', everyUs: 50_000, mix: 'put 1, get 1', waiting: 0});
-    await press('History');
+    await openTool('History');
     await press(`Client ${id}`);
     await press(`Remove client ${id}`);
     assert.equal((await observe()).clients.at(-1).gone, true);

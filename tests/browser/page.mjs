@@ -179,6 +179,26 @@ function pageTools(page, address) {
       await tools.button(name).click(options);
       await tools.settled();
     },
+    /** Presses these buttons in turn. */
+    pressAll: async (...names) => {
+      for (const name of names) await tools.press(name);
+    },
+    /** Opens one of the lab's tools by its tab, or from the More menu if it has none. On a phone, the Tools sheet must be open. */
+    openTool: async (name) => {
+      await tools.settled();
+      if (await tools.button(name).count() === 0) await tools.press('More tools');
+      await tools.press(name);
+    },
+    /** Turns the wheel at this point until a button that is further down in the same scrolling area comes into view. */
+    scrollTo: async (name, {x, y}) => {
+      await page.mouse.move(x, y);
+      await until(async () => {
+        await tools.settled();
+        if ((await tools.button(name).boundingBox())?.height >= 24) return true;
+        await page.mouse.wheel(0, 200);
+        return false;
+      }, `${name} comes into view`, 60_000);
+    },
     /** Middle of a mirrored item in CSS pixels, once it stands still: the first frames arrange themselves. */
     middle: async (name) => {
       await tools.settled();

@@ -186,6 +186,7 @@ test('a lesson leads on by Space and to the lab by one button', async () => {
 test('a scenario is chosen from the list', async () => {
   await withPage({}, async (page, {press, search, position}) => {
     await press('Scenario');
+    await press('Lessons and experiments…');
     await search('quorum loss in omnipaxos');
     await page.locator('#mirror').getByRole('button', {name: /Quorum loss in OmniPaxos/}).first().click();
     await until(async () => (await position()).scenario === 'quorum-loss', 'the scenario changes');
@@ -388,6 +389,7 @@ test('the system\'s colours are followed until somebody chooses a theme', async 
       await system(colorScheme);
       assert.equal(await shown(), colorScheme);
       const chosen = next[colorScheme];
+      await press('Menu');
       await press({light: 'Light theme', projector: 'Projector theme'}[chosen]);
       for (const wish of [other[colorScheme], colorScheme]) {
         await system(wish);
@@ -399,12 +401,15 @@ test('the system\'s colours are followed until somebody chooses a theme', async 
 });
 
 test('the time on the screen is the run\'s', async () => {
-  await withPage({hash: '#v1/quorum-loss/omnipaxos?seed=1&at=900'}, async (page, {settled, position}) => {
+  await withPage({hash: '#v1/quorum-loss/omnipaxos?seed=1&at=900'}, async (page, {press, settled, position}) => {
     await settled();
     const {timeUs} = await position();
     assert.ok(timeUs > 1_000_000);
     const words = `${Math.floor(timeUs / 1_000_000)}.${String(Math.floor(timeUs / 1000) % 1000).padStart(3, '0')} s`;
-    assert.equal(await page.getByRole('slider', {name: 'Timeline'}).getAttribute('aria-valuetext'), words);
+    const playhead = () => page.getByRole('slider', {name: 'Timeline'}).getAttribute('aria-valuetext');
+    assert.equal(await playhead(), 'Event 900');
+    await press('Simulated time');
+    assert.equal(await playhead(), words);
     assert.ok(await page.locator('#mirror > p', {hasText: `Time: ${words}`}).count());
   });
 });
@@ -414,7 +419,7 @@ test('the live region speaks per event', async () => {
     await press('Step forward');
     const said = await page.locator('#live').textContent();
     const {title} = (await observe()).event;
-    assert.ok(title && (said === title || said.startsWith(`${title}. Step `)), said);
+    assert.ok(title && (said === title || said.startsWith(`${title} Step `)), said);
   });
 });
 
@@ -451,21 +456,17 @@ test('the headless module runs in a Worker', async () => {
 
 for (const size of [[1440, 900], [390, 844]]) {
   test(`futures, history and stores are found by role and name at ${size.join('×')}`, async () => {
-    await withPage({hash: '#v1/leader-crash/omnipaxos?seed=1&at=400', size}, async (page, {observe, event, settled, button}) => {
-      const tab = async (name) => {
-        await button(name).click();
-        await settled();
-      };
+    await withPage({hash: '#v1/leader-crash/omnipaxos?seed=1&at=400', size}, async (page, {observe, event, settled, button, press, openTool}) => {
       const {futures, operations, stores} = await observe();
-      await tab(size[0] < 768 ? 'Analysis' : 'Futures');
+      if (size[0] < 768) await press('Tools');
+      await openTool('Futures');
+      await press('All futures');
       const future = futures.at(-1);
       assert.ok(await button(`Future ${future.id} ${future.command}`).isVisible());
-      if (size[0] < 768) await tab('Logs');
-      await tab('Key-value');
+      await openTool('Key-value');
       assert.match(await button(`State machine of server ${stores[0].server}`).getAttribute('aria-description'),
         new RegExp(`^applied ${stores[0].applied}\\b`));
-      if (size[0] < 768) await tab('Analysis');
-      await tab('History');
+      await openTool('History');
       const operation = operations.filter((one) => one.end === 'ok').at(-1);
       const name = operation.result ? `${operation.command} → ${operation.result}` : operation.command;
       await button(`${operation.id} ${name}`).click();

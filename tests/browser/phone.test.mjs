@@ -1,7 +1,7 @@
 // The page on a phone, by touch, role and name.
 import assert from 'node:assert/strict';
 import {after, test} from 'node:test';
-import {stop, until, withPage} from './page.mjs';
+import {stop, withPage} from './page.mjs';
 
 after(stop);
 
@@ -15,29 +15,44 @@ async function tap(page, tools, name) {
   await tools.settled();
 }
 
-test('a phone has four pages, each by role and name and by touch', async () => {
+test('a phone has two sheets and its tools, each by role and name and by touch', async () => {
   await withPage({...kPhone, hash: kMoment}, async (page, tools) => {
-    const pages = {Logs: 'Timeline', Analysis: 'History', Why: 'Inspect A', Cluster: 'Play'};
-    for (const [name, shows] of Object.entries(pages)) {
+    const opens = async (name, shows) => {
       const box = await tools.button(name).boundingBox();
       assert.ok(box.width >= 44 && box.height >= 44, `${name} is ${box.width} × ${box.height}`);
       await tap(page, tools, name);
       assert.equal(await tools.button(name).getAttribute('aria-pressed'), 'true');
+      for (const shown of [shows, 'Server A', 'Play']) assert.ok(await tools.button(shown).isVisible(), `${name} shows ${shown}`);
+    };
+    await opens('Act', 'Partition');
+    await opens('Tools', 'More tools');
+    await opens('State', 'Inspect A');
+    await opens('Pending', 'Filter by kind');
+    for (const [name, shows] of [['Timeline', 'Event order'], ['Futures', 'All futures']]) {
+      await tap(page, tools, 'More tools');
+      await tap(page, tools, name);
       assert.ok(await tools.button(shows).isVisible(), `${name} shows ${shows}`);
     }
   });
 });
 
-test('the sheet opens to all steps and closes again', async () => {
+test('the Tools sheet opens over the logs to all steps, and closes again', async () => {
   await withPage({...kPhone, hash: kMoment}, async (page, tools) => {
     const steps = page.getByRole('button', {name: /^Step \d+: /});
-    assert.equal(await steps.count(), 0);
-    await tap(page, tools, 'Show all steps');
-    await until(() => tools.button('Hide the steps').isVisible(), 'the sheet is up');
+    const logs = page.locator('#mirror > p', {hasText: /^[A-E]'s log: /});
+    assert.deepEqual([await steps.count(), await logs.count()], [0, 5]);
+    await tap(page, tools, 'Tools');
     assert.ok(await steps.count() >= 3);
-    await tap(page, tools, 'Hide the steps');
-    assert.equal(await steps.count(), 0);
+    await tap(page, tools, 'Tools');
+    assert.deepEqual([await steps.count(), await logs.count()], [0, 5]);
     assert.ok(await tools.button('Play').isVisible());
+  });
+});
+
+test('a server is crashed from the Act sheet', async () => {
+  await withPage({...kPhone, hash: kMoment}, async (page, tools) => {
+    for (const name of ['Act', 'Crash', 'Server B']) await tap(page, tools, name);
+    assert.equal((await tools.position()).journal, '900 crash B\n');
   });
 });
 

@@ -90,7 +90,7 @@ test('the lab keeps its run through a reload during a lesson, and one during pla
 
 test('a draft survives a reload in the editor and while it is being tried', async () => {
   await withPage({hash: kLab}, async (page, tools) => {
-    await tools.press('Create a lesson from this run');
+    await tools.pressAll('Menu', 'Create a lesson from this run');
     await tools.press('Run to the next committed entry');
     await tools.press('Capture a moment');
     await page.keyboard.type('The first leader');

@@ -6,11 +6,12 @@ import {reopen, stop, until, withPage} from './page.mjs';
 after(stop);
 
 test('five typed logs are checked, elect a leader, and are stored in the link', async () => {
-  await withPage({hash: '#v1/empty-lab/raft', size: [1440, 1100]}, async (page, {press, observe, ready, settled}) => {
+  await withPage({hash: '#v1/empty-lab/raft'}, async (page, {press, middle, scrollTo, observe, ready, settled}) => {
     const logs = async () => (await observe()).servers.map((server) => server.cells.map((cell) => parseInt(cell.epoch, 10)).join(' '));
     const typed = ['1 1 2', '1 1 2 3', '1', '1 1 2 2 2', '1 1'];
 
     await press('Setup');
+    await scrollTo('Initial logs as terms', await middle('LAN'));
     await press('Initial logs as terms');
     await page.keyboard.type('A 1 1 2, B 1 1 2 3, C 1, D 1 1 2 2 2, E 1 1');
     await settled();
