@@ -42,7 +42,9 @@ try {
     const {leader} = /** @type {{leader: number}} */ (await (await fetch(`${addressOf(1)}health`)).json());
     process.kill(Number(output.match(new RegExp(`Server ${leader} .*process (\\d+)`))?.[1]), 'SIGKILL');
     await write(leader % 3 + 1, 'z', '3');
-    await shown('z=3');
+    // The step's headline names the write before the new leader has been elected.
+    const logsWithWrite = page.locator('#mirror > p', {hasText: /^[A-C]'s log: .*z=3/});
+    await until(async () => await logsWithWrite.count() === 2, 'both survivors have z=3', 60_000);
     await shown('2 of 3 servers are responding');
     await page.screenshot({path: process.argv[2]});
   });
