@@ -9,7 +9,7 @@ export const kKeys = {
 const kUsed = new Set(['ArrowLeft', 'ArrowRight', 'Home', 'End', 'Escape', ' ']);
 const kUsedInLessons = new Set(['PageUp', 'PageDown', ...'j789.']);
 const kUsedOnSliders = new Set(['ArrowUp', 'ArrowDown', 'Delete']);
-const kSliders = '[role=slider], [role=separator]';
+const kSliders = '[role=slider]';
 const kNext = new Set(['ArrowRight', 'PageDown', ' ', 'n']), kBack = new Set(['ArrowLeft', 'PageUp', 'p']);
 const kWithControl = new Set(['ArrowLeft', 'ArrowRight', 'z']);
 // Quick find stays the browser's; in a frame of another page so does what opens the map of all lessons.

@@ -10,7 +10,6 @@ const kSlider = 3;
 const kTab = 4;
 const kHeading = 5;
 const kRegion = 6;
-const kSeparator = 7;
 
 // Once something has moved for so many frames, so often is enough for those who read or touch the elements; laying them out
 // costs more than a frame.
@@ -27,8 +26,8 @@ function element(role) {
   const tag = role === kHeading ? 'h2' : role === kText ? 'p' : role === kSlider || role >= kRegion ? 'div' : 'button';
   const made = document.createElement(tag);
   if (tag === 'button') made.type = 'button';
-  if (role === kSlider || role === kSeparator) {
-    made.setAttribute('role', role === kSlider ? 'slider' : 'separator');
+  if (role === kSlider) {
+    made.setAttribute('role', 'slider');
     made.tabIndex = 0;
   }
   if (role === kRegion) made.setAttribute('role', 'group');
@@ -41,15 +40,12 @@ function describe(target, role, label, value, state) {
     return;
   }
   target.setAttribute('aria-label', label);
-  if (role === kSlider || role === kSeparator) {
-    // As ui/semantics.h packs it: a slider's place among its places, a boundary's between its ends; the words say what it means.
-    const [at, least, most] = role === kSlider ? [state >>> 16, 0, state & 0xffff]
-      : [state >>> 20 & 1023, state >>> 10 & 1023, state & 1023];
-    target.setAttribute('aria-valuemin', String(least));
-    target.setAttribute('aria-valuemax', String(most));
-    target.setAttribute('aria-valuenow', String(at));
+  if (role === kSlider) {
+    // slider_state() in ui/kit/semantics.h packs the position and the maximum; the value says what they mean.
+    target.setAttribute('aria-valuemin', '0');
+    target.setAttribute('aria-valuemax', String(state & 0xffff));
+    target.setAttribute('aria-valuenow', String(state >>> 16));
     target.setAttribute('aria-valuetext', value);
-    if (role === kSeparator) target.setAttribute('aria-orientation', state >>> 30 ? 'vertical' : 'horizontal');
   } else if (value) {
     target.setAttribute('aria-description', value);
   } else {

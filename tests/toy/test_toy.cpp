@@ -81,6 +81,7 @@ TEST_SUITE("a panel is a file and a row") {
   }
   TEST_CASE("the help names its key") {
     ui::Shown shown("quorum-loss", 0, 1440);
+    shown.press("Menu");
     shown.press("Help and shortcuts");
     CHECK(shown.value("cuts") == ";");
   }

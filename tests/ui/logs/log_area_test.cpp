@@ -190,7 +190,7 @@ TEST_CASE("log column: nextIndex and matchIndex are marked, with the old value w
   REQUIRE(logs.act("fire C election"));
   logs.step_until([&] { return logs.find("C's progress for B") != nullptr; });
   CHECK(logs.drawn("match 0") == 4);
-  CHECK(says(logs.value("Legend of the logs"), "will be overwritten"));
+  CHECK(says(logs.value("Legend of the logs"), "may be overwritten"));
   CHECK(says(logs.value("Legend of the logs"), "C's nextIndex"));
   logs.step_until([&] { return says(logs.value("C's progress for B"), ", was "); });
   CHECK(logs.value("C's progress for B") == "nextIndex 3, was 6; matchIndex 0");
@@ -201,7 +201,7 @@ TEST_CASE("log column: nextIndex and matchIndex are marked, with the old value w
   logs.draw();
   CHECK(logs.drawn("match 6") == 4);
   CHECK(logs.drawn("next 7") == 4);
-  CHECK_FALSE(says(logs.value("Legend of the logs"), "will be overwritten"));
+  CHECK_FALSE(says(logs.value("Legend of the logs"), "may be overwritten"));
 }
 
 TEST_CASE("log column: a committed entry that the leader lacks is in danger, not hatched") {
@@ -215,7 +215,7 @@ TEST_CASE("log column: a committed entry that the leader lacks is in danger, not
   logs.draw();
   REQUIRE(logs.find("C's progress") != nullptr);
   CHECK(says(logs.value("Legend of the logs"), "committed, but in danger"));
-  CHECK_FALSE(says(logs.value("Legend of the logs"), "will be overwritten"));
+  CHECK_FALSE(says(logs.value("Legend of the logs"), "may be overwritten"));
 }
 
 TEST_CASE("log column: the fold says what it holds, opens on a click, and the end is followed again") {

@@ -199,7 +199,7 @@ LegendItem legend_item(Symbol symbol, const Frame& frame, const Epoch& epoch) {
     case Symbol::accepted:
       return item(concat(seen.words.stored, ", not yet ", seen.words.final));
     case Symbol::overwritten:
-      return item("will be overwritten");
+      return item("may be overwritten");
     case Symbol::epochs:
       return epochs_item(frame);
     case Symbol::decided_line:

@@ -39,7 +39,7 @@ std::string describe_cell(const LogCell& cell, bool decided, bool conflicts, con
   result +=
       concat(" at index ", cell.index, ", ", words.stored, " in ", words.epoch, " ", epoch_label(cell.epoch));
   if (decided) result += concat(", ", words.final);
-  if (conflicts) result += decided ? ", but the leader's log lacks it" : ", will be overwritten";
+  if (conflicts) result += decided ? ", but the leader's log lacks it" : ", may be overwritten";
   if (cell.fetched_from != 0) result += concat(", fetched from ", server_label(cell.fetched_from));
   if (!cell.durable) result += ", not yet persisted (a crash now would lose it)";
   if (cell.awaited) result += concat("; this server's future for it is ", future_word(cell.future));
