@@ -94,6 +94,7 @@ TEST_CASE("a run stands on the lane of who sends the most, or first") {
 
 TEST_CASE("heartbeats between two happenings are one bead, which opens and closes, and tells what was lost") {
   Shown shown("quorum-loss", 4, 1440);
+  shown.press("Simulated time");
   std::string name;
   for (const SemanticItem& item : shown.app.semantics().items()) {
     const std::string label = label_of(shown.app.semantics(), item);
@@ -115,7 +116,7 @@ TEST_CASE("heartbeats between two happenings are one bead, which opens and close
 
 /// On a phone it is in the menu.
 void open_legend(Shown& shown) {
-  if (shown.find("Menu") != nullptr) return shown.press("Menu"), shown.press("Legend");
+  if (phone()) return shown.press("Menu"), shown.press("Legend");
   shown.press("Full legend");
 }
 

@@ -81,7 +81,8 @@ struct Shown {
   const SemanticItem* find_control(std::string_view label) {
     for (const SemanticItem& item : app.semantics().items()) {
       const auto role = static_cast<SemanticRole>(item.role);
-      if ((role == SemanticRole::button || role == SemanticRole::tab) && label_of(app.semantics(), item) == label) return &item;
+      const bool presses = role == SemanticRole::button || role == SemanticRole::tab || role == SemanticRole::toggle;
+      if (presses && label_of(app.semantics(), item) == label) return &item;
     }
     return nullptr;
   }
