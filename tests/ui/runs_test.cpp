@@ -116,7 +116,13 @@ TEST_CASE("heartbeats between two happenings are one bead, which opens and close
 
 /// On a phone it is in the menu.
 void open_legend(Shown& shown) {
-  if (phone()) return shown.press("Menu"), shown.press("Legend");
+  if (phone()) {
+    shown.press("Menu");
+    const SemanticItem* entry = shown.find_control("Legend");
+    REQUIRE(entry != nullptr);
+    shown.app.semantics().activate(entry->id);
+    return shown.settle();
+  }
   shown.press("Full legend");
 }
 

@@ -74,7 +74,8 @@ class RegistersView {
     detailed_ = half_cell_ >= px(10) && area.max.x - px(8) - rounds_at_ >= detailed_width();
   }
 
-  void draw() {
+  /// Leaves out the rows that are not wholly inside `visible`.
+  void draw(const Rect& visible) {
     const float head = area_.min.y + px(kRegisterHead / 2);
     for (size_t i = 0; i < keys_.size(); ++i)
       text(canvas(), {column(i) + px(kRegisterCell / 2), head}, Align::centre, Font::mono, 12, ink.text2,
@@ -89,7 +90,8 @@ class RegistersView {
       return Rect{{area_.min.x + px(8), top}, {area_.max.x - px(8), top + row_}};
     };
     if (context_.selection.nobody_knows) draw_chosen(next_row());
-    for (const ServerView& server : seen_.servers) draw_server(server, next_row());
+    for (const ServerView& server : seen_.servers)
+      if (const Rect row = next_row(); inside(row, grown(visible, 1))) draw_server(server, row);
     if (legend_)
       draw_legend(
           {{area_.min.x + px(16), area_.max.y - px(kRegisterLegend)}, {area_.max.x - px(16), area_.max.y}});
@@ -290,7 +292,7 @@ void draw_registers(Context& context, const Rect& area) {
   scroll.begin(context, area, height);
   {
     const Within within(context, area);
-    RegistersView(context, {{area.min.x, scroll.top()}, {area.max.x, scroll.top() + height}}).draw();
+    RegistersView(context, {{area.min.x, scroll.top()}, {area.max.x, scroll.top() + height}}).draw(area);
   }
   scroll.end(height);
 }
