@@ -136,6 +136,7 @@ when tally.lost+(refused by)
 = [tally.prevote-on] {s} loses the PreVote and becomes a follower again.
 = {s} loses the election of term {epoch} and becomes a follower.
 - {refused by} {refused by|has|have} refused, so it can no longer get a majority.
+- In the paper it would remain a candidate until its timeout.
 
 when tally.pending+(votes, needed, _joint, _own) tally.on|tally.prevote-on(term, granted)
 = [{granted} tally.prevote-on] {s} gets {from}'s pre-vote, but needs more.
@@ -252,7 +253,7 @@ when append.commit|heartbeat.commit(previous commitIndex, commitIndex) {commitIn
 - Only the leader counts replicas; a follower learns of commits from the leader.
 
 when append.yield|heartbeat.yield+
-= {s} gives up its candidacy and follows {from}.
+= {s} steps down and follows {from}.
 - {from}'s {message} shows that {from} has won term {epoch}.
 
 when append.covered+
@@ -383,6 +384,7 @@ when tally.role+
 when beat-reply.missing+(follower's last index)
 = {s} sends {from} the entries from index {follower's last index + 1} on again.
 - {from} has answered a heartbeat that left after those entries, yet it lacks them, so they were probably lost.
+- This leader pipelines: nextIndex[{from}] moved past them when it first sent them.
 
 when send.snapshot(chunk, chunks)
 = [{chunks = 1}] {s} sends its snapshot to a follower that lags behind.

@@ -20,7 +20,7 @@ constexpr MessageKind kCommitKinds[] = {{MessageFamily::request, "Forward", {}, 
                                         {MessageFamily::refusal, "Abort", {}, "transaction {e}"},
                                         {MessageFamily::reply, "Done", kPositiveReply, "done"},
                                         {MessageFamily::request, "Ask", {}, "transaction {e}"},
-                                        {MessageFamily::reply, "InDoubt", kNeutralReply, "in doubt"}};
+                                        {MessageFamily::reply, "InDoubt", kNeutralReply, "outcome unknown"}};
 /// MessageView::detail of each kind. It follows the command, if the message carries one.
 constexpr const char* kCommitDetails[] = {", for the coordinator",
                                           ", asks for a vote",

@@ -73,7 +73,7 @@ std::string latest_live_trace(Run& run) {
 }
 
 std::string LiveTraceWriter::lines(const Run& run) {
-  const World world = run.world();
+  const World& world = run.world();
   if (!first_event_) begin(run, world);
   step_ = run.event() - *first_event_;
   time_us_ = world.now_us();

@@ -182,6 +182,11 @@ StepSentences initial_sentences(const Observation& seen) {
     sentences.reasons.emplace_back("The logs already hold the entries that the scenario gives.");
   if (count_of(leaders) == 1)
     sentences.reasons.push_back(concat(spoken_servers(leaders), " leads from the start."));
+  for (const ServerView& server : seen.servers)
+    if (server.role == Role::candidate && !server.leads)
+      sentences.reasons.push_back(
+          concat("Server ", server_label(server.id),
+                 " is a candidate already, because the setup makes it the first leader."));
   if (count > 1) sentences.reasons.push_back(links_sentence(seen) + ".");
   sentences.reasons.emplace_back("Each step delivers a message, fires a timeout or completes a disk write.");
   return sentences;

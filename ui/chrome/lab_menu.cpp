@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "scenarios/run/run.h"
+#include "scenarios/run/run_inputs.h"
 #include "ui/chrome/control_bar.h"
 #include "ui/chrome/lms_package.h"
 #include "ui/chrome/navigation.h"
@@ -99,11 +100,18 @@ void draw_speed_menu(Context& context, const Rect& whole, float top, TopBarView&
   menu.draw("speed", {whole.max.x, top}, whole);
 }
 
+/// Returns the empty lab's ID, or a link to it that keeps the protocol which the user has chosen there.
+std::string new_empty_lab(const Frame& frame) {
+  const std::string& protocol = frame.observation.protocol;
+  if (frame.scenario.id != kEmptyLab || protocol == frame.scenario.protocols.front()) return kEmptyLab;
+  return concat(link_start(), kEmptyLab, "/", protocol);
+}
+
 void draw_scenario_menu(Context& context, const Rect& whole, float top, TopBarView& view) {
   ActionMenu menu(context, view);
   menu.add_command({.label = "Lessons and experiments…", .icon = icon::map}, cmd::Navigate{Section::course});
   menu.add_command({.label = "New empty lab", .icon = icon::flask, .enabled = !in_lms_package()},
-                   cmd::LoadScenario{kEmptyLab});
+                   cmd::LoadScenario{new_empty_lab(context.frame)});
   menu.add_command({.label = "Open a file…", .icon = icon::external}, cmd::ChooseFiles{});
   menu.separate();
   if (context.frame.run != nullptr)

@@ -51,7 +51,7 @@ const ExecutedLine* executed(const Run& run, const std::string& id) {
 /// Returns whether two runs are in different states. The state hash omits timers and some storage.
 bool differ(const Run& one, const Run& other) {
   if (one.state_hash() != other.state_hash() || one.violated() != other.violated()) return true;
-  const World first = one.world(), second = other.world();
+  const World &first = one.world(), &second = other.world();
   for (size_t position = 0; position < first.hosts().size(); ++position)
     if (first.server_situation(position) != second.server_situation(position) ||
         first.hosts()[position].facts.timer_ticks != second.hosts()[position].facts.timer_ticks)

@@ -377,6 +377,12 @@ void LabScreen::apply_to_player(const PlayerCommand& command) {
   if (std::holds_alternative<cmd::Play>(command) && at_open_end(player_) &&
       player_.end_us() < kMaxScenarioDurationUs)
     return apply_to_simulation(cmd::ExtendRun{}, *run);
+  // A step at the set length would otherwise do nothing, although the run has no natural end.
+  if (std::holds_alternative<cmd::Step>(command) && at_open_end(player_) &&
+      player_.end_us() < kMaxScenarioDurationUs) {
+    apply_to_simulation(cmd::ExtendRun{}, *run);
+    player_.play(false);
+  }
   player_.apply(command, shell_);
 }
 

@@ -88,7 +88,7 @@ std::vector<PlacedArrow> place_arrows(const Context& context, const EventPlane& 
     if (arrow.fate == MessageFate::flying) {
       to = plane.point(plane.along(plane.columns.last()) + px(plane.downwards ? 32 : 64),
                        plane.across(arrow.to));
-    } else if (!delivered) {
+    } else if (!delivered && (arrow.fate == MessageFate::dropped || arrow.end_event == arrow.sent_event)) {
       to = lerp(from, plane.point(plane.along(arrow.sent_event) + px(32), plane.across(arrow.to)), 0.6f);
     }
     placed.push_back({&arrow, from, to, !lit && is_background(frame, arrow)});
