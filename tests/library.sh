@@ -53,7 +53,8 @@ with_node_headers() {
     -I "$folder/prefix/include" -I "$folder/prefix/include/paxoscope" -include paxoscope/node/node.h -include paxoscope/protocols.h
 }
 
-alone() { ! grep -rn --include=*.h --include=*.cpp --exclude-dir=node --exclude-dir=examples '#include <.*[/.]' core | grep -v '<tl/expected.hpp>'; }
+# history/readers belongs to the programs: it is neither installed nor built with the library alone.
+alone() { ! grep -rn --include=*.h --include=*.cpp --exclude-dir=node --exclude-dir=examples --exclude-dir=readers '#include <.*[/.]' core | grep -v '<tl/expected.hpp>'; }
 
 check "without servers the library needs tl::expected and no other package" alone
 check "the library is installed" cmake --install "$build" --prefix "$folder/prefix"

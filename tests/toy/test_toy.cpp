@@ -83,7 +83,11 @@ TEST_SUITE("a panel is a file and a row") {
     ui::Shown shown("quorum-loss", 0, 1440);
     shown.press("Menu");
     shown.press("Help and shortcuts");
-    CHECK(shown.value("cuts") == ";");
+    // The help lists three tools to a line, and this one comes last.
+    std::string keys;
+    for (const ui::SemanticItem& item : shown.app.semantics().items())
+      if (const std::string label = ui::label_of(shown.app.semantics(), item); label.ends_with("cuts")) keys = shown.value(label);
+    CHECK(keys.ends_with(";"));
   }
   TEST_CASE("a phone has it among its tools") {
     ui::Shown shown("quorum-loss", 4, 390);
