@@ -19,6 +19,11 @@ first_leader = "A"
   CHECK(lab.app.run()->now_us() > 1'000'000);
   CHECK((servers[1].role == Role::leader || servers[2].role == Role::leader));
   CHECK_FALSE(lab.app.playing());
+
+  lab.press("Jump to end");
+  const TimeUs end_us = lab.app.run()->end_us();
+  lab.press("Step forward");
+  CHECK(lab.app.run()->end_us() == end_us);
 }
 
 }  // namespace paxoscope::ui::open_end_test

@@ -377,8 +377,10 @@ void LabScreen::apply_to_player(const PlayerCommand& command) {
   if (std::holds_alternative<cmd::Play>(command) && at_open_end(player_) &&
       player_.end_us() < kMaxScenarioDurationUs)
     return apply_to_simulation(cmd::ExtendRun{}, *run);
-  // A step at the set length would otherwise do nothing, although the run has no natural end.
-  if (std::holds_alternative<cmd::Step>(command) && at_open_end(player_) &&
+  // Run until goes past the set length. A plain Step does not, because in an idle cluster it would only skip
+  // to the next end.
+  const auto* step = std::get_if<cmd::Step>(&command);
+  if (step != nullptr && step->until.unit != StepUnit::change && at_open_end(player_) &&
       player_.end_us() < kMaxScenarioDurationUs) {
     apply_to_simulation(cmd::ExtendRun{}, *run);
     player_.play(false);
