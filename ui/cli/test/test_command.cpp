@@ -10,6 +10,7 @@
 #include "ui/cli/command.h"
 #include "ui/cli/open.h"
 #include "ui/cli/test/case_store.h"
+#include "ui/cli/test/process/subprocess.h"
 #include "ui/cli/test/test_session.h"
 #include "world/action.h"
 
@@ -20,7 +21,7 @@ std::atomic<bool> test_interrupted = false;
 
 void interrupt_test(int /*signal*/) {
   test_interrupted = true;
-  stop_go_processes();
+  stop_child_processes();
 }
 
 /// Accepts a part's name, or the course's letter for it, with or without the lab's number: "log", "B", "3B".

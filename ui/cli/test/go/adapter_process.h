@@ -10,8 +10,8 @@
 #include "scenarios/testing/cluster.h"
 #include "ui/cli/test/go/adapter_protocol.h"
 #include "ui/cli/test/go/go_binary.h"
-#include "ui/cli/test/go/subprocess.h"
-#include "ui/cli/test/go/watchdog.h"
+#include "ui/cli/test/process/subprocess.h"
+#include "ui/cli/test/process/watchdog.h"
 
 namespace paxoscope::command {
 

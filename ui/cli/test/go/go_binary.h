@@ -4,7 +4,7 @@
 #include <filesystem>
 
 #include "ui/cli/test/go/stack_dump.h"
-#include "ui/cli/test/go/subprocess.h"
+#include "ui/cli/test/process/subprocess.h"
 
 namespace paxoscope::command {
 

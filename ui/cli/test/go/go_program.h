@@ -31,8 +31,4 @@ Result<GoProgram> build_go_program(const std::string& directory);
 /// Returns a factory whose clusters each run `program` in a new process.
 testing::ClusterFactory go_cluster_factory(const GoProgram& program);
 
-/// Kills every child process and removes the temporary files. Running clusters and builds then return errors.
-/// It is async-signal-safe. The same cleanup follows if this process dies without calling it.
-void stop_go_processes();
-
 }  // namespace paxoscope::command

@@ -5,7 +5,7 @@
 #include <fstream>
 
 #include "ui/cli/test/go/embedded_files.h"
-#include "ui/cli/test/go/subprocess.h"
+#include "ui/cli/test/process/subprocess.h"
 
 namespace paxoscope::command {
 namespace {

@@ -10,7 +10,7 @@
 #include "base/result.h"
 #include "scenarios/testing/transcript.h"
 #include "ui/cli/test/go/adapter_protocol.h"
-#include "ui/cli/test/go/print_collector.h"
+#include "ui/cli/test/process/print_collector.h"
 
 namespace paxoscope::command {
 

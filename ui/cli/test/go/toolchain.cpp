@@ -8,7 +8,7 @@
 
 #include "ui/cli/test/go/go_mod.h"
 #include "ui/cli/test/go/go_source.h"
-#include "ui/cli/test/go/subprocess.h"
+#include "ui/cli/test/process/subprocess.h"
 
 namespace paxoscope::command {
 namespace {

@@ -99,7 +99,11 @@ struct CommandOutput {
 /// Runs a command in `directory` to its end, but for at most ten minutes.
 Result<CommandOutput> run_in_directory(const std::filesystem::path& directory, Launch launch);
 
-/// Returns an error if stop_go_processes() has been called, which explains whatever else has just failed.
+/// Kills every child process and removes the temporary files. Running clusters and builds then return errors.
+/// It is async-signal-safe. The same cleanup follows if this process dies without calling it.
+void stop_child_processes();
+
+/// Returns an error if stop_child_processes() has been called, which explains whatever else has just failed.
 Result<void> check_not_stopped();
 
 /// Returns the error "Cannot ACTION: REASON." for the current errno.

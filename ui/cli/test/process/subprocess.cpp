@@ -1,4 +1,4 @@
-#include "ui/cli/test/go/subprocess.h"
+#include "ui/cli/test/process/subprocess.h"
 
 #include <fcntl.h>
 #include <poll.h>
@@ -21,8 +21,6 @@
 #include <libproc.h>
 #include <mach/mach_time.h>
 #endif
-
-#include "ui/cli/test/go/go_program.h"
 
 extern char** environ;
 
@@ -125,14 +123,14 @@ Result<std::filesystem::path> janitor_directory() {
   static const Pipe kept = std::move(*pipe);
   janitor_pipe = kept.write_end.number();
   janitor_id = *id;
-  std::atexit(stop_go_processes);
+  std::atexit(stop_child_processes);
   directory = path;
   return directory;
 }
 
 }  // namespace
 
-void stop_go_processes() {
+void stop_child_processes() {
   const int saved_errno = errno;
   processes_stopped = true;
   if (const int pipe = janitor_pipe; pipe >= 0 && write(pipe, "\n", 1) == 1) {

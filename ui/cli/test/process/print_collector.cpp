@@ -1,4 +1,4 @@
-#include "ui/cli/test/go/print_collector.h"
+#include "ui/cli/test/process/print_collector.h"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "ui/cli/test/go/watchdog.h"
+#include "ui/cli/test/process/watchdog.h"
 
 namespace paxoscope::command {
 namespace {

@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "scenarios/testing/transcript.h"
-#include "ui/cli/test/go/subprocess.h"
+#include "ui/cli/test/process/subprocess.h"
 
 namespace paxoscope::command {
 
