@@ -1,10 +1,13 @@
 # The `paxoscope` program.
 paxoscope_find_headers(header_cli11 CLI CLI11 CLI11::CLI11)
 paxoscope_require_headers(header_cli11 CLI11 libcli11-dev cli11)
-file(GLOB command_sources CONFIGURE_DEPENDS *.cpp */*.cpp test/go/*.cpp)
+file(GLOB command_sources CONFIGURE_DEPENDS *.cpp */*.cpp test/go/*.cpp test/nodes/*.cpp test/process/*.cpp
+     test/supervisor/*.cpp)
 # CLI11 takes half of the time to compile, so the files that declare the options are a unit of their own.
 paxoscope_join(command_sources ui_cli_options "/ui/cli/(main|.*/[a-z]+_(options|config))\\.cpp$")
-paxoscope_join(command_sources ui_cli_test_go "/ui/cli/test/go/")
+paxoscope_join(command_sources ui_cli_test_go "/ui/cli/test/(go|process)/")
+paxoscope_join(command_sources ui_cli_test_nodes "/ui/cli/test/nodes/")
+paxoscope_join(command_sources ui_cli_test_supervisor "/ui/cli/test/supervisor/")
 paxoscope_join(command_sources ui_cli_test "/ui/cli/test/")
 paxoscope_join(command_sources ui_cli "/ui/cli/" 14)
 file(GLOB go_files CONFIGURE_DEPENDS test/go/adapter/*.go test/go/runtime/*.go)
