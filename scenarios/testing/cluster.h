@@ -27,7 +27,7 @@ struct BlockedThread {
   std::string location = {};  ///< The innermost line of the program's own code, such as "raft.go:188".
 };
 
-/// The servers of one run, in virtual time. They are all down at first.
+/// The servers of one run. They are all down at first.
 ///
 /// The calls before run_until() only queue an input. The inputs take effect in order at the current time, in
 /// the next run_until(). A Cluster injects no faults and makes no judgements.
@@ -44,8 +44,11 @@ class Cluster {
   /// Each message is delivered or lost at most once. A message is delivered only to a server that is up, and
   /// a reply only if the requester has not crashed since it sent the request.
   virtual void deliver(MessageId message) = 0;
+  /// Delivers a copy of a one-way message. The message itself is still delivered or lost afterwards.
+  virtual void deliver_copy(MessageId /*message*/) {}
   /// Tells the requester, if it still runs, that its call has failed. `message` is a request or a reply. A
-  /// request that was delivered can also be lost, if its receiver crashes before it replies.
+  /// request that was delivered can also be lost, if its receiver crashes before it replies. Nobody is told
+  /// about the loss of a one-way message.
   virtual void lose(MessageId message) = 0;
   /// Tells the requester that its call has timed out, although the request may still be delivered. Its reply
   /// will be lost.
@@ -56,11 +59,16 @@ class Cluster {
   /// Submits a client command to a server that is up. A `proposed` event follows when the server has
   /// answered.
   virtual void propose(ServerId server, int64_t command) = 0;
+  /// With FrontEnd::clients, replaces propose(): sends a request to `operation.server`, which is up. Each
+  /// reply that any server addresses to that client and request becomes an `answered` event. The caller
+  /// decides when the client gives up.
+  virtual void request(const Operation& /*operation*/) {}
 
   /// Runs the program and appends what it does to `transcript`, numbering new messages consecutively. Returns
-  /// the new current time: `deadline_us`, or the earlier instant at which the program sent a message or
-  /// aborted. Every thread is then waiting, and each changed state has been reported. An error means that the
-  /// test itself has failed.
+  /// the new current time: `deadline_us`, or the earlier instant at which the program sent a message,
+  /// answered a client or aborted. In virtual time, every thread is then waiting, and each changed state has
+  /// been reported. In real time too, no event is later than the returned time, and that is never later than
+  /// `deadline_us`. An error means that the test itself has failed.
   virtual Result<TimeUs> run_until(TimeUs deadline_us, Transcript& transcript) = 0;
 
   /// Lists the blocked threads of the servers that are up, to explain a stall. The run cannot continue

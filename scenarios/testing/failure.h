@@ -9,9 +9,9 @@
 
 namespace paxoscope::testing {
 
-enum class FailureKind : uint8_t { violation, crash, hang, deadlock, stall, limit };
-inline constexpr std::string_view kFailureKindNames[] = {"violation", "crash", "hang",
-                                                         "deadlock",  "stall", "limit"};
+enum class FailureKind : uint8_t { violation, crash, hang, deadlock, stall, limit, output };
+inline constexpr std::string_view kFailureKindNames[] = {"violation", "crash", "hang",  "deadlock",
+                                                         "stall",     "limit", "output"};
 
 /// One of the events that prove a failure.
 struct StoryStep {

@@ -256,6 +256,10 @@ class TraceExporter {
         lines.push_back(line_of(traces::LineKind::stop, server));
         lines.back().title = texts_.intern(concat("The test crashes ", transcript_.name(server)));
         return;
+      case EventType::invoked:
+      case EventType::answered:
+      case EventType::gave_up:
+        return;
       case EventType::link_cut:
       case EventType::link_healed:
         lines.push_back(line_of(traces::LineKind::link, server));

@@ -26,6 +26,53 @@ constexpr bool is_command(int64_t number) {
   return number >= kFirstCommand && number < kFirstCommand + kMaxCommands;
 }
 
+/// How a test is connected to the program. The defaults describe a Go solution to the 6.5840 lab.
+struct FrontEnd {
+  /// True: messages are datagrams, which may be duplicated and need no reply. False: they are calls, each of
+  /// which returns or fails.
+  bool one_way = false;
+  /// True: the program is a key-value store, and the test plays its clients. False: the test plays the
+  /// service on top of the program's log.
+  bool clients = false;
+  bool restarts = true;  ///< Servers may be crashed and restarted.
+  bool exact = true;     ///< Time is virtual. False: a run takes its full length, and does not repeat.
+  bool operator==(const FrontEnd&) const = default;
+};
+
+/// Returns the front end of Maelstrom nodes.
+constexpr FrontEnd node_front_end(bool restarts, bool exact) {
+  return {.one_way = true, .clients = true, .restarts = restarts, .exact = exact};
+}
+
+enum class OperationKind : uint8_t { read, write, cas };
+
+/// A client's request to the key-value store.
+struct Operation {
+  /// A command number of its own. It is the request's `msg_id`, a write's `value` and a cas's `to`, so that
+  /// the operation can be found in the servers' messages.
+  int64_t id = 0;
+  uint32_t client = 0;  ///< From 1: "c1". A client has one open request, and stays with one server.
+  ServerId server = 0;
+  OperationKind kind = OperationKind::read;
+  int64_t key = 0;
+  int64_t from = 0;  ///< The value that a cas expects. It is lower than `id`.
+};
+
+/// A server's reply to a client.
+struct Answer {
+  enum class Kind : uint8_t {
+    ok,
+    missing_key,  ///< Error 20, or a read of null.
+    mismatch,     ///< Error 22: a cas found another value.
+    failed,       ///< An error that says that nothing happened, such as 11.
+    unknown,      ///< Any other reply. The operation may take effect at any time, or never.
+  };
+  Kind kind = Kind::unknown;
+  std::optional<int64_t> value = {};  ///< What a read returned, if that is an integer.
+  std::optional<int64_t> code = {};   ///< An error's code.
+  std::string text = {};  ///< An error's text, or the JSON of a value that is no integer. At most one line.
+};
+
 struct LogEntry {
   std::optional<int64_t> term = {};
   int64_t command = 0;  ///< 0 for an entry without a client command, such as a no-op or a dummy.
@@ -62,18 +109,22 @@ struct RaftMessage {
 
 struct Message {
   MessageId id = 0;
-  MessageId reply_to = 0;  ///< The request that it answers, or 0.
+  /// The request that it answers, or 0. A one-way message has one only if its `in_reply_to` names exactly
+  /// one message that its receiver sent and that was delivered to its sender.
+  MessageId reply_to = 0;
   ServerId from = 0;
   ServerId to = 0;
-  std::string name =
-      {};  ///< As the program spells it, such as "Raft.AppendEntries". A reply has its request's name.
+  /// As the program spells it, such as "Raft.AppendEntries". The reply to a call has its request's name. A
+  /// one-way message always has its own `type`.
+  std::string name = {};
   Value body = {};
   LogIndex snapshot_index = 0;  ///< Not 0: it carries the snapshot that the service took at this index.
   RaftMessage raft = {};        ///< Filled in by the recognizer.
   EventIndex sent = 0;          ///< Filled in by the player.
 };
 
-/// A server's true state, read from its memory while it is idle.
+/// A server's true state, read from its memory while it is idle. A node may instead print its state. That is
+/// drawn but proves nothing, because the node may print it late or in the middle of a change.
 struct ServerState {
   std::optional<int64_t> term = {};
   std::optional<bool> leads = {};
@@ -81,7 +132,9 @@ struct ServerState {
       {};  ///< As it is stored, with any dummy entry and without what was compacted.
   /// Fields that are known only by their names. They are drawn, but prove nothing.
   std::optional<int64_t> commit_index = {}, last_applied = {};
-  std::optional<ServerId> voted_for = {};  ///< 0: nobody.
+  std::optional<ServerId> voted_for = {};   ///< 0: nobody.
+  std::optional<bool> campaigns = {};       ///< It is a candidate. Only a node says so.
+  std::optional<int64_t> first_index = {};  ///< The index of the first element of `log`, if a node says so.
 };
 
 /// Why the program cannot continue.
@@ -92,6 +145,9 @@ struct Abort {
     endless_loop,  ///< One step took too much real time, or events never let virtual time pass.
     output_limit,
     memory_limit,
+    stray_output,  ///< A node wrote a line to standard output that is not a message. `text` is its beginning.
+    protocol_error,  ///< `text` completes a sentence after the node's name: "did not answer init within 10
+                     ///< s".
   };
   Kind kind = Kind::panic;
   std::string text =
@@ -120,6 +176,10 @@ enum class EventType : uint8_t {
   held,       ///< A schedule holds `message` back.
   link_cut,   ///< From `server` to `peer`.
   link_healed,
+  // Clients. `command` is the operation's ID. A Cluster reports only `answered`.
+  invoked,   ///< A client sends its request to `server`.
+  answered,  ///< `server` sends the client `answer`. It may be late, or not the first.
+  gave_up,   ///< The client stops waiting, so the outcome is unknown.
 };
 
 /// The contents of a snapshot that the service restores.
@@ -145,6 +205,7 @@ struct Event {
   std::shared_ptr<const ServerState> state = {};
   std::shared_ptr<const SnapshotContents> snapshot = {};
   std::shared_ptr<const Abort> abort = {};
+  std::shared_ptr<const Answer> answer = {};
 };
 
 struct Transcript {
@@ -152,7 +213,12 @@ struct Transcript {
   std::string name_prefix = "S";  ///< Precedes the program's own server numbers, which count from 0.
   std::vector<Event> events = {};
   std::vector<Message> messages = {};
+  FrontEnd front_end = {};
+  std::vector<Operation> operations = {};  ///< In the order of their IDs, which begin at kFirstCommand.
 
+  [[nodiscard]] const Operation& operation(int64_t id) const {
+    return operations[static_cast<size_t>(id - kFirstCommand)];
+  }
   [[nodiscard]] const Message& message(MessageId id) const { return messages[id - 1]; }
   /// Returns the name that the program's prints use: "S0" for server 1.
   [[nodiscard]] std::string name(ServerId server) const { return name_prefix + std::to_string(server - 1); }

@@ -35,12 +35,12 @@ TEST_CASE("every drawn case survives being saved") {
 }
 
 TEST_CASE("a damaged case is refused with the place and the remedy") {
-  CHECK(error_after_replacing("test_case_format = 1", "test_case_format = 2") ==
-        "case.toml has format 2, but this version of Paxoscope reads only format 1");
+  CHECK(error_after_replacing("test_case_format = 1", "test_case_format = 3") ==
+        "case.toml has format 3, but this version of Paxoscope reads only formats 1 and 2");
   CHECK(error_after_replacing("test_case_format = 1", "title = \"x\"").find("is not a case") !=
         std::string::npos);
   CHECK(error_after_replacing("part = \"snapshot\"", "part = \"E\"") ==
-        "case.toml:8:8: 'part' must be one of election, log, persist, snapshot");
+        "case.toml:8:8: 'part' must be one of election, log, persist, snapshot, store");
   CHECK(error_after_replacing("servers = ", "servers = 9").find("servers") != std::string::npos);
   CHECK(error_after_replacing("schedule = \"", "schedule = \"x").find("unknown schedule") !=
         std::string::npos);

@@ -84,7 +84,29 @@ const char* panic_advice(const std::string& text) {
 
 FailureKind failure_kind_of(Abort::Kind kind) {
   if (kind == Abort::Kind::panic || kind == Abort::Kind::exit) return FailureKind::crash;
+  if (kind == Abort::Kind::stray_output || kind == Abort::Kind::protocol_error) return FailureKind::output;
   return kind == Abort::Kind::endless_loop ? FailureKind::hang : FailureKind::limit;
+}
+
+/// Describes a node's breach of Maelstrom's protocol.
+Failure describe_bad_output(const Transcript& transcript) {
+  const Event& end = transcript.events.back();
+  const std::string who = end.server != 0 ? transcript.name(end.server) : "A node";
+  const std::string& text = end.abort->text;
+  const auto last = static_cast<EventIndex>(transcript.events.size() - 1);
+  FailureBuilder failure(transcript, FailureKind::output, end.server);
+  if (end.abort->kind == Abort::Kind::stray_output) {
+    failure.verdict(who, " wrote a line to standard output that is not a message: \"", text, "\".");
+    failure.advice("Print to standard error instead.");
+    failure.step(last, concat(who, " prints to standard output"), text);
+  } else {
+    failure.verdict(who, " ", text, text.ends_with('.') ? "" : ".");
+    failure.advice(
+        "A node writes each message to standard output as one line of JSON with src, dest and body, and "
+        "flushes it.");
+    failure.step(last, concat(who, " breaks the protocol"));
+  }
+  return failure.finish();
 }
 
 }  // namespace
@@ -100,6 +122,9 @@ Failure describe_abort(const Transcript& transcript) {
   const char* what = " crashed";
   const char* title = " crashes";
   switch (abort.kind) {
+    case Abort::Kind::stray_output:
+    case Abort::Kind::protocol_error:
+      return checks::describe_bad_output(transcript);
     case Abort::Kind::panic:
       failure.advice(checks::panic_advice(abort.text));
       break;

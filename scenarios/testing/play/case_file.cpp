@@ -11,7 +11,9 @@
 namespace paxoscope::testing {
 namespace {
 
-constexpr int64_t kCaseFormat = 1;
+constexpr int64_t kLabCaseFormat = 1;
+constexpr int64_t kNodeCaseFormat = 2;
+constexpr size_t kMaxCommandWords = 1'000;
 constexpr int64_t kMaxCaseTimeUs = 600'000'000;
 constexpr size_t kMaxCaseOptions = 64;
 
@@ -40,6 +42,9 @@ class CaseReader {
     reader_.check_keys(root, "in a test case",
                        {"test_case_format",
                         "program",
+                        "command",
+                        "restarts",
+                        "real_time",
                         "found_by_seed",
                         "check",
                         "skip",
@@ -52,6 +57,7 @@ class CaseReader {
                         "max_latency_us",
                         "loss_permille",
                         "late_permille",
+                        "duplicate_permille",
                         "command_interval_us",
                         "max_commands",
                         "snapshot_every",
@@ -63,6 +69,10 @@ class CaseReader {
     for (const char* key : {"program", "seed", "part", "servers", "election_timeout_us", "faults_until_us"})
       reader_.require(root, "in a test case", key);
     if (const auto program = reader_.string(root, "program")) saved.program = program->text;
+    for (const TomlString& word : reader_.strings(root, "command", kMaxCommandWords))
+      saved.command.emplace_back(word.text);
+    reader_.boolean(root, "restarts", saved.restarts);
+    reader_.boolean(root, "real_time", saved.real_time);
     read_seed(root, "found_by_seed", saved.found_by_seed);
     reader_.text(root, "check", saved.check, 64);
     for (const TomlString& id : reader_.strings(root, "skip", kMaxCaseOptions))
@@ -70,6 +80,14 @@ class CaseReader {
     for (const TomlString& name : reader_.strings(root, "fields", kMaxCaseOptions))
       saved.field_names.emplace_back(name.text);
     read_case(root, saved.test_case);
+    const TestPlan plan{
+        .part = saved.test_case.part,
+        .front_end = saved.command.empty() ? FrontEnd{} : node_front_end(saved.restarts, true)};
+    if (!reader_.error() && !check_plan(plan))
+      reader_.report(*root.get("part"),
+                     saved.command.empty()
+                         ? "'part' can be store only in a case with a 'command'"
+                         : "'part' must be election, log or store in a case with a 'command'");
     return saved;
   }
 
@@ -85,6 +103,7 @@ class CaseReader {
     read_time(root, "max_latency_us", c.max_latency_us, 1'000, 1'000'000);
     reader_.integer(root, "loss_permille", c.loss_permille, 0, 1000);
     reader_.integer(root, "late_permille", c.late_permille, 0, 1000);
+    reader_.integer(root, "duplicate_permille", c.duplicate_permille, 0, 1000);
     read_time(root, "command_interval_us", c.command_interval_us, 1'000, kMaxCaseTimeUs);
     reader_.integer(root, "max_commands", c.max_commands, 0, 2'000);
     reader_.integer(root, "snapshot_every", c.snapshot_every, 0, 1'000);
@@ -114,7 +133,7 @@ class CaseReader {
 
   MessageFault read_message_fault(const TomlNode& table) {
     MessageFault fault;
-    reader_.check_keys(table, "in [[message_fault]]", {"from", "to", "number", "delay_us"});
+    reader_.check_keys(table, "in [[message_fault]]", {"from", "to", "number", "delay_us", "duplicated"});
     for (const char* key : {"from", "to", "number"}) reader_.require(table, "in [[message_fault]]", key);
     // The file numbers the servers as the program does, from 0.
     reader_.integer(table, "from", fault.from, 0, kMaxTestServers - 1);
@@ -123,6 +142,7 @@ class CaseReader {
     ++fault.to;
     reader_.integer(table, "number", fault.number, 1, UINT32_MAX);
     read_time(table, "delay_us", fault.delay_us, 0, kMaxCaseTimeUs);
+    reader_.boolean(table, "duplicated", fault.duplicated);
     return fault;
   }
 
@@ -168,8 +188,11 @@ std::string write_case_file(const SavedCase& saved) {
   const auto key = [&out](std::string_view name, const auto& value) {
     out += concat(name, " = ", value, "\n");
   };
-  key("test_case_format", kCaseFormat);
+  key("test_case_format", saved.command.empty() ? kLabCaseFormat : kNodeCaseFormat);
   key("program", toml_string(saved.program));
+  if (!saved.command.empty()) key("command", toml_list(saved.command));
+  if (saved.restarts) key("restarts", "true");
+  if (saved.real_time) key("real_time", "true");
   key("found_by_seed", toml_string(concat(saved.found_by_seed)));
   key("check", toml_string(saved.check));
   if (!saved.skipped_checks.empty()) key("skip", toml_list(saved.skipped_checks));
@@ -183,6 +206,7 @@ std::string write_case_file(const SavedCase& saved) {
   key("max_latency_us", c.max_latency_us);
   key("loss_permille", c.loss_permille);
   key("late_permille", c.late_permille);
+  if (c.duplicate_permille != 0) key("duplicate_permille", c.duplicate_permille);
   key("command_interval_us", c.command_interval_us);
   key("max_commands", c.max_commands);
   key("snapshot_every", c.snapshot_every);
@@ -204,6 +228,7 @@ std::string write_case_file(const SavedCase& saved) {
     key("to", fault.to - 1);
     key("number", fault.number);
     if (fault.delay_us != 0) key("delay_us", fault.delay_us);
+    if (fault.duplicated) key("duplicated", "true");
   }
   return out;
 }
@@ -217,9 +242,10 @@ Result<SavedCase> read_case_file(std::string_view text, std::string_view name) {
   const TomlNode* format = document.root().get("test_case_format");
   if (format == nullptr || !format->is(TomlType::integer))
     return fail(concat(name, " is not a case that 'paxoscope test' saved: it has no test_case_format"));
-  if (format->number != kCaseFormat)
+  if (format->number != kLabCaseFormat && format->number != kNodeCaseFormat)
     return fail(concat(name, " has format ", format->number,
-                       ", but this version of Paxoscope reads only format ", kCaseFormat));
+                       ", but this version of Paxoscope reads only formats ", kLabCaseFormat, " and ",
+                       kNodeCaseFormat));
   CaseReader reader;
   SavedCase saved = reader.read(document.root());
   if (reader.error()) return located(*reader.error());

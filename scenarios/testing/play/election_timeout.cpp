@@ -52,4 +52,12 @@ Result<TimeUs> measure_election_timeout(const ClusterFactory& make_cluster) {
   return std::clamp(pauses[pauses.size() / 2] / 10'000 * 10'000, kMinTimeoutUs, kMaxTimeoutUs);
 }
 
+Result<TestPlan> calibrate(TestPlan plan, const Subject& subject) {
+  plan.front_end = subject.front_end;
+  const Result<TimeUs> timeout_us = measure_election_timeout(subject.make_cluster);
+  if (!timeout_us) return tl::unexpected<Error>(timeout_us.error());
+  plan.election_timeout_us = *timeout_us;
+  return plan;
+}
+
 }  // namespace paxoscope::testing

@@ -25,6 +25,7 @@ struct Subject {
   ClusterFactory make_cluster;
   Recognizer recognizer = {};
   std::vector<std::string> skipped_checks = {};
+  FrontEnd front_end = {};
 };
 
 struct Outcome {

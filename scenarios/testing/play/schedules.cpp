@@ -393,4 +393,11 @@ const ScheduleInfo* find_schedule(std::string_view name) {
   return nullptr;
 }
 
+bool can_play(const ScheduleInfo& schedule, const TestPlan& plan) {
+  if (plan.front_end.clients && schedule.part == Part::snapshot) return false;
+  if (plan.front_end.clients && schedule.part == Part::persist)
+    return plan.front_end.restarts && plan.part >= Part::log;
+  return schedule.part <= plan.part;
+}
+
 }  // namespace paxoscope::testing

@@ -22,5 +22,7 @@ struct ScheduleInfo {
 std::span<const ScheduleInfo> schedules();
 /// Returns null if there is no schedule with this name.
 const ScheduleInfo* find_schedule(std::string_view name);
+/// Returns whether the plan's part and front end have all that the schedule needs.
+bool can_play(const ScheduleInfo& schedule, const TestPlan& plan);
 
 }  // namespace paxoscope::testing

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <vector>
 
 #include "scenarios/testing/play/player.h"
 
@@ -19,6 +20,10 @@ struct ShrinkOptions {
   bool keeps_servers = false;  ///< The user has chosen the number of servers.
   std::function<bool()> cancelled =
       {};  ///< Is asked before each run. It is how the caller limits the real time.
+  /// Plays all the cases at the same time, and returns their outcomes in order. In real time, where a run
+  /// mostly sleeps, this lets the shrinker try several candidates at once. It may be null.
+  std::function<std::vector<Result<Outcome>>(const std::vector<TestCase>&)> play_together = {};
+  uint32_t max_together = 12;  ///< The most cases that `play_together` is given.
 };
 
 /// Returns whether two failures have the same check and, for a crash or a hang, the same line of code.

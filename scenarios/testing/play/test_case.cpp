@@ -4,6 +4,7 @@
 #include <initializer_list>
 
 #include "base/rng.h"
+#include "base/text.h"
 #include "scenarios/testing/play/schedules.h"
 
 namespace paxoscope::testing {
@@ -60,7 +61,7 @@ void draw_schedule(Rng& rng, TestCase& drawn, const TestPlan& plan) {
   if (schedule == nullptr) {
     std::vector<const ScheduleInfo*> usable;
     for (const ScheduleInfo& candidate : schedules())
-      if (candidate.part <= plan.part) usable.push_back(&candidate);
+      if (can_play(candidate, plan)) usable.push_back(&candidate);
     schedule = usable[rng.below(usable.size())];
   }
   drawn.schedule = schedule->name;
@@ -68,6 +69,37 @@ void draw_schedule(Rng& rng, TestCase& drawn, const TestPlan& plan) {
 }
 
 }  // namespace
+
+std::span<const Part> parts_of(const FrontEnd& front_end) {
+  static constexpr Part kLabParts[] = {Part::election, Part::log, Part::persist, Part::snapshot};
+  static constexpr Part kNodeParts[] = {Part::election, Part::log, Part::store};
+  if (front_end.clients) return kNodeParts;
+  return kLabParts;
+}
+
+Result<void> check_plan(const TestPlan& plan) {
+  const auto name_of = [](Part part) { return kPartNames[static_cast<size_t>(part)]; };
+  const std::span<const Part> parts = parts_of(plan.front_end);
+  const bool nodes = plan.front_end.clients;
+  if (std::find(parts.begin(), parts.end(), plan.part) == parts.end())
+    return fail(concat("--part must be ",
+                       nodes ? "election, log or store for a Maelstrom node"
+                             : "election, log, persist or snapshot for a lab solution",
+                       ", not ", name_of(plan.part),
+                       plan.part == Part::persist ? "; to test persistence, add --restarts" : ""));
+  const ScheduleInfo* schedule = find_schedule(plan.schedule);
+  if (schedule == nullptr || can_play(*schedule, plan)) return {};
+  const std::string subject = concat("the schedule ", plan.schedule);
+  if (nodes && schedule->part == Part::snapshot)
+    return fail(subject + " needs a service that takes snapshots, which only a lab solution has");
+  if (!nodes && schedule->part == Part::store)
+    return fail(subject + " needs clients, which only a Maelstrom node has");
+  if (nodes && schedule->part == Part::persist)
+    return fail(subject + " needs --restarts, and --part log or store");
+  return fail(concat(subject, " needs --part ", name_of(schedule->part),
+                     schedule->part == Part::store ? "" : " or later", ", but this test has part ",
+                     name_of(plan.part)));
+}
 
 TestCase draw_case(uint64_t seed, const TestPlan& plan) {
   Rng rng(hash_of(seed, "case"));

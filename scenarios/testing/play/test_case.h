@@ -2,17 +2,23 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "base/result.h"
 #include "base/types.h"
+#include "scenarios/testing/transcript.h"
 
 namespace paxoscope::testing {
 
-/// How much of Raft is tested. Each part includes the earlier ones.
-enum class Part : uint8_t { election, log, persist, snapshot };
-inline constexpr std::string_view kPartNames[] = {"election", "log", "persist", "snapshot"};
+/// How much of Raft is tested. Each part includes the earlier ones that its front end has.
+enum class Part : uint8_t { election, log, persist, snapshot, store };
+inline constexpr std::string_view kPartNames[] = {"election", "log", "persist", "snapshot", "store"};
+
+/// Returns election, log, persist and snapshot for a lab solution, and election, log and store for nodes.
+std::span<const Part> parts_of(const FrontEnd& front_end);
 
 inline constexpr uint32_t kMinTestServers = 3;
 inline constexpr uint32_t kMaxTestServers = 9;
@@ -42,12 +48,13 @@ struct Fault {
   bool operator==(const Fault&) const = default;
 };
 
-/// One message that is lost or late.
+/// One message that is lost, late or duplicated.
 struct MessageFault {
   ServerId from = 0;
   ServerId to = 0;
-  uint32_t number = 0;  ///< Counts the messages on this link from 1.
-  TimeUs delay_us = 0;  ///< 0: it is lost.
+  uint32_t number = 0;      ///< Counts the messages on this link from 1.
+  TimeUs delay_us = 0;      ///< 0: it is lost.
+  bool duplicated = false;  ///< It arrives on time, and again after `delay_us`.
   bool operator==(const MessageFault&) const = default;
 };
 
@@ -73,6 +80,7 @@ struct TestCase {
   uint32_t strikes = 0;       ///< How often the schedule is attempted.
   std::vector<Fault> faults = {};
   std::vector<MessageFault> message_faults = {};
+  uint32_t duplicate_permille = 0;  ///< The share of Raft's one-way messages that arrive twice.
   bool operator==(const TestCase&) const = default;
 };
 
@@ -83,7 +91,13 @@ struct TestPlan {
   uint32_t servers = 0;  ///< 0: three or five, by seed.
   std::string schedule =
       {};  ///< Empty: half of the seeds have random faults, and the others one schedule each.
+  FrontEnd front_end = {};
+  bool speaks_raft = true;  ///< False: no schedule would find its trigger, so every seed has random faults.
 };
+
+/// Returns an error in terms of the command's flags if the front end lacks the plan's part, or if the plan's
+/// schedule cannot be played in it.
+Result<void> check_plan(const TestPlan& plan);
 
 TestCase draw_case(uint64_t seed, const TestPlan& plan);
 /// Draws a short case with a reliable network and either one schedule or at most three faults, for the
