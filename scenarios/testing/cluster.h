@@ -71,6 +71,10 @@ class Cluster {
   /// `deadline_us`. An error means that the test itself has failed.
   virtual Result<TimeUs> run_until(TimeUs deadline_us, Transcript& transcript) = 0;
 
+  /// Returns for how long the servers have had to wait for a processor so far. It is 0 in virtual time. A run
+  /// that lags gets longer to make progress.
+  [[nodiscard]] virtual TimeUs lag_us() const { return 0; }
+
   /// Lists the blocked threads of the servers that are up, to explain a stall. The run cannot continue
   /// afterwards.
   virtual std::vector<BlockedThread> blocked_threads() { return {}; }

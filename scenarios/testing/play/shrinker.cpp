@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/assert.h"
+#include "base/hash.h"
 
 namespace paxoscope::testing {
 namespace {
