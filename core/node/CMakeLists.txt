@@ -31,17 +31,22 @@ paxoscope_find_headers(header_xxhash xxhash.h xxHash xxHash::xxhash)
 if(TARGET header_boost AND TARGET header_xxhash AND TARGET header_json AND Threads_FOUND AND OPENSSL_FOUND)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
   list(FILTER sources EXCLUDE REGEX "/core/node/configuration/")
+  # The deterministic part includes no Asio, so its units do without the precompiled header.
+  foreach(directory host store files sim)
+    paxoscope_join(sources node_${directory} "/core/node/${directory}/")
+    set_source_files_properties(${PROJECT_BINARY_DIR}/joined/node_${directory}.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
+  endforeach()
   # Files that instantiate the same parts of Beast or Asio share a unit.
-  paxoscope_join(sources node_http "/core/node/(clients/page|site/.*|live/live_(site|page)|register/json_peer)\\.cpp$")
-  paxoscope_join(sources node_peers "/core/node/(channel|peers|join|live/(event_feed|record_stream|server_link|watcher))\\.cpp$")
-  paxoscope_join(sources node_loop "/core/node/(loop[^/]*|cluster/.*)\\.cpp$")
-  paxoscope_join(sources node_clients "/core/node/clients/")
+  paxoscope_join(sources node_http "/core/node/((http|site)/.*|register/json_peer)\\.cpp$")
+  paxoscope_join(sources node_loop "/core/node/io/(loop|client)[^/]*\\.cpp$")
+  paxoscope_join(sources node_peers "/core/node/((io|watcher)/.*|live/(event_feed|record_stream))\\.cpp$")
   paxoscope_join(sources node_others "/core/node/")
   paxoscope_library(paxoscope_node ${sources})
   paxoscope_precompile(paxoscope_node filesystem boost/asio/io_context.hpp boost/asio/ip/tcp.hpp boost/asio/ssl.hpp
                        boost/asio/steady_timer.hpp nlohmann/json.hpp)
   target_link_libraries(paxoscope_node PUBLIC paxoscope_core Threads::Threads OpenSSL::SSL $<BUILD_INTERFACE:header_boost>
                         $<BUILD_INTERFACE:header_xxhash> $<BUILD_INTERFACE:header_json>)
+  target_include_directories(paxoscope_node PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/core/compat>)
   if(PAXOSCOPE_SANITIZE STREQUAL thread AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     # Asio has fences, which ThreadSanitizer ignores. That is harmless, because its queues also take a mutex.
     target_compile_options(paxoscope_node PUBLIC $<BUILD_INTERFACE:-Wno-tsan>)
@@ -51,7 +56,6 @@ if(TARGET header_boost AND TARGET header_xxhash AND TARGET header_json AND Threa
   file(GLOB http_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/core/compat/native/http/*.cpp)
   paxoscope_library(paxoscope_http ${http_sources})
   target_link_libraries(paxoscope_http PUBLIC paxoscope_node)
-  target_include_directories(paxoscope_http PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/core/compat>)
 else()
   message(STATUS "serve and open are left out: Boost's headers, xxHash, nlohmann-json or OpenSSL was not found "
                  "(apt: libboost-dev libxxhash-dev nlohmann-json3-dev libssl-dev; "

@@ -19,7 +19,7 @@
 
 #include "base/result.h"
 #include "node/address.h"
-#include "node/monitoring/node_metrics.h"
+#include "node/node_metrics.h"
 #include "node/storage.h"
 #include "node/whole_state.h"
 #include "replica/codec.h"

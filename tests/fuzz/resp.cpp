@@ -4,10 +4,10 @@
 #include <cstdint>
 #include <cstdlib>
 
-#include "node/clients/command_entry.h"
-#include "node/clients/inline_command.h"
-#include "node/clients/key_values.h"
-#include "node/clients/transaction.h"
+#include "node/store/command_entry.h"
+#include "node/store/inline_command.h"
+#include "node/store/key_values.h"
+#include "node/store/transaction.h"
 
 namespace {
 

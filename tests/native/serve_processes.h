@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "links.h"
-#include "node/clients/resp.h"
+#include "node/store/resp.h"
 #include "processes.h"
 
 namespace paxoscope::test {

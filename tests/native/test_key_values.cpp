@@ -4,7 +4,7 @@
 #include <random>
 #include <sstream>
 
-#include "node/clients/key_values.h"
+#include "node/store/key_values.h"
 
 using namespace paxoscope;
 using namespace paxoscope::native;

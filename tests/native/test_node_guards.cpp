@@ -4,8 +4,8 @@
 #include <stdexcept>
 #include <thread>
 
-#include "node/cluster/restored_positions.h"
 #include "node/files/state_files.h"
+#include "node/host/restored_positions.h"
 #include "node/node.h"
 #include "processes.h"
 #include "protocols.h"

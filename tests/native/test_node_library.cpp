@@ -4,9 +4,9 @@
 #include <thread>
 
 #include "native/http/register_server.h"
-#include "node/cluster/address_book.h"
-#include "node/cluster/session_table.h"
 #include "node/files/state_files.h"
+#include "node/host/address_book.h"
+#include "node/host/session_table.h"
 #include "node/register/register_node.h"
 #include "protocols.h"
 #include "serve_processes.h"

@@ -6,7 +6,7 @@
 
 #include <boost/asio/io_context.hpp>
 
-#include "node/clients/page.h"
+#include "node/http/page.h"
 #include "processes.h"
 
 using namespace paxoscope;

@@ -8,13 +8,13 @@
 #include <sstream>
 #include <string>
 
-#include "node/files/storage_file.h"
+#include "node/storage_file/storage_file.h"
 #include "processes.h"
 #include "protocols.h"
 #include "replica/codec.h"
 #include "tests/places.h"
 #ifdef PAXOSCOPE_SERVERS
-#include "node/peers.h"
+#include "node/io/peers.h"
 #endif
 
 namespace test_release_formats {

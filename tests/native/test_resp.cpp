@@ -1,7 +1,7 @@
 // The Redis protocol as bytes.
 #include <doctest/doctest.h>
 
-#include "node/clients/resp.h"
+#include "node/store/resp.h"
 
 using namespace paxoscope::resp;
 using State = Parsed::State;

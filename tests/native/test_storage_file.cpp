@@ -12,7 +12,7 @@
 #include <fstream>
 #include <iterator>
 
-#include "node/files/storage_file.h"
+#include "node/storage_file/storage_file.h"
 #include "omnipaxos/omnipaxos.h"
 
 using namespace paxoscope;

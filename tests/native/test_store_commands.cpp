@@ -6,11 +6,11 @@
 #include <algorithm>
 #include <map>
 
-#include "node/clients/admission.h"
-#include "node/clients/command_entry.h"
-#include "node/clients/glob.h"
-#include "node/clients/inline_command.h"
-#include "node/clients/key_values.h"
+#include "node/io/socket/admission.h"
+#include "node/store/command_entry.h"
+#include "node/store/glob.h"
+#include "node/store/inline_command.h"
+#include "node/store/key_values.h"
 
 namespace store_command_tests {
 

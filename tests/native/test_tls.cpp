@@ -7,9 +7,9 @@
 #include <functional>
 
 #include "node/address.h"
-#include "node/certificates.h"
-#include "node/channel.h"
-#include "node/tls_checks.h"
+#include "node/io/socket/channel.h"
+#include "node/tls/certificates.h"
+#include "node/tls/tls_checks.h"
 #include "serve_processes.h"
 
 namespace tls_test {

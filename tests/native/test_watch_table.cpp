@@ -3,8 +3,8 @@
 
 #include <doctest/doctest.h>
 
-#include "node/clients/command_entry.h"
-#include "node/clients/key_values.h"
+#include "node/store/command_entry.h"
+#include "node/store/key_values.h"
 
 namespace watch_table_test {
 

@@ -10,7 +10,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "node/files/storage_file.h"
+#include "node/storage_file/storage_file.h"
 
 #include "ui/cli/command.h"
 

@@ -9,7 +9,7 @@
 
 #include "base/plain_line.h"
 #include "history/readers/history_reader.h"
-#include "node/site/site_server.h"
+#include "node/http/site_server.h"
 #include "scenarios/link/link.h"
 #include "scenarios/recording/opened_files.h"
 #include "ui/cli/browser.h"

@@ -5,11 +5,11 @@
 
 #include <cstdio>
 
-#include "node/certificates.h"
-#include "node/clients/clients.h"
-#include "node/clients/page.h"
+#include "node/tls/certificates.h"
+#include "node/io/clients.h"
+#include "node/http/page.h"
 #include "node/files/state_files.h"
-#include "node/live/live_site.h"
+#include "node/http/live_site.h"
 #include "node/live/reporting_commands.h"
 #include "node/register/register_frontend.h"
 #include "protocols.h"

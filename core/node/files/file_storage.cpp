@@ -3,9 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include <boost/asio/post.hpp>
-#include <boost/asio/thread_pool.hpp>
-
 #include "node/files/log_files.h"
 #include "node/files/records.h"
 #include "node/files/state_files.h"
@@ -70,15 +67,6 @@ std::string FileStorage::path_of_state(LogIndex position) const {
 
 void FileStorage::drop_states_before(LogIndex position) {
   worker_([disk = disk_, position] { disk->states.drop_before(position); });
-}
-
-Result<std::unique_ptr<Storage>, StorageError> open_storage(const std::string& path) {
-  auto folder = open_folder(path);
-  if (!folder) return tl::unexpected<StorageError>(folder.error());
-  const auto thread = std::make_shared<boost::asio::thread_pool>(1);
-  return std::make_unique<FileStorage>(std::move(*folder), [thread](std::function<void()> job) {
-    boost::asio::post(*thread, std::move(job));
-  });
 }
 
 }  // namespace paxoscope::native

@@ -6,8 +6,8 @@
 #include <string>
 #include <string_view>
 
-#include "node/channel.h"
 #include "node/files/records.h"
+#include "node/io/socket/channel.h"
 
 namespace paxoscope::native {
 

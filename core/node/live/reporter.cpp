@@ -4,8 +4,8 @@
 
 #include "base/plain_line.h"
 #include "base/text.h"
-#include "node/clock.h"
 #include "node/live/reported_event.h"
+#include "node/platform/clock.h"
 #include "trace/events.h"
 
 namespace paxoscope::native {

@@ -10,7 +10,7 @@
 
 #include "node/live/event_feed.h"
 #include "node/live/state_reporter.h"
-#include "node/trace.h"
+#include "node/live/trace.h"
 
 namespace paxoscope::traces {
 struct ClientRequest;

@@ -1,8 +1,8 @@
 #include "node/live/reporting_commands.h"
 
 #include "base/text.h"
-#include "node/clients/command_entry.h"
 #include "node/live/json_text.h"
+#include "node/store/command_entry.h"
 #include "trace/events.h"
 
 namespace paxoscope::native {

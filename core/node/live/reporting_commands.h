@@ -4,8 +4,8 @@
 #include <string>
 #include <string_view>
 
-#include "node/clients/requests.h"
 #include "node/live/reporter.h"
+#include "node/store/requests.h"
 
 namespace paxoscope::native {
 

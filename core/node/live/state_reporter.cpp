@@ -5,9 +5,9 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "node/clock.h"
+#include "node/io/loop.h"
 #include "node/live/json_text.h"
-#include "node/loop.h"
+#include "node/platform/clock.h"
 #include "trace/description_diff.h"
 #include "trace/events.h"
 

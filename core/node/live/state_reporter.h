@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-#include "node/trace.h"
+#include "node/live/trace.h"
 #include "view/observation.h"
 
 namespace paxoscope::traces {

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "node/clients/register_requests.h"
+#include "node/store/register_requests.h"
 
 namespace paxoscope::native {
 

@@ -12,7 +12,7 @@
 #include <functional>
 
 #include "base/text.h"
-#include "node/clock.h"
+#include "node/platform/clock.h"
 #include "node/register/json_format.h"
 
 namespace paxoscope::native {

@@ -6,7 +6,7 @@
 #include <memory>
 #include <optional>
 
-#include "node/clients/page.h"
+#include "node/http/page.h"
 #include "node/register/configured_register.h"
 #include "node/register/json_peer.h"
 

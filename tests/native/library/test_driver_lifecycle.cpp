@@ -6,7 +6,7 @@
 #include <map>
 
 #include "library/driver.h"
-#include "node/files/storage_file.h"
+#include "node/storage_file/storage_file.h"
 #include "tests/native/library/key_value.h"
 #include "tests/native/processes.h"
 

@@ -8,7 +8,7 @@
 
 #include "base/rng.h"
 #include "library/encoding.h"
-#include "node/files/storage_file.h"
+#include "node/storage_file/storage_file.h"
 #include "tests/native/library/key_value.h"
 #include "tests/native/processes.h"
 

@@ -6,7 +6,7 @@
 #include <fstream>
 #include <sstream>
 
-#include "node/files/storage_file.h"
+#include "node/storage_file/storage_file.h"
 #include "tests/native/processes.h"
 #include "tests/places.h"
 

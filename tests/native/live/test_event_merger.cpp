@@ -6,9 +6,9 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "node/live/clock_offset.h"
-#include "node/live/event_merger.h"
 #include "node/live/json_text.h"
+#include "node/watcher/clock_offset.h"
+#include "node/watcher/event_merger.h"
 
 namespace paxoscope::native::event_merger_test {
 

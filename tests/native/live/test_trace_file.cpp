@@ -7,7 +7,7 @@
 #include <iterator>
 
 #include "base/text.h"
-#include "node/trace_file.h"
+#include "node/live/trace_file.h"
 #include "tests/native/processes.h"
 
 namespace paxoscope::native::trace_file_test {

@@ -14,8 +14,8 @@
 // Boost 1.74 needs <utility> first.
 #include <boost/asio/signal_set.hpp>
 
-#include "node/clients/page.h"
-#include "node/live/live_site.h"
+#include "node/http/live_site.h"
+#include "node/http/page.h"
 #include "ui/cli/command.h"
 #include "ui/cli/installation.h"
 #include "ui/cli/live/child_process.h"

@@ -9,10 +9,10 @@
 // Boost 1.74 needs <utility> first.
 #include <boost/asio/signal_set.hpp>
 
-#include "node/clients/page.h"
-#include "node/live/live_site.h"
-#include "node/trace.h"
-#include "node/trace_file.h"
+#include "node/http/live_site.h"
+#include "node/http/page.h"
+#include "node/live/trace.h"
+#include "node/live/trace_file.h"
 #include "ui/cli/command.h"
 #include "ui/cli/installation.h"
 #include "ui/cli/serve/live_commands.h"

@@ -1,0 +1,5 @@
+// Forwards an earlier header path, with what that header included.
+#pragma once
+
+#include "node/clients/resp.h"
+#include "node/store/inline_command.h"

@@ -1,0 +1,4 @@
+// Forwards an earlier header path, with what that header included.
+#pragma once
+
+#include "node/store/resp.h"

@@ -1,0 +1,129 @@
+// The connections between servers. Each server opens one to every other server and only sends on it, so that links can break one
+// way. What cannot be sent is lost, as on any network: protocols live with that.
+#pragma once
+
+#include <utility>  // Boost 1.74 needs it first
+
+#include <boost/asio/io_context.hpp>
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/result.h"
+#include "base/types.h"
+#include "node/address.h"
+#include "node/io/socket/channel.h"
+#include "node/files/records.h"
+#include "node/live/watch_protocol.h"
+#include "node/node_metrics.h"
+
+namespace paxoscope::native {
+
+/// The first thing that a server says on a connection.
+struct Hello {
+  static constexpr uint32_t kVersion = 1;  ///< of all that servers say to each other
+  /// The `version` of a request to join as a learner. An older server refuses it, instead of admitting a voter.
+  static constexpr uint32_t kJoinAsLearner = 2;
+  /// Set in `incarnation` by a server that supports data format 2. Older servers insist on the version and the length of a hello,
+  /// but ignore that field.
+  static constexpr uint32_t kFormat2 = 1u << 31;
+  bool has_format_2() const { return (incarnation & kFormat2) != 0; }
+  /// Set in `incarnation` since version 0.2.0. The lower bits then hold the next three values instead of the count of starts.
+  static constexpr uint32_t kFormat3 = 1u << 30;
+  static constexpr uint32_t kHasCommits = 1u << 29, kHasMajority = 1u << 28;  ///< See ConflictParty.
+  /// These bits hold fingerprint() of the data directory that the sender has recorded for the recipient.
+  static constexpr uint32_t kFingerprintMask = (1u << 24) - 1;
+  bool has_format_3() const { return (incarnation & kFormat3) != 0; }
+  /// Returns 0 only for folder 0, which stands for a server that has never been met.
+  static constexpr uint32_t fingerprint(uint64_t folder) { return folder == 0 ? 0 : static_cast<uint32_t>(folder % kFingerprintMask) + 1; }
+
+  uint32_t version = kVersion;
+  uint64_t seed = 0;         ///< of the records that follow
+  uint64_t cluster = 0;
+  std::string protocol;      ///< "raft-both"
+  ServerId id = 0;           ///< 0: it wants to join
+  ServerId to = 0;           ///< whom it means to speak to
+  uint32_t incarnation = 0;
+  uint64_t folder = 0;       ///< drawn when its data folder was new: with another one it has forgotten what it promised (C8)
+  ServerAddress address;     ///< where others reach it
+};
+template <class A>
+void fields(A& a, Hello& m) {
+  a(m.version, m.seed, m.cluster, m.protocol).id(m.id).id(m.to)(m.incarnation, m.folder, m.address);
+}
+
+class Peers {
+ public:
+  static constexpr size_t kMostQueuedBytes = 16u << 20;  ///< for one server; more is lost
+
+  /// All are called on the context's thread.
+  struct Host {
+    std::function<void(ServerId from, std::string_view message)> receive;
+    /// What send_apart() sent.
+    std::function<void(ServerId from, RecordKind kind, std::string_view payload)> hear_apart;
+    /// A server without an id wants one. `answer` may be called later, once.
+    std::function<void(const Hello&, std::function<void(RecordKind kind, std::string_view payload)> answer)> join;
+    /// A server has come back, or is there for the first time: what was on its way may be lost.
+    std::function<void(ServerId)> connected;
+    /// Why this one is not welcome; empty: it is.
+    std::function<std::string(const Hello&)> refuse;
+    /// A server does not talk to this one.
+    std::function<void(ServerId by, const std::string& reason)> refused;
+    /// Returns the host that the certificate of this server must name. If unset, the host in its hello is used.
+    std::function<std::string(const Hello&)> host_of = {};
+    /// Reports that a connection claiming to be server `id` (0 for a new server) was refused for its certificate. Optional.
+    std::function<void(ServerId id, const std::string& reason)> rejected = {};
+    /// Receives what send_gossip() sent. Optional.
+    std::function<void(std::string_view message)> gossip = {};
+    /// If this is set and returns true, `http` takes over each plain-text connection that begins with an HTTP request.
+    std::function<bool()> takes_http = {};
+    std::function<void(int socket, std::string_view received)> http = {};
+    /// Takes over a watcher's connection and returns an empty string, or returns why it is refused. Optional.
+    std::function<std::string(std::shared_ptr<Channel>, const WatchRequest&)> watch = {};
+    /// Brings a hello up to date just before it is sent. Optional.
+    std::function<void(Hello&)> update_hello = {};
+  };
+
+  /// `tls` null: in plain text.
+  Peers(boost::asio::io_context& context, Host host, Tls tls);
+  ~Peers();
+
+  /// Others may connect from now on.
+  Result<void> listen(const ServerAddress& own);
+  /// Connects to these and to nobody else; the own address may be among them.
+  void connect(const Hello& own, const std::vector<ServerAddress>& others);
+
+  /// All messages up to flush() travel together.
+  void send(ServerId to, std::string_view message);
+  void flush();
+  /// A record of its own, which is no message of the protocol.
+  void send_apart(ServerId to, RecordKind kind, std::string_view payload);
+  /// Does nothing unless that server has shown that it understands gossip.
+  void send_gossip(ServerId to, std::string_view message);
+  PeerTraffic traffic(ServerId to) const;
+  /// What this server has sent before is dropped, and it has to say anew who it is.
+  void hang_up(ServerId from);
+  bool connected(ServerId to) const;
+  /// Whether the connection to that server is open and the server has not refused it.
+  bool accepted(ServerId to) const;
+  /// Why that server, or its certificate, currently prevents a connection. Empty if it is accepted or simply unreachable.
+  std::string problem(ServerId to) const;
+  /// Whether an accepted connection from that server is open.
+  bool hears(ServerId from) const;
+  void close();
+
+ private:
+  class Sender;
+  class Receiver;
+  struct Parts;
+  static void accept(const std::shared_ptr<Parts>& parts);
+
+  std::shared_ptr<Parts> parts_;
+};
+
+}  // namespace paxoscope::native

@@ -1,0 +1,141 @@
+#include "node/live/trace.h"
+
+#include <chrono>
+
+#include "base/hash.h"
+#include "base/text.h"
+#include "node/platform/clock.h"
+#include "node/live/trace_file.h"
+#include "trace/events.h"
+#include "trace/trace_writer.h"
+#include "view/notes.h"
+
+namespace paxoscope::native {
+
+std::string trace_line(ServerId server, const ReportedEvent& event) {
+  return traces::stamped_line({server, event.time_us, event.number}, event.members);
+}
+
+Trace::Trace(const Protocol<Payload>& protocol, ServerId own)
+    : protocol_(protocol), own_(own), texts_(std::make_unique<traces::TextPool>()) {}
+Trace::Trace(Trace&&) noexcept = default;
+Trace::~Trace() = default;
+
+Result<std::unique_ptr<Trace>> Trace::open(const std::string& path, const Protocol<Payload>& protocol, ServerId own, uint32_t incarnation,
+                                           const std::string& more) {
+  if (const auto moved = set_trace_aside(path); !moved) return fail("--trace: " + moved.error().text);
+  auto trace = std::make_unique<Trace>(protocol, own);
+  if (const auto begun = trace->append_header(path, {}, incarnation, more); !begun) return tl::unexpected<Error>(begun.error());
+  return trace;
+}
+
+Result<std::unique_ptr<Trace>> Trace::resume(const std::string& path, const Protocol<Payload>& protocol, ServerId own, uint32_t incarnation,
+                                             uint64_t directory, const std::string& more) {
+  auto trace = std::make_unique<Trace>(protocol, own);
+  if (const auto begun = trace->continue_file(path, {}, incarnation, directory, more); !begun) return tl::unexpected<Error>(begun.error());
+  return trace;
+}
+
+Result<void> Trace::begin_file(const std::string& path, traces::TraceHeader header, uint32_t incarnation, uint64_t directory) {
+  return continue_file(path, std::move(header), incarnation, directory, {});
+}
+
+Result<void> Trace::continue_file(const std::string& path, traces::TraceHeader header, uint32_t incarnation, uint64_t directory,
+                                  std::string_view more) {
+  // Every start gets at least half of the limit for itself.
+  const Result<uint64_t> kept = prepare_trace_file(path, directory, incarnation, kMostBytes / 2);
+  if (!kept) return fail("--trace: " + kept.error().text);
+  bytes_ = *kept;
+  header.directory = texts_->intern(hex16(directory));
+  return append_header(path, std::move(header), incarnation, more);
+}
+
+Result<void> Trace::append_header(const std::string& path, traces::TraceHeader header, uint32_t incarnation, std::string_view more) {
+  file_.open(path, std::ios::binary | std::ios::app);
+  if (!file_) return fail("--trace: cannot write to " + path);
+  using namespace std::chrono;
+  header.protocol = texts_->intern(protocol_.info().id);
+  header.server = own_;
+  header.incarnation = incarnation;
+  header.utc_us = duration_cast<microseconds>(system_clock::now().time_since_epoch()).count();
+  file_ << traces::header_line(header, *texts_, more);
+  return {};
+}
+
+void Trace::line(const traces::TraceLine& event, const traces::EventExtension& extension, ServerId sender, uint64_t message) {
+  const ReportedEvent reported{++lines_, now_us(), sender, message, traces::event_members(event, *texts_, extension)};
+  texts_->clear();
+  if (listener) listener(reported);
+  if (!file_.is_open() || bytes_ > kMostBytes) return;
+  std::string text = trace_line(own_, reported);
+  bytes_ += text.size();
+  if (bytes_ > kMostBytes) {
+    traces::TraceLine gap = traces::plain_event(traces::LineKind::gap, own_);
+    gap.time_us = reported.time_us;
+    text = traces::event_line(gap, *texts_, lines_);
+  }
+  file_ << text;
+}
+
+void Trace::report(const traces::TraceLine& event) { line(event, {}); }
+
+void Trace::report(const traces::TraceLine& event, const Envelope& message, uint64_t number) { line(event, {}, message.from, number); }
+
+void Trace::event(const char* kind, const std::string& more) { line({}, {kind, more}); }
+
+traces::TraceLine Trace::message_event(const Envelope& message, uint64_t number) {
+  const MessageLabel label = protocol_.label(message);
+  const std::string id = concat(message.from, ".", number >> 40, ".", number & ((uint64_t{1} << 40) - 1));
+  const traces::MessageIdentity identity{id, message.from, message.to, type_of(label), label.epoch};
+  return message.from == own_ ? traces::send_event(identity, *texts_) : traces::receive_event(identity, *texts_);
+}
+
+void Trace::message(const char* kind, const Envelope& message, uint64_t number, const std::string& more) {
+  line(message_event(message, number), {kind, more}, message.from, number);
+}
+
+void Trace::write(const char* kind, uint64_t write) {
+  traces::TraceLine event = traces::plain_event(traces::LineKind::write);
+  event.number = write;
+  line(event, {.kind = kind});
+}
+
+void Trace::note(const Note& note) {
+  const auto rules = protocol_.info().rules;
+  report(traces::note_event(rules[note.rule].id, render_note(note, rules).sentence, *texts_));
+}
+
+void Trace::step(LogIndex applied) {
+  traces::TraceLine event = traces::plain_event(traces::LineKind::step);
+  event.number = applied;
+  report(event);
+}
+
+void Trace::forget_state() {
+  promised_.reset();
+  leads_.reset();
+  decided_ = length_ = UINT64_MAX;
+}
+
+void Trace::add_changes(const Facts& facts, traces::StateReport& state) {
+  if (std::exchange(promised_, facts.promised) != facts.promised) state.promised = facts.promised;
+  if (std::exchange(leads_, facts.leads) != facts.leads || state.role) state.leads = facts.leads;
+  if (std::exchange(length_, facts.length) != facts.length || !state.entries.empty()) state.length = facts.length;
+  if (std::exchange(decided_, facts.decided) != facts.decided) state.decided = facts.decided;
+}
+
+void Trace::report_state(const Facts& facts, traces::StateReport changes) {
+  add_changes(facts, changes);
+  if (const auto event = traces::state_event(std::move(changes))) report(*event);
+}
+
+void Trace::state(const Facts& facts, const std::string& more) {
+  traces::StateReport changes;
+  add_changes(facts, changes);
+  if (const auto changed = traces::state_event(std::move(changes)))
+    line(*changed, {.members = more});
+  else if (!more.empty())
+    event("state", more);
+}
+
+}  // namespace paxoscope::native

@@ -1,0 +1,31 @@
+// The state machine of `paxoscope serve`: values under keys, and sessions in which a request acts once.
+#pragma once
+
+#include "node/store/commands.h"
+#include "node/node.h"
+#include "node/store/request.h"
+
+namespace paxoscope::native {
+
+class KeyValues final : public StateMachine<Request> {
+ public:
+  static constexpr size_t kMostSessions = 100'000;           ///< more end the one that has rested for longest
+  static constexpr uint64_t kMostRestMs = 60 * 60 * 1'000;  ///< a session that has rested for so long ends
+
+  /// The answer is a reply of the Redis protocol, version 2.
+  std::string apply(LogIndex position, const Request& request) override;
+  bool is_well_formed(const Request& request) const override;
+  /// Like apply(), but fails if a newer version of the program wrote the entry.
+  Result<std::string> try_apply(LogIndex position, const Request& request) override;
+  std::unique_ptr<Parts> snapshot() override;
+  Result<void> restore(Parts& parts) override;
+
+  const StoreState& state() const { return *state_; }
+  /// Of memory, about.
+  size_t bytes() const { return state_->values.bytes() + state_->sessions.bytes(); }
+
+ private:
+  std::shared_ptr<StoreState> state_ = std::make_shared<StoreState>();  ///< a snapshot that is still read holds it, too
+};
+
+}  // namespace paxoscope::native

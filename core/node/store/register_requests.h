@@ -1,0 +1,30 @@
+// GET and SET over servers that keep registers and no log.
+#pragma once
+
+#include <functional>
+
+#include "node/store/requests.h"
+#include "replica/register_request.h"
+
+namespace paxoscope::native {
+
+class RegisterRequests final : public Commands {
+ public:
+  static constexpr size_t kMostBytes = 64u << 10;  ///< of a value: each write keeps all registers anew
+
+  explicit RegisterRequests(NodeCore& node) : node_(node) {}
+  void take(Client& client, const ClientCommand& command, resp::Words words, Answer answer) override;
+  /// The answer counts where the ending is `done`.
+  void ask(const RegisterRequest& request, std::function<void(const Ending&, const RegisterAnswer&)> done);
+  /// Returns how many requests have ended since the start.
+  uint64_t answered() const { return answered_; }
+
+ private:
+  /// Like ask(), but requests with the same non-zero `stream` take effect in the order of the calls.
+  void ask_in_order(uint64_t stream, const RegisterRequest& request, std::function<void(const Ending&, const RegisterAnswer&)> done);
+
+  NodeCore& node_;
+  uint64_t answered_ = 0;
+};
+
+}  // namespace paxoscope::native

@@ -1,0 +1,192 @@
+#include "node/store/requests.h"
+
+#include <algorithm>
+#include <charconv>
+#include <chrono>
+
+#include "base/text.h"
+#include "node/store/command_entry.h"
+
+namespace paxoscope::native {
+
+namespace {
+
+constexpr const char* kStoreFull = "the store has reached its limit of 1 GiB; delete keys to make room";
+constexpr const char* kUpgradeFirst = "TRYAGAIN transactions and SETNX are unavailable until every member has been upgraded to this version";
+constexpr const char* kUpgradeBeforeWatch = "TRYAGAIN WATCH is unavailable until every member runs version 0.2.0 or later";
+
+uint64_t ms_since_1970() {
+  using namespace std::chrono;
+  return static_cast<uint64_t>(duration_cast<milliseconds>(system_clock::now().time_since_epoch()).count());
+}
+
+std::string read_now(const StoreState& state, const ClientCommand& command, resp::Words words, int version) {
+  std::string reply;
+  resp::Replies out(reply, version);
+  command.read(state, words, out);
+  return reply;
+}
+
+}  // namespace
+
+std::string error_of(const Ending& ending) {
+  const char* word = "TRYAGAIN";
+  if (ending.kind == Ending::Kind::unknown) word = "UNKNOWN";
+  if (ending.kind == Ending::Kind::full) word = "FULL";
+  if (ending.kind == Ending::Kind::refused) word = "ERR";
+  std::string reply;
+  resp::Replies(reply).error(concat(word, " ", ending.text));
+  return reply;
+}
+
+void Requests::take(Client& client, const ClientCommand& command, resp::Words words, Answer answer) {
+  if (command.write != nullptr) return write(client, command, words, std::move(answer));
+  if (command.read != nullptr) return read(client, command, words, std::move(answer));
+  if (command.name == "WATCH") return watch(client, words, std::move(answer));
+  if (command.name == "SNAPSHOT") return save_state(answer);
+  if (is_cluster_command(command, words)) return change_members(command, words, answer);
+  std::string reply;
+  resp::Replies out(reply, client.version);
+  answer_here(command, client, words, here(), out);
+  answer(std::move(reply));
+}
+
+Here Requests::here() const {
+  const size_t keys = machine_.state().values.size(), bytes = machine_.bytes();
+  return {[this] { return node_.status(); }, [=] { return concat("keys:", keys, "\r\nbytes:", bytes, "\r\n"); }, keys, bytes};
+}
+
+void Requests::execute(Client& client, const Transaction& transaction, const Answer& answer) {
+  if (transaction.may_grow && machine_.bytes() > kMostStateBytes) return answer(error_of({Ending::Kind::full, kStoreFull}));
+  if (transaction.writes && node_.status().older_member) return answer(resp::error_reply(kUpgradeFirst));
+  // A transaction without writes needs no log entry: it runs on the local state once that is up to date.
+  const auto finish = [this, &client, answer, local = transaction.local_commands, count = transaction.count, writes = transaction.writes,
+                       reads = transaction.writes ? std::string() : transaction.store_commands,
+                       watched = transaction.writes ? std::vector<WatchedKey>() : transaction.watched](Ending ending) {
+    if (ending.kind != Ending::Kind::done) return answer(error_of(ending));
+    if (!writes) {
+      ending.text.clear();
+      resp::Replies out(ending.text);
+      machine_.state().watches.unchanged(watched) ? run_read_only_transaction(machine_.state(), reads, out) : out.null_list();
+    }
+    answer(exec_reply(client, local, count, ending.text));
+  };
+  if (transaction.writes)
+    return node_.propose({encode_watched_transaction_entry(transaction.store_commands, transaction.watched), ms_since_1970()}, finish);
+  if (transaction.watched.empty() && (client.reads_here || transaction.store_commands.empty())) return finish({});
+  node_.read(finish);
+}
+
+void Requests::watch(Client& client, resp::Words words, Answer answer) {
+  if (!machine_.state().uses_watch && node_.status().member_without_format_3) return answer(resp::error_reply(kUpgradeBeforeWatch));
+  node_.propose({encode_watch_entry(words), ms_since_1970()}, [&client, answer = std::move(answer)](Ending ending) {
+    // A WATCH entry whose position the client never learns has no effect that a client could see.
+    if (ending.kind == Ending::Kind::unknown) ending.kind = Ending::Kind::never;
+    if (ending.kind != Ending::Kind::done) return answer(error_of(ending));
+    PAXO_ASSERT(ending.text.starts_with(':'));
+    std::from_chars(ending.text.data() + 1, ending.text.data() + ending.text.size(), client.watch_position);
+    answer("+OK\r\n");
+  });
+}
+
+std::string Requests::exec_reply(Client& client, const std::vector<Transaction::LocalCommand>& local, size_t count,
+                                 std::string_view stored) const {
+  if (!stored.starts_with('*')) return std::string(stored);
+  std::string reply;
+  resp::Replies out(reply, client.version);
+  if (stored.starts_with("*-")) {
+    out.null_list();
+    return reply;
+  }
+  stored.remove_prefix(stored.find('\n') + 1);
+  out.list(count);
+  std::vector<std::string_view> words;
+  auto next_local = local.begin();
+  for (size_t position = 0; position < count; ++position) {
+    if (next_local == local.end() || next_local->position != position) {
+      out.copy(resp::take_reply(stored));
+      continue;
+    }
+    resp::read_command((next_local++)->bytes, words);
+    if (out.fits(stored.size()))
+      answer_here(*client_command_named(words[0]), client, words, here(), out);
+    else
+      out.error(resp::kReplyTooLarge);
+  }
+  return reply;
+}
+
+void Requests::write(const Client& client, const ClientCommand& command, resp::Words words, Answer answer) {
+  if (machine_.bytes() > kMostStateBytes && command.name != "DEL")
+    return answer(error_of({Ending::Kind::full, kStoreFull}));
+  // All members must apply an entry by the same rules, so a mixed cluster keeps to version 1.
+  const bool upgraded = !node_.status().older_member;
+  if (!upgraded && command.name == "SETNX") return answer(resp::error_reply(kUpgradeFirst));
+  std::string entry = upgraded ? encode_command_entry(words) : resp::command(words);
+  node_.propose({std::move(entry), ms_since_1970()}, [version = client.version, answer = std::move(answer)](const Ending& ending) {
+    if (ending.kind != Ending::Kind::done) return answer(error_of(ending));
+    std::string reply;
+    resp::Replies(reply, version).copy(ending.text);
+    answer(std::move(reply));
+  });
+}
+
+void Requests::read(const Client& client, const ClientCommand& command, resp::Words words, Answer answer) {
+  if (client.reads_here) return answer(read_now(machine_.state(), command, words, client.version));
+  node_.read([&machine = machine_, &command, bytes = resp::command(words), version = client.version,
+              answer = std::move(answer)](const Ending& ending) {
+    if (ending.kind != Ending::Kind::done) return answer(error_of(ending));
+    std::vector<std::string_view> same;
+    resp::read_command(bytes, same);
+    answer(read_now(machine.state(), command, same, version));
+  });
+}
+
+void Requests::save_state(const Answer& answer) {
+  node_.save_state([answer](const Ending& ending) {
+    if (ending.kind != Ending::Kind::done) return answer(error_of(ending));
+    std::string reply;
+    resp::Replies(reply).text(ending.text);
+    answer(std::move(reply));
+  });
+}
+
+/// MEMBERS ADD|REMOVE|PROMOTE id [FORCE], LEAD id
+void Requests::change_members(const ClientCommand& command, resp::Words words, const Answer& answer) {
+  ServerId id = 0;
+  const std::string_view number = words[command.name == "LEAD" ? 1 : 2];
+  const bool is_number = std::from_chars(number.data(), number.data() + number.size(), id).ptr == number.data() + number.size();
+  const auto done = [answer](const Ending& ending) {
+    if (ending.kind != Ending::Kind::done) return answer(error_of(ending));
+    std::string reply;
+    resp::Replies(reply).status(ending.text);
+    answer(std::move(reply));
+  };
+  const auto refuse = [&](const std::string& reason) {
+    std::string reply;
+    resp::Replies(reply).error("ERR " + reason);
+    answer(std::move(reply));
+  };
+  const bool transfers = command.name == "LEAD", adds = resp::equals_keyword(words[1], "ADD");
+  if (!is_number || id == 0) return refuse(concat(quote(number), " is not a server ID; MEMBERS lists the IDs"));
+  const bool forced = words.size() > 3;
+  if (forced && !resp::equals_keyword(words[3], "FORCE"))
+    return refuse(concat("syntax error near ", quote(words[3]), "; usage: MEMBERS ", command.arguments));
+  if (resp::equals_keyword(words[1], "PROMOTE")) return forced ? node_.force_promote_learner(id, done) : node_.promote_learner(id, done);
+  const NodeStatus status = node_.status();
+  if (std::ranges::any_of(status.learners, [id](const auto& learner) { return learner.address.id == id; }))
+    return transfers || adds ? refuse(concat("server ", id, " is a learner; run MEMBERS PROMOTE ", id)) : node_.remove_learner(id, done);
+  std::vector<ServerId> members;
+  for (const NodeStatus::Member& member : status.members) members.push_back(member.address.id);
+  const bool there = std::find(members.begin(), members.end(), id) != members.end();
+  if (transfers) return there ? node_.hand_over(id, done) : refuse(concat("server ", id, " is not a member"));
+  if (adds == there) return refuse(concat("server ", id, adds ? " is already a member" : " is not a member"));
+  if (adds)
+    members.push_back(id);
+  else
+    std::erase(members, id);
+  if (members.empty()) return refuse("cannot remove the last member of the cluster");
+  forced ? node_.force_change_members(members, done) : node_.change_members(members, done);
+}
+
+}  // namespace paxoscope::native

@@ -1,0 +1,94 @@
+// The commands of `paxoscope serve`, carried out: by the log, from the state, or from what this server knows itself.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <string>
+
+#include "node/store/commands.h"
+#include "node/store/key_values.h"
+#include "node/node.h"
+#include "node/store/request.h"
+#include "node/store/transaction.h"
+
+namespace paxoscope::native {
+
+/// Statistics of the Redis port, for INFO.
+struct ClientCounts {
+  size_t connected = 0;
+  size_t limit = 0;       ///< The maximum number of connected clients.
+  uint64_t accepted = 0;
+  uint64_t rejected = 0;  ///< Connections refused because of the limit.
+  uint64_t commands = 0;
+};
+
+/// What a connection has said about itself.
+struct Client {
+  uint64_t id = 0;
+  int version = 2;          ///< of the Redis protocol
+  bool reads_here = false;  ///< what this server has will do, though it may be old
+  bool leaves = false;      ///< after the next answer
+  std::string name = {};    ///< Set by CLIENT SETNAME; empty if there is none.
+  std::shared_ptr<const ClientCounts> counts = {};  ///< Null unless the client is connected to the Redis port.
+  LogIndex watch_position = 0;  ///< Where the latest successful WATCH took effect. Set before its reply.
+};
+
+/// Carries out commands.
+class Commands {
+ public:
+  /// A reply of the Redis protocol, in the client's version.
+  using Answer = std::function<void(std::string reply)>;
+
+  virtual ~Commands() = default;
+  /// `answer` is called once, perhaps before this returns. The words are not needed any longer then.
+  virtual void take(Client& client, const ClientCommand& command, resp::Words words, Answer answer) = 0;
+
+  /// Returns whether execute() is implemented. If not, connections refuse every command after MULTI.
+  virtual bool supports_transactions() const { return false; }
+  /// Runs a transaction atomically. `answer` is called once, as for take(); `client` must stay alive until then.
+  virtual void execute(Client& /*client*/, const Transaction& /*transaction*/, const Answer& answer) {
+    answer(resp::error_reply("EXECABORT Transaction discarded because transactions are not supported."));
+  }
+};
+
+struct Here;
+
+class Requests final : public Commands {
+ public:
+  static constexpr size_t kMostStateBytes = 1u << 30;  ///< with more, only DEL is taken
+
+  Requests(Node<Request>& node, const KeyValues& machine) : node_(node), machine_(machine) {}
+
+  void take(Client& client, const ClientCommand& command, resp::Words words, Answer answer) override;
+  bool supports_transactions() const override { return true; }
+  void execute(Client& client, const Transaction& transaction, const Answer& answer) override;
+
+ private:
+  Here here() const;
+  /// Builds the reply to EXEC from the RESP2 array of the store's replies and the transaction's local commands.
+  std::string exec_reply(Client& client, const std::vector<Transaction::LocalCommand>& local, size_t count, std::string_view stored) const;
+  void write(const Client& client, const ClientCommand& command, resp::Words words, Answer answer);
+  void read(const Client& client, const ClientCommand& command, resp::Words words, Answer answer);
+  void watch(Client& client, resp::Words words, Answer answer);
+  void change_members(const ClientCommand& command, resp::Words words, const Answer& answer);
+  void save_state(const Answer& answer);
+
+  Node<Request>& node_;
+  const KeyValues& machine_;
+};
+
+/// "-TRYAGAIN no leader was found in time\r\n"
+std::string error_of(const Ending& ending);
+
+/// What a server can say of itself.
+struct Here {
+  std::function<NodeStatus()> status;
+  std::function<std::string()> state;  ///< lines of INFO
+  size_t keys = 0;                     ///< The number of keys in this server's copy of the store.
+  size_t bytes = 0;                    ///< The approximate memory that they use.
+};
+/// A command that neither reads nor writes the replicated state: this server answers at once (local_commands.cpp).
+void answer_here(const ClientCommand& command, Client& client, resp::Words words, const Here& here, resp::Replies& out);
+
+}  // namespace paxoscope::native
