@@ -33,31 +33,33 @@ class SessionParts final : public Parts {
 
 }  // namespace
 
-const SessionTable::Session* SessionTable::find(uint64_t id) const {
-  const auto found = by_id_.find(id);
-  return found == by_id_.end() ? nullptr : &*found->second;
+SessionTable& SessionTable::operator=(const SessionTable& other) {
+  if (this != &other) assign(other.sessions());
+  return *this;
 }
 
 void SessionTable::put(Session session) {
   const uint64_t id = session.id;
-  erase(id);
-  reply_bytes_ += session.reply.size();
-  by_id_[id] = by_age_.insert(by_age_.end(), std::move(session));
-  while (by_age_.size() > kMaxSessions || (reply_bytes_ > kMaxReplyBytes && by_age_.size() > 1))
-    erase(by_age_.front().id);
+  rows_->put(id, std::move(session));
+  rows_->expire({kMaxSessions, kMaxReplyBytes}, [](const Session&) { return false; });
 }
 
-void SessionTable::erase(uint64_t id) {
-  const auto found = by_id_.find(id);
-  if (found == by_id_.end()) return;
-  reply_bytes_ -= found->second->reply.size();
-  by_age_.erase(found->second);
-  by_id_.erase(found);
+std::vector<SessionTable::Session> SessionTable::sessions() const {
+  std::vector<Session> sessions;
+  rows_->start_reading();
+  while (rows_->read_next([&](uint64_t, const Session& session) { sessions.push_back(session); })) {
+  }
+  return sessions;
+}
+
+void SessionTable::assign(std::vector<Session> sessions) {
+  rows_ = std::make_unique<Table>();
+  for (Session& session : sessions) put(std::move(session));
 }
 
 std::unique_ptr<Parts> SessionTable::snapshot_before(std::unique_ptr<Parts> machine) const {
   ByteWriter table;
-  table.value(std::vector<Session>(by_age_.begin(), by_age_.end()));
+  table.value(sessions());
   return std::make_unique<SessionParts>(table.take(), std::move(machine));
 }
 
@@ -73,8 +75,7 @@ bool SessionTable::restore(Parts& parts) {
   Reader in(table);
   in.value(sessions);
   if (!in.done()) return false;
-  *this = {};
-  for (Session& session : sessions) put(std::move(session));
+  assign(std::move(sessions));
   return true;
 }
 

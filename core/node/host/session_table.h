@@ -1,14 +1,13 @@
-// Exactly-once semantics for any state machine (Raft dissertation, section 6.3). The table is replicated
-// state: it depends only on the log, and snapshots include it.
+// The sessions that `Node` keeps for any state machine: their limits and their part of a snapshot.
 #pragma once
 
 #include <cstdint>
-#include <list>
 #include <memory>
 #include <string>
-#include <unordered_map>
+#include <vector>
 
 #include "node/storage.h"
+#include "node/store/session_rows.h"
 
 namespace paxoscope::native {
 
@@ -22,11 +21,19 @@ class SessionTable {
     uint64_t id = 0;
     uint64_t sequence = 0;  ///< The number of the latest command that was applied.
     std::string reply;      ///< The state machine's reply to that command.
+
+    size_t size() const { return reply.size(); }
   };
 
-  bool empty() const { return by_age_.empty(); }
+  SessionTable() = default;
+  SessionTable(const SessionTable& other) { *this = other; }
+  SessionTable& operator=(const SessionTable& other);
+  ~SessionTable() = default;
+
+  bool empty() const { return rows_->size() == 0; }
   /// Returns null if the session has expired or never existed.
-  const Session* find(uint64_t id) const;
+  const Session* find(uint64_t id) const { return rows_->find(id); }
+  SequenceCheck check(uint64_t id, uint64_t sequence) const { return rows_->check(id, sequence); }
   /// Adds or replaces a session, which becomes the most recently used one.
   void put(Session session);
 
@@ -36,11 +43,13 @@ class SessionTable {
   bool restore(Parts& parts);
 
  private:
-  void erase(uint64_t id);
+  using Table = SessionRows<Session, &Session::sequence>;
 
-  std::list<Session> by_age_;  ///< The least recently used session comes first.
-  std::unordered_map<uint64_t, std::list<Session>::iterator> by_id_;
-  size_t reply_bytes_ = 0;
+  /// Returns every session, the least recently used first.
+  std::vector<Session> sessions() const;
+  void assign(std::vector<Session> sessions);
+
+  std::unique_ptr<Table> rows_ = std::make_unique<Table>();
 };
 
 template <class A>
