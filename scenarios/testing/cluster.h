@@ -17,6 +17,9 @@ struct ClusterOptions {
   uint64_t seed = 1;  ///< Determines every random choice of the program. Each server has its own stream.
   uint32_t snapshot_every = 0;  ///< The service takes a snapshot after this many entries; 0: never.
   TimeUs service_delay_us = 0;  ///< The service waits for up to this long before it handles an applied entry.
+  /// A node gets `init` this long after its first start, as it may on a busy machine. Its clock runs
+  /// meanwhile.
+  TimeUs init_delay_us = 0;
 };
 
 /// A thread of the program that is waiting for something other than a timer or the network.
