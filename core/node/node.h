@@ -141,6 +141,12 @@ struct NodeStatus {
   bool member_without_format_3 = false;
 };
 
+/// The fields of NodeStatus that say which log entries the members can apply.
+struct MemberVersions {
+  bool older_member = false;
+  bool member_without_format_3 = false;
+};
+
 /// Connects a node to programs that use its peer port but not the peer protocol. It is not used with TLS.
 class PeerGateway {
  public:
@@ -211,6 +217,11 @@ class NodeCore {
   virtual bool deliver_from_gateway(Envelope /*message*/) { return false; }
   /// Returns what writes this server's trace and feeds its watchers; null if there is no such thing.
   virtual native::Reporter* reporter() { return nullptr; }
+  /// Returns a part of status() cheaply enough to be called for each write.
+  virtual MemberVersions member_versions() const {
+    const NodeStatus all = status();
+    return {all.older_member, all.member_without_format_3};
+  }
 
  private:
   /// A promise that is resolved even if its request is dropped.

@@ -1,0 +1,51 @@
+// The first record on a connection between two servers.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "base/types.h"
+#include "node/address.h"
+
+namespace paxoscope::native {
+
+/// Introduces the server that opened the connection.
+struct Hello {
+  static constexpr uint32_t kVersion = 1;  ///< The version of the peer protocol.
+  /// The `version` of a request to join as a learner. An older server refuses it, instead of admitting a
+  /// voter.
+  static constexpr uint32_t kJoinAsLearner = 2;
+  /// Set in `incarnation` by a server that supports data format 2. Older servers insist on the version and
+  /// the length of a hello, but ignore that field.
+  static constexpr uint32_t kFormat2 = 1u << 31;
+  /// Set in `incarnation` since version 0.2.0. The lower bits then hold the next three values instead of the
+  /// count of starts.
+  static constexpr uint32_t kFormat3 = 1u << 30;
+  static constexpr uint32_t kHasCommits = 1u << 29, kHasMajority = 1u << 28;  ///< See ConflictParty.
+  /// These bits hold fingerprint() of the data directory that the sender has recorded for the recipient.
+  static constexpr uint32_t kFingerprintMask = (1u << 24) - 1;
+
+  bool has_format_2() const { return (incarnation & kFormat2) != 0; }
+  bool has_format_3() const { return (incarnation & kFormat3) != 0; }
+  /// Returns 0 only for folder 0, which stands for a server that has never been met.
+  static constexpr uint32_t fingerprint(uint64_t folder) {
+    return folder == 0 ? 0 : static_cast<uint32_t>(folder % kFingerprintMask) + 1;
+  }
+
+  uint32_t version = kVersion;
+  uint64_t seed = 0;  ///< The checksum seed of the records that follow.
+  uint64_t cluster = 0;
+  std::string protocol;  ///< The protocol's ID.
+  ServerId id = 0;       ///< 0 if the sender asks to join.
+  ServerId to = 0;       ///< The server that the sender expects at this address.
+  uint32_t incarnation = 0;
+  /// The random ID of the sender's data directory. A server with another one has forgotten its promises (C8).
+  uint64_t folder = 0;
+  ServerAddress address;  ///< Where other servers reach the sender.
+};
+template <class A>
+void fields(A& a, Hello& m) {
+  a(m.version, m.seed, m.cluster, m.protocol).id(m.id).id(m.to)(m.incarnation, m.folder, m.address);
+}
+
+}  // namespace paxoscope::native

@@ -1,0 +1,45 @@
+// The part of NodeCore that needs no event loop: it passes each request to a Host.
+#pragma once
+
+#include <memory>
+#include <string_view>
+#include <vector>
+
+#include "node/node.h"
+
+namespace paxoscope::native {
+
+class Host;  // node/host/host.h
+
+/// A shell derives from this class, implements context(), run(), stop() and post(), and calls attach() before
+/// the first request.
+class HostedNode : public NodeCore {
+ public:
+  void propose(std::string_view entry, Done done) override;
+  void propose_in_order(uint64_t stream, std::string_view entry, Done done) override;
+  void read(Done done) override;
+  void open_session(Done done) override;
+  void propose_once(CommandId id, std::string_view entry, Done done) override;
+  void change_members(const std::vector<ServerId>& members, Done done) override;
+  void force_change_members(const std::vector<ServerId>& members, Done done) override;
+  void promote_learner(ServerId id, Done done) override;
+  void force_promote_learner(ServerId id, Done done) override;
+  void remove_learner(ServerId id, Done done) override;
+  void hand_over(ServerId to, Done done) override;
+  void save_state(Done done) override;
+  void bring_state(std::shared_ptr<Parts> parts, Done done) override;
+  NodeStatus status() const override;
+  MemberVersions member_versions() const override;
+  NodeMetrics metrics() const override;
+  void set_gateway(PeerGateway* gateway) override;
+  bool deliver_from_gateway(Envelope message) override;
+
+ protected:
+  /// `host` must outlive every request.
+  void attach(Host& host) { host_ = &host; }
+
+ private:
+  Host* host_ = nullptr;
+};
+
+}  // namespace paxoscope::native

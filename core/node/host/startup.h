@@ -1,0 +1,60 @@
+// Works out who a server is before its host starts: from its data directory, from its options if it founds a
+// cluster, or from another server's answer if it joins one.
+//
+//   auto startup = Startup::load(protocols, options, uses_tls, storage, runtime);
+//   if (startup->must_join()) startup->accept_join(/* the answer to join_request() from options.join */);
+//   auto host = Host::start(std::move(*startup), ports);
+#pragma once
+
+#include <optional>
+#include <string_view>
+
+#include "node/host/hello.h"
+#include "node/host/ports.h"
+#include "node/host/wal_record.h"
+#include "node/node.h"
+
+namespace paxoscope::native {
+
+/// What a host starts from.
+struct InitialHostState {
+  NodeOptions options;
+  RecoveredState stored;  ///< `durable` is null if the data directory is new.
+  bool uses_tls = false;
+  bool moved = false;  ///< The server's address differs from the one that its peers know.
+};
+
+/// Returns whether the options allow a connection to `address`.
+bool may_dial(const NodeOptions& options, bool uses_tls, const ServerAddress& address);
+
+class Startup {
+ public:
+  /// Reads the WAL, and checks that the options agree with it. `protocols` must outlive the result.
+  static Result<Startup, NodeFailure> load(NodeCore::Protocols protocols, const NodeOptions& options,
+                                           bool uses_tls, Storage& storage, HostRuntime& runtime);
+
+  /// Returns true until accept_join() has succeeded, if the server is new and is to join a cluster.
+  bool must_join() const { return join_request_.has_value(); }
+  /// Returns the hello to send to NodeOptions::join, without its seed. Sending it twice does no harm.
+  const Hello& join_request() const;
+  /// Takes the payload of the `answer` record that the cluster returned.
+  Result<void, NodeFailure> accept_join(std::string_view answer);
+
+  /// Makes the last checks and hands over the result. Requires !must_join().
+  Result<InitialHostState, NodeFailure> finish() &&;
+
+ private:
+  Startup(NodeCore::Protocols protocols, const NodeOptions& options, bool uses_tls);
+
+  Result<void, NodeFailure> resume();
+  Result<void, NodeFailure> found_cluster(uint64_t directory);
+  Result<void, NodeFailure> prepare_join(uint64_t directory);
+  Result<void, NodeFailure> check_tls_is_kept() const;
+
+  NodeCore::Protocols protocols_;
+  InitialHostState state_;
+  std::optional<Hello> join_request_;
+  std::optional<ServerAddress> stored_address_;  ///< This server's address according to its data directory.
+};
+
+}  // namespace paxoscope::native
