@@ -11,7 +11,9 @@
 #include "node/files/state_files.h"
 #include "node/http/live_site.h"
 #include "node/live/reporting_commands.h"
+#include "node/platform/clock.h"
 #include "node/register/register_frontend.h"
+#include "node/store/store_service.h"
 #include "protocols.h"
 #include "ui/cli/installation.h"
 
@@ -185,24 +187,10 @@ void add_store_metrics(const native::KeyValues& store, native::PrometheusText& o
   out.metric("store_bytes", "gauge", "Approximate memory used by the store.").sample(store.bytes());
 }
 
-/// Loads the snapshot of --restore, unless an earlier start has done so. If that fails, it sets `refused` and stops the node.
-void restore_once(NodeCore& node, const std::string& path, Result<std::unique_ptr<Parts>> saved, std::string& refused) {
-  const auto finish = [&node, &path, &refused](const Ending& ending) {
-    const NodeStatus status = node.status();
-    if (ending.text.empty()) return say("restored the snapshot ", path);
-    if (status.restored && status.incarnation > 1) return say("--restore is ignored: this cluster has already been restored");
-    refused = ending.text;
-    node.stop();
-  };
-  if (node.status().restored) return finish({Ending::Kind::refused, "the cluster has already been restored"});
-  if (!saved) return finish({Ending::Kind::refused, saved.error().text});
-  node.bring_state(std::move(*saved), finish);
-}
-
-/// Ends the server at a signal. A leader hands over first, so that the others need not find out that it is gone.
+/// Shuts the server down at a signal.
 class Leaving {
  public:
-  explicit Leaving(Node<native::Request>& node) : node_(node), signals_(node.context(), SIGINT, SIGTERM), patience_(node.context()) {
+  explicit Leaving(NodeCore& node) : node_(node), signals_(node.context(), SIGINT, SIGTERM), patience_(node.context()) {
     signals_.async_wait([this](boost::system::error_code error, int) {
       if (!error) leave();
     });
@@ -210,17 +198,12 @@ class Leaving {
 
  private:
   void leave() {
-    const NodeStatus status = node_.status();
-    ServerId next = 0;
-    for (const NodeStatus::Member& member : status.members)
-      if (member.connected) next = member.address.id;
-    if (status.leader != status.id || next == 0) return node_.stop();
-    node_.hand_over(next, [this](const Ending&) { node_.stop(); });
-    patience_.expires_after(std::chrono::seconds(1));
+    native::shut_down(node_);
+    patience_.expires_after(std::chrono::milliseconds(native::kShutdownTimeoutMs));
     patience_.async_wait([this](boost::system::error_code) { node_.stop(); });
   }
 
-  Node<native::Request>& node_;
+  NodeCore& node_;
   boost::asio::signal_set signals_;
   boost::asio::steady_timer patience_;
 };
@@ -251,13 +234,13 @@ int serve(const ServeArguments& given) {
   if (!arguments.restore.empty()) saved = native::open_saved_state(arguments.restore);
   std::error_code no_directory;
   if (!saved && (std::filesystem::is_empty(arguments.data, no_directory) || no_directory)) return bad_input("--restore: " + saved.error().text);
-  native::KeyValues machine;
-  options->requires_format_3 = [&machine] { return machine.state().uses_watch; };
+  native::StoreService store(native::unix_time_ms);
+  store.configure(*options);
   const auto protocols = (*register_protocol)->replace_in(server_protocols());
-  const auto node = Node<native::Request>::open(protocols, *options, machine);
+  const auto node = NodeCore::open(protocols, *options, store.machine(), nullptr);
   if (!node) return failed(node.error());
-  const Leaving leaving(**node);
-  NodeCore& core = (*node)->core();
+  NodeCore& core = **node;
+  const Leaving leaving(core);
   const NodeStatus status = core.status();
   native::Tls tls;
   if (!arguments.tls.empty()) {
@@ -265,13 +248,12 @@ int serve(const ServeArguments& given) {
     if (!opened) return bad_input(opened.error().text);
     tls = *opened;
   }
-  native::Requests requests(**node, machine);
   native::RegisterFrontend registers(core, **register_protocol);
   const ProtocolInfo& protocol = (*std::ranges::find(protocols, status.protocol, [](const auto* one) { return one->info().id; }))->info();
   warn_of_unused_options(arguments, protocol);
   const bool has_log = protocol.traits.has_log;
   native::Reporter& reporter = *core.reporter();
-  native::ReportingCommands commands(has_log ? static_cast<native::Commands&>(requests) : registers.requests(), reporter, !has_log);
+  native::ReportingCommands commands(has_log ? store.attach(core) : registers.requests(), reporter, !has_log);
   // The live view runs on another thread, so it must not share the log of failed handshakes that `tls` has.
   const Result<native::Tls> live_tls = tls ? native::open_tls(arguments.tls) : Result<native::Tls>(tls);
   if (!live_tls) return bad_input(live_tls.error().text);
@@ -282,7 +264,7 @@ int serve(const ServeArguments& given) {
       core, [&](NodeCore::Done done) { has_log ? core.read(std::move(done)) : registers.check_quorum(std::move(done)); },
       [&](native::PrometheusText& out) {
         add_client_metrics(clients.counts(), out);
-        if (has_log) add_store_metrics(machine, out);
+        if (has_log) add_store_metrics(store.values(), out);
       });
   native::Page page(core.context(), commands, has_log ? nullptr : &registers.page(), settings.http_timeout);
   native::Page monitoring(core.context(), commands, nullptr);
@@ -294,8 +276,16 @@ int serve(const ServeArguments& given) {
   if (!where) return bad_input(where.error().text);
   say_ready(arguments, status, *where, has_json_file);
   std::string refused;
-  if (!arguments.restore.empty()) restore_once(core, arguments.restore, std::move(saved), refused);
-  const Result<void, NodeFailure> ended = (*node)->run();
+  const auto report_restore = [&](const Result<native::RestoreOutcome>& outcome) {
+    if (!outcome)
+      refused = outcome.error().text;
+    else if (*outcome == native::RestoreOutcome::restored)
+      say("restored the snapshot ", arguments.restore);
+    else
+      say("--restore is ignored: this cluster has already been restored");
+  };
+  if (!arguments.restore.empty()) native::restore_once(core, std::move(saved), report_restore);
+  const Result<void, NodeFailure> ended = core.run();
   if (!ended) return failed(ended.error());
   if (!refused.empty()) return bad_input("cannot restore " + arguments.restore + ": " + refused);
   return kHeld;

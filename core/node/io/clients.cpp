@@ -7,19 +7,23 @@
 
 #include <algorithm>
 #include <chrono>
-#include <deque>
 #include <optional>
+#include <vector>
 
 #include "node/io/socket/admission.h"
-#include "node/store/inline_command.h"
-#include "node/platform/clock.h"
 #include "node/io/socket/listen.h"
+#include "node/platform/clock.h"
+#include "node/store/client_connection.h"
 
 namespace paxoscope::native {
 
 namespace asio = boost::asio;
 using asio::ip::tcp;
 using boost::system::error_code;
+
+static_assert(Clients::kMostWaiting == ClientLimits().max_waiting_commands);
+static_assert(Clients::kMostAnswerBytes == ClientLimits().max_reply_bytes);
+static_assert(Clients::kPatienceMs == ClientConnection::kPatienceMs);
 
 struct Clients::Parts {
   Parts(asio::io_context& io, Commands& carry_out, Tls keys)
@@ -31,279 +35,149 @@ struct Clients::Parts {
   tcp::acceptor acceptor;
   asio::steady_timer timer;
   std::vector<std::shared_ptr<Connection>> connections;
+  /// The connections that have new replies, and those that are being served. One handler serves all of a round.
+  std::vector<std::shared_ptr<Connection>> ready, advancing;
   uint64_t met = 0;  ///< clients so far
   std::shared_ptr<ClientCounts> counts = std::make_shared<ClientCounts>();
 };
 
-/// Answers come in any order, and leave in that of their commands.
-class Clients::Connection : public std::enable_shared_from_this<Connection> {
+/// Moves bytes between a socket and a ClientConnection, which makes all the decisions.
+class Clients::Connection final : public ClientTransport, public std::enable_shared_from_this<Connection> {
  public:
   Connection(tcp::socket socket, const std::shared_ptr<Parts>& parts)
-      : socket_(std::move(socket), parts->tls), parts_(parts), transaction_(parts->commands.supports_transactions()) {
-    client_.id = ++parts->met;
-    client_.counts = parts->counts;
-    error_code ignored;
-    socket_.socket().set_option(tcp::no_delay(true), ignored);
-    socket_.socket().set_option(tcp::socket::keep_alive(true), ignored);
+      : socket_(std::move(socket), parts->tls), parts_(parts), client_(parts->commands, *this, ++parts->met, parts->counts) {
+    error_code error;
+    socket_.socket().set_option(tcp::no_delay(true), error);
+    socket_.socket().set_option(tcp::socket::keep_alive(true), error);
+    if (!parts->tls) socket_.socket().non_blocking(true, error);
+    writes_directly_ = !parts->tls && !error;
   }
 
   /// If `refusal` is not empty, the client gets that error line after the TLS handshake and is disconnected.
   void start(std::string_view refusal = {}) {
-    moved_ms_ = now_ms();
+    handshake_began_ms_ = now_ms();
     socket_.greet("", [self = shared_from_this(), refusal](error_code error) {
-      if (error) return self->end();
-      self->phase_ = Phase::open;
-      if (!refusal.empty()) self->disconnect_with(std::string(refusal));
-      self->read();
+      if (error || !self->socket_.is_open()) return self->end();
+      self->handshake_began_ms_.reset();
+      if (!refusal.empty()) self->client_.disconnect_with(refusal);
+      self->transfer(now_ms());
     });
   }
 
-  /// Enforces the timeouts; called once a second. A client that does not read its replies is only disconnected if it is
-  /// deadlocked, or if `memory_is_short`.
   void check_timeouts(int64_t now, bool memory_is_short) {
-    if (phase_ != Phase::open) {
-      if (now - moved_ms_ > (phase_ == Phase::handshake ? kPatienceMs : kLingerMs)) end();
-    } else if (writing_) {
-      if (now - wrote_ms_ > kPatienceMs && (memory_is_short || end_ - begin_ >= kMaxReadAheadBytes)) return end();
-      // Some clients send a whole pipeline before they read. Unless the server reads on, both sides wait forever.
-      reads_ahead_ = now - wrote_ms_ > kStallMs;
-      read();
-    } else if (begin_ != end_ && !held_up_ && !client_.leaves && now - moved_ms_ > kPatienceMs) {
-      disconnect_with("ERR Protocol error: timed out after 10 s waiting for the rest of the command");
+    if (handshake_began_ms_) {
+      if (now - *handshake_began_ms_ > kPatienceMs) end();
+      return;
     }
+    client_.check_timeouts(now, memory_is_short);
+    transfer(now);
   }
-  size_t buffered_bytes() const { return answered_bytes_ + (end_ - begin_); }
-  void end() {
-    close();
-    if (const auto parts = parts_.lock()) {
-      std::erase(parts->connections, shared_from_this());
-      parts->counts->connected = parts->connections.size();
-    }
+  size_t buffered_bytes() const { return client_.buffered_bytes(); }
+
+  void close() {
+    client_.close();
+    socket_.close();
+    if (client_.commands_in_flight() == 0 || awaits_replies_) return;
+    // Commands in flight refer to this object. The context owns it until they end, or until it is destroyed itself.
+    awaits_replies_.emplace(socket_.get_executor(), asio::steady_timer::time_point::max());
+    awaits_replies_->async_wait([self = shared_from_this()](error_code) {});
   }
-  void close() { socket_.close(); }
+
+  void request_advance() override {
+    if (!socket_.is_open()) return asio::post(socket_.get_executor(), [self = shared_from_this()] { self->advance(now_ms()); });
+    const auto parts = parts_.lock();
+    parts->ready.push_back(shared_from_this());
+    if (parts->ready.size() == 1) asio::post(parts->context, [weak = parts_] { advance_ready(weak.lock()); });
+  }
 
  private:
-  static constexpr size_t kFirstRead = 16u << 10;
-  static constexpr size_t kLeastRead = 4u << 10;
-  static constexpr size_t kMaxReadAheadBytes = size_t{64} << 20;
-  static constexpr size_t kWriteChunkBytes = size_t{256} << 10;
-  static constexpr int64_t kStallMs = 200;
-  static constexpr int64_t kLingerMs = 1'000;
-  /// Commands of one kind go side by side. Those of the other wait for them, so that a client that does not wait for its answers
-  /// reads what it has written before. An exclusive command, such as SNAPSHOT or HELLO, runs alone.
-  enum class Kind : uint8_t { local, reads, writes, exclusive };
-  enum class Phase : uint8_t {
-    handshake,
-    open,
-    lingering,  ///< The last reply is sent. Closing with unread input would reset the connection and could lose it.
-  };
+  using State = ClientConnection::State;
 
-  static Kind kind_of(const ClientCommand& command) {
-    if (command.write != nullptr) return Kind::writes;
-    if (command.read != nullptr) return Kind::reads;
-    return command.name == "PING" || command.name == "ECHO" ? Kind::local : Kind::exclusive;
+  bool has_unread_input() override {
+    error_code ignored;
+    return socket_.socket().available(ignored) != 0;
   }
-  static Kind kind_of(const Transaction& transaction) {
-    if (!transaction.local_commands.empty()) return Kind::exclusive;
-    return transaction.writes ? Kind::writes : Kind::reads;
+
+  static void advance_ready(const std::shared_ptr<Parts>& parts) {
+    if (!parts) return;
+    parts->advancing.swap(parts->ready);
+    const int64_t now = now_ms();
+    for (const auto& connection : parts->advancing) connection->advance(now);
+    parts->advancing.clear();
+  }
+  void advance(int64_t now) {
+    client_.advance(now);
+    transfer(now);
+    if (awaits_replies_ && client_.commands_in_flight() == 0) awaits_replies_->cancel();
+  }
+
+  /// Does what the connection asks for after an input.
+  void transfer(int64_t now) {
+    write(now);
+    if (client_.state() == State::closed) return end();
+    if (client_.state() == State::lingering && !std::exchange(shut_down_, true)) {
+      error_code ignored;
+      socket_.socket().shutdown(tcp::socket::shutdown_send, ignored);
+    }
+    read();
   }
 
   void read() {
-    if (reading_ || input_ended_ || !socket_.is_open()) return;
-    if (held_up_ && !(reads_ahead_ && end_ - begin_ < kMaxReadAheadBytes)) return;
-    make_room();
+    if (reading_ || !client_.wants_input()) return;
     reading_ = true;
-    socket_.async_read_some(asio::buffer(in_.data() + end_, in_.size() - end_), [self = shared_from_this()](error_code error, size_t bytes) {
+    const std::span<char> space = client_.input_space();
+    socket_.async_read_some(asio::buffer(space.data(), space.size()), [self = shared_from_this()](error_code error, size_t bytes) {
       self->reading_ = false;
-      // A client that has only shut down its sending side still gets its replies.
-      self->input_ended_ = error == asio::error::eof || error == asio::ssl::error::stream_truncated;
-      if (error && !self->input_ended_) return self->end();
-      self->end_ += bytes;
-      self->take_commands();
-      self->input_ended_ ? self->write() : self->read();
+      const bool input_ended = error == asio::error::eof || error == asio::ssl::error::stream_truncated;
+      if (error && !input_ended) return self->end();
+      const int64_t now = now_ms();
+      self->client_.received(bytes, now);
+      if (input_ended) self->client_.end_input(now);
+      self->transfer(now);
     });
   }
-  /// Moves or grows the input buffer, so no read may be in progress.
-  void make_room() {
-    if (begin_ != 0 && begin_ >= end_ - begin_) {
-      std::copy(in_.begin() + static_cast<std::ptrdiff_t>(begin_), in_.begin() + static_cast<std::ptrdiff_t>(end_), in_.begin());
-      end_ -= std::exchange(begin_, 0);
-    }
-    if (end_ == 0 && in_.size() > 2 * resp::kMostCommandBytes) {
-      in_.clear();
-      in_.shrink_to_fit();
-    }
-    if (in_.size() < end_ + kLeastRead) in_.resize(end_ + std::clamp(end_, kFirstRead, resp::kMostCommandBytes));
-  }
 
-  void take_commands() {
-    const auto parts = parts_.lock();
-    if (!parts || !socket_.is_open()) return;
-    if (phase_ == Phase::open) moved_ms_ = now_ms();
-    held_up_ = false;
-    while (!client_.leaves) {
-      const resp::Parsed parsed = resp::read_request({in_.data() + begin_, end_ - begin_}, words_, inline_words_);
-      if (parsed.state == resp::Parsed::State::partial) break;
-      if (parsed.state == resp::Parsed::State::wrong) {
-        disconnect_with(std::string("ERR Protocol error: ") + parsed.reason);
-        break;
-      }
-      held_up_ = !words_.empty() && !take(*parts);
-      if (held_up_) break;
-      if (!words_.empty()) ++parts->counts->commands;
-      begin_ += parsed.bytes;
+  /// The socket usually takes all replies at once, which needs no handler. Any remainder is written asynchronously, so
+  /// that one fast reader cannot occupy the thread.
+  void write(int64_t now) {
+    if (writing_ || client_.output().empty()) return;
+    if (writes_directly_) {
+      error_code reported_below;
+      const size_t bytes = socket_.socket().write_some(asio::buffer(client_.output()), reported_below);
+      if (bytes != 0) client_.sent(bytes, now);
+      if (client_.output().empty()) return;
     }
-    if (client_.leaves) begin_ = end_;
-    forget_failed_watch_if_idle();
-  }
-  /// Runs before the error reply leaves, so any input that is waiting was sent without knowledge of it.
-  void forget_failed_watch_if_idle() {
-    error_code ignored;
-    if (transaction_.watch_failed() && begin_ == end_ && socket_.socket().available(ignored) == 0) transaction_.forget_failed_watch();
-  }
-  /// False: not yet.
-  bool take(Parts& parts) {
-    // Backpressure: a command in flight counts with the largest reply that it could have.
-    if (slots_.size() >= kMostWaiting || answered_bytes_ + reserved_bytes_ >= kMostAnswerBytes) return false;
-    if (waiting_ != 0 && kind_ == Kind::exclusive) return false;
-    const Result<const ClientCommand*> command = find_client_command(words_);
-    if (!command) {
-      answer(open_slot(), transaction_.reject(words_, command.error().text));
-    } else if (const Transaction* transaction = transaction_.ready(**command)) {
-      if (!admit(kind_of(*transaction))) return false;
-      const Commands::Answer done = reserve(transaction->reply_bound);
-      parts.commands.execute(client_, transaction_.finish(), done);
-    } else if (std::optional<std::string> reply = transaction_.intercept(**command, words_)) {
-      answer(open_slot(), std::move(*reply));
-    } else {
-      if (!admit(kind_of(**command))) return false;
-      Commands::Answer done = reserve(reply_bound(**command, words_));
-      if ((*command)->name == "WATCH") done = recording_watch(std::move(done));
-      parts.commands.take(client_, **command, words_, std::move(done));
-    }
-    return true;
-  }
-  /// Wraps the reply function of the WATCH in `words_`. WATCH is exclusive, so later commands see its outcome.
-  Commands::Answer recording_watch(Commands::Answer done) {
-    return [self = shared_from_this(), command = resp::command(words_), done = std::move(done)](std::string reply) {
-      std::vector<std::string_view> words;
-      resp::read_command(command, words);
-      reply.starts_with('+') ? self->transaction_.watch(words, self->client_.watch_position) : self->transaction_.fail_watch();
-      done(std::move(reply));
-    };
-  }
-  /// Returns whether a command of this kind may start alongside those in flight, and if so records its kind.
-  bool admit(Kind kind) {
-    if (kind == Kind::local) return true;
-    if (waiting_ != 0 && kind != kind_) return false;
-    kind_ = kind;
-    return true;
-  }
-  /// Opens a slot for a reply of at most about `bytes` bytes, and returns the function that fills it.
-  Commands::Answer reserve(size_t bytes) {
-    reserved_bytes_ += bytes;
-    return [self = shared_from_this(), slot = open_slot(), bytes](std::string reply) {
-      self->reserved_bytes_ -= bytes;
-      self->answer(slot, std::move(reply));
-    };
-  }
-
-  uint64_t open_slot() {
-    slots_.emplace_back();
-    ++waiting_;
-    return first_slot_ + slots_.size() - 1;
-  }
-  void disconnect_with(const std::string& line) {
-    client_.leaves = true;
-    answer(open_slot(), resp::error_reply(line));
-  }
-  void answer(uint64_t slot, std::string reply) {
-    --waiting_;
-    answered_bytes_ += reply.size();
-    slots_[slot - first_slot_] = std::move(reply);
-    if (due_ || !socket_.is_open()) return;
-    due_ = true;  // all answers of a round leave together
-    asio::post(socket_.get_executor(), [self = shared_from_this()] {
-      self->due_ = false;
-      self->go_on();
-    });
-  }
-  void go_on() {
-    forget_failed_watch_if_idle();
-    write();
-    if (!held_up_) return;
-    take_commands();
-    input_ended_ ? write() : read();
-  }
-
-  /// Moves the replies that are next in order to the output queue, joining small ones.
-  void collect_replies() {
-    for (; !slots_.empty() && slots_.front(); slots_.pop_front(), ++first_slot_) {
-      std::string& reply = *slots_.front();
-      const bool last_is_in_use = writing_ && out_.size() == 1;
-      if (!out_.empty() && !last_is_in_use && out_.back().size() + reply.size() <= kWriteChunkBytes)
-        out_.back() += reply;
-      else
-        out_.push_back(std::move(reply));
-    }
-  }
-  void write() {
-    collect_replies();
-    if (writing_ || !socket_.is_open()) return;
-    if (out_.empty()) return close_if_finished();
     writing_ = true;
-    wrote_ms_ = now_ms();
-    const auto chunk = asio::buffer(asio::buffer(out_.front()) + sent_bytes_, kWriteChunkBytes);
-    asio::async_write(socket_, chunk, [self = shared_from_this()](error_code error, size_t bytes) {
-      self->writing_ = self->reads_ahead_ = false;
+    asio::async_write(socket_, asio::buffer(client_.output()), [self = shared_from_this()](error_code error, size_t bytes) {
+      self->writing_ = false;
       if (error) return self->end();
-      self->answered_bytes_ -= bytes;
-      self->sent_bytes_ += bytes;
-      if (self->sent_bytes_ == self->out_.front().size()) {
-        self->out_.pop_front();
-        self->sent_bytes_ = 0;
-      }
-      self->go_on();
+      const int64_t finished = now_ms();
+      self->client_.sent(bytes, finished);
+      self->transfer(finished);
     });
   }
-  void close_if_finished() {
-    if (!slots_.empty() || held_up_) return;
-    if (input_ended_) return end();
-    if (!client_.leaves || phase_ == Phase::lingering) return;
-    phase_ = Phase::lingering;
-    moved_ms_ = now_ms();
-    error_code ignored;
-    socket_.socket().shutdown(tcp::socket::shutdown_send, ignored);
+
+  void end() {
+    if (!socket_.is_open()) return;
+    close();
+    const auto parts = parts_.lock();
+    std::erase(parts->connections, shared_from_this());
+    parts->counts->connected = parts->connections.size();
   }
 
   Channel socket_;
-  std::weak_ptr<Parts> parts_;
-  Client client_;
-  TransactionQueue transaction_;
-  Phase phase_ = Phase::handshake;
-  std::string in_;
-  size_t begin_ = 0;       ///< The offset of the first command that has not been taken.
-  size_t end_ = 0;         ///< of what was read
+  std::weak_ptr<Parts> parts_;  ///< It is alive while the socket is open.
+  ClientConnection client_;
+  std::optional<int64_t> handshake_began_ms_;  ///< Set until the TLS handshake has finished.
+  std::optional<asio::steady_timer> awaits_replies_;
+  bool writes_directly_ = false;
   bool reading_ = false;
-  bool held_up_ = false;   ///< the next command waits for answers to those before it
-  bool reads_ahead_ = false;  ///< The client is not reading, so its input is buffered even while commands are held up.
-  bool input_ended_ = false;
-  std::vector<std::string_view> words_;
-  std::vector<std::string> inline_words_;
-
-  std::deque<std::optional<std::string>> slots_;  ///< a reply for each command; none: it is still to come
-  uint64_t first_slot_ = 0;
-  size_t waiting_ = 0;     ///< commands without a reply…
-  Kind kind_ = Kind::local;  ///< …and what they do
-  std::deque<std::string> out_;
-  size_t sent_bytes_ = 0;      ///< The part of out_.front() that has been sent.
-  size_t answered_bytes_ = 0;  ///< not taken yet
-  size_t reserved_bytes_ = 0;  ///< The sum of the reply bounds of the commands in flight.
-  bool due_ = false;
   bool writing_ = false;
-  int64_t moved_ms_ = 0;   ///< When the input last made progress, or the handshake or lingering began.
-  int64_t wrote_ms_ = 0;   ///< When the current write began.
+  bool shut_down_ = false;
 };
+
+// This constructor is defined here because the store's directory reads no clock.
+Requests::Requests(Node<Request>& node, const KeyValues& machine) : Requests(node.core(), machine, unix_time_ms) {}
 
 Clients::Clients(asio::io_context& context, Commands& commands, Tls tls)
     : parts_(std::make_shared<Parts>(context, commands, std::move(tls))) {}
@@ -313,6 +187,8 @@ Clients::~Clients() {
   parts_->acceptor.close(ignored);
   for (const auto& connection : parts_->connections) connection->close();
   parts_->connections.clear();
+  // The handler that would have served these finds no Parts any more.
+  for (const auto& connection : std::exchange(parts_->ready, {})) connection->request_advance();
 }
 
 const ClientCounts& Clients::counts() const { return *parts_->counts; }

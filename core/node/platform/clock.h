@@ -22,4 +22,11 @@ inline int64_t now_us() {
   return int64_t{now.tv_sec} * 1'000'000 + now.tv_nsec / 1'000;
 }
 
+/// Returns the calendar time in milliseconds since 1970. It can jump, so no timeout depends on it.
+inline uint64_t unix_time_ms() {
+  timespec now{};
+  ::clock_gettime(CLOCK_REALTIME, &now);
+  return static_cast<uint64_t>(now.tv_sec) * 1000 + static_cast<uint64_t>(now.tv_nsec) / 1'000'000;
+}
+
 }  // namespace paxoscope::native

@@ -1,5 +1,6 @@
 #include "node/store/command_entry.h"
 
+#include "base/assert.h"
 #include "replica/codec.h"
 
 namespace paxoscope::native {
@@ -39,8 +40,18 @@ std::string encode_watch_entry(resp::Words words) {
 
 Result<CommandEntry> decode_command_entry(std::string_view bytes) {
   CommandEntry entry;
+  if (const Result<void> decoded = decode_command_entry(bytes, entry); !decoded)
+    return fail(decoded.error().text);
+  return entry;
+}
+
+Result<void> decode_command_entry(std::string_view bytes, CommandEntry& entry) {
+  entry.version = 1;
+  entry.transaction = {};
+  entry.watched.clear();
   const resp::Parsed parsed = resp::read_command(bytes, entry.words);
-  if (parsed.state != resp::Parsed::State::whole || entry.words.empty()) return CommandEntry{};
+  if (parsed.state != resp::Parsed::State::whole) entry.words.clear();
+  if (entry.words.empty()) return {};
   const std::string_view trailer = bytes.substr(parsed.bytes);
   if (trailer.starts_with(kVersion2Marker)) {
     entry.version = 2;
@@ -55,7 +66,21 @@ Result<CommandEntry> decode_command_entry(std::string_view bytes) {
   } else if (trailer.starts_with('#')) {
     return fail("the entry was written by a newer version of Paxoscope; upgrade this server");
   }
-  return entry;
+  return {};
+}
+
+void encode_command_request(resp::Words words, uint8_t version, uint64_t time_ms, std::string& out) {
+  PAXO_ASSERT(version == 1 || version == 2);
+  constexpr size_t kLengthBytes = 4;
+  out.resize(kLengthBytes);
+  resp::append_command(words, out);
+  if (version == 2) out += kVersion2Marker;
+  // Both numbers fit into a string's inline storage.
+  ByteWriter numbers;
+  numbers.number(out.size() - kLengthBytes, kLengthBytes);
+  numbers.value(time_ms);
+  numbers.bytes().copy(out.data(), kLengthBytes);
+  out.append(numbers.bytes(), kLengthBytes);
 }
 
 }  // namespace paxoscope::native

@@ -49,5 +49,11 @@ std::string encode_watch_entry(resp::Words words);
 /// Decodes an entry. Fails if its version is newer than this program knows, or its watched keys are
 /// malformed.
 Result<CommandEntry> decode_command_entry(std::string_view bytes);
+/// The same, but reuses the memory of `entry`.
+Result<void> decode_command_entry(std::string_view bytes, CommandEntry& entry);
+
+/// Replaces `out` with an encoded Request for a single command that writes, in entry version 1 or 2. It
+/// copies the words once, and allocates nothing if `out` has the capacity.
+void encode_command_request(resp::Words words, uint8_t version, uint64_t time_ms, std::string& out);
 
 }  // namespace paxoscope::native

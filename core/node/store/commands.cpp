@@ -147,9 +147,9 @@ void scan_keys(const StoreState& state, Words words, Replies& out) {
 // --- writing
 
 /// Every change to a key goes through this function or the next, so that WATCH notices it.
-void put_value(StoreState& state, std::string_view key, std::string value) {
+void put_value(StoreState& state, std::string_view key, std::string_view value) {
   state.watches.record_write(key);
-  state.values.put(key, std::move(value));
+  state.values.assign(key, value);
 }
 
 bool erase_value(StoreState& state, std::string_view key) {
@@ -160,6 +160,10 @@ bool erase_value(StoreState& state, std::string_view key) {
 
 /// SET key value [NX|XX|IFEQ old] [GET]
 void set(StoreState& state, Words words, Replies& out) {
+  if (words.size() == 3) {
+    put_value(state, words[1], words[2]);
+    return out.status("OK");
+  }
   if (const Result<void> supported = check_supported(words); !supported) return out.error(supported.error().text);
   const std::string* old = state.values.find(words[1]);
   const bool may_repeat = state.entry_version > 1;
@@ -187,18 +191,18 @@ void set(StoreState& state, Words words, Replies& out) {
     out.status("OK");
   else
     out.null();
-  if (acts) put_value(state, words[1], std::string(words[2]));
+  if (acts) put_value(state, words[1], words[2]);
 }
 
 void setnx(StoreState& state, Words words, Replies& out) {
   const bool absent = state.values.find(words[1]) == nullptr;
-  if (absent) put_value(state, words[1], std::string(words[2]));
+  if (absent) put_value(state, words[1], words[2]);
   out.number(absent ? 1 : 0);
 }
 
 void mset(StoreState& state, Words words, Replies& out) {
   if (words.size() % 2 == 0) return out.error(arity_error("MSET"));
-  for (size_t i = 1; i < words.size(); i += 2) put_value(state, words[i], std::string(words[i + 1]));
+  for (size_t i = 1; i < words.size(); i += 2) put_value(state, words[i], words[i + 1]);
   out.status("OK");
 }
 
@@ -212,7 +216,7 @@ void append(StoreState& state, Words words, Replies& out) {
   if (value.size() + words[2].size() > kMostValueBytes) return out.error("ERR string exceeds maximum allowed size (1 MiB)");
   value += words[2];
   out.number(static_cast<int64_t>(value.size()));
-  put_value(state, words[1], std::move(value));
+  put_value(state, words[1], value);
 }
 
 void add(StoreState& state, std::string_view key, std::optional<int64_t> change, bool subtract, Replies& out) {
@@ -247,13 +251,15 @@ void once(StoreState& state, Words words, Replies& out) {
   if (!command) return out.error(command.error().text);
   if ((*command)->write == nullptr || (*command)->write == once || (*command)->write == session)
     return out.error(concat("ERR ONCE applies only to commands that write keys, not to ", (*command)->name));
+  const SequenceCheck check = state.sessions.check(*id, *number);
+  if (check == SequenceCheck::no_session) return out.error("NOSESSION the session has expired or does not exist; start a new one with SESSION");
   const ClientSession* known = state.sessions.find(*id);
-  if (known == nullptr) return out.error("NOSESSION the session has expired or does not exist; start a new one with SESSION");
-  if (*number < known->number)
+  if (check == SequenceCheck::stale)
     return out.error(concat("ERR sequence number ", *number, " is stale: the session has already executed number ", known->number));
-  std::string answer = known->answer;
-  if (*number > known->number) {
-    answer.clear();
+  std::string answer;
+  if (check == SequenceCheck::repeat) {
+    answer = known->answer;
+  } else {
     Replies kept(answer);
     (*command)->write(state, words.subspan(3), kept);
   }

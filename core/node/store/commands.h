@@ -10,6 +10,7 @@
 #include "base/types.h"
 #include "node/store/resp.h"
 #include "node/store/rows.h"
+#include "node/store/session_rows.h"
 #include "node/store/watch_table.h"
 
 namespace paxoscope::native {
@@ -29,7 +30,7 @@ struct ClientSession {
 /// What all servers agree on.
 struct StoreState {
   Rows<std::string, std::string> values;
-  Rows<uint64_t, ClientSession> sessions;
+  SessionRows<ClientSession, &ClientSession::number> sessions;
   LogIndex position = 0;  ///< of the entry that acts now, or has acted last
   uint64_t time_ms = 0;   ///< the latest at which any server took an entry, since 1970
   /// The version of the entry being applied (command_entry.h). Version 1 accepts integers such as "007" and "-0", and knows

@@ -48,8 +48,8 @@ constexpr uint32_t kFormatWithWatches = 2;
 /// Reads the state as it was when this began.
 class StateParts final : public Parts {
  public:
-  explicit StateParts(std::shared_ptr<StoreState> state)
-      : state_(std::move(state)), position_(state_->position), time_ms_(state_->time_ms), uses_watch_(state_->uses_watch) {
+  StateParts(std::shared_ptr<StoreState> state, size_t part_bytes)
+      : state_(std::move(state)), part_bytes_(std::max<size_t>(part_bytes, 1)), position_(state_->position), time_ms_(state_->time_ms), uses_watch_(state_->uses_watch) {
     state_->sessions.start_reading();
     state_->values.start_reading();
     state_->watches.rows().start_reading();
@@ -61,7 +61,6 @@ class StateParts final : public Parts {
   }
 
   std::string next() override {
-    constexpr size_t kEnough = 128u << 10;  // bytes, copied twice: well below a millisecond
     Part part;
     part.position = position_;
     part.time_ms = time_ms_;
@@ -79,8 +78,8 @@ class StateParts final : public Parts {
       watches.push_back({key, since});
       bytes += sizeof(WatchedKey) + key.size();
     };
-    while (bytes < kEnough && (state_->sessions.read_next(see_session) || state_->values.read_next(see_value) ||
-                               state_->watches.rows().read_next(see_watch))) {
+    while (bytes < part_bytes_ && (state_->sessions.read_next(see_session) || state_->values.read_next(see_value) ||
+                                   state_->watches.rows().read_next(see_watch))) {
     }
     if (bytes == 0 && began_) return "";
     began_ = true;
@@ -88,11 +87,12 @@ class StateParts final : public Parts {
     if (uses_watch_) part.format = kFormatWithWatches;
     out.value(part);
     if (uses_watch_) out.value(watches);
-    return out.bytes();
+    return out.take();
   }
 
  private:
   std::shared_ptr<StoreState> state_;
+  size_t part_bytes_;
   LogIndex position_;
   uint64_t time_ms_;
   bool uses_watch_;
@@ -100,13 +100,8 @@ class StateParts final : public Parts {
 };
 
 void end_old_sessions(StoreState& state) {
-  while (state.sessions.size() != 0) {
-    const uint64_t oldest = state.sessions.oldest();
-    if (state.sessions.size() <= KeyValues::kMostSessions &&
-        state.time_ms - state.sessions.find(oldest)->time_ms < KeyValues::kMostRestMs)
-      return;
-    state.sessions.erase(oldest);
-  }
+  const auto is_idle = [&](const ClientSession& session) { return state.time_ms - session.time_ms >= KeyValues::kMostRestMs; };
+  state.sessions.expire({KeyValues::kMostSessions}, is_idle);
 }
 
 void apply_watch(StoreState& state, resp::Words keys, resp::Replies& out) {
@@ -137,19 +132,22 @@ std::string KeyValues::apply(LogIndex position, const Request& request) {
 bool KeyValues::is_well_formed(const Request& request) const { return decode_command_entry(request.command).has_value(); }
 
 Result<std::string> KeyValues::try_apply(LogIndex position, const Request& request) {
+  return try_apply_command(position, request.command, request.time_ms);
+}
+
+Result<std::string> KeyValues::try_apply_command(LogIndex position, std::string_view command, uint64_t time_ms) {
   PAXO_ASSERT(position > state_->position);
-  const Result<CommandEntry> entry = decode_command_entry(request.command);
-  if (!entry) return fail(entry.error().text);
+  if (const Result<void> decoded = decode_command_entry(command, entry_); !decoded) return fail(decoded.error().text);
   state_->position = position;
-  state_->time_ms = std::max(state_->time_ms, request.time_ms);
+  state_->time_ms = std::max(state_->time_ms, time_ms);
   end_old_sessions(*state_);
   std::string answer;
   resp::Replies out(answer);
-  apply_command_entry(*state_, *entry, out);
+  apply_command_entry(*state_, entry_, out);
   return answer;
 }
 
-std::unique_ptr<Parts> KeyValues::snapshot() { return std::make_unique<StateParts>(state_); }
+std::unique_ptr<Parts> KeyValues::snapshot() { return std::make_unique<StateParts>(state_, part_bytes_); }
 
 Result<void> KeyValues::restore(Parts& parts) {
   auto state = std::make_shared<StoreState>();

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <charconv>
-#include <chrono>
 
 #include "base/text.h"
 #include "node/store/command_entry.h"
@@ -14,11 +13,7 @@ namespace {
 constexpr const char* kStoreFull = "the store has reached its limit of 1 GiB; delete keys to make room";
 constexpr const char* kUpgradeFirst = "TRYAGAIN transactions and SETNX are unavailable until every member has been upgraded to this version";
 constexpr const char* kUpgradeBeforeWatch = "TRYAGAIN WATCH is unavailable until every member runs version 0.2.0 or later";
-
-uint64_t ms_since_1970() {
-  using namespace std::chrono;
-  return static_cast<uint64_t>(duration_cast<milliseconds>(system_clock::now().time_since_epoch()).count());
-}
+constexpr size_t kMaxKeptWordBytes = 256;  ///< A finished request frees a larger buffer.
 
 std::string read_now(const StoreState& state, const ClientCommand& command, resp::Words words, int version) {
   std::string reply;
@@ -58,11 +53,11 @@ Here Requests::here() const {
 
 void Requests::execute(Client& client, const Transaction& transaction, const Answer& answer) {
   if (transaction.may_grow && machine_.bytes() > kMostStateBytes) return answer(error_of({Ending::Kind::full, kStoreFull}));
-  if (transaction.writes && node_.status().older_member) return answer(resp::error_reply(kUpgradeFirst));
+  if (transaction.writes && node_.member_versions().older_member) return answer(resp::error_reply(kUpgradeFirst));
   // A transaction without writes needs no log entry: it runs on the local state once that is up to date.
-  const auto finish = [this, &client, answer, local = transaction.local_commands, count = transaction.count, writes = transaction.writes,
-                       reads = transaction.writes ? std::string() : transaction.store_commands,
-                       watched = transaction.writes ? std::vector<WatchedKey>() : transaction.watched](Ending ending) {
+  auto complete = [this, &client, answer, local = transaction.local_commands, count = transaction.count, writes = transaction.writes,
+                   reads = transaction.writes ? std::string() : transaction.store_commands,
+                   watched = transaction.writes ? std::vector<WatchedKey>() : transaction.watched](Ending ending) {
     if (ending.kind != Ending::Kind::done) return answer(error_of(ending));
     if (!writes) {
       ending.text.clear();
@@ -71,15 +66,14 @@ void Requests::execute(Client& client, const Transaction& transaction, const Ans
     }
     answer(exec_reply(client, local, count, ending.text));
   };
-  if (transaction.writes)
-    return node_.propose({encode_watched_transaction_entry(transaction.store_commands, transaction.watched), ms_since_1970()}, finish);
-  if (transaction.watched.empty() && (client.reads_here || transaction.store_commands.empty())) return finish({});
-  node_.read(finish);
+  if (transaction.writes) return propose(encode_watched_transaction_entry(transaction.store_commands, transaction.watched), std::move(complete));
+  if (transaction.watched.empty() && (client.reads_here || transaction.store_commands.empty())) return complete({});
+  node_.read(std::move(complete));
 }
 
 void Requests::watch(Client& client, resp::Words words, Answer answer) {
-  if (!machine_.state().uses_watch && node_.status().member_without_format_3) return answer(resp::error_reply(kUpgradeBeforeWatch));
-  node_.propose({encode_watch_entry(words), ms_since_1970()}, [&client, answer = std::move(answer)](Ending ending) {
+  if (!machine_.state().uses_watch && node_.member_versions().member_without_format_3) return answer(resp::error_reply(kUpgradeBeforeWatch));
+  propose(encode_watch_entry(words), [&client, answer = std::move(answer)](Ending ending) {
     // A WATCH entry whose position the client never learns has no effect that a client could see.
     if (ending.kind == Ending::Kind::unknown) ending.kind = Ending::Kind::never;
     if (ending.kind != Ending::Kind::done) return answer(error_of(ending));
@@ -120,26 +114,71 @@ void Requests::write(const Client& client, const ClientCommand& command, resp::W
   if (machine_.bytes() > kMostStateBytes && command.name != "DEL")
     return answer(error_of({Ending::Kind::full, kStoreFull}));
   // All members must apply an entry by the same rules, so a mixed cluster keeps to version 1.
-  const bool upgraded = !node_.status().older_member;
+  const bool upgraded = !node_.member_versions().older_member;
   if (!upgraded && command.name == "SETNX") return answer(resp::error_reply(kUpgradeFirst));
-  std::string entry = upgraded ? encode_command_entry(words) : resp::command(words);
-  node_.propose({std::move(entry), ms_since_1970()}, [version = client.version, answer = std::move(answer)](const Ending& ending) {
-    if (ending.kind != Ending::Kind::done) return answer(error_of(ending));
-    std::string reply;
-    resp::Replies(reply, version).copy(ending.text);
-    answer(std::move(reply));
-  });
+  encode_command_request(words, upgraded ? 2 : 1, clock_(), entry_);
+  node_.propose(entry_, await(client, std::move(answer)));
 }
 
 void Requests::read(const Client& client, const ClientCommand& command, resp::Words words, Answer answer) {
   if (client.reads_here) return answer(read_now(machine_.state(), command, words, client.version));
-  node_.read([&machine = machine_, &command, bytes = resp::command(words), version = client.version,
-              answer = std::move(answer)](const Ending& ending) {
-    if (ending.kind != Ending::Kind::done) return answer(error_of(ending));
-    std::vector<std::string_view> same;
-    resp::read_command(bytes, same);
-    answer(read_now(machine.state(), command, same, version));
-  });
+  node_.read(await(client, std::move(answer), &command, words));
+}
+
+void Requests::propose(std::string command, NodeCore::Done done) {
+  ByteWriter entry;
+  entry.value(Request{std::move(command), clock_()});
+  node_.propose(entry.bytes(), std::move(done));
+}
+
+NodeCore::Done Requests::await(const Client& client, Answer answer, const ClientCommand* read, resp::Words words) {
+  if (unused_.empty()) {
+    unused_.push_back(pending_.size());
+    pending_.emplace_back();
+  }
+  const size_t index = unused_.back();
+  unused_.pop_back();
+  Pending& pending = pending_[index];
+  PAXO_ASSERT(!pending.answer && pending.words.empty());
+  pending.answer = std::move(answer);
+  pending.version = client.version;
+  pending.read = read;
+  for (const std::string_view word : words) {
+    pending.words += word;
+    pending.word_sizes.push_back(word.size());
+  }
+  // Two words fit into a std::function without an allocation.
+  return [this, index](Ending&& ending) { finish(index, std::move(ending)); };
+}
+
+void Requests::finish(size_t index, Ending&& ending) {
+  Pending& pending = pending_[index];
+  PAXO_ASSERT(pending.answer != nullptr);
+  std::string reply;
+  if (ending.kind != Ending::Kind::done) {
+    reply = error_of(ending);
+  } else if (pending.read != nullptr) {
+    words_.clear();
+    std::string_view rest = pending.words;
+    for (const size_t size : pending.word_sizes) {
+      words_.push_back(rest.substr(0, size));
+      rest.remove_prefix(size);
+    }
+    reply = read_now(machine_.state(), *pending.read, words_, pending.version);
+  } else if (pending.version == 2) {
+    reply = std::move(ending.text);
+  } else {
+    resp::Replies(reply, pending.version).copy(ending.text);
+  }
+  const Answer answer = std::exchange(pending.answer, nullptr);
+  pending.words.clear();
+  pending.word_sizes.clear();
+  if (pending.words.capacity() + sizeof(size_t) * pending.word_sizes.capacity() > kMaxKeptWordBytes) {
+    pending.words.shrink_to_fit();
+    pending.word_sizes.shrink_to_fit();
+  }
+  unused_.push_back(index);
+  answer(std::move(reply));
 }
 
 void Requests::save_state(const Answer& answer) {

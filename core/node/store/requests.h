@@ -5,6 +5,9 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
 
 #include "node/store/commands.h"
 #include "node/store/key_values.h"
@@ -58,13 +61,32 @@ class Requests final : public Commands {
  public:
   static constexpr size_t kMostStateBytes = 1u << 30;  ///< with more, only DEL is taken
 
-  Requests(Node<Request>& node, const KeyValues& machine) : node_(node), machine_(machine) {}
+  /// Returns the calendar time in milliseconds since 1970, by which sessions expire.
+  using WallClock = std::function<uint64_t()>;
+
+  /// Uses the system's clock. This object must stay alive until the node has answered its requests, or has stopped.
+  Requests(Node<Request>& node, const KeyValues& machine);
+  /// `node` applies encoded Requests to `machine`.
+  Requests(NodeCore& node, const KeyValues& machine, WallClock clock) : node_(node), machine_(machine), clock_(std::move(clock)) {}
 
   void take(Client& client, const ClientCommand& command, resp::Words words, Answer answer) override;
   bool supports_transactions() const override { return true; }
   void execute(Client& client, const Transaction& transaction, const Answer& answer) override;
 
  private:
+  /// A read or write that the node has not finished. These records are reused, so that a command allocates nothing.
+  struct Pending {
+    Answer answer = {};
+    int version = 2;                      ///< The client's RESP version.
+    const ClientCommand* read = nullptr;  ///< Null for a write.
+    std::string words = {};               ///< The words of a read, one after another.
+    std::vector<size_t> word_sizes = {};
+  };
+
+  /// Stores a request in `pending_`, and returns the function that replies to it. A read passes its command and words.
+  NodeCore::Done await(const Client& client, Answer answer, const ClientCommand* read = nullptr, resp::Words words = {});
+  void finish(size_t index, Ending&& ending);
+  void propose(std::string command, NodeCore::Done done);
   Here here() const;
   /// Builds the reply to EXEC from the RESP2 array of the store's replies and the transaction's local commands.
   std::string exec_reply(Client& client, const std::vector<Transaction::LocalCommand>& local, size_t count, std::string_view stored) const;
@@ -74,8 +96,14 @@ class Requests final : public Commands {
   void change_members(const ClientCommand& command, resp::Words words, const Answer& answer);
   void save_state(const Answer& answer);
 
-  Node<Request>& node_;
+  NodeCore& node_;
   const KeyValues& machine_;
+  WallClock clock_;
+  std::vector<Pending> pending_;
+  std::vector<size_t> unused_;  ///< The indexes of the free records in `pending_`.
+  // Buffers that are kept for their memory.
+  std::string entry_;
+  std::vector<std::string_view> words_;
 };
 
 /// "-TRYAGAIN no leader was found in time\r\n"

@@ -26,6 +26,21 @@ struct CommandReader {
 
   /// "*3\r\n": the number behind `mark`.
   bool count(char mark, size_t most, const char* expected, size_t& value) {
+    return short_count(mark, most, value) || any_count(mark, most, expected, value);
+  }
+  /// Reads a complete, valid line of a few digits in one pass. Returns false, and reads nothing, for any other input.
+  bool short_count(char mark, size_t most, size_t& value) {
+    constexpr size_t kMaxDigits = 7;
+    if (at == bytes.size() || bytes[at] != mark) return false;
+    const size_t limit = std::min(at + 1 + kMaxDigits, bytes.size());
+    size_t next = at + 1, number = 0;
+    for (; next < limit && bytes[next] >= '0' && bytes[next] <= '9'; ++next) number = 10 * number + static_cast<size_t>(bytes[next] - '0');
+    if (next == at + 1 || bytes.size() - next < 2 || bytes[next] != '\r' || bytes[next + 1] != '\n' || number > most) return false;
+    value = number;
+    at = next + kLineEnd.size();
+    return true;
+  }
+  bool any_count(char mark, size_t most, const char* expected, size_t& value) {
     constexpr size_t kShortest = 4, kLongest = 16;
     if (at < bytes.size() && bytes[at] != mark) return wrong(expected);
     if (!has(kShortest)) return false;
@@ -41,7 +56,7 @@ struct CommandReader {
   }
   bool line_end() {
     if (!has(kLineEnd.size())) return false;
-    if (bytes.substr(at, kLineEnd.size()) != kLineEnd) return wrong("expected CRLF at the end of a line");
+    if (bytes[at] != '\r' || bytes[at + 1] != '\n') return wrong("expected CRLF at the end of a line");
     at += kLineEnd.size();
     return true;
   }
@@ -57,6 +72,13 @@ struct CommandReader {
 };
 
 char lower_ascii(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; }
+
+/// Returns the size of a line such as "$12\r\n".
+size_t header_bytes(size_t count) {
+  size_t digits = 1;
+  for (; count >= 10; count /= 10) ++digits;
+  return 1 + digits + kLineEnd.size();
+}
 
 /// One element of a RESP2 reply: a scalar, or the header of an array.
 struct ReplyToken {
@@ -89,10 +111,28 @@ Parsed read_command(std::string_view bytes, std::vector<std::string_view>& words
 
 std::string command(Words words) {
   std::string bytes;
-  Replies out(bytes);
-  out.list(words.size());
-  for (const std::string_view word : words) out.text(word);
+  append_command(words, bytes);
   return bytes;
+}
+
+void append_command(Words words, std::string& out) {
+  size_t size = header_bytes(words.size());
+  for (const std::string_view word : words) size += header_bytes(word.size()) + word.size() + kLineEnd.size();
+  out.resize(out.size() + size);
+  char* const end = out.data() + out.size();
+  char* next = end - size;
+  const auto put = [&](std::string_view bytes) { next = std::copy(bytes.begin(), bytes.end(), next); };
+  const auto put_header = [&](char mark, size_t count) {
+    *next++ = mark;
+    next = std::to_chars(next, end, count).ptr;
+    put(kLineEnd);
+  };
+  put_header('*', words.size());
+  for (const std::string_view word : words) {
+    put_header('$', word.size());
+    put(word);
+    put(kLineEnd);
+  }
 }
 
 bool equals_keyword(std::string_view word, std::string_view keyword) {

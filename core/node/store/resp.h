@@ -34,6 +34,8 @@ struct Parsed {
 Parsed read_command(std::string_view bytes, std::vector<std::string_view>& words);
 /// What read_command() reads.
 std::string command(Words words);
+/// Like command(), but appends to `out`.
+void append_command(Words words, std::string& out);
 
 /// Compares a command name or an option with `keyword`, ignoring ASCII case.
 bool equals_keyword(std::string_view word, std::string_view keyword);

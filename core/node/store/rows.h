@@ -50,6 +50,18 @@ class Rows {
     bytes_ += bytes_of(rows_.back());
     index_.emplace(rows_.back().key, std::prev(rows_.end()));
   }
+  /// Like put(), for string values. Overwriting a key allocates nothing if the old value has a similar size and no reader needs it.
+  void assign(KeyView key, std::string_view value) {
+    const auto found = index_.find(key);
+    if (found == index_.end() || reader_needs(*found->second)) return put(key, Value(value));
+    const auto row = found->second;
+    bytes_ = bytes_ - row->value.size() + value.size();
+    row->value.assign(value);
+    // bytes() counts sizes, so spare capacity must stay small.
+    if (row->value.capacity() > value.size() + value.size() / 4 + sizeof(Value)) row->value.shrink_to_fit();
+    row->changed = ++changes_;
+    rows_.splice(rows_.end(), rows_, row);
+  }
   /// False: there is none.
   bool erase(KeyView key) {
     const auto found = index_.find(key);
@@ -58,7 +70,7 @@ class Rows {
     index_.erase(found);
     if (row->scan_entry != scan_order_.end()) scan_order_.erase(row->scan_entry);
     bytes_ -= bytes_of(*row);
-    if (reading_ && row->changed >= next_->changed && row->changed <= read_to_)
+    if (reader_needs(*row))
       row->gone = true;
     else
       rows_.erase(row);
@@ -114,6 +126,8 @@ class Rows {
     bool gone;         ///< only the reader still needs it
     typename ScanOrder::iterator scan_entry;
   };
+
+  bool reader_needs(const Row& row) const { return reading_ && row.changed >= next_->changed && row.changed <= read_to_; }
 
   /// A row that replaces another takes over its entry, so overwriting a key costs no search in the tree.
   void enter_scan_order(Row& row) {

@@ -1,0 +1,70 @@
+#include "node/store/reply_queue.h"
+
+#include <utility>
+
+#include "base/assert.h"
+
+namespace paxoscope::native {
+
+uint64_t ReplyQueue::reserve(size_t bound) {
+  places_.emplace_back().bound = bound;
+  ++unanswered_;
+  reserved_bytes_ += bound;
+  return first_number_ + places_.size() - 1;
+}
+
+void ReplyQueue::fill(uint64_t number, std::string&& reply) {
+  PAXO_ASSERT(number >= first_number_ + collected_ && number < first_number_ + places_.size());
+  Place& place = places_[number - first_number_];
+  PAXO_ASSERT(!place.filled);
+  --unanswered_;
+  reserved_bytes_ -= place.bound;
+  unsent_bytes_ += reply.size();
+  place.reply = std::move(reply);
+  place.filled = true;
+}
+
+void ReplyQueue::collect() {
+  // The transport may be reading from a buffer that output() has already returned.
+  const bool sending_is_in_use = !sending_.empty();
+  for (; collected_ < places_.size() && places_[collected_].filled; ++collected_) {
+    std::string reply = std::move(places_[collected_].reply);
+    std::string* last = !backlog_.empty() ? &backlog_.back() : sending_is_in_use ? nullptr : &sending_;
+    if (last != nullptr && last->size() + reply.size() <= kChunkBytes)
+      *last += reply;
+    else if (sending_.empty())
+      sending_ = std::move(reply);
+    else if (!reply.empty())
+      backlog_.push_back(std::move(reply));
+  }
+  if (2 * collected_ >= places_.size()) {
+    places_.erase(places_.begin(), places_.begin() + static_cast<std::ptrdiff_t>(collected_));
+    first_number_ += std::exchange(collected_, 0);
+  }
+  check_invariants();
+}
+
+void ReplyQueue::consume(size_t bytes) {
+  PAXO_ASSERT(bytes <= output().size());
+  unsent_bytes_ -= bytes;
+  sent_bytes_ += bytes;
+  if (sent_bytes_ < sending_.size()) return;
+  sent_bytes_ = 0;
+  sending_.clear();
+  if (sending_.capacity() > kMaxKeptBytes) sending_.shrink_to_fit();
+  if (!backlog_.empty()) {
+    sending_ = std::move(backlog_.front());
+    backlog_.pop_front();
+  }
+  check_invariants();
+}
+
+void ReplyQueue::check_invariants() const {
+  PAXO_ASSERT(unanswered_ <= places());
+  PAXO_ASSERT(unanswered_ != 0 || reserved_bytes_ == 0);
+  PAXO_ASSERT(sending_.empty() ? backlog_.empty() && sent_bytes_ == 0 : sent_bytes_ < sending_.size());
+  PAXO_ASSERT(unsent_bytes_ >= sending_.size() - sent_bytes_);
+  PAXO_ASSERT(!empty() || unsent_bytes_ == 0);
+}
+
+}  // namespace paxoscope::native
