@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "node/files/records.h"
 #include "node/storage.h"
 
 namespace paxoscope::native {
@@ -39,6 +40,8 @@ class Folder {
   virtual Outcome<uint64_t> size(const std::string& name) {
     return read(name, 0, SIZE_MAX).map([](const std::string& bytes) { return uint64_t{bytes.size()}; });
   }
+  /// Returns the random part of a new file's name, which also seeds the checksums of its records.
+  virtual uint64_t draw_file_seed() { return draw_seed(); }
 };
 
 /// To read files that nobody changes any more.

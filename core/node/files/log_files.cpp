@@ -125,7 +125,7 @@ Result<void, StorageError> LogFiles::load(const Visit& visit) {
 }
 
 Result<LogFiles::Open, StorageError> LogFiles::make(uint64_t reserve) {
-  Open log{{++newest_, draw_seed()}, -1, reserve};
+  Open log{{++newest_, folder_.draw_file_seed()}, -1, reserve};
   const auto file = folder_.create(log.name.name(kEnding));
   if (!file) return tl::unexpected<StorageError>(file.error());
   log.file = *file;

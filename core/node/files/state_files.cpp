@@ -83,7 +83,7 @@ StateFiles::~StateFiles() {
 Result<void, StorageError> StateFiles::write(LogIndex position, std::string_view part) {
   if (file_ >= 0 && name_.number != position) drop_unfinished();
   if (file_ < 0) {
-    name_ = {position, draw_seed()};
+    name_ = {position, folder_.draw_file_seed()};
     const auto file = folder_.create(name_.name(kStateEnding));
     if (!file) return tl::unexpected<StorageError>(file.error());
     file_ = *file;
