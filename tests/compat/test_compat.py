@@ -38,10 +38,10 @@ class ReleaseChecks:
         self.assertEqual(layout.changes(self.fixture("layout"), layout.describe(SOURCE)), [])
 
     def test_a_reordered_field_is_noticed(self):
-        header = (SOURCE / "core/node/io/peers.h").read_text()
+        header = (SOURCE / "core/node/host/hello.h").read_text()
         with tempfile.TemporaryDirectory() as scratch:
-            Path(scratch, "core/node/io").mkdir(parents=True)
-            Path(scratch, "core/node/io/peers.h").write_text(header.replace("m.seed, m.cluster", "m.cluster, m.seed"))
+            Path(scratch, "core/node/host").mkdir(parents=True)
+            Path(scratch, "core/node/host/hello.h").write_text(header.replace("m.seed, m.cluster", "m.cluster, m.seed"))
             reordered = layout.describe(Path(scratch))
         released = {"node: fields Hello": self.fixture("layout")["node: fields Hello"]}
         self.assertIn("version cluster seed", layout.changes(released, reordered)[0])

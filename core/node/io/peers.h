@@ -19,43 +19,11 @@
 #include "node/address.h"
 #include "node/io/socket/channel.h"
 #include "node/files/records.h"
+#include "node/host/hello.h"
 #include "node/live/watch_protocol.h"
 #include "node/node_metrics.h"
 
 namespace paxoscope::native {
-
-/// The first thing that a server says on a connection.
-struct Hello {
-  static constexpr uint32_t kVersion = 1;  ///< of all that servers say to each other
-  /// The `version` of a request to join as a learner. An older server refuses it, instead of admitting a voter.
-  static constexpr uint32_t kJoinAsLearner = 2;
-  /// Set in `incarnation` by a server that supports data format 2. Older servers insist on the version and the length of a hello,
-  /// but ignore that field.
-  static constexpr uint32_t kFormat2 = 1u << 31;
-  bool has_format_2() const { return (incarnation & kFormat2) != 0; }
-  /// Set in `incarnation` since version 0.2.0. The lower bits then hold the next three values instead of the count of starts.
-  static constexpr uint32_t kFormat3 = 1u << 30;
-  static constexpr uint32_t kHasCommits = 1u << 29, kHasMajority = 1u << 28;  ///< See ConflictParty.
-  /// These bits hold fingerprint() of the data directory that the sender has recorded for the recipient.
-  static constexpr uint32_t kFingerprintMask = (1u << 24) - 1;
-  bool has_format_3() const { return (incarnation & kFormat3) != 0; }
-  /// Returns 0 only for folder 0, which stands for a server that has never been met.
-  static constexpr uint32_t fingerprint(uint64_t folder) { return folder == 0 ? 0 : static_cast<uint32_t>(folder % kFingerprintMask) + 1; }
-
-  uint32_t version = kVersion;
-  uint64_t seed = 0;         ///< of the records that follow
-  uint64_t cluster = 0;
-  std::string protocol;      ///< "raft-both"
-  ServerId id = 0;           ///< 0: it wants to join
-  ServerId to = 0;           ///< whom it means to speak to
-  uint32_t incarnation = 0;
-  uint64_t folder = 0;       ///< drawn when its data folder was new: with another one it has forgotten what it promised (C8)
-  ServerAddress address;     ///< where others reach it
-};
-template <class A>
-void fields(A& a, Hello& m) {
-  a(m.version, m.seed, m.cluster, m.protocol).id(m.id).id(m.to)(m.incarnation, m.folder, m.address);
-}
 
 class Peers {
  public:

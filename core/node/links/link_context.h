@@ -1,0 +1,35 @@
+// What the links between servers need from the server that owns them.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <string_view>
+
+#include "node/files/records.h"
+#include "node/host/hello.h"
+
+namespace paxoscope::native {
+
+/// The limit for a hello, and for the record that answers it.
+inline constexpr size_t kMaxHelloBytes = 4'096;
+
+/// Peers::Host documents the callbacks. Only `gossip` and `update_hello` may be empty.
+struct LinkContext {
+  using JoinReply = std::function<void(RecordKind kind, std::string_view payload)>;
+
+  std::function<void(ServerId from, std::string_view message)> receive = {};
+  std::function<void(ServerId from, RecordKind kind, std::string_view payload)> receive_apart = {};
+  std::function<void(std::string_view message)> gossip = {};
+  std::function<void(const Hello&, JoinReply)> join = {};
+  std::function<void(ServerId)> connected = {};
+  std::function<std::string(const Hello&)> refuse = {};
+  std::function<void(ServerId by, const std::string& reason)> refused = {};
+  std::function<void(Hello&)> update_hello = {};
+
+  std::function<int64_t()> now_ms = {};
+  std::function<uint64_t()> draw_seed = {};
+  size_t max_queued_bytes = 0;  ///< Messages to one server are dropped beyond this backlog.
+};
+
+}  // namespace paxoscope::native
