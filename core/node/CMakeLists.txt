@@ -46,7 +46,9 @@ if(TARGET header_boost AND TARGET header_xxhash AND TARGET header_json AND Threa
                        boost/asio/steady_timer.hpp nlohmann/json.hpp)
   target_link_libraries(paxoscope_node PUBLIC paxoscope_core Threads::Threads OpenSSL::SSL $<BUILD_INTERFACE:header_boost>
                         $<BUILD_INTERFACE:header_xxhash> $<BUILD_INTERFACE:header_json>)
-  target_include_directories(paxoscope_node PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/core/compat>)
+  # core comes first, because both directories have a raft/marks.h.
+  target_include_directories(paxoscope_node PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/core>
+                             $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/core/compat>)
   if(PAXOSCOPE_SANITIZE STREQUAL thread AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     # Asio has fences, which ThreadSanitizer ignores. That is harmless, because its queues also take a mutex.
     target_compile_options(paxoscope_node PUBLIC $<BUILD_INTERFACE:-Wno-tsan>)
