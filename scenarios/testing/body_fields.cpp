@@ -4,6 +4,8 @@
 #include <charconv>
 #include <utility>
 
+#include "scenarios/testing/node_entries.h"
+
 namespace paxoscope::testing {
 
 namespace {
@@ -48,18 +50,25 @@ bool describes_log_position(const Value& record) {
 /// Reads the entries of one message. They share a layout, so it looks at the names only of the first.
 class EntryReader {
  public:
-  explicit EntryReader(FieldNames& names) : names_(names) {}
+  EntryReader(FieldNames& names, bool from_node) : names_(names), from_node_(from_node) {}
 
   LogEntry read(const Value& entry) {
+    if (term_name_.empty()) choose_term_field(entry);
+    LogEntry found = from_node_ ? identify_node_entry(entry) : LogEntry{.command = only_command(entry)};
+    if (!term_name_.empty()) found.term = term_in(entry);
+    return found;
+  }
+
+ private:
+  /// Returns 0 unless the entry has exactly one command.
+  int64_t only_command(const Value& entry) {
     commands_.clear();
     collect_commands(entry, commands_);
     const bool one_command =
         !commands_.empty() && std::equal(commands_.begin() + 1, commands_.end(), commands_.begin());
-    if (term_name_.empty()) choose_term_field(entry);
-    return {term_name_.empty() ? std::nullopt : term_in(entry), one_command ? commands_.front() : 0};
+    return one_command ? commands_.front() : 0;
   }
 
- private:
   /// Takes the field that is called "Term", or else the only one with "term" in its name.
   void choose_term_field(const Value& entry) {
     int best = 0;
@@ -91,6 +100,7 @@ class EntryReader {
   }
 
   FieldNames& names_;
+  bool from_node_;
   std::string_view term_name_;
   std::vector<int64_t> commands_;
 };
@@ -114,6 +124,20 @@ std::vector<std::pair<int64_t, const Value*>> members_by_index(const Value& reco
 void collect_commands(const Value& value, std::vector<int64_t>& commands) {
   if (value.kind == Value::Kind::number && is_command(value.number)) commands.push_back(value.number);
   for (const Value& item : value.items) collect_commands(item, commands);
+}
+
+std::vector<LogEntry> read_node_entries(const Value& list, FieldNames& names) {
+  EntryReader reader(names, true);
+  std::vector<LogEntry> entries;
+  entries.reserve(list.items.size());
+  for (const Value& item : list.items) {
+    LogEntry& entry = entries.emplace_back(reader.read(item));
+    if (item.kind != Value::Kind::list) continue;
+    for (const Value& part : item.items)
+      if (!entry.term && part.kind == Value::Kind::number && !is_command(part.number))
+        entry.term = part.number;
+  }
+  return entries;
 }
 
 BodyFields::BodyFields(const Value& body, FieldNames& names) {
@@ -178,10 +202,10 @@ std::optional<int64_t> BodyFields::number(FieldRole role) const {
   return field->number;
 }
 
-std::vector<LogEntry> BodyFields::entries(FieldNames& names) const {
+std::vector<LogEntry> BodyFields::entries(FieldNames& names, bool from_node) const {
   const Value* field = find(FieldRole::entries);
   if (field == nullptr || field->items.empty()) return {};
-  EntryReader reader(names);
+  EntryReader reader(names, from_node);
   std::vector<LogEntry> found;
   if (field->kind == Value::Kind::list) {
     found.reserve(field->items.size());

@@ -30,7 +30,8 @@ class BodyFields {
   }
 
   /// Reads the log entries, which may be a list, a map by index, two parallel lists or a single record.
-  [[nodiscard]] std::vector<LogEntry> entries(FieldNames& names) const;
+  /// With `from_node`, identify_node_entry() says which command an entry has.
+  [[nodiscard]] std::vector<LogEntry> entries(FieldNames& names, bool from_node = false) const;
 
  private:
   struct Slot {
@@ -46,6 +47,10 @@ class BodyFields {
 
   std::array<Slot, kFieldRoleCount> slots_ = {};
 };
+
+/// Reads the log in a node's state line, whose entries look like those in its messages. In an entry that is a
+/// list, the first number is taken for the term.
+std::vector<LogEntry> read_node_entries(const Value& list, FieldNames& names);
 
 /// Appends every client command that occurs anywhere in `value`.
 void collect_commands(const Value& value, std::vector<int64_t>& commands);

@@ -1,35 +1,14 @@
 #include "scenarios/testing/recognizer.h"
 
 #include <algorithm>
-#include <initializer_list>
+#include <utility>
+
+#include "scenarios/testing/one_way_messages.h"
+#include "scenarios/testing/rpc_name.h"
 
 namespace paxoscope::testing {
 
 namespace {
-
-/// The folded name of an RPC, without its service: "appendentries" for "Raft.AppendEntries".
-class RpcName {
- public:
-  explicit RpcName(std::string_view name) : folded_(fold_name(name.substr(name.rfind('.') + 1))) {}
-
-  [[nodiscard]] bool has(std::initializer_list<std::string_view> parts) const {
-    return std::any_of(parts.begin(), parts.end(),
-                       [&](std::string_view part) { return folded_.find(part) != std::string::npos; });
-  }
-  [[nodiscard]] bool says_pre_vote() const {
-    return has({"prevote", "preelect", "prerequest", "precampaign"});
-  }
-  [[nodiscard]] bool says_vote() const { return has({"vote", "elect"}); }
-  [[nodiscard]] bool says_append() const { return has({"append", "entries", "replicat"}); }
-  [[nodiscard]] bool says_heartbeat() const { return has({"heartbeat", "keepalive"}); }
-  [[nodiscard]] bool says_reply() const {
-    return has({"reply", "resp", "result"}) || folded_.ends_with("ack") || folded_.ends_with("res") ||
-           folded_.ends_with("ok");
-  }
-
- private:
-  std::string folded_;
-};
 
 bool is_marked_as_pre_vote(const Message& message, const RpcName& name, const BodyFields& fields) {
   if (name.says_pre_vote()) return true;
@@ -101,20 +80,69 @@ void Recognizer::recognize(Message& message, const Transcript& transcript) {
   message.raft = {};
   collect_commands(message.body, message.raft.commands);
   const BodyFields fields(message.body, names_);
-  if (message.reply_to == 0)
-    recognize_request(message, fields);
-  else if (message.reply_to <= transcript.messages.size())
+  if (transcript.front_end.one_way) {
+    recognize_one_way(message, fields, transcript);
+  } else if (message.reply_to == 0) {
+    if (const RpcName name(message.name); !is_marked_as_pre_vote(message, name, fields))
+      read_request(message, request_type(message, name, fields), fields, false);
+  } else if (message.reply_to <= transcript.messages.size()) {
     recognize_reply(message, transcript.message(message.reply_to), fields);
+  }
   senders_ |= server_bit(message.from);
   highest_term_ = std::max(highest_term_, message.raft.term.value_or(0));
   snapshot_seen_ |= message.snapshot_index != 0 || message.raft.type == RaftType::snapshot;
 }
 
-void Recognizer::recognize_request(Message& message, const BodyFields& fields) {
+void Recognizer::recognize_one_way(Message& message, const BodyFields& fields, const Transcript& transcript) {
   const RpcName name(message.name);
-  if (is_marked_as_pre_vote(message, name, fields)) return;
   RaftMessage& raft = message.raft;
-  raft.type = request_type(message, name, fields);
+  if (is_relay(message, fields, transcript)) {
+    raft = {.relays = true};
+    return;
+  }
+  if (is_marked_as_pre_vote(message, name, fields)) {
+    raft.pre_vote = pre_vote_seen_ = true;
+    return;
+  }
+  // An error's code is Maelstrom's, and says nothing about the log.
+  if (name.is_one_of({"error"})) return;
+
+  const RaftType type =
+      one_way_request_type(message, request_type(message, name, fields), fields, transcript);
+  // A leader may send its next request "in reply to" a follower's answer.
+  if (message.reply_to != 0 && transcript.message(message.reply_to).likely_request() != 0 &&
+      type != RaftType::other)
+    message.reply_to = 0;
+  if (message.reply_to != 0) return recognize_reply(message, transcript.message(message.reply_to), fields);
+
+  read_request(message, type, fields, true);
+  if (type == RaftType::other) return recognize_unpaired_reply(message, fields, transcript);
+  const auto lacks_term = [](const LogEntry& entry) { return !entry.term; };
+  if (std::all_of(raft.entries.begin(), raft.entries.end(), lacks_term) && !raft.entries.empty())
+    term_finder_.find_terms(*fields.find(FieldRole::entries), raft);
+}
+
+void Recognizer::recognize_unpaired_reply(Message& reply, const BodyFields& fields,
+                                          const Transcript& transcript) {
+  const Message* request = guess_request(reply, fields, transcript);
+  if (request == nullptr) return;
+  RaftMessage& raft = reply.raft;
+  const FieldRole flag = fields.has(FieldRole::granted) ? FieldRole::granted : FieldRole::success;
+  if (const Value* value = fields.find(flag); value != nullptr && value->kind == Value::Kind::boolean)
+    raft.accepted = value->number != 0;
+  // A granted PreVote may look just like a vote.
+  if (request->raft.type == RaftType::vote_request && raft.accepted == true && raft.term && !pre_vote_seen_)
+    if (const Message* first = first_vote_request(reply, *raft.term, transcript)) {
+      reply.reply_to = first->id;
+      return recognize_reply(reply, *first, fields);
+    }
+  raft.guessed_type = reply_type(request->raft.type);
+  raft.guessed_request = request->id;
+}
+
+void Recognizer::read_request(Message& message, RaftType type, const BodyFields& fields, bool from_node) {
+  RaftMessage& raft = message.raft;
+  raft.type = type;
   raft.term = take_number(raft, RaftField::term, fields, FieldRole::term);
   const auto take_position = [&](FieldRole index, FieldRole term) {
     if (!raft.log_index) raft.log_index = take_number(raft, RaftField::log_index, fields, index);
@@ -132,7 +160,7 @@ void Recognizer::recognize_request(Message& message, const BodyFields& fields) {
   }
   if (raft.type == RaftType::append || raft.type == RaftType::snapshot) {
     note_position(raft, RaftField::entries, fields, FieldRole::entries);
-    raft.entries = fields.entries(names_);
+    raft.entries = fields.entries(names_, from_node);
   }
 }
 
@@ -193,8 +221,11 @@ std::optional<bool> Recognizer::read_append_code(const Value& code, const RaftMe
 }
 
 bool is_heartbeat(const Message& message) {
-  if (message.reply_to != 0) return false;
-  if (message.raft.type == RaftType::other) return RpcName(message.name).says_heartbeat();
+  if (message.likely_request() != 0) return false;
+  if (message.raft.type == RaftType::other) {
+    const RpcName name(message.name);
+    return name.says_heartbeat() && !name.says_result();
+  }
   return message.raft.type == RaftType::append && message.raft.entries.empty() && message.snapshot_index == 0;
 }
 

@@ -8,6 +8,7 @@
 #include "base/result.h"
 #include "scenarios/testing/body_fields.h"
 #include "scenarios/testing/field_names.h"
+#include "scenarios/testing/node_entries.h"
 #include "scenarios/testing/transcript.h"
 
 namespace paxoscope::testing {
@@ -23,21 +24,26 @@ class Recognizer {
   /// Adds the program's spelling of a field, given as "prevlogindex=NAME".
   Result<void> add_name(std::string_view assignment);
 
-  /// Fills in `message.raft`. Call it for each message in order. `message` may belong to `transcript`.
+  /// Fills in `message.raft`. Call it for each message in order. `message` may belong to `transcript`. It
+  /// also corrects the `reply_to` of a one-way message, which needs `message.sent`.
   void recognize(Message& message, const Transcript& transcript);
 
  private:
-  void recognize_request(Message& message, const BodyFields& fields);
+  void recognize_one_way(Message& message, const BodyFields& fields, const Transcript& transcript);
+  void recognize_unpaired_reply(Message& reply, const BodyFields& fields, const Transcript& transcript);
+  void read_request(Message& message, RaftType type, const BodyFields& fields, bool from_node);
   void recognize_reply(Message& reply, const Message& request, const BodyFields& fields);
   /// Returns whether an AppendEntries succeeded, if the run has revealed what its result code means.
   std::optional<bool> read_append_code(const Value& code, const RaftMessage& request,
                                        const RaftMessage& reply);
 
   FieldNames names_;
+  TermFinder term_finder_;
   std::optional<std::string> success_code_;  ///< The code of an AppendEntries that had to succeed.
   bool code_varies_ = false;                 ///< The code has also reported a log mismatch.
   bool one_means_granted_ = false;           ///< For a program whose voteGranted is a number.
   bool snapshot_seen_ = false;
+  bool pre_vote_seen_ = false;
   ServerSet senders_ = 0;
   int64_t highest_term_ = 0;
 };

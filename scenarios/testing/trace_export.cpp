@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "scenarios/testing/trace_clients.h"
 #include "scenarios/testing/trace_messages.h"
 #include "scenarios/testing/trace_states.h"
 #include "scenarios/testing/trace_steps.h"
@@ -26,6 +27,7 @@ traces::FailureType traced_failure_type(FailureKind kind) {
     case FailureKind::violation:
       break;
     case FailureKind::crash:
+    case FailureKind::output:
       return traces::FailureType::crash;
     case FailureKind::hang:
       return traces::FailureType::hang;
@@ -68,10 +70,10 @@ std::string_view without_log_time(std::string_view print) {
 /// A step takes its headline from its first line, so its lines are written in this order.
 int headline_rank(const traces::TraceLine& line) {
   constexpr traces::LineKind kOrder[] = {
-      traces::LineKind::start, traces::LineKind::stop, traces::LineKind::receive, traces::LineKind::action,
-      traces::LineKind::event, traces::LineKind::link, traces::LineKind::step,    traces::LineKind::state,
-      traces::LineKind::send,  traces::LineKind::hold, traces::LineKind::drop,    traces::LineKind::print,
-      traces::LineKind::story};
+      traces::LineKind::start,  traces::LineKind::stop,  traces::LineKind::receive, traces::LineKind::ask,
+      traces::LineKind::action, traces::LineKind::event, traces::LineKind::link,    traces::LineKind::step,
+      traces::LineKind::answer, traces::LineKind::state, traces::LineKind::send,    traces::LineKind::hold,
+      traces::LineKind::drop,   traces::LineKind::print, traces::LineKind::story};
   return static_cast<int>(std::find(std::begin(kOrder), std::end(kOrder), line.kind) - std::begin(kOrder));
 }
 
@@ -82,6 +84,7 @@ class TraceExporter {
         failure_(failure),
         placer_(transcript),
         states_(transcript, placer_, texts_),
+        clients_(transcript, texts_),
         first_print_(first_traced_print(transcript)),
         lengths_(transcript.servers + 1),
         ended_(transcript.messages.size() + 1) {}
@@ -125,7 +128,11 @@ class TraceExporter {
 
   traces::TraceHeader header(const TraceInfo& info) {
     traces::TraceHeader header;
-    header.protocol = texts_.intern("raft");
+    const std::vector<Message>& messages = transcript_.messages;
+    const auto is_raft = [](const Message& message) { return message.raft.type != RaftType::other; };
+    const bool raft = !transcript_.front_end.clients || messages.empty() ||
+                      std::any_of(messages.begin(), messages.end(), is_raft);
+    header.protocol = texts_.intern(raft ? "raft" : "lin-kv");
     header.title =
         texts_.intern(concat(info.program.empty() ? "Your Raft" : info.program, ", seed ", info.seed));
     for (ServerId server = 1; server <= transcript_.servers; ++server) {
@@ -217,11 +224,14 @@ class TraceExporter {
                                            told_messages_.contains(event.message), transcript_, placer_,
                                            texts_));
       case EventType::delivered:
-        ended_[event.message] = true;
-        return lines.push_back(line_of(traces::LineKind::receive, server, {}, event.message));
+        return end_arrow(line_of(traces::LineKind::receive, server), event.message, lines);
       case EventType::lost:
-        // A request is also lost if its receiver crashes before it replies, but its arrow has ended by then.
-        if (!ended_[event.message]) lines.push_back(line_of(traces::LineKind::drop, 0, {}, event.message));
+        return end_arrow(line_of(traces::LineKind::drop, 0), event.message, lines);
+      case EventType::duplicated:
+        copied_.insert(event.message);
+        lines.push_back(traced_send(transcript_.message(event.message),
+                                    told_messages_.contains(event.message), transcript_, placer_, texts_));
+        lines.back().id = copy_id(event.message);
         return;
       case EventType::held:
         return lines.push_back(line_of(traces::LineKind::hold, 0, {}, event.message));
@@ -259,6 +269,7 @@ class TraceExporter {
       case EventType::invoked:
       case EventType::answered:
       case EventType::gave_up:
+        if (std::optional<traces::TraceLine> line = clients_.report(index)) lines.push_back(std::move(*line));
         return;
       case EventType::link_cut:
       case EventType::link_healed:
@@ -269,6 +280,17 @@ class TraceExporter {
       case EventType::state:
         return;
     }
+  }
+
+  traces::TextId copy_id(MessageId message) { return texts_.intern(concat(message, " (copy)")); }
+
+  /// Adds `line` as the end of the message's arrow or, if that has ended, of its copy's.
+  void end_arrow(traces::TraceLine line, MessageId message, std::vector<traces::TraceLine>& lines) {
+    // A call is also lost if its receiver crashes before it replies, but its arrow has ended by then.
+    if (ended_[message] && !copied_.contains(message)) return;
+    line.id = ended_[message] ? copy_id(message) : texts_.intern(std::to_string(message));
+    ended_[message] = true;
+    lines.push_back(std::move(line));
   }
 
   void add_print(EventIndex index, std::vector<traces::TraceLine>& lines) {
@@ -318,10 +340,12 @@ class TraceExporter {
   traces::TextPool texts_;
   LogPlacer placer_;
   StateReporter states_;
+  ClientReporter clients_;
   size_t first_print_;
   std::set<MessageId> told_messages_;  ///< The messages of the story, and the requests that they answer.
   std::vector<LogIndex> lengths_;      ///< By server: the length of its log as last reported.
-  std::vector<bool> ended_;            ///< By message: it has been delivered.
+  std::vector<bool> ended_;            ///< By message: it has been delivered or lost.
+  std::set<MessageId> copied_;
   Removal last_removal_, removal_at_verdict_;
 };
 

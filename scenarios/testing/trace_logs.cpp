@@ -104,6 +104,14 @@ std::optional<int64_t> LogPlacer::anchored_start(const std::vector<LogEntry>& st
   return {};
 }
 
+PlacedLog LogPlacer::place_at(const std::vector<LogEntry>& stored, int64_t first_index) const {
+  int64_t index = from_wire(first_index);
+  PlacedLog log{.compacted = std::max<int64_t>(index - 1, 0)};
+  for (const LogEntry& entry : stored)
+    if (index++ > 0) log.entries.emplace_back(entry);
+  return log;
+}
+
 PlacedLog LogPlacer::place(const std::vector<LogEntry>& stored, int64_t snapshot) const {
   // Without a snapshot, position alone decides, so an entry that the program has misplaced is drawn where it
   // is. After compaction, a dummy usually stands for the snapshot's last entry.

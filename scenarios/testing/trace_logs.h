@@ -43,6 +43,8 @@ class LogPlacer {
   /// Places a log as a server stores it. `snapshot` is the index of the newest snapshot that the server may
   /// have, or 0.
   [[nodiscard]] PlacedLog place(const std::vector<LogEntry>& stored, int64_t snapshot) const;
+  /// Places a log whose first element has this index in the program's messages.
+  [[nodiscard]] PlacedLog place_at(const std::vector<LogEntry>& stored, int64_t first_index) const;
 
  private:
   void learn_from_appends(const Transcript& transcript);

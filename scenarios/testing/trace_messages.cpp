@@ -16,11 +16,12 @@ namespace {
 constexpr size_t kMaxTracedItems = 3;
 constexpr size_t kMaxTracedFieldBytes = 200;
 
-/// Appends a value as Go's %v prints it, and stops once the text is too long to show.
-void append_traced_value(const Value& value, std::string& text) {
+/// Appends a value as Go's %v prints it, and stops once the text is too long to show. A node's value keeps
+/// the names of its members, as in JSON.
+void append_traced_value(const Value& value, bool from_node, std::string& text) {
   switch (value.kind) {
     case Value::Kind::null:
-      return append_piece(text, "nil");
+      return append_piece(text, from_node ? "null" : "nil");
     case Value::Kind::boolean:
       return append_piece(text, value.number != 0 ? "true" : "false");
     case Value::Kind::number:
@@ -40,15 +41,16 @@ void append_traced_value(const Value& value, std::string& text) {
       std::min(value.items.size(), is_list && count > kMaxTracedItems ? kMaxTracedItems - 1 : count);
   text += is_list ? '[' : '{';
   for (size_t i = 0; i < shown && text.size() <= kMaxTracedFieldBytes; ++i) {
-    if (i > 0) text += ' ';
-    append_traced_value(value.items[i], text);
+    if (i > 0) text += from_node ? ", " : " ";
+    if (from_node && !is_list) text += concat(value.items[i].name.substr(0, kMaxTracedFieldBytes), ": ");
+    append_traced_value(value.items[i], from_node, text);
   }
   if (shown < count) text += concat(" and ", count - shown, " more");
   text += text.size() > kMaxTracedFieldBytes ? "…" : is_list ? "]" : "}";
 }
 
 const RaftMessage* traced_request(const Message& message, const Transcript& transcript) {
-  return message.reply_to != 0 ? &transcript.message(message.reply_to).raft : nullptr;
+  return message.likely_request() != 0 ? &transcript.message(message.likely_request()).raft : nullptr;
 }
 
 MessageFamily traced_family(const Message& message, bool in_story, const Transcript& transcript) {
@@ -65,7 +67,7 @@ std::string traced_summary(const Message& message, const Transcript& transcript,
   const RaftMessage& raft = message.raft;
   const RaftMessage* request = traced_request(message, transcript);
   if (raft.accepted && !*raft.accepted) return "refused";
-  if (raft.type == RaftType::vote_reply && raft.accepted) return "granted";
+  if (message.likely_type() == RaftType::vote_reply && raft.accepted) return "granted";
   const RaftMessage& about = request != nullptr ? *request : raft;
   if (!about.log_index) return {};
   const int64_t index = placer.from_wire(*about.log_index),
@@ -92,8 +94,10 @@ void add_traced_entries(const RaftMessage& append, const LogPlacer& placer, trac
 
 traces::TraceLine traced_send(const Message& message, bool in_story, const Transcript& transcript,
                               const LogPlacer& placer, traces::TextPool& texts) {
-  const std::string name =
-      concat(message.name.substr(message.name.rfind('.') + 1), message.reply_to != 0 ? " reply" : "");
+  const bool from_node = transcript.front_end.one_way;
+  const std::string name = from_node ? message.name
+                                     : concat(message.name.substr(message.name.rfind('.') + 1),
+                                              message.reply_to != 0 ? " reply" : "");
   traces::TraceLine line;
   line.kind = traces::LineKind::send;
   line.server = message.from;
@@ -109,14 +113,17 @@ traces::TraceLine traced_send(const Message& message, bool in_story, const Trans
   if (message.reply_to != 0) report.reply_to = texts.intern(std::to_string(message.reply_to));
   const auto add_field = [&](const std::string& field, const Value& value) {
     std::string text;
-    append_traced_value(value, text);
+    append_traced_value(value, from_node, text);
     if (report.fields.size() < traces::kMaxMessageParts)
       report.fields.emplace_back(texts.intern(field), texts.intern(text));
   };
-  if (message.body.kind == Value::Kind::record)
-    for (const Value& field : message.body.items) add_field(field.name, field);
-  else if (message.body.kind != Value::Kind::null)
+  if (message.body.kind == Value::Kind::record) {
+    for (const Value& field : message.body.items) {
+      if (!from_node || field.name != "type") add_field(field.name, field);
+    }
+  } else if (message.body.kind != Value::Kind::null) {
     add_field("value", message.body);
+  }
   if (in_story) {
     report.method = texts.intern(message.name);
     add_traced_entries(message.raft, placer, texts, report);

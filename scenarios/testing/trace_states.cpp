@@ -13,7 +13,9 @@ Epoch traced_term(std::optional<int64_t> term) {
 
 traces::ReportedEntry traced_entry(const LogEntry& entry, traces::TextPool& texts) {
   return {.kind = traces::ReportedEntry::Kind::entry,
-          .label = texts.intern(entry.command != 0 ? std::to_string(entry.command) : kEmptyEntry),
+          .label = texts.intern(entry.command != 0      ? std::to_string(entry.command)
+                                : entry.unnumbered_read ? "read"
+                                                        : kEmptyEntry),
           .epoch = traced_term(entry.term)};
 }
 
@@ -31,6 +33,7 @@ void StateReporter::observe(const Event& event) {
       server.down = false;
       server.reported.reset();
       server.applied = server.campaign_term = server.leader_term = 0;
+      if (transcript_.front_end.clients) server.state.reset();
       break;
     case EventType::crashed:
       server.down = true;
@@ -69,14 +72,22 @@ void StateReporter::hear(const Message& message, Server& sender) {
   if (raft.type == RaftType::vote_request) sender.campaign_term = std::max(sender.campaign_term, term);
   if (raft.type == RaftType::append || raft.type == RaftType::snapshot)
     sender.leader_term = std::max(sender.leader_term, term);
-  const bool accepts =
-      raft.type == RaftType::append_reply && raft.accepted.value_or(false) && message.reply_to != 0;
-  const RaftMessage& append = accepts ? transcript_.message(message.reply_to).raft : raft;
+  const bool accepts = message.likely_type() == RaftType::append_reply && raft.accepted.value_or(false) &&
+                       message.likely_request() != 0;
+  const RaftMessage& append = accepts ? transcript_.message(message.likely_request()).raft : raft;
   if (append.type != RaftType::append) return;
   if (accepts) sender.campaign_term = 0;
   if (!append.log_index) return;
   const int64_t previous = placer_.from_wire(*append.log_index);
   if (!has_true_logs_) sender.heard_log.hear_append(previous, append);
+  // A node does not show what it applies, so its commit index is the one that it sends or accepts.
+  if (transcript_.front_end.clients && append.leader_commit) {
+    const int64_t vouched =
+        accepts ? previous + static_cast<int64_t>(append.entries.size()) : sender.heard_log.length();
+    const int64_t announced = placer_.from_wire(*append.leader_commit);
+    sender.applied =
+        std::max(sender.applied, has_true_logs_ && !accepts ? announced : std::min(announced, vouched));
+  }
   if (accepts)
     sender.acknowledged =
         std::max(sender.acknowledged, previous + static_cast<int64_t>(append.entries.size()));
@@ -88,10 +99,13 @@ StateReporter::Shown StateReporter::shown(const Server& server) const {
   Shown now{.term = state.term.value_or(server.heard_term), .voted_for = state.voted_for};
   if (now.term > 0 && server.campaign_term == now.term && server.leader_term != now.term)
     now.role = Role::candidate;
+  if (state.campaigns) now.role = *state.campaigns ? Role::candidate : Role::follower;
   if (state.leads.value_or(now.term > 0 && server.leader_term == now.term)) now.role = Role::leader;
   now.committed =
       std::max<int64_t>(state.commit_index ? placer_.from_wire(*state.commit_index) : server.applied, 0);
-  if (state.log)
+  if (state.log && state.first_index)
+    now.log = placer_.place_at(*state.log, *state.first_index);
+  else if (state.log)
     now.log = placer_.place(*state.log, server.snapshot);
   else
     now.log = has_true_logs_ && server.reported ? server.reported->log : server.heard_log;

@@ -22,15 +22,15 @@ class StepGrouper {
   size_t add(EventIndex index, size_t earliest) {
     const Event& event = transcript_.events[index];
     size_t step = continued_step(event);
-    if (step == kNone || step < earliest || steps_[step].time_us != event.time_us) step = begin_step(event);
+    if (step == kNone || step < earliest || !is_same_instant(step, event)) step = begin_step(event);
     steps_[step].events.push_back(index);
     if (event.type == EventType::sent) sent_in_[event.message] = step;
     return step;
   }
 
   size_t begin_step(const Event& event) {
-    const bool by_network =
-        is_link_event(event) || event.type == EventType::lost || event.type == EventType::held;
+    const bool by_network = is_link_event(event) || event.type == EventType::lost ||
+                            event.type == EventType::held || event.type == EventType::duplicated;
     const ServerId server = by_network ? 0 : event.server;
     if (server != 0) latest_[server] = steps_.size();
     steps_.push_back({event.time_us, server});
@@ -41,6 +41,15 @@ class StepGrouper {
 
  private:
   static constexpr size_t kNone = SIZE_MAX;
+  static constexpr TimeUs kReactionUs = 10'000;
+
+  /// In real time, what a server does comes a little later than its cause. Only the last step can be
+  /// continued then, since the steps must stay in the order of their events.
+  [[nodiscard]] bool is_same_instant(size_t step, const Event& event) const {
+    const TimeUs delay_us = event.time_us - steps_[step].time_us;
+    return delay_us == 0 || (!transcript_.front_end.exact && step != 0 && step + 1 == steps_.size() &&
+                             delay_us <= kReactionUs);
+  }
 
   /// Returns the step that the event would continue if that is at the same instant.
   [[nodiscard]] size_t continued_step(const Event& event) const {
@@ -49,6 +58,8 @@ class StepGrouper {
       case EventType::delivered:
       case EventType::crashed:
       case EventType::aborted:
+      case EventType::invoked:
+      case EventType::gave_up:
         return kNone;
       case EventType::started:
         return latest_[event.server] == 0 ? 0 : kNone;
@@ -58,6 +69,7 @@ class StepGrouper {
                    : latest_[event.server];
       case EventType::lost:
       case EventType::held:
+      case EventType::duplicated:
         return sent_in_[event.message];
       case EventType::link_cut:
       case EventType::link_healed:

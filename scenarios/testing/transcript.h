@@ -75,7 +75,8 @@ struct Answer {
 
 struct LogEntry {
   std::optional<int64_t> term = {};
-  int64_t command = 0;  ///< 0 for an entry without a client command, such as a no-op or a dummy.
+  int64_t command = 0;           ///< 0 for an entry without a client command, such as a no-op or a dummy.
+  bool unnumbered_read = false;  ///< It holds a client's read, without the number that would identify it.
   bool operator==(const LogEntry&) const = default;
 };
 
@@ -105,6 +106,15 @@ struct RaftMessage {
   /// For each RaftField, the position from 1 of the body's top-level field that holds it, or 0.
   std::array<uint8_t, kRaftFieldCount> positions = {};
   std::vector<int64_t> commands = {};  ///< The client commands anywhere in the body, whatever its type.
+
+  // Only one-way messages have the following.
+  bool pre_vote = false;
+  /// It passes on a client's request or the answer to one. It changes no log, so it has no `commands`.
+  bool relays = false;
+  /// For a reply without Message::reply_to, whose `type` is `other`: what it seems to be and to answer.
+  /// These, and its `accepted`, steer schedules and explain stalls, but prove nothing.
+  RaftType guessed_type = RaftType::other;
+  MessageId guessed_request = 0;
 };
 
 struct Message {
@@ -121,6 +131,11 @@ struct Message {
   LogIndex snapshot_index = 0;  ///< Not 0: it carries the snapshot that the service took at this index.
   RaftMessage raft = {};        ///< Filled in by the recognizer.
   EventIndex sent = 0;          ///< Filled in by the player.
+
+  [[nodiscard]] RaftType likely_type() const {
+    return raft.type != RaftType::other ? raft.type : raft.guessed_type;
+  }
+  [[nodiscard]] MessageId likely_request() const { return reply_to != 0 ? reply_to : raft.guessed_request; }
 };
 
 /// A server's true state, read from its memory while it is idle. A node may instead print its state. That is
@@ -180,6 +195,8 @@ enum class EventType : uint8_t {
   invoked,   ///< A client sends its request to `server`.
   answered,  ///< `server` sends the client `answer`. It may be late, or not the first.
   gave_up,   ///< The client stops waiting, so the outcome is unknown.
+  /// The network copies `message`, which is therefore delivered or lost twice.
+  duplicated,
 };
 
 /// The contents of a snapshot that the service restores.

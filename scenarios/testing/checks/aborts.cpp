@@ -5,6 +5,7 @@
 #include "base/assert.h"
 #include "scenarios/testing/checks/endings.h"
 #include "scenarios/testing/checks/failure_builder.h"
+#include "scenarios/testing/field_names.h"
 
 namespace paxoscope::testing {
 
@@ -22,6 +23,23 @@ bool stack_names(const std::string& stack, const std::string& function) {
   return false;
 }
 
+/// Returns whether the message that the event `arrival` delivers has been delivered before.
+bool arrives_again(const Transcript& transcript, EventIndex arrival) {
+  const MessageId id = transcript.events[arrival].message;
+  return std::any_of(
+      transcript.events.begin() + transcript.message(id).sent, transcript.events.begin() + arrival,
+      [id](const Event& event) { return event.type == EventType::delivered && event.message == id; });
+}
+
+/// Returns whether another reply to the same request has been delivered, because the request was duplicated.
+bool has_earlier_reply(const Transcript& transcript, const Message& reply) {
+  return std::any_of(transcript.events.begin() + transcript.message(reply.reply_to).sent,
+                     transcript.events.end(), [&](const Event& event) {
+                       return event.type == EventType::delivered && event.message != reply.id &&
+                              transcript.message(event.message).reply_to == reply.reply_to;
+                     });
+}
+
 /// Adds what the server was given in the instant of the abort, and returns a phrase for the verdict.
 std::string add_last_input(const Transcript& transcript, FailureBuilder& failure) {
   const Event& end = transcript.events.back();
@@ -33,7 +51,7 @@ std::string add_last_input(const Transcript& transcript, FailureBuilder& failure
     if (event.type == EventType::sent) answered.push_back(transcript.message(event.message).reply_to);
     if (event.server == end.server &&
         (event.type == EventType::delivered || event.type == EventType::started ||
-         event.type == EventType::snapshot_taken))
+         event.type == EventType::snapshot_taken || event.type == EventType::invoked))
       inputs.push_back(i);
   }
   if (inputs.empty()) return "";
@@ -41,8 +59,14 @@ std::string add_last_input(const Transcript& transcript, FailureBuilder& failure
   const Event& input = transcript.events[inputs.front()];
   const std::string name = transcript.name(end.server);
   if (input.type == EventType::started) {
-    failure.step(inputs.front(), concat(name, " starts"), "It reads its persisted state.");
+    failure.step(inputs.front(), concat(name, " starts"),
+                 transcript.front_end.clients ? "" : "It reads its persisted state.");
     return " just after it started";
+  }
+  if (input.type == EventType::invoked) {
+    if (inputs.size() > 1) return "";
+    failure.invocation_step(inputs.front());
+    return concat(" just after ", operation_text(transcript.operation(input.command)), " arrived");
   }
   if (input.type == EventType::snapshot_taken) {
     failure.step(inputs.front(), concat(name, " takes a snapshot up to index ", input.index));
@@ -52,15 +76,19 @@ std::string add_last_input(const Transcript& transcript, FailureBuilder& failure
 
   const Message& message = transcript.message(input.message);
   const std::string sender = transcript.name(message.from);
+  const bool copy = arrives_again(transcript, inputs.front());
   const std::string delay =
-      concat("It arrives ", span_text(input.time_us - transcript.events[message.sent].time_us), " later.");
+      concat(copy ? "A second copy arrives " : "It arrives ",
+             span_text(input.time_us - transcript.events[message.sent].time_us), " later.");
   failure.blame(message);
   if (message.reply_to != 0) {
     const Message& request = transcript.message(message.reply_to);
     failure.step(request.sent, concat(name, " sends ", payload_text(request), " to ", sender));
     failure.step(message.sent, concat(sender, " replies"), delay);
     failure.step(inputs.front(), concat(name, " receives the reply"));
-    return concat(" just after ", sender, "'s reply to ", rpc_text(message), " arrived");
+    const bool repeated = copy || has_earlier_reply(transcript, message);
+    return concat(" just after ", repeated ? "a duplicate of " : "", sender, "'s reply to ",
+                  rpc_text(request), " arrived");
   }
   failure.step(message.sent, concat(sender, " sends ", payload_text(message), " to ", name), delay);
   failure.step(inputs.front(), concat(name, " receives the request"));
@@ -82,6 +110,20 @@ const char* panic_advice(const std::string& text) {
   return "";
 }
 
+const char* node_panic_advice(const std::string& text) {
+  const std::string folded = fold_name(text);
+  const auto has = [&](const char* part) { return folded.find(part) != std::string::npos; };
+  if (has("index") || has("outofrange") || has("outofbounds"))
+    return "Find out where the index came from, because a bounds check alone may only hide the bug. It may "
+           "be "
+           "left from an earlier term, come from a late message, or have been lowered once for each of "
+           "several "
+           "refusals of the same request.";
+  return "A node must survive messages that are late, duplicated or from an earlier term. Its last prints "
+         "may "
+         "say more.";
+}
+
 FailureKind failure_kind_of(Abort::Kind kind) {
   if (kind == Abort::Kind::panic || kind == Abort::Kind::exit) return FailureKind::crash;
   if (kind == Abort::Kind::stray_output || kind == Abort::Kind::protocol_error) return FailureKind::output;
@@ -100,10 +142,10 @@ Failure describe_bad_output(const Transcript& transcript) {
     failure.advice("Print to standard error instead.");
     failure.step(last, concat(who, " prints to standard output"), text);
   } else {
-    failure.verdict(who, " ", text, text.ends_with('.') ? "" : ".");
-    failure.advice(
-        "A node writes each message to standard output as one line of JSON with src, dest and body, and "
-        "flushes it.");
+    const size_t stop = text.find(". ");
+    const std::string breach = text.substr(0, stop);
+    failure.verdict(who, " ", breach, breach.ends_with('.') ? "" : ".");
+    if (stop != std::string::npos) failure.advice(text.substr(stop + 2));
     failure.step(last, concat(who, " breaks the protocol"));
   }
   return failure.finish();
@@ -126,7 +168,8 @@ Failure describe_abort(const Transcript& transcript) {
     case Abort::Kind::protocol_error:
       return checks::describe_bad_output(transcript);
     case Abort::Kind::panic:
-      failure.advice(checks::panic_advice(abort.text));
+      failure.advice(transcript.front_end.clients ? checks::node_panic_advice(abort.text)
+                                                  : checks::panic_advice(abort.text));
       break;
     case Abort::Kind::exit:
       what = " ended the process";

@@ -64,6 +64,52 @@ void remark_on_last_entry(FailureBuilder& failure, const Message& request, const
   }
 }
 
+/// Returns the AppendEntries that explains why a node's log ends at `last_index`, or null: the last one to
+/// reach the node, if that came after `ack`, ends at that index and was accepted.
+const Message* truncating_append(const Moment& now, const Acknowledgement& ack,
+                                 std::optional<int64_t> last_index, EventIndex& arrival) {
+  const Message& reply = now.transcript.message(ack.reply);
+  if (now.evidence.server(reply.from).restarted_since(reply.sent)) return nullptr;
+  for (arrival = now.index; arrival-- > reply.sent;) {
+    const Event& event = now.transcript.events[arrival];
+    if (event.type != EventType::delivered || event.server != reply.from) continue;
+    const Message& append = now.transcript.message(event.message);
+    const MessageId answer = now.evidence.message(append.id).reply;
+    if (append.raft.type != RaftType::append || !append.raft.log_index || answer == 0 ||
+        now.transcript.message(answer).raft.accepted != true)
+      continue;
+    return last_index_of(append) == last_index && last_index < ack.index ? &append : nullptr;
+  }
+  return nullptr;
+}
+
+void blame_late_append(const Moment& now, FailureBuilder& failure, const Acknowledgement& ack,
+                       const Message& append, EventIndex arrival) {
+  const std::string name = now.name(append.to);
+  const std::string lost = entries_text(last_index_of(append) + 1, *ack.index);
+  const bool late = append.sent < now.request_of(now.transcript.message(ack.reply)).sent;
+  const TimeUs delay_us = now.transcript.events[arrival].time_us - now.transcript.events[append.sent].time_us;
+  failure.verdict(late ? "A late " : concat(now.name(append.from), "'s "), rpc_text(append), " made ", name,
+                  " delete ", lost, ", which it had acknowledged.");
+  failure.advice(
+      "Requests can arrive late and out of order. Compare the new entries with the log one by one, and "
+      "truncate only at the first one whose term differs. If none differs, keep everything that follows.");
+  failure.same_bug_as("R3.conflict");
+  failure.step(append.sent, concat(now.name(append.from), " sends ", payload_text(append), " to ", name),
+               !late ? ""
+                     : concat("The network ",
+                              arrival != now.arrival(append) ? "delivers a copy after " : "delays it by ",
+                              span_text(delay_us), "."));
+  failure.step(
+      arrival, concat(name, " accepts the ", late ? "late " : "", "request"),
+      concat("It ends at index ", last_index_of(append), ", and does not conflict with ", lost, "."));
+  failure.blame(append);
+  if (append.raft.entries.empty())
+    failure.remark(RaftField::log_index, concat("before entry ", *ack.index), true);
+  else
+    failure.remark(RaftField::entries, concat("end at index ", last_index_of(append)), true);
+}
+
 /// Without true logs, only a server's own vote request reveals where its log ends.
 std::optional<Failure> check_own_request(const Moment& now, const Message& request) {
   const ServerFacts& server = now.evidence.server(request.from);
@@ -100,7 +146,13 @@ std::optional<Failure> check_own_request(const Moment& now, const Message& reque
   }
   failure.step(now.index, concat(name, " asks for votes in term ", *request.raft.term),
                concat("It says that its log ends at ", last_entry_text(request.raft), "."));
-  remark_on_last_entry(failure, request, *ack);
+  EventIndex arrival = kNever;
+  const bool exact_index = now.transcript.front_end.one_way && tolerance == 0;
+  if (const Message* append =
+          exact_index ? truncating_append(now, *ack, request.raft.log_index, arrival) : nullptr)
+    blame_late_append(now, failure, *ack, *append, arrival);
+  else
+    remark_on_last_entry(failure, request, *ack);
   return failure.finish();
 }
 

@@ -7,6 +7,7 @@
 #include "scenarios/testing/checks/completeness_check.h"
 #include "scenarios/testing/checks/evidence.h"
 #include "scenarios/testing/checks/leader_checks.h"
+#include "scenarios/testing/checks/linearizable_check.h"
 #include "scenarios/testing/checks/log_matching_check.h"
 #include "scenarios/testing/checks/one_vote_check.h"
 #include "scenarios/testing/checks/service_checks.h"
@@ -21,14 +22,16 @@ constexpr CheckId kReportingOrder[] = {
     CheckId::one_leader,       CheckId::leader_majority, CheckId::stale_term,  CheckId::one_vote,
     CheckId::vote_restriction, CheckId::log_matching,    CheckId::ack_kept,    CheckId::apply_order,
     CheckId::decided_agree,    CheckId::commit_majority, CheckId::commit_term, CheckId::leader_complete,
-    CheckId::snapshots_agree,
+    CheckId::snapshots_agree,  CheckId::linearizable,
 };
 
 }  // namespace
 
 struct Checks::Parts {
-  Parts(uint32_t servers, bool takes_snapshots) : evidence(servers), snapshots(takes_snapshots) {}
+  Parts(uint32_t servers, bool takes_snapshots, bool has_store)
+      : evidence(servers), snapshots(takes_snapshots), store(has_store) {}
 
+  [[nodiscard]] bool proves_nothing(const checks::Moment& now) const;
   std::optional<Failure> run(CheckId check, const checks::Moment& now);
   void add_coverage(const checks::Moment& now);
   void add_reply_coverage(const checks::Moment& now, const Message& reply);
@@ -42,6 +45,7 @@ struct Checks::Parts {
   checks::CompletenessCheck completeness;
   checks::AgreementCheck agreement;
   bool snapshots;
+  bool store;
   std::vector<CheckId> enabled;
   Coverage coverage;
   bool votes_describe_logs = false;
@@ -77,16 +81,36 @@ std::optional<Failure> Checks::Parts::run(CheckId check, const checks::Moment& n
     case CheckId::snapshots_agree:
       return checks::check_snapshot(now, services);
     case CheckId::linearizable:
-      break;
+      return checks::check_linearizability(now);
   }
   return std::nullopt;
+}
+
+bool Checks::Parts::proves_nothing(const checks::Moment& now) const {
+  switch (now.event.type) {
+    case EventType::print:
+      return true;
+    case EventType::state:
+      return now.transcript.front_end.clients;
+    case EventType::answered:
+      return !store;
+    case EventType::delivered:
+      // A reply may answer either copy of a duplicated request, so only the first arrival counts.
+      return evidence.message(now.event.message).delivered != checks::kNever;
+    default:
+      return false;
+  }
 }
 
 void Checks::Parts::add_coverage(const checks::Moment& now) {
   const Event& event = now.event;
   if (evidence.claimed_term()) coverage.add_evidence(CheckId::one_leader);
-  if (event.type == EventType::proposed) {
+  if (now.transcript.front_end.clients) coverage.set_nodes(store);
+  if (evidence.newly_committed() != 0) coverage.add_evidence(CheckId::leader_complete);
+  if (event.type == EventType::proposed || event.type == EventType::invoked) {
     coverage.add_commands();
+  } else if (event.type == EventType::answered) {
+    if (event.answer->kind == Answer::Kind::ok) coverage.add_evidence(CheckId::linearizable);
   } else if (event.type == EventType::snapshot_restored) {
     coverage.add_evidence(CheckId::snapshots_agree);
   } else if (event.type == EventType::applied) {
@@ -96,8 +120,10 @@ void Checks::Parts::add_coverage(const checks::Moment& now) {
         evidence.wire().reliable() ? evidence.wire().entry_of(event.command) : nullptr;
     if (entry != nullptr && entry->index != event.index) coverage.add_oddity(Oddity::hidden_entries);
   } else if (event.type == EventType::sent) {
-    if (const Message& message = now.transcript.message(event.message); message.reply_to != 0)
-      add_reply_coverage(now, message);
+    const Message& message = now.transcript.message(event.message);
+    if (message.raft.type != RaftType::other) coverage.add_raft_message();
+    if (message.raft.guessed_type == RaftType::append_reply) coverage.add_oddity(Oddity::unpaired_replies);
+    if (message.reply_to != 0) add_reply_coverage(now, message);
   }
 }
 
@@ -118,8 +144,8 @@ void Checks::Parts::add_reply_coverage(const checks::Moment& now, const Message&
   entries_acknowledged |= !evidence.server(reply.from).acknowledged.empty();
 }
 
-Checks::Checks(uint32_t servers, const std::vector<std::string>& skipped_ids, bool snapshots)
-    : parts_(std::make_unique<Parts>(servers, snapshots)) {
+Checks::Checks(uint32_t servers, const std::vector<std::string>& skipped_ids, bool snapshots, bool store)
+    : parts_(std::make_unique<Parts>(servers, snapshots, store)) {
   parts_->coverage.set_snapshots(snapshots);
   for (const CheckId check : kReportingOrder) {
     if (std::find(skipped_ids.begin(), skipped_ids.end(), check_info(check).id) == skipped_ids.end())
@@ -135,7 +161,7 @@ Checks::~Checks() = default;
 
 std::optional<Failure> Checks::observe(const Transcript& transcript, EventIndex event) {
   const checks::Moment now{transcript, parts_->evidence, event, transcript.events[event]};
-  if (now.event.type == EventType::print) return std::nullopt;
+  if (parts_->proves_nothing(now)) return std::nullopt;
   parts_->evidence.add(transcript, event);
   parts_->add_coverage(now);
   for (const CheckId check : parts_->enabled)
@@ -154,7 +180,8 @@ Coverage Checks::coverage() const {
   add_if(CheckId::vote_restriction, indexed && parts_->entries_acknowledged && parts_->votes_describe_logs);
   add_if(CheckId::log_matching, indexed);
   add_if(CheckId::ack_kept, parts_->entries_acknowledged && (indexed || evidence.commands().logs_readable()));
-  add_if(CheckId::commit_majority, evidence.commands().visible_in_messages());
+  add_if(CheckId::commit_majority,
+         coverage.of_nodes() ? evidence.wire_is_complete() : evidence.commands().visible_in_messages());
   add_if(CheckId::commit_term, evidence.wire_is_complete());
   if (evidence.vote_kinds().found_pre_vote()) coverage.add_oddity(Oddity::unflagged_pre_vote);
   return coverage;

@@ -16,7 +16,8 @@ namespace paxoscope::testing {
 class Checks {
  public:
   /// `snapshots` says whether the service takes snapshots. Unknown IDs in `skipped_ids` are ignored.
-  Checks(uint32_t servers, const std::vector<std::string>& skipped_ids, bool snapshots);
+  /// `store` says whether the answers to clients count; before that stage, a node may answer as it likes.
+  Checks(uint32_t servers, const std::vector<std::string>& skipped_ids, bool snapshots, bool store = false);
   Checks(Checks&&) noexcept;
   Checks& operator=(Checks&&) noexcept;
   ~Checks();

@@ -31,13 +31,19 @@ void CommandTracker::add_proposed(const Event& event, EventIndex index) {
 
 void CommandTracker::add_applied(const Event& event, EventIndex index, int64_t highest_leader_term) {
   if (!is_command(event.command)) return;
-  CommandFacts& known = add_holder(event.command, event.server);
-  known.applied_by |= server_bit(event.server);
-  if (known.applied != kNever) return;
+  add_holder(event.command, event.server).applied_by |= server_bit(event.server);
+  add_committed(event.command, event.index, index, highest_leader_term);
+}
+
+bool CommandTracker::add_committed(int64_t command, int64_t wire_index, EventIndex index,
+                                   int64_t highest_leader_term) {
+  CommandFacts& known = edit(command);
+  if (known.applied != kNever) return false;
   known.applied = index;
-  known.applied_index = event.index;
+  known.applied_index = wire_index;
   known.applied_term = highest_leader_term;
-  applied_.push_back(event.command);
+  applied_.push_back(command);
+  return true;
 }
 
 void CommandTracker::add_true_log(ServerId server, const std::vector<LogEntry>* before,

@@ -19,7 +19,8 @@ struct CommandFacts {
   /// For each server, how many messages with the command it has received and not refused.
   std::array<uint32_t, kMaxServers> unrefused = {};
   EventIndex proposed = kNever;  ///< When a leader first accepted it.
-  EventIndex applied = kNever;   ///< When a server first applied it.
+  /// When a server first applied it. For a node: when one first told a client or a peer that it is committed.
+  EventIndex applied = kNever;
   int64_t applied_index = 0;
   int64_t applied_term = 0;  ///< No leader had a later term when it was first applied.
 };
@@ -32,6 +33,9 @@ class CommandTracker {
   void add_refused(const Message& request);
   void add_proposed(const Event& event, EventIndex index);
   void add_applied(const Event& event, EventIndex index, int64_t highest_leader_term);
+  /// Records that a node has shown the command to be committed at `wire_index`. Returns false if one had
+  /// before.
+  bool add_committed(int64_t command, int64_t wire_index, EventIndex index, int64_t highest_leader_term);
   /// `before` is the server's previous true log, which may be null.
   void add_true_log(ServerId server, const std::vector<LogEntry>* before, const std::vector<LogEntry>& log);
 

@@ -7,6 +7,13 @@ namespace paxoscope::testing::checks {
 
 namespace {
 
+constexpr const char* kMajorityRule =
+    "An entry is committed only once a majority of the servers have stored it (Raft paper, §5.3).";
+constexpr const char* kCountingAdvice =
+    "Set matchIndex to prevLogIndex + number of entries of the request that succeeded, not from the log's "
+    "current length or nextIndex. Ignore replies to requests of earlier terms, reset matchIndex after each "
+    "election, and count more than half of all servers.";
+
 bool is_first_application(const Moment& now) {
   return now.event.type == EventType::applied &&
          now.evidence.commands().facts(now.event.command).applied == now.index;
@@ -23,7 +30,7 @@ const Message* commit_announcement(const Moment& now) {
 
 void add_proposal_step(const Moment& now, FailureBuilder& failure, int64_t command) {
   const EventIndex proposed = now.evidence.commands().facts(command).proposed;
-  if (proposed == kNever) return;
+  if (proposed == kNever) return failure.invocation_step(now.evidence.operation(command).invoked);
   const Event& event = now.transcript.events[proposed];
   failure.step(proposed,
                concat(now.name(event.server), " appends entry ", event.index, " in term ", event.term),
@@ -45,7 +52,7 @@ const Message* last_append_reply(const Moment& now) {
     const Event& event = now.transcript.events[i];
     if (event.type != EventType::delivered) continue;
     const Message& reply = now.transcript.message(event.message);
-    if (reply.to == now.server() && reply.raft.type == RaftType::append_reply) return &reply;
+    if (reply.to == now.server() && reply.likely_type() == RaftType::append_reply) return &reply;
   }
   return nullptr;
 }
@@ -63,6 +70,7 @@ void add_misread_reply(const Moment& now, FailureBuilder& failure, int64_t index
     return;
   }
   if (contains(holders, reply->from)) return;
+  if (reply->reply_to == 0) return;
   const Message& request = now.request_of(*reply);
   const std::string leader = now.name(now.server());
   const std::string follower = now.name(reply->from);
@@ -83,14 +91,8 @@ Failure committed_without_majority(const Moment& now, int64_t index, int64_t com
   failure.verdict(name, applies ? " applied entry " : " announced entry ", index,
                   applies ? "" : " as committed", " when it had reached only ", count_of(holders), " of the ",
                   now.evidence.server_count(), " servers.");
-  failure.rule(
-      "An entry is committed only once a majority of the servers have stored it (Raft paper, §5.3).");
-  failure.advice(
-      "Set matchIndex to prevLogIndex + number of entries of the request that succeeded, not from the log's "
-      "current "
-      "length or nextIndex. Ignore replies to requests of earlier terms, reset matchIndex after each "
-      "election, and "
-      "count more than half of all servers.");
+  failure.rule(kMajorityRule);
+  failure.advice(kCountingAdvice);
   failure.lesson(lessons::kReplication);
   add_proposal_step(now, failure, command);
   if (!applies || now.evidence.acts_as_leader(now.server()) ||
@@ -102,6 +104,51 @@ Failure committed_without_majority(const Moment& now, int64_t index, int64_t com
     failure.remark(RaftField::leader_commit, concat("has reached ", who), true);
   }
   return failure.finish();
+}
+
+Failure confirmed_without_majority(const Moment& now, const Operation& operation, ServerSet holders) {
+  const std::string name = now.name(now.server());
+  const WireEntry* entry =
+      now.evidence.wire().reliable() ? now.evidence.wire().entry_of(operation.id) : nullptr;
+  const int64_t led_term = now.evidence.server(now.server()).led_term;
+  const EventIndex elected = led_term != 0 ? now.evidence.leader_of(led_term)->event : kNever;
+  const bool reelected = entry != nullptr && contains(holders, now.server()) && entry->term < led_term;
+
+  FailureBuilder failure(now.transcript, CheckId::commit_majority, now.server());
+  failure.verdict(name, " confirmed ", operation_text(operation),
+                  holders == 0 ? " before any server had sent it to a follower"
+                               : concat(" when it had reached only ", count_of(holders), " of the ",
+                                        now.evidence.server_count(), " servers"),
+                  ".");
+  failure.rule(kMajorityRule);
+  failure.advice(concat("Answer a client only when its own entry is committed and applied. ",
+                        reelected ? "A later leader may have replaced the entry at that index, so forget the "
+                                    "waiting clients when the term changes."
+                                  : kCountingAdvice));
+  failure.lesson(lessons::kReplication);
+  failure.invocation_step(now.evidence.operation(operation.id).invoked);
+  if (entry != nullptr) {
+    const Message& append = now.transcript.message(entry->first_message);
+    failure.step(append.sent, concat(now.name(append.from), " sends ", payload_text(append)),
+                 concat("The request is entry ", entry->index, " of term ", entry->term, "."));
+    if (reelected) failure.leadership_step(elected, now.server(), led_term);
+    if (!reelected && contains(holders, now.server())) add_misread_reply(now, failure, entry->index, holders);
+  }
+  failure.step(now.index, concat(name, " confirms c", operation.client, "'s ", kind_text(operation.kind)),
+               holders == 0 ? "No follower has it."
+                            : concat("It has reached only ", names_text(now.transcript, holders),
+                                     ", which is not a majority."));
+  return failure.finish();
+}
+
+/// A node does not show what it applies, but a successful write or cas must have been committed.
+std::optional<Failure> check_confirmation(const Moment& now) {
+  const Evidence& evidence = now.evidence;
+  const Operation& operation = now.transcript.operation(evidence.confirmed_operation());
+  if (!evidence.appears_in_entries(operation.kind)) return std::nullopt;
+  const ServerSet holders = evidence.commands().holders(operation.id);
+  if (evidence.is_majority(holders) || !evidence.wire_is_complete()) return std::nullopt;
+  return confirmed_without_majority(now, operation, holders);
 }
 
 Failure committed_old_entry(const Moment& now, const WireEntry& entry, int64_t leader_term) {
@@ -138,6 +185,7 @@ Failure committed_old_entry(const Moment& now, const WireEntry& entry, int64_t l
 
 std::optional<Failure> check_commit_majority(const Moment& now) {
   const Evidence& evidence = now.evidence;
+  if (evidence.confirmed_operation() != 0) return check_confirmation(now);
   if (is_first_application(now) && evidence.commands().visible_in_messages()) {
     const ServerSet holders = evidence.commands().holders(now.event.command);
     if (evidence.is_majority(holders)) return std::nullopt;

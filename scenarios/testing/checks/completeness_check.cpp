@@ -27,10 +27,15 @@ FailureBuilder incomplete_leader(const Moment& now, int64_t term, int64_t comman
                                  const std::string& evidence) {
   const CommandFacts& facts = now.evidence.commands().facts(command);
   const std::string name = now.name(now.server());
-  const std::string applier = now.name(now.transcript.events[facts.applied].server);
+  const Event& commit = now.transcript.events[facts.applied];
+  const std::string applier = now.name(commit.server);
+  const bool answered = commit.type == EventType::answered, announced = commit.type == EventType::sent;
   FailureBuilder failure(now.transcript, CheckId::leader_complete, now.server());
   failure.verdict(name, " leads term ", term, " without entry ", facts.applied_index, " (",
-                  command_text(command), "), which ", applier, " had already applied.");
+                  command_text(command), "), which ", applier, " had already ",
+                  answered    ? "confirmed to a client."
+                  : announced ? "announced as committed."
+                              : "applied.");
   failure.rule(
       "A committed entry is in the log of every leader of a later term (Raft paper, Figure 3 and §5.4).");
   failure.advice(
@@ -40,7 +45,12 @@ FailureBuilder incomplete_leader(const Moment& now, int64_t term, int64_t comman
       "the "
       "leader too persists its new entries.");
   failure.lesson(lessons::kElectionRestriction);
-  failure.step(facts.applied, concat(applier, " applies entry ", facts.applied_index),
+  failure.step(facts.applied,
+               concat(applier,
+                      answered    ? " confirms"
+                      : announced ? " commits"
+                                  : " applies",
+                      " entry ", facts.applied_index),
                concat("It has ", command_text(command), ", and is committed."));
   if (contains(facts.had, now.server()) && now.evidence.server(now.server()).restarted_since(facts.applied))
     failure.restart_steps(now.evidence, now.server(), "It reads its persisted state.");
@@ -54,12 +64,12 @@ FailureBuilder incomplete_leader(const Moment& now, int64_t term, int64_t comman
 std::optional<Failure> CompletenessCheck::observe(const Moment& now) {
   const Evidence& evidence = now.evidence;
   const CommandTracker& commands = evidence.commands();
-  if (now.event.type == EventType::applied && commands.facts(now.event.command).applied == now.index)
-    if (const WireEntry* entry = evidence.wire().entry_of(now.event.command))
-      applied_commands_.try_emplace(entry->index, entry->command);
+  if (const WireEntry* entry = evidence.wire().entry_of(evidence.newly_committed()))
+    applied_commands_.try_emplace(entry->index, entry->command);
 
   const std::optional<int64_t> term = evidence.claimed_term();
-  if (!term) return std::nullopt;
+  // A node's snapshot does not say which commands it covers.
+  if (!term || (now.transcript.front_end.clients && !evidence.wire_is_complete())) return std::nullopt;
   const bool shows_log =
       now.event.type == EventType::state && now.event.state->log && commands.logs_keep_applied();
   const bool elected = evidence.leader_of(*term)->event == now.index && commands.visible_in_messages();

@@ -30,6 +30,9 @@ constexpr const char* kOddityRemarks[kOddityCount] = {
     "Some vote requests did not make either server enter a new term. They were taken for PreVotes, "
     "and "
     "requests like them did not count as votes.",
+    "Replies to AppendEntries have no in_reply_to, so they do not show which entries a follower has "
+    "acknowledged. Give each request a msg_id, and copy it into the reply, to enable the checks that need "
+    "this.",
 };
 
 /// Says what no run showed, given that commands were submitted if the check needs them.
@@ -80,6 +83,22 @@ void Coverage::merge(const Coverage& other) {
   oddities_ |= other.oddities_;
   snapshots_ |= other.snapshots_;
   commands_ |= other.commands_;
+  raft_messages_ |= other.raft_messages_;
+  nodes_ |= other.nodes_;
+  store_ |= other.store_;
+}
+
+const char* Coverage::reason_for_nodes(CheckId check) const {
+  if (check == CheckId::linearizable) return store_ ? "no request succeeded" : "it belongs to --part store";
+  if (check >= CheckId::decided_agree) return "a node does not show what it applies";
+  if (!raft_messages_) return "no message was recognized as Raft's";
+  if (check >= CheckId::vote_restriction && !commands_) return "it belongs to --part log";
+  const bool needs_replies = check == CheckId::vote_restriction || check == CheckId::ack_kept;
+  if (needs_replies && oddities_[static_cast<size_t>(Oddity::unpaired_replies)])
+    return "replies have no in_reply_to";
+  if (check == CheckId::commit_majority) return missing_evidence(CheckId::commit_term);
+  return check == CheckId::leader_complete ? "no entry with a client's value was seen to be committed"
+                                           : nullptr;
 }
 
 std::vector<SkippedCheck> Coverage::skipped() const {
@@ -90,6 +109,8 @@ std::vector<SkippedCheck> Coverage::skipped() const {
     const char* reason = missing_evidence(check);
     if (disabled_[i])
       reason = "turned off with --skip";
+    else if (nodes_)
+      reason = reason_for_nodes(check) != nullptr ? reason_for_nodes(check) : reason;
     else if (check == CheckId::snapshots_agree && !snapshots_)
       reason = "no snapshots were taken";
     else if (check >= CheckId::vote_restriction && check <= CheckId::apply_order && !commands_)

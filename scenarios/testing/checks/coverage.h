@@ -44,8 +44,8 @@ struct SkippedCheck {
 };
 
 /// Something unusual that proves no violation.
-enum class Oddity : uint8_t { reply_term_zero, hidden_entries, unflagged_pre_vote };
-inline constexpr size_t kOddityCount = static_cast<size_t>(Oddity::unflagged_pre_vote) + 1;
+enum class Oddity : uint8_t { reply_term_zero, hidden_entries, unflagged_pre_vote, unpaired_replies };
+inline constexpr size_t kOddityCount = static_cast<size_t>(Oddity::unpaired_replies) + 1;
 
 class Coverage {
  public:
@@ -57,6 +57,13 @@ class Coverage {
   void set_snapshots(bool snapshots) { snapshots_ = snapshots; }
   /// Records that a run submitted a command.
   void add_commands() { commands_ = true; }
+  void add_raft_message() { raft_messages_ = true; }
+  /// Records that the program is a Maelstrom node, and whether its answers to clients were judged.
+  void set_nodes(bool store) {
+    nodes_ = true;
+    store_ = store;
+  }
+  [[nodiscard]] bool of_nodes() const { return nodes_; }
 
   void merge(const Coverage& other);
 
@@ -66,11 +73,17 @@ class Coverage {
   [[nodiscard]] std::vector<std::string> remarks() const;
 
  private:
+  /// Returns why a node gave no evidence for `check`, or null if the reason is the same as for any program.
+  [[nodiscard]] const char* reason_for_nodes(CheckId check) const;
+
   CheckSet evidence_;
   CheckSet disabled_;
   std::bitset<kOddityCount> oddities_;
   bool snapshots_ = false;
   bool commands_ = false;
+  bool raft_messages_ = false;
+  bool nodes_ = false;
+  bool store_ = false;
 };
 
 }  // namespace paxoscope::testing

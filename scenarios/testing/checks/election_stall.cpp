@@ -28,7 +28,7 @@ void add_tally_steps(const StallScene& scene, FailureBuilder& failure, const Ele
           : "");
   if (const Message* refusal = tally.last_refusal) {
     failure.step(refusal->sent, concat(scene.name(refusal->from), " refuses ", candidate, " its vote"));
-    failure.blame(scene.transcript.message(refusal->reply_to));
+    failure.blame(scene.transcript.message(refusal->likely_request()));
   }
   if (const Message* vote = tally.last_vote)
     failure.step(scene.evidence.message(vote->id).delivered,

@@ -19,4 +19,12 @@ Failure describe_stall(const Transcript& transcript, TimeUs calm_since_us,
                        const std::vector<BlockedThread>& blocked, bool elections_only,
                        TimeUs waited_us = 20'000'000);
 
+/// What nodes must achieve after the last fault: a stable leader, a new entry at every follower, or answers
+/// to a read and a write.
+enum class NodeGoal : uint8_t { leader, replication, answers };
+
+/// Explains why the nodes in `connected`, which are a majority, did not reach their goal.
+Failure describe_node_stall(const Transcript& transcript, TimeUs calm_since_us, TimeUs waited_us,
+                            NodeGoal goal, ServerSet connected);
+
 }  // namespace paxoscope::testing

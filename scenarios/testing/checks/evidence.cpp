@@ -21,6 +21,7 @@ Evidence::Evidence(uint32_t servers) : servers_(servers), wire_(servers) {
 void Evidence::add(const Transcript& transcript, EventIndex index) {
   const Event& event = transcript.events[index];
   claimed_term_.reset();
+  confirmed_operation_ = newly_committed_ = 0;
   switch (event.type) {
     case EventType::sent:
       return add_sent(transcript, transcript.message(event.message), index);
@@ -30,12 +31,18 @@ void Evidence::add(const Transcript& transcript, EventIndex index) {
       return commands_.add_proposed(event, index);
     case EventType::applied:
       raise_to(highest_applied_index_, event.index);
-      return commands_.add_applied(event, index, leaders_.empty() ? INT64_MAX : leaders_.rbegin()->first);
+      commands_.add_applied(event, index, leaders_.empty() ? INT64_MAX : latest_leader_term());
+      if (commands_.facts(event.command).applied == index) newly_committed_ = event.command;
+      return;
+    case EventType::invoked:
+    case EventType::answered:
+      return add_client_event(transcript, event, index);
     case EventType::snapshot_taken:
     case EventType::snapshot_restored:
       return raise_to(servers_[event.server - 1].snapshot_index, event.index);
     case EventType::state:
-      return add_state(event, index);
+      if (!transcript.front_end.clients) add_state(event, index);
+      return;
     case EventType::started:
       servers_[event.server - 1].started = index;
       return;
@@ -59,11 +66,13 @@ void Evidence::add_sent(const Transcript& transcript, const Message& message, Ev
   if ((raft.type == RaftType::append || raft.type == RaftType::snapshot) && raft.term > 0)
     add_leadership(message.from, *raft.term, index);
   if (raft.type == RaftType::append) add_append(transcript, message);
+  if (raft.type == RaftType::append && transcript.front_end.clients)
+    add_node_append(transcript, message, index);
   servers_[message.from - 1].asked_for_votes |= raft.type == RaftType::vote_request;
   if (raft.type == RaftType::vote_reply) vote_kinds_.add_reply(message, transcript.events[index].time_us);
-  if (message.reply_to == 0) return;
+  if (message.likely_request() == 0) return;
 
-  messages_[message.reply_to - 1].reply = message.id;
+  messages_[message.likely_request() - 1].reply = message.id;
   if (raft.type != RaftType::append_reply || !raft.accepted) return;
   const Message& request = transcript.message(message.reply_to);
   if (*raft.accepted)
@@ -92,6 +101,44 @@ void Evidence::add_append(const Transcript& transcript, const Message& append) {
   raise_to(highest_wire_index_, index);
 }
 
+void Evidence::add_node_append(const Transcript& transcript, const Message& append, EventIndex index) {
+  const RaftMessage& raft = append.raft;
+  for (const LogEntry& entry : raft.entries)
+    if (operation(entry.command).invoked != kNever)
+      kinds_in_entries_ |= 1U << static_cast<uint32_t>(transcript.operation(entry.command).kind);
+  if (raft.term && raft.leader_commit > wire_.dummy_index() && wire_.commit_is_index())
+    add_committed(wire_.sent_by_leader(*raft.term, *raft.leader_commit), index);
+}
+
+void Evidence::add_client_event(const Transcript& transcript, const Event& event, EventIndex index) {
+  const auto position = static_cast<size_t>(event.command - kFirstCommand);
+  if (event.type == EventType::invoked) {
+    operations_.resize(std::max(operations_.size(), position + 1));
+    operations_[position].invoked = index;
+    return;
+  }
+  const OperationFacts facts = operation(event.command);
+  if (facts.invoked == kNever || facts.answered != kNever) return;
+  operations_[position].answered = index;
+  if (event.answer->kind != Answer::Kind::ok ||
+      transcript.operation(event.command).kind == OperationKind::read)
+    return;
+  confirmed_operation_ = event.command;
+  add_committed(wire_.entry_of(event.command), index);
+}
+
+void Evidence::add_committed(const WireEntry* entry, EventIndex index) {
+  if (entry == nullptr || entry->command == 0 || !wire_is_complete()) return;
+  raise_to(highest_applied_index_, entry->index);
+  if (commands_.add_committed(entry->command, entry->index, index, latest_leader_term()))
+    newly_committed_ = entry->command;
+}
+
+OperationFacts Evidence::operation(int64_t id) const {
+  const auto position = static_cast<size_t>(id - kFirstCommand);
+  return is_command(id) && position < operations_.size() ? operations_[position] : OperationFacts{};
+}
+
 void Evidence::add_acknowledgement(const Message& request, const Message& reply) {
   ServerFacts& follower = servers_[reply.from - 1];
   const RaftMessage& append = request.raft;
@@ -110,6 +157,7 @@ void Evidence::add_acknowledgement(const Message& request, const Message& reply)
 
 void Evidence::add_delivered(const Message& message, EventIndex index) {
   const RaftMessage& raft = message.raft;
+  if (messages_[message.id - 1].delivered != kNever) return;
   messages_[message.id - 1].delivered = index;
   commands_.add_delivered(message);
   if (raft.type == RaftType::append) wire_.add_delivered(message);
@@ -127,11 +175,9 @@ void Evidence::add_delivered(const Message& message, EventIndex index) {
   raise_to(receiver.heard_commit,
            raft.leader_commit.value_or(raft.type == RaftType::append ? INT64_MAX : -1));
 
-  const bool unknown_request = raft.type == RaftType::other && message.reply_to == 0 && raft.term;
-  if (raft.type == RaftType::append || snapshot || unknown_request || !raft.commands.empty()) {
-    const int64_t latest_leader_term = leaders_.empty() ? 0 : leaders_.rbegin()->first;
-    raise_to(receiver.heard_leader_term, raft.term > 0 ? *raft.term : latest_leader_term);
-  }
+  const bool unknown_request = raft.type == RaftType::other && message.likely_request() == 0 && raft.term;
+  if (raft.type == RaftType::append || snapshot || unknown_request || !raft.commands.empty())
+    raise_to(receiver.heard_leader_term, raft.term > 0 ? *raft.term : latest_leader_term());
 }
 
 void Evidence::add_state(const Event& event, EventIndex index) {

@@ -14,8 +14,13 @@
 namespace paxoscope::testing::checks {
 
 struct MessageFacts {
-  EventIndex delivered = kNever;
-  MessageId reply = 0;
+  EventIndex delivered = kNever;  ///< The first time.
+  MessageId reply = 0;            ///< It may be a guess, if replies are unpaired.
+};
+
+struct OperationFacts {
+  EventIndex invoked = kNever;
+  EventIndex answered = kNever;  ///< The first answer. It counts even if the client had given up.
 };
 
 /// The first sign that a server leads a term.
@@ -65,12 +70,24 @@ class Evidence {
   [[nodiscard]] ServerSet all_servers() const { return (ServerSet{1} << server_count()) - 1; }
   [[nodiscard]] const ServerFacts& server(ServerId id) const { return servers_[id - 1]; }
   [[nodiscard]] const MessageFacts& message(MessageId id) const { return messages_[id - 1]; }
+  /// Returns blank facts for an operation that has not been invoked.
+  [[nodiscard]] OperationFacts operation(int64_t id) const;
   [[nodiscard]] const CommandTracker& commands() const { return commands_; }
   [[nodiscard]] const WireLog& wire() const { return wire_; }
   [[nodiscard]] const VoteKinds& vote_kinds() const { return vote_kinds_; }
 
   /// Returns the term that the latest event shows its server to lead.
   [[nodiscard]] std::optional<int64_t> claimed_term() const { return claimed_term_; }
+  /// Returns the write or cas that the latest event is the first to call successful, or 0.
+  [[nodiscard]] int64_t confirmed_operation() const { return confirmed_operation_; }
+  /// Returns the command that the latest event is the first to show committed, or 0.
+  [[nodiscard]] int64_t newly_committed() const { return newly_committed_; }
+  /// Whether an AppendEntries has carried an entry with the number of an operation of this kind.
+  [[nodiscard]] bool appears_in_entries(OperationKind kind) const {
+    return (kinds_in_entries_ & (1U << static_cast<uint32_t>(kind))) != 0;
+  }
+  /// Returns the highest term that has had a leader, or 0.
+  [[nodiscard]] int64_t latest_leader_term() const { return leaders_.empty() ? 0 : leaders_.rbegin()->first; }
   /// Returns the first known leader of `term`, or null.
   [[nodiscard]] const Leadership* leader_of(int64_t term) const;
   [[nodiscard]] bool leads(ServerId server, int64_t term) const;
@@ -90,16 +107,23 @@ class Evidence {
   void add_append(const Transcript& transcript, const Message& append);
   void add_acknowledgement(const Message& request, const Message& reply);
   void add_delivered(const Message& message, EventIndex index);
+  void add_node_append(const Transcript& transcript, const Message& append, EventIndex index);
+  void add_client_event(const Transcript& transcript, const Event& event, EventIndex index);
+  void add_committed(const WireEntry* entry, EventIndex index);
   void add_state(const Event& event, EventIndex index);
   void add_leadership(ServerId id, int64_t term, EventIndex index);
 
   std::vector<ServerFacts> servers_;
   std::vector<MessageFacts> messages_;
+  std::vector<OperationFacts> operations_;
   std::map<int64_t, Leadership> leaders_;
   CommandTracker commands_;
   WireLog wire_;
   VoteKinds vote_kinds_;
   std::optional<int64_t> claimed_term_;
+  int64_t confirmed_operation_ = 0;
+  int64_t newly_committed_ = 0;
+  uint32_t kinds_in_entries_ = 0;
   ServerSet past_leaders_ = 0;
   int64_t highest_applied_index_ = 0;
   int64_t highest_wire_index_ = 0;

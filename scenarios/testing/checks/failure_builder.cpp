@@ -40,6 +40,28 @@ std::string command_text(int64_t command) {
   return command != 0 ? concat("command ", command) : "a no-op";
 }
 
+std::string operation_text(const Operation& operation) {
+  const std::string client = concat("c", operation.client, "'s ");
+  switch (operation.kind) {
+    case OperationKind::read:
+      return client + "read";
+    case OperationKind::write:
+      return concat(client, "write of ", operation.id);
+    case OperationKind::cas:
+      break;
+  }
+  return concat(client, "cas from ", operation.from, " to ", operation.id);
+}
+
+const char* kind_text(OperationKind kind) {
+  return kind == OperationKind::read ? "read" : kind == OperationKind::write ? "write" : "cas";
+}
+
+std::string error_text(const Answer& answer) {
+  return concat(answer.code ? concat("error ", *answer.code) : "an error",
+                answer.text.empty() ? "" : concat(" (\"", answer.text, "\")"));
+}
+
 std::string rpc_text(const Message& message) {
   return message.name.substr(message.name.rfind('.') + 1);
 }
@@ -67,8 +89,9 @@ FailureBuilder::FailureBuilder(const Transcript& transcript, CheckId check, Serv
 FailureBuilder::FailureBuilder(const Transcript& transcript, FailureKind kind, ServerId culprit)
     : transcript_(transcript) {
   PAXO_ASSERT(kind != FailureKind::violation);
-  static constexpr const char* kNames[] = {"",         "no crashes",     "no endless loops", "no deadlocks",
-                                           "progress", "resource limits"};
+  static constexpr const char* kNames[] = {
+      "",         "no crashes",      "no endless loops",    "no deadlocks",
+      "progress", "resource limits", "Maelstrom's protocol"};
   failure_.kind = kind;
   failure_.check = kFailureKindNames[static_cast<size_t>(kind)];
   failure_.check_name = kNames[static_cast<size_t>(kind)];
@@ -96,6 +119,15 @@ void FailureBuilder::leadership_step(EventIndex event, ServerId server, int64_t 
           : "It reports that it is the leader.";
   step(event, concat(transcript_.name(server), " acts as leader of term ", term),
        detail.empty() ? how : detail);
+}
+
+void FailureBuilder::invocation_step(EventIndex event) {
+  if (event == kNever) return;
+  const Operation& operation = transcript_.operation(transcript_.events[event].command);
+  step(event,
+       concat("c", operation.client, " sends a ", kind_text(operation.kind), " to ",
+              transcript_.name(operation.server)),
+       concat("It is ", operation_text(operation), ", for key ", operation.key, "."));
 }
 
 void FailureBuilder::restart_steps(const Evidence& evidence, ServerId server, std::string detail) {

@@ -26,6 +26,8 @@ inline constexpr const char* kPersistingLog = "raft-full-disk";
 inline constexpr const char* kVolatileState = "raft-state";
 inline constexpr const char* kSnapshots = "raft-log-full";
 inline constexpr const char* kStateMachines = "replicated-state-machines";
+inline constexpr const char* kReads = "raft-read";
+inline constexpr const char* kLinearizability = "history-order";
 }  // namespace lessons
 
 /// "4.310 s"
@@ -40,6 +42,12 @@ std::string count_text(size_t count, const char* noun);
 std::string names_text(const Transcript& transcript, ServerSet servers);
 /// "command 1000004", or "a no-op" for 0.
 std::string command_text(int64_t command);
+/// "c2's read", "c2's write of 1000004" or "c2's cas from 1000004 to 1000007"
+std::string operation_text(const Operation& operation);
+/// "read", "write" or "cas"
+const char* kind_text(OperationKind kind);
+/// `error 11 ("not a leader")`
+std::string error_text(const Answer& answer);
 /// "AppendEntries" for "Raft.AppendEntries".
 std::string rpc_text(const Message& message);
 /// What a request carries: "entries 7–8", "a heartbeat", "a snapshot", or else the name of the RPC.
@@ -68,6 +76,8 @@ class FailureBuilder {
   void step(EventIndex event, std::string title, std::string detail = {});
   /// Adds the step in which a server first shows that it leads `term`.
   void leadership_step(EventIndex event, ServerId server, int64_t term, const std::string& detail = {});
+  /// Adds the step in which a client sends a request. It ignores kNever.
+  void invocation_step(EventIndex event);
   /// Adds the server's latest crash and restart. `detail` says what it had to remember.
   void restart_steps(const Evidence& evidence, ServerId server, std::string detail);
 

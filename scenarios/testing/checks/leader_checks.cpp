@@ -157,7 +157,7 @@ void LeaderMajorityCheck::add_delivered(const Moment& now, const Message& messag
   std::optional<int64_t> term;
   if (message.raft.type == RaftType::vote_reply && message.raft.accepted != false)
     term = now.request_of(message).raft.term;
-  else if (message.raft.type == RaftType::other)  // It may be a vote in a form that we do not know.
+  else if (message.raft.type == RaftType::other && message.raft.accepted != false)  // It may be a vote.
     term = message.reply_to != 0 ? now.request_of(message).raft.term : message.raft.term;
   if (term) voters_[{*term, message.to}] |= server_bit(message.from);
 }

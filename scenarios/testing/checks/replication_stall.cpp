@@ -1,4 +1,4 @@
-// diagnose_replication() of stall_scene.h.
+// diagnose_replication() and diagnose_follower() of stall_scene.h.
 #include <algorithm>
 
 #include "scenarios/testing/checks/stall_scene.h"
@@ -40,6 +40,18 @@ class ReplicationStall {
         "Follow this command in the timeline, to see whether it is sent, acknowledged, committed and "
         "applied.");
     return failure.finish();
+  }
+
+  [[nodiscard]] std::optional<Failure> stuck_follower(ServerId follower) const {
+    const std::vector<const Message*> snapshots = scene_.requests(RaftType::snapshot, leader_, follower);
+    std::vector<const Message*> refused;
+    for (const Message* append : scene_.requests(RaftType::append, leader_, follower))
+      if (const Message* reply = scene_.reply_to(*append);
+          reply != nullptr && reply->raft.accepted == false && append->raft.log_index)
+        refused.push_back(append);
+    if (snapshots.size() >= kFutileRepeats) return snapshots_repeat(snapshots, refused);
+    if (refused.size() >= kFutileRepeats) return refusals_repeat(refused);
+    return std::nullopt;
   }
 
  private:
@@ -145,15 +157,8 @@ class ReplicationStall {
   }
 
   [[nodiscard]] std::optional<Failure> never_replicated(ServerId follower) const {
+    if (std::optional<Failure> failure = stuck_follower(follower)) return failure;
     const std::vector<const Message*> appends = scene_.requests(RaftType::append, leader_, follower);
-    const std::vector<const Message*> snapshots = scene_.requests(RaftType::snapshot, leader_, follower);
-    std::vector<const Message*> refused;
-    for (const Message* append : appends)
-      if (const Message* reply = scene_.reply_to(*append);
-          reply != nullptr && reply->raft.accepted == false && append->raft.log_index)
-        refused.push_back(append);
-    if (snapshots.size() >= kFutileRepeats) return snapshots_repeat(snapshots, refused);
-    if (refused.size() >= kFutileRepeats) return refusals_repeat(refused);
     const bool sent = std::any_of(appends.begin(), appends.end(),
                                   [&](const Message* one) { return carries_command(*one); });
     // Messages that we cannot read may carry the entries.
@@ -249,6 +254,10 @@ class ReplicationStall {
 
 Failure diagnose_replication(const StallScene& scene) {
   return ReplicationStall(scene).diagnose();
+}
+
+std::optional<Failure> diagnose_follower(const StallScene& scene, ServerId follower) {
+  return ReplicationStall(scene).stuck_follower(follower);
 }
 
 }  // namespace paxoscope::testing::checks

@@ -58,6 +58,7 @@ class CaseReader {
                         "loss_permille",
                         "late_permille",
                         "duplicate_permille",
+                        "init_delay_us",
                         "command_interval_us",
                         "max_commands",
                         "snapshot_every",
@@ -104,6 +105,7 @@ class CaseReader {
     reader_.integer(root, "loss_permille", c.loss_permille, 0, 1000);
     reader_.integer(root, "late_permille", c.late_permille, 0, 1000);
     reader_.integer(root, "duplicate_permille", c.duplicate_permille, 0, 1000);
+    read_time(root, "init_delay_us", c.init_delay_us, 0, kMaxCaseTimeUs);
     read_time(root, "command_interval_us", c.command_interval_us, 1'000, kMaxCaseTimeUs);
     reader_.integer(root, "max_commands", c.max_commands, 0, 2'000);
     reader_.integer(root, "snapshot_every", c.snapshot_every, 0, 1'000);
@@ -207,6 +209,7 @@ std::string write_case_file(const SavedCase& saved) {
   key("loss_permille", c.loss_permille);
   key("late_permille", c.late_permille);
   if (c.duplicate_permille != 0) key("duplicate_permille", c.duplicate_permille);
+  if (c.init_delay_us != 0) key("init_delay_us", c.init_delay_us);
   key("command_interval_us", c.command_interval_us);
   key("max_commands", c.max_commands);
   key("snapshot_every", c.snapshot_every);

@@ -1,12 +1,27 @@
 #include "scenarios/testing/play/cluster_status.h"
 
 #include <algorithm>
+#include <functional>
+
+#include "scenarios/testing/recognizer.h"
 
 namespace paxoscope::testing {
+
+namespace {
+
+bool is_from_leader(const Message& message) {
+  const RaftMessage& raft = message.raft;
+  return raft.term &&
+         (raft.type == RaftType::append || raft.type == RaftType::snapshot || is_heartbeat(message));
+}
+
+}  // namespace
 
 void ClusterStatus::observe(const Transcript& transcript, EventIndex index) {
   const Event& event = transcript.events[index];
   if (event.server == 0) return;
+  if (transcript.front_end.clients && event.type != EventType::started && event.type != EventType::crashed)
+    return observe_node(transcript, event);
   ServerStatus& server = servers_[event.server - 1];
   switch (event.type) {
     case EventType::started:
@@ -37,6 +52,50 @@ void ClusterStatus::observe(const Transcript& transcript, EventIndex index) {
     default:
       break;
   }
+}
+
+void ClusterStatus::observe_node(const Transcript& transcript, const Event& event) {
+  if (event.type == EventType::sent) observe_node_send(transcript, transcript.message(event.message));
+  if (event.type == EventType::delivered) observe_node_receipt(transcript.message(event.message));
+}
+
+void ClusterStatus::observe_node_send(const Transcript& transcript, const Message& message) {
+  const RaftMessage& raft = message.raft;
+  ServerStatus& sender = servers_[message.from - 1];
+  if (raft.term >= sender.term) {
+    const bool campaigns = raft.type == RaftType::vote_request;
+    const bool still_leads = sender.leads && raft.term == sender.term && !campaigns;
+    set_role(message.from, *raft.term, still_leads || is_from_leader(message));
+  }
+  if (message.likely_type() != RaftType::append_reply || raft.accepted == false) return;
+  const Message& append = transcript.message(message.likely_request());
+  if (!append.raft.entries.empty())
+    sender.acknowledged_entries = std::max(sender.acknowledged_entries, append.sent);
+  for (const LogEntry& entry : append.raft.entries)
+    sender.newest_command = std::max(sender.newest_command, entry.command);
+  if (!append.raft.log_index || !(append.raft.term >= sender.acknowledged_term)) return;
+  // A faulty node can send any index.
+  const int64_t last =
+      std::min(*append.raft.log_index, 2 * kMaxCommands) + static_cast<int64_t>(append.raft.entries.size());
+  sender.applied = append.raft.term == sender.acknowledged_term ? std::max(sender.applied, last) : last;
+  sender.acknowledged_term = *append.raft.term;
+}
+
+void ClusterStatus::observe_node_receipt(const Message& message) {
+  ServerStatus& receiver = servers_[message.to - 1];
+  if (is_from_leader(message)) {
+    receiver.followed_term = std::max(receiver.followed_term, *message.raft.term);
+    if (message.raft.term > receiver.term) set_role(message.to, *message.raft.term, false);
+  }
+  if (message.likely_type() != RaftType::append_reply || !receiver.leads) return;
+  if (message.raft.term > receiver.term) return set_role(message.to, *message.raft.term, false);
+  std::vector<int64_t> matches;
+  for (const ServerStatus& follower : servers_)
+    if (&follower != &receiver && follower.acknowledged_term == receiver.term)
+      matches.push_back(follower.applied);
+  if (matches.size() < size() / 2) return;
+  std::sort(matches.begin(), matches.end(), std::greater<>());
+  receiver.applied = std::max(receiver.applied, matches[size() / 2 - 1]);
 }
 
 void ClusterStatus::set_role(ServerId server, int64_t term, bool leads) {

@@ -12,9 +12,16 @@ struct ServerStatus {
   bool up = false;
   bool leads = false;
   int64_t term = 0;
-  int64_t applied = 0;         ///< The last index that its service has received in this incarnation.
-  int64_t newest_command = 0;  ///< The highest command that its service holds.
-  EventIndex started = 0;      ///< The event that began this incarnation.
+  /// The last index that its service has received in this incarnation. For a node, it is the last index that
+  /// it has acknowledged or, while it leads, that a majority has.
+  int64_t applied = 0;
+  int64_t newest_command =
+      0;                   ///< The highest command that its service holds, or that a node has acknowledged.
+  EventIndex started = 0;  ///< The event that began this incarnation.
+  // Only a node has the following.
+  int64_t followed_term = 0;  ///< The highest term in which a leader's request has reached it.
+  int64_t acknowledged_term = 0;
+  EventIndex acknowledged_entries = 0;  ///< When the last request with entries that it has accepted was sent.
 };
 
 /// Follows a transcript. It only steers the test; no verdict about safety rests on it.
@@ -40,6 +47,9 @@ class ClusterStatus {
 
  private:
   void set_role(ServerId server, int64_t term, bool leads);
+  void observe_node(const Transcript& transcript, const Event& event);
+  void observe_node_send(const Transcript& transcript, const Message& message);
+  void observe_node_receipt(const Message& message);
 
   std::vector<ServerStatus> servers_;
   ServerId latest_leader_ = 1;

@@ -26,6 +26,7 @@ struct Route {
   TimeUs delay_us = 0;
   TimeUs failure_delay_us =
       0;  ///< How long the requester waits before its call fails, if the message never arrives.
+  TimeUs copy_delay_us = 0;  ///< Not 0: a copy arrives this long after the message itself.
 };
 
 /// Derives a message's fate from the seed, its link and its number on that link, so that removing one fault
@@ -35,13 +36,14 @@ class Network {
   explicit Network(const TestCase& test_case);
 
   /// Decides the fate of the next message on a link. With `faulty` false, nothing is lost or late by chance.
-  Route route(ServerId from, ServerId to, bool faulty);
+  /// Only a message that is `repeatable` can be duplicated.
+  Route route(ServerId from, ServerId to, bool faulty, bool repeatable = false);
 
   /// Cuts may overlap, so each link counts them. Returns whether the link has changed between up and down.
   bool add_cuts(ServerId from, ServerId to, int32_t count);
   [[nodiscard]] bool is_cut(ServerId from, ServerId to) const { return links_[position(from, to)].cuts != 0; }
 
-  /// Returns the messages that have been lost or late so far, other than on a cut link.
+  /// Returns the messages that have been lost, late or duplicated so far, other than on a cut link.
   [[nodiscard]] const std::vector<MessageFault>& injected() const { return injected_; }
 
  private:

@@ -26,6 +26,8 @@ struct Subject {
   Recognizer recognizer = {};
   std::vector<std::string> skipped_checks = {};
   FrontEnd front_end = {};
+  /// Is asked again and again during a run, which ends with an error once it holds. It may be null.
+  std::function<bool()> cancelled = {};
 };
 
 struct Outcome {
@@ -41,9 +43,8 @@ struct Outcome {
   bool schedule_completed = false;                ///< One of them reached its last step.
 };
 
-/// Injects the case's faults, then repairs everything and waits for a new command to reach every server. In
-/// the part `election` it waits for a leader whose term everybody shares. An error means that the test itself
-/// could not run.
+/// Injects the case's faults, then repairs everything and waits for the progress that workload.h describes.
+/// An error means that the test itself could not run.
 Result<Outcome> play_case(const TestCase& test_case, const Subject& subject);
 
 /// Returns a hash of a run's events and messages, to tell whether it repeats exactly. It leaves out the text

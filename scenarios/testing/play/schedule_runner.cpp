@@ -22,7 +22,9 @@ void ScheduleRunner::tick() {
     return;
   }
   stable_ticks_ = testbed_.status().leader() != 0 ? stable_ticks_ + 1 : 0;
-  if (stable_ticks_ <= kTicksPerTimeout) return;
+  // Nodes are slow to run, so their strikes follow each other more closely.
+  if (stable_ticks_ <= (testbed_.transcript().front_end.clients ? kTicksPerTimeout / 2 : kTicksPerTimeout))
+    return;
   strike_ =
       std::make_unique<Strike>(testbed_, case_.election_timeout_us, hash_of(case_.seed, "strike", ++begun_));
   steps_ = schedule_->steps(*strike_);
@@ -38,6 +40,7 @@ void ScheduleRunner::begin_step() {
 
 bool ScheduleRunner::observe(const Message* sent) {
   if (strike_ == nullptr) return false;
+  if (outsiders() != 0) return sent != nullptr && strike_->intercept(*sent);
   // A condition may set the rule that catches its own message, and the next step begins only after that.
   bool holds = steps_[step_].until(*strike_, sent);
   const bool intercepted = sent != nullptr && strike_->intercept(*sent);
@@ -45,7 +48,7 @@ bool ScheduleRunner::observe(const Message* sent) {
     begin_step();
     holds = steps_[step_].until(*strike_, nullptr);
   }
-  if (step_ == steps_.size() || strike_->has_waited(kMaxQuartersPerStep)) end_strike();
+  if (outsiders() == 0 && (step_ == steps_.size() || strike_->has_waited(kMaxQuartersPerStep))) end_strike();
   return intercepted;
 }
 
@@ -58,7 +61,7 @@ void ScheduleRunner::end_strike() {
 
 void ScheduleRunner::stop() {
   stopped_ = true;
-  if (strike_ != nullptr) end_strike();
+  if (strike_ != nullptr && outsiders() == 0) end_strike();
 }
 
 }  // namespace paxoscope::testing

@@ -15,13 +15,18 @@ class ScheduleRunner {
 
   /// Advances the schedule after an event. Returns whether it has held or dropped `sent`, which may be null.
   bool observe(const Message* sent);
-  /// Ends the current strike, and begins no other.
+  /// Ends the current strike, unless it has left servers out for good, and begins no other.
   void stop();
 
   [[nodiscard]] bool pauses_client() const { return strike_ != nullptr && strike_->pauses_client; }
   /// Returns whether it has a schedule and has used all of its strikes.
   [[nodiscard]] bool finished() const {
     return schedule_ != nullptr && strike_ == nullptr && begun_ >= case_.strikes;
+  }
+  /// Returns the servers that the current strike has left out for good, and the cut that does so.
+  [[nodiscard]] ServerSet outsiders() const { return strike_ != nullptr ? strike_->outsiders() : 0; }
+  [[nodiscard]] std::optional<Testbed::CutId> lasting_cut() const {
+    return outsiders() != 0 ? strike_->cut() : std::nullopt;
   }
   [[nodiscard]] bool reached_last_step() const { return reached_last_step_; }
   [[nodiscard]] uint32_t strikes_begun() const { return begun_; }

@@ -1,75 +1,15 @@
 #include "scenarios/testing/play/schedules.h"
 
+#include "scenarios/testing/play/node_schedules.h"
+#include "scenarios/testing/play/schedule_steps.h"
+
 namespace paxoscope::testing {
 namespace {
 
-using Steps = std::vector<ScheduleStep>;
-using Condition = decltype(ScheduleStep::until);
-
-bool has_type(const Message* message, RaftType type) {
-  return message != nullptr && message->raft.type == type;
-}
-
-bool carries_entries(const Message* message) {
-  return has_type(message, RaftType::append) && !message->raft.entries.empty();
-}
-
-bool is_granted_vote(const Message* message) {
-  return has_type(message, RaftType::vote_reply) && message->raft.accepted == true;
-}
+using namespace steps;
 
 int64_t last_index_of(const Message& append) {
   return append.raft.log_index.value_or(0) + static_cast<int64_t>(append.raft.entries.size());
-}
-
-/// Returns the append that `reply` accepts, or null if it is anything else.
-const Message* accepted_append(const Strike& strike, const Message* reply) {
-  if (!has_type(reply, RaftType::append_reply) || reply->raft.accepted != true || reply->reply_to == 0)
-    return nullptr;
-  return &strike.transcript().message(reply->reply_to);
-}
-
-void do_nothing(Strike& /*strike*/) {}
-
-Condition quarters_of_a_timeout(uint32_t quarters) {
-  return [quarters](Strike& s, const Message*) { return s.has_waited(quarters); };
-}
-
-/// Holds once the server in `role` leads a term after Strike::term, which becomes that term.
-Condition elected(ServerId Strike::*role) {
-  return [role](Strike& s, const Message*) {
-    const ServerStatus& server = s.status()[s.*role];
-    if (!server.leads || server.term <= s.term) return false;
-    s.term = server.term;
-    return true;
-  };
-}
-
-/// Holds once another server than Strike::leader leads a later term. That server becomes the rival.
-bool rival_elected(Strike& s, const Message* /*sent*/) {
-  const ServerId leader = s.status().leader();
-  if (leader == 0 || leader == s.leader || s.status()[leader].term <= s.term) return false;
-  s.rival = leader;
-  s.term = s.status()[leader].term;
-  return true;
-}
-
-/// Sends commands to the server in `role`, and waits until it has applied that many entries.
-ScheduleStep commit_at(ServerId Strike::*role, uint32_t commands) {
-  return {[=](Strike& s) {
-            s.index = s.status()[s.*role].applied + commands;
-            s.propose(s.*role, commands);
-          },
-          [=](Strike& s, const Message*) { return s.status()[s.*role].applied >= s.index; }};
-}
-
-/// Cuts off the server in `deposed`, and lets only the one in `successor` ask for votes.
-ScheduleStep replace_leader(ServerId Strike::*deposed, ServerId Strike::*successor) {
-  return {[=](Strike& s) {
-            s.separate(server_bit(s.*deposed));
-            s.favor(s.*successor);
-          },
-          elected(successor)};
 }
 
 /// Lets the server in `role` stand for election although its log should disqualify it, and gives it a
@@ -80,21 +20,6 @@ Steps tempt_voters(ServerId Strike::*deposed, ServerId Strike::*candidate) {
              return won(s, sent) || s.has_waited(12);
            }},
           {[=](Strike& s) { s.propose(s.*candidate, 1); }, quarters_of_a_timeout(1)}};
-}
-
-/// Leaves the leader in a minority with uncommitted entries, and waits for the majority to elect a rival.
-ScheduleStep strand_leader(uint32_t commands) {
-  return {[=](Strike& s) {
-            s.pauses_client = true;
-            s.separate(s.status().minority_from(s.leader));
-            s.propose(s.leader, commands);
-          },
-          rival_elected};
-}
-
-Steps joined(Steps first, const Steps& second) {
-  first.insert(first.end(), second.begin(), second.end());
-  return first;
 }
 
 Steps late_append(Strike& strike) {
@@ -116,13 +41,13 @@ Steps late_append(Strike& strike) {
            }},
           {[](Strike& s) { s.release_all(); },
            [](Strike& s, const Message* sent) {
-             return (sent != nullptr && sent->reply_to == s.message) || s.has_waited(1);
+             return (sent != nullptr && sent->likely_request() == s.message) || s.has_waited(1);
            }},
           replace_leader(&Strike::leader, &Strike::follower)};
 }
 
 bool is_reply_to_leader(const Strike& s, const Message& sent) {
-  return sent.raft.type == RaftType::append_reply && sent.to == s.leader;
+  return sent.likely_type() == RaftType::append_reply && sent.to == s.leader;
 }
 
 /// The replies arrive when the leader's log has grown by entries that nobody else has.
@@ -379,6 +304,18 @@ constexpr ScheduleInfo kSchedules[] = {
      late_snapshot},
     {"slow-service", Part::snapshot, "one server's service is slow, so snapshots overtake entries",
      slow_service},
+    {"deposed-read", Part::store, "a read reaches a deposed leader, or a new one before its first commit",
+     deposed_read, true},
+    {"reelected-leader", Part::store,
+     "a leader commits other entries at the indexes that its clients wait for", reelected_leader, true},
+    {"old-entry", Part::log, "an old entry is acknowledged just after the leader has appended a new one",
+     old_entry, true},
+    {"repeated-refusal", Part::log, "many refusals of the same AppendEntries arrive together",
+     repeated_refusal, true},
+    {"minority-down", Part::election, "a minority stays cut off, and the majority must make progress",
+     minority_down, true},
+    {"stale-heartbeat", Part::election,
+     "a deposed leader's heartbeats keep arriving while there is no leader", stale_heartbeat, true},
 };
 
 }  // namespace
@@ -394,6 +331,7 @@ const ScheduleInfo* find_schedule(std::string_view name) {
 }
 
 bool can_play(const ScheduleInfo& schedule, const TestPlan& plan) {
+  if (schedule.nodes_only && !plan.front_end.clients) return false;
   if (plan.front_end.clients && schedule.part == Part::snapshot) return false;
   if (plan.front_end.clients && schedule.part == Part::persist)
     return plan.front_end.restarts && plan.part >= Part::log;

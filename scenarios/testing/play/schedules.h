@@ -17,6 +17,7 @@ struct ScheduleInfo {
   const char* text;  ///< What it does, for the command's help.
   /// Returns the steps of one strike. Some schedules have variants, of which `strike.rng` chooses one.
   std::vector<ScheduleStep> (*steps)(Strike& strike);
+  bool nodes_only = false;
 };
 
 std::span<const ScheduleInfo> schedules();

@@ -40,10 +40,18 @@ void Strike::end() {
 }
 
 void Strike::separate(ServerSet servers) {
+  replace_cut(servers != 0 ? std::optional(Cut{servers, status().all() & ~servers}) : std::nullopt);
+}
+
+void Strike::deafen(ServerId server) {
+  replace_cut(Cut{status().all(), server_bit(server), false});
+}
+
+void Strike::replace_cut(const std::optional<Cut>& links) {
   // The new cut comes first, so that links in both do not flicker in the trace.
   std::optional<Testbed::CutId> next;
-  if (servers != 0) {
-    next = testbed_.cut({servers, status().all() & ~servers});
+  if (links) {
+    next = testbed_.cut(*links);
     ++faults_;
   }
   if (cut_) testbed_.heal(*cut_);

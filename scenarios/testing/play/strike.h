@@ -33,6 +33,11 @@ class Strike {
 
   /// Separates `servers` from the others, in place of any earlier separation by this strike. 0 heals it.
   void separate(ServerSet servers);
+  /// Cuts the links to `server` but not those from it, in place of any earlier separation.
+  void deafen(ServerId server);
+  /// Ends the run's faults, but keeps this strike's cut and rules. All servers but `servers` must then make
+  /// progress.
+  void leave_out(ServerSet servers) { outsiders_ = servers; }
   /// Each of these replaces the earlier rule of its kind; a null filter ends it.
   void hold(MessageFilter filter);
   void hold_one(const Message& sent);  ///< Its call also times out.
@@ -46,9 +51,14 @@ class Strike {
   /// Makes the server's service take this long for each entry.
   void slow_down(ServerId server, TimeUs delay_us);
   void propose(ServerId server, uint32_t count);
+  /// Sends a node a client's request for key 0, and returns the operation's ID.
+  int64_t request(ServerId server, OperationKind kind) { return testbed_.request(server, kind, 0); }
 
   [[nodiscard]] const ClusterStatus& status() const { return testbed_.status(); }
   [[nodiscard]] const Transcript& transcript() const { return testbed_.transcript(); }
+  [[nodiscard]] const ClientPool& clients() const { return testbed_.clients(); }
+  [[nodiscard]] ServerSet outsiders() const { return outsiders_; }
+  [[nodiscard]] std::optional<Testbed::CutId> cut() const { return cut_; }
   [[nodiscard]] const std::vector<MessageId>& held() const { return held_; }
   /// Returns how many faults it has injected. A standing rule counts once, when it first affects a message.
   [[nodiscard]] uint32_t faults() const { return faults_; }
@@ -62,6 +72,7 @@ class Strike {
   int64_t term = 0;  ///< At first, the leader's.
   int64_t index = 0;
   MessageId message = 0;
+  int64_t operation = 0;
   bool pauses_client = false;
 
  private:
@@ -70,6 +81,7 @@ class Strike {
     bool counted = false;
   };
   bool matches(Rule& rule, const Message& sent);
+  void replace_cut(const std::optional<Cut>& links);
 
   Testbed& testbed_;
   TimeUs election_timeout_us_;
@@ -78,6 +90,7 @@ class Strike {
   Rule holds_, drops_;
   std::vector<MessageId> held_;
   ServerSet slowed_ = 0;
+  ServerSet outsiders_ = 0;
   uint32_t faults_ = 0;
 };
 

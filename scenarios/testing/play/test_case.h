@@ -54,7 +54,7 @@ struct MessageFault {
   ServerId to = 0;
   uint32_t number = 0;      ///< Counts the messages on this link from 1.
   TimeUs delay_us = 0;      ///< 0: it is lost.
-  bool duplicated = false;  ///< It arrives on time, and again after `delay_us`.
+  bool duplicated = false;  ///< It arrives on time, and again `delay_us` later.
   bool operator==(const MessageFault&) const = default;
 };
 
@@ -81,6 +81,7 @@ struct TestCase {
   std::vector<Fault> faults = {};
   std::vector<MessageFault> message_faults = {};
   uint32_t duplicate_permille = 0;  ///< The share of Raft's one-way messages that arrive twice.
+  TimeUs init_delay_us = 0;         ///< As in ClusterOptions.
   bool operator==(const TestCase&) const = default;
 };
 
@@ -88,9 +89,8 @@ struct TestCase {
 struct TestPlan {
   Part part = Part::snapshot;
   TimeUs election_timeout_us = 500'000;
-  uint32_t servers = 0;  ///< 0: three or five, by seed.
-  std::string schedule =
-      {};  ///< Empty: half of the seeds have random faults, and the others one schedule each.
+  uint32_t servers = 0;       ///< 0: three or five, by seed.
+  std::string schedule = {};  ///< Empty: some seeds have random faults, and the others one schedule each.
   FrontEnd front_end = {};
   bool speaks_raft = true;  ///< False: no schedule would find its trigger, so every seed has random faults.
 };

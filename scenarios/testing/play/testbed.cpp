@@ -19,9 +19,12 @@ void shorten_lists(Value& value) {
 
 }  // namespace
 
-Testbed::Testbed(const TestCase& test_case, Cluster& cluster, Recognizer recognizer)
+Testbed::Testbed(const TestCase& test_case, Cluster& cluster, Recognizer recognizer,
+                 const FrontEnd& front_end)
     : cluster_(cluster), recognizer_(std::move(recognizer)), network_(test_case), status_(test_case.servers) {
   transcript_.servers = test_case.servers;
+  transcript_.front_end = front_end;
+  if (front_end.clients) transcript_.name_prefix = "n";
   for (const ServerId server : servers_in(status_.all())) after(0, [this, server] { start(server); });
 }
 
@@ -49,6 +52,7 @@ std::optional<EventIndex> Testbed::next_event() {
     unanswered_.erase(message.reply_to);
   }
   status_.observe(transcript_, index);
+  clients_.observe(transcript_, transcript_.events[index]);
   return index;
 }
 
@@ -68,9 +72,18 @@ void Testbed::record(EventType type, ServerId server, MessageId message, ServerI
 }
 
 void Testbed::transmit(MessageId message) {
-  const Route route =
-      network_.route(transcript_.message(message).from, transcript_.message(message).to, faulty_);
+  const Message& sent = transcript_.message(message);
+  const bool one_way = transcript_.front_end.one_way;
+  // Raft tolerates copies of its own messages, but a copy of a relayed request would be a second request.
+  const bool repeatable = one_way && sent.likely_type() != RaftType::other;
+  const bool to_itself = one_way && sent.from == sent.to;
+  const Route route = network_.route(sent.from, sent.to, faulty_ && !to_itself, repeatable);
   if (route.lost) return lose(message, route.failure_delay_us);
+  if (route.copy_delay_us != 0) {
+    record(EventType::duplicated, sent.from, message);
+    after(route.delay_us, [this, message] { deliver_copy(message); });
+    return after(route.delay_us + route.copy_delay_us, [this, message] { deliver(message, 0); });
+  }
   if (route.times_out) time_out(message, route.failure_delay_us);
   after(route.delay_us, [this, message, route] { deliver(message, route.failure_delay_us); });
 }
@@ -85,7 +98,7 @@ void Testbed::hold(MessageId message) {
 }
 
 void Testbed::time_out(MessageId message, TimeUs delay_us) {
-  if (transcript_.message(message).reply_to != 0) return;
+  if (transcript_.front_end.one_way || transcript_.message(message).reply_to != 0) return;
   timed_out_.insert(message);
   after(delay_us, [this, message] { cluster_.time_out(message); });
 }
@@ -106,17 +119,29 @@ bool Testbed::requester_waits(const Message& message) const {
          !timed_out_.contains(request.id);
 }
 
+// A one-way reply is lost too if its requester has restarted, because that numbers its requests afresh.
+bool Testbed::can_arrive(const Message& message) const {
+  return status_[message.to].up && (message.reply_to == 0 || requester_waits(message));
+}
+
+void Testbed::deliver_copy(MessageId id) {
+  const Message& message = transcript_.message(id);
+  if (!can_arrive(message)) return record(EventType::lost, message.to, id);
+  record(EventType::delivered, message.to, id);
+  cluster_.deliver_copy(id);
+}
+
 void Testbed::deliver(MessageId id, TimeUs failure_delay_us) {
   const Message& message = transcript_.message(id);
-  if (!status_[message.to].up || (message.reply_to != 0 && !requester_waits(message)))
-    return lose(id, failure_delay_us);
-  if (message.reply_to == 0) unanswered_.insert(id);
+  if (!can_arrive(message)) return lose(id, failure_delay_us);
+  if (message.reply_to == 0 && !transcript_.front_end.one_way) unanswered_.insert(id);
   record(EventType::delivered, message.to, id);
   cluster_.deliver(id);
 }
 
 void Testbed::lose(MessageId id, TimeUs failure_delay_us) {
   record(EventType::lost, transcript_.message(id).to, id);
+  if (transcript_.front_end.one_way) return cluster_.lose(id);
   after(failure_delay_us, [this, id] { cluster_.lose(id); });
 }
 
@@ -145,7 +170,7 @@ void Testbed::start(ServerId server) {
 
 void Testbed::crash(ServerId server, TimeUs downtime_us) {
   after(0, [this, server, downtime_us] {
-    if (!faulty_ || !status_[server].up) return;
+    if (!faulty_ || !status_[server].up || !transcript_.front_end.restarts) return;
     record(EventType::crashed, server);
     cluster_.crash(server);
     std::erase_if(unanswered_, [this, server](MessageId request) {
@@ -157,15 +182,43 @@ void Testbed::crash(ServerId server, TimeUs downtime_us) {
   });
 }
 
+int64_t Testbed::request(ServerId server, OperationKind kind, int64_t key) {
+  if (!is_command(next_command_)) return 0;
+  Operation operation{.id = next_command_++, .server = server, .kind = kind, .key = key};
+  if (kind == OperationKind::cas) operation.from = clients_.last_value(key);
+  clients_.assign_client(operation);
+  transcript_.operations.push_back(operation);
+  after(0, [this, id = operation.id] { invoke(id); });
+  return operation.id;
+}
+
+void Testbed::invoke(int64_t id) {
+  const Operation& operation = transcript_.operation(id);
+  if (!status_[operation.server].up) return;
+  record(EventType::invoked, operation.server);
+  transcript_.events.back().command = id;
+  cluster_.request(operation);
+  after(kClientTimeoutUs, [this, id] {
+    if (clients_.is_answered(id)) return;
+    record(EventType::gave_up, transcript_.operation(id).server);
+    transcript_.events.back().command = id;
+  });
+}
+
 void Testbed::propose(ServerId server) {
+  if (transcript_.front_end.clients) {
+    request(server, OperationKind::write, 0);
+    return;
+  }
   after(0, [this, server] {
     if (status_[server].up && is_command(next_command_)) cluster_.propose(server, next_command_++);
   });
 }
 
-void Testbed::stop_faults() {
+void Testbed::stop_faults(std::optional<CutId> lasting) {
   faulty_ = false;
-  for (CutId cut = 0; cut < cuts_.size(); ++cut) heal(cut);
+  for (CutId cut = 0; cut < cuts_.size(); ++cut)
+    if (cut != lasting) heal(cut);
   for (const ServerId server : servers_in(status_.all())) after(0, [this, server] { start(server); });
 }
 

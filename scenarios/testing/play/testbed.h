@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "scenarios/testing/cluster.h"
+#include "scenarios/testing/play/client_pool.h"
 #include "scenarios/testing/play/cluster_status.h"
 #include "scenarios/testing/play/network.h"
 #include "scenarios/testing/recognizer.h"
@@ -20,7 +21,7 @@ class Testbed {
  public:
   using CutId = size_t;
 
-  Testbed(const TestCase& test_case, Cluster& cluster, Recognizer recognizer);
+  Testbed(const TestCase& test_case, Cluster& cluster, Recognizer recognizer, const FrontEnd& front_end = {});
 
   /// Runs the program until the next planned task is due, or until it sends a message. At least one task must
   /// be planned.
@@ -50,17 +51,22 @@ class Testbed {
   CutId cut(const Cut& links);
   /// Does nothing if the cut has been healed already.
   void heal(CutId cut);
-  /// Crashes the server, unless it is down, and restarts it after `downtime_us`.
+  /// Crashes the server, unless it is down or the front end has no restarts, and restarts it after
+  /// `downtime_us`.
   void crash(ServerId server, TimeUs downtime_us);
-  /// Submits a new command, unless the server is down.
+  /// Submits a new command, unless the server is down. A node gets a write of key 0.
   void propose(ServerId server);
+  /// Lets a client send a request to a node, unless that is down. A cas expects the key's last known value.
+  /// Returns the operation's ID, or 0 if the run has used up its numbers.
+  int64_t request(ServerId server, OperationKind kind, int64_t key);
   void delay_service(ServerId server, TimeUs delay_us);
-  /// Heals every link, restarts every server, and makes the network reliable.
-  void stop_faults();
+  /// Heals every cut but `lasting`, restarts every server, and makes the network reliable.
+  void stop_faults(std::optional<CutId> lasting = {});
 
   [[nodiscard]] TimeUs now_us() const { return now_us_; }
   [[nodiscard]] int64_t next_command() const { return next_command_; }
   [[nodiscard]] const ClusterStatus& status() const { return status_; }
+  [[nodiscard]] const ClientPool& clients() const { return clients_; }
   [[nodiscard]] const Network& network() const { return network_; }
   [[nodiscard]] const Transcript& transcript() const { return transcript_; }
   Transcript take_transcript() { return std::move(transcript_); }
@@ -70,7 +76,11 @@ class Testbed {
 
   void record(EventType type, ServerId server, MessageId message = 0, ServerId peer = 0);
   void start(ServerId server);
+  void invoke(int64_t id);
   void deliver(MessageId id, TimeUs failure_delay_us);
+  /// Delivers the first of the two arrivals of a duplicated message.
+  void deliver_copy(MessageId id);
+  [[nodiscard]] bool can_arrive(const Message& message) const;
   void lose(MessageId id, TimeUs failure_delay_us);
   void change_cuts(const Cut& links, int32_t count);
   /// Returns whether the incarnation that made the call to which `message` belongs still waits for it.
@@ -80,6 +90,7 @@ class Testbed {
   Recognizer recognizer_;
   Network network_;
   ClusterStatus status_;
+  ClientPool clients_;
   Transcript transcript_;
   std::multimap<TimeUs, std::function<void()>> tasks_;
   std::vector<std::optional<Cut>> cuts_;
