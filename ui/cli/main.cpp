@@ -197,8 +197,8 @@ void describe_certificates(CLI::App& command, CertificatesArguments& to) {
 /// A subcommand: what `describe` lets a person say of its arguments, `run` is called with; `code` becomes what it returns.
 template <class Arguments>
 void add(CLI::App& app, int& code, const char* name, const char* what, int (*run)(const Arguments&),
-         void (*describe)(CLI::App&, Arguments&)) {
-  const auto arguments = std::make_shared<Arguments>();
+         void (*describe)(CLI::App&, Arguments&), Arguments initial = {}) {
+  const auto arguments = std::make_shared<Arguments>(std::move(initial));
   CLI::App* command = app.add_subcommand(name, what);
   describe(*command, *arguments);
   command->callback([=, &code] { code = run(*arguments); });
@@ -214,7 +214,9 @@ int dispatch(int argc, char** argv) {
   add(app, code, "list", "List the built-in scenarios", list_scenarios, describe_list);
   add(app, code, "run", "Simulate a scenario and check its expectations and the protocol's invariants", run, describe_run);
   add(app, code, "fuzz", "Test a protocol under randomized faults", fuzz, describe_fuzz);
-  add(app, code, "test", "Find the bug in your own Raft (MIT 6.5840, in Go)", test_program, describe_test);
+  TestArguments test;
+  test.command = take_node_command(argc, argv);
+  add(app, code, "test", "Find the bug in your own Raft (MIT 6.5840, or a Maelstrom node)", test_program, describe_test, std::move(test));
   add(app, code, "explore", "Model-check a scenario: find a shortest run that reaches a goal", explore, describe_explore);
   add(app, code, "exam", "Generate exam questions and answers from simulated runs", exam, describe_exam);
   add(app, code, "table", "Measure how each protocol copes with partial connectivity", table, describe_table);

@@ -43,7 +43,7 @@ std::filesystem::path default_output_directory(const std::filesystem::path& raft
   return (cache.empty() ? root.parent_path() : cache) / "paxoscope" / "test";
 }
 
-Result<void> save_file(const std::filesystem::path& path, std::string_view contents) {
+Result<void> save_file(const std::filesystem::path& path, std::string_view contents, std::string_view flag) {
   std::error_code error;
   if (path.has_parent_path()) std::filesystem::create_directories(path.parent_path(), error);
   const std::filesystem::path partial = path.string() + ".partial";
@@ -53,7 +53,7 @@ Result<void> save_file(const std::filesystem::path& path, std::string_view conte
   if (file) std::filesystem::rename(partial, path, error);
   if (file && !error) return {};
   std::filesystem::remove(partial, error);
-  return fail(concat("cannot write ", path.string(), "; choose a writable directory with --out"));
+  return fail(concat("cannot write ", path.string(), "; choose a writable directory with ", flag));
 }
 
 Result<testing::SavedCase> load_case(const std::string& path) {
@@ -73,11 +73,17 @@ Result<testing::SavedCase> load_case(const std::string& path) {
 }
 
 std::string shell_argument(const std::string& path) {
-  constexpr const char* kPlain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-+./";
-  if (path.find_first_not_of(kPlain) == std::string::npos) return path;
+  constexpr const char* kPlain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-+./=:,";
+  if (!path.empty() && path.find_first_not_of(kPlain) == std::string::npos) return path;
   std::string quoted = "'";
   for (const char c : path) quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
   return quoted + "'";
+}
+
+std::string shell_command(const std::vector<std::string>& words) {
+  std::string command;
+  for (const std::string& word : words) command += concat(command.empty() ? "" : " ", shell_argument(word));
+  return command;
 }
 
 }  // namespace paxoscope::command

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "base/result.h"
 #include "scenarios/testing/play/case_file.h"
@@ -16,10 +17,13 @@ namespace paxoscope::command {
 std::filesystem::path default_output_directory(const std::filesystem::path& raft_directory);
 
 /// Creates the file's directory if necessary, and replaces the file only once the new one is complete.
-Result<void> save_file(const std::filesystem::path& path, std::string_view contents);
+/// An error names `flag` as the way to choose another place.
+Result<void> save_file(const std::filesystem::path& path, std::string_view contents,
+                       std::string_view flag = "--out");
 Result<testing::SavedCase> load_case(const std::string& path);
 
 /// Returns `path` as one argument of a shell command.
 std::string shell_argument(const std::string& path);
+std::string shell_command(const std::vector<std::string>& words);
 
 }  // namespace paxoscope::command

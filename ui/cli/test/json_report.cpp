@@ -59,6 +59,7 @@ class JsonTestReport final : public TestReport {
       json["schedules"][name] = {{"played", count.played}, {"completed", count.completed}};
     for (const testing::SkippedCheck& check : totals.coverage.skipped())
       json["skipped"].push_back({{"check", check.id}, {"reason", check.reason}});
+    if (!setting.graded_case.empty()) json["graded_case"] = setting.graded_case;
     if (!passed_trace.empty()) json["trace"] = passed_trace;
     print(json);
   }

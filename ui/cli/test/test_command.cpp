@@ -6,13 +6,13 @@
 #include <sstream>
 
 #include "scenarios/testing/play/election_timeout.h"
-#include "scenarios/testing/play/schedules.h"
 #include "ui/cli/command.h"
 #include "ui/cli/open.h"
 #include "ui/cli/test/case_store.h"
+#include "ui/cli/test/grading.h"
 #include "ui/cli/test/process/subprocess.h"
+#include "ui/cli/test/starter.h"
 #include "ui/cli/test/test_session.h"
-#include "world/action.h"
 
 namespace paxoscope::command {
 namespace {
@@ -22,88 +22,6 @@ std::atomic<bool> test_interrupted = false;
 void interrupt_test(int /*signal*/) {
   test_interrupted = true;
   stop_child_processes();
-}
-
-/// Accepts a part's name, or the course's letter for it, with or without the lab's number: "log", "B", "3B".
-Result<testing::Part> parse_part(const std::string& text) {
-  const std::string_view letter =
-      std::string_view(text).substr(text.size() == 2 && (text[0] == '2' || text[0] == '3') ? 1 : 0);
-  for (size_t i = 0; i < std::size(testing::kPartNames); ++i)
-    if (text == testing::kPartNames[i] ||
-        (letter.size() == 1 && (letter[0] == "ABCD"[i] || letter[0] == "abcd"[i])))
-      return static_cast<testing::Part>(i);
-  return fail(concat("--part must be election, log, persist or snapshot, not ", quote(text)));
-}
-
-testing::Part last_implemented_part(const GoProgram& program) {
-  if (!program.replicates) return testing::Part::election;
-  if (!program.persists) return testing::Part::log;
-  return program.has_snapshots ? testing::Part::snapshot : testing::Part::persist;
-}
-
-Result<void> check_skipped_ids(const std::vector<std::string>& ids) {
-  std::string known;
-  for (const testing::CheckInfo& check : testing::all_checks()) known += concat(check.id, ", ");
-  for (const std::string& id : ids) {
-    const auto checks = testing::all_checks();
-    const auto has_id = [&id](const testing::CheckInfo& check) { return id == check.id; };
-    if (id != testing::kStallCheck && std::none_of(checks.begin(), checks.end(), has_id))
-      return fail(
-          concat("--skip: unknown check ", quote(id), "; the checks are ", known, testing::kStallCheck));
-  }
-  return {};
-}
-
-/// The arguments that can be checked before the program is built.
-struct TestOptions {
-  std::optional<testing::Part> part = {};
-  TimeUs budget_us = 0;
-  testing::Subject subject = {};
-};
-
-Result<TestOptions> read_test_options(const TestArguments& arguments) {
-  TestOptions options;
-  if (arguments.directory.empty())
-    return fail(
-        "name the directory of your Raft, such as 'paxoscope test src/raft1', or a saved case with --replay");
-  if (!arguments.part.empty()) {
-    const Result<testing::Part> part = parse_part(arguments.part);
-    if (!part) return tl::unexpected<Error>(part.error());
-    options.part = *part;
-  }
-  if (!arguments.schedule.empty() && testing::find_schedule(arguments.schedule) == nullptr)
-    return fail(
-        concat("--schedule: unknown schedule ", quote(arguments.schedule), " (see paxoscope test --help)"));
-  if (!arguments.time_budget.empty()) {
-    const Result<TimeUs> budget_us = parse_duration(arguments.time_budget);
-    if (!budget_us) return fail("--time-budget: " + budget_us.error().text);
-    if (*budget_us <= 0) return fail("--time-budget must be longer than zero, such as 60s");
-    options.budget_us = *budget_us;
-  }
-  if (const Result<void> known = check_skipped_ids(arguments.skip); !known)
-    return tl::unexpected<Error>(known.error());
-  options.subject.skipped_checks = arguments.skip;
-  for (const std::string& field : arguments.fields)
-    if (const Result<void> added = options.subject.recognizer.add_name(field); !added)
-      return fail("--field: " + added.error().text);
-  return options;
-}
-
-Result<testing::TestPlan> plan_test(const TestArguments& arguments, const TestOptions& options,
-                                    const GoProgram& program) {
-  testing::TestPlan plan{.part = options.part.value_or(last_implemented_part(program)),
-                         .servers = arguments.servers,
-                         .schedule = arguments.schedule};
-  if (const testing::ScheduleInfo* schedule = testing::find_schedule(plan.schedule);
-      schedule != nullptr && schedule->part > plan.part)
-    return fail(concat("the schedule ", plan.schedule, " needs --part ",
-                       testing::kPartNames[static_cast<size_t>(schedule->part)],
-                       " or later, but this test has part ",
-                       testing::kPartNames[static_cast<size_t>(plan.part)]));
-  const Result<TimeUs> timeout_us = testing::measure_election_timeout(options.subject.make_cluster);
-  if (!timeout_us) return tl::unexpected<Error>(timeout_us.error());
-  plan.election_timeout_us = *timeout_us;
-  return plan;
 }
 
 /// Prints an error that may have several lines, such as the compiler's messages.
@@ -123,44 +41,74 @@ int report_test_error(const Error& error) {
   return kBadInput;
 }
 
+/// Completes the arguments from a saved case. A program on the command line takes the place of the saved one.
+Result<void> adopt_saved_case(const testing::SavedCase& saved, TestArguments& arguments) {
+  const bool is_node = !saved.command.empty();
+  if (is_node ? !arguments.directory.empty() : !arguments.command.empty())
+    return fail(concat(arguments.replay, " is a case for ",
+                       is_node ? "a Maelstrom node, so give a command after -- instead of a directory"
+                               : "a lab solution, so give a directory instead of a command"));
+  if (arguments.directory.empty() && arguments.command.empty()) {
+    arguments.directory = saved.program;
+    arguments.command = saved.command;
+  }
+  arguments.restarts = arguments.restarts || saved.restarts;
+  arguments.real_time = arguments.real_time || saved.real_time;
+  arguments.skip.insert(arguments.skip.end(), saved.skipped_checks.begin(), saved.skipped_checks.end());
+  arguments.fields.insert(arguments.fields.end(), saved.field_names.begin(), saved.field_names.end());
+  return {};
+}
+
+Result<TestSetting> prepare_test(const TestRequest& request, const std::optional<testing::SavedCase>& saved) {
+  Result<TestedProgram> program = prepare_program(request.arguments);
+  if (!program) return tl::unexpected<Error>(program.error());
+  TestSetting setting{.program = std::move(*program)};
+  if (saved) {
+    setting.plan = {.part = saved->test_case.part,
+                    .election_timeout_us = saved->test_case.election_timeout_us,
+                    .front_end = setting.program.front_end};
+    setting.replayed_check = saved->check;
+    setting.is_replay = true;
+    return setting;
+  }
+  setting.part_was_detected = !request.part;
+  Result<testing::TestPlan> plan = request.plan_for(setting.program.front_end, setting.program.default_part);
+  if (const Result<void> playable = testing::check_plan(*plan); !playable)
+    return tl::unexpected<Error>(playable.error());
+  plan = testing::calibrate(*plan, request.subject_for(setting.program));
+  if (!plan) return tl::unexpected<Error>(plan.error());
+  setting.plan = std::move(*plan);
+  return setting;
+}
+
 /// `trace` becomes the trace that --open shows, if there is one.
 Result<int> run_test(TestArguments arguments, std::string& trace) {
+  if (!arguments.init.empty())
+    return write_starter(arguments.init, arguments.directory).map([] { return kHeld; });
+  if (!arguments.directory.empty() && !arguments.command.empty())
+    return fail(concat("give either a lab directory or a node's command, but not both; to run the node in ",
+                       arguments.directory, ", change to that directory first"));
   std::optional<testing::SavedCase> saved;
   if (!arguments.replay.empty()) {
     Result<testing::SavedCase> loaded = load_case(arguments.replay);
     if (!loaded) return tl::unexpected<Error>(loaded.error());
     saved = std::move(*loaded);
-    if (arguments.directory.empty()) arguments.directory = saved->program;
-    arguments.skip.insert(arguments.skip.end(), saved->skipped_checks.begin(), saved->skipped_checks.end());
-    arguments.fields.insert(arguments.fields.end(), saved->field_names.begin(), saved->field_names.end());
+    if (const Result<void> adopted = adopt_saved_case(*saved, arguments); !adopted)
+      return tl::unexpected<Error>(adopted.error());
   }
-  Result<TestOptions> options = read_test_options(arguments);
-  if (!options) return tl::unexpected<Error>(options.error());
+  const Result<TestRequest> request = read_test_request(arguments);
+  if (!request) return tl::unexpected<Error>(request.error());
+  if (!arguments.junit.empty() || !arguments.gradescope.empty())
+    return grade_program(*request, test_interrupted);
+  if (!arguments.points.empty()) return fail("--points requires --gradescope or --junit");
 
-  StatusLine status;
-  status.show("Building. The first build takes about half a minute…");
-  Result<GoProgram> program = build_go_program(arguments.directory);
-  status.clear();
-  if (!program) return tl::unexpected<Error>(program.error());
-  options->subject.make_cluster = go_cluster_factory(*program);
-
-  TestSetting setting{.program = std::move(*program),
-                      .part_was_detected = !options->part && !saved,
-                      .is_replay = saved.has_value()};
-  if (saved) {
-    setting.plan = {.part = saved->test_case.part,
-                    .election_timeout_us = saved->test_case.election_timeout_us};
-    setting.replayed_check = saved->check;
-  } else {
-    Result<testing::TestPlan> plan = plan_test(arguments, *options, setting.program);
-    if (!plan) return tl::unexpected<Error>(plan.error());
-    setting.plan = std::move(*plan);
-  }
-
+  const Result<TestSetting> setting = prepare_test(*request, saved);
+  if (!setting) return tl::unexpected<Error>(setting.error());
+  const testing::Subject subject = request->subject_for(setting->program);
   const std::unique_ptr<TestReport> report = arguments.json ? make_json_report() : make_text_report();
-  report->begin(setting);
-  TestSession session(arguments, setting, options->subject, *report, test_interrupted);
-  if (const Result<void> played = saved ? session.replay(*saved) : session.play_seeds(options->budget_us);
+  report->begin(*setting);
+  TestSession session(arguments, *setting, subject, *report, test_interrupted);
+  if (const Result<void> played = saved ? session.replay(*saved) : session.play_seeds(request->budget_us);
       !played)
     return tl::unexpected<Error>(played.error());
   trace = session.first_trace();

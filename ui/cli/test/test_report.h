@@ -1,21 +1,23 @@
 // The output of `paxoscope test`, as text or as JSON lines.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <string>
 
-#include "ui/cli/test/go/go_program.h"
 #include "ui/cli/test/test_results.h"
+#include "ui/cli/test/tested_program.h"
 
 namespace paxoscope::command {
 
 /// What is being tested, and how.
 struct TestSetting {
-  GoProgram program = {};
+  TestedProgram program = {};
   testing::TestPlan plan = {};
   bool part_was_detected = false;
   std::string replayed_check = {};  ///< In a replay: the check that the case failed when it was saved.
   bool is_replay = false;
+  std::string graded_case = {};  ///< For an autograder: the name of the case that is being played.
 };
 
 /// Everything that comes from the program under test is printed with its control characters escaped.
@@ -34,7 +36,12 @@ class TestReport {
   virtual void end(const TestSetting& setting, const TestTotals& totals, const std::string& passed_trace) = 0;
 };
 
+/// Receives one line of a report, with its control characters not yet escaped.
+using LineWriter = std::function<void(const std::string& line)>;
+
+/// Returns a report that prints to standard output.
 std::unique_ptr<TestReport> make_text_report();
+std::unique_ptr<TestReport> make_text_report(LineWriter write_line);
 std::unique_ptr<TestReport> make_json_report();
 
 }  // namespace paxoscope::command

@@ -21,9 +21,21 @@ struct PlayedSeed {
   uint64_t fingerprint = 0;
 };
 
-/// Returns whether each run with this failure takes seconds of real time, because it ends only at a limit.
-bool is_slow_to_reproduce(const testing::Failure& failure) {
-  return failure.kind == testing::FailureKind::hang || failure.kind == testing::FailureKind::limit;
+/// Returns whether a smaller case would help. It does not if the failure is a line of output, or if each run
+/// takes seconds of real time because it ends only at a limit.
+bool is_worth_reproducing(const testing::Failure& failure) {
+  using enum testing::FailureKind;
+  return failure.kind != hang && failure.kind != limit && failure.kind != output;
+}
+
+std::vector<Result<testing::Outcome>> play_together(const std::vector<testing::TestCase>& cases,
+                                                    const testing::Subject& subject) {
+  OrderedJobs<Result<testing::Outcome>> runs(
+      cases.size(), static_cast<uint32_t>(cases.size()),
+      [&](uint64_t i) { return testing::play_case(cases[i], subject); });
+  std::vector<Result<testing::Outcome>> outcomes;
+  while (outcomes.size() < cases.size()) outcomes.push_back(runs.next());
+  return outcomes;
 }
 
 }  // namespace
@@ -36,20 +48,25 @@ TestSession::TestSession(const TestArguments& arguments, const TestSetting& sett
       subject_(subject),
       report_(report),
       interrupted_(interrupted),
-      directory_(arguments.out.empty() ? default_output_directory(setting.program.directory)
-                                       : std::filesystem::path(arguments.out)) {}
+      directory_(arguments.out.empty() ? setting.program.output_directory
+                                       : std::filesystem::path(arguments.out)),
+      jobs_(arguments.jobs != 0 ? arguments.jobs : setting.program.default_jobs) {}
 
 Result<void> TestSession::play_seeds(TimeUs budget_us) {
   const bool unlimited = budget_us != 0 && !arguments_.seeds;
   const uint64_t first_seed = arguments_.seed.value_or(arguments_.first_seed);
   const uint64_t count = arguments_.seed ? 1
                          : unlimited     ? UINT64_MAX
-                                         : arguments_.seeds.value_or(kDefaultTestSeeds);
+                                         : arguments_.seeds.value_or(setting_.program.default_seeds);
   std::optional<testing::FailingCase> last_failure;
   {
-    OrderedJobs<Result<PlayedSeed>> runs(count, arguments_.jobs, [&](uint64_t i) -> Result<PlayedSeed> {
+    // A seed in real time takes its full length, so those that nobody will look at are cancelled.
+    std::atomic<bool> enough = false;
+    testing::Subject subject = subject_;
+    subject.cancelled = [&enough] { return enough.load(); };
+    OrderedJobs<Result<PlayedSeed>> runs(count, jobs_, [&](uint64_t i) -> Result<PlayedSeed> {
       testing::TestCase test_case = testing::draw_case(first_seed + i, setting_.plan);
-      Result<testing::Outcome> outcome = testing::play_case(test_case, subject_);
+      Result<testing::Outcome> outcome = testing::play_case(test_case, subject);
       if (!outcome) return tl::unexpected<Error>(outcome.error());
       const uint64_t fingerprint = testing::fingerprint(outcome->transcript);
       if (!outcome->failure && !arguments_.seed) outcome->transcript = {};
@@ -59,6 +76,7 @@ Result<void> TestSession::play_seeds(TimeUs budget_us) {
       Result<PlayedSeed> played = runs.next();
       if (interrupted_) break;
       if (!played) {
+        enough = true;
         status_.clear();
         return tl::unexpected<Error>(played.error());
       }
@@ -81,6 +99,7 @@ Result<void> TestSession::play_seeds(TimeUs budget_us) {
                             static_cast<uint64_t>(static_cast<double>(totals_.seeds) * 60 / elapsed_s()),
                             " a minute, ", quantity(totals_.failures, "failure")));
     }
+    enough = true;
   }
   // The workers have stopped, so that the shrinker does not compete with seeds that nobody will look at.
   if (last_failure) investigate(std::move(*last_failure));
@@ -99,14 +118,20 @@ bool TestSession::is_new(const testing::Failure& failure) {
 
 void TestSession::investigate(testing::FailingCase failing) {
   Finding finding{.seed = failing.test_case.seed, .original_faults = failing.outcome.faults};
-  if (!arguments_.no_shrink && !is_slow_to_reproduce(*failing.outcome.failure)) {
+  if (!arguments_.no_shrink && is_worth_reproducing(*failing.outcome.failure)) {
     status_.show(concat("Seed ", finding.seed, " fails. Searching for a smaller case, for up to ",
                         kShrinkTime.count(), " s…"));
     const Clock::time_point deadline = Clock::now() + kShrinkTime;
-    failing = testing::shrink(std::move(failing), subject_,
-                              {.attempts = setting_.program.exact ? 1 : kInexactAttempts,
-                               .keeps_servers = arguments_.servers != 0,
-                               .cancelled = [&] { return interrupted_ || Clock::now() >= deadline; }});
+    testing::Subject subject = subject_;
+    subject.cancelled = [&] { return interrupted_ || Clock::now() >= deadline; };
+    testing::ShrinkOptions options{.attempts = setting_.program.exact ? 1 : kInexactAttempts,
+                                   .keeps_servers = arguments_.servers != 0,
+                                   .cancelled = subject.cancelled};
+    if (!subject.front_end.exact) {
+      options.play_together = [&subject](const auto& cases) { return play_together(cases, subject); };
+      options.max_together = std::max(jobs_, kInexactAttempts);
+    }
+    failing = testing::shrink(std::move(failing), subject, options);
   }
   finding.test_case = std::move(failing.test_case);
   finding.outcome = std::move(failing.outcome);
@@ -114,26 +139,38 @@ void TestSession::investigate(testing::FailingCase failing) {
   status_.clear();
 
   const std::string stem = (directory_ / concat("seed-", finding.seed)).string();
-  finding.case_path = save(stem + ".toml", testing::write_case_file({.program = setting_.program.directory,
-                                                                     .found_by_seed = finding.seed,
-                                                                     .check = finding.outcome.failure->check,
-                                                                     .skipped_checks = arguments_.skip,
-                                                                     .field_names = arguments_.fields,
-                                                                     .test_case = finding.test_case}));
+  finding.case_path =
+      save(stem + ".toml", testing::write_case_file({.program = setting_.program.directory,
+                                                     .found_by_seed = finding.seed,
+                                                     .check = finding.outcome.failure->check,
+                                                     .skipped_checks = arguments_.skip,
+                                                     .field_names = arguments_.fields,
+                                                     .test_case = finding.test_case,
+                                                     .command = setting_.program.command,
+                                                     .restarts = arguments_.restarts,
+                                                     .real_time = !subject_.front_end.exact}));
   save_trace(finding, stem + ".jsonl");
   report_.finding(finding);
 }
 
 std::optional<bool> TestSession::repeats(const Finding& finding) const {
   if (!setting_.program.exact) return false;
-  if (interrupted_ || is_slow_to_reproduce(*finding.outcome.failure)) return std::nullopt;
+  if (interrupted_ || !is_worth_reproducing(*finding.outcome.failure)) return std::nullopt;
   const Result<testing::Outcome> again = testing::play_case(finding.test_case, subject_);
   if (!again) return std::nullopt;
   return testing::fingerprint(again->transcript) == testing::fingerprint(finding.outcome.transcript);
 }
 
+Result<testing::Outcome> TestSession::play_again(const testing::TestCase& test_case) const {
+  const std::vector<testing::TestCase> copies(subject_.front_end.exact ? 1 : kInexactAttempts, test_case);
+  std::vector<Result<testing::Outcome>> outcomes = play_together(copies, subject_);
+  for (Result<testing::Outcome>& outcome : outcomes)
+    if (outcome && outcome->failure) return std::move(outcome);
+  return std::move(outcomes.front());
+}
+
 Result<void> TestSession::replay(const testing::SavedCase& saved) {
-  Result<testing::Outcome> outcome = testing::play_case(saved.test_case, subject_);
+  Result<testing::Outcome> outcome = play_again(saved.test_case);
   if (!outcome && !interrupted_) return tl::unexpected<Error>(outcome.error());
   if (!interrupted_) {
     totals_.add(saved.test_case, *outcome, testing::fingerprint(outcome->transcript));
@@ -162,12 +199,9 @@ std::string TestSession::save(const std::filesystem::path& path, const std::stri
   return saved ? path.string() : "";
 }
 
-std::string TestSession::program_name() const {
-  return std::filesystem::path(setting_.program.directory).filename().string();
-}
-
 void TestSession::save_trace(Finding& finding, const std::filesystem::path& path) {
-  const testing::TraceInfo info{finding.seed, program_name(), finding.replay_command(), finding.provenance()};
+  const testing::TraceInfo info{finding.seed, setting_.program.name, finding.replay_command(),
+                                finding.provenance()};
   finding.trace_path =
       save(path, testing::export_trace(finding.outcome.transcript, &*finding.outcome.failure, info));
   if (first_trace_.empty()) first_trace_ = finding.trace_path;
@@ -176,7 +210,7 @@ void TestSession::save_trace(Finding& finding, const std::filesystem::path& path
 void TestSession::save_passed_trace(uint64_t seed, const testing::Outcome& outcome,
                                     const std::filesystem::path& stem) {
   // It has a name of its own, so that it does not replace the trace of the failure before the fix.
-  const testing::TraceInfo info{.seed = seed, .program = program_name()};
+  const testing::TraceInfo info{.seed = seed, .program = setting_.program.name};
   first_trace_ =
       save(stem.string() + "-passed.jsonl", testing::export_trace(outcome.transcript, nullptr, info));
 }

@@ -41,7 +41,8 @@ class TestSession {
   static std::string save(const std::filesystem::path& path, const std::string& contents);
   void save_trace(Finding& finding, const std::filesystem::path& path);
   void save_passed_trace(uint64_t seed, const testing::Outcome& outcome, const std::filesystem::path& stem);
-  [[nodiscard]] std::string program_name() const;
+  /// Plays the case again, or in real time several times at once, and returns a failing run if there is one.
+  [[nodiscard]] Result<testing::Outcome> play_again(const testing::TestCase& test_case) const;
   [[nodiscard]] double elapsed_s() const {
     return std::chrono::duration<double>(Clock::now() - began_).count();
   }
@@ -53,6 +54,7 @@ class TestSession {
   TestReport& report_;
   const std::atomic<bool>& interrupted_;
   const std::filesystem::path directory_;
+  const uint32_t jobs_;
   const Clock::time_point began_ = Clock::now();
   StatusLine status_;
   TestTotals totals_;

@@ -20,24 +20,9 @@ constexpr size_t kShownStackLines = 12;
 /// The course's network never delays a request for longer.
 constexpr TimeUs kCourseLatencyUs = 27'000;
 
-constexpr const char* kPartContents[] = {"elections", "elections and the log",
-                                         "elections, the log and persistence",
-                                         "elections, the log, persistence and snapshots"};
-
-/// Prints `text` after `lead`, wrapped at spaces, and indents the later lines to match.
-void say_wrapped(std::string lead, const std::string& text) {
-  std::istringstream words(text);
-  std::string line;
-  for (std::string word; words >> word;) {
-    if (!line.empty() && lead.size() + line.size() + 1 + word.size() > kReportColumns) {
-      say(lead, line);
-      lead.assign(lead.size(), ' ');
-      line.clear();
-    }
-    line += (line.empty() ? "" : " ") + word;
-  }
-  say(lead, line);
-}
+constexpr const char* kPartContents[] = {
+    "elections", "elections and the log", "elections, the log and persistence",
+    "elections, the log, persistence and snapshots", "elections, the log and the store"};
 
 std::string time_column(TimeUs time_us) {
   const std::string label = time_label(time_us);
@@ -66,89 +51,24 @@ bool has_late_request(const testing::Failure& failure, const testing::Transcript
                      });
 }
 
-void say_stack(const std::string& stack) {
-  if (stack.empty()) return;
-  say("");
-  say("The calls that led there:");
-  std::istringstream lines(stack);
-  std::string line;
-  for (size_t shown = 0; shown < kShownStackLines && std::getline(lines, line); ++shown) {
-    std::replace(line.begin(), line.end(), '\t', ' ');
-    say("    ", line.substr(0, kShownPrintBytes));
-  }
-}
-
-void say_last_prints(const testing::Transcript& transcript, ServerId server) {
-  std::deque<const testing::Event*> prints;
-  for (const testing::Event& event : transcript.events) {
-    if (event.type != testing::EventType::print || event.server != server) continue;
-    prints.push_back(&event);
-    if (prints.size() > kShownPrints) prints.pop_front();
-  }
-  if (prints.empty()) return;
-  say("");
-  say(transcript.name(server), "'s last prints:");
-  for (const testing::Event* print : prints)
-    say(time_column(print->time_us), print->text.substr(0, kShownPrintBytes),
-        print->text.size() > kShownPrintBytes ? "…" : "");
-}
-
-/// Lists the last cuts, crashes and held messages, which the story of a crash or a stall does not contain.
-void say_last_faults(const testing::Transcript& transcript) {
-  using testing::EventType;
-  std::vector<std::pair<TimeUs, std::string>> lines;
-  const testing::Event* previous = nullptr;
-  for (const testing::Event& event : transcript.events) {
-    if (event.type == EventType::link_cut || event.type == EventType::link_healed) {
-      const std::string link = concat(transcript.name(event.server), "→", transcript.name(event.peer));
-      if (previous != nullptr && previous->type == event.type && previous->time_us == event.time_us)
-        lines.back().second += " " + link;
-      else
-        lines.emplace_back(
-            event.time_us,
-            concat(event.type == EventType::link_cut ? "Links are cut: " : "Links heal: ", link));
-    } else if (event.type == EventType::crashed || (event.type == EventType::started && event.time_us > 0)) {
-      lines.emplace_back(event.time_us,
-                         concat("The test ", event.type == EventType::crashed ? "crashes " : "restarts ",
-                                transcript.name(event.server)));
-    } else if (event.type == EventType::held) {
-      const testing::Message& message = transcript.message(event.message);
-      lines.emplace_back(event.time_us,
-                         concat("The network holds back ", transcript.name(message.from), "'s ", message.name,
-                                message.reply_to != 0 ? " reply" : "", " to ", transcript.name(message.to)));
-    }
-    previous = &event;
-  }
-  if (lines.empty()) return;
-  say("");
-  say("The last faults before it:");
-  for (size_t i = lines.size() - std::min(lines.size(), kShownFaults); i < lines.size(); ++i)
-    say_wrapped(time_column(lines[i].first), lines[i].second);
-}
-
-void say_coverage(const TestTotals& totals) {
-  const std::vector<testing::SkippedCheck> skipped = totals.coverage.skipped();
-  say(quantity(testing::all_checks().size() - skipped.size(), "check holds", "checks hold"),
-      skipped.empty() ? "." : ". Skipped:");
-  for (const testing::SkippedCheck& check : skipped)
-    say_wrapped("  - ", concat(check.name, " (", check.id, "): ", check.reason, "."));
-  uint64_t played = 0, completed = 0;
-  for (const auto& [name, count] : totals.schedules) {
-    played += count.played;
-    completed += count.completed;
-  }
-  if (played > 1) say(completed, " of ", played, " aimed schedules reached their last step.");
-}
-
 class TextTestReport final : public TestReport {
  public:
+  explicit TextTestReport(LineWriter write_line) : write_line_(std::move(write_line)) {}
+
   void begin(const TestSetting& setting) override {
-    const auto part = static_cast<size_t>(setting.plan.part);
-    say("Testing ", setting.program.directory, " with ", setting.program.go_version, ": ",
-        kPartContents[part], ".");
-    if (setting.part_was_detected && setting.plan.part != testing::Part::snapshot)
+    const testing::TestPlan& plan = setting.plan;
+    const auto part = static_cast<size_t>(plan.part);
+    if (!setting.graded_case.empty()) say("Case: ", setting.graded_case);
+    say("Testing ", setting.program.description, ": ", plan.speaks_raft ? kPartContents[part] : "the store",
+        ".");
+    if (setting.part_was_detected && plan.part != testing::parts_of(plan.front_end).back())
       say("Part '", testing::kPartNames[part + 1], "' does not seem to be implemented. If it is, add --part ",
           testing::kPartNames[part + 1], ".");
+    if (!plan.speaks_raft)
+      say_wrapped("",
+                  "No RequestVote or AppendEntries was recognized, so the faults are random and Raft's rules "
+                  "are not checked. "
+                  "If this is a Raft that sends them, name their fields with --field.");
     if (!setting.program.exact) say_wrapped("", "Runs may not repeat. " + setting.program.inexact_reason);
   }
 
@@ -172,7 +92,7 @@ class TextTestReport final : public TestReport {
     if (!is_violation && failure.server != 0) say_last_prints(transcript, failure.server);
     say("");
     if (!failure.advice.empty()) say_wrapped("Where to look: ", failure.advice);
-    if (has_late_request(failure, transcript))
+    if (!transcript.front_end.one_way && has_late_request(failure, transcript))
       say_wrapped("",
                   "The course's tester delays a request by at most 27 ms, so it may never show this. Its "
                   "network contract, like Raft's, allows any delay.");
@@ -191,13 +111,18 @@ class TextTestReport final : public TestReport {
 
   void end(const TestSetting& setting, const TestTotals& totals, const std::string& passed_trace) override {
     const std::string times = concat("(", rounded_duration(static_cast<double>(totals.simulated_us) / 1e6),
-                                     " of virtual time in ", rounded_duration(totals.real_s), ")");
+                                     setting.plan.front_end.exact ? " of virtual time in " : " of runs in ",
+                                     rounded_duration(totals.real_s), ")");
     if (totals.interrupted) {
       say("Interrupted after ", quantity(totals.seeds, "seed"), ", of which ", totals.failures, " failed.");
     } else if (setting.is_replay && totals.failures == 0) {
-      say("PASSED: this case no longer fails. A change to the code can also change the run, so confirm the "
-          "fix with:");
-      say("  paxoscope test ", shell_argument(setting.program.directory));
+      say(setting.plan.front_end.exact
+              ? "PASSED: this case no longer fails. A change to the code can also change the run, so confirm "
+                "the fix with:"
+              : "PASSED: this case did not fail this time. Runs in real time differ, so confirm a fix with:");
+      say("  paxoscope test ",
+          setting.plan.front_end.clients && setting.plan.front_end.restarts ? "--restarts " : "",
+          setting.program.arguments);
     } else if (setting.is_replay) {
       if (!setting.replayed_check.empty() && !totals.failures_by_check.contains(setting.replayed_check))
         say("This is a different failure: the case was saved for ", setting.replayed_check, ".");
@@ -215,12 +140,114 @@ class TextTestReport final : public TestReport {
     for (const std::string& remark : totals.coverage.remarks()) say_wrapped("Remark: ", remark);
     if (!passed_trace.empty()) say("See it:  paxoscope open ", shell_argument(passed_trace));
   }
+
+ private:
+  template <class... Pieces>
+  void say(const Pieces&... pieces) {
+    write_line_(concat(pieces...));
+  }
+
+  /// Prints `text` after `lead`, wrapped at spaces, and indents the later lines to match.
+  void say_wrapped(std::string lead, const std::string& text) {
+    std::istringstream words(text);
+    std::string line;
+    for (std::string word; words >> word;) {
+      if (!line.empty() && lead.size() + line.size() + 1 + word.size() > kReportColumns) {
+        say(lead, line);
+        lead.assign(lead.size(), ' ');
+        line.clear();
+      }
+      line += (line.empty() ? "" : " ") + word;
+    }
+    say(lead, line);
+  }
+
+  void say_stack(const std::string& stack) {
+    if (stack.empty()) return;
+    say("");
+    say("The calls that led there:");
+    std::istringstream lines(stack);
+    std::string line;
+    for (size_t shown = 0; shown < kShownStackLines && std::getline(lines, line); ++shown) {
+      std::replace(line.begin(), line.end(), '\t', ' ');
+      say("    ", line.substr(0, kShownPrintBytes));
+    }
+  }
+
+  void say_last_prints(const testing::Transcript& transcript, ServerId server) {
+    std::deque<const testing::Event*> prints;
+    for (const testing::Event& event : transcript.events) {
+      if (event.type != testing::EventType::print || event.server != server) continue;
+      prints.push_back(&event);
+      if (prints.size() > kShownPrints) prints.pop_front();
+    }
+    if (prints.empty()) return;
+    say("");
+    say(transcript.name(server), "'s last prints:");
+    for (const testing::Event* print : prints)
+      say(time_column(print->time_us), print->text.substr(0, kShownPrintBytes),
+          print->text.size() > kShownPrintBytes ? "…" : "");
+  }
+
+  /// Lists the last cuts, crashes and held messages, which the story of a crash or a stall does not contain.
+  void say_last_faults(const testing::Transcript& transcript) {
+    using testing::EventType;
+    std::vector<std::pair<TimeUs, std::string>> lines;
+    const testing::Event* previous = nullptr;
+    for (const testing::Event& event : transcript.events) {
+      if (event.type == EventType::link_cut || event.type == EventType::link_healed) {
+        const std::string link = concat(transcript.name(event.server), "→", transcript.name(event.peer));
+        if (previous != nullptr && previous->type == event.type && previous->time_us == event.time_us)
+          lines.back().second += " " + link;
+        else
+          lines.emplace_back(
+              event.time_us,
+              concat(event.type == EventType::link_cut ? "Links are cut: " : "Links heal: ", link));
+      } else if (event.type == EventType::crashed ||
+                 (event.type == EventType::started && event.time_us > 0)) {
+        lines.emplace_back(event.time_us,
+                           concat("The test ", event.type == EventType::crashed ? "crashes " : "restarts ",
+                                  transcript.name(event.server)));
+      } else if (event.type == EventType::held) {
+        const testing::Message& message = transcript.message(event.message);
+        lines.emplace_back(event.time_us, concat("The network holds back ", transcript.name(message.from),
+                                                 "'s ", message.name, message.reply_to != 0 ? " reply" : "",
+                                                 " to ", transcript.name(message.to)));
+      }
+      previous = &event;
+    }
+    if (lines.empty()) return;
+    say("");
+    say("The last faults before it:");
+    for (size_t i = lines.size() - std::min(lines.size(), kShownFaults); i < lines.size(); ++i)
+      say_wrapped(time_column(lines[i].first), lines[i].second);
+  }
+
+  void say_coverage(const TestTotals& totals) {
+    const std::vector<testing::SkippedCheck> skipped = totals.coverage.skipped();
+    say(quantity(testing::all_checks().size() - skipped.size(), "check holds", "checks hold"),
+        skipped.empty() ? "." : ". Skipped:");
+    for (const testing::SkippedCheck& check : skipped)
+      say_wrapped("  - ", concat(check.name, " (", check.id, "): ", check.reason, "."));
+    uint64_t played = 0, completed = 0;
+    for (const auto& [name, count] : totals.schedules) {
+      played += count.played;
+      completed += count.completed;
+    }
+    if (played > 1) say(completed, " of ", played, " aimed schedules reached their last step.");
+  }
+
+  const LineWriter write_line_;
 };
 
 }  // namespace
 
 std::unique_ptr<TestReport> make_text_report() {
-  return std::make_unique<TextTestReport>();
+  return make_text_report([](const std::string& line) { say(line); });
+}
+
+std::unique_ptr<TestReport> make_text_report(LineWriter write_line) {
+  return std::make_unique<TextTestReport>(std::move(write_line));
 }
 
 }  // namespace paxoscope::command

@@ -4,7 +4,7 @@
 #include <cctype>
 #include <fstream>
 
-#include "ui/cli/test/go/embedded_files.h"
+#include "ui/cli/test/embedded/embedded_files.h"
 #include "ui/cli/test/process/subprocess.h"
 
 namespace paxoscope::command {
@@ -95,7 +95,7 @@ Result<void> connect_labrpc(const LabSolution& solution, GoOverlay& overlay) {
       solution.imports == LabSolution::Imports::relative ? "." : solution.labrpc_import;
   overlay[directory / "paxoscope.go"] =
       filled_glue(kLabrpcGlue, {solution.labrpc[0].package, gob, own_import});
-  for (const EmbeddedGoFile& file : embedded_go_files())
+  for (const EmbeddedFile& file : embedded_files())
     if (file.directory == "adapter") overlay[directory / "paxoscope" / file.name] = file.text;
   return {};
 }

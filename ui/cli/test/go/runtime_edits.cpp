@@ -1,6 +1,6 @@
 #include "ui/cli/test/go/runtime_edits.h"
 
-#include "ui/cli/test/go/embedded_files.h"
+#include "ui/cli/test/embedded/embedded_files.h"
 
 namespace paxoscope::command {
 namespace {
@@ -124,7 +124,7 @@ Result<GoOverlay> edited_go_runtime(const GoToolchain& go) {
   }
   for (auto& [path, source] : overlay)
     if (!import_edited_runtime(path, source)) return fail(unknown_go_runtime(go));
-  for (const EmbeddedGoFile& file : embedded_go_files())
+  for (const EmbeddedFile& file : embedded_files())
     if (file.directory == "runtime") overlay[library / "runtime" / file.name] = file.text;
   return overlay;
 }

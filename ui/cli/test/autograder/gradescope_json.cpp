@@ -1,0 +1,32 @@
+#include <cmath>
+#include <nlohmann/json.hpp>
+
+#include "ui/cli/test/autograder/grade_sheet.h"
+
+namespace paxoscope::command {
+
+std::string gradescope_json(const GradeSheet& sheet) {
+  using Json = nlohmann::ordered_json;
+  Json tests = Json::array();
+  for (const GradedCase& graded : sheet.cases) {
+    std::string output = graded.report.empty() ? graded.message : graded.report;
+    if (!graded.prints.empty()) output += "\nThe last prints of this run:\n" + graded.prints;
+    tests.push_back({{"name", graded.name},
+                     {"name_format", "text"},
+                     {"score", graded.score()},
+                     {"max_score", graded.points},
+                     {"status", graded.verdict == GradedCase::Verdict::passed ? "passed" : "failed"},
+                     {"output", std::move(output)},
+                     {"output_format", "text"},
+                     {"visibility", sheet.visibility}});
+  }
+  // The summary has the score, so it is no more visible than the cases are.
+  const Json results{{"execution_time", std::llround(sheet.seconds())},
+                     {"output", sheet.summary()},
+                     {"output_format", "text"},
+                     {"visibility", sheet.visibility},
+                     {"tests", std::move(tests)}};
+  return results.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+}
+
+}  // namespace paxoscope::command

@@ -1,0 +1,140 @@
+#include "ui/cli/test/grading.h"
+
+#include <algorithm>
+#include <chrono>
+#include <sstream>
+
+#include "scenarios/testing/play/election_timeout.h"
+#include "ui/cli/command.h"
+#include "ui/cli/test/case_store.h"
+#include "ui/cli/test/graded_case_report.h"
+#include "ui/cli/test/rubric.h"
+#include "ui/cli/test/test_session.h"
+
+namespace paxoscope::command {
+namespace {
+
+/// Returns the flags with which a student can play one seed of `item` on their own machine.
+std::string flags_for(const RubricItem& item, const TestArguments& arguments) {
+  std::string flags = concat("--part ", testing::kPartNames[static_cast<size_t>(item.part)]);
+  if (!item.schedule.empty()) flags += " --schedule " + item.schedule;
+  if (arguments.servers != 0) flags += concat(" --servers ", arguments.servers);
+  for (const std::string& check : arguments.skip) flags += " --skip " + check;
+  for (const std::string& field : arguments.fields) flags += " --field " + shell_argument(field);
+  if (arguments.restarts) flags += " --restarts";
+  if (arguments.real_time) flags += " --real-time";
+  return flags;
+}
+
+class Grader {
+ public:
+  Grader(const TestRequest& request, std::vector<RubricItem> rubric, const std::atomic<bool>& interrupted)
+      : request_(request),
+        arguments_(request.arguments),
+        rubric_(std::move(rubric)),
+        interrupted_(interrupted) {
+    sheet_.program = arguments_.command.empty() ? arguments_.directory : shell_command(arguments_.command);
+    sheet_.visibility = arguments_.visibility;
+    for (const RubricItem& item : rubric_) sheet_.cases.push_back({.name = item.name, .points = item.points});
+  }
+
+  Result<int> grade() {
+    if (const Result<void> saved = save_reports(); !saved) return tl::unexpected<Error>(saved.error());
+    const Result<void> played = play_cases();
+    if (!played && !interrupted_) fail_remaining_cases(played.error());
+    if (const Result<void> saved = save_reports(); !saved) return tl::unexpected<Error>(saved.error());
+    if (!played) return tl::unexpected<Error>(played.error());
+    if (!arguments_.json) say(sheet_.summary());
+    using enum GradedCase::Verdict;
+    return sheet_.count(failed) + sheet_.count(error) != 0 ? kNotHeld : interrupted_ ? kInterrupted : kHeld;
+  }
+
+ private:
+  using Clock = std::chrono::steady_clock;
+
+  Result<void> play_cases() {
+    Result<TestedProgram> program = prepare_program(arguments_);
+    if (!program) return tl::unexpected<Error>(program.error());
+    const testing::Subject subject = request_.subject_for(*program);
+    const Result<testing::TestPlan> plan =
+        testing::calibrate(request_.plan_for(program->front_end, rubric_.front().part), subject);
+    if (!plan) return tl::unexpected<Error>(plan.error());
+    program->default_seeds /= kGradedSeedsDivisor;
+    for (size_t i = 0; i < rubric_.size() && !interrupted_; ++i) {
+      TestSetting setting{.program = *program, .plan = *plan, .graded_case = rubric_[i].name};
+      setting.plan.part = rubric_[i].part;
+      setting.plan.schedule = rubric_[i].schedule;
+      if (Result<void> played = play_case(i, setting, subject); !played) return played;
+      if (Result<void> saved = save_reports(); !saved) return saved;
+    }
+    return {};
+  }
+
+  Result<void> play_case(size_t position, const TestSetting& setting, const testing::Subject& subject) {
+    TestArguments arguments = arguments_;
+    // A case has fixed seeds even with a time budget, and a directory of its own because they are the same.
+    if (!arguments.seed) arguments.seeds = arguments.seeds.value_or(setting.program.default_seeds);
+    arguments.out =
+        (arguments.out.empty() ? setting.program.output_directory : std::filesystem::path(arguments.out)) /
+        rubric_[position].name;
+    const std::string program =
+        arguments.command.empty() ? shell_argument(arguments.directory) : setting.program.arguments;
+    GradedCaseReport report(sheet_.cases[position], arguments.json ? make_json_report() : make_text_report(),
+                            concat(flags_for(rubric_[position], arguments), " ", program));
+    report.begin(setting);
+    Result<void> played =
+        TestSession(arguments, setting, subject, report, interrupted_).play_seeds(budget_us_for(position));
+    if (!arguments.json) say("");
+    return played;
+  }
+
+  /// Divides what is left of the time budget evenly among the cases that have not been played.
+  [[nodiscard]] TimeUs budget_us_for(size_t position) const {
+    if (request_.budget_us == 0) return 0;
+    const TimeUs used_us =
+        std::chrono::duration_cast<std::chrono::microseconds>(Clock::now() - began_).count();
+    return std::max<TimeUs>((request_.budget_us - used_us) / static_cast<TimeUs>(rubric_.size() - position),
+                            1);
+  }
+
+  void fail_remaining_cases(const Error& error) {
+    std::istringstream lines(error.text);
+    std::string report;
+    for (std::string line; std::getline(lines, line);) {
+      std::replace(line.begin(), line.end(), '\t', ' ');
+      report += escape_controls(line) + "\n";
+    }
+    for (GradedCase& graded : sheet_.cases) {
+      if (graded.verdict != GradedCase::Verdict::unfinished) continue;
+      graded.verdict = GradedCase::Verdict::error;
+      graded.check = "build";
+      graded.message = report.substr(0, report.find('\n'));
+      graded.report = report;
+    }
+  }
+
+  [[nodiscard]] Result<void> save_reports() const {
+    if (!arguments_.junit.empty())
+      if (Result<void> saved = save_file(arguments_.junit, junit_xml(sheet_), "--junit"); !saved)
+        return saved;
+    if (arguments_.gradescope.empty()) return {};
+    return save_file(arguments_.gradescope, gradescope_json(sheet_), "--gradescope");
+  }
+
+  const TestRequest& request_;
+  const TestArguments& arguments_;
+  const std::vector<RubricItem> rubric_;
+  const std::atomic<bool>& interrupted_;
+  const Clock::time_point began_ = Clock::now();
+  GradeSheet sheet_;
+};
+
+}  // namespace
+
+Result<int> grade_program(const TestRequest& request, const std::atomic<bool>& interrupted) {
+  Result<std::vector<RubricItem>> rubric = read_rubric(request);
+  if (!rubric) return tl::unexpected<Error>(rubric.error());
+  return Grader(request, std::move(*rubric), interrupted).grade();
+}
+
+}  // namespace paxoscope::command

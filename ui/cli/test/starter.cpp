@@ -1,0 +1,64 @@
+#include "ui/cli/test/starter.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <vector>
+
+#include "ui/cli/reports/terminal.h"
+#include "ui/cli/test/case_store.h"
+#include "ui/cli/test/embedded/embedded_files.h"
+
+namespace paxoscope::command {
+namespace {
+
+struct Starter {
+  std::string_view language;  ///< Also the name of its directory in starters/.
+  std::string_view edited_file;
+  std::string_view build;  ///< Empty if there is nothing to build.
+  std::string_view command;
+};
+
+constexpr Starter kStarters[] = {
+    {"python", "raft.py", "", "python3 raft.py"},
+    {"go", "raft.go", "go build -o raft .", "./raft"},
+    {"cpp", "raft.cpp", "make", "./raft"},
+};
+
+}  // namespace
+
+Result<void> write_starter(const std::string& language, const std::string& directory) {
+  const auto* starter = std::find_if(std::begin(kStarters), std::end(kStarters),
+                                     [&language](const Starter& one) { return one.language == language; });
+  if (starter == std::end(kStarters))
+    return fail(concat("--init must be python, go or cpp, not ", quote(language)));
+  if (directory.empty())
+    return fail(concat("--init needs a directory for the files, such as 'paxoscope test --init ", language,
+                       " my-raft'"));
+
+  std::vector<EmbeddedFile> files;
+  for (const EmbeddedFile& file : embedded_files())
+    if (file.directory == starter->language) files.push_back(file);
+  const std::filesystem::path root = directory;
+  std::error_code ignored;
+  for (const EmbeddedFile& file : files)
+    if (std::filesystem::exists(std::filesystem::symlink_status(root / file.name, ignored)))
+      return fail(concat((root / file.name).string(), " exists already; give --init a new directory"));
+  std::string names;
+  for (const EmbeddedFile& file : files) {
+    if (Result<void> saved = save_file(root / file.name, file.text, "--init"); !saved) return saved;
+    names += concat(names.empty() ? "" : ", ", file.name);
+  }
+
+  say("Wrote ", names, " to ", directory, ". Your Raft goes into ", starter->edited_file, ". To test it:");
+  say("");
+  say("  cd ", shell_argument(directory));
+  if (!starter->build.empty()) say("  ", starter->build);
+  say("  paxoscope test --part election -- ", starter->command);
+  say("");
+  say("That fails until the servers elect a leader. The manual's page \"Writing Raft from scratch\" leads "
+      "you");
+  say("through each stage: run 'paxoscope open', and choose Manual.");
+  return {};
+}
+
+}  // namespace paxoscope::command

@@ -1,0 +1,32 @@
+// The arguments of `paxoscope test`, checked before the program is built or started.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "scenarios/testing/play/player.h"
+#include "ui/cli/test/tested_program.h"
+
+namespace paxoscope::command {
+
+struct TestRequest {
+  TestArguments arguments = {};
+  std::optional<testing::Part> part = {};  ///< Unset: the program's default.
+  TimeUs budget_us = 0;                    ///< 0: no limit.
+  testing::Recognizer recognizer = {};
+
+  [[nodiscard]] testing::Subject subject_for(const TestedProgram& program) const;
+  /// Returns the plan that the flags ask for. Its election timeout has not been measured.
+  [[nodiscard]] testing::TestPlan plan_for(const testing::FrontEnd& front_end,
+                                           testing::Part default_part) const;
+};
+
+Result<TestRequest> read_test_request(TestArguments arguments);
+
+/// Accepts a part's name, or the course's letter for it, with or without the lab's number: "log", "B", "3B".
+std::optional<testing::Part> find_part(const std::string& text);
+/// Returns "election, log or store".
+std::string list_parts(const testing::FrontEnd& front_end);
+
+}  // namespace paxoscope::command

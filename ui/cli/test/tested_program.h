@@ -1,0 +1,41 @@
+// What `paxoscope test` needs to know about a program, whichever front end runs it.
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include "scenarios/testing/cluster.h"
+#include "scenarios/testing/play/test_case.h"
+#include "ui/cli/test_command.h"
+
+namespace paxoscope::command {
+
+struct TestedProgram {
+  std::string name = {};         ///< For traces and reports: "raft1" or "raft.py".
+  std::string description = {};  ///< Completes "Testing …": "python3 raft.py in virtual time".
+  std::string arguments = {};    ///< What selects it after `paxoscope test`, quoted for a shell.
+  std::string directory = {};    ///< The solution's directory, or the one in which `command` was given.
+  std::vector<std::string> command = {};  ///< Empty for a lab solution.
+  std::string go_version = {};            ///< Empty for a node.
+
+  testing::FrontEnd front_end = {};
+  testing::ClusterFactory make_cluster = {};
+  bool exact = false;               ///< A seed always gives the same run.
+  std::string inexact_reason = {};  ///< If not `exact`: a sentence that says why.
+
+  testing::Part default_part = testing::Part::snapshot;
+  uint64_t default_seeds = 0;
+  uint32_t default_jobs = 0;                    ///< 0: one per core.
+  std::filesystem::path output_directory = {};  ///< Where cases and traces go without --out.
+};
+
+/// Builds the lab solution, or checks the node's command. A command's relative paths start at
+/// `arguments.directory`, or else at the current directory.
+Result<TestedProgram> prepare_program(const TestArguments& arguments);
+
+/// Returns the front end that the arguments select, without running anything.
+testing::FrontEnd front_end_of(const TestArguments& arguments);
+
+}  // namespace paxoscope::command
