@@ -87,6 +87,9 @@ def broken_links(page):
         if url.scheme:
             continue
         target = page.path.parent / url.path if url.path else page.path
-        if not target.exists() or (url.fragment and url.fragment not in type(page)(target).anchors()):
+        if scenario := re.fullmatch(r"v1/([\w-]+)/[\w-]+", url.fragment):  # A link into the app.
+            if not target.exists() or not (ROOT / f"scenarios/{scenario[1]}.toml").exists():
+                broken.append(link)
+        elif not target.exists() or (url.fragment and url.fragment not in type(page)(target).anchors()):
             broken.append(link)
     return broken

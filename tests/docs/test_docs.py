@@ -173,6 +173,8 @@ class ChecksCanFail(DocsTest):
         self.assertEqual(broken_links(page), ["b.md#other", "c.md", "d.png", "#top"])
         html = HtmlPage(self.write("a.html", '<a id="x" href="#x"></a><a href="a.html#y"></a><img src="d.png">'))
         self.assertEqual(broken_links(html), ["a.html#y", "d.png"])
+        app = HtmlPage(self.write("app.html", '<a href="#v1/raft-read/raft"></a><a href="#v1/none/raft"></a>'))
+        self.assertEqual(broken_links(app), ["#v1/none/raft"])
 
     def test_a_failing_command_is_found_unless_it_is_marked(self):
         failing, passing = "```sh\npaxoscope run --no-such-flag\n```\n", "```sh\npaxoscope --help\n```\n"

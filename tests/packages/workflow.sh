@@ -13,4 +13,6 @@ if ! has_command actionlint; then
   PATH=$scratch/actionlint/bin:$PATH
 fi
 check actionlint actionlint .github/workflows/*.yml
+sed -n '/^```yaml$/,/^```$/{/^```/!p}' web/docs/teaching.md >"$scratch/autograder.yml"
+check "the teaching guide's workflow" actionlint "$scratch/autograder.yml"
 finish

@@ -10,6 +10,7 @@ import html
 import re
 import shutil
 import sys
+import tomllib
 from collections import Counter
 from dataclasses import dataclass
 from pathlib import Path
@@ -22,6 +23,7 @@ import markdown  # type: ignore[import]
 ROOT = Path(__file__).resolve().parents[2]
 DOCS = ROOT / "web/docs"
 RULES = ROOT / "core/rules"
+SCENARIOS = ROOT / "scenarios"
 STYLESHEET = DOCS / "manual.css"
 HEADINGS = {"h1", "h2", "h3", "h4", "h5", "h6"}
 MIN_SECTIONS_FOR_OUTLINE = 4
@@ -89,13 +91,17 @@ def add_anchors(main: Element) -> None:
 
 
 def rewrite_links(main: Element, source: Path) -> None:
-    """Points links at the published pages. A link to a source file, which the site lacks, becomes plain code."""
+    """Points links at the published pages, and at scenarios in the app. A link to another file becomes plain code."""
     for link in main.iter("a"):
         url = urlsplit(link.attrib["href"])
         if url.scheme or not url.path:
             continue
-        if name := page_name((source.parent / url.path).resolve()):
+        target = (source.parent / url.path).resolve()
+        if name := page_name(target):
             link.set("href", f"{name}#{url.fragment}" if url.fragment else name)
+        elif target.parent == SCENARIOS and target.suffix == ".toml":
+            protocol = tomllib.loads(target.read_text(encoding="utf-8"))["protocol"]
+            link.set("href", f"../index.html#v1/{target.stem}/{protocol}")
         else:
             link.tag = "span" if len(link) else "code"
             link.attrib.clear()

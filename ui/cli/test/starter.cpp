@@ -57,7 +57,7 @@ Result<void> write_starter(const std::string& language, const std::string& direc
   say("");
   say("That fails until the servers elect a leader. The manual's page \"Writing Raft from scratch\" leads "
       "you");
-  say("through each stage: run 'paxoscope open', and choose Manual.");
+  say("through each stage: run 'paxoscope open', press ?, and choose 'Open the manual'.");
   return {};
 }
 
