@@ -15,9 +15,9 @@ namespace paxoscope::command {
 inline constexpr uint64_t kDefaultTestSeeds = 500;
 /// Each seed of a node starts several processes, so nodes get fewer.
 inline constexpr uint64_t kDefaultNodeSeeds = 100;
-/// An autograder has several cases and little time, so each case gets the default number of seeds divided by
-/// this.
-inline constexpr uint64_t kGradedSeedsDivisor = 5;
+/// An autograder has several cases and little time. A node needs 36 seeds to meet each schedule with three
+/// and with five servers.
+inline constexpr uint64_t kGradedTestSeeds = 100, kGradedNodeSeeds = 36;
 /// The exit code after Ctrl-C if nothing had failed, as a shell reports it.
 inline constexpr int kInterrupted = 130;
 

@@ -53,13 +53,12 @@ class Grader {
   using Clock = std::chrono::steady_clock;
 
   Result<void> play_cases() {
-    Result<TestedProgram> program = prepare_program(arguments_);
+    const Result<TestedProgram> program = prepare_program(arguments_);
     if (!program) return tl::unexpected<Error>(program.error());
     const testing::Subject subject = request_.subject_for(*program);
     const Result<testing::TestPlan> plan =
         testing::calibrate(request_.plan_for(program->front_end, rubric_.front().part), subject);
     if (!plan) return tl::unexpected<Error>(plan.error());
-    program->default_seeds /= kGradedSeedsDivisor;
     for (size_t i = 0; i < rubric_.size() && !interrupted_; ++i) {
       TestSetting setting{.program = *program, .plan = *plan, .graded_case = rubric_[i].name};
       setting.plan.part = rubric_[i].part;
@@ -73,7 +72,7 @@ class Grader {
   Result<void> play_case(size_t position, const TestSetting& setting, const testing::Subject& subject) {
     TestArguments arguments = arguments_;
     // A case has fixed seeds even with a time budget, and a directory of its own because they are the same.
-    if (!arguments.seed) arguments.seeds = arguments.seeds.value_or(setting.program.default_seeds);
+    if (!arguments.seed) arguments.seeds = arguments.seeds.value_or(setting.program.graded_seeds);
     arguments.out =
         (arguments.out.empty() ? setting.program.output_directory : std::filesystem::path(arguments.out)) /
         rubric_[position].name;

@@ -13,7 +13,7 @@ namespace {
 std::string schedule_help() {
   std::string text = "Play this aimed schedule in every seed:";
   for (const testing::ScheduleInfo& schedule : testing::schedules())
-    text += concat("\n  ", schedule.name, ": ", schedule.text);
+    text += concat("\n  ", schedule.name, ": ", schedule.text, schedule.nodes_only ? " (nodes only)" : "");
   return text;
 }
 

@@ -33,6 +33,7 @@ Result<TestedProgram> prepare_lab_solution(const TestArguments& arguments) {
                        .inexact_reason = built->inexact_reason,
                        .default_part = last_implemented_part(*built),
                        .default_seeds = kDefaultTestSeeds,
+                       .graded_seeds = kGradedTestSeeds,
                        .output_directory = default_output_directory(built->directory)};
 }
 
@@ -54,6 +55,7 @@ Result<TestedProgram> prepare_node(const TestArguments& arguments) {
                        .inexact_reason = node->inexact_reason,
                        .default_part = testing::Part::store,
                        .default_seeds = kDefaultNodeSeeds,
+                       .graded_seeds = kGradedNodeSeeds,
                        .default_jobs = node->suggested_jobs};
 }
 

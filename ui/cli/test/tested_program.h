@@ -27,6 +27,7 @@ struct TestedProgram {
 
   testing::Part default_part = testing::Part::snapshot;
   uint64_t default_seeds = 0;
+  uint64_t graded_seeds = 0;                    ///< The default for each case of an autograder.
   uint32_t default_jobs = 0;                    ///< 0: one per core.
   std::filesystem::path output_directory = {};  ///< Where cases and traces go without --out.
 };
