@@ -54,7 +54,7 @@ class NodeRunner {
   virtual void kill(ServerId server) = 0;
   /// Queues bytes for a node's standard input. It never blocks, however much the node has left unread.
   virtual void write(ServerId server, std::string_view bytes) = 0;
-  /// Returns how many queued bytes have not yet fitted into the node's pipe.
+  /// Returns how many bytes a running node has not read yet, whether they are still queued or in its pipe.
   [[nodiscard]] virtual size_t backlog(ServerId server) const = 0;
 
   /// Runs the nodes until `deadline_us`, which may be the current time, or until the earlier instant at which

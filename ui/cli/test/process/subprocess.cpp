@@ -11,16 +11,12 @@
 #include <atomic>
 #include <cerrno>
 #include <csignal>
-#include <cstdio>
 #include <cstdlib>
 #include <mutex>
 #include <string_view>
 #include <system_error>
 
-#ifdef __APPLE__
-#include <libproc.h>
-#include <mach/mach_time.h>
-#endif
+#include "base/assert.h"
 
 extern char** environ;
 
@@ -38,7 +34,12 @@ kill -s TERM 0
 command -p rm -rf -- "$1" || { command -p sleep 1; command -p rm -rf -- "$1"; }
 kill -s KILL 0)";
 
+// A group's leader starts its program only once the guard is in place. If this process dies first, it exits.
+constexpr const char* kGatedScript = R"(read -r line <&3 && cd "$0" && exec "$@" 3<&-)";
+constexpr const char* kGuardScript = "trap '' HUP INT QUIT TERM; read -r line; kill -s KILL 0";
+
 // A signal handler reads these.
+std::atomic<int> lifeline_read_end = -1, lifeline_write_end = -1;  ///< The pipe on which all guards wait.
 std::atomic<pid_t> janitor_id = 0;
 std::atomic<int> janitor_pipe = -1;
 std::atomic<bool> processes_stopped = false;
@@ -109,6 +110,8 @@ Result<std::filesystem::path> janitor_directory() {
       (std::filesystem::absolute(parent, error) / "paxoscope-XXXXXX").lexically_normal().string();
   Result<Pipe> pipe = Pipe::open();
   if (!pipe) return tl::unexpected(pipe.error());
+  Result<Pipe> lifeline = Pipe::open();
+  if (!lifeline) return tl::unexpected(lifeline.error());
   if (mkdtemp(path.data()) == nullptr)
     return system_call_failure("create a temporary directory in " + parent + " (TMPDIR chooses the place)");
   const Result<pid_t> id =
@@ -121,6 +124,9 @@ Result<std::filesystem::path> janitor_directory() {
   }
   // Both ends stay open for good. The read end prevents SIGPIPE if somebody has killed the janitor.
   static const Pipe kept = std::move(*pipe);
+  static const Pipe kept_lifeline = std::move(*lifeline);
+  lifeline_read_end = kept_lifeline.read_end.number();
+  lifeline_write_end = kept_lifeline.write_end.number();
   janitor_pipe = kept.write_end.number();
   janitor_id = *id;
   std::atexit(stop_child_processes);
@@ -133,6 +139,8 @@ Result<std::filesystem::path> janitor_directory() {
 void stop_child_processes() {
   const int saved_errno = errno;
   processes_stopped = true;
+  // This closes the write end without freeing its number, which its owner will close.
+  if (const int end = lifeline_write_end.exchange(-1); end >= 0) dup2(lifeline_read_end, end);
   if (const int pipe = janitor_pipe; pipe >= 0 && write(pipe, "\n", 1) == 1) {
     while (waitpid(janitor_id, nullptr, 0) < 0 && errno == EINTR) continue;
     janitor_pipe = -1;
@@ -217,37 +225,42 @@ int Subprocess::wait() {
   return *status_;
 }
 
+std::optional<int> Subprocess::poll() {
+  if (int status = 0; !status_ && waitpid(id_, &status, WNOHANG) == id_) status_ = status;
+  return status_;
+}
+
 std::optional<ProcessUsage> Subprocess::usage() const {
-  if (status_) return std::nullopt;
-#if defined(__linux__)
-  const Descriptor file(open(("/proc/" + std::to_string(id_) + "/stat").c_str(), O_RDONLY | O_CLOEXEC));
-  std::array<char, 1024> text = {};
-  if (read(file.number(), text.data(), text.size() - 1) <= 0) return std::nullopt;
-  // After the name in parentheses, which is field 2, fields 14 and 15 are the times, and 24 the resident
-  // pages.
-  const char* fields = text.data() + (std::string_view(text.data()).rfind(')') + 1);
-  long long user = 0, system = 0, pages = 0;
-  if (std::sscanf(
-          fields,
-          "%*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %lld %lld %*s %*s %*s %*s %*s %*s %*s %*s %lld", &user,
-          &system, &pages) != 3)
-    return std::nullopt;
-  const long ticks = sysconf(_SC_CLK_TCK);
-  return ProcessUsage{user * 1000 / ticks, system * 1000 / ticks,
-                      static_cast<uint64_t>(pages * sysconf(_SC_PAGESIZE))};
-#elif defined(__APPLE__)
-  proc_taskinfo task = {};
-  mach_timebase_info_data_t timebase = {};
-  if (proc_pidinfo(id_, PROC_PIDTASKINFO, 0, &task, sizeof task) != sizeof task ||
-      mach_timebase_info(&timebase) != 0)
-    return std::nullopt;
-  const auto to_ms = [&](uint64_t ticks) {
-    return static_cast<int64_t>(ticks * timebase.numer / timebase.denom / 1'000'000);
-  };
-  return ProcessUsage{to_ms(task.pti_total_user), to_ms(task.pti_total_system), task.pti_resident_size};
-#else
-  return std::nullopt;
-#endif
+  return status_ ? std::nullopt : process_usage(id_);
+}
+
+Result<std::unique_ptr<ProcessGroup>> ProcessGroup::start(const std::filesystem::path& directory,
+                                                          Launch launch) {
+  PAXO_ASSERT(launch.descriptors.size() == 3);
+  if (auto janitor = janitor_directory(); !janitor) return tl::unexpected(janitor.error());
+  const Result<Pipe> gate = Pipe::open();
+  if (!gate) return tl::unexpected(gate.error());
+  launch.arguments.insert(launch.arguments.begin(), {"/bin/sh", "-c", kGatedScript, directory.string()});
+  launch.descriptors.push_back(gate->read_end.number());
+  const Result<pid_t> leader = spawn_in_group(launch, 0);
+  if (!leader) return tl::unexpected(leader.error());
+  auto group = std::make_unique<ProcessGroup>(*leader);
+
+  const Result<pid_t> guard = spawn_in_group({.arguments = {"/bin/sh", "-c", kGuardScript, "paxoscope-guard"},
+                                              .descriptors = {lifeline_read_end, -1, -1}},
+                                             *leader);
+  if (!guard) return tl::unexpected(guard.error());
+  group->guard_.emplace(*guard);
+  if (write(gate->write_end.number(), "\n", 1) != 1) return system_call_failure("write to a pipe");
+  if (auto running = check_not_stopped(); !running) return tl::unexpected(running.error());
+  return group;
+}
+
+ProcessGroup::~ProcessGroup() {
+  // The guard is reaped last, so the group's ID cannot have passed to another process.
+  const std::vector<pid_t> tree = leader_.poll() ? std::vector<pid_t>() : process_tree(leader_.id());
+  if (guard_) kill(-leader_.id(), SIGKILL);
+  for (const pid_t id : tree) kill(id, SIGKILL);  // Some may have left the group.
 }
 
 Result<CommandOutput> run_in_directory(const std::filesystem::path& directory, Launch launch) {

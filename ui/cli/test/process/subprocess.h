@@ -1,7 +1,8 @@
 // Child processes and temporary directories that never outlive this process.
 //
-// All children join the process group of a janitor, a shell that waits on a pipe from this process. When the
-// pipe closes, as it does even after SIGKILL, the janitor kills its group and removes the directories.
+// Children join the process group of a janitor, a shell that waits on a pipe from this process. When the
+// pipe closes, as it does even after SIGKILL, the janitor kills its group and removes the directories. A
+// child that needs a process group of its own has a guard in it, a shell that does the same for that group.
 #pragma once
 
 #include <sys/types.h>
@@ -15,6 +16,7 @@
 #include <vector>
 
 #include "base/result.h"
+#include "ui/cli/test/process/process_usage.h"
 
 namespace paxoscope::command {
 
@@ -66,11 +68,6 @@ struct Launch {
   std::vector<int> descriptors = {};
 };
 
-struct ProcessUsage {
-  int64_t user_ms = 0, system_ms = 0;
-  uint64_t resident_bytes = 0;
-};
-
 /// A child process, which is killed with this object.
 class Subprocess {
  public:
@@ -80,15 +77,33 @@ class Subprocess {
   Subprocess& operator=(const Subprocess&) = delete;
   ~Subprocess();
 
+  [[nodiscard]] pid_t id() const { return id_; }
   void signal(int number) const;
   /// Waits for the process to end, and returns its status as waitpid() does.
   int wait();
+  /// Returns the status if the process has ended.
+  std::optional<int> poll();
   /// Returns nothing if the process has ended, or on systems other than Linux and macOS.
   [[nodiscard]] std::optional<ProcessUsage> usage() const;
 
  private:
   pid_t id_;
   std::optional<int> status_;
+};
+
+/// A child process and all that it starts, which are killed with this object.
+class ProcessGroup {
+ public:
+  /// Starts the leader in `directory`. `launch` must name the three standard descriptors.
+  static Result<std::unique_ptr<ProcessGroup>> start(const std::filesystem::path& directory, Launch launch);
+  explicit ProcessGroup(pid_t leader) : leader_(leader) {}
+  ~ProcessGroup();
+
+  Subprocess& leader() { return leader_; }
+
+ private:
+  std::optional<Subprocess> guard_;
+  Subprocess leader_;
 };
 
 struct CommandOutput {
