@@ -1,5 +1,7 @@
 #include "node/io/clients.h"
 
+#include <unistd.h>
+
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -180,7 +182,9 @@ class Clients::Connection final : public ClientTransport, public std::enable_sha
 Requests::Requests(Node<Request>& node, const KeyValues& machine) : Requests(node.core(), machine, unix_time_ms) {}
 
 Clients::Clients(asio::io_context& context, Commands& commands, Tls tls)
-    : parts_(std::make_shared<Parts>(context, commands, std::move(tls))) {}
+    : parts_(std::make_shared<Parts>(context, commands, std::move(tls))) {
+  parts_->counts->process_id = ::getpid();
+}
 
 Clients::~Clients() {
   error_code ignored;

@@ -1,7 +1,5 @@
 #include "node/store/introspection.h"
 
-#include <unistd.h>
-
 #include <algorithm>
 #include <string>
 #include <utility>
@@ -26,13 +24,13 @@ std::string describe_member(const NodeStatus::Member& member, const NodeStatus& 
   return line;
 }
 
-std::string info_server_section(const NodeStatus& status) {
+std::string info_server_section(const NodeStatus& status, int64_t process_id) {
   return concat(
       "id:", status.id, "\r\nprotocol:", status.protocol, "\r\nstarts:", status.incarnation,
       "\r\nleader:", status.leader, "\r\nepoch:", status.epoch.number, "\r\napplied:", status.applied,
       "\r\nlog_begins:", status.begins, "\r\nlog_length:", status.length, "\r\nwaiting:", status.waiting,
       "\r\nids_left:", status.ids_left, "\r\nserver_name:paxoscope\r\nredis_version:", kRedisVersion,
-      "\r\nredis_mode:standalone\r\nprocess_id:", ::getpid(), "\r\n");
+      "\r\nredis_mode:standalone\r\nprocess_id:", process_id, "\r\n");
 }
 
 std::string info_members_section(const NodeStatus& status) {
@@ -91,7 +89,7 @@ void reply_to_info(const Client& client, resp::Words words, const Here& here, re
   const NodeStatus status = here.status();
   const ClientCounts counts = counts_seen_by(client);
   const std::pair<std::string_view, std::string> sections[] = {
-      {"Server", info_server_section(status)},
+      {"Server", info_server_section(status, counts.process_id)},
       {"State", here.state()},
       {"Members", info_members_section(status)},
       {"Clients", concat("connected_clients:", counts.connected, "\r\nmaxclients:", counts.limit, "\r\n")},

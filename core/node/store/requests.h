@@ -24,6 +24,7 @@ struct ClientCounts {
   uint64_t accepted = 0;
   uint64_t rejected = 0;  ///< Connections refused because of the limit.
   uint64_t commands = 0;
+  int64_t process_id = 0;
 };
 
 /// What a connection has said about itself.
