@@ -6,7 +6,6 @@
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/write.hpp>
-#include <boost/beast/http/status.hpp>
 #include <chrono>
 #include <deque>
 #include <mutex>
@@ -15,7 +14,9 @@
 
 #include "base/text.h"
 #include "node/http/live_page.h"
+#include "node/http/server/http_message.h"
 #include "node/io/socket/admission.h"
+#include "node/io/socket/adopt.h"
 #include "node/platform/clock.h"
 
 namespace paxoscope::native {
@@ -36,13 +37,10 @@ class CountedUse {
   std::atomic<size_t>& count_;
 };
 
-std::string http_head(const SiteResponse& response) {
-  namespace beast_http = boost::beast::http;
-  const auto reason = beast_http::obsolete_reason(beast_http::int_to_status(response.status));
-  std::string head = concat("HTTP/1.1 ", response.status, " ", std::string_view(reason.data(), reason.size()),
-                            "\r\nConnection: close\r\n");
-  for (const auto& [name, value] : response.headers) head += concat(name, ": ", value, "\r\n");
-  return head + "\r\n";
+/// The connection has left the HTTP server for this thread, so it serves no further request.
+std::string closing_head(HttpResponse response) {
+  response.headers.emplace_back("Connection", "close");
+  return format_http_head(response);
 }
 
 bool has_query_flag(std::string_view target, std::string_view flag) {
@@ -60,9 +58,8 @@ class LiveConnection : public std::enable_shared_from_this<LiveConnection> {
   /// Sends one response. The client has a limited time to take it.
   void respond(SiteResponse response, bool head) {
     constexpr std::chrono::seconds kTimeout{30};
-    if (response.status != 304)
-      response.headers.emplace_back("Content-Length", std::to_string(response.body.size()));
-    out_ = http_head(response) + (head ? "" : response.body);
+    finish_http_response(response, head);
+    out_ = closing_head({response.status, std::move(response.headers), {}}) + response.body;
     timer_.expires_after(kTimeout);
     timer_.async_wait([self = shared_from_this()](boost::system::error_code) { self->close(); });
     write();
@@ -154,16 +151,10 @@ struct LiveSite::State {
       : directory(std::move(site)), cluster(std::move(watched)) {}
 
   void answer(int socket, const LiveRequest& request) {
-    sockaddr_storage local{};
-    socklen_t length = sizeof local;
-    ::getsockname(socket, reinterpret_cast<sockaddr*>(&local), &length);
     const auto connection = std::make_shared<LiveConnection>(context, connections);
-    using boost::asio::ip::tcp;
-    boost::system::error_code error;
-    connection->socket.assign(local.ss_family == AF_INET6 ? tcp::v6() : tcp::v4(), socket, error);
-    if (error) return (void)::close(socket);
+    if (!adopt_socket(connection->socket, socket)) return;
     if (connections > max_connections)
-      return reject_connection(std::move(connection->socket), http_head(text_response(503, "")));
+      return reject_connection(std::move(connection->socket), closing_head(text_response(503, "")));
     if (request.target.substr(0, request.target.find('?')) == kLivePath) return stream(*connection, request);
     connection->respond(
         live_page_file(directory, {request.target, request.accept_encoding, request.if_none_match}),
@@ -191,7 +182,7 @@ struct LiveSite::State {
     const bool for_page = has_query_flag(request.target, "status");
     if (for_page) options.origin = is_foreign ? request.origin : own_origin;
     options.continues = has_query_flag(request.target, "continue");
-    connection.stream(http_head(response), options, for_page, viewers);
+    connection.stream(closing_head(response), options, for_page, viewers);
   }
 
   bool allows(const std::string& origin) {

@@ -38,9 +38,7 @@ class Page {
   void adopt(int socket, std::string_view received);
 
  private:
-  class Connection;
   struct Parts;
-  static void accept(const std::shared_ptr<Parts>& parts);
 
   std::shared_ptr<Parts> parts_;
 };
