@@ -31,6 +31,13 @@ Result<void> Channel::check_server(const std::string& host) {
   return check_server_certificate(::SSL_get0_peer_certificate(secured_->native_handle()), host);
 }
 
+size_t Channel::try_write(std::string_view bytes) {
+  if (secured_) return 0;
+  boost::system::error_code error;
+  if (!socket_.non_blocking()) socket_.non_blocking(true, error);
+  return error ? 0 : socket_.write_some(boost::asio::buffer(bytes.data(), bytes.size()), error);
+}
+
 std::string Channel::describe(boost::system::error_code error) {
   const long verdict = secured_ ? ::SSL_get_verify_result(secured_->native_handle()) : X509_V_OK;
   // Asio's host name check fails without setting a reason.

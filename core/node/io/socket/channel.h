@@ -11,6 +11,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "base/result.h"
 
@@ -64,6 +65,9 @@ class Channel {
   void async_write_some(const Buffers& buffers, Done&& done) {
     secured_ ? (void)secured_->async_write_some(buffers, std::forward<Done>(done)) : (void)socket_.async_write_some(buffers, std::forward<Done>(done));
   }
+  /// Sends as much as the socket takes at once, and returns how many bytes that was. It saves a short write the detour through the
+  /// event loop. The caller passes the rest to async_write, which also reports any error. No such write may be in progress.
+  size_t try_write(std::string_view bytes);
   bool is_open() const { return socket_.is_open(); }
   void close() {
     boost::system::error_code ignored;
