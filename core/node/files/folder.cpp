@@ -8,8 +8,10 @@
 
 #include <cerrno>
 #include <cstring>
+#include <map>
 #include <mutex>
 
+#include "node/files/zero_fill.h"
 #include "node/platform/system_calls.h"
 
 namespace paxoscope::native {
@@ -93,15 +95,22 @@ class RealFolder final : public Folder {
   Outcome<File> create(const std::string& name) override {
     const int file = reserve_.open(name.c_str(), O_WRONLY | O_CREAT | O_EXCL);
     if (file < 0) return failed("create " + path_of(name));
+    const std::lock_guard lock(fills_mutex_);
+    fills_[file] = {};
     return file;
   }
   Outcome<void> reserve(File file, uint64_t bytes) override {
     if (platform::preallocate(file, static_cast<off_t>(bytes)) != 0) {
       return failed("reserve " + std::to_string(bytes >> 20) + " MiB in " + path_);
     }
+    if (platform::overwrites_in_place(file)) {
+      const std::lock_guard lock(fills_mutex_);
+      if (const auto fill = fills_.find(file); fill != fills_.end()) fill->second.reserve(bytes);
+    }
     return {};
   }
   Outcome<void> write(File file, uint64_t at, std::string_view bytes) override {
+    const ZeroFill::Range zeros = zeros_after_write(file, at, bytes.size());
     while (!bytes.empty()) {
       const ssize_t wrote = ::pwrite(file, bytes.data(), bytes.size(), static_cast<off_t>(at));
       if (wrote < 0 && errno == EINTR) continue;
@@ -109,6 +118,7 @@ class RealFolder final : public Folder {
       bytes.remove_prefix(static_cast<size_t>(wrote));
       at += static_cast<uint64_t>(wrote);
     }
+    write_zeros(file, zeros);
     return {};
   }
   Outcome<void> sync(File file) override {
@@ -116,6 +126,10 @@ class RealFolder final : public Folder {
     return {};
   }
   void close(File file) override {
+    {
+      const std::lock_guard lock(fills_mutex_);
+      fills_.erase(file);
+    }
     ::close(file);
     reserve_.refill();
   }
@@ -153,6 +167,21 @@ class RealFolder final : public Folder {
       if (end < 0) return -1;
     }
   }
+  ZeroFill::Range zeros_after_write(File file, uint64_t at, uint64_t bytes) {
+    const std::lock_guard lock(fills_mutex_);
+    const auto fill = fills_.find(file);
+    return fill == fills_.end() ? ZeroFill::Range{} : fill->second.after_write(at, bytes);
+  }
+  /// A failure only makes later syncs slower. Small writes keep the page cache's units small, and with them the work of each sync.
+  static void write_zeros(File file, ZeroFill::Range range) {
+    static constexpr char kZeros[16 << 10] = {};
+    while (range.begin < range.end) {
+      const uint64_t bytes = std::min<uint64_t>(range.end - range.begin, sizeof kZeros - range.begin % sizeof kZeros);
+      const ssize_t wrote = ::pwrite(file, kZeros, bytes, static_cast<off_t>(range.begin));
+      if (wrote <= 0) return;
+      range.begin += static_cast<uint64_t>(wrote);
+    }
+  }
   std::string path_of(const std::string& name) const { return path_ + "/" + name; }
   tl::unexpected<StorageError> close_failed(int file, const std::string& name) {
     auto error = failed("read " + path_of(name));
@@ -163,6 +192,8 @@ class RealFolder final : public Folder {
   std::string path_;
   int descriptor_;
   DescriptorReserve reserve_;
+  std::mutex fills_mutex_;
+  std::map<File, ZeroFill> fills_;  ///< For each file that is open for writing.
 };
 
 }  // namespace

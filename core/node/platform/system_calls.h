@@ -9,6 +9,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#ifndef __APPLE__
+#include <sys/vfs.h>
+#endif
+
 #include <cerrno>
 #include <cstddef>
 #include <ctime>
@@ -38,6 +42,10 @@ inline int preallocate(int file, off_t bytes) {
   return ::fcntl(file, F_PREALLOCATE, &request) == -1 ? -1 : ::ftruncate(file, bytes);
 }
 
+inline bool overwrites_in_place(int /*file*/) {
+  return false;
+}
+
 inline int set_retransmission_timeout(int socket, unsigned milliseconds) {
   const int seconds = static_cast<int>((milliseconds + 999) / 1000);
   return ::setsockopt(socket, IPPROTO_TCP, TCP_RXT_CONNDROPTIME, &seconds, sizeof seconds);
@@ -62,6 +70,14 @@ inline int sync_directory(int directory) {
 inline int preallocate(int file, off_t bytes) {
   errno = ::posix_fallocate(file, 0, bytes);
   return errno == 0 ? 0 : -1;
+}
+
+/// Returns whether the file is on ext4 or XFS. On a copy-on-write file system, only the first write to a
+/// preallocated block is sure to find room.
+inline bool overwrites_in_place(int file) {
+  constexpr long kExt4 = 0xef53, kXfs = 0x58465342;
+  struct statfs status {};
+  return ::fstatfs(file, &status) == 0 && (status.f_type == kExt4 || status.f_type == kXfs);
 }
 
 /// Closes a TCP connection whose data stays unacknowledged for this long.
