@@ -68,8 +68,10 @@ class Peers::Sender final : public OutgoingLink, public std::enable_shared_from_
     });
   }
   bool transmit(std::string bytes) override {
+    const size_t taken = socket_->try_write(bytes);
+    if (taken == bytes.size()) return true;
     const auto sent = std::make_shared<std::string>(std::move(bytes));
-    asio::async_write(*socket_, asio::buffer(*sent), [self = shared_from_this(), used = socket_, sent](error_code error, size_t) {
+    asio::async_write(*socket_, asio::buffer(*sent) + taken, [self = shared_from_this(), used = socket_, sent](error_code error, size_t) {
       if (used == self->socket_) error ? self->on_broken() : self->on_writable();
     });
     return false;
