@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "node/live/reporter.h"
+#include "node/live/request_labels.h"
 #include "node/store/requests.h"
 
 namespace paxoscope::native {
@@ -28,8 +29,5 @@ class ReportingCommands final : public Commands {
   Reporter& reporter_;
   bool is_register_;
 };
-
-/// Returns a short label, such as "x=1", for an encoded Request.
-std::string label_of_request(std::string_view entry);
 
 }  // namespace paxoscope::native

@@ -7,7 +7,6 @@
 #include "base/text.h"
 #include "node/io/loop.h"
 #include "node/live/json_text.h"
-#include "node/platform/clock.h"
 #include "trace/description_diff.h"
 #include "trace/events.h"
 
@@ -41,10 +40,10 @@ std::string label_of_entry(std::string_view entry, const StateReporter::EntryLab
 }
 
 /// Reduces a server's description to what its trace reports.
-void shorten_description(ServerView& view) {
+void shorten_description(ServerView& view, bool has_process) {
   // The other fields change with nearly every event.
   std::erase_if(view.fields, [](const Field& field) { return field.value.kind != FieldKind::server; });
-  view.fields.insert(view.fields.begin(), {"Process", text_value(concat(::getpid()))});
+  if (has_process) view.fields.insert(view.fields.begin(), {"Process", text_value(concat(::getpid()))});
   for (RegisterCell& cell : view.registers) {
     cell.key = fingerprinted(cell.key);
     cell.value = abbreviated(cell.value);
@@ -145,7 +144,7 @@ void StateReporter::add_entries(LogIndex first, LogIndex last, LogIndex commit_i
 void StateReporter::add_description(const Facts& facts, traces::StateReport& state) {
   constexpr int64_t kIntervalUs = 10'000;
   const Epoch stands = replica_.aims().stands;
-  const int64_t now = now_us();
+  const int64_t now = trace_.time_us();
   const bool same_ballots = facts.promised == promised_ && facts.leads == leads_ && stands == stands_;
   if (facts.length != 0 && same_ballots && now < described_us_ + kIntervalUs) return;
   promised_ = facts.promised;
@@ -154,7 +153,7 @@ void StateReporter::add_description(const Facts& facts, traces::StateReport& sta
   described_us_ = now;
   ServerView view;
   replica_.describe({1, 0}, view);
-  shorten_description(view);
+  shorten_description(view, !trace_.simulated_clock);
   description_->add_changes(view, state, trace_.texts());
 }
 

@@ -62,8 +62,10 @@ Result<void> Trace::append_header(const std::string& path, traces::TraceHeader h
   return {};
 }
 
+int64_t Trace::time_us() const { return simulated_clock ? simulated_clock() : now_us(); }
+
 void Trace::line(const traces::TraceLine& event, const traces::EventExtension& extension, ServerId sender, uint64_t message) {
-  const ReportedEvent reported{++lines_, now_us(), sender, message, traces::event_members(event, *texts_, extension)};
+  const ReportedEvent reported{++lines_, time_us(), sender, message, traces::event_members(event, *texts_, extension)};
   texts_->clear();
   if (listener) listener(reported);
   if (!file_.is_open() || bytes_ > kMostBytes) return;

@@ -74,6 +74,9 @@ class Trace {
   void report_state(const Facts& facts, traces::StateReport changes);
 
   std::function<void(const ReportedEvent&)> listener;  ///< Gets each event, also after the file is full. Optional.
+  std::function<int64_t()> simulated_clock = {};       ///< If set, it replaces the system's clock.
+  /// Returns the time of the next event, in microseconds.
+  int64_t time_us() const;
 
  private:
   Result<void> continue_file(const std::string& path, traces::TraceHeader header, uint32_t incarnation, uint64_t directory,
