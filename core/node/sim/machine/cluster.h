@@ -70,6 +70,9 @@ struct Counter {
   uint64_t count = 0;
 };
 
+/// Returns whether the file is a whole snapshot, which --restore would accept.
+bool is_complete(const Backup& backup);
+
 class Cluster {
  public:
   explicit Cluster(const ClusterOptions& options);
@@ -77,7 +80,7 @@ class Cluster {
   Cluster& operator=(const Cluster&) = delete;
   ~Cluster();
 
-  // Time. Servers run only inside run_until(); the other calls merely schedule what they ask for.
+  // Time. Servers run only inside run_until().
 
   [[nodiscard]] TimeUs now() const;
   /// Runs until there is a notice and returns it, or returns nothing once now() has reached `time`.
@@ -89,9 +92,10 @@ class Cluster {
   MachineId add_machine();
   [[nodiscard]] size_t machines() const;
   [[nodiscard]] ServerAddress address(MachineId machine) const;
-  /// Starts a new cluster on new machines, with IDs from 1, and returns the first machine. The first server
-  /// is given `restore`.
-  MachineId found(const std::vector<ServerSettings>& servers, const Backup& restore = {});
+  /// Starts a new cluster with IDs from 1, and returns the first server's machine. That server is given
+  /// `restore`. The first servers run on the wiped machines in `reuse`, and the others on new machines.
+  MachineId found(const std::vector<ServerSettings>& servers, const Backup& restore = {},
+                  const std::vector<MachineId>& reuse = {});
   /// Starts a server, unless one is running on the machine. A server that a fault ends is restarted with the
   /// same launch; after the other kinds of Exit, and after stop() or crash(), it stays down.
   void start(MachineId machine, Launch launch);
@@ -99,7 +103,7 @@ class Cluster {
   [[nodiscard]] const Launch& launch(MachineId machine) const;
   /// Sends SIGTERM.
   void stop(MachineId machine);
-  /// Cuts the power.
+  /// Cuts the power at once. The notice follows.
   void crash(MachineId machine);
   /// Erases the disk of a machine whose server has ended.
   void wipe(MachineId machine);
@@ -137,7 +141,8 @@ class Cluster {
   void trace_request(MachineId machine, uint64_t operation, const traces::ClientRequest& request);
   void trace_response(MachineId machine, uint64_t operation, const traces::ClientResponse& response);
   /// Returns the run in the trace format, which the lab opens. It shows the cluster that was founded last.
-  [[nodiscard]] std::string trace() const;
+  /// `more` holds further JSON members of the header, each after a comma.
+  [[nodiscard]] std::string trace(std::string_view more = {}) const;
   /// Returns the faults and the servers' log messages, one per line, each with its time.
   [[nodiscard]] std::string log() const;
 

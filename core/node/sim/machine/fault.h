@@ -23,6 +23,7 @@ enum class FaultKind : uint8_t {
   failing_disk,  ///< EIO: the server must stop by itself.
   // The process keeps running.
   pause,            ///< SIGSTOP. The clock keeps going.
+  failing_reads,    ///< EIO, but only for reads.
   slow_disk,        ///< Each write takes tens or hundreds of milliseconds.
   full_disk,        ///< ENOSPC for everything but reserved space.
   isolate,          ///< No peer connection to or from the machine carries anything.
@@ -57,12 +58,13 @@ enum class Trigger : uint8_t {
 };
 inline constexpr size_t kTriggers = static_cast<size_t>(Trigger::client_reply) + 1;
 
-/// Whom a fault hits. If no machine fits, it hits any running one.
+/// Whom a fault hits. If there is no such leader, follower or source, it hits any running server.
 enum class Victim : uint8_t {
-  picked,    ///< Machine `pick`, modulo the number of machines.
+  picked,    ///< Machine `pick`, modulo the number of machines. Only its own triggers count.
   leader,    ///< The server that leads in the highest epoch.
   follower,  ///< A running server that does not lead.
   source,    ///< The machine on which the trigger happened.
+  any,       ///< Any running server.
 };
 
 struct Fault {
@@ -83,7 +85,7 @@ std::vector<Fault> draw_faults(Rng& random, size_t count, TimeUs from, TimeUs un
 
 std::string_view name_of(FaultKind kind);
 std::string_view name_of(Trigger trigger);
-/// For example, "at 1200 ms: power loss of the leader for 300 ms, at the next WAL write".
+/// For example, "at 1200 ms: power loss of the leader for 300 ms, during the next WAL write".
 std::string describe(const Fault& fault);
 
 }  // namespace paxoscope::native::sim
