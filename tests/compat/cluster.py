@@ -39,7 +39,7 @@ class Cluster:
             command += ["--data", directory / f"d{server}", "--clients", self.client_ports[server]]
             command += ["--page", self.http_ports[server], *(first_server_options if server == 1 else ())]
             command += ["--trace", trace_directory / f"server{server}.jsonl"] if trace_directory else []
-            self.processes.append(subprocess.Popen(map(str, command), stdout=subprocess.DEVNULL))
+            self.processes.append(subprocess.Popen(list(map(str, command)), stdout=subprocess.DEVNULL))
 
     def __enter__(self):
         return self
@@ -53,6 +53,13 @@ class Cluster:
         """Lets server 1 shut down in an orderly way, so that it flushes its trace."""
         self.processes[0].terminate()
         self.processes[0].wait(PATIENCE_SECONDS)
+
+    def restart(self, server, program):
+        """Lets a server shut down in an orderly way, and starts `program` in its place."""
+        process = self.processes[server - 1]
+        process.terminate()
+        process.wait(PATIENCE_SECONDS)
+        self.processes[server - 1] = subprocess.Popen([program, *process.args[1:]], stdout=subprocess.DEVNULL)
 
     def stop(self):
         """Lets every server shut down in an orderly way."""
