@@ -12,6 +12,7 @@
 #include "ui/cli/test/nodes/node_cluster.h"
 #include "ui/cli/test/nodes/node_command.h"
 #include "ui/cli/test/nodes/real_time_runner.h"
+#include "ui/cli/test/supervisor/virtual_time.h"
 
 namespace paxoscope::command {
 namespace {
@@ -23,11 +24,6 @@ constexpr TimeUs kVirtualProbeUs = 5'000'000;  // Long enough for most programs 
 constexpr TimeUs kRealProbeUs = 400'000;
 constexpr TimeUs kRealHangProbeUs = 6'000'000;  // Long enough to notice an endless loop in real time.
 constexpr uint32_t kMaxRealTimeJobs = 32, kMaxRealTimeJobsPerCore = 8;
-
-std::string check_virtual_time() { return "This build has no virtual time."; }
-Result<std::unique_ptr<NodeRunner>> make_virtual_runner(uint32_t /*servers*/, uint64_t /*seed*/) {
-  return fail(check_virtual_time());
-}
 
 /// How a short run without faults has ended.
 struct Probe {
