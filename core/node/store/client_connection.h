@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-#include "node/store/reply_queue.h"
+#include "node/store/ordered_replies.h"
 #include "node/store/requests.h"
 #include "node/store/transaction.h"
 
@@ -138,7 +138,7 @@ class ClientConnection {
   TransactionQueue transaction_;
   std::string watch_in_flight_;  ///< The WATCH command that awaits its reply, as a RESP array.
 
-  ReplyQueue replies_;
+  OrderedReplies replies_;
   bool advance_requested_ = false;
   int64_t input_ms_ = 0;   ///< When the input last made progress, or lingering began.
   int64_t output_ms_ = 0;  ///< When the output last made progress.

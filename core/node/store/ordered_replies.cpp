@@ -1,4 +1,4 @@
-#include "node/store/reply_queue.h"
+#include "node/store/ordered_replies.h"
 
 #include <utility>
 
@@ -6,14 +6,14 @@
 
 namespace paxoscope::native {
 
-uint64_t ReplyQueue::reserve(size_t bound) {
+uint64_t OrderedReplies::reserve(size_t bound) {
   places_.emplace_back().bound = bound;
   ++unanswered_;
   reserved_bytes_ += bound;
   return first_number_ + places_.size() - 1;
 }
 
-void ReplyQueue::fill(uint64_t number, std::string&& reply) {
+void OrderedReplies::fill(uint64_t number, std::string&& reply) {
   PAXO_ASSERT(number >= first_number_ + collected_ && number < first_number_ + places_.size());
   Place& place = places_[number - first_number_];
   PAXO_ASSERT(!place.filled);
@@ -24,7 +24,7 @@ void ReplyQueue::fill(uint64_t number, std::string&& reply) {
   place.filled = true;
 }
 
-void ReplyQueue::collect() {
+void OrderedReplies::collect() {
   // The transport may be reading from a buffer that output() has already returned.
   const bool sending_is_in_use = !sending_.empty();
   for (; collected_ < places_.size() && places_[collected_].filled; ++collected_) {
@@ -44,7 +44,7 @@ void ReplyQueue::collect() {
   check_invariants();
 }
 
-void ReplyQueue::consume(size_t bytes) {
+void OrderedReplies::consume(size_t bytes) {
   PAXO_ASSERT(bytes <= output().size());
   unsent_bytes_ -= bytes;
   sent_bytes_ += bytes;
@@ -59,7 +59,7 @@ void ReplyQueue::consume(size_t bytes) {
   check_invariants();
 }
 
-void ReplyQueue::check_invariants() const {
+void OrderedReplies::check_invariants() const {
   PAXO_ASSERT(unanswered_ <= places());
   PAXO_ASSERT(unanswered_ != 0 || reserved_bytes_ == 0);
   PAXO_ASSERT(sending_.empty() ? backlog_.empty() && sent_bytes_ == 0 : sent_bytes_ < sending_.size());

@@ -10,7 +10,7 @@
 
 namespace paxoscope::native {
 
-class ReplyQueue {
+class OrderedReplies {
  public:
   /// Reserves the next place for a reply of at most about `bound` bytes, and returns its number.
   uint64_t reserve(size_t bound);
