@@ -194,7 +194,8 @@ std::vector<Counter> Cluster::counters() const {
     counters.push_back({concat("trigger: ", name_of(trigger)), state_->faults.count_of(trigger)});
   }
   for (size_t i = 0; i < kEffectNames.size(); ++i)
-    counters.push_back({std::string(kEffectNames[i]), state_->simulation.count_of(static_cast<Effect>(i))});
+    counters.push_back(
+        {std::string(kEffectNames[i]), state_->simulation.count_of(static_cast<FaultEffect>(i))});
   PathCounters paths;
   for (const Machine& machine : state_->machines) paths += machine.paths();
   for (size_t i = 0; i < kHostPathCount; ++i) {

@@ -15,25 +15,25 @@ class Disk::Directory final : public Folder {
   uint64_t draw_file_seed() override { return disk_.seeds_.next(); }
 
   Outcome<std::vector<std::string>> names() override {
-    if (fails(Effect::read_error)) return io_error();
+    if (fails(FaultEffect::read_error)) return io_error();
     std::vector<std::string> names;
     names.reserve(disk_.names_.size());
     for (const auto& entry : disk_.names_) names.push_back(entry.first);
     return names;
   }
   Outcome<void> sync_names() override {
-    if (halted() || fails(Effect::sync_error)) return io_error();
+    if (halted() || fails(FaultEffect::sync_error)) return io_error();
     disk_.durable_names_ = disk_.names_;
     return {};
   }
   Outcome<void> remove(const std::string& name) override {
-    if (halted() || fails(Effect::write_error)) return io_error();
+    if (halted() || fails(FaultEffect::write_error)) return io_error();
     if (disk_.names_.erase(name) == 0) return missing(name);
     return {};
   }
 
   Outcome<File> create(const std::string& name) override {
-    if (halted() || fails(Effect::write_error)) return io_error();
+    if (halted() || fails(FaultEffect::write_error)) return io_error();
     // A full file system often still has a free inode.
     if (disk_.full_ && disk_.errors_.chance_permille(500)) return no_space();
     const auto [entry, added] = disk_.names_.emplace(name, std::make_shared<Disk::File>());
@@ -43,7 +43,7 @@ class Disk::Directory final : public Folder {
     return static_cast<File>(open_.size() - 1);
   }
   Outcome<void> reserve(File file, uint64_t bytes) override {
-    if (halted() || fails(Effect::write_error)) return io_error();
+    if (halted() || fails(FaultEffect::write_error)) return io_error();
     Disk::File& target = opened(file);
     if (disk_.full_ && bytes > target.reserved) return no_space();
     target.reserved = std::max(target.reserved, bytes);
@@ -53,7 +53,7 @@ class Disk::Directory final : public Folder {
     if (halted()) return io_error();
     Disk::File& target = opened(file);
     Outcome<void> outcome;
-    if ((disk_.calls_left_ == 0U && disk_.errors_.chance_permille(500)) || fails(Effect::write_error))
+    if ((disk_.calls_left_ == 0U && disk_.errors_.chance_permille(500)) || fails(FaultEffect::write_error))
       outcome = io_error();
     else if (disk_.full_ && at + bytes.size() > target.reserved)
       outcome = no_space();
@@ -68,7 +68,7 @@ class Disk::Directory final : public Folder {
   Outcome<void> sync(File file) override {
     if (halted()) return io_error();
     Disk::File& target = opened(file);
-    if (fails(Effect::sync_error)) {
+    if (fails(FaultEffect::sync_error)) {
       disk_.tear(target, disk_.errors_);
       return io_error();
     }
@@ -83,7 +83,7 @@ class Disk::Directory final : public Folder {
   }
 
   Outcome<std::string> read(const std::string& name, uint64_t at, size_t bytes) override {
-    if (fails(Effect::read_error)) return io_error();
+    if (fails(FaultEffect::read_error)) return io_error();
     const auto found = disk_.names_.find(name);
     if (found == disk_.names_.end()) return missing(name);
     const std::string& cached = found->second->cached;
@@ -109,8 +109,8 @@ class Disk::Directory final : public Folder {
     --*disk_.calls_left_;
     return false;
   }
-  bool fails(Effect effect) {
-    const bool failing = disk_.failing_ || (disk_.failing_reads_ && effect == Effect::read_error);
+  bool fails(FaultEffect effect) {
+    const bool failing = disk_.failing_ || (disk_.failing_reads_ && effect == FaultEffect::read_error);
     if (!failing || !disk_.errors_.chance_permille(200)) return false;
     disk_.has_failed_ = true;
     disk_.simulation_.count(effect);
@@ -120,7 +120,7 @@ class Disk::Directory final : public Folder {
     return Failure({"cannot access " + path_ + ": Input/output error", false});
   }
   Failure no_space() {
-    disk_.simulation_.count(Effect::no_space);
+    disk_.simulation_.count(FaultEffect::no_space);
     return Failure({"cannot write to " + path_ + ": No space left on device", true});
   }
   [[nodiscard]] Failure missing(const std::string& name) const {
@@ -167,18 +167,18 @@ void Disk::tear(File& file, Rng& random) {
           {std::max(extent.begin, sector * kSectorBytes), std::min(extent.end, (sector + 1) * kSectorBytes)});
     }
   }
-  if (lost != 0) simulation_.count(kept == 0 ? Effect::write_lost : Effect::write_torn);
+  if (lost != 0) simulation_.count(kept == 0 ? FaultEffect::write_lost : FaultEffect::write_torn);
 }
 
 void Disk::lose_power(Rng& random) {
   std::erase_if(names_, [&](const auto& entry) {
     if (durable_names_.contains(entry.first) || random.chance_permille(500)) return false;
-    simulation_.count(Effect::name_lost);
+    simulation_.count(FaultEffect::name_lost);
     return true;
   });
   for (const auto& entry : durable_names_) {
     if (names_.contains(entry.first) || random.chance_permille(500)) continue;
-    simulation_.count(Effect::removal_undone);
+    simulation_.count(FaultEffect::removal_undone);
     names_.insert(entry);
   }
   for (const auto& entry : names_) {

@@ -7,7 +7,7 @@
 
 namespace paxoscope::native::sim {
 
-enum class Effect : uint8_t {
+enum class FaultEffect : uint8_t {
   write_interrupted,
   write_lost,
   write_torn,
@@ -54,6 +54,6 @@ inline constexpr std::array<std::string_view, 21> kEffectNames = {
     "process: a stopping leader handed over",
     "process: a server restarted with --data alone",
 };
-static_assert(kEffectNames.size() == static_cast<size_t>(Effect::restarted_without_flags) + 1);
+static_assert(kEffectNames.size() == static_cast<size_t>(FaultEffect::restarted_without_flags) + 1);
 
 }  // namespace paxoscope::native::sim

@@ -58,7 +58,7 @@ void Machine::start_process() {
   setup.launch = launch_;
   if (moved_ || launch_.join.port != 0) setup.at = address();
   if (has_identity_ && random_.chance_permille(500)) {
-    surroundings_.simulation.count(Effect::restarted_without_flags);
+    surroundings_.simulation.count(FaultEffect::restarted_without_flags);
     setup.launch = {.settings = launch_.settings, .restore = launch_.restore};
   }
   setup.client_port = client_port_;

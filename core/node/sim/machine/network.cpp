@@ -62,7 +62,7 @@ TimeUs Network::draw_latency(SocketId from) {
     const Nic& card = nic(sockets_[end].machine);
     if (card.delay != 0) latency += path.random.between(card.delay / 2, card.delay);
     if (!path.random.chance_permille(card.loss_permille)) continue;
-    simulation_.count(Effect::segment_retransmitted);
+    simulation_.count(FaultEffect::segment_retransmitted);
     latency += kRetransmitUs;
   }
   return latency;
@@ -85,12 +85,12 @@ void Network::handshake(SocketId dialer, TimeUs retransmit_after) {
   Socket& socket = sockets_[dialer];
   if (socket.phase != Phase::dialing) return;
   if (!is_reachable(dialer)) {
-    simulation_.count(Effect::dial_retransmitted);
+    simulation_.count(FaultEffect::dial_retransmitted);
     const TimeUs next = std::min(2 * retransmit_after, kLastSynRetransmitUs);
     return simulation_.after(retransmit_after, [this, dialer, next] { handshake(dialer, next); });
   }
   if (!ports_[socket.port - kFirstPort].acceptor) {
-    simulation_.count(Effect::dial_refused);
+    simulation_.count(FaultEffect::dial_refused);
     return abort(dialer, draw_latency(dialer ^ 1));
   }
   sockets_[dialer ^ 1].phase = Phase::backlog;
@@ -128,14 +128,14 @@ bool Network::write(SocketId socket, std::string bytes) {
   simulation_.record(kFirstSocketPlace + socket, bytes);
   if (Rng& random = end.route->random;
       bytes.size() > 1 && end.machine != kClients && random.chance_permille(50)) {
-    simulation_.count(Effect::segment_split);
+    simulation_.count(FaultEffect::segment_split);
     const size_t first = 1 + random.below(bytes.size() - 1);
     enqueue(socket, bytes.substr(0, first));
     bytes.erase(0, first);
   }
   enqueue(socket, std::move(bytes));
   if (end.in_flight_bytes + sockets_[socket ^ 1].received.size() <= send_buffer_bytes_) return true;
-  simulation_.count(Effect::send_buffer_full);
+  simulation_.count(FaultEffect::send_buffer_full);
   end.blocked = true;
   return false;
 }
@@ -160,7 +160,7 @@ void Network::transmit(SocketId from) {
   sender.transmitting = false;
   if (sender.in_flight.empty()) return;
   if (!is_reachable(from)) return stall(from);
-  if (receiver.phase == Phase::lost) simulation_.count(Effect::half_open_reset);
+  if (receiver.phase == Phase::lost) simulation_.count(FaultEffect::half_open_reset);
   if (receiver.phase == Phase::lost || receiver.phase == Phase::closed || receiver.ended)
     return abort(from, draw_latency(from ^ 1));
   auto segment = sender.in_flight.begin();
@@ -182,12 +182,12 @@ void Network::transmit(SocketId from) {
 void Network::stall(SocketId from) {
   Socket& sender = sockets_[from];
   if (simulation_.now() - sender.in_flight.front().arrival < kDeadLinkUs) {
-    simulation_.count(Effect::segment_retransmitted);
+    simulation_.count(FaultEffect::segment_retransmitted);
     return schedule_transmit(from, sender.route->random.between(kRetransmitUs, 2 * kRetransmitUs));
   }
   // Only the dialer sets a timeout. The other side would retransmit for a quarter of an hour, but the dialer
   // has something to send long before that, so treating both alike hides nothing.
-  simulation_.count(Effect::dead_link_timeout);
+  simulation_.count(FaultEffect::dead_link_timeout);
   sockets_[from & ~1U].silenced = true;
   abort(from, 0);
 }

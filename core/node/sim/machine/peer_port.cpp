@@ -39,7 +39,7 @@ class PeerPort::Outgoing final : public OutgoingLink,
     shared_from_this()->OutgoingLink::on_received(bytes);
   }
   void on_writable(SocketId /*socket*/) override {
-    if (traffic().dropped != dropped_before_) process_.simulation.count(Effect::message_dropped);
+    if (traffic().dropped != dropped_before_) process_.simulation.count(FaultEffect::message_dropped);
     OutgoingLink::on_writable();
   }
   void on_closed(SocketId /*socket*/) override { connected() ? on_broken() : on_unreachable(); }
@@ -101,9 +101,9 @@ LinkContext PeerPort::link_context(size_t max_queued_bytes) {
   context.refuse = [this](const Hello& hello) {
     std::string refusal = host_->admit(hello);
     if (!refusal.empty())
-      process_.simulation.count(Effect::hello_refused);
+      process_.simulation.count(FaultEffect::hello_refused);
     else if (links_.hears(hello.id))
-      process_.simulation.count(Effect::connection_replaced);
+      process_.simulation.count(FaultEffect::connection_replaced);
     return refusal;
   };
   context.refused = [this](ServerId peer, const std::string& reason) { host_->peer_refused(peer, reason); };

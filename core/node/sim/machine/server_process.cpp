@@ -198,7 +198,7 @@ void ServerProcess::stopped() {
   }
   if (restore_refusal_) return exit(Exit::restore_refused, *restore_refusal_, kLastRepliesMs);
   if (led_when_terminated_ && !host_->replica().facts().leads)
-    setup_.simulation.count(Effect::leader_handed_over);
+    setup_.simulation.count(FaultEffect::leader_handed_over);
   exit(terminating_ ? Exit::stopped : Exit::removed, "", kLastRepliesMs);
 }
 

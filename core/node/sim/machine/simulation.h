@@ -44,8 +44,8 @@ class Simulation {
   void record(uint64_t place, std::string_view bytes);
   [[nodiscard]] uint64_t hash() const { return hasher_.value(); }
 
-  void count(Effect effect) { ++effects_[static_cast<size_t>(effect)]; }
-  [[nodiscard]] uint64_t count_of(Effect effect) const { return effects_[static_cast<size_t>(effect)]; }
+  void count(FaultEffect effect) { ++effects_[static_cast<size_t>(effect)]; }
+  [[nodiscard]] uint64_t count_of(FaultEffect effect) const { return effects_[static_cast<size_t>(effect)]; }
 
  private:
   struct Event {
