@@ -68,7 +68,9 @@ void Requests::execute(Client& client, const Transaction& transaction, const Ans
   };
   if (transaction.writes) return propose(encode_watched_transaction_entry(transaction.store_commands, transaction.watched), std::move(complete));
   if (transaction.watched.empty() && (client.reads_here || transaction.store_commands.empty())) return complete({});
-  node_.read(std::move(complete));
+  const size_t index = add_pending();
+  pending_[index].transaction = std::move(complete);
+  start_read(index);
 }
 
 void Requests::watch(Client& client, resp::Words words, Answer answer) {
@@ -117,12 +119,25 @@ void Requests::write(const Client& client, const ClientCommand& command, resp::W
   const bool upgraded = !node_.member_versions().older_member;
   if (!upgraded && command.name == "SETNX") return answer(resp::error_reply(kUpgradeFirst));
   encode_command_request(words, upgraded ? 2 : 1, clock_(), entry_);
-  node_.propose(entry_, await(client, std::move(answer)));
+  const size_t index = add_pending();
+  pending_[index].answer = std::move(answer);
+  pending_[index].version = client.version;
+  // Two words fit into a std::function without an allocation.
+  node_.propose(entry_, [this, index](Ending&& ending) { finish(index, std::move(ending)); });
 }
 
 void Requests::read(const Client& client, const ClientCommand& command, resp::Words words, Answer answer) {
   if (client.reads_here) return answer(read_now(machine_.state(), command, words, client.version));
-  node_.read(await(client, std::move(answer), &command, words));
+  const size_t index = add_pending();
+  Pending& pending = pending_[index];
+  pending.answer = std::move(answer);
+  pending.version = client.version;
+  pending.read = &command;
+  for (const std::string_view word : words) {
+    pending.words += word;
+    pending.word_sizes.push_back(word.size());
+  }
+  start_read(index);
 }
 
 void Requests::propose(std::string command, NodeCore::Done done) {
@@ -131,28 +146,42 @@ void Requests::propose(std::string command, NodeCore::Done done) {
   node_.propose(entry.bytes(), std::move(done));
 }
 
-NodeCore::Done Requests::await(const Client& client, Answer answer, const ClientCommand* read, resp::Words words) {
+size_t Requests::add_pending() {
   if (unused_.empty()) {
     unused_.push_back(pending_.size());
     pending_.emplace_back();
   }
   const size_t index = unused_.back();
   unused_.pop_back();
-  Pending& pending = pending_[index];
-  PAXO_ASSERT(!pending.answer && pending.words.empty());
-  pending.answer = std::move(answer);
-  pending.version = client.version;
-  pending.read = read;
-  for (const std::string_view word : words) {
-    pending.words += word;
-    pending.word_sizes.push_back(word.size());
+  PAXO_ASSERT(!pending_[index].answer && !pending_[index].transaction && pending_[index].words.empty());
+  return index;
+}
+
+void Requests::start_read(size_t index) {
+  open_reads_.push_back(index);
+  node_.read([this, number = first_read_ + open_reads_.size() - 1](Ending&& ending) { finish_read(number, std::move(ending)); });
+}
+
+/// The node may retry a read and finish it after a later one, so a client's pipelined reads could go back in time. A state that
+/// is recent enough for one read is recent enough for all that started before it, so those are answered first.
+void Requests::finish_read(uint64_t number, Ending&& ending) {
+  if (number < first_read_) return;
+  const bool confirmed = ending.kind == Ending::Kind::done;
+  if (!confirmed) finish(std::exchange(open_reads_[number - first_read_], kAnswered), std::move(ending));
+  while (!open_reads_.empty() && (open_reads_.front() == kAnswered || (confirmed && first_read_ <= number))) {
+    const size_t index = open_reads_.front();
+    open_reads_.pop_front();
+    ++first_read_;
+    if (index != kAnswered) finish(index, {});
   }
-  // Two words fit into a std::function without an allocation.
-  return [this, index](Ending&& ending) { finish(index, std::move(ending)); };
 }
 
 void Requests::finish(size_t index, Ending&& ending) {
   Pending& pending = pending_[index];
+  if (pending.transaction) {
+    unused_.push_back(index);
+    return std::exchange(pending.transaction, nullptr)(std::move(ending));
+  }
   PAXO_ASSERT(pending.answer != nullptr);
   std::string reply;
   if (ending.kind != Ending::Kind::done) {
@@ -171,6 +200,7 @@ void Requests::finish(size_t index, Ending&& ending) {
     resp::Replies(reply, pending.version).copy(ending.text);
   }
   const Answer answer = std::exchange(pending.answer, nullptr);
+  pending.read = nullptr;
   pending.words.clear();
   pending.word_sizes.clear();
   if (pending.words.capacity() + sizeof(size_t) * pending.word_sizes.capacity() > kMaxKeptWordBytes) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <memory>
 #include <string>
@@ -82,10 +83,16 @@ class Requests final : public Commands {
     const ClientCommand* read = nullptr;  ///< Null for a write.
     std::string words = {};               ///< The words of a read, one after another.
     std::vector<size_t> word_sizes = {};
+    NodeCore::Done transaction = {};  ///< Completes a read-only transaction, which uses no other member.
   };
 
-  /// Stores a request in `pending_`, and returns the function that replies to it. A read passes its command and words.
-  NodeCore::Done await(const Client& client, Answer answer, const ClientCommand* read = nullptr, resp::Words words = {});
+  static constexpr size_t kAnswered = SIZE_MAX;
+
+  /// Returns the index of an empty record in `pending_`.
+  size_t add_pending();
+  void start_read(size_t index);
+  void finish_read(uint64_t number, Ending&& ending);
+  /// Replies to the request at this index of `pending_`, and frees the record.
   void finish(size_t index, Ending&& ending);
   void propose(std::string command, NodeCore::Done done);
   Here here() const;
@@ -102,6 +109,8 @@ class Requests final : public Commands {
   WallClock clock_;
   std::vector<Pending> pending_;
   std::vector<size_t> unused_;  ///< The indexes of the free records in `pending_`.
+  std::deque<size_t> open_reads_;  ///< Indexes in `pending_`, or kAnswered, in the order in which the reads started.
+  uint64_t first_read_ = 0;        ///< The number of the first of them.
   // Buffers that are kept for their memory.
   std::string entry_;
   std::vector<std::string_view> words_;
