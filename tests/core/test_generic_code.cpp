@@ -33,7 +33,7 @@ constexpr const char* kMayNameProtocols[] = {
     // The tests of an outside Raft, which name our rules for its bugs and the lab's package.
     "scenarios/testing/checks/", "scenarios/testing/trace_export.cpp", "ui/cli/test/go/",
     // Defaults.
-    "core/node/io/loop_start.cpp", "ui/cli/command.h", "ui/cli/serve/live_commands.h",
+    "core/node/host/startup.cpp", "ui/cli/command.h", "ui/cli/serve/live_commands.h",
     "ui/screens/course/empty_lab.h", "ui/screens/home/demo.cpp",
     // It tests for the key "register".
     "core/node/live/reporting_commands.cpp",

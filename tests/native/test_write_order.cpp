@@ -4,7 +4,7 @@
 #include <future>
 #include <thread>
 
-#include "node/io/loop.h"
+#include "node/loop.h"
 #include "protocols.h"
 #include "replica/register_request.h"
 #include "serve_processes.h"

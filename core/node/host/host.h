@@ -12,10 +12,27 @@
 #include <string_view>
 #include <vector>
 
+#include "node/host/address_gossip.h"
+#include "node/host/backup_sender.h"
+#include "node/host/disk_queue.h"
 #include "node/host/host_paths.h"
 #include "node/host/identity.h"
+#include "node/host/membership_reconciler.h"
+#include "node/host/membership_requests.h"
+#include "node/host/peer_admission.h"
+#include "node/host/peer_dialer.h"
+#include "node/host/peer_formats.h"
 #include "node/host/ports.h"
+#include "node/host/replicated_state.h"
+#include "node/host/replies.h"
+#include "node/host/request_streams.h"
+#include "node/host/roster.h"
+#include "node/host/round_scheduler.h"
+#include "node/host/snapshot_manager.h"
 #include "node/host/startup.h"
+#include "node/host/unordered_requests.h"
+#include "node/host/wal_scheduler.h"
+#include "node/host/write_sequencer.h"
 #include "node/node.h"
 
 namespace paxoscope::native {
@@ -38,8 +55,8 @@ class Host {
   // --- From the shell
 
   /// `observer` must outlive the host.
-  void set_observer(HostObserver& observer);
-  void timer_expired();
+  void set_observer(HostObserver& observer) { observer_ = &observer; }
+  void timer_expired() { scheduler_.timer_expired(); }
   /// Answers every open request and closes the network. To simulate a crash, destroy the host instead.
   void stop();
 
@@ -76,7 +93,7 @@ class Host {
   void transfer_leadership(ServerId to, Done done);
   void save_snapshot(Done done);
   void restore_backup(std::shared_ptr<Parts> parts, Done done);
-  void set_gateway(PeerGateway* gateway);
+  void set_gateway(PeerGateway* gateway) { gateway_ = uses_tls_ ? nullptr : gateway; }
   bool deliver_from_gateway(Envelope message);
 
   // --- Queries
@@ -84,18 +101,99 @@ class Host {
   NodeStatus status() const;
   MemberVersions member_versions() const;
   NodeMetrics metrics() const;
-  bool running() const;
+  bool running() const { return running_; }
   /// Returns why the host stopped, unless it was asked to or was removed from the cluster.
-  const std::optional<NodeFailure>& failure() const;
-  const Identity& identity() const;
-  const ServerAddress& address() const;
-  const Protocol<Payload>& protocol() const;
-  const Replica<Payload>& replica() const;
+  const std::optional<NodeFailure>& failure() const { return failure_; }
+  const Identity& identity() const { return roster_.identity(); }
+  const ServerAddress& address() const { return roster_.own_address(); }
+  const Protocol<Payload>& protocol() const { return protocol_; }
+  const Replica<Payload>& replica() const { return *replica_; }
   /// Returns what a crash would leave, or null while that is not known.
-  const Durable<Payload>* stored_state() const;
-  LogIndex applied_index() const;
-  PeerGateway* gateway() const;
-  const PathCounters& paths() const;
+  const Durable<Payload>* stored_state() const { return wal_.stored(); }
+  LogIndex applied_index() const { return state_.applied(); }
+  PeerGateway* gateway() const { return gateway_; }
+  const PathCounters& paths() const { return paths_; }
+
+ private:
+  Host(InitialHostState initial, std::unique_ptr<Replica<Payload>> replica, const HostPorts& ports,
+       const HostLimits& limits);
+
+  // The steps of a round, in order.
+  void round();
+  void step_replica(int64_t now_ms);
+  void advance_clock(int64_t now_ms);
+  void deliver_messages();
+  void submit_requests(bool hold_writes);
+  void send_messages();
+  Result<void, NodeFailure> apply_committed_entries();
+  void hand_over_leadership(ServerId to);
+  void settle_requests();
+  void maintain_peers(int64_t now_ms);
+  void write_wal(int64_t now_ms);
+  void announce_leader();
+  void maintain_membership(int64_t now_ms);
+  int64_t next_deadline_ms(int64_t now_ms) const;
+
+  void wal_write_ended(const StorageError* full);
+  void submit_ordered(std::string entry, Done done);
+  void submit_unordered(std::string entry, Done done, uint64_t stream = 0);
+  void start_membership_change(const Result<MembershipPlan, Ending>& plan, Done done);
+  void reply_later(Done done, Ending ending);
+  void send_probe(ServerId to, uint64_t number);
+  void leave(HostPath reason);
+  void fail_with(NodeFailure failure);
+
+  std::optional<Ending> check_entry(std::string_view entry) const;
+  std::optional<Ending> check_sessions() const;
+  bool is_batch_in_progress(const Facts& facts) const;
+  bool may_number_writes() const;
+  Epoch leader_epoch() const;
+  bool can_reach(const Epoch& leader) const;
+  ServerSet members() const;
+  ServerMetadata metadata() const;
+
+  const NodeOptions options_;
+  const bool uses_tls_;
+  const Protocol<Payload>& protocol_;
+  const ProtocolTraits& traits_;
+  const HostPorts ports_;
+  HostObserver no_observer_;
+  HostObserver* observer_ = &no_observer_;
+  PeerGateway* gateway_ = nullptr;
+  bool running_ = true;
+  std::optional<NodeFailure> failure_;
+  PathCounters paths_;
+  NodeMetrics metrics_;
+
+  std::unique_ptr<Replica<Payload>> replica_;
+  Facts facts_ = {};  ///< As of the replica's last step.
+  Output<Payload> output_;
+  int64_t replica_time_ms_ = 0;  ///< The time up to which the replica has been ticked.
+  std::vector<ReceivedMessage> inbox_;
+  uint64_t message_number_;     ///< Counts sent messages. The upper bits hold the incarnation.
+  std::string message_buffer_;  ///< Reused by send_messages().
+  Epoch announced_leader_;
+  int64_t wal_write_began_us_ = 0;
+  int64_t stays_until_ms_ = kImmediately;  ///< See HostLimits::return_grace_ms.
+
+  RoundScheduler scheduler_;
+  ReplyQueue replies_;
+  DiskQueue disk_;
+  WalScheduler wal_;
+  Roster roster_;
+  ReplicatedState state_;
+  AppliedReplies applied_replies_;
+  WriteSequencer writes_;
+  UnorderedRequests requests_;
+  RequestStreams streams_;
+  SnapshotManager snapshots_;
+  BackupSender backups_;
+  PeerFormats formats_;
+  PeerDialer dialer_;
+  PeerAdmission admission_;
+  AddressGossip gossip_;
+  MembershipRequests membership_;
+  MembershipReconciler reconciler_;
 };
 
 }  // namespace paxoscope::native

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "node/io/loop.h"
+#include "node/host/log_entries.h"
 #include "node/live/json_text.h"
 #include "trace/description_diff.h"
 #include "trace/events.h"
@@ -16,7 +16,6 @@ namespace {
 
 /// Removes the node's own envelopes from a log entry that is not empty, and describes what is inside.
 std::string label_of_entry(std::string_view entry, const StateReporter::EntryLabeller& labeller) {
-  constexpr size_t kWriteHeaderBytes = sizeof(ServerId) + sizeof(uint32_t) + 2 * sizeof(uint64_t);
   if (entry.front() == kNumberedEntry && entry.size() > 1 + kWriteHeaderBytes)
     entry.remove_prefix(1 + kWriteHeaderBytes);
   switch (entry.front()) {

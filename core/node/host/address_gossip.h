@@ -1,0 +1,51 @@
+// Spreads the addresses of servers that have moved, and follows them (address_book.h).
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "node/host/address_book.h"
+#include "node/host/deadline.h"
+#include "node/host/host_paths.h"
+#include "node/host/peer_dialer.h"
+#include "node/host/ports.h"
+#include "node/host/replies.h"
+#include "node/host/roster.h"
+
+namespace paxoscope::native {
+
+class AddressGossip {
+ public:
+  AddressGossip(AddressBook book, Roster& roster, const PeerDialer& dialer, PeerNetwork& network,
+                const LogSink& log, PathCounters& paths)
+      : book_(std::move(book)),
+        roster_(roster),
+        dialer_(dialer),
+        network_(network),
+        log_(log),
+        paths_(paths) {}
+
+  /// Makes the first exchange due.
+  void start(int64_t now_ms) { deadline_ms_ = now_ms; }
+  /// Tells every peer the known moves, and changes the roster's address for peers that do not respond.
+  /// Requires that the deadline has come.
+  void exchange(int64_t now_ms);
+  /// Merges a peer's message. Returns true if contacts() has changed, and so must be stored.
+  bool receive(std::string_view message);
+
+  std::vector<raft::Contact> contacts() const { return book_.contacts(); }
+  int64_t deadline_ms() const { return deadline_ms_; }
+
+ private:
+  AddressBook book_;
+  Roster& roster_;
+  const PeerDialer& dialer_;
+  PeerNetwork& network_;
+  const LogSink& log_;
+  PathCounters& paths_;
+  int64_t deadline_ms_ = kNoDeadline;
+};
+
+}  // namespace paxoscope::native

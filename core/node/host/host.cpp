@@ -1,0 +1,653 @@
+#include "node/host/host.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/assert.h"
+#include "base/text.h"
+#include "node/host/log_entries.h"
+#include "node/host/membership_plan.h"
+#include "node/host/snapshot_messages.h"
+
+namespace paxoscope::native {
+
+namespace {
+
+constexpr size_t kMessageNumberBytes = 8;  ///< Each protocol message is preceded by its number.
+
+Start replica_start(const NodeOptions& options, const Identity& identity, uint64_t seed) {
+  Start start;
+  start.id = identity.id;
+  start.members = identity.first;
+  start.seed = seed;
+  start.synchronous = false;
+  start.explain = options.explain || !options.trace.empty();
+  start.options.tick_us = Host::kTickMs * 1'000;
+  start.options.election_ticks = std::max<uint32_t>(options.election_ms / Host::kTickMs, 5);
+  start.options.resend_ticks = start.options.election_ticks;
+  start.options.reads = options.reads;
+  start.options.resubmit =
+      false;  // The host retries proposals itself, in order and only until they time out.
+  return start;
+}
+
+}  // namespace
+
+// --- Starting and stopping
+
+Result<std::unique_ptr<Host>, NodeFailure> Host::start(Startup startup, const HostPorts& ports,
+                                                       const HostLimits& limits) {
+  Result<InitialHostState, NodeFailure> initial = std::move(startup).finish();
+  if (!initial) return tl::unexpected<NodeFailure>(initial.error());
+  RecoveredState& stored = initial->stored;
+  const std::unique_ptr<Durable<Payload>> durable =
+      stored.durable ? std::move(stored.durable) : stored.protocol->empty();
+  auto replica = stored.protocol->start(
+      replica_start(initial->options, stored.metadata.identity, ports.runtime.random()), *durable);
+  if (!replica) return tl::unexpected<NodeFailure>({replica.error().text, false});
+
+  std::unique_ptr<Host> host(new Host(std::move(*initial), std::move(*replica), ports, limits));
+  const Result<bool, NodeFailure> loaded = host->snapshots_.load_if_ahead(*durable);
+  if (!loaded) return tl::unexpected<NodeFailure>(loaded.error());
+  if (*loaded) host->paths_.count(HostPath::snapshot_loaded);
+  if (host->state_.needs_format_2()) host->formats_.require_format_2();
+  // Loading a large snapshot takes time, which must not count against the replica's timeouts.
+  host->replica_time_ms_ = ports.runtime.now_ms();
+  host->scheduler_.wake();
+  return host;
+}
+
+Host::Host(InitialHostState initial, std::unique_ptr<Replica<Payload>> replica, const HostPorts& ports,
+           const HostLimits& limits)
+    : options_(std::move(initial.options)),
+      uses_tls_(initial.uses_tls),
+      protocol_(*initial.stored.protocol),
+      traits_(protocol_.info().traits),
+      ports_(ports),
+      replica_(std::move(replica)),
+      message_number_(uint64_t{initial.stored.metadata.identity.incarnation} << 40),
+      scheduler_(ports.runtime, [this] { round(); }),
+      disk_(
+          ports.storage, ports.runtime, [this] { scheduler_.wake(); },
+          [this](const StorageError& error) {
+            paths_.count(HostPath::disk_failed);
+            fail_with({error.text, true});
+          }),
+      wal_(limits.full_disk_retry_ms, paths_),
+      roster_(initial.stored.metadata.identity, paths_),
+      state_(ports.machine, roster_, paths_),
+      writes_({roster_.self(), identity().incarnation, traits_.tells_outcome, limits.max_bytes_in_flight,
+               limits.max_uncommitted_bytes},
+              replies_, paths_),
+      requests_(traits_, replies_, paths_),
+      streams_([this](uint64_t stream, std::string entry,
+                      Done done) { submit_unordered(std::move(entry), std::move(done), stream); },
+               paths_),
+      snapshots_(ports, limits, disk_, state_, replies_, options_.tell, paths_),
+      backups_([this](std::string entry, Done done) { submit_unordered(std::move(entry), std::move(done)); },
+               ports.runtime, replies_, paths_),
+      formats_(initial.stored.metadata, options_, ports.network),
+      dialer_(roster_, options_, uses_tls_, ports.network),
+      admission_(roster_, formats_, dialer_, ports.network, traits_.reconfigures, options_.tell, paths_),
+      gossip_(AddressBook(address(), initial.moved, initial.stored.metadata.contacts), roster_, dialer_,
+              ports.network, options_.tell, paths_),
+      membership_(
+          roster_,
+          {std::min<int64_t>(options_.patience_ms, QuorumProbe::kMaxWaitMs), limits.membership_timeout_ms},
+          [this](std::string entry, Done done) { submit_unordered(std::move(entry), std::move(done)); },
+          [this](ServerId to, uint64_t number) { send_probe(to, number); }, ports.runtime, replies_, paths_),
+      reconciler_(roster_, traits_, ports.network) {
+  if (!contains(roster_.wanted(), roster_.self()))
+    stays_until_ms_ = ports.runtime.now_ms() + limits.return_grace_ms;
+}
+
+void Host::stop() {
+  if (!std::exchange(running_, false)) return;
+  ports_.network.close();
+  disk_.close();
+  writes_.shut_down();
+  requests_.shut_down();
+  snapshots_.shut_down();
+  // An outcome can move a membership change or a restore to its next step, which then has to be ended too.
+  // The passes are limited, because a client may answer every outcome with a new request.
+  constexpr int kPasses = 3;
+  for (int pass = 0; pass < kPasses; ++pass) {
+    membership_.shut_down();
+    backups_.shut_down();
+    replies_.deliver();
+  }
+  scheduler_.wake();
+  ports_.runtime.stopped();
+}
+
+void Host::leave(HostPath reason) {
+  paths_.count(reason);
+  options_.tell("this server was removed from the cluster; exiting");
+  stop();
+}
+
+void Host::fail_with(NodeFailure failure) {
+  PAXO_ASSERT(running_);
+  failure_ = std::move(failure);
+  stop();
+}
+
+// --- A round
+
+void Host::round() {
+  if (!running_) return replies_.deliver();
+  const int64_t now_ms = ports_.runtime.now_ms();
+  if (wal_.paused()) {
+    // To the protocol, a server with a full disk is paused: it gets no time and no messages.
+    inbox_.clear();
+    snapshots_.take_released_message();
+    writes_.reject_unsent(wal_.pause_reason());
+    requests_.reject_unsent(wal_.pause_reason());
+  } else {
+    step_replica(now_ms);
+    send_messages();
+    if (const auto applied = apply_committed_entries(); !applied) return fail_with(applied.error());
+    settle_requests();
+  }
+  maintain_peers(now_ms);
+  write_wal(now_ms);
+  announce_leader();
+  maintain_membership(now_ms);
+  if (!running_) return;
+  if (traits_.compacts && snapshots_.maintain(*replica_)) scheduler_.wake();
+  snapshots_.fetcher().check_timeout(now_ms);
+  backups_.retry(now_ms);
+  if (writes_.open() + requests_.open() != 0) {
+    const bool leader_reachable = can_reach(leader_epoch());
+    writes_.expire(now_ms, leader_reachable);
+    requests_.expire(now_ms, leader_reachable);
+  }
+  replies_.deliver();
+  scheduler_.wake_at(next_deadline_ms(now_ms));
+  observer_->flush();
+}
+
+void Host::step_replica(int64_t now_ms) {
+  // Time comes first: a leader whose lease ran out during a pause must know that before it answers a read.
+  advance_clock(now_ms);
+  deliver_messages();
+  const bool hold_writes = writes_.has_queued() && is_batch_in_progress(replica_->facts());
+  submit_requests(hold_writes);
+  output_.clear();
+  replica_->take(output_);
+  facts_ = replica_->facts();
+  if (hold_writes && !is_batch_in_progress(facts_)) scheduler_.wake();
+  observer_->stepped(output_.notes);
+}
+
+void Host::advance_clock(int64_t now_ms) {
+  const int64_t ticks = (now_ms - replica_time_ms_) / kTickMs;
+  if (ticks <= 0) return;
+  replica_time_ms_ += ticks * kTickMs;
+  // After a long pause every timer has fired, and once is enough.
+  const int64_t max_ticks = 4 * int64_t{options_.election_ms} / kTickMs;
+  if (ticks > max_ticks) paths_.count(HostPath::clock_jumped);
+  replica_->tick(static_cast<uint32_t>(std::min(ticks, max_ticks)));
+}
+
+void Host::deliver_messages() {
+  if (auto released = snapshots_.take_released_message()) inbox_.insert(inbox_.begin(), std::move(*released));
+  for (const ReceivedMessage& received : inbox_) {
+    const StateName* snapshot = protocol_.state_in(received.message);
+    if (snapshot != nullptr && !snapshots_.is_available(snapshot->position, received)) continue;
+    observer_->received(received.message, received.number);
+    replica_->deliver(received.message);
+  }
+  inbox_.clear();
+}
+
+void Host::submit_requests(bool hold_writes) {
+  if (writes_.open() + requests_.open() == 0) return;
+  const Epoch leader = leader_epoch();
+  const bool reachable = can_reach(leader);
+  if (writes_.open() != 0) {
+    writes_.propose(*replica_, reachable && !hold_writes ? leader : Epoch{}, may_number_writes());
+    if (writes_.mode() == WriteSequencer::Mode::numbered) formats_.require_format_2();
+  }
+  requests_.submit(*replica_, reachable);
+}
+
+void Host::send_messages() {
+  for (const Envelope& message : output_.messages) {
+    ByteWriter number;
+    number.number(++message_number_, kMessageNumberBytes);
+    ports_.network.send(message.to, message_buffer_.assign(number.bytes()).append(protocol_.bytes(message)));
+    observer_->sent(message, message_number_);
+    if (gateway_ == nullptr) continue;
+    const Identity::Server* recipient = roster_.find(message.to);
+    if (recipient != nullptr && recipient->folder == 0) gateway_->send(recipient->address, message);
+  }
+  observer_->flush();
+  ports_.network.flush();
+}
+
+Result<void, NodeFailure> Host::apply_committed_entries() {
+  const LogIndex before = state_.applied();
+  const Durable<Payload>& log = replica_->durable();
+  const Result<bool, NodeFailure> installed = snapshots_.load_if_ahead(log);
+  if (!installed) return tl::unexpected<NodeFailure>(installed.error());
+  if (*installed) {
+    paths_.count(HostPath::snapshot_installed);
+    writes_.snapshot_installed(state_.last_own_write());
+  }
+  applied_replies_.clear();
+  ServerId next_leader = 0;
+  while (state_.applied() < facts_.decided) {
+    const Payload* entry = log.at(state_.applied() + 1);
+    PAXO_ASSERT(entry != nullptr);
+    Result<AppliedEntry> applied = state_.apply_next(entry->bytes());
+    if (!applied) return tl::unexpected<NodeFailure>({applied.error().text, true});
+    if (!applied->has_reply) continue;
+    const WriteId& write = applied->write;
+    if (write.server == roster_.self() && write.incarnation == identity().incarnation)
+      writes_.write_applied(write.sequence, std::move(applied->reply));
+    else if (write.server == 0 && writes_.open() + requests_.open() != 0)
+      applied_replies_.add(state_.applied(), std::move(applied->reply));
+    if (applied->next_leader != 0) next_leader = applied->next_leader;
+  }
+  if (state_.applied() != before || facts_.length == facts_.decided) writes_.log_progressed();
+  if (state_.applied() != before) observer_->applied(state_.applied());
+  if (state_.needs_format_2()) formats_.require_format_2();
+  if (next_leader != 0) hand_over_leadership(next_leader);
+  return {};
+}
+
+void Host::hand_over_leadership(ServerId to) {
+  if (!facts_.leads || to == roster_.self()) return;
+  if (const Result<void> begun = reconciler_.transfer_leadership(*replica_, to); !begun)
+    return options_.tell("cannot transfer leadership: " + begun.error().text);
+  paths_.count(HostPath::leadership_transferred);
+  scheduler_.wake();
+}
+
+void Host::settle_requests() {
+  for (const News<Payload>& news : output_.news)
+    if (news.fate != Fate::placed && !news.again && !writes_.hear(news)) requests_.hear(news);
+  writes_.settle(state_.applied(), applied_replies_);
+  requests_.settle(state_.applied(), applied_replies_);
+}
+
+void Host::maintain_peers(int64_t now_ms) {
+  if (now_ms >= gossip_.deadline_ms()) {
+    formats_.enforce_format_3();
+    gossip_.exchange(now_ms);
+  }
+  if (roster_.take_servers_changed()) dialer_.roster_changed();
+}
+
+void Host::write_wal(int64_t now_ms) {
+  if (roster_.take_changed()) wal_.metadata_changed();
+  if (formats_.take_changed()) wal_.metadata_changed();
+  const Durable<Payload>& current = replica_->durable();
+  if (!wal_.is_due(current, output_.write, now_ms)) {
+    if (wal_.take_idle_mark(now_ms)) disk_.write_idle_mark();
+    return;
+  }
+  WalWrite write = wal_.begin(current, output_.write, ports_.storage.room(), [this] { return metadata(); });
+  snapshots_.wal_write_began(write);
+  metrics_.wal_bytes += write.record.size();
+  wal_write_began_us_ = ports_.runtime.now_us();
+  observer_->began_write(output_.write);
+  const auto on_end = [this](const StorageError* full) { wal_write_ended(full); };
+  if (write.kind == WalWrite::Kind::changes)
+    disk_.write_changes(std::move(write.record), on_end);
+  else
+    disk_.write_checkpoint(std::move(write.record), on_end);
+}
+
+void Host::wal_write_ended(const StorageError* full) {
+  const int64_t now_us = ports_.runtime.now_us(), now_ms = now_us / 1'000;
+  if (full != nullptr) {
+    if (!wal_.paused()) options_.tell(full->text + "; pausing until the log can be written");
+    return wal_.found_disk_full(full->text, now_ms);
+  }
+  if (wal_.paused()) options_.tell("the log is writable again; resuming");
+  const uint64_t write = wal_.completed(now_ms);
+  const int64_t duration_us = now_us - wal_write_began_us_;
+  metrics_.wal_writes.add(static_cast<uint64_t>(duration_us));
+  advance_clock(now_ms);
+  replica_->completed(write);
+  observer_->finished_write(write, duration_us);
+  snapshots_.wal_write_completed(*wal_.stored(), now_ms);
+  if (dialer_.state() == PeerDialer::State::silent) {
+    dialer_.start();
+    gossip_.start(now_ms);
+  }
+}
+
+void Host::announce_leader() {
+  const Epoch epoch = facts_.leads ? facts_.leads : replica_->aims().follows;
+  if (!epoch || epoch == announced_leader_) return;
+  announced_leader_ = epoch;
+  ++metrics_.leader_changes;
+  options_.tell(concat(epoch.owner == roster_.self() ? "this server" : concat("server ", epoch.owner),
+                       " is the leader in ", protocol_.info().words.epoch, " ", epoch.number));
+  scheduler_.wake();  // Open writes may have to be proposed to the new leader.
+}
+
+void Host::maintain_membership(int64_t now_ms) {
+  if (!traits_.reconfigures) return;
+  if (!membership_.empty()) {
+    const DiskFacts disk = replica_->durable().facts();
+    membership_.advance({disk.members, replica_->learners(), disk.next != 0, leader_epoch().owner}, now_ms);
+  }
+  // A paused leader cannot learn that it has been replaced, so it must not act as one.
+  reconciler_.observe(wal_.paused() ? Epoch{} : facts_.leads, facts_.length, state_.applied());
+  if (reconciler_.reconcile(*replica_, now_ms)) scheduler_.wake();
+  // A server that is catching up passes through old configurations that lack it, so its own log cannot prove
+  // that it was removed. Where the leader refuses removed servers, that refusal alone counts.
+  const bool has_left = !traits_.removed_must_stop && facts_.left != 0 && facts_.joins == 0;
+  if (has_left && !contains(roster_.wanted(), roster_.self()) && now_ms >= stays_until_ms_)
+    leave(HostPath::left_by_own_log);
+}
+
+int64_t Host::next_deadline_ms(int64_t now_ms) const {
+  return std::min({wal_.paused() ? kNoDeadline : replica_time_ms_ + int64_t{facts_.timer_ticks} * kTickMs,
+                   stays_until_ms_ > now_ms ? stays_until_ms_ : kNoDeadline,
+                   replies_.empty() ? kNoDeadline : kImmediately, wal_.deadline_ms(), writes_.deadline_ms(),
+                   requests_.deadline_ms(), membership_.deadline_ms(), snapshots_.fetcher().deadline_ms(),
+                   backups_.deadline_ms(), gossip_.deadline_ms()});
+}
+
+// --- From the network
+
+std::string Host::admit(const Hello& hello) {
+  return admission_.admit(hello, reconciler_.removed(*replica_), state_.applied() != 0);
+}
+
+void Host::receive_join(const Hello& hello, JoinReply reply) {
+  const auto answer = [this, reply = std::move(reply)](const Result<std::string>& identity) {
+    paths_.count(identity ? HostPath::join_accepted : HostPath::join_refused);
+    identity ? reply(RecordKind::answer, *identity) : reply(RecordKind::refusal, identity.error().text);
+  };
+  Result<std::string> entry =
+      plan_join(hello, protocol_.info(), member_versions().older_member, formats_, dialer_);
+  if (!entry) return answer(entry);
+  submit_unordered(std::move(*entry), [this, directory = hello.folder, answer](const Ending& ending) {
+    answer(ending.kind == Ending::Kind::done ? identity_for_joiner(directory, roster_) : fail(ending.text));
+  });
+}
+
+void Host::update_hello(Hello& hello) const {
+  admission_.update_hello(hello, state_.applied() != 0);
+}
+
+std::string Host::certificate_host(const Hello& hello) const {
+  const Identity::Server* known = roster_.find(hello.id);
+  return known != nullptr ? known->address.host : hello.address.host;
+}
+
+void Host::certificate_rejected(ServerId id, const std::string& reason) {
+  admission_.record_rejection(id, reason);
+}
+
+void Host::peer_connected(ServerId peer) {
+  if (!running_) return;
+  replica_->reconnected(peer);
+  if (peer == leader_epoch().owner) writes_.leader_reconnected();
+  snapshots_.fetcher().peer_connected(peer);
+  scheduler_.wake();
+}
+
+void Host::peer_refused(ServerId peer, const std::string& reason) {
+  if (!running_) return;
+  if (reason == PeerAdmission::kRemoved) return leave(HostPath::left_when_refused);
+  admission_.record_refusal(peer, reason, state_.applied() != 0);
+}
+
+void Host::receive_message(ServerId from, std::string_view bytes) {
+  if (!running_) return;
+  uint64_t number = 0;
+  Reader(bytes.substr(0, kMessageNumberBytes)).value(number);
+  Result<Envelope> message =
+      protocol_.read_message(bytes.substr(std::min(bytes.size(), kMessageNumberBytes)));
+  if (!message)
+    return options_.tell(
+        concat("server ", from, " sent a message that cannot be decoded: ", message.error().text));
+  if (message->from != from || message->to != roster_.self())
+    return options_.tell(concat("server ", from, " sent a message with the wrong sender or recipient"));
+  inbox_.push_back({std::move(*message), number});
+  scheduler_.wake();
+}
+
+void Host::receive_apart(ServerId from, RecordKind kind, std::string_view payload) {
+  if (!running_) return;
+  if (PartRequest request; kind == RecordKind::ask && decode_exactly(payload, request)) {
+    if (request.position != kProbeIndex)
+      return snapshots_.sender().answer(from, request, ports_.runtime.now_ms());
+    // A server that is paused by a full disk cannot be part of a quorum.
+    if (!wal_.paused()) send_part_answer(ports_.network, from, {request, false, {}});
+  } else if (PartAnswer answer; kind == RecordKind::answer && decode_exactly(payload, answer)) {
+    const bool is_probe = answer.to.position == kProbeIndex;
+    membership_.probe_answered(from, is_probe ? std::optional(answer.to.number) : std::nullopt);
+    if (!is_probe) snapshots_.fetcher().receive(from, answer);
+    if (!membership_.empty()) scheduler_.wake();
+  }
+}
+
+/// An older server abandons the snapshot that it is sending when it gets a probe, so its parts count as
+/// answers instead.
+void Host::send_probe(ServerId to, uint64_t number) {
+  if (to != snapshots_.fetcher().source()) send_part_request(ports_.network, to, {kProbeIndex, number});
+}
+
+void Host::receive_gossip(std::string_view message) {
+  if (!running_ || !gossip_.receive(message)) return;
+  wal_.metadata_changed();
+  scheduler_.wake();
+}
+
+bool Host::deliver_from_gateway(Envelope message) {
+  const Identity::Server* sender = roster_.find(message.from);
+  if (gateway_ == nullptr || sender == nullptr || sender->folder != 0 || message.from == roster_.self())
+    return false;
+  inbox_.push_back({std::move(message), 0});
+  scheduler_.wake();
+  return true;
+}
+
+// --- From clients
+
+void Host::propose(uint64_t stream, std::string_view entry, Done done) {
+  if (std::optional<Ending> refusal = check_entry(entry))
+    return reply_later(std::move(done), std::move(*refusal));
+  // Without a log, the protocol itself interprets the entry.
+  if (!traits_.has_log && stream != 0) return streams_.add(stream, std::string(entry), std::move(done));
+  if (!traits_.has_log) return submit_unordered(std::string(entry), std::move(done));
+  std::string tagged;
+  tagged.reserve(1 + entry.size());
+  tagged.append(1, kHostEntry).append(entry);
+  submit_ordered(std::move(tagged), std::move(done));
+}
+
+/// A write that timed out must not take effect after a later read. While one still could, reads are numbered
+/// entries too.
+void Host::read(Done done) {
+  if (!writes_.has_abandoned_write(state_.last_own_write())) return submit_unordered({}, std::move(done));
+  paths_.count(HostPath::read_numbered);
+  submit_ordered({}, std::move(done));
+}
+
+void Host::open_session(Done done) {
+  if (std::optional<Ending> refusal = check_sessions())
+    return reply_later(std::move(done), std::move(*refusal));
+  submit_ordered(std::string(1, kNewSession), [done = std::move(done)](Ending ending) {
+    done(decode_session_outcome(std::move(ending)));
+  });
+}
+
+void Host::propose_once(CommandId id, std::string_view entry, Done done) {
+  std::optional<Ending> refusal = check_entry(entry);
+  if (!refusal && id.sequence == 0) refusal = Ending{Ending::Kind::refused, "sequence numbers start at 1"};
+  if (!refusal) refusal = check_sessions();
+  if (refusal) return reply_later(std::move(done), std::move(*refusal));
+  submit_ordered(encode_entry(kSessionEntry, id, entry), [done = std::move(done)](Ending ending) {
+    done(decode_session_outcome(std::move(ending)));
+  });
+}
+
+void Host::change_voters(const std::vector<ServerId>& voters, bool forced, Done done) {
+  if (!traits_.reconfigures)
+    return done({Ending::Kind::refused, identity().protocol + " does not support membership changes"});
+  start_membership_change(plan_voter_change(voters, forced, members(), roster_, ports_.network),
+                          std::move(done));
+}
+
+void Host::promote_learner(ServerId id, bool forced, Done done) {
+  start_membership_change(plan_learner_change({id, true}, forced, roster_, ports_.network), std::move(done));
+}
+
+void Host::remove_learner(ServerId id, Done done) {
+  start_membership_change(plan_learner_change({id, false}, false, roster_, ports_.network), std::move(done));
+}
+
+void Host::transfer_leadership(ServerId to, Done done) {
+  if (!traits_.reconfigures)
+    return done({Ending::Kind::refused, identity().protocol + " does not support leadership transfer"});
+  // With leader 0, the entry would be a membership change that bypasses the removal guard.
+  if (roster_.find(to) == nullptr) return done({Ending::Kind::refused, concat("there is no server ", to)});
+  start_membership_change(MembershipPlan{Wish{members(), to}}, std::move(done));
+}
+
+void Host::start_membership_change(const Result<MembershipPlan, Ending>& plan, Done done) {
+  if (!plan) return done(plan.error());
+  if (!running_) return reply_later(std::move(done), {Ending::Kind::never, kShuttingDown});
+  membership_.start(*plan, std::move(done));
+  scheduler_.wake();
+}
+
+void Host::save_snapshot(Done done) {
+  if (!running_) return reply_later(std::move(done), {Ending::Kind::never, kShuttingDown});
+  snapshots_.save(std::move(done));
+  scheduler_.wake();
+}
+
+void Host::restore_backup(std::shared_ptr<Parts> parts, Done done) {
+  if (!traits_.has_log)
+    return reply_later(
+        std::move(done),
+        {Ending::Kind::refused, identity().protocol + " has no log, so it cannot restore a snapshot"});
+  if (!running_) return reply_later(std::move(done), {Ending::Kind::never, kShuttingDown});
+  backups_.start(std::move(parts), std::move(done));
+  scheduler_.wake();
+}
+
+void Host::submit_ordered(std::string entry, Done done) {
+  if (!running_) return reply_later(std::move(done), {Ending::Kind::never, kShuttingDown});
+  writes_.add(std::move(entry), std::move(done), ports_.runtime.now_ms() + options_.patience_ms);
+  scheduler_.wake();
+}
+
+void Host::submit_unordered(std::string entry, Done done, uint64_t stream) {
+  if (!running_) return reply_later(std::move(done), {Ending::Kind::never, kShuttingDown});
+  requests_.add(std::move(entry), std::move(done), ports_.runtime.now_ms() + options_.patience_ms, stream);
+  scheduler_.wake();
+}
+
+void Host::reply_later(Done done, Ending ending) {
+  replies_.push(std::move(done), std::move(ending));
+  scheduler_.wake();
+}
+
+std::optional<Ending> Host::check_entry(std::string_view entry) const {
+  if (entry.size() > NodeCore::kMaxEntryBytes)
+    return Ending{Ending::Kind::refused,
+                  "the entry is too large: the limit is 8 MiB; split it into several entries"};
+  if (traits_.has_log && !ports_.machine.is_well_formed(entry))
+    return Ending{Ending::Kind::refused, "the state machine cannot decode this entry"};
+  return std::nullopt;
+}
+
+std::optional<Ending> Host::check_sessions() const {
+  if (!traits_.has_log)
+    return Ending{Ending::Kind::refused, identity().protocol + " has no log, so it has no sessions"};
+  if (member_versions().older_member)
+    return Ending{Ending::Kind::never, "sessions are unavailable until every member has been upgraded"};
+  return std::nullopt;
+}
+
+// --- Queries
+
+Epoch Host::leader_epoch() const {
+  const Epoch leads = replica_->facts().leads;
+  return leads ? leads : replica_->aims().follows;
+}
+
+/// Some protocols find out what became of a proposal that was lost on its way to the leader. The others need
+/// an open connection before they are given one.
+bool Host::can_reach(const Epoch& leader) const {
+  if (!traits_.has_log || leader.owner == roster_.self()) return true;
+  return leader.owner != 0 && (traits_.tells_outcome || ports_.network.connected(leader.owner));
+}
+
+ServerSet Host::members() const {
+  return traits_.has_log ? replica_->durable().facts().members : identity().first;
+}
+
+/// While the leader's last entries are neither on its disk nor committed, new writes wait and form the next
+/// batch. Either event ends the wait, so neither a slow disk nor a slow network adds to it.
+bool Host::is_batch_in_progress(const Facts& facts) const {
+  return facts.leads && wal_.state() == WalScheduler::State::writing && facts.length > facts.decided;
+}
+
+bool Host::may_number_writes() const {
+  if (formats_.requires_format_2()) return true;
+  const DiskFacts disk = replica_->durable().facts();
+  return formats_.may_number_writes(disk.members | disk.next | roster_.wanted());
+}
+
+MemberVersions Host::member_versions() const {
+  if (!formats_.any_outdated()) return {};
+  const ServerSet all = members() | roster_.wanted();
+  const bool older = traits_.has_log && (formats_.without_format_2() & all) != 0 && !may_number_writes();
+  return {older, older || (formats_.without_format_3() & all) != 0};
+}
+
+ServerMetadata Host::metadata() const {
+  return {identity(), uses_tls_, formats_.without_format_2(), gossip_.contacts(),
+          formats_.without_format_3()};
+}
+
+NodeStatus Host::status() const {
+  const MemberVersions versions = member_versions();
+  NodeStatus status;
+  status.id = roster_.self();
+  status.own = address();
+  status.incarnation = identity().incarnation;
+  status.epoch = facts_.leads ? facts_.leads : replica_->aims().follows;
+  status.leader = status.epoch.owner;
+  status.applied = state_.applied();
+  status.length = facts_.length;
+  status.begins = replica_->durable().facts().gone;
+  status.waiting = writes_.open() + requests_.open();
+  status.ids_left = roster_.ids_left();
+  status.protocol = identity().protocol;
+  status.all_upgraded = !traits_.has_log || may_number_writes();
+  status.older_member = versions.older_member;
+  status.member_without_format_3 = versions.member_without_format_3;
+  status.restored = identity().positions_from != 0;
+  const ServerSet voters = members(), learners = roster_.learners() & replica_->learners();
+  for (const Identity::Server& server : identity().servers) {
+    if (contains(voters, server.address.id)) status.members.push_back(admission_.status_of(server.address));
+    if (contains(learners, server.address.id))
+      status.learners.push_back(admission_.status_of(server.address));
+  }
+  return status;
+}
+
+NodeMetrics Host::metrics() const {
+  NodeMetrics metrics = metrics_;
+  metrics.requests = replies_.counts();
+  metrics.snapshots = snapshots_.written();
+  metrics.disk_full = wal_.paused();
+  for (const ServerId id : servers_in(roster_.wanted() & ~server_bit(roster_.self())))
+    metrics.peers[id] = ports_.network.traffic(id);
+  return metrics;
+}
+
+}  // namespace paxoscope::native

@@ -1,0 +1,86 @@
+#include "node/host/membership_plan.h"
+
+#include "base/assert.h"
+#include "base/text.h"
+
+namespace paxoscope::native {
+
+namespace {
+
+template <class... Pieces>
+tl::unexpected<Ending> refuse_change(const Pieces&... pieces) {
+  return tl::unexpected<Ending>({Ending::Kind::refused, concat(pieces...)});
+}
+
+std::string too_many_servers() {
+  return concat("a cluster can have at most ", kMaxServers, " servers at a time; remove one first");
+}
+
+}  // namespace
+
+Result<MembershipPlan, Ending> plan_voter_change(const std::vector<ServerId>& voters, bool forced,
+                                                 ServerSet members, const Roster& roster,
+                                                 const PeerNetwork& network) {
+  for (const ServerId id : voters)
+    if (roster.find(id) == nullptr)
+      return refuse_change("there is no server ", id,
+                           "; start a new server with --join, and the cluster assigns its ID");
+  for (const ServerId id : voters)
+    if (contains(roster.learners(), id))
+      return refuse_change("server ", id, " is a learner; promote it instead");
+  if (voters.empty()) return refuse_change("cannot remove the last member of the cluster");
+  if (voters.size() + count_of(roster.learners()) > kMaxServers) return refuse_change(too_many_servers());
+
+  // The caller cannot see servers that are still joining. They stay if they are alive; otherwise their join
+  // is abandoned.
+  ServerSet wanted = set_of(voters) | roster.learners();
+  for (const ServerId id : servers_in(roster.wanted() & ~members))
+    if ((id == roster.self() || network.accepted(id)) && count_of(wanted) < kMaxServers)
+      wanted |= server_bit(id);
+  const ServerSet new_voters = wanted & ~roster.learners();
+  PAXO_ASSERT(new_voters != 0 && count_of(wanted) <= kMaxServers);
+  return MembershipPlan{Wish{wanted, 0}, forced ? 0 : new_voters};
+}
+
+Result<MembershipPlan, Ending> plan_learner_change(const LearnerChange& change, bool forced,
+                                                   const Roster& roster, const PeerNetwork& network) {
+  const ServerId id = change.server;
+  if (roster.find(id) == nullptr || !contains(roster.learners(), id))
+    return refuse_change("server ", id, " is not a learner");
+  if (!change.promote || forced) return MembershipPlan{change};
+  if (id != roster.self() && !network.accepted(id))
+    return tl::unexpected<Ending>(
+        {Ending::Kind::never, concat("server ", id, " is unreachable; start it before you promote it")});
+  return MembershipPlan{change, roster.voters() | server_bit(id)};
+}
+
+Result<std::string> plan_join(const Hello& hello, const ProtocolInfo& protocol, bool older_member,
+                              const PeerFormats& formats, const PeerDialer& dialer) {
+  PAXO_ASSERT(hello.id == 0 && hello.folder != 0);
+  const bool learner = hello.version == Hello::kJoinAsLearner;
+  if (hello.version != Hello::kVersion && !learner) return fail("the two servers run incompatible versions");
+  if (learner && !protocol.traits.has_learners)
+    return fail(concat(protocol.id, " does not support learners; omit --learner"));
+  if (learner && older_member) return fail("learners are unavailable until every member has been upgraded");
+  if (!protocol.traits.reconfigures) return fail(concat(protocol.id, " does not support membership changes"));
+  if (formats.is_too_old(hello)) return fail(concat("the new server ", PeerFormats::kTooOld));
+  if (!dialer.may_dial(hello.address)) return fail("a cluster without TLS accepts only loopback addresses");
+  return encode_entry(learner ? kNewLearner : kNewcomer, Newcomer{{hello.address, hello.folder}});
+}
+
+Result<std::string> identity_for_joiner(uint64_t directory, const Roster& roster) {
+  const Identity::Server* joiner = roster.find_by_directory(directory);
+  if (joiner == nullptr && roster.ids_left() != 0) return fail(too_many_servers());
+  if (joiner == nullptr)
+    return fail(concat("all ", kMaxServerId,
+                       " server IDs of this cluster have been used; restore a snapshot into a new cluster"));
+  Identity identity = roster.identity();
+  identity.id = joiner->address.id;
+  identity.folder = directory;
+  identity.incarnation = 0;
+  ByteWriter bytes;
+  bytes.value(identity);
+  return bytes.take();
+}
+
+}  // namespace paxoscope::native

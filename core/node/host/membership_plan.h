@@ -1,0 +1,39 @@
+// Checks requests to change the membership or to join, and turns them into entries for the log.
+#pragma once
+
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "node/host/hello.h"
+#include "node/host/log_entries.h"
+#include "node/host/peer_dialer.h"
+#include "node/host/peer_formats.h"
+#include "node/host/ports.h"
+#include "node/host/roster.h"
+
+namespace paxoscope::native {
+
+struct MembershipPlan {
+  std::variant<Wish, LearnerChange> change;
+  /// The removal guard: a majority of these voters must answer a probe first, because without one the cluster
+  /// could not even undo the change. Empty if the change needs no such check.
+  ServerSet voters_to_probe = 0;
+};
+
+/// `members` are those of the replica's newest configuration. The error is the request's outcome.
+Result<MembershipPlan, Ending> plan_voter_change(const std::vector<ServerId>& voters, bool forced,
+                                                 ServerSet members, const Roster& roster,
+                                                 const PeerNetwork& network);
+Result<MembershipPlan, Ending> plan_learner_change(const LearnerChange& change, bool forced,
+                                                   const Roster& roster, const PeerNetwork& network);
+
+/// Returns the entry that admits the sender of `hello`, or why it cannot join. `older_member` is as in
+/// NodeStatus.
+Result<std::string> plan_join(const Hello& hello, const ProtocolInfo& protocol, bool older_member,
+                              const PeerFormats& formats, const PeerDialer& dialer);
+/// Once that entry has been applied, returns the encoded Identity of the server with this data directory, or
+/// why it was given none.
+Result<std::string> identity_for_joiner(uint64_t directory, const Roster& roster);
+
+}  // namespace paxoscope::native

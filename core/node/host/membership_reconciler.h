@@ -1,0 +1,48 @@
+// The leader's share of a membership change: it moves the replica's configuration towards the roster.
+#pragma once
+
+#include <cstdint>
+
+#include "node/host/deadline.h"
+#include "node/host/ports.h"
+#include "node/host/roster.h"
+
+namespace paxoscope::native {
+
+class MembershipReconciler {
+ public:
+  static constexpr int64_t kIntervalMs = 100;
+
+  enum class State : uint8_t {
+    following,
+    /// This server leads, but has not applied the log that it began with. Its roster may be out of date.
+    catching_up,
+    leading,
+  };
+
+  MembershipReconciler(const Roster& roster, const ProtocolTraits& traits, PeerNetwork& network)
+      : roster_(roster), removed_must_stop_(traits.removed_must_stop), network_(network) {}
+
+  /// Follows the replica's role. `leads` is the epoch in which this server leads, or none.
+  void observe(const Epoch& leads, LogIndex log_length, LogIndex applied);
+  /// Takes the next step towards the roster, if one is due. Returns true if it changed the replica.
+  bool reconcile(Replica<Payload>& replica, int64_t now_ms);
+  /// Asks the replica to hand its leadership to `to`. The members stay as they are.
+  Result<void> transfer_leadership(Replica<Payload>& replica, ServerId to) const;
+
+  /// Returns the servers that must be told that they were removed. Only the leader knows any, because other
+  /// servers may not have heard yet that one is wanted again.
+  ServerSet removed(const Replica<Payload>& replica) const;
+  State state() const { return state_; }
+
+ private:
+  const Roster& roster_;
+  bool removed_must_stop_;
+  PeerNetwork& network_;
+  State state_ = State::following;
+  Epoch epoch_;                  ///< None exactly while following.
+  LogIndex initial_length_ = 0;  ///< The length of the log when this server began to lead.
+  int64_t next_step_ms_ = kImmediately;
+};
+
+}  // namespace paxoscope::native

@@ -1,0 +1,137 @@
+#include "node/host/membership_requests.h"
+
+#include <algorithm>
+#include <string>
+
+#include "base/assert.h"
+#include "base/text.h"
+#include "node/host/deadline.h"
+
+namespace paxoscope::native {
+
+namespace {
+
+std::string list_of_ids(ServerSet servers) {
+  std::string text;
+  for (const ServerId id : servers_in(servers)) text += concat(text.empty() ? "" : " ", id);
+  return text;
+}
+
+}  // namespace
+
+void MembershipRequests::start(const MembershipPlan& plan, NodeCore::Done done) {
+  const uint64_t id = next_id_++;
+  // The probe's number is random, so that a late answer to an earlier start's probe does not count. Number 0
+  // would begin a snapshot transfer.
+  Request added{.state = State::probing,
+                .change = plan.change,
+                .done = std::move(done),
+                .probe = QuorumProbe(plan.voters_to_probe, roster_.self()),
+                .probe_number = runtime_.random() | 1,
+                .wanted_before = roster_.wanted(),
+                .learners_before = roster_.learners(),
+                .timeout_ms = runtime_.now_ms() + timeouts_.probe_ms,
+                .wake_ms = kImmediately};
+  Request& request = requests_.emplace(id, std::move(added)).first->second;
+  if (plan.voters_to_probe == 0 || request.probe.has_majority()) replicate(id, request);
+}
+
+void MembershipRequests::probe_answered(ServerId from, std::optional<uint64_t> number) {
+  for (auto& [id, request] : requests_)
+    if (request.state == State::probing && number.value_or(request.probe_number) == request.probe_number)
+      request.probe.record_answer(from);
+}
+
+void MembershipRequests::advance(const CurrentMembership& current, int64_t now_ms) {
+  for (auto& [id, request] : requests_) {
+    if (request.state == State::probing) advance_probe(id, request, now_ms);
+    if (request.state == State::completing) advance_completion(request, current, now_ms);
+  }
+  forget_ended();
+}
+
+void MembershipRequests::advance_probe(uint64_t id, Request& request, int64_t now_ms) {
+  if (request.wanted_before != roster_.wanted() || request.learners_before != roster_.learners()) {
+    paths_.count(HostPath::probe_superseded);
+    end(request, {Ending::Kind::never, "the members changed while this change was being checked"});
+  } else if (request.probe.has_majority()) {
+    paths_.count(HostPath::probe_found_majority);
+    replicate(id, request);
+  } else if (now_ms >= request.timeout_ms) {
+    paths_.count(HostPath::probe_found_no_majority);
+    end(request, {Ending::Kind::never, request.probe.refusal()});
+  } else if (now_ms >= request.wake_ms) {
+    for (const ServerId peer : servers_in(request.probe.silent())) send_probe_(peer, request.probe_number);
+    request.wake_ms = now_ms + QuorumProbe::kResendMs;
+  }
+}
+
+void MembershipRequests::replicate(uint64_t id, Request& request) {
+  PAXO_ASSERT(request.state == State::probing);
+  request.state = State::replicating;
+  request.timeout_ms = request.wake_ms = kNoDeadline;
+  const Wish* wish = std::get_if<Wish>(&request.change);
+  propose_(wish != nullptr ? encode_entry(kWish, *wish)
+                           : encode_entry(kLearnerChange, std::get<LearnerChange>(request.change)),
+           [this, id](Ending ending) { entry_ended(id, std::move(ending)); });
+}
+
+void MembershipRequests::entry_ended(uint64_t id, Ending ending) {
+  Request& request = requests_.at(id);
+  PAXO_ASSERT(request.state == State::replicating);
+  if (ending.kind != Ending::Kind::done) {
+    end(request, std::move(ending));
+    return forget_ended();
+  }
+  request.state = State::completing;
+  request.timeout_ms = runtime_.now_ms() + timeouts_.completion_ms;
+  request.wake_ms = kImmediately;
+}
+
+void MembershipRequests::advance_completion(Request& request, const CurrentMembership& current,
+                                            int64_t now_ms) {
+  request.wake_ms = kNoDeadline;
+  if (is_complete(request, current)) return end(request, {Ending::Kind::done, list_of_ids(current.members)});
+  if (now_ms < request.timeout_ms) return;
+  paths_.count(HostPath::membership_timed_out);
+  end(request, {Ending::Kind::unknown,
+                "the change has not completed yet; the current members are " + list_of_ids(current.members)});
+}
+
+bool MembershipRequests::is_complete(const Request& request, const CurrentMembership& current) const {
+  if (current.changing) return false;
+  if (const Wish* wish = std::get_if<Wish>(&request.change))
+    return wish->leader != 0 ? current.leader == wish->leader
+                             : current.members == (wish->members & ~roster_.learners());
+  const auto& change = std::get<LearnerChange>(request.change);
+  if (change.promote) return contains(current.members, change.server);
+  // The leader stops replicating to a removed learner, so the learner never sees the new configuration.
+  return change.server == roster_.self() || !contains(current.members | current.learners, change.server);
+}
+
+void MembershipRequests::shut_down() {
+  for (auto& [id, request] : requests_) {
+    if (request.state == State::probing) end(request, {Ending::Kind::never, kShuttingDown});
+    if (request.state == State::completing) end(request, {Ending::Kind::unknown, kShuttingDown});
+  }
+  forget_ended();
+}
+
+int64_t MembershipRequests::deadline_ms() const {
+  int64_t deadline = kNoDeadline;
+  for (const auto& [id, request] : requests_)
+    deadline = std::min({deadline, request.timeout_ms, request.wake_ms});
+  return deadline;
+}
+
+void MembershipRequests::end(Request& request, Ending ending) {
+  PAXO_ASSERT(request.state != State::ended);
+  request.state = State::ended;
+  replies_.push(std::move(request.done), std::move(ending));
+}
+
+void MembershipRequests::forget_ended() {
+  std::erase_if(requests_, [](const auto& entry) { return entry.second.state == State::ended; });
+}
+
+}  // namespace paxoscope::native

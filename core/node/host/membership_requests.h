@@ -1,0 +1,96 @@
+// Sees this server's requests for a membership change or a leadership transfer through to their outcome.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "node/host/host_paths.h"
+#include "node/host/membership_plan.h"
+#include "node/host/ports.h"
+#include "node/host/quorum_probe.h"
+#include "node/host/replies.h"
+#include "node/host/roster.h"
+
+namespace paxoscope::native {
+
+/// The configuration that the replica has reached.
+struct CurrentMembership {
+  ServerSet members = 0;
+  ServerSet learners = 0;
+  bool changing = false;
+  ServerId leader = 0;
+};
+
+class MembershipRequests {
+ public:
+  using SendProbe = std::function<void(ServerId to, uint64_t number)>;
+
+  struct Timeouts {
+    int64_t probe_ms = 0;
+    int64_t completion_ms = 0;  ///< Counts from the commit of the request's entry.
+  };
+
+  MembershipRequests(const Roster& roster, Timeouts timeouts, ProposeEntry propose, SendProbe send_probe,
+                     HostRuntime& runtime, ReplyQueue& replies, PathCounters& paths)
+      : roster_(roster),
+        timeouts_(timeouts),
+        propose_(std::move(propose)),
+        send_probe_(std::move(send_probe)),
+        runtime_(runtime),
+        replies_(replies),
+        paths_(paths) {}
+
+  void start(const MembershipPlan& plan, NodeCore::Done done);
+  /// Records an answer to the probe with this number. Without a number, it counts for every probe.
+  void probe_answered(ServerId from, std::optional<uint64_t> number);
+  /// Makes every transition that is due.
+  void advance(const CurrentMembership& current, int64_t now_ms);
+  /// Ends the requests that are not waiting for their entry, whose outcome arrives by itself.
+  void shut_down();
+
+  bool empty() const { return requests_.empty(); }
+  int64_t deadline_ms() const;
+
+ private:
+  enum class State : uint8_t {
+    probing,      ///< It waits for a majority of the new voters to answer.
+    replicating,  ///< It waits for its entry to be applied.
+    completing,   ///< It waits for the leader to carry out the entry.
+    ended,
+  };
+
+  struct Request {
+    State state;
+    std::variant<Wish, LearnerChange> change;
+    NodeCore::Done done;
+    QuorumProbe probe;
+    uint64_t probe_number;
+    ServerSet wanted_before;  ///< The change was planned for this roster.
+    ServerSet learners_before;
+    int64_t timeout_ms;  ///< When the current state ends without success.
+    int64_t wake_ms;     ///< When advance() has something else to do.
+  };
+
+  void advance_probe(uint64_t id, Request& request, int64_t now_ms);
+  void replicate(uint64_t id, Request& request);
+  void entry_ended(uint64_t id, Ending ending);
+  void advance_completion(Request& request, const CurrentMembership& current, int64_t now_ms);
+  bool is_complete(const Request& request, const CurrentMembership& current) const;
+  void end(Request& request, Ending ending);
+  void forget_ended();
+
+  const Roster& roster_;
+  Timeouts timeouts_;
+  ProposeEntry propose_;
+  SendProbe send_probe_;
+  HostRuntime& runtime_;
+  ReplyQueue& replies_;
+  PathCounters& paths_;
+  std::map<uint64_t, Request> requests_;
+  uint64_t next_id_ = 0;
+};
+
+}  // namespace paxoscope::native

@@ -1,0 +1,46 @@
+// Decides which servers this one connects to.
+#pragma once
+
+#include <cstdint>
+#include <map>
+
+#include "node/host/hello.h"
+#include "node/host/ports.h"
+#include "node/host/roster.h"
+
+namespace paxoscope::native {
+
+class PeerDialer {
+ public:
+  enum class State : uint8_t {
+    /// Peers hold a server to the data directory that it names, so it stays silent until that is durable.
+    silent,
+    dialing,
+  };
+
+  PeerDialer(const Roster& roster, const NodeOptions& options, bool uses_tls, PeerNetwork& network)
+      : roster_(roster), options_(options), uses_tls_(uses_tls), network_(network) {}
+
+  /// Connects to every known server. Requires the state `silent`.
+  void start();
+  /// Follows a change of the roster's servers or addresses.
+  void roster_changed();
+  /// Also connects to the sender of `hello`, whose join this server has not applied yet. Returns false if it
+  /// may not. A stranger stays out of the roster, because the IDs of later servers are computed from that.
+  bool dial_stranger(const Hello& hello);
+
+  State state() const { return state_; }
+  bool may_dial(const ServerAddress& address) const;
+
+ private:
+  void dial();
+
+  const Roster& roster_;
+  const NodeOptions& options_;
+  bool uses_tls_;
+  PeerNetwork& network_;
+  State state_ = State::silent;
+  std::map<ServerId, Identity::Server> strangers_;
+};
+
+}  // namespace paxoscope::native

@@ -1,0 +1,61 @@
+// Tracks which data formats the peers understand, so that no server is sent entries that it would ignore.
+#pragma once
+
+#include <cstdint>
+#include <utility>
+
+#include "node/host/hello.h"
+#include "node/host/ports.h"
+#include "node/host/wal_record.h"
+
+namespace paxoscope::native {
+
+class PeerFormats {
+ public:
+  /// Completes "server 2 …" or "the new server …".
+  static constexpr const char* kTooOld =
+      "runs an older release that cannot apply this cluster's log; upgrade it";
+
+  /// Returns the formats that this server announces in Hello::incarnation.
+  static uint32_t hello_flags(bool number_writes) {
+    return Hello::kFormat3 | (number_writes ? Hello::kFormat2 : 0);
+  }
+
+  PeerFormats(const ServerMetadata& stored, const NodeOptions& options, PeerNetwork& network)
+      : options_(options),
+        network_(network),
+        self_(stored.identity.id),
+        without_format_2_(stored.older_format),
+        without_format_3_(stored.without_format_3) {}
+
+  /// Records what a peer of this cluster has announced.
+  void record(const Hello& hello);
+  /// Reports that the log may hold entries of format 2. Servers that cannot apply them are refused from then
+  /// on.
+  void require_format_2();
+  /// Disconnects the peers that the state machine has outgrown (NodeOptions::requires_format_3).
+  void enforce_format_3();
+
+  bool is_too_old(const Hello& hello) const;
+  bool requires_format_2() const { return requires_format_2_; }
+  /// Returns whether writes may be numbered, which all of `members` must understand.
+  bool may_number_writes(ServerSet members) const;
+  /// Returns whether some peer is known or feared to lack a format. If not, no member does.
+  bool any_outdated() const { return (without_format_2_ | without_format_3_) != 0; }
+  ServerSet without_format_2() const { return without_format_2_; }
+  ServerSet without_format_3() const { return without_format_3_; }
+  /// Returns whether without_format_3() has changed since the last call, and so must be stored.
+  bool take_changed() { return std::exchange(changed_, false); }
+
+ private:
+  const NodeOptions& options_;
+  PeerNetwork& network_;
+  ServerId self_;
+  ServerSet with_format_2_ = 0;  ///< The peers whose last hello announced format 2.
+  ServerSet without_format_2_;   ///< The peers whose last hello did not.
+  ServerSet without_format_3_;   ///< The peers that may run a version before 0.2.0.
+  bool requires_format_2_ = false;
+  bool changed_ = false;
+};
+
+}  // namespace paxoscope::native

@@ -1,0 +1,70 @@
+#include "node/host/snapshot_catalog.h"
+
+#include <algorithm>
+
+#include "base/assert.h"
+
+namespace paxoscope::native {
+
+void SnapshotCatalog::wal_grew(uint64_t bytes) {
+  wal_bytes_ += bytes;
+  unsnapshotted_bytes_ += bytes;
+}
+
+void SnapshotCatalog::wal_rewritten(uint64_t bytes) {
+  unsnapshotted_bytes_ = 0;
+  wal_grew(bytes);
+}
+
+void SnapshotCatalog::began() {
+  wal_bytes_at_begin_ = wal_bytes_;
+  unsnapshotted_bytes_ = 0;
+}
+
+void SnapshotCatalog::written(LogIndex index, bool may_compact) {
+  PAXO_ASSERT(index != 0);
+  on_disk_.insert(index);
+  // A newer snapshot may have been installed meanwhile, or a lost file may have been written again.
+  if (index <= newest_applied_) return;
+  newest_applied_ = index;
+  if (may_compact) candidates_.push_back({index, wal_bytes_at_begin_});
+}
+
+void SnapshotCatalog::fetched(LogIndex index) {
+  PAXO_ASSERT(index != 0);
+  on_disk_.insert(index);
+}
+
+void SnapshotCatalog::loaded(LogIndex index) {
+  on_disk_.insert(index);
+  newest_applied_ = std::max(newest_applied_, index);
+  compacted(index);
+}
+
+void SnapshotCatalog::compacted(LogIndex index) {
+  PAXO_ASSERT(has(index));
+  while (!candidates_.empty() && candidates_.front().index <= index) candidates_.pop_front();
+}
+
+bool SnapshotCatalog::drop_before(LogIndex index) {
+  if (on_disk_.empty() || *on_disk_.begin() >= index) return false;
+  on_disk_.erase(on_disk_.begin(), on_disk_.lower_bound(index));
+  while (!candidates_.empty() && candidates_.front().index < index) candidates_.pop_front();
+  return true;
+}
+
+bool SnapshotCatalog::is_snapshot_due(LogIndex last_entry) const {
+  return unsnapshotted_bytes_ >= interval_bytes_ && last_entry > newest_applied_;
+}
+
+std::optional<LogIndex> SnapshotCatalog::due_compaction() const {
+  std::optional<LogIndex> due;
+  for (const Candidate& candidate : candidates_) {
+    if (wal_bytes_ - candidate.wal_bytes < retained_bytes_) break;
+    due = candidate.index;
+  }
+  PAXO_ASSERT(!due || has(*due));
+  return due;
+}
+
+}  // namespace paxoscope::native

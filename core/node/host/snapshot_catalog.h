@@ -1,0 +1,65 @@
+// Knows which snapshots are on the disk, and decides when to take the next one and when to compact the log.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <optional>
+#include <set>
+
+#include "base/types.h"
+
+namespace paxoscope::native {
+
+/// A snapshot is named by its index. A fetched one may include later entries too.
+class SnapshotCatalog {
+ public:
+  /// The arguments are as in HostLimits.
+  SnapshotCatalog(uint64_t interval_bytes, uint64_t retained_bytes)
+      : interval_bytes_(interval_bytes), retained_bytes_(retained_bytes) {}
+
+  void wal_grew(uint64_t bytes);
+  /// Reports that a checkpoint of this size has replaced a WAL of unknown contents.
+  void wal_rewritten(uint64_t bytes);
+
+  /// Reports that this server has begun to write a snapshot of its own state.
+  void began();
+  /// Reports that this snapshot is durable. `may_compact` says that it can take the place of the log.
+  void written(LogIndex index, bool may_compact);
+  /// Reports that a snapshot from another server is durable.
+  void fetched(LogIndex index);
+  /// Reports that the state machine was restored from the snapshot that the log begins with.
+  void loaded(LogIndex index);
+  /// Reports that the replica has compacted its log up to `index`.
+  void compacted(LogIndex index);
+  /// Forgets the snapshots before `index`. Returns false if there are none.
+  bool drop_before(LogIndex index);
+
+  bool has(LogIndex index) const { return on_disk_.contains(index); }
+  /// Returns the index of the newest snapshot on the disk, or 0.
+  LogIndex newest() const { return on_disk_.empty() ? 0 : *on_disk_.rbegin(); }
+  /// Returns the index of the newest snapshot that this server's state machine has written or read, or 0.
+  LogIndex newest_applied() const { return newest_applied_; }
+  /// `last_entry` is the index of the last applied entry that was not a no-op.
+  bool is_snapshot_due(LogIndex last_entry) const;
+  /// Returns the index up to which the log should be compacted, if there is one.
+  std::optional<LogIndex> due_compaction() const;
+
+ private:
+  /// A snapshot that the log has not been compacted to. Each one ages by itself, so frequent backups do not
+  /// postpone compaction.
+  struct Candidate {
+    LogIndex index;
+    uint64_t wal_bytes;  ///< The value of `wal_bytes_` when it was begun.
+  };
+
+  uint64_t interval_bytes_;
+  uint64_t retained_bytes_;
+  std::set<LogIndex> on_disk_;
+  LogIndex newest_applied_ = 0;
+  std::deque<Candidate> candidates_;  ///< Ascending, and all on the disk.
+  uint64_t wal_bytes_ = 0;            ///< How much the WAL has grown since the start.
+  uint64_t wal_bytes_at_begin_ = 0;   ///< The value of `wal_bytes_` when the last snapshot was begun.
+  uint64_t unsnapshotted_bytes_ = 0;  ///< An estimate of how much of the WAL the next snapshot would save.
+};
+
+}  // namespace paxoscope::native

@@ -1,0 +1,91 @@
+#include "node/host/snapshot_fetcher.h"
+
+#include <utility>
+
+#include "base/assert.h"
+
+namespace paxoscope::native {
+
+void SnapshotFetcher::begin(ReceivedMessage message, LogIndex index) {
+  PAXO_ASSERT(state_ == State::idle && index != kProbeIndex);
+  paths_.count(HostPath::fetch_started);
+  held_ = std::move(message);
+  next_ = {index, 0};
+  header_.clear();
+  request_part();
+}
+
+void SnapshotFetcher::request_part() {
+  state_ = State::awaiting_part;
+  timeout_ms_ = runtime_.now_ms() + part_timeout_ms_;
+  send_part_request(network_, source(), next_);
+}
+
+void SnapshotFetcher::receive(ServerId from, const PartAnswer& answer) {
+  if (from != source() || answer.to.position != next_.position) return;
+  if (has_only_header() && answer.to.number == 0 && answer.part != header_)
+    return abandon(HostPath::fetch_restarted);
+  if (state_ != State::awaiting_part || answer.to.number != next_.number) return;
+  // Every snapshot has a header.
+  if (!answer.known || (next_.number == 0 && answer.part.empty())) return abandon(HostPath::fetch_restarted);
+  if (next_.number == 0) header_ = answer.part;
+  ++next_.number;
+  state_ = State::writing_part;
+  disk_.write_snapshot_part(
+      next_.position, std::string(answer.part),
+      [this, last = answer.part.empty()](const StorageError* full) { part_written(last, full != nullptr); });
+}
+
+/// Each request for part 0 lets the source choose its newest snapshot. If there were two such requests, the
+/// header may come from one snapshot and the other parts from another. The answer to the second request shows
+/// that, and it arrives before part 1 unless the connection breaks.
+bool SnapshotFetcher::has_only_header() const {
+  return (state_ == State::awaiting_part || state_ == State::writing_part) && next_.number == 1;
+}
+
+void SnapshotFetcher::peer_connected(ServerId peer) {
+  if (peer == source() && has_only_header()) abandon(HostPath::fetch_restarted);
+}
+
+void SnapshotFetcher::part_written(bool last, bool disk_full) {
+  PAXO_ASSERT(state_ == State::writing_part || state_ == State::abandoning);
+  if (disk_full || state_ == State::abandoning) {
+    if (disk_full) paths_.count(HostPath::fetch_disk_full);
+    if (!disk_full) disk_.abandon_snapshot();
+    state_ = State::idle;
+    held_.reset();
+  } else if (last) {
+    state_ = State::complete;
+  } else {
+    request_part();
+  }
+}
+
+/// On a busy machine some part is always late, so a transfer that started over each time would never finish.
+void SnapshotFetcher::check_timeout(int64_t now_ms) {
+  if (now_ms < deadline_ms()) return;
+  if (!network_.connected(source())) return abandon(HostPath::fetch_source_lost);
+  paths_.count(HostPath::fetch_part_repeated);
+  request_part();
+}
+
+/// The protocol repeats its message, which begins a new transfer.
+void SnapshotFetcher::abandon(HostPath reason) {
+  PAXO_ASSERT(state_ == State::awaiting_part || state_ == State::writing_part);
+  paths_.count(reason);
+  if (state_ == State::writing_part) {
+    state_ = State::abandoning;
+    return;
+  }
+  disk_.abandon_snapshot();
+  state_ = State::idle;
+  held_.reset();
+}
+
+ReceivedMessage SnapshotFetcher::take_message() {
+  PAXO_ASSERT(state_ == State::complete);
+  state_ = State::idle;
+  return *std::exchange(held_, std::nullopt);
+}
+
+}  // namespace paxoscope::native

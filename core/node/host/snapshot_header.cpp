@@ -1,0 +1,35 @@
+#include "node/host/snapshot_header.h"
+
+#include "replica/codec.h"
+
+namespace paxoscope::native {
+
+namespace {
+
+constexpr uint32_t kSnapshotFormat = 2, kExtendedSnapshotFormat = 3;
+
+}  // namespace
+
+std::string write_snapshot_header(const HostPart& host, const AppliedWrites& writes) {
+  ByteWriter out;
+  out.value(host);
+  if (host.learners != 0 || host.has_sessions)
+    out(kExtendedSnapshotFormat, writes, host.learners, host.has_sessions);
+  else if (!writes.newest.empty())
+    out(kSnapshotFormat, writes);
+  return out.take();
+}
+
+bool read_snapshot_header(std::string_view bytes, HostPart& host, AppliedWrites& writes) {
+  Reader in(bytes);
+  in.value(host);
+  writes = {};
+  uint32_t format = kSnapshotFormat;
+  if (!in.done()) in(format, writes);
+  host.learners = 0;
+  host.has_sessions = false;
+  if (format == kExtendedSnapshotFormat) in(host.learners, host.has_sessions);
+  return in.done() && (format == kSnapshotFormat || format == kExtendedSnapshotFormat);
+}
+
+}  // namespace paxoscope::native

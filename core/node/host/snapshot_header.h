@@ -1,0 +1,35 @@
+// The first part of every snapshot, which holds the host's share of the replicated state.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/types.h"
+#include "node/host/identity.h"
+#include "node/host/write_order.h"
+
+namespace paxoscope::native {
+
+struct HostPart {
+  LogIndex position = 0;        ///< The last index that the snapshot includes.
+  LogIndex positions_from = 0;  ///< This field and the next two are as in Identity.
+  ServerSet wanted = 0;
+  std::vector<Identity::Server> servers;
+  // Only format 3 stores these two.
+  ServerSet learners = 0;     ///< Those of `wanted` that have no vote.
+  bool has_sessions = false;  ///< The next parts are a SessionTable.
+};
+template <class A>
+void fields(A& a, HostPart& m) {
+  a(m.position, m.positions_from, m.wanted, m.servers);
+}
+
+/// Encodes the first part of a snapshot. While no numbered write has been applied, the result is format 1,
+/// which older servers can read. Format 2 appends its version and `writes`, and format 3 also the learners
+/// and sessions, if there are any.
+std::string write_snapshot_header(const HostPart& host, const AppliedWrites& writes);
+/// Decodes any format. Returns false if the bytes are something else.
+bool read_snapshot_header(std::string_view bytes, HostPart& host, AppliedWrites& writes);
+
+}  // namespace paxoscope::native

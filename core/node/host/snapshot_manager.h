@@ -1,0 +1,76 @@
+// Coordinates everything that reads, writes or deletes snapshots.
+//
+// The storage holds at most one unfinished snapshot, so the writer and the fetcher never run together. A
+// snapshot is durable before the log is compacted to it, and is deleted only once the WAL on the disk rests
+// on a newer one.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+#include "node/host/disk_queue.h"
+#include "node/host/host_paths.h"
+#include "node/host/ports.h"
+#include "node/host/replicated_state.h"
+#include "node/host/replies.h"
+#include "node/host/snapshot_catalog.h"
+#include "node/host/snapshot_fetcher.h"
+#include "node/host/snapshot_sender.h"
+#include "node/host/snapshot_writer.h"
+#include "node/host/wal_scheduler.h"
+
+namespace paxoscope::native {
+
+class SnapshotManager {
+ public:
+  SnapshotManager(const HostPorts& ports, const HostLimits& limits, DiskQueue& disk, ReplicatedState& state,
+                  ReplyQueue& replies, const LogSink& log, PathCounters& paths);
+
+  // --- This server's snapshots
+
+  /// Takes a snapshot on request, as NodeCore::save_state() does.
+  void save(NodeCore::Done done);
+  /// Takes a snapshot and compacts the log, if either is due. Returns true if it changed the replica.
+  bool maintain(Replica<Payload>& replica);
+  /// Restores the replicated state from the snapshot that the log begins with, if that is ahead of it.
+  /// Returns whether it was.
+  Result<bool, NodeFailure> load_if_ahead(const Durable<Payload>& log);
+  void wal_write_began(const WalWrite& write);
+  /// Deletes the snapshots that are not needed now that `stored` is durable.
+  void wal_write_completed(const Durable<Payload>& stored, int64_t now_ms);
+  /// Ends the request that waits for a snapshot.
+  void shut_down();
+
+  // --- Transfers
+
+  /// Returns true if the snapshot at `index`, which `message` names, is on the disk. Otherwise the message
+  /// is held back until it is, or dropped because another snapshot is in progress.
+  bool is_available(LogIndex index, const ReceivedMessage& message);
+  /// Returns the message that was held back, once its snapshot is on the disk.
+  std::optional<ReceivedMessage> take_released_message();
+  SnapshotFetcher& fetcher() { return fetcher_; }
+  const SnapshotFetcher& fetcher() const { return fetcher_; }
+  SnapshotSender& sender() { return sender_; }
+
+  /// Returns how many snapshots this server has written since its start.
+  uint64_t written() const { return written_; }
+
+ private:
+  bool busy() const { return writer_.busy() || fetcher_.state() != SnapshotFetcher::State::idle; }
+  void begin_snapshot();
+  void snapshot_ended(LogIndex index, bool may_compact, const StorageError* full);
+
+  Storage& storage_;
+  ReplicatedState& state_;
+  ReplyQueue& replies_;
+  const LogSink& log_;
+  PathCounters& paths_;
+  SnapshotCatalog catalog_;
+  SnapshotWriter writer_;
+  SnapshotFetcher fetcher_;
+  SnapshotSender sender_;
+  NodeCore::Done requester_;  ///< Waits for the snapshot that is being written. May be empty.
+  uint64_t written_ = 0;
+};
+
+}  // namespace paxoscope::native

@@ -1,0 +1,185 @@
+#include "node/host/startup.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "base/assert.h"
+#include "base/hash.h"
+#include "base/text.h"
+#include "node/host/log_entries.h"
+#include "node/host/peer_formats.h"
+
+namespace paxoscope::native {
+
+namespace {
+
+constexpr const char* kDefaultProtocol = "raft-both";
+
+template <class... Pieces>
+tl::unexpected<NodeFailure> bad_input(const Pieces&... pieces) {
+  return tl::unexpected<NodeFailure>({concat(pieces...), false});
+}
+
+/// Returns the same value at all servers that were given the same IDs. Addresses do not count, because two
+/// servers may know a third one under different addresses.
+uint64_t cluster_id_of(const std::string& protocol, const std::vector<ServerAddress>& servers) {
+  Hasher hasher;
+  hasher.add(protocol);
+  for (const ServerAddress& server : servers) hasher.add(server.id);
+  return hasher.value();
+}
+
+/// Directory ID 0 stands for a server that has never been met.
+uint64_t draw_directory_id(HostRuntime& runtime) {
+  return std::max<uint64_t>(runtime.random(), 1);
+}
+
+}  // namespace
+
+bool may_dial(const NodeOptions& options, bool uses_tls, const ServerAddress& address) {
+  return uses_tls || !options.require_tls || is_loopback(address.host);
+}
+
+Startup::Startup(NodeCore::Protocols protocols, const NodeOptions& options, bool uses_tls)
+    : protocols_(protocols), state_{options, {}, uses_tls} {
+  std::ranges::stable_sort(state_.options.servers, {}, &ServerAddress::id);
+}
+
+Result<Startup, NodeFailure> Startup::load(NodeCore::Protocols protocols, const NodeOptions& options,
+                                           bool uses_tls, Storage& storage, HostRuntime& runtime) {
+  Startup startup(protocols, options, uses_tls);
+  RecoveredState& stored = startup.state_.stored;
+  const auto loaded = storage.load([&](std::string_view record, bool is_checkpoint) {
+    return stored.replay(record, is_checkpoint, protocols);
+  });
+  if (!loaded) return tl::unexpected<NodeFailure>({loaded.error().text, true});
+  const auto identified = stored.durable           ? startup.resume()
+                          : options.join.port != 0 ? startup.prepare_join(draw_directory_id(runtime))
+                                                   : startup.found_cluster(draw_directory_id(runtime));
+  if (!identified) return tl::unexpected<NodeFailure>(identified.error());
+  return startup;
+}
+
+/// The options must not contradict the data directory, whose promises were made under its ID and protocol.
+Result<void, NodeFailure> Startup::resume() {
+  const NodeOptions& options = state_.options;
+  Identity& identity = state_.stored.metadata.identity;
+  const Identity::Server* self = identity.find(identity.id);
+  PAXO_ASSERT(self != nullptr);
+  stored_address_ = self->address;
+  const std::string owner = concat("the data directory ", options.data, " belongs to server ", identity.id);
+  if (options.id != 0 && options.id != identity.id)
+    return bad_input(owner, ", not to server ", options.id, "; correct or omit --id");
+  if (!options.protocol.empty() && options.protocol != identity.protocol)
+    return bad_input(owner, " of a cluster that runs ", identity.protocol, ", not ", options.protocol,
+                     "; correct or omit --protocol");
+  for (const ServerAddress& server : options.servers) {
+    Identity::Server* known = identity.find(server.id);
+    if (known == nullptr)
+      return bad_input(owner, " of a cluster that has no server ", server.id, "; correct or omit --peers");
+    known->address = server;  // It may have moved.
+  }
+  return {};
+}
+
+Result<void, NodeFailure> Startup::found_cluster(uint64_t directory) {
+  const NodeOptions& options = state_.options;
+  const std::string protocol = options.protocol.empty() ? kDefaultProtocol : options.protocol;
+  state_.stored.protocol = find_server_protocol(protocols_, protocol);
+  if (state_.stored.protocol == nullptr) {
+    std::string choices;
+    for (const Protocol<Payload>* one : protocols_)
+      choices += concat(choices.empty() ? "" : ", ", one->info().id);
+    return bad_input("--protocol: real servers cannot run ", quote(protocol), "; choose one of ", choices);
+  }
+  if (options.learner)
+    return bad_input("--learner requires --join, because a learner joins a running cluster");
+  if (options.id == 0 || options.servers.empty())
+    return bad_input("the data directory ", options.data,
+                     " is new; give --id and --peers to create a cluster, or --join and --at to join one");
+  if (std::ranges::find(options.servers, options.id, &ServerAddress::id) == options.servers.end())
+    return bad_input("--peers must include this server, but it does not list server ", options.id);
+
+  Identity& identity = state_.stored.metadata.identity;
+  identity.id = options.id;
+  identity.protocol = protocol;
+  identity.cluster = cluster_id_of(protocol, options.servers);
+  identity.folder = directory;
+  for (const ServerAddress& server : options.servers) {
+    if (server.id == 0 || server.id > kMaxServerId)
+      return bad_input("server IDs must be between 1 and ", kMaxServerId);
+    if (contains(identity.first, server.id)) return bad_input("server ", server.id, " is listed twice");
+    identity.first |= server_bit(server.id);
+    identity.servers.push_back({server, 0});
+  }
+  if (count_of(identity.first) > kMaxServers)
+    return bad_input("a cluster can have at most ", kMaxServers, " servers at a time");
+  identity.wanted = identity.first;
+  return {};
+}
+
+Result<void, NodeFailure> Startup::prepare_join(uint64_t directory) {
+  const NodeOptions& options = state_.options;
+  if (options.id != 0 || !options.servers.empty() || !options.protocol.empty())
+    return bad_input("--join cannot be combined with --id, --peers or --protocol; the cluster supplies them");
+  Hello& hello = join_request_.emplace();
+  hello.folder = directory;
+  hello.address = options.at;
+  if (options.learner) hello.version = Hello::kJoinAsLearner;
+  hello.incarnation = PeerFormats::hello_flags(options.number_writes);
+  return {};
+}
+
+const Hello& Startup::join_request() const {
+  PAXO_ASSERT(must_join());
+  return *join_request_;
+}
+
+Result<void, NodeFailure> Startup::accept_join(std::string_view answer) {
+  PAXO_ASSERT(must_join());
+  Identity identity;
+  if (!decode_exactly(answer, identity) || identity.find(identity.id) == nullptr)
+    return bad_input("the server named by --join runs an incompatible version");
+  state_.stored.protocol = find_server_protocol(protocols_, identity.protocol);
+  if (state_.stored.protocol == nullptr)
+    return bad_input("the cluster runs ", identity.protocol, ", which this program does not support");
+  state_.stored.metadata.without_format_3 = identity.wanted & ~server_bit(identity.id);
+  state_.stored.metadata.identity = std::move(identity);
+  join_request_.reset();
+  return {};
+}
+
+Result<InitialHostState, NodeFailure> Startup::finish() && {
+  PAXO_ASSERT(!must_join() && state_.stored.protocol != nullptr);
+  const NodeOptions& options = state_.options;
+  Identity& identity = state_.stored.metadata.identity;
+  ServerAddress& own = identity.find(identity.id)->address;
+  const ServerAddress known_to_peers = stored_address_.value_or(own);
+  if (options.at.port != 0) own = {identity.id, options.at.host, options.at.port};
+  state_.moved = own != known_to_peers;
+  if (auto secure = check_tls_is_kept(); !secure) return tl::unexpected<NodeFailure>(secure.error());
+  // A server that joined may keep --join on its command line. For a founder it suggests a wrong directory.
+  if (state_.stored.durable && options.join.port != 0 && contains(identity.first, identity.id))
+    options.warn(concat("--join is ignored: the data directory ", options.data, " already belongs to server ",
+                        identity.id, ", a founding member of its cluster"));
+  ++identity.incarnation;
+  return std::move(state_);
+}
+
+/// The data directory supplies addresses that the command line does not, so they are checked at every start.
+Result<void, NodeFailure> Startup::check_tls_is_kept() const {
+  const NodeOptions& options = state_.options;
+  if (state_.uses_tls || !options.require_tls) return {};
+  for (const Identity::Server& server : state_.stored.metadata.identity.servers)
+    if (!may_dial(options, false, server.address))
+      return bad_input("server ", server.address.id, " is at ", text_of(server.address),
+                       ", which is not a loopback address; start with --tls DIR");
+  if (state_.stored.metadata.used_tls && !options.allow_tls_downgrade)
+    return bad_input(
+        "the data directory ", options.data,
+        " was last used with TLS; start with --tls DIR, or with --tls off to serve in plain text");
+  return {};
+}
+
+}  // namespace paxoscope::native

@@ -1,0 +1,61 @@
+#include "node/host/wal_record.h"
+
+#include <utility>
+
+#include "base/text.h"
+#include "replica/codec.h"
+
+namespace paxoscope::native {
+
+std::string encode_checkpoint(const ServerMetadata& metadata, std::string_view durable) {
+  ByteWriter out;
+  out(metadata.identity, durable, metadata.used_tls, metadata.older_format, metadata.contacts,
+      metadata.without_format_3);
+  return out.take();
+}
+
+std::string encode_changes(const ServerMetadata* metadata, std::string_view changes) {
+  ByteWriter out;
+  out.value(metadata != nullptr);
+  if (metadata != nullptr) out(metadata->identity);
+  out(changes);
+  if (metadata != nullptr) out(metadata->contacts, metadata->without_format_3);
+  return out.take();
+}
+
+Result<void> RecoveredState::replay(std::string_view record, bool is_checkpoint,
+                                    NodeCore::Protocols protocols) {
+  Reader in(record);
+  bool has_metadata = is_checkpoint;
+  if (!is_checkpoint) in(has_metadata);
+  if (has_metadata) in(metadata.identity);
+  std::string_view replica_bytes;
+  in(replica_bytes);
+  const ServerSet peers = metadata.identity.wanted & ~server_bit(metadata.identity.id);
+  // Format 1 ends here. A server that wrote it had peers of the same release, as far as it knew.
+  if (is_checkpoint && in.done()) metadata.older_format = peers;
+  if (is_checkpoint && !in.done()) in(metadata.used_tls, metadata.older_format);
+  if (has_metadata && !in.done()) in(metadata.contacts);
+  // Format 2 ends here. A server that wrote it knew of no peer that reads format 3.
+  if (has_metadata) metadata.without_format_3 = peers;
+  if (has_metadata && !in.done()) in(metadata.without_format_3);
+  if (!in.done()) return fail("a record cannot be decoded");
+  if (!is_checkpoint) return durable ? durable->apply(replica_bytes) : fail("its first record is missing");
+
+  protocol = find_server_protocol(protocols, metadata.identity.protocol);
+  if (protocol == nullptr)
+    return fail(concat("it was written by the protocol ", metadata.identity.protocol,
+                       ", which this program does not support"));
+  auto read = protocol->read(replica_bytes);
+  if (!read) return tl::unexpected<Error>(read.error());
+  durable = std::move(*read);
+  return {};
+}
+
+const Protocol<Payload>* find_server_protocol(NodeCore::Protocols protocols, std::string_view id) {
+  for (const Protocol<Payload>* protocol : protocols)
+    if (protocol->info().id == id) return protocol;
+  return nullptr;
+}
+
+}  // namespace paxoscope::native

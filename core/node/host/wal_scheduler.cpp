@@ -1,0 +1,92 @@
+#include "node/host/wal_scheduler.h"
+
+#include <utility>
+
+#include "base/assert.h"
+
+namespace paxoscope::native {
+
+/// The commit index can be learned again after a crash, so nothing waits for it. By itself it is written only
+/// when the WAL is idle, where it cannot delay the next entry.
+bool WalScheduler::is_due(const Durable<Payload>& current, uint64_t number, int64_t now_ms) {
+  if (state_ == State::full) return now_ms >= deadline_ms_;
+  if (state_ != State::ready) return false;
+  if (!base_ || metadata_changed_) return true;
+  PAXO_ASSERT(number >= base_number_);
+  if (number == base_number_) return false;
+  if (number != deferred_number_) {
+    if (!only_commit_index_changed(current)) return true;
+    deferred_number_ = number;
+    paths_.count(HostPath::wal_commit_deferred);
+  }
+  if (deadline_ms_ == kNoDeadline) deadline_ms_ = now_ms + kIdleMs;
+  return now_ms >= deadline_ms_;
+}
+
+bool WalScheduler::only_commit_index_changed(const Durable<Payload>& current) const {
+  // The facts settle the usual case, new entries, without copying or encoding anything.
+  const DiskFacts before = base_->facts(), after = current.facts();
+  if (after.length != before.length || after.decided == before.decided) return false;
+  const auto caught_up = base_->copy();
+  caught_up->learn_decided(current);
+  return caught_up->changes(*base_) == current.changes(*base_);
+}
+
+WalWrite WalScheduler::begin(const Durable<Payload>& current, uint64_t number, size_t room,
+                             const std::function<ServerMetadata()>& metadata) {
+  PAXO_ASSERT(state_ == State::ready || (state_ == State::full && !base_));
+  PAXO_ASSERT(number >= base_number_);
+  WalWrite write;
+  if (base_) {
+    const std::optional<ServerMetadata> changed =
+        metadata_changed_ ? std::optional(metadata()) : std::nullopt;
+    write.record = encode_changes(changed ? &*changed : nullptr, current.changes(*base_));
+    write.growth = write.record.size();
+  }
+  if (!base_ || write.record.size() > room) {
+    write.kind = base_ ? WalWrite::Kind::rotation : WalWrite::Kind::rewrite;
+    write.record = encode_checkpoint(metadata(), current.bytes());
+    if (base_)
+      paths_.count(HostPath::wal_rotated);
+    else
+      write.growth = write.record.size();
+  }
+  state_ = state_ == State::full ? State::retrying : State::writing;
+  base_ = current.copy();
+  base_number_ = number;
+  metadata_changed_ = false;
+  deadline_ms_ = kNoDeadline;
+  return write;
+}
+
+uint64_t WalScheduler::completed(int64_t now_ms) {
+  PAXO_ASSERT(state_ == State::writing || state_ == State::retrying);
+  PAXO_ASSERT(base_ != nullptr);
+  if (state_ == State::retrying) paths_.count(HostPath::wal_resumed);
+  state_ = State::ready;
+  deadline_ms_ = now_ms + kIdleMs;
+  return base_number_;
+}
+
+void WalScheduler::found_disk_full(std::string reason, int64_t now_ms) {
+  PAXO_ASSERT(state_ == State::writing || state_ == State::retrying);
+  paths_.count(HostPath::wal_disk_full);
+  state_ = State::full;
+  base_ = nullptr;
+  deadline_ms_ = now_ms + full_disk_retry_ms_;
+  pause_reason_ = std::move(reason);
+}
+
+bool WalScheduler::take_idle_mark(int64_t now_ms) {
+  if (state_ != State::ready || now_ms < deadline_ms_) return false;
+  PAXO_ASSERT(base_ != nullptr);
+  deadline_ms_ = kNoDeadline;
+  return true;
+}
+
+const std::string& WalScheduler::pause_reason() const {
+  PAXO_ASSERT(paused());
+  return pause_reason_;
+}
+
+}  // namespace paxoscope::native
