@@ -94,9 +94,7 @@ TEST_CASE("layers: includes in ui/ point down only") {
 
 TEST_CASE("layers: no directories form a cycle") {
   for (const char* top : {"core", "scenarios", "ui"}) {
-    IncludeGraph graph = read_includes(top);
-    // The server's subdirectories all include its event loop, which includes them.
-    std::erase_if(graph, [](const auto& node) { return node.first.starts_with("core/node/"); });
+    const IncludeGraph graph = read_includes(top);
     REQUIRE(graph.size() >= 8);
     CHECK(find_cycle(graph) == "");
   }
