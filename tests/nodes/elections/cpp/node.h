@@ -1,0 +1,1 @@
+../../../../ui/cli/test/starters/cpp/node.h
