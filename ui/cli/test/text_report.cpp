@@ -59,8 +59,8 @@ class TextTestReport final : public TestReport {
     const testing::TestPlan& plan = setting.plan;
     const auto part = static_cast<size_t>(plan.part);
     if (!setting.graded_case.empty()) say("Case: ", setting.graded_case);
-    say("Testing ", setting.program.description, ": ", plan.speaks_raft ? kPartContents[part] : "the store",
-        ".");
+    say("Testing ", setting.program.description, ": ",
+        plan.speaks_raft || plan.part != testing::Part::store ? kPartContents[part] : "the store", ".");
     if (setting.part_was_detected && plan.part != testing::parts_of(plan.front_end).back())
       say("Part '", testing::kPartNames[part + 1], "' does not seem to be implemented. If it is, add --part ",
           testing::kPartNames[part + 1], ".");
