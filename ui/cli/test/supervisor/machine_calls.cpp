@@ -4,6 +4,7 @@
 #if PAXOSCOPE_HAS_SUPERVISOR
 
 #include <fcntl.h>
+#include <sys/mman.h>
 #include <sys/resource.h>
 #include <sys/syscall.h>
 #include <sys/sysinfo.h>
@@ -15,6 +16,7 @@
 #include <string_view>
 
 #include "ui/cli/test/supervisor/calls.h"
+#include "ui/cli/test/supervisor/elf_symbols.h"
 #include "ui/cli/test/supervisor/lifecycle.h"
 #include "ui/cli/test/supervisor/waits.h"
 
@@ -25,6 +27,36 @@ void on_getrandom(NodeState& /*node*/, Thread& thread) {
   const uint64_t size = std::min(thread.tracee.argument(1), kMaxRandomBytes);
   const bool written = write_random_bytes(thread, thread.tracee.argument(0), size);
   thread.tracee.finish(written ? static_cast<int64_t>(size) : -EFAULT);
+}
+
+/// libstdc++'s std::random_device uses the RDSEED instruction, which cannot be trapped. So when that library
+/// is loaded, the function is replaced by one that calls getrandom().
+void on_map_code(NodeState& /*node*/, Thread& thread) {
+  constexpr std::array<uint8_t, 20> kReplacement = {
+      0x50,                          // push %rax
+      0x48, 0x89, 0xe7,              // mov %rsp, %rdi
+      0xbe, 0x04, 0x00, 0x00, 0x00,  // mov $4, %esi
+      0x31, 0xd2,                    // xor %edx, %edx
+      0xb8, 0x3e, 0x01, 0x00, 0x00,  // mov $SYS_getrandom, %eax
+      0x0f, 0x05,                    // syscall
+      0x58,                          // pop %rax
+      0xc3,                          // ret
+  };
+  Tracee& tracee = thread.tracee;
+  if ((tracee.argument(3) & (MAP_ANONYMOUS | MAP_SHARED)) != 0) return;
+  const std::string link = "fd/" + std::to_string(tracee.int_argument(4));
+  if (!linked_file_name(tracee.id(), link).starts_with("libstdc++.so")) return;
+  const auto function =
+      find_exported_function(proc_path(tracee.id(), link), "_ZNSt13random_device9_M_getvalEv");
+  if (!function || function->size < kReplacement.size()) return;
+  const uint64_t start = tracee.argument(5), size = tracee.argument(1);
+  if (function->offset < start || function->offset + function->size > start + size) return;
+
+  const int64_t mapped = tracee.execute(SYS_mmap, tracee.arguments());
+  tracee.finish(mapped);
+  if (mapped < 0) return;
+  const Address address = static_cast<Address>(mapped) + function->offset - start;
+  tracee.memory().patch_code(address, kReplacement.data(), kReplacement.size());
 }
 
 /// The machine has one processor, number 0, so that runtimes do not spin while they wait for another.
@@ -79,6 +111,7 @@ void on_open_without_following(NodeState& /*node*/, Thread& thread) {
 
 CallRules machine_calls() {
   return {{SYS_getrandom, on_getrandom},
+          {SYS_mmap, on_map_code, {CallCondition::Test::has_bits, 2, PROT_EXEC}},
           {SYS_sched_getaffinity, on_sched_getaffinity},
           {SYS_sched_setaffinity, on_sched_setaffinity},
           {SYS_getcpu, on_getcpu},

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "ui/cli/test/process/subprocess.h"
+#include "ui/cli/test/process/process_usage.h"
 
 namespace paxoscope::command::supervisor {
 

@@ -6,7 +6,7 @@
 #include <optional>
 
 #include "ui/cli/test/process/node_runner.h"
-#include "ui/cli/test/process/subprocess.h"
+#include "ui/cli/test/process/process_usage.h"
 
 namespace paxoscope::command::supervisor {
 

@@ -102,13 +102,20 @@ constexpr std::array<std::string_view, 3> kVdsoFunctions = {"__vdso_clock_gettim
                                                             "__vdso_time"};
 static_assert(kReadingCost == 1000 && offsetof(ClockPage, readings_left) == 24);
 
-/// The least that glibc, musl and Go accept. Each of them skips the version check if there are no versions.
+struct VdsoVersion {
+  Elf64_Verdef definition;
+  Elf64_Verdaux name;
+};
+
+/// What glibc, musl and Go need in order to find the functions.
 struct VdsoTables {
   Elf64_Ehdr header;
   std::array<Elf64_Phdr, 2> segments;
-  std::array<Elf64_Dyn, 7> dynamic;
+  std::array<Elf64_Dyn, 10> dynamic;
   std::array<Elf64_Sym, 4> symbols;
   std::array<uint32_t, 7> hash;
+  std::array<VdsoVersion, 2> versions;
+  std::array<Elf64_Versym, 4> symbol_versions;
   std::array<char, 96> names;
 };
 static_assert(sizeof(VdsoTables) <= kVdsoCodeOffset);
@@ -140,7 +147,17 @@ void write_vdso_image(char* page) {
   tables.segments = {{{PT_LOAD, PF_R | PF_X, 0, 0, 0, kPageBytes, kPageBytes, kPageBytes},
                       {PT_DYNAMIC, PF_R, kDynamic, kDynamic, kDynamic, sizeof tables.dynamic,
                        sizeof tables.dynamic, alignof(Elf64_Dyn)}}};
-  tables.dynamic = {{{DT_SONAME, {add_name("linux-vdso.so.1")}},
+  // The first version is the library itself. The long numbers are the ELF hashes of the names.
+  const uint32_t library = add_name("linux-vdso.so.1");
+  constexpr uint32_t kToName = offsetof(VdsoVersion, name);
+  tables.versions = {
+      {{{VER_DEF_CURRENT, VER_FLG_BASE, 1, 1, 0xdeebfa1, kToName, sizeof(VdsoVersion)}, {library, 0}},
+       {{VER_DEF_CURRENT, 0, 2, 1, 0x3ae75f6, kToName, 0}, {add_name("LINUX_2.6"), 0}}}};
+  tables.symbol_versions = {0, 2, 2, 2};
+  tables.dynamic = {{{DT_SONAME, {library}},
+                     {DT_VERDEF, {offsetof(VdsoTables, versions)}},
+                     {DT_VERDEFNUM, {tables.versions.size()}},
+                     {DT_VERSYM, {offsetof(VdsoTables, symbol_versions)}},
                      {DT_HASH, {offsetof(VdsoTables, hash)}},
                      {DT_STRTAB, {offsetof(VdsoTables, names)}},
                      {DT_STRSZ, {sizeof tables.names}},
