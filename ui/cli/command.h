@@ -50,6 +50,9 @@ struct FuzzArguments {
   uint32_t jobs = 0;  ///< Number of threads. 0: one per core.
   bool textbook = false;
   std::vector<std::string> optimizations;  ///< "no_op=on"
+  std::string target = "protocol";         ///< Or "server".
+  bool names_protocol = false;             ///< --protocol was given.
+  std::optional<std::string> replay;       ///< A case that --target server has saved.
 };
 int fuzz(const FuzzArguments& arguments);
 

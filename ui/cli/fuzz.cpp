@@ -13,6 +13,7 @@
 #include "base/text.h"
 #include "protocols.h"
 #include "ui/cli/command.h"
+#include "ui/cli/fuzz_server.h"
 #include "ui/cli/ordered_jobs.h"
 #include "ui/cli/reports/status_line.h"
 #include "scenarios/file/ignored_settings.h"
@@ -241,6 +242,7 @@ class Fuzzer {
 }  // namespace
 
 int fuzz(const FuzzArguments& arguments) {
+  if (arguments.target == "server") return fuzz_server(arguments);
   const Protocol<Command>* protocol = find_protocol(arguments.protocol);
   if (protocol == nullptr)
     return bad_input("unknown protocol " + quote(arguments.protocol) + "; known: " + protocol_list());

@@ -80,7 +80,9 @@ void describe_run(CLI::App& command, RunArguments& to) {
 }
 
 void describe_fuzz(CLI::App& command, FuzzArguments& to) {
-  command.add_option("--protocol", to.protocol, "Protocol to test.")->capture_default_str();
+  command.add_option("--target", to.target, "What to test: the protocol alone, or the whole server of 'paxoscope serve' around it.")
+      ->check(CLI::IsMember({"protocol", "server"}))->capture_default_str();
+  command.add_option("--protocol", to.protocol, "Protocol to test. With --target server, the default is each one in turn.")->capture_default_str();
   command.add_option("--seeds", to.seeds, "Number of runs, each with its own seed.")->capture_default_str();
   command.add_option("--first-seed", to.first_seed, "Seed of the first run. Give each machine its own range to split the work.")
       ->capture_default_str();
@@ -94,6 +96,16 @@ void describe_fuzz(CLI::App& command, FuzzArguments& to) {
   command.add_option("--out", to.out, "Directory for the minimized scenarios that reproduce failures.")->capture_default_str();
   command.add_option("--jobs", to.jobs, kJobsHelp)->check(CLI::Range(1, 1024));
   command.add_flag("--json", to.json, "Print JSON lines: one per failure, then a summary.");
+  command.add_option("--replay", to.replay, "With --target server: play this saved case instead of seeds, and write its trace.")
+      ->excludes("--protocol", "--seeds", "--first-seed", "--keep-going", "--jobs");
+  command.parse_complete_callback([&command, &to] {
+    to.names_protocol = command.count("--protocol") != 0;
+    if (to.replay && to.target != "server")
+      throw CLI::ValidationError("--replay requires --target server; replay a scenario with 'paxoscope run FILE'");
+    for (const char* flag : {"--profile", "--without", "--textbook", "--optimization"})
+      if (to.target == "server" && command.count(flag) != 0)
+        throw CLI::ValidationError(concat(flag, " cannot be combined with --target server, which runs the protocols as 'serve' does"));
+  });
   command.footer("Exit code: 0 if no run fails, 1 if one does, 2 for invalid input.");
 }
 
