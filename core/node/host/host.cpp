@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "node/host/log_entries.h"
 #include "node/host/membership_plan.h"
+#include "node/host/roster_version.h"
 #include "node/host/snapshot_messages.h"
 
 namespace paxoscope::native {
@@ -94,7 +95,9 @@ Host::Host(InitialHostState initial, std::unique_ptr<Replica<Payload>> replica, 
       membership_(
           roster_,
           {std::min<int64_t>(options_.patience_ms, QuorumProbe::kMaxWaitMs), limits.membership_timeout_ms},
-          [this](std::string entry, Done done) { submit_unordered(std::move(entry), std::move(done)); },
+          [this](std::string entry, Done done) {
+            submit_membership_entry(std::move(entry), std::move(done));
+          },
           [this](ServerId to, uint64_t number) { send_probe(to, number); }, ports.runtime, replies_, paths_),
       reconciler_(roster_, traits_, ports.network) {
   if (!contains(roster_.wanted(), roster_.self()))
@@ -361,16 +364,21 @@ std::string Host::admit(const Hello& hello) {
 }
 
 void Host::receive_join(const Hello& hello, JoinReply reply) {
-  const auto answer = [this, reply = std::move(reply)](const Result<std::string>& identity) {
+  const auto answer = [this, reply](const Result<std::string>& identity) {
     paths_.count(identity ? HostPath::join_accepted : HostPath::join_refused);
     identity ? reply(RecordKind::answer, *identity) : reply(RecordKind::refusal, identity.error().text);
   };
   Result<std::string> entry =
       plan_join(hello, protocol_.info(), member_versions().older_member, formats_, dialer_);
   if (!entry) return answer(entry);
-  submit_unordered(std::move(*entry), [this, directory = hello.folder, answer](const Ending& ending) {
-    answer(ending.kind == Ending::Kind::done ? identity_for_joiner(directory, roster_) : fail(ending.text));
-  });
+  submit_membership_entry(
+      make_conditional(std::move(*entry), hello.has_format_2() ? roster_version() : std::nullopt),
+      [this, hello, reply = std::move(reply), answer](const Ending& ending) {
+        if (ending.kind != Ending::Kind::done) return answer(fail(ending.text));
+        // The entry was skipped because of another change, which this server has applied by now.
+        if (!ending.text.empty()) return receive_join(hello, reply);
+        answer(identity_for_joiner(hello.folder, roster_));
+      });
 }
 
 void Host::update_hello(Hello& hello) const {
@@ -517,7 +525,9 @@ void Host::transfer_leadership(ServerId to, Done done) {
 void Host::start_membership_change(const Result<MembershipPlan, Ending>& plan, Done done) {
   if (!plan) return done(plan.error());
   if (!running_) return reply_later(std::move(done), {Ending::Kind::never, kShuttingDown});
-  membership_.start(*plan, std::move(done));
+  const Wish* wish = std::get_if<Wish>(&plan->change);
+  const bool changes_roster = wish == nullptr || wish->leader == 0;
+  membership_.start(*plan, changes_roster ? roster_version() : std::nullopt, std::move(done));
   scheduler_.wake();
 }
 
@@ -547,6 +557,11 @@ void Host::submit_unordered(std::string entry, Done done, uint64_t stream) {
   if (!running_) return reply_later(std::move(done), {Ending::Kind::never, kShuttingDown});
   requests_.add(std::move(entry), std::move(done), ports_.runtime.now_ms() + options_.patience_ms, stream);
   scheduler_.wake();
+}
+
+void Host::submit_membership_entry(std::string entry, Done done) {
+  if (entry.front() == kNumberedEntry) formats_.require_format_2();
+  submit_unordered(std::move(entry), std::move(done));
 }
 
 void Host::reply_later(Done done, Ending ending) {
@@ -599,6 +614,10 @@ bool Host::may_number_writes() const {
   if (formats_.requires_format_2()) return true;
   const DiskFacts disk = replica_->durable().facts();
   return formats_.may_number_writes(disk.members | disk.next | roster_.wanted());
+}
+
+std::optional<uint64_t> Host::roster_version() const {
+  return may_number_writes() ? std::optional(state_.roster_version()) : std::nullopt;
 }
 
 MemberVersions Host::member_versions() const {

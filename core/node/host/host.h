@@ -137,6 +137,7 @@ class Host {
   void wal_write_ended(const StorageError* full);
   void submit_ordered(std::string entry, Done done);
   void submit_unordered(std::string entry, Done done, uint64_t stream = 0);
+  void submit_membership_entry(std::string entry, Done done);
   void start_membership_change(const Result<MembershipPlan, Ending>& plan, Done done);
   void reply_later(Done done, Ending ending);
   void send_probe(ServerId to, uint64_t number);
@@ -147,6 +148,7 @@ class Host {
   std::optional<Ending> check_sessions() const;
   bool is_batch_in_progress(const Facts& facts) const;
   bool may_number_writes() const;
+  std::optional<uint64_t> roster_version() const;
   Epoch leader_epoch() const;
   bool can_reach(const Epoch& leader) const;
   ServerSet members() const;

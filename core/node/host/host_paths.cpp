@@ -63,6 +63,8 @@ const HostPathInfo& info_of(HostPath path) {
       {probe_found_no_majority, "probe_found_no_majority",
        "A membership change was refused for lack of a majority"},
       {probe_superseded, "probe_superseded", "The members changed during a probe"},
+      {change_superseded, "change_superseded",
+       "A membership entry was skipped because another one came first"},
       {membership_timed_out, "membership_timed_out",
        "A committed membership change did not complete in time"},
       {left_when_refused, "left_when_refused", "A removed server exited when the leader refused it"},

@@ -60,6 +60,7 @@ enum class HostPath : uint8_t {
   probe_found_majority,
   probe_found_no_majority,
   probe_superseded,
+  change_superseded,
   membership_timed_out,
   left_when_refused,
   left_by_own_log,

@@ -31,6 +31,11 @@ Result<MembershipPlan, Ending> plan_voter_change(const std::vector<ServerId>& vo
   if (voters.empty()) return refuse_change("cannot remove the last member of the cluster");
   if (voters.size() + count_of(roster.learners()) > kMaxServers) return refuse_change(too_many_servers());
 
+  // The caller still sees a server whose removal is under way, and would add it again by mistake.
+  const ServerSet leaving = members & ~roster.wanted();
+  if ((set_of(voters) & leaving) != 0 && set_of(voters) != members && !forced)
+    return tl::unexpected<Ending>({Ending::Kind::never, "another membership change is still in progress"});
+
   // The caller cannot see servers that are still joining. They stay if they are alive; otherwise their join
   // is abandoned.
   ServerSet wanted = set_of(voters) | roster.learners();

@@ -6,6 +6,7 @@
 #include "base/assert.h"
 #include "base/text.h"
 #include "node/host/deadline.h"
+#include "node/host/roster_version.h"
 
 namespace paxoscope::native {
 
@@ -17,14 +18,21 @@ std::string list_of_ids(ServerSet servers) {
   return text;
 }
 
+std::string entry_for(const MembershipPlan& plan) {
+  if (const Wish* wish = std::get_if<Wish>(&plan.change)) return encode_entry(kWish, *wish);
+  return encode_entry(kLearnerChange, std::get<LearnerChange>(plan.change));
+}
+
 }  // namespace
 
-void MembershipRequests::start(const MembershipPlan& plan, NodeCore::Done done) {
+void MembershipRequests::start(const MembershipPlan& plan, std::optional<uint64_t> roster_version,
+                               NodeCore::Done done) {
   const uint64_t id = next_id_++;
   // The probe's number is random, so that a late answer to an earlier start's probe does not count. Number 0
   // would begin a snapshot transfer.
   Request added{.state = State::probing,
                 .change = plan.change,
+                .entry = make_conditional(entry_for(plan), roster_version),
                 .done = std::move(done),
                 .probe = QuorumProbe(plan.voters_to_probe, roster_.self()),
                 .probe_number = runtime_.random() | 1,
@@ -53,7 +61,7 @@ void MembershipRequests::advance(const CurrentMembership& current, int64_t now_m
 void MembershipRequests::advance_probe(uint64_t id, Request& request, int64_t now_ms) {
   if (request.wanted_before != roster_.wanted() || request.learners_before != roster_.learners()) {
     paths_.count(HostPath::probe_superseded);
-    end(request, {Ending::Kind::never, "the members changed while this change was being checked"});
+    end(request, {Ending::Kind::never, kRosterChanged});
   } else if (request.probe.has_majority()) {
     paths_.count(HostPath::probe_found_majority);
     replicate(id, request);
@@ -70,15 +78,14 @@ void MembershipRequests::replicate(uint64_t id, Request& request) {
   PAXO_ASSERT(request.state == State::probing);
   request.state = State::replicating;
   request.timeout_ms = request.wake_ms = kNoDeadline;
-  const Wish* wish = std::get_if<Wish>(&request.change);
-  propose_(wish != nullptr ? encode_entry(kWish, *wish)
-                           : encode_entry(kLearnerChange, std::get<LearnerChange>(request.change)),
-           [this, id](Ending ending) { entry_ended(id, std::move(ending)); });
+  propose_(std::move(request.entry), [this, id](Ending ending) { entry_ended(id, std::move(ending)); });
 }
 
 void MembershipRequests::entry_ended(uint64_t id, Ending ending) {
   Request& request = requests_.at(id);
   PAXO_ASSERT(request.state == State::replicating);
+  // The reply is empty unless the entry was skipped.
+  if (ending.kind == Ending::Kind::done && !ending.text.empty()) ending.kind = Ending::Kind::never;
   if (ending.kind != Ending::Kind::done) {
     end(request, std::move(ending));
     return forget_ended();

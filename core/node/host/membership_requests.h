@@ -5,6 +5,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <string>
 #include <utility>
 
 #include "node/host/host_paths.h"
@@ -43,7 +44,8 @@ class MembershipRequests {
         replies_(replies),
         paths_(paths) {}
 
-  void start(const MembershipPlan& plan, NodeCore::Done done);
+  /// The request's entry is conditional on `roster_version`, if there is one.
+  void start(const MembershipPlan& plan, std::optional<uint64_t> roster_version, NodeCore::Done done);
   /// Records an answer to the probe with this number. Without a number, it counts for every probe.
   void probe_answered(ServerId from, std::optional<uint64_t> number);
   /// Makes every transition that is due.
@@ -65,6 +67,7 @@ class MembershipRequests {
   struct Request {
     State state;
     std::variant<Wish, LearnerChange> change;
+    std::string entry;
     NodeCore::Done done;
     QuorumProbe probe;
     uint64_t probe_number;

@@ -36,8 +36,8 @@ Result<AppliedEntry> ReplicatedState::apply_next(std::string_view entry) {
       return fail(concat("log entry ", applied_, " is corrupt"));
     needs_format_2_ = true;
     if (!writes_.admit(header)) {
-      paths_.count(HostPath::write_skipped);
-      return applied;
+      paths_.count(is_conditional(header) ? HostPath::change_superseded : HostPath::write_skipped);
+      return is_conditional(header) ? AppliedEntry{true, kRosterChanged} : applied;
     }
     applied.write = header.id;
     entry.remove_prefix(1 + kWriteHeaderBytes);

@@ -9,6 +9,7 @@
 #include "node/host/backup_assembler.h"
 #include "node/host/host_paths.h"
 #include "node/host/roster.h"
+#include "node/host/roster_version.h"
 #include "node/host/session_table.h"
 #include "node/host/snapshot_writer.h"
 #include "node/host/write_order.h"
@@ -20,7 +21,7 @@ namespace paxoscope::native {
 struct AppliedEntry {
   bool has_reply = false;  ///< False for a no-op, and for a numbered write that was skipped.
   std::string reply = {};
-  WriteId write = {};        ///< Identifies a numbered write. Its server is 0 for any other entry.
+  WriteId write = {};        ///< Identifies a server's numbered write. Its server is 0 for any other entry.
   ServerId next_leader = 0;  ///< The entry asks the leader to hand over to this server.
 };
 
@@ -46,6 +47,7 @@ class ReplicatedState {
   LogIndex last_entry() const { return last_entry_; }
   /// Returns the sequence number of the last numbered write that was applied from this start of this server.
   uint64_t last_own_write() const { return writes_.last(roster_.self(), roster_.identity().incarnation); }
+  uint64_t roster_version() const { return roster_version_of(writes_); }
   /// Returns whether an entry has been applied that servers without data format 2 would ignore.
   bool needs_format_2() const { return needs_format_2_; }
   /// Returns whether a snapshot can take the place of the log. A snapshot cannot say that a backup may still

@@ -1,0 +1,183 @@
+// The parts of the host that change the membership and admit peers, each by itself.
+#ifdef PAXOSCOPE_SERVERS
+
+#include <doctest/doctest.h>
+
+#include "host_fakes.h"
+
+namespace test_host_membership {
+
+using namespace host_fakes;
+
+std::string join_entry(char kind, uint64_t directory) {
+  return encode_entry(kind, Newcomer{{{0, "new", 9}, directory}});
+}
+
+/// Server 1 of three.
+struct Server {
+  std::string apply(const std::string& entry) { return state.apply_next(entry).value().reply; }
+  void request(const std::vector<ServerId>& voters, bool forced = false) {
+    requests.start(plan_voter_change(voters, forced, 0b111, roster, network).value(), state.roster_version(),
+                   outcomes.of("change"));
+  }
+  /// Applies the oldest proposal, and reports that to its request.
+  void commit() {
+    REQUIRE_FALSE(proposals.empty());
+    proposals.front().second({Ending::Kind::done, apply(proposals.front().first)});
+    proposals.pop_front();
+  }
+  std::string admit(ServerId id, uint64_t directory, ServerSet removed = 0,
+                    uint32_t flags = PeerFormats::hello_flags(true)) {
+    return admission.admit({.cluster = 7,
+                            .protocol = "raft",
+                            .id = id,
+                            .to = 1,
+                            .incarnation = flags,
+                            .folder = directory,
+                            .address = {}},
+                           removed, true);
+  }
+
+  FakeRuntime runtime;
+  FakeNetwork network;
+  TextMachine machine;
+  Outcomes outcomes;
+  PathCounters paths;
+  NodeOptions options;
+  std::vector<std::string> lines;
+  LogSink log = [this](const std::string& line) { lines.push_back(line); };
+  Roster roster{three_servers(), paths};
+  ReplicatedState state{machine, roster, paths};
+  std::deque<std::pair<std::string, NodeCore::Done>> proposals;
+  std::map<ServerId, uint64_t> probes;
+  MembershipRequests requests{roster,
+                              {500, 1'000},
+                              [this](std::string entry, NodeCore::Done done) {
+                                proposals.emplace_back(std::move(entry), std::move(done));
+                              },
+                              [this](ServerId to, uint64_t number) { probes[to] = number; },
+                              runtime,
+                              outcomes.replies,
+                              paths};
+  PeerFormats formats{{three_servers()}, options, network};
+  PeerDialer dialer{roster, options, false, network};
+  PeerAdmission admission{roster, formats, dialer, network, true, log, paths};
+};
+
+TEST_CASE("host: servers get their IDs in the order of the log, also when it is applied again") {
+  Server server;
+  for (int pass = 0; pass < 2; ++pass) {
+    server.apply(join_entry(kNewcomer, 44));
+    server.apply(join_entry(kNewLearner, 55));
+    CHECK(server.roster.find_by_directory(55)->address.id == 5);
+    CHECK(server.roster.voters() == 0b01111);
+    CHECK(server.roster.learners() == 0b10000);
+    CHECK(server.roster.take_servers_changed() == (pass == 0));
+  }
+  for (uint64_t directory = 100; directory < 112; ++directory) server.apply(join_entry(kNewcomer, directory));
+  CHECK(identity_for_joiner(110, server.roster));
+  CHECK(identity_for_joiner(111, server.roster).error().text.starts_with("a cluster can have at most 16"));
+}
+
+TEST_CASE(
+    "host: a membership change is proposed only after a majority of its voters has answered its probe") {
+  Server server;
+  server.request({1, 2});
+  server.requests.advance({0b111}, 0);
+  REQUIRE(server.probes.size() == 1);
+  server.requests.probe_answered(3, server.probes.at(2));
+  server.requests.probe_answered(2, server.probes.at(2) + 2);
+  server.requests.advance({0b111}, 499);
+  CHECK(server.proposals.empty());
+
+  SUBCASE("no answer") {
+    server.requests.advance({0b111}, 500);
+    CHECK(server.outcomes.take() == "change never");
+    CHECK(server.outcomes.last.starts_with("server 2 is unreachable"));
+  }
+  SUBCASE("an answer") {
+    server.requests.probe_answered(2, server.probes.at(2));
+    server.requests.advance({0b111}, 499);
+    server.commit();
+    server.requests.advance({0b011, 0, true}, 500);
+    CHECK(server.outcomes.take() == "");
+    server.requests.advance({0b011}, 501);
+    CHECK(server.outcomes.take() == "change done");
+    CHECK(server.outcomes.last == "1 2");
+  }
+  CHECK(server.requests.empty());
+}
+
+TEST_CASE("host: a membership change does not undo one that its server had not seen") {
+  Server server;
+  server.request({1, 2}, true);
+  server.apply(make_conditional(join_entry(kNewcomer, 44), 0));
+  server.commit();
+  CHECK(server.outcomes.take() == "change never");
+  CHECK(server.roster.wanted() == 0b1111);
+
+  server.request({1, 2}, true);
+  server.commit();
+  CHECK(server.roster.wanted() == 0b1011);
+  // The replica's configuration still has server 3.
+  CHECK(plan_voter_change({1, 3}, false, 0b111, server.roster, server.network).error().kind ==
+        Ending::Kind::never);
+  server.requests.shut_down();
+  CHECK(server.outcomes.take() == "change unknown");
+}
+
+TEST_CASE("host: only a leader that has applied its initial log refuses removed servers") {
+  Server server;
+  RecordingReplica replica;
+  MembershipReconciler reconciler(server.roster, {.removed_must_stop = true}, server.network);
+  server.roster.apply_members(0b011);
+  reconciler.observe({.number = 1, .owner = 1}, 10, 9);
+  CHECK(reconciler.removed(replica) == 0);
+  reconciler.observe({.number = 1, .owner = 1}, 12, 10);
+  CHECK(reconciler.removed(replica) == 0b100);
+  CHECK(server.admit(3, 33, reconciler.removed(replica)) == PeerAdmission::kRemoved);
+  reconciler.observe({}, 12, 12);
+  CHECK(reconciler.removed(replica) == 0);
+}
+
+TEST_CASE("host: a peer is held to its first data directory, and its refusal is logged once") {
+  Server server;
+  CHECK(server.admit(2, 22) == "");
+  CHECK(server.roster.take_changed());
+  CHECK(server.admit(2, 23) != "");
+  CHECK(server.admit(2, 23) != "");
+  CHECK(server.lines.size() == 1);
+  CHECK(server.admit(2, 22) == "");
+  CHECK(server.lines.back() == "accepting connections from server 2 again");
+}
+
+TEST_CASE("host: a stranger is admitted once it accepts this server, until the log contradicts it") {
+  Server server;
+  server.dialer.start();
+  server.network.reachable = 0b111;
+  CHECK(server.admit(4, 44) == "server 1 has not heard of server 4 yet");
+  CHECK(server.network.dialed.size() == 4);
+  server.network.reachable = 0b1111;
+  CHECK(server.admit(4, 44) == "");
+  CHECK(server.lines.empty());
+  server.apply(join_entry(kNewcomer, 45));
+  server.dialer.roster_changed();
+  CHECK(server.network.hung_up == 0b1000);
+}
+
+TEST_CASE("host: writes are numbered once every member has announced format 2, which is then required") {
+  Server server;
+  server.admit(2, 22);
+  CHECK_FALSE(server.formats.may_number_writes(0b111));
+  server.admit(3, 33, 0, PeerFormats::hello_flags(false));
+  CHECK_FALSE(server.formats.may_number_writes(0b011));
+  server.network.reachable = 0b011;
+  CHECK(server.formats.may_number_writes(0b011));
+  server.formats.require_format_2();
+  CHECK(server.network.hung_up == 0b100);
+  CHECK(server.admit(3, 33, 0, PeerFormats::hello_flags(false)).ends_with(PeerFormats::kTooOld));
+}
+
+}  // namespace test_host_membership
+
+#endif

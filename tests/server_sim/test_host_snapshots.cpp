@@ -1,0 +1,242 @@
+// The parts of the host that take, transfer and restore snapshots, each by itself.
+#ifdef PAXOSCOPE_SERVERS
+
+#include <doctest/doctest.h>
+
+#include "host_fakes.h"
+#include "node/host/restored_positions.h"
+
+namespace test_host_snapshots {
+
+using namespace host_fakes;
+using Strings = std::vector<std::string>;
+
+/// A host's replicated state and snapshots, with a snapshot due every 100 bytes and 30 bytes retained.
+struct Server {
+  std::string apply(const std::string& entry) { return state.apply_next(entry).value().reply; }
+  void grow_wal(uint64_t bytes) {
+    snapshots.wal_write_began({WalWrite::Kind::changes, "", bytes});
+    snapshots.maintain(replica);
+    runtime.run_jobs();
+  }
+  void save() {
+    snapshots.save(outcomes.of("save"));
+    runtime.run_jobs();
+  }
+  /// Begins to fetch the snapshot at index 5 from server 2.
+  void fetch() {
+    ReceivedMessage received;
+    received.message.from = 2;
+    REQUIRE_FALSE(snapshots.is_available(5, received));
+  }
+  void receive(uint64_t number, std::string_view part) {
+    snapshots.fetcher().receive(2, {{5, number}, true, part});
+    runtime.run_jobs();
+  }
+  /// Returns the part that the sender answers with, or "unknown".
+  std::string serve(LogIndex index, uint64_t number) {
+    snapshots.sender().answer(2, {index, number}, runtime.time_ms);
+    PartAnswer answer;
+    REQUIRE(decode_exactly(network.records.back(), answer));
+    return answer.known ? std::string(answer.part) : "unknown";
+  }
+
+  FakeRuntime runtime;
+  FakeNetwork network;
+  FakeStorage storage;
+  TextMachine machine;
+  RecordingReplica replica;
+  Outcomes outcomes;
+  PathCounters paths;
+  LogSink log = [](const std::string&) {};
+  DiskQueue disk{storage, runtime, [] {}, [](const StorageError&) {}};
+  Roster roster{three_servers(), paths};
+  ReplicatedState state{machine, roster, paths};
+  SnapshotManager snapshots{
+      {runtime, network, storage, machine}, {100, 30}, disk, state, outcomes.replies, log, paths};
+};
+
+std::string backup_part(uint64_t number, std::string_view bytes) {
+  return encode_entry(kBrought, BroughtPart{number, bytes});
+}
+
+std::string backup_header() {
+  return write_snapshot_header({10, kMinRestoreGap, 1, {}}, {});
+}
+
+TEST_CASE("host: the log is compacted to a snapshot once enough of it has followed") {
+  Server server;
+  server.apply("ea");
+  server.grow_wal(99);
+  CHECK(server.storage.snapshots.empty());
+  server.grow_wal(1);
+  CHECK(server.storage.snapshots.at(1).back() == "a");
+  server.grow_wal(29);
+  CHECK(server.replica.compactions.empty());
+  server.grow_wal(1);
+  server.grow_wal(1);
+  CHECK(server.replica.compactions == std::vector<LogIndex>{1});
+}
+
+TEST_CASE("host: frequent backups do not keep the log from being compacted") {
+  Server server;
+  for (int i = 0; i < 5; ++i) {
+    server.apply("ea");
+    server.save();
+    server.grow_wal(10);
+  }
+  CHECK(server.replica.compactions == std::vector<LogIndex>{1, 2, 3});
+}
+
+TEST_CASE("host: a snapshot from before or during a restore never takes the place of the log") {
+  Server server;
+  server.apply("r");
+  server.save();
+  server.apply(backup_part(0, backup_header()));
+  server.save();
+  CHECK(server.outcomes.take() == "save done, save done");
+  server.grow_wal(1'000);
+  CHECK(server.replica.compactions.empty());
+
+  server.apply(backup_part(1, "data"));
+  CHECK(server.apply(backup_part(2, "")) == "");
+  server.grow_wal(1);
+  server.grow_wal(30);
+  CHECK(server.replica.compactions == std::vector<LogIndex>{4});
+}
+
+TEST_CASE("host: an interrupted restore does not stop later snapshots") {
+  Server server;
+  server.apply(backup_part(0, backup_header()));
+  server.apply("ea");
+  server.grow_wal(100);
+  CHECK(server.storage.snapshots.contains(2));
+  CHECK(server.apply(backup_part(1, "data")).starts_with("the cluster already holds data"));
+}
+
+TEST_CASE("host: a restore ignores duplicates, refuses gaps, and ends the earlier sessions") {
+  Server server;
+  CHECK(server.apply("s") == "+1");
+  CHECK(server.apply(backup_part(0, backup_header())) == "");
+  CHECK(server.apply(backup_part(2, "late")).starts_with("the transfer was interrupted"));
+  for (const std::string& entry :
+       {backup_part(1, "data"), backup_part(1, "data"), backup_part(2, ""), backup_part(2, "")})
+    CHECK(server.apply(entry) == "");
+  CHECK(server.machine.text == "data");
+  CHECK(server.apply("s") == "+" + std::to_string(kMinRestoreGap + 10 + 8));
+  CHECK(
+      server.apply(encode_entry(kSessionEntry, CommandId{1, 1}, "x")).starts_with("-session 1 has expired"));
+}
+
+TEST_CASE("host: a part of a backup whose proposal fails is proposed again, but not at once") {
+  FakeRuntime runtime;
+  Outcomes outcomes;
+  PathCounters paths;
+  Strings entries;
+  NodeCore::Done answer;
+  BackupSender sender(
+      [&](std::string entry, NodeCore::Done done) {
+        entries.push_back(std::move(entry));
+        answer = std::move(done);
+      },
+      runtime, outcomes.replies, paths);
+  sender.start(std::make_shared<PartList>(Strings{backup_header()}), outcomes.of("restore"));
+  std::exchange(answer, nullptr)({Ending::Kind::full, "no space"});
+  sender.retry(BackupSender::kRetryMs - 1);
+  CHECK(entries.size() == 1);
+  sender.retry(sender.deadline_ms());
+  CHECK(entries.at(1) == entries.at(0));
+  std::exchange(answer, nullptr)({});
+  CHECK(entries.at(2) == backup_part(1, ""));
+  std::exchange(answer, nullptr)({Ending::Kind::unknown, "timed out"});
+  sender.shut_down();
+  CHECK(outcomes.take() == "restore unknown");
+}
+
+TEST_CASE("host: a snapshot carries the sessions, and one that is torn or too old is refused") {
+  Server source;
+  source.apply("s");
+  const std::string command = encode_entry(kSessionEntry, CommandId{1, 1}, "x");
+  CHECK(source.apply(command) == "+x");
+  source.save();
+  const Strings& parts = source.storage.snapshots.at(2);
+
+  Server copy;
+  PartList whole(parts), torn(parts, true), old(parts);
+  REQUIRE(copy.state.load(whole, 1, 1));
+  CHECK(copy.state.applied() == 2);
+  CHECK(copy.apply(command) == "+x");
+  CHECK(copy.machine.text == "x");
+  CHECK(Server().state.load(torn, 2, 2).error().text == "it is incomplete");
+  CHECK(Server().state.load(old, 3, 3).error().text == "it ends at index 2");
+}
+
+TEST_CASE("host: a message is held back until its snapshot is durable") {
+  Server server;
+  server.apply("ea");
+  server.fetch();
+  server.receive(0, "header");
+  server.snapshots.fetcher().check_timeout(server.snapshots.fetcher().deadline_ms());
+  CHECK(server.network.records.at(2) == server.network.records.at(1));
+  server.receive(0, "header");
+  server.receive(1, "data");
+  server.receive(1, "data");
+  CHECK_FALSE(server.snapshots.take_released_message());
+  server.receive(2, "");
+  server.save();
+  CHECK(server.outcomes.take() == "save never");
+  CHECK(server.storage.snapshots.at(5) == Strings{"header", "data"});
+  const auto released = server.snapshots.take_released_message();
+  REQUIRE(released);
+  CHECK(server.snapshots.is_available(5, *released));
+}
+
+TEST_CASE("host: a transfer never mixes the parts of two snapshots") {
+  Server server;
+  server.fetch();
+  server.snapshots.fetcher().check_timeout(server.snapshots.fetcher().deadline_ms());
+  server.receive(0, "old header");
+  SUBCASE("the repeated request is answered from a newer snapshot") {
+    server.receive(0, "new header");
+  }
+  SUBCASE("that answer is lost with its connection") {
+    server.snapshots.fetcher().peer_connected(2);
+  }
+  server.receive(1, "new data");
+  server.receive(2, "");
+  CHECK(server.storage.snapshots.empty());
+  CHECK(server.storage.unfinished.empty());
+  CHECK(server.snapshots.fetcher().state() == SnapshotFetcher::State::idle);
+}
+
+TEST_CASE("host: only a newer, whole snapshot is sent in place of a missing one") {
+  Server server;
+  for (const char* entry : {"ea", "eb"}) server.apply(entry);
+  server.save();
+  CHECK(server.serve(3, 0) == "unknown");
+  CHECK(server.serve(1, 0) == server.storage.snapshots.at(2).front());
+  CHECK(server.serve(1, 1) == "ab");
+  CHECK(server.serve(1, 1) == "ab");
+  CHECK(server.serve(1, 2) == "");
+  CHECK(server.serve(1, 1) == "unknown");
+
+  server.storage.torn = true;
+  server.serve(2, 0);
+  server.serve(2, 1);
+  CHECK(server.serve(2, 2) == "unknown");
+}
+
+TEST_CASE("host: a transfer that its receiver has given up does not keep its snapshot for ever") {
+  Server server;
+  server.apply("ea");
+  server.save();
+  server.serve(1, 0);
+  server.snapshots.sender().prune(10'000);
+  CHECK(server.snapshots.sender().oldest_in_use(9) == 1);
+  server.snapshots.sender().prune(60'000);
+  CHECK(server.snapshots.sender().oldest_in_use(9) == 9);
+}
+
+}  // namespace test_host_snapshots
+
+#endif
