@@ -120,7 +120,8 @@ Result<void, StorageError> LogFiles::load(const Visit& visit) {
     }
     return {};
   }
-  if (logs->front().number == 1) return {};
+  // The start that created the empty log may have been killed before it synced the name.
+  if (logs->front().number == 1) return folder_.sync_names();
   return tl::unexpected<StorageError>({"the write-ahead log in " + folder_.path() + " is missing, truncated or corrupt. " + kJoinAnew, false});
 }
 
@@ -162,6 +163,7 @@ Result<void, StorageError> LogFiles::begin(std::string_view everything, uint64_t
   end_ = 0;
   records_ = 2;
   rests_ = false;
+  failure_.reset();
   std::string records;
   append_record(records, current_.name.seed, {1, RecordKind::begins, kVersion});
   append_record(records, current_.name.seed, {2, RecordKind::everything, everything});
@@ -183,20 +185,22 @@ Result<void, StorageError> LogFiles::write(std::string_view changes) {
 }
 
 Result<void, StorageError> LogFiles::rest() {
-  if (rests_ || current_.file < 0 || end_ + record_bytes(0) > current_.reserved) return {};
+  if (rests_ || failure_ || current_.file < 0 || end_ + record_bytes(0) > current_.reserved) return {};
   std::string record;
   append_record(record, current_.name.seed, {++records_, RecordKind::rest, {}});
   rests_ = true;
   return append(record);
 }
 
+/// A write may have been queued before the previous one failed. Its record would follow a gap, and load() would find the log corrupt.
 Result<void, StorageError> LogFiles::append(const std::string& records) {
-  if (auto written = folder_.write(current_.file, end_, records); !written) {
-    written.error().full = false;  // some of it may be there
-    return written;
-  }
+  if (failure_) return tl::unexpected<StorageError>({failure_->text, false});
+  auto written = folder_.write(current_.file, end_, records);
+  if (!written) written.error().full = false;  // some of it may be there
+  if (written) written = folder_.sync(current_.file);
+  if (!written) failure_ = written.error();
   end_ += records.size();
-  return folder_.sync(current_.file);
+  return written;
 }
 
 }  // namespace paxoscope::native

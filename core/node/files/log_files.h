@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -63,6 +64,7 @@ class LogFiles {
   uint64_t end_ = 0;      ///< of what is written in the current one
   uint64_t records_ = 0;  ///< in the current one
   bool rests_ = false;    ///< the last of them says so
+  std::optional<StorageError> failure_;  ///< Why a write or sync of the current one failed. Nothing more is written to it.
 };
 
 }  // namespace paxoscope::native

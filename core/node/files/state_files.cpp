@@ -92,14 +92,17 @@ Result<void, StorageError> StateFiles::write(LogIndex position, std::string_view
   }
   if (!part.empty()) return append(RecordKind::part, part);
   if (auto ended = append(RecordKind::end, {}); !ended) return ended;
-  const auto synced = folder_.sync(file_);
+  if (auto synced = folder_.sync(file_); !synced) {
+    drop_unfinished();  // The page cache would make it look whole.
+    return synced;
+  }
   folder_.close(file_);
   file_ = -1;
-  if (!synced) return synced;
-  // A crash may have left a torn file for the same index.
+  if (auto synced = folder_.sync_names(); !synced) return synced;
+  // A crash may have left a torn file for the same index. A read error makes a good one look torn, so this one must be durable first.
   for (const NumberedFile& other : states_of(folder_, position))
     if (other.seed != name_.seed && !is_whole(shared(folder_), other.name(kStateEnding))) (void)folder_.remove(other.name(kStateEnding));
-  return folder_.sync_names();
+  return {};
 }
 
 /// Nothing rests on a state that is not finished, so a full disk is no reason to stop.
