@@ -251,6 +251,9 @@ void Network::power_off(MachineId machine) {
     // What has left the machine still arrives, but a FIN never does.
     std::erase_if(end.in_flight, [](const Segment& segment) { return segment.bytes.empty(); });
     end.in_flight.resize(end.route->random.below(end.in_flight.size() + 1));
+    // A sender that waits for this side to read would learn of the loss from a window probe. Here it learns
+    // of it from its next write.
+    unblock(socket ^ 1);
     if (has_client(socket)) abort(socket ^ 1, end.route->random.between(20, 300) * kMillisecondUs);
   }
 }

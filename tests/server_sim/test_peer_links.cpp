@@ -1,0 +1,154 @@
+// The decisions of the links between servers, on sockets that the test plays by hand.
+#ifdef PAXOSCOPE_SERVERS
+
+#include <doctest/doctest.h>
+
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "node/links/peer_links.h"
+
+namespace test_peer_links {
+
+using namespace paxoscope;
+using namespace paxoscope::native;
+
+struct Outgoing final : OutgoingLink {
+  using OutgoingLink::on_connected;
+  using OutgoingLink::on_received;
+  using OutgoingLink::on_unreachable;
+  using OutgoingLink::on_writable;
+  using OutgoingLink::OutgoingLink;
+
+  void dial() override {}
+  void dial_after(int64_t delay_ms) override { delays.push_back(delay_ms); }
+  bool transmit(std::string bytes) override {
+    sent += bytes;
+    return has_room;
+  }
+  void disconnect() override {}
+
+  bool has_room = true;
+  std::string sent;
+  std::vector<int64_t> delays;
+};
+
+struct Incoming final : IncomingLink {
+  using IncomingLink::on_hello_timeout;
+  using IncomingLink::on_received;
+
+  void transmit(std::string bytes) override { sent += bytes; }
+  void disconnect() override {}
+
+  std::string sent;
+};
+
+/// One PeerLinks plays both ends: it connects as server 1 to server 2, and accepts that connection.
+struct Rig {
+  Rig() {
+    const Hello own{.protocol = "raft", .id = 1, .incarnation = Hello::kFormat2, .folder = 9, .address = {}};
+    links.connect(own, {{1, "127.0.0.1", 1}, {2, "127.0.0.1", 2}});
+  }
+
+  LinkContext context() {
+    LinkContext context;
+    context.receive = [this](ServerId /*from*/, std::string_view message) { received += message; };
+    context.connected = [](ServerId /*peer*/) {};
+    context.refuse = [this](const Hello& /*hello*/) { return refusal; };
+    context.refused = [this](ServerId /*by*/, const std::string& reason) { heard_refusal = reason; };
+    context.now_ms = [] { return 0; };
+    context.draw_seed = [this] { return ++seeds; };
+    context.max_queued_bytes = 100;
+    return context;
+  }
+  /// Connects, and passes the answer to the hello back one byte at a time.
+  std::shared_ptr<Incoming> shake_hands() {
+    auto incoming = std::make_shared<Incoming>();
+    REQUIRE(links.accept(incoming, 4));
+    outgoing->on_connected();
+    deliver(*incoming);
+    for (const char byte : incoming->sent) outgoing->on_received({&byte, 1});
+    return incoming;
+  }
+  void deliver(Incoming& incoming) const { outgoing->sent.erase(0, incoming.on_received(outgoing->sent)); }
+
+  uint64_t seeds = 0;
+  std::string refusal, heard_refusal, received;
+  std::shared_ptr<Outgoing> outgoing;
+  PeerLinks links{context(), [this](const LinkContext& context, const Hello& own, const ServerAddress& to) {
+                    return outgoing = std::make_shared<Outgoing>(context, own, to);
+                  }};
+};
+
+TEST_CASE("peer links: a welcome or a refusal counts even if it arrives in pieces") {
+  Rig welcomed;
+  welcomed.shake_hands();
+  CHECK(welcomed.links.accepted(2));
+  CHECK(welcomed.links.hears(1));
+  CHECK(welcomed.outgoing->delays.empty());
+
+  Rig refused;
+  refused.refusal = "go away";
+  refused.shake_hands();
+  CHECK(refused.heard_refusal == "go away");
+  CHECK(refused.links.problem(2) == "go away");
+  CHECK_FALSE(refused.links.connected(2));
+  CHECK_FALSE(refused.links.hears(1));
+}
+
+TEST_CASE("peer links: the back-off doubles up to a limit, and starts again after a welcome") {
+  Rig rig;
+  for (int i = 0; i < 7; ++i) rig.outgoing->on_unreachable();
+  rig.shake_hands();
+  rig.outgoing->on_received(std::string(kRecordHeadBytes, 'x'));
+  CHECK(rig.outgoing->delays == std::vector<int64_t>{20, 40, 80, 160, 320, 640, 640, 20});
+}
+
+TEST_CASE("peer links: messages beyond the queue limit are dropped, and the others keep their order") {
+  Rig rig;
+  const auto incoming = rig.shake_hands();
+  rig.outgoing->has_room = false;
+  for (const char* message : {"a", "b", "c", "d", "e", "f", "g"}) {
+    rig.links.send(2, message);
+    rig.links.flush();
+  }
+  rig.outgoing->on_writable();
+  rig.deliver(*incoming);
+  CHECK(rig.received == "abcde");
+  CHECK(rig.links.traffic(2).dropped == 2);
+}
+
+TEST_CASE("peer links: a server's new connection ends its old one, whose bytes are ignored") {
+  Rig rig;
+  const auto old = rig.shake_hands();
+  rig.links.send(2, "stale");
+  rig.links.flush();
+  const std::string late = std::exchange(rig.outgoing->sent, {});
+  rig.outgoing->on_unreachable();
+  const auto current = rig.shake_hands();
+  old->on_received(late);
+  CHECK(rig.received.empty());
+  CHECK_FALSE(old->is_open());
+  CHECK(current->is_open());
+}
+
+TEST_CASE("peer links: silent connections give way to new ones and time out, but admitted ones stay") {
+  Rig rig;
+  const auto admitted = rig.shake_hands();
+  const auto first = std::make_shared<Incoming>();
+  const auto second = std::make_shared<Incoming>();
+  CHECK_FALSE(rig.links.accept(first, 1));
+  CHECK(rig.links.accept(first, 2));
+  CHECK(rig.links.accept(second, 2));
+  CHECK_FALSE(first->is_open());
+  second->on_hello_timeout();
+  admitted->on_hello_timeout();
+  CHECK_FALSE(second->is_open());
+  CHECK(admitted->is_open());
+}
+
+}  // namespace test_peer_links
+
+#endif
