@@ -145,10 +145,13 @@ class TraceExporter {
   }
 
   /// Returns the message that a step of the story is about. The last step is about the offending message
-  /// unless it has one of its own.
+  /// unless a lab solution's step has one of its own.
   [[nodiscard]] MessageId message_of(const StoryStep& step) const {
     const MessageId own = step.event < transcript_.events.size() ? transcript_.events[step.event].message : 0;
-    return own == 0 && &step == &failure_->story.back() ? failure_->message : own;
+    const bool last = &step == &failure_->story.back();
+    // A node's fault often shows only in a later message.
+    const bool blames = failure_->message != 0 && (own == 0 || transcript_.front_end.clients);
+    return last && blames ? failure_->message : own;
   }
 
   void tell_message(MessageId id) {
@@ -205,7 +208,9 @@ class TraceExporter {
     if (state->length) {
       const LogIndex had = std::exchange(lengths_[server], *state->length);
       const LogIndex kept = std::min(had, static_cast<LogIndex>(states_.acknowledged(server)));
-      if (failure_ != nullptr && server == failure_->server && !state->inferred && *state->length < kept)
+      // A node's vote request shows where its log ends.
+      const bool certain = !state->inferred || transcript_.front_end.clients;
+      if (failure_ != nullptr && server == failure_->server && certain && *state->length < kept)
         last_removal_ = {state.get(), kept};
     }
     lines.push_back(line_of(traces::LineKind::state, server));

@@ -28,7 +28,8 @@ void PlacedLog::hear_append(int64_t previous, const RaftMessage& append) {
         position < entries.size() && entries[position] && entries[position]->term != entry.term;
     if (conflicts) entries.resize(position);
     entries.resize(std::max(entries.size(), position + 1));
-    if (!only_term) entries[position] = entry;
+    // Term 0 marks the dummy, which no message ever carries.
+    if (!only_term || entry.term == 0) entries[position] = entry;
   };
   if (append.log_term) put(previous, {append.log_term}, true);
   for (const LogEntry& entry : append.entries) put(++previous, entry, false);
@@ -40,7 +41,19 @@ void PlacedLog::hear_snapshot(int64_t index) {
   compacted = index;
 }
 
+void PlacedLog::hear_end(int64_t index) {
+  if (index >= compacted && index < length()) entries.resize(static_cast<size_t>(index - compacted));
+}
+
 LogPlacer::LogPlacer(const Transcript& transcript) {
+  const auto first_index = [&transcript](RaftType type) {
+    for (const Message& message : transcript.messages)
+      if (message.raft.type == type) return message.raft.log_index;
+    return std::optional<int64_t>();
+  };
+  // The first vote request and the first AppendEntries both describe an empty log.
+  const std::optional<int64_t> empty_end = first_index(RaftType::vote_request);
+  votes_count_alike_ = empty_end && empty_end == first_index(RaftType::append);
   learn_from_appends(transcript);
   learn_from_service(transcript);
   learn_first_position(transcript);

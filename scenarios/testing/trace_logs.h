@@ -28,6 +28,8 @@ struct PlacedLog {
   /// stay unless one of the new ones conflicts.
   void hear_append(int64_t previous, const RaftMessage& append);
   void hear_snapshot(int64_t index);
+  /// Notes that a vote request has said where the log ends.
+  void hear_end(int64_t index);
 };
 
 /// Knows at which index each command of a run lies. Indexes follow the program's messages, raised by one if
@@ -38,6 +40,8 @@ class LogPlacer {
 
   /// Converts an index in a message, or in a field such as commitIndex.
   [[nodiscard]] int64_t from_wire(int64_t index) const;
+  /// Returns whether the indexes in vote requests are known to count as those in AppendEntries do.
+  [[nodiscard]] bool votes_count_alike() const { return votes_count_alike_; }
   /// Converts an index that the service sees, which skips any no-ops that the program hides.
   [[nodiscard]] int64_t from_service(int64_t index) const;
   /// Places a log as a server stores it. `snapshot` is the index of the newest snapshot that the server may
@@ -54,6 +58,7 @@ class LogPlacer {
   [[nodiscard]] std::optional<int64_t> anchored_start(const std::vector<LogEntry>& stored) const;
 
   int64_t wire_shift_ = 0;
+  bool votes_count_alike_ = false;
   std::map<int64_t, int64_t> indexes_;         ///< By command.
   std::map<int64_t, int64_t> service_shifts_;  ///< By the service's index: what to add from there on.
   int64_t uncompacted_start_ = 0;  ///< The index of the first stored element before any compaction.

@@ -70,6 +70,9 @@ void StateReporter::hear(const Message& message, Server& sender) {
   const int64_t term = raft.term.value_or(0);
   sender.heard_term = std::max(sender.heard_term, term);
   if (raft.type == RaftType::vote_request) sender.campaign_term = std::max(sender.campaign_term, term);
+  if (raft.type == RaftType::vote_request && raft.log_index && transcript_.front_end.clients &&
+      placer_.votes_count_alike())
+    sender.heard_log.hear_end(placer_.from_wire(*raft.log_index));
   if (raft.type == RaftType::append || raft.type == RaftType::snapshot)
     sender.leader_term = std::max(sender.leader_term, term);
   const bool accepts = message.likely_type() == RaftType::append_reply && raft.accepted.value_or(false) &&

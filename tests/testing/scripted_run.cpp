@@ -110,6 +110,31 @@ void ScriptedRun::elect(ServerId candidate, int64_t term, std::initializer_list<
     deliver(answer(ask_vote(candidate, voter, term, last_index, last_term), true));
 }
 
+ScriptedRun ScriptedRun::of_nodes(uint32_t servers) {
+  ScriptedRun run(servers);
+  run.checks_ = Checks(servers, {}, false, true);
+  run.transcript_.front_end = node_front_end(true, true);
+  run.transcript_.name_prefix = "n";
+  return run;
+}
+
+int64_t ScriptedRun::invoke(ServerId server, OperationKind kind, int64_t from) {
+  const auto client = static_cast<uint32_t>(transcript_.operations.size()) + 1;
+  const int64_t id = nth_command(client);
+  transcript_.operations.push_back(
+      {.id = id, .client = client, .server = server, .kind = kind, .from = from});
+  wait(1'000);
+  add({.type = EventType::invoked, .server = server, .command = id});
+  return id;
+}
+
+void ScriptedRun::tell_client(ServerId server, int64_t operation, Answer answer) {
+  add({.type = EventType::answered,
+       .server = server,
+       .command = operation,
+       .answer = std::make_shared<Answer>(std::move(answer))});
+}
+
 void ScriptedRun::state(ServerId server, int64_t term, bool leads, std::optional<std::vector<LogEntry>> log) {
   add({.type = EventType::state,
        .server = server,

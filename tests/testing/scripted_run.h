@@ -22,6 +22,8 @@ class ScriptedRun {
  public:
   explicit ScriptedRun(uint32_t servers = 3, bool snapshots = false,
                        const std::vector<std::string>& skipped = {});
+  /// Returns a run of Maelstrom nodes whose answers count.
+  static ScriptedRun of_nodes(uint32_t servers = 3);
 
   MessageId send(ServerId from, ServerId to, std::string name, Value body, LogIndex snapshot_index = 0);
   void deliver(MessageId message);
@@ -37,6 +39,10 @@ class ScriptedRun {
   /// Lets `candidate` ask for and receive the votes of `voters`.
   void elect(ServerId candidate, int64_t term, std::initializer_list<ServerId> voters, int64_t last_index = 0,
              int64_t last_term = 0);
+
+  /// Lets a new client send a request for key 0, and returns its ID.
+  int64_t invoke(ServerId server, OperationKind kind, int64_t from = 0);
+  void tell_client(ServerId server, int64_t operation, Answer answer = {Answer::Kind::ok});
 
   void state(ServerId server, int64_t term, bool leads, std::optional<std::vector<LogEntry>> log = {});
   void propose(ServerId server, int64_t command, int64_t index, int64_t term, bool accepted = true);

@@ -3,12 +3,13 @@
 #include <algorithm>
 #include <deque>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "base/text.h"
 #include "protocols.h"
 #include "replica/textbook.h"
-#include "tests/testing/simulated_messages.h"
+#include "tests/testing/simulated_store.h"
 
 namespace paxoscope::testing {
 
@@ -32,6 +33,14 @@ struct SimulatedServer {
   LogIndex applied = 0;
   std::vector<OpenRequest> requests;
   std::shared_ptr<const ServerState> state;
+
+  struct Node {
+    SimulatedStore store;
+    std::set<int64_t> waiting_writes;
+    std::map<uint64_t, int64_t> waiting_reads;        ///< By the replica's number.
+    std::multimap<LogIndex, int64_t> readable_reads;  ///< By the index that must be applied first.
+  };
+  Node node;
 };
 
 /// Each command writes a key of its own, so a snapshot's rows tell which command was applied at which index.
@@ -68,21 +77,33 @@ class SimulatedCluster final : public Cluster {
       server.writes.clear();
       server.requests.clear();
       server.state.reset();
+      server.node = {};
     });
   }
   void deliver(MessageId message) override {
+    inputs_.emplace_back([this, message] {
+      receive(message);
+      in_flight_.erase(message);
+    });
+  }
+  void deliver_copy(MessageId message) override {
     inputs_.emplace_back([this, message] { receive(message); });
   }
-  void lose(MessageId message) override { in_flight_.erase(message); }
+  void lose(MessageId message) override {
+    inputs_.emplace_back([this, message] { in_flight_.erase(message); });
+  }
+  void request(const Operation& operation) override {
+    inputs_.emplace_back([this, operation] { submit(operation); });
+  }
   void propose(ServerId id, int64_t command) override {
     inputs_.emplace_back([this, id, command] { submit(id, command); });
   }
 
   Result<TimeUs> run_until(TimeUs deadline_us, Transcript& transcript) override {
     transcript_ = &transcript;
-    const size_t messages = transcript.messages.size();
+    const size_t messages = transcript.messages.size(), answers = answers_;
     for (const auto& input : std::exchange(inputs_, {})) input();
-    while (transcript.messages.size() == messages) {
+    while (transcript.messages.size() == messages && answers_ == answers) {
       const auto next = std::min_element(servers_.begin(), servers_.end(),
                                          [](const auto& a, const auto& b) { return due_us(a) < due_us(b); });
       if (due_us(*next) > deadline_us) return now_us_ = deadline_us;
@@ -140,7 +161,7 @@ class SimulatedCluster final : public Cluster {
   }
 
   void receive(MessageId id) {
-    const Envelope envelope = std::move(in_flight_.extract(id).mapped());
+    const Envelope envelope = in_flight_.at(id);
     if (transcript_->message(id).reply_to == 0) servers_[envelope.to - 1].requests.push_back({id, envelope});
     catch_up(envelope.to).deliver(envelope);
     report(envelope.to);
@@ -157,16 +178,62 @@ class SimulatedCluster final : public Cluster {
     report(id);
   }
 
+  void submit(const Operation& operation) {
+    Replica<Command>& replica = catch_up(operation.server);
+    SimulatedServer::Node& node = servers_[operation.server - 1].node;
+    const bool reads = operation.kind == OperationKind::read;
+    const Result<uint64_t> number = !replica.facts().leads ? Result<uint64_t>(fail("not the leader"))
+                                    : reads                ? replica.read()
+                                                           : replica.propose(command_for(operation.id));
+    if (!number)
+      answer(operation.server, operation.id,
+             {.kind = Answer::Kind::failed, .code = 11, .text = number.error().text});
+    else if (reads)
+      node.waiting_reads.emplace(*number, operation.id);
+    else
+      node.waiting_writes.insert(operation.id);
+    report(operation.server);
+  }
+
+  void answer(ServerId id, int64_t operation, Answer result) {
+    Event& event = add_event(EventType::answered, id);
+    event.command = operation;
+    event.answer = std::make_shared<Answer>(std::move(result));
+    ++answers_;
+  }
+
+  void serve_clients(ServerId id, const std::vector<News<Command>>& news) {
+    SimulatedServer& server = servers_[id - 1];
+    SimulatedServer::Node& node = server.node;
+    const Facts facts = server.replica->facts();
+    while (server.applied < std::min(facts.decided, facts.length)) {
+      const int64_t command = command_number(*server.replica->durable().at(++server.applied));
+      if (command == 0) continue;
+      const Answer result = node.store.execute(transcript_->operation(command));
+      if (node.waiting_writes.erase(command) != 0) answer(id, command, result);
+    }
+    for (const News<Command>& one : news)
+      if (const auto read = node.waiting_reads.extract(one.number); read && one.fate == Fate::readable)
+        node.readable_reads.emplace(one.index, read.mapped());
+    while (!node.readable_reads.empty() && node.readable_reads.begin()->first <= server.applied) {
+      const int64_t read = node.readable_reads.extract(node.readable_reads.begin()).mapped();
+      answer(id, read, node.store.execute(transcript_->operation(read)));
+    }
+  }
+
   /// Appends everything that the server has done to the transcript.
   void report(ServerId id) {
     SimulatedServer& server = servers_[id - 1];
     Output<Command> output;
     server.replica->take(output);
-    if (serve(id)) server.replica->take(output);
+    if (!raft_.nodes && serve(id)) server.replica->take(output);
     for (Envelope& envelope : output.messages) {
       Message message = translate_message(envelope, server.requests, raft_.disguises_pre_votes);
       message.id = static_cast<MessageId>(transcript_->messages.size() + 1);
-      if (message.reply_to != 0) message.name = transcript_->message(message.reply_to).name;
+      if (raft_.nodes)
+        rewrite_for_node(message, *raft_.nodes, transcript_->operations);
+      else if (message.reply_to != 0)
+        message.name = transcript_->message(message.reply_to).name;
       add_event(EventType::sent, id).message = message.id;
       in_flight_.emplace(message.id, std::move(envelope));
       transcript_->messages.push_back(std::move(message));
@@ -177,7 +244,10 @@ class SimulatedCluster final : public Cluster {
     else if (wrote)
       server.writes.push_back(
           {now_us_ + raft_.disk_latency_us, output.write, server.replica->durable().copy()});
-    report_state(id, wrote);
+    if (raft_.nodes)
+      serve_clients(id, output.news);
+    else
+      report_state(id, wrote);
   }
 
   /// Plays the service. Returns whether it took a snapshot.
@@ -241,6 +311,7 @@ class SimulatedCluster final : public Cluster {
   std::map<MessageId, Envelope> in_flight_;
   Transcript* transcript_ = nullptr;
   TimeUs now_us_ = 0;
+  size_t answers_ = 0;
 };
 
 }  // namespace
@@ -254,6 +325,16 @@ SimulatedRaft simulated_variant(uint64_t seed) {
           .disk_latency_us = (seed & 4) != 0 ? 8'000 : 0,
           .shows_logs = seed % 7 > 1,
           .disguises_pre_votes = (seed & 8) != 0};
+}
+
+SimulatedRaft simulated_node_variant(uint64_t seed) {
+  // The seed itself chooses the schedule, so the variant comes from its hash.
+  const uint64_t choice = hash_of(seed, "variant");
+  SimulatedRaft raft = simulated_variant(choice);
+  raft.nodes = {.index_shift = static_cast<int64_t>((choice >> 8U) % 3) - 1,
+                .entries_are_lists = (choice >> 16U) % 3 == 0,
+                .pairs_replies = (choice >> 24U) % 5 != 0};
+  return raft;
 }
 
 ClusterFactory simulated_cluster(const SimulatedRaft& raft) {

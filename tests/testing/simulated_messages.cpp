@@ -107,7 +107,43 @@ void write_body(const OwnMessage& own, bool disguise_pre_votes, Message& message
       own.body);
 }
 
+std::string snake_case(const std::string& name) {
+  std::string text;
+  for (const char c : name) {
+    const bool capital = c >= 'A' && c <= 'Z';
+    if (capital && !text.empty()) text += '_';
+    text += capital ? static_cast<char>(c - 'A' + 'a') : c;
+  }
+  return text;
+}
+
+/// The entry has lost the request's `msg_id`, so a cas shows two numbers and neither is marked as its own.
+Value node_entry(const Value& entry, const NodeDialect& dialect, const std::vector<Operation>& operations) {
+  const int64_t term = entry.items[0].number, command = entry.items[1].number;
+  std::vector<Value> parts;
+  if (command != 0) {
+    const Operation& operation = operations.at(command - kFirstCommand);
+    parts.push_back(values::number("key", operation.key));
+    if (operation.kind == OperationKind::cas) parts.push_back(values::number("from", operation.from));
+    parts.push_back(values::number("value", command));
+  }
+  if (dialect.entries_are_lists) return values::list("", {values::body(parts), values::number("", term)});
+  return values::body({values::number("term", term), values::record("op", parts)});
+}
+
 }  // namespace
+
+void rewrite_for_node(Message& message, const NodeDialect& dialect,
+                      const std::vector<Operation>& operations) {
+  message.name = snake_case(message.name);
+  if (!dialect.pairs_replies) message.reply_to = 0;
+  for (Value& field : message.body.items) {
+    field.name = snake_case(field.name);
+    if (field.name.ends_with("_index") || field.name == "leader_commit") field.number += dialect.index_shift;
+    for (Value& entry : field.items) entry = node_entry(entry, dialect, operations);
+  }
+  message.body.items.insert(message.body.items.begin(), values::text("type", message.name));
+}
 
 Message translate_message(const Envelope& envelope, std::vector<OpenRequest>& requests,
                           bool disguise_pre_votes) {

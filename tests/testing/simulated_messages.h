@@ -9,6 +9,13 @@
 
 namespace paxoscope::testing {
 
+/// How a Maelstrom node might write the same messages.
+struct NodeDialect {
+  int64_t index_shift = 0;  ///< -1: its log begins at index 0. 1: it begins with a dummy at index 1.
+  bool entries_are_lists = false;
+  bool pairs_replies = true;  ///< False: replies have no `in_reply_to`.
+};
+
 /// A request that a server has received and not answered.
 struct OpenRequest {
   MessageId id = 0;
@@ -24,5 +31,8 @@ inline int64_t command_number(const Command& entry) {
 /// fits, which is removed from `requests`; an answer that fits none becomes a call of its own.
 Message translate_message(const Envelope& envelope, std::vector<OpenRequest>& requests,
                           bool disguise_pre_votes);
+
+/// Rewrites a translated message as a node would send it. `operations` are those that its entries may name.
+void rewrite_for_node(Message& message, const NodeDialect& dialect, const std::vector<Operation>& operations);
 
 }  // namespace paxoscope::testing

@@ -1,5 +1,7 @@
 #include "scenarios/testing/play/node_schedules.h"
 
+#include <algorithm>
+
 namespace paxoscope::testing::steps {
 namespace {
 
@@ -12,20 +14,31 @@ ScheduleStep write_at(ServerId Strike::*role) {
   return {[=](Strike& s) { s.operation = s.request(s.*role, OperationKind::write); }, has_succeeded};
 }
 
-/// The old leader gets a read after its successor has confirmed a write, and then replies from before that.
-Steps read_at_old_leader() {
-  return {write_at(&Strike::leader),
-          {[](Strike& s) {
-             s.pauses_client = true;
-             s.hold([&s](const Message& sent) { return sent.to == s.leader; });
-             // Heartbeats that confirm this read are under way when the leader is cut off.
-             s.request(s.leader, OperationKind::read);
+/// The old leader is in touch with a majority until the election begins, and gets a read as soon as its
+/// successor has confirmed a write. With `holds`, replies from before the election reach it after the read.
+Steps read_at_old_leader(bool holds) {
+  return {{[](Strike& s) { s.pauses_client = true; }, quarters_of_a_timeout(0)},
+          write_at(&Strike::leader),
+          {do_nothing, quarters_of_a_timeout(1)},
+          {[=](Strike& s) {
+             s.drop([&s](const Message& sent) {
+               const ServerSet ends = server_bit(sent.from) | server_bit(sent.to);
+               return ends == (server_bit(s.leader) | server_bit(s.follower));
+             });
+             if (holds)
+               s.hold([&s](const Message& sent) { return sent.to == s.leader && sent.raft.term == s.term; });
            },
-           quarters_of_a_timeout(1)},
-          strand_leader(0),
+           [](Strike& s, const Message* sent) {
+             return sent != nullptr && sent->from == s.follower &&
+                    (sent->raft.pre_vote || has_type(sent, RaftType::vote_request));
+           }},
+          {[](Strike& s) { s.separate(server_bit(s.leader)); }, rival_elected},
           write_at(&Strike::rival),
-          {[](Strike& s) { s.request(s.leader, OperationKind::read); }, quarters_of_a_timeout(1)},
-          {[](Strike& s) { s.release_all(); }, quarters_of_a_timeout(1)}};
+          {[](Strike& s) {
+             s.request(s.leader, OperationKind::read);
+             s.release_all();
+           },
+           quarters_of_a_timeout(2)}};
 }
 
 /// The new leader gets a read before it has learned that its predecessor's last write is committed.
@@ -46,8 +59,11 @@ Steps read_at_new_leader() {
           {[](Strike& s) { s.request(s.rival, OperationKind::read); }, quarters_of_a_timeout(2)}};
 }
 
-bool carries_own_entry(const Message& sent) {
-  return carries_entries(&sent) && sent.raft.entries.back().term == sent.raft.term;
+/// Returns whether a follower would take an entry of the leader's own term from `sent`. A request that it
+/// refuses must arrive, or else the leader would never go back to the older entries.
+bool spreads_own_entry(const Strike& s, const Message& sent) {
+  return carries_entries(&sent) && sent.raft.entries.back().term == sent.raft.term &&
+         sent.raft.log_index <= std::max(s.status()[sent.to].applied, s.index);
 }
 
 bool is_refusal_by(const Message& sent, ServerId follower) {
@@ -63,7 +79,8 @@ bool others_have_later_terms(Strike& s, const Message* /*sent*/) {
 }  // namespace
 
 Steps deposed_read(Strike& strike) {
-  return strike.rng.chance_permille(500) ? read_at_old_leader() : read_at_new_leader();
+  return strike.rng.chance_permille(400) ? read_at_new_leader()
+                                         : read_at_old_leader(strike.rng.chance_permille(500));
 }
 
 Steps reelected_leader(Strike& /*strike*/) {
@@ -83,16 +100,17 @@ Steps reelected_leader(Strike& /*strike*/) {
 
 Steps old_entry(Strike& /*strike*/) {
   return {{[](Strike& s) {
+             s.index = s.status()[s.leader].applied;
              s.drop([&s](const Message& sent) {
                return has_type(&sent, RaftType::append) && sent.from != s.leader;
              });
            },
            quarters_of_a_timeout(0)},
-          strand_leader(1),
+          strand_leader(3),
           {[](Strike& s) {
              s.separate(server_bit(s.rival));
              s.drop([&s](const Message& sent) {
-               return sent.from == s.leader ? carries_own_entry(sent)
+               return sent.from == s.leader ? spreads_own_entry(s, sent)
                                             : has_type(&sent, RaftType::vote_request);
              });
              s.hold([&s](const Message& sent) { return carries_entries(accepted_append(s, &sent)); });
