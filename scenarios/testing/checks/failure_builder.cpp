@@ -53,6 +53,12 @@ std::string operation_text(const Operation& operation) {
   return concat(client, "cas from ", operation.from, " to ", operation.id);
 }
 
+std::string written_text(const Operation& operation) {
+  if (operation.kind == OperationKind::cas)
+    return concat("the change from ", operation.from, " to ", operation.id);
+  return concat("the value ", operation.id);
+}
+
 const char* kind_text(OperationKind kind) {
   return kind == OperationKind::read ? "read" : kind == OperationKind::write ? "write" : "cas";
 }
@@ -127,7 +133,8 @@ void FailureBuilder::invocation_step(EventIndex event) {
   step(event,
        concat("c", operation.client, " sends a ", kind_text(operation.kind), " to ",
               transcript_.name(operation.server)),
-       concat("It is ", operation_text(operation), ", for key ", operation.key, "."));
+       concat("It is for key ", operation.key,
+              operation.kind != OperationKind::read ? concat(", with ", written_text(operation)) : "", "."));
 }
 
 void FailureBuilder::restart_steps(const Evidence& evidence, ServerId server, std::string detail) {

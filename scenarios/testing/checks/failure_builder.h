@@ -44,6 +44,8 @@ std::string names_text(const Transcript& transcript, ServerSet servers);
 std::string command_text(int64_t command);
 /// "c2's read", "c2's write of 1000004" or "c2's cas from 1000004 to 1000007"
 std::string operation_text(const Operation& operation);
+/// "the value 1000004" for a write, or "the change from 1000004 to 1000007" for a cas.
+std::string written_text(const Operation& operation);
 /// "read", "write" or "cas"
 const char* kind_text(OperationKind kind);
 /// `error 11 ("not a leader")`

@@ -72,7 +72,8 @@ class ImpossibleHistory {
     const Operation& request = *operation.request;
     failure_.step(operation.answered,
                   concat(answerer(operation), " answers c", request.client, "'s ", kind_text(request.kind)),
-                  concat("It answers ", operation_text(request), " with ", result_text(operation), "."));
+                  concat("The answer is ", result_text(operation),
+                         operation.writes() ? concat(", for ", written_text(request)) : "", "."));
   }
 
   /// Returns the latest operation that had shown the key to hold a value other than `seen` before the last
