@@ -52,9 +52,9 @@ bool NodeStreams::fill_input_pipe() {
   return true;
 }
 
-bool NodeStreams::has_input() const {
+size_t NodeStreams::bytes_in_input_pipe() const {
   int size = 0;
-  return ioctl(node_ends()[0], FIONREAD, &size) == 0 && size > 0;
+  return ioctl(node_ends()[0], FIONREAD, &size) == 0 ? static_cast<size_t>(size) : 0;
 }
 
 bool NodeStreams::input_blocks() const {

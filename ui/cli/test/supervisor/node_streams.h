@@ -39,7 +39,8 @@ class NodeStreams {
   [[nodiscard]] size_t backlog() const { return backlog_.size() - backlog_start_; }
   /// Moves as much queued input into the pipe as fits. Returns whether it moved any.
   bool fill_input_pipe();
-  [[nodiscard]] bool has_input() const;
+  [[nodiscard]] size_t bytes_in_input_pipe() const;
+  [[nodiscard]] bool has_input() const { return bytes_in_input_pipe() != 0; }
   [[nodiscard]] bool input_blocks() const;
 
   /// Returns the unreported bytes of FileKind::output or FileKind::error.

@@ -23,7 +23,9 @@ class VirtualNode {
   /// Loads the program. None of its code runs before run().
   Result<void> start(const NodeLaunch& launch);
   void write(std::string_view bytes);
-  [[nodiscard]] size_t backlog() const { return node_.streams.backlog(); }
+  [[nodiscard]] size_t backlog() const {
+    return node_.streams.backlog() + node_.streams.bytes_in_input_pipe();
+  }
 
   /// Returns when the node has something to do next. That may be in the past, or kNever.
   [[nodiscard]] Nanos next_step() const { return next_step_; }
