@@ -240,6 +240,14 @@ own_code_suites() (
   if can_run own-code-fallback "$PAXOSCOPE_OLD_GO_BIN/go"; then suite own-code-fallback "$inputs" python_tests tests/own_code/fallback; fi
 )
 
+# `paxoscope test` with our own Maelstrom nodes. Some run in real time, so they do not give way to the builds.
+node_suites() (
+  politely=''
+  export PAXOSCOPE_PROGRAM=build/native/paxoscope
+  suite nodes "$PAXOSCOPE_PROGRAM tests/nodes web/docs/teaching.md" python_tests tests/nodes
+  suite runtimes "$PAXOSCOPE_PROGRAM tests/runtimes" python_tests tests/runtimes
+)
+
 lint_suites() {
   can_run lint clang-format-14 clang-tidy-14 shellcheck mypy || return 0
   # clang-tidy needs the build's flags and generated headers, but no object file.
@@ -258,6 +266,7 @@ native_suites() {
   suite scenarios "build/native/test-scenarios build/native/paxoscope scenarios" doctest build/native/test-scenarios
   suite textbook "build/native/test-textbook scenarios tests/textbook" doctest build/native/test-textbook
   suite testing build/native/test-testing doctest build/native/test-testing
+  suite server-sim build/native/test-server-sim doctest build/native/test-server-sim
   suite inputs "build/native/sample-* tests/fuzz/corpus" input_samples build/native
   subcommands subcommands native
   own_code_suites
@@ -272,6 +281,8 @@ native_suites() {
   counting "textbook fuzz seeds" suite swarm-textbook build/native/paxoscope swarm "$swarm_seeds" --textbook omnipaxos raft paxos vr
   counting "fuzz seeds with mixed optimizations" suite swarm-optimizations build/native/paxoscope \
     swarm $((swarm_seeds / 2)) '--profile optimizations' omnipaxos raft paxos vr
+  counting "server fuzz seeds" suite swarm-server build/native/paxoscope \
+    swarm "$server_seeds" '--target server' raft raft-prevote raft-checkquorum raft-both omnipaxos multipaxos register
   counting "$mutation_checks" suite mutations "core tests/mutations" script tests/mutations/run.py $mutations
   suite build-scripts "CMakeLists.txt core ui/cmake web/run.sh tests/packages" python_tests tests/packages
   suite unique-names "core scenarios ui web tests/unique_names.py" script "$python" tests/unique_names.py
@@ -319,6 +330,7 @@ package_suites() {
 functional_suites() {
   if [ $built = 0 ]; then
     meanwhile native_suites
+    meanwhile node_suites
     start_server_suites
   fi
   [ -z "$deep" ] || { build fuzz fuzzers replay && meanwhile suite fuzzing "build/fuzz tests/fuzz/corpus" fuzzing; }
@@ -348,13 +360,13 @@ wait_for_groups() {
   groups=''
 }
 all_code="core scenarios ui web public tests .ci .clang-tidy .clang-format eslint.config.mjs ruff.toml package-lock.json"
-native_programs="paxoscope paxoscope-desktop paxoscope-pictures test-core test-scenarios test-textbook test-testing test-native test-ui test-toy test-scramble samples replay"
-sanitized_programs="paxoscope test-core test-scenarios test-testing test-native samples sanitizer-canary"
-swarm_seeds=500
+native_programs="paxoscope paxoscope-desktop paxoscope-pictures test-core test-scenarios test-textbook test-testing test-server-sim test-native test-ui test-toy test-scramble samples replay"
+sanitized_programs="paxoscope test-core test-scenarios test-testing test-server-sim test-native samples sanitizer-canary"
+swarm_seeds=500 server_seeds=100
 browsers=4  # at a time: one that does not paint waits half of its time
 mutations=--check mutation_checks='mutants that still apply'
 if [ -n "$deep" ]; then
-  native_programs='all samples' sanitized_programs='all samples sanitizer-canary' swarm_seeds=20000 browsers=2 mutations='' mutation_checks='mutants caught'
+  native_programs='all samples' sanitized_programs='all samples sanitizer-canary' swarm_seeds=20000 server_seeds=20000 browsers=2 mutations='' mutation_checks='mutants caught'
 fi
 provide "packages to compile" packages_to_compile || finish
 # Installing waits for the disk most of its time, so the first build runs beside it. The build is the one in the background,

@@ -66,6 +66,7 @@ sanitized_servers() (
 asan_suites() {
   sanitized core-asan "build/asan/test-core scenarios tests/fuzz/corpus" doctest build/asan/test-core
   sanitized testing-asan build/asan/test-testing doctest build/asan/test-testing
+  sanitized server-sim-asan build/asan/test-server-sim doctest build/asan/test-server-sim
   sanitized inputs-asan "build/asan/sample-* tests/fuzz/corpus" input_samples build/asan
   [ -n "$deep" ] || return 0
   sanitized textbook-asan "build/asan/test-textbook scenarios tests/textbook" doctest build/asan/test-textbook
