@@ -19,15 +19,15 @@ void BackupTasks::perform(const CaseStep& task) {
   ServerEntry& server = *select(inventory_.members(), task.server);
   const MachineId machine = server.machine;
   testbed_.milestones.count(task.action);
-  if (task.action == Action::snapshot) copy_snapshot(machine, {{"SNAPSHOT"}});
+  if (task.action == Action::snapshot) copy_snapshot(machine);
   if (task.action == Action::interrupted_snapshot) interrupt_snapshot(machine);
   if (task.action == Action::backup) take_backup();
   if (task.action == Action::late_restore && is_first_cluster_) restore_too_late(server);
   if (task.action == Action::restore) restore();
 }
 
-Backup BackupTasks::copy_snapshot(MachineId machine, const std::vector<CommandWords>& commands) {
-  const ServerReply reply = testbed_.call(machine, commands, kSnapshotPatience);
+Backup BackupTasks::copy_snapshot(MachineId machine) {
+  const ServerReply reply = testbed_.call(machine, {{"SNAPSHOT"}}, kSnapshotPatience);
   if (reply.is_uncertain() || reply.is_transient_refusal()) return nullptr;
   if (reply.type != ServerReply::Type::string) {
     testbed_.fail(Check::reply, concat("SNAPSHOT got ", describe(reply)), testbed_.id_on(machine));
@@ -56,14 +56,27 @@ void BackupTasks::interrupt_snapshot(MachineId machine) {
       const std::optional<NodeStatus> status = testbed_.cluster.status(machine);
       return status && status->applied >= applied;
     };
-    if (!copy_snapshot(machine, {{"SNAPSHOT"}}) && testbed_.wait_for(has_recovered, kSecond) &&
-        copy_snapshot(machine, {{"SNAPSHOT"}}))
+    if (!copy_snapshot(machine) && testbed_.wait_for(has_recovered, kSecond) && copy_snapshot(machine))
       testbed_.milestones.count(Milestone::snapshot_after_crash);
   }
   clients_.resume();
 }
 
-/// The read makes the snapshot include every write that has been acknowledged.
+/// A read through the log can itself start a snapshot, so SNAPSHOT is retried without repeating the read.
+Backup BackupTasks::copy_fresh_snapshot(MachineId machine) {
+  constexpr int kAttempts = 5;
+  const auto starts = [&] { return testbed_.cluster.status(machine).value_or(NodeStatus{}).incarnation; };
+  const uint32_t starts_before = starts();
+  const ServerReply read = testbed_.call(machine, {{"GET", "operator"}}, kSnapshotPatience);
+  if (read.type != ServerReply::Type::string) return nullptr;
+  for (int attempt = 0; attempt < kAttempts; ++attempt) {
+    // A server that has restarted since the read may not have applied as much yet.
+    if (Backup file = copy_snapshot(machine)) return starts() == starts_before ? file : nullptr;
+    testbed_.sleep(20 * kMillisecond);
+  }
+  return nullptr;
+}
+
 bool BackupTasks::take_backup() {
   bool has_written = false;
   return testbed_.insist("a backup", [&] {
@@ -71,7 +84,7 @@ bool BackupTasks::take_backup() {
     // A store that has applied nothing has no snapshot.
     has_written = has_written || serves_write(testbed_, machine);
     const uint64_t began = recorder_.tick();
-    const Backup file = has_written ? copy_snapshot(machine, {{"GET", "operator"}, {"SNAPSHOT"}}) : nullptr;
+    const Backup file = has_written ? copy_fresh_snapshot(machine) : nullptr;
     if (file) backup_ = SavedBackup{file, began, recorder_.tick()};
     return file != nullptr;
   });

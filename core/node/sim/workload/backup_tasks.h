@@ -24,8 +24,10 @@ class BackupTasks {
     uint64_t began = 0, ended = 0;  ///< Order numbers.
   };
 
-  /// Sends `commands`, of which the last is SNAPSHOT, and copies the file. Returns null if that failed.
-  Backup copy_snapshot(MachineId machine, const std::vector<CommandWords>& commands);
+  /// Sends SNAPSHOT, and copies the file. Returns null if that failed.
+  Backup copy_snapshot(MachineId machine);
+  /// Returns a snapshot that includes every write acknowledged so far, or null.
+  Backup copy_fresh_snapshot(MachineId machine);
   void interrupt_snapshot(MachineId machine);
   bool take_backup();
   void restore_too_late(ServerEntry& server);
