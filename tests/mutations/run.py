@@ -7,7 +7,11 @@
 Each must be found within its number of seeds, in the default profile unless it names another, by the swarm on OmniPaxos
 or on the four kinds of Raft in turn. A search text that is not
 there exactly once means that the code has changed: the mistake must be planted anew. Prints a line per mistake; the last
-line is "N passed, N failed". Work happens in build/mutations/."""
+line is "N passed, N failed". Work happens in build/mutations/.
+
+The mutants of the real server, in server_mutants.py, are chosen and checked in the same way. `paxoscope fuzz --target server`
+must catch each of them within 2,000 seeds."""
+import functools
 import os
 import re
 import shutil
@@ -15,6 +19,10 @@ import subprocess
 import sys
 import time
 from pathlib import Path
+
+sys.dont_write_bytecode = True
+import server_runner
+from server_mutants import MUTANTS
 
 ROOT = Path(__file__).resolve().parents[2]
 WORK = ROOT / "build" / "mutations"
@@ -148,16 +156,31 @@ def try_one(edits, seeds, profile, protocol="omnipaxos"):
     return False, first
 
 
+@functools.cache
+def server_program():
+    return server_runner.build(ROOT, WORK / "server")
+
+
+def try_server(name, check):
+    """Returns (passed, what was seen)."""
+    problem = server_runner.mutated_files(ROOT)[1].get(name, "")
+    if check or problem:
+        return not problem, problem
+    return server_runner.try_mutant(server_program(), name)
+
+
 def main():
     check = sys.argv[1:2] == ["--check"]
     known = MISTAKES if check else {"none": ("Nothing is planted.", [], 1000, "default"), **MISTAKES}
-    names = sys.argv[2 if check else 1:] or known
+    names = sys.argv[2 if check else 1:] or [*known, *MUTANTS]
     passed = failed = 0
     for name in names:
-        if name not in known:
+        if name not in known and name not in MUTANTS:
             sys.exit(f"no such mistake: {name}")
-        sentence, edits, *played = known[name]
-        if check:
+        sentence, edits, *played = known.get(name) or (MUTANTS[name].fault, [])
+        if name in MUTANTS:
+            good, seen = try_server(name, check)
+        elif check:
             seen = plant(ROOT, edits)[1]
             good = not seen
         else:

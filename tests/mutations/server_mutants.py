@@ -1,0 +1,154 @@
+"""Faults that real servers have had, as edits that put them back.
+
+In a replacement, MUTANT stands for a condition that holds only while that mutant is selected, so one build
+serves them all.
+"""
+
+from typing import NamedTuple
+
+HOST = "core/node/host/"
+STORE = "core/node/store/"
+
+
+class Edit(NamedTuple):
+    path: str
+    search: str  # It must occur exactly once in the file.
+    replacement: str
+
+
+class Mutant(NamedTuple):
+    fault: str
+    protocol: str
+    edits: list[Edit]
+
+
+def unless_mutant(path: str, statement: str) -> Edit:
+    """Returns an edit that skips the statement that begins with this text."""
+    return Edit(path, statement, "if (!MUTANT) " + statement)
+
+
+def false_in_mutant(path: str, condition: str) -> Edit:
+    return Edit(path, condition, f"(!MUTANT && {condition})")
+
+
+def true_in_mutant(path: str, condition: str) -> Edit:
+    return Edit(path, condition, f"(MUTANT || {condition})")
+
+
+MUTANTS = {
+    "pipelined-order": Mutant(
+        "Writes are not numbered, and a cancelled one is proposed again after later ones.",
+        "raft-both",
+        [
+            Edit(
+                HOST + "host.cpp",
+                "submit_ordered(std::move(tagged), std::move(done));",
+                "if (MUTANT) return submit_unordered(std::move(tagged), std::move(done));\n"
+                "submit_ordered(std::move(tagged), std::move(done));",
+            ),
+            Edit(HOST + "host.cpp", "start.options.resubmit =", "start.options.resubmit = MUTANT ||"),
+        ],
+    ),
+    "register-order": Mutant(
+        "A register runs the pipelined requests of one connection concurrently.",
+        "register",
+        [false_in_mutant(HOST + "host.cpp", "!traits_.has_log && stream != 0")],
+    ),
+    "read-order": Mutant(
+        "A read that is retried is answered after a later read of the same connection.",
+        "raft-both",
+        [
+            Edit(
+                STORE + "requests.cpp",
+                "const bool confirmed = ending.kind == Ending::Kind::done;",
+                "const bool confirmed = !MUTANT && ending.kind == Ending::Kind::done;",
+            )
+        ],
+    ),
+    "join-after-compaction": Mutant(
+        "A joining server exits when it passes through an old configuration that lacks it.",
+        "raft-both",
+        [
+            Edit(HOST + "host.cpp", "const bool has_left = ", "const bool has_left = MUTANT ? facts_.left != 0 : "),
+            true_in_mutant(HOST + "host.cpp", "now_ms >= stays_until_ms_"),
+        ],
+    ),
+    "missed-join": Mutant(
+        "A server that was down during a join refuses the new server, even as its leader.",
+        "raft-both",
+        [true_in_mutant(HOST + "peer_admission.cpp", "!dialer_.dial_stranger(hello)")],
+    ),
+    "joiner-dropped": Mutant(
+        "A membership change also removes the servers that are still joining.",
+        "raft-both",
+        [false_in_mutant(HOST + "membership_plan.cpp", "(id == roster.self() || network.accepted(id))")],
+    ),
+    "restored-session-ids": Mutant(
+        "A restored cluster continues at its backup's position, and so issues session IDs again.",
+        "raft-both",
+        [unless_mutant(HOST + "backup_sender.cpp", "header.positions_from += restore_gap(")],
+    ),
+    "lease": Mutant(
+        "A leader's lease rests on its own options, not on promises of its followers.",
+        "raft-both",
+        [
+            Edit(
+                "core/raft/raft.h",
+                "uint64_t lease_end() const { return ",
+                "uint64_t lease_end() const { return !MUTANT && ",
+            ),
+            Edit(
+                "core/raft/raft.h",
+                "bool bound_by_promise() const { return ",
+                "bool bound_by_promise() const { return !MUTANT && ",
+            ),
+            unless_mutant("core/raft/raft_serve.h", "quiet_until_ = inherited_promise_ticks_;"),
+        ],
+    ),
+    "lease-after-pause": Mutant(
+        "A leader that was paused answers reads before it learns how much time has passed.",
+        "raft-both",
+        [
+            Edit(
+                HOST + "host.cpp",
+                "advance_clock(now_ms);\n  deliver_messages();",
+                "if (!MUTANT) advance_clock(now_ms);\n  deliver_messages();",
+            ),
+            Edit(
+                HOST + "host.cpp",
+                "  replica_->take(output_);\n",
+                "  replica_->take(output_);\n"
+                "  if (MUTANT && now_ms - replica_time_ms_ >= kTickMs) advance_clock(now_ms), scheduler_.wake();\n",
+            ),
+        ],
+    ),
+    "removal-guard": Mutant(
+        "A membership change is made although no majority of the new voters is reachable.",
+        "raft-both",
+        [true_in_mutant(HOST + "membership_requests.cpp", "plan.voters_to_probe == 0")],
+    ),
+    "torn-snapshot": Mutant(
+        "SNAPSHOT names a torn file that a crash has left at the same index.",
+        "raft-both",
+        [
+            false_in_mutant("core/node/files/state_files.cpp", "other.seed != name_.seed"),
+            Edit(
+                "core/node/files/state_files.cpp",
+                "  // Callers ask for a snapshot that they have written or read",
+                "  if (MUTANT && !files.empty()) return files.back().name(kStateEnding);\n"
+                "  // Callers ask for a snapshot that they have written or read",
+            ),
+            true_in_mutant(HOST + "snapshot_manager.cpp", "storage_.read_state(index)"),
+        ],
+    ),
+    "torn-transfer": Mutant(
+        "A snapshot that its sender cannot read to the end arrives as a shorter, complete one.",
+        "raft-both",
+        [false_in_mutant(HOST + "snapshot_sender.cpp", "transfer.parts->broke_off()")],
+    ),
+    "failed-watch": Mutant(
+        "A failed WATCH aborts a later, unrelated transaction.",
+        "raft-both",
+        [unless_mutant(STORE + "client_connection.cpp", "transaction_.forget_failed_watch();")],
+    ),
+}

@@ -1,0 +1,78 @@
+"""Builds `paxoscope` with all the server mutants, and runs `fuzz --target server` on one at a time."""
+
+import os
+import re
+import shutil
+import subprocess
+from pathlib import Path
+
+from server_mutants import MUTANTS
+
+MAX_SEEDS = 2000
+SELECTOR = "PAXOSCOPE_MUTANT"
+
+
+def condition(name: str) -> str:
+    """Returns a C++ expression that is true if the environment selects this mutant."""
+    selected = f'std::getenv("{SELECTOR}") && std::strcmp(std::getenv("{SELECTOR}"), "{name}") == 0'
+    return f"([] {{ static const bool selected = {selected}; return selected; }}())"
+
+
+def mutated_files(root: Path) -> tuple[dict[Path, str], dict[str, str]]:
+    """Returns the text of each file with all mutants, and the reason for each mutant that does not apply."""
+    texts: dict[Path, str] = {}
+    problems: dict[str, str] = {}
+    for name, mutant in MUTANTS.items():
+        for edit in mutant.edits:
+            path = root / edit.path
+            text = texts.get(path) or "#include <cstdlib>\n#include <cstring>\n" + path.read_text()
+            if text.count(edit.search) != 1:
+                problems[name] = f"{edit.path} contains {text.count(edit.search)} times: {edit.search}"
+                continue
+            texts[path] = text.replace(edit.search, edit.replacement.replace("MUTANT", condition(name)))
+    return texts, problems
+
+
+def build(root: Path, work: Path) -> Path:
+    """Builds a mutated copy of the source tree in `work`, and returns the program. Raises an error if that fails."""
+    source, binary = work / "source", work / "build"
+    shutil.rmtree(work, ignore_errors=True)
+    shutil.copytree(root, source, ignore=lambda at, _: ["build", ".git", "node_modules"] if Path(at) == root else [])
+    for path, text in mutated_files(source)[0].items():
+        path.write_text(text)
+    options = ["-DCMAKE_BUILD_TYPE=Release", "-DPAXOSCOPE_PARTS=programs", "-DPAXOSCOPE_HOCON=OFF"]
+    options.append(f"-DPAXOSCOPE_FETCH_DIR={root / 'build' / 'fetched'}")
+    for arguments in (
+        ["-S", str(source), "-B", str(binary), "-G", "Ninja", *options],
+        ["--build", str(binary), "--target", "paxoscope", "--parallel", str(os.cpu_count() or 1)],
+    ):
+        done = subprocess.run(["cmake", *arguments], capture_output=True, text=True, check=False)
+        if done.returncode != 0:
+            raise RuntimeError((done.stdout + done.stderr)[-4000:])
+    return binary / "paxoscope"
+
+
+def first_failure(program: Path, name: str, protocol: str, seeds: range) -> tuple[int, str] | None:
+    """Returns the first seed that fails with the mutant `name`, and its report."""
+    command = [str(program), "fuzz", "--target", "server", "--protocol", protocol]
+    command += ["--first-seed", str(seeds.start), "--seeds", str(len(seeds)), "--out", str(program.parent / "cases")]
+    with subprocess.Popen(command, env={**os.environ, SELECTOR: name}, stdout=subprocess.PIPE, text=True) as run:
+        for line in run.stdout or ():
+            if failure := re.match(r"seed (\d+) of \S+: (.*)", line):
+                run.kill()  # It would go on to shrink the case.
+                return int(failure[1]), failure[2]
+    if run.returncode != 0:
+        raise RuntimeError(f"{' '.join(command)} ended with status {run.returncode} and reported no seed")
+    return None
+
+
+def try_mutant(program: Path, name: str) -> tuple[bool, str]:
+    """Returns whether some seed fails with the mutant and passes without it, and what was seen."""
+    protocol = MUTANTS[name].protocol
+    seeds = range(1, MAX_SEEDS + 1)
+    while seeds and (failure := first_failure(program, name, protocol, seeds)):
+        seed, report = failure
+        if not first_failure(program, "none", protocol, range(seed, seed + 1)):
+            return True, f"seed {seed} of {protocol}: {report}"
+        seeds = range(seed + 1, seeds.stop)
+    return False, f"it survived {MAX_SEEDS} seeds of {protocol}"
