@@ -19,6 +19,7 @@ class Edit(NamedTuple):
 class Mutant(NamedTuple):
     fault: str
     protocol: str
+    checks: set[str]  # Only these count. A mutant changes the schedule, which may expose an unrelated failure.
     edits: list[Edit]
 
 
@@ -39,6 +40,7 @@ MUTANTS = {
     "pipelined-order": Mutant(
         "Writes are not numbered, and a cancelled one is proposed again after later ones.",
         "raft-both",
+        {"connection-order"},
         [
             Edit(
                 HOST + "host.cpp",
@@ -52,11 +54,13 @@ MUTANTS = {
     "register-order": Mutant(
         "A register runs the pipelined requests of one connection concurrently.",
         "register",
+        {"connection-order"},
         [false_in_mutant(HOST + "host.cpp", "!traits_.has_log && stream != 0")],
     ),
     "read-order": Mutant(
         "A read that is retried is answered after a later read of the same connection.",
         "raft-both",
+        {"connection-order"},
         [
             Edit(
                 STORE + "requests.cpp",
@@ -68,6 +72,7 @@ MUTANTS = {
     "join-after-compaction": Mutant(
         "A joining server exits when it passes through an old configuration that lacks it.",
         "raft-both",
+        {"membership"},
         [
             Edit(HOST + "host.cpp", "const bool has_left = ", "const bool has_left = MUTANT ? facts_.left != 0 : "),
             true_in_mutant(HOST + "host.cpp", "now_ms >= stays_until_ms_"),
@@ -76,21 +81,25 @@ MUTANTS = {
     "missed-join": Mutant(
         "A server that was down during a join refuses the new server, even as its leader.",
         "raft-both",
+        {"progress"},
         [true_in_mutant(HOST + "peer_admission.cpp", "!dialer_.dial_stranger(hello)")],
     ),
     "joiner-dropped": Mutant(
         "A membership change also removes the servers that are still joining.",
         "raft-both",
+        {"membership"},
         [false_in_mutant(HOST + "membership_plan.cpp", "(id == roster.self() || network.accepted(id))")],
     ),
     "restored-session-ids": Mutant(
         "A restored cluster continues at its backup's position, and so issues session IDs again.",
         "raft-both",
+        {"exactly-once", "lost-write"},
         [unless_mutant(HOST + "backup_sender.cpp", "header.positions_from += restore_gap(")],
     ),
     "lease": Mutant(
         "A leader's lease rests on its own options, not on promises of its followers.",
         "raft-both",
+        {"linearizability"},
         [
             Edit(
                 "core/raft/raft.h",
@@ -108,6 +117,7 @@ MUTANTS = {
     "lease-after-pause": Mutant(
         "A leader that was paused answers reads before it learns how much time has passed.",
         "raft-both",
+        {"linearizability"},
         [
             Edit(
                 HOST + "host.cpp",
@@ -125,11 +135,13 @@ MUTANTS = {
     "removal-guard": Mutant(
         "A membership change is made although no majority of the new voters is reachable.",
         "raft-both",
+        {"membership"},
         [true_in_mutant(HOST + "membership_requests.cpp", "plan.voters_to_probe == 0")],
     ),
     "torn-snapshot": Mutant(
         "SNAPSHOT names a torn file that a crash has left at the same index.",
         "raft-both",
+        {"backup"},
         [
             false_in_mutant("core/node/files/state_files.cpp", "other.seed != name_.seed"),
             Edit(
@@ -144,11 +156,13 @@ MUTANTS = {
     "torn-transfer": Mutant(
         "A snapshot that its sender cannot read to the end arrives as a shorter, complete one.",
         "raft-both",
+        {"agreement", "exactly-once", "lost-write", "recovery"},
         [false_in_mutant(HOST + "snapshot_sender.cpp", "transfer.parts->broke_off()")],
     ),
     "failed-watch": Mutant(
         "A failed WATCH aborts a later, unrelated transaction.",
         "raft-both",
+        {"reply"},
         [unless_mutant(STORE + "client_connection.cpp", "transaction_.forget_failed_watch();")],
     ),
 }

@@ -67,12 +67,13 @@ def first_failure(program: Path, name: str, protocol: str, seeds: range) -> tupl
 
 
 def try_mutant(program: Path, name: str) -> tuple[bool, str]:
-    """Returns whether some seed fails with the mutant and passes without it, and what was seen."""
+    """Returns whether some seed fails one of the mutant's checks and passes without it, and what was seen."""
     protocol = MUTANTS[name].protocol
     seeds = range(1, MAX_SEEDS + 1)
     while seeds and (failure := first_failure(program, name, protocol, seeds)):
         seed, report = failure
-        if not first_failure(program, "none", protocol, range(seed, seed + 1)):
+        is_expected = report.split()[0] in MUTANTS[name].checks
+        if is_expected and not first_failure(program, "none", protocol, range(seed, seed + 1)):
             return True, f"seed {seed} of {protocol}: {report}"
         seeds = range(seed + 1, seeds.stop)
     return False, f"it survived {MAX_SEEDS} seeds of {protocol}"
