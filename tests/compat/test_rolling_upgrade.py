@@ -37,7 +37,8 @@ class Workload:
 
     def check(self):
         for server in SERVER_IDS:
-            self.test.assertEqual({key: self.cluster.call("GET", key, server=server) for key in self.values}, self.values)
+            stored = {key: self.cluster.call("GET", key, server=server) for key in self.values}
+            self.test.assertEqual(stored, self.values)
 
 
 class RollingUpgradeTest(unittest.TestCase):
