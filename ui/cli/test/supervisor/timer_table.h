@@ -1,10 +1,10 @@
 // A node's interval timers, POSIX timers and timerfds. It makes no system calls.
 #pragma once
 
-#include <compare>
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <tuple>
 
 #include "ui/cli/test/supervisor/nanos.h"
 #include "ui/cli/test/supervisor/tasks.h"
@@ -17,7 +17,9 @@ struct TimerKey {
   Kind kind = Kind::alarm;
   int number = 0;  ///< The timer's ID, or its descriptor.
 
-  auto operator<=>(const TimerKey&) const = default;
+  bool operator<(const TimerKey& other) const {
+    return std::tie(process, kind, number) < std::tie(other.process, other.kind, other.number);
+  }
 };
 
 struct VirtualTimer {
