@@ -1,0 +1,105 @@
+"""A threaded node in each runtime repeats exactly, and does as much work as in real time."""
+
+import json
+import shlex
+import shutil
+import unittest
+
+from runs import PROGRAMS, PYTHON_NODE, RuntimeTest, deep
+
+NODE_NODE = ["node", PROGRAMS / "store.mjs"]
+
+
+class Runtimes(RuntimeTest):
+    def check_store(self, node):
+        real_time = self.start(node, "--seed", 1, "--real-time")
+        try:
+            virtual = self.assert_repeats(node)
+        finally:
+            real = self.finish(real_time)
+        self.assertEqual(virtual.failures, [])
+        self.assertFalse(real.summary["exact"])
+        # A busy machine can only lower the count in real time, and can only lengthen the run.
+        self.assertGreater(real.answered, 0)
+        rates = [run.answered / run.summary["simulated_s"] for run in (virtual, real)]
+        self.assertGreaterEqual(rates[0], 0.7 * rates[1])
+        self.assertGreaterEqual(virtual.answered, 10)
+        print(f"# | {self._testMethodName}: {virtual.answered} answers in virtual time, {real.answered} in real time")
+
+    def test_python(self):
+        self.check_store(PYTHON_NODE)
+
+    def test_go(self):
+        self.build("go", "build", "-buildvcs=false", "-o", self.scratch / "store", directory=PROGRAMS / "go")
+        self.check_store([self.scratch / "store"])
+
+    def test_node(self):
+        self.check_store(NODE_NODE)
+
+    @deep
+    def test_ruby(self):
+        self.check_store(["ruby", PROGRAMS / "store.rb"])
+
+    @deep
+    def test_java(self):
+        self.build("javac", "-d", self.scratch / "classes", "Store.java")
+        self.check_store(["java", "-cp", self.scratch / "classes", "Store"])
+
+    @deep
+    def test_cpp(self):
+        self.build("c++", "-pthread", "-o", self.scratch / "ticks-cpp", "ticks.cc")
+        self.assert_repeats([self.scratch / "ticks-cpp"])
+
+    @deep
+    @unittest.skipUnless(shutil.which("rustc"), "needs rustc")
+    def test_rust(self):
+        self.build("rustc", "-o", self.scratch / "ticks-rust", "ticks.rs")
+        self.assert_repeats([self.scratch / "ticks-rust"])
+
+    def test_another_seed_gives_other_random_numbers(self):
+        runs = [self.finish(self.start(PYTHON_NODE, "--seed", seed)) for seed in (1, 2)]
+        identifiers = [{rest.split()[2] for _, rest in run.prints("tick")} for run in runs]
+        self.assertTrue(all(identifiers))
+        self.assertEqual(identifiers[0] & identifiers[1], set())
+
+    def test_concurrent_jobs_give_the_same_runs(self):
+        runs = [self.finish(self.start(PYTHON_NODE, "--seeds", 4, "--jobs", jobs)) for jobs in (1, 4)]
+        self.assertEqual([run.code for run in runs], [0, 0])
+        self.assertEqual(runs[0].summary["fingerprint"], runs[1].summary["fingerprint"])
+
+
+class Wrappers(RuntimeTest):
+    def check_wrapper(self, node, **options):
+        self.assertEqual(self.assert_repeats(node, **options).failures, [])
+
+    def check_script(self, shell, text):
+        script = self.scratch / f"{self._testMethodName}.sh"
+        script.write_text(f"#!{shell}\n{text.replace('NODE', shlex.join(map(str, PYTHON_NODE)))}\n")
+        script.chmod(0o755)
+        self.check_wrapper([script])
+
+    def test_exec(self):
+        self.check_script("/bin/sh", 'echo "starting at $(date +%N) as $$" >&2; exec NODE')
+
+    def test_without_exec(self):
+        self.check_script("/bin/bash", 'echo "$RANDOM" >&2; sleep 0.1; NODE; echo ended >&2')
+
+    def test_pipeline_in_the_background(self):
+        self.check_script("/bin/sh", "exec 3<&0; cat <&3 | NODE | tee /dev/null & wait")
+
+    @deep
+    def test_go_run_works_in_virtual_time(self):
+        # It may not repeat: the go command reads the clock a varying number of times before the node starts.
+        self.build("go", "run", ".", directory=PROGRAMS / "go")  # This fills the build cache.
+        run = self.finish(self.start(["go", "run", "."], "--seed", 1, directory=PROGRAMS / "go"))
+        self.assertTrue(run.summary["exact"], run.summary["inexact_reason"])
+        self.assertEqual(run.failures, [])
+        self.assertGreaterEqual(run.answered, 10)
+
+    @deep
+    def test_npm_start(self):
+        package = self.scratch / "package"
+        package.mkdir()
+        (package / "package.json").write_text(json.dumps({"scripts": {"start": shlex.join(map(str, NODE_NODE))}}))
+        options = ["--silent", "--offline", "--no-update-notifier", "--cache=cache"]
+        self.check_wrapper(["npm", "start", *options], directory=package)
