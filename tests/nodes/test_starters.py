@@ -33,7 +33,7 @@ class StarterTest(NodeTest):
         if language != "cpp" or DEEP:  # A C++ build takes ten seconds.
             untouched = self.play(directory, build, command)
             self.assertEqual([failure["kind"] for failure in untouched.failures], ["stall"])
-            self.assertIn("election timeout", untouched.prints)
+            self.assertIn("election timeout in term 0", untouched.prints)
         (solution,) = (ELECTIONS / language).glob("raft.*")
         self.assertTrue((directory / solution.name).exists())
         shutil.copy(solution, directory)

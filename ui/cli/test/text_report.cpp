@@ -64,7 +64,11 @@ class TextTestReport final : public TestReport {
     if (setting.part_was_detected && plan.part != testing::parts_of(plan.front_end).back())
       say("Part '", testing::kPartNames[part + 1], "' does not seem to be implemented. If it is, add --part ",
           testing::kPartNames[part + 1], ".");
-    if (!plan.speaks_raft)
+    if (!plan.speaks_raft && plan.part != testing::Part::store)
+      say_wrapped(
+          "",
+          "No RequestVote was recognized. If your servers already send it, name its fields with --field.");
+    else if (!plan.speaks_raft)
       say_wrapped("",
                   "No RequestVote or AppendEntries was recognized, so the faults are random and Raft's rules "
                   "are not checked. "

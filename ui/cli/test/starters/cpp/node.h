@@ -30,7 +30,7 @@ inline void log_line(const std::string& text) {
   std::cerr << text + "\n";
 }
 
-/// Tells Paxoscope this server's true state, so that the lab can draw it.
+/// Tells Paxoscope this server's state, for the lab. If you use it, call it after every change.
 inline void report_state(const Json& state) {
   log_line("paxoscope-state " + state.dump());
 }

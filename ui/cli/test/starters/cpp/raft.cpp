@@ -16,10 +16,7 @@ class Raft {
   }
 
   /// Runs once, when the node knows its name and its peers.
-  void start() {
-    report_state({{"term", term_}, {"role", role_}});
-    reset_election_timer();
-  }
+  void start() { reset_election_timer(); }
 
  private:
   void reset_election_timer() {
@@ -30,7 +27,7 @@ class Raft {
 
   void on_election_timeout() {
     // Stage 1: start an election, with node_.call(peer, body, on_reply) for each of node_.peers().
-    log_line("election timeout");
+    log_line("election timeout in term " + std::to_string(term_));
     reset_election_timer();
   }
 

@@ -71,7 +71,7 @@ func Log(values ...any) {
 	fmt.Fprintln(os.Stderr, values...)
 }
 
-// ReportState tells Paxoscope this server's true state, so that the lab can draw it.
+// ReportState tells Paxoscope this server's state, for the lab. If you use it, call it after every change.
 func ReportState(state Body) {
 	Log("paxoscope-state", encode(state))
 }

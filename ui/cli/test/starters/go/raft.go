@@ -19,7 +19,6 @@ type Raft struct {
 
 // start runs once, when the node knows its name and its peers.
 func (r *Raft) start() {
-	ReportState(Body{"term": r.term, "role": r.role})
 	r.resetElectionTimer()
 }
 
@@ -30,7 +29,7 @@ func (r *Raft) resetElectionTimer() {
 
 func (r *Raft) onElectionTimeout() {
 	// Stage 1: start an election, with r.node.Call(peer, body, onReply) for each of r.node.Peers.
-	Log("election timeout")
+	Log("election timeout in term", r.term)
 	r.resetElectionTimer()
 }
 

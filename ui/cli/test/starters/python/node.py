@@ -42,7 +42,7 @@ def log(*values: object) -> None:
 
 
 def report_state(**state: object) -> None:
-    """Tells Paxoscope this server's true state, so that the lab can draw it."""
+    """Tells Paxoscope this server's state, for the lab. If you use it, call it after every change."""
     log("paxoscope-state", json.dumps(state))
 
 

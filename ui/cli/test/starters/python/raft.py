@@ -5,7 +5,7 @@ paxoscope test --part election -- python3 raft.py
 
 import random
 
-from node import Message, Node, Timer, log, report_state
+from node import Message, Node, Timer, log
 
 TEMPORARILY_UNAVAILABLE = 11
 
@@ -22,7 +22,6 @@ class Raft:
 
     def start(self) -> None:
         """Runs once, when the node knows its name and its peers."""
-        report_state(term=self.term, role=self.role)
         self.reset_election_timer()
 
     def reset_election_timer(self) -> None:
@@ -32,7 +31,7 @@ class Raft:
 
     def on_election_timeout(self) -> None:
         # Stage 1: start an election, with self.node.call(peer, body, on_reply) for each of self.node.peers.
-        log("election timeout")
+        log("election timeout in term", self.term)
         self.reset_election_timer()
 
     def on_client_request(self, request: Message) -> None:
