@@ -146,6 +146,26 @@ TEST_CASE("simulated network: peers notice a killed process at once, and a power
   CHECK(rebooted.simulation.count_of(FaultEffect::half_open_reset) == 1);
 }
 
+TEST_CASE("simulated network: with keepalive, an idle dialer notices a reboot or a dead link") {
+  Rig rig;
+  rig.dial();
+  rig.network.keep_alive(rig.dialer.socket);
+  rig.network.set_paused(1, true);
+  rig.run(10 * kSecondUs);
+  rig.network.set_paused(1, false);
+  CHECK_FALSE(rig.dialer.closed);
+  SUBCASE("a reboot") {
+    rig.network.power_off(1);
+    rig.network.power_on(1);
+    rig.run();
+  }
+  SUBCASE("a dead link") {
+    rig.network.cut(0, 1);
+    rig.run(Network::kDeadLinkUs);
+  }
+  CHECK(rig.dialer.closed);
+}
+
 TEST_CASE("simulated network: a reset loses what is in flight, and nothing arrives after the gap") {
   Rig rig;
   rig.dial();

@@ -28,6 +28,7 @@ namespace {
 
 constexpr size_t kReadBytes = 256u << 10;
 constexpr unsigned kDeadLinkMs = 3'000;  ///< nobody has taken what was sent
+constexpr int kKeepaliveSeconds = 1;
 
 /// A hello starts with a checksum over a random seed. About one in 10^8 looks like "GET /"; its sender then tries again with another.
 bool starts_like_http(std::string_view bytes) {
@@ -91,6 +92,8 @@ class Peers::Sender final : public OutgoingLink, public std::enable_shared_from_
       used->socket().set_option(tcp::no_delay(true), ignored);
       // Otherwise a connection over a link that was broken for long would sleep on for as long.
       platform::set_retransmission_timeout(used->socket().native_handle(), kDeadLinkMs);
+      // A server with nothing to send would never notice that its peer has rebooted, and the peer waits for its hello.
+      platform::enable_keepalive(used->socket().native_handle(), kKeepaliveSeconds);
       used->greet(self->to().host, [self, used](error_code failed) {
         if (used != self->socket_) return;
         if (failed) return self->on_broken("TLS handshake failed: " + used->describe(failed));

@@ -16,6 +16,7 @@
 #include <cerrno>
 #include <cstddef>
 #include <ctime>
+#include <initializer_list>
 
 namespace paxoscope::native::platform {
 
@@ -86,5 +87,19 @@ inline int set_retransmission_timeout(int socket, unsigned milliseconds) {
 }
 
 #endif
+
+/// Probes an idle TCP connection at this interval, and closes it if the other side has forgotten it or leaves
+/// several probes unanswered.
+inline int enable_keepalive(int socket, int seconds) {
+#ifdef __APPLE__
+  constexpr int kIdleOption = TCP_KEEPALIVE;
+#else
+  constexpr int kIdleOption = TCP_KEEPIDLE;
+#endif
+  for (const int option : {kIdleOption, TCP_KEEPINTVL})
+    if (::setsockopt(socket, IPPROTO_TCP, option, &seconds, sizeof seconds) != 0) return -1;
+  const int on = 1;
+  return ::setsockopt(socket, SOL_SOCKET, SO_KEEPALIVE, &on, sizeof on);
+}
 
 }  // namespace paxoscope::native::platform

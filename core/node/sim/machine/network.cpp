@@ -10,6 +10,7 @@ constexpr uint16_t kFirstPort = 7'101;
 constexpr TimeUs kRetransmitUs = 200 * kMillisecondUs;  ///< Linux's minimum.
 constexpr TimeUs kFirstSynRetransmitUs = kSecondUs;
 constexpr TimeUs kLastSynRetransmitUs = 4 * kSecondUs;
+constexpr TimeUs kKeepaliveUs = kSecondUs;
 /// Hashed sockets must not collide with the numbers of disks.
 constexpr uint64_t kFirstSocketPlace = uint64_t{1} << 32;
 
@@ -190,6 +191,26 @@ void Network::stall(SocketId from) {
   simulation_.count(FaultEffect::dead_link_timeout);
   sockets_[from & ~1U].silenced = true;
   abort(from, 0);
+}
+
+void Network::probe_later(SocketId from, TimeUs silence) {
+  simulation_.after(kKeepaliveUs, [this, from, silence = silence + kKeepaliveUs] {
+    const Socket& sender = sockets_[from];
+    if (sender.phase != Phase::open || sender.ended) return;
+    if (!sender.in_flight.empty()) return probe_later(from, 0);
+    if (is_reachable(from)) {
+      // A side that has closed normally still has its FIN to deliver, and the bytes before it.
+      const Socket& receiver = sockets_[from ^ 1];
+      const bool is_gone = receiver.phase == Phase::lost || receiver.phase == Phase::closed;
+      if (!is_gone || !receiver.in_flight.empty()) return probe_later(from, 0);
+      simulation_.count(FaultEffect::half_open_reset);
+      return abort(from, draw_latency(from ^ 1));
+    }
+    if (silence < kDeadLinkUs) return probe_later(from, silence);
+    simulation_.count(FaultEffect::dead_link_timeout);
+    sockets_[from & ~1U].silenced = true;
+    abort(from, 0);
+  });
 }
 
 void Network::unblock(SocketId socket) {

@@ -48,6 +48,8 @@ class Network {
   void listen(uint16_t port, Acceptor acceptor);
 
   SocketId dial(MachineId from, uint16_t port, SocketHandler& handler);
+  /// Probes a connected socket every second while it is idle, so that it notices a dead link or a reboot.
+  void keep_alive(SocketId socket) { probe_later(socket, 0); }
   /// Takes all of `bytes`. Returns false if they exceed the send buffer; on_writable() follows. What a
   /// client writes arrives in one piece, so that the driver decides where its commands are divided.
   bool write(SocketId socket, std::string bytes);
@@ -140,6 +142,8 @@ class Network {
   void schedule_transmit(SocketId from, TimeUs delay);
   void transmit(SocketId from);
   void stall(SocketId from);
+  /// `silence` is how long the earlier probes have gone unanswered.
+  void probe_later(SocketId from, TimeUs silence);
   /// Drops what the socket has in flight, and tells its handler after `delay` that it is closed.
   void abort(SocketId socket, TimeUs delay);
   void notify_after(SocketId socket, TimeUs delay);

@@ -34,7 +34,10 @@ class PeerPort::Outgoing final : public OutgoingLink,
   }
 
   // The host may close the link during these calls.
-  void on_connected(SocketId /*socket*/) override { shared_from_this()->OutgoingLink::on_connected(); }
+  void on_connected(SocketId socket) override {
+    process_.network.keep_alive(socket);
+    shared_from_this()->OutgoingLink::on_connected();
+  }
   void on_received(SocketId /*socket*/, std::string_view bytes) override {
     shared_from_this()->OutgoingLink::on_received(bytes);
   }
