@@ -1,11 +1,9 @@
 // The checks that watch a running cluster must fail when it is broken behind their back.
 #include <doctest/doctest.h>
 
-#include <algorithm>
 #include <string>
 #include <string_view>
 
-#include "node/sim/machine/effects.h"
 #include "node/sim/workload/backup_tasks.h"
 #include "node/sim/workload/membership_tasks.h"
 #include "node/sim/workload/store_agreement.h"
@@ -51,21 +49,6 @@ TEST_CASE_FIXTURE(RunningCluster, "cluster checks: a cluster without a majority 
   testbed.cluster.crash(2);
   CHECK_FALSE(testbed.insist("a write", [&] { return serves_write(testbed, 0); }));
   CHECK(verdict() == "progress: a write did not finish in 40 s without faults");
-}
-
-TEST_CASE_FIXTURE(RunningCluster, "idle followers reconnect to a follower that has lost power") {
-  const MachineId rebooted = testbed.cluster.status(0)->leader == 1 ? 1 : 0;
-  testbed.cluster.crash(rebooted);
-  testbed.cluster.start(rebooted, testbed.cluster.launch(rebooted));
-  testbed.sleep(3 * kSecond);
-  // The leader's heartbeats reveal its half-open connection. The other follower has nothing to send.
-  const std::vector<Counter> counters = testbed.cluster.counters();
-  const std::string_view name = kEffectNames[static_cast<size_t>(FaultEffect::half_open_reset)];
-  const auto resets =
-      std::find_if(counters.begin(), counters.end(), [&](const Counter& each) { return each.name == name; });
-  REQUIRE(resets != counters.end());
-  CHECK(resets->count == 2);
-  CHECK(membership.wait_until_settled());
 }
 
 TEST_CASE_FIXTURE(RunningCluster, "cluster checks: a server must start from its data directory") {

@@ -157,7 +157,7 @@ TEST_CASE("simulated network: with keepalive, an idle dialer notices a reboot or
   SUBCASE("a reboot") {
     rig.network.power_off(1);
     rig.network.power_on(1);
-    rig.run();
+    rig.run(2 * kSecondUs);
   }
   SUBCASE("a dead link") {
     rig.network.cut(0, 1);

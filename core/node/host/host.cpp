@@ -502,8 +502,21 @@ void Host::propose_once(CommandId id, std::string_view entry, Done done) {
 void Host::change_voters(const std::vector<ServerId>& voters, bool forced, Done done) {
   if (!traits_.reconfigures)
     return done({Ending::Kind::refused, identity().protocol + " does not support membership changes"});
-  start_membership_change(plan_voter_change(voters, forced, members(), roster_, ports_.network),
-                          std::move(done));
+  const auto plan = [this, voters, forced] {
+    return plan_voter_change(voters, forced, members(), roster_, ports_.network);
+  };
+  const Result<MembershipPlan, Ending> first_plan = plan();
+  const ServerSet joining = roster_.wanted() & ~members();
+  if (!first_plan || (joining & ~std::get<Wish>(first_plan->change).members) == 0)
+    return start_membership_change(first_plan, std::move(done));
+  // The change abandons a join. If this server lags, that join may have finished and made a voter, so a read
+  // brings this server up to date first.
+  read([this, plan, seen = std::pair(members(), roster_.wanted()), done = std::move(done)](Ending ending) {
+    if (ending.kind == Ending::Kind::unknown) ending.kind = Ending::Kind::never;
+    if (ending.kind != Ending::Kind::done) return done(std::move(ending));
+    if (seen != std::pair(members(), roster_.wanted())) return done({Ending::Kind::never, kRosterChanged});
+    start_membership_change(plan(), done);
+  });
 }
 
 void Host::promote_learner(ServerId id, bool forced, Done done) {
