@@ -13,6 +13,7 @@ if ! has_command actionlint; then
   PATH=$scratch/actionlint/bin:$PATH
 fi
 check actionlint actionlint .github/workflows/*.yml
+# shellcheck disable=SC2016  # the backticks are Markdown's
 sed -n '/^```yaml$/,/^```$/{/^```/!p}' web/docs/teaching.md >"$scratch/autograder.yml"
 check "the teaching guide's workflow" actionlint "$scratch/autograder.yml"
 finish
