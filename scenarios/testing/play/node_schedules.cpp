@@ -109,9 +109,10 @@ Steps old_entry(Strike& /*strike*/) {
           strand_leader(3),
           {[](Strike& s) {
              s.separate(server_bit(s.rival));
+             // A leader whose requests are all dropped learns of the later term only from a vote request.
              s.drop([&s](const Message& sent) {
                return sent.from == s.leader ? spreads_own_entry(s, sent)
-                                            : has_type(&sent, RaftType::vote_request);
+                                            : has_type(&sent, RaftType::vote_request) && sent.to != s.leader;
              });
              s.hold([&s](const Message& sent) { return carries_entries(accepted_append(s, &sent)); });
            },

@@ -52,6 +52,10 @@ ScheduleStep commit_at(ServerId Strike::*role, uint32_t commands) {
 
 ScheduleStep replace_leader(ServerId Strike::*deposed, ServerId Strike::*successor) {
   return {[=](Strike& s) {
+            // A test of nodes has too few seeds to waste a strike on an unplanned election.
+            const ServerId leader = s.status().leader();
+            if (s.transcript().front_end.clients && leader != 0 && leader != s.*successor)
+              s.*deposed = leader;
             s.separate(server_bit(s.*deposed));
             s.favor(s.*successor);
           },

@@ -29,7 +29,8 @@ bool rival_elected(Strike& s, const Message* sent);
 /// Sends commands to the server in `role`, and waits until it has applied that many entries.
 ScheduleStep commit_at(ServerId Strike::*role, uint32_t commands);
 
-/// Cuts off the server in `deposed`, and lets only the one in `successor` ask for votes.
+/// Cuts off the server in `deposed`, and lets only the one in `successor` ask for votes. Among nodes, a third
+/// server that has become the leader takes the role of `deposed` first.
 ScheduleStep replace_leader(ServerId Strike::*deposed, ServerId Strike::*successor);
 
 /// Leaves the leader in a minority with uncommitted entries, and waits for the majority to elect a rival.
