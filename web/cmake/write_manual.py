@@ -100,7 +100,7 @@ def rewrite_links(main: Element, source: Path) -> None:
         if name := page_name(target):
             link.set("href", f"{name}#{url.fragment}" if url.fragment else name)
         elif target.parent == SCENARIOS and target.suffix == ".toml":
-            protocol = tomllib.loads(target.read_text(encoding="utf-8"))["protocol"]
+            protocol = tomllib.loads(target.read_text(encoding="utf-8"))["protocols"][0]
             link.set("href", f"../index.html#v1/{target.stem}/{protocol}")
         else:
             link.tag = "span" if len(link) else "code"
