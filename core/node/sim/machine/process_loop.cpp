@@ -22,7 +22,11 @@ void ProcessLoop::after(TimeUs delay, Action action) {
 }
 
 void ProcessLoop::after_ms(int64_t delay_ms, Action action) {
-  after(clock_.time_until(now_us() + delay_ms * 1'000, simulation_.now()), std::move(action));
+  // A replica without a timer asks for more than a year, which would overflow the clock's arithmetic. No run
+  // lasts a day.
+  constexpr int64_t kMaxDelayMs = 86'400'000;
+  const int64_t deadline_us = now_us() + std::min(delay_ms, kMaxDelayMs) * 1'000;
+  after(clock_.time_until(deadline_us, simulation_.now()), std::move(action));
 }
 
 void ProcessLoop::post(Action action) {
