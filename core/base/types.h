@@ -28,8 +28,11 @@ inline constexpr ServerId kMaxServerId = 64;
 /// A set of servers as a bit mask: bit (id - 1).
 using ServerSet = uint64_t;
 
-/// `id` must be 0, which is in no set, or at most kMaxServerId.
-constexpr ServerSet server_bit(ServerId id) { return id == 0 ? 0 : ServerSet{1} << (id - 1); }
+/// The simulator gives the addresses up to this one to the twins of Byzantine servers (base/address.h).
+inline constexpr ServerId kLastTwinAddress = kMaxServerId + kMaxServers;
+
+/// A twin has its server's bit, so a set counts identities. Neither 0 nor a client's address is in any set.
+constexpr ServerSet server_bit(ServerId id) { return id - 1 < kLastTwinAddress ? ServerSet{1} << ((id - 1) % kMaxServerId) : 0; }
 constexpr bool contains(ServerSet set, ServerId id) { return (set & server_bit(id)) != 0; }
 constexpr uint32_t count_of(ServerSet set) { return static_cast<uint32_t>(std::popcount(set)); }
 /// The lowest id of a set; 0: it is empty.

@@ -14,6 +14,8 @@ extern const ProtocolKind kSingleValueKind;
 extern const ProtocolKind kRegisterKind;
 /// Servers commit each transaction everywhere or nowhere. The simulator sees a log of outcomes.
 extern const ProtocolKind kAtomicCommitKind;
+/// Servers agree on a log of signed requests although some of them lie, and clients compare their replies.
+extern const ProtocolKind kByzantineLogKind;
 
 /// Returns the kind that the protocol names. If it names none, the kind follows from its traits.
 const ProtocolKind& kind_of(const ProtocolInfo& protocol);

@@ -47,6 +47,16 @@ struct MessageBrief {
   ShortText command = {};
 };
 
+/// What a message of a Byzantine fault-tolerant protocol is about.
+struct MessageSlot {
+  uint64_t request = 0;  ///< Command::identity() of the request that it names; 0 for none or a null request.
+  uint32_t index = 0;
+  uint8_t phase = 0;  ///< Its column in ByzantineSupport::phases(), counted from 1; 0 for none.
+  uint8_t forged_name = 0;  ///< If its signature is not genuine, the server that it claims to come from.
+
+  bool operator==(const MessageSlot&) const = default;
+};
+
 /// Returns the stable ID of the type of a MessageLabel, MessageView or ArrowRecord. Scenario files,
 /// actions, breakpoints and traces name messages by it. Where no ID is set, as for a message that was read
 /// from a trace, the name serves as one.

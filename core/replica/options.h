@@ -34,6 +34,16 @@ struct Roles {
   bool operator==(const Roles&) const = default;
 };
 
+/// The settings of a protocol that tolerates Byzantine faults.
+struct ByzantineOptions {
+  uint32_t tolerated = 0;            ///< f. 0: the most that n servers can tolerate, (n - 1) / 3.
+  uint32_t checkpoint_interval = 4;  ///< A checkpoint follows every index that is a multiple of this.
+  uint32_t window = 8;               ///< The distance between the watermarks; at least the checkpoint interval.
+  uint32_t replies = 0;              ///< The matching replies that a client waits for. 0: f + 1.
+
+  bool operator==(const ByzantineOptions&) const = default;
+};
+
 struct ReplicaOptions {
   TimeUs tick_us = 1'000;          ///< for those who look; the protocol counts ticks
   uint32_t election_ticks = 100;   ///< a round of OmniPaxos' election; Raft's least timeout
@@ -62,6 +72,7 @@ struct ReplicaOptions {
   std::optional<bool> pre_vote = {};  ///< Overrides whether this Raft server uses PreVote.
   ServerSet learners = 0;          ///< The servers that receive the log without a vote in the first configuration.
   SwitchSet optimizations = {};    ///< Which are on, by position in TextbookInfo::optimizations. All are, by default.
+  ByzantineOptions byzantine = {};
 };
 
 struct QuorumSizes {

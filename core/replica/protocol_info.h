@@ -39,6 +39,8 @@ struct ProtocolTraits {
   bool has_learners = false;  ///< Members can receive the log without a vote: Replica::set_learners.
   bool epochs_are_terms = false;  ///< An epoch is named by its number alone (Epoch::is_term).
   bool rotates_leaders = false;   ///< Members lead in turn, so an epoch's number determines its leader.
+  /// It tolerates Byzantine faults: messages are signed, and clients send and receive messages of their own (Protocol::byzantine).
+  bool signs_messages = false;
 };
 
 /// The settings (ReplicaOptions) and calls that have an effect on a protocol, so that a host can warn about the others.
@@ -65,6 +67,7 @@ struct SupportedOptions {
   bool initial_logs = false;  ///< Protocol::preloaded returns a disk.
   bool initial_votes = false;      ///< Protocol::preloaded uses InitialState::voted_for.
   bool initial_acceptors = false;  ///< Protocol::preloaded takes an acceptor's promise and its one accepted value.
+  bool byzantine = false;          ///< ReplicaOptions::byzantine has an effect.
 };
 
 struct ProtocolInfo {

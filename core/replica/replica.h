@@ -21,6 +21,8 @@
 
 namespace paxoscope {
 
+class ByzantineSupport;  // replica/byzantine_support.h
+class Signer;            // replica/signature.h
 struct HeldValue;    // view/futures.h
 struct LogWindow;    // view/observation.h
 struct MessageView;
@@ -184,6 +186,7 @@ struct Start {
   /// there, so that its new proposals and sessions are not mistaken for old ones. Its votes and promises stay lost.
   uint32_t forgotten_starts = 0;
   LineTracer lines = {};  ///< Receives the pseudo-code lines that the server executes, including those of its start.
+  const Signer* signer = nullptr;  ///< Its key, which it must copy. Only the simulator supplies one.
 };
 
 /// What is said of a message in a timeline: cheap enough for every one.
@@ -195,6 +198,7 @@ struct MessageLabel {
   MessageTraits traits = {};
   LogIndex acknowledged = 0;   ///< With Persisted::entries: the index that it acknowledges.
   MessageBrief brief = {};
+  MessageSlot slot = {};
 };
 
 /// A row of the table of protocols.
@@ -218,6 +222,8 @@ class Protocol {
   virtual Result<std::unique_ptr<Durable<T>>> read(std::string_view bytes) const = 0;
   /// Returns a disk that holds the given log, or null if the protocol cannot start from one.
   virtual std::unique_ptr<Durable<T>> preloaded(const InitialState<T>&) const { return nullptr; }
+  /// Returns null unless the protocol tolerates Byzantine faults (ProtocolTraits::signs_messages).
+  virtual const ByzantineSupport* byzantine() const { return nullptr; }
 
  protected:
   ~Protocol() = default;

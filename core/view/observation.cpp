@@ -3,6 +3,7 @@
 #include <cinttypes>
 #include <cstdio>
 
+#include "base/address.h"
 #include "base/text.h"
 #include "view/describe_text.h"
 #include "view/roles.h"
@@ -44,6 +45,8 @@ std::string duration_label(TimeUs duration_us) {
 std::string server_label(ServerId id) {
   if (id == 0) return kNone;
   if (id <= 26) return std::string(1, static_cast<char>('A' + id - 1));
+  if (is_twin(id)) return server_label(identity_of(id)) + "′";
+  if (is_client(id)) return "k" + std::to_string(client_number(id));
   return std::to_string(id);
 }
 

@@ -11,6 +11,7 @@
 #include "base/types.h"
 #include "replica/message_facts.h"
 #include "replica/protocol_words.h"
+#include "view/byzantine_view.h"
 #include "view/election.h"
 #include "view/shadow_log.h"
 
@@ -18,7 +19,7 @@ namespace paxoscope {
 
 /// "5·A", of a term "5"; from configuration 2 on "c2 1·A"; "–" for none. Colour on screen always means an epoch.
 std::string epoch_label(const Epoch& epoch);
-/// "A" for 1, "B" for 2…; "–" for 0.
+/// "A" for 1, "B" for 2…; "–" for 0; "A′" for a twin and "k1" for a client (base/address.h).
 std::string server_label(ServerId id);
 struct Observation;
 /// Returns the name that a recorded program gives the server, or else its letter.
@@ -122,6 +123,7 @@ struct LogCell {
   TransactionVote vote = TransactionVote::none;
   TransactionOutcome outcome = TransactionOutcome::undecided;
   bool removed = false;          ///< The server has just deleted this entry, although it had to keep it.
+  AgreementPhase phase = AgreementPhase::none;  ///< Set only by protocols that collect certificates.
 };
 
 /// A register as one server holds it.
@@ -199,6 +201,9 @@ struct ServerView {
   bool proposes = true;               ///< False for a Paxos server that has no proposer role.
   std::string name = {};              ///< What a recorded program calls this server, such as "S0". Empty: its letter.
   bool inferred = false;              ///< Its state was inferred from its messages, so it may be out of date.
+  std::vector<CertificateView> certificates = {};  ///< Ascending by index, then by kind.
+  LogIndex low_watermark = 0;
+  LogIndex high_watermark = 0;  ///< 0: the protocol has no watermarks.
 
   /// The next field. `durable`: a crash leaves it.
   void show(std::string name, FieldValue value, bool durable = false) {
@@ -241,6 +246,9 @@ struct MessageView {
   LogIndex acknowledged = 0;   ///< With Persisted::entries: the index that it acknowledges.
   Epoch fencing_epoch = {};    ///< What the receiver compares with its own epoch; none if the message is never stale.
   bool held = false;           ///< The network holds it back on purpose.
+  MessageSlot slot = {};
+  TrayState tray = TrayState::sent;  ///< If it is waiting or withheld, it has not left its sender, and `deliver_us` means nothing.
+  LieKind lie = LieKind::none;       ///< How its Byzantine sender altered it.
 };
 
 /// Why something changed: the rule, the values it looked at, what caused it.
@@ -324,6 +332,7 @@ struct ClientView {
   TimeUs every_us = 0;     ///< closed loop: from an end to the next operation; open: from one to the next
   std::string mix;         ///< "put 1, get 1"
   uint32_t waiting = 0;    ///< operations without an answer
+  ClientProgress progress = {};  ///< Filled only if ByzantineView::is_signed.
 };
 
 /// What a client asked and saw, from invocation to response.
@@ -390,7 +399,7 @@ struct ChosenView {
 
 struct ProtocolKind;  // replica/protocol_kind.h
 
-/// The whole picture. Servers ascend by id; links are ordered by (from, to); messages by id.
+/// The whole picture. Servers ascend by id, so twins come last; links are ordered by (from, to); messages by id.
 struct Observation {
   std::string protocol;  ///< "omnipaxos"
   ProtocolWords words;
@@ -416,6 +425,7 @@ struct Observation {
   bool retries = true;                 ///< With a shadow log: a cancelled proposal is proposed again automatically.
   std::vector<FutureLife> lives = {};  ///< Of the open futures and the latest settled ones, oldest first.
   const ProtocolKind* kind = nullptr;  ///< Null if the protocol names none; read it with kind_of() (kinds/kinds.h).
+  ByzantineView byzantine = {};
 };
 
 /// "sealed", "running", "joint, not committed": how a configuration stands.

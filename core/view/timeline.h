@@ -29,6 +29,8 @@ struct ArrowRecord {
   MessageTraits traits = {};
   MessageBrief brief = {};     ///< brief_text() in view/message_text.h turns it into text.
   bool held = false;           ///< The network held it back on purpose.
+  LieKind lie = LieKind::none;  ///< How its Byzantine sender altered it.
+  MessageSlot slot = {};
 };
 
 /// A server leads with a ballot, or asks for it, from `from_us` until `to_us` (or still: `to_us` < 0).

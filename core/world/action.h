@@ -19,6 +19,15 @@
 //   client add A closed 50ms put 1          client add A open 20ms put 1, get 1                   client remove k2
 //   retry off      retry on                 (whether servers propose a cancelled entry again)
 //   spare F                                 (starts one more server, which a reconfiguration can make a member)
+//   byzantine A                             (the invariants no longer cover A, and the actions below become possible)
+//   twin A         twin A empty             (starts A', a copy of A or an instance with an empty disk: partition A,B|A',C)
+//   play A         play A off               (marks A, and holds the messages that it sends in a tray)
+//   send 42        send Commit A>C          send all                        withhold 42  withhold Commit A>C
+//   lie 42 request y=2                      lie Commit A>C request y=2      (alters a held or travelling message, and sends it)
+//   lie every Commit A>C next-index         withhold every Commit A>C       (from now on; also A>all, A>clients, and "message"
+//   honest A                                (ends A's standing lies)         for every name)
+// The lies are request [TEXT], next-view, previous-view, next-index, previous-index, far-index, wrong-reply, omit-certificate,
+// invent-certificate [TEXT], corrupt-snapshot and forge D [TEXT]. A client is named as in k1: lie Reply A>k1 wrong-reply.
 #pragma once
 
 #include <cstdint>
@@ -29,6 +38,7 @@
 #include "base/hash.h"
 #include "base/result.h"
 #include "base/types.h"
+#include "replica/lie.h"
 #include "world/mix.h"
 
 namespace paxoscope {
@@ -42,6 +52,7 @@ enum class ActionKind : uint8_t {
   reconfigure, snapshot, trim, set_disk,
   add_client, remove_client,
   set_retry, add_spare,
+  mark_byzantine, add_twin, play_as, send_held, withhold, lie, stop_lying,
 };
 
 /// A link, both ways or from `a` to `b` only.
@@ -68,6 +79,11 @@ struct Action {
   OperationMix mix{};         ///< add_client: what it asks for
   TimeUs hold_us = 0;         ///< Time that passes before the action, with all messages, timers and disks paused.
   std::vector<uint64_t> more_messages = {};  ///< drop: further messages besides `message_id`, all different.
+  // The Byzantine actions name their server in `a`, and a message as `deliver` does. `amount` is 1 for "twin A empty" and "play A",
+  // and 0 for "twin A" and "play A off". "send all" names no message.
+  std::vector<ServerSet> twin_groups = {};  ///< partition: the twins in each of `groups`; empty if it names no twin.
+  Lie lie = {};
+  bool standing = false;  ///< lie, withhold: it concerns all later messages, which `text`, `a` and `b` name as in StandingLie.
 
   /// It concerns all messages of a name that are still to be sent.
   bool slows_kind() const { return kind == ActionKind::delay && message_id == 0 && a == 0; }

@@ -128,6 +128,7 @@ struct WorldConfig {
   std::vector<InitialLog> initial_logs = {};         ///< At most one for each server; the others start empty.
   bool textbook = false;  ///< Turns off every optimization that `optimizations` does not turn on.
   std::vector<OptimizationChoice> optimizations = {};  ///< At most one for each ID.
+  ByzantineOptions byzantine = {};
 
   /// Returns whether any server has a disk latency.
   bool writes_take_time() const;

@@ -29,6 +29,7 @@ enum class PanelId : uint8_t {
   exam_answers,
   prints,
   failure,
+  traitor,
   first_custom,
 };
 
