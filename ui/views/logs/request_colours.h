@@ -1,0 +1,37 @@
+// What colour stands for in a protocol that signs its messages. While requests compete for an index, it
+// stands for the request, and views are neutral. At all other times it stands for the view, as usual.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "ui/kit/theme.h"
+
+namespace paxoscope::ui {
+
+/// The colours of one moment. Construct it once for each view and frame. It refers to its arguments.
+class RequestColours {
+ public:
+  RequestColours(const Observation& seen, const Timeline& timeline);
+
+  /// Returns whether colour stands for requests. It never does in a protocol without signatures.
+  bool competing() const { return !rivals_.empty(); }
+  /// Returns the colours of a message, entry or vote that names `request` in `epoch`. Pass 0 for something
+  /// that names no request, such as a server. Always show the request's name beside its colour.
+  EpochColours of(uint64_t request, const Epoch& epoch) const;
+
+ private:
+  struct Rival {
+    uint64_t request = 0;
+    size_t colour = 0;
+  };
+
+  const Timeline& timeline_;
+  std::vector<Rival> rivals_;
+};
+
+/// Returns a request's text, such as "x=1", or a description if the observation does not hold the text.
+std::string request_name(const Observation& seen, uint64_t request);
+
+}  // namespace paxoscope::ui
