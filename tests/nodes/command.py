@@ -34,7 +34,6 @@ seed = "1"
 part = "store"
 servers = 3
 election_timeout_us = 200000
-faults_until_us = 500000
 command_interval_us = 50000
 max_commands = 20
 """
@@ -152,22 +151,30 @@ class NodeTest(unittest.TestCase):
         self.assertEqual(outcome.code, 0, outcome.output + outcome.errors)
         return outcome
 
-    def short_case(self, command, directory=None):
+    def short_case(self, command, directory=None, length_us=500_000):
         """Returns the flags for one brief run without faults, which needs no measurement of the election timeout."""
         path = self.new_directory() / "case.toml"
         path.write_text(
             f"program = {json.dumps(str(directory or self.new_directory()))}\n"
-            f"command = {json.dumps(list(map(str, command)), ensure_ascii=False)}\n{SHORT_CASE}"
+            f"command = {json.dumps(list(map(str, command)), ensure_ascii=False)}\n"
+            f"faults_until_us = {length_us}\n{SHORT_CASE}"
         )
         return ["--replay", path]
+
+    def long_case(self, command, directory=None):
+        """Returns the flags for a run that is meant to end early. On a busy machine, a short one could end first."""
+        return self.short_case(command, directory, length_us=30_000_000)
 
     def play(self, command, *flags, directory=None, **variables):
         return self.run_json([], *self.short_case(command, directory), *flags, **variables)
 
-    def failure(self, command, *flags, **variables):
-        outcome = self.play(command, *flags, **variables)
+    def play_until_failure(self, command, *flags, directory=None, **variables):
+        outcome = self.run_json([], *self.long_case(command, directory), *flags, **variables)
         self.assertEqual(outcome.code, 1, outcome.output + outcome.errors)
-        return outcome.failures[0]
+        return outcome
+
+    def failure(self, command, *flags, **variables):
+        return self.play_until_failure(command, *flags, **variables).failures[0]
 
     def refusal(self, command, *flags, **variables):
         """Returns the one line of error for a program that cannot be tested."""

@@ -56,7 +56,7 @@ class HygieneTest(NodeTest):
     def test_a_child_in_another_session_is_killed_too(self):
         def check(time):
             sign = self.new_directory() / "sign"
-            outcome = self.play(self.wrapped([*MISFIT, "init", "has_child", sign, "in-own-session"]), *time)
+            outcome = self.play(self.wrapped([*MISFIT, "start", "has_child", sign, "in-own-session"]), *time)
             self.assertEqual(outcome.code, 0)
             self.assertTrue(sign.exists())
 
@@ -66,7 +66,7 @@ class HygieneTest(NodeTest):
         def check(case):
             number, time = case
             sign = self.new_directory() / "sign"
-            process, temporary = self.start([], *self.short_case(self.looping_command(sign)), *time)
+            process, temporary = self.start([], *self.long_case(self.looping_command(sign)), *time)
             try:
                 self.wait_until(lambda: sign.exists() or process.poll() is not None, "the node did not begin to loop")
             finally:
@@ -117,7 +117,7 @@ class HygieneTest(NodeTest):
 
 class StartTest(NodeTest):
     def test_a_slow_start_takes_none_of_the_runs_time(self):
-        outcome = self.play([*MISFIT, "start", "works", "0.1", *EXITS], *REAL_TIME)
+        outcome = self.play_until_failure([*MISFIT, "start", "works", "0.1", *EXITS], *REAL_TIME)
         self.assertEqual([line.get("t", 0) for line in outcome.trace if line.get("text") == "has started"], [0] * 3)
 
     def test_each_server_has_its_own_directory_without_the_users_data(self):
@@ -135,7 +135,7 @@ class StartTest(NodeTest):
 
         def check(case):
             command, time = case
-            outcome = self.play(command, *time, directory=directory)
+            outcome = self.play_until_failure(command, *time, directory=directory)
             self.assertEqual(outcome.prints, ["finds ['code', 'config.json', 'run']"] * 3)
 
         cases = [(["./run"], REAL_TIME), (["run"], TIMES[0]), ([sys.executable, "-B", *arguments], TIMES[0])]

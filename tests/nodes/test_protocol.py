@@ -98,7 +98,7 @@ class ProtocolTest(NodeTest):
         pieces = ["\ufeff\n\r\n  " + line[:20], line[20:-1], "\r", "\n"]
 
         def check(time):
-            outcome = self.play([*MISFIT, "init", "writes", *pieces, *EXITS], *time)
+            outcome = self.play_until_failure([*MISFIT, "init", "writes", *pieces, *EXITS], *time)
             self.assertIn("exit status 3", outcome.failures[0]["text"])
             self.assertEqual([line["name"] for line in outcome.trace if line.get("k") == "send"][0], "init")
 
@@ -140,7 +140,7 @@ class ProtocolTest(NodeTest):
         ]
 
         def check(time):
-            outcome = self.play([*MISFIT, "init", "says", "\n".join(lines), *EXITS], *time)
+            outcome = self.play_until_failure([*MISFIT, "init", "says", "\n".join(lines), *EXITS], *time)
             states = [line for line in outcome.trace if line.get("k") == "state" and line["s"] == 1]
             self.assertEqual([state["role"] for state in states if "role" in state][-1], "leader")
             self.assertEqual([state["promised"] for state in states if "promised" in state][-1], 5)
