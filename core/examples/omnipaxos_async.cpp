@@ -2,7 +2,7 @@
 // writes leave through callbacks, and append() returns a future. The files are created in the working
 // directory.
 #include <paxoscope/library/driver.h>
-#include <paxoscope/node/files/storage_file.h>
+#include <paxoscope/node/storage_file/storage_file.h>
 
 #include <future>
 #include <iostream>
