@@ -58,6 +58,7 @@ struct Selection {
   Item chosen;          ///< a clicked message, which the inspector shows, or a proposal, until something else is clicked
   ArmedAction armed = ArmedAction::none;
   ServerSet picked = 0;  ///< The servers that have been clicked for a partition's first side.
+  ServerSet picked_twins = 0;  ///< The servers whose twins have been clicked for it.
   /// While Pending is open, the messages in its list. The cluster marks each with its position, counted from 1.
   std::vector<uint64_t> numbered_messages;
 

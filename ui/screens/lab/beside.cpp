@@ -128,6 +128,7 @@ void BesideLab::on_side(Context& context, size_t side, const std::function<void(
   selection_.pinch = shared.pinch;
   selection_.armed = shared.armed;
   selection_.picked = shared.picked;
+  selection_.picked_twins = shared.picked_twins;
   timeline_.from_us = context.timeline_view.from_us;
   timeline_.to_us = context.timeline_view.to_us;
   Context right{frame, selection_, timeline_, memory_, context.semantics, commands, context.animating};
@@ -136,6 +137,7 @@ void BesideLab::on_side(Context& context, size_t side, const std::function<void(
   shared.eyes = selection_.eyes;
   shared.armed = selection_.armed;
   shared.picked = selection_.picked;
+  shared.picked_twins = selection_.picked_twins;
   shared.gesture |= selection_.gesture;
   shared.legend = std::max(shared.legend, std::exchange(selection_.legend, uint8_t{0}));
   context.timeline_view.from_us = timeline_.from_us;

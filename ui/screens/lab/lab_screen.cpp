@@ -343,7 +343,7 @@ void LabScreen::handle_keys(Context& context) {
 /// Closes the topmost thing. Menus, the legend and gestures handle the key themselves.
 void LabScreen::handle_escape() {
   if (std::exchange(selection_.armed, ArmedAction::none) != ArmedAction::none) {
-    selection_.picked = 0;
+    selection_.picked = selection_.picked_twins = 0;
     return;
   }
   if (more_menu_is_open(memory_) || selection_.gesture || selection_.menu.kind != Item::Kind::none ||

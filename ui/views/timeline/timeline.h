@@ -19,6 +19,9 @@ struct TimelineView {
   uint64_t anchor_event = 0;     ///< The event around which the timeline in event order is laid out.
   uint64_t followed_event = 0;   ///< The playhead's event when the timeline in event order last followed it.
   float event_zoom = 1;          ///< Scales the gaps between events.
+  bool phases = false;           ///< It groups messages by phase instead, if the protocol names its phases.
+  uint64_t pinned_view = 0;      ///< With `pinned_index`, what the phase diagram shows; 0 follows the playhead.
+  LogIndex pinned_index = 0;
   TimeUs length_us() const { return to_us - from_us; }
 };
 
