@@ -30,7 +30,9 @@ struct ArrowRecord {
   MessageBrief brief = {};     ///< brief_text() in view/message_text.h turns it into text.
   bool held = false;           ///< The network held it back on purpose.
   LieKind lie = LieKind::none;  ///< How its Byzantine sender altered it.
+  TrayState tray = TrayState::sent;  ///< If it is waiting or withheld, it has not left its sender, and `end_us` equals `sent_us`.
   MessageSlot slot = {};
+  uint64_t released_event = 0;  ///< The event that sent it from the tray or altered it; 0 if none did.
 };
 
 /// A server leads with a ballot, or asks for it, from `from_us` until `to_us` (or still: `to_us` < 0).
