@@ -54,8 +54,9 @@ constexpr GlossaryTerm kTerms[] = {
            "The ability to keep serving requests. A majority-based protocol is available only while a majority "
            "of its servers is running and sufficiently connected."),
     define("Backup", "",
-           "In Viewstamped Replication, a replica that is not the primary. It corresponds to a follower in Raft.",
-           "backup backups", "vr"),
+           "In Viewstamped Replication and PBFT, a replica that is not the primary. It corresponds to a "
+           "follower in Raft.",
+           "backup backups", "vr pbft"),
     define("Ballot", "ballot number, proposal number, round number",
            "A unique, totally ordered identifier for one attempt to propose or lead, made of a number and a "
            "server ID. A higher ballot supersedes all lower ones.",
@@ -77,9 +78,10 @@ constexpr GlossaryTerm kTerms[] = {
            "The time that a server takes to send a request to all others and receive their replies. Raft "
            "needs it to be much shorter than the election timeout, which in turn must be much shorter than the mean "
            "time between failures (MTBF)."),
-    define("Byzantine fault", "BFT, Byzantine fault tolerance, PBFT",
+    define("Byzantine fault", "BFT, Byzantine fault tolerance, traitor, liar",
            "A fault in which a server behaves arbitrarily, for example by lying. Tolerating f such servers "
-           "takes 3f + 1 in all. None of the protocols in Paxoscope tolerates them."),
+           "takes 3f + 1 in all. PBFT tolerates them; Paxos and Raft do not.",
+           "byzantine traitor"),
     define("Cancellation", "cancelled future",
            "The guarantee that a proposed entry will never be decided. A proposer may give this guarantee once it knows "
            "that a majority has accepted a higher ballot's log without the entry; a timeout or an AcceptSync "
@@ -91,9 +93,17 @@ constexpr GlossaryTerm kTerms[] = {
     define("CAP theorem", "",
            "The result that during a network partition, a replicated service cannot both remain linearizable and "
            "answer every request at every running server."),
+    define("Certificate", "prepared certificate, quorum certificate",
+           "Signed votes from a quorum that all say the same thing, which any server can verify. In PBFT, a "
+           "prepared certificate is the primary's PrePrepare and 2f matching Prepares from backups.",
+           "certificate certificates", "pbft"),
     define("Chained scenario", "",
            "A partial partition in which three servers form a chain, so that the two ends cannot reach each "
            "other. In some protocols the ends keep deposing each other through the server in the middle."),
+    define("Checkpoint", "stable checkpoint",
+           "In PBFT, the state after a certain index, whose digest every server signs. It is stable once a "
+           "quorum has signed the same digest, and the log up to that index can then be discarded.",
+           "checkpoint checkpoints", "pbft"),
     define("CheckQuorum", "",
            "A Raft extension in which a leader steps down if it has not heard from a majority within an election "
            "timeout. The Raft dissertation describes it, and the name is etcd's.",
@@ -118,6 +128,11 @@ constexpr GlossaryTerm kTerms[] = {
            "An entry is committed once it is guaranteed to be in the log of every future leader, so it is safe "
            "to apply. The commit index is the highest index that a server knows to be committed.",
            "commit commits committed", "raft vr"),
+    define("Commit phase", "",
+           "The third phase of PBFT. A prepared server sends Commit to all, and the request is committed there "
+           "once it has 2f + 1 matching Commits. Enough correct servers are then prepared for every later view "
+           "to keep the request.",
+           "commit commits committed", "pbft"),
     define("Commit record", "commit point",
            "The coordinator's durable record that a transaction has committed. Writing it is the moment at which "
            "two-phase commit decides."),
@@ -143,6 +158,10 @@ constexpr GlossaryTerm kTerms[] = {
            "In two-phase commit, the server that collects the votes and decides each transaction. In a quorum "
            "register, the server that receives a client's request and runs its two phases.",
            "coordinator coordinators", "register 2pc"),
+    define("Correct server", "honest server, non-faulty server",
+           "A server that follows the protocol. A Byzantine fault-tolerant protocol makes its guarantees only "
+           "about correct servers. In Paxoscope, a correct server may still crash and restart.",
+           "correct"),
     define("Counterexample", "",
            "A concrete sequence of events that ends in the violation of an invariant."),
     define("Crash", "crash-recovery, crash-stop, crash fault",
@@ -156,6 +175,10 @@ constexpr GlossaryTerm kTerms[] = {
     define("Deterministic simulation", "simulator, seed",
            "Running a whole cluster in one process with a simulated clock, network and disks. The same scenario "
            "and random seed always produce the same run."),
+    define("Digest", "cryptographic hash",
+           "A short fingerprint of a request or a state. Nobody can find other content with the same digest, "
+           "so a vote for the digest is a vote for the content.",
+           "digest digests", "pbft"),
     define("Disruptive server", "",
            "An isolated or removed Raft server that keeps incrementing its term and deposes a healthy leader "
            "when its messages get through."),
@@ -177,6 +200,10 @@ constexpr GlossaryTerm kTerms[] = {
     define("Election timeout", "election timer, randomized timeout",
            "How long a follower waits without hearing from a leader before it starts an election. Raft "
            "randomizes it to make split votes unlikely."),
+    define("Equivocation", "equivocate",
+           "Telling different servers conflicting things, such as two requests for one index, or voting for "
+           "two candidates in one term.",
+           "equivocate equivocates equivocation"),
     define("Exactly-once semantics", "at-most-once, at-least-once",
            "The guarantee that a command takes effect once, however often it is sent. It combines client retries "
            "with duplicate detection in the state machine."),
@@ -319,6 +346,10 @@ constexpr GlossaryTerm kTerms[] = {
            "A log entry with no command. A Raft leader appends one at the start of its term, and a Multi-Paxos "
            "leader uses them to fill gaps.",
            "no-op no-ops", kLogs),
+    define("Null request", "",
+           "A request that does nothing. A new PBFT primary proposes it for an index at which no ViewChange "
+           "reports a prepared request, so that later indexes can execute.",
+           "null", "pbft"),
     define("OmniPaxos", "",
            "A replicated log protocol that separates leader election, log replication and reconfiguration. It "
            "makes progress as long as one server is quorum-connected."),
@@ -334,14 +365,26 @@ constexpr GlossaryTerm kTerms[] = {
     define("Paxos", "single-decree Paxos, basic Paxos, Synod",
            "Lamport's consensus algorithm for choosing a single value. A proposer first collects promises from a "
            "quorum of acceptors, then asks them to accept a value."),
+    define("PBFT", "Practical Byzantine Fault Tolerance",
+           "Castro and Liskov's protocol for replicating a state machine on 3f + 1 servers, of which f may be "
+           "Byzantine. It orders each request in three phases: pre-prepare, prepare and commit.",
+           "pbft"),
     define("Persistent state", "stable storage, currentTerm, votedFor",
            "State that a server writes to disk and recovers after a crash, such as Raft's currentTerm, votedFor "
            "and log."),
     define("Pipelining", "",
            "Sending further entries without waiting for earlier ones to be acknowledged."),
+    define("Pre-prepare phase", "pre-prepared",
+           "The first phase of PBFT, in which the primary assigns an index to a request. A backup accepts at "
+           "most one request for each view and index.",
+           "preprepare pre-prepared", "pbft"),
     define("Prepare phase", "phase 1",
            "The first phase of Paxos, in which a proposer collects promises for its ballot and learns which "
            "values may already have been chosen."),
+    define("Prepared request", "",
+           "In PBFT, a request for which a server holds a prepared certificate. No other request can be "
+           "prepared at that index in the same view, but a later view may still replace it.",
+           "prepared", "pbft"),
     define("Presumed abort", "",
            "The convention that a transaction without a commit record has aborted. The coordinator then need not "
            "persist an abort or collect acknowledgements for it."),
@@ -350,9 +393,9 @@ constexpr GlossaryTerm kTerms[] = {
            "term. A server that cannot win then cannot depose the leader. The Raft dissertation writes Pre-Vote, and etcd PreVote.",
            "prevote", "raft"),
     define("Primary", "",
-           "The leader in Viewstamped Replication. It is not elected: the role rotates among the replicas with "
-           "the view number.",
-           "primary primaries", "vr"),
+           "The leader in Viewstamped Replication and PBFT. It is not elected: the role rotates among the "
+           "replicas with the view number.",
+           "primary primaries", "vr pbft"),
     define("Promise", "",
            "An acceptor's commitment not to accept any lower ballot. It also reports what the acceptor has "
            "already accepted.",
@@ -426,6 +469,10 @@ constexpr GlossaryTerm kTerms[] = {
     define("Shadow log", "shadow entry",
            "A record of the proposer, counter and ballot of each proposal, kept beside the log. It tells a proposer whether "
            "its entry was decided or never will be. It comes from a design proposal for the OmniPaxos library, not from the paper."),
+    define("Signature", "digital signature, authentication, forgery",
+           "Proof that a particular server or client wrote a message. Anyone can verify it or pass it on, but "
+           "nobody else can create it. It shows who said something, not that it is true.",
+           "signature signatures signed signs"),
     define("Single-server membership change", "",
            "A Raft reconfiguration that adds or removes one voter at a time. Every old majority then overlaps "
            "every new majority, so no joint configuration is needed."),
@@ -447,7 +494,8 @@ constexpr GlossaryTerm kTerms[] = {
     define("State Machine Safety", "",
            "The invariant that no two servers apply different entries at the same index."),
     define("State transfer", "",
-           "In Viewstamped Replication, the way a lagging replica fetches the operations that it has missed."),
+           "In Viewstamped Replication and PBFT, the way a lagging replica fetches the operations or the "
+           "snapshot that it has missed."),
     define("Stop-sign", "",
            "The last log entry of a configuration in OmniPaxos. It names the next configuration's members; once "
            "it is decided, the old log is sealed.",
@@ -467,6 +515,10 @@ constexpr GlossaryTerm kTerms[] = {
     define("Transaction", "",
            "A unit of work that takes effect either completely (it commits) or not at all (it aborts).",
            "transaction transactions", "2pc"),
+    define("Twins", "twin",
+           "Two copies of a server that run the ordinary code under one identity. Each talks to different "
+           "servers, so together they behave like one Byzantine server that equivocates.",
+           "twin twins"),
     define("Two-phase commit", "2PC",
            "An atomic commit protocol: a coordinator collects every participant's vote, then announces the outcome. "
            "Unlike consensus, it needs all servers rather than a majority, and blocks if the coordinator fails."),
@@ -480,12 +532,13 @@ constexpr GlossaryTerm kTerms[] = {
     define("Validity", "",
            "The safety property of consensus stating that the decided value is one that was proposed. It is SC1 in the Omni-Paxos paper."),
     define("View", "view number",
-           "In Viewstamped Replication, a numbered period with one fixed primary. It corresponds to a term in "
-           "Raft.",
-           "view views", "vr"),
+           "In Viewstamped Replication and PBFT, a numbered period with one fixed primary. It corresponds to a "
+           "term in Raft.",
+           "view views", "vr pbft"),
     define("View change", "",
-           "The procedure by which Viewstamped Replication replaces its primary. The next primary collects logs "
-           "from a majority and adopts the most recent one."),
+           "The procedure that replaces the primary. In Viewstamped Replication, the next primary collects "
+           "logs from a majority and adopts the most recent one. In PBFT, it collects certificates from a "
+           "quorum, and the backups check what it derives from them."),
     define("Viewstamped Replication", "VR, VSR",
            "A primary-backup replication protocol by Oki and Liskov. The primary orders requests, and a view "
            "change replaces it when it fails."),
@@ -496,6 +549,10 @@ constexpr GlossaryTerm kTerms[] = {
            "A Raft server's support for one candidate. A server casts at most one vote per term and writes it to "
            "disk before replying.",
            "vote votes voted", "raft"),
+    define("Watermarks", "low watermark, high watermark",
+           "In PBFT, the bounds of the indexes that a server accepts. The low watermark is its latest stable "
+           "checkpoint, and the high watermark is a fixed distance above it.",
+           "watermark watermarks", "pbft"),
     define("Write-ahead log", "WAL",
            "An append-only file in which a server records each change before acting on it, so that it can "
            "rebuild its state after a crash."),

@@ -37,6 +37,7 @@ const std::vector<Vocabulary>& vocabularies() {
       {"multipaxos", {"ballot", "ballots"}},
       {"vr", {"commit", "commits", "committed"}},
       {"2pc", {"commit", "commits", "committed"}},
+      {"pbft", {"commit", "commits", "committed"}},
   };
   return kAll;
 }
@@ -57,7 +58,7 @@ std::set<std::string> foreign_words(const Scenario& scenario) {
 }
 
 /// A text that names a protocol may use that protocol's terms, as in "Raft calls this a term".
-bool names_a_protocol(const std::string& text) { return !phrase_in(text, {"Raft", "Paxos", "Viewstamped"}).empty(); }
+bool names_a_protocol(const std::string& text) { return !phrase_in(text, {"Raft", "Paxos", "Viewstamped", "PBFT"}).empty(); }
 
 /// "R5", "R5.term"
 bool is_rule_name(const std::string& word) {
