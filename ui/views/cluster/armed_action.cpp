@@ -10,10 +10,11 @@
 namespace paxoscope::ui {
 namespace {
 
-ServerSet unpicked_servers(const Context& context) {
-  ServerSet all = 0;
-  for (const ServerView& server : context.frame.observation.servers) all |= server_bit(server.id);
-  return all & ~context.selection.picked;
+InstanceSet unpicked_servers(const Context& context) {
+  InstanceSet others;
+  for (const ServerView& server : context.frame.observation.servers)
+    if (!picked_instances(context.selection).has(server.id)) others.add(server.id);
+  return others;
 }
 
 /// Prefers the election timeout. A leader has none, so its other timer fires instead.
@@ -29,6 +30,8 @@ std::string next_write(const Observation& observation) {
   uint32_t proposed = 0;
   for (const OperationView& operation : observation.operations)
     if (operation.client == 0) proposed = std::max(proposed, operation.number);
+  // With signed requests, the user's writes come from clients like all others.
+  if (observation.byzantine.is_signed) proposed = static_cast<uint32_t>(observation.operations.size());
   return concat(std::string(1, "xyz"[proposed % 3]), "=", proposed + 1);
 }
 
@@ -42,7 +45,7 @@ void toggle_armed(Context& context, ArmedAction action) {
 
 void disarm(Context& context) {
   context.selection.armed = ArmedAction::none;
-  context.selection.picked = 0;
+  context.selection.picked = context.selection.picked_twins = 0;
   context.animating = true;
 }
 
@@ -58,7 +61,7 @@ std::string armed_prompt(const Context& context) {
       return "Click the server whose timeout expires";
     case ArmedAction::partition:
       if (!can_apply_partition(context)) return "Click the servers on one side of the partition";
-      return concat("Add more servers, or press Apply to cut off ", labels_of(context.selection.picked));
+      return concat("Add more servers, or press Apply to cut off ", instance_labels(picked_instances(context.selection)));
   }
   return {};
 }
@@ -70,7 +73,7 @@ bool act_on_server(Context& context, ServerId id) {
     case ArmedAction::none:
       return false;
     case ArmedAction::partition:
-      context.selection.picked ^= server_bit(id);
+      (is_twin(id) ? context.selection.picked_twins : context.selection.picked) ^= server_bit(id);
       context.semantics.say(armed_prompt(context));
       context.animating = true;
       return true;
@@ -94,14 +97,29 @@ bool act_on_server(Context& context, ServerId id) {
   return true;
 }
 
+std::string instance_labels(const InstanceSet& instances) {
+  std::vector<ServerId> addresses;
+  for (const ServerId id : servers_in(instances.originals | instances.twins)) {
+    if (contains(instances.originals, id)) addresses.push_back(id);
+    if (contains(instances.twins, id)) addresses.push_back(twin_address(id));
+  }
+  return labels_of(addresses);
+}
+
+Action partition_between(const InstanceSet& one, const InstanceSet& other) {
+  Action action{.kind = ActionKind::partition, .groups = {one.originals, other.originals}};
+  if ((one.twins | other.twins) != 0) action.twin_groups = {one.twins, other.twins};
+  return action;
+}
+
 bool can_apply_partition(const Context& context) {
-  return context.selection.armed == ArmedAction::partition && context.selection.picked != 0 &&
-         unpicked_servers(context) != 0;
+  return context.selection.armed == ArmedAction::partition && picked_instances(context.selection) != InstanceSet{} &&
+ unpicked_servers(context) != InstanceSet{};
 }
 
 void apply_partition(Context& context) {
   perform(context,
-          {.kind = ActionKind::partition, .groups = {context.selection.picked, unpicked_servers(context)}});
+          partition_between(picked_instances(context.selection), unpicked_servers(context)));
   disarm(context);
 }
 

@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "base/address.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {
@@ -19,6 +20,14 @@ void disarm(Context& context);
 std::string armed_prompt(const Context& context);
 /// Applies the waiting action to a server that the user has clicked. Returns false if none is waiting.
 bool act_on_server(Context& context, ServerId id);
+
+/// Returns the servers and twins that have been clicked for a partition's first side.
+inline InstanceSet picked_instances(const Selection& selection) {
+  return {selection.picked, selection.picked_twins};
+}
+/// Returns "A, A′, B".
+std::string instance_labels(const InstanceSet& instances);
+Action partition_between(const InstanceSet& one, const InstanceSet& other);
 
 /// Returns whether the picked servers leave someone on each side of a partition.
 bool can_apply_partition(const Context& context);

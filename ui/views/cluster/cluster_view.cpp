@@ -7,6 +7,8 @@
 #include "base/text.h"
 #include "ui/kit/layout_recorder.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/cluster/byzantine_tags.h"
+#include "ui/views/cluster/client_box.h"
 #include "ui/views/cluster/clients.h"
 #include "ui/views/cluster/configurations.h"
 #include "ui/views/cluster/gestures.h"
@@ -17,6 +19,8 @@
 #include "ui/views/cluster/server_labels.h"
 #include "ui/views/cluster/stage_zoom.h"
 #include "ui/views/cluster/status_label.h"
+#include "ui/views/logs/byzantine_marks.h"
+#include "ui/views/logs/request_colours.h"
 #include "ui/views/recording/tested_frame.h"
 #include "ui/views/regions/region_plan.h"
 #include "ui/views/regions/region_view.h"
@@ -39,13 +43,14 @@ struct ClusterMemory {
       drawn_pairs;  ///< Those that have a line of their own: with regions, only the pairs within one.
   std::vector<Capsule> capsules;
   uint64_t event = 0;
-  std::array<Epoch, kMaxServers + 1> epochs;
-  std::array<double, kMaxServers + 1> epoch_raised_s;
+  std::array<Epoch, kLastTwinAddress + 1> epochs;
+  std::array<double, kLastTwinAddress + 1> epoch_raised_s;
   ClusterMemory() { epoch_raised_s.fill(-10); }
 };
 
-StageMetrics metrics_of(const ClusterStyle& style) {
+StageMetrics metrics_of(const Observation& seen, const ClusterStyle& style) {
   StageMetrics metrics;
+  metrics.clients = client_box_size(seen, style);
   metrics.title = style.top_margin;
   if (style.labels == ClusterStyle::Labels::status) return metrics;
   metrics.spreads = true;
@@ -63,13 +68,15 @@ StageMetrics metrics_of(const ClusterStyle& style) {
 /// servers do, so that they stay in place while their labels change.
 void update_layout(const Frame& frame, const Rect& area, const ClusterStyle& style, ClusterMemory& memory) {
   const Observation& seen = frame.observation;
-  uint64_t membership = 0;
-  for (const ServerView& server : seen.servers) membership |= server_bit(server.id);
+  InstanceSet instances;
+  for (const ServerView& server : seen.servers) instances.add(server.id);
+  uint64_t membership = hash_of(instances.originals, instances.twins);
   std::vector<ServerSet> regions;
-  if (style.labels == ClusterStyle::Labels::status)
+  // Regions share one line for all their links, which cannot show a partition between two twins.
+  if (style.labels == ClusterStyle::Labels::status && instances.twins == 0)
     for (const ShownRegion& region : shown_regions(frame)) regions.push_back(region.servers);
   for (const ServerSet servers : regions) membership = hash_of(membership, servers);
-  const StageMetrics metrics = metrics_of(style);
+  const StageMetrics metrics = metrics_of(seen, style);
   const bool same_cluster = memory.scale == scale() && memory.membership == membership;
   if (same_cluster && memory.area == area && memory.metrics == metrics) return;
   memory.glide_start = std::move(memory.layout);
@@ -84,7 +91,7 @@ void update_layout(const Frame& frame, const Rect& area, const ClusterStyle& sty
   }
   std::vector<ServerId> servers;
   servers.reserve(seen.servers.size());
-  for (const ServerView& server : seen.servers) servers.push_back(server.id);
+  for (const ServerView* server : servers_in_display_order(seen)) servers.push_back(server->id);
   memory.layout = lay_out_stage(area, servers, scale(), metrics);
 }
 
@@ -103,6 +110,8 @@ StageLayout blend_layouts(const StageLayout& from, StageLayout to, float share) 
     to.links[i].from = lerp(from.links[i].from, to.links[i].from, share);
     to.links[i].to = lerp(from.links[i].to, to.links[i].to, share);
   }
+  for (size_t i = 0; i < std::min(from.client_links.size(), to.client_links.size()); ++i)
+    to.client_links[i].from = lerp(from.client_links[i].from, to.client_links[i].from, share);
   return to;
 }
 
@@ -112,6 +121,7 @@ class ClusterPainter {
       : context_(context),
         seen_(context.frame.observation),
         style_(style),
+        colours_(seen_, context.frame.timeline),
         memory_(context.memory.of<ClusterMemory>(concat("cluster ", style.instance))),
         area_(area),
         field_{{area.min.x, area.min.y + px(style.top_margin)}, area.max},
@@ -167,7 +177,7 @@ class ClusterPainter {
     const bool stepped = interactive_ && event - memory_.event <= 400;
     const bool advanced = event > memory_.event && (frame.playing || stepped);
     for (const ServerView& server : seen_.servers) {
-      if (server.id > kMaxServers) continue;
+      if (server.id > kLastTwinAddress) continue;
       Epoch& last = memory_.epochs[server.id];
       if (advanced && server.epoch && !(server.epoch == last))
         memory_.epoch_raised_s[server.id] = frame.now_s;
@@ -180,7 +190,7 @@ class ClusterPainter {
   /// none.
   float ripple_of(const ServerView& server) {
     constexpr double kRippleSeconds = 0.48;
-    if (server.id > kMaxServers || context_.frame.reduced_motion || !drawing_on_screen()) return -1;
+    if (server.id > kLastTwinAddress || context_.frame.reduced_motion || !drawing_on_screen()) return -1;
     const double age = context_.frame.now_s - memory_.epoch_raised_s[server.id];
     if (age < 0 || age >= kRippleSeconds) return -1;
     context_.animating = true;
@@ -191,6 +201,7 @@ class ClusterPainter {
   void place_parts() {
     const bool status = style_.labels == ClusterStyle::Labels::status;
     if (style_.keep_clear.width() > 0) obstacles_.push_back(style_.keep_clear);
+    if (layout_.clients.width() > 0) obstacles_.push_back(layout_.clients);
     for (const ServerView& server : seen_.servers) {
       const NodePlace* place = layout_.node(server.id);
       if (place == nullptr) continue;
@@ -203,7 +214,7 @@ class ClusterPainter {
     }
     for (const LabelPart& part : label_parts_) obstacles_.push_back(part.rect);
     if (status) place_status_parts();
-    if (style_.clients) clients_ = place_clients(context_.frame, layout_, field_, style_, obstacles_);
+    if (style_.clients && !seen_.byzantine.is_signed) clients_ = place_clients(context_.frame, layout_, field_, style_, obstacles_);
     for (const ClientPill& client : clients_) obstacles_.push_back(client.rect);
     merge_links(seen_.links, memory_.pairs);
     memory_.drawn_pairs = memory_.pairs;
@@ -222,6 +233,7 @@ class ClusterPainter {
                          [&](const ShownConfiguration& one) { return overlap(one.key, label.facts); });
     });
     for (const NodePlace& label : inner_labels_) obstacles_.push_back(label.facts);
+    byzantine_tags_ = place_byzantine_tags(seen_, layout_, obstacles_);
   }
 
   /// A hovered dot shows a card instead of a label, which might move it away from the pointer. A numbered
@@ -262,13 +274,16 @@ class ClusterPainter {
       describe_configurations(context_, configurations_, area_);
     }
     draw_links(context_, layout_, memory_.drawn_pairs, memory_.capsules, style_, obstacles_, result_.symbols);
+    if (style_.messages) draw_client_links(context_.frame, layout_);
     if (interactive_) {
       light_gesture(context_, layout_);
       draw_chosen_rings(context_, layout_);
     }
-    if (layout_.crowns_above) draw_crowns(context_, layout_);
+    if (layout_.crowns_above) draw_crowns(context_, layout_, colours_);
     for (const ClientPill& client : clients_) draw_client(context_, client, layout_);
-    draw_messages(context_, layout_, memory_.capsules, style_, result_.symbols);
+    if (layout_.clients.width() > 0) draw_client_box(context_, layout_, style_);
+    for (const ByzantineTag& tag : byzantine_tags_) draw_byzantine_tag(tag);
+    draw_messages(context_, layout_, memory_.capsules, style_, colours_, result_.symbols);
     draw_region_latencies(seen_, regions_);
     for (const ServerView& server : seen_.servers) {
       const NodePlace* place = layout_.node(server.id);
@@ -276,13 +291,13 @@ class ClusterPainter {
       const CanvasGroup group([&] {
         return concat("Server ", server_name(seen_, server.id), ": ", server_state(server, seen_));
       });
-      draw_node(context_, layout_, *place, server, ripple_of(server), style_);
+      draw_node(context_, layout_, *place, server, ripple_of(server), style_, colours_);
       if (status && is_known(server.id))
-        draw_status_label(context_, *place, layout_.radius, server, quorum_marks);
+        draw_status_label(context_, *place, layout_.radius, server, quorum_marks, colours_);
       for (const NodePlace& label : inner_labels_)
-        if (label.id == server.id) draw_inner_label(context_, label, layout_.radius, server, quorum_marks);
+        if (label.id == server.id) draw_inner_label(context_, label, layout_.radius, server, quorum_marks, colours_);
       for (const LabelPart& part : label_parts_)
-        if (part.server == &server) draw_label_part(context_, part, style_, result_.symbols);
+        if (part.server == &server) draw_label_part(context_, part, style_, colours_, result_.symbols);
       note_symbols(server, quorum_marks);
     }
     if (interactive_ && context_.selection.eyes == 0) draw_difference_marks(context_, layout_);
@@ -292,6 +307,7 @@ class ClusterPainter {
     SymbolSet& symbols = result_.symbols;
     const bool down = server.status == ServerStatus::down;
     symbols.add(Symbol::down, down);
+    symbols.add(Symbol::byzantine, is_byzantine(seen_, server.id));
     symbols.add(Symbol::timer, style_.timers == ClusterStyle::Timers::all);
     symbols.add(Symbol::quorum, quorum_marks && server.has_quorum_mark);
     if (server.role != Role::leader || down) return;
@@ -342,7 +358,7 @@ class ClusterPainter {
                                     server_name(seen_, message.from), " to ", server_name(seen_, message.to));
     const Rect rect = capsule_rect(capsule);
     if (style_.aim != Aim::message || heartbeat) {
-      context_.semantics.add(key, SemanticRole::text, name, "", rect);
+      context_.semantics.add(key, SemanticRole::text, name, byzantine_note(message), rect);
       return;
     }
     result_.symbols.add(Symbol::target);
@@ -355,6 +371,7 @@ class ClusterPainter {
   Context& context_;
   const Observation& seen_;
   const ClusterStyle& style_;
+  const RequestColours colours_;
   ClusterMemory& memory_;
   const Rect area_;
   const Rect field_;  ///< The area without the caller's title.
@@ -362,6 +379,7 @@ class ClusterPainter {
   const bool zoomed_;
   const StageLayout& layout_;
   std::vector<LabelPart> label_parts_;
+  std::vector<ByzantineTag> byzantine_tags_;
   std::vector<ClientPill> clients_;
   std::vector<ShownRegion> regions_;
   std::vector<ShownConfiguration> configurations_;

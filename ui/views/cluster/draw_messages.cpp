@@ -8,6 +8,7 @@
 #include "ui/kit/widgets.h"
 #include "ui/views/cluster/message_label.h"
 #include "ui/views/cluster/messages.h"
+#include "ui/views/logs/byzantine_marks.h"
 #include "ui/views/logs/proposals.h"
 #include "ui/views/recording/tested_frame.h"
 #include "ui/views/timeline/in_sight.h"
@@ -25,6 +26,11 @@ bool is_lit(const Selection& selection, const MessageView& message) {
 
 bool is_reply(MessageFamily family) { return family == MessageFamily::reply || family == MessageFamily::refusal; }
 
+/// A message in the tray is neutral, because the user has not chosen yet what it says.
+EpochColours message_colours(const MessageView& message, const RequestColours& colours) {
+  return is_in_tray(message) ? ink.neutral : colours.of(message.slot.request, message.epoch);
+}
+
 /// Draws the arrowhead, and a label's tail. `unit`: device pixels per pixel of a capsule with text of size 12.
 void draw_trail(Canvas& list, const Capsule& capsule, ImU32 colour, float unit) {
   if (!capsule.labelled())
@@ -39,12 +45,13 @@ void draw_trail(Canvas& list, const Capsule& capsule, ImU32 colour, float unit) 
   if (!rect.contains(at)) list.AddLine(at, capsule.centre, colour, 1.5f * unit);
 }
 
-void draw_capsule(const Context& context, const MessageView& message, const Capsule& capsule, const ClusterStyle& style, bool lit) {
+void draw_capsule(const Context& context, const MessageView& message, const Capsule& capsule, const ClusterStyle& style,
+                  const RequestColours& palette, bool lit) {
   const CanvasGroup group([&] { return message_name(context.frame.observation, message); });
   Canvas& list = canvas();
   const EpochColours colours = message.family == MessageFamily::transfer
                                    ? ink.neutral
-                                   : colours_of(message.epoch, context.frame.timeline);
+                                   : message_colours(message, palette);
   const Rect rect = capsule_rect(capsule);
   const float unit = style.message_size / 12 * scale();
   if (capsule.form == CapsuleForm::heartbeat) {
@@ -52,7 +59,7 @@ void draw_capsule(const Context& context, const MessageView& message, const Caps
     return;
   }
   const float radius = capsule.labelled() ? 10 * unit : capsule.half_height;
-  const ImU32 fill = is_reply(message.family) ? ink.bg0 : colours.fill;
+  const ImU32 fill = is_reply(message.family) || is_in_tray(message) ? ink.bg0 : colours.fill;
   const TestedRun* test = failed_run(context.frame);
   if (lit || (test != nullptr && test->message == message.id))
     rounded_rect(list, grown(rect, 4 * scale()), radius + 4 * scale(), 0, lit ? ink.accent : ink.danger, 2 * scale());
@@ -60,7 +67,16 @@ void draw_capsule(const Context& context, const MessageView& message, const Caps
     const Rect under = around(along(rect.middle(), capsule.unit, -5 * unit), capsule.half_width, capsule.half_height);
     rounded_rect(list, under, radius, fill, colours.stroke, 1.5f * unit);
   }
-  rounded_rect(list, rect, radius, fill, colours.stroke, 1.5f * unit);
+  if (is_in_tray(message)) {
+    rounded_rect(list, rect, radius, fill, 0, 0);
+    dashed_rect(list, rect, radius, message.tray == TrayState::waiting ? ink.accent : colours.stroke, 1.5f * unit, 4 * unit, 3 * unit);
+  } else {
+    rounded_rect(list, rect, radius, fill, message.slot.forged_name != 0 ? ink.danger : colours.stroke, 1.5f * unit);
+  }
+  if (message.lie != LieKind::none) {
+    const float out = capsule.labelled() ? -px(2) : px(2);
+    draw_liar_symbol({rect.min.x - out, rect.min.y - out}, 4.5f * unit);
+  }
   if (capsule.held) {
     const ImVec2 corner = capsule.labelled() ? ImVec2{rect.max.x - px(2), rect.min.y + px(1)} : ImVec2{rect.max.x + px(3), rect.min.y - px(3)};
     list.AddCircleFilled(corner, px(8), ink.bg0, 20);
@@ -86,7 +102,7 @@ std::string unlabelled_names(const std::vector<MessageView>& messages, const std
 }
 
 /// While playing a delivered message stays at the end of its link as a dot for 120 ms, and fades.
-void draw_delivered(const Context& context, const StageLayout& layout) {
+void draw_delivered(const Context& context, const StageLayout& layout, const RequestColours& colours) {
   constexpr TimeUs kFadeUs = 4'800;  // 120 ms at normal speed
   const Frame& frame = context.frame;
   if (!frame.playing || frame.reduced_motion) return;
@@ -100,12 +116,12 @@ void draw_delivered(const Context& context, const StageLayout& layout) {
     if (age < 0 || age >= kFadeUs || link == nullptr) continue;
     const float alpha = 1 - static_cast<float>(age) / static_cast<float>(kFadeUs);
     canvas().AddCircleFilled(link->a == arrow->from ? link->to : link->from, px(5),
-                             with_alpha(colours_of(arrow->epoch, frame.timeline).stroke, alpha));
+                             with_alpha(colours.of(arrow->slot.request, arrow->epoch).stroke, alpha));
   }
 }
 
 /// A message that was lost at this event, or just now while playing: it stops with a cross.
-void draw_lost(const Context& context, const StageLayout& layout) {
+void draw_lost(const Context& context, const StageLayout& layout, const RequestColours& colours) {
   constexpr TimeUs kFadeUs = 16'000;
   const Frame& frame = context.frame;
   const Stretch<ArrowRecord> arrows = arrows_in(frame.timeline, frame.shown_us - kFadeUs, frame.shown_us);
@@ -124,7 +140,7 @@ void draw_lost(const Context& context, const StageLayout& layout) {
     const ImVec2 at =
         lerp(from, to, std::min((forth ? link->mark_share : 1 - link->mark_share), 0.5f) * 0.7f);
     const float alpha = frame.playing ? std::clamp(1 - age, 0.15f, 1.0f) : 1;
-    const ImU32 colour = with_alpha(colours_of(arrow->epoch, frame.timeline).stroke, alpha);
+    const ImU32 colour = with_alpha(colours.of(arrow->slot.request, arrow->epoch).stroke, alpha);
     wedge(canvas(), from, at, 4 * scale(), colour);
     cross(canvas(), at, 5 * scale(), with_alpha(ink.danger, alpha), 2 * scale());
   }
@@ -133,11 +149,11 @@ void draw_lost(const Context& context, const StageLayout& layout) {
 }  // namespace
 
 void draw_messages(const Context& context, const StageLayout& layout, const std::vector<Capsule>& capsules, const ClusterStyle& style,
-                   SymbolSet& symbols) {
+                   const RequestColours& colours, SymbolSet& symbols) {
   const std::vector<MessageView>& messages = context.frame.observation.messages;
   if (!style.explains_messages) {
-    draw_lost(context, layout);
-    draw_delivered(context, layout);
+    draw_lost(context, layout, colours);
+    draw_delivered(context, layout, colours);
   }
   for (const Capsule& capsule : capsules) {
     const MessageView& message = messages[capsule.message];
@@ -145,8 +161,10 @@ void draw_messages(const Context& context, const StageLayout& layout, const std:
       symbols.add(Symbol::heartbeat);
       continue;
     }
-    symbols.add(is_reply(message.family) ? Symbol::reply : Symbol::request);
-    draw_trail(canvas(), capsule, colours_of(message.epoch, context.frame.timeline).stroke, style.message_size / 12 * scale());
+    symbols.add(is_in_tray(message) ? Symbol::in_tray : is_reply(message.family) ? Symbol::reply : Symbol::request);
+    symbols.add(Symbol::altered, message.lie != LieKind::none);
+    if (is_in_tray(message)) continue;
+    draw_trail(canvas(), capsule, message_colours(message, colours).stroke, style.message_size / 12 * scale());
   }
   if (style.input != ClusterStyle::Input::all) {
     symbols.unlabelled_requests = unlabelled_names(messages, capsules, false);
@@ -157,7 +175,7 @@ void draw_messages(const Context& context, const StageLayout& layout, const std:
     for (const Capsule& capsule : capsules) {
       const MessageView& message = messages[capsule.message];
       const bool lit = style.input == ClusterStyle::Input::all && is_lit(context.selection, message);
-      if (layer == (lit ? 2 : capsule.labelled() || capsule.number != 0 ? 1 : 0)) draw_capsule(context, message, capsule, style, lit);
+      if (layer == (lit ? 2 : capsule.labelled() || capsule.number != 0 ? 1 : 0)) draw_capsule(context, message, capsule, style, colours, lit);
     }
 }
 
@@ -174,7 +192,8 @@ bool react_to_messages(Context& context, const std::vector<Capsule>& capsules, b
     if (heartbeat || ++registered > kMaxRegistered) continue;
     const std::string key = concat("message ", message.id);
     const uint32_t more = capsule.count - 1;
-    const std::string value = more > 0 ? concat("and ", more, " more") : capsule.held ? "in flight, delayed" : "in flight";
+    std::string value = more > 0 ? concat("and ", more, " more") : is_in_tray(message) ? "in the tray" : capsule.held ? "in flight, delayed" : "in flight";
+    if (const std::string_view note = byzantine_note(message); !note.empty()) value += concat(", ", note);
     const Item self{Item::Kind::message, 0, 0, message.id};
     if (context.semantics.add(key, SemanticRole::button, message_name(context.frame.observation, message), value, rect, context.selection.chosen == self))
       context.selection.chosen = self;

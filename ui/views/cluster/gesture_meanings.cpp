@@ -3,8 +3,8 @@
 #include <cmath>
 
 #include "base/text.h"
+#include "ui/views/cluster/armed_action.h"
 #include "ui/views/cluster/gestures.h"
-#include "view/describe_text.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -37,17 +37,17 @@ bool encloses(const std::vector<ImVec2>& line, ImVec2 p) {
   return in;
 }
 
-/// The servers that a closed line surrounds; 0 when it is not closed, or surrounds all of them.
-ServerSet surrounded(const std::vector<ImVec2>& line, const StageLayout& layout) {
+/// The servers that a closed line surrounds; none when it is not closed, or surrounds all of them.
+InstanceSet surrounded(const std::vector<ImVec2>& line, const StageLayout& layout) {
   float length = 0;
   for (size_t i = 1; i < line.size(); ++i) length += distance(line[i - 1], line[i]);
-  if (length < px(kLeastLoop) || distance(line.front(), line.back()) > px(kCloses)) return 0;
-  ServerSet inside = 0, all = 0;
+  if (length < px(kLeastLoop) || distance(line.front(), line.back()) > px(kCloses)) return {};
+  InstanceSet inside, all;
   for (const NodePlace& node : layout.nodes) {
-    all |= server_bit(node.id);
-    if (encloses(line, node.centre)) inside |= server_bit(node.id);
+    all.add(node.id);
+    if (encloses(line, node.centre)) inside.add(node.id);
   }
-  return inside == all ? 0 : inside;
+  return inside == all ? InstanceSet{} : inside;
 }
 
 struct Known {
@@ -91,11 +91,13 @@ StrokeMeaning read_stroke(const std::vector<ImVec2>& line, const StageLayout& la
   StrokeMeaning meaning;
   if (line.size() < 2) return meaning;
   std::vector<Known> crossed;
-  if ((meaning.inside = surrounded(line, layout)) != 0) {
+  if (const InstanceSet inside = surrounded(line, layout); inside != InstanceSet{}) {
+    meaning.inside = inside.originals;
+    meaning.inside_twins = inside.twins;
     for (const NodePlace& node : layout.nodes)
-      if (!contains(meaning.inside, node.id)) meaning.outside |= server_bit(node.id);
+      if (!inside.has(node.id)) (is_twin(node.id) ? meaning.outside_twins : meaning.outside) |= server_bit(node.id);
     for (const LinkPair& pair : pairs)
-      if (contains(meaning.inside, pair.a) != contains(meaning.inside, pair.b))
+      if (inside.has(pair.a) != inside.has(pair.b))
         crossed.push_back({{pair.a, pair.b, false}, pair.cut()});
     choose(crossed, meaning);
     meaning.kind = meaning.kind == StrokeMeaning::Kind::heal ? StrokeMeaning::Kind::rejoin : StrokeMeaning::Kind::partition;
@@ -121,7 +123,7 @@ StrokeMeaning read_stroke(const std::vector<ImVec2>& line, const StageLayout& la
 
 Action action_of(const StrokeMeaning& meaning) {
   if (meaning.kind == StrokeMeaning::Kind::partition)
-    return {.kind = ActionKind::partition, .groups = {meaning.inside, meaning.outside}};
+    return partition_between(meaning.enclosed(), meaning.excluded());
   const ActionKind kind = meaning.kind == StrokeMeaning::Kind::cut ? ActionKind::cut : ActionKind::heal;
   if (meaning.links.empty()) return {.kind = kind};
   const LinkEnds& first = meaning.links.front();
@@ -142,8 +144,8 @@ std::string words_of(const StrokeMeaning& meaning) {
     case StrokeMeaning::Kind::cut: return "Cut " + links_words(meaning.links);
     case StrokeMeaning::Kind::heal: return "Heal " + links_words(meaning.links);
     case StrokeMeaning::Kind::partition:
-      return concat("Partition ", labels_of(meaning.inside), " from ", labels_of(meaning.outside));
-    case StrokeMeaning::Kind::rejoin: return concat("Reconnect ", labels_of(meaning.inside), " and ", labels_of(meaning.outside));
+      return concat("Partition ", instance_labels(meaning.enclosed()), " from ", instance_labels(meaning.excluded()));
+    case StrokeMeaning::Kind::rejoin: return concat("Reconnect ", instance_labels(meaning.enclosed()), " and ", instance_labels(meaning.excluded()));
     default: return "Draw across links or around servers";
   }
 }

@@ -3,6 +3,7 @@
 #include "scenarios/file/setup_edit.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/logs/byzantine_marks.h"
 #include "ui/views/regions/region_view.h"
 #include "ui/views/cluster/gestures.h"
 #include "view/lookup.h"
@@ -56,11 +57,26 @@ void draw_hint(Context& context, const Rect& area, const char* icon_text, ImU32 
   context.semantics.add("gesture", SemanticRole::text, "On release", words, card);
 }
 
+/// A message in the tray is sent when it is dragged to its receiver, and withheld when it is dragged off its link.
+void drag_tray_message(Context& context, const Rect& area, const MessageView& message, const DragMeaning& meaning, bool released) {
+  const bool sends = meaning.kind == DragMeaning::Kind::deliver;
+  const bool withholds = meaning.kind == DragMeaning::Kind::drop && message.tray == TrayState::waiting;
+  if (released) {
+    if (sends || withholds) perform(context, {.kind = sends ? ActionKind::send_held : ActionKind::withhold, .message_id = message.id});
+    if (hand(context).resume) ask(context, cmd::Play{});
+  } else if (sends) {
+    draw_hint(context, area, icon::fast_forward, ink.accent, "Send");
+  } else {
+    draw_hint(context, area, withholds ? icon::times : icon::undo, withholds ? ink.danger : ink.line2, withholds ? "Withhold" : "No change");
+  }
+}
+
 void drag_message(Context& context, const Rect& area, const StageLayout& layout, const MessageView& message, bool released) {
   const LinkPlace* link = layout.link(message.from, message.to);
   if (link == nullptr) return;
   const Way way = way_of(layout, *link, message);
   const DragMeaning meaning = meaning_here(context, way);
+  if (is_in_tray(message)) return drag_tray_message(context, area, message, meaning, released);
   if (released) {
     const ActionKind kind = meaning.kind == DragMeaning::Kind::deliver ? ActionKind::deliver
                             : meaning.kind == DragMeaning::Kind::drop  ? ActionKind::drop
@@ -114,7 +130,7 @@ void draw_stroke(Context& context, const Rect& area, const StageLayout& layout, 
   const bool nothing = meaning.kind == Kind::nothing, up = heals(meaning);
   const ImU32 colour = nothing ? ink.text2 : up ? ink.ok : ink.danger;
   canvas().PushClipRect(area.min, area.max, true);
-  draw_line(line, nothing ? ink.text2 : ink.accent, meaning.inside != 0);
+  draw_line(line, nothing ? ink.text2 : ink.accent, meaning.enclosed() != InstanceSet{});
   canvas().PopClipRect();
   draw_hint(context, area, nothing ? icon::ellipsis : up ? icon::check : icon::times, colour, words_of(meaning));
 }
@@ -192,7 +208,7 @@ void light_gesture(const Context& context, const StageLayout& layout) {
     arrow_head(canvas(), lerp(from, to, 0.8f), direction(from, to), px(18), colour);
   }
   for (const NodePlace& node : layout.nodes)
-    if (contains(meaning.inside, node.id)) canvas().AddCircle(node.centre, layout.radius + px(12), colour, 0, px(2));
+    if (meaning.enclosed().has(node.id)) canvas().AddCircle(node.centre, layout.radius + px(12), colour, 0, px(2));
 }
 
 void react_to_gestures(Context& context, const Rect& area, const StageLayout& layout, const std::vector<LinkPair>& pairs) {

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "base/address.h"
 #include "ui/kit/view.h"
 #include "ui/views/cluster/links.h"
 #include "ui/views/cluster/messages.h"
@@ -35,6 +36,11 @@ struct StrokeMeaning {
   std::vector<LinkEnds> links;  ///< cut and healed ones
   ServerSet inside = 0;         ///< partition, rejoin
   ServerSet outside = 0;
+  ServerSet inside_twins = 0;   ///< A twin may lie on the other side than its server.
+  ServerSet outside_twins = 0;
+
+  InstanceSet enclosed() const { return {inside, inside_twins}; }
+  InstanceSet excluded() const { return {outside, outside_twins}; }
 };
 
 /// Links that are cut already count only when all are: then they are healed. `one_way`: of each link only the direction

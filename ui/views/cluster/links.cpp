@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/address.h"
 #include "base/text.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/layout_recorder.h"
@@ -146,10 +147,14 @@ void toggle(Context& context, const LinkPair& pair) {
 
 }  // namespace
 
+bool joins_servers(const LinkView& link) {
+  return identity_of(link.from) != identity_of(link.to) && !is_client(link.from) && !is_client(link.to);
+}
+
 void merge_links(const std::vector<LinkView>& links, std::vector<LinkPair>& pairs) {
   pairs.clear();
   for (const LinkView& link : links) {
-    if (link.from == link.to) continue;
+    if (!joins_servers(link)) continue;
     LinkPair& pair = pair_of(pairs, std::min(link.from, link.to), std::max(link.from, link.to));
     (link.from < link.to ? pair.up_ab : pair.up_ba) = link.up;
     pair.in_use = pair.in_use || link.in_use;

@@ -25,6 +25,8 @@ struct LinkPair {
   bool one_way() const { return up_ab != up_ba; }
 };
 
+/// Returns false for a link to a client, or between a server and its twin, which never send to each other.
+bool joins_servers(const LinkView& link);
 /// Pairs ascending by (a, b). A direction that is not listed is down.
 void merge_links(const std::vector<LinkView>& links, std::vector<LinkPair>& pairs);
 /// "up", "cut", "only A to B", "slow, 180 ms", "loses 30 %"…

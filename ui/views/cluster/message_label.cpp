@@ -8,6 +8,7 @@
 #include "base/quantity.h"
 #include "base/text.h"
 #include "ui/kit/draw.h"
+#include "ui/views/logs/byzantine_marks.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -73,7 +74,20 @@ float first_line_width(const MessageView& message, const Capsule& capsule, float
 
 }  // namespace
 
+std::string_view byzantine_note(const MessageView& message) {
+  if (message.tray == TrayState::waiting) return "your move";
+  if (message.tray == TrayState::withheld) return "withheld";
+  if (message.slot.forged_name != 0) return "bad signature";
+  return message.lie != LieKind::none ? "altered" : "";
+}
+
 std::string message_details(const MessageView& message, const Observation& seen, const ClusterStyle& style) {
+  if (is_in_tray(message)) return std::string(byzantine_note(message));
+  if (message.slot.forged_name != 0) return concat("as ", server_label(message.slot.forged_name), ": ", byzantine_note(message));
+  // Dozens of votes are in flight at once, so their labels must be short. The card has the view.
+  if (const MessageSlot& slot = message.slot; slot.request != 0 && slot.index != 0 && !is_client(message.to))
+    return concat(request_name(seen, slot.request), ", index ", slot.index);
+  if (seen.byzantine.is_signed) return summary_of(message);
   if (!style.explains_messages) return summary_of(message);
   if (!message.epoch && seen.decides_one_value) return message.value;
   const std::optional<std::string> subject = lesson_subject(message, seen);
@@ -139,6 +153,7 @@ void draw_message_card(const Observation& seen, const MessageView& message, uint
       concat(message.name, " from ", server_name(seen, message.from), " to ", server_name(seen, message.to));
   std::vector<std::string> notes;
   if (!summary_of(message).empty()) notes.push_back(summary_of(message));
+  if (!byzantine_note(message).empty()) notes.emplace_back(byzantine_note(message));
   if (others > 0) notes.push_back("and " + quantity(others, "more message"));
   float names = 0;
   float values = 0;

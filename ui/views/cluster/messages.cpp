@@ -12,6 +12,7 @@
 #include "base/sort_indexes.h"
 #include "base/text.h"
 #include "ui/views/cluster/message_label.h"
+#include "ui/views/logs/byzantine_marks.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -36,11 +37,17 @@ bool is_shown(const Frame& frame, const MessageView& message, const ClusterStyle
 
 /// A message's latency is drawn from a range around its link's, and never reaches twice that.
 bool is_held(const Observation& observation, const MessageView& message) {
+  if (is_in_tray(message)) return false;
   if (message.held) return true;
   for (const LinkView& link : observation.links)
     if (link.from == message.from && link.to == message.to)
       return message.deliver_us - message.sent_us > 2 * link.latency_us;
   return false;
+}
+
+/// Returns whether a message is in the tray or carries a lie, which a dot could not tell.
+bool is_traitors_choice(const MessageView& message) {
+  return is_in_tray(message) || message.lie != LieKind::none;
 }
 
 bool sent_in_this_step(const Frame& frame, const MessageView& message) {
@@ -285,8 +292,8 @@ class MessagePlacer {
     for (uint32_t i = 0; i < capsules_.size(); ++i) {
       const Capsule& capsule = capsules_[i];
       const bool current = sent_in_this_step(frame_, message_of(capsule));
-      priority[i] = capsule.id == focus_.labelled ? 0 : current ? 1 : 2;
-      if (priority[i] == 2 && message_of(capsule).stale && !style_.explains_messages) continue;
+      priority[i] = capsule.id == focus_.labelled ? 0 : is_traitors_choice(message_of(capsule)) ? 1 : current ? 2 : 3;
+      if (priority[i] == 3 && message_of(capsule).stale && !style_.explains_messages) continue;
       // Heartbeats stay small unless the user has chosen one, or has stopped the lab at a step that only
       // sends them.
       const bool heartbeat_step =
@@ -330,8 +337,12 @@ class MessagePlacer {
       const MessageView& message = message_of(capsule);
       if (labels >= kMaxLabels || searches >= kMaxLabelSearches) break;
       const bool earlier = capsule.id != focus_.labelled && !sent_in_this_step(frame_, message);
-      if (earlier && !style_.explains_messages && labels >= kMaxLabelsWithEarlier) break;
-      if (capsule.id != focus_.labelled && repeats_broadcast(message)) continue;
+      const bool chosen_by_traitor = is_traitors_choice(message);
+      if (earlier && !style_.explains_messages && labels >= kMaxLabelsWithEarlier) {
+ if (chosen_by_traitor) continue;
+ break;
+}
+      if (capsule.id != focus_.labelled && !chosen_by_traitor && repeats_broadcast(message)) continue;
       // A dot that is already under way gets its label where it is, and not just before it arrives.
       const auto is_same = [&](const Capsule& old) { return old.id == capsule.id; };
       const bool under_way = frame_.playing && std::any_of(previous.begin(), previous.end(), is_same);
@@ -462,6 +473,7 @@ class MessagePlacer {
 }  // namespace
 
 float flight_progress(const MessageView& message, TimeUs shown_us, bool reduced_motion) {
+  if (is_in_tray(message)) return 0.15f;
   if (reduced_motion || message.deliver_us <= message.sent_us) return 0.5f;
   const double share = static_cast<double>(shown_us - message.sent_us) /
                        static_cast<double>(message.deliver_us - message.sent_us);

@@ -8,6 +8,7 @@
 #include "ui/views/cluster/cluster_style.h"
 #include "ui/views/cluster/stage_layout.h"
 #include "ui/views/legend/legend.h"
+#include "ui/views/logs/request_colours.h"
 
 namespace paxoscope::ui {
 
@@ -46,7 +47,8 @@ struct MessageFocus {
   std::vector<uint64_t> numbered = {};
 };
 
-/// Returns the share of its flight that a message has completed; always a half with reduced motion.
+/// Returns the share of its flight that a message has completed; always a half with reduced motion. A message
+/// in the tray stays near its sender.
 float flight_progress(const MessageView& message, TimeUs shown_us, bool reduced_motion);
 
 /// Places the messages in flight, ordered by link. No label covers a server, an obstacle or another label.
@@ -62,7 +64,7 @@ float exit_distance(const Capsule& capsule, ImVec2 unit);
 
 /// Draws the capsules with their trails and arrowheads, and a cross for each message that was just lost.
 void draw_messages(const Context& context, const StageLayout& layout, const std::vector<Capsule>& capsules,
-                   const ClusterStyle& style, SymbolSet& symbols);
+                   const ClusterStyle& style, const RequestColours& colours, SymbolSet& symbols);
 /// Registers the messages and handles the pointer. Returns whether it is on one. `taken`: it is on a server.
 bool react_to_messages(Context& context, const std::vector<Capsule>& capsules, bool taken);
 

@@ -5,6 +5,7 @@
 #include "ui/kit/layout_recorder.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/cluster/armed_action.h"
+#include "ui/views/logs/byzantine_marks.h"
 #include "ui/views/logs/chosen.h"
 #include "ui/views/recording/tested_frame.h"
 #include "view/difference.h"
@@ -21,8 +22,7 @@ struct Paint {
   bool dashed = false;
 };
 
-Paint paint_of(const ServerView& server, const Timeline& timeline) {
-  const EpochColours colours = colours_of(server.epoch, timeline);
+Paint paint_of(const ServerView& server, const EpochColours& colours) {
   Paint paint{colours.fill, colours.stroke, ink.text, 2, 0.85f, false};
   if (server.status == ServerStatus::down) return {ink.bg0, ink.text3, ink.text3, 1.5f, 1, true};
   switch (server.role) {
@@ -91,7 +91,7 @@ const Field* changed_epoch(const ServerView& server) {
 void draw_target(const Context& context, const StageLayout& layout, const NodePlace& place) {
   const Selection& selection = context.selection;
   const float radius = layout.radius * 1.43f;
-  const bool picked = contains(selection.picked, place.id);
+  const bool picked = picked_instances(selection).has(place.id);
   if (picked) canvas().AddCircleFilled(place.centre, radius, with_alpha(ink.accent, 0.45f));
   if (picked || selection.hovered == Item{Item::Kind::server, place.id, 0, 0})
     canvas().AddCircle(place.centre, radius, ink.accent, 0, line_width(3));
@@ -135,11 +135,13 @@ std::string server_tooltip(const ServerView& server, const Observation& seen) {
 }  // namespace
 
 void draw_node(const Context& context, const StageLayout& layout, const NodePlace& place,
-               const ServerView& server, float ring_share, const ClusterStyle& style) {
+               const ServerView& server, float ring_share, const ClusterStyle& style, const RequestColours& colours) {
   Canvas& list = canvas();
   const float r = layout.radius, s = r / 28;  // rings grow with the disc
   const ImVec2 c = place.centre;
-  const Paint paint = paint_of(server, context.frame.timeline);
+  Paint paint = paint_of(server, colours.of(0, server.epoch));
+  const bool byzantine = is_byzantine(context.frame.observation, server.id);
+  if (byzantine) paint.stroke = ink.danger, paint.alpha = 1, paint.ring = std::max(paint.ring, 3.0f);
   if (ring_share >= 0) {
     const float out = r + (7 + 17 * ring_share) * s;
     list.AddCircle(c, out, with_alpha(paint.stroke, 1 - ring_share), 0, line_width(2));
@@ -149,6 +151,7 @@ void draw_node(const Context& context, const StageLayout& layout, const NodePlac
   list.AddCircleFilled(c, r * (status ? 1.21f : std::min(1.3f, layout.ring * 0.9f)), ink.bg0);  // links and capsules end at the ring
   if (style.input == ClusterStyle::Input::all) draw_highlight(context, layout, place);
   draw_timer(context, server, c, r * (status ? 1.21f : std::min(1.25f, layout.ring * 0.9f + 0.06f)), line_width(3) * std::min(s / scale(), 1.15f), style.timers);
+  if (byzantine) draw_horns(c, r);
   list.AddCircleFilled(c, r - scale() * 0.5f, paint.fill);
   const float ring = line_width(paint.ring) * std::max(s / scale(), 0.5f);
   const float at = r - (paint.ring > 3 ? ring * 0.4f : s);
@@ -174,18 +177,18 @@ void draw_node(const Context& context, const StageLayout& layout, const NodePlac
   }
 }
 
-void draw_crowns(const Context& context, const StageLayout& layout) {
+void draw_crowns(const Context& context, const StageLayout& layout, const RequestColours& colours) {
   for (const ServerView& server : context.frame.observation.servers)
     if (const NodePlace* place = wears_crown(server) ? layout.node(server.id) : nullptr)
-      draw_crown(server, layout.crown_box(*place).middle(), layout.radius * 0.786f, context.frame.timeline);
+      draw_crown(server, layout.crown_box(*place).middle(), layout.radius * 0.786f, colours);
 }
 
 bool wears_crown(const ServerView& server) {
   return (server.role == Role::leader || server.role == Role::old_leader) && server.status != ServerStatus::down;
 }
 
-void draw_crown(const ServerView& server, ImVec2 centre, float width, const Timeline& timeline) {
-  crown(canvas(), centre, width, colours_of(server.leads ? server.leads : server.epoch, timeline).stroke, server.role == Role::leader);
+void draw_crown(const ServerView& server, ImVec2 centre, float width, const RequestColours& colours) {
+  crown(canvas(), centre, width, colours.of(0, server.leads ? server.leads : server.epoch).stroke, server.role == Role::leader);
 }
 
 void draw_chosen_rings(const Context& context, const StageLayout& layout) {
@@ -240,6 +243,7 @@ std::string role_words(const ServerView& server) {
 
 std::string server_state(const ServerView& server, const Observation& seen) {
   std::string state = role_words(server);
+  if (is_byzantine(seen, server.id)) state += concat(", ", byzantine_label(seen, server.id));
   if (server.epoch) state += concat(", ", seen.words.epoch, " ", epoch_label(server.epoch));
   if (server.learns) state += seen.has_log ? concat(", ", seen.words.final, " ", server.decided_index) : ", " + server.activity;
   if (server.has_quorum_mark && server.status == ServerStatus::up)

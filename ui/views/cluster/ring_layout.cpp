@@ -28,14 +28,16 @@ struct RingAttempt {
   float ring_share = 1;     ///< The ring's radius as a share of the largest that fits.
   bool room_below = false;  ///< Leaves room for labels under the lowest servers.
   bool radial = false;      ///< Labels lie straight outward from the ring's centre.
+  float retreat = 0;        ///< The share of the corner's width or height that the ring gives up.
 };
 
 class RingPlacer {
  public:
   RingPlacer(const Rect& area, const std::vector<ServerId>& servers, float scale, float title,
-             const RingAttempt& attempt)
+             const Rect& corner, const RingAttempt& attempt)
       : field_{{area.min.x + 2 * scale, area.min.y + title * scale},
                {area.max.x - 2 * scale, area.max.y - 2 * scale}},
+        corner_(corner),
         scale_(scale),
         attempt_(attempt) {
     layout_.ring = kRingClearance;
@@ -44,6 +46,11 @@ class RingPlacer {
     layout_.crowded = servers.size() >= kCrowdedRing;
     layout_.radius = disc_radius(servers.size(), std::min(area.width(), area.height()) / scale) * scale;
     place_servers(servers);
+  }
+
+  bool clears_corner() const {
+    const auto is_clear = [&](const NodePlace& node) { return distance(node.centre, corner_) >= layout_.radius * 1.9f; };
+    return corner_.width() <= 0 || std::all_of(layout_.nodes.begin(), layout_.nodes.end(), is_clear);
   }
 
   /// Returns whether every server has found room for its label.
@@ -67,6 +74,16 @@ class RingPlacer {
   /// Rounds to whole CSS pixels, so that the ring is the same at every scale.
   float snap(float value) const { return std::round(std::round(value / scale_) * scale_); }
 
+  /// The ring retreats from the corner along the field's longer side.
+  Rect ring_room() const {
+    Rect room = field_;
+    if (field_.width() - corner_.width() > field_.height() - corner_.height())
+      room.max.x -= corner_.width() * attempt_.retreat;
+    else
+      room.min.y += corner_.height() * attempt_.retreat;
+    return room;
+  }
+
   void place_servers(const std::vector<ServerId>& servers) {
     const size_t count = servers.size();
     const float disc = layout_.radius;
@@ -78,11 +95,12 @@ class RingPlacer {
     const float side = attempt_.radial ? gap + label.x : disc * 2.2f;
     const float above = attempt_.radial ? gap + label.y : disc * 1.56f;
     const float below = attempt_.radial || attempt_.room_below ? gap + label.y + 2 * scale_ : disc * 2.0f;
-    const float height = std::max(field_.height() - above - below, 0.0f);
+    const Rect room = ring_room();
+    const float height = std::max(room.height() - above - below, 0.0f);
     const float depth = 1 + extent.y;
-    const float widest = std::max(field_.width() / 2 - side, 0.0f) / extent.x;
+    const float widest = std::max(room.width() / 2 - side, 0.0f) / extent.x;
     const float ring = count < 2 ? 0 : std::min(widest, height / depth) * attempt_.ring_share;
-    const ImVec2 centre{field_.middle().x, field_.min.y + above + ring + (height - ring * depth) / 2};
+    const ImVec2 centre{room.middle().x, room.min.y + above + ring + (height - ring * depth) / 2};
     for (size_t i = 0; i < count; ++i) {
       const ImVec2 at = along(centre, outward(i, count), ring);
       layout_.nodes.push_back({.id = servers[i], .centre = {snap(at.x), snap(at.y)}});
@@ -91,10 +109,15 @@ class RingPlacer {
       layout_.radius = std::min(disc, distance(layout_.nodes[0].centre, layout_.nodes[1].centre) / 2.7f);
   }
 
+  /// The top server's label makes way for its link to the corner.
+  ImVec2 label_direction(size_t position) const {
+    return position == 0 && corner_.width() > 0 ? ImVec2{-0.01f, -1} : outward(position, layout_.nodes.size());
+  }
+
   /// A label lies above a server in the upper half and beside one in the lower half, if it fits there.
   bool place_label(size_t position) {
     const ImVec2 out = outward(position, layout_.nodes.size());
-    const FactsSide beside = out.x >= 0 ? FactsSide::right : FactsSide::left;
+    const FactsSide beside = label_direction(position).x >= 0 ? FactsSide::right : FactsSide::left;
     const FactsSide vertical = out.y < -0.1f ? FactsSide::above : FactsSide::below;
     if (attempt_.radial) return place_radially(position, std::fabs(out.x) > 0.5f ? beside : vertical);
     const bool above_first = vertical == FactsSide::above && position != 0;
@@ -106,7 +129,7 @@ class RingPlacer {
 
   /// Tries the usual place on one side of a server, and then places that are shifted away from the ring.
   bool place_on_side(size_t position, FactsSide side) {
-    const ImVec2 out = outward(position, layout_.nodes.size());
+    const ImVec2 out = label_direction(position);
     const ImVec2 away{std::copysign(scale_, out.x), std::copysign(scale_, out.y)};
     const ImVec2 server = layout_.nodes[position].centre;
     const float gap = layout_.radius * kLabelDistance;
@@ -148,7 +171,7 @@ class RingPlacer {
 
   /// `gap` is the least distance from other labels, in CSS pixels.
   bool is_free(size_t position, const Rect& rect, float gap = 2) const {
-    if (!inside(rect, field_)) return false;
+    if (!inside(rect, field_) || (corner_.width() > 0 && overlap(rect, grown(corner_, 4 * scale_)))) return false;
     const std::vector<NodePlace>& nodes = layout_.nodes;
     for (size_t i = 0; i < nodes.size(); ++i) {
       if (distance(nodes[i].centre, rect) < layout_.radius * kRingClearance) return false;
@@ -184,6 +207,7 @@ class RingPlacer {
   }
 
   const Rect field_;
+  const Rect corner_;
   const float scale_;
   const RingAttempt attempt_;
   StageLayout layout_;
@@ -208,10 +232,15 @@ std::vector<RingAttempt> ring_attempts(size_t count) {
 
 }  // namespace
 
-StageLayout lay_out_ring(const Rect& area, const std::vector<ServerId>& servers, float scale, float title) {
-  for (const RingAttempt& attempt : ring_attempts(servers.size())) {
-    RingPlacer placer(area, servers, scale, title, attempt);
-    if (placer.place_labels()) return std::move(placer.layout());
+StageLayout lay_out_ring(const Rect& area, const std::vector<ServerId>& servers, float scale, float title, const Rect& corner) {
+  const int retreats = corner.width() > 0 ? 4 : 0;
+  for (RingAttempt attempt : ring_attempts(servers.size())) {
+    for (int step = 0; step <= retreats; ++step) {
+      attempt.retreat = static_cast<float>(step) / 4;
+      RingPlacer placer(area, servers, scale, title, corner, attempt);
+      const bool last_resort = attempt.level == FactsLevel::none && step == retreats;
+      if ((last_resort || placer.clears_corner()) && placer.place_labels()) return std::move(placer.layout());
+    }
   }
   return {};
 }

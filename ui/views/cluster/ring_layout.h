@@ -15,7 +15,8 @@ inline constexpr size_t kCrowdedRing = 8;
 inline constexpr float kStatusLabelHeight = 40;
 inline constexpr float kStatusChipHeight = 20;
 
-/// Places `servers` in `area` under a heading that is `title` CSS pixels high. The result has no links yet.
-StageLayout lay_out_ring(const Rect& area, const std::vector<ServerId>& servers, float scale, float title);
+/// Places `servers` in `area` under a heading that is `title` CSS pixels high. Servers and labels
+/// keep clear of `corner`, a box in the upper right corner, unless it is empty. The result has no links yet.
+StageLayout lay_out_ring(const Rect& area, const std::vector<ServerId>& servers, float scale, float title, const Rect& corner);
 
 }  // namespace paxoscope::ui

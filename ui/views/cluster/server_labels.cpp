@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/cluster/nodes.h"
+#include "ui/views/logs/byzantine_marks.h"
 #include "ui/views/logs/entry_focus.h"
 #include "ui/views/logs/log_cells.h"
 #include "view/describe_text.h"
@@ -40,7 +41,7 @@ class LabelStack {
 
   void add_text(LabelPart::Kind kind, const std::string& words, bool with_crown = false) {
     if (words.empty()) return;
-    const Font face = kind == LabelPart::Kind::role ? Font::semibold : Font::regular;
+    const Font face = kind == LabelPart::Kind::support ? Font::regular : Font::semibold;
     const float size = fitting_size(face, style_.label_size, 11, words, place_.facts.width());
     const float width = text_width(face, size, words);
     const float crown_width = px(style_.label_size * 1.2f);
@@ -150,8 +151,11 @@ void place_entry_label(const Observation& seen, const ServerView& server, const 
   const auto if_fits = [&](const std::string& words, Font face) {
     return text_width(face, 11, words) <= place.facts.width() ? words : std::string();
   };
+  // The crown still shows whether a Byzantine server leads.
+  const bool byzantine = is_byzantine(seen, server.id) && server.status == ServerStatus::up;
+  const char* accusation = is_played(seen, server.id) ? "You" : "Byzantine";
   const std::string role =
-      if_fits(capital(teaching ? notable_role(server, seen) : role_words(server)), Font::semibold);
+      if_fits(byzantine ? accusation : capital(teaching ? notable_role(server, seen) : role_words(server)), Font::semibold);
   std::string support = teaching && !style.crown_in_label ? if_fits(server.support, Font::regular) : "";
   const bool crowned = !layout.crowns_above && wears_crown(server);
 
@@ -161,7 +165,7 @@ void place_entry_label(const Observation& seen, const ServerView& server, const 
     stack.add_crown(std::min(place.facts.width(), text_width(Font::semibold, style.label_size, role)));
   // With room for one line, "2 of 3 votes" says more than "Candidate".
   if (lines > 1 || (lines == 1 && support.empty()))
-    stack.add_text(LabelPart::Kind::role, role, crowned && !cells.empty());
+    stack.add_text(byzantine ? LabelPart::Kind::byzantine : LabelPart::Kind::role, role, crowned && !cells.empty());
   const bool support_last = lines > 1 && place.side != FactsSide::above;
   if (lines > 0 && !support_last) stack.add_text(LabelPart::Kind::support, support);
   if (place.side != FactsSide::below) stack.add_cells(cells);
@@ -176,7 +180,7 @@ LogCell cell_for_label(const ServerView& server, LogCell cell) {
 }
 
 void draw_label_part(const Context& context, const LabelPart& part, const ClusterStyle& style,
-                     SymbolSet& symbols) {
+const RequestColours& colours, SymbolSet& symbols) {
   const ServerView& server = *part.server;
   const ImVec2 middle = part.rect.middle();
   switch (part.kind) {
@@ -184,24 +188,28 @@ void draw_label_part(const Context& context, const LabelPart& part, const Cluste
       text(canvas(), middle, Align::centre, Font::semibold, part.text_size,
            server.status == ServerStatus::up ? ink.text : ink.text2, part.text);
       return;
+    case LabelPart::Kind::byzantine:
+      text(canvas(), middle, Align::centre, Font::semibold, part.text_size, ink.danger, part.text);
+      return;
     case LabelPart::Kind::support:
       text(canvas(), middle, Align::centre, Font::regular, part.text_size, ink.text2, part.text);
       return;
     case LabelPart::Kind::crown:
-      draw_crown(server, middle, part.rect.width(), context.frame.timeline);
+      draw_crown(server, middle, part.rect.width(), colours);
       return;
     case LabelPart::Kind::cell:
       break;
   }
   if (part.cell == nullptr) return rounded_rect(canvas(), part.rect, px(4), 0, ink.line2, px(1));
-  const bool decided = part.cell->index <= server.decided_index;
-  symbols.add(decided ? Symbol::decided : Symbol::accepted);
+  const bool decided = part.cell->index <= server.decided_index || part.cell->phase == AgreementPhase::committed;
+  symbols.add(cell_symbol(*part.cell, decided));
   symbols.add(Symbol::overwritten, part.cell->will_be_overwritten && style.shows_overwritten);
   draw_log_cell(context, part.rect, cell_for_label(server, *part.cell), decided,
                 {.text_size = style.label_size,
                  .command_first = true,
                  .shows_overwritten = style.shows_overwritten,
-                 .details = false});
+                 .details = false,
+ .colours = &colours});
 }
 
 std::string role_word(const ServerView& server) {
@@ -220,7 +228,8 @@ std::string role_word(const ServerView& server) {
 std::string brief_server_state(const ServerView& server, const Observation& seen) {
   std::string state = notable_role(server, seen);
   if (server.role_id == RoleId::participant && state.empty()) state = "participant";
-  if (state.empty()) state = one_value(seen) ? "server" : "follower";
+  if (state.empty()) state = one_value(seen) ? "server" : server.role_id == RoleId::backup && seen.byzantine.is_signed ? "backup" : "follower";
+  if (is_byzantine(seen, server.id)) state += concat(", ", byzantine_label(seen, server.id));
   if (server.epoch) state += concat(", ", seen.words.epoch, " ", epoch_label(server.epoch));
   return state;
 }

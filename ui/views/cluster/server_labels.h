@@ -9,12 +9,13 @@
 #include "ui/views/cluster/cluster_style.h"
 #include "ui/views/cluster/stage_layout.h"
 #include "ui/views/legend/legend.h"
+#include "ui/views/logs/request_colours.h"
 
 namespace paxoscope::ui {
 
 /// One line of text, log cell or crown of a server's label.
 struct LabelPart {
-  enum class Kind : uint8_t { role, support, cell, crown };
+  enum class Kind : uint8_t { role, byzantine, support, cell, crown };
   Kind kind = Kind::role;
   const ServerView* server = nullptr;
   Rect rect;
@@ -29,7 +30,7 @@ std::array<ImVec2, 3> entry_label_sizes(const ClusterStyle& style);
 void place_entry_label(const Observation& seen, const ServerView& server, const StageLayout& layout,
                        const NodePlace& place, const ClusterStyle& style, std::vector<LabelPart>& parts);
 void draw_label_part(const Context& context, const LabelPart& part, const ClusterStyle& style,
-                     SymbolSet& symbols);
+const RequestColours& colours, SymbolSet& symbols);
 
 /// Returns "leader", "candidate", "primary" or the like, and nothing for a follower.
 std::string role_word(const ServerView& server);

@@ -8,7 +8,9 @@
 #include "ui/kit/bar_button.h"
 #include "ui/views/cluster/armed_action.h"
 #include "ui/views/cluster/cluster_view.h"
+#include "ui/views/cluster/links.h"
 #include "ui/views/live/live_view.h"
+#include "ui/views/logs/byzantine_marks.h"
 #include "ui/views/recording/tested_frame.h"
 #include "view/knowledge.h"
 #include "view/lookup.h"
@@ -18,25 +20,30 @@ namespace {
 
 /// Returns the groups into which the network is partitioned. The result is empty unless all links within each
 /// group are up and all links between groups are cut.
-std::vector<ServerSet> partition_groups(const Observation& seen) {
-  std::vector<ServerSet> groups;
+std::vector<InstanceSet> partition_groups(const Observation& seen) {
+  std::vector<InstanceSet> groups;
   for (const ServerView& server : seen.servers) {
-    ServerSet reached = server_bit(server.id);
-    for (const LinkView& link : seen.links)
-      if (link.up && link.from == server.id) reached |= server_bit(link.to);
-    if (std::find(groups.begin(), groups.end(), reached) != groups.end()) continue;
-    if (std::any_of(groups.begin(), groups.end(), [&](ServerSet group) { return (group & reached) != 0; }))
-      return {};
-    groups.push_back(reached);
+    if (std::any_of(groups.begin(), groups.end(), [&](const InstanceSet& group) { return group.has(server.id); })) continue;
+    InstanceSet& group = groups.emplace_back();
+    group.add(server.id);
+    // A twin has no link to its own server, and is reached through a third one in the second pass.
+    for (int pass = 0; pass < 2; ++pass)
+      for (const LinkView& link : seen.links)
+        if (link.up && joins_servers(link) && group.has(link.from)) group.add(link.to);
   }
+  for (const LinkView& link : seen.links)
+    for (const InstanceSet& group : groups)
+      if (joins_servers(link) && (group.has(link.from) || group.has(link.to)) && link.up != (group.has(link.from) && group.has(link.to)))
+        return {};
   return groups;
 }
 
-std::string partition_text(const Observation& seen, const std::vector<ServerSet>& groups) {
+std::string partition_text(const Observation& seen, const std::vector<InstanceSet>& groups) {
   std::string words = "Partition";
-  for (const ServerSet group : groups) {
+  for (const InstanceSet& group : groups) {
     const char* separator = group == groups.front() ? " " : " | ";
-    for (const ServerId id : servers_in(group)) words += std::exchange(separator, ", ") + server_name(seen, id);
+    for (const ServerView* server : servers_in_display_order(seen))
+      if (group.has(server->id)) words += std::exchange(separator, ", ") + server_name(seen, server->id);
   }
   return words;
 }
@@ -117,7 +124,7 @@ std::vector<std::string> network_headings(const Frame& frame) {
   if (frame.recording != nullptr && tested_run(frame) == nullptr) return {frame.live != nullptr ? "Live cluster" : "Recorded cluster"};
   size_t cut = 0, one_way = 0;
   for (const LinkView& link : seen.links) {
-    if (link.up) continue;
+    if (link.up || !joins_servers(link)) continue;
     const bool back_is_up = std::any_of(seen.links.begin(), seen.links.end(), [&](const LinkView& back) {
       return back.up && back.from == link.to && back.to == link.from;
     });
@@ -131,7 +138,7 @@ std::vector<std::string> network_headings(const Frame& frame) {
     if (healed) return {"The network has healed: all links are up", "All links are up"};
     return {"All links are up"};
   }
-  if (const std::vector<ServerSet> groups = partition_groups(seen); groups.size() > 1)
+  if (const std::vector<InstanceSet> groups = partition_groups(seen); groups.size() > 1)
     return {partition_text(seen, groups), concat("Partitioned into ", groups.size(), " groups"), "Partitioned"};
   const std::string count = quantity(cut, "link is cut", "links are cut");
   if (one_way == 0) return {count};

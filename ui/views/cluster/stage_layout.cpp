@@ -1,5 +1,6 @@
 #include "ui/views/cluster/stage_layout.h"
 
+#include "base/address.h"
 #include "ui/views/cluster/ring_layout.h"
 #include "ui/views/regions/region_plan.h"
 
@@ -250,16 +251,35 @@ void add_links(StageLayout& layout) {
   const float end = link_end(layout.radius * layout.ring);
   for (size_t i = 0; i < layout.nodes.size(); ++i) {
     for (size_t j = i + 1; j < layout.nodes.size(); ++j) {
-      const ImVec2 a = layout.nodes[i].centre, b = layout.nodes[j].centre;
+      const bool ascending = layout.nodes[i].id < layout.nodes[j].id;
+      const NodePlace &low = layout.nodes[ascending ? i : j], &high = layout.nodes[ascending ? j : i];
+      const ImVec2 a = low.centre, b = high.centre;
       const ImVec2 unit = direction(a, b);
       LinkPlace link;
-      link.a = layout.nodes[i].id;
-      link.b = layout.nodes[j].id;
+      link.a = low.id;
+      link.b = high.id;
       const float shown_end = std::min(end, distance(a, b) * 0.4f);
       link.from = along(a, unit, shown_end);
       link.to = along(b, unit, -shown_end);
       layout.links.push_back(link);
     }
+  }
+}
+
+/// Returns the place of the clients' box, which is empty if there is none.
+Rect client_box_in(const Rect& field, float scale, const StageMetrics& metrics) {
+  if (metrics.clients.x <= 0) return {};
+  const float right = std::floor(field.max.x - 8 * scale), top = std::ceil(field.min.y);
+  return {{right - std::round(metrics.clients.x * scale), top}, {right, top + std::round(metrics.clients.y * scale)}};
+}
+
+void add_client_links(StageLayout& layout, const Rect& box) {
+  layout.clients = box;
+  if (box.width() <= 0) return;
+  for (const NodePlace& node : layout.nodes) {
+    const ImVec2 unit = direction(node.centre, box.middle());
+    layout.client_links.push_back({node.id, kClientAddressBase, along(node.centre, unit, link_end(layout.radius * layout.ring)),
+                                   along(box.middle(), unit, -reach(box.width() / 2, box.height() / 2, unit))});
   }
 }
 
@@ -316,6 +336,18 @@ StageLayout spread_layout(const Rect& room, const std::vector<ServerId>& servers
   return best;
 }
 
+/// Spreads the servers beside the clients' box if the room is wide, and otherwise around it or under it.
+StageLayout spread_beside_clients(const Rect& room, const Rect& box, const std::vector<ServerId>& servers, float scale,
+                                  StageMetrics metrics) {
+  const Rect beside{room.min, {box.min.x - 24 * scale, room.max.y}};
+  if (beside.width() >= 1.4f * room.height()) return spread_layout(beside, servers, scale, metrics);
+  if (metrics.keep_clear.width() <= 0) {
+    metrics.keep_clear = grown(box, 6 * scale);
+    if (StageLayout around = spread_layout(room, servers, scale, metrics); !around.nodes.empty()) return around;
+  }
+  return spread_layout({{room.min.x, box.max.y}, room.max}, servers, scale, metrics);
+}
+
 }  // namespace
 
 const NodePlace* StageLayout::node(ServerId id) const {
@@ -326,8 +358,8 @@ const NodePlace* StageLayout::node(ServerId id) const {
 
 const LinkPlace* StageLayout::link(ServerId one, ServerId other) const {
   const ServerId a = std::min(one, other), b = std::max(one, other);
-  for (const LinkPlace& link : links)
-    if (link.a == a && link.b == b) return &link;
+  for (const LinkPlace& link : is_client(b) ? client_links : links)
+    if (link.a == a && (link.b == b || is_client(b))) return &link;
   return nullptr;
 }
 
@@ -346,23 +378,29 @@ bool StageMetrics::operator==(const StageMetrics& other) const {
   const auto same = [](ImVec2 a, ImVec2 b) { return a.x == b.x && a.y == b.y; };
   return spreads == other.spreads && max_radius == other.max_radius && min_radius == other.min_radius && ring == other.ring &&
          std::equal(label_sizes.begin(), label_sizes.end(), other.label_sizes.begin(), same) && label_width == other.label_width &&
-         title == other.title && crown_in_label == other.crown_in_label && keep_clear == other.keep_clear;
+         title == other.title && crown_in_label == other.crown_in_label && keep_clear == other.keep_clear &&
+         same(clients, other.clients);
 }
 
 StageLayout lay_out_stage(const Rect& area, const std::vector<ServerId>& servers, float scale, const StageMetrics& metrics) {
   const Rect field{{area.min.x, area.min.y + metrics.title * scale}, area.max};
   const float edge = 4 * scale;
   const Rect room{{field.min.x + edge, field.min.y}, {field.max.x - edge, field.max.y - edge}};
-  StageLayout layout = metrics.spreads ? spread_layout(room, servers, scale, metrics) : lay_out_ring(area, servers, scale, metrics.title);
+  const Rect clients = client_box_in(field, scale, metrics);
+  StageLayout layout = !metrics.spreads       ? lay_out_ring(area, servers, scale, metrics.title, clients)
+                       : clients.width() > 0 ? spread_beside_clients(room, clients, servers, scale, metrics)
+                                             : spread_layout(room, servers, scale, metrics);
   layout.field = field;
   add_links(layout);
+  add_client_links(layout, clients);
   place_marks(layout, metrics.spreads ? std::max(scale, layout.radius / 26) : scale);
   return layout;
 }
 
 std::optional<StageLayout> lay_out_regions(const Rect& area, const std::vector<ServerSet>& regions, float scale,
                                            const StageMetrics& metrics) {
-  const Rect field{{area.min.x + 12 * scale, area.min.y + (metrics.title + 2) * scale}, {area.max.x - 12 * scale, area.max.y - 6 * scale}};
+  const Rect field{{area.min.x + 12 * scale, area.min.y + (metrics.title + metrics.clients.y + 2) * scale},
+                   {area.max.x - 12 * scale, area.max.y - 6 * scale}};
   const std::optional<RegionPlan> plan = plan_regions(field, regions, scale);
   if (!plan) return std::nullopt;
   StageLayout layout;
@@ -376,6 +414,7 @@ std::optional<StageLayout> lay_out_regions(const Rect& area, const std::vector<S
     for (const RegionPlan::Server& server : plan->servers)
       if (server.id == id) layout.nodes.push_back({id, server.centre, server.label, FactsSide::below});
   add_links(layout);
+  add_client_links(layout, client_box_in(layout.field, scale, metrics));
   const auto region_with = [&](ServerId id) {
     size_t position = 0;
     while (!contains(regions[position], id)) ++position;

@@ -46,14 +46,17 @@ struct StageLayout {
   float ring = 1.54f;        ///< As in StageMetrics.
   bool crowns_above = true;  ///< If false, crowns are part of the labels.
   FactsLevel level = FactsLevel::full;
-  std::vector<NodePlace> nodes;  ///< ascending by id
-  std::vector<LinkPlace> links;  ///< ascending by (a, b)
+  std::vector<NodePlace> nodes;  ///< ascending by id, but a twin follows its server
+  std::vector<LinkPlace> links;  ///< in the order of their nodes
+  Rect clients{};                ///< The clients' box. It is empty if there is none.
+  std::vector<LinkPlace> client_links;  ///< From each server to that box, in the order of `nodes`.
   std::vector<HullPlace> hulls;  ///< One for each region, in their order.
   bool has_regions = false;
   bool crowded = false;          ///< A ring of so many servers that most labels and idle links are left out.
   int crossings = 0;             ///< links that run through facts (0 unless the stage is very small)
 
   const NodePlace* node(ServerId id) const;
+  /// All clients share the link between a server and their box.
   const LinkPlace* link(ServerId one, ServerId other) const;
   /// Returns the mean of the servers' positions.
   ImVec2 centre() const;
@@ -74,11 +77,12 @@ struct StageMetrics {
   float title = 0;  ///< The height of the heading above the servers.
   bool crown_in_label = false;
   Rect keep_clear{};  ///< In device pixels.
+  ImVec2 clients{};   ///< The size of the clients' box in the upper right corner. Zero if there is none.
 
   bool operator==(const StageMetrics& other) const;
 };
 
-/// Places servers (ascending ids) in `area` (device pixels, title included) as a polygon, the first at the top.
+/// Places servers (in this order) in `area` (device pixels, title included) as a polygon, the first at the top.
 StageLayout lay_out_stage(const Rect& area, const std::vector<ServerId>& servers, float scale, const StageMetrics& metrics = {});
 
 /// Places the servers of each region in a box. All links between two regions share one line. Returns nothing if

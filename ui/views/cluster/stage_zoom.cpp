@@ -63,6 +63,14 @@ StageLayout zoomed(const StageLayout& layout, const StageZoom& zoom, const Rect&
     link.from = end_at(link.from, link.a);
     link.to = end_at(link.to, link.b);
   }
+  // The clients' box keeps its size, as words do.
+  const ImVec2 box = layout.clients.middle(), near_box = moved(box, zoom, field);
+  if (layout.clients.width() > 0) near.clients = around(near_box, layout.clients.width() / 2, layout.clients.height() / 2);
+  for (LinkPlace& link : near.client_links) {
+    const ImVec2 old = layout.node(link.a)->centre, centre = near.node(link.a)->centre;
+    link.from = {centre.x + (link.from.x - old.x) * grown, centre.y + (link.from.y - old.y) * grown};
+    link.to = {near_box.x + link.to.x - box.x, near_box.y + link.to.y - box.y};
+  }
   for (HullPlace& hull : near.hulls) hull.rect = {moved(hull.rect.min, zoom, field), moved(hull.rect.max, zoom, field)};
   return near;
 }

@@ -34,8 +34,8 @@ std::string status_line(const ServerView& server, const Observation& seen) {
 
 class StatusLabelPainter {
  public:
-  StatusLabelPainter(const Context& context, const NodePlace& place, const ServerView& server)
-      : frame_(context.frame), place_(place), box_(place.facts), server_(server) {}
+  StatusLabelPainter(const Context& context, const NodePlace& place, const ServerView& server, const RequestColours& colours)
+      : frame_(context.frame), place_(place), box_(place.facts), server_(server), colours_(colours) {}
 
   void draw_role(float y) const {
     const std::string words = status_line(server_, frame_.observation);
@@ -47,7 +47,7 @@ class StatusLabelPainter {
     const float room = box_.width() - indent;
     const float size = fitting_size(face, 13, 11, words, room);
     const float x = begin_row(indent + std::min(text_width(face, size, words), room), y, px(8));
-    if (crowned) draw_crown(server_, {x + px(8), y}, px(15), frame_.timeline);
+    if (crowned) draw_crown(server_, {x + px(8), y}, px(15), colours_);
     elided_text({x + indent, y}, face, size,
                 down       ? ink.danger
                 : ordinary ? ink.text2
@@ -73,7 +73,7 @@ class StatusLabelPainter {
     const float half = px(roomy ? 10 : 9);
     const float x = begin_row(chip + mark + (named ? name_width : 0), y, half);
     if (!words.empty()) {
-      const EpochColours colours = colours_of(server_.epoch, frame_.timeline);
+      const EpochColours colours = colours_.of(0, server_.epoch);
       const Rect rect{{x, y - half}, {x + chip, y + half}};
       register_label(rect, words);
       rounded_rect(canvas(), rect, px(4), colours.fill, colours.stroke, px(1));
@@ -137,6 +137,7 @@ class StatusLabelPainter {
   const NodePlace& place_;
   const Rect& box_;
   const ServerView& server_;
+  const RequestColours& colours_;
 };
 
 }  // namespace
@@ -151,9 +152,9 @@ bool shows_quorum_marks(const Observation& seen, const ClusterStyle& style) {
 }
 
 void draw_status_label(const Context& context, const NodePlace& place, float radius, const ServerView& server,
-                       bool quorum_marks) {
+                       bool quorum_marks, const RequestColours& colours) {
   const Rect& box = place.facts;
-  const StatusLabelPainter painter(context, place, server);
+  const StatusLabelPainter painter(context, place, server, colours);
   const bool marked = quorum_marks && server.has_quorum_mark && server.status != ServerStatus::down;
   if (box.height() >= px(kStatusLabelHeight) - 1) {
     const bool has_chip = server.epoch || marked || !server.catch_up.empty();
@@ -166,7 +167,7 @@ void draw_status_label(const Context& context, const NodePlace& place, float rad
   if (!wears_crown(server)) return;
   const ImVec2 rim{place.centre.x, place.centre.y - radius * 1.1f};
   canvas().AddCircleFilled(rim, px(7), ink.bg0);
-  draw_crown(server, rim, px(13), context.frame.timeline);
+  draw_crown(server, rim, px(13), colours);
 }
 
 std::vector<NodePlace> place_inner_labels(const Observation& seen, const StageLayout& layout,
@@ -198,13 +199,13 @@ std::vector<NodePlace> place_inner_labels(const Observation& seen, const StageLa
 }
 
 void draw_inner_label(const Context& context, const NodePlace& place, float radius, const ServerView& server,
-                      bool quorum_marks) {
+                      bool quorum_marks, const RequestColours& colours) {
   const ImVec2 middle = place.facts.middle();
   canvas().AddLine(along(place.centre, direction(place.centre, middle), radius), middle, ink.text2,
                    line_width(2));
   rounded_rect(canvas(), place.facts, px(6), ink.bg0, ink.text2, px(1));
   draw_status_label(context, {place.id, middle, grown(place.facts, -px(kCardPadding)), place.side}, radius,
-                    server, quorum_marks);
+                    server, quorum_marks, colours);
 }
 
 }  // namespace paxoscope::ui

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <span>
 
 #include "base/text.h"
 #include "kinds/kinds.h"
@@ -20,6 +21,7 @@ constexpr Symbol kClusterSymbols[] = {Symbol::leader,   Symbol::quorum,  Symbol:
                                       Symbol::transfer, Symbol::delayed, Symbol::old_leader, Symbol::message_run};
 constexpr Symbol kLogSymbols[] = {Symbol::decided,   Symbol::accepted, Symbol::unpersisted, Symbol::awaited,
                                   Symbol::stop_sign, Symbol::snapshot, Symbol::missing,     Symbol::decided_line};
+constexpr Symbol kSignedLogSymbols[] = {Symbol::pre_prepared, Symbol::prepared, Symbol::decided, Symbol::unpersisted, Symbol::snapshot, Symbol::missing};
 
 /// Whether the pictures of this protocol have it.
 bool stands(Symbol symbol, const Observation& seen) {
@@ -57,6 +59,8 @@ std::vector<LegendItem> cluster_items(const Frame& frame) {
     items.push_back(dot_item("message; hover for its label", 1, epoch));
     items.push_back(dot_item("several messages", 2, epoch));
   }
+  if (const ByzantineView& faults = frame.observation.byzantine; faults.is_signed || faults.marked != 0)
+    for (const Symbol symbol : {Symbol::byzantine, Symbol::in_tray, Symbol::altered}) items.push_back(legend_item(symbol, frame, epoch));
   const std::vector<ServerView>& servers = frame.observation.servers;
   if (std::any_of(servers.begin(), servers.end(), [](const ServerView& server) { return server.clock_offset_us != 0; }))
     items.push_back({"skewed clock", 1.2f, [](const Context&, const Rect& rect) { clock_symbol(canvas(), rect.middle(), px(5.5f), ink.text); }});
@@ -67,7 +71,8 @@ std::vector<LegendItem> cluster_items(const Frame& frame) {
 std::vector<LegendItem> log_items(const Frame& frame) {
   std::vector<LegendItem> items;
   if (!frame.observation.has_log || kind_of(frame.observation).state_table != nullptr) return items;
-  for (const Symbol symbol : kLogSymbols) items.push_back(legend_item(symbol, frame, sample_epoch(frame)));
+  const std::span<const Symbol> symbols = frame.observation.byzantine.is_signed ? std::span<const Symbol>(kSignedLogSymbols) : kLogSymbols;
+  for (const Symbol symbol : symbols) items.push_back(legend_item(symbol, frame, sample_epoch(frame)));
   return items;
 }
 
@@ -76,7 +81,9 @@ std::string describe_symbols(const Observation& seen) {
   const KindLegend& legend = kind_of(seen).legend;
   return concat(legend.crown != nullptr ? concat("A crown marks the ", legend.crown, ". ") : "",
                 legend.dot != nullptr ? concat("A small grey dot is a ", legend.dot, ". ") : "",
-                "Filled labels are requests and outlined labels are replies. The colour indicates the ", seen.words.epoch, ".");
+                "Filled labels are requests and outlined labels are replies. The colour indicates the ", seen.words.epoch,
+                seen.byzantine.is_signed ? ", or the request while several compete for one index." : ".",
+                seen.byzantine.marked != 0 ? " Horns mark a Byzantine server." : "");
 }
 
 constexpr float kCardHead = 44, kCardRow = 24, kCardColumn = 288;

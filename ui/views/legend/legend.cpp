@@ -6,8 +6,10 @@
 #include "base/text.h"
 #include "kinds/kinds.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/logs/byzantine_marks.h"
 #include "ui/views/logs/entry_focus.h"
 #include "ui/views/logs/log_cells.h"
+#include "ui/views/logs/request_colours.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -24,6 +26,8 @@ void draw_cell_sample(Symbol symbol, const Context& context, const Rect& rect, c
   cell.durable = symbol != Symbol::unpersisted;
   cell.awaited = symbol == Symbol::awaited;
   cell.future = FutureState::accepted;
+  if (symbol == Symbol::pre_prepared) cell.phase = AgreementPhase::pre_prepared;
+  if (symbol == Symbol::prepared) cell.phase = AgreementPhase::prepared;
   draw_log_cell(context, rect, cell, symbol == Symbol::decided || symbol == Symbol::stop_sign,
                 {.shows_epoch = false});
 }
@@ -33,6 +37,7 @@ void draw_message_sample(Symbol symbol, const Rect& rect, const EpochColours& co
   const ImVec2 mark{rect.min.x + rect.height() * 0.65f, rect.middle().y};
   rounded_rect(canvas(), rect, rect.height() / 2, outlined ? ink.bg0 : colours.fill, colours.stroke,
                line_width(1.5f));
+  if (symbol == Symbol::altered) draw_liar_symbol({rect.min.x + px(3), rect.min.y + px(3)}, px(4));
   if (symbol == Symbol::refusal) cross(canvas(), mark, px(3), ink.danger, 1.6f * scale());
   if (symbol == Symbol::decision) tick(canvas(), mark, ink.text);
   if (symbol == Symbol::message_run)
@@ -56,6 +61,11 @@ void draw_symbol(Symbol symbol, const Context& context, const Rect& rect, const 
       return crown(list, middle, rect.width(), colours.stroke, symbol == Symbol::leader);
     case Symbol::quorum:
       return quorum_mark(list, middle, radius / scale(), true);
+    case Symbol::byzantine:
+      return draw_liar_symbol({middle.x, middle.y + px(1)}, radius * 0.75f);
+    case Symbol::in_tray:
+      return dashed_rect(list, rect, rect.height() / 2, ink.accent, line_width(1.5f), px(4), px(3));
+    case Symbol::altered:
     case Symbol::request:
     case Symbol::reply:
     case Symbol::refusal:
@@ -156,14 +166,22 @@ void SymbolSet::add_logs(const Observation& seen, bool shows_overwritten) {
   for (const ServerView& server : seen.servers) {
     add(Symbol::decided, server.decided_index > 0);
     add(Symbol::decided_line, server.decided_index > 0);
-    add(Symbol::accepted, server.log_length > server.decided_index);
+    add(Symbol::accepted, server.log_length > server.decided_index && !seen.byzantine.is_signed);
+    add(Symbol::byzantine, is_byzantine(seen, server.id));
     add(Symbol::epochs, server.log_length > 0);
     add(Symbol::snapshot, server.snapshot_to > 0);
     for (const LogCell& cell : server.cells) {
       add(Symbol::overwritten, shows_overwritten && cell.will_be_overwritten);
+      if (cell.phase != AgreementPhase::none) add(cell_symbol(cell, cell.index <= server.decided_index));
       add(Symbol::stop_sign, cell.state == CellState::stop_sign);
     }
   }
+}
+
+Symbol cell_symbol(const LogCell& cell, bool decided) {
+  if (decided || cell.phase == AgreementPhase::committed) return Symbol::decided;
+  if (cell.phase == AgreementPhase::none) return Symbol::accepted;
+  return cell.phase == AgreementPhase::prepared ? Symbol::prepared : Symbol::pre_prepared;
 }
 
 bool kind_has_symbol(Symbol symbol, const Observation& seen) {
@@ -190,8 +208,18 @@ LegendItem legend_item(Symbol symbol, const Frame& frame, const Epoch& epoch) {
       return item(meaning(&KindLegend::crown), 1.2f);
     case Symbol::quorum:
       return item("quorum-connected (QC)", 1.2f);
+    case Symbol::byzantine:
+      return item("Byzantine server", 1.2f);
+    case Symbol::in_tray:
+      return item("held by the traitor");
+    case Symbol::altered:
+      return item("altered or forged message");
+    case Symbol::pre_prepared:
+      return item("pre-prepared");
+    case Symbol::prepared:
+      return item("prepared");
     case Symbol::request:
-      return item("request");
+      return item(seen.byzantine.is_signed ? "message" : "request");
     case Symbol::reply:
       return item("reply");
     case Symbol::decided:
@@ -237,7 +265,7 @@ LegendItem legend_item(Symbol symbol, const Frame& frame, const Epoch& epoch) {
     case Symbol::stop_sign:
       return item(seen.words.stop_sign, 1.5f);
     case Symbol::snapshot:
-      return item("snapshot");
+      return item(seen.byzantine.is_signed ? "checkpoint" : "snapshot");
     case Symbol::missing:
       break;
   }
@@ -251,6 +279,7 @@ std::vector<LegendItem> legend_items(const SymbolSet& symbols, const Frame& fram
     const auto symbol = static_cast<Symbol>(number);
     if (!symbols.has(symbol) || (brief && symbol == Symbol::decided_line)) continue;
     if (symbol == Symbol::leader && !kind_has_symbol(symbol, frame.observation)) continue;
+    if (symbol == Symbol::epochs && RequestColours(frame.observation, frame.timeline).competing()) continue;
     LegendItem item = legend_item(symbol, frame);
     if (symbol == Symbol::epochs &&
         (item.width <= 0 || item.width > kMaxEpochsWidth || (brief && items.size() >= 3)))

@@ -14,9 +14,14 @@ namespace paxoscope::ui {
 /// The symbols, in the order in which a legend lists them.
 enum class Symbol : uint8_t {
   leader,
+  byzantine,
   quorum,
   request,
   reply,
+  in_tray,
+  altered,
+  pre_prepared,
+  prepared,
   decided,
   accepted,
   overwritten,
@@ -44,7 +49,7 @@ enum class Symbol : uint8_t {
 
 /// The symbols that views have drawn, so that a legend can explain exactly those.
 struct SymbolSet {
-  uint32_t bits = 0;
+  uint64_t bits = 0;
   std::string leader_name = "leader";
   /// The names of the requests and replies that had no room for a label; empty if there are none.
   std::string unlabelled_requests;
@@ -52,12 +57,15 @@ struct SymbolSet {
 
   bool has(Symbol symbol) const { return (bits >> static_cast<int>(symbol) & 1) != 0; }
   void add(Symbol symbol, bool present = true) {
-    bits |= static_cast<uint32_t>(present) << static_cast<int>(symbol);
+    bits |= static_cast<uint64_t>(present) << static_cast<int>(symbol);
   }
-  void remove(Symbol symbol) { bits &= ~(1U << static_cast<int>(symbol)); }
+  void remove(Symbol symbol) { bits &= ~(uint64_t{1} << static_cast<int>(symbol)); }
   /// Adds the symbols that a log view of this observation shows.
   void add_logs(const Observation& seen, bool shows_overwritten);
 };
+
+/// Returns the symbol that explains how an entry is drawn.
+Symbol cell_symbol(const LogCell& cell, bool decided);
 
 struct LegendItem {
   std::string meaning;

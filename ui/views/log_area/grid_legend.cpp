@@ -56,6 +56,10 @@ std::vector<LegendItem> state_items(const Frame& frame, const GridSymbols& symbo
   const auto add = [&](Symbol symbol) {
     if (symbols.common.has(symbol)) items.push_back(legend_item(symbol, frame));
   };
+  add(Symbol::byzantine);
+  if (symbols.common.has(Symbol::byzantine)) items.back().meaning = "Byzantine: exempt from the invariants";
+  add(Symbol::pre_prepared);
+  add(Symbol::prepared);
   add(Symbol::decided);
   add(Symbol::accepted);
   if (symbols.common.has(Symbol::accepted)) items.back().meaning = concat("not ", words.final);

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "kinds/kinds.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/certificates/certificate_view.h"
 #include "ui/views/log_area/log_grid.h"
 #include "ui/views/log_area/log_scroll.h"
 #include "ui/views/log_area/registers.h"
@@ -140,6 +141,17 @@ void draw_grid_and_legend(Context& context, const Rect& heading, const Rect& bod
                    lines, symbols, log_area_text_size());
 }
 
+/// The row of chosen entries exists only in the grid.
+bool shows_certificates(const Context& context) {
+  return has_certificates(context.frame.observation) && LogViewOptions::of(context.memory).certificates && !context.selection.nobody_knows;
+}
+
+void draw_certificate_heading(Context& context, const Rect& place) {
+  const std::string subject = certificates_subject(context);
+  draw_log_subtitle(place, "and " + subject);
+  context.semantics.add("log columns", SemanticRole::text, "In view", subject, place);
+}
+
 }  // namespace
 
 void draw_log_area(Context& context, const Rect& area) {
@@ -147,7 +159,8 @@ void draw_log_area(Context& context, const Rect& area) {
   const Rect heading{area.min, {area.max.x, area.min.y + px(kLogHeading)}};
   const Rect body{{area.min.x, heading.max.y - px(phone() ? 0 : 2)}, area.max};
   const bool has_table = has_state_table(seen), has_registers = kind_of(seen).has_registers;
-  const float right = draw_view_menu(context, heading, !has_table && !has_registers);
+  const float right = draw_view_menu(context, heading, !has_table && !has_registers && !shows_certificates(context));
+  LogViewOptions::of(context.memory).drew_certificates = shows_certificates(context);
   if (has_table) {
     const StateTableHeading words = state_table_heading(seen);
     draw_log_subtitle(draw_log_title(context, heading, right, words.title), words.subtitle);
@@ -155,6 +168,9 @@ void draw_log_area(Context& context, const Rect& area) {
   } else if (has_registers) {
     draw_log_subtitle(draw_log_title(context, heading, right, "Registers"), "and the operations in progress");
     draw_registers(context, body);
+  } else if (shows_certificates(context)) {
+    draw_certificate_heading(context, draw_log_title(context, heading, right, "Logs"));
+    draw_certificates(context, body, {.inspectable = true, .legend = true});
   } else {
     draw_grid_and_legend(
         context,
@@ -164,6 +180,7 @@ void draw_log_area(Context& context, const Rect& area) {
 }
 
 LogWindow log_area_window(Memory& memory, const Observation& last) {
+  if (LogViewOptions::of(memory).drew_certificates) return certificate_window(memory, last);
   return LogScroll::of(memory).window(longest_log(last));
 }
 

@@ -10,6 +10,7 @@
 #include "ui/views/following/server_following.h"
 #include "ui/views/log_area/log_scroll.h"
 #include "ui/views/log_area/progress_markers.h"
+#include "ui/views/logs/byzantine_marks.h"
 #include "ui/views/recording/tested_frame.h"
 #include "view/difference.h"
 
@@ -30,6 +31,8 @@ constexpr size_t kMaxLinedUpServers = 4;
 
 /// Returns the running leader if no server has seen a higher term or ballot, and otherwise null.
 const ServerView* undisputed_leader(const Observation& seen) {
+  // A primary's log replaces nothing: certificates decide which requests survive.
+  if (seen.byzantine.is_signed) return nullptr;
   const ServerView* leader = nullptr;
   Epoch highest;
   for (const ServerView& server : seen.servers) {
@@ -55,8 +58,9 @@ bool conflicts_with_leader(const ServerView& server, const LogCell& cell, const 
   return own_last != nullptr && their_last != nullptr && entries_differ(*own_last, *their_last);
 }
 
-const char* status_word(const ServerView& server) {
+const char* status_word(const ServerView& server, const Observation& seen) {
   if (server.status != ServerStatus::up) return server.status == ServerStatus::down ? "down" : "paused";
+  if (is_byzantine(seen, server.id)) return "exempt";
   if (server.joining != 0) return "joining";
   if (server.role == Role::retired) return "removed";
   return server.configuration == 0 && server.log_length == 0 ? "spare" : "";
@@ -201,8 +205,9 @@ LogGrid LabLogGrid::make_grid(size_t bank) const {
   grid.area = {{grid.left, area_.min.y}, {grid.left + width, area_.max.y}};
   const size_t chosen_rows = context_.selection.nobody_knows ? 1 : 0;
   grid.global_row = chosen_rows > 0 && bank == 0;
-  for (size_t i = 0; i < seen_.servers.size(); ++i)
-    if ((i + chosen_rows) / rows_per_bank_ == bank) grid.servers.push_back(&seen_.servers[i]);
+  const std::vector<const ServerView*> servers = servers_in_display_order(seen_);
+  for (size_t i = 0; i < servers.size(); ++i)
+    if ((i + chosen_rows) / rows_per_bank_ == bank) grid.servers.push_back(servers[i]);
 
   grid.first = plan_.first;
   grid.columns = plan_.columns;
@@ -268,8 +273,8 @@ void LabLogGrid::note_symbols(const ServerView& server, const LogCell& cell, con
   const bool decided = is_decided(server, cell), doomed = cell.will_be_overwritten || style.conflicts;
   SymbolSet& common = symbols_.common;
   common.add(Symbol::decided, decided);
-  common.add(Symbol::accepted, !decided && !doomed);
-  common.add(Symbol::overwritten, !decided && doomed);
+  common.add(cell_symbol(cell, false), !decided && (!doomed || cell.phase != AgreementPhase::none));
+  common.add(Symbol::overwritten, !decided && doomed && cell.phase == AgreementPhase::none);
   common.add(Symbol::stop_sign, cell.state == CellState::stop_sign);
   common.add(Symbol::unpersisted, !cell.durable);
   common.add(Symbol::awaited, cell.awaited && style.shows_future);
@@ -285,7 +290,7 @@ void LabLogGrid::note_symbols(const ServerView& server, const LogCell& cell, con
 void LabLogGrid::draw_status_words(const LogGrid& grid) const {
   for (size_t row = 0; row < grid.servers.size(); ++row) {
     const ServerView& server = *grid.servers[row];
-    const char* word = status_word(server);
+    const char* word = status_word(server, seen_);
     const ImU32 colour = server.status == ServerStatus::down ? ink.danger : ink.text2;
     const Rect last = grid.cell(row, grid.last());
     const float width = text_width(Font::regular, 12, word), after = last.max.x + px(12);
@@ -345,6 +350,7 @@ GridSymbols LabLogGrid::draw() {
   LogScroll::of(context_.memory).take_input(context_, area_, plan_);
 
   for (const ServerView& server : seen_.servers) {
+    symbols_.common.add(Symbol::byzantine, is_byzantine(seen_, server.id));
     symbols_.common.add(Symbol::snapshot, server.snapshot_to > 0);
     symbols_.common.add(Symbol::decided_line, server.decided_index > 0);
   }

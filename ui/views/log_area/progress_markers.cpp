@@ -4,6 +4,7 @@
 #include <cmath>
 #include <string>
 
+#include "base/address.h"
 #include "base/text.h"
 #include "ui/kit/widgets.h"
 #include "view/fields.h"
@@ -145,8 +146,8 @@ float marker_label_width(LogIndex longest) {
 void draw_progress_markers(Context& context, const LogGrid& grid, const ServerView& leader) {
   for (size_t row = 0; row < grid.servers.size(); ++row) {
     const ServerView& follower = *grid.servers[row];
-    const Field* next = find_field(leader, field_id::kNextIndex, follower.id);
-    const Field* match = find_field(leader, field_id::kMatchIndex, follower.id);
+    const Field* next = find_field(leader, field_id::kNextIndex, identity_of(follower.id));
+    const Field* match = find_field(leader, field_id::kMatchIndex, identity_of(follower.id));
     if (next == nullptr || match == nullptr) continue;
     const Rect whole = grid.row(row);
     const std::string name = concat(server_label(leader.id), "'s progress for ", server_label(follower.id));

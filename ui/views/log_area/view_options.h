@@ -20,6 +20,8 @@ struct LogViewOptions {
 
   CellContents contents = CellContents::automatic;
   bool shadow_entries = true;  ///< Applies only to a protocol that has them.
+  bool certificates = true;    ///< Applies only to a protocol that has them. Otherwise the grid is shown.
+  bool drew_certificates = false;
   bool menu_open = false;
 };
 

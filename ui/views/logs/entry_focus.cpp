@@ -33,7 +33,8 @@ EntryInQuestion entry_in_question(const Observation& seen) {
   LogIndex last = 0, final = UINT64_MAX;
   for (const ServerView& server : seen.servers) {
     last = std::max(last, server.log_length);
-    if (server.status != ServerStatus::down && server.configuration != 0) final = std::min(final, server.decided_index);
+    if (server.status != ServerStatus::down && server.configuration != 0 && !contains(seen.byzantine.marked, server.id))
+      final = std::min(final, server.decided_index);
   }
   EntryInQuestion entry;
   const bool joins = std::any_of(seen.servers.begin(), seen.servers.end(), [](const ServerView& server) { return server.joining != 0; });

@@ -167,8 +167,16 @@ void draw_cell_text(const Rect& rect, const LogCell& cell, const CellStyle& styl
   if (!term_and_command(rect, term, kMinCellText, command, kMinCellText, px(28))) term_line(rect, middle, large, term);
 }
 
+void draw_phase_frame(const Rect& rect, const EpochColours& colours, AgreementPhase phase) {
+  const bool accepted_only = phase == AgreementPhase::pre_prepared;
+  EpochColours shown = colours;
+  if (accepted_only) shown.weak_fill = ink.bg0;
+  draw_frame(rect, shown, phase == AgreementPhase::committed, false, 1);
+  if (phase == AgreementPhase::prepared) underline({rect.min, {rect.middle().x + px(3), rect.max.y - px(1)}}, colours.stroke);
+}
+
 void draw_log_cell(const Context& context, const Rect& rect, const LogCell& cell, bool decided, const CellStyle& style) {
-  EpochColours colours = colours_of(cell.epoch, context.frame.timeline);
+  EpochColours colours = style.colours != nullptr ? style.colours->of(cell.attempt_id, cell.epoch) : colours_of(cell.epoch, context.frame.timeline);
   Canvas& list = canvas();
   register_label(rect, cell.label);
   if (cell.removed) return draw_removed_cell(rect);
@@ -178,7 +186,10 @@ void draw_log_cell(const Context& context, const Rect& rect, const LogCell& cell
     case CellState::decided:
     case CellState::accepted:
     case CellState::stop_sign: {
-      draw_frame(rect, colours, decided, style.shows_overwritten && (cell.will_be_overwritten || style.conflicts), style.fill);
+      if (!decided && cell.phase != AgreementPhase::none)
+        draw_phase_frame(rect, colours, cell.phase);
+      else
+        draw_frame(rect, colours, decided, style.shows_overwritten && (cell.will_be_overwritten || style.conflicts), style.fill);
       const float raise = decided ? px(rect.height() >= px(28) ? 2 : 1) : 0;  // clear of the underline
       const Rect content{{rect.min.x, rect.min.y - raise}, {rect.max.x, rect.max.y - raise}};
       cell.state == CellState::stop_sign ? draw_stop_sign(content, cell, style.text_size) : draw_cell_text(content, cell, style);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ui/kit/view.h"
+#include "ui/views/logs/request_colours.h"
 
 namespace paxoscope::ui {
 
@@ -15,11 +16,14 @@ struct CellStyle {
   bool shows_command = true;      ///< Otherwise a cell shows only its term or ballot.
   bool shows_future = true;       ///< With `details`: marks the corner of an entry that has a future.
   bool conflicts = false;         ///< Marks the entry as if `will_be_overwritten` were set.
+  const RequestColours* colours = nullptr;  ///< If null, the colour stands for the entry's term or ballot.
   bool lit = false;
   bool outlined = false;          ///< Leaves out the fill, for an entry that is only inferred.
   float fill = 1;  ///< Below 1 while the entry is being decided and fills from the left.
 };
 
+/// Draws the frame of an entry in a protocol with certificates. Its underline grows from none to half to whole.
+void draw_phase_frame(const Rect& rect, const EpochColours& colours, AgreementPhase phase);
 void draw_log_cell(const Context& context, const Rect& rect, const LogCell& cell, bool decided, const CellStyle& style = {});
 /// Draws only the term and the command, for cells with a frame of their own.
 void draw_cell_text(const Rect& rect, const LogCell& cell, const CellStyle& style);

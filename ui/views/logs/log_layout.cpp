@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "ui/kit/draw.h"
+#include "ui/views/logs/byzantine_marks.h"
 #include "ui/views/logs/log_view.h"
 
 namespace paxoscope::ui {
@@ -55,7 +56,7 @@ LogStyle teaching_log_style(const Observation& seen, float text_size) {
     for (const LogCell& cell : server.cells) {
       entries += concat(entries.empty() ? "" : "; ", "index ", cell.index, ": ", cell_command(cell),
                         is_typed(cell) ? "" : ", ", words.epoch, " ", epoch_label(cell.epoch), ", ",
-                        cell.index <= server.decided_index ? words.final : words.stored);
+                        entry_state(server, cell, words));
     }
     return entries.empty() ? "empty" : entries;
   };
@@ -95,7 +96,7 @@ LogGrid lay_out_logs(const Context& context, const Rect& area, const LogStyle& s
   const Observation& seen = context.frame.observation;
   LogGrid grid;
   grid.area = area;
-  for (const ServerView& server : seen.servers) grid.servers.push_back(&server);
+  grid.servers = servers_in_display_order(seen);
   lay_out_newest(seen, style, grid);
 
   const auto rows = static_cast<float>(std::max<size_t>(grid.servers.size(), 1));
@@ -110,6 +111,12 @@ LogGrid lay_out_logs(const Context& context, const Rect& area, const LogStyle& s
   grid.badge_radius = std::min(px(style.badge_radius), std::floor(cell_row / 2 - px(1)));
   grid.badge_x = grid.left + px(style.crowns ? 38 : 10) + px(style.badge_radius);
   return grid;
+}
+
+const char* entry_state(const ServerView& server, const LogCell& cell, const ProtocolWords& words) {
+  if (cell.index <= server.decided_index || cell.phase == AgreementPhase::committed) return words.final;
+  if (cell.phase == AgreementPhase::none) return words.stored;
+  return cell.phase == AgreementPhase::prepared ? "prepared" : "pre-prepared";
 }
 
 LogIndex longest_log(const Observation& observation) {

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/logs/byzantine_marks.h"
 #include "ui/views/logs/chosen.h"
 #include "ui/views/logs/proposals.h"
 #include "view/describe_text.h"
@@ -40,6 +41,7 @@ std::string describe_cell(const LogCell& cell, bool decided, bool conflicts, con
   if (cell.state == CellState::stop_sign) result = concat(capital(words.stop_sign), " (", cell.label, ")");
   result +=
       concat(" at index ", cell.index, ", ", words.stored, " in ", words.epoch, " ", epoch_label(cell.epoch));
+  if (!decided && cell.phase == AgreementPhase::prepared) result += ", prepared";
   if (decided) result += concat(", ", words.final);
   if (conflicts) result += decided ? ", but the leader's log lacks it" : ", may be overwritten";
   if (cell.fetched_from != 0) result += concat(", fetched from ", server_label(cell.fetched_from));
@@ -57,6 +59,7 @@ std::string describe_log(const ServerView& server, const ProtocolWords& words) {
     entries += concat(entries.empty() ? "" : ", ", cell.index, " ",
                       is_typed(cell) ? concat(words.epoch, " ", epoch_label(cell.epoch)) : cell.label);
     if (cell.fetched_from != 0) entries += concat(" fetched from ", server_label(cell.fetched_from));
+    if (cell.phase != AgreementPhase::none) entries += concat(" ", entry_state(server, cell, words));
     if (cell.removed) entries += " removed";
     if (!cell.durable) entries += " not yet persisted";
     if (cell.awaited) entries += concat(", future ", future_word(cell.future));
@@ -68,7 +71,7 @@ std::string describe_log(const ServerView& server, const ProtocolWords& words) {
 class LogPainter {
  public:
   LogPainter(Context& context, const LogGrid& grid, const LogStyle& style)
-      : context_(context), seen_(context.frame.observation), grid_(grid), style_(style) {}
+      : context_(context), seen_(context.frame.observation), grid_(grid), style_(style), colours_(seen_, context.frame.timeline) {}
 
   void draw() {
     draw_highlight();
@@ -151,11 +154,12 @@ class LogPainter {
 
     const std::string key = concat("log ", server.id);
     const std::string name = server_name(seen_, server.id) + "'s log";
+    const char* exemption = is_byzantine(seen_, server.id) ? "; Byzantine, so the invariants do not cover it" : "";
     if (style_.describe) {
-      context_.semantics.add(key, SemanticRole::text, name, style_.describe(server),
+      context_.semantics.add(key, SemanticRole::text, name, style_.describe(server) + exemption,
                              {badge.x - grid_.badge_radius, whole.min.y}, {grid_.right(), whole.max.y});
     } else {
-      context_.semantics.add(key, SemanticRole::text, concat(name, ": ", describe_log(server, seen_.words)),
+      context_.semantics.add(key, SemanticRole::text, concat(name, ": ", describe_log(server, seen_.words), exemption),
                              "", whole);
     }
     if (!style_.inspectable || !hovered(whole)) return;
@@ -164,7 +168,7 @@ class LogPainter {
     if (hovered(head)) {
       hand_cursor();
       tooltip(concat(name, " has length ", server.log_length, ", and is ", seen_.words.final, " up to index ",
-                     server.decided_index));
+server.decided_index, exemption));
     }
     if (clicked(head)) {
       ask(context_, cmd::SelectServer{server.id});
@@ -176,9 +180,13 @@ class LogPainter {
     const float radius = grid_.badge_radius;
     const bool down = server.status == ServerStatus::down;
     const bool leader = server.role == Role::leader && !down;
-    const EpochColours colours = colours_of(server.epoch, context_.frame.timeline);
+    const EpochColours colours = colours_.of(0, server.epoch);
+    if (is_byzantine(seen_, server.id)) draw_horns(centre, radius);
     if (down) {
       dashed_circle(canvas(), centre, radius, ink.line2, px(1.5f), px(4), px(3));
+    } else if (is_byzantine(seen_, server.id)) {
+      canvas().AddCircleFilled(centre, radius, style_.coloured_badges ? colours.fill : ink.bg0);
+      canvas().AddCircle(centre, radius, ink.danger, 0, line_width(leader && radius >= px(11) ? 3.5f : 2));
     } else if (style_.coloured_badges) {
       canvas().AddCircleFilled(centre, radius, colours.fill);
       canvas().AddCircle(centre, radius, colours.stroke, 0,
@@ -242,6 +250,7 @@ class LogPainter {
     if (selectable && hovered(rect)) context_.selection.hovering = self;
     CellStyle cell_style = style_.cell;
     cell_style.lit = selectable && context_.selection.lit(self);
+    cell_style.colours = &colours_;
     cell_style.outlined = server.inferred;
     cell_style.fill = cell.changed ? fill_ : 1;
     if (style_.adjust_cell) style_.adjust_cell(server, cell, rect, cell_style);
@@ -281,6 +290,7 @@ class LogPainter {
   const Observation& seen_;
   const LogGrid& grid_;
   const LogStyle& style_;
+  const RequestColours colours_;
   float fill_ = 1;
 };
 

@@ -19,7 +19,8 @@ std::vector<uint64_t> contested_requests(const Observation& seen) {
       if (certificate.kind != CertificateKind::prepare && certificate.kind != CertificateKind::commit)
         continue;
       claim(certificate.index, certificate.request);
-      for (const VoteView& vote : certificate.votes) claim(certificate.index, vote.request);
+      for (const VoteView& vote : certificate.votes)
+        if (vote.request != certificate.request) claim(certificate.index, vote.request);
     }
   }
   for (const MessageView& message : seen.messages) claim(message.slot.index, message.slot.request);

@@ -6,6 +6,8 @@
 #include "kinds/kinds.h"
 #include "ui/kit/svg/svg_canvas.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/certificates/certificate_layout.h"
+#include "ui/views/certificates/certificate_view.h"
 #include "ui/views/cluster/cluster_view.h"
 #include "ui/views/cluster/links.h"
 #include "ui/views/cluster/nodes.h"
@@ -133,6 +135,9 @@ Figure logs_figure(const Frame& frame) {
       draw_state_table(context, area);
       return SymbolSet();
     };
+  } else if (has_certificates(seen)) {
+    figure.size = {720, certificates_height(seen, 1) / scale()};
+    figure.draw = [](Context& context, const Rect& area) { return draw_certificates(context, area); };
   } else if (kind_of(seen).has_registers) {
     figure.size = {960, 80 + 32 * rows};
     figure.draw = [](Context& context, const Rect& area) {

@@ -4,6 +4,7 @@
 #include "scenarios/exam/marked_html.h"
 #include "scenarios/export/xml_text.h"
 #include "scenarios/lesson/play.h"
+#include "ui/views/certificates/certificate_view.h"
 #include "ui/views/logs/entry_focus.h"
 #include "ui/views/print/focus_figure.h"
 
@@ -64,12 +65,15 @@ class Sheet {
       const Frame frame{{scenario_, lesson_, run_.now_us(), run_.end_us()}, seen, side->timeline()};
       ClusterStyle cluster = teaching_cluster_style(31, 14);
       LogStyle logs = teaching_log_style(seen, 13);
+      cluster.clients = seen.byzantine.is_signed;
       cluster.entry_index = entry_in_question(seen).index;
       // What will be overwritten could give away the answer to a question.
       cluster.shows_overwritten = logs.cell.shows_overwritten = step.question == nullptr;
       html += drawing(frame, cluster_figure(frame, cluster, {500, 340}));
       const FocusStyle focus{.focus = step.focus, .hides = step.question != nullptr, .verdict = step.question == nullptr};
-      html += drawing(frame, has_focus_view(seen, step.focus) ? focus_figure(frame, focus) : logs_figure(frame, logs));
+      html += drawing(frame, has_focus_view(seen, step.focus) ? focus_figure(frame, focus)
+                             : has_certificates(seen)         ? logs_figure(frame)
+                                                              : logs_figure(frame, logs));
     }
     return html + "</div>\n";
   }

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "base/address.h"
 #include "base/quantity.h"
 #include "base/text.h"
 #include "scenarios/file/setup_edit.h"
@@ -151,7 +152,7 @@ std::vector<ShownRegion> shown_regions(const Frame& frame) {
   if (world.regions.empty()) return {};
   std::vector<ShownRegion> regions(world.regions.size());
   for (const ServerView& server : frame.observation.servers) {
-    const size_t position = region_of(world, server.id);
+    const size_t position = region_of(world, identity_of(server.id));
     regions[position].position = position;
     regions[position].servers |= server_bit(server.id);
   }
