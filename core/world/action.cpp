@@ -5,9 +5,11 @@
 #include <optional>
 #include <utility>
 
+#include "base/address.h"
 #include "base/text.h"
 #include "replica/command.h"
 #include "world/action_text.h"
+#include "world/lie_text.h"
 
 namespace paxoscope {
 
@@ -43,6 +45,9 @@ enum class Shape : uint8_t {
   server_index,     // A 20, A, all 20, all
   client,           // add A closed 50ms put 1, get 1; remove k2
   on_off,           // on, off
+  server_option,    // A, A empty (twin); A, A off (play)
+  message_or_all,   // 42, Commit A>C, all
+  message_or_every, // 42, Commit A>C, every Commit A>C; a lie follows if the verb is "lie"
 };
 
 struct Verb {
@@ -84,6 +89,13 @@ constexpr Verb kVerbs[] = {
     {"client", ActionKind::add_client, Shape::client, "client add A closed 50ms put 1"},
     {"retry", ActionKind::set_retry, Shape::on_off, "retry off"},
     {"spare", ActionKind::add_spare, Shape::server, "spare F"},
+    {"byzantine", ActionKind::mark_byzantine, Shape::server, "byzantine A"},
+    {"twin", ActionKind::add_twin, Shape::server_option, "twin A empty"},
+    {"play", ActionKind::play_as, Shape::server_option, "play A"},
+    {"send", ActionKind::send_held, Shape::message_or_all, "send Commit A>C"},
+    {"withhold", ActionKind::withhold, Shape::message_or_every, "withhold Commit A>C"},
+    {"lie", ActionKind::lie, Shape::message_or_every, "lie Commit A>C request y=2"},
+    {"honest", ActionKind::stop_lying, Shape::server, "honest A"},
 };
 
 const Verb* find_verb(std::string_view name) {
@@ -98,22 +110,6 @@ const Verb* verb_of(ActionKind kind) {
   for (const Verb& verb : kVerbs)
     if (verb.kind == kind) return &verb;
   return nullptr;
-}
-
-std::string_view trimmed(std::string_view text) {
-  while (!text.empty() && (text.front() == ' ' || text.front() == '\t')) text.remove_prefix(1);
-  while (!text.empty() && (text.back() == ' ' || text.back() == '\t')) text.remove_suffix(1);
-  return text;
-}
-
-/// Takes the next word off `rest`.
-std::string_view take_word(std::string_view& rest) {
-  rest = trimmed(rest);
-  size_t end = 0;
-  while (end < rest.size() && rest[end] != ' ' && rest[end] != '\t') ++end;
-  const std::string_view word = rest.substr(0, end);
-  rest = trimmed(rest.substr(end));
-  return word;
 }
 
 std::optional<uint64_t> parse_whole(std::string_view text) {
@@ -165,11 +161,12 @@ Result<int64_t> parse_ppm(std::string_view text) {
 Result<LinkEnds> parse_link(std::string_view text) {
   const size_t at = text.find_first_of("->");
   if (at == std::string_view::npos) return fail(quote(text) + " is not a link such as A-B (both directions) or A>B (one direction)");
-  const auto a = parse_server(text.substr(0, at));
+  const auto a = parse_address(text.substr(0, at));
   if (!a) return tl::unexpected<Error>(a.error());
-  const auto b = parse_server(text.substr(at + 1));
+  const auto b = parse_address(text.substr(at + 1));
   if (!b) return tl::unexpected<Error>(b.error());
-  if (*a == *b) return fail("a link needs two different servers, not " + quote(text));
+  if (identity_of(*a) == identity_of(*b)) return fail("a link needs two different servers, not " + quote(text));
+  if (is_client(*a) && is_client(*b)) return fail(quote(text) + " is not a link, because clients talk only to servers");
   return LinkEnds{*a, *b, text[at] == '>'};
 }
 
@@ -198,43 +195,43 @@ Result<void> parse_links(std::string_view text, bool several, Action& action) {
   return {};
 }
 
-Result<ServerSet> parse_members(std::string_view text) {
-  ServerSet set = 0;
+/// Reads "A,B,C", with `parse` for each name.
+Result<InstanceSet> parse_members(std::string_view text, Result<ServerId> (*parse)(std::string_view)) {
+  InstanceSet set;
   while (true) {
     const size_t comma = text.find(',');
-    const auto server = parse_server(trimmed(text.substr(0, comma)));
+    const auto server = parse(trimmed(text.substr(0, comma)));
     if (!server) return tl::unexpected<Error>(server.error());
-    if (contains(set, *server)) return fail(concat("server ", quote(text.substr(0, comma)), " is named twice"));
-    set |= server_bit(*server);
+    if (set.has(*server)) return fail(concat("server ", quote(text.substr(0, comma)), " is named twice"));
+    set.add(*server);
     if (comma == std::string_view::npos) return set;
     text.remove_prefix(comma + 1);
   }
 }
 
 Result<void> parse_groups(std::string_view text, Action& action) {
-  ServerSet seen = 0;
+  InstanceSet seen;
   while (true) {
     const size_t bar = text.find('|');
-    const auto group = parse_members(trimmed(text.substr(0, bar)));
+    const auto group = parse_members(trimmed(text.substr(0, bar)), parse_instance);
     if (!group) return tl::unexpected<Error>(group.error());
-    if ((seen & *group) != 0) return fail("a server is in two groups of the partition");
-    seen |= *group;
-    action.groups.push_back(*group);
+    if (((seen.originals & group->originals) | (seen.twins & group->twins)) != 0)
+      return fail("a server is in two groups of the partition");
+    seen = {seen.originals | group->originals, seen.twins | group->twins};
+    action.groups.push_back(group->originals);
+    action.twin_groups.push_back(group->twins);
     if (bar == std::string_view::npos) break;
     text.remove_prefix(bar + 1);
   }
+  if (seen.twins == 0) action.twin_groups.clear();
   if (action.groups.size() < 2) return fail("a partition needs at least two groups, such as A,B|C,D,E");
   return {};
 }
 
 Result<void> parse_command(std::string_view text, Action& action) {
   if (text.empty()) return fail("propose needs a command, as in: propose A x=1");
-  if (text.size() > Command::kMaxText)
-    return fail(concat("the command is longer than ", Command::kMaxText, " bytes"));
-  for (char c : text)
-    if (static_cast<unsigned char>(c) < 0x20 || c == 0x7f) return fail("the command contains a control character");
   action.text = text;
-  return {};
+  return check_command(text);
 }
 
 Result<void> parse_timer_id(std::string_view text, Action& action) {
@@ -252,12 +249,21 @@ Result<void> parse_message_id(std::string_view text, Action& action) {
   return {};
 }
 
+/// Reads the sender and the receivers of a standing lie: "A>C", "A>all" or "A>clients".
+Result<LinkEnds> parse_receivers(std::string_view text) {
+  const std::string_view receivers = text.substr(text.find('>') + 1);
+  if (receivers != "all" && receivers != "clients") return parse_link(text);
+  return parse_address(text.substr(0, text.find('>'))).map([&](ServerId from) {
+    return LinkEnds{from, receivers == "all" ? 0 : kClientAddressBase, true};
+  });
+}
+
 /// "AppendEntries reply A>C"; without a way it ends before a number.
 Result<void> parse_message_name(std::string_view& rest, Action& action) {
   while (!rest.empty() && !(rest[0] >= '0' && rest[0] <= '9')) {
     const std::string_view word = take_word(rest);
     if (word.find('>') != std::string_view::npos) {
-      const auto link = parse_link(word);
+      const auto link = action.standing ? parse_receivers(word) : parse_link(word);
       if (!link) return tl::unexpected<Error>(link.error());
       action.a = link->a;
       action.b = link->b;
@@ -281,7 +287,11 @@ Result<void> store(const Result<T>& value, int64_t& target) {
 }
 
 Result<void> parse_single_server(std::string_view text, Action& action) {
-  const auto server = parse_server(text);
+  const ActionKind kind = action.kind;
+  const bool names_identity =
+      kind == ActionKind::add_spare || kind == ActionKind::mark_byzantine || kind == ActionKind::add_twin || kind == ActionKind::play_as;
+  const bool may_name_client = kind == ActionKind::fire || kind == ActionKind::isolate;
+  const auto server = names_identity ? parse_server(text) : may_name_client ? parse_address(text) : parse_instance(text);
   if (!server) return tl::unexpected<Error>(server.error());
   action.a = *server;
   return {};
@@ -291,13 +301,13 @@ Result<void> parse_single_server(std::string_view text, Action& action) {
 Result<void> parse_next_members(std::string_view& rest, Action& action) {
   const std::string_view all = std::exchange(rest, {});
   const size_t lead = all.find(" lead ");
-  const auto members = parse_members(trimmed(all.substr(0, lead)));
+  const auto members = parse_members(trimmed(all.substr(0, lead)), parse_server);
   if (!members) return tl::unexpected<Error>(members.error());
-  action.groups.push_back(*members);
+  action.groups.push_back(members->originals);
   if (lead == std::string_view::npos) return {};
   const auto leader = parse_server(trimmed(all.substr(lead + 6)));
   if (!leader) return tl::unexpected<Error>(leader.error());
-  if (!contains(*members, *leader)) return fail("the named leader must be one of the members");
+  if (!members->has(*leader)) return fail("the named leader must be one of the members");
   action.b = *leader;
   return {};
 }
@@ -332,6 +342,13 @@ Result<void> parse_client(std::string_view& rest, Action& action) {
   return {};
 }
 
+Result<uint32_t> parse_client_number(std::string_view text) {
+  const auto number = text.substr(0, 1) == "k" ? parse_whole(text.substr(1)) : std::nullopt;
+  if (!number || *number == 0 || *number > kMaxClients || text[1] == '0')
+    return fail(quote(text) + " is not a client (k1 to k32)");
+  return static_cast<uint32_t>(*number);
+}
+
 /// "add A…" or "remove k2"; takes all that is left.
 Result<void> parse_client_change(std::string_view& rest, Action& action) {
   const std::string_view verb = take_word(rest);
@@ -342,11 +359,7 @@ Result<void> parse_client_change(std::string_view& rest, Action& action) {
   }
   if (verb != "remove") return fail(quote(verb) + " is not a client action; use add or remove");
   action.kind = ActionKind::remove_client;
-  const auto number = who.substr(0, 1) == "k" ? parse_whole(who.substr(1)) : std::nullopt;
-  if (!number || *number == 0 || *number > kMaxClients || who[1] == '0')
-    return fail(quote(who) + " is not a client (k1 to k32)");
-  action.amount = static_cast<int64_t>(*number);
-  return {};
+  return store(parse_client_number(who), action.amount);
 }
 
 /// Reads "42" or "42,43,47".
@@ -368,9 +381,27 @@ Result<void> parse_message_ids(std::string_view text, Action& action) {
 /// The one or two words before the amount.
 Result<void> parse_subject(Shape shape, std::string_view& rest, Action& action) {
   switch (shape) {
-    case Shape::link:
+    case Shape::link: {
+      auto done = parse_links(take_word(rest), false, action);
+      return done && (is_client(action.a) || is_client(action.b)) ? fail("only two servers can reconnect") : done;
+    }
     case Shape::links:
-      return parse_links(take_word(rest), shape == Shape::links, action);
+      return parse_links(take_word(rest), true, action);
+    case Shape::message_or_all:
+      if (rest != "all") return parse_subject(Shape::message, rest, action);
+      rest = {};
+      return {};
+    case Shape::message_or_every: {
+      std::string_view after = rest;
+      action.standing = take_word(after) == "every";
+      if (!action.standing) return parse_subject(Shape::message, rest, action);
+      rest = after;
+      if (rest.find('>') == std::string_view::npos)
+        return fail("'every' needs a message name and a link, as in: every Commit A>C, or every message A>all");
+      auto done = parse_subject(Shape::message_name, rest, action);
+      if (action.text == "message") action.text.clear();
+      return done;
+    }
     case Shape::links_time:
     case Shape::links_percent: {
       const std::string_view word = take_word(rest);
@@ -438,6 +469,16 @@ Result<void> parse_amount(Shape shape, std::string_view& rest, Action& action) {
       return store(parse_signed(take_word(rest), parse_duration), action.amount);
     case Shape::server_ppm:
       return store(parse_signed(take_word(rest), parse_ppm), action.amount);
+    case Shape::server_option: {
+      const bool is_twin_action = action.kind == ActionKind::add_twin;
+      const bool has_option = rest == (is_twin_action ? "empty" : "off");
+      if (has_option) rest = {};
+      action.amount = has_option == is_twin_action ? 1 : 0;
+      return {};
+    }
+    case Shape::message_or_every:
+      if (action.kind != ActionKind::lie) return {};
+      return parse_lie(std::exchange(rest, {})).map([&](const Lie& lie) { action.lie = lie; });
     case Shape::server_disk:
       return parse_disk_state(take_word(rest), action);
     case Shape::server_index: {
@@ -458,6 +499,15 @@ std::string link_text(const Action& action) {
   std::string text = letter(action.a) + (action.directed ? ">" : "-") + letter(action.b);
   for (const LinkEnds& link : action.more) text += concat(",", letter(link.a), link.directed ? ">" : "-", letter(link.b));
   return text;
+}
+
+/// Returns how a Byzantine action names its messages: "42", "Commit A>C", "every message A>all" or "all".
+std::string messages_text(const Action& action) {
+  if (!action.standing) return action.message_id != 0 ? concat(action.message_id)
+                               : action.text.empty()  ? "all"
+                                                      : concat(action.text, " ", letter(action.a), ">", letter(action.b));
+  const std::string receivers = action.b == 0 ? "all" : action.b == kClientAddressBase ? "clients" : letter(action.b);
+  return concat("every ", action.text.empty() ? "message" : action.text, " ", letter(action.a), ">", receivers);
 }
 
 }  // namespace
@@ -493,6 +543,18 @@ Result<ServerId> parse_server(std::string_view text) {
   const auto number = parse_whole(text);
   if (number && *number >= 1 && *number <= kMaxServers && text[0] != '0') return static_cast<ServerId>(*number);
   return fail(quote(text) + " is not a server (A to P)");
+}
+
+Result<ServerId> parse_instance(std::string_view text) {
+  for (const std::string_view prime : {"'", "′"})
+    if (ends_with(text, prime))
+      if (const auto server = parse_server(text.substr(0, text.size() - prime.size()))) return twin_address(*server);
+  return parse_server(text);
+}
+
+Result<ServerId> parse_address(std::string_view text) {
+  const bool names_client = text.size() > 1 && text[0] == 'k' && text[1] >= '0' && text[1] <= '9';
+  return names_client ? parse_client_number(text).map(client_address) : parse_instance(text);
 }
 
 Result<int64_t> parse_permille(std::string_view text) {
@@ -547,7 +609,7 @@ std::string format_action(const Action& action) {
     case Shape::links:
     case Shape::links_or_all: return text + link_text(action);
     case Shape::server: return text + letter(action.a);
-    case Shape::groups: return text + groups_text(action.groups);
+    case Shape::groups: return text + groups_text(action.groups, action.twin_groups);
     case Shape::members:
       return text + groups_text(action.groups) + (action.b == 0 ? "" : " lead " + letter(action.b));
     case Shape::ballot_text: return concat(text, letter(action.a), " ", action.amount, " ", action.text);
@@ -571,6 +633,12 @@ std::string format_action(const Action& action) {
       return text + (action.a == 0 ? "all" : letter(action.a)) +
              (action.amount == 0 ? "" : " " + std::to_string(action.amount));
     case Shape::on_off: return text + (action.amount != 0 ? "on" : "off");
+    case Shape::server_option:
+      if (action.kind == ActionKind::add_twin) return concat(text, letter(action.a), action.amount != 0 ? " empty" : "");
+      return concat(text, letter(action.a), action.amount != 0 ? "" : " off");
+    case Shape::message_or_all:
+    case Shape::message_or_every:
+      return text + messages_text(action) + (action.kind == ActionKind::lie ? " " + format_lie(action.lie) : "");
     case Shape::client:
       if (action.kind == ActionKind::remove_client) return concat(text, "remove k", action.amount);
       return concat(text, "add ", letter(action.a), action.open_loop ? " open " : " closed ", duration_text(action.amount),

@@ -28,6 +28,8 @@
 //   honest A                                (ends A's standing lies)         for every name)
 // The lies are request [TEXT], next-view, previous-view, next-index, previous-index, far-index, wrong-reply, omit-certificate,
 // invent-certificate [TEXT], corrupt-snapshot and forge D [TEXT]. A client is named as in k1: lie Reply A>k1 wrong-reply.
+// A twin, written A' or A′, may stand wherever one running server is meant. A client may be an end of a link or of a message, and
+// "isolate k1" and "fire k1 timeout" apply to it.
 #pragma once
 
 #include <cstdint>
@@ -108,5 +110,9 @@ Result<TimeUs> parse_duration(std::string_view text);
 Result<int64_t> parse_permille(std::string_view text);
 /// "A" → 1 … "P" → 16; also "1".."16".
 Result<ServerId> parse_server(std::string_view text);
+/// Reads a server or its twin ("A'" or "A′"), and returns its address (base/address.h).
+Result<ServerId> parse_instance(std::string_view text);
+/// Reads a server, a twin or a client ("k1"), and returns its address.
+Result<ServerId> parse_address(std::string_view text);
 
 }  // namespace paxoscope

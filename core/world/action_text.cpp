@@ -3,14 +3,41 @@
 #include <cinttypes>
 #include <cstdio>
 
+#include "base/address.h"
 #include "base/text.h"
 #include "world/action.h"
+#include "world/lie_text.h"
 
 namespace paxoscope {
 
 namespace action_text {
 
+std::string_view trimmed(std::string_view text) {
+  while (!text.empty() && (text.front() == ' ' || text.front() == '\t')) text.remove_prefix(1);
+  while (!text.empty() && (text.back() == ' ' || text.back() == '\t')) text.remove_suffix(1);
+  return text;
+}
+
+std::string_view take_word(std::string_view& rest) {
+  rest = trimmed(rest);
+  size_t end = 0;
+  while (end < rest.size() && rest[end] != ' ' && rest[end] != '\t') ++end;
+  const std::string_view word = rest.substr(0, end);
+  rest = trimmed(rest.substr(end));
+  return word;
+}
+
+Result<void> check_command(std::string_view text) {
+  if (text.size() > Command::kMaxText)
+    return fail(concat("the command is longer than ", Command::kMaxText, " bytes"));
+  for (char c : text)
+    if (static_cast<unsigned char>(c) < 0x20 || c == 0x7f) return fail("the command contains a control character");
+  return {};
+}
+
 std::string letter(ServerId id) {
+  if (is_twin(id)) return letter(identity_of(id)) + "'";
+  if (is_client(id)) return concat("k", client_number(id));
   if (id == 0 || id > kMaxServers) return std::to_string(id);
   return std::string(1, static_cast<char>('A' + id - 1));
 }
@@ -21,9 +48,18 @@ std::string members_text(ServerSet set) {
   return text;
 }
 
-std::string groups_text(const std::vector<ServerSet>& groups) {
+std::string groups_text(const std::vector<ServerSet>& groups) { return groups_text(groups, {}); }
+
+std::string groups_text(const std::vector<ServerSet>& groups, const std::vector<ServerSet>& twins) {
   std::string text;
-  for (ServerSet group : groups) text += (text.empty() ? "" : "|") + members_text(group);
+  for (size_t g = 0; g < groups.size(); ++g) {
+    const InstanceSet group{groups[g], g < twins.size() ? twins[g] : 0};
+    std::string names;
+    for (const ServerId server : servers_in(group.originals | group.twins))
+      for (const ServerId address : {server, twin_address(server)})
+        if (group.has(address)) names += (names.empty() ? "" : ",") + letter(address);
+    text += (text.empty() ? "" : "|") + names;
+  }
   return text;
 }
 
@@ -55,15 +91,22 @@ using namespace action_text;
 
 namespace {
 
-std::string whoever(const Action& action) { return action.a == 0 ? "every server takes" : letter(action.a) + " takes"; }
+/// Actions write a twin with an apostrophe, but the screen shows it with a prime.
+std::string with_primes(std::string names) {
+  for (size_t at = names.find('\''); at != std::string::npos; at = names.find('\'', at)) names.replace(at, 1, "′");
+  return names;
+}
+std::string shown(ServerId address) { return with_primes(letter(address)); }
+
+std::string whoever(const Action& action) { return action.a == 0 ? "every server takes" : shown(action.a) + " takes"; }
 std::string up_to(int64_t index) { return index == 0 ? "" : concat(" up to index ", index); }
 
 /// "A–B", "A→B", "A–B and C–D", "5 links" or "every link"
 std::string shown_link(const Action& action) {
   if (action.a == 0) return "every link";
   if (action.more.size() > 1) return concat(action.more.size() + 1, " links");
-  std::string text = letter(action.a) + (action.directed ? "→" : "–") + letter(action.b);
-  for (const LinkEnds& link : action.more) text += concat(" and ", letter(link.a), link.directed ? "→" : "–", letter(link.b));
+  std::string text = shown(action.a) + (action.directed ? "→" : "–") + shown(action.b);
+  for (const LinkEnds& link : action.more) text += concat(" and ", shown(link.a), link.directed ? "→" : "–", shown(link.b));
   return text;
 }
 
@@ -81,29 +124,35 @@ std::string mix_shares(const OperationMix& mix) {
   return text;
 }
 
+/// Returns "every Commit from A to C" or "every message from A".
+std::string covered_messages(const Action& action) {
+  const std::string receiver = action.b == 0 ? "" : " to " + (action.b == kClientAddressBase ? "a client" : shown(action.b));
+  return concat("every ", action.text.empty() ? "message" : action.text, " from ", shown(action.a), receiver);
+}
+
 }  // namespace
 
 std::string describe_action(const Action& action) {
   const std::string message = action.message_id != 0 || action.text.empty()
                                   ? concat("message ", action.message_id)
-                                  : concat(action.text, " ", letter(action.a), "→", letter(action.b));
+                                  : concat(action.text, " ", shown(action.a), "→", shown(action.b));
   switch (action.kind) {
     case ActionKind::cut: return "cut " + shown_link(action);
     case ActionKind::heal: return "heal " + shown_link(action);
     case ActionKind::heal_all: return "heal every link";
-    case ActionKind::isolate: return letter(action.a) + " is isolated";
-    case ActionKind::partition: return "partition " + groups_text(action.groups);
-    case ActionKind::only: return concat("cut every link except ", letter(action.a), "'s");
-    case ActionKind::crash: return letter(action.a) + " crashes";
-    case ActionKind::restart: return letter(action.a) + " restarts";
-    case ActionKind::pause: return letter(action.a) + " is paused";
-    case ActionKind::resume: return letter(action.a) + " resumes";
-    case ActionKind::wipe: return letter(action.a) + " crashes and loses its disk";
+    case ActionKind::isolate: return shown(action.a) + " is isolated";
+    case ActionKind::partition: return "partition " + with_primes(groups_text(action.groups, action.twin_groups));
+    case ActionKind::only: return concat("cut every link except ", shown(action.a), "'s");
+    case ActionKind::crash: return shown(action.a) + " crashes";
+    case ActionKind::restart: return shown(action.a) + " restarts";
+    case ActionKind::pause: return shown(action.a) + " is paused";
+    case ActionKind::resume: return shown(action.a) + " resumes";
+    case ActionKind::wipe: return shown(action.a) + " crashes and loses its disk";
     case ActionKind::propose:
-      if (action.amount != 0) return concat(letter(action.a), " prepares ballot ", action.amount, " for ", action.text);
-      return concat("a client sends ", action.text, " to ", letter(action.a));
-    case ActionKind::fire: return concat(letter(action.a), "'s ", action.text, " timer fires");
-    case ActionKind::reconnect: return concat(letter(action.a), " reconnects to ", letter(action.b));
+      if (action.amount != 0) return concat(shown(action.a), " prepares ballot ", action.amount, " for ", action.text);
+      return concat("a client sends ", action.text, " to ", shown(action.a));
+    case ActionKind::fire: return concat(shown(action.a), "'s ", action.text, " timer fires");
+    case ActionKind::reconnect: return concat(shown(action.a), " reconnects to ", shown(action.b));
     case ActionKind::deliver: return message + " is delivered now";
     case ActionKind::drop:
       return action.more_messages.empty() ? message + " is dropped" : concat(action.more_messages.size() + 1, " messages are dropped");
@@ -117,25 +166,36 @@ std::string describe_action(const Action& action) {
                                               "%");
     case ActionKind::set_duplication:
       return concat("duplication on ", shown_link(action), ": ", decimal(action.amount, 10, 1), "%");
-    case ActionKind::set_clock: return concat(letter(action.a), "'s clock: ",
+    case ActionKind::set_clock: return concat(shown(action.a), "'s clock: ",
                                                with_sign(duration_text(action.amount)));
     case ActionKind::set_rate:
-      return concat(letter(action.a), "'s clock rate: ", with_sign(std::to_string(action.amount)), "ppm");
+      return concat(shown(action.a), "'s clock rate: ", with_sign(std::to_string(action.amount)), "ppm");
     case ActionKind::reconfigure:
       return concat("reconfigure to ", groups_text(action.groups),
-                     action.b == 0 ? "" : ", led by " + letter(action.b));
+                     action.b == 0 ? "" : ", led by " + shown(action.b));
     case ActionKind::snapshot: return concat(whoever(action), " a snapshot", up_to(action.amount));
     case ActionKind::trim:
-      return (action.a == 0 ? "every server trims its log" : letter(action.a) + " trims its log") + up_to(action.amount);
+      return (action.a == 0 ? "every server trims its log" : shown(action.a) + " trims its log") + up_to(action.amount);
     case ActionKind::set_disk:
-      return letter(action.a) + (action.text == "full"   ? "'s disk is full"
+      return shown(action.a) + (action.text == "full"   ? "'s disk is full"
                                  : action.text == "lies" ? "'s disk acknowledges writes without storing them"
                                                          : "'s disk works again");
     case ActionKind::add_client:
-      return concat("new client at ", letter(action.a), ": ", mix_shares(action.mix), ", every ", duration_text(action.amount));
+      return concat("new client at ", shown(action.a), ": ", mix_shares(action.mix), ", every ", duration_text(action.amount));
     case ActionKind::remove_client: return concat("client k", action.amount, " is removed");
-    case ActionKind::add_spare: return concat("spare server ", letter(action.a), " starts");
+    case ActionKind::add_spare: return concat("spare server ", shown(action.a), " starts");
     case ActionKind::set_retry: return concat("automatic retry is turned ", action.amount != 0 ? "on" : "off");
+    case ActionKind::mark_byzantine: return shown(action.a) + " becomes Byzantine";
+    case ActionKind::add_twin:
+      return concat("twin ", shown(twin_address(action.a)), " starts ",
+                    action.amount != 0 ? "with an empty disk" : "as a copy of " + shown(action.a));
+    case ActionKind::play_as: return concat(action.amount != 0 ? "you play as " : "you stop playing as ", shown(action.a));
+    case ActionKind::send_held:
+      return action.message_id == 0 && action.text.empty() ? "every waiting message is sent" : message + " is sent";
+    case ActionKind::withhold: return (action.standing ? covered_messages(action) : message) + " is withheld";
+    case ActionKind::lie:
+      return concat(action.standing ? covered_messages(action) : message, " is altered: it ", describe_lie(action.lie));
+    case ActionKind::stop_lying: return shown(action.a) + " stops lying";
   }
   return {};
 }

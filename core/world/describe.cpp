@@ -9,6 +9,7 @@
 #include "view/message_text.h"
 #include "view/roles.h"
 #include "view/variables.h"
+#include "world/describe_byzantine.h"
 #include "world/describe_clients.h"
 #include "world/describe_lives.h"
 #include "world/optimizations.h"
@@ -61,6 +62,7 @@ ServerView describe_host(const World& world, const World::Host& host, const LogW
     else
       view.timers.clear();
   }
+  view.id = host.id;  // A twin's replica knows only its identity.
   mark_awaited(world.futures(), view);
   return view;
 }
@@ -78,15 +80,25 @@ void name_old_leaders(std::vector<ServerView>& servers) {
     }
 }
 
+/// World::hosts() has the twins in the order of their creation.
+std::vector<const World::Host*> hosts_by_address(const World& world) {
+  std::vector<const World::Host*> hosts;
+  for (ServerId address = 1; hosts.size() < world.hosts().size(); ++address)
+    if (const World::Host* host = world.host(address)) hosts.push_back(host);
+  return hosts;
+}
+
 void describe_links(const World& world, const std::vector<const World::Flight*>& flights, std::vector<LinkView>& links) {
-  for (const auto& from : world.hosts())
-    for (const auto& to : world.hosts()) {
-      if (from.id == to.id) continue;
-      const auto& link = world.link(from.id, to.id);
-      LinkView view{from.id, to.id, link.up, (link.latency.min_us + link.latency.max_us) / 2, link.loss_permille,
-                    false, link.latency.min_us > link_latency(world.config(), from.id, to.id).max_us, link.duplication_permille};
+  const std::vector<const World::Host*> hosts = hosts_by_address(world);
+  for (const World::Host* source : hosts)
+    for (const World::Host* target : hosts) {
+      const ServerId from = source->id, to = target->id;
+      if (identity_of(from) == identity_of(to)) continue;
+      const auto& link = world.link(from, to);
+      LinkView view{from, to, link.up, (link.latency.min_us + link.latency.max_us) / 2, link.loss_permille,
+                    false, link.latency.min_us > link_latency(world.config(), from, to).max_us, link.duplication_permille};
       for (const auto* flight : flights)
-        if (flight->info.from == from.id && flight->info.to == to.id &&
+        if (flight->info.from == from && flight->info.to == to &&
             world.protocol().label(flight->message).family != MessageFamily::heartbeat)
           view.in_use = true;
       links.push_back(view);
@@ -109,6 +121,8 @@ MessageView describe(const Protocol<Command>& protocol, const FlightInfo& flight
   view.type = label.type;
   view.traits = label.traits;
   view.acknowledged = label.acknowledged;
+  view.slot = label.slot;
+  view.lie = flight.lie;
   view.brief = brief_text(label.brief, label.epoch);
   protocol.describe(message, view);
   return view;
@@ -145,9 +159,9 @@ Observation describe(const World& world, const LogWindow& window) {
   seen.retries = world.config().resubmit;
   seen.time_us = world.now_us();
   seen.window_first = window.first;
-  for (const auto& host : world.hosts()) {
-    seen.servers.push_back(describe_host(world, host, window));
-    if (host.server && seen.has_log) seen.stores.push_back(describe_store(host.id, *host.store, host.applied));
+  for (const World::Host* host : hosts_by_address(world)) {
+    seen.servers.push_back(describe_host(world, *host, window));
+    if (host->server && seen.has_log) seen.stores.push_back(describe_store(host->id, *host->store, host->applied));
   }
   seen.configurations = describe_configurations(world);
   if (seen.configurations.empty()) seen.configurations.push_back({1, world.config().servers, false, 0});
@@ -170,6 +184,7 @@ Observation describe(const World& world, const LogWindow& window) {
                             open_loop ? config.every_us : config.think_us, format_mix(config.mix),
                             static_cast<uint32_t>(client.open.size())});
   }
+  if (world.marked() != 0 || protocol.traits.signs_messages) describe_byzantine(world, seen);
   return seen;
 }
 

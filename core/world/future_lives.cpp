@@ -63,11 +63,13 @@ bool is_routine(const LifeRecord& life) {
 }  // namespace
 
 void FutureLives::begin(const World& world, uint64_t record, ServerId server, const Command& command) {
+  if (is_twin(server)) return;  // An attempt names its proposer by identity, which finds the other instance.
   if (open_->size() >= (command.client == 0 ? kMaxOpen : kMaxOpen / 2)) return;
   open_.own().emplace_back(LifeRecord{record, server, command, world.event(), world.now_us(), {}});
 }
 
 void FutureLives::observe(const World& world, ServerId server, const Output<Command>& output) {
+  if (is_twin(server)) return;
   if (std::exchange(writes_[server - 1], output.write) != output.write) {
     note_holder(world, server);
     note_late_overwrites(world, server);

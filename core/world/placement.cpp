@@ -4,6 +4,12 @@
 
 namespace paxoscope {
 
+TimeUs signing_client_timeout(const WorldConfig& config) {
+  // A request takes five message delays, and three disk writes on the way.
+  const TimeUs round_trip_us = 5 * config.latency.max_us + 3 * config.disk.max_us;
+  return std::max(2 * config.election_timeout_us, 2 * round_trip_us);
+}
+
 size_t region_of(const WorldConfig& config, ServerId id) {
   size_t position = 0;
   while (position + 1 < config.regions.size() && !contains(config.regions[position].servers, id)) ++position;

@@ -7,6 +7,9 @@
 
 namespace paxoscope {
 
+/// Returns how long a client of a signing protocol waits before it retransmits, unless a scenario says otherwise.
+TimeUs signing_client_timeout(const WorldConfig& config);
+
 inline constexpr size_t kMaxRegions = 6;
 inline constexpr size_t kMaxRegionNameBytes = 24;
 

@@ -6,6 +6,7 @@
 
 #include "base/rules.h"
 #include "replica/envelope.h"
+#include "replica/lie.h"
 #include "view/observation.h"
 #include "world/action.h"
 
@@ -32,6 +33,7 @@ struct FlightInfo {
   TimeUs sent_us = 0;
   TimeUs deliver_us = 0;  ///< planned; < 0: held back by a paused server, -due - 1
   uint64_t sent_event = 0;
+  LieKind lie = LieKind::none;  ///< How its Byzantine sender altered it.
 
   /// The planned delivery, whether or not it is held back: what decisions and hashes use.
   TimeUs due_us() const { return deliver_us < 0 ? -deliver_us - 1 : deliver_us; }
@@ -49,6 +51,13 @@ class Recorder {
   /// `by_person`: dropped by an action; otherwise lost on the way, cut or refused by a server that is down.
   virtual void lost(const FlightInfo&, bool by_person) { (void)by_person; }
   virtual void noted(const std::vector<Note>&) {}
+
+  /// A Byzantine server keeps a new message back. Each message is reported first by either this or sent(), in order of ID.
+  virtual void held(const FlightInfo&, const Envelope&) {}
+  /// A held or travelling message is withheld. It may still be released later.
+  virtual void withheld(const FlightInfo&) {}
+  /// A held message leaves its sender, or a travelling one is altered. It keeps its ID, and ends as a sent message does.
+  virtual void released(const FlightInfo&, const Envelope&) {}
 };
 
 }  // namespace paxoscope

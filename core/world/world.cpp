@@ -6,8 +6,12 @@
 
 #include "kinds/kinds.h"
 #include "world/initial_logs.h"
+#include "world/key_authority.h"
 #include "world/optimizations.h"
 #include "world/placement.h"
+#include "world/signing_clients.h"
+#include "world/traitor_control.h"
+#include "world/traitors.h"
 
 namespace paxoscope {
 
@@ -41,20 +45,54 @@ World::World(const Protocol<Command>& protocol, const WorldConfig& config, const
     PAXO_ASSERT(disk != nullptr);  // The caller uses check_initial_state().
     hosts_.emplace_back(id, std::move(disk));
   }
+  if (traits().signs_messages) signing_clients_ = std::make_unique<SigningClients>();
   for (uint32_t i = 0; i < hosts_.size(); ++i) boot(hosts_[i], i, true);
   for (uint32_t i = 0; i < hosts_.size(); ++i) pump(i, nullptr);
   for (const ClientConfig& client : config_.clients) add_client(client);
 }
 
+World::World(const World&) = default;
+World::World(World&&) noexcept = default;
+World& World::operator=(const World&) = default;
+World& World::operator=(World&&) noexcept = default;
+World::~World() = default;
+
+ServerSet World::played() const { return traitors_ ? traitors_->played() : 0; }
+size_t World::waiting_in_tray() const { return traitors_ ? traitors_->waiting_count() : 0; }
+const Traitors* World::traitors() const { return traitors_ ? &*traitors_ : nullptr; }
+const SigningClients* World::signing_clients() const { return signing_clients_ ? &*signing_clients_ : nullptr; }
+bool World::was_signed(const Command& command) const { return signing_clients_ && signing_clients_->has_signed(command); }
+
+std::span<const World::SignedMessage> World::signed_messages() const {
+  return signing_clients_ ? signing_clients_->messages_of(event_) : std::span<const SignedMessage>();
+}
+
+const World::AcceptedResult* World::accepted_result() const {
+  return signing_clients_ ? signing_clients_->result_of(event_) : nullptr;
+}
+
+FaultBounds World::fault_bounds() const {
+  const ServerSet members = first_members(config_, traits().reconfigures);
+  const ByzantineSupport* support = protocol_->byzantine();
+  return support != nullptr ? support->bounds(members, config_.byzantine) : FaultBounds{0, count_of(members) / 2 + 1, 1};
+}
+
+size_t World::client_link_position(ServerId from, ServerId to) const {
+  const ServerId client = is_client(from) ? from : to, server = is_client(from) ? to : from;
+  PAXO_ASSERT(is_client(client) && has_participant(client) && position_of(server) >= 0);
+  const size_t row = hosts_.size() + 2 * size_t{client_number(client) - 1} + (is_client(from) ? 0 : 1);
+  return row * hosts_.size() + static_cast<size_t>(position_of(server));
+}
+
 Start World::start_of(uint32_t position) {
   const auto ticks = [](TimeUs us) { return static_cast<uint32_t>(std::max<TimeUs>(us / kTickUs, 1)); };
   Start start;
-  start.id = config_.servers[position];
+  start.id = identity_of(hosts_[position].id);
   start.members = first_members(config_, traits().reconfigures);
   if (traits().draws_timeouts) start.seed = rng_.next();
   start.synchronous = config_.disk.max_us == 0;
   start.explain = explain_;
-  start.lines = LineTracer(line_recorder_, start.id);
+  start.lines = LineTracer(line_recorder_, hosts_[position].id);
   start.forgotten_starts = hosts_[position].forgotten_starts;
   start.switches = switches_;
   ReplicaOptions& options = start.options;
@@ -71,7 +109,9 @@ Start World::start_of(uint32_t position) {
   // Without its priority, the first leader is the only candidate, at its first start. If none is preferred, all are.
   if (runs_without(config_, protocol_->info(), optimization_id::kLeaderPriority))
     options.leads_first = hosts_[position].starts == 0 && (options.leads_first || config_.first_leader == 0);
-  options.priority = position < config_.priorities.size() ? config_.priorities[position] : 0;
+  const auto rank = static_cast<size_t>(position_of(start.id));
+  options.priority = rank < config_.priorities.size() ? config_.priorities[rank] : 0;
+  options.byzantine = config_.byzantine;
   options.read_quorum = config_.read_quorum;
   options.write_quorum = config_.write_quorum;
   options.roles = config_.roles;
@@ -93,7 +133,10 @@ Start World::start_of(uint32_t position) {
 }
 
 void World::boot(Host& host, uint32_t position, bool first) {
-  auto started = protocol_->start(start_of(position), host.disk.content());
+  Start start = start_of(position);
+  const Signer key = KeyAuthority::key_of(start.id);
+  start.signer = &key;
+  auto started = protocol_->start(start, host.disk.content());
   PAXO_ASSERT(started.has_value());
   ++host.starts;
   host.server = std::move(*started);
@@ -101,7 +144,7 @@ void World::boot(Host& host, uint32_t position, bool first) {
   host.status = ServerStatus::up;
   host.scheduled_write = 0;
   // The first round ends a little apart on each server, as it would.
-  const TimeUs own_timeout_us = settings_of(config_, host.id).election_timeout_us;
+  const TimeUs own_timeout_us = settings_of(config_, start.id).election_timeout_us;
   const TimeUs spread = (own_timeout_us != 0 ? own_timeout_us : config_.election_timeout_us) / 2;
   // The server's clock is paused until then, which would let a lease outlast the promise of a server with a shorter timeout.
   const bool unequal_leases = config_.reads == ReadPath::lease && protocol_->info().supports.lease_reads &&
@@ -121,6 +164,7 @@ void World::trace_lines(LineRecorder* recorder) {
   line_recorder_ = recorder;
   for (Host& host : hosts_)
     if (host.server) host.server->trace_lines(LineTracer(recorder, host.id));
+  if (signing_clients_) signing_clients_->trace_lines(recorder);
 }
 
 void World::push(TimeUs time_us, KeyKind kind, uint32_t where, uint64_t generation) {
@@ -154,7 +198,7 @@ void World::drop_stale() {
     if (!stale(key)) {
       if (key.kind != KeyKind::flight) return;
       FlightInfo& info = slots_[key.where]->info;
-      if (hosts_[static_cast<size_t>(position_of(info.to))].status != ServerStatus::paused) return;
+      if (const Host* receiver = host(info.to); receiver == nullptr || receiver->status != ServerStatus::paused) return;
       // A paused server's messages wait until it goes on; that is no event.
       info.deliver_us = -info.deliver_us - 1;
     }
@@ -187,20 +231,25 @@ bool World::step(Recorder* recorder) {
 }
 
 void World::deliver(uint32_t slot, Recorder* recorder) {
-  const FlightInfo info = slots_[slot]->info;
-  const auto position = static_cast<uint32_t>(position_of(info.to));
-  Host& host = hosts_[position];
+  const FlightInfo& info = slots_[slot]->info;
   begin(EventKind::delivery, info.to, recorder, [&](EventInfo& event) {
     event.message_id = info.id;
     event.cause_event = info.sent_event;
   });
+  arrive(slot, recorder);
+}
+
+void World::arrive(uint32_t slot, Recorder* recorder) {
+  const FlightInfo info = slots_[slot]->info;
+  const bool to_client = is_client(info.to);
+  const auto position = to_client ? client_number(info.to) - 1 : static_cast<uint32_t>(position_of(info.to));
+  if (to_client ? clients_[position].gone : hosts_[position].status != ServerStatus::up) return remove_flight(slot, false, recorder);
   const Envelope message = std::move(slots_[slot]->message);
   free_slot(slot);
-  if (host.status != ServerStatus::up) {
-    if (recorder != nullptr) recorder->lost(info, false);
-    return;
-  }
   if (recorder != nullptr) recorder->delivered(info);
+  if (marked_ != 0 && !is_correct(info.from)) traitors_->note_end(info.id, TrayState::delivered);
+  if (to_client) return signing_clients_->deliver(*this, position, message, recorder);
+  Host& host = hosts_[position];
   if (counts_ticks()) account_ticks(host);
   host.server->deliver(message);
   pump(position, recorder);
@@ -257,7 +306,12 @@ void World::pump(uint32_t position, Recorder* recorder) {
   const std::pair before(host.facts.runs, host.facts.joins);
   new (&host.facts) Facts(host.server->facts());  // in place: copying what was just written field by field stalls the processor
   if (recorder != nullptr && !output_.notes.empty()) recorder->noted(output_.notes);
-  for (Envelope& message : output_.messages) send(std::move(message), recorder);
+  if (marked_ != 0 || signing_clients_) {
+    for (const Envelope& message : output_.messages) route(host.id, message, recorder);
+  } else {
+    for (Envelope& message : output_.messages)
+      if (position_of(message.to) >= 0) send(next_flight(message.from, message.to), std::move(message), recorder);
+  }
   if (config_.disk.max_us > 0) start_writes(host, position, output_.write);
   const bool moved = before != std::pair(host.facts.runs, host.facts.joins);
   if (moved && !traits().timers_restart) host.tick_base_us = now_us_;  // timers that have just started count from here
@@ -272,32 +326,46 @@ void World::pump(uint32_t position, Recorder* recorder) {
     if (news.fate != Fate::placed) settle_future(host, news);
 }
 
-void World::send(Envelope&& message, Recorder* recorder) {
-  const ServerId from = message.from;
-  const ServerId to = message.to;
-  if (position_of(to) < 0) return;
-  Link& link = links_[link_position(from, to)];
-  const FlightInfo info{next_message_, from, to, now_us_, now_us_, event_};
+void World::route(ServerId from, const Envelope& message, Recorder* recorder) {
+  if (signing_clients_) signing_clients_->note_message(event_, {from, message});
+  const auto send_to = [&](ServerId to) {
+    if (!has_participant(to)) return;
+    if (is_correct(from))
+      send(next_flight(from, to), Envelope(message), recorder);
+    else
+      TraitorControl(*this, recorder).intercept(from, to, message);
+  };
+  // Twins do not know of each other, so what a server sends to itself stays with that instance.
+  if (message.to == identity_of(from)) return send_to(from);
+  send_to(message.to);
+  if (!is_correct(message.to)) send_to(twin_address(message.to));
+}
+
+void World::send(FlightInfo info, Envelope&& message, Recorder* recorder, bool was_held) {
+  Link& link = links_[link_position(info.from, info.to)];
+  const auto report = [&] { was_held ? recorder->released(info, message) : recorder->sent(info, message); };
   const bool lost = !link.up || flight_count_ >= kMaxFlights || rng_.chance_permille(link.loss_permille);
   if (lost) {
-    ++next_message_;
+    if (marked_ != 0 && !is_correct(info.from)) traitors_->note_end(info.id, TrayState::lost);
     if (recorder != nullptr) {
-      recorder->sent(info, message);
+      report();
       recorder->lost(info, false);
     }
     return;
   }
-  const bool twice = rng_.chance_permille(link.duplication_permille);
-  for (int copy = 0; copy < (twice ? 2 : 1); ++copy) {
+  for (bool again = rng_.chance_permille(link.duplication_permille);; again = was_held = false) {
     TimeUs due = now_us_ + rng_.between(link.latency.min_us, link.latency.max_us) + extra_us(message);
     if (!config_.datagram && due < link.last_deliver_us) due = link.last_deliver_us;
     if (due > link.last_deliver_us) link.last_deliver_us = due;
-    if (recorder != nullptr) recorder->sent({next_message_, from, to, now_us_, due, event_}, message);
-    launch(copy + 1 < (twice ? 2 : 1) ? Envelope(message) : std::move(message), due);
+    info.deliver_us = due;
+    if (recorder != nullptr) report();
+    if (!again) return launch(info, std::move(message));
+    launch(info, Envelope(message));
+    info.id = next_message_++;
   }
 }
 
-void World::launch(Envelope&& message, TimeUs deliver_us) {
+void World::launch(const FlightInfo& info, Envelope&& message) {
   uint32_t slot;
   if (free_slots_.empty()) {
     slot = static_cast<uint32_t>(slots_.size());
@@ -306,11 +374,9 @@ void World::launch(Envelope&& message, TimeUs deliver_us) {
     slot = free_slots_.back();
     free_slots_.pop_back();
   }
-  const uint64_t id = next_message_++;
-  const FlightInfo info{id, message.from, message.to, now_us_, deliver_us, event_};
   slots_[slot].emplace(Flight{info, std::move(message)});
   ++flight_count_;
-  push(deliver_us, KeyKind::flight, slot, id);
+  push(info.deliver_us, KeyKind::flight, slot, info.id);
 }
 
 void World::free_slot(uint32_t slot) {
@@ -320,7 +386,9 @@ void World::free_slot(uint32_t slot) {
 }
 
 void World::remove_flight(uint32_t slot, bool by_person, Recorder* recorder) {
-  if (recorder != nullptr) recorder->lost(slots_[slot]->info, by_person);
+  const FlightInfo& info = slots_[slot]->info;
+  if (recorder != nullptr) recorder->lost(info, by_person);
+  if (!is_correct(info.from)) traitors_->note_end(info.id, TrayState::lost);
   free_slot(slot);
 }
 
@@ -361,7 +429,7 @@ void World::start_writes(Host& host, uint32_t position, uint64_t newest) {
   if (newest == host.scheduled_write) return;
   host.scheduled_write = newest;
   LatencyConfig latency{config_.disk.min_us, config_.disk.max_us};
-  if (!config_.server_settings.empty()) latency = settings_of(config_, host.id).disk_latency.value_or(latency);
+  if (!config_.server_settings.empty()) latency = settings_of(config_, identity_of(host.id)).disk_latency.value_or(latency);
   const TimeUs done = now_us_ + rng_.between(latency.min_us, latency.max_us);
   push(host.disk.write(newest, done, host.server->durable().copy(), event_), KeyKind::disk, position, newest);
 }
@@ -399,16 +467,15 @@ uint64_t World::state_hash() const {
         if (is_read(future.command)) hasher.add(future.command);
     host.disk.add_to(hasher);
   }
-  for (const Host& from : hosts_)
-    for (const Host& to : hosts_) {
-      const Link& link = links_[link_position(from.id, to.id)];
-      hasher.add(link.up ? 1 : 0,
-                 (static_cast<uint64_t>(link.loss_permille) << 32) | link.duplication_permille);
-      hasher.add(link.latency.min_us, link.latency.max_us, link.last_deliver_us);
-    }
+  for (const Link& link : links_) {
+    hasher.add(link.up ? 1 : 0,
+               (static_cast<uint64_t>(link.loss_permille) << 32) | link.duplication_permille);
+    hasher.add(link.latency.min_us, link.latency.max_us, link.last_deliver_us);
+  }
   for (const Flight* flight : flights()) {
     hasher.add(flight->info.id, flight->info.sent_us, flight->info.due_us());
     protocol_->add_to(flight->message, hasher);
+    if (marked_ != 0) hasher.add(flight->info.from, flight->info.to);  // The message names only identities.
   }
   for (const SlowKind& slow : slow_kinds_)
     hasher.add(slow.name.view(), slow.by_us);
@@ -431,6 +498,8 @@ uint64_t World::state_hash() const {
     hasher.add(added.start_us, added.think_us, added.every_us);
     for (uint16_t weight : added.mix) hasher.add(weight);
   }
+  if (traitors_) hasher.add(marked_, *traitors_);
+  if (signing_clients_) hasher.add(*signing_clients_);
   return hasher.value();
 }
 
@@ -442,6 +511,16 @@ uint64_t World::server_situation(size_t position) const {
   for (const OpenFuture& future : host.futures) hasher.add(future.command);
   if (host.server) host.server->add_to(hasher);
   host.storage().add_to(hasher);
+  if (!is_correct(host.id)) traitors_->add_situation_to(host.id, hasher);
+  return hasher.value();
+}
+
+uint64_t World::client_situation(size_t position) const {
+  const Client& client = clients_[position];
+  Hasher hasher = Hasher::timeless();
+  hasher.add(position, client.number, client.gone);
+  for (const Waiting& waiting : client.open) hasher.add(waiting.command);
+  if (signing_clients_) signing_clients_->machine(position).add_to(hasher);
   return hasher.value();
 }
 

@@ -6,9 +6,11 @@
 #include <algorithm>
 #include <array>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
+#include "base/address.h"
 #include "base/copied.h"
 #include "base/rng.h"
 #include "base/shared.h"
@@ -25,6 +27,10 @@
 #include "world/world_config.h"
 
 namespace paxoscope {
+
+struct FaultBounds;    // replica/byzantine_support.h
+class SigningClients;  // world/signing_clients.h
+class Traitors;        // world/traitors.h
 
 /// Servers of one protocol, and all that is around them.
 class World {
@@ -48,7 +54,7 @@ class World {
   struct Host {
     Host(ServerId server_id, Copied<Durable<Command>> empty) : id(server_id), disk(std::move(empty)) {}
 
-    ServerId id = 0;
+    ServerId id = 0;               ///< Its address, which differs from its identity if it is a twin.
     ServerStatus status = ServerStatus::up;
     bool state_lost = false;
     Copied<Replica<Command>> server;  ///< empty while down
@@ -94,6 +100,7 @@ class World {
     TimeUs next_us = 0;            ///< its next operation, < 0: none
     uint32_t generation = 0;
     bool gone = false;             ///< it asks nothing any more
+    bool on_demand = false;        ///< It is a signing client that sends only what `propose` actions give it.
     std::array<ShortText, ClientConfig::kMaxKeys> seen;  ///< by key: the value that it knew last
     bool waiting() const { return !open.empty(); }
   };
@@ -110,10 +117,28 @@ class World {
     uint64_t asked_event = 0;  ///< 0: too long ago to tell
     WriteStamp stamp = {};
   };
+  /// A signed message as a participant's code produced it, or as a lie changed it.
+  struct SignedMessage {
+    ServerId from = 0;  ///< The address of a server, twin or client.
+    Envelope message = {};
+    LieKind lie = LieKind::none;
+  };
+  /// A result that a signing client has accepted.
+  struct AcceptedResult {
+    Command command = {};
+    ShortText result = {};
+    ServerSet computed_by = 0;  ///< The servers whose state machines have given this result for this request.
+  };
 
   /// `explain`: servers keep notes, and tell where their proposals stand. It changes no run.
   World(const Protocol<Command>& protocol, const WorldConfig& config, const SwitchSet& switches, uint64_t seed,
         bool explain = false);
+  // These are defined where Traitors and SigningClients are complete.
+  World(const World&);
+  World(World&&) noexcept;
+  World& operator=(const World&);
+  World& operator=(World&&) noexcept;
+  ~World();
 
   /// Plays the next event, if there is one. Times never go back. `recorder` null: nobody watches.
   bool step(Recorder* recorder = nullptr);
@@ -132,23 +157,31 @@ class World {
   TimeUs now_us() const { return now_us_; }
   /// When the next event happens; < 0: never.
   TimeUs next_event_us();
-  /// The server that the last event touched (0: none).
-  ServerId touched() const { return touched_; }
+  /// The server or twin that the last event touched (0: none, as for an event at a signing client).
+  ServerId touched() const { return is_client(touched_) ? 0 : touched_; }
+  /// Returns the address of the server, twin or signing client at which the last event happened, or 0.
+  ServerId actor() const { return touched_; }
   const Protocol<Command>& protocol() const { return *protocol_; }
   const ProtocolTraits& traits() const { return protocol_->info().traits; }
   const ProtocolKind& kind() const { return *kind_; }
   const WorldConfig& config() const { return config_; }
   const SwitchSet& switches() const { return switches_; }
+  /// The configured servers, and then the twins in the order of their creation. A host never changes its position.
   const std::vector<Host>& hosts() const { return hosts_; }
-  /// Null: there is no such server.
+  /// Null: there is no such server or twin. A client has no host.
   const Host* host(ServerId id) const { return position_of(id) < 0 ? nullptr : &hosts_[static_cast<size_t>(position_of(id))]; }
   /// What a crash of this server now would leave.
   const Durable<Command>& disk_of(const Host& host) const {
     return config_.disk.max_us == 0 ? host.storage() : host.disk.content();
   }
   const std::vector<Client>& clients() const { return clients_; }
+  /// Returns whether this address belongs to a server, a twin or a signing client.
+  bool has_participant(ServerId address) const {
+    return is_client(address) ? bool(signing_clients_) && client_number(address) <= clients_.size() : position_of(address) >= 0;
+  }
+  /// Both ends must be participants, and at most one of them a client.
   const Link& link(ServerId from, ServerId to) const { return links_[link_position(from, to)]; }
-  /// Messages in flight, ascending by id.
+  /// Messages in flight, ascending by id. Those that a Byzantine server holds back are in traitors().
   std::vector<const Flight*> flights() const;
   size_t flight_count() const { return flight_count_; }
   /// What clients and persons asked and saw.
@@ -159,13 +192,41 @@ class World {
   /// What became of proposals and reads during the last event.
   const std::vector<Told>& told() const { return told_; }
   const std::vector<ReadAt>& reads() const { return reads_; }
+
+  /// Returns the servers that are marked as Byzantine.
+  ServerSet marked() const { return marked_; }
+  /// Returns false for a Byzantine server and for its twin.
+  bool is_correct(ServerId address) const { return !contains(marked_, address); }
+  /// Returns the Byzantine servers whose messages wait in the tray.
+  ServerSet played() const;
+  /// Returns how many messages in the tray wait for the user's choice.
+  size_t waiting_in_tray() const;
+  /// Returns the tray and the standing lies, or null while no server is marked.
+  const Traitors* traitors() const;
+  /// Returns f and the quorum size. A protocol without signatures tolerates no Byzantine server.
+  FaultBounds fault_bounds() const;
+  /// Returns the clients' state machines and recent requests, or null unless traits().signs_messages.
+  const SigningClients* signing_clients() const;
+  /// Returns whether a signing client has signed exactly this command.
+  bool was_signed(const Command& command) const;
+  /// Returns the messages that the last event produced, whether they were sent, lost or held, and every altered version.
+  /// Empty unless traits().signs_messages.
+  std::span<const SignedMessage> signed_messages() const;
+  /// Returns the result that a signing client accepted in the last event, or null.
+  const AcceptedResult* accepted_result() const;
+
   /// Everything but journal, history, checks and notes, field by field.
   uint64_t state_hash() const;
   /// Of one server: equal where it answers the same in the same way if time and chance play no part. Clocks, random numbers, and
   /// the numbers of events and messages are left out.
   uint64_t server_situation(size_t position) const;
+  /// Returns the same kind of hash for the signing client at this position in clients().
+  uint64_t client_situation(size_t position) const;
 
  private:
+  friend class SigningClients;
+  friend class TraitorControl;  // world/traitor_control.h
+
   enum class KeyKind : uint8_t { flight, timer, client, disk };
   struct Key {
     TimeUs time_us;
@@ -177,12 +238,14 @@ class World {
     bool operator>(const Key& other) const { return time_us + (order > other.order ? 1 : 0) > other.time_us; }
   };
 
-  /// Both are servers of this world.
+  /// `links_` holds a square of the hosts' links, and then each signing client's links to and from every host.
   size_t link_position(ServerId from, ServerId to) const {
-    PAXO_ASSERT(position_of(from) >= 0 && position_of(to) >= 0);
-    return static_cast<size_t>(position_of(from)) * config_.servers.size() + static_cast<size_t>(position_of(to));
+    const int source = position_of(from), target = position_of(to);
+    if ((source | target) < 0) return client_link_position(from, to);
+    return static_cast<size_t>(source) * hosts_.size() + static_cast<size_t>(target);
   }
-  int position_of(ServerId id) const { return id == 0 || id > kMaxServers ? -1 : positions_[id - 1]; }
+  size_t client_link_position(ServerId from, ServerId to) const;
+  int position_of(ServerId id) const { return id - 1 < kLastTwinAddress ? positions_[id - 1] : -1; }
   void push(TimeUs time_us, KeyKind kind, uint32_t where, uint64_t generation);
   bool stale(const Key& key) const;
   void drop_stale();
@@ -190,6 +253,8 @@ class World {
   void hold(TimeUs duration_us);
 
   void deliver(uint32_t slot, Recorder* recorder);
+  /// Takes a message out of the network and gives it to its receiver, within an event that has begun.
+  void arrive(uint32_t slot, Recorder* recorder);
   void fire_timer(uint32_t position, Recorder* recorder);
   void client_acts(uint32_t position, Recorder* recorder);
   void disk_done(uint32_t position, Recorder* recorder);
@@ -209,8 +274,13 @@ class World {
   }
   /// After anything happened at a server: its messages leave, writes start, timers are set, clients are answered.
   void pump(uint32_t position, Recorder* recorder);
-  void send(Envelope&& message, Recorder* recorder);
-  void launch(Envelope&& message, TimeUs deliver_us);
+  /// Sends a message from the participant at address `from` to every instance of its receiver.
+  void route(ServerId from, const Envelope& message, Recorder* recorder);
+  /// Returns the record of a message that is created now, with the next ID.
+  FlightInfo next_flight(ServerId from, ServerId to) { return {next_message_++, from, to, now_us_, now_us_, event_}; }
+  /// Puts a message on its link, which may lose or duplicate it. `was_held`: it comes from the tray.
+  void send(FlightInfo info, Envelope&& message, Recorder* recorder, bool was_held = false);
+  void launch(const FlightInfo& info, Envelope&& message);
   void remove_flight(uint32_t slot, bool by_person, Recorder* recorder);
   void free_slot(uint32_t slot);
   int slot_of(uint64_t message_id) const;
@@ -264,6 +334,9 @@ class World {
   }
   void boot(Host& host, uint32_t position, bool first);
   void add_spare(ServerId id, Recorder* recorder);
+  void add_twin(ServerId server, bool empty, Recorder* recorder);
+  /// Appends a host and its links, and returns its position.
+  uint32_t add_host(Host host);
   Start start_of(uint32_t position);
 
   Result<void> act_on_server(const Action& action, Recorder* recorder);
@@ -288,10 +361,11 @@ class World {
   uint64_t next_message_ = 1;
   uint32_t next_proposal_ = 1;
   ServerId touched_ = 0;
+  ServerSet marked_ = 0;
   std::vector<Host> hosts_;
   std::vector<Client> clients_;
   std::vector<Link> links_;
-  int8_t positions_[kMaxServers];
+  int8_t positions_[kLastTwinAddress];
   std::vector<std::optional<Flight>> slots_;
   std::vector<uint32_t> free_slots_;
   size_t flight_count_ = 0;
@@ -307,6 +381,8 @@ class World {
   History history_;
   FutureTable futures_;
   FutureLives lives_;
+  Copied<Traitors> traitors_;               ///< Empty while no server is marked.
+  Copied<SigningClients> signing_clients_;  ///< Empty unless the protocol signs messages.
 };
 
 }  // namespace paxoscope

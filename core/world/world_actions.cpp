@@ -3,8 +3,11 @@
 
 #include "base/text.h"
 #include "kinds/kinds.h"
+#include "world/absence.h"
 #include "world/optimizations.h"
 #include "world/placement.h"
+#include "world/signing_clients.h"
+#include "world/traitor_control.h"
 #include "world/world.h"
 
 namespace paxoscope {
@@ -16,9 +19,10 @@ constexpr size_t kMostSlowKinds = 16;
 }  // namespace
 
 Result<void> World::check_action(const Action& action) const {
-  const auto known = [&](ServerId id) { return position_of(id) >= 0; };
-  const auto missing = [](ServerId id) { return fail(concat("there is no server ", server_label(id), " in this cluster")); };
+  const auto known = [&](ServerId id) { return has_participant(id); };
+  const auto missing = [this](ServerId id) { return fail(why_absent(*this, id)); };
   const auto sorry = [this](const char* what) { return fail(concat(protocol_->info().name, " does not support ", what)); };
+  if (TraitorControl::handles(*this, action)) return TraitorControl::check(*this, action);
   switch (action.kind) {
     case ActionKind::heal_all:
     case ActionKind::set_retry:
@@ -34,12 +38,13 @@ Result<void> World::check_action(const Action& action) const {
       for (const LinkEnds& link : links) {
         if (!known(link.a)) return missing(link.a);
         if (!known(link.b)) return missing(link.b);
-        if (link.a == link.b) return fail("a link needs two different servers");
+        if (identity_of(link.a) == identity_of(link.b)) return fail("a link needs two different servers");
+        if (is_client(link.a) && is_client(link.b)) return fail("there is no link between two clients");
       }
       return {};
     }
     case ActionKind::add_client: {
-      if (!known(action.a)) return missing(action.a);
+      if (host(action.a) == nullptr) return missing(action.a);
       if (clients_.size() >= kMaxClients) return fail(concat("a run can have at most ", kMaxClients, " clients, including removed ones"));
       uint32_t weights = 0, register_weights = 0;
       for (size_t kind = 0; kind < action.mix.size(); ++kind)
@@ -55,6 +60,7 @@ Result<void> World::check_action(const Action& action) const {
       return {};
     case ActionKind::add_spare: {
       if (!traits().reconfigures) return sorry("reconfiguration");
+      if (is_twin(hosts_.back().id)) return fail("a spare server cannot start after a twin; start it before the first twin");
       const ServerId next = hosts_.back().id + 1;
       if (next > kMaxServers) return fail(concat("a cluster can have at most ", kMaxServers, " servers"));
       if (action.a != next) return fail(concat("the next server must be named ", server_label(next)));
@@ -64,6 +70,9 @@ Result<void> World::check_action(const Action& action) const {
       for (ServerSet group : action.groups)
         for (ServerId id : servers_in(group))
           if (!known(id)) return missing(id);
+      for (ServerSet group : action.twin_groups)
+        for (ServerId id : servers_in(group))
+          if (!known(twin_address(id))) return missing(twin_address(id));
       return {};
     case ActionKind::deliver:
     case ActionKind::drop:
@@ -93,6 +102,7 @@ Result<void> World::check_action(const Action& action) const {
       break;
   }
   if (!known(action.a)) return missing(action.a);
+  if (signing_clients_ && SigningClients::handles(action)) return SigningClients::check(*this, action);
   const Host& host = hosts_[static_cast<size_t>(position_of(action.a))];
   const bool down = host.status == ServerStatus::down;
   const std::string name = "server " + server_label(action.a);
@@ -134,10 +144,19 @@ Result<void> World::perform(const Action& action, EventKind kind, Recorder* reco
   if (!taken) return tl::unexpected<Error>(taken.error());
   if (action.hold_us > 0) hold(action.hold_us);
   ++event_;
-  begin(kind, action.a, recorder, [&](EventInfo& event) {
+  const bool at_client = signing_clients_ && SigningClients::handles(action);
+  begin(kind, at_client ? SigningClients::actor_of(*this, action) : action.a, recorder, [&](EventInfo& event) {
     event.message_id = action.message_id;
     event.action = action;
   });
+  if (at_client && action.kind != ActionKind::isolate) {
+    signing_clients_->perform(*this, action, recorder);
+    return {};
+  }
+  if (TraitorControl::handles(*this, action)) {
+    TraitorControl(*this, recorder).perform(action);
+    return {};
+  }
   switch (action.kind) {
     case ActionKind::cut:
     case ActionKind::heal:
@@ -161,6 +180,7 @@ Result<void> World::perform(const Action& action, EventKind kind, Recorder* reco
       client.server = action.a;
       client.start_us = now_us_;
       client.mix = action.mix;
+      if (signing_clients_) client.timeout_us = signing_client_timeout(config_);
       (action.open_loop ? client.every_us : client.think_us) = action.amount;
       add_client(client);
       return {};
@@ -212,21 +232,55 @@ void World::hold(TimeUs duration_us) {
 /// Starts a server that is in no configuration, with the links that the topology gives it.
 void World::add_spare(ServerId id, Recorder* recorder) {
   if (config_.members.empty()) config_.members = config_.servers;
-  const auto position = static_cast<uint32_t>(hosts_.size());
-  const size_t count = position + size_t{1};
   config_.servers.push_back(id);
-  std::vector<Link> links;
-  for (size_t from = 0; from < count; ++from)
-    for (size_t to = 0; to < count; ++to) {
-      const ServerId a = config_.servers[from], b = config_.servers[to];
-      links.push_back(from < position && to < position
-                          ? links_[from * position + to]
-                          : Link{has_link(config_, a, b), link_latency(config_, a, b), config_.loss_permille, config_.duplication_permille});
-    }
-  links_ = std::move(links);
-  positions_[id - 1] = static_cast<int8_t>(position);
-  boot(hosts_.emplace_back(id, protocol_->empty()), position, false);
+  const uint32_t position = add_host(Host(id, protocol_->empty()));
+  boot(hosts_[position], position, false);
   pump(position, recorder);
+}
+
+/// Starts the twin of a server, from an empty disk or as a copy. The copy of a server that is down starts from its disk.
+void World::add_twin(ServerId server, bool empty, Recorder* recorder) {
+  const Host& original = *host(server);
+  Host copy = empty ? Host(server, protocol_->empty()) : original;
+  if (empty) copy.starts = copy.forgotten_starts = original.starts;
+  copy.id = touched_ = twin_address(server);
+  copy.futures.clear();  // Clients wait only for the instance to which they sent their requests.
+  copy.state_lost = false;
+  const uint32_t position = add_host(std::move(copy));
+  Host& twin = hosts_[position];
+  if (twin.server) {
+    if (std::exchange(twin.status, ServerStatus::up) == ServerStatus::paused) twin.tick_base_us = now_us_;
+    twin.timer_due_us = -1;
+    twin.server->trace_lines(LineTracer(line_recorder_, twin.id));
+    resume_writes(twin, position);
+  } else {
+    boot(twin, position, false);
+  }
+  pump(position, recorder);
+}
+
+/// A twin's links start as copies of its server's, and a spare server's as the configuration says.
+uint32_t World::add_host(Host host) {
+  std::vector<ServerId> ends;
+  for (const Host& old : hosts_) ends.push_back(old.id);
+  ends.push_back(host.id);
+  const auto first_link = [&](ServerId from, ServerId to) {
+    if (from != host.id && to != host.id) return link(from, to);
+    if (is_twin(host.id)) return link(from == host.id ? identity_of(from) : from, to == host.id ? identity_of(to) : to);
+    return Link{has_link(config_, from, to), link_latency(config_, from, to), config_.loss_permille, config_.duplication_permille};
+  };
+  std::vector<Link> links;
+  for (const ServerId from : ends)
+    for (const ServerId to : ends) links.push_back(first_link(from, to));
+  for (ServerId client = client_address(1); has_participant(client); ++client) {
+    for (const ServerId to : ends) links.push_back(first_link(client, to));
+    for (const ServerId from : ends) links.push_back(first_link(from, client));
+  }
+  links_ = std::move(links);
+  const auto position = static_cast<uint32_t>(hosts_.size());
+  positions_[host.id - 1] = static_cast<int8_t>(position);
+  hosts_.push_back(std::move(host));
+  return position;
 }
 
 /// What the server that an action speaks to may refuse. Then it is as if nobody had asked, also for its clock.
@@ -283,11 +337,24 @@ void World::act_on_links(const Action& action, Recorder* recorder) {
   const auto each_pair = [&](auto&& visit) {
     for (const Host& from : hosts_)
       for (const Host& to : hosts_)
-        if (from.id != to.id) visit(from.id, to.id);
+        if (identity_of(from.id) != identity_of(to.id)) visit(from.id, to.id);
+    // Faults that divide the servers leave the clients connected to all of them.
+    const bool divides = action.kind == ActionKind::partition || action.kind == ActionKind::only ||
+                         (action.kind == ActionKind::isolate && !is_client(action.a));
+    for (ServerId client = client_address(1); !divides && has_participant(client); ++client)
+      for (const Host& server : hosts_) {
+        visit(client, server.id);
+        visit(server.id, client);
+      }
   };
+  const auto exists = [&](ServerId from, ServerId to) {
+    return is_client(from) || is_client(to) || has_link(config_, identity_of(from), identity_of(to));
+  };
+  if (signing_clients_) signing_clients_->note_link_setting(action);
   const auto group_of = [&](ServerId id) {
-    for (size_t g = 0; g < action.groups.size(); ++g)
-      if (contains(action.groups[g], id)) return static_cast<int>(g);
+    const std::vector<ServerSet>& groups = is_twin(id) ? action.twin_groups : action.groups;
+    for (size_t g = 0; g < groups.size(); ++g)
+      if (contains(groups[g], id)) return static_cast<int>(g);
     return -1;  // a server in no group stands alone
   };
   each_pair([&](ServerId from, ServerId to) {
@@ -300,7 +367,7 @@ void World::act_on_links(const Action& action, Recorder* recorder) {
         if (action.names(from, to)) set_link(from, to, true, recorder);
         break;
       case ActionKind::heal_all:
-        if (has_link(config_, from, to)) set_link(from, to, true, recorder);
+        if (exists(from, to)) set_link(from, to, true, recorder);
         break;
       case ActionKind::isolate:
         if (from == action.a || to == action.a) set_link(from, to, false, recorder);
@@ -309,7 +376,7 @@ void World::act_on_links(const Action& action, Recorder* recorder) {
         if (from != action.a && to != action.a) set_link(from, to, false, recorder);
         break;
       case ActionKind::partition:
-        set_link(from, to, group_of(from) == group_of(to) && group_of(from) >= 0 && (link.up || has_link(config_, from, to)), recorder);
+        set_link(from, to, group_of(from) == group_of(to) && group_of(from) >= 0 && (link.up || exists(from, to)), recorder);
         break;
       case ActionKind::set_latency:
         if (action.names(from, to)) link.latency = {action.amount, action.amount};
@@ -338,24 +405,12 @@ Result<void> World::act_on_message(const Action& action, Recorder* recorder) {
   Flight& flight = *slots_[slot];
   switch (action.kind) {
     case ActionKind::deliver: {
-      const int position = position_of(flight.info.to);
-      if (hosts_[static_cast<size_t>(position)].status == ServerStatus::paused) {
+      if (const Host* receiver = host(flight.info.to); receiver != nullptr && receiver->status == ServerStatus::paused) {
         flight.info.deliver_us = -1;  // due at once
         return {};
       }
       touched_ = flight.info.to;
-      const FlightInfo info = flight.info;
-      const Envelope message = std::move(flight.message);
-      free_slot(slot);
-      Host& host = hosts_[static_cast<size_t>(position)];
-      if (host.status != ServerStatus::up) {
-        if (recorder != nullptr) recorder->lost(info, false);
-        return {};
-      }
-      if (recorder != nullptr) recorder->delivered(info);
-      if (counts_ticks()) account_ticks(host);
-      host.server->deliver(message);
-      pump(static_cast<uint32_t>(position), recorder);
+      arrive(slot, recorder);
       return {};
     }
     case ActionKind::drop:
@@ -365,10 +420,11 @@ Result<void> World::act_on_message(const Action& action, Recorder* recorder) {
       return {};
     case ActionKind::duplicate: {
       Envelope copy = flight.message;
-      const TimeUs due = flight.info.due_us() < now_us_ ? now_us_ : flight.info.due_us();
-      if (recorder != nullptr)
-        recorder->sent({next_message_, copy.from, copy.to, now_us_, due, event_}, copy);
-      launch(std::move(copy), due);
+      FlightInfo info = next_flight(flight.info.from, flight.info.to);
+      info.deliver_us = std::max(flight.info.due_us(), now_us_);
+      info.lie = flight.info.lie;
+      if (recorder != nullptr) recorder->sent(info, copy);
+      launch(info, std::move(copy));
       return {};
     }
     default: {  // delay
@@ -448,7 +504,7 @@ Result<void> World::act_on_server(const Action& action, Recorder* recorder) {
       pump(position, recorder);
       return {};
     case ActionKind::reconnect:
-      host.server->reconnected(action.b);
+      host.server->reconnected(identity_of(action.b));
       pump(position, recorder);
       return {};
     case ActionKind::set_disk:

@@ -3,6 +3,7 @@
 
 #include "base/text.h"
 #include "kinds/kinds.h"
+#include "world/signing_clients.h"
 #include "world/world.h"
 
 namespace paxoscope {
@@ -43,6 +44,11 @@ void World::adopt_snapshot(Host& host, LogIndex index, const KeyValues& state) {
 }
 
 bool World::answer(Host& host, const Command& command, const ShortText& result) {
+  if (signing_clients_) {
+    // Such a client learns results only from messages.
+    signing_clients_->note_result(*this, host.id, command, result);
+    return false;
+  }
   const HistoryEventKind end = refused(command, result) ? HistoryEventKind::failed : HistoryEventKind::ok;
   if (command.client == 0) {
     for (OpenFuture& future : host.futures) {
@@ -192,6 +198,7 @@ void World::add_client(const ClientConfig& config) {
   added.config = config;
   added.at = config.server;
   added.next_us = config.start_us;
+  if (signing_clients_) signing_clients_->add(*this);
   schedule_client(static_cast<uint32_t>(clients_.size()) - 1);
 }
 
@@ -259,7 +266,7 @@ Command World::persons(std::string_view text) {
 /// To the next server that takes requests.
 void World::move_on(Client& client, ServerId from) {
   if (client.config.stay || client.at != from) return;
-  do client.at = hosts_[static_cast<size_t>(position_of(client.at) + 1) % hosts_.size()].id;
+  do client.at = config_.servers[static_cast<size_t>(position_of(identity_of(client.at)) + 1) % config_.servers.size()];
   while (!contains(config_.roles.proposers, client.at));
 }
 
@@ -286,7 +293,7 @@ void World::end_operation(uint32_t position, size_t which, HistoryEventKind end,
   }
   client.open.erase(client.open.begin() + static_cast<std::ptrdiff_t>(which));
   ++(end == HistoryEventKind::ok ? client.completed : client.given_up);
-  if (client.config.every_us == 0) client.next_us = now_us_ + client.config.think_us;
+  if (client.config.every_us == 0 && !client.on_demand) client.next_us = now_us_ + client.config.think_us;
   schedule_client(position);
 }
 
@@ -298,6 +305,10 @@ void World::client_acts(uint32_t position, Recorder* recorder) {
     if (client.open[i].due_us <= now_us_ && (which == client.open.size() || client.open[i].due_us < client.open[which].due_us))
       which = i;
   if (which == client.open.size()) return ask_next(position, recorder);
+  if (signing_clients_) {
+    begin(EventKind::timer, client_address(position + 1), recorder, [](EventInfo& event) { event.timer = SigningClients::kTimer; });
+    return signing_clients_->time_out(*this, position, recorder);
+  }
   Waiting& late = client.open[which];
   if (!late.again) {
     late.certain = false;
@@ -320,12 +331,16 @@ void World::client_acts(uint32_t position, Recorder* recorder) {
 
 void World::ask_next(uint32_t position, Recorder* recorder) {
   Client& client = clients_[position];
-  begin(EventKind::client, client.at, recorder);
+  begin(EventKind::client, signing_clients_ ? client_address(position + 1) : client.at, recorder);
   const bool done = client.config.operations != 0 && client.number >= client.config.operations;
   client.next_us = done || client.config.every_us == 0 ? -1 : now_us_ + client.config.every_us;
   const uint32_t oldest = client.open.empty() ? client.number + 1 : client.open.front().command.number;
   const bool skips = client.config.every_us != 0 && client.number + 1 - oldest >= client.config.most_open;
   if (done || skips) return schedule_client(position);
+  if (signing_clients_) {
+    const bool follows_primary = client.number > 0 && !client.config.stay;
+    return signing_clients_->request(*this, position, next_text(client, position), follows_primary ? 0 : client.config.server, recorder);
+  }
   Command command{position + 1, client.number + 1, 0, 0, next_text(client, position)};
   ++client.number;
   command.open = config_.sessions ? static_cast<uint16_t>(command.number - oldest) : Command::kNoSession;
