@@ -4,7 +4,7 @@ list(FILTER sources EXCLUDE REGEX "/core/(node|examples)/")
 if(EMSCRIPTEN)
   list(FILTER sources EXCLUDE REGEX "/core/(swarm|library)/")
 endif()
-paxoscope_join_folders(sources base+replica+view+kinds quorum_register paxos multipaxos vr two_phase_commit world history+check explore swarm)
+paxoscope_join_folders(sources base+replica+view+kinds quorum_register paxos multipaxos vr pbft two_phase_commit world history+check explore swarm)
 # A server writes and decodes lines, and must not link the file reader, which needs the simulator's protocols.
 paxoscope_join(sources core_trace_files "/core/trace/(trace_reader|trace_merge|etcd_events|event_list)\\.cpp$")
 paxoscope_join(sources core_trace_lines "/core/trace/")

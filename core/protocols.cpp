@@ -3,6 +3,7 @@
 #include "multipaxos/factory.h"
 #include "omnipaxos/factory.h"
 #include "paxos/factory.h"
+#include "pbft/factory.h"
 #include "quorum_register/factory.h"
 #include "raft/factory.h"
 #include "two_phase_commit/factory.h"
@@ -25,6 +26,7 @@ std::span<const Protocol<Command>* const> protocols() {
       new_register("register", "Register", false),
       new_register("register-local", "Register + local reads", true),
       new_two_phase_commit(),
+      new_pbft(),
   };
   return kAll;
 }

@@ -1,0 +1,9 @@
+#include "pbft/rules.h"
+
+namespace paxoscope::pbft {
+
+const char* narration() {
+  return "";
+}
+
+}  // namespace paxoscope::pbft
