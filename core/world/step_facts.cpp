@@ -160,9 +160,14 @@ StepFact new_epoch(const StepRecord& step, FactArguments) {
 }
 
 StepFact receivers(const StepRecord& step, FactArguments) {
-  ServerSet servers = 0;
-  for (const MessageView& message : step.sent) servers |= server_bit(message.to);
-  return servers_value(servers_of(servers));
+  // A sender knows identities, not twins.
+  std::vector<ServerId> addresses;
+  for (const MessageView& message : step.sent) {
+    const ServerId receiver = identity_of(message.to);
+    const auto place = std::lower_bound(addresses.begin(), addresses.end(), receiver);
+    if (place == addresses.end() || *place != receiver) addresses.insert(place, receiver);
+  }
+  return servers_value(std::move(addresses));
 }
 
 const World::Host* host_argument(const StepRecord& step, const FieldValue& value) {
@@ -186,7 +191,7 @@ StepFact split_vote(const StepRecord& step, FactArguments term) {
   std::array<uint32_t, kMaxServers + 1> votes = {};  // By candidate; at 0, the servers that can still vote.
   ServerSet candidates = 0;
   for (const World::Host& host : step.before.hosts()) {
-    if (!contains(members, host.id)) continue;
+    if (!contains(members, host.id) || is_twin(host.id)) continue;
     const Epoch vote = host.storage().facts().promised;
     if (vote.number > number) return std::nullopt;  // Its vote in that term is no longer known.
     const ServerId candidate = vote.number == number ? vote.owner : 0;
@@ -204,11 +209,11 @@ struct FactDefinition {
   StepFact (*compute)(const StepRecord& step, FactArguments arguments);
 };
 
-// "old" means before the step. Indexes refer to the log of the step's own server unless one is given.
-constexpr FactDefinition kStepFacts[] = {
-    // The server at which the step happened, and the message or request that reached it.
+// These facts also exist in a step of a signing client.
+constexpr FactDefinition kParticipantFacts[] = {
+    // The server or client at which the step happened, and the message or request that reached it.
     {"s", 0,
-     [](const StepRecord& step, FactArguments) -> StepFact { return server_value(step.after.touched()); }},
+     [](const StepRecord& step, FactArguments) -> StepFact { return server_value(step.after.actor()); }},
     {"from", 0,
      [](const StepRecord& step, FactArguments) {
        return step.arrived != nullptr ? server_value(step.arrived->from) : StepFact();
@@ -231,6 +236,16 @@ constexpr FactDefinition kStepFacts[] = {
        return step.sent.empty() ? StepFact() : text_value(spoken_messages(step.sent));
      }},
     {"receivers", 0, receivers},
+    {"owner", 1,
+     [](const StepRecord&, FactArguments epoch) -> StepFact { return server_value(epoch[0].epoch.owner); }},
+    {"size", 1,
+     [](const StepRecord&, FactArguments set) -> StepFact {
+       return count_value(static_cast<int64_t>(set[0].servers.size()));
+     }},
+};
+
+// "old" means before the step. Indexes refer to the log of the step's own server unless one is given.
+constexpr FactDefinition kServerFacts[] = {
     // Whether a disk write is in progress.
     {"writing", 0,
      [](const StepRecord& step, FactArguments) -> StepFact {
@@ -243,15 +258,9 @@ constexpr FactDefinition kStepFacts[] = {
        return epoch_value(epoch_at(host_after(step)));
      }},
     {"new epoch", 0, new_epoch},
-    {"owner", 1,
-     [](const StepRecord&, FactArguments epoch) -> StepFact { return server_value(epoch[0].epoch.owner); }},
     {"was leader", 0,
      [](const StepRecord& step, FactArguments) -> StepFact {
        return boolean_value(host_before(step).server && host_before(step).facts.leads);
-     }},
-    {"size", 1,
-     [](const StepRecord&, FactArguments set) -> StepFact {
-       return count_value(static_cast<int64_t>(set[0].servers.size()));
      }},
 
     {"length", 0,
@@ -339,30 +348,32 @@ constexpr FactDefinition kStepFacts[] = {
     {"cancelled index", 0, cancelled_index},
 };
 
-const FactDefinition* find_fact(std::string_view name, size_t arguments) {
-  for (const FactDefinition& fact : kStepFacts)
+const FactDefinition* find_fact(std::string_view name, size_t arguments, bool at_server) {
+  for (const FactDefinition& fact : kParticipantFacts)
     if (fact.name == name && fact.arguments == arguments) return &fact;
+  for (const FactDefinition& fact : kServerFacts)
+    if (at_server && fact.name == name && fact.arguments == arguments) return &fact;
   return nullptr;
 }
 
 }  // namespace
 
 StepFacts::StepFacts(const StepRecord& step) : step_(step) {
-  PAXO_ASSERT(step.after.host(step.after.touched()) != nullptr);
+  PAXO_ASSERT(step.after.has_participant(step.after.actor()));
 }
 
 std::optional<FieldValue> StepFacts::value(std::string_view name,
                                            std::span<const FieldValue> arguments) const {
-  const FactDefinition* fact = find_fact(name, arguments.size());
+  const FactDefinition* fact = find_fact(name, arguments.size(), step_.after.touched() != 0);
   return fact != nullptr ? fact->compute(step_, arguments) : std::nullopt;
 }
 
 bool StepFacts::exists(std::string_view name, size_t arguments) {
-  return find_fact(name, arguments) != nullptr;
+  return find_fact(name, arguments, true) != nullptr;
 }
 
 FieldValue StepFacts::in_own_configuration(const FieldValue& operand) const {
-  if (operand.kind != FieldKind::epoch || !operand.epoch) return operand;
+  if (operand.kind != FieldKind::epoch || !operand.epoch || step_.after.touched() == 0) return operand;
   Epoch ballot = operand.epoch;
   ballot.configuration = std::max<ConfigurationId>(epoch_at(host_before(step_)).configuration, 1);
   return epoch_value(ballot);
