@@ -10,6 +10,7 @@
 #include "ui/kit/bar_button.h"
 #include "ui/views/cluster/armed_action.h"
 #include "ui/views/cluster/stage.h"
+#include "ui/views/menus/menu_choices.h"
 #include "ui/views/menus/menus.h"
 #include "ui/views/recording/tested_frame.h"
 
@@ -93,7 +94,8 @@ void add_menu_controls(Context& context, Controls& controls) {
   const ArmedAction armed = context.selection.armed;
   if (armed == ArmedAction::none) {
     controls.push_back(menu_control(context, "add fault", "More faults", kWholeCluster));
-    controls.push_back(menu_control(context, "manage", "Reconfigure", kManageMenu));
+    const char* manage = manages_only_clients(context.frame.observation) ? "Clients" : "Reconfigure";
+    controls.push_back(menu_control(context, "manage", manage, kManageMenu));
     return;
   }
   if (armed == ArmedAction::propose)
@@ -208,6 +210,11 @@ void draw_act_sheet(Context& context, const Rect& area) {
   if (const Run* run = context.frame.run)
     controls.insert(controls.begin() + 5,
                     undo_control(context, "Undo the last action", run->can_undo(), true));
+  if (context.frame.run != nullptr && context.selection.armed == ArmedAction::none)
+    controls.push_back(command_control(
+        context, "open traitor",
+        {.word = "Traitor", .icon = icon::user, .label = "Play the traitor", .style = ButtonStyle::filled},
+        cmd::ShowPanel{PanelId::traitor}));
   const float gap = px(8), height = px(44);
   const float width = std::floor((area.width() - gap * (kColumns + 1)) / kColumns);
   ImVec2 at{area.min.x + gap, area.min.y + gap};

@@ -14,6 +14,7 @@
 #include "ui/chrome/navigation.h"
 #include "ui/kit/bar_button.h"
 #include "ui/views/live/live_view.h"
+#include "ui/views/menus/cluster_sizes.h"
 #include "ui/views/script/steps.h"
 
 namespace paxoscope::ui {
@@ -52,7 +53,7 @@ std::vector<ProtocolButton> protocol_buttons(const Frame& frame, const TopBarVie
   if (!view.beside.empty())
     return {{TopMenu::protocols, "Protocol on the left", id, brief ? "Left" : protocol_name(id)},
             {TopMenu::beside, "Protocol on the right", view.beside, brief ? "Right" : "vs. " + protocol_name(view.beside)}};
-  const std::string servers = brief ? "" : ", " + quantity(frame.observation.servers.size(), "server");
+  const std::string servers = brief ? "" : ", " + quantity(server_count(frame.observation), "server");
   return {{TopMenu::protocols, "Protocol", id, protocol_name(id) + servers}};
 }
 
@@ -98,10 +99,10 @@ void protocol_menu(Context& context, const Rect& whole, float top, TopBarView& v
                        .hint = scripted && entries.size() >= own ? "not scripted" : "",
                        .checked = id == context.frame.observation.protocol,
                        .separator_above = entries.size() == own && own > 0});
-  constexpr uint32_t kUsualSizes[] = {3, 5, 7};
-  for (const uint32_t size : kUsualSizes)
-    entries.push_back({.label = quantity(size, "server"), .checked = size == context.frame.observation.servers.size(),
-                       .separator_above = size == kUsualSizes[0]});
+  const auto sizes = usual_sizes(context.frame.observation.protocol);
+  for (const uint32_t size : sizes)
+    entries.push_back({.label = quantity(size, "server"), .checked = size == server_count(context.frame.observation),
+                       .separator_above = size == sizes[0]});
   entries.push_back({.label = "Another size\u2026"});
   const bool alone = view.beside.empty();
   entries.push_back({.label = alone ? "Compare side by side\u2026" : "Right side\u2026", .hint = alone ? "" : protocol_name(view.beside),
@@ -114,8 +115,8 @@ void protocol_menu(Context& context, const Rect& whole, float top, TopBarView& v
   const auto entry = static_cast<size_t>(chosen);
   if (entry < ids.size()) {
     ask_protocol(context, ids[entry]);
-  } else if (entry < ids.size() + std::size(kUsualSizes)) {
-    if (!entries[entry].checked) ask(context, cmd::SetServers{kUsualSizes[entry - ids.size()]});
+  } else if (entry < ids.size() + sizes.size()) {
+    if (!entries[entry].checked) ask(context, cmd::SetServers{sizes[entry - ids.size()]});
   } else if (entry + 1 < entries.size()) {
     view.run_page = RunMenu::Page::servers;
   } else {

@@ -20,9 +20,11 @@
 #include "ui/views/following/server_following.h"
 #include "ui/views/legend/lab_legend.h"
 #include "ui/views/log_area/log_area.h"
+#include "ui/views/menus/cluster_sizes.h"
 #include "ui/views/menus/menus.h"
 #include "ui/views/recording/tested_frame.h"
 #include "ui/views/script/steps.h"
+#include "ui/views/traitor/tray_view.h"
 #include "view/lookup.h"
 
 namespace paxoscope::ui {
@@ -346,6 +348,7 @@ void LabScreen::handle_escape() {
     selection_.picked = selection_.picked_twins = 0;
     return;
   }
+  if (workspace_.shows_panel(PanelId::traitor) && lie_menu_is_open(memory_)) return;
   if (more_menu_is_open(memory_) || selection_.gesture || selection_.menu.kind != Item::Kind::none ||
       shell_.bar.menu != TopMenu::none || run_menu_.page != RunMenu::Page::closed || selection_.legend != 0 ||
       dismiss_cards())
@@ -474,6 +477,8 @@ void LabScreen::apply_to_simulation(const SimulationCommand& command, Run& run) 
                  },
                  [&](const cmd::SetProtocol& protocol) {
                    options.protocol = protocol.id;
+                   if (const uint32_t size = size_needed_by(protocol.id, run.scenario()))
+                     options.servers = size;
                    start_over(options, true);
                  },
                  [&](const cmd::SetServers& servers) {

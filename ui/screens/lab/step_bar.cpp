@@ -9,6 +9,7 @@
 #include "ui/kit/bar_button.h"
 #include "ui/screens/lab/step_text.h"
 #include "ui/views/recording/tested_frame.h"
+#include "ui/views/traitor/tray_model.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -48,9 +49,13 @@ void draw_safety_button(Context& context, const Rect& row) {
   const float x = std::round(rect.middle().x - (text_width(face, 14, word) + px(21)) / 2);
   quorum_mark(canvas(), {x + px(8), rect.middle().y}, 8, safe);
   text({x + px(21), rect.middle().y}, face, 14, colour, word);
+  const std::string exempt = exemption_phrase(seen.byzantine);
+  if (!exempt.empty() && hovered(rect))
+    tooltip(concat("The invariants cover only correct servers, so ", exempt, "."));
   if (hot_area(context, "safety", rect, word,
                test != nullptr ? concat("the test fails at event ", test->event)
-                               : concat(holding, " of ", seen.checks.size(), " invariants hold")))
+                               : concat(holding, " of ", seen.checks.size(), " invariants hold",
+                                        exempt.empty() ? "" : "; ", exempt)))
     ask(context, cmd::ShowPanel{test != nullptr ? PanelId::failure : PanelId::invariants});
 }
 

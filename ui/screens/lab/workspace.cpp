@@ -12,6 +12,8 @@
 #include "ui/screens/lab/step_bar.h"
 #include "ui/views/recording/tested_frame.h"
 #include "ui/views/script/steps.h"
+#include "ui/views/traitor/tray_model.h"
+#include "view/lookup.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -28,6 +30,7 @@ const Panel& first_panel(const Frame& frame) {
   if (frame.recording != nullptr) return panel_of(PanelId::recording);
   if (frame.run != nullptr && frame.run->beside() != nullptr && frame.lesson.empty())
     return panel_of(PanelId::metrics);
+  if (frame.run != nullptr && frame.observation.byzantine.played != 0) return panel_of(PanelId::traitor);
   return panel_of(has_script(frame) ? PanelId::script : PanelId::state);
 }
 
@@ -91,6 +94,11 @@ void Workspace::draw(Context& context, const Layout& layout, const WorkspaceCont
   if (!std::exchange(was_violated_, violated) && violated && open_panel(frame, layout).id == PanelId::state &&
       tested_run(frame) == nullptr)
     choose_panel(PanelId::invariants);
+  // Play pauses when a message reaches the tray, and the tray shows why.
+  const uint64_t waiting = newest_waiting(frame.observation.byzantine);
+  if (std::exchange(newest_waiting_, waiting) < waiting && was_playing_ && !frame.playing)
+    show_panel(PanelId::traitor);
+  was_playing_ = frame.playing;
 
   // Pending is drawn after the cluster, so the cluster shows the numbers that it gave in the last frame.
   if (!shows_tool(layout) || !shows_panel(PanelId::pending)) context.selection.numbered_messages.clear();
@@ -98,8 +106,13 @@ void Workspace::draw(Context& context, const Layout& layout, const WorkspaceCont
   draw_runs(context, layout, content);
   context.selection.numbered_messages.clear();
   const Item& chosen = context.selection.chosen;
-  if (chosen != chosen_before && chosen.kind == Item::Kind::message && !shows_panel(PanelId::pending))
-    ask(context, cmd::ShowPanel{PanelId::state});
+  if (chosen != chosen_before && chosen.kind == Item::Kind::message) {
+    const MessageView* message = message_of(frame.observation, chosen.number);
+    if (message != nullptr && is_held(message->tray))
+      ask(context, cmd::ShowPanel{PanelId::traitor});
+    else if (!shows_panel(PanelId::pending))
+      ask(context, cmd::ShowPanel{PanelId::state});
+  }
 
   const bool has_tool = shows_tool(layout);
   if (has_tool) {

@@ -51,6 +51,8 @@ class Workspace {
   std::optional<PanelId> last_used_;  ///< The last open panel that has no tab of its own.
   bool was_violated_ = false;
   bool was_comparing_ = false;
+  bool was_playing_ = false;
+  uint64_t newest_waiting_ = 0;  ///< The newest message that waited in the tray in the last frame.
 };
 
 }  // namespace paxoscope::ui

@@ -2,12 +2,15 @@
 
 #include <algorithm>
 
+#include "base/address.h"
 #include "base/text.h"
 #include "kinds/kinds.h"
+#include "protocols.h"
 #include "ui/views/cluster/armed_action.h"
 #include "ui/views/cluster/links.h"
 #include "ui/views/cluster/messages.h"
 #include "ui/views/cluster/stage.h"
+#include "ui/views/menus/cluster_sizes.h"
 #include "view/describe_text.h"
 #include "view/lookup.h"
 
@@ -33,7 +36,24 @@ bool has_cut_link(const Observation& observation, ServerId id) {
                      [&](const LinkView& link) { return !link.up && (id == 0 || link.from == id || link.to == id); });
 }
 
-Choices server_choices(const ServerView& server, bool compacts) {
+Choice play_row(ServerId id) {
+  return row("Play as " + server_label(id), {.kind = ActionKind::play_as, .a = id, .amount = 1}, icon::user);
+}
+
+/// Offers to play, or only to mark, each server that is not played or marked yet.
+Choices traitor_choices(const Observation& observation, bool plays) {
+  Choices choices;
+  for (const ServerView& server : observation.servers) {
+    if (is_twin(server.id)) continue;
+    choices.push_back(plays ? play_row(server.id)
+                            : row(concat("Mark ", server_label(server.id), " as Byzantine"), make(ActionKind::mark_byzantine, server.id)));
+    choices.back().entry.enabled = !contains(plays ? observation.byzantine.played : observation.byzantine.marked, server.id);
+  }
+  return choices;
+}
+
+Choices server_choices(const Observation& observation, const ServerView& server) {
+  const bool compacts = kind_of(observation).elects_leaders && !manages_only_clients(observation);
   Choices choices;
   const ServerId id = server.id;
   if (server.status == ServerStatus::down) return {row("Restart", make(ActionKind::restart, id), icon::play)};
@@ -53,6 +73,7 @@ Choices server_choices(const ServerView& server, bool compacts) {
   choices.push_back(row("Isolate", make(ActionKind::isolate, id), icon::times, true));
   separate(choices);
   choices.push_back(row("Crash", make(ActionKind::crash, id), icon::bolt, true));
+  if (!contains(observation.byzantine.played, id)) choices.push_back(play_row(identity_of(id)));
   return choices;
 }
 
@@ -60,11 +81,12 @@ Choices server_choices(const ServerView& server, bool compacts) {
 Choices member_choices(const Observation& observation, const Draft& draft) {
   Choices choices;
   for (const ServerView& server : observation.servers) {
+    if (is_twin(server.id)) continue;
     const std::string hint = server.configuration == 0 ? server.role_text : "";
     choices.push_back({.entry = {.label = "Member " + server_label(server.id), .hint = hint, .checked = contains(draft.members, server.id)},
                        .toggles = server.id});
   }
-  if (const ServerId spare = observation.servers.back().id + 1; spare <= kMaxServers) {
+  if (const ServerId spare = observation.servers[server_count(observation) - 1].id + 1; spare <= kMaxServers) {
     choices.push_back(row("Add a spare server", make(ActionKind::add_spare, spare), icon::plus));
     choices.back().stays_open = true;
   }
@@ -122,9 +144,12 @@ Choices delay_choices(uint64_t message) {
   return choices;
 }
 
-Choices message_choices(uint64_t id) {
+Choices message_choices(const MessageView& message) {
   Choices choices;
-  const auto about = [&](ActionKind kind) { return Action{.kind = kind, .message_id = id}; };
+  const auto about = [&](ActionKind kind) { return Action{.kind = kind, .message_id = message.id}; };
+  if (message.tray == TrayState::withheld) return {row("Send", about(ActionKind::send_held), icon::play)};
+  if (message.tray == TrayState::waiting)
+    return {row("Send", about(ActionKind::send_held), icon::play), row("Withhold", about(ActionKind::withhold), icon::times)};
   choices.push_back(row("Deliver now", about(ActionKind::deliver), icon::fast_forward));
   choices.push_back(page_row("Delay\xe2\x80\xa6", Page::delay, {}, icon::clock));
   choices.push_back(row("Duplicate", about(ActionKind::duplicate), icon::fork));
@@ -149,6 +174,13 @@ Choices fault_choices(const Observation& observation) {
   choices.push_back(page_row("Pause or resume a server…", Page::pause));
   choices.push_back(page_row("Disk faults…", Page::disk));
   choices.push_back(page_row("Clock offset and drift…", Page::clock));
+  const size_t first_byzantine = choices.size();
+  for (const ServerView& server : observation.servers)
+    if (server.role == Role::leader && !is_twin(server.id) && !contains(observation.byzantine.played, server.id))
+      choices.push_back(play_row(server.id));
+  choices.push_back(page_row("Play as a traitor…", Page::play_as));
+  choices.push_back(page_row("Mark as Byzantine…", Page::byzantine));
+  choices[first_byzantine].entry.separator_above = true;
   choices.push_back(page_row("Partition\xe2\x80\xa6", Page::sides));
   separate(choices);
   choices.push_back(page_row("Cut a link in one direction…", Page::one_way));
@@ -201,6 +233,7 @@ Choices client_choices(const Observation& observation) {
   }
   const bool any = !choices.empty();
   for (const ServerView& server : observation.servers) {
+    if (is_twin(server.id)) continue;
     choices.push_back(row("Add a client at " + server_label(server.id), client_at(server.id, kClientKinds[1])));
     choices.back().entry.separator_above = any && &server == &observation.servers.front();
   }
@@ -281,15 +314,23 @@ Choices cluster_choices(const Observation& observation, const Item& item, Page p
     case Page::crash: return titled("Crash", each_server(observation, ActionKind::crash));
     case Page::isolate: return titled("Isolate", each_server(observation, ActionKind::isolate));
     case Page::pause: return titled("Pause or resume", pause_choices(observation));
+    case Page::play_as: return titled("Play as a traitor", traitor_choices(observation, true));
+    case Page::byzantine: return titled("Mark as Byzantine", traitor_choices(observation, false));
     case Page::disk: return titled("Disk faults", pick_server(observation, "Server ", Page::disk));
     case Page::clock: return titled("Clock offset and drift", pick_server(observation, "Server ", Page::network));
     case Page::one_way: return titled("Cut a link in one direction", pick_server(observation, "From ", Page::one_way));
     default:
+      if (item == kManageMenu && manages_only_clients(observation)) return titled("Clients", client_choices(observation));
       return item == kManageMenu ? titled("Reconfigure", manage_choices(observation)) : titled("More faults", fault_choices(observation));
   }
 }
 
 }  // namespace
+
+bool manages_only_clients(const Observation& observation) {
+  const auto* protocol = find_protocol(observation.protocol);
+  return protocol != nullptr && !protocol->info().traits.reconfigures && !protocol->info().traits.compacts;
+}
 
 ServerId next_lead(ServerSet members, ServerId lead) {
   return first_of(members & ~(server_bit(lead + 1) - 1));
@@ -308,7 +349,7 @@ Choices choices_of(const Observation& observation, const Item& item, Page page, 
     if (page == Page::disk) return disk_choices(item.a);
     if (page == Page::one_way) return one_way_choices(observation, item.a);
     if (page == Page::client_kind) return client_kind_choices(item.a);
-    return server != nullptr ? server_choices(*server, kind_of(observation).elects_leaders) : Choices{};
+    return server != nullptr ? server_choices(observation, *server) : Choices{};
   }
   if (item.kind == Item::Kind::link) {
     std::vector<LinkPair> pairs;
@@ -323,7 +364,7 @@ Choices choices_of(const Observation& observation, const Item& item, Page page, 
   const MessageView* message = message_of(observation, item.number);
   if (message == nullptr) return {};
   title = page == Page::delay ? "Delay" : message_name(observation, *message);
-  return page == Page::delay ? delay_choices(item.number) : message_choices(item.number);
+  return page == Page::delay ? delay_choices(item.number) : message_choices(*message);
 }
 
 }  // namespace paxoscope::ui

@@ -9,7 +9,7 @@
 
 namespace paxoscope::ui {
 
-enum class Page : uint8_t { main, delay, propose, isolate, crash, members, snapshot, disk, network, sides, clients, client_kind, proposers, pause, clock, one_way };
+enum class Page : uint8_t { main, delay, propose, isolate, crash, members, snapshot, disk, network, sides, clients, client_kind, proposers, pause, clock, one_way, play_as, byzantine };
 
 /// A configuration while a person puts it together.
 struct Draft {
@@ -35,6 +35,8 @@ using Choices = std::vector<Choice>;
 /// The menu's title and rows; no rows: the item is gone.
 Choices choices_of(const Observation& observation, const Item& item, Page page, const Draft& draft,
                    std::string& title);
+/// Returns whether the protocol neither changes its members nor takes snapshots on request.
+bool manages_only_clients(const Observation& observation);
 /// The member after `lead`; 0 after the last.
 ServerId next_lead(ServerSet members, ServerId lead);
 

@@ -19,7 +19,7 @@ struct MenuPlace {
   ImVec2 at;
   Page page = Page::main;
   Draft draft;
-  ServerSet away = 0;  ///< on the other side of a partition
+  InstanceSet away;  ///< on the other side of a partition
   bool fresh = false;  ///< opened in this frame: the click that opened it must not close it
   char words[64] = "x=1";
 };
@@ -154,12 +154,14 @@ void draw_menus(Context& context) {
   }
   if (choice.next == Page::main) {
     perform(context, choice.action);
+    if (choice.action.kind == ActionKind::play_as || choice.action.kind == ActionKind::mark_byzantine)
+      ask(context, cmd::ShowPanel{PanelId::traitor});
     return choice.stays_open ? void() : close(context);
   }
   kept.page = choice.next;
   kept.fresh = true;
   if (choice.next == Page::members) start_members(context.frame.observation, kept.draft);
-  if (choice.next == Page::sides) kept.away = 0;
+  if (choice.next == Page::sides) kept.away = {};
 }
 
 }  // namespace paxoscope::ui

@@ -144,7 +144,7 @@ bool draw_network_card(Context& context, const Item& item, ImVec2 at, bool fresh
   return !card.closes;
 }
 
-bool draw_sides_card(Context& context, ImVec2 at, bool fresh, ServerSet& away) {
+bool draw_sides_card(Context& context, ImVec2 at, bool fresh, InstanceSet& away) {
   const OnTop on_top;
   const std::vector<ServerView>& servers = context.frame.observation.servers;
   const float rows = static_cast<float>(servers.size());
@@ -154,11 +154,13 @@ bool draw_sides_card(Context& context, ImVec2 at, bool fresh, ServerSet& away) {
   meaning.kind = StrokeMeaning::Kind::partition;
   for (const ServerView& server : servers) {
     if (toggle_row(context, concat("side ", server.id), card.row(y, kToggle), concat(server_label(server.id), " on the other side"),
-                   contains(away, server.id)))
-      away ^= server_bit(server.id), context.animating = true;
-    (contains(away, server.id) ? meaning.inside : meaning.outside) |= server_bit(server.id);
+                   away.has(server.id)))
+      (is_twin(server.id) ? away.twins : away.originals) ^= server_bit(server.id), context.animating = true;
+    ServerSet& inside = is_twin(server.id) ? meaning.inside_twins : meaning.inside;
+    ServerSet& outside = is_twin(server.id) ? meaning.outside_twins : meaning.outside;
+    (away.has(server.id) ? inside : outside) |= server_bit(server.id);
   }
-  const bool ready = meaning.inside != 0 && meaning.outside != 0;
+  const bool ready = (meaning.inside | meaning.inside_twins) != 0 && (meaning.outside | meaning.outside_twins) != 0;
   const Rect foot = card.row(y, kFoot);
   const std::string words = ready ? words_of(meaning) : "Select the servers to separate";
   const Rect rect{{foot.min.x, foot.min.y + px(10)}, {foot.max.x, foot.max.y - px(6)}};

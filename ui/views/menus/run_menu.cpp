@@ -11,6 +11,7 @@
 #include "ui/kit/bar_button.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/algorithm/debug_state.h"
+#include "ui/views/menus/cluster_sizes.h"
 #include "ui/views/menus/menus.h"
 #include "ui/views/menus/speeds.h"
 #include "view/describe_text.h"
@@ -173,7 +174,7 @@ std::vector<Row> branch_rows(const RunMenu& menu, const Frame& frame, bool shows
   rows.back().entry.separator_above = true;
   const std::string off = menu.hidden.empty() ? "all" : concat(menu.hidden.size(), " hidden");
   rows.push_back(to_page("Filter messages\xe2\x80\xa6", RunPage::shown, off));
-  rows.push_back(to_page("Cluster size\xe2\x80\xa6", RunPage::servers, std::to_string(frame.observation.servers.size())));
+  rows.push_back(to_page("Cluster size\xe2\x80\xa6", RunPage::servers, std::to_string(server_count(frame.observation))));
   rows.push_back(asking("Start over without my actions", cmd::StartOver{}));
   rows.back().entry.danger = true;
   return rows;
@@ -183,7 +184,7 @@ std::vector<Row> server_rows(const Frame& frame) {
   std::vector<Row> rows;
   for (uint32_t count = 3; count <= 9; ++count) {
     rows.push_back(asking(quantity(count, "server"), cmd::SetServers{count}));
-    rows.back().entry.checked = count == frame.observation.servers.size();
+    rows.back().entry.checked = count == server_count(frame.observation);
   }
   return rows;
 }

@@ -269,7 +269,7 @@ void draw_ballots(Context& context, const Rect& area) {
   const bool stacked = has_table && !wide && room >= 2 * table_height;
   const float height = std::min(room - (stacked ? table_height : 0), px(36 + 56 * servers));
   const Rect diagram{area.min, {area.max.x - (wide ? px(kTable) : 0), area.min.y + height}};
-  const Lanes lanes(context.frame, diagram, context.timeline_view);
+  const Lanes lanes(context.frame, diagram, context.timeline_view, {}, false);
   const Rect ground{{lanes.left, lanes.area.min.y}, {lanes.right, lanes.bottom}};
   canvas().PushClipRect({lanes.left - px(1), diagram.min.y}, {lanes.right + px(1), diagram.max.y}, true);
   draw_grid(lanes);
@@ -289,7 +289,7 @@ void draw_ballots(Context& context, const Rect& area) {
   const float legend_bottom = diagram.max.y + px(kBallotsLegend);
   draw_legend(context, {{area.min.x + px(16), diagram.max.y}, {area.max.x - px(16), legend_bottom}});
   if (stacked) {
-    const Lanes rows(context.frame, {{area.min.x, legend_bottom}, {area.max.x, legend_bottom + table_height}}, context.timeline_view);
+    const Lanes rows(context.frame, {{area.min.x, legend_bottom}, {area.max.x, legend_bottom + table_height}}, context.timeline_view, {}, false);
     for (const ServerView& server : context.frame.observation.servers) server_badge(&canvas(), area.min.x + px(17), rows.y_of(server.id), server_name(context.frame.observation, server.id));
     draw_table(context, {{rows.left, legend_bottom}, {rows.left + px(kTable), rows.bottom}}, rows);
   }

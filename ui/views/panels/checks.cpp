@@ -7,6 +7,7 @@
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/panels/inspector.h"
+#include "ui/views/traitor/tray_model.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -89,6 +90,20 @@ float draw_check(Context& context, const Rect& area, float top, const CheckView&
   return row + below;
 }
 
+/// Says which servers the invariants leave out, if any, and returns the height used.
+float draw_exemption(Context& context, const Rect& area, float top) {
+  const Observation& seen = context.frame.observation;
+  if (seen.byzantine.marked == 0) return 0;
+  const std::string warning = tolerance_warning(seen);
+  const std::string words = concat("The invariants cover only correct servers, so ", exemption_phrase(seen.byzantine), ".",
+                                   warning.empty() ? "" : " ", warning);
+  const float height = px(12) + paragraph(&canvas(), {area.min.x + px(16), top + px(4)}, area.width() - px(32), 13, kLine,
+                                          warning.empty() ? ink.text2 : ink.danger, words);
+  context.semantics.add("checks exempt", SemanticRole::text, words, "",
+                        inspector_scroll(context).clipped({{area.min.x, top}, {area.max.x, top + height}}));
+  return height;
+}
+
 }  // namespace
 
 float draw_checks(Context& context, const Rect& area) {
@@ -103,6 +118,7 @@ float draw_checks(Context& context, const Rect& area) {
   context.semantics.add("checks", SemanticRole::heading, "Invariants", count,
                         inspector_scroll(context).clipped({area.min, {area.max.x, area.min.y + px(kChecksHead)}}));
   float y = area.min.y + px(kChecksHead);
+  y += draw_exemption(context, area, y);
   // What is wrong comes first.
   for (const bool holds : {false, true})
     for (const CheckView& check : checks)

@@ -14,6 +14,7 @@
 #include "ui/views/menus/menus.h"
 #include "ui/views/panels/field_row.h"
 #include "ui/views/panels/state_groups.h"
+#include "ui/views/traitor/tray_model.h"
 #include "view/lookup.h"
 
 namespace paxoscope::ui {
@@ -98,7 +99,8 @@ void draw_server(Context& context, const Rect& area, const ServerView& server) {
   std::string_view below =
       server.activity.empty() ? std::string_view(server.role_text) : std::string_view(server.activity);
   if (down) below = server.state_lost ? "Down, disk wiped" : "Down";
-  draw_heading(context, area, 64, "Server " + server_name(context.frame.observation, server.id), below);
+  const bool marked = contains(context.frame.observation.byzantine.marked, server.id);
+  draw_heading(context, area, 64, concat("Server ", server_name(context.frame.observation, server.id), marked ? " (Byzantine)" : ""), below);
 }
 
 void draw_message(Context& context, const Rect& area, const MessageView& message) {
@@ -108,7 +110,8 @@ void draw_message(Context& context, const Rect& area, const MessageView& message
   const Rect mark = around(c, px(18), px(11));
   rounded_rect(canvas(), mark, px(11), outlined ? ink.bg0 : colours.fill, colours.stroke, 1.5f * scale());
   arrow_head(canvas(), {c.x + px(6), c.y}, {1, 0}, px(11), ink.text);
-  const std::string below = concat("From ", server_name(context.frame.observation, message.from), " to ", server_name(context.frame.observation, message.to), ", arrives at ", time_label(message.deliver_us));
+  const std::string below = concat("From ", server_name(context.frame.observation, message.from), " to ", server_name(context.frame.observation, message.to),
+                                   is_held(message.tray) ? ", held in the tray" : ", arrives at " + time_label(message.deliver_us));
   draw_heading(context, area, 64, message.name, below);
 }
 

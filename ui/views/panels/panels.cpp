@@ -17,6 +17,7 @@
 #include "ui/views/script/steps.h"
 #include "ui/views/setup/setup_panel.h"
 #include "ui/views/timeline/lab_timeline.h"
+#include "ui/views/traitor/tray_view.h"
 
 namespace paxoscope::ui {
 
@@ -31,6 +32,13 @@ std::string waiting_futures(const Observation& observation) {
         return future.state == FutureState::pending || future.state == FutureState::accepted;
       });
   return count == 0 ? "" : count > 999 ? "999+" : std::to_string(count);
+}
+
+std::string waiting_in_tray(const Observation& observation) {
+  const std::vector<TrayEntry>& tray = observation.byzantine.tray;
+  const auto count = std::count_if(tray.begin(), tray.end(),
+                                   [](const TrayEntry& entry) { return entry.state == TrayState::waiting; });
+  return count == 0 ? "" : std::to_string(count);
 }
 
 bool has_epochs(const Frame& frame) {
@@ -83,6 +91,8 @@ constexpr Panel kPanels[] = {
      .draw = draw_recording_panel},
     {.id = PanelId::script, .name = "Script", .scope = kBothRuns, .applies = has_script, .draw = draw_script},
     {.id = PanelId::exam_answers, .name = "Answers", .applies = has_exam_answers, .draw = draw_exam_answers},
+    {.id = PanelId::traitor, .name = "Traitor", .applies = has_run, .draw = draw_traitor_panel,
+     .waiting = waiting_in_tray},
     {.id = PanelId::futures, .name = "Futures", .key = '2', .scope = kEachRun, .applies = is_simulated,
      .draw = draw_futures, .waiting = waiting_futures},
     {.id = PanelId::election, .name = "Election", .key = '9', .scope = kEachRun,

@@ -29,7 +29,9 @@ PendingGroups group_pending(const Observation& observation, const PendingFilter&
   for (auto message = observation.messages.rbegin(); message != observation.messages.rend(); ++message) {
     if (!passes_filter(*message, filter)) continue;
     const ServerView* receiver = server_of(observation, message->to);
-    if (message->stale)
+    if (message->tray == TrayState::waiting || message->tray == TrayState::withheld)
+      groups.held.push_back(&*message);
+    else if (message->stale)
       groups.stale.push_back(&*message);
     else if (receiver != nullptr && receiver->status == ServerStatus::down)
       waiting_for(groups.waiting, message->to).push_back(&*message);

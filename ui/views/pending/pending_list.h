@@ -29,6 +29,7 @@ struct PendingGroups {
   PendingMessages current;
   std::vector<WaitingMessages> waiting;  ///< Ascending by receiver.
   PendingMessages stale;
+  PendingMessages held;  ///< They have not left a played server's tray.
 };
 
 PendingGroups group_pending(const Observation& observation, const PendingFilter& filter);

@@ -6,12 +6,14 @@
 #include <utility>
 #include <vector>
 
+#include "base/address.h"
 #include "base/quantity.h"
 #include "base/text.h"
 #include "scenarios/run/pending.h"
 #include "scenarios/run/run.h"
 #include "ui/kit/bar_button.h"
 #include "ui/kit/scroll.h"
+#include "ui/views/logs/request_colours.h"
 #include "ui/views/pending/filter_bar.h"
 #include "ui/views/pending/timeouts.h"
 #include "view/lookup.h"
@@ -28,7 +30,7 @@ struct PendingState {
   Scroll scroll;
   PendingFilter filter;
   std::vector<uint64_t> shown_ids;  ///< The numbered rows of the previous frame.
-  ServerSet open_waiting = 0;
+  InstanceSet open_waiting;
   bool open_stale = false;
   bool open_background = false;
 };
@@ -36,7 +38,11 @@ struct PendingState {
 /// Draws the scrolling list from top to bottom.
 class PendingRows {
  public:
-  PendingRows(Context& context, Scroll& scroll) : context_(context), scroll_(scroll), y_(scroll.top()) {}
+  PendingRows(Context& context, Scroll& scroll)
+      : context_(context),
+        colours_(context.frame.observation, context.frame.timeline),
+        scroll_(scroll),
+        y_(scroll.top()) {}
 
   /// `number` marks the message in the cluster too; 0 if it has no mark.
   void add_message(const MessageView& message, size_t number, bool reveal);
@@ -54,6 +60,7 @@ class PendingRows {
   void offer(const Rect& rect, const MessageView& message, ActionKind kind, bool chosen);
 
   Context& context_;
+  RequestColours colours_;
   Scroll& scroll_;
   float y_;
   size_t offscreen_rows_ = 0;
@@ -74,7 +81,7 @@ void PendingRows::draw_words(const Rect& area, const MessageView& message, size_
   const Epoch& epoch = message.epoch ? message.epoch : message.fencing_epoch;
   const ImVec2 disc{area.min.x + px(24), area.middle().y};
   if (number != 0) {
-    const EpochColours colours = colours_of(message.epoch, frame.timeline);
+    const EpochColours colours = colours_.of(message.slot.request, message.epoch);
     canvas().AddCircleFilled(disc, px(11), colours.fill);
     canvas().AddCircle(disc, px(11), colours.stroke, 0, line_width(1.5f));
     text(canvas(), disc, Align::centre, Font::semibold, 12, colours.text, std::to_string(number));
@@ -226,14 +233,20 @@ void draw_group_rows(Context& context, Rect free, const PendingGroups& groups, s
                             "which is down",
                             "Restart " + name,
                             {{.kind = ActionKind::restart, .a = waiting.receiver}}};
-    if (draw_group_row(context, free, group, contains(state.open_waiting, waiting.receiver)))
-      state.open_waiting ^= server_bit(waiting.receiver);
+    if (draw_group_row(context, free, group, state.open_waiting.has(waiting.receiver)))
+      (is_twin(waiting.receiver) ? state.open_waiting.twins : state.open_waiting.originals) ^=
+          server_bit(waiting.receiver);
   }
   if (const size_t count = groups.stale.size(); count > 0) {
     const FoldedGroup group{"pending stale", quantity(count, "is stale", "are stale"),
                             concat("from an older ", context.frame.observation.words.epoch), "Drop stale",
                             stale_drops(context.frame, groups.stale)};
     state.open_stale ^= draw_group_row(context, free, group, state.open_stale);
+  }
+  if (!groups.held.empty()) {
+    const FoldedGroup group{"pending held", quantity(groups.held.size(), "is held", "are held"),
+                            "in the traitor's tray"};
+    if (draw_group_row(context, free, group, false)) ask(context, cmd::ShowPanel{PanelId::traitor});
   }
   if (background_count > 0)
     state.open_background ^= draw_group_row(
@@ -279,7 +292,7 @@ void draw_pending_rows(Context& context, const Rect& area, const PendingGroups& 
     const Within within(context, area);
     // Unfolded groups come first, so that unfolding one shows it.
     for (const WaitingMessages& waiting : groups.waiting) {
-      if (!contains(state.open_waiting, waiting.receiver)) continue;
+      if (!state.open_waiting.has(waiting.receiver)) continue;
       rows.add_heading(concat("Waiting for ", server_label(waiting.receiver)));
       for (const MessageView* message : waiting.messages) rows.add_message(*message, 0, false);
     }
@@ -311,8 +324,8 @@ void draw_next(Context& context, const Rect& area) {
   const std::vector<PendingItem> background = background_items(*frame.run);
 
   const Rect filter{area.min, {area.max.x, area.min.y + px(48)}};
-  const size_t group_count =
-      groups.waiting.size() + (groups.stale.empty() ? 0 : 1) + (background.empty() ? 0 : 1);
+  const size_t group_count = groups.waiting.size() + (groups.stale.empty() ? 0 : 1) +
+                             (groups.held.empty() ? 0 : 1) + (background.empty() ? 0 : 1);
   const float groups_height = group_row_height() * static_cast<float>(group_count);
   float timeouts = timeouts_height(frame.observation, area.width()), keys = phone() ? 0 : px(kPendingKeysRow);
   // The list keeps two rows. Time out, in the controls, does what the timeouts' buttons do.

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "base/address.h"
 #include "base/text.h"
 #include "ui/kit/bar_button.h"
 #include "view/describe_text.h"
@@ -13,10 +14,13 @@ namespace {
 
 constexpr float kTimeoutsHeading = 32, kTimeoutsMargin = 16, kTimerNameWidth = 84, kTimerGap = 4;
 
+/// The timer with which a client that sends its own messages waits for a result.
+constexpr char kClientTimer[] = "timeout";
+
 struct TimerButton {
-  ServerId server = 0;
-  const TimerView* timer = nullptr;
-  Rect rect;  ///< Relative to the area's corner.
+  ServerId server = 0;               ///< A server or a client's address.
+  const TimerView* timer = nullptr;  ///< Null for a client.
+  Rect rect = {};                    ///< Relative to the area's corner.
   bool starts_group = false;
 };
 
@@ -33,23 +37,31 @@ std::vector<TimerButton> place_timer_buttons(const Observation& observation, flo
   const float button_width = phone() || observation.servers.size() <= 5 ? px(48) : px(30);
   std::vector<TimerButton> buttons;
   float y = px(kTimeoutsHeading);
-  for (const std::string& id : ids) {
-    const size_t first = buttons.size();
+  const auto add_group = [&](const std::vector<TimerButton>& group) {
     float x = left;
-    for (const ServerView& server : observation.servers) {
-      const auto timer = std::find_if(server.timers.begin(), server.timers.end(),
-                                      [&](const TimerView& one) { return one.id == id; });
-      if (timer == server.timers.end()) continue;
+    for (const TimerButton& one : group) {
       if (x > left && x + button_width > width - px(8)) {
         x = left;
         y += height + gap;
       }
       buttons.push_back(
-          {server.id, &*timer, {{x, y}, {x + button_width, y + height}}, buttons.size() == first});
+          {one.server, one.timer, {{x, y}, {x + button_width, y + height}}, &one == group.data()});
       x += button_width + gap;
     }
     y += height + gap;
+  };
+  for (const std::string& id : ids) {
+    std::vector<TimerButton> group;
+    for (const ServerView& server : observation.servers)
+      for (const TimerView& timer : server.timers)
+        if (timer.id == id) group.push_back({server.id, &timer});
+    add_group(group);
   }
+  std::vector<TimerButton> clients;
+  for (const ClientView& client : observation.clients)
+    if (!client.gone && client.progress.request != 0 && !client.progress.accepted)
+      clients.push_back({client_address(client.number)});
+  add_group(clients);
   return buttons;
 }
 
@@ -71,13 +83,16 @@ void draw_timeouts(Context& context, const Rect& area) {
   for (const TimerButton& button : buttons) {
     const Rect rect{{area.min.x + button.rect.min.x, area.min.y + button.rect.min.y},
                     {area.min.x + button.rect.max.x, area.min.y + button.rect.max.y}};
-    const std::string& id = button.timer->id;
+    const bool of_client = button.timer == nullptr;
+    const std::string id = of_client ? "client" : button.timer->id;
     if (button.starts_group) text({heading.x, rect.middle().y}, Font::regular, 13, ink.text2, capital(id));
     const std::string letter = server_label(button.server),
                       label = concat("Fire: ", letter, "'s ", id, " timer");
-    const std::string due = concat("expires in ", (button.timer->remaining_us + 500) / 1000, " ms");
+    const std::string due = of_client
+                                ? "makes it send its request to all servers"
+                                : concat("expires in ", (button.timer->remaining_us + 500) / 1000, " ms");
     if (hovered(rect)) {
-      context.selection.hovering = {Item::Kind::server, button.server, 0, 0};
+      if (!of_client) context.selection.hovering = {Item::Kind::server, button.server, 0, 0};
       tooltip(concat(letter, "'s ", id, " timeout ", due));
     }
     if (bar_button(context, concat("timer ", letter, " ", id), rect,
@@ -86,7 +101,7 @@ void draw_timeouts(Context& context, const Rect& area) {
                     .label = label,
                     .value = due,
                     .style = ButtonStyle::filled}))
-      perform(context, {.kind = ActionKind::fire, .a = button.server, .text = id});
+      perform(context, {.kind = ActionKind::fire, .a = button.server, .text = of_client ? kClientTimer : id});
   }
 }
 

@@ -9,6 +9,8 @@
 #include "scenarios/file/setup_edit.h"
 #include "scenarios/file/setup_reader.h"
 #include "scenarios/run/run.h"
+#include "ui/views/menus/cluster_sizes.h"
+#include "ui/views/setup/byzantine_fields.h"
 #include "ui/views/setup/paper_fields.h"
 #include "ui/views/setup/presets.h"
 #include "ui/views/setup/typed_logs.h"
@@ -116,6 +118,7 @@ class SetupSections {
     cluster();
     optimizations();
     roles();
+    byzantine();
     timeouts();
     network();
     workload();
@@ -163,8 +166,12 @@ class SetupSections {
     std::vector<std::string> names(ids.size());
     std::transform(ids.begin(), ids.end(), names.begin(), protocol_name);
     fields_.columns(2);
-    if (const auto chosen = edited(fields_.select("Protocol", names, position_in(ids, draft_.protocol))))
+    if (const auto chosen = edited(fields_.select("Protocol", names, position_in(ids, draft_.protocol)))) {
       draft_.protocol = ids[*chosen];
+      if (const uint32_t size = size_needed_by(draft_.protocol, context_.frame.scenario);
+          size > member_count())
+        set_cluster_size(world_, size, 0);
+    }
     names.insert(names.begin(), "Nothing");
     const size_t compared = right_ == nullptr ? 0 : position_in(ids, right_->options().protocol) + 1;
     if (!draft_error(draft_).empty())
@@ -220,6 +227,12 @@ class SetupSections {
         *sets[i] = servers == all ? Roles::kAll : servers;
       }
     }
+  }
+
+  void byzantine() {
+    if (world_.byzantine != ByzantineOptions{} ||
+        either_protocol([](const ProtocolInfo& info) { return info.supports.byzantine; }))
+      changed_ |= edit_byzantine_options(fields_, member_count(), world_.byzantine);
   }
 
   void timeouts() {

@@ -9,6 +9,7 @@
 #include "scenarios/recording/reported_messages.h"
 #include "ui/kit/layout_recorder.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/logs/request_colours.h"
 #include "ui/views/recording/tested_frame.h"
 #include "view/message_text.h"
 
@@ -102,21 +103,23 @@ std::vector<PlacedArrow> place_arrows(const Context& context, const EventPlane& 
            frame.timeline, first - std::min(first, test != nullptr ? kHeldArrowLookBack : kArrowLookBack),
            plane.columns.last())) {
     const bool lit = is_lit(context.selection, arrow), delivered = arrow.fate == MessageFate::delivered;
-    if (arrow.from == arrow.to || (delivered ? arrow.end_event : arrow.sent_event) < first) continue;
+    // A message from a traitor's tray leaves at the event that releases it.
+    const uint64_t left_event = std::max(arrow.sent_event, arrow.released_event);
+    if (arrow.from == arrow.to || is_in_tray(arrow) || (delivered ? arrow.end_event : left_event) < first)
+      continue;
     if (!lit && is_hidden(frame, arrow.family, std::string(type_of(arrow)))) continue;
     const bool in_story = test != nullptr && test->mentions(arrow.message_id),
                kept = lit || in_story || arrow.held;
-    if (!kept && arrow.fate == MessageFate::flying && arrow.sent_event != frame.observation.event.number)
-      continue;
+    if (!kept && arrow.fate == MessageFate::flying && left_event != frame.observation.event.number) continue;
     if (!kept && !heartbeats && arrow.family == MessageFamily::heartbeat) continue;
-    const ImVec2 from = arrow_end(frame.timeline, plane, arrow.sent_event, arrow.from, arrow.to);
+    const ImVec2 from = arrow_end(frame.timeline, plane, left_event, arrow.from, arrow.to);
     ImVec2 to = arrow_end(frame.timeline, plane, arrow.end_event, arrow.to, arrow.from);
     if (arrow.fate == MessageFate::flying) {
       to = plane.point(plane.along(plane.columns.last()) + px(plane.downwards ? 32 : 64),
                        plane.across(arrow.to));
-    } else if (!delivered && (arrow.fate == MessageFate::dropped || arrow.end_event == arrow.sent_event ||
-                              test != nullptr)) {
-      to = lerp(from, plane.point(plane.along(arrow.sent_event) + px(32), plane.across(arrow.to)), 0.6f);
+    } else if (!delivered &&
+               (arrow.fate == MessageFate::dropped || arrow.end_event == left_event || test != nullptr)) {
+      to = lerp(from, plane.point(plane.along(left_event) + px(32), plane.across(arrow.to)), 0.6f);
     }
     placed.push_back({&arrow, from, to, !lit && is_background(frame, arrow), in_story});
     if (arrow.held) bend_held_arrow(plane, placed.back());
@@ -135,14 +138,14 @@ std::string describe_arrow(const Observation& seen, const ArrowRecord& arrow) {
                                                     : ", dropped");
 }
 
-void draw_placed_arrow(const Context& context, const PlacedArrow& placed) {
+void draw_placed_arrow(const Context& context, const RequestColours& colours, const PlacedArrow& placed) {
   const ArrowRecord& arrow = *placed.arrow;
   const uint64_t now = context.frame.observation.event.number;
   const bool stands_out = is_lit(context.selection, arrow) || (arrow.fate == MessageFate::delivered &&
                                                                arrow.end_event == now && !placed.background);
   const ImU32 own = arrow.traits.reply == ReplyKind::negative
                         ? ink.text3
-                        : colours_of(arrow.epoch, context.frame.timeline).stroke;
+                        : colours.of(arrow.slot.request, arrow.epoch).stroke;
   // In a failed run, the story's messages stand out from the many others.
   const TestedRun* test = failed_run(context.frame);
   const bool offending = test != nullptr && test->message == arrow.message_id,
@@ -167,9 +170,8 @@ void draw_placed_arrow(const Context& context, const PlacedArrow& placed) {
                colour);
 }
 
-void draw_arrow_label(const Context& context, const Rect& rect, const ArrowLabel& label,
-                      const ArrowRecord& arrow) {
-  const EpochColours colours = colours_of(arrow.epoch, context.frame.timeline);
+void draw_arrow_label(const Rect& rect, const ArrowLabel& label, const ArrowRecord& arrow,
+                      const EpochColours& colours) {
   const bool reply = label.name.empty(), negative = label.mark == ReplyKind::negative;
   rounded_rect(canvas(), rect, px(kArrowLabelHalf), reply ? ink.bg0 : colours.fill,
                negative ? ink.text3 : colours.stroke, line_width(1));
@@ -258,9 +260,10 @@ float event_gap(const Frame& frame, uint64_t event, bool downwards) {
 
 void draw_event_arrows(Context& context, const EventPlane& plane) {
   const std::vector<PlacedArrow> arrows = place_arrows(context, plane);
+  const RequestColours colours(context.frame.observation, context.frame.timeline);
   for (const bool background : {true, false})
     for (const PlacedArrow& placed : arrows)
-      if (placed.background == background) draw_placed_arrow(context, placed);
+      if (placed.background == background) draw_placed_arrow(context, colours, placed);
   if (!hovered(plane.lanes)) return;
   const ArrowRecord* nearest = nullptr;
   float best = px(5);
@@ -279,6 +282,7 @@ void draw_event_arrows(Context& context, const EventPlane& plane) {
 void draw_event_arrow_labels(Context& context, const EventPlane& plane, LabelRoom& room, bool of_story) {
   const bool failed = failed_run(context.frame) != nullptr;
   const std::vector<PlacedArrow> arrows = place_arrows(context, plane);
+  const RequestColours colours(context.frame.observation, context.frame.timeline);
   // Requests come before replies, and newer messages before older ones.
   for (const bool replies : {false, true}) {
     std::vector<const ArrowRecord*> named;  // Of the event that is being labelled.
@@ -300,7 +304,7 @@ void draw_event_arrow_labels(Context& context, const EventPlane& plane, LabelRoo
           !find_label_place(plane, *placed, label.width(), room, rect))
         continue;
       named.push_back(&arrow);
-      draw_arrow_label(context, rect, label, arrow);
+      draw_arrow_label(rect, label, arrow, colours.of(arrow.slot.request, arrow.epoch));
       context.semantics.add(concat("arrow ", arrow.message_id), SemanticRole::text,
                             concat("Arrow: ", describe_arrow(context.frame.observation, arrow)), "", rect);
       if (hovered(rect)) tooltip(describe_arrow(context.frame.observation, arrow));

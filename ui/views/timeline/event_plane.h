@@ -6,14 +6,15 @@
 
 #include "ui/kit/view.h"
 #include "ui/views/timeline/event_columns.h"
+#include "ui/views/timeline/lane_order.h"
 
 namespace paxoscope::ui {
 
 /// "Along" is the direction in which events follow each other, and "across" the one in which lanes do.
 struct EventPlane {
   bool downwards = false;
-  Rect lanes;  ///< The part in which lanes and arrows are drawn.
-  std::vector<ServerId> servers;
+  Rect lanes;                     ///< The part in which lanes and arrows are drawn.
+  std::vector<ServerId> servers;  ///< The lanes, as lane_addresses() returns them.
   EventColumns columns;
 
   [[nodiscard]] float pitch() const {
@@ -26,7 +27,7 @@ struct EventPlane {
   }
   [[nodiscard]] float along(uint64_t event) const { return start() + columns.offset_of(event); }
   [[nodiscard]] float across(ServerId id) const {
-    const auto position = static_cast<float>(std::find(servers.begin(), servers.end(), id) - servers.begin());
+    const auto position = static_cast<float>(lane_position(servers, id));
     return std::round((downwards ? lanes.min.x : lanes.min.y) + pitch() * (position + 0.5f));
   }
   [[nodiscard]] ImVec2 point(float along, float across) const {

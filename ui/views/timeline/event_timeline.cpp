@@ -33,24 +33,22 @@ EventPlane make_event_plane(Context& context, const Rect& area, bool downwards) 
   const auto columns_around = [&](uint64_t anchor) {
     return EventColumns(frame.timeline.last_event, anchor, length, gap);
   };
-  EventPlane plane{downwards, lanes, {}, columns_around(view.anchor_event)};
+  EventPlane plane{downwards, lanes, lane_addresses(frame.observation), columns_around(view.anchor_event)};
   const uint64_t now = frame.observation.event.number;
   if (std::exchange(view.followed_event, now) != now && !plane.columns.shows(now)) {
     view.anchor_event = now;
     plane.columns = columns_around(now);
   }
-  for (const ServerView& server : frame.observation.servers) plane.servers.push_back(server.id);
   return plane;
 }
 
 void draw_event_letters(Context& context, const EventPlane& plane, const Rect& area) {
   const bool staggered = !plane.downwards && plane.pitch() < px(16);
   bool second = false;
-  for (const ServerView& server : context.frame.observation.servers) {
+  for (const ServerId lane : plane.servers) {
     const float from = plane.downwards ? area.min.y + px(2) : area.min.x + px(second ? 28 : 12);
     const float half = staggered ? plane.pitch() : std::min(std::floor(plane.pitch() / 2), px(12));
-    draw_lane_letter(context, plane.band(from, from + px(staggered ? 16 : 24), plane.across(server.id), half),
-                     server);
+    draw_lane_name(context, plane.band(from, from + px(staggered ? 16 : 24), plane.across(lane), half), lane);
     second = staggered && !second;
   }
 }

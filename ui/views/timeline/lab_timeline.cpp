@@ -9,6 +9,7 @@
 #include "ui/views/recording/prints_panel.h"
 #include "ui/views/recording/tested_frame.h"
 #include "ui/views/timeline/event_timeline.h"
+#include "ui/views/timeline/phase_diagram.h"
 #include "ui/views/timeline/timeline.h"
 
 namespace paxoscope::ui {
@@ -25,30 +26,43 @@ void choose_timeline_order(Context& context) {
   if (view.order_chosen) return;
   const Run* run = context.frame.run;
   view.order_chosen = context.frame.playing;
+  view.phases = run != nullptr && run->beside() == nullptr;
   const bool single_run = run != nullptr && run->beside() == nullptr;
   view.event_order = (single_run || tested_run(context.frame) != nullptr) && !context.frame.playing;
 }
 
 float draw_order_switch(Context& context, ImVec2 left_middle) {
+  struct Mode {
+    const char* word;
+    const char* label;
+    float width;
+    bool phases, event_order;
+  };
+  constexpr Mode kModes[] = {{"Phases", "Phases", 68, true, true},
+                             {"Event order", "Event order", 96, false, true},
+                             {"Time", "Simulated time", 52, false, false}};
   TimelineView& view = context.timeline_view;
-  const float half = timeline_control_half(), split = left_middle.x + px(96);
-  const Rect whole{{left_middle.x, left_middle.y - half}, {split + px(52), left_middle.y + half}};
-  rounded_rect(canvas(), whole, px(6), 0, ink.line2, px(1));
-  for (const bool event_order : {true, false}) {
-    const Rect segment =
-        event_order ? Rect{whole.min, {split, whole.max.y}} : Rect{{split, whole.min.y}, whole.max};
-    const bool current = view.event_order == event_order;
-    const char* label = event_order ? "Event order" : "Simulated time";
+  const Observation& seen = context.frame.observation;
+  const float half = timeline_control_half();
+  Rect segment{{left_middle.x, left_middle.y - half}, {left_middle.x, left_middle.y + half}};
+  for (const Mode& mode : kModes) {
+    if (mode.phases && seen.byzantine.phases.empty()) continue;
+    segment = {{segment.max.x, segment.min.y}, {segment.max.x + px(mode.width), segment.max.y}};
+    const bool current =
+        shows_phases(view, seen) ? mode.phases : !mode.phases && view.event_order == mode.event_order;
     if (current) rounded_rect(canvas(), grown(segment, -px(2)), px(4), ink.bg3, 0, 0);
     text(canvas(), segment.middle(), Align::centre, current ? Font::semibold : Font::regular, 14,
-         current || hovered(segment) ? ink.text : ink.text2, event_order ? label : "Time");
-    if (!hot_area(context, label, segment, label, "", SemanticRole::toggle, current ? 1 : 0)) continue;
-    view.event_order = event_order;
+         current || hovered(segment) ? ink.text : ink.text2, mode.word);
+    if (!hot_area(context, mode.label, segment, mode.label, "", SemanticRole::toggle, current ? 1 : 0))
+      continue;
+    view.phases = mode.phases;
+    view.event_order = mode.event_order;
     view.order_chosen = true;
-    view.anchor_event = context.frame.observation.event.number;
+    view.anchor_event = seen.event.number;
     context.animating = true;
   }
-  return whole.max.x;
+  rounded_rect(canvas(), {left_middle.x, segment.min.y}, segment.max, px(6), 0, ink.line2, px(1));
+  return segment.max.x;
 }
 
 float draw_timeline_export(Context& context, ImVec2 right_middle) {
@@ -76,7 +90,9 @@ float draw_test_toggles(Context& context, ImVec2 right_middle) {
 }
 
 void draw_chosen_timeline(Context& context, const Rect& area) {
-  if (context.timeline_view.event_order)
+  if (shows_phases(context.timeline_view, context.frame.observation))
+    draw_phase_diagram(context, area);
+  else if (context.timeline_view.event_order)
     draw_event_timeline(context, area, false);
   else
     draw_timeline(context, area);
@@ -89,7 +105,8 @@ void draw_timeline_tool(Context& context, const Rect& area) {
   draw_timeline_export(context, {area.max.x - px(8), middle});
   const Rect diagram{{area.min.x, split}, area.max};
   // A tool that is wider than it is high has more room for events across.
-  if (context.timeline_view.event_order && diagram.width() < 2 * diagram.height())
+  if (context.timeline_view.event_order && !shows_phases(context.timeline_view, context.frame.observation) &&
+      diagram.width() < 2 * diagram.height())
     draw_event_timeline(context, diagram, true);
   else
     draw_chosen_timeline(context, diagram);

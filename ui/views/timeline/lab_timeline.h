@@ -1,5 +1,5 @@
-// The lab's timeline, which is either in event order or in simulated time, and the controls that it shares
-// between its places.
+// The lab's timeline, which is by phases, in event order or in simulated time, and the controls that it
+// shares between its places.
 #pragma once
 
 #include "ui/kit/view.h"
@@ -7,9 +7,9 @@
 namespace paxoscope::ui {
 
 /// A simulation or a tested run is shown in event order until it is first played or the user chooses. Call
-/// this before drawing.
+/// this before drawing. A protocol that names its phases is shown by phases until the user chooses.
 void choose_timeline_order(Context& context);
-/// Draws the switch between event order and time from `left_middle` on, and returns its right edge.
+/// Draws the switch between the modes from `left_middle` on, and returns its right edge.
 float draw_order_switch(Context& context, ImVec2 left_middle);
 /// Draws the button that exports the diagram up to `right_middle`, and returns its left edge.
 float draw_timeline_export(Context& context, ImVec2 right_middle);

@@ -2,8 +2,10 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/address.h"
 #include "base/text.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/timeline/lane_order.h"
 #include "ui/views/timeline/timeline_parts.h"
 
 namespace paxoscope::ui {
@@ -21,13 +23,14 @@ void draw_tear(float x, float top, float bottom) {
 
 }  // namespace
 
-Lanes::Lanes(const Frame& frame, const Rect& where, const TimelineView& view, const Folds& folds)
+Lanes::Lanes(const Frame& frame, const Rect& where, const TimelineView& view, const Folds& folds, bool with_clients)
     : area(where),
       left(where.min.x + px(56)),
       right(where.max.x - px(16)),
       from_us(view.from_us),
-      to_us(std::max(view.to_us, view.from_us + 1)) {
-  for (const ServerView& server : frame.observation.servers) servers.push_back(server.id);
+      to_us(std::max(view.to_us, view.from_us + 1)),
+      servers(lane_addresses(frame.observation)) {
+  if (!with_clients) std::erase(servers, kClientAddressBase);
   const float count = std::max(1.0f, static_cast<float>(servers.size()));
   top = where.min.y + px(26);
   bottom = where.max.y - px(8);
@@ -44,8 +47,7 @@ Lanes::Lanes(const Frame& frame, const Rect& where, const TimelineView& view, co
 }
 
 float Lanes::y_of(ServerId id) const {
-  const auto found = std::find(servers.begin(), servers.end(), id);
-  const auto row = static_cast<float>(found - servers.begin());
+  const auto row = static_cast<float>(lane_position(servers, id));
   return std::round(top + px(2) + pitch * (row + 0.5f));
 }
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "base/types.h"
+#include "base/address.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -99,16 +99,19 @@ bool finish(const std::vector<ArrowRecord>& arrows, MessageRun& run) {
   for (size_t i = run.first; i <= run.last; ++i) {
     const ArrowRecord& arrow = arrows[i];
     if (arrow.from == arrow.to) continue;
-    if (arrow.from > kMaxServers || arrow.to > kMaxServers) return false;
+    // Twins count as one server, and clients' messages never form a run.
+    const ServerId from = identity_of(arrow.from), to = identity_of(arrow.to);
+    if (from > kMaxServers || to > kMaxServers) return false;
     run.lost += arrow.fate == MessageFate::lost || arrow.fate == MessageFate::dropped;
-    ++sent.by[arrow.from];
-    ++sent.on_link[arrow.from][arrow.to];
+    ++sent.by[from];
+    ++sent.on_link[from][to];
   }
   for (size_t i = run.first; i <= run.last; ++i) {
     const ArrowRecord& arrow = arrows[i];
     if (arrow.from == arrow.to) continue;
-    if (!run.heartbeats && sent.on_link[arrow.from][arrow.to] < 2) return false;
-    if (run.sender == 0 || sent.by[arrow.from] > sent.by[run.sender]) run.sender = arrow.from;
+    const ServerId from = identity_of(arrow.from);
+    if (!run.heartbeats && sent.on_link[from][identity_of(arrow.to)] < 2) return false;
+    if (run.sender == 0 || sent.by[from] > sent.by[run.sender]) run.sender = from;
   }
   return true;
 }

@@ -5,8 +5,10 @@
 
 #include "base/text.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/timeline/lane_order.h"
 #include "ui/views/timeline/story_marks.h"
 #include "ui/views/timeline/timeline_parts.h"
+#include "view/lookup.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -55,14 +57,15 @@ void handle_pointer(Context& context, TimelineView& view, const Lanes& lanes, bo
 void draw_letters(Context& context, const Lanes& lanes) {
   const bool staggered = lanes.pitch < px(16);
   bool second = false;
-  for (const ServerView& server : context.frame.observation.servers) {
-    const float y = lanes.y_of(server.id), half = staggered ? lanes.pitch : lanes.pitch / 2;
+  for (const ServerId lane : lanes.servers) {
+    const float y = lanes.y_of(lane), half = staggered ? lanes.pitch : lanes.pitch / 2;
     const float left = lanes.area.min.x + px(second ? 28 : 12);
-    draw_lane_letter(context, {{left, y - half}, {left + px(staggered ? 16 : 32), y + half}}, server);
+    draw_lane_name(context, {{left, y - half}, {left + px(staggered ? 16 : 32), y + half}}, lane);
     second = staggered && !second;
-    if (server.clock_offset_us != 0 && !staggered) {
-      const std::string skew = concat(server.clock_offset_us > 0 ? "+" : "\xe2\x88\x92",
-                                       std::llabs(server.clock_offset_us) / 1000);
+    const ServerView* server = server_of(context.frame.observation, lane);
+    if (server != nullptr && server->clock_offset_us != 0 && !staggered) {
+      const std::string skew = concat(server->clock_offset_us > 0 ? "+" : "\xe2\x88\x92",
+                                       std::llabs(server->clock_offset_us) / 1000);
       text({lanes.area.min.x + px(38), y}, Font::mono, 11, ink.text3, skew);
     }
   }
@@ -84,17 +87,6 @@ bool draw_recorded_marks(Context& context, const Lanes& lanes) {
 }
 
 }  // namespace
-
-void draw_lane_letter(Context& context, const Rect& cell, const ServerView& server) {
-  const Item item{Item::Kind::server, server.id, 0, 0};
-  if (hovered(cell)) context.selection.hovering = item;
-  const bool lit = context.selection.server == server.id || context.selection.hovered == item;
-  if (lit) canvas().AddRectFilled(cell.min, cell.max, with_alpha(ink.accent, 0.16f), px(4));
-  const std::string name = server_name(context.frame.observation, server.id);
-  text(canvas(), cell.middle(), Align::centre, Font::semibold, 13, lit ? ink.text : ink.text2, name);
-  if (hot_area(context, "lane " + name, cell, "Timeline row for server " + name, server.role_text))
-    ask(context, cmd::SelectServer{server.id});
-}
 
 void follow_playhead(TimelineView& view, TimeUs shown_us, TimeUs end_us) {
   TimeUs length = view.length_us();

@@ -33,9 +33,6 @@ void zoom_timeline(TimelineView& view, float factor, TimeUs around_us, TimeUs en
 /// Shows everything.
 void fit_timeline(TimelineView& view, TimeUs end_us);
 
-/// Draws the letter at the start of a server's lane. Pressing it selects the server.
-void draw_lane_letter(Context& context, const Rect& cell, const ServerView& server);
-
 /// Axis (24 high), lanes below.
 void draw_timeline(Context& context, const Rect& area);
 

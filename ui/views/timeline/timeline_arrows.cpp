@@ -5,7 +5,9 @@
 #include "base/text.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/logs/proposals.h"
+#include "ui/views/logs/request_colours.h"
 #include "ui/views/timeline/in_sight.h"
+#include "ui/views/timeline/lane_order.h"
 #include "ui/views/timeline/timeline_parts.h"
 
 namespace paxoscope::ui {
@@ -31,7 +33,7 @@ Stroke stroke_of(const Timeline& timeline, const Lanes& lanes, const ArrowRecord
   return stroke;
 }
 
-void draw_arrow(const Lanes& lanes, const Frame& frame, const ArrowRecord& arrow, bool lit) {
+void draw_arrow(const Lanes& lanes, const Frame& frame, const RequestColours& colours, const ArrowRecord& arrow, bool lit) {
   Canvas& list = canvas();
   Stroke stroke = stroke_of(frame.timeline, lanes, arrow);
   const uint64_t now = frame.observation.event.number;
@@ -42,7 +44,7 @@ void draw_arrow(const Lanes& lanes, const Frame& frame, const ArrowRecord& arrow
   if (lit || (present && !chatter)) alpha = 1;
   const bool bulk = arrow.family == MessageFamily::transfer;
   const float thickness = line_width(bulk ? 2.5f : lit ? 2.0f : present && !chatter ? 1.5f : 1.0f);
-  const ImU32 colour = with_alpha(colours_of(arrow.epoch, frame.timeline).stroke, alpha);
+  const ImU32 colour = with_alpha(colours.of(arrow.slot.request, arrow.epoch).stroke, alpha);
   const bool gone = arrow.fate == MessageFate::lost || arrow.fate == MessageFate::dropped;
   if (gone) stroke.to = lerp(stroke.from, stroke.to, 0.55f);
   if (arrow.fate == MessageFate::flying && arrow.end_us > arrow.sent_us) {
@@ -118,12 +120,13 @@ void draw_arrows(Context& context, const Lanes& lanes, const std::vector<Bead>& 
   const Stretch<ArrowRecord> arrows = arrows_in(timeline, lanes.from_us, lanes.to_us);
   const uint64_t now = context.frame.observation.event.number;
   const std::vector<uint64_t>& path = context.selection.path;
+  const RequestColours colours(context.frame.observation, timeline);
   Crowd crowd;
   // Heartbeats first: what matters lies on top.
   for (const bool chatter : {true, false}) {
     for (const ArrowRecord* arrow = arrows.first; arrow != arrows.last; ++arrow) {
       if ((arrow->family == MessageFamily::heartbeat) != chatter) continue;
-      if (!lanes.overlaps(arrow->sent_us, arrow->end_us) || arrow->from == arrow->to) continue;
+      if (!lanes.overlaps(arrow->sent_us, arrow->end_us) || arrow->from == arrow->to || is_in_tray(*arrow)) continue;
       const bool on_path = std::find(path.begin(), path.end(), arrow->message_id) != path.end();
       const Bead* bead = beads.empty() ? nullptr : bead_of(beads, static_cast<size_t>(arrow - timeline.arrows.data()));
       const bool noise = chatter && !chatter_shown && bead == nullptr;
@@ -133,7 +136,7 @@ void draw_arrows(Context& context, const Lanes& lanes, const std::vector<Bead>& 
                        std::find(carriers.begin(), carriers.end(), item.number) != carriers.end();
       if (!lit && bead != nullptr && !bead->open) continue;
       const bool one_of_many = arrow->fate == MessageFate::delivered && !lit && arrow->sent_event != now && arrow->end_event != now;
-      if (!one_of_many || !crowd.covers(lanes, *arrow)) draw_arrow(lanes, context.frame, *arrow, lit);
+      if (!one_of_many || !crowd.covers(lanes, *arrow)) draw_arrow(lanes, context.frame, colours, *arrow, lit);
       if (!searching) continue;
       const Stroke stroke = stroke_of(timeline, lanes, *arrow);
       const float away = distance(pointer, stroke.from, stroke.to);

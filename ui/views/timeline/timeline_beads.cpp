@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/timeline/in_sight.h"
+#include "ui/views/timeline/lane_order.h"
 #include "ui/views/timeline/timeline_parts.h"
 
 namespace paxoscope::ui {
@@ -46,22 +47,23 @@ void keep_off_span_labels(const Frame& frame, const Lanes& lanes, ServerId serve
 
 std::vector<Bead> place_beads(const Frame& frame, const Lanes& lanes, const TimelineView& view) {
   const std::vector<ArrowRecord>& arrows = frame.timeline.arrows;
-  Places places[kMaxServers + 1];
-  for (ServerId id : lanes.servers) keep_off_span_labels(frame, lanes, id, places[std::min(id, kMaxServers)]);
+  std::vector<Places> places(lanes.servers.size());
+  for (size_t i = 0; i < places.size(); ++i) keep_off_span_labels(frame, lanes, lanes.servers[i], places[i]);
   std::vector<Bead> beads;
   for (const MessageRun& run : runs_in_sight(frame.timeline, lanes)) {
     const float from = lanes.x_of(run.from_us), to = lanes.x_of(run.to_us);
     const float left = std::max(from, lanes.left), right = std::min(to, lanes.right);
     if (right < left || to - from > px(kApart) * static_cast<float>(run.count)) continue;
     if (is_hidden(frame, arrows[run.first].family, std::string(type_of(arrows[run.first])))) continue;
-    if (std::find(lanes.servers.begin(), lanes.servers.end(), run.sender) == lanes.servers.end()) continue;
+    const size_t lane = lane_position(lanes.servers, run.sender);
+    if (lane == places.size()) continue;
     Bead bead{run, {0, lanes.y_of(run.sender)}};
     bead.half_width = std::ceil((text_width(Font::mono, 11, count_words(run)) + px(run.lost > 0 ? 24 : 12)) / 2);
     for (uint64_t id : view.opened) bead.open |= id >= arrows[run.first].message_id && id <= arrows[run.last].message_id;
     for (const float share : {0.5f, 0.75f, 0.25f}) {
       const float low = lanes.left + bead.half_width, x = std::round(left + (right - left) * share);
       bead.middle.x = std::clamp(x, low, std::max(low, lanes.right - bead.half_width));
-      if (!places[run.sender].take(bead.middle.x - bead.half_width - px(2), bead.middle.x + bead.half_width + px(2))) continue;
+      if (!places[lane].take(bead.middle.x - bead.half_width - px(2), bead.middle.x + bead.half_width + px(2))) continue;
       beads.push_back(bead);
       break;
     }

@@ -13,7 +13,7 @@ namespace paxoscope::ui {
 
 /// Where times and servers stand on the diagram.
 struct Lanes {
-  Lanes(const Frame& frame, const Rect& where, const TimelineView& view, const Folds& folds = {});
+  Lanes(const Frame& frame, const Rect& where, const TimelineView& view, const Folds& folds = {}, bool with_clients = true);
   float y_of(ServerId id) const;
   float x_of(TimeUs time) const;
   TimeUs time_at(float x) const;
@@ -25,7 +25,7 @@ struct Lanes {
   Rect area;
   float left, right, top = 0, bottom = 0, pitch = 0;
   TimeUs from_us, to_us;
-  std::vector<ServerId> servers;
+  std::vector<ServerId> servers;  ///< The lanes, as lane_addresses() returns them.
   Folds folded;
 
  private:

@@ -52,9 +52,11 @@ LieMenu main_lie_page(const Observation& seen, const std::vector<TrayGroup>& gro
   LieMenu menu;
   if (byzantine.is_signed) add_alterable_groups(seen, groups, menu);
   menu.rows.push_back(lie_heading("From now on"));
-  for (const ServerId id : servers_in(byzantine.marked))
-    menu.rows.push_back({{.label = concat("Standing lies for ", server_label(id), "…")},
-                         LiePage{.kind = LiePage::Kind::standing, .server = id}});
+  for (const ServerView& server : seen.servers) {
+    if (contains(byzantine.marked, server.id))
+      menu.rows.push_back({{.label = concat("Standing lies for ", server_label(server.id), "…")},
+                           LiePage{.kind = LiePage::Kind::standing, .server = server.id}});
+  }
   for (const ServerId id : servers_in(twins ? byzantine.marked : 0)) {
     if (server_of(seen, twin_address(id)) != nullptr) continue;
     const std::string twin = server_label(twin_address(id));
@@ -118,7 +120,7 @@ LieMenu receivers_page(const Observation& seen, const TrayGroup& group, const Li
   }
   if (everyone.actions.size() > 1) menu.rows.push_back(std::move(everyone));
   menu.rows.push_back(acting_row(concat("In every later ", first.name), {.kind = ActionKind::lie,
-                                                                         .a = identity_of(first.from),
+                                                                         .a = first.from,
                                                                          .text = std::string(type_of(first)),
                                                                          .lie = lie,
                                                                          .standing = true}));
@@ -135,7 +137,7 @@ LieMenu standing_page(const Observation& seen, ServerId id) {
   };
   withhold("Send nothing at all", 0, {});
   for (const ServerView& server : seen.servers)
-    if (!is_twin(server.id) && server.id != id)
+    if (!is_twin(server.id) && server.id != identity_of(id))
       withhold("Send nothing to " + server_label(server.id), server.id, {});
   if (seen.byzantine.is_signed) {
     withhold("Send nothing to clients", kClientAddressBase, {});
@@ -147,8 +149,7 @@ LieMenu standing_page(const Observation& seen, ServerId id) {
   }
   std::vector<std::string_view> types;
   for (const TrayEntry& entry : seen.byzantine.tray) {
-    if (identity_of(entry.from) != id || std::find(types.begin(), types.end(), type_of(entry)) != types.end())
-      continue;
+    if (entry.from != id || std::find(types.begin(), types.end(), type_of(entry)) != types.end()) continue;
     types.push_back(type_of(entry));
     withhold("Withhold every " + entry.name, 0, types.back());
   }

@@ -311,7 +311,7 @@ void draw_tray_cards(Context& context, const Rect& area, bool rewrites, std::vec
   TrayCards cards(context, state, rewrites, actions);
   {
     const Within within(context, area);
-    for (const ServerId liar : servers_in(byzantine.marked)) cards.add_standing_lies(liar);
+    for (const ServerView& server : context.frame.observation.servers) cards.add_standing_lies(server.id);
     for (size_t i = 0; i < groups.size(); ++i)
       cards.add_group(groups[i], open[i], reveals && groups[i].id() == wanted);
     if (groups.empty() && byzantine.played != 0)

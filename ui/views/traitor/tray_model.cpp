@@ -8,6 +8,7 @@
 #include "ui/kit/draw.h"
 #include "ui/kit/view.h"
 #include "ui/views/logs/request_colours.h"
+#include "view/describe_text.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -145,6 +146,18 @@ std::string standing_lie_sentence(const StandingLie& standing, const ProtocolWor
     return concat(server_label(standing.from), " withholds ", messages, ".");
   return concat(server_label(standing.from), " alters ", messages, ": ", lie_phrase(standing.lie, words),
                 ".");
+}
+
+std::string listed_servers(ServerSet servers) {
+  std::string words = labels_of(servers);
+  if (const size_t comma = words.rfind(", "); comma != std::string::npos) words.replace(comma, 2, " and ");
+  return words;
+}
+
+std::string exemption_phrase(const ByzantineView& byzantine) {
+  if (byzantine.marked == 0) return {};
+  return concat(listed_servers(byzantine.marked), count_of(byzantine.marked) == 1 ? " is" : " are",
+                " exempt");
 }
 
 std::string tolerance_warning(const Observation& seen) {

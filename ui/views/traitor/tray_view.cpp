@@ -12,7 +12,6 @@
 #include "ui/views/traitor/lie_menu.h"
 #include "ui/views/traitor/tray_cards.h"
 #include "ui/views/traitor/tray_model.h"
-#include "view/describe_text.h"
 #include "view/lookup.h"
 
 namespace paxoscope::ui {
@@ -24,13 +23,6 @@ constexpr float kMinExplainedHeight = 440;
 
 float tray_button_height() {
   return px(phone() ? 44 : 32);
-}
-
-/// Returns "A", "A and B" or "A, B and C".
-std::string listed_servers(ServerSet servers) {
-  std::string words = labels_of(servers);
-  if (const size_t comma = words.rfind(", "); comma != std::string::npos) words.replace(comma, 2, " and ");
-  return words;
 }
 
 std::string tray_title(const Observation& seen) {

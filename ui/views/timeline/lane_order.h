@@ -1,0 +1,25 @@
+// The lanes that all modes of the timeline share, and the names at their starts.
+#pragma once
+
+#include <vector>
+
+#include "ui/kit/view.h"
+
+namespace paxoscope::ui {
+
+/// Returns the address of each lane, in order. If clients send messages, they share the first lane, whose
+/// address is kClientAddressBase. A twin follows its server.
+std::vector<ServerId> lane_addresses(const Observation& seen);
+/// Returns the position in `lanes` of the lane on which `address` is drawn, or their number if it has none. A
+/// twin that has not been started yet is drawn on its server's lane.
+size_t lane_position(const std::vector<ServerId>& lanes, ServerId address);
+
+/// Draws a lane's name in `cell`. Pressing a server's name selects it.
+void draw_lane_name(Context& context, const Rect& cell, ServerId lane);
+
+/// Returns whether the message had not left a played server's tray by the newest event.
+inline bool is_in_tray(const ArrowRecord& arrow) {
+  return arrow.tray == TrayState::waiting || arrow.tray == TrayState::withheld;
+}
+
+}  // namespace paxoscope::ui
