@@ -26,6 +26,9 @@ const CheckInfo& check_info(CheckId id) {
       {"acknowledged-held", "Durability: completed writes are on a quorum's disks"},
       {"stamps-ordered", "Real-Time Order: later operations never see older values"},
       {"linearizable", "Linearizability: results match a sequential order"},
+      {"one-certificate", "Unique Certificates: one prepared request per view and index"},
+      {"reply-correct", "Correct Replies: clients accept only true results"},
+      {"no-forgery", "Unforgeability: nobody signs for a correct server"},
   };
   static_assert(sizeof(kChecks) / sizeof(kChecks[0]) == kCheckCount);
   return kChecks[static_cast<size_t>(id)];
@@ -40,6 +43,9 @@ bool applies(CheckId id, const ProtocolTraits& traits) {
     case CheckId::stamps_grow:
     case CheckId::acknowledged_held:
     case CheckId::stamps_ordered: return !traits.has_log;
+    case CheckId::one_certificate:
+    case CheckId::reply_correct:
+    case CheckId::no_forgery: return traits.signs_messages;
     case CheckId::facts_hold:
     case CheckId::linearizable: return true;
     default: return traits.has_log;
@@ -57,6 +63,8 @@ void Checker::add_to(Hasher& hasher, const History& history, uint64_t since_even
   history.add_to(hasher, since_event);
   hasher.add(cancelled_sum_, registers_);
   added_.add_to(hasher);
+  if (is_signed_) byzantine_.add_to(hasher);
+  for (const auto& [index, entry] : unconfirmed_) hasher.add(index, entry.identity);
   for (const Violation& violation : violations_) hasher.add(violation.check);
 }
 

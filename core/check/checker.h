@@ -9,6 +9,7 @@
 #include "base/shared_map.h"
 #include "base/text.h"
 #include "check/added_invariants.h"
+#include "check/byzantine_checks.h"
 #include "check/register_checks.h"
 #include "history/live_history.h"
 #include "replica/key_value.h"
@@ -41,6 +42,9 @@ enum class CheckId : uint8_t {
   acknowledged_held,
   stamps_ordered,
   linearizable,
+  one_certificate,
+  reply_correct,
+  no_forgery,
   count
 };
 
@@ -59,7 +63,8 @@ inline constexpr size_t kCheckCount = static_cast<size_t>(CheckId::count);
 /// Whether the check has a sense for such a protocol.
 bool applies(CheckId id, const ProtocolTraits& traits);
 
-/// Watches one world. Call after_event after every event, in order.
+/// Watches one world. Call after_event after every event, in order. The invariants cover correct servers only: a server is
+/// exempt from the event that marks it as Byzantine, and what it decided before then still counts.
 class Checker {
  public:
   static constexpr size_t kMaxViolations = 16;
@@ -106,12 +111,22 @@ class Checker {
     Epoch leads;
     ConfigurationId left = 0;    ///< Facts::left
   };
+  /// An entry that a Byzantine server has decided before any correct one. It matters only if the correct servers receive it
+  /// inside a snapshot, and so never hold it themselves.
+  struct Unconfirmed {
+    Command command;
+    uint64_t identity;
+  };
   struct Led {
     ServerId server;
     uint64_t event;
   };
 
   void check_server(const World& world, const World::Host& host, Seen& seen);
+  /// Takes note of a mark, a twin or a spare server that was added.
+  void count_servers(const World& world);
+  void note_unconfirmed(const World::Host& host, Seen& seen);
+  void check_signed(const World& world);
   void check_decided(const World& world, const World::Host& host, LogIndex decided,
                      Seen& seen);
   void check_snapshot(const World& world, const World::Host& host, Seen& seen);
@@ -166,6 +181,11 @@ class Checker {
   uint64_t resolved_ = 0;
   const ProtocolInfo* protocol_;
   AddedInvariants added_;
+  ByzantineChecks byzantine_;
+  std::map<LogIndex, Unconfirmed> unconfirmed_;
+  ServerSet exempt_ = 0;         ///< The servers that are marked as Byzantine.
+  uint32_t correct_servers_ = 0;
+  bool is_signed_;               ///< The protocol signs its messages.
   bool checks_history_;          ///< The protocol promises linearizability.
   bool live_;
   LiveHistory history_;

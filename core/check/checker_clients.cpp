@@ -6,6 +6,7 @@ namespace paxoscope {
 /// What was found out during this event, against what is decided.
 void Checker::check_told(const World& world) {
   for (const auto& [server, news] : world.told()) {
+    if (contains(exempt_, server)) continue;
     const uint64_t* index = decided_attempts_.find(news.attempt.key());
     if (news.fate == Fate::never) {
       if (news.attempt.counter == 0) continue;
@@ -34,7 +35,7 @@ void Checker::check_told(const World& world) {
 void Checker::check_chosen(const World& world, const World::Host& host,
                                      LogIndex index, const Command& command) {
   const auto what = [&] { return concat(entry_words(command), " at index ", index); };
-  if (protocol_->traits.decides_once) {
+  if (protocol_->traits.decides_once && !is_signed_) {
     if (const uint64_t* before = decided_.find(command.identity()))
       report(CheckId::decided_once, concat(what(), " was already decided at index ", *before),
              {chosen_.at(*before).event, world.event()});
@@ -77,7 +78,7 @@ void Checker::check_failed(const World& world) {
 /// that is asked later must see it, also where no client has an answer yet that would show it.
 void Checker::check_reads(const World& world) {
   for (const auto& read : world.reads()) {
-    if (read.index < chosen_.length() && chosen_.at(read.index + 1).event < read.asked_event)
+    if (!contains(exempt_, world.touched()) && read.index < chosen_.length() && chosen_.at(read.index + 1).event < read.asked_event)
       report(CheckId::reads_fresh,
              std::string(read.command.label()) + " read the state as of index " + std::to_string(read.index) +
                  ", but index " + std::to_string(read.index + 1) + " was decided before the read started",
@@ -99,13 +100,16 @@ void Checker::check_registers(const World& world, const World::Host& host) {
 
 /// Whoever asks from now on must find what has come to its end. A read that asked nobody promises nothing.
 void Checker::check_ends(const World& world) {
+  if (contains(exempt_, world.touched())) return;
   std::vector<HeldValue> disk;
   for (const auto& read : world.reads()) {
     const Operation operation = parse_operation(read.command.label());
     if (operation.kind == OperationKind::get && protocol_->traits.reads_locally) continue;
     RegisterChecks::Ended ended{read.command, read.stamp, read.asked_event};
     ended.needed = world.host(world.touched())->server->quorum(0).count;
+    ended.needed -= std::min(ended.needed, count_of(exempt_));
     for (const auto& host : world.hosts()) {
+      if (contains(exempt_, host.id)) continue;
       world.disk_of(host).registers(disk);
       ended.holders += stamp_in(disk, ShortText(operation.key)) >= read.stamp ? 1 : 0;
     }

@@ -1,5 +1,6 @@
 // Checker: what servers say of their logs, against each other and against their disks.
 #include <algorithm>
+#include <optional>
 
 #include "base/quantity.h"
 #include "check/atomic_commit.h"
@@ -14,6 +15,16 @@ static std::string decided_at(const EntryEvidence& evidence) {
   return concat("server ", server_label(evidence.server), " decided ", entry_words(*evidence.entry), " at index ", evidence.index);
 }
 
+/// Returns how many correct servers a quorum of `size` contains at least.
+static uint32_t correct_share(uint32_t size, ServerSet members, ServerSet byzantine) {
+  return byzantine == 0 ? size : size - std::min(size, count_of(members & byzantine));
+}
+
+static bool was_proposed(const World& world, const Command& command) {
+  if (world.traits().signs_messages) return command.client == 0 ? command.label().empty() : world.was_signed(command);
+  return command.client == 0 || (command.client <= world.clients().size() && command.number <= world.clients()[command.client - 1].number);
+}
+
 std::string Checker::explain(CheckId check, const EntryEvidence& evidence, const std::string& standard_ending) const {
   const InvariantWording* own = own_wording(check, *protocol_);
   return own != nullptr && own->explain != nullptr ? own->explain(evidence) : decided_at(evidence) + standard_ending;
@@ -21,10 +32,24 @@ std::string Checker::explain(CheckId check, const EntryEvidence& evidence, const
 
 Checker::Checker(const World& world, bool live)
     : seen_(world.hosts().size()), registers_(world.hosts().size()), protocol_(&world.protocol().info()), added_(*protocol_),
+      is_signed_(world.protocol().byzantine() != nullptr),
       checks_history_(invariant_applies(CheckId::linearizable, *protocol_)), live_(live && checks_history_) {
+  count_servers(world);
   // A server alone has decided before anything happened.
   for (size_t i = 0; i < seen_.size(); ++i) check_server(world, world.hosts()[i], seen_[i]);
   if (!added_.empty()) check_added(world);
+  if (is_signed_) check_signed(world);
+}
+
+void Checker::count_servers(const World& world) {
+  exempt_ = world.marked();
+  seen_.resize(world.hosts().size());
+  correct_servers_ = 0;
+  for (const World::Host& host : world.hosts()) correct_servers_ += contains(exempt_, host.id) ? 0 : 1;
+}
+
+void Checker::check_signed(const World& world) {
+  for (ByzantineChecks::Failure& failure : byzantine_.check(world)) report(failure.check, failure.text, std::move(failure.events));
 }
 
 void Checker::check_added(const World& world) {
@@ -34,19 +59,21 @@ void Checker::check_added(const World& world) {
 
 void Checker::after_event(const World& world) {
   const ServerId touched = world.touched();
-  if (touched == 0) return;
-  if (seen_.size() < world.hosts().size()) seen_.resize(world.hosts().size());  // A spare server was added.
+  if (exempt_ != world.marked() || seen_.size() < world.hosts().size()) count_servers(world);
+  if (touched == 0 && !is_signed_) return;
   if (const World::Host* host = world.host(touched)) check_server(world, *host, seen_[static_cast<size_t>(host - world.hosts().data())]);
   if (!world.told().empty()) check_told(world);
   if (protocol_->traits.has_log && looked_at_ < world.history().length()) check_failed(world);
   if (protocol_->traits.reads_beside_log) check_reads(world);
   if (world.kind().has_registers) check_ends(world);
   if (!added_.empty()) check_added(world);
+  if (is_signed_) check_signed(world);
   if (live_ && history_.look(world.history())) report(CheckId::linearizable, history_.text(), history_.events());
 }
 
 void Checker::check_server(const World& world, const World::Host& host,
                                      Seen& seen) {
+  if (exempt_ != 0 && contains(exempt_, host.id)) return note_unconfirmed(host, seen);
   if (host.state_lost) {
     seen = Seen{};
     registers_.forget(static_cast<size_t>(&seen - seen_.data()));
@@ -90,14 +117,22 @@ void Checker::check_server(const World& world, const World::Host& host,
   if (std::exchange(seen.left, host.facts.left) != host.facts.left && host.facts.left != 0) check_leaving(world, host);
 }
 
+void Checker::note_unconfirmed(const World::Host& host, Seen& seen) {
+  if (!host.server || !protocol_->traits.has_log) return;
+  const Durable<Command>& log = host.storage();
+  for (LogIndex index = std::max(seen.compared, chosen_.length()) + 1; index <= host.facts.decided; ++index)
+    if (const Command* command = log.at(index)) unconfirmed_.try_emplace(index, Unconfirmed{*command, log.identity(index)});
+  seen.compared = host.facts.decided;
+}
+
 /// The log outlives the servers that leave (C5, R7): a quorum of those who follow holds all that came before them.
 void Checker::check_leaving(const World& world, const World::Host& host) {
   const ConfigurationId left = host.facts.left;
   const Quorum next = host.server->quorum(host.facts.length + 1);
-  uint32_t holders = 0;
+  ServerSet holding = next.members & exempt_;  // A Byzantine server may have claimed to hold it.
   for (const auto& other : world.hosts())
-    holders += contains(next.members, other.id) && world.disk_of(other).facts().holds >= left ? 1 : 0;
-  if (holders < next.count)
+    if (contains(next.members, other.id) && world.disk_of(other).facts().holds >= left) holding |= server_bit(other.id);
+  if (const uint32_t holders = count_of(holding); holders < next.count)
     report(CheckId::sealed_kept,
            concat("server ", server_label(host.id), " considers it safe to shut down, but too few of the new members have ",
                   "the log up to the reconfiguration (found ", holders, ", need ", next.count, ")"),
@@ -146,6 +181,16 @@ void Checker::choose(const World& world, const World::Host& host,
                                LogIndex index) {
   const Durable<Command>& log = host.storage();
   const Command* command = log.at(index);
+  uint64_t identity = log.identity(index);
+  std::optional<Unconfirmed> unconfirmed;
+  if (const auto found = unconfirmed_.find(index); found != unconfirmed_.end()) {
+    unconfirmed = found->second;
+    unconfirmed_.erase(found);
+  }
+  if (command == nullptr && unconfirmed && index <= log.facts().gone) {
+    command = &unconfirmed->command;
+    identity = unconfirmed->identity;
+  }
   const Quorum quorum = host.server->quorum(index);
   // A server that has gone on to the next configuration no longer tells under which ballot it learned this.
   const Epoch& promised = host.facts.promised;
@@ -159,21 +204,21 @@ void Checker::choose(const World& world, const World::Host& host,
     chosen_.append({{}, 0, world.event(), state_.digest, seen_ballot});
     return;
   }
-  const bool proposed = command->client == 0 ? true
-                                             : command->client <= world.clients().size() &&
-                                                   command->number <= world.clients()[command->client - 1].number;
-  if (!proposed)
-    report(CheckId::decided_proposed, explain(CheckId::decided_proposed, {host.id, index, command}, ", but no client proposed it"),
+  if (!was_proposed(world, *command))
+    report(CheckId::decided_proposed,
+           explain(CheckId::decided_proposed, {host.id, index, command}, is_signed_ ? ", but no client signed it" : ", but no client proposed it"),
            {world.event()});
   check_chosen(world, host, index, *command);
-  const uint64_t identity = log.identity(index);
-  for (const auto& [members, count] : {std::pair(quorum.members, quorum.count), std::pair(quorum.outgoing, quorum.outgoing_count)})
-    if (const uint32_t holders = durable_holders(world, members, index, identity); holders < count && protocol_->traits.keeps_disks)
+  for (const auto& [members, size] : {std::pair(quorum.members, quorum.count), std::pair(quorum.outgoing, quorum.outgoing_count)}) {
+    const uint32_t count = correct_share(size, members, exempt_);
+    if (const uint32_t holders = durable_holders(world, members & ~exempt_, index, identity); holders < count && protocol_->traits.keeps_disks)
       report(CheckId::decided_durable,
              explain(CheckId::decided_durable, {host.id, index, command, holders, count},
-                     concat(", but too few servers have it on disk (found ", holders, ", need ", count, ")")),
+                     concat(", but too few ", exempt_ != 0 ? "correct " : "", "servers have it on disk (found ", holders, ", need ", count, ")")),
              {world.event()});
-  if (protocol_->traits.leader_per_number && quorum.outgoing == 0) check_kept(world, host, quorum.members, index, identity);
+  }
+  // A Byzantine server may vote for anybody, so with one it is only the elections that do happen that are checked.
+  if (protocol_->traits.leader_per_number && quorum.outgoing == 0 && exempt_ == 0) check_kept(world, host, quorum.members, index, identity);
   chosen_.append({*command, identity, world.event(), state_.digest, seen_ballot});
 }
 
@@ -224,6 +269,7 @@ void Checker::check_leader(const World& world, const World::Host& host,
                : concat("servers ", server_label(led->second.server), " and ", server_label(host.id),
                         " both became leader in the same ballot"),
            {led->second.event, world.event()});
+  if (is_signed_) return;  // A new primary proposes the prepared requests again, and may fetch a checkpoint later.
   const Durable<Command>& log = host.storage();
   const LogIndex gone = log.facts().gone;
   for (LogIndex index = gone + 1; index <= chosen_.length(); ++index) {
@@ -239,6 +285,7 @@ void Checker::check_leader(const World& world, const World::Host& host,
 
 std::vector<CheckView> Checker::describe() const {
   std::vector<CheckView> views;
+  const std::string servers = concat(correct_servers_, exempt_ != 0 ? " correct " : " ");
   for (size_t i = 0; i < kCheckCount; ++i) {
     const CheckInfo& info = check_info(static_cast<CheckId>(i));
     if (!invariant_applies(static_cast<CheckId>(i), *protocol_)) continue;
@@ -246,7 +293,7 @@ std::vector<CheckView> Checker::describe() const {
     switch (static_cast<CheckId>(i)) {
       case CheckId::decided_agree:
       case CheckId::decided_grow:
-        view.detail = concat(seen_.size(), " logs");
+        view.detail = servers + "logs";
         break;
       case CheckId::one_leader:
       case CheckId::leader_complete:
@@ -270,7 +317,16 @@ std::vector<CheckView> Checker::describe() const {
       case CheckId::stores_agree:
       case CheckId::promises_grow:
       case CheckId::facts_hold:
-        view.detail = concat(seen_.size(), " servers");
+        view.detail = servers + "servers";
+        break;
+      case CheckId::one_certificate:
+        view.detail = quantity(byzantine_.certified_slots(), "certificate");
+        break;
+      case CheckId::reply_correct:
+        view.detail = quantity(byzantine_.accepted_results(), "result");
+        break;
+      case CheckId::no_forgery:
+        view.detail = quantity(byzantine_.signatures(), "signature");
         break;
       default:
         view.detail = quantity(chosen_.length(), "entry", "entries");
@@ -279,7 +335,7 @@ std::vector<CheckView> Checker::describe() const {
     views.push_back(std::move(view));
   }
   for (const InvariantInfo* added : added_invariants(*protocol_))
-    views.push_back({added->id, invariant_text(*added).label, concat(seen_.size(), " servers"), true, {}});
+    views.push_back({added->id, invariant_text(*added).label, servers + "servers", true, {}});
   for (CheckView& view : views)
     for (const Violation& violation : violations_)
       if (violation.check == view.id && view.holds) {

@@ -4,10 +4,15 @@
 #include <utility>
 
 #include "kinds/kinds.h"
+#include "replica/byzantine_support.h"
 #include "view/describe_text.h"
 #include "view/difference.h"
+#include "view/lookup.h"
 
 namespace paxoscope {
+
+/// A certificate this far beyond the last chosen entry is counted only once the log has come closer.
+constexpr LogIndex kMaxCertifiedAhead = 1024;
 
 ChosenLog::ChosenLog(const World& world) : servers_(world.hosts().size()) {
   for (const auto& host : world.hosts())
@@ -17,7 +22,7 @@ ChosenLog::ChosenLog(const World& world) : servers_(world.hosts().size()) {
 
 void ChosenLog::look(const World& world) {
   if (world.touched() == 0) return;
-  if (servers_.size() < world.hosts().size()) servers_.resize(world.hosts().size());  // A spare server was added.
+  if (servers_.size() < world.hosts().size()) servers_.resize(world.hosts().size());  // A spare server or a twin was added.
   for (size_t i = 0; i < servers_.size(); ++i)
     if (world.hosts()[i].id == world.touched()) look_at(world, i);
 }
@@ -32,15 +37,17 @@ AcceptedLog ChosenLog::accepted_at(const World& world, size_t position) const {
 void ChosenLog::look_at(const World& world, size_t position) {
   const auto& host = world.hosts()[position];
   if (host.state_lost) {
-    forget(host.id);
+    if (!is_twin(host.id)) forget(host.id);
     servers_[position].accepted = {};
     return;
   }
-  if (world.traits().has_gaps)
+  if (world.traits().signs_messages)
+    look_at_certificates(world, position);
+  else if (world.traits().has_gaps)
     look_at_slots(world, position);
   else if (world.traits().has_log)
     look_at_log(world, position);
-  else if (world.kind().has_registers && host.server)
+  else if (world.kind().has_registers && host.server && !is_twin(host.id))
     look_at_registers(world, position);
 }
 
@@ -78,10 +85,48 @@ void ChosenLog::look_at_slots(const World& world, size_t position) {
                               [&](const Tally& one) { return one.index == index && one.ballot == ballot; });
     if (tally == tallies_.end()) tally = tallies_.insert(tally, {index, ballot});
     tally->by |= server_bit(host.id);
-    if (count_of(tally->by) < first_.count) continue;
-    if (index > length()) ahead_.resize(index - entries_.length());
-    ahead_[index - entries_.length() - 1] = {disk.identity(index), world.event(), world.now_us(), tally->by, ballot};
+    if (count_of(tally->by) >= first_.count) choose_slot(world, *tally, disk.identity(index));
   }
+  settle_slots(world, position);
+}
+
+void ChosenLog::look_at_certificates(const World& world, size_t position) {
+  const auto& host = world.hosts()[position];
+  const ByzantineSupport& support = *world.protocol().byzantine();
+  const Durable<Command>& disk = world.disk_of(host);
+  std::vector<HeldCertificate> held;
+  if (!contains(world.marked(), host.id)) support.certificates(disk, held);
+  for (const HeldCertificate& certificate : held) {
+    const LogIndex index = certificate.index;
+    // A server that has since accepted another request there was counted when it got this certificate.
+    const Command* entry = disk.at(index);
+    if (entry == nullptr || !(*entry == certificate.request) || index > entries_.length() + kMaxCertifiedAhead) continue;
+    if (index <= length() && at(index).by != 0) continue;
+    const Tally own{index, certificate.epoch, 0, disk.identity(index)};
+    auto tally = std::find_if(tallies_.begin(), tallies_.end(), [&](const Tally& one) {
+      return one.index == own.index && one.ballot == own.ballot && one.identity == own.identity;
+    });
+    if (tally == tallies_.end()) tally = tallies_.insert(tally, own);
+    tally->by |= server_bit(host.id);
+  }
+  // Marking a server changes both sides of this comparison, so every tally is examined.
+  const uint32_t quorum = world.fault_bounds().quorum;
+  const uint32_t needed = std::max(1U, quorum - std::min(quorum, count_of(world.marked())));
+  for (Tally& tally : tallies_) {
+    tally.by &= ~world.marked();
+    const bool is_open = tally.index > length() || at(tally.index).by == 0;
+    if (is_open && count_of(tally.by) >= needed) choose_slot(world, tally, tally.identity);
+  }
+  settle_slots(world, position);
+}
+
+void ChosenLog::choose_slot(const World& world, const Tally& tally, uint64_t identity) {
+  if (tally.index > length()) ahead_.resize(tally.index - entries_.length());
+  ahead_[tally.index - entries_.length() - 1] = {identity, world.event(), world.now_us(), tally.by, tally.ballot};
+}
+
+void ChosenLog::settle_slots(const World& world, size_t position) {
+  const auto& host = world.hosts()[position];
   while (!ahead_.empty() && ahead_.front().by != 0) {
     entries_.append(ahead_.front());
     ahead_.erase(ahead_.begin());
@@ -113,7 +158,7 @@ uint64_t ChosenLog::identity_at(const World& world, const Round& round, LogIndex
     for (size_t i = 0; i < servers_.size(); ++i) {
       const auto& host = world.hosts()[i];
       const bool here = servers_[i].accepted.ballot == round.ballot;
-      if (here != present || round.accepted[host.id - 1] < index) continue;
+      if (here != present || round.accepted[identity_of(host.id) - 1] < index) continue;
       if (const uint64_t identity = world.disk_of(host).identity(index)) return identity;
     }
   return 0;
@@ -125,9 +170,9 @@ void ChosenLog::look_at_registers(const World& world, size_t position) {
   const Quorum quorum = host.server->quorum(0);
   std::array<std::vector<HeldValue>, kMaxServers> held;
   for (const auto& other : world.hosts())
-    if (contains(quorum.members, other.id)) world.disk_of(other).registers(held[other.id - 1]);
+    if (!is_twin(other.id) && contains(quorum.members, other.id)) world.disk_of(other).registers(held[other.id - 1]);
   const auto find = [&](ServerId id, const ShortText& key) -> const HeldValue* {
-    for (const HeldValue& one : held[id - 1])
+    for (const HeldValue& one : held[identity_of(id) - 1])
       if (one.key == key) return &one;
     return nullptr;
   };
@@ -160,11 +205,12 @@ void ChosenLog::describe(const World& world, const LogWindow& window, Observatio
   seen.chosen_length = length() - static_cast<LogIndex>(std::count_if(ahead_.begin(), ahead_.end(), [](const Entry& entry) { return entry.by == 0; }));
   for (LogIndex index = window.first; index < window.first + window.count && index <= length(); ++index) {
     if (at(index).by == 0) continue;
-    ChosenView view = view_of(index, seen.servers);
+    ChosenView view = view_of(index, world);
     for (size_t i = 0; i < servers_.size() && view.cell.attempt_id == 0; ++i) {
       const uint64_t identity = world.hosts()[i].storage().identity(index);
       if (identity == 0 || identity != at(index).identity) continue;
-      if (const LogCell* cell = cell_at(seen.servers[i], index)) view.cell = *cell;
+      const ServerView* server = server_of(seen, world.hosts()[i].id);
+      if (const LogCell* cell = server != nullptr ? cell_at(*server, index) : nullptr) view.cell = *cell;
     }
     view.cell.changed = view.event == world.event() && view.event != 0;
     view.cell.durable = true;
@@ -195,7 +241,7 @@ void ChosenLog::add_to(Hasher& hasher) const {
   }
   for (const Entry& entry : ahead_) hasher.add(entry.identity);
   uint64_t tallies = 0;  // in whichever order they began
-  for (const Tally& tally : tallies_) tallies += hash_of(tally.index, tally.ballot, tally.by);
+  for (const Tally& tally : tallies_) tallies += hash_of(tally.index, tally.ballot, tally.by) ^ tally.identity;
   for (const Register& one : registers_) hasher.add(one.held.key.view(), one.held.stamp);
   hasher.add(tallies, changed_);
 }
@@ -219,7 +265,7 @@ ChosenLog::Round* ChosenLog::accept(ServerId id, const AcceptedLog& accepted, Lo
       --round;
     }
   }
-  LogIndex& known = round->accepted[id - 1];
+  LogIndex& known = round->accepted[identity_of(id) - 1];
   known = std::max(known, length);
   return round;
 }
@@ -258,7 +304,7 @@ void ChosenLog::keep_register(const HeldValue& held, ServerSet by, uint64_t even
   *at = {held, event, at_us, by};
 }
 
-ChosenView ChosenLog::view_of(LogIndex index, const std::vector<ServerView>& servers) const {
+ChosenView ChosenLog::view_of(LogIndex index, const World& world) const {
   const Entry& entry = at(index);
   ChosenView view;
   view.cell.index = index;
@@ -268,7 +314,7 @@ ChosenView ChosenLog::view_of(LogIndex index, const std::vector<ServerView>& ser
   view.at_us = entry.at_us;
   view.event = entry.event;
   for (size_t i = 0; i < servers_.size(); ++i)
-    if (const TimeUs learnt = learnt_us(i, index); learnt >= 0) view.learnt.push_back({servers[i].id, learnt});
+    if (const TimeUs learnt = learnt_us(i, index); learnt >= 0) view.learnt.push_back({world.hosts()[i].id, learnt});
   std::stable_sort(view.learnt.begin(), view.learnt.end(),
                    [](const ChosenView::Learnt& a, const ChosenView::Learnt& b) { return a.at_us < b.at_us; });
   return view;

@@ -1,6 +1,8 @@
 // What is chosen: entries, or values of registers, that a quorum has made durable, so that whatever comes later must keep
 // them. At that moment no server can know it; who watches all of them can. Followed event by event, since a server's
 // acceptance counts though it goes on to other ballots, and since copies of a later leader's do not count for it.
+// Where messages are signed, a request is chosen once q − b correct servers have a certificate for it on disk, from one view.
+// Here q is the quorum size and b servers are Byzantine.
 #pragma once
 
 #include <array>
@@ -78,11 +80,16 @@ class ChosenLog {
     LogIndex index = 0;
     Epoch ballot;
     ServerSet by = 0;
+    uint64_t identity = 0;  ///< Set only for certificates, of which there may be several in one ballot.
   };
 
   void look_at(const World& world, size_t position);
   void look_at_log(const World& world, size_t position);
   void look_at_slots(const World& world, size_t position);
+  void look_at_certificates(const World& world, size_t position);
+  void choose_slot(const World& world, const Tally& tally, uint64_t identity);
+  /// Moves the chosen entries that no longer follow a gap into `entries_`, and records what the server has learned.
+  void settle_slots(const World& world, size_t position);
   void look_at_registers(const World& world, size_t position);
   void count(const World& world, Round& round, const Quorum& quorum, LogIndex most);
   /// Null: that ballot is not followed.
@@ -94,7 +101,7 @@ class ChosenLog {
   static LogIndex reached(const Round& round, const Quorum& quorum);
   static ServerSet holders(const Round& round, ServerSet members, LogIndex index);
   void keep_register(const HeldValue& held, ServerSet by, uint64_t event, TimeUs at_us);
-  ChosenView view_of(LogIndex index, const std::vector<ServerView>& servers) const;
+  ChosenView view_of(LogIndex index, const World& world) const;
   void describe_registers(uint64_t event, Observation& seen) const;
   AcceptedLog accepted_at(const World& world, size_t position) const;
   uint64_t identity_at(const World& world, const Round& round, LogIndex index) const;

@@ -33,6 +33,9 @@ constexpr const char* kInvariantDescriptions[] = {
     "An operation's timestamp is never lower than that of an operation that completed before it started.",
     "Every operation appears to take effect atomically, at some point between its invocation and its "
     "response.",
+    "Correct servers never hold prepared certificates for two different requests at the same view and index.",
+    "A client accepts only a result that a correct server has computed for its request.",
+    "A valid signature of a correct server or a client is always on something that it has signed itself.",
 };
 static_assert(std::size(kInvariantDescriptions) == kCheckCount);
 
