@@ -2,14 +2,17 @@
 
 #include <algorithm>
 
+#include "base/address.h"
 #include "base/text.h"
 #include "trace/line_decoder.h"
 
 namespace paxoscope::traces {
 namespace {
 
-/// Returns the server with this label, or 0.
+/// Returns the server, twin or client with this label, or 0.
 ServerId labelled_server(std::string_view label) {
+  for (ServerId address = kMaxServerId + 1; label.size() > 1 && address <= kMaxTraceAddress; ++address)
+    if ((is_twin(address) || is_client(address)) && label == server_label(address)) return address;
   return label.size() == 1 && label[0] >= 'A' && label[0] <= 'Z' ? static_cast<ServerId>(label[0] - 'A' + 1)
                                                                  : 0;
 }

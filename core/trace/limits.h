@@ -8,6 +8,9 @@
 
 namespace paxoscope::traces {
 
+/// The highest address of a server, twin or client (base/address.h). Version 1 has only servers.
+inline constexpr ServerId kMaxTraceAddress = 160;
+
 // One line.
 inline constexpr size_t kMaxLineBytes = size_t{64} << 20U;  ///< A restart may report a whole log in one line.
 inline constexpr size_t kMaxJsonValues = 4'000'000;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/address.h"
 #include "base/text.h"
 
 namespace paxoscope::traces {
@@ -43,6 +44,13 @@ bool needs_server(LineKind kind) {
   return std::find(std::begin(kWithoutServer), std::end(kWithoutServer), kind) == std::end(kWithoutServer);
 }
 
+bool may_happen_at_client(LineKind kind) {
+  constexpr LineKind kAtClient[] = {LineKind::send,   LineKind::receive, LineKind::drop,
+                                    LineKind::timer,  LineKind::note,    LineKind::action,
+                                    LineKind::answer, LineKind::ask,     LineKind::event};
+  return std::find(std::begin(kAtClient), std::end(kAtClient), kind) != std::end(kAtClient);
+}
+
 bool is_server_name(std::string_view name) {
   return !name.empty() && name.size() <= kMaxServerNameBytes &&
          std::all_of(name.begin(), name.end(),
@@ -54,7 +62,9 @@ bool is_server_name(std::string_view name) {
 TraceRules rules_of(const ProtocolInfo* protocol, std::string name, std::optional<bool> terms) {
   if (protocol != nullptr) {
     const bool raft = protocol->traits.leader_per_number && terms.value_or(true);
-    return {.one_vote = raft, .complete_leaders = terms.value_or(raft), .raft_log = raft};
+    // Where messages are signed, a new primary may lack committed entries, and fetch them later.
+    const bool complete_leaders = terms.value_or(raft) && !protocol->traits.signs_messages;
+    return {.one_vote = raft, .complete_leaders = complete_leaders, .raft_log = raft};
   }
   for (char& c : name) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
   const bool raft = terms.value_or(name.find("raft") != std::string::npos);
@@ -96,10 +106,13 @@ Result<TraceHeader> read_header(std::string_view line, TextPool& texts) {
 
 Result<TraceHeader> LineDecoder::decode_header(const JsonValue& json) {
   error_.clear();
-  if (json["trace"].whole_number() != kFormatVersion)
+  const uint64_t version = json["trace"].whole_number().value_or(0);
+  if (version != kFormatVersion && version != kByzantineFormatVersion)
     return fail(concat("trace format ", quote(json["trace"].text),
-                       " is not supported; this program reads version ", kFormatVersion));
+                       " is not supported; this program reads versions ", kFormatVersion, " and ",
+                       kByzantineFormatVersion));
   TraceHeader header;
+  header.version = version;
   header.protocol = text(json["protocol"]);
   header.title = text(json["title"]);
   header.clock = text(json["clock"]);
@@ -127,6 +140,7 @@ Result<TraceHeader> LineDecoder::decode_header(const JsonValue& json) {
   unknown_.add_unread_keys(json);
   own_server_ = header.server;
   terms_ = header.terms;
+  is_byzantine_format_ = version == kByzantineFormatVersion;
   time_us_ = header.time_us.value_or(0);
   step_ = 0;
   counts_ = {};
@@ -139,7 +153,8 @@ Result<TraceLine> LineDecoder::decode_line(const JsonValue& json) {
   if (kind.type != JsonType::string) return fail("an event needs \"k\", its kind, as a string");
   TraceLine line;
   line.kind = kind_named(kind.text);
-  line.server = json["s"].given() ? server(json["s"]) : own_server_;
+  if (line.kind == LineKind::byzantine && !is_byzantine_format_) line.kind = LineKind::other;
+  line.server = json["s"].given() ? participant(json["s"], may_happen_at_client(line.kind)) : own_server_;
   line.time_us = time(json["t"]).value_or(time_us_);
   line.title = display_text(json["title"]);
   require(line.server != 0 || !needs_server(line.kind), "this event needs \"s\", a server id from 1 to 64");
@@ -181,7 +196,7 @@ void LineDecoder::decode_details(const JsonValue& json, TraceLine& line) {
       decode_message(json, line);
       break;
     case LineKind::link:
-      line.peer = server(json["to"]);
+      line.peer = participant(json["to"], false);
       line.up = flag(json["up"]);
       require(line.peer != 0 && json["up"].given(), R"(a link event needs "to" and "up")");
       break;
@@ -216,6 +231,7 @@ void LineDecoder::decode_details(const JsonValue& json, TraceLine& line) {
     case LineKind::story:
     case LineKind::violation:
     case LineKind::passed:
+    case LineKind::byzantine:
       break;
   }
 }
@@ -310,7 +326,7 @@ std::unique_ptr<FailureReport> LineDecoder::decode_failure(const JsonValue& json
 
 void LineDecoder::decode_message(const JsonValue& json, TraceLine& line) {
   const bool sends = is_send(line.kind);
-  line.peer = server(json[sends ? "to" : "from"]);
+  line.peer = participant(json[sends ? "to" : "from"], true);
   require(line.peer != 0 || line.kind != LineKind::send,
           "a send event needs \"to\", a server id from 1 to 64");
   line.id = display_text(json["m"]);
@@ -440,6 +456,12 @@ ServerId LineDecoder::server(const JsonValue& value) {
   if (const auto id = value.whole_number(); id && *id <= kMaxServerId) return static_cast<ServerId>(*id);
   reject(value, "a server id from 1 to 64");
   return 0;
+}
+
+ServerId LineDecoder::participant(const JsonValue& value, bool allows_client) {
+  const auto number = is_byzantine_format_ ? value.whole_number() : std::nullopt;
+  const auto address = static_cast<ServerId>(number && *number <= kMaxTraceAddress ? *number : 0);
+  return is_twin(address) || (allows_client && is_client(address)) ? address : server(value);
 }
 
 TextId LineDecoder::text(const JsonValue& value) {

@@ -57,6 +57,8 @@ class LineDecoder {
   std::optional<Epoch> epoch(const JsonValue& value);
   std::optional<size_t> choice(const JsonValue& value, std::span<const std::string_view> names);
   ServerId server(const JsonValue& value);
+  /// Also accepts a twin in version 2, and a client if `allows_client`.
+  ServerId participant(const JsonValue& value, bool allows_client);
   TextId text(const JsonValue& value);
   TextId display_text(const JsonValue& value);
   bool flag(const JsonValue& value);
@@ -74,9 +76,10 @@ class LineDecoder {
   std::string error_;
   ServerId own_server_ = 0;
   bool terms_ = false;
+  bool is_byzantine_format_ = false;
   TimeUs time_us_ = 0;
-  std::optional<uint64_t> step_;                     ///< The previous line's `e`.
-  std::array<uint64_t, kMaxServerId + 1> counts_{};  ///< Each server's last `n`.
+  std::optional<uint64_t> step_;                         ///< The previous line's `e`.
+  std::array<uint64_t, kMaxTraceAddress + 1> counts_{};  ///< Each server's last `n`.
 };
 
 }  // namespace paxoscope::traces

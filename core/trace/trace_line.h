@@ -19,6 +19,9 @@
 namespace paxoscope::traces {
 
 inline constexpr uint64_t kFormatVersion = 1;
+/// Adds Byzantine servers, and the addresses of twins and clients. Only a trace that has them states it, so
+/// that earlier releases still open all others.
+inline constexpr uint64_t kByzantineFormatVersion = 2;
 
 enum class LineKind : uint8_t {
   start,
@@ -45,6 +48,7 @@ enum class LineKind : uint8_t {
   story,      ///< This step is one of those that prove the violation that follows.
   violation,  ///< The trace's writer has found a failure.
   passed,     ///< The trace's writer has found none.
+  byzantine,  ///< The server is Byzantine from here on. Only in version 2.
   other       ///< A kind that this program does not know.
 };
 enum class StopReason : uint8_t { crash, exit, pause, unreachable };
@@ -55,7 +59,8 @@ enum class OperationType : uint8_t { get, put, del, append, cas, none, other };
 inline constexpr std::string_view kLineKindNames[] = {
     "start",  "stop",    "resume",    "state", "send", "receive", "drop",      "link",
     "write",  "durable", "timer",     "step",  "ask",  "answer",  "note",      "gap",
-    "action", "event",   "late_send", "print", "hold", "story",   "violation", "passed"};
+    "action", "event",   "late_send", "print", "hold", "story",   "violation", "passed",
+    "byzantine"};
 static_assert(std::size(kLineKindNames) == static_cast<size_t>(LineKind::other));
 inline constexpr std::string_view kStopReasonNames[] = {"crash", "exit", "pause", "unreachable"};
 inline constexpr std::string_view kFailureTypeNames[] = {"violation", "crash", "hang",
@@ -204,6 +209,7 @@ struct TraceHeader {
   bool complete = false;
   std::vector<std::pair<ServerId, TextId>> names = {};  ///< What the program calls its servers.
   std::optional<TestReport> test = {};
+  uint64_t version = kFormatVersion;
 };
 
 /// A header and the lines that follow it, in the order in which they happened.

@@ -274,6 +274,7 @@ void write_details(const TraceLine& event, MemberList& out) {
     case LineKind::gap:
     case LineKind::action:
     case LineKind::event:
+    case LineKind::byzantine:
     case LineKind::other:
       return;
   }
@@ -283,7 +284,7 @@ void write_details(const TraceLine& event, MemberList& out) {
 
 std::string header_line(const TraceHeader& header, const TextPool& texts, std::string_view more) {
   MemberList out(texts);
-  out.number("trace", kFormatVersion);
+  out.number("trace", header.version);
   out.text_if_set("protocol", header.protocol);
   out.text_if_set("title", header.title);
   out.number_if_set("server", header.server);

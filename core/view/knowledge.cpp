@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/address.h"
 #include "base/text.h"
 
 namespace paxoscope {
@@ -50,6 +51,18 @@ Observation as_seen_by(const Observation& seen, const Timeline& timeline, Server
   Observation known = seen;
   known.chosen.clear();
   const Epoch leader = believed_leader(timeline, server, seen.time_us);
+  // A server cannot tell a twin from its original, and knows of no Byzantine server but itself.
+  const auto shown_as = [server](ServerId address) { return identity_of(address) == identity_of(server) ? server : identity_of(address); };
+  const auto is_hidden = [&](ServerId address) { return shown_as(address) != address; };
+  std::erase_if(known.servers, [&](const ServerView& other) { return is_hidden(other.id); });
+  std::erase_if(known.stores, [&](const StoreView& store) { return is_hidden(store.server); });
+  std::erase_if(known.links, [&](const LinkView& link) { return is_hidden(link.from) || is_hidden(link.to); });
+  ByzantineView& byzantine = known.byzantine;
+  byzantine.marked &= server_bit(server);
+  byzantine.played &= server_bit(server);
+  std::erase_if(byzantine.tray, [&](const TrayEntry& entry) { return entry.from != server; });
+  std::erase_if(byzantine.standing_lies, [&](const StandingLie& lie) { return identity_of(lie.from) != identity_of(server); });
+  for (ClientView& client : known.clients) client.progress = {};
   for (ServerView& other : known.servers) {
     if (other.id == server) continue;
     ServerView blank;
@@ -71,6 +84,7 @@ Observation as_seen_by(const Observation& seen, const Timeline& timeline, Server
     link = plain;
   }
   std::erase_if(known.messages, [&](const MessageView& message) { return message.from != server; });
+  for (MessageView& message : known.messages) message.to = shown_as(message.to);
   return known;
 }
 
@@ -84,7 +98,8 @@ std::vector<Belief> beliefs_of(const Observation& seen, const Timeline& timeline
   }
   beliefs.push_back({"leader", leader_words(believed_leader(timeline, server, seen.time_us)), leader_words(true_leader(seen))});
   LogIndex most = 0;
-  for (const ServerView& other : seen.servers) most = std::max(most, other.decided_index);
+  for (const ServerView& other : seen.servers)
+    if (!contains(seen.byzantine.marked, other.id)) most = std::max(most, other.decided_index);
   beliefs.push_back({seen.words.final, std::to_string(self->decided_index), std::to_string(most)});
   return beliefs;
 }

@@ -1,8 +1,10 @@
 #include "view/spoken.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
+#include "base/address.h"
 #include "base/text.h"
 
 namespace paxoscope {
@@ -43,18 +45,21 @@ std::string spoken_messages(std::span<const MessageView> messages) {
     return message.family == MessageFamily::heartbeat;
   };
   const bool only_heartbeats = std::all_of(messages.begin(), messages.end(), is_heartbeat);
-  std::vector<std::pair<const MessageView*, ServerSet>> groups;
+  // A twin counts as its server, because a message is addressed to an identity.
+  std::vector<std::pair<const MessageView*, std::set<ServerId>>> groups;
   for (const MessageView& message : messages) {
     if (is_heartbeat(message) && !only_heartbeats) continue;
     auto group = std::find_if(groups.begin(), groups.end(),
                               [&](const auto& other) { return type_of(*other.first) == type_of(message); });
-    if (group == groups.end()) group = groups.insert(group, {&message, 0});
-    group->second |= server_bit(message.to);
+    if (group == groups.end()) group = groups.insert(group, {&message, {}});
+    group->second.insert(identity_of(message.to));
   }
   std::string text;
   for (size_t i = 0; i < groups.size(); ++i) {
     const char* separator = i == 0 ? "" : i + 1 == groups.size() ? ", and " : ", ";
-    text += concat(separator, groups[i].first->name, " to ", spoken_servers(groups[i].second));
+    std::vector<std::string> receivers;
+    for (const ServerId receiver : groups[i].second) receivers.push_back(server_label(receiver));
+    text += concat(separator, groups[i].first->name, " to ", spoken_list(receivers));
   }
   return text;
 }

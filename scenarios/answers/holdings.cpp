@@ -51,6 +51,7 @@ Result<RecoveryRule> recovery_rule(const ProtocolInfo& protocol) {
   if (traits.decides_one_value) return RecoveryRule::single_value;
   if (!traits.has_log || !kind_of(protocol).elects_leaders)
     return fail(concat(protocol.name, " elects no leader and chooses no value"));
+  if (traits.signs_messages) return fail(concat("in ", protocol.name, ", a new primary relies on certificates and not on logs"));
   if (!traits.keeps_disks) return fail(concat("in ", protocol.name, ", a crash erases a server's log"));
   if (traits.leader_per_number) return RecoveryRule::by_votes;
   return traits.has_gaps ? RecoveryRule::per_slot : RecoveryRule::whole_log;
@@ -92,6 +93,7 @@ ServerLog Holdings::read(const World& world, ServerId id) const {
 Result<Holdings> read_holdings(const World& world) {
   const Result<RecoveryRule> rule = recovery_rule(world.protocol().info());
   if (!rule) return tl::unexpected<Error>(rule.error());
+  if (world.marked() != 0) return fail("a server is Byzantine, so its log does not determine how it votes");
   const std::optional<ServerSet> voters = settled_voters(world);
   if (!voters) return fail("a reconfiguration is under way, so the servers do not agree on who votes");
   Holdings holdings{.rule = *rule, .voters = *voters};

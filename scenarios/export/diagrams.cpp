@@ -1,9 +1,11 @@
 #include "scenarios/export/diagrams.h"
 
 #include <algorithm>
-#include <array>
+#include <map>
 #include <numeric>
+#include <set>
 
+#include "base/address.h"
 #include "base/plain_line.h"
 #include "base/sort_indexes.h"
 #include "base/text.h"
@@ -14,7 +16,17 @@ namespace paxoscope {
 namespace {
 
 std::string arrow_words(const ArrowRecord& arrow) {
-  return arrow.epoch ? concat(arrow.name, " ", epoch_label(arrow.epoch)) : arrow.name;
+  return concat(arrow.name, arrow.epoch ? " " + epoch_label(arrow.epoch) : "", arrow.lie != LieKind::none ? " (altered)" : "");
+}
+
+/// Returns whether a diagram shows the message. One that stayed in a traitor's tray was never sent.
+bool is_drawn(const ArrowRecord& arrow) {
+  return arrow.family != MessageFamily::heartbeat && arrow.tray != TrayState::waiting && arrow.tray != TrayState::withheld;
+}
+
+/// Returns a participant's name in Mermaid's source, which is plain ASCII.
+std::string mermaid_id(ServerId address) {
+  return is_twin(address) ? server_label(identity_of(address)) + "_twin" : server_label(address);
 }
 
 /// Sorted; equal ones stay as they stood.
@@ -36,24 +48,29 @@ struct Line {
   std::string text;
 };
 
-/// Returns the scenario's servers, and the spare ones that the user added.
+/// Returns the scenario's servers, the spare ones that the user added, and the twins and clients that messages name.
 std::vector<ServerId> diagram_servers(const Run& run) {
   std::vector<ServerId> servers = run.scenario().world.servers;
   for (const JournalEntry& entry : run.journal())
     if (entry.action.kind == ActionKind::add_spare) servers.push_back(entry.action.a);
+  std::set<ServerId> others;
+  for (const ArrowRecord& arrow : run.timeline().arrows)
+    for (const ServerId address : {arrow.from, arrow.to})
+      if (address > kMaxServerId) others.insert(address);
+  servers.insert(servers.end(), others.begin(), others.end());
   return servers;
 }
 
 std::vector<Line> diagram_lines(const Run& run, TimeUs from_us, TimeUs to_us, size_t* left_out) {
   std::vector<Line> lines;
   size_t messages = 0;
-  const std::string last = server_label(diagram_servers(run).back());
+  const std::string last = mermaid_id(diagram_servers(run).back());
   for (const ArrowRecord& arrow : run.timeline().arrows) {
     const bool ends = arrow.fate != MessageFate::flying && arrow.end_us >= from_us && arrow.end_us <= to_us;
-    if (arrow.family == MessageFamily::heartbeat || !ends) continue;
+    if (!is_drawn(arrow) || !ends) continue;
     if (++messages > kMaxDiagramMessages) continue;
     const bool arrived = arrow.fate == MessageFate::delivered;
-    lines.push_back({arrow.end_event, concat(server_label(arrow.from), arrived ? "-)" : "-x", server_label(arrow.to), ": ",
+    lines.push_back({arrow.end_event, concat(mermaid_id(arrow.from), arrived ? "-)" : "-x", mermaid_id(arrow.to), ": ",
                                              mermaid_text(arrow_words(arrow)))});
   }
   for (const MarkRecord& mark : run.timeline().marks) {
@@ -76,7 +93,7 @@ struct Happening {
 std::vector<Happening> happenings(const Timeline& timeline) {
   std::vector<Happening> all;
   for (const ArrowRecord& arrow : timeline.arrows) {
-    if (arrow.family == MessageFamily::heartbeat) continue;
+    if (!is_drawn(arrow)) continue;
     all.push_back({arrow.sent_event, arrow.from, nullptr, concat(arrow_words(arrow), " to ", server_label(arrow.to))});
     if (arrow.fate == MessageFate::delivered) all.push_back({arrow.end_event, arrow.to, &arrow});
   }
@@ -87,7 +104,7 @@ std::vector<Happening> happenings(const Timeline& timeline) {
   });
 }
 
-using Clock = std::array<uint32_t, kMaxServers + 1>;
+using Clock = std::map<ServerId, uint32_t>;
 
 /// A sender's clock after the event that sent.
 struct Stamp {
@@ -98,8 +115,7 @@ struct Stamp {
 
 std::string clock_text(const Clock& clock) {
   std::string text = "{";
-  for (ServerId id = 1; id <= kMaxServers; ++id)
-    if (clock[id] != 0) text += concat(text.size() > 1 ? "," : "", "\"", server_label(id), "\":", clock[id]);
+  for (const auto& [id, count] : clock) text += concat(text.size() > 1 ? "," : "", "\"", server_label(id), "\":", count);
   return text + "}";
 }
 
@@ -121,7 +137,8 @@ std::string mermaid_text(std::string_view text) {
 
 std::string mermaid_diagram(const Run& run, TimeUs from_us, TimeUs to_us) {
   std::string text = "sequenceDiagram\n";
-  for (ServerId id : diagram_servers(run)) text += concat("  participant ", server_label(id), "\n");
+  for (ServerId id : diagram_servers(run))
+    text += concat("  participant ", mermaid_id(id), is_twin(id) ? " as " + server_label(id) : "", "\n");
   size_t left_out = 0;
   for (const Line& line : diagram_lines(run, from_us, to_us, &left_out)) text += concat("  ", line.text, "\n");
   if (left_out > 0) text += concat("  %% ", left_out, " later messages are omitted\n");
@@ -129,7 +146,7 @@ std::string mermaid_diagram(const Run& run, TimeUs from_us, TimeUs to_us) {
 }
 
 std::string shiviz_log(const Run& run) {
-  std::array<Clock, kMaxServers + 1> clocks = {};
+  std::map<ServerId, Clock> clocks;
   std::vector<Stamp> stamps;
   // ShiViz reads the first line of a file as its parser expression, and the second as the delimiter between executions.
   std::string text = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\n";
@@ -143,7 +160,7 @@ std::string shiviz_log(const Run& run) {
         return stamp.event != a.sent_event ? stamp.event < a.sent_event : stamp.server < a.from;
       });
       if (at != stamps.end() && at->event == arrow->sent_event && at->server == arrow->from)
-        for (size_t id = 0; id < clock.size(); ++id) clock[id] = std::max(clock[id], at->clock[id]);
+        for (const auto& [id, count] : at->clock) clock[id] = std::max(clock[id], count);
       words = concat("receives ", arrow_words(*arrow), " from ", server_label(arrow->from));
       ++i;
     }

@@ -420,6 +420,7 @@ Result<void> write_etcd_trace(const Run& run, std::ostream& out) {
   if (protocol == nullptr)
     return fail("the etcd trace format supports only Raft, but this run uses " + quote(run.options().protocol));
   if (!run.journal().empty()) return fail("the etcd trace format supports only runs without user actions; put the actions in the scenario file");
+  if (run.world().marked() != 0) return fail("the etcd trace format cannot express Byzantine servers; use --trace-format live");
   const Timeline& timeline = run.timeline();
   std::map<uint64_t, const MarkRecord*> acted;  // by event
   for (const MarkRecord& mark : timeline.marks)

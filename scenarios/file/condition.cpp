@@ -36,6 +36,13 @@ Result<void> read_server_after(WordReader& words, std::string_view keyword, Serv
   return read_server(words, server);
 }
 
+/// As read_server_after(), where a twin or a client may be named too.
+Result<void> read_address_after(WordReader& words, std::string_view keyword, ServerId& address) {
+  if (!words.take(keyword)) return {};
+  if (words.done()) return fail(concat("expected a server after '", keyword, "'"));
+  return put(parse_address(words.take()), address);
+}
+
 Result<void> read_decided(WordReader& words, Condition& condition) {
   if (!words.peek(1).empty() && words.peek(1) != "more")
     if (const auto done = read_server(words, condition.server); !done) return done;
@@ -88,8 +95,8 @@ Result<void> read_words(WordReader& words, Condition& condition) {
   }
   if (is("message", ConditionKind::message)) {
     done = read_message_name(words, condition);
-    if (done) done = read_server_after(words, "from", condition.server);
-    return done ? read_server_after(words, "to", condition.other) : done;
+    if (done) done = read_address_after(words, "from", condition.server);
+    return done ? read_address_after(words, "to", condition.other) : done;
   }
   if (is("sealed", ConditionKind::sealed) || is("configuration", ConditionKind::configuration))
     return read_configuration(words, condition);

@@ -16,9 +16,20 @@ constexpr size_t kMaxSummaryLines = 3, kMaxSummaryLineBytes = 300;
 /// A concept question has no picture, so it needs room to describe its own situation.
 constexpr size_t kMaxConceptQuestionBytes = 240;
 
+/// Reads `servers`, or returns 0. The steps that follow are checked against that many servers, until the caller restores them.
+uint32_t read_cluster_size(StepReader& from, const TomlNode& table) {
+  uint32_t count = 0;
+  from.reader().integer(table, "servers", count, 1, kMaxServers);
+  if (count == 0) return 0;
+  std::vector<ServerId>& servers = from.scenario().world.servers;
+  servers.clear();
+  for (ServerId id = 1; id <= count; ++id) servers.push_back(id);
+  return count;
+}
+
 LessonHook read_hook(StepReader& from, const TomlNode& table) {
   TomlReader& reader = from.reader();
-  reader.check_keys(table, "in [lesson.hook]", {"text", "answer", "without", "step", "draws", "answer_draws"});
+  reader.check_keys(table, "in [lesson.hook]", {"text", "answer", "without", "step", "draws", "answer_draws", "servers"});
   for (const char* key : {"text", "answer", "step"}) reader.require(table, "in [lesson.hook]", key);
   LessonHook hook;
   reader.text(table, "text", hook.text, kMaxTextBytes, true);
@@ -26,7 +37,10 @@ LessonHook read_hook(StepReader& from, const TomlNode& table) {
   hook.draws = from.read_topics(table, "draws", TopicList::drawn);
   hook.answer_draws = from.read_topics(table, "answer_draws", TopicList::drawn);
   hook.switches_off = from.read_switches(table, "without");
+  const std::vector<ServerId> servers = from.scenario().world.servers;
+  hook.servers = read_cluster_size(from, table);
   for (const TomlNode* step : reader.tables(table, "step", kMaxScenarioSteps)) hook.steps.push_back(from.read_step(*step));
+  from.scenario().world.servers = servers;
   if (hook.steps.empty()) reader.report(table, "[lesson.hook] needs at least one [[lesson.hook.step]]");
   return hook;
 }
@@ -70,12 +84,7 @@ void read_move(StepReader& from, const TomlString& text, LessonTask& task) {
 void read_beginning(StepReader& from, const TomlNode& table, LessonTask& task) {
   TomlReader& reader = from.reader();
   reader.integer(table, "from", task.from, 1, static_cast<int64_t>(std::max<size_t>(1, told_steps(from.scenario()).size())));
-  reader.integer(table, "servers", task.servers, 1, kMaxServers);
-  if (task.servers != 0) {
-    std::vector<ServerId>& servers = from.scenario().world.servers;
-    servers.clear();
-    for (ServerId id = 1; id <= task.servers; ++id) servers.push_back(id);
-  }
+  task.servers = read_cluster_size(from, table);
   if (auto server = from.read_server(table, "client")) task.client = *server;
   if (table.contains("from") && table.contains("servers"))
     reader.report(*table.get("servers"), "'servers' starts a new run, so it cannot be combined with 'from'");
@@ -202,13 +211,16 @@ std::optional<ToolKind> tool_of(const Action& action) {
     case ActionKind::drop: return ToolKind::lose;
     case ActionKind::delay: return action.slows_kind() ? std::nullopt : std::optional(ToolKind::delay);
     case ActionKind::set_disk: return action.text == "full" ? std::optional(ToolKind::full_disk) : std::nullopt;
+    case ActionKind::lie: return ToolKind::lie;
+    case ActionKind::play_as: return action.amount != 0 ? std::optional(ToolKind::recruit) : std::nullopt;
     default: return std::nullopt;
   }
 }
 
 bool costs_nothing(const Action& action) {
   return action.kind == ActionKind::heal || action.kind == ActionKind::heal_all || action.kind == ActionKind::restart ||
-         action.kind == ActionKind::resume || (action.kind == ActionKind::set_disk && action.text == "ok");
+         action.kind == ActionKind::resume || (action.kind == ActionKind::set_disk && action.text == "ok") ||
+         action.kind == ActionKind::send_held || action.kind == ActionKind::withhold;
 }
 
 }  // namespace paxoscope

@@ -20,7 +20,8 @@ class Loader : private StepReader {
   Scenario load(const TomlNode& root) {
     reader_.check_keys(root, "in the scenario",
                        {"title", "topic", "summary", "protocols", "duration", "without", "cluster", "network", "disk", "options",
-                        "client", "step", "expect", "lesson", "task", "concept", "right", "region", "server", "optimizations"});
+                        "client", "step", "expect", "lesson", "task", "concept", "right", "region", "server", "optimizations",
+                        "byzantine"});
     for (const char* key : {"title", "duration"}) reader_.require(root, "in the scenario", key);
     read_head(root);
     read_cluster(root);
@@ -29,6 +30,7 @@ class Loader : private StepReader {
     read_disk(root);
     read_options(root);
     read_optimizations(reader_, root, world());
+    read_byzantine(root);
     for (const TomlNode* table : reader_.tables(root, "client", kMaxClients)) read_client(*table);
     if (const TomlNode* table = reader_.table(root, "right")) read_right(*table);
     if (const TomlNode* table = reader_.table(root, "lesson")) read_lesson(*this, *table);
@@ -223,6 +225,22 @@ class Loader : private StepReader {
       if (auto path = reader_.take(parse_read_path(reads->text), *reads->node)) world().reads = *path;
   }
 
+  void read_byzantine(const TomlNode& root) {
+    const TomlNode* table = reader_.table(root, "byzantine");
+    if (table == nullptr) return;
+    reader_.check_keys(*table, "in [byzantine]", {"tolerated", "checkpoint_interval", "window", "replies"});
+    ByzantineOptions& options = world().byzantine;
+    const auto servers = static_cast<int64_t>(world().servers.size());
+    reader_.integer(*table, "tolerated", options.tolerated, 0, servers - 1);
+    reader_.integer(*table, "replies", options.replies, 1, servers);
+    reader_.integer(*table, "checkpoint_interval", options.checkpoint_interval, 1, kMaxCheckpointInterval);
+    options.window = 2 * options.checkpoint_interval;
+    reader_.integer(*table, "window", options.window, 1, kMaxWatermarkWindow);
+    if (options.window < options.checkpoint_interval)
+      reader_.report(*table->get("window"), concat("'window' must be at least the checkpoint interval (", options.checkpoint_interval,
+                                                   "), or no checkpoint could ever be reached"));
+  }
+
   void read_client(const TomlNode& table) {
     reader_.check_keys(table, "in [[client]]", {"server", "start", "think", "timeout", "stay", "operations", "loop",
                                                 "every", "outstanding", "tries", "mix", "keys"});
@@ -231,6 +249,8 @@ class Loader : private StepReader {
     if (auto server = read_server(table, "server")) client.server = *server;
     reader_.duration(table, "start", client.start_us, 0, kMaxScenarioDurationUs);
     reader_.duration(table, "think", client.think_us, 100, kMaxScenarioDurationUs);
+    if (any_protocol([](const ProtocolInfo& protocol) { return protocol.traits.signs_messages; }))
+      client.timeout_us = signing_client_timeout(world());
     reader_.duration(table, "timeout", client.timeout_us, 1000, kMaxScenarioDurationUs);
     reader_.boolean(table, "stay", client.stay);
     reader_.integer(table, "operations", client.operations, 1, 1'000'000);

@@ -101,8 +101,8 @@ struct Question {
 };
 
 /// What a lesson shows below the cluster.
-enum class StepView : uint8_t { logs, shadow_log, election, configurations };
-inline constexpr std::string_view kStepViewNames[] = {"logs", "shadow log", "election", "configurations"};
+enum class StepView : uint8_t { logs, shadow_log, election, configurations, certificates };
+inline constexpr std::string_view kStepViewNames[] = {"logs", "shadow log", "election", "configurations", "certificates"};
 
 /// What a narrated step says about its picture.
 struct StepPicture {
@@ -132,8 +132,8 @@ struct ScenarioStep {
 // --- lessons
 
 /// What a person may do in a task.
-enum class ToolKind : uint8_t { cut, isolate, crash, fire, propose, lose, delay, full_disk };
-inline constexpr std::string_view kToolNames[] = {"cut", "isolate", "crash", "fire", "propose", "lose", "delay", "full disk"};
+enum class ToolKind : uint8_t { cut, isolate, crash, fire, propose, lose, delay, full_disk, lie, recruit };
+inline constexpr std::string_view kToolNames[] = {"cut", "isolate", "crash", "fire", "propose", "lose", "delay", "full disk", "lie", "recruit"};
 /// The tool that does it; none for what costs nothing, and for what no task offers.
 std::optional<ToolKind> tool_of(const Action& action);
 /// Healing, restarting: what a task leaves free.
@@ -176,6 +176,7 @@ struct LessonHook {
   std::vector<ScenarioStep> steps;
   Topics draws = {};
   Topics answer_draws = {};
+  uint32_t servers = 0;  ///< The size of its cluster; 0: as in the scenario.
 };
 
 struct Lesson {

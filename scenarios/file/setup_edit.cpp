@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "base/address.h"
+#include "protocols.h"
 #include "scenarios/file/writer.h"
 #include "world/initial_logs.h"
 #include "world/placement.h"
@@ -23,7 +25,8 @@ void place_in_three_regions(WorldConfig& world) {
 
 /// Removes the servers outside `servers` from `action`. Returns false if nothing is left of it.
 bool restrict_action(Action& action, ServerSet servers) {
-  const auto gone = [&](ServerId id) { return id != 0 && !contains(servers, id); };
+  const auto gone = [&](ServerId id) { return id != 0 && id < kClientAddressBase && !contains(servers, id); };
+  if (gone(action.lie.in_name_of)) return false;
   std::erase_if(action.more, [&](const LinkEnds& link) { return gone(link.a) || gone(link.b); });
   if (gone(action.a) || gone(action.b)) {
     if (action.more.empty()) return false;
@@ -33,8 +36,15 @@ bool restrict_action(Action& action, ServerSet servers) {
     action.more.erase(action.more.begin());
   }
   if (action.groups.empty()) return true;
-  for (ServerSet& group : action.groups) group &= servers;
-  std::erase(action.groups, ServerSet{0});
+  const bool names_twins = !action.twin_groups.empty();
+  for (size_t i = action.groups.size(); i-- > 0;) {
+    action.groups[i] &= servers;
+    if (names_twins) action.twin_groups[i] &= servers;
+    if (action.groups[i] != 0 || (names_twins && action.twin_groups[i] != 0)) continue;
+    const auto position = static_cast<std::ptrdiff_t>(i);
+    action.groups.erase(action.groups.begin() + position);
+    if (names_twins) action.twin_groups.erase(action.twin_groups.begin() + position);
+  }
   return action.groups.size() >= (action.kind == ActionKind::partition ? 2U : 1U);
 }
 
@@ -45,7 +55,7 @@ ScenarioStep faults_of(const ScenarioStep& step, const WorldConfig& world) {
   kept.after_us = step.after_us;
   kept.side = step.side;
   const ServerSet servers = set_of(world.servers);
-  ServerSet named = step.when.state.servers;
+  ServerSet named = step.when.state.servers | step.when.state.twins;
   for (const ServerId id : {step.when.server, step.when.other})
     if (id != 0) named |= server_bit(id);
   if ((named & ~servers) == 0) {
@@ -82,8 +92,17 @@ void set_cluster_size(WorldConfig& world, uint32_t members, uint32_t spares) {
   world.members.clear();
   for (ServerId id = 1; id <= members && spares > 0; ++id) world.members.push_back(id);
   resize_cluster(world, members + spares);
+  world.byzantine.tolerated = std::min(world.byzantine.tolerated, members - 1);
+  world.byzantine.replies = std::min(world.byzantine.replies, members);
   if (world.first_leader > members) world.first_leader = 0;
   for (ServerSettings& settings : world.server_settings) settings.learner &= settings.id <= members;
+}
+
+uint32_t size_for_protocol(const WorldConfig& world, std::string_view protocol) {
+  constexpr uint32_t kSmallestByzantineCluster = 4;
+  const Protocol<Command>* found = find_protocol(protocol);
+  const bool is_too_small = world.servers.size() < kSmallestByzantineCluster && world.byzantine.tolerated == 0;
+  return found != nullptr && found->info().traits.signs_messages && is_too_small ? kSmallestByzantineCluster : 0;
 }
 
 void move_to_region(WorldConfig& world, ServerId id, size_t position) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include "scenarios/file/scenario.h"
 #include "world/initial_logs.h"
@@ -19,6 +20,9 @@ NetworkPreset network_preset(const WorldConfig& world);
 void apply_preset(WorldConfig& world, NetworkPreset preset);
 /// Makes the first `members` servers the first configuration, followed by `spares` more.
 void set_cluster_size(WorldConfig& world, uint32_t members, uint32_t spares);
+/// Returns the cluster size for a lab that switches to `protocol`: four, if the protocol could tolerate no
+/// Byzantine server in `world`, or else 0 to keep the size.
+uint32_t size_for_protocol(const WorldConfig& world, std::string_view protocol);
 /// Moves a server to the region at `position`.
 void move_to_region(WorldConfig& world, ServerId id, size_t position);
 /// Removes the last clients, or adds copies of the last one.

@@ -10,6 +10,8 @@ inline constexpr TimeUs kMinElectionTimeoutUs = 5'000;
 /// The upper bound of latencies and timeouts.
 inline constexpr TimeUs kMaxDelayUs = 60'000'000;
 inline constexpr uint32_t kMaxJitterPermille = 900;
+inline constexpr uint32_t kMaxCheckpointInterval = 128;
+inline constexpr uint32_t kMaxWatermarkWindow = 2 * kMaxCheckpointInterval;
 /// By Topology.
 inline constexpr std::string_view kTopologyNames[] = {"mesh", "chain", "star"};
 

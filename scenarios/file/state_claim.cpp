@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "scenarios/file/answer_claim.h"
+#include "scenarios/file/byzantine_claim.h"
 #include "scenarios/file/omnipaxos_claim.h"
 #include "world/action.h"
 
@@ -26,24 +27,22 @@ constexpr Verb kVerbs[] = {
     {"life", StateKind::life},         {"heard", StateKind::heard},       {"elected", StateKind::elected},
     {"fetched", StateKind::fetched},   {"returned", StateKind::returned}, {"nextIndex", StateKind::next_index},
     {"matchIndex", StateKind::match_index},
+    {"view", StateKind::term},         {"entry", StateKind::entry},       {"executed", StateKind::executed},
+    {"byzantine", StateKind::byzantine}, {"held", StateKind::held},       {"pre-prepared", StateKind::pre_prepared},
+    {"prepared", StateKind::prepared}, {"stable", StateKind::stable},     {"votes", StateKind::votes},
+    {"replies", StateKind::replies},   {"result", StateKind::result},
 };
 
-const Verb* take_verb(WordReader& words) {
-  const auto* verb = std::find_if(std::begin(kVerbs), std::end(kVerbs), [&](const Verb& each) { return words.take(each.words); });
-  return verb == std::end(kVerbs) ? nullptr : verb;
+/// Returns whether an answer claim merely begins with a verb, as in "entry 3.2 is safe".
+bool is_answer_despite_verb(const WordReader& words) {
+  if (words.peek() == "entry" && !read_number(words.peek(2), UINT32_MAX)) return true;
+  return parse_answer_claim(words.rest()).has_value();
 }
 
-/// "A,B"
-Result<ServerSet> read_servers(std::string_view text) {
-  ServerSet set = 0;
-  while (true) {
-    const size_t comma = std::min(text.find(','), text.size());
-    const auto server = parse_server(text.substr(0, comma));
-    if (!server) return tl::unexpected<Error>(server.error());
-    set |= server_bit(*server);
-    if (comma == text.size()) return set;
-    text.remove_prefix(comma + 1);
-  }
+const Verb* take_verb(WordReader& words) {
+  if (begins_answer_claim(words) && is_answer_despite_verb(words)) return nullptr;
+  const auto* verb = std::find_if(std::begin(kVerbs), std::end(kVerbs), [&](const Verb& each) { return words.take(each.words); });
+  return verb == std::end(kVerbs) ? nullptr : verb;
 }
 
 /// "112|2": a digit for each entry, a point for an empty place, and a bar behind the last one that is committed.
@@ -80,11 +79,11 @@ Result<void> read_flight(WordReader& words, StateClaim& claim) {
       claim.text.append(claim.text.empty() ? "" : " ").append(word);
       continue;
     }
-    auto done = put(parse_server(word.substr(0, arrow)), claim.from);
-    if (done) done = put(parse_server(word.substr(arrow + 1)), claim.to);
+    auto done = put(parse_address(word.substr(0, arrow)), claim.from);
+    if (done) done = put(parse_address(word.substr(arrow + 1)), claim.to);
     if (!done) return done;
   }
-  if (claim.text.empty()) return fail("expected a message name or 'nothing' after 'in flight'");
+  if (claim.text.empty()) return fail(concat("expected a message name or 'nothing' after ", claim.kind == StateKind::held ? "'held'" : "'in flight'"));
   if (claim.text == "nothing") claim.text.clear();
   return {};
 }
@@ -99,7 +98,7 @@ Result<void> read_links(std::string_view text, StateClaim& claim) {
   return {};
 }
 
-constexpr std::string_view kRoles[] = {"follower", "leader", "candidate", "down", "paused"};
+constexpr std::string_view kRoles[] = {"follower", "leader", "candidate", "down", "paused", "primary", "backup"};
 
 Result<void> read_number_of(std::string_view word, uint64_t max, StateClaim& claim) {
   const auto number = read_number(word, max);
@@ -139,7 +138,7 @@ Result<void> read_log_index(std::string_view word, StateClaim& claim) {
 }
 
 Result<void> read_rest(WordReader& words, StateClaim& claim) {
-  const auto servers = [&] { return put(read_servers(words.take()), claim.servers); };
+  const auto servers = [&] { return read_claimed_servers(words.take(), claim); };
   const auto value = [&]() -> Result<void> {
     claim.text = words.take();
     return claim.text.empty() ? Result<void>(fail("expected an entry, such as x=1")) : Result<void>();
@@ -176,8 +175,10 @@ Result<void> read_rest(WordReader& words, StateClaim& claim) {
       done = servers();
       claim.text = words.take();
       if (done && std::find(std::begin(kRoles), std::end(kRoles), claim.text) == std::end(kRoles))
-        return fail(quote(claim.text) + " is not a role; use follower, leader, candidate, down or paused");
+        return fail(quote(claim.text) + " is not a role; use follower, leader, candidate, primary, backup, down or paused");
+      if (claim.text == "primary" || claim.text == "backup") claim.text = claim.text == "primary" ? "leader" : "follower";
       return done;
+    case StateKind::held:
     case StateKind::in_flight: return read_flight(words, claim);
     case StateKind::promised:
     case StateKind::refused: return read_pair(words, claim);
@@ -202,6 +203,15 @@ Result<void> read_rest(WordReader& words, StateClaim& claim) {
     case StateKind::match_index:
       done = servers();
       return done ? read_log_index(words.take(), claim) : done;
+    case StateKind::entry:
+    case StateKind::executed:
+    case StateKind::byzantine:
+    case StateKind::pre_prepared:
+    case StateKind::prepared:
+    case StateKind::stable:
+    case StateKind::votes:
+    case StateKind::replies:
+    case StateKind::result: return read_byzantine_claim(words, claim);
     case StateKind::answer:
     case StateKind::none: break;
   }
@@ -210,13 +220,19 @@ Result<void> read_rest(WordReader& words, StateClaim& claim) {
 
 }  // namespace
 
-bool begins_state_claim(WordReader words) { return begins_answer_claim(words) || take_verb(words) != nullptr; }
+bool begins_state_claim(WordReader words) {
+  if (begins_answer_claim(words)) return true;
+  words.take("not");
+  return begins_answer_claim(words) || take_verb(words) != nullptr;
+}
 
 Result<StateClaim> parse_state_claim(WordReader& words) {
   StateClaim claim;
   claim.written = words.rest();
+  claim.negated = !parse_answer_claim(claim.written) && words.take("not");
   const Verb* verb = take_verb(words);
   if (verb == nullptr && begins_answer_claim(words)) {
+    if (claim.negated) return fail("'not' cannot precede a claim about what can still happen; use its own negative form");
     if (const auto answer = parse_answer_claim(claim.written); !answer) return tl::unexpected<Error>(answer.error());
     claim.kind = StateKind::answer;
     while (!words.done()) words.take();
@@ -229,6 +245,6 @@ Result<StateClaim> parse_state_claim(WordReader& words) {
   return claim;
 }
 
-ServerSet named_servers(const StateClaim& claim) { return claim.servers | server_bit(claim.from) | server_bit(claim.to); }
+ServerSet named_servers(const StateClaim& claim) { return claim.servers | claim.twins | server_bit(claim.from) | server_bit(claim.to); }
 
 }  // namespace paxoscope

@@ -42,6 +42,18 @@ enum class StateKind : uint8_t {
   next_index,   ///< the leader of the highest term has this nextIndex, `number`, for each of `servers`
   match_index,  ///< The leader of the highest term has `number` as matchIndex for each of `servers`.
   answer,       ///< `written` is a claim about what can still happen: see answer_claim.h.
+  // Any protocol; see byzantine_claim.h for these and the following kinds.
+  entry,      ///< Each of `servers` has the entry `text` at `index`.
+  executed,   ///< Each of `servers` has decided exactly `number` entries.
+  byzantine,  ///< Exactly `servers` are marked as Byzantine.
+  held,       ///< A message called `text` waits in the tray. Without a name, none does.
+  // Protocols that sign their messages.
+  pre_prepared,  ///< Each of `servers` has accepted the request `text`.
+  prepared,      ///< Each of `servers` holds a certificate for the request `text`, or has committed it.
+  stable,        ///< The low watermark of each of `servers` is `number`.
+  votes,         ///< Each of `servers` counts `number` votes in its certificate `text` for `index`, or else in its newest one.
+  replies,       ///< Exactly `servers` have replied to the newest request of the client `from`.
+  result,        ///< The client `from` has accepted `result`.
 };
 
 struct StateClaim {
@@ -55,7 +67,10 @@ struct StateClaim {
   std::string written = {};           ///< the whole claim, as it was read
   uint32_t incarnation = 1;           ///< For shadow and cleaned.
   std::string stages = {};            ///< For life: "pending,accepted,resolved".
-  std::string result = {};            ///< For returned.
+  std::string result = {};            ///< For returned and result.
+  ServerSet twins = 0;                ///< The twins that it names besides `servers`.
+  LogIndex index = 0;                 ///< For entry and votes.
+  bool negated = false;               ///< It was written with "not" before it.
 
   bool operator==(const StateClaim&) const = default;
 };

@@ -4,8 +4,10 @@
 #include <algorithm>
 #include <numeric>
 
+#include "base/address.h"
 #include "base/text.h"
 #include "kinds/kinds.h"
+#include "scenarios/file/byzantine_claim.h"
 #include "scenarios/file/omnipaxos_claim.h"
 
 namespace paxoscope {
@@ -17,10 +19,21 @@ constexpr size_t kMaxTopics = 32;
 
 void StepReader::check_server(ServerId id, const TomlNode& node) {
   const auto name = [](ServerId server) { return std::string(1, static_cast<char>('A' + server - 1)); };
+  if (id == kClientAddressBase) return;  // A standing lie names all clients in this way.
+  if (is_client(id)) return check_client(id, node);
+  id = identity_of(id);
   if (id == 0 || exists(id)) return;
   std::string names;
   for (ServerId server : scenario_.world.servers) names += (names.empty() ? "" : ", ") + name(server);
   reader_.report(node, concat("there is no server ", name(id), " in this scenario (its servers are ", names, ")"));
+}
+
+void StepReader::check_client(ServerId address, const TomlNode& node) {
+  if (!signs_messages())
+    return reader_.report(node, concat("client ", server_label(address), " sends no messages of its own in this scenario's protocols; only PBFT's clients do"));
+  Claim claim;
+  claim.client = client_number(address);
+  check_claim(claim, node);
 }
 
 void StepReader::check_servers(ServerSet set, const TomlNode& node) {
@@ -100,10 +113,12 @@ void StepReader::read_focus(const TomlNode& table, ScenarioStep& step) {
   if (const auto name = reader_.string(table, "view")) {
     const auto* known = std::find(std::begin(kStepViewNames), std::end(kStepViewNames), name->text);
     if (known == std::end(kStepViewNames))
-      return reader_.report(*name->node, "'view' must be \"logs\", \"shadow log\", \"election\" or \"configurations\"");
+      return reader_.report(*name->node, "'view' must be \"logs\", \"shadow log\", \"election\", \"configurations\" or \"certificates\"");
     step.view = static_cast<StepView>(known - std::begin(kStepViewNames));
     if ((step.view == StepView::shadow_log || step.view == StepView::election) && !has_shadow_log)
       reader_.report(*name->node, concat("the view ", quote(name->text), " applies only to OmniPaxos"));
+    if (step.view == StepView::certificates && !signs_messages())
+      reader_.report(*name->node, concat("the view ", quote(name->text), " applies only to PBFT"));
   }
   if (const auto id = reader_.string(table, "future")) {
     const auto future = reader_.take(parse_future_id(id->text), *id->node);
@@ -199,7 +214,10 @@ void StepReader::read_action(const TomlString& text, std::vector<Action>& action
   check_server(action->a, *text.node);
   check_server(action->b, *text.node);
   for (ServerSet group : action->groups) check_servers(group, *text.node);
+  for (ServerSet group : action->twin_groups) check_servers(group, *text.node);
   for (const LinkEnds& link : action->more) check_servers(server_bit(link.a) | server_bit(link.b), *text.node);
+  check_server(action->lie.in_name_of, *text.node);
+  if (action->kind == ActionKind::propose && signs_messages()) ++added_clients_;  // It starts one if none is idle.
   if (action->kind == ActionKind::add_client) {
     ++added_clients_;
     if (asks_for_more(action->mix)) check_registers(*text.node, "this client's mix includes other operations");
@@ -221,6 +239,9 @@ void StepReader::check_claim(const Claim& claim, const TomlNode& node) {
 
 void StepReader::check_state(const StateClaim& claim, const TomlNode& node) {
   check_servers(named_servers(claim), node);
+  for (const ServerId address : {claim.from, claim.to})
+    if (is_client(address)) check_client(address, node);
+  if (needs_signatures(claim.kind) && !signs_messages()) reader_.report(node, quote(claim.written) + " applies only to PBFT");
   if (is_omnipaxos_claim(claim.kind) && !any_protocol([](const ProtocolInfo& p) { return p.traits.has_shadow_log; }))
     reader_.report(node, quote(claim.written) + " applies only to OmniPaxos");
   if (claim.kind == StateKind::answer) {

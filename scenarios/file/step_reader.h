@@ -42,7 +42,7 @@ class StepReader {
     return std::find(servers.begin(), servers.end(), id) != servers.end();
   }
   bool exists(ServerId id) const { return among(scenario_.world.servers, id); }
-  /// Reports a server that is not in the scenario; 0 is no server.
+  /// Reports a server, or a twin's server or a client, that is not in the scenario; 0 is no server.
   void check_server(ServerId id, const TomlNode& node);
   void check_servers(ServerSet set, const TomlNode& node);
   /// Registers can only be read and written.
@@ -64,7 +64,11 @@ class StepReader {
 
  private:
   void read_condition(const TomlString& text, Condition& target);
+  bool signs_messages() const {
+    return any_protocol([](const ProtocolInfo& protocol) { return protocol.traits.signs_messages; });
+  }
   StepPicture read_picture(const TomlNode& table);
+  void check_client(ServerId address, const TomlNode& node);
   void check_side(const TomlNode& node);
   void check_claim(const Claim& claim, const TomlNode& node);
   void check_state(const StateClaim& claim, const TomlNode& node);

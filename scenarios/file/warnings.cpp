@@ -3,11 +3,14 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "check/log_feasibility.h"
 #include "kinds/kinds.h"
 #include "protocols.h"
+#include "replica/byzantine_support.h"
 #include "scenarios/file/ignored_settings.h"
+#include "view/describe_text.h"
 #include "view/pseudo_code.h"
 #include "world/action_text.h"
 #include "world/initial_logs.h"
@@ -21,12 +24,15 @@ namespace {
 /// Compares one side of a scenario with what its protocol supports.
 class SupportCheck {
  public:
-  SupportCheck(const Scenario& scenario, const ProtocolInfo& protocol, std::vector<std::string>& warnings)
-      : scenario_(scenario), world_(scenario.world), protocol_(protocol), warnings_(warnings) {}
+  SupportCheck(const Scenario& scenario, const Protocol<Command>& protocol, std::vector<std::string>& warnings)
+      : scenario_(scenario), world_(scenario.world), protocol_(protocol.info()), warnings_(warnings) {
+    if (const ByzantineSupport* support = protocol.byzantine()) bounds_ = support->bounds(set_of(world_.servers), world_.byzantine);
+  }
 
   void check_side(Side side) {
     check_membership();
     check_quorums();
+    check_fault_bounds();
     check_election();
     check_replication();
     check_clients();
@@ -40,6 +46,7 @@ class SupportCheck {
       if (step.side != Side::both && step.side != side) continue;
       for (const Action& action : step.actions) check_action(action);
     }
+    check_marked_servers();
     for (const Expectation& expectation : scenario_.expectations) check_expectation(expectation);
   }
 
@@ -84,6 +91,12 @@ class SupportCheck {
       ignores(world_.write_quorum != 0, "write_quorum", "it needs every server's vote");
       return;
     }
+    if (protocol_.traits.signs_messages) {
+      const std::string instead = concat("its quorum size (", bounds_.quorum, " of ", servers, ") follows from 'tolerated' in [byzantine]");
+      ignores(world_.read_quorum != 0 && world_.read_quorum != bounds_.quorum, "read_quorum", instead);
+      ignores(world_.write_quorum != 0 && world_.write_quorum != bounds_.quorum, "write_quorum", instead);
+      return;
+    }
     if (!protocol_.traits.flexible_quorums) {
       const std::string instead = concat("it always uses a majority (", majority, " of ", servers, ")");
       ignores(world_.read_quorum != 0 && world_.read_quorum != majority, "read_quorum", instead);
@@ -106,9 +119,39 @@ class SupportCheck {
             concat("it uses ", servers + 1 - write, " of ", servers, " so that its quorums intersect"));
   }
 
+  void check_fault_bounds() {
+    const ByzantineOptions& options = world_.byzantine;
+    if (!protocol_.supports.byzantine) {
+      constexpr std::string_view kInstead = "it tolerates no Byzantine faults, so [byzantine] does not apply";
+      const ByzantineOptions& usual = defaults_.byzantine;
+      ignores(options.tolerated != usual.tolerated, "tolerated", kInstead);
+      ignores(options.checkpoint_interval != usual.checkpoint_interval, "checkpoint_interval", kInstead);
+      ignores(options.window != 2 * options.checkpoint_interval, "window", kInstead);
+      ignores(options.replies != usual.replies, "replies", kInstead);
+      return;
+    }
+    const size_t servers = world_.servers.size();
+    if (servers < 3 * bounds_.tolerated + 1)
+      warn(concat(protocol_.id, " needs ", 3 * bounds_.tolerated + 1, " servers to tolerate ", quantity(bounds_.tolerated, "Byzantine server"),
+                  ", but this cluster has ", servers, ", so progress is not guaranteed"));
+    if (bounds_.replies <= bounds_.tolerated)
+      warn(concat("a client accepts a result after ", quantity(bounds_.replies, "reply", "replies"), ", but needs f + 1 = ",
+                  bounds_.tolerated + 1, " to know that a correct server computed it"));
+  }
+
+  void check_marked_servers() {
+    if (count_of(marked_) <= bounds_.tolerated) return;
+    const std::string marks = concat("the script marks ", labels_of(marked_), " as Byzantine, but ", protocol_.id, " tolerates ");
+    warn(concat(marks, protocol_.traits.signs_messages ? concat("only ", bounds_.tolerated, " of ", world_.servers.size(), " servers")
+                                                       : "no Byzantine faults",
+                ", so safety is not guaranteed"));
+  }
+
   void check_election() {
     const SupportedOptions& supports = protocol_.supports;
-    ignores(world_.first_leader != 0 && !supports.first_leader, "first_leader", "it has no leader");
+    const bool rotates = protocol_.traits.signs_messages && protocol_.traits.rotates_leaders;
+    ignores(world_.first_leader != 0 && !supports.first_leader && !(rotates && world_.first_leader == world_.servers.front()), "first_leader",
+            rotates ? "its first server is always the first primary" : "it has no leader");
     ignores(supports.priorities && first_leader_is_outranked(world_), "first_leader",
             "'priorities' favours another server");
     ignores(world_.election_timeout_us != defaults_.election_timeout_us && !supports.election_timeout,
@@ -223,6 +266,9 @@ class SupportCheck {
             "it never reads the time of day; use 'rate' for clock drift");
     ignores(action.slows_kind() && lacks_message(action.text), text,
             concat("it sends no ", quote(action.text)));
+    if (action.kind == ActionKind::mark_byzantine || (action.kind == ActionKind::play_as && action.amount != 0)) marked_ |= server_bit(action.a);
+    ignores(action.standing && !action.text.empty() && lacks_message(action.text), text, concat("it sends no ", quote(action.text)));
+    if (contains(marked_, action.a)) return;  // A Byzantine server may forget anything.
     if (action.kind != ActionKind::wipe || !protocol_.traits.keeps_disks) return;
     const std::string server = action_text::letter(action.a);
     warn(concat("server ", server, " loses its disk in ", quote(text), ". ", protocol_.id,
@@ -278,6 +324,8 @@ class SupportCheck {
   const WorldConfig defaults_ = {};
   const ProtocolInfo& protocol_;
   std::vector<std::string>& warnings_;
+  FaultBounds bounds_;    ///< All zero for a protocol that tolerates no Byzantine faults.
+  ServerSet marked_ = 0;  ///< By the actions that have been checked so far.
 };
 
 /// A comparison shares these settings, so they are reported only if neither side uses them.
@@ -296,11 +344,11 @@ std::vector<std::string> scenario_warnings(const Scenario& scenario, std::string
   std::vector<std::string> warnings;
   const Protocol<Command>* left = find_protocol(protocol_id);
   if (left == nullptr) return warnings;
-  SupportCheck(scenario, left->info(), warnings).check_side(Side::left);
+  SupportCheck(scenario, *left, warnings).check_side(Side::left);
   const Protocol<Command>* right = nullptr;
   if (scenario.right)
     right = scenario.right->protocol.empty() ? left : find_protocol(scenario.right->protocol);
-  if (right != nullptr) SupportCheck(scenario, right->info(), warnings).check_side(Side::right);
+  if (right != nullptr) SupportCheck(scenario, *right, warnings).check_side(Side::right);
   check_optimizations(scenario.world, left->info(), (right != nullptr ? right : left)->info(), warnings);
   return warnings;
 }

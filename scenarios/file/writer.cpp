@@ -30,6 +30,7 @@ class Writer {
     network();
     options();
     optimizations();
+    byzantine();
     for (const Region& region : scenario_.world.regions) write_region(region);
     for (const ServerSettings& settings : scenario_.world.server_settings) write_server(settings);
     for (const ClientConfig& client : scenario_.world.clients) write_client(client);
@@ -159,6 +160,17 @@ class Writer {
     for (const OptimizationChoice& choice : scenario_.world.optimizations) key(choice.id.c_str(), choice.enabled ? "true" : "false");
   }
 
+  void byzantine() {
+    const ByzantineOptions& options = scenario_.world.byzantine;
+    const ByzantineOptions usual;
+    if (options == usual) return;
+    line("\n[byzantine]");
+    if (options.tolerated != 0) key("tolerated", std::to_string(options.tolerated));
+    if (options.checkpoint_interval != usual.checkpoint_interval) key("checkpoint_interval", std::to_string(options.checkpoint_interval));
+    if (options.window != 2 * options.checkpoint_interval) key("window", std::to_string(options.window));
+    if (options.replies != 0) key("replies", std::to_string(options.replies));
+  }
+
   void write_region(const Region& region) {
     line("\n[[region]]");
     text("name", region.name);
@@ -234,6 +246,7 @@ class Writer {
     topics("draws", lesson.hook->draws);
     topics("answer_draws", lesson.hook->answer_draws);
     list("without", lesson.hook->switches_off);
+    if (lesson.hook->servers != 0) key("servers", std::to_string(lesson.hook->servers));
     for (const ScenarioStep& step : lesson.hook->steps) write_step("lesson.hook.step", step);
   }
 

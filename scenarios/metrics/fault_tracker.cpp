@@ -46,6 +46,7 @@ std::string FaultTracker::describe_faults(const World& world) const {
     else if (host.disk.state() == DiskState::full)
       add(concat(server_label(host.id), "'s disk full"));
   }
+  for (const ServerId server : servers_in(world.marked())) add(concat(server_label(server), " Byzantine"));
   if (lossy) add("Packet loss");
   if (slow) add("Slow links");
   return label;

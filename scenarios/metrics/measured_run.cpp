@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "scenarios/run/event_loop.h"
+#include "world/traitors.h"
 
 namespace paxoscope {
 namespace {
@@ -11,15 +12,17 @@ namespace {
 /// Message ids depend on the seed, so this refers to the newest message of the same type on the same link.
 Action with_message_named(const World& world, Action action) {
   if (action.message_id == 0) return action;
-  for (const World::Flight* flight : world.flights()) {
-    if (flight->info.id != action.message_id) continue;
-    action.text = type_of(world.protocol().label(flight->message));
-    action.a = flight->info.from;
-    action.b = flight->info.to;
+  const auto name = [&](const FlightInfo& info, const Envelope& message) {
+    if (info.id != action.message_id) return;
+    action.text = type_of(world.protocol().label(message));
+    action.a = info.from;
+    action.b = info.to;
     action.message_id = 0;
     action.more_messages.clear();
-    break;
-  }
+  };
+  for (const World::Flight* flight : world.flights()) name(flight->info, flight->message);
+  if (const Traitors* traitors = world.traitors())
+    for (const TrayMessage& held : traitors->tray()) name(held.info, held.message);
   return action;
 }
 
@@ -95,6 +98,7 @@ RunMetrics MeasuredRun::metrics(TimeUs window_us) const {
   metrics.truncated = at_limit();
   metrics.faults = faults_.intervals(end_us);
   metrics.leader_changes = state_.progress.elected_leader_changes();
+  metrics.peer_messages = state_.peer_messages;
   return metrics;
 }
 

@@ -48,6 +48,13 @@ constexpr MetricDefinition kMetricDefinitions[] = {
      [](const RunMetrics& run) -> int64_t { return run.downtime_us; }},
     {"leader_changes", "Leader changes", "How often leadership moved to a different server.",
      MetricUnit::count, [](const RunMetrics& run) -> int64_t { return run.leader_changes; }},
+    {"messages_per_op", "Messages per op",
+     "Messages between servers for each completed operation, rounded. Heartbeats do not count.",
+     MetricUnit::per_operation,
+     [](const RunMetrics& run) -> int64_t {
+       const auto completed = static_cast<int64_t>(run.total.completed);
+       return completed == 0 ? 0 : rounded_quotient(static_cast<int64_t>(run.peer_messages), completed);
+     }},
 };
 
 }  // namespace
@@ -95,15 +102,16 @@ std::span<const MetricDefinition> metric_definitions() {
 
 MetricSpread spread_of(const MetricDefinition& metric, std::span<const RunMetrics> runs) {
   std::vector<int64_t> values;
+  const bool needs_operation = metric.unit == MetricUnit::latency || metric.unit == MetricUnit::per_operation;
   for (const RunMetrics& run : runs)
-    if (metric.unit != MetricUnit::latency || run.total.completed > 0) values.push_back(metric.read(run));
+    if (!needs_operation || run.total.completed > 0) values.push_back(metric.read(run));
   if (values.empty()) return {};
   std::sort(values.begin(), values.end());
   return {values.size(), values[(values.size() - 1) / 2], values.front(), values.back()};
 }
 
 std::string format_metric(MetricDefinition::Unit unit, int64_t value) {
-  if (unit == MetricUnit::count) {
+  if (unit == MetricUnit::count || unit == MetricUnit::per_operation) {
     std::string digits = concat(value);
     for (size_t end = digits.size(); end > 3; end -= 3) digits.insert(end - 3, ",");
     return digits;

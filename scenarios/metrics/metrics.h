@@ -50,6 +50,7 @@ struct RunMetrics {
   LatencyStats total;
   TimeUs downtime_us = 0;       ///< The longest time without a completed operation while one was waiting.
   uint32_t leader_changes = 0;  ///< How often leadership moved to a different server.
+  uint64_t peer_messages = 0;   ///< The messages that servers sent to each other, apart from heartbeats.
 };
 
 /// One protocol's results, for consecutive seeds.
@@ -64,11 +65,12 @@ RunMetrics measure_history(const History& history, TimeUs end_us, TimeUs window_
 
 /// A figure that describes a whole run.
 struct MetricDefinition {
-  enum class Unit : uint8_t { count, latency, duration };
+  enum class Unit : uint8_t { count, latency, duration, per_operation };
   const char* key;  ///< Its name in JSON and JavaScript.
   const char* name;
   const char* definition;
-  Unit unit;  ///< A latency exists only if an operation completed. Times are in microseconds.
+  /// A latency or a count per operation exists only if an operation completed. Times are in microseconds.
+  Unit unit;
   int64_t (*read)(const RunMetrics&);
 };
 std::span<const MetricDefinition> metric_definitions();

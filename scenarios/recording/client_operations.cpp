@@ -52,7 +52,7 @@ Result<uint64_t> complete_horizon(std::span<const TracePart> parts, const Server
     covered |= own;
 
     // Events that are lost, in a gap or after the end, may follow directly on their server's last line.
-    std::array<uint64_t, kMaxServerId + 1> last_orders{};
+    std::array<uint64_t, kMaxTraceAddress + 1> last_orders{};
     uint64_t last_order = 0;
     for (size_t position = 0; position < lines.size(); ++position) {
       const TraceLine& line = lines[position];

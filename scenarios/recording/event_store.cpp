@@ -1,5 +1,6 @@
 #include "scenarios/recording/event_store.h"
 
+#include "base/address.h"
 #include "base/text.h"
 #include "scenarios/recording/line_titles.h"
 
@@ -45,8 +46,12 @@ void EventStore::add_header(const TraceHeader& header) {
 
 void EventStore::add_line(const TraceLine& line, size_t part, TimeUs time_us, std::optional<uint64_t> order) {
   if (!line.same_step) begin_event(line, time_us);
-  for (const ServerId server : servers_in(server_bit(line.server) | server_bit(line.peer)))
-    servers_.try_emplace(server);
+  for (const ServerId address : {line.server, line.peer}) {
+    if (is_client(address))
+      clients_ = std::max(clients_, client_number(address));
+    else if (address != 0)
+      for (const ServerId server : {identity_of(address), address}) servers_.try_emplace(server);
+  }
   notice_discontinuity(line, part);
   const std::string headline = apply(line, order);
   if (line.title != 0) searched_text_.append(texts_.shown(line.title)) += '\n';
@@ -66,7 +71,7 @@ void EventStore::begin_event(const TraceLine& line, TimeUs time_us) {
 
 /// Handles lines that are missing before this one.
 void EventStore::notice_discontinuity(const TraceLine& line, size_t part) {
-  if (line.server == 0) return;
+  if (line.server == 0 || is_client(line.server)) return;
   const bool heard = contains(heard_, line.server);
   const bool other_part = std::exchange(parts_[line.server], part) != part && heard;
   heard_ |= server_bit(line.server);
@@ -118,6 +123,10 @@ std::string EventStore::apply(const TraceLine& line, std::optional<uint64_t> ord
     case LineKind::resume:
       set_stopped(line.server, {});
       break;
+    case LineKind::byzantine:
+      byzantine_.set(last_event(), byzantine_.latest() | server_bit(line.server));
+      timeline_.mark(MarkKind::action, last_event(), line.server, plain_title(line, texts_, names()));
+      break;
     case LineKind::link:
       timeline_.change_link(line.server, line.peer, line.up);
       break;
@@ -152,7 +161,7 @@ std::string EventStore::apply_state(const TraceLine& line) {
   for (const auto& [key, value] : report.registers) timeline_.add_epoch(value.epoch);
 
   if (after.leads && after.leads != before.leads) stops_here(StepUnit::leader);
-  if (after.decided > highest_decided_) {
+  if (after.decided > highest_decided_ && !contains(byzantine_.latest(), line.server)) {
     highest_decided_ = after.decided;
     stops_here(StepUnit::decided);
     timeline_.mark(MarkKind::decided, now, line.server, std::to_string(after.decided));

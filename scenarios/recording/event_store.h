@@ -52,6 +52,10 @@ class EventStore {
   [[nodiscard]] const std::map<ServerId, ServerHistory>& servers() const { return servers_; }
   /// Returns the servers that have written at least one line.
   [[nodiscard]] ServerSet heard() const { return heard_; }
+  /// Returns the servers that are Byzantine after `event`.
+  [[nodiscard]] ServerSet byzantine(uint64_t event) const { return byzantine_.at(event); }
+  /// Returns the highest number of a client that sends or receives messages of its own.
+  [[nodiscard]] uint32_t clients() const { return clients_; }
   [[nodiscard]] std::string address(ServerId server) const { return texts_.shown(addresses_[server]); }
   [[nodiscard]] const RecordedTimeline& timeline() const { return timeline_; }
   [[nodiscard]] const ClientOperations& operations() const { return operations_; }
@@ -82,9 +86,11 @@ class EventStore {
   std::vector<RecordedNote> notes_;
   std::string searched_text_;
   std::map<ServerId, ServerHistory> servers_;
-  std::array<TextId, kMaxServerId + 1> addresses_{};
-  std::array<size_t, kMaxServerId + 1> parts_{};  ///< The part of each server's last line.
+  std::array<TextId, kMaxTraceAddress + 1> addresses_{};
+  std::array<size_t, kMaxTraceAddress + 1> parts_{};  ///< The part of each server's last line.
   ServerSet heard_ = 0;
+  Versioned<ServerSet> byzantine_;
+  uint32_t clients_ = 0;
   ServerSet in_gap_ =
       0;  ///< The servers whose last line is a gap, which their next line need not count again.
   RecordedTimeline timeline_{texts_};

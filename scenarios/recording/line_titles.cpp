@@ -86,6 +86,8 @@ std::string plain_title(const TraceLine& line, const TextPool& texts, const Serv
                     texts.shown(line.text));
     case LineKind::resume:
       return subject + " is back";
+    case LineKind::byzantine:
+      return subject + " is Byzantine from now on";
     case LineKind::link:
       return concat("The link from ", server, " to ", names.of(line.peer),
                     line.up ? " is restored" : " is cut");

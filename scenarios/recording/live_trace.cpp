@@ -54,6 +54,16 @@ traces::TraceLine traced_operation(const HistoryEvent& event, traces::TextPool& 
   return traces::answer_event(id, response, texts);
 }
 
+/// Returns whether the run has, or will have, anything that version 1 of the format cannot express.
+bool needs_byzantine_format(const Run& run) {
+  const auto marks = [](const Action& action) {
+    return action.kind == ActionKind::mark_byzantine || action.kind == ActionKind::play_as;
+  };
+  for (const ScenarioStep& step : run.scenario().steps)
+    if (std::ranges::any_of(step.actions, marks)) return true;
+  return run.world().traits().signs_messages || std::ranges::any_of(run.journal(), marks, &JournalEntry::action);
+}
+
 }  // namespace
 
 void write_live_trace(Run& run, const std::function<void(const std::string&)>& write, uint64_t first) {
@@ -83,7 +93,10 @@ std::string LiveTraceWriter::lines(const Run& run) {
   const OriginRecord& origin = run.timeline().origins[run.event()];
   const bool may_affect_all =
       step_ == 0 || origin.kind == EventKind::action || origin.kind == EventKind::script;
-  if (may_affect_all) write_links(world);
+  if (may_affect_all) {
+    write_marks(world);
+    write_links(world);
+  }
   for (const World::Host& host : world.hosts())
     if (may_affect_all || host.id == world.touched()) write_server(world, host);
   for (const NoteView& note : event.notes)
@@ -101,6 +114,7 @@ void LiveTraceWriter::begin(const Run& run, const World& world) {
   traces::TraceHeader header = traces::header_for(world.protocol().info(), texts_);
   header.title = texts_.intern(run.scenario().title);
   for (const World::Host& host : world.hosts()) header.servers |= server_bit(host.id);
+  if (needs_byzantine_format(run)) header.version = traces::kByzantineFormatVersion;
   header.complete = run.event() == 0;
   text_ = traces::header_line(header, texts_);
   if (!header.complete) history_written_ = world.history().length();
@@ -126,13 +140,19 @@ void LiveTraceWriter::write_cause(const Run& run) {
   });
 }
 
+void LiveTraceWriter::write_marks(const World& world) {
+  for (const ServerId server : servers_in(world.marked() & ~byzantine_))
+    write(server, traces::plain_event(traces::LineKind::byzantine));
+  byzantine_ = world.marked();
+}
+
 void LiveTraceWriter::write_links(const World& world) {
   for (const World::Host& from : world.hosts())
     for (const World::Host& to : world.hosts()) {
       if (from.id == to.id) continue;
       const bool up = world.link(from.id, to.id).up;
-      if (up != contains(cut_links_[from.id], to.id)) continue;
-      cut_links_[from.id] ^= server_bit(to.id);
+      const std::pair link(from.id, to.id);
+      if (up ? cut_links_.erase(link) == 0 : !cut_links_.insert(link).second) continue;
       traces::TraceLine event = traces::plain_event(traces::LineKind::link);
       event.peer = to.id;
       event.up = up;
@@ -226,32 +246,45 @@ void LiveTraceWriter::add_changed_entries(const ServerView& view, LogIndex first
 
 void LiveTraceWriter::write_messages(const Run& run, const World& world) {
   const std::vector<ArrowRecord>& arrows = run.timeline().arrows;
-  std::vector<const World::Flight*> flights;
-  for (; arrows_written_ < arrows.size() && arrows[arrows_written_].sent_event <= run.event();
-       ++arrows_written_) {
+  std::vector<size_t> unsent;
+  std::erase_if(in_tray_, [&](size_t position) {
+    const bool is_released = arrows[position].released_event == run.event();
+    if (is_released) unsent.push_back(position);
+    return is_released;
+  });
+  for (; arrows_written_ < arrows.size() && arrows[arrows_written_].sent_event <= run.event(); ++arrows_written_) {
     const ArrowRecord& arrow = arrows[arrows_written_];
     const bool ended = arrow.fate != MessageFate::flying && arrow.end_event <= run.event();
-    const bool sent_now = arrow.sent_event == run.event();
-    if (ended && !sent_now) continue;  // It precedes the trace.
-    if (flights.empty()) flights = world.flights();
-    const auto flight = std::find_if(flights.rbegin(), flights.rend(), [&arrow](const World::Flight* one) {
-      return one->info.id == arrow.message_id;
-    });
-    MessageView message;
-    if (flight != flights.rend()) message = describe(world.protocol(), (*flight)->info, (*flight)->message);
-    traces::TraceLine event = traces::send_event(
-        {concat(arrow.message_id), arrow.from, arrow.to, type_of(arrow), arrow.epoch}, texts_);
-    traces::add_description(arrow.family, message.value, event, texts_);
-    // A copy that an action makes of a message in flight was not sent by the server.
-    const bool by_server = sent_now && world.touched() == arrow.from;
-    if (by_server && world.traits().keeps_disks)
-      traces::add_persistence_claim(arrow.traits.persisted, message.acknowledged, event);
-    write(arrow.from, std::move(event));
-    if (ended)
-      write_drop(arrow);
-    else
-      flying_.push_back(arrows_written_);
+    if (!ended || arrow.sent_event == run.event()) unsent.push_back(arrows_written_);  // Else it precedes the trace.
   }
+  if (unsent.empty()) return;
+  const std::vector<const World::Flight*> flights = world.flights();
+  for (const size_t position : unsent) write_send(run, position, flights);
+}
+
+void LiveTraceWriter::write_send(const Run& run, size_t position, std::span<const World::Flight* const> flights) {
+  const World& world = run.world();
+  const ArrowRecord& arrow = run.timeline().arrows[position];
+  const bool ended = arrow.fate != MessageFate::flying && arrow.end_event <= run.event();
+  const auto flight = std::find_if(flights.rbegin(), flights.rend(), [&arrow](const World::Flight* one) {
+    return one->info.id == arrow.message_id;
+  });
+  if (arrow.tray == TrayState::waiting || arrow.tray == TrayState::withheld || (flight == flights.rend() && !ended))
+    return in_tray_.push_back(position);
+  MessageView message;
+  if (flight != flights.rend()) message = describe(world.protocol(), (*flight)->info, (*flight)->message);
+  traces::TraceLine event = traces::send_event(
+      {concat(arrow.message_id), arrow.from, arrow.to, type_of(arrow), arrow.epoch}, texts_);
+  traces::add_description(arrow.family, message.value, event, texts_);
+  // A copy that an action makes of a message in flight was not sent by the server.
+  const bool by_server = arrow.sent_event == run.event() && world.touched() == arrow.from;
+  if (by_server && world.traits().keeps_disks)
+    traces::add_persistence_claim(arrow.traits.persisted, message.acknowledged, event);
+  write(arrow.from, std::move(event));
+  if (ended)
+    write_drop(arrow);
+  else
+    flying_.push_back(position);
 }
 
 void LiveTraceWriter::write_drop(const ArrowRecord& arrow) {

@@ -4,6 +4,8 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -34,11 +36,14 @@ class LiveTraceWriter {
   };
   void begin(const Run& run, const World& world);
   void write_cause(const Run& run);
+  void write_marks(const World& world);
   void write_links(const World& world);
   void write_server(const World& world, const World::Host& host);
   void add_changed_entries(const ServerView& view, LogIndex first, Reported& reported,
                            traces::StateReport& state);
   void write_messages(const Run& run, const World& world);
+  /// Writes the send of the arrow at `position`, unless the message is still in a traitor's tray.
+  void write_send(const Run& run, size_t position, std::span<const World::Flight* const> flights);
   void write_drop(const ArrowRecord& arrow);
   void write_operations(const History& history);
   void write(ServerId server, traces::TraceLine event);
@@ -52,8 +57,10 @@ class LiveTraceWriter {
   TimeUs time_us_ = 0;
   std::string title_;  ///< Goes into the event's first line.
   std::map<ServerId, Reported> servers_;
-  std::map<ServerId, ServerSet> cut_links_;
-  std::vector<size_t> flying_;  ///< Positions among the timeline's arrows.
+  std::set<std::pair<ServerId, ServerId>> cut_links_;
+  ServerSet byzantine_ = 0;
+  std::vector<size_t> in_tray_;  ///< Like `flying_`. Their sends are written when they leave the tray.
+  std::vector<size_t> flying_;   ///< Positions among the timeline's arrows.
   size_t arrows_written_ = 0;
   uint64_t history_written_ = 0;
   bool history_ended_ = false;

@@ -1,5 +1,6 @@
 #include "scenarios/recording/recorded_observation.h"
 
+#include "base/address.h"
 #include "base/text.h"
 #include "protocols.h"
 #include "scenarios/recording/line_titles.h"
@@ -225,6 +226,7 @@ Observation observe_recorded(const EventStore& store, uint64_t event, const LogW
   if (const auto* known = find_protocol(seen.protocol); known != nullptr) {
     seen.kind = known->info().kind;
     seen.has_log = known->info().traits.has_log;
+    seen.byzantine.is_signed = known->info().traits.signs_messages;
     seen.decides_one_value = known->info().traits.decides_one_value;
   } else {
     seen.has_log = std::all_of(store.servers().begin(), store.servers().end(),
@@ -234,11 +236,15 @@ Observation observe_recorded(const EventStore& store, uint64_t event, const LogW
   seen.time_us = seen.event.time_us;
   seen.window_first = window.first;
   ConfigurationView& configuration = seen.configurations.emplace_back();
+  seen.byzantine.marked = store.byzantine(event);
   for (const auto& [id, history] : store.servers()) {
+    if (is_twin(id) && history.state().at(event).reported_us < 0) continue;  // It has not started yet.
     seen.servers.push_back(describe_reported_server(store, id, event, window, seen.has_log));
-    seen.chosen_length = std::max(seen.chosen_length, seen.servers.back().decided_index);
-    configuration.members.push_back(id);
+    if (!contains(seen.byzantine.marked, id))
+      seen.chosen_length = std::max(seen.chosen_length, seen.servers.back().decided_index);
+    if (!is_twin(id)) configuration.members.push_back(id);
   }
+  for (uint32_t number = 1; number <= store.clients(); ++number) seen.clients.emplace_back().number = number;
   mark_old_leaders(seen.servers);
   seen.messages = store.timeline().messages(event, seen.words);
   add_story_message(store, event, seen);

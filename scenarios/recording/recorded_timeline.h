@@ -56,7 +56,7 @@ class RecordedTimeline {
   std::vector<uint64_t> held_;                  ///< The messages that were held since extend_held().
   std::set<Epoch> epochs_;
   /// For each server: one more than the position of its open span, or 0.
-  std::array<size_t, kMaxServerId + 1> open_leaders_{}, open_downs_{};
+  std::array<size_t, kMaxTraceAddress + 1> open_leaders_{}, open_downs_{};
   std::map<std::pair<ServerId, ServerId>, Versioned<bool>> cuts_;
   size_t cut_links_ = 0;
 };

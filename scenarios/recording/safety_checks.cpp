@@ -46,7 +46,9 @@ void SafetyChecks::add_header(const TraceHeader& header) {
 }
 
 std::vector<Violation> SafetyChecks::add(uint64_t event, const TraceLine& line, size_t part) {
-  forget_what_may_have_changed(line, part);
+  if (line.kind == LineKind::byzantine) byzantine_ |= server_bit(line.server);
+  const bool is_checked = line.server <= kMaxServerId && !contains(byzantine_, line.server);
+  if (is_checked) forget_what_may_have_changed(line, part);
   std::vector<Violation> found;
   const auto report = [&](std::optional<Violation> violation) {
     if (violation && failed_.size() < kMaxFailedChecks && failed_.insert(violation->check).second)
@@ -54,6 +56,11 @@ std::vector<Violation> SafetyChecks::add(uint64_t event, const TraceLine& line, 
   };
   report(take_test_finding(event, line));
   if (part < tested_parts_.size() && tested_parts_[part]) return found;
+  if (line.violation)
+    report(Violation{texts_.shown(line.name),
+                     concat("The simulator reported: ", texts_.shown(line.text, TextPool::kMaxNoteBytes)),
+                     {event}});
+  if (!is_checked) return found;
   if (line.state && line.state->inferred) {
     forget(line.server);
     return found;
@@ -66,10 +73,6 @@ std::vector<Violation> SafetyChecks::add(uint64_t event, const TraceLine& line, 
   }
   report(check_persistence(event, line));
   if (rules_.one_vote) report(votes_.add(event, line, state));
-  if (line.violation)
-    report(Violation{texts_.shown(line.name),
-                     concat("The simulator reported: ", texts_.shown(line.text, TextPool::kMaxNoteBytes)),
-                     {event}});
   return found;
 }
 

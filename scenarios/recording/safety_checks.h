@@ -82,6 +82,7 @@ class SafetyChecks {
   std::map<Epoch, Witness> leaders_;
   VoteCheck votes_{names_};
   LogChecks logs_{texts_, words_, rules_, names_};
+  ServerSet byzantine_ = 0;  ///< Nothing that these servers or their twins report is checked.
   uint64_t claims_checked_ = 0;
   std::set<std::string> failed_;  ///< The ids of the checks that have had a violation.
   /// For each part: a test wrote it. Its state is partly guessed, so only the test's own verdict counts.

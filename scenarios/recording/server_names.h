@@ -14,14 +14,17 @@ class ServerNames {
   /// A server keeps its first name, and no two servers share one.
   void add(const TraceHeader& header, const TextPool& texts) {
     for (const auto& [server, name] : header.names)
-      if (names_[server].empty() && std::find(names_.begin(), names_.end(), texts.raw(name)) == names_.end())
+      if (server != 0 && names_[server].empty() &&
+          std::find(names_.begin(), names_.end(), texts.raw(name)) == names_.end())
         names_[server] = texts.raw(name);
   }
 
   /// Returns the name that a header gives the server, or "".
-  [[nodiscard]] const std::string& given(ServerId server) const { return names_[server]; }
+  [[nodiscard]] const std::string& given(ServerId server) const {
+    return names_[server <= kMaxServerId ? server : 0];
+  }
   [[nodiscard]] std::string of(ServerId server) const {
-    return names_[server].empty() ? server_label(server) : names_[server];
+    return given(server).empty() ? server_label(server) : names_[server];
   }
   /// Returns "S0, S2".
   [[nodiscard]] std::string list(ServerSet servers) const {

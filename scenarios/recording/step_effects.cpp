@@ -47,7 +47,7 @@ std::string step_effects(const EventStore& store, uint64_t event) {
       append_effect(text, test->rule.empty() && text.empty() ? test->verdict : test->rule);
   }
   const ServerId server = store.timeline().timeline().origins[event].server;
-  if (!text.empty() || !store.test().from_test() || server == 0) return text;
+  if (!text.empty() || !store.test().from_test() || !store.servers().contains(server)) return text;
   const Versioned<ServerState>& state = store.servers().at(server).state();
   const std::string change =
       state_change(store.names().of(server), state.at(event - 1), state.at(event), store.words());

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/address.h"
 #include "base/quantity.h"
 #include "base/text.h"
 #include "view/describe_text.h"
@@ -31,7 +32,7 @@ LinkCount count_links(const Observation& seen) {
   for (const ServerView& a : seen.servers) {
     bool all = true;
     for (const ServerView& b : seen.servers) {
-      if (a.id == b.id) continue;
+      if (identity_of(a.id) == identity_of(b.id)) continue;
       const bool both = is_up(a.id, b.id) && is_up(b.id, a.id);
       all = all && both;
       if (a.id < b.id) ++(both ? count.up : count.cut);
@@ -50,7 +51,12 @@ std::string links_as_subject(const Action& action) {
 
 std::string partition_headline(const Action& action) {
   std::string groups;
-  for (const ServerSet group : action.groups) groups += concat(groups.empty() ? "" : " | ", labels_of(group));
+  for (size_t i = 0; i < action.groups.size(); ++i) {
+    std::string names = action.groups[i] == 0 ? "" : labels_of(action.groups[i]);
+    for (const ServerId server : servers_in(i < action.twin_groups.size() ? action.twin_groups[i] : 0))
+      names += concat(names.empty() ? "" : ", ", server_label(twin_address(server)));
+    groups += concat(groups.empty() ? "" : " | ", names);
+  }
   return concat("The network is partitioned: ", groups, ".");
 }
 
@@ -207,7 +213,8 @@ StepSentences action_sentences(const Action& action, const MessageView* message,
     case ActionKind::cut:
       return cut(links_as_subject(action) + " cut.");
     case ActionKind::isolate:
-      return cut(concat("Server ", server, " is cut off from all the others."));
+      return cut(is_client(action.a) ? concat("Client ", server, " is cut off from every server.")
+                                     : concat("Server ", server, " is cut off from all the others."));
     case ActionKind::partition:
       return cut(partition_headline(action));
     case ActionKind::only:

@@ -10,6 +10,7 @@
 #include "scenarios/run/analysis/log_conflicts.h"
 #include "view/difference.h"
 #include "view/fields.h"
+#include "view/lookup.h"
 #include "view/variables.h"
 #include "world/describe.h"
 #include "world/state_changes.h"
@@ -22,7 +23,7 @@ void add_client_activity(const World& before, const World& after, EventParts& pa
   const History& history = after.history();
   for (uint64_t at = before.history().length() + 1; at <= history.length(); ++at) {
     parts.clients.push_back(history.at(at));
-    if (parts.info.kind == EventKind::client && !history.at(at).ends())
+    if (parts.info.kind == EventKind::client && !history.at(at).ends() && !is_client(parts.info.server))
       parts.info.server = history.at(at).server;
   }
   const FutureTable& futures = after.futures();
@@ -84,6 +85,21 @@ uint64_t cause_of_restarted_timer(const Timeline& timeline, const EventParts& pa
   return 0;
 }
 
+void mark_new_votes(ServerView& server, const ServerView& old) {
+  for (CertificateView& certificate : server.certificates) {
+    const auto was = std::find_if(old.certificates.begin(), old.certificates.end(), [&](const CertificateView& one) {
+      return one.kind == certificate.kind && one.index == certificate.index && one.epoch == certificate.epoch;
+    });
+    for (VoteView& vote : certificate.votes) {
+      const auto is_same = [&](const VoteView& one) { return one.signer == vote.signer && one.request == vote.request; };
+      const auto count = [&](const CertificateView& in) { return std::count_if(in.votes.begin(), in.votes.end(), is_same); };
+      // Votes are listed in order of arrival, so of several equal ones it is the last that are new.
+      const auto earlier = std::count_if(certificate.votes.data(), &vote, is_same);
+      vote.changed = was == old.certificates.end() || earlier >= count(*was);
+    }
+  }
+}
+
 /// Marks the fields, rows and cells of `seen` that differ from `before`, and records their old values.
 void mark_changed_values(Observation& seen, const Observation& before) {
   for (StoreView& store : seen.stores)
@@ -94,9 +110,10 @@ void mark_changed_values(Observation& seen, const Observation& before) {
           for (const StoreView::Row& was : old.rows)
             if (was.key == row.key) row.old = was.value;
         }
-  for (size_t i = 0; i < seen.servers.size() && i < before.servers.size(); ++i) {
-    ServerView& server = seen.servers[i];
-    const ServerView& old = before.servers[i];
+  for (ServerView& server : seen.servers) {
+    if (server_of(before, server.id) == nullptr) continue;
+    const ServerView& old = *server_of(before, server.id);
+    mark_new_votes(server, old);
     for (Field& field : server.fields)
       for (const Field& was : old.fields)
         if (same_field(was, field) && !(was.value == field.value)) field.old = was.value;
@@ -109,7 +126,7 @@ void mark_changed_values(Observation& seen, const Observation& before) {
     for (LogCell& cell : server.cells) {
       const LogCell* was = cell_at(old, cell.index);
       cell.changed = was == nullptr || was->attempt_id != cell.attempt_id || was->state != cell.state ||
-                     was->epoch != cell.epoch;
+                     was->epoch != cell.epoch || was->phase != cell.phase;
     }
   }
 }
@@ -141,8 +158,7 @@ void Describer::mark_lost(Observation& seen) const {
   const Timeline& timeline = simulation_.timeline();
   const std::vector<OriginRecord>& origins = timeline.origins;
   const std::vector<TimeUs>& times = timeline.event_times_us;
-  for (size_t position = 0; position < seen.servers.size(); ++position) {
-    ServerView& server = seen.servers[position];
+  for (ServerView& server : seen.servers) {
     if (server.status != ServerStatus::down) continue;
     // Several actions can share a crash's time, so find the last one before which the server was running.
     for (auto span = timeline.downs.rbegin(); span != timeline.downs.rend() && server.discarded.empty();
@@ -156,7 +172,11 @@ void Describer::mark_lost(Observation& seen) const {
             (origins[at].kind != EventKind::action && origins[at].kind != EventKind::script))
           continue;
         auto [known, added] = before_crash_.try_emplace(at);
-        if (added) known->second = describe(simulation_.state_at(at - 1).world, {1, 0}).servers[position];
+        if (added) {
+          const Observation earlier = describe(simulation_.state_at(at - 1).world, {1, 0});
+          const ServerView* running = server_of(earlier, server.id);
+          known->second = running != nullptr ? *running : server;
+        }
         if (known->second.status == ServerStatus::down) continue;
         list_discarded(server, known->second);
         break;

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "scenarios/run/action_sentences.h"
+#include "scenarios/run/byzantine_sentences.h"
 #include "view/describe_text.h"
 #include "view/spoken.h"
 #include "world/describe.h"
@@ -16,6 +17,16 @@ namespace {
 
 bool is_performed(const EventInfo& info) {
   return info.kind == EventKind::action || info.kind == EventKind::script;
+}
+
+bool performs_byzantine_action(const EventInfo& info) {
+  return is_performed(info) && is_byzantine_action(info.action.kind);
+}
+
+/// Returns whether a client that sends messages of its own takes a step.
+bool is_client_step(const EventInfo& info) {
+  const ActionKind kind = info.action.kind;
+  return is_client(info.server) && (!is_performed(info) || kind == ActionKind::propose || kind == ActionKind::fire || kind == ActionKind::deliver);
 }
 
 bool performs(const EventInfo& info, ActionKind kind) {
@@ -32,6 +43,10 @@ std::optional<MessageView> message_named_by(const Action& action, const World& w
     if (flight->info.from == action.a && flight->info.to == action.b &&
         type_of(world.protocol().label(flight->message)) == action.text)
       newest = describe(world.protocol(), flight->info, flight->message);
+  if (newest || world.traitors() == nullptr) return newest;
+  for (const MessageView& held : describe(world, {1, 0}).messages)
+    if (action.message_id != 0 ? held.id == action.message_id : held.from == action.a && held.to == action.b && type_of(held) == action.text)
+      newest = held;
   return newest;
 }
 
@@ -188,14 +203,20 @@ void add_resolved_futures(const EventParts& parts, std::vector<std::string>& rea
 
 StepSentences event_sentences(const EventParts& parts, const Observation& after) {
   StepSentences sentences = parts.sentences;
-  if (!sentences.headline.empty()) {
+  if (performs_byzantine_action(parts.info)) {
+    sentences = byzantine_action_sentences(parts, after);
+  } else if (!sentences.headline.empty()) {
     add_trigger(parts, sentences);
+  } else if (is_client_step(parts.info)) {
+    sentences = signing_client_sentences(parts, after);
+    sentences.reasons.insert(sentences.reasons.end(), parts.sentences.reasons.begin(), parts.sentences.reasons.end());
   } else {
     sentences = plain_sentences(parts, after);
     add_plain_effects(parts, sentences.reasons);
     sentences.reasons.insert(sentences.reasons.end(), parts.sentences.reasons.begin(),
                              parts.sentences.reasons.end());
   }
+  if (after.byzantine.marked != 0 && !performs_byzantine_action(parts.info) && !parts.chatter) add_lie_sentences(parts, sentences.reasons);
   if (after.has_shadow_log) add_resolved_futures(parts, sentences.reasons);
   add_outcomes(parts, sentences.reasons);
   if (!sentences.reasons.empty()) return sentences;
@@ -215,6 +236,8 @@ std::string subtitle_of(const Observation& after) {
     if (server.status == ServerStatus::up) continue;
     text += concat("; ", server_label(server.id), server.status == ServerStatus::down ? " is down" : " is paused");
   }
+  if (after.byzantine.marked != 0)
+    text += concat("; ", spoken_servers(after.byzantine.marked), count_of(after.byzantine.marked) == 1 ? " is" : " are", " Byzantine");
   return text;
 }
 
@@ -233,18 +256,21 @@ void explain_event(EventParts& parts, const World& before, const World& after, c
   if (!parts.arrived && is_performed(parts.info)) parts.arrived = message_named_by(parts.info.action, before);
   const std::vector<const World::Flight*> flights = after.flights();
   for (const MessageView& message : parts.sent)
-    if (std::none_of(flights.begin(), flights.end(),
+    if (message.tray == TrayState::sent &&
+        std::none_of(flights.begin(), flights.end(),
                      [&](const World::Flight* flight) { return flight->info.id == message.id; }))
       parts.lost.push_back(message);
 
   const World::Host* host = after.host(after.touched());
   const bool takes_step = host != nullptr && host->status == ServerStatus::up && !parts.moment &&
-                          !performs(parts.info, ActionKind::add_spare);
-  if (!takes_step) return;
-  const HistoryEvent* request = client_request(parts);
-  const StepFacts facts({before, after, parts.arrived ? &*parts.arrived : nullptr, parts.sent,
-                         request != nullptr ? &request->command : nullptr});
-  parts.sentences = narrate_step(after.protocol().info().narration, lines, facts);
+                          !performs(parts.info, ActionKind::add_spare) && !performs_byzantine_action(parts.info);
+  if (!takes_step && !is_client_step(parts.info)) return;
+  if (takes_step) {
+    const HistoryEvent* request = client_request(parts);
+    const StepFacts facts({before, after, parts.arrived ? &*parts.arrived : nullptr, parts.sent,
+                           request != nullptr ? &request->command : nullptr});
+    parts.sentences = narrate_step(after.protocol().info().narration, lines, facts);
+  }
   if (std::string disabled = disabled_rule_sentence(code, lines); !disabled.empty()) {
     std::vector<std::string>& reasons = parts.sentences.reasons;
     reasons.insert(reasons.begin() + (reasons.empty() ? 0 : 1), std::move(disabled));

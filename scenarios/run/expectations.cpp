@@ -147,11 +147,11 @@ LogIndex decided_and_kept(const RunFacts& facts) {
   return std::min(longest, facts.progress->decided_index());
 }
 
-/// Spare and removed servers need nothing, whether or not they know what they are.
+/// Byzantine, spare and removed servers need nothing, whether or not they know what they are.
 bool all_caught_up(const Scenario& scenario, const RunFacts& facts) {
   const ClusterMembership membership = membership_of(facts);
   for (const RunningServer& server : facts.running) {
-    if (!membership.includes(server.id)) continue;
+    if (!membership.includes(server.id) || contains(facts.state->world.marked(), server.id)) continue;
     if (decided_now(facts, server.id) < facts.progress->decided_index(server.id)) return false;
     if (facts.progress->behind_us(server.id, facts.now_us) > kCaughtUpTimeouts * scenario.world.election_timeout_us)
       return false;
@@ -177,7 +177,7 @@ bool retired(const RunFacts& facts, ServerId id) {
 bool all_settled(const RunFacts& facts) {
   const ClusterMembership membership = membership_of(facts);
   for (const RunningServer& server : facts.running)
-    if (server.unsettled != 0 && (membership.includes(server.id) || server.retired)) return false;
+    if (server.unsettled != 0 && !contains(facts.state->world.marked(), server.id) && (membership.includes(server.id) || server.retired)) return false;
   return true;
 }
 

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "view/lookup.h"
 #include "world/describe.h"
+#include "world/signing_clients.h"
 
 namespace paxoscope {
 
@@ -20,7 +21,11 @@ void add_messages(const Observation& seen, Items& items) {
                                     server_label(message.from), " to ", server_label(message.to)),
                      .action = {.kind = ActionKind::deliver, .message_id = message.id},
                      .due_us = message.deliver_us};
-    if (const ServerView* server = server_of(seen, message.to); server != nullptr && server->status != ServerStatus::up) {
+    if (message.tray == TrayState::waiting || message.tray == TrayState::withheld) {
+      item.action.kind = ActionKind::send_held;
+      item.due_us = -1;
+      item.reason = message.tray == TrayState::waiting ? "it waits in the tray" : server_label(message.from) + " has withheld it";
+    } else if (const ServerView* server = server_of(seen, message.to); server != nullptr && server->status != ServerStatus::up) {
       item.possible = server->status != ServerStatus::paused;
       item.reason = concat(server_label(server->id), item.possible ? " is down, so the message will be lost" : " is paused, so this has to wait");
     }
@@ -58,7 +63,14 @@ void add_clients(const World& world, Items& items) {
   for (size_t i = 0; i < world.clients().size(); ++i) {
     const auto& client = world.clients()[i];
     const std::string name = concat("k", i + 1);
-    if (!client.open.empty()) {
+    if (!client.open.empty() && world.traits().signs_messages) {
+      const auto address = client_address(static_cast<uint32_t>(i + 1));
+      items.push_back({.id = "client " + name,
+                       .text = concat(name, "'s request times out"),
+                       .action = {.kind = ActionKind::fire, .a = address, .text = SigningClients::kTimer},
+                       .due_us = client.open[0].due_us,
+                       .reason = "unless enough matching replies arrive first"});
+    } else if (!client.open.empty()) {
       const auto& waiting = client.open[0];
       items.push_back(by_itself("client " + name, concat(name, "'s request to ", server_label(waiting.at), " times out"),
                                 waiting.due_us, "unless a response arrives first"));

@@ -25,6 +25,10 @@ Result<std::unique_ptr<Run>> Run::create(const Scenario& scenario, const RunOpti
   Scenario played = scenario;
   if (chosen.servers > kMaxServers) return fail(concat("a cluster can have at most ", kMaxServers, " servers"));
   if (chosen.servers != 0) resize_cluster(played.world, chosen.servers);
+  ByzantineOptions& byzantine = played.world.byzantine;
+  const auto size = static_cast<uint32_t>(played.world.servers.size());
+  byzantine.tolerated = std::min(byzantine.tolerated, size - 1);
+  byzantine.replies = std::min(byzantine.replies, size);
   if (const auto usable = check_initial_state(played.world, protocol->info()); !usable) return fail(usable.error().text);
   std::unique_ptr<Run> run(new Run(*protocol, std::move(played), chosen));
   const std::optional<RightSide> right = chosen.right ? chosen.right : scenario.right;

@@ -55,6 +55,8 @@ class Run {
   bool seek(uint64_t event);
   /// Sets the breakpoints, at which playing pauses as it does at a violation.
   void pause_at(std::vector<Stop> stops);
+  /// Also pauses whenever a message begins to wait in the tray of a server that the user plays.
+  void pause_at_tray(bool pauses) { stepper_.set_pauses_at_tray(pauses); }
   bool at_pause() const { return stepper_.at_breakpoint() || (comparison_ && beside()->at_pause()); }
 
   // --- the current event

@@ -28,7 +28,14 @@ bool cuts_links(ActionKind kind) {
 }
 
 bool is_fault(ActionKind kind) {
-  return cuts_links(kind) || kind == ActionKind::crash || kind == ActionKind::wipe || kind == ActionKind::pause;
+  return cuts_links(kind) || kind == ActionKind::crash || kind == ActionKind::wipe || kind == ActionKind::pause ||
+         kind == ActionKind::add_twin || kind == ActionKind::withhold || kind == ActionKind::lie;
+}
+
+ArrowRecord arrow_of(const FlightInfo& flight, const MessageLabel& label) {
+  return {.message_id = flight.id, .from = flight.from, .to = flight.to, .family = label.family, .name = label.name,
+          .epoch = label.epoch, .sent_us = flight.sent_us, .end_us = flight.deliver_us, .sent_event = flight.sent_event,
+          .type = label.type, .traits = label.traits, .brief = label.brief, .lie = flight.lie, .slot = label.slot};
 }
 
 /// What the timeline says of the links after an action on them; "" when none is cut.
@@ -36,7 +43,7 @@ std::string cut_label(const World& world, const Action& action) {
   size_t cut = 0;
   for (const auto& from : world.hosts())
     for (const auto& to : world.hosts())
-      if (from.id < to.id && !(world.link(from.id, to.id).up && world.link(to.id, from.id).up)) ++cut;
+      if (from.id < to.id && from.id != identity_of(to.id) && !(world.link(from.id, to.id).up && world.link(to.id, from.id).up)) ++cut;
   if (cut == 0) return {};
   if (cuts_links(action.kind)) return describe_action(action);
   return quantity(cut, "link cut", "links cut");
@@ -109,7 +116,8 @@ uint8_t notice_server(RunState& state, size_t position, TimelineBuilder* timelin
   }
   // Where logs are not sealed, a configuration ends with the commit of the next one.
   const bool may_seal = decided != known.decided && !state.world.traits().seals_logs;
-  if (runs != known.runs || may_seal) {
+  const bool is_original = !is_twin(host.id), is_correct = !contains(state.world.marked(), host.id);
+  if (is_original && (runs != known.runs || may_seal)) {
     if (runs != known.runs) flags |= kFlagChange;
     known.runs = runs;
     std::vector<Configuration> seen;
@@ -129,14 +137,14 @@ uint8_t notice_server(RunState& state, size_t position, TimelineBuilder* timelin
     if (timeline != nullptr) {
       timeline->stops_leading(host.id);
       timeline->promised(host.id, epoch);
-      if (host.server && promised.owner == host.id && state.world.traits().has_log) timeline->starts_to_lead(host.id, epoch);
+      if (host.server && promised.owner == identity_of(host.id) && state.world.traits().has_log) timeline->starts_to_lead(host.id, epoch);
     }
     flags |= kFlagChange;
   }
   if (leads != known.leads) {
     if (leads) {
-      state.director.saw_leader(host.id);
-      state.progress.leads(host.id, leads.number);
+      state.director.saw_leader(identity_of(host.id));
+      state.progress.leads(identity_of(host.id), leads.number);
       flags |= kFlagLeader;
       if (timeline != nullptr) {
         timeline->has_followers(host.id, leads);
@@ -147,7 +155,8 @@ uint8_t notice_server(RunState& state, size_t position, TimelineBuilder* timelin
     }
     known.leads = leads;
   }
-  if (decided > known.decided && host.server) {
+  if (decided > known.decided && host.server && !is_correct && is_original) state.progress.decided_alone(host.id, decided);
+  if (decided > known.decided && host.server && is_correct) {
     if (decided > state.progress.decided_index()) {
       flags |= kFlagDecided;
       if (timeline != nullptr) timeline->mark(MarkKind::decided, host.id, std::to_string(decided));
@@ -166,7 +175,7 @@ void notice_action(RunState& state, const RunRecorder& recorder) {
   const Action& action = recorder.info().action;
   const bool fills_disk = action.kind == ActionKind::set_disk && action.text == "full";
   if (is_fault(action.kind) || fills_disk) state.progress.fault(state.world.now_us());
-  if (action.kind == ActionKind::wipe) state.progress.lost_state(action.a);
+  if (action.kind == ActionKind::wipe && !is_twin(action.a)) state.progress.lost_state(action.a);
   TimelineBuilder* timeline = recorder.timeline();
   if (timeline == nullptr) return;
   const bool heals = action.kind == ActionKind::heal || action.kind == ActionKind::heal_all;
@@ -210,17 +219,63 @@ void RunRecorder::event_begins(const EventInfo& info) {
   if (parts_ != nullptr) parts_->moment = moment_;
 }
 
+void RunRecorder::count(const FlightInfo& flight, const MessageLabel& label) {
+  if (label.family == MessageFamily::heartbeat) return;
+  busy_ = true;
+  if (!is_client(flight.from) && !is_client(flight.to)) ++peer_messages_;
+}
+
 void RunRecorder::sent(const FlightInfo& flight, const Envelope& message) {
   const MessageLabel label = protocol_.label(message);
-  if (label.family != MessageFamily::heartbeat) busy_ = true;
+  count(flight, label);
   if (parts_ != nullptr) parts_->sent.push_back(describe(protocol_, flight, message));
   if (timeline_ == nullptr && !director_.watches(ConditionKind::message)) return;
   director_.saw_message(type_of(label), flight.from, flight.to);
   if (timeline_ == nullptr) return;
   if (!protocol_.info().traits.has_log) timeline_->add_epoch(label.epoch);  // of several registers, each write has its colour
-  timeline_->sent({.message_id = flight.id, .from = flight.from, .to = flight.to, .family = label.family, .name = label.name,
-                   .epoch = label.epoch, .sent_us = flight.sent_us, .end_us = flight.deliver_us, .sent_event = flight.sent_event,
-                   .type = label.type, .traits = label.traits, .brief = label.brief});
+  timeline_->sent(arrow_of(flight, label));
+}
+
+void RunRecorder::held(const FlightInfo& flight, const Envelope& message) {
+  const MessageLabel label = protocol_.label(message);
+  if (label.family != MessageFamily::heartbeat) busy_ = true;
+  ++newly_waiting_;
+  last_held_ = flight.id;
+  if (parts_ != nullptr) parts_->sent.emplace_back(describe(protocol_, flight, message)).tray = TrayState::waiting;
+  if (timeline_ == nullptr) return;
+  ArrowRecord arrow = arrow_of(flight, label);
+  arrow.tray = TrayState::waiting;
+  arrow.held = true;
+  timeline_->sent(std::move(arrow));
+}
+
+void RunRecorder::withheld(const FlightInfo& flight) {
+  const bool at_once = flight.id == last_held_;  // A standing lie covers it, so it never waits for the user.
+  if (at_once) --newly_waiting_;
+  if (parts_ != nullptr && at_once) parts_->sent.back().tray = TrayState::withheld;
+  if (parts_ != nullptr && !at_once) parts_->withheld = flight.id;
+  if (timeline_ == nullptr) return;
+  ArrowRecord arrow = *timeline_->find(flight.id);
+  arrow.tray = TrayState::withheld;
+  arrow.held = true;
+  arrow.end_us = arrow.sent_us;
+  timeline_->replace(std::move(arrow));
+}
+
+void RunRecorder::released(const FlightInfo& flight, const Envelope& message) {
+  const MessageLabel label = protocol_.label(message);
+  if (flight.sent_event == info_.number) count(flight, label);  // Otherwise it was altered on its way.
+  if (parts_ != nullptr) parts_->sent.push_back(describe(protocol_, flight, message));
+  director_.saw_message(type_of(label), flight.from, flight.to);
+  if (timeline_ == nullptr) return;
+  // The arrow begins where the sender's code produced the message, which keeps the arrows in order of their events.
+  const ArrowRecord& produced = *timeline_->find(flight.id);
+  ArrowRecord arrow = arrow_of(flight, label);
+  arrow.sent_us = produced.sent_us;
+  arrow.sent_event = produced.sent_event;
+  arrow.end_us = flight.due_us();
+  arrow.released_event = info_.number;
+  timeline_->replace(std::move(arrow));
 }
 
 void RunRecorder::delivered(const FlightInfo& flight) {
@@ -271,7 +326,7 @@ void stand_still(RunState& state, RunRecorder& recorder) {
 
 /// Says what began with this event, if something did.
 static void note_beginning(const World& world, const EventInfo& info, TimelineBuilder& timeline) {
-  if (info.kind == EventKind::timer) timeline.begins(concat(server_label(info.server), "'s ", info.timer, " timeout"));
+  if (info.kind == EventKind::timer) timeline.begins(concat(server_label(info.server), "'s ", is_client(info.server) ? "request" : info.timer, " timeout"));
   if (info.kind == EventKind::action || info.kind == EventKind::script) timeline.begins(describe_action(info.action));
   if (info.kind != EventKind::client) return;
   const History& history = world.history();
@@ -289,11 +344,12 @@ uint8_t after_event(RunState& state, const RunRecorder& recorder) {
   const size_t violations_before = state.checker.violations().size();
   state.checker.after_event(world);
   state.chosen.look(world);
-  state.known.resize(world.hosts().size());  // An action may have added a spare server.
+  const size_t known_before = state.known.size();
+  state.known.resize(world.hosts().size());  // An action may have added a spare server or a twin.
   uint8_t flags = 0;
   const EventInfo& info = recorder.info();
   for (size_t i = 0; i < world.hosts().size(); ++i)
-    if (world.hosts()[i].id == world.touched() || world.event() == 0)
+    if (world.hosts()[i].id == world.touched() || world.event() == 0 || i >= known_before)
       flags |= notice_server(state, i, timeline);
   // Where nothing is decided, an operation that has ended is what a person waits for.
   if (!world.traits().has_log && !world.reads().empty()) flags |= kFlagDecided;
@@ -306,13 +362,16 @@ uint8_t after_event(RunState& state, const RunRecorder& recorder) {
   state.progress.clients_wait(world.now_us(), waiting);
 
   if (info.kind == EventKind::delivery) flags |= kFlagDelivery;
+  if (recorder.filled_tray()) flags |= kFlagHeld;
+  if (world.accepted_result() != nullptr) flags |= kFlagSettled;
+  state.peer_messages += recorder.peer_messages();
   if (recorder.busy()) flags |= kFlagChange;
   if (world.futures().settled() != state.settled) flags |= kFlagSettled;
   state.settled = world.futures().settled();
   for (size_t i = violations_before; i < state.checker.violations().size(); ++i) {
     flags |= kFlagViolation;
     if (timeline != nullptr)
-      timeline->mark(MarkKind::violation, world.touched(), state.checker.violations()[i].text);
+      timeline->mark(MarkKind::violation, world.actor(), state.checker.violations()[i].text);
   }
   return flags;
 }

@@ -27,6 +27,7 @@ enum EventFlag : uint8_t {
   kFlagNarration = 16,
   kFlagViolation = 32,
   kFlagSettled = 64,
+  kFlagHeld = 128,  ///< A message began to wait in a traitor's tray.
 };
 
 /// What was last seen of a server, to notice changes.
@@ -57,6 +58,7 @@ struct RunState {
   std::vector<KnownServer> known;  ///< position = World::hosts()
   uint64_t settled = 0;            ///< futures, so far
   EntryAuthors authors;
+  uint64_t peer_messages = 0;      ///< Sent so far from one server to another, apart from heartbeats.
 };
 
 /// Listens to a world while an event is played: for the script always, for the timeline and for a full description of
@@ -70,6 +72,9 @@ class RunRecorder final : public Recorder {
   void sent(const FlightInfo& flight, const Envelope& message) override;
   void delivered(const FlightInfo& flight) override;
   void lost(const FlightInfo& flight, bool by_person) override;
+  void held(const FlightInfo& flight, const Envelope& message) override;
+  void withheld(const FlightInfo& flight) override;
+  void released(const FlightInfo& flight, const Envelope& message) override;
   void noted(const std::vector<Note>& notes) override;
 
   const EventInfo& info() const { return info_; }
@@ -77,12 +82,18 @@ class RunRecorder final : public Recorder {
   /// The next event is only a moment to stand at: its action changes nothing.
   void expect_moment() { moment_ = true; }
   bool moment() const { return moment_; }
+  /// Returns how many messages of this event count towards RunState::peer_messages.
+  uint32_t peer_messages() const { return peer_messages_; }
+  /// Returns whether a message began to wait in a traitor's tray.
+  bool filled_tray() const { return newly_waiting_ != 0; }
   /// Something beyond heartbeats happened.
   bool busy() const {
     return busy_ || (!moment_ && info_.kind != EventKind::delivery && info_.kind != EventKind::timer);
   }
 
  private:
+  void count(const FlightInfo& flight, const MessageLabel& label);
+
   const Protocol<Command>& protocol_;
   Director& director_;
   TimelineBuilder* timeline_;
@@ -90,6 +101,9 @@ class RunRecorder final : public Recorder {
   EventInfo info_;
   bool busy_ = false;
   bool moment_ = false;
+  uint32_t newly_waiting_ = 0;
+  uint64_t last_held_ = 0;  ///< The ID of the last message that this event has put into the tray.
+  uint32_t peer_messages_ = 0;
 };
 
 /// Plays the world's next event. False: there is none.

@@ -30,7 +30,7 @@ bool is_of_state(const Expectation& claim) { return claim.kind == Expectation::K
 bool is_of_messages(const Expectation& claim) {
   const StateKind kind = claim.state.kind;
   return is_of_state(claim) && (kind == StateKind::in_flight || kind == StateKind::refused || kind == StateKind::can_choose ||
-                                kind == StateKind::answer);
+                                kind == StateKind::answer || kind == StateKind::held);
 }
 
 }  // namespace

@@ -74,6 +74,7 @@ bool Stepper::sends(std::string_view message, uint64_t event) const {
 }
 
 bool Stepper::hits_breakpoint(uint64_t event) const {
+  if (pauses_at_tray_ && simulation_.has_flag(event, kFlagHeld)) return true;
   return std::any_of(breakpoints_.begin(), breakpoints_.end(),
                      [&](const Stop& stop) { return meets(stop, event); });
 }

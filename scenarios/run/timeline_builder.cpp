@@ -1,6 +1,7 @@
 #include "scenarios/run/timeline_builder.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/assert.h"
 #include "base/text.h"
@@ -37,6 +38,10 @@ void TimelineBuilder::take_back(const Alteration& alteration) {
       timeline_.arrows[at].end_event = 0;
       break;
     case Change::arrow_moved: timeline_.arrows[at].end_us = alteration.before; break;
+    case Change::arrow_replaced:
+      timeline_.arrows[at] = std::move(replaced_.back());
+      replaced_.pop_back();
+      break;
     case Change::leader_followed: timeline_.leaders[at].has_followers = false; break;
     case Change::leader_ended: timeline_.leaders[at].to_us = alteration.before; break;
     case Change::down_ended: timeline_.downs[at].to_us = alteration.before; break;
@@ -80,6 +85,14 @@ void TimelineBuilder::sent(ArrowRecord arrow) {
   PAXO_ASSERT(timeline_.arrows.empty() || timeline_.arrows.back().message_id < arrow.message_id);
   timeline_.arrows.push_back(std::move(arrow));
   measure(timeline_.arrows.back());
+}
+
+void TimelineBuilder::replace(ArrowRecord arrow) {
+  const int position = arrow_position(arrow.message_id);
+  PAXO_ASSERT(position >= 0);
+  altered(Change::arrow_replaced, static_cast<size_t>(position), 0);
+  measure(arrow);
+  replaced_.push_back(std::exchange(timeline_.arrows[static_cast<size_t>(position)], std::move(arrow)));
 }
 
 void TimelineBuilder::measure(const ArrowRecord& arrow) {

@@ -24,6 +24,8 @@ class TimelineBuilder {
   void sent(ArrowRecord arrow);
   /// The record of a message; null if it is not known.
   const ArrowRecord* find(uint64_t message_id) const;
+  /// Replaces the record that has the same ID, for a message that a Byzantine server withholds, releases or alters.
+  void replace(ArrowRecord arrow);
   void message_ended(uint64_t message_id, MessageFate fate);
   void message_moved(uint64_t message_id, TimeUs deliver_us);
 
@@ -44,7 +46,7 @@ class TimelineBuilder {
 
  private:
   enum Container : uint8_t { epochs, arrows, leaders, lanes, changes, downs, cuts, marks, container_count };
-  enum class Change : uint8_t { arrow_ended, arrow_moved, leader_followed, leader_ended, down_ended, cut_ended };
+  enum class Change : uint8_t { arrow_ended, arrow_moved, arrow_replaced, leader_followed, leader_ended, down_ended, cut_ended };
   /// Something that was altered in place; `before` is the time it had.
   struct Alteration {
     uint64_t event;
@@ -65,6 +67,7 @@ class TimelineBuilder {
   Timeline timeline_;
   std::vector<Sizes> sizes_before_;  ///< [event]: sizes when it began
   std::vector<Alteration> alterations_;
+  std::vector<ArrowRecord> replaced_;  ///< The earlier record for each Change::arrow_replaced.
 };
 
 }  // namespace paxoscope

@@ -29,7 +29,7 @@ RunFacts run_facts(const RunState& state, const Scenario& scenario, bool at_end)
   facts.configurations = describe_configurations(state.world);
   for (size_t i = 0; i < state.world.hosts().size(); ++i) {
     const auto& host = state.world.hosts()[i];
-    if (host.status != ServerStatus::up) continue;
+    if (host.status != ServerStatus::up || is_twin(host.id)) continue;
     facts.running.push_back({host.id, host.facts.runs, host.facts.waiting,
                              state.known[i].lane[2].membership == Membership::retired});
   }

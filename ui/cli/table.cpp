@@ -120,7 +120,7 @@ std::vector<TableRow> table_rows(const std::string& only_protocol) {
   for (const SurvivalScript& script : survival_scripts())
     for (const Protocol<Command>* protocol : protocols()) {
       const ProtocolInfo& info = protocol->info();
-      const bool replicates = kind_of(info).elects_leaders && info.traits.keeps_disks;
+      const bool replicates = kind_of(info).elects_leaders && info.traits.keeps_disks && !info.traits.signs_messages;
       if (!replicates || (!only_protocol.empty() && only_protocol != info.id)) continue;
       for (const uint32_t servers : script.servers)
         if (servers != 0) rows.push_back({&script, protocol, servers});
@@ -159,7 +159,7 @@ int table(const TableArguments& arguments) {
   if (!arguments.protocol.empty() && find_protocol(arguments.protocol) == nullptr)
     return bad_input("--protocol: unknown protocol " + quote(arguments.protocol) + "; choose one of " + protocol_list());
   const std::vector<TableRow> rows = table_rows(arguments.protocol);
-  if (rows.empty()) bad_input("warning: the table covers only protocols that replicate a log on disk, so it has no rows for " + quote(arguments.protocol));
+  if (rows.empty()) bad_input("warning: the table covers only protocols that replicate a log on disk and need only a majority, so it has no rows for " + quote(arguments.protocol));
   const auto range = shard_range(arguments.shard, rows.size());
   if (!range) return bad_input(range.error().text);
   for (size_t index = range->first; index < range->second; ++index) {

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "scenarios/answers/verdict.h"
 #include "scenarios/file/omnipaxos_claim.h"
+#include "scenarios/run/analysis/byzantine_claim_check.h"
 #include "scenarios/run/analysis/outlook.h"
 #include "view/fields.h"
 
@@ -22,9 +23,10 @@ ServerView view_of(const World::Host& host) {
   return view;
 }
 
-/// Whether `name`, as written in a scenario file, refers to this entry. A no-op may also be written "empty".
+/// Whether `name`, as written in a scenario file, refers to this entry. A no-op may also be written "empty"
+/// or "null".
 bool names_entry(const std::string& name, const LogCell& cell) {
-  if (cell.content == CellContent::no_op) return name == "no-op" || name == "empty";
+  if (cell.content == CellContent::no_op) return name == "no-op" || name == "empty" || name == "null";
   if (cell.outcome == TransactionOutcome::aborted) return name == "abort";
   return cell.label == name;
 }
@@ -178,17 +180,32 @@ bool leader_has_index(const World& world, ServerId follower, const StateClaim& c
   return index != nullptr && static_cast<uint64_t>(index->value.number) == claim.number;
 }
 
-}  // namespace
+bool has_entry_at(const World::Host& host, const StateClaim& claim) {
+  ServerView view;
+  host.storage().describe({claim.index, 1}, view);
+  return !view.cells.empty() && view.cells.front().index == claim.index && names_entry(claim.text, view.cells.front());
+}
 
-bool holds(const StateClaim& claim, const World& world, const ChosenLog& chosen, const Progress& progress) {
+bool is_prepared(const World& world, const World::Host& host, const StateClaim& claim) {
+  const ServerView view = view_of(host);
+  const auto has_come_far = [&](const LogCell& cell) { return names_entry(claim.text, cell) && cell.phase >= AgreementPhase::prepared; };
+  return std::any_of(view.cells.begin(), view.cells.end(), has_come_far) || holds_certificate(claim, world, host);
+}
+
+/// Decides the claim as if it had no "not".
+bool holds_as_stated(const StateClaim& claim, const World& world, const ChosenLog& chosen, const Progress& progress) {
+  const InstanceSet named{claim.servers, claim.twins};
   const auto each = [&](auto&& is) {
+    for (const ServerId server : servers_in(claim.twins))
+      if (world.host(twin_address(server)) == nullptr) return false;
     for (const World::Host& host : world.hosts())
-      if (contains(claim.servers, host.id) && !is(host)) return false;
+      if (named.has(host.id) && !is(host)) return false;
     return true;
   };
+  // Without a list, this asks the correct servers.
   const auto any = [&](auto&& is) {
     for (const World::Host& host : world.hosts())
-      if ((claim.servers == 0 || contains(claim.servers, host.id)) && is(host)) return true;
+      if ((named == InstanceSet{} ? !contains(world.marked(), host.id) : named.has(host.id)) && is(host)) return true;
     return false;
   };
   switch (claim.kind) {
@@ -246,8 +263,33 @@ bool holds(const StateClaim& claim, const World& world, const ChosenLog& chosen,
       return each([&](const World::Host& host) { return leader_has_index(world, host.id, claim); });
     case StateKind::answer:
       return answer_claim_holds(claim.written, world, chosen);
+    case StateKind::entry:
+      return each([&](const World::Host& host) { return has_entry_at(host, claim); });
+    case StateKind::executed:
+      return each([&](const World::Host& host) { return view_of(host).decided_index == claim.number; });
+    case StateKind::byzantine:
+      return world.marked() == claim.servers;
+    case StateKind::held:
+      return waits_in_tray(claim, world);
+    case StateKind::pre_prepared:
+      return each([&](const World::Host& host) { return has(host, claim.text); });
+    case StateKind::prepared:
+      return each([&](const World::Host& host) { return is_prepared(world, host, claim); });
+    case StateKind::stable:
+      return each([&](const World::Host& host) { return view_of(host).low_watermark == claim.number; });
+    case StateKind::votes:
+      return each([&](const World::Host& host) { return counts_votes(claim, view_of(host)); });
+    case StateKind::replies:
+    case StateKind::result:
+      return holds_at_client(claim, world);
   }
   return false;
+}
+
+}  // namespace
+
+bool holds(const StateClaim& claim, const World& world, const ChosenLog& chosen, const Progress& progress) {
+  return holds_as_stated(claim, world, chosen, progress) != claim.negated;
 }
 
 std::string log_text(const World& world, ServerId server) {

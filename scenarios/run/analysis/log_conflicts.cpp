@@ -40,8 +40,11 @@ const ServerView* established_leader(const Observation& seen) {
 
 void mark_conflicts_with_decided(Observation& seen) {
   const ServerView* furthest = nullptr;
-  for (const ServerView& server : seen.servers)
+  for (const ServerView& server : seen.servers) {
+    if (contains(seen.byzantine.marked, server.id)) continue;
     if (furthest == nullptr || server.decided_index > furthest->decided_index) furthest = &server;
+  }
+  if (furthest == nullptr) return;
   for (ServerView& server : seen.servers) {
     for (LogCell& cell : server.cells) {
       const LogCell* decided = cell.state == CellState::accepted ? cell_at(*furthest, cell.index) : nullptr;
@@ -156,7 +159,8 @@ bool entries_differ(const LogCell& one, const LogCell& other) {
 }
 
 void mark_overwritten_entries(Observation& seen, bool violated) {
-  if (!violated) return mark_conflicts_with_decided(seen);
+  // A Byzantine leader's log, or that of a primary, which does not overwrite logs, says nothing of what will remain.
+  if (!violated || seen.byzantine.marked != 0 || seen.byzantine.is_signed) return mark_conflicts_with_decided(seen);
   if (const ServerView* leader = established_leader(seen)) mark_conflicts_with_leader(seen, *leader);
 }
 

@@ -7,6 +7,7 @@ namespace paxoscope {
 ClusterMembership cluster_membership(const World& world, LogIndex decided) {
   std::vector<Configuration> known, own;
   for (const World::Host& host : world.hosts()) {
+    if (is_twin(host.id)) continue;
     own.clear();
     host.storage().configurations(own);
     known.insert(known.end(), own.begin(), own.end());

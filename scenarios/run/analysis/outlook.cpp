@@ -69,7 +69,7 @@ struct Trial {
 ServerSet electable(const World& world) {
   ServerSet set = 0;
   for (const World::Host& host : world.hosts())
-    if (host.status == ServerStatus::up && wins(world, host.id)) set |= server_bit(host.id);
+    if (host.status == ServerStatus::up && !is_twin(host.id) && wins(world, host.id)) set |= server_bit(host.id);
   return set;
 }
 

@@ -2,6 +2,7 @@
 // checkpoints; it sees each event once.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 
@@ -14,6 +15,8 @@ class Progress {
  public:
   /// A server's decided index grew to `index`; `epoch` is the ballot under which it did so.
   void decided(TimeUs now_us, ServerId server, LogIndex index, const Epoch& epoch);
+  /// A Byzantine server's decided index grew to `index`, which is no progress for the cluster.
+  void decided_alone(ServerId server, LogIndex index) { by_server_[server].decided = std::max(by_server_[server].decided, index); }
   /// `server` has lost its disk, and with it everything that it had decided. Those entries are old, so it counts as
   /// having lacked them since the start.
   void lost_state(ServerId server) {
@@ -37,7 +40,7 @@ class Progress {
     by_server_[server].sealed = sealed;
   }
 
-  /// Highest decided index of any server.
+  /// Highest decided index of any correct server.
   LogIndex decided_index() const { return decided_; }
   LogIndex decided_index(ServerId server) const { return server <= kMaxServers ? by_server_[server].decided : 0; }
   /// The configuration that `server` runs, 0: none. Without a server: the newest that any runs.

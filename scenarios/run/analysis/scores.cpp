@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "base/address.h"
+
 namespace paxoscope {
 namespace {
 
@@ -11,8 +13,8 @@ uint32_t count_leader_changes(const Timeline& timeline, uint64_t event) {
   for (const MarkRecord& mark : timeline.marks) {
     if (mark.event > event) break;
     if (mark.kind != MarkKind::leader_change) continue;
-    if (leader != 0 && mark.server != leader) ++changes;
-    leader = mark.server;
+    if (leader != 0 && identity_of(mark.server) != leader) ++changes;
+    leader = identity_of(mark.server);
   }
   return changes;
 }

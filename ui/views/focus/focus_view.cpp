@@ -80,6 +80,7 @@ const FutureLife* focused_life(const Observation& seen, const StepFocus& focus) 
 bool has_focus_view(const Observation& seen, const StepFocus& focus) {
   switch (focus.view) {
     case StepView::logs:
+    case StepView::certificates:
       return false;
     case StepView::shadow_log:
       return seen.has_shadow_log;
