@@ -1,7 +1,6 @@
 #include "view/spoken.h"
 
 #include <algorithm>
-#include <set>
 #include <utility>
 
 #include "base/address.h"
@@ -45,20 +44,26 @@ std::string spoken_messages(std::span<const MessageView> messages) {
     return message.family == MessageFamily::heartbeat;
   };
   const bool only_heartbeats = std::all_of(messages.begin(), messages.end(), is_heartbeat);
-  // A twin counts as its server, because a message is addressed to an identity.
-  std::vector<std::pair<const MessageView*, std::set<ServerId>>> groups;
+  struct Group {
+    const MessageView* first;
+    ServerSet servers = 0;  ///< A twin counts as its server, because a message is addressed to an identity.
+    std::vector<std::string> clients = {};
+  };
+  std::vector<Group> groups;
   for (const MessageView& message : messages) {
     if (is_heartbeat(message) && !only_heartbeats) continue;
     auto group = std::find_if(groups.begin(), groups.end(),
                               [&](const auto& other) { return type_of(*other.first) == type_of(message); });
-    if (group == groups.end()) group = groups.insert(group, {&message, {}});
-    group->second.insert(identity_of(message.to));
+    if (group == groups.end()) group = groups.insert(group, {&message});
+    group->servers |= server_bit(message.to);
+    if (is_client(message.to) && std::count(group->clients.begin(), group->clients.end(), server_label(message.to)) == 0)
+      group->clients.push_back(server_label(message.to));
   }
   std::string text;
   for (size_t i = 0; i < groups.size(); ++i) {
     const char* separator = i == 0 ? "" : i + 1 == groups.size() ? ", and " : ", ";
-    std::vector<std::string> receivers;
-    for (const ServerId receiver : groups[i].second) receivers.push_back(server_label(receiver));
+    std::vector<std::string> receivers = std::move(groups[i].clients);
+    if (groups[i].servers != 0) receivers.insert(receivers.begin(), spoken_servers(groups[i].servers));
     text += concat(separator, groups[i].first->name, " to ", spoken_list(receivers));
   }
   return text;
