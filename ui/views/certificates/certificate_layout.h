@@ -27,7 +27,7 @@ struct CertificateLayout {
   float wide_pitch = 0;
   float cell_height = 0;
 
-  float box = 0;  ///< The side of a signer's box. It is 0 if certificates are only counts.
+  float box = 0;          ///< The side of a signer's box. It is 0 if certificates are only counts.
   float note_height = 0;  ///< The part of a row that holds its note. It is 0 if notes go into the footer.
   float name_x = 0;
   float boxes_x = 0;
@@ -41,7 +41,7 @@ struct CertificateLayout {
 /// Returns the height, in device pixels, at which the view shows all its details.
 float certificates_height(const Observation& seen, float zoom);
 /// `newest` is the highest index that exists, and `footer_lines` the most lines that the footer can use.
-CertificateLayout lay_out_certificates(const std::vector<CertificateRow>& rows, const Rect& area, LogIndex selected,
-                                       LogIndex newest, int footer_lines, float zoom);
+CertificateLayout lay_out_certificates(const std::vector<CertificateRow>& rows, const Rect& area,
+                                       LogIndex selected, LogIndex newest, int footer_lines, float zoom);
 
 }  // namespace paxoscope::ui

@@ -20,14 +20,20 @@ void draw_signer(const Rect& box, const VoteView& vote, const EpochColours& colo
   const std::string signer = server_label(vote.signer);
   register_label(box, signer);
   rounded_rect(canvas(), box, px(4), forged ? ink.bg0 : colours.fill,
-               forged ? ink.danger : vote.changed ? ink.accent : colours.stroke, line_width(vote.changed ? 2.5f : 1));
-  if (forged) cross(canvas(), box.middle(), box.width() * 0.4f, with_alpha(ink.danger, 0.8f), line_width(1.5f));
-  text(canvas(), box.middle(), Align::centre, Font::semibold, std::round(zoom * (box.width() > px(20 * zoom) ? 13 : 11)), ink.text, signer);
+               forged         ? ink.danger
+               : vote.changed ? ink.accent
+                              : colours.stroke,
+               line_width(vote.changed ? 2.5f : 1));
+  if (forged)
+    cross(canvas(), box.middle(), box.width() * 0.4f, with_alpha(ink.danger, 0.8f), line_width(1.5f));
+  text(canvas(), box.middle(), Align::centre, Font::semibold,
+       std::round(zoom * (box.width() > px(20 * zoom) ? 13 : 11)), ink.text, signer);
   if (forged && hovered(box)) tooltip(concat("Bad signature: ", signer, " did not sign this vote"));
 }
 
 /// Draws the counted votes, the empty slots, and then as many forged votes as have room.
-void draw_signers(const CertificateView& certificate, const CertificateLayout& layout, float y, const RequestColours& colours, float zoom) {
+void draw_signers(const CertificateView& certificate, const CertificateLayout& layout, float y,
+                  const RequestColours& colours, float zoom) {
   const EpochColours own = colours.of(certificate.request, certificate.epoch);
   float x = layout.boxes_x;
   const auto next_box = [&] {
@@ -40,23 +46,30 @@ void draw_signers(const CertificateView& certificate, const CertificateLayout& l
   for (const VoteView& vote : certificate.votes) {
     if (vote.status != VoteStatus::counted || slots == certificate.needed) continue;
     // With a rule disabled, a vote for another request may count. It keeps that request's colour.
-    draw_signer(next_box(), vote, vote.request != 0 ? colours.of(vote.request, certificate.epoch) : own, zoom);
+    draw_signer(next_box(), vote, vote.request != 0 ? colours.of(vote.request, certificate.epoch) : own,
+                zoom);
     ++slots;
   }
-  for (; slots < certificate.needed; ++slots) dashed_rect(canvas(), next_box(), px(4), ink.text3, line_width(1), px(3), px(3));
+  for (; slots < certificate.needed; ++slots)
+    dashed_rect(canvas(), next_box(), px(4), ink.text3, line_width(1), px(3), px(3));
   for (const VoteView& vote : certificate.votes)
-    if (vote.status == VoteStatus::bad_signature && x + layout.box <= layout.count_x) draw_signer(next_box(), vote, own, zoom);
+    if (vote.status == VoteStatus::bad_signature && x + layout.box <= layout.count_x)
+      draw_signer(next_box(), vote, own, zoom);
 }
 
-/// Draws the longest of `wordings` that fits between `at` and `right`, and the tick of a complete certificate.
-void draw_count(const CertificateLine& line, std::initializer_list<std::string> wordings, ImVec2 at, float right, bool tick_at_right,
-                float zoom) {
+/// Draws the longest of `wordings` that fits between `at` and `right`, and the tick of a complete
+/// certificate.
+void draw_count(const CertificateLine& line, std::initializer_list<std::string> wordings, ImVec2 at,
+                float right, bool tick_at_right, float zoom) {
   const Font face = line.complete() ? Font::semibold : Font::regular;
   const float tick = px(19 * zoom), size = std::round((tick_at_right ? 13 : 12) * zoom);
   const std::string* words = wordings.begin();
-  while (words + 1 != wordings.end() && text_width(Font::semibold, size, *words) > right - tick - at.x) ++words;
+  while (words + 1 != wordings.end() && text_width(Font::semibold, size, *words) > right - tick - at.x)
+    ++words;
   const float width = text(at, face, size, line.complete() ? ink.text : ink.text2, *words);
-  if (line.complete()) quorum_mark(canvas(), {tick_at_right ? right - tick * 0.45f : at.x + width + tick * 0.55f, at.y}, (tick_at_right ? 8 : 6.5f) * zoom, true);
+  if (line.complete())
+    quorum_mark(canvas(), {tick_at_right ? right - tick * 0.45f : at.x + width + tick * 0.55f, at.y},
+                (tick_at_right ? 8 : 6.5f) * zoom, true);
 }
 
 }  // namespace
@@ -65,7 +78,8 @@ void draw_certificate_lines(const CertificateRow& row, const CertificateLayout& 
                             const RequestColours& colours, float zoom) {
   if (row.lines.empty()) {
     const float room = layout.header.max.x - px(12) - layout.name_x;
-    elided_text({layout.name_x, middle_y}, Font::regular, fitting_size(Font::regular, std::round(13 * zoom), 11, row.status, room),
+    elided_text({layout.name_x, middle_y}, Font::regular,
+                fitting_size(Font::regular, std::round(13 * zoom), 11, row.status, room),
                 row.server->status == ServerStatus::down ? ink.danger : ink.text2, row.status, room);
   } else if (layout.box > 0) {
     const float pitch = layout.box + px(layout.box > px(20 * zoom) ? 6 : 2);
@@ -73,25 +87,33 @@ void draw_certificate_lines(const CertificateRow& row, const CertificateLayout& 
     for (const CertificateLine& line : row.lines) {
       text({layout.name_x, y}, Font::regular, std::round(13 * zoom), ink.text2, line.certificate.name);
       draw_signers(line.certificate, layout, y, colours, zoom);
-      draw_count(line, {line.count_with_subject(), line.count()}, {layout.count_x, y}, layout.right, true, zoom);
+      draw_count(line, {line.count_with_subject(), line.count()}, {layout.count_x, y}, layout.right, true,
+                 zoom);
       y += pitch;
     }
   } else if (has_usual_lines(row)) {
-    draw_count(row.lines.front(), {row.lines.front().count()}, {layout.name_x, middle_y}, layout.count_x, false, zoom);
-    draw_count(row.lines.back(), {row.lines.back().count()}, {layout.count_x, middle_y}, layout.right, false, zoom);
+    draw_count(row.lines.front(), {row.lines.front().count()}, {layout.name_x, middle_y}, layout.count_x,
+               false, zoom);
+    draw_count(row.lines.back(), {row.lines.back().count()}, {layout.count_x, middle_y}, layout.right, false,
+               zoom);
   } else {
     const CertificateLine& line = row.lines.back();
     const std::string name = line.certificate.name + " ";
-    draw_count(line, {name + line.count_with_subject(), name + line.count()}, {layout.name_x, middle_y}, layout.right, false, zoom);
+    draw_count(line, {name + line.count_with_subject(), name + line.count()}, {layout.name_x, middle_y},
+               layout.right, false, zoom);
   }
 }
 
-void draw_certificate_headings(const std::vector<CertificateRow>& rows, const CertificateLayout& layout, float middle_y, float zoom) {
-  const auto heading = [&](float x, std::string_view words) { text({x, middle_y}, Font::regular, std::round(12 * zoom), ink.text2, words); };
+void draw_certificate_headings(const std::vector<CertificateRow>& rows, const CertificateLayout& layout,
+                               float middle_y, float zoom) {
+  const auto heading = [&](float x, std::string_view words) {
+    text({x, middle_y}, Font::regular, std::round(12 * zoom), ink.text2, words);
+  };
   if (layout.box > 0) {
     if (std::any_of(rows.begin(), rows.end(), [](const CertificateRow& row) { return !row.lines.empty(); }))
       heading(layout.boxes_x, "signed by");
-  } else if (const auto usual = std::find_if(rows.begin(), rows.end(), has_usual_lines); usual != rows.end()) {
+  } else if (const auto usual = std::find_if(rows.begin(), rows.end(), has_usual_lines);
+             usual != rows.end()) {
     heading(layout.name_x, usual->lines.front().certificate.name);
     heading(layout.count_x, usual->lines.back().certificate.name);
   }

@@ -12,6 +12,7 @@ namespace paxoscope::ui {
 void draw_certificate_lines(const CertificateRow& row, const CertificateLayout& layout, float middle_y,
                             const RequestColours& colours, float zoom);
 /// Draws the headings above the certificates.
-void draw_certificate_headings(const std::vector<CertificateRow>& rows, const CertificateLayout& layout, float middle_y, float zoom);
+void draw_certificate_headings(const std::vector<CertificateRow>& rows, const CertificateLayout& layout,
+                               float middle_y, float zoom);
 
 }  // namespace paxoscope::ui

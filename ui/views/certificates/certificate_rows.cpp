@@ -31,7 +31,8 @@ void add_once(std::vector<ServerId>& servers, ServerId id) {
 const CertificateView* find_certificate(const ServerView& server, CertificateKind kind, LogIndex index) {
   const CertificateView* found = nullptr;
   for (const CertificateView& certificate : server.certificates) {
-    if (certificate.kind == kind && certificate.index == index && (found == nullptr || certificate.epoch > found->epoch))
+    if (certificate.kind == kind && certificate.index == index &&
+        (found == nullptr || certificate.epoch > found->epoch))
       found = &certificate;
   }
   return found;
@@ -89,40 +90,51 @@ std::string uncounted_votes(const CertificateRow& row, const Observation& seen) 
     }
   }
   std::string note;
-  const auto say = [&note](const std::string& sentence) { note += concat(note.empty() ? "" : " ", sentence); };
+  const auto say = [&note](const std::string& sentence) {
+    note += concat(note.empty() ? "" : " ", sentence);
+  };
   if (!forged.empty())
-    say(concat("Bad signature: ", listed_servers(forged, "'s"), forged.size() == 1 ? " vote is" : " votes are", " forged."));
+    say(concat("Bad signature: ", listed_servers(forged, "'s"),
+               forged.size() == 1 ? " vote is" : " votes are", " forged."));
   if (!others.empty()) {
     const bool one = others.size() == 1;
     const bool same = std::count(requests.begin(), requests.end(), requests.front()) == std::ssize(requests);
-    const std::string what = about_state ? "another state" : same ? request_name(seen, requests.front()) : "other requests";
+    const std::string what = about_state ? "another state"
+                             : same      ? request_name(seen, requests.front())
+                                         : "other requests";
     const std::string votes = concat(listed_servers(others, "'s"), one ? " vote" : " votes");
-    say(has_accepted ? concat(votes, one ? " is for " : " are for ", what, one ? ", so it does" : ", so they do", " not count.")
+    say(has_accepted ? concat(votes, one ? " is for " : " are for ", what,
+                              one ? ", so it does" : ", so they do", " not count.")
                      : concat(votes, " for ", what, one ? " waits" : " wait", " for a proposal."));
   }
-  if (!not_allowed.empty()) say(concat(listed_servers(not_allowed, "'s"), " ", phase, " does not count: only backups send one."));
+  if (!not_allowed.empty())
+    say(concat(listed_servers(not_allowed, "'s"), " ", phase, " does not count: only backups send one."));
   return note;
 }
 
 /// Returns the messages about `index` that have left their senders, oldest first.
-std::vector<const ArrowRecord*> sent_about(const Observation& seen, const Timeline& timeline, LogIndex index) {
+std::vector<const ArrowRecord*> sent_about(const Observation& seen, const Timeline& timeline,
+                                           LogIndex index) {
   constexpr std::ptrdiff_t kMaxSearched = 4000;
-  const auto end = std::partition_point(timeline.arrows.begin(), timeline.arrows.end(),
-                                        [&](const ArrowRecord& arrow) { return arrow.sent_us <= seen.time_us; });
+  const auto end =
+      std::partition_point(timeline.arrows.begin(), timeline.arrows.end(),
+                           [&](const ArrowRecord& arrow) { return arrow.sent_us <= seen.time_us; });
   std::vector<const ArrowRecord*> sent;
   for (auto arrow = end - std::min(kMaxSearched, end - timeline.arrows.begin()); arrow != end; ++arrow) {
     const MessageSlot& slot = arrow->slot;
-    if (slot.index != index || slot.phase == 0 || slot.phase > seen.byzantine.normal_phases || is_client(arrow->to) ||
-        arrow->sent_event > seen.event.number)
+    if (slot.index != index || slot.phase == 0 || slot.phase > seen.byzantine.normal_phases ||
+        is_client(arrow->to) || arrow->sent_event > seen.event.number)
       continue;
-    if (const MessageView* message = message_of(seen, arrow->message_id); message == nullptr || !is_in_tray(*message))
+    if (const MessageView* message = message_of(seen, arrow->message_id);
+        message == nullptr || !is_in_tray(*message))
       sent.push_back(&*arrow);
   }
   return sent;
 }
 
 /// Says what a Byzantine server has told whom, in the earliest phase in which it has spoken.
-std::string liars_story(const Observation& seen, const std::vector<const ArrowRecord*>& sent, ServerId liar, LogIndex index) {
+std::string liars_story(const Observation& seen, const std::vector<const ArrowRecord*>& sent, ServerId liar,
+                        LogIndex index) {
   const std::string who = is_played(seen, liar) && !is_twin(liar) ? "You" : server_label(liar);
   const ArrowRecord* first = nullptr;
   uint8_t opening_phase = UINT8_MAX;
@@ -134,7 +146,8 @@ std::string liars_story(const Observation& seen, const std::vector<const ArrowRe
   std::vector<std::pair<uint64_t, std::vector<ServerId>>> told;
   for (const ArrowRecord* arrow : sent) {
     if (arrow->from != liar || arrow->slot.phase != first->slot.phase) continue;
-    auto group = std::find_if(told.begin(), told.end(), [&](const auto& one) { return one.first == arrow->slot.request; });
+    auto group = std::find_if(told.begin(), told.end(),
+                              [&](const auto& one) { return one.first == arrow->slot.request; });
     if (group == told.end()) group = told.insert(group, {arrow->slot.request, {}});
     add_once(group->second, identity_of(arrow->to));
   }
@@ -142,7 +155,10 @@ std::string liars_story(const Observation& seen, const std::vector<const ArrowRe
   std::string story = concat(who, proposed ? " proposed " : concat(" sent ", first->name, " for "));
   for (size_t i = 0; i < told.size(); ++i) {
     const std::vector<ServerId>& receivers = told[i].second;
-    story += concat(i == 0 ? "" : i + 1 == told.size() ? ", and " : ", ", request_name(seen, told[i].first), " to ",
+    story += concat(i == 0                 ? ""
+                    : i + 1 == told.size() ? ", and "
+                                           : ", ",
+                    request_name(seen, told[i].first), " to ",
                     receivers.size() > 4 ? concat(receivers.size(), " servers") : listed_servers(receivers));
   }
   return story + ".";
@@ -183,7 +199,8 @@ std::string CertificateLine::count_with_subject() const {
   return concat(count(), subject.empty() ? "" : " for ", subject);
 }
 
-std::vector<CertificateRow> certificate_rows(const Observation& seen, const Timeline& timeline, LogIndex index, ServerId eyes) {
+std::vector<CertificateRow> certificate_rows(const Observation& seen, const Timeline& timeline,
+                                             LogIndex index, ServerId eyes) {
   std::vector<CertificateRow> rows;
   std::vector<const ArrowRecord*> sent;
   if (seen.byzantine.marked != 0 && eyes == 0) sent = sent_about(seen, timeline, index);
@@ -195,7 +212,8 @@ std::vector<CertificateRow> certificate_rows(const Observation& seen, const Time
       row.exempt = exempt;
       if (exempt) {
         row.status = liars_story(seen, sent, server->id, index);
-        row.note = concat("The invariants do not cover a ", is_played(seen, server->id) ? "traitor" : "Byzantine server", "'s log.");
+        row.note = concat("The invariants do not cover a ",
+                          is_played(seen, server->id) ? "traitor" : "Byzantine server", "'s log.");
       } else if (eyes != 0 && server->id != eyes) {
         row.status = "Unknown";
       } else {
@@ -210,13 +228,14 @@ std::string describe_certificate_row(const CertificateRow& row, const Observatio
   if (row.exempt) return concat(row.status, " ", row.note);
   std::string words;
   if (const LogCell* cell = cell_at(*row.server, index); cell != nullptr && index > row.server->low_watermark)
-    words = concat(cell->label, " is ", entry_state(*row.server, *cell, seen.words), " at index ", index, ". ");
+    words =
+        concat(cell->label, " is ", entry_state(*row.server, *cell, seen.words), " at index ", index, ". ");
   for (const CertificateLine& line : row.lines) {
     std::vector<ServerId> signers;
     for (const VoteView& vote : line.certificate.votes)
       if (vote.status == VoteStatus::counted) add_once(signers, vote.signer);
-    words += concat(line.certificate.name, ": ", line.count_with_subject(), signers.empty() ? "" : ", signed by ",
-                    listed_servers(signers), ". ");
+    words += concat(line.certificate.name, ": ", line.count_with_subject(),
+                    signers.empty() ? "" : ", signed by ", listed_servers(signers), ". ");
   }
   if (!row.status.empty()) words += row.status + ". ";
   words += row.note;
@@ -249,9 +268,12 @@ LogIndex newest_certificate_index(const Observation& seen) {
 std::string describe_watermarks(const ServerView& server) {
   if (server.high_watermark == 0) return {};
   const std::string name = server_label(server.id);
-  const std::string window = range_text(server.low_watermark + 1, server.high_watermark - server.low_watermark);
-  if (server.low_watermark == 0) return concat(name, " has no checkpoint yet, and accepts indexes ", window, ".");
-  return concat(name, "'s checkpoint ", server.low_watermark, " is stable, so it accepts indexes ", window, ".");
+  const std::string window =
+      range_text(server.low_watermark + 1, server.high_watermark - server.low_watermark);
+  if (server.low_watermark == 0)
+    return concat(name, " has no checkpoint yet, and accepts indexes ", window, ".");
+  return concat(name, "'s checkpoint ", server.low_watermark, " is stable, so it accepts indexes ", window,
+                ".");
 }
 
 }  // namespace paxoscope::ui

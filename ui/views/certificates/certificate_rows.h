@@ -11,9 +11,12 @@ namespace paxoscope::ui {
 /// One certificate of one server.
 struct CertificateLine {
   CertificateView certificate;
-  std::string subject = {};  ///< What its votes must name: "x=1", "view 2". Empty if the server knows nothing yet.
+  std::string subject =
+      {};  ///< What its votes must name: "x=1", "view 2". Empty if the server knows nothing yet.
 
-  [[nodiscard]] bool complete() const { return certificate.needed > 0 && certificate.counted >= certificate.needed; }
+  [[nodiscard]] bool complete() const {
+    return certificate.needed > 0 && certificate.counted >= certificate.needed;
+  }
   /// Returns "2 of 3". Votes beyond those that are needed do not raise the count.
   [[nodiscard]] std::string count() const;
   /// Returns "2 of 3 for x=1".
@@ -30,8 +33,8 @@ struct CertificateRow {
 
 /// Returns a row for each server, Byzantine servers first. The rows point into `seen`. If `eyes` is not 0,
 /// only that server's state is known.
-std::vector<CertificateRow> certificate_rows(const Observation& seen, const Timeline& timeline, LogIndex index,
-                                             ServerId eyes = 0);
+std::vector<CertificateRow> certificate_rows(const Observation& seen, const Timeline& timeline,
+                                             LogIndex index, ServerId eyes = 0);
 /// Returns everything that a row shows, for screen readers and figures.
 std::string describe_certificate_row(const CertificateRow& row, const Observation& seen, LogIndex index);
 

@@ -72,20 +72,23 @@ class CertificatePainter {
   void draw_header(float top) {
     const float y = top + layout_.header.height() * 0.55f;
     if (top > layout_.header.min.y)
-      hairline(canvas(), {layout_.header.min.x + px(16), top}, {layout_.header.max.x - px(16), top}, ink.line);
+      hairline(canvas(), {layout_.header.min.x + px(16), top}, {layout_.header.max.x - px(16), top},
+               ink.line);
     for (LogIndex index = layout_.first; index <= layout_.last; ++index) {
       const Rect cell = layout_.cell(index, y);
       const std::string words = concat(index == index_ && cell.width() >= size(60) ? "index " : "", index);
       elided_text({cell.middle().x, y}, index == index_ ? Font::semibold : Font::regular, font(12),
                   index == index_ ? ink.text : ink.text2, words, cell.width(), Align::centre);
-      if (style_.inspectable) offer_index(index, {{cell.min.x, top}, {cell.max.x, top + layout_.header.height()}});
+      if (style_.inspectable)
+        offer_index(index, {{cell.min.x, top}, {cell.max.x, top + layout_.header.height()}});
     }
     draw_certificate_headings(rows_, layout_, y, style_.zoom);
   }
 
   void offer_index(LogIndex index, const Rect& rect) {
     const bool kept = memory_.clicked == index;
-    const char* effect = kept ? "Click to follow the index that changes" : "Click to keep its certificates in view";
+    const char* effect =
+        kept ? "Click to follow the index that changes" : "Click to keep its certificates in view";
     if (kept) canvas().AddRectFilled({rect.min.x, rect.max.y - px(2)}, rect.max, ink.accent);
     if (hovered(rect)) tooltip(effect);
     if (hot_area(context_, concat("certificates ", index), rect, concat("Certificates for index ", index), "",
@@ -116,7 +119,8 @@ class CertificatePainter {
     if (row.exempt) {
       draw_story(row, rect);
     } else {
-      for (LogIndex index = layout_.first; index <= layout_.last; ++index) on_cell |= draw_cell(server, index, middle);
+      for (LogIndex index = layout_.first; index <= layout_.last; ++index)
+        on_cell |= draw_cell(server, index, middle);
       draw_certificate_lines(row, layout_, middle, colours_, style_.zoom);
       if (note > 0 && !row.note.empty()) draw_note(row, rect.max.y - note * 0.65f, rect.max.x);
     }
@@ -151,11 +155,12 @@ class CertificatePainter {
     const float room = rect.max.x - layout_.cells_left;
     const bool two_lines = rect.height() >= size(34);
     const float y = rect.middle().y - (two_lines ? size(9) : 0);
-    elided_text({layout_.cells_left, y}, Font::regular, fitting_size(Font::regular, font(two_lines ? 14 : 13), 11, row.status, room),
-                ink.text, row.status, room);
+    elided_text({layout_.cells_left, y}, Font::regular,
+                fitting_size(Font::regular, font(two_lines ? 14 : 13), 11, row.status, room), ink.text,
+                row.status, room);
     if (two_lines)
-      elided_text({layout_.cells_left, y + size(18)}, Font::regular, fitting_size(Font::regular, font(12), 11, row.note, room),
-                  ink.text2, row.note, room);
+      elided_text({layout_.cells_left, y + size(18)}, Font::regular,
+                  fitting_size(Font::regular, font(12), 11, row.note, room), ink.text2, row.note, room);
   }
 
   void draw_note(const CertificateRow& row, float y, float right) const {
@@ -188,7 +193,8 @@ class CertificatePainter {
     }
     if (!style_.inspectable || !hovered(rect)) return false;
     tooltip(concat("Index ", index, ": ", words));
-    if (cell != nullptr && cell->attempt_id != 0) context_.selection.hovering = {Item::Kind::entry, 0, 0, cell->attempt_id};
+    if (cell != nullptr && cell->attempt_id != 0)
+      context_.selection.hovering = {Item::Kind::entry, 0, 0, cell->attempt_id};
     if (index == index_) return false;
     hand_cursor();
     if (clicked(rect)) select(index);
@@ -199,9 +205,11 @@ class CertificatePainter {
     const bool decided = is_decided(server, cell);
     symbols_.add(cell_symbol(cell, decided));
     register_label(rect, cell.label);
-    draw_phase_frame(rect, colours_.of(cell.attempt_id, cell.epoch), decided ? AgreementPhase::committed : cell.phase);
+    draw_phase_frame(rect, colours_.of(cell.attempt_id, cell.epoch),
+                     decided ? AgreementPhase::committed : cell.phase);
     if (style_.inspectable && !cell.durable) draw_memory_edge(rect);
-    if (style_.inspectable && cell.attempt_id != 0 && context_.selection.lit({Item::Kind::entry, 0, 0, cell.attempt_id}))
+    if (style_.inspectable && cell.attempt_id != 0 &&
+        context_.selection.lit({Item::Kind::entry, 0, 0, cell.attempt_id}))
       rounded_rect(canvas(), grown(rect, px(1)), px(5), 0, ink.accent, line_width(1.5f));
     const float room = rect.width() - px(4);
     const ImVec2 centre{rect.middle().x, rect.middle().y - px(rect.height() >= size(24) ? 2 : 1)};
@@ -211,14 +219,16 @@ class CertificatePainter {
       std::string_view words = null ? std::string_view("null") : cell.label;
       if (text_width(Font::regular, font(11), words) > room) words = words.substr(0, words.find('='));
       if (text_width(Font::regular, font(11), words) > room) words = words.substr(words.rfind(' ') + 1);
-      if (text_width(Font::regular, font(11), words) <= room) text(canvas(), centre, Align::centre, Font::regular, font(11), ink.text, words);
+      if (text_width(Font::regular, font(11), words) <= room)
+        text(canvas(), centre, Align::centre, Font::regular, font(11), ink.text, words);
       return;
     }
     const std::string_view request = null ? std::string_view("null request") : cell.label;
     const bool two_lines = rect.height() >= size(34) && text_width(Font::regular, 11, state) <= room;
     const bool tall = rect.height() >= size(48);
     const float request_size = fitting_size(Font::semibold, font(tall ? 18 : 13), 11, request, room);
-    elided_text({centre.x, centre.y - (two_lines ? size(tall ? 9 : 6) : 0)}, Font::semibold, request_size, ink.text, request, room, Align::centre);
+    elided_text({centre.x, centre.y - (two_lines ? size(tall ? 9 : 6) : 0)}, Font::semibold, request_size,
+                ink.text, request, room, Align::centre);
     if (two_lines)
       text(canvas(), {centre.x, centre.y + size(tall ? 11 : 7)}, Align::centre, Font::regular,
            fitting_size(Font::regular, font(tall ? 12 : 11), 11, state, room), ink.text, state);
@@ -235,7 +245,9 @@ class CertificatePainter {
       if (row.server->high_watermark != 0 && (subject == nullptr || selected)) subject = row.server;
     }
     if (noted != nullptr) return concat("At ", server_label(noted->server->id), ", ", noted->note);
-    return subject != nullptr && (style_.inspectable || subject->low_watermark != 0) ? describe_watermarks(*subject) : "";
+    return subject != nullptr && (style_.inspectable || subject->low_watermark != 0)
+               ? describe_watermarks(*subject)
+               : "";
   }
 
   void draw_footer() {
@@ -249,13 +261,15 @@ class CertificatePainter {
       line = {layout_.footer.min, {line.max.x, line.min.y}};
     }
     if (sentence.empty()) return;
-    elided_text({line.min.x, line.middle().y}, Font::regular, fitting_size(Font::regular, font(12), 11, sentence, line.width()),
-                ink.text2, sentence, line.width());
+    elided_text({line.min.x, line.middle().y}, Font::regular,
+                fitting_size(Font::regular, font(12), 11, sentence, line.width()), ink.text2, sentence,
+                line.width());
     context_.semantics.add("certificates note", SemanticRole::text, "Note on the logs", sentence, line);
   }
 
   bool has_note() const {
-    return std::any_of(rows_.begin(), rows_.end(), [](const CertificateRow& row) { return !row.exempt && !row.note.empty(); });
+    return std::any_of(rows_.begin(), rows_.end(),
+                       [](const CertificateRow& row) { return !row.exempt && !row.note.empty(); });
   }
 
   void draw_legend(const Rect& line) {
@@ -302,7 +316,9 @@ LogIndex selected_index(const Context& context) {
 LogWindow certificate_window(Memory& memory, const Observation& last) {
   constexpr uint32_t kHalfWindow = 16;
   const CertificateMemory& kept = CertificateMemory::of(memory);
-  const LogIndex index = kept.clicked != 0 ? kept.clicked : kept.changed != 0 ? kept.changed : newest_certificate_index(last);
+  const LogIndex index = kept.clicked != 0   ? kept.clicked
+                         : kept.changed != 0 ? kept.changed
+                                             : newest_certificate_index(last);
   return {index > kHalfWindow ? index - kHalfWindow : 1, 2 * kHalfWindow};
 }
 
@@ -310,7 +326,8 @@ std::string certificates_subject(const Context& context) {
   const LogIndex index = selected_index(context);
   const CertificateLine* view_change = nullptr;
   int balance = 0;
-  const std::vector<CertificateRow> rows = certificate_rows(context.frame.observation, {}, index, context.selection.eyes);
+  const std::vector<CertificateRow> rows =
+      certificate_rows(context.frame.observation, {}, index, context.selection.eyes);
   for (const CertificateRow& row : rows) {
     if (row.lines.empty()) continue;
     const bool changing = row.lines.front().certificate.kind == CertificateKind::view_change;

@@ -10,10 +10,11 @@
 namespace paxoscope::ui {
 
 struct CertificateStyle {
-  LogIndex index = 0;        ///< If 0, the view shows `selected_index()`.
-  float zoom = 1;            ///< Multiplies every size.
-  bool inspectable = false;  ///< The user can select servers and indexes, and the footer gives the watermarks.
-  bool legend = false;       ///< The footer explains the cells.
+  LogIndex index = 0;  ///< If 0, the view shows `selected_index()`.
+  float zoom = 1;      ///< Multiplies every size.
+  bool inspectable =
+      false;            ///< The user can select servers and indexes, and the footer gives the watermarks.
+  bool legend = false;  ///< The footer explains the cells.
 };
 
 inline bool has_certificates(const Observation& seen) {

@@ -61,7 +61,8 @@ std::string armed_prompt(const Context& context) {
       return "Click the server whose timeout expires";
     case ArmedAction::partition:
       if (!can_apply_partition(context)) return "Click the servers on one side of the partition";
-      return concat("Add more servers, or press Apply to cut off ", instance_labels(picked_instances(context.selection)));
+      return concat("Add more servers, or press Apply to cut off ",
+                    instance_labels(picked_instances(context.selection)));
   }
   return {};
 }
@@ -113,13 +114,12 @@ Action partition_between(const InstanceSet& one, const InstanceSet& other) {
 }
 
 bool can_apply_partition(const Context& context) {
-  return context.selection.armed == ArmedAction::partition && picked_instances(context.selection) != InstanceSet{} &&
- unpicked_servers(context) != InstanceSet{};
+  return context.selection.armed == ArmedAction::partition &&
+         picked_instances(context.selection) != InstanceSet{} && unpicked_servers(context) != InstanceSet{};
 }
 
 void apply_partition(Context& context) {
-  perform(context,
-          partition_between(picked_instances(context.selection), unpicked_servers(context)));
+  perform(context, partition_between(picked_instances(context.selection), unpicked_servers(context)));
   disarm(context);
 }
 

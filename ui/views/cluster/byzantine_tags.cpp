@@ -18,7 +18,8 @@ std::optional<Rect> free_tag_place(const char* words, const NodePlace& place, co
   const float clearance = layout.radius * 1.45f;
   const Rect& label = place.facts;
   const ImVec2 centre = place.centre;
-  const float left_of_server = centre.x - clearance - px(4) - size.x, right_of_server = centre.x + clearance + px(4);
+  const float left_of_server = centre.x - clearance - px(4) - size.x,
+              right_of_server = centre.x + clearance + px(4);
   const float x = place.side == FactsSide::left    ? label.max.x - size.x
                   : place.side == FactsSide::right ? label.min.x
                                                    : centre.x - size.x / 2;
@@ -27,8 +28,8 @@ std::optional<Rect> free_tag_place(const char* words, const NodePlace& place, co
                             {left_of_server, centre.y - size.y},
                             {right_of_server, centre.y - size.y}};
   for (size_t i = label.width() > 0 ? 0 : 2; i < std::size(corners); ++i) {
-    const float left =
-        std::round(std::max(std::min(corners[i].x, layout.field.max.x - px(4) - size.x), layout.field.min.x + px(4)));
+    const float left = std::round(
+        std::max(std::min(corners[i].x, layout.field.max.x - px(4) - size.x), layout.field.min.x + px(4)));
     const Rect rect{{left, corners[i].y}, {left + size.x, corners[i].y + size.y}};
     const float own_distance = distance(centre, rect);
     // A tag that is nearer to another server would accuse that one.

@@ -26,9 +26,9 @@ size_t client_line_count(const ClusterStyle& style) {
 }
 
 bool replies_differ(const ClientProgress& progress) {
-  return std::any_of(progress.replies.begin(), progress.replies.end(), [&](const ClientProgress::Reply& reply) {
-    return reply.result != progress.replies.front().result;
-  });
+  return std::any_of(
+      progress.replies.begin(), progress.replies.end(),
+      [&](const ClientProgress::Reply& reply) { return reply.result != progress.replies.front().result; });
 }
 
 struct ClientLine {
@@ -41,8 +41,8 @@ struct ClientLine {
 std::vector<const ClientView*> listed_clients(const std::vector<const ClientView*>& active, size_t room) {
   std::vector<const ClientView*> listed = active;
   while (listed.size() > room) {
-    const auto done =
-        std::find_if(listed.begin(), listed.end(), [](const ClientView* one) { return one->progress.accepted; });
+    const auto done = std::find_if(listed.begin(), listed.end(),
+                                   [](const ClientView* one) { return one->progress.accepted; });
     listed.erase(done != listed.end() ? done : listed.end() - 1);
   }
   return listed;
@@ -50,14 +50,17 @@ std::vector<const ClientView*> listed_clients(const std::vector<const ClientView
 
 /// Gives each client a line, and uses the remaining lines for replies that differ. A lesson also shows equal
 /// ones.
-std::vector<ClientLine> client_lines(const std::vector<const ClientView*>& listed, const ClusterStyle& style) {
+std::vector<ClientLine> client_lines(const std::vector<const ClientView*>& listed,
+                                     const ClusterStyle& style) {
   std::vector<ClientLine> lines;
   size_t spare = client_line_count(style) - listed.size();
   for (const ClientView* client : listed) {
     const ClientProgress& progress = client->progress;
     const std::string words = request_progress(progress);
     lines.push_back({words,
-                     progress.accepted ? words : concat(progress.command, ": ", progress.matching, " of ", progress.needed),
+                     progress.accepted
+                         ? words
+                         : concat(progress.command, ": ", progress.matching, " of ", progress.needed),
                      progress.accepted ? ink.ok : ink.text});
     const bool differ = replies_differ(progress);
     const bool has_result = !progress.replies.empty() && !progress.replies.front().result.empty();
@@ -72,14 +75,17 @@ std::vector<ClientLine> client_lines(const std::vector<const ClientView*>& liste
 }  // namespace
 
 ImVec2 client_box_size(const Observation& seen, const ClusterStyle& style) {
-  if (!seen.byzantine.is_signed || (style.labels != ClusterStyle::Labels::status && !style.clients)) return {};
+  if (!seen.byzantine.is_signed || (style.labels != ClusterStyle::Labels::status && !style.clients))
+    return {};
   const float size = client_text_size(style);
   const auto lines = static_cast<float>(client_line_count(style) + 1);
-  return {std::round(size * (phone() ? 8.6f : 10.6f)), std::round(size * (kClientLine * lines + 2 * kClientPadding))};
+  return {std::round(size * (phone() ? 8.6f : 10.6f)),
+          std::round(size * (kClientLine * lines + 2 * kClientPadding))};
 }
 
 std::string request_progress(const ClientProgress& progress) {
-  if (progress.accepted) return concat(progress.command, progress.result.empty() ? ": done" : ": got ", progress.result);
+  if (progress.accepted)
+    return concat(progress.command, progress.result.empty() ? ": done" : ": got ", progress.result);
   return concat(progress.command, ": ", progress.matching, " of ", progress.needed,
                 progress.needed == 1 ? " reply" : " replies");
 }
@@ -101,7 +107,8 @@ std::string replies_by_result(const ClientProgress& progress) {
 void draw_client_links(const Frame& frame, const StageLayout& layout) {
   for (const LinkPlace& link : layout.client_links) {
     const auto uses_link = [&](const MessageView& message) {
-      return (message.from == link.a && is_client(message.to)) || (message.to == link.a && is_client(message.from));
+      return (message.from == link.a && is_client(message.to)) ||
+             (message.to == link.a && is_client(message.from));
     };
     if (std::any_of(frame.observation.messages.begin(), frame.observation.messages.end(), uses_link))
       canvas().AddLine(link.from, link.to, ink.link, line_width(1.5f));
@@ -112,7 +119,8 @@ void draw_client_box(Context& context, const StageLayout& layout, const ClusterS
   const Rect& box = layout.clients;
   std::vector<const ClientView*> active;
   for (const ClientView& client : context.frame.observation.clients)
-    if (client.progress.request != 0 && (!client.gone || !client.progress.accepted)) active.push_back(&client);
+    if (client.progress.request != 0 && (!client.gone || !client.progress.accepted))
+      active.push_back(&client);
   const std::vector<const ClientView*> listed = listed_clients(active, client_line_count(style));
   std::vector<ClientLine> lines = client_lines(listed, style);
   if (lines.empty()) lines.push_back({"no request yet", "no request", ink.text2});
@@ -128,18 +136,20 @@ void draw_client_box(Context& context, const StageLayout& layout, const ClusterS
        unlisted == 0 ? "Clients" : concat(active.size(), " clients"));
   for (const ClientLine& line : lines) {
     at.y += pitch;
-    const std::string& words = text_width(Font::regular, size, line.words) <= room ? line.words : line.short_words;
-    elided_text(at, Font::regular, fitting_size(Font::regular, size, 11, words, room), line.colour, words, room,
-                Align::centre);
+    const std::string& words =
+        text_width(Font::regular, size, line.words) <= room ? line.words : line.short_words;
+    elided_text(at, Font::regular, fitting_size(Font::regular, size, 11, words, room), line.colour, words,
+                room, Align::centre);
   }
 
-  context.semantics.add("clients", SemanticRole::text, "Clients", active.empty() ? "no request yet" : "", box);
+  context.semantics.add("clients", SemanticRole::text, "Clients", active.empty() ? "no request yet" : "",
+                        box);
   for (const ClientView* client : active) {
     const std::string replies = replies_by_result(client->progress);
-    context.semantics.add(concat("client ", client->number), SemanticRole::text,
-                          "Client " + server_label(client_address(client->number)),
-                          concat(request_progress(client->progress), replies.empty() ? "" : ". Replies from ", replies),
-                          box);
+    context.semantics.add(
+        concat("client ", client->number), SemanticRole::text,
+        "Client " + server_label(client_address(client->number)),
+        concat(request_progress(client->progress), replies.empty() ? "" : ". Replies from ", replies), box);
   }
 }
 

@@ -214,7 +214,8 @@ class ClusterPainter {
     }
     for (const LabelPart& part : label_parts_) obstacles_.push_back(part.rect);
     if (status) place_status_parts();
-    if (style_.clients && !seen_.byzantine.is_signed) clients_ = place_clients(context_.frame, layout_, field_, style_, obstacles_);
+    if (style_.clients && !seen_.byzantine.is_signed)
+      clients_ = place_clients(context_.frame, layout_, field_, style_, obstacles_);
     for (const ClientPill& client : clients_) obstacles_.push_back(client.rect);
     merge_links(seen_.links, memory_.pairs);
     memory_.drawn_pairs = memory_.pairs;
@@ -295,7 +296,8 @@ class ClusterPainter {
       if (status && is_known(server.id))
         draw_status_label(context_, *place, layout_.radius, server, quorum_marks, colours_);
       for (const NodePlace& label : inner_labels_)
-        if (label.id == server.id) draw_inner_label(context_, label, layout_.radius, server, quorum_marks, colours_);
+        if (label.id == server.id)
+          draw_inner_label(context_, label, layout_.radius, server, quorum_marks, colours_);
       for (const LabelPart& part : label_parts_)
         if (part.server == &server) draw_label_part(context_, part, style_, colours_, result_.symbols);
       note_symbols(server, quorum_marks);

@@ -83,7 +83,8 @@ std::string_view byzantine_note(const MessageView& message) {
 
 std::string message_details(const MessageView& message, const Observation& seen, const ClusterStyle& style) {
   if (is_in_tray(message)) return std::string(byzantine_note(message));
-  if (message.slot.forged_name != 0) return concat("as ", server_label(message.slot.forged_name), ": ", byzantine_note(message));
+  if (message.slot.forged_name != 0)
+    return concat("as ", server_label(message.slot.forged_name), ": ", byzantine_note(message));
   // Dozens of votes are in flight at once, so their labels must be short. The card has the view.
   if (const MessageSlot& slot = message.slot; slot.request != 0 && slot.index != 0 && !is_client(message.to))
     return concat(request_name(seen, slot.request), ", index ", slot.index);

@@ -49,7 +49,9 @@ class RingPlacer {
   }
 
   bool clears_corner() const {
-    const auto is_clear = [&](const NodePlace& node) { return distance(node.centre, corner_) >= layout_.radius * 1.9f; };
+    const auto is_clear = [&](const NodePlace& node) {
+      return distance(node.centre, corner_) >= layout_.radius * 1.9f;
+    };
     return corner_.width() <= 0 || std::all_of(layout_.nodes.begin(), layout_.nodes.end(), is_clear);
   }
 
@@ -111,7 +113,8 @@ class RingPlacer {
 
   /// The top server's label makes way for its link to the corner.
   ImVec2 label_direction(size_t position) const {
-    return position == 0 && corner_.width() > 0 ? ImVec2{-0.01f, -1} : outward(position, layout_.nodes.size());
+    return position == 0 && corner_.width() > 0 ? ImVec2{-0.01f, -1}
+                                                : outward(position, layout_.nodes.size());
   }
 
   /// A label lies above a server in the upper half and beside one in the lower half, if it fits there.
@@ -171,7 +174,8 @@ class RingPlacer {
 
   /// `gap` is the least distance from other labels, in CSS pixels.
   bool is_free(size_t position, const Rect& rect, float gap = 2) const {
-    if (!inside(rect, field_) || (corner_.width() > 0 && overlap(rect, grown(corner_, 4 * scale_)))) return false;
+    if (!inside(rect, field_) || (corner_.width() > 0 && overlap(rect, grown(corner_, 4 * scale_))))
+      return false;
     const std::vector<NodePlace>& nodes = layout_.nodes;
     for (size_t i = 0; i < nodes.size(); ++i) {
       if (distance(nodes[i].centre, rect) < layout_.radius * kRingClearance) return false;
@@ -232,7 +236,8 @@ std::vector<RingAttempt> ring_attempts(size_t count) {
 
 }  // namespace
 
-StageLayout lay_out_ring(const Rect& area, const std::vector<ServerId>& servers, float scale, float title, const Rect& corner) {
+StageLayout lay_out_ring(const Rect& area, const std::vector<ServerId>& servers, float scale, float title,
+                         const Rect& corner) {
   const int retreats = corner.width() > 0 ? 4 : 0;
   for (RingAttempt attempt : ring_attempts(servers.size())) {
     for (int step = 0; step <= retreats; ++step) {

@@ -17,6 +17,7 @@ inline constexpr float kStatusChipHeight = 20;
 
 /// Places `servers` in `area` under a heading that is `title` CSS pixels high. Servers and labels
 /// keep clear of `corner`, a box in the upper right corner, unless it is empty. The result has no links yet.
-StageLayout lay_out_ring(const Rect& area, const std::vector<ServerId>& servers, float scale, float title, const Rect& corner);
+StageLayout lay_out_ring(const Rect& area, const std::vector<ServerId>& servers, float scale, float title,
+                         const Rect& corner);
 
 }  // namespace paxoscope::ui

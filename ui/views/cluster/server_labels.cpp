@@ -155,7 +155,8 @@ void place_entry_label(const Observation& seen, const ServerView& server, const 
   const bool byzantine = is_byzantine(seen, server.id) && server.status == ServerStatus::up;
   const char* accusation = is_played(seen, server.id) ? "You" : "Byzantine";
   const std::string role =
-      if_fits(byzantine ? accusation : capital(teaching ? notable_role(server, seen) : role_words(server)), Font::semibold);
+      if_fits(byzantine ? accusation : capital(teaching ? notable_role(server, seen) : role_words(server)),
+              Font::semibold);
   std::string support = teaching && !style.crown_in_label ? if_fits(server.support, Font::regular) : "";
   const bool crowned = !layout.crowns_above && wears_crown(server);
 
@@ -165,7 +166,8 @@ void place_entry_label(const Observation& seen, const ServerView& server, const 
     stack.add_crown(std::min(place.facts.width(), text_width(Font::semibold, style.label_size, role)));
   // With room for one line, "2 of 3 votes" says more than "Candidate".
   if (lines > 1 || (lines == 1 && support.empty()))
-    stack.add_text(byzantine ? LabelPart::Kind::byzantine : LabelPart::Kind::role, role, crowned && !cells.empty());
+    stack.add_text(byzantine ? LabelPart::Kind::byzantine : LabelPart::Kind::role, role,
+                   crowned && !cells.empty());
   const bool support_last = lines > 1 && place.side != FactsSide::above;
   if (lines > 0 && !support_last) stack.add_text(LabelPart::Kind::support, support);
   if (place.side != FactsSide::below) stack.add_cells(cells);
@@ -180,7 +182,7 @@ LogCell cell_for_label(const ServerView& server, LogCell cell) {
 }
 
 void draw_label_part(const Context& context, const LabelPart& part, const ClusterStyle& style,
-const RequestColours& colours, SymbolSet& symbols) {
+                     const RequestColours& colours, SymbolSet& symbols) {
   const ServerView& server = *part.server;
   const ImVec2 middle = part.rect.middle();
   switch (part.kind) {
@@ -201,7 +203,8 @@ const RequestColours& colours, SymbolSet& symbols) {
       break;
   }
   if (part.cell == nullptr) return rounded_rect(canvas(), part.rect, px(4), 0, ink.line2, px(1));
-  const bool decided = part.cell->index <= server.decided_index || part.cell->phase == AgreementPhase::committed;
+  const bool decided =
+      part.cell->index <= server.decided_index || part.cell->phase == AgreementPhase::committed;
   symbols.add(cell_symbol(*part.cell, decided));
   symbols.add(Symbol::overwritten, part.cell->will_be_overwritten && style.shows_overwritten);
   draw_log_cell(context, part.rect, cell_for_label(server, *part.cell), decided,
@@ -209,7 +212,7 @@ const RequestColours& colours, SymbolSet& symbols) {
                  .command_first = true,
                  .shows_overwritten = style.shows_overwritten,
                  .details = false,
- .colours = &colours});
+                 .colours = &colours});
 }
 
 std::string role_word(const ServerView& server) {
@@ -228,7 +231,10 @@ std::string role_word(const ServerView& server) {
 std::string brief_server_state(const ServerView& server, const Observation& seen) {
   std::string state = notable_role(server, seen);
   if (server.role_id == RoleId::participant && state.empty()) state = "participant";
-  if (state.empty()) state = one_value(seen) ? "server" : server.role_id == RoleId::backup && seen.byzantine.is_signed ? "backup" : "follower";
+  if (state.empty())
+    state = one_value(seen)                                                ? "server"
+            : server.role_id == RoleId::backup && seen.byzantine.is_signed ? "backup"
+                                                                           : "follower";
   if (is_byzantine(seen, server.id)) state += concat(", ", byzantine_label(seen, server.id));
   if (server.epoch) state += concat(", ", seen.words.epoch, " ", epoch_label(server.epoch));
   return state;

@@ -30,7 +30,7 @@ std::array<ImVec2, 3> entry_label_sizes(const ClusterStyle& style);
 void place_entry_label(const Observation& seen, const ServerView& server, const StageLayout& layout,
                        const NodePlace& place, const ClusterStyle& style, std::vector<LabelPart>& parts);
 void draw_label_part(const Context& context, const LabelPart& part, const ClusterStyle& style,
-const RequestColours& colours, SymbolSet& symbols);
+                     const RequestColours& colours, SymbolSet& symbols);
 
 /// Returns "leader", "candidate", "primary" or the like, and nothing for a follower.
 std::string role_word(const ServerView& server);

@@ -34,7 +34,8 @@ std::string status_line(const ServerView& server, const Observation& seen) {
 
 class StatusLabelPainter {
  public:
-  StatusLabelPainter(const Context& context, const NodePlace& place, const ServerView& server, const RequestColours& colours)
+  StatusLabelPainter(const Context& context, const NodePlace& place, const ServerView& server,
+                     const RequestColours& colours)
       : frame_(context.frame), place_(place), box_(place.facts), server_(server), colours_(colours) {}
 
   void draw_role(float y) const {

@@ -143,7 +143,8 @@ void draw_grid_and_legend(Context& context, const Rect& heading, const Rect& bod
 
 /// The row of chosen entries exists only in the grid.
 bool shows_certificates(const Context& context) {
-  return has_certificates(context.frame.observation) && LogViewOptions::of(context.memory).certificates && !context.selection.nobody_knows;
+  return has_certificates(context.frame.observation) && LogViewOptions::of(context.memory).certificates &&
+         !context.selection.nobody_knows;
 }
 
 void draw_certificate_heading(Context& context, const Rect& place) {
@@ -159,7 +160,8 @@ void draw_log_area(Context& context, const Rect& area) {
   const Rect heading{area.min, {area.max.x, area.min.y + px(kLogHeading)}};
   const Rect body{{area.min.x, heading.max.y - px(phone() ? 0 : 2)}, area.max};
   const bool has_table = has_state_table(seen), has_registers = kind_of(seen).has_registers;
-  const float right = draw_view_menu(context, heading, !has_table && !has_registers && !shows_certificates(context));
+  const float right =
+      draw_view_menu(context, heading, !has_table && !has_registers && !shows_certificates(context));
   LogViewOptions::of(context.memory).drew_certificates = shows_certificates(context);
   if (has_table) {
     const StateTableHeading words = state_table_heading(seen);

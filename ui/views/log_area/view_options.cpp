@@ -81,10 +81,12 @@ float draw_view_menu(Context& context, const Rect& heading, bool has_grid) {
   ViewChoices choices;
   if (has_grid) add_cell_choices(choices, context.frame.observation, options);
   if (context.frame.observation.byzantine.is_signed) {
-    choices.add({.label = "Certificates", .checked = options.drew_certificates, .separator_above = has_grid}, [&] {
-      options.certificates = !options.drew_certificates;
-      if (options.certificates && context.selection.nobody_knows) ask(context, cmd::ToggleChosen{});
-    });
+    choices.add({.label = "Certificates", .checked = options.drew_certificates, .separator_above = has_grid},
+                [&] {
+                  options.certificates = !options.drew_certificates;
+                  if (options.certificates && context.selection.nobody_knows)
+                    ask(context, cmd::ToggleChosen{});
+                });
   }
   add_viewpoint_choices(choices, context, at);
   const int chosen = popup_menu(context, "log view", at, {{0, 0}, ImGui::GetIO().DisplaySize},

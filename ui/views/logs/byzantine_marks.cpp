@@ -23,10 +23,13 @@ const char* byzantine_label(const Observation& seen, ServerId address) {
 
 void draw_horns(ImVec2 centre, float radius) {
   for (const float side : {-1.0f, 1.0f}) {
-    const auto at = [&](float x, float y) { return ImVec2{centre.x + side * x * radius, centre.y - y * radius}; };
+    const auto at = [&](float x, float y) {
+      return ImVec2{centre.x + side * x * radius, centre.y - y * radius};
+    };
     const ImVec2 inner = at(0.26f, 0.92f), outer = at(0.78f, 0.56f);
     // The corners must run clockwise, or the edges are not smoothed.
-    canvas().AddTriangleFilled(side > 0 ? inner : outer, at(0.84f, 1.34f), side > 0 ? outer : inner, ink.danger);
+    canvas().AddTriangleFilled(side > 0 ? inner : outer, at(0.84f, 1.34f), side > 0 ? outer : inner,
+                               ink.danger);
   }
 }
 

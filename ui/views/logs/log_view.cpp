@@ -71,7 +71,11 @@ std::string describe_log(const ServerView& server, const ProtocolWords& words) {
 class LogPainter {
  public:
   LogPainter(Context& context, const LogGrid& grid, const LogStyle& style)
-      : context_(context), seen_(context.frame.observation), grid_(grid), style_(style), colours_(seen_, context.frame.timeline) {}
+      : context_(context),
+        seen_(context.frame.observation),
+        grid_(grid),
+        style_(style),
+        colours_(seen_, context.frame.timeline) {}
 
   void draw() {
     draw_highlight();
@@ -154,13 +158,14 @@ class LogPainter {
 
     const std::string key = concat("log ", server.id);
     const std::string name = server_name(seen_, server.id) + "'s log";
-    const char* exemption = is_byzantine(seen_, server.id) ? "; Byzantine, so the invariants do not cover it" : "";
+    const char* exemption =
+        is_byzantine(seen_, server.id) ? "; Byzantine, so the invariants do not cover it" : "";
     if (style_.describe) {
       context_.semantics.add(key, SemanticRole::text, name, style_.describe(server) + exemption,
                              {badge.x - grid_.badge_radius, whole.min.y}, {grid_.right(), whole.max.y});
     } else {
-      context_.semantics.add(key, SemanticRole::text, concat(name, ": ", describe_log(server, seen_.words), exemption),
-                             "", whole);
+      context_.semantics.add(key, SemanticRole::text,
+                             concat(name, ": ", describe_log(server, seen_.words), exemption), "", whole);
     }
     if (!style_.inspectable || !hovered(whole)) return;
     if (context_.selection.hovering.kind == Item::Kind::none) context_.selection.hovering = self;
@@ -168,7 +173,7 @@ class LogPainter {
     if (hovered(head)) {
       hand_cursor();
       tooltip(concat(name, " has length ", server.log_length, ", and is ", seen_.words.final, " up to index ",
-server.decided_index, exemption));
+                     server.decided_index, exemption));
     }
     if (clicked(head)) {
       ask(context_, cmd::SelectServer{server.id});

@@ -91,9 +91,10 @@ void draw_log_view(Context& context, const LogGrid& grid, const LogStyle& style)
 /// Returns whether a server knows that its entry is decided. A fetched entry comes from a sealed log.
 inline bool is_decided(const ServerView& server, const LogCell& cell) {
   return cell.index <= server.decided_index || cell.state == CellState::decided || cell.fetched_from != 0 ||
- cell.phase == AgreementPhase::committed;
+         cell.phase == AgreementPhase::committed;
 }
-/// Returns "pre-prepared", "prepared" or "committed", or else the protocol's word for a stored or decided entry.
+/// Returns "pre-prepared", "prepared" or "committed", or else the protocol's word for a stored or decided
+/// entry.
 const char* entry_state(const ServerView& server, const LogCell& cell, const ProtocolWords& words);
 /// Returns the highest index at which any server has an entry.
 LogIndex longest_log(const Observation& observation);
