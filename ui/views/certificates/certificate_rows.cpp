@@ -71,7 +71,7 @@ bool is_changing_view(const ServerView& server) {
 }
 
 std::string uncounted_votes(const CertificateRow& row, const Observation& seen) {
-  std::vector<ServerId> forged, others, not_allowed;
+  std::vector<ServerId> forged, others, repeated, not_allowed;
   std::vector<uint64_t> requests;
   std::string phase;
   bool has_accepted = false, about_state = false;
@@ -84,6 +84,10 @@ std::string uncounted_votes(const CertificateRow& row, const Observation& seen) 
         phase = line.certificate.name;
       }
       if (vote.status != VoteStatus::other_request) continue;
+      if (vote.request != 0 && vote.request == line.certificate.request) {
+        add_once(repeated, vote.signer);
+        continue;
+      }
       add_once(others, vote.signer);
       requests.push_back(vote.request);
       about_state |= line.certificate.kind == CertificateKind::checkpoint;
@@ -107,6 +111,7 @@ std::string uncounted_votes(const CertificateRow& row, const Observation& seen) 
                               one ? ", so it does" : ", so they do", " not count.")
                      : concat(votes, " for ", what, one ? " waits" : " wait", " for a proposal."));
   }
+  if (!repeated.empty()) say(concat("A repeated vote from ", listed_servers(repeated), " counts only once."));
   if (!not_allowed.empty())
     say(concat(listed_servers(not_allowed, "'s"), " ", phase, " does not count: only backups send one."));
   return note;

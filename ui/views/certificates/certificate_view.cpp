@@ -25,6 +25,7 @@ struct CertificateMemory {
   LogIndex clicked = 0;  ///< 0 while the view follows the changes.
   LogIndex changed = 0;
   uint64_t changed_event = 0;
+  LogIndex drawn = 0;
   Scroll scroll;
 };
 
@@ -43,6 +44,9 @@ class CertificatePainter {
 
   SymbolSet draw() {
     if (rows_.empty()) return {};
+    // After a jump, the next frame's window holds the new index.
+    const LogIndex previous = std::exchange(memory_.drawn, index_);
+    context_.animating |= style_.inspectable && std::max(previous, index_) - std::min(previous, index_) > 1;
     // The header belongs to the correct servers, so the Byzantine ones stand above it unless the rows scroll.
     const float height = layout_.rows.back().max.y - layout_.body.min.y;
     const bool scrolls = height > layout_.body.height() + 1;
