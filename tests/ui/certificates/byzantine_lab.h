@@ -12,7 +12,8 @@ namespace paxoscope::ui {
 struct ByzantineLab : Shown {
   /// No timeout expires in the first second unless a test fires it.
   explicit ByzantineLab(int servers = 4, const char* protocol = "pbft")
-      : Shown(concat("title = \"Liars\"\nprotocols = [\"", protocol, "\"]\nduration = \"20s\"\n[cluster]\nservers = ", servers,
+      : Shown(concat("title = \"Liars\"\nprotocols = [\"", protocol,
+                     "\"]\nduration = \"20s\"\n[cluster]\nservers = ", servers,
                      "\nelection_timeout = \"2s\"\n[network]\nlatency = \"10ms\"\n")
                   .c_str()) {}
 

@@ -19,9 +19,12 @@ TEST_CASE("certificates: an equivocating primary splits the votes") {
   ByzantineLab lab;
   lab.equivocate();
   CHECK(lab.value("In view") == "the certificates for index 1");
-  CHECK(lab.value("A's log") == "You proposed x=1 to B and C, and y=2 to D. The invariants do not cover a traitor's log.");
-  CHECK_SAYS(lab.value("B's log"), "x=1 is prepared at index 1. Prepare: 2 of 2 for x=1, signed by B and C. Commit: 2 of 3");
-  CHECK_SAYS(lab.value("D's log"), "y=2 is pre-prepared at index 1. Prepare: 1 of 2 for y=2, signed by D. Commit: 0 of 3");
+  CHECK(lab.value("A's log") ==
+        "You proposed x=1 to B and C, and y=2 to D. The invariants do not cover a traitor's log.");
+  CHECK_SAYS(lab.value("B's log"),
+             "x=1 is prepared at index 1. Prepare: 2 of 2 for x=1, signed by B and C. Commit: 2 of 3");
+  CHECK_SAYS(lab.value("D's log"),
+             "y=2 is pre-prepared at index 1. Prepare: 1 of 2 for y=2, signed by D. Commit: 0 of 3");
   CHECK_SAYS(lab.value("D's log"), "B's and C's votes are for x=1, so they do not count.");
   CHECK_SAYS(lab.value("Server A"), "Traitor (you)");
   CHECK(lab.value("Server B").find("Traitor") == std::string::npos);
@@ -67,7 +70,8 @@ TEST_CASE("certificates: held, withheld and forged messages say so, and a forged
   for (const SemanticItem& item : lab.app.semantics().items())
     if (label_of(lab.app.semantics(), item).starts_with("Commit "))
       notes += lab.app.semantics().text().substr(item.value_at, item.value_length) + "; ";
-  for (const char* note : {"in the tray, your move", "in the tray, withheld", "in flight, bad signature"}) CHECK_SAYS(notes, note);
+  for (const char* note : {"in the tray, your move", "in the tray, withheld", "in flight, bad signature"})
+    CHECK_SAYS(notes, note);
   lab.wait_ms(30);
   lab.show();
   CHECK_SAYS(lab.value("B's log"), "Commit: 2 of 3");
@@ -116,14 +120,19 @@ TEST_CASE("certificates: they are exported in place of the logs") {
   const std::vector<LessonStep> steps;
   const Frame frame{{run.scenario(), steps, run.now_us(), run.end_us()}, seen, run.timeline()};
   const std::string logs = logs_svg(frame);
-  for (const char* words : {">signed by<", ">2 of 2 for x=1<", ">pre-prepared<"}) CHECK_MESSAGE(logs.find(words) != std::string::npos, words);
+  for (const char* words : {">signed by<", ">2 of 2 for x=1<", ">pre-prepared<"})
+    CHECK_MESSAGE(logs.find(words) != std::string::npos, words);
   const std::string cluster = stage_svg(frame);
   for (const char* words : {">Traitor (you)<", ">x=1: 0 of 2 replies<", ">your move<"})
     CHECK_MESSAGE(cluster.find(words) != std::string::npos, words);
 }
 
 TEST_CASE("clients' box: replies are grouped by their result") {
-  const ClientProgress progress{.request = 1, .command = "get x", .replies = {{1, "9"}, {2, "1"}, {3, "1"}}, .matching = 2, .needed = 3};
+  const ClientProgress progress{.request = 1,
+                                .command = "get x",
+                                .replies = {{1, "9"}, {2, "1"}, {3, "1"}},
+                                .matching = 2,
+                                .needed = 3};
   CHECK(request_progress(progress) == "get x: 2 of 3 replies");
   CHECK(replies_by_result(progress) == "A: 9; B, C: 1");
 }

@@ -87,10 +87,9 @@ Rect CertificateLayout::cell(LogIndex index, float middle_y) const {
 
 float certificates_height(const Observation& seen, float zoom) {
   float height = kCertificateHeader + kCertificateFooterLine + 4;
+  const bool counts_only = phone() || seen.servers.size() >= kMinServersForCounts;
   for (const ServerView& server : seen.servers)
-    height += seen.servers.size() >= kMinServersForCounts ? 32
-              : is_byzantine(seen, server.id)             ? kMaxExemptRow + 1
-                                                          : kMinRowWithNote + 2;
+    height += counts_only ? 28 : is_byzantine(seen, server.id) ? 38 : 50;
   return px(height * zoom);
 }
 

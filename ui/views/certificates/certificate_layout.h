@@ -38,7 +38,7 @@ struct CertificateLayout {
   [[nodiscard]] Rect cell(LogIndex index, float middle_y) const;
 };
 
-/// Returns the height, in device pixels, at which the view shows all its details.
+/// Returns the height, in device pixels, that the view needs for its signers and one note.
 float certificates_height(const Observation& seen, float zoom);
 /// `newest` is the highest index that exists, and `footer_lines` the most lines that the footer can use.
 CertificateLayout lay_out_certificates(const std::vector<CertificateRow>& rows, const Rect& area,

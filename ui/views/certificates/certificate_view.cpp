@@ -40,7 +40,10 @@ class CertificatePainter {
         index_(style.index != 0 ? style.index : selected_index(context)),
         newest_(std::max(newest_certificate_index(seen_), index_)),
         rows_(certificate_rows(seen_, context.frame.timeline, index_, context.selection.eyes)),
-        layout_(lay_out_certificates(rows_, area, index_, newest_, style.legend ? 2 : 1, style.zoom)) {}
+        layout_(lay_out_certificates(rows_, area, index_, newest_, style.legend ? 2 : 1, style.zoom)) {
+    for (CertificateRow& row : rows_)
+      if (!style.notes && !row.exempt) row.note.clear();
+  }
 
   SymbolSet draw() {
     if (rows_.empty()) return {};
@@ -294,7 +297,7 @@ class CertificatePainter {
   const RequestColours colours_;
   const LogIndex index_;
   const LogIndex newest_;
-  const std::vector<CertificateRow> rows_;
+  std::vector<CertificateRow> rows_;
   const CertificateLayout layout_;
   SymbolSet symbols_;
 };
@@ -315,6 +318,10 @@ LogIndex selected_index(const Context& context) {
   memory.changed_event = event;
   if (memory.clicked > std::max(newest, memory.changed)) memory.clicked = 0;
   return memory.clicked != 0 ? memory.clicked : memory.changed != 0 ? memory.changed : newest;
+}
+
+LogIndex clicked_index(Memory& memory) {
+  return CertificateMemory::of(memory).clicked;
 }
 
 LogWindow certificate_window(Memory& memory, const Observation& last) {

@@ -12,6 +12,7 @@ namespace paxoscope::ui {
 struct CertificateStyle {
   LogIndex index = 0;  ///< If 0, the view shows `selected_index()`.
   float zoom = 1;      ///< Multiplies every size.
+  bool notes = true;   ///< Says why a vote does not count, which would give away the answer to a question.
   bool inspectable =
       false;            ///< The user can select servers and indexes, and the footer gives the watermarks.
   bool legend = false;  ///< The footer explains the cells.
@@ -23,6 +24,8 @@ inline bool has_certificates(const Observation& seen) {
 
 /// Returns the index that the user has clicked, or else the one that changed last.
 LogIndex selected_index(const Context& context);
+/// Returns the index that the user has clicked, or 0.
+LogIndex clicked_index(Memory& memory);
 /// Returns the part of the logs that the view needs for its next frame.
 LogWindow certificate_window(Memory& memory, const Observation& last);
 /// Returns "the certificates for index 3", or "the ViewChange messages for view 2" during a view change.

@@ -1,8 +1,11 @@
 #include "ui/views/focus/focus_view.h"
 
 #include <algorithm>
+#include <cmath>
 
 #include "ui/kit/widgets.h"
+#include "ui/views/certificates/certificate_layout.h"
+#include "ui/views/certificates/certificate_view.h"
 #include "ui/views/configurations/configurations_view.h"
 #include "ui/views/election/election_view.h"
 #include "ui/views/logs/entry_focus.h"
@@ -80,8 +83,9 @@ const FutureLife* focused_life(const Observation& seen, const StepFocus& focus) 
 bool has_focus_view(const Observation& seen, const StepFocus& focus) {
   switch (focus.view) {
     case StepView::logs:
-    case StepView::certificates:
       return false;
+    case StepView::certificates:
+      return has_certificates(seen);
     case StepView::shadow_log:
       return seen.has_shadow_log;
     case StepView::election:
@@ -94,6 +98,7 @@ bool has_focus_view(const Observation& seen, const StepFocus& focus) {
 
 float focus_view_height(const Context& context, float width, const FocusStyle& style) {
   const Observation& seen = context.frame.observation;
+  if (style.focus.view == StepView::certificates) return certificates_height(seen, style.zoom);
   if (style.focus.view == StepView::election)
     return election_view_height(context, width, election_style_of(style));
   if (style.focus.view == StepView::configurations) {
@@ -108,6 +113,12 @@ float focus_view_height(const Context& context, float width, const FocusStyle& s
 SymbolSet draw_focus_view(Context& context, const Rect& area, const FocusStyle& style) {
   const Observation& seen = context.frame.observation;
   const Rect inner{{area.min.x + px(kFocusMargin), area.min.y}, {area.max.x - px(kFocusMargin), area.max.y}};
+  if (style.focus.view == StepView::certificates) {
+    const float half = std::min(area.width(), px(640 * style.zoom)) / 2;
+    const Rect centred{{std::round(area.middle().x - half), area.min.y},
+                       {std::round(area.middle().x + half), area.max.y}};
+    return draw_certificates(context, centred, {.zoom = style.zoom, .notes = !style.hides});
+  }
   if (style.focus.view == StepView::election) {
     draw_election_view(context, area, election_style_of(style));
     return {};

@@ -1,5 +1,6 @@
-// The view that a lesson step has chosen in place of the plain logs: the shadow log, the election or the
-// configurations. Lessons, lectures, handouts and exported figures all draw it through these functions.
+// The view that a lesson step has chosen in place of the plain logs: the shadow log, the election, the
+// configurations or the certificates. Lessons, lectures, handouts and exported figures all draw it through
+// these functions.
 #pragma once
 
 #include "ui/kit/view.h"

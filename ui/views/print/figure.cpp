@@ -16,6 +16,8 @@
 #include "ui/views/print/pictures.h"
 #include "ui/views/state_table/state_table.h"
 #include "ui/views/timeline/lab_timeline.h"
+#include "ui/views/timeline/lane_order.h"
+#include "ui/views/timeline/phase_diagram.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -161,13 +163,15 @@ Figure timeline_figure(const Frame& frame, const TimelineView& visible) {
   figure.description = visible.event_order ? "Messages in the order of their events"
                                            : concat("Messages from ", time_label(visible.from_us), " to ",
                                                     time_label(visible.to_us));
-  figure.size = {1200, 36 + 44 * static_cast<float>(frame.observation.servers.size())};
-  figure.draw = [visible](Context& context, const Rect& area) {
+  const bool phases = shows_phases(visible, frame.observation);
+  if (phases) figure.description = "Messages by phase";
+  figure.size = {1200, 36 + 44 * static_cast<float>(lane_addresses(frame.observation).size())};
+  figure.draw = [visible, phases](Context& context, const Rect& area) {
     context.timeline_view = visible;
     draw_chosen_timeline(context, area);
     SymbolSet symbols;
-    symbols.add(Symbol::leader, !context.frame.timeline.leaders.empty());
-    symbols.add(Symbol::epochs);
+    symbols.add(Symbol::leader, !phases && !context.frame.timeline.leaders.empty());
+    symbols.add(Symbol::epochs, !phases);
     symbols.add(Symbol::lost);
     return symbols;
   };

@@ -33,9 +33,10 @@ Figure focus_figure(const Frame& frame, const FocusStyle& style) {
   std::vector<Command> commands;
   bool animating = false;
   const Context measuring{frame, selection, timeline_view, memory, semantics, commands, animating};
-  const char* name = style.focus.view == StepView::election     ? "Ballot leader election"
-                     : style.focus.view == StepView::shadow_log ? "Shadow log"
-                                                                : "Configurations";
+  const char* name = style.focus.view == StepView::election       ? "Ballot leader election"
+                     : style.focus.view == StepView::certificates ? "Certificates"
+                     : style.focus.view == StepView::shadow_log   ? "Shadow log"
+                                                                  : "Configurations";
   Figure figure;
   figure.title = concat(name, " at ", time_label(frame.shown_us));
   figure.subtitle = frame.scenario.title;
