@@ -277,7 +277,7 @@ native_suites() {
   if can_run desktop xvfb-run; then
     suite desktop build/native/paxoscope-desktop desktop_window
   fi
-  counting "fuzz seeds" suite swarm build/native/paxoscope swarm "$swarm_seeds" '' omnipaxos raft raft-prevote raft-checkquorum raft-both paxos register 2pc multipaxos vr
+  counting "fuzz seeds" suite swarm build/native/paxoscope swarm "$swarm_seeds" '' omnipaxos raft raft-prevote raft-checkquorum raft-both paxos register 2pc multipaxos vr pbft
   counting "textbook fuzz seeds" suite swarm-textbook build/native/paxoscope swarm "$swarm_seeds" --textbook omnipaxos raft paxos vr
   counting "fuzz seeds with mixed optimizations" suite swarm-optimizations build/native/paxoscope \
     swarm $((swarm_seeds / 2)) '--profile optimizations' omnipaxos raft paxos vr

@@ -8,6 +8,7 @@
 #include "swarm/commit_schedule.h"
 #include "swarm/leader_schedules.h"
 #include "swarm/swarm_faults.h"
+#include "swarm/view_attack.h"
 
 namespace paxoscope {
 
@@ -244,10 +245,12 @@ class SchedulePlayer {
 bool is_schedule(FaultKind kind) {
   return kind == FaultKind::rival_proposers || kind == FaultKind::replay_after_restart ||
          kind == FaultKind::orphan_messages || kind == FaultKind::restart_quorum ||
-         kind == FaultKind::rotate_leaders;
+         kind == FaultKind::rotate_leaders || kind == FaultKind::attack_views;
 }
 
 uint32_t schedule_rehearsals(FaultKind kind, const World& world) {
+  // With slow disks or many servers, an attack on views costs several times as much.
+  if (kind == FaultKind::attack_views) return world.config().servers.size() <= 4 && world.config().disk.max_us == 0 ? 5 : 0;
   if (kind != FaultKind::rival_proposers) return 0;
   // Larger clusters cost more per schedule and are less likely to line up.
   return world.hosts().size() <= 3 ? 48 : 6;
@@ -264,6 +267,7 @@ void play_schedule(FaultKind kind, uint64_t draw, ControlledNetwork& network) {
   if (kind == FaultKind::orphan_messages) player.orphan_messages();
   if (kind == FaultKind::restart_quorum) restart_quorum(draw, network);
   if (kind == FaultKind::rotate_leaders) rotate_leaders(draw, network);
+  if (kind == FaultKind::attack_views) attack_views(draw, network);
 }
 
 }  // namespace paxoscope

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "swarm/byzantine_case.h"
 #include "swarm/schedules.h"
 #include "swarm/server_variation.h"
 #include "world/placement.h"
@@ -19,7 +20,7 @@ class Shrinker {
   Shrunk shrink() {
     cut_tail(best_);
     for (bool moved = true; moved && !spent();) {
-      moved = fewer_servers();
+      moved = best_.byzantine ? smaller_byzantine_cluster() : fewer_servers();
       moved = fewer(&SwarmCase::faults) || moved;
       moved = fewer_clients() || moved;
       moved = plainer() || moved;
@@ -80,6 +81,7 @@ class Shrinker {
   }
   bool accept_varied(const SwarmCase& candidate, uint64_t variants) {
     if (accept(candidate)) return true;
+    if (candidate.byzantine && candidate.faults.empty() && !candidate.liveness) return false;  // A script has no details to vary.
     for (uint64_t variant = 1; variant <= variants && !spent(); ++variant)
       if (accept(varied(candidate, variant))) return true;
     return false;
@@ -105,6 +107,12 @@ class Shrinker {
       moved = true;
     }
     return moved;
+  }
+
+  bool smaller_byzantine_cluster() {
+    for (const SwarmCase& candidate : smaller_byzantine_clusters(best_))
+      if (accept_varied(candidate, 20)) return true;
+    return false;
   }
 
   /// Takes away runs of ever smaller length.
@@ -173,6 +181,7 @@ class Shrinker {
     attempt(world.duplication_permille == 0, [](WorldConfig& w) { w.duplication_permille = 0; });
     attempt(!world.datagram, [](WorldConfig& w) { w.datagram = false; });
     attempt(world.disk.max_us == 0, [](WorldConfig& w) { w.disk = {}; });
+    attempt(world.byzantine == ByzantineOptions{}, [](WorldConfig& w) { w.byzantine = {}; });
     attempt(world.priorities.empty(), [](WorldConfig& w) { w.priorities.clear(); });
     attempt(world.server_settings.empty(), [](WorldConfig& w) { w.server_settings.clear(); });
     attempt(world.heartbeat_us == 0, [](WorldConfig& w) { w.heartbeat_us = 0; });
@@ -233,7 +242,11 @@ class Shrinker {
       return kind == ActionKind::duplicate || kind == ActionKind::delay || kind == ActionKind::drop;
     };
     SwarmCase candidate = best_;
-    if (std::any_of(best_.faults.begin(), best_.faults.end(), [](const Fault& fault) { return is_schedule(fault.kind); })) {
+    if (best_.byzantine) {
+      candidate.names_messages = true;
+      accept(candidate);
+    }
+    if (best_.byzantine || std::any_of(best_.faults.begin(), best_.faults.end(), [](const Fault& fault) { return is_schedule(fault.kind); })) {
       // A schedule consists of actions on individual messages, so the script has to keep them.
       candidate.faults.clear();
       candidate.script = result_.actions;

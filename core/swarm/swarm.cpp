@@ -2,6 +2,8 @@
 
 #include "base/text.h"
 #include "replica/protocol_kind.h"
+#include "swarm/byzantine_progress.h"
+#include "swarm/named_messages.h"
 #include "swarm/schedules.h"
 #include "swarm/swarm_play.h"
 
@@ -23,7 +25,8 @@ DrawOptions draw_options(const ProtocolTraits& traits) {
           .server_disks = traits.keeps_disks,
           .server_pre_vote = traits.leader_per_number,
           .learners = traits.has_learners,
-          .heartbeats = traits.leader_per_number};
+          .heartbeats = traits.leader_per_number,
+          .signs_messages = traits.signs_messages};
 }
 
 DrawOptions draw_options(const ProtocolInfo& protocol) {
@@ -46,7 +49,10 @@ SwarmResult SwarmPlay::play() {
   for (const Fault& fault : case_.faults) later_.emplace(fault.at_us, Item{true, fault, {}, false});
   for (const TimedAction& timed : case_.script) later_.emplace(timed.at_us, Item{false, {}, timed.action, false});
   run_until(case_.faults_end_us);
-  if (case_.liveness && !result_.failure) {
+  if (case_.liveness && !result_.failure && case_.byzantine) {
+    end_faults();
+    if (auto stall = check_progress_despite_liars(simulation(), case_.heal_draw); stall && !result_.failure) result_.failure = std::move(stall);
+  } else if (case_.liveness && !result_.failure) {
     calm();
     Rng rng(case_.heal_draw);
     const ProtocolKind& kind = world_.kind();
@@ -144,7 +150,7 @@ void SwarmPlay::stop_removed(const Host& host) {
 
 /// Without disks a majority must always know what the others have lost.
 bool SwarmPlay::too_many_forget(const Action& crash) const {
-  if (traits().keeps_disks || (crash.kind != ActionKind::crash && crash.kind != ActionKind::wipe)) return false;
+  if (traits().keeps_disks || contains(world_.marked(), crash.a) || (crash.kind != ActionKind::crash && crash.kind != ActionKind::wipe)) return false;
   size_t forgetful = 1;
   for (const Host& host : world_.hosts())
     if (host.id != crash.a && (!host.server || host.facts.standing == Standing::joining)) ++forgetful;
@@ -161,9 +167,10 @@ bool SwarmPlay::perform(const Action& action) {
     }
   }
   TrapRecorder recorder(traps_, caught_);
+  Action recorded = case_.names_messages ? with_named_message(world_, action) : action;
   if (!world_.perform(action, EventKind::script, &recorder)) return false;
   if (action.kind == ActionKind::propose || action.kind == ActionKind::reconfigure) ++proposals_;
-  result_.actions.push_back({world_.now_us(), action});
+  result_.actions.push_back({world_.now_us(), std::move(recorded)});
   spring_traps();
   after_event();
   return true;
@@ -184,14 +191,17 @@ void SwarmPlay::strike_with_schedule(const Fault& fault) {
   if (result_.actions.size() > actions_before) ++result_.faults[static_cast<size_t>(fault.kind)];
 }
 
-/// Other faults that fall due meanwhile wait until the schedule has ended.
-void SwarmPlay::run_schedule(FaultKind kind, uint64_t draw) {
+ControlledNetwork::Simulation SwarmPlay::simulation() {
   const auto play_before = [this](TimeUs time_us) {
     for (TimeUs next; !result_.failure && (next = world_.next_event_us()) >= 0 && next < time_us;) step();
     if (!result_.failure) world_.advance_to(time_us);
   };
-  ControlledNetwork network({world_, [this](const Action& action) { return perform(action); }, play_before,
-                             [this] { return result_.failure.has_value(); }});
+  return {world_, [this](const Action& action) { return perform(action); }, play_before, [this] { return result_.failure.has_value(); }};
+}
+
+/// Other faults that fall due meanwhile wait until the schedule has ended.
+void SwarmPlay::run_schedule(FaultKind kind, uint64_t draw) {
+  ControlledNetwork network(simulation());
   play_schedule(kind, draw, network);
 }
 

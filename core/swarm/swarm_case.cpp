@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "replica/textbook.h"
+#include "swarm/byzantine_case.h"
 #include "swarm/server_variation.h"
 #include "view/describe_text.h"
 #include "view/observation.h"
@@ -89,7 +90,8 @@ class Drawer {
 
   void draw_cluster() {
     static constexpr uint8_t kSizes[] = {3, 3, 3, 3, 3, 3, 5, 5, 5, 5, 5, 4, 4, 2, 7, 6, 1};
-    const uint32_t count = kSizes[rng_.below(sizeof(kSizes))];
+    const uint32_t drawn_count = kSizes[rng_.below(sizeof(kSizes))];
+    const uint32_t count = options_.servers != 0 ? options_.servers : drawn_count;
     for (ServerId id = 1; id <= count; ++id) world().servers.push_back(id);
     if (chance(250)) world().first_leader = any_server();
     if (chance(250))
@@ -213,7 +215,7 @@ class Drawer {
     if (!own_rng_.chance_permille(favours ? 1000 : info.on_permille)) return;
     auto& servers = world().servers;
     auto members = servers;
-    for (uint64_t spare = own_rng_.below(4); spare > 0 && servers.size() < kMaxSwarmServers; --spare) {
+    for (uint64_t spare = own_rng_.below(4); spare > 0 && servers.size() < kMaxSwarmServers && options_.servers == 0; --spare) {
       servers.push_back(servers.back() + 1);
       if (!world().priorities.empty()) world().priorities.push_back(static_cast<uint32_t>(own_rng_.below(3)));
     }
@@ -436,6 +438,14 @@ const FaultInfo& fault_info(FaultKind kind) {
       {"restart-quorum", "Servers restart just after acknowledging a write, and an election relies on them.", 200, 60, 240},
       {"rotate-leaders", "Leaders take turns, each with entries that only a minority has, while a disk stalls.", 200, 60, 240},
       {"isolate-slow-leader", "The member with the longest election timeout takes over and is isolated, and both sides receive requests.", 200, 80, 240},
+      {"standing-lie", "A liar alters every message of some types to some receivers.", 700, 20, 160},
+      {"single-lie", "A liar alters some of its messages in flight, each in its own way.", 500, 3, 60},
+      {"withhold", "A liar withholds every message of some types from some receivers.", 450, 20, 160},
+      {"twin-partition", "The network is partitioned, with each liar on one side and its twin on the other.", 450, 20, 160},
+      {"twin-links", "Each server hears only a liar or only its twin.", 300, 20, 160},
+      {"liar-forgets", "A liar restarts with an empty disk.", 200, 30, 240},
+      {"false-alarm", "A liar asks for new leaders without a reason.", 250, 20, 160},
+      {"attack-views", "For several views, an adversary chooses a partition, the phases that servers miss, and the liars' lies.", 350, 80, 320},
   };
   static_assert(sizeof(kKinds) / sizeof(kKinds[0]) == kFaultKindCount);
   return kKinds[static_cast<size_t>(kind)];
@@ -448,8 +458,9 @@ std::vector<SwarmProfile> swarm_profiles() {
 }
 
 Result<SwarmCase> draw_case(uint64_t seed, const std::string& profile, const DrawOptions& options) {
+  const bool byzantine = options.signs_messages || (options.liars && options.liars->number != 0);
   for (const ProfileRow& row : kProfiles)
-    if (profile == row.profile.id) return Drawer(seed, row.bias, options).draw();
+    if (profile == row.profile.id) return byzantine ? draw_byzantine_case(seed, profile, options) : Drawer(seed, row.bias, options).draw();
   std::string known;
   for (const ProfileRow& row : kProfiles) known += (known.empty() ? "" : ", ") + std::string(row.profile.id);
   return fail("unknown profile " + quote(profile) + "; known: " + known);
@@ -460,6 +471,9 @@ std::vector<std::pair<std::string, std::string>> describe_case(const SwarmCase& 
   std::vector<std::pair<std::string, std::string>> options;
   const auto add = [&](const char* name, std::string value) { options.emplace_back(name, std::move(value)); };
   add("servers", std::to_string(world.servers.size()));
+  if (drawn.byzantine) add("liars", liars_of(drawn) == 0 ? "none" : labels_of(liars_of(drawn), " "));
+  if (world.byzantine != ByzantineOptions{})
+    add("checkpoints", concat("interval ", world.byzantine.checkpoint_interval, ", window ", world.byzantine.window));
   if (world.textbook) add("textbook mode", "yes");
   for (const OptimizationChoice& choice : world.optimizations) add("optimization", choice.id + (choice.enabled ? "=on" : "=off"));
   add("election timeout", time_label(world.election_timeout_us));

@@ -3,12 +3,14 @@
 #pragma once
 
 #include <array>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "base/result.h"
 #include "base/rng.h"
+#include "swarm/liar_count.h"
 #include "world/action.h"
 #include "world/world_config.h"
 
@@ -53,6 +55,15 @@ enum class FaultKind : uint8_t {
   restart_quorum,
   rotate_leaders,
   isolate_slow_leader,  ///< Timed, like the kinds before the schedules.
+  // What Byzantine servers do (liar_faults.h).
+  standing_lie,
+  single_lie,
+  withhold,
+  twin_partition,
+  twin_links,
+  liar_forgets,
+  false_alarm,
+  attack_views,  ///< A schedule (view_attack.h).
   count
 };
 inline constexpr size_t kFaultKindCount = static_cast<size_t>(FaultKind::count);
@@ -94,6 +105,8 @@ struct SwarmCase {
   uint64_t heal_draw = 0;     ///< the liveness phase's random numbers
   bool stop_removed = false;  ///< a removed server that may stop (C5) stops for good
   uint32_t trim_permille = 300;  ///< of the times that all cut their logs short: without a snapshot
+  bool byzantine = false;        ///< It was drawn by draw_byzantine_case().
+  bool names_messages = false;   ///< SwarmResult::actions names messages by type and link where it can.
 };
 
 /// A named bias of the draw.
@@ -126,9 +139,12 @@ struct DrawOptions {
   bool learners = false;         ///< Members of the first configuration may be learners.
   bool heartbeats = false;       ///< The heartbeat interval may be independent of the election timeouts.
   const TextbookInfo* textbook = nullptr;  ///< The profile "optimizations" draws a subset of its optimizations.
+  bool signs_messages = false;             ///< The protocol tolerates liars, so every seed is a Byzantine case.
+  uint32_t servers = 0;                    ///< The number of servers, at most kMaxServers. 0: each seed draws one.
+  std::optional<LiarCount> liars = {};     ///< Unset: up to f.
 };
 
-/// Everything from the seed. Errors: an unknown profile.
+/// Everything from the seed. Errors: an unknown profile, or liars that leave no server correct.
 Result<SwarmCase> draw_case(uint64_t seed, const std::string& profile = "default", const DrawOptions& options = {});
 
 /// Every drawn option as (name, value), for people and for JSON.

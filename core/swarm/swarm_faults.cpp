@@ -1,6 +1,7 @@
 #include "swarm/swarm_faults.h"
 
 #include "base/rng.h"
+#include "swarm/liar_faults.h"
 #include "swarm/server_variation.h"
 #include "world/placement.h"
 
@@ -47,6 +48,14 @@ class FaultMaker {
       case FaultKind::contest: return contest();
       case FaultKind::restart_followers: return restart_followers();
       case FaultKind::isolate_slow_leader: return isolate_slow_leader();
+      case FaultKind::standing_lie:
+      case FaultKind::single_lie:
+      case FaultKind::withhold:
+      case FaultKind::twin_partition:
+      case FaultKind::twin_links:
+      case FaultKind::liar_forgets:
+      case FaultKind::false_alarm: return make_liar_fault(world_, kind, rng_, deeds);
+      case FaultKind::attack_views:
       case FaultKind::rival_proposers:
       case FaultKind::replay_after_restart:
       case FaultKind::restart_quorum:
@@ -109,11 +118,9 @@ class FaultMaker {
   }
   void partition() {
     if (count() < 2) return;
-    Action action;
-    action.kind = ActionKind::partition;
-    action.groups.resize(count() > 3 && rng_.chance_permille(250) ? 3 : 2);
-    for (const auto& host : world_.hosts()) action.groups[rng_.below(action.groups.size())] |= server_bit(host.id);
-    std::erase(action.groups, ServerSet{0});
+    std::vector<InstanceSet> groups(count() > 3 && rng_.chance_permille(250) ? 3 : 2);
+    for (const auto& host : world_.hosts()) groups[rng_.below(groups.size())].add(host.id);
+    const Action action = partition_action(groups);
     if (action.groups.size() < 2) return;
     cut_many(action);
   }

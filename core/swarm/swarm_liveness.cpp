@@ -24,10 +24,14 @@ Configuration committed_configuration(const Durable<Command>& log) {
 
 }  // namespace
 
-void SwarmPlay::calm() {
+void SwarmPlay::end_faults() {
   later_.clear();
   traps_.clear();
   result_.calm_us = world_.now_us();
+}
+
+void SwarmPlay::calm() {
+  end_faults();
   const WorldConfig& config = world_.config();
   for (const auto& host : world_.hosts())
     if (host.disk.state() != DiskState::ok) perform(server_action(ActionKind::set_disk, host.id, "ok"));

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "check/checker.h"
+#include "swarm/controlled_network.h"
 #include "swarm/server_variation.h"
 #include "swarm/swarm.h"
 #include "swarm/swarm_faults.h"
@@ -88,6 +89,8 @@ class SwarmPlay {
   /// Plays the first rehearsed variant of a schedule that violates an invariant, or else an unrehearsed one.
   void strike_with_schedule(const Fault& fault);
   void run_schedule(FaultKind kind, uint64_t draw);
+  /// Returns the means by which a schedule or a progress check acts on this run.
+  ControlledNetwork::Simulation simulation();
   void spring_traps();
   void after_event();
   void take_violation();
@@ -109,6 +112,8 @@ class SwarmPlay {
   void finish_transactions(Rng& rng);
 
   // --- liveness
+  /// Cancels the faults and repairs that are still to come.
+  void end_faults();
   /// From now on nothing is lost or slow; what is cut or down stays so, and what is repeated hurts nobody.
   void calm();
   bool remember_all();

@@ -53,6 +53,8 @@ struct FuzzArguments {
   std::string target = "protocol";         ///< Or "server".
   bool names_protocol = false;             ///< --protocol was given.
   std::optional<std::string> replay;       ///< A case that --target server has saved.
+  uint32_t servers = 0;                    ///< 0: each seed draws a number.
+  std::optional<std::string> liars;        ///< "2", "f" or "f+1"
 };
 int fuzz(const FuzzArguments& arguments);
 
@@ -67,6 +69,7 @@ struct ExploreArguments {
   uint32_t timers = 3;
   uint32_t crashes = 1;
   uint32_t repeats = 0;
+  uint32_t lies = 1;
   uint32_t threads = 0;             ///< 0: one for each processor
   bool json = false;
 };

@@ -75,6 +75,12 @@ class Fuzzer {
   }
 
   int run() {
+    options_.servers = arguments_.servers;
+    if (arguments_.liars) {
+      const auto liars = parse_liar_count(*arguments_.liars);
+      if (!liars) return bad_input("--liars: " + liars.error().text);
+      options_.liars = *liars;
+    }
     for (const std::string& text : arguments_.optimizations) {
       const auto choice = parse_optimization_choice(text);
       if (!choice) return bad_input("--optimization: " + choice.error().text);

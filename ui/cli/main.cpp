@@ -88,6 +88,8 @@ void describe_fuzz(CLI::App& command, FuzzArguments& to) {
       ->capture_default_str();
   command.add_option("--profile", to.profile, profile_help());
   command.add_option("--without", to.without, kWithoutHelp)->expected(1)->take_all();
+  command.add_option("--servers", to.servers, "Number of servers. Default: each seed draws one.")->check(CLI::Range(1, 16));
+  command.add_option("--liars", to.liars, "Number of Byzantine servers, such as 2, f or f+1, where the protocol tolerates f. Default: up to f.");
   command.add_flag("--textbook", to.textbook, "Run the protocol as in its paper, with every optimization off.");
   command.add_option("--optimization", to.optimizations, "Turn one optimization on or off, as NAME=on or NAME=off. Repeatable.")
       ->expected(1)->take_all();
@@ -105,6 +107,9 @@ void describe_fuzz(CLI::App& command, FuzzArguments& to) {
     for (const char* flag : {"--profile", "--without", "--textbook", "--optimization"})
       if (to.target == "server" && command.count(flag) != 0)
         throw CLI::ValidationError(concat(flag, " cannot be combined with --target server, which runs the protocols as 'serve' does"));
+    for (const char* flag : {"--servers", "--liars"})
+      if (to.target == "server" && command.count(flag) != 0)
+        throw CLI::ValidationError(concat(flag, " cannot be combined with --target server, which draws its own clusters of correct servers"));
   });
   command.footer("Exit code: 0 if no run fails, 1 if one does, 2 for invalid input.");
 }
@@ -124,6 +129,8 @@ void describe_explore(CLI::App& command, ExploreArguments& to) {
   command.add_option("--timers", to.timers, "Maximum number of timeouts in a run.")->capture_default_str();
   command.add_option("--crashes", to.crashes, "Maximum number of crashes in a run. A crashed server may restart.")->capture_default_str();
   command.add_option("--repeats", to.repeats, "Maximum number of duplicated messages in a run.")->capture_default_str();
+  command.add_option("--lies", to.lies, "Maximum number of messages that Byzantine servers alter in a run.")
+      ->check(CLI::Range(0, 1000))->capture_default_str();
   command.add_option("--threads", to.threads, "Number of threads. Default: one per core.")->check(CLI::Range(1, 256));
   command.add_option("--states", to.situations, "Maximum number of distinct states to visit.")
       ->check(CLI::Range(1, 50'000'000))->capture_default_str();
