@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "explore/lie_moves.h"
+
 namespace paxoscope {
 
 namespace {
@@ -66,8 +68,14 @@ uint64_t Effects::past_of(const Situation& situation) const {
 }
 
 uint32_t Effects::number_server(const World& world, size_t position) {
-  const uint64_t situation = world.server_situation(position);
+  const size_t hosts = world.hosts().size();
+  const uint64_t situation = position < hosts ? world.server_situation(position) : hash_of(position, world.client_situation(position - hosts));
   const auto [at, fresh] = server_numbers_.insert({situation, static_cast<uint32_t>(servers_.size())});
+  if (position >= hosts) {
+    // Watchers see a client only through the history.
+    if (fresh) servers_.push_back({situation, 0, ServerStatus::up, world.clients()[position - hosts].waiting()});
+    return at->second;
+  }
   const World::Host& host = world.hosts()[position];
   // An invariant that the protocol or its kind adds may read anything of a server.
   if (fresh) servers_.push_back({situation, added_invariants(world.protocol().info()).empty() ? sight_of(host) : situation, host.status});
@@ -81,7 +89,7 @@ uint64_t Effects::number_messages(const World& world, uint64_t from_event, std::
     if (std::find(lost_.begin(), lost_.end(), type_of(world.protocol().label(flight->message))) != lost_.end()) continue;
     const uint64_t content = content_of(world, *flight);
     const auto [at, fresh] = message_numbers_.insert({content, static_cast<uint32_t>(messages_.size())});
-    if (fresh) messages_.push_back({content, position_in(world, flight->info.to)});
+    if (fresh) messages_.push_back({content, position_in(world, flight->info.to), applicable_lies(world, *flight, lies_)});
     numbers.push_back(at->second);
     contents += content;
   }

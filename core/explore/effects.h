@@ -21,10 +21,12 @@ class Effects {
     uint64_t situation;  ///< by World::server_situation
     uint64_t sight;      ///< a hash of what watchers read of it
     ServerStatus status;
+    bool waits = false;  ///< It is a client with an open request.
   };
   struct Message {
     uint64_t content;  ///< by content_of()
     uint8_t to;        ///< a position
+    uint64_t lies = 0;  ///< The places in Walk::lies(), as bits, of those that its sender could tell with it.
   };
   /// What a move does at its server.
   struct Effect {
@@ -44,13 +46,15 @@ class Effects {
   };
 
   /// Messages with a name in `lost` never arrive. `checks`: the checker is among the watchers, beside the chosen log.
-  Effects(const World& start, std::vector<std::string> lost, bool checks) : lost_(std::move(lost)), since_event_(start.event()), checks_(checks) {}
+  Effects(const World& start, std::vector<std::string> lost, bool checks, std::vector<Lie> lies = {})
+      : lost_(std::move(lost)), lies_(std::move(lies)), since_event_(start.event()), checks_(checks) {}
 
   /// Of a move at a server in state number `state`. Nothing: it is still to be learnt.
   std::optional<Outcome> outcome(const Move& move, uint32_t state, const Watch& watch) const;
   /// `behind` is what that move has led to.
   Outcome learn(const Move& move, uint32_t state, const Watch& watch, const Situation& behind);
 
+  /// `position` may be a client's.
   uint32_t number_server(const World& world, size_t position);
   /// Appends the numbers of the messages on their way that were sent at `from_event` or later. Returns the sum of their contents.
   uint64_t number_messages(const World& world, uint64_t from_event, std::vector<uint32_t>& numbers);
@@ -65,6 +69,7 @@ class Effects {
   uint64_t key_of(const Watch& watch, const Effect& effect) const;
 
   std::vector<std::string> lost_;
+  std::vector<Lie> lies_;
   uint64_t since_event_;
   bool checks_;
   std::vector<Server> servers_;

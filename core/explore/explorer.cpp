@@ -1,7 +1,10 @@
 #include "explore/explorer.h"
 
 #include <algorithm>
+#include <bit>
 #include <utility>
+
+#include "explore/lie_moves.h"
 
 namespace paxoscope {
 
@@ -13,12 +16,14 @@ constexpr size_t kMostParts = 64;   ///< at a time, where they are spread
 }  // namespace
 
 Explorer::Explorer(Situation start, ExploreBounds bounds, ExploreGoal goal)
-    : bounds_(std::move(bounds)), goal_(std::move(goal)), walk_(std::move(start), bounds_.wishes), effects_(walk_.start(), bounds_.lost, goal_.of_checks) {
+    : bounds_(std::move(bounds)), goal_(std::move(goal)), walk_(std::move(start), bounds_.wishes), effects_(walk_.start(), bounds_.lost, goal_.of_checks, walk_.lies()),
+      participants_(participant_count(walk_.start())) {
   const World& world = walk_.start();
   PAXO_ASSERT(world.config().disk.max_us == 0);
   Sums sums;
   sums.watch.past = effects_.past_of(walk_.go_to(0));
-  for (size_t i = 0; i < world.hosts().size(); ++i) {
+  if (world.traits().signs_messages) sums.wishes = static_cast<uint16_t>(bounds_.wishes.size());  // The walk has sent them.
+  for (size_t i = 0; i < participants_; ++i) {
     next_.numbers.push_back(effects_.number_server(world, i));
     sums.servers += effects_.server(next_.numbers.back()).situation;
     sums.watch.sights += effects_.server(next_.numbers.back()).sight;
@@ -49,7 +54,7 @@ bool Explorer::go_on(uint64_t situations, const Spread& spread) {
 }
 
 Fingerprint Explorer::Sums::fingerprint() const {
-  const uint64_t rest = hash_of(uint64_t{timers} << 32 | crashes, uint64_t{repeats} << 32 | wishes, watch.past);
+  const uint64_t rest = hash_of(uint64_t{timers} << 32 | crashes, uint64_t{repeats} << 32 | uint64_t{lies} << 16 | wishes, watch.past);
   return {hash_of(rest, servers, messages), hash_of(messages, rest, servers)};
 }
 
@@ -69,12 +74,15 @@ void Explorer::add_moves(uint32_t place, std::vector<Step>& steps) const {
   const World& world = walk_.start();
   const auto status = [&](uint8_t position) { return effects_.server(layer_.numbers[here.begin + position]).status; };
   const auto add = [&](const Move& move) { steps.push_back({place, move}); };
-  for (size_t i = here.begin + world.hosts().size(); i < here.end; ++i) {
+  for (size_t i = here.begin + participants_; i < here.end; ++i) {
     const uint32_t message = layer_.numbers[i];
-    const auto [content, to] = effects_.message(message);
+    const auto [content, to, lies] = effects_.message(message);
     if (status(to) != ServerStatus::up) continue;
     add({MoveKind::deliver, to, message, content});
     if (here.sums.repeats < bounds_.repeats) add({MoveKind::repeat, to, message, content});
+    if (here.sums.lies >= bounds_.lies) continue;
+    for (uint64_t left = lies; left != 0; left &= left - 1)
+      add({MoveKind::lie, to, message * kMaxExploredLies + static_cast<uint32_t>(std::countr_zero(left)), content});
   }
   const size_t timers = here.sums.timers < bounds_.timers ? world.protocol().info().timers.size() : 0;
   for (uint8_t at = 0; at < world.hosts().size(); ++at) {
@@ -83,6 +91,8 @@ void Explorer::add_moves(uint32_t place, std::vector<Step>& steps) const {
     for (uint32_t timer = 0; timer < timers; ++timer) add({MoveKind::timer, at, timer});
     if (here.sums.crashes < bounds_.crashes) add({MoveKind::crash, at});
   }
+  for (size_t at = world.hosts().size(); at < participants_ && here.sums.timers < bounds_.timers; ++at)
+    if (effects_.server(layer_.numbers[here.begin + at]).waits) add({MoveKind::timer, static_cast<uint8_t>(at)});
   if (here.sums.wishes == bounds_.wishes.size() || world.host(bounds_.wishes[here.sums.wishes].a) == nullptr) return;
   const uint8_t asked = position_in(world, bounds_.wishes[here.sums.wishes].a);
   if (status(asked) == ServerStatus::up) add({MoveKind::wish, asked, here.sums.wishes});
@@ -102,8 +112,9 @@ Explorer::Sums Explorer::sums_after(const Step& step) const {
   sums.crashes += kind == MoveKind::crash ? 1 : 0;
   sums.repeats += kind == MoveKind::repeat ? 1 : 0;
   sums.wishes += kind == MoveKind::wish ? 1 : 0;
+  sums.lies += kind == MoveKind::lie ? 1 : 0;
   sums.servers += effects_.server(effect.server).situation - effects_.server(state_before(step)).situation;
-  sums.messages += effect.contents - (kind == MoveKind::deliver ? step.move.content : 0);
+  sums.messages += effect.contents - (kind == MoveKind::deliver || kind == MoveKind::lie ? step.move.content : 0);
   sums.watch = step.outcome->watch;
   return sums;
 }
@@ -135,8 +146,9 @@ void Explorer::keep(const Step& step) {
   const size_t begin = numbers.size();
   const auto servers = numbers.insert(numbers.end(), layer_.numbers.data() + here.begin, layer_.numbers.data() + here.end);
   servers[step.move.position] = step.outcome->effect->server;
-  const auto messages = servers + std::ssize(walk_.start().hosts());
+  const auto messages = servers + static_cast<std::ptrdiff_t>(participants_);
   if (step.move.kind == MoveKind::deliver) numbers.erase(std::find(messages, numbers.end(), step.move.which));
+  if (step.move.kind == MoveKind::lie) numbers.erase(std::find(messages, numbers.end(), step.move.which / kMaxExploredLies));
   for (const uint32_t message : effects_.sent(*step.outcome->effect)) numbers.push_back(message);
   next_.places.push_back({sums_after(step), begin, numbers.size()});
   walk_.add(layer_begin_ + step.place, step.move);

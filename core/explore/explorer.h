@@ -23,6 +23,7 @@ struct ExploreBounds {
   uint32_t repeats = 0;             ///< messages that arrive once more
   std::vector<std::string> lost = {};  ///< messages of these names never arrive
   std::vector<Action> wishes;       ///< proposals, which come in this order, each at any time
+  uint32_t lies = 1;                ///< Messages that a Byzantine server alters, if the protocol signs its messages.
 };
 
 enum class ExploreEnd : uint8_t {
@@ -61,7 +62,8 @@ class Explorer {
  private:
   /// What tells situations apart.
   struct Sums {
-    uint32_t timers = 0, crashes = 0, repeats = 0, wishes = 0;
+    uint32_t timers = 0, crashes = 0, repeats = 0;
+    uint16_t wishes = 0, lies = 0;
     uint64_t servers = 0, messages = 0;  ///< of their hashes
     Effects::Watch watch;
 
@@ -70,7 +72,7 @@ class Explorer {
   /// A situation in numbers.
   struct Place {
     Sums sums;
-    size_t begin, end;  ///< in Layer::numbers: its servers by position, then its messages
+    size_t begin, end;  ///< in Layer::numbers: its servers and clients by position, then its messages
   };
   /// All situations that are equally many moves away.
   struct Layer {
@@ -105,6 +107,7 @@ class Explorer {
   const ExploreGoal goal_;
   Walk walk_;  ///< all situations, in the order in which they were found
   Effects effects_;
+  const size_t participants_;
   Layer layer_, next_;
   uint32_t layer_begin_ = 0;  ///< in `walk_`
   uint32_t done_ = 0;         ///< so many places of `layer_` have had their moves tried

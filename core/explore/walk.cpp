@@ -2,7 +2,15 @@
 
 #include <algorithm>
 
+#include "explore/lie_moves.h"
+
 namespace paxoscope {
+
+namespace {
+
+Action lie_before(const Action& delivery, const Lie& lie) { return {.kind = ActionKind::lie, .message_id = delivery.message_id, .lie = lie}; }
+
+}  // namespace
 
 uint64_t content_of(const World& world, const World::Flight& flight) {
   Hasher hasher = Hasher::timeless();
@@ -26,6 +34,17 @@ Walk::Walk(Situation start, std::vector<Action> wishes) : wishes_(std::move(wish
     const bool calmed = world.perform(action).has_value();
     PAXO_ASSERT(calmed);
   }
+  // An action that is refused, such as a request beyond the limit on clients, is left out.
+  const auto prepare = [&](const Action& action) {
+    if (!world.perform(action)) return false;
+    start.checker.after_event(world);
+    calming_.push_back(action);
+    return true;
+  };
+  for (const ServerId id : servers_in(world.played())) prepare({.kind = ActionKind::play_as, .a = id});
+  if (world.traits().signs_messages)
+    for (const Action& wish : wishes_) sent_requests_ |= prepare(wish);
+  lies_ = lies_to_explore(world);
   path_.push_back({std::move(start)});
 }
 
@@ -58,6 +77,10 @@ const Situation& Walk::follow(const Move& move, uint32_t place) {
     const bool doubled = world.perform(again).has_value();
     PAXO_ASSERT(doubled);
   }
+  node.lie = move.kind == MoveKind::lie ? lies_[move.which % kMaxExploredLies] : Lie{};
+  // A lie that would change nothing is refused, and the message arrives as it is.
+  if (move.kind == MoveKind::lie && !world.perform(lie_before(node.action, node.lie))) node.lie = {};
+  if (node.lie.kind != LieKind::none) node.at.checker.after_event(world);
   const bool played = world.perform(node.action).has_value();
   PAXO_ASSERT(played);
   node.at.checker.after_event(world);
@@ -68,11 +91,12 @@ const Situation& Walk::follow(const Move& move, uint32_t place) {
 Action Walk::action_of(const World& world, const Move& move) const {
   if (move.kind == MoveKind::wish) return wishes_[move.which];
   Action action;
-  action.a = world.hosts()[move.position].id;
+  const bool at_client = move.position >= world.hosts().size();
+  action.a = at_client ? client_address(static_cast<uint32_t>(move.position - world.hosts().size()) + 1) : world.hosts()[move.position].id;
   switch (move.kind) {
     case MoveKind::timer:
       action.kind = ActionKind::fire;
-      action.text = world.protocol().info().timers[move.which];
+      action.text = at_client ? "timeout" : world.protocol().info().timers[move.which];
       return action;
     case MoveKind::crash: action.kind = ActionKind::crash; return action;
     case MoveKind::restart: action.kind = ActionKind::restart; return action;
@@ -90,9 +114,10 @@ Action Walk::action_of(const World& world, const Move& move) const {
 }
 
 std::vector<Action> Walk::way() const {
-  if (depth_ == 0) return {};
+  if (depth_ == 0 && !sent_requests_) return {};
   std::vector<Action> actions = calming_;
   for (size_t i = 1; i <= depth_; ++i) {
+    if (path_[i].lie.kind != LieKind::none) actions.push_back(lie_before(path_[i].action, path_[i].lie));
     actions.push_back(path_[i].action);
     if (!path_[i].twice) continue;
     actions.back().kind = ActionKind::duplicate;

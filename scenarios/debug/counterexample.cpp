@@ -67,7 +67,10 @@ CounterexampleSearch::CounterexampleSearch(CounterexampleQuery query) : query_(s
   WorldConfig world;
   query_.mode.apply_to(world);
   lacks_optimizations_ = optimization_set(world, protocol->info()) != SwitchSet();
-  if (affects_safety(protocol->info(), query_.switches_off)) add_models(protocol->info());
+  if (!affects_safety(protocol->info(), query_.switches_off)) return;
+  // With four servers that all send to all, a search from the initial state ends long before a violation.
+  beyond_model_checker_ = protocol->info().traits.signs_messages;
+  if (!beyond_model_checker_) add_models(protocol->info());
 }
 
 void CounterexampleSearch::add_models(const ProtocolInfo& protocol) {
@@ -218,7 +221,9 @@ void CounterexampleSearch::give_up() {
   for (const Model& model : models_)
     text += concat(bounds_text(model.bounds), " (up to ", model.bounds.situations, " states)",
                    &model == &models_.back() ? ". " : "; ");
-  if (models_.empty())
+  if (beyond_model_checker_)
+    text = "The built-in counterexamples did not fail, and this protocol's are too long for the model checker. ";
+  else if (models_.empty())
     text = "No safety rule is disabled, so the model checker has no violation to look for. ";
   text += concat("The regression scenarios for the disabled rules did not fail with seeds 1 to ",
                  kReplaySeeds, ". A counterexample may exist beyond these bounds.", hint_);

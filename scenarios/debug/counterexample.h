@@ -65,6 +65,7 @@ class CounterexampleSearch {
   CounterexampleProgress progress_;
   bool started_ = false;
   std::vector<Model> models_;
+  bool beyond_model_checker_ = false;  ///< A safety rule is disabled, but no model is small enough.
   size_t next_model_ = 0;
   std::unique_ptr<Explorer> explorer_;  ///< Checks `models_[next_model_]`; null until that has begun.
   uint64_t finished_states_ = 0;        ///< The states of the models before it.

@@ -21,6 +21,7 @@ Result<ExploreBounds> bounds_of(const ExploreArguments& arguments) {
   bounds.timers = arguments.timers;
   bounds.crashes = arguments.crashes;
   bounds.repeats = arguments.repeats;
+  bounds.lies = arguments.lies;
   for (const std::string& wish : arguments.wishes) {
     const auto action = parse_action("propose " + wish);
     if (!action) return fail("--propose: " + action.error().text);
@@ -47,7 +48,7 @@ void print_text(const Exploration& result, const std::vector<std::string>& steps
   if (result.end == ExploreEnd::found)
     say("Found a shortest run that reaches the goal, in ", quantity(result.path.size(), "step"), ":");
   else if (result.end == ExploreEnd::none)
-    say("No run reaches the goal within the bounds on timeouts, crashes and duplicated messages.");
+    say("No run reaches the goal within the bounds on timeouts, crashes, duplicated messages and lies.");
   else
     say("Inconclusive: stopped at the limit of ", quantity(max_states, "state"), ". Raise --states to search further.");
   for (const std::string& step : steps) say("  ", step);
