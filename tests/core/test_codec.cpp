@@ -30,6 +30,12 @@ uint64_t content_hash(const Durable<Command>& disk) {
   return hasher.value();
 }
 
+/// Whether `copy` equals `original` but for cleared flags. A signature that is read from bytes is no longer genuine.
+bool only_flags_cleared(const std::string& original, const std::string& copy) {
+  return std::equal(original.begin(), original.end(), copy.begin(), copy.end(),
+                    [](char before, char after) { return before == after || (before == 1 && after == 0); });
+}
+
 /// Sends every message through bytes.
 struct Copyist final : Recorder {
   explicit Copyist(const Protocol<Command>& of) : protocol(of) {}
@@ -40,7 +46,10 @@ struct Copyist final : Recorder {
     CHECK(again->from == message.from);
     CHECK(again->to == message.to);
     CHECK(again->kind == message.kind);
-    CHECK(content_hash(protocol, *again) == content_hash(protocol, message));
+    if (protocol.info().traits.signs_messages)
+      CHECK(only_flags_cleared(bytes, protocol.bytes(*again)));
+    else
+      CHECK(content_hash(protocol, *again) == content_hash(protocol, message));
     kinds |= uint64_t{1} << message.kind;
     if (bytes.size() > longest.size()) longest = bytes;
   }
@@ -62,6 +71,7 @@ void play(const Protocol<Command>& protocol, Copyist& copyist, uint64_t seed, co
   const SwarmCase drawn = *draw_case(seed, profile, draw_options(protocol.info().traits));
   World world(protocol, drawn.world, {}, drawn.world_seed);
   Rng rng(seed);
+  const bool is_signed = protocol.info().traits.signs_messages;
   std::vector<std::unique_ptr<Durable<Command>>> earlier;
   for (const auto& host : world.hosts()) earlier.push_back(host.storage().copy());
   INFO(std::string(protocol.info().id), ", seed ", seed, ", ", std::string(profile));
@@ -75,7 +85,10 @@ void play(const Protocol<Command>& protocol, Copyist& copyist, uint64_t seed, co
     for (const auto& host : world.hosts()) {
       const auto again = protocol.read(host.storage().bytes());
       REQUIRE(again.has_value());
-      REQUIRE(content_hash(**again) == content_hash(host.storage()));
+      if (is_signed)
+        REQUIRE(only_flags_cleared(host.storage().bytes(), (*again)->bytes()));
+      else
+        REQUIRE(content_hash(**again) == content_hash(host.storage()));
       CHECK((*again)->facts().length == host.storage().facts().length);
     }
     // Now and then a disk hears only what has changed since.
@@ -85,7 +98,7 @@ void play(const Protocol<Command>& protocol, Copyist& copyist, uint64_t seed, co
       const std::string changes = now.changes(*earlier[i]);
       const auto made = protocol.read(earlier[i]->bytes());
       REQUIRE((*made)->apply(changes).has_value());
-      REQUIRE((*made)->bytes() == now.bytes());
+      REQUIRE((*made)->bytes() == (is_signed ? (*protocol.read(now.bytes()))->bytes() : now.bytes()));
       CHECK_FALSE((*made)->apply(changes + "x").has_value());
       copyist.spared += now.bytes().size() - std::min(changes.size(), now.bytes().size());
       earlier[i] = now.copy();

@@ -53,7 +53,7 @@ TEST_CASE("differences: a sheet lists exactly what its protocol's variants decla
 
 TEST_CASE("differences: the manual's protocol pages keep no list of their own") {
   for (const char* name :
-       {"omnipaxos", "raft", "paxos", "multipaxos", "vr", "register", "two-phase-commit"}) {
+       {"omnipaxos", "raft", "paxos", "multipaxos", "vr", "register", "two-phase-commit", "pbft"}) {
     std::ifstream file(source_path(concat("web/docs/", name, ".md")));
     REQUIRE(file.is_open());
     bool in_section = false;

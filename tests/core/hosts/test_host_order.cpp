@@ -13,8 +13,10 @@
 #include "base/rng.h"
 #include "base/text.h"
 #include "protocols.h"
+#include "replica/byzantine_support.h"
 #include "replica/key_value.h"
 #include "tests/effort.h"
+#include "world/key_authority.h"
 
 namespace test_host_order {
 
@@ -36,6 +38,9 @@ struct Host {
   LogIndex applied = 0;
   uint64_t probe = 0;  ///< The request that shows whether this server is live; 0 if none is pending.
   bool served = false;
+  /// If the protocol signs its messages, the host's requests come from this client, which has the server's
+  /// number.
+  std::unique_ptr<ProtocolClient> client;
 };
 
 /// A cluster of polling hosts. Half of the seeds give each host one fixed order; the others reshuffle the
@@ -57,6 +62,7 @@ class PollingCluster {
       host.disk = protocol.empty();
       shuffle(host.order);
       boot(host);
+      if (protocol.byzantine() != nullptr) start_client(host);
     }
   }
 
@@ -96,9 +102,20 @@ class PollingCluster {
 
   void boot(Host& host) {
     host.start.seed = rng_.next();
-    auto replica = protocol_.start(host.start, *host.disk);
+    const Signer key = KeyAuthority::key_of(host.start.id);
+    Start start = host.start;
+    start.signer = &key;
+    auto replica = protocol_.start(start, *host.disk);
     PAXO_ASSERT(replica.has_value());
     host.replica = std::move(*replica);
+  }
+
+  void start_client(Host& host) {
+    const Signer key = KeyAuthority::key_of(client_address(host.start.id));
+    Start start = host.start;
+    start.id = key.identity();
+    start.signer = &key;
+    host.client = protocol_.byzantine()->start_client(start);
   }
 
   void restart(Host& host) {
@@ -119,10 +136,12 @@ class PollingCluster {
   void make_call(Host& host, Call call) {
     switch (call) {
       case Call::deliver:
-        for (const Envelope& message : std::exchange(host.inbox, {})) host.replica->deliver(message);
+        for (const Envelope& message : std::exchange(host.inbox, {}))
+          is_client(message.to) ? host.client->deliver(message) : host.replica->deliver(message);
         break;
       case Call::tick:
         host.replica->tick(1);
+        if (host.client && rng_.chance_permille(10)) host.client->time_out();
         break;
       case Call::flush:
         if (!host.unflushed) break;
@@ -144,6 +163,11 @@ class PollingCluster {
   void propose(Host& host) {
     if (probing_ ? host.served || host.probe != 0 : !rng_.chance_permille(20)) return;
     ++requests_;
+    if (host.client) {
+      host.client->request(Command::make(host.start.id, requests_, concat("x=", requests_)), host.start.id);
+      if (probing_) host.probe = requests_;
+      return;
+    }
     const auto number = host.replica->propose(Command::make(0, requests_, concat("x=", requests_)));
     if (number && probing_) host.probe = *number;
   }
@@ -155,13 +179,20 @@ class PollingCluster {
       host.newest_write = output.write;
       host.unflushed = host.replica->durable().copy();
     }
+    if (host.client) {
+      ClientOutput from_client;
+      host.client->take(from_client);
+      output.messages.insert(output.messages.end(), from_client.messages.begin(), from_client.messages.end());
+      if (from_client.result && host.probe != 0) host.served = true;
+    }
     const auto names = protocol_.info().message_names;
     for (const Envelope& message : output.messages) {
       const std::string_view name = protocol_.label(message).name;
       if (std::find(names.begin(), names.end(), name) == names.end()) report(concat(name, " is not listed"));
       if (rng_.chance_permille(loss_permille_)) continue;
-      hosts_[message.to - 1].inbox.push_back(message);
-      if (rng_.chance_permille(loss_permille_)) hosts_[message.to - 1].inbox.push_back(message);
+      Host& receiver = hosts_[(is_client(message.to) ? client_number(message.to) : message.to) - 1];
+      receiver.inbox.push_back(message);
+      if (rng_.chance_permille(loss_permille_)) receiver.inbox.push_back(message);
     }
     for (const News<Command>& news : output.news) {
       if (news.number != host.probe || news.again) continue;
@@ -174,6 +205,8 @@ class PollingCluster {
   void apply(Host& host) {
     const Facts facts = host.replica->facts();
     if (facts.broken != nullptr) report(facts.broken);
+    // A protocol with checkpoints drops entries by itself.
+    host.applied = std::max(host.applied, host.replica->durable().facts().gone);
     while (host.applied < facts.decided) {
       const uint64_t identity = host.replica->durable().identity(++host.applied);
       if (decided_.try_emplace(host.applied, identity).first->second != identity)

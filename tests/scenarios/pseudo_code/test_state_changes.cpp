@@ -31,6 +31,7 @@ struct DerivedValue {
 const DerivedValue kDerivedValues[] = {
     {"vr", "role", {"status", "view-number"}},
     {"vr", "primary", {"view-number"}},
+    {"pbft", "role", {"view", "entered"}},
     {"omnipaxos", "Entries to fetch", {"first", "segments"}},
     {"omnipaxos", "Entries fetched", {"first", "segments"}},
     {"omnipaxos", "Donors", {"donors", "donor", "segments"}},
