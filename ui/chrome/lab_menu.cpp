@@ -10,6 +10,7 @@
 #include "ui/chrome/control_bar.h"
 #include "ui/chrome/lms_package.h"
 #include "ui/chrome/navigation.h"
+#include "ui/views/menus/cluster_sizes.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -104,7 +105,8 @@ void draw_speed_menu(Context& context, const Rect& whole, float top, TopBarView&
 std::string new_empty_lab(const Frame& frame) {
   const std::string& protocol = frame.observation.protocol;
   if (frame.scenario.id != kEmptyLab || protocol == frame.scenario.protocols.front()) return kEmptyLab;
-  return concat(link_start(), kEmptyLab, "/", protocol);
+  const std::string size = frame.observation.byzantine.is_signed ? concat("?n=", usual_sizes(protocol).front()) : "";
+  return concat(link_start(), kEmptyLab, "/", protocol, size);
 }
 
 void draw_scenario_menu(Context& context, const Rect& whole, float top, TopBarView& view) {

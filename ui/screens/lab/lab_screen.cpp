@@ -11,6 +11,7 @@
 #include "scenarios/recording/recording.h"
 #include "trace/text_pool.h"
 #include "ui/chrome/control_bar.h"
+#include "ui/chrome/lab_menu.h"
 #include "ui/chrome/tabs.h"
 #include "ui/chrome/verdict_bar.h"
 #include "ui/kit/widgets.h"
@@ -50,6 +51,17 @@ std::string step_announcement(const std::vector<LessonStep>& steps, size_t step)
   const std::string words =
       concat("Step ", step, " of ", steps.size(), ": ", reached.title, ". ", reached.text);
   return spoken(reached.question == nullptr ? words : concat(words, " Predict: ", reached.question->words));
+}
+
+/// Returns the cluster size that comes with choosing `protocol`, or 0 if the size stays.
+uint32_t size_after_choosing(const std::string& protocol, const Run& run) {
+  const Scenario& scenario = run.scenario();
+  // An untouched empty lab takes a size at which the protocol has no server to spare.
+  const auto sizes = usual_sizes(protocol);
+  if (scenario.id == kEmptyLab && scenario.edited_source.empty() && run.options().servers == 0 &&
+      std::find(sizes.begin(), sizes.end(), scenario.world.servers.size()) == sizes.end())
+    return sizes.front();
+  return size_for_protocol(scenario.world, protocol);
 }
 
 /// Returns the area at whose foot the notice stands. It keeps clear of the cluster and the controls.
@@ -149,6 +161,7 @@ void LabScreen::select_server(ServerId id) {
 }
 
 void LabScreen::on_hidden() {
+  if (Run* run = player_.simulator()) run->pause_at_tray(false);  // It may be a lesson's run.
   player_.play(false);
   run_menu_.page = RunMenu::Page::closed;
   selection_.menu = {};
@@ -215,6 +228,7 @@ bool LabScreen::wants_wheel(ImVec2 pointer) const {
 
 bool LabScreen::draw() {
   if (live_) live_->advance(player_);
+  if (Run* run = player_.simulator()) run->pause_at_tray(true);
   bool animating = player_.advance(shell_.now_s);
   animating |= debugger_.update(animating);
   const Layout layout = make_layout();
@@ -477,8 +491,7 @@ void LabScreen::apply_to_simulation(const SimulationCommand& command, Run& run) 
                  },
                  [&](const cmd::SetProtocol& protocol) {
                    options.protocol = protocol.id;
-                   if (const uint32_t size = size_needed_by(protocol.id, run.scenario()))
-                     options.servers = size;
+                   if (const uint32_t size = size_after_choosing(protocol.id, run)) options.servers = size;
                    start_over(options, true);
                  },
                  [&](const cmd::SetServers& servers) {

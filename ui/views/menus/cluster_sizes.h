@@ -8,7 +8,6 @@
 
 #include "base/address.h"
 #include "protocols.h"
-#include "scenarios/file/scenario.h"
 #include "view/observation.h"
 
 namespace paxoscope::ui {
@@ -25,16 +24,6 @@ inline std::array<uint32_t, 3> usual_sizes(const std::string& protocol_id) {
   const auto* protocol = find_protocol(protocol_id);
   if (protocol != nullptr && protocol->info().traits.signs_messages) return {4, 7, 10};
   return {3, 5, 7};
-}
-
-/// Returns the size to which choosing a Byzantine protocol enlarges a cluster that is too small to tolerate a
-/// fault. It is 0 if the cluster keeps its size, as one with a script always does.
-inline uint32_t size_needed_by(const std::string& protocol_id, const Scenario& scenario) {
-  const auto* protocol = find_protocol(protocol_id);
-  const uint32_t smallest = usual_sizes(protocol_id).front();
-  const bool enlarges = protocol != nullptr && protocol->info().traits.signs_messages &&
-                        scenario.steps.empty() && scenario.world.servers.size() < smallest;
-  return enlarges ? smallest : 0;
 }
 
 }  // namespace paxoscope::ui

@@ -72,7 +72,8 @@ std::vector<Row> stop_rows(const RunMenu& menu, const Observation& observation) 
   const ProtocolWords& words = observation.words;
   std::vector<Row> rows;
   for (const StopName& stop : kStops)
-    if (stop.unit != StepUnit::leader || kind_of(observation).elects_leaders) rows.push_back(about(menu, stop.unit, words.say(stop.words)));
+    if ((stop.unit != StepUnit::leader || kind_of(observation).elects_leaders) && (stop.unit != StepUnit::settled || !observation.byzantine.is_signed))
+      rows.push_back(about(menu, stop.unit, words.say(stop.words)));
   const std::string count = menu.pauses.empty() ? "" : std::to_string(menu.pauses.size());
   if (menu.page == RunPage::until) {
     rows.push_back(to_page("A message is sent\xe2\x80\xa6", RunPage::until_message));

@@ -59,6 +59,10 @@ bool has_failed(const Frame& frame) {
 bool is_simulated(const Frame& frame) {
   return !is_recorded(frame);
 }
+/// A client that sends its own messages needs no future at a server.
+bool has_futures(const Frame& frame) {
+  return is_simulated(frame) && !frame.observation.byzantine.is_signed;
+}
 bool has_stores(const Frame& frame) {
   return frame.observation.has_log && is_simulated(frame);
 }
@@ -93,7 +97,7 @@ constexpr Panel kPanels[] = {
     {.id = PanelId::exam_answers, .name = "Answers", .applies = has_exam_answers, .draw = draw_exam_answers},
     {.id = PanelId::traitor, .name = "Traitor", .applies = has_run, .draw = draw_traitor_panel,
      .waiting = waiting_in_tray},
-    {.id = PanelId::futures, .name = "Futures", .key = '2', .scope = kEachRun, .applies = is_simulated,
+    {.id = PanelId::futures, .name = "Futures", .key = '2', .scope = kEachRun, .applies = has_futures,
      .draw = draw_futures, .waiting = waiting_futures},
     {.id = PanelId::election, .name = "Election", .key = '9', .scope = kEachRun,
      .applies = has_ballot_election, .draw = draw_election, .figure = StepView::election},

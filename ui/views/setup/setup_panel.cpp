@@ -9,7 +9,6 @@
 #include "scenarios/file/setup_edit.h"
 #include "scenarios/file/setup_reader.h"
 #include "scenarios/run/run.h"
-#include "ui/views/menus/cluster_sizes.h"
 #include "ui/views/setup/byzantine_fields.h"
 #include "ui/views/setup/paper_fields.h"
 #include "ui/views/setup/presets.h"
@@ -168,8 +167,7 @@ class SetupSections {
     fields_.columns(2);
     if (const auto chosen = edited(fields_.select("Protocol", names, position_in(ids, draft_.protocol)))) {
       draft_.protocol = ids[*chosen];
-      if (const uint32_t size = size_needed_by(draft_.protocol, context_.frame.scenario);
-          size > member_count())
+      if (const uint32_t size = size_for_protocol(world_, draft_.protocol))
         set_cluster_size(world_, size, 0);
     }
     names.insert(names.begin(), "Nothing");

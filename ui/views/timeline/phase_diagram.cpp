@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/address.h"
@@ -10,6 +11,7 @@
 #include "base/text.h"
 #include "ui/kit/bar_button.h"
 #include "ui/kit/layout_recorder.h"
+#include "ui/views/certificates/certificate_view.h"
 #include "ui/views/logs/request_colours.h"
 #include "ui/views/timeline/event_plane.h"
 #include "ui/views/timeline/lane_order.h"
@@ -297,7 +299,7 @@ class PhaseDiagram {
   void draw_slot_button() {
     TimelineView& view = context_.timeline_view;
     const std::string name = slot_name(seen_, plan_.slot);
-    const bool pinned = plan_.slot.index != 0 && plan_.slot == PhaseSlot{view.pinned_view, view.pinned_index};
+    const bool pinned = plan_.slot.index != 0 && plan_.slot.index == view.pinned_index;
     const float width = std::ceil(text_width(Font::regular, 12, name)),
                 left = area_.min.x + px(downwards_ ? 8 : 16);
     const Rect rect{{left - px(6), area_.min.y},
@@ -343,6 +345,12 @@ bool shows_phases(const TimelineView& view, const Observation& seen) {
 }
 
 void draw_phase_diagram(Context& context, const Rect& area) {
+  // Clicking an index in the logs chooses it here too.
+  const LogIndex clicked = clicked_index(context.memory);
+  if (std::exchange(context.memory.of<LogIndex>("phase index"), clicked) != clicked) {
+    context.timeline_view.pinned_view = 0;
+    context.timeline_view.pinned_index = clicked;
+  }
   PhaseDiagram(context, area).draw();
 }
 

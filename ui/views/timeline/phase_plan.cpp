@@ -55,8 +55,11 @@ class PhasePlanner {
       if (std::find(plan_.slots.rbegin(), plan_.slots.rend(), slot_of(arrow)) == plan_.slots.rend())
         plan_.slots.push_back(slot_of(arrow));
     }
-    if (std::find(plan_.slots.begin(), plan_.slots.end(), pinned) != plan_.slots.end())
-      plan_.slot = pinned;
+    const auto chosen = std::find_if(plan_.slots.rbegin(), plan_.slots.rend(), [&](const PhaseSlot& slot) {
+      return slot.index == pinned.index && (pinned.view == 0 || slot.view == pinned.view);
+    });
+    if (chosen != plan_.slots.rend())
+      plan_.slot = *chosen;
     else
       follow_latest();
     if (plan_.new_view == 0) plan_.new_view = adjacent_view_change();
