@@ -105,7 +105,8 @@ void draw_speed_menu(Context& context, const Rect& whole, float top, TopBarView&
 std::string new_empty_lab(const Frame& frame) {
   const std::string& protocol = frame.observation.protocol;
   if (frame.scenario.id != kEmptyLab || protocol == frame.scenario.protocols.front()) return kEmptyLab;
-  const std::string size = frame.observation.byzantine.is_signed ? concat("?n=", usual_sizes(protocol).front()) : "";
+  const std::string size =
+      frame.observation.byzantine.is_signed ? concat("?n=", usual_sizes(protocol).front()) : "";
   return concat(link_start(), kEmptyLab, "/", protocol, size);
 }
 

@@ -60,7 +60,8 @@ struct TraitorLab : Shown {
   std::pair<std::string, AgreementPhase> first_entry(ServerId id) {
     const Observation now_seen = seen();
     const std::vector<LogCell>& cells = server_of(now_seen, id)->cells;
-    return cells.empty() ? std::pair(std::string(), AgreementPhase::none) : std::pair(cells[0].label, cells[0].phase);
+    return cells.empty() ? std::pair(std::string(), AgreementPhase::none)
+                         : std::pair(cells[0].label, cells[0].phase);
   }
   void resize(int width, int height) {
     start(width, height);
@@ -137,8 +138,9 @@ TEST_CASE("traitor: every lie that the menu offers for a proposal is accepted") 
   TraitorLab lab;
   lab.receive_two_requests();
   const size_t actions = lab.app.run()->journal().size();
-  for (const char* lie : {"Name y=2 instead…", "Name evil=1 instead…", "Use the next view…", "Use the next index…",
-                          "Use an index above the high watermark…", "Forge it in C's name…"}) {
+  for (const char* lie :
+       {"Name y=2 instead…", "Name evil=1 instead…", "Use the next view…", "Use the next index…",
+        "Use an index above the high watermark…", "Forge it in C's name…"}) {
     CAPTURE(lie);
     lab.press_all({"Other lies", "A's PrePrepare, view 1, index 1…", lie, "To B"});
     REQUIRE(lab.app.run()->journal().size() == actions + 1);
@@ -146,7 +148,8 @@ TEST_CASE("traitor: every lie that the menu offers for a proposal is accepted") 
     CHECK(lab.value("PrePrepare from A to B, view 1, index 1").starts_with("in flight"));
     lab.press("Undo the last action");
   }
-  lab.press_all({"Other lies", "A's PrePrepare, view 1, index 1…", "Use the next index…", "In every later PrePrepare"});
+  lab.press_all(
+      {"Other lies", "A's PrePrepare, view 1, index 1…", "Use the next index…", "In every later PrePrepare"});
   CHECK(lab.find("A alters every PrePrepare: use the next index.") != nullptr);
   lab.press_all({"Other lies", "Standing lies for A…", "Give clients false results"});
   CHECK(lab.seen().byzantine.standing_lies.size() == 2);
@@ -177,7 +180,8 @@ TEST_CASE("traitor: the rest can be sent honestly, and periodic messages never r
 
 TEST_CASE("traitor: playing more servers than the cluster tolerates brings a warning") {
   TraitorLab lab;
-  const std::string warning = "2 servers are Byzantine, but this cluster tolerates only f = 1. Its invariants can fail.";
+  const std::string warning =
+      "2 servers are Byzantine, but this cluster tolerates only f = 1. Its invariants can fail.";
   CHECK(lab.beginning("1 server is Byzantine") == "nothing");
   lab.press_all({"Other lies", "Also play as B"});
   CHECK(lab.find("You are A and B") != nullptr);
@@ -194,7 +198,8 @@ TEST_CASE("traitor: without signatures the tray sends and withholds, and twins c
   if (lab.count("Send: RequestVote") == 0) lab.play();
   CHECK(lab.count("Send: RequestVote") == 4);
   CHECK(lab.count("Withhold: RequestVote") == 5);  // One for each receiver, and one for the rest.
-  lab.press_all({"Withhold: RequestVote from A to B, term 1", "Send: RequestVote from A to the rest, term 1"});
+  lab.press_all(
+      {"Withhold: RequestVote from A to B, term 1", "Send: RequestVote from A to the rest, term 1"});
   CHECK(lab.value("A's RequestVote, term 1") == "1 withheld");
 
   lab.press("Split into twins");
@@ -227,7 +232,8 @@ TEST_CASE("traitor: the phase diagram can be pinned to an index and exported") {
 TEST_CASE("traitor: Setup edits the Byzantine options") {
   TraitorLab lab;
   lab.open_tool("Setup");
-  for (const char* field : {"Tolerated faults (f)", "Matching replies", "Checkpoint interval", "Watermark window"})
+  for (const char* field :
+       {"Tolerated faults (f)", "Matching replies", "Checkpoint interval", "Watermark window"})
     CHECK_MESSAGE(lab.find(field) != nullptr, field);
 }
 
@@ -252,7 +258,8 @@ TEST_CASE("traitor: every tool and timeline fits, with a twin and through a view
     check_sizes({"Timeline", "Traitor"});
     lab.fall_silent();
     lab.press_all({"Run until", "A leader is elected", "Split into twins"});
-    check_sizes({"State", "Algorithm", "Pending", "Setup", "Views", "Key-value", "History", "Timeline", "Traitor"});
+    check_sizes(
+        {"State", "Algorithm", "Pending", "Setup", "Views", "Key-value", "History", "Timeline", "Traitor"});
     for (const char* mode : {"Event order", "Simulated time"}) {
       lab.press(mode);
       CHECK(lab.find("Timeline row for the clients") != nullptr);

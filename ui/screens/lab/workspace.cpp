@@ -12,6 +12,7 @@
 #include "ui/screens/lab/step_bar.h"
 #include "ui/views/recording/tested_frame.h"
 #include "ui/views/script/steps.h"
+#include "ui/views/timeline/phase_diagram.h"
 #include "ui/views/traitor/tray_model.h"
 #include "view/lookup.h"
 
@@ -46,8 +47,10 @@ Layout Workspace::layout(const Rect& view, bool comparison) const {
                                                            : LayoutMode::one_run;
   Layout layout = lay_out(view.width(), view.height(), mode);
   // These two are lists of events, and choosing one closes the sheet.
-  if (sheet == PhoneSheet::tools && (shows_panel(PanelId::failure) || shows_panel(PanelId::prints)))
-    extend_phone_sheet(layout);
+  const bool lists_events = shows_panel(PanelId::failure) || shows_panel(PanelId::prints);
+  const bool needs_room = (shows_panel(PanelId::traitor) && newest_waiting_ != 0) ||
+                          (shows_panel(PanelId::timeline) && shows_phases_);
+  if (sheet == PhoneSheet::tools && (lists_events || needs_room)) extend_phone_sheet(layout);
   return layout;
 }
 
@@ -94,8 +97,12 @@ void Workspace::draw(Context& context, const Layout& layout, const WorkspaceCont
   if (!std::exchange(was_violated_, violated) && violated && open_panel(frame, layout).id == PanelId::state &&
       tested_run(frame) == nullptr)
     choose_panel(PanelId::invariants);
-  // Play pauses when a message reaches the tray, and the tray shows why.
   const uint64_t waiting = newest_waiting(frame.observation.byzantine);
+  const bool phases = shows_phases(context.timeline_view, frame.observation);
+  // Both change the height of a phone's sheet in the next frame.
+  context.animating |= layout.phone && (waiting != newest_waiting_ || phases != shows_phases_);
+  shows_phases_ = phases;
+  // Play pauses when a message reaches the tray, and the tray shows why.
   if (std::exchange(newest_waiting_, waiting) < waiting && was_playing_ && !frame.playing)
     show_panel(PanelId::traitor);
   was_playing_ = frame.playing;

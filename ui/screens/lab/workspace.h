@@ -52,6 +52,7 @@ class Workspace {
   bool was_violated_ = false;
   bool was_comparing_ = false;
   bool was_playing_ = false;
+  bool shows_phases_ = false;
   uint64_t newest_waiting_ = 0;  ///< The newest message that waited in the tray in the last frame.
 };
 

@@ -167,8 +167,7 @@ class SetupSections {
     fields_.columns(2);
     if (const auto chosen = edited(fields_.select("Protocol", names, position_in(ids, draft_.protocol)))) {
       draft_.protocol = ids[*chosen];
-      if (const uint32_t size = size_for_protocol(world_, draft_.protocol))
-        set_cluster_size(world_, size, 0);
+      if (const uint32_t size = size_for_protocol(world_, draft_.protocol)) set_cluster_size(world_, size, 0);
     }
     names.insert(names.begin(), "Nothing");
     const size_t compared = right_ == nullptr ? 0 : position_in(ids, right_->options().protocol) + 1;

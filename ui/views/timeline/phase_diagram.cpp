@@ -129,7 +129,7 @@ class PhaseDiagram {
       const bool marked = contains(seen_.byzantine.marked, lane);
       const float at = across(lane), half = staggered ? pitch() : std::min(std::floor(pitch() / 2), px(12));
       canvas().AddLine(point(from, at), point(to, at), marked ? ink.danger : ink.line2, line_width(1));
-      const float start = downwards_ ? from - px(26) : area_.min.x + px(second ? 32 : 14);
+      const float start = downwards_ ? from - px(26) : area_.min.x + px(second ? 36 : 18);
       const Rect cell{point(start, at - half), point(start + px(staggered ? 16 : 24), at + half)};
       draw_lane_name(context_, cell, lane);
       if (!downwards_ && !staggered && contains(seen_.byzantine.played, lane))
@@ -156,25 +156,23 @@ class PhaseDiagram {
     for (const PhaseArrow& arrow : column.arrows) senders.push_back(arrow.record->from);
     std::sort(senders.begin(), senders.end());
     senders.erase(std::unique(senders.begin(), senders.end()), senders.end());
-    const float length = to - from;
+    const float length = to - from, last_rank = static_cast<float>(senders.size()) - 1;
     std::vector<Stroke> strokes;
     for (const PhaseArrow& arrow : column.arrows) {
       const ArrowRecord& record = *arrow.record;
       const auto rank =
           static_cast<float>(std::find(senders.begin(), senders.end(), record.from) - senders.begin());
-      const float share = (rank + 1) / static_cast<float>(senders.size());
-      const std::string chip =
-          shares_chip(column, record) ? sender_chip(column, record.from, record.slot.request) : "";
+      const std::string chip = shares_chip(column, record) ? sender_chip(record) : "";
       const float indent = chip.empty() ? 0
                            : downwards_ ? px(2 * kPhaseChipHalf)
                                         : std::min(chip_width(chip), length / 2);
-      const float offset =
-          is_client(record.from) ? length * 0.4f * rank / static_cast<float>(senders.size()) : 0;
+      const float spread = is_client(record.from) ? 0.55f : downwards_ ? 0.1f : 0.3f;
+      const float offset = is_client(record.from) ? length * spread * rank / std::max(last_rank, 1.0f) : 0;
+      const float early = length * spread * (last_rank - rank) / std::max(last_rank, 1.0f);
       Stroke stroke{&arrow, point(from + px(downwards_ ? 2 : 8) + indent + offset, across(record.from)),
-                    point(to - px(downwards_ ? 2 : 8) - length * (downwards_ ? 0.1f : 0.3f) * (1 - share),
-                          across(record.to))};
+                    point(to - px(downwards_ ? 2 : 8) - early, across(record.to))};
       if (arrow.state != TrayState::sent && arrow.state != TrayState::delivered)
-        stroke.to = lerp(stroke.from, stroke.to, 0.5f);
+        stroke.to = lerp(stroke.from, stroke.to, 0.75f);
       if (across(record.from) != across(record.to)) strokes.push_back(stroke);
     }
     return strokes;
@@ -220,14 +218,16 @@ class PhaseDiagram {
     return nullptr;
   }
 
-  [[nodiscard]] std::string sender_chip(const PhaseColumn& column, ServerId id, uint64_t request) const {
-    if (column.phase > seen_.byzantine.normal_phases) return concat(seen_.words.epoch, " ", plan_.new_view);
-    std::string name = request == 0 ? "null" : request_name(seen_, request);
-    const CertificateView* certificate = needed_certificate(column, id);
-    if (downwards_ || certificate == nullptr || certificate->counted < certificate->needed ||
-        certificate->request != request)
-      return name;
-    return concat(certificate->kind == CertificateKind::commit ? "committed " : "prepared ", name);
+  /// A correct server votes to commit only once it is prepared, and replies only once it has committed.
+  [[nodiscard]] std::string sender_chip(const ArrowRecord& record) const {
+    const int until_reply = seen_.byzantine.normal_phases - record.slot.phase;
+    if (until_reply < 0) return concat(seen_.words.epoch, " ", plan_.new_view);
+    if (record.lie == LieKind::wrong_reply) return "false";
+    const bool plain = downwards_ || until_reply > 1 || contains(seen_.byzantine.marked, record.from);
+    return concat(plain              ? ""
+                  : until_reply == 0 ? "committed "
+                                     : "prepared ",
+                  record.slot.request == 0 ? "null" : request_name(seen_, record.slot.request));
   }
 
   static float chip_width(std::string_view words) {
@@ -256,11 +256,11 @@ class PhaseDiagram {
       senders |= server_bit(record.from);
       if (shares_chip(column, record)) {
         // Only the first of a sender's identical chips finds room.
-        const std::string words = sender_chip(column, record.from, record.slot.request);
+        const std::string words = sender_chip(record);
         draw_chip(at_sender(record.from, words), words, colours, true);
       } else if (record.slot.request != 0 && stroke.arrow->state != TrayState::waiting &&
                  stroke.arrow->state != TrayState::withheld) {
-        for (const float share : {0.7f, 0.5f, 0.35f})
+        for (const float share : {is_client(record.from) ? 0.5f : 0.7f, 0.5f, 0.35f, 0.85f, 0.2f})
           if (draw_chip(lerp(stroke.from, stroke.to, share), request_name(seen_, record.slot.request),
                         colours, true))
             break;

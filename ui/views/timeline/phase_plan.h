@@ -34,7 +34,8 @@ struct PhasePlan {
 };
 
 /// Plans the diagram as of the observed event. It shows `pinned` if that has messages, and otherwise what the
-/// latest message was about. A message that was sent several times gets one arrow. A pinned view of 0 means the index's newest.
+/// latest message was about. A message that was sent several times gets one arrow. A pinned view of 0 means
+/// the index's newest.
 PhasePlan plan_phases(const Observation& seen, const Timeline& timeline, const PhaseSlot& pinned);
 
 }  // namespace paxoscope::ui

@@ -16,7 +16,7 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kTrayMargin = 16, kCardGap = 8, kCardPadding = 12, kReceiverWidth = 40, kStatusWidth = 70;
+constexpr float kTrayMargin = 16, kCardGap = 8, kCardPadding = 12, kReceiverWidth = 40, kStatusWidth = 74;
 /// A longer group gets a row that chooses for all remaining receivers, and opens only when it is its turn.
 constexpr size_t kMaxShortGroup = 4;
 constexpr size_t kMaxOpenFinishedGroups = 2;
@@ -29,10 +29,10 @@ struct TrayCardsState {
 };
 
 float card_head_height() {
-  return px(phone() ? 44 : 36);
+  return px(phone() ? 44 : 34);
 }
 float card_row_height() {
-  return px(phone() ? 48 : 40);
+  return px(phone() ? 48 : 36);
 }
 
 bool has_rest_row(const TrayGroup& group) {
@@ -55,7 +55,8 @@ std::vector<bool> choose_open_groups(const std::vector<TrayGroup>& groups, const
   }
   size_t finished = 0;
   for (size_t i = groups.size(); i-- > 0;) {
-    const bool fits = card_height(groups[i], true) <= height || (is_first && i + 1 == groups.size());
+    const float older = i > 0 ? card_head_height() + px(kCardGap) : 0;  // The group above it stays in view.
+    const bool fits = card_height(groups[i], true) + older <= height || (is_first && i + 1 == groups.size());
     if (groups[i].count(TrayState::waiting) == 0 && ++finished <= kMaxOpenFinishedGroups) open[i] = fits;
     if (const auto chosen = state.opened.find(groups[i].id()); chosen != state.opened.end())
       open[i] = chosen->second;
@@ -198,7 +199,7 @@ void TrayCards::draw_head(const Rect& head, const TrayGroup& group, bool open) {
 }
 
 Rect TrayCards::option_rect(const Rect& row, size_t position, size_t count) {
-  const float left = row.min.x + px(kCardPadding + kReceiverWidth), gap = px(5), half = px(phone() ? 22 : 15);
+  const float left = row.min.x + px(kCardPadding + kReceiverWidth), gap = px(5), half = px(phone() ? 22 : 14);
   const float pitch =
       std::floor(std::min((row.max.x - px(kStatusWidth) - left + gap) / static_cast<float>(count), px(140)));
   const float x = left + pitch * static_cast<float>(position);

@@ -65,7 +65,10 @@ uint64_t newest_waiting(const ByzantineView& byzantine) {
 
 std::string tray_position(const Observation& seen, const TrayEntry& entry) {
   std::string position = entry.epoch ? epoch_chip_text(entry.epoch, seen.words) : "";
-  if (entry.slot.index != 0) position += concat(position.empty() ? "" : ", ", "index ", entry.slot.index);
+  if (entry.slot.index != 0)
+    position += concat(position.empty() ? "" : ", ", "index ", entry.slot.index);
+  else if (entry.slot.request != 0)
+    position += concat(position.empty() ? "" : ", ", request_name(seen, entry.slot.request));
   return position;
 }
 
