@@ -46,6 +46,7 @@ void scramble_server(ServerView& view) {
   for (std::string* text : {&view.role_text, &view.activity, &view.support}) *text = scrambled(*text);
   scramble_fields(view.fields);
   scramble_fields(view.details);
+  for (CertificateView& certificate : view.certificates) certificate.name = scrambled(certificate.name);
   for (LogCell& cell : view.cells)
     if (cell.content == CellContent::no_op || cell.outcome == TransactionOutcome::aborted)
       cell.label = scrambled(cell.label);
@@ -55,6 +56,13 @@ template <class T>
 Result<T> scrambled_error(Result<T> result) {
   if (!result) result.error().text = scrambled(result.error().text);
   return result;
+}
+
+void scramble_notes(const ScrambledProtocol& protocol, std::vector<Note>& notes, size_t first) {
+  for (size_t i = first; i < notes.size(); ++i) {
+    notes[i].sentence = protocol.scrambled_literal(notes[i].sentence);
+    for (NoteValue& value : notes[i].values) value.name = protocol.scrambled_literal(value.name);
+  }
 }
 
 class ScrambledDurable final : public Durable<Command> {
@@ -112,11 +120,7 @@ class ScrambledReplica final : public Replica<Command> {
     const size_t old_notes = out.notes.size();
     const size_t old_news = out.news.size();
     original_->take(out);
-    for (size_t i = old_notes; i < out.notes.size(); ++i) {
-      Note& note = out.notes[i];
-      note.sentence = protocol_.scrambled_literal(note.sentence);
-      for (NoteValue& value : note.values) value.name = protocol_.scrambled_literal(value.name);
-    }
+    scramble_notes(protocol_, out.notes, old_notes);
     for (size_t i = old_news; i < out.news.size(); ++i)
       out.news[i].reason = protocol_.scrambled_literal(out.news[i].reason);
   }
@@ -168,6 +172,32 @@ class ScrambledReplica final : public Replica<Command> {
   mutable ScrambledDurable durable_;
 };
 
+class ScrambledClient final : public ProtocolClient {
+ public:
+  ScrambledClient(const ScrambledProtocol& protocol, std::unique_ptr<ProtocolClient> original)
+      : protocol_(protocol), original_(std::move(original)) {}
+
+  void take(ClientOutput& out) override {
+    const size_t old_notes = out.notes.size();
+    original_->take(out);
+    scramble_notes(protocol_, out.notes, old_notes);
+  }
+
+  std::unique_ptr<ProtocolClient> copy() const override {
+    return std::make_unique<ScrambledClient>(protocol_, original_->copy());
+  }
+  void request(const Command& command, ServerId first) override { original_->request(command, first); }
+  void time_out() override { original_->time_out(); }
+  void deliver(const Envelope& message) override { original_->deliver(message); }
+  void trace_lines(LineTracer lines) override { original_->trace_lines(lines); }
+  void describe(ClientProgress& view) const override { original_->describe(view); }
+  void add_to(Hasher& hasher) const override { original_->add_to(hasher); }
+
+ private:
+  const ScrambledProtocol& protocol_;
+  std::unique_ptr<ProtocolClient> original_;
+};
+
 std::unique_ptr<Durable<Command>> wrapped(std::unique_ptr<Durable<Command>> original) {
   if (original == nullptr) return nullptr;
   return std::make_unique<ScrambledDurable>(std::move(original));
@@ -184,6 +214,25 @@ std::string scrambled(std::string_view text) {
     word = end;
   }
   return result;
+}
+
+ScrambledSupport::ScrambledSupport(const ScrambledProtocol& protocol, const ByzantineSupport& original)
+    : protocol_(protocol), original_(original) {
+  for (const char* phase : original.phases()) phases_.push_back(protocol.scrambled_literal(phase));
+}
+
+std::unique_ptr<ProtocolClient> ScrambledSupport::start_client(const Start& start) const {
+  return std::make_unique<ScrambledClient>(protocol_, original_.start_client(start));
+}
+
+Result<Envelope> ScrambledSupport::tell(const Envelope& message, const Lie& lie,
+                                        const LiarMeans& means) const {
+  return scrambled_error(original_.tell(message, lie, means));
+}
+
+void ScrambledSupport::certificates(const Durable<Command>& storage,
+                                    std::vector<HeldCertificate>& out) const {
+  original_.certificates(ScrambledDurable::original_of(storage), out);
 }
 
 ScrambledProtocol::ScrambledProtocol(const Protocol<Command>& original)
@@ -203,6 +252,7 @@ ScrambledProtocol::ScrambledProtocol(const Protocol<Command>& original)
   info_.rules = rules_;
   info_.switches = switches_;
   info_.narration = narration_.c_str();
+  if (const ByzantineSupport* support = original.byzantine()) support_.emplace(*this, *support);
 }
 
 const char* ScrambledProtocol::scrambled_literal(const char* literal) const {
