@@ -3,7 +3,7 @@
 
 export type StepUnit = 'event' | 'delivery' | 'change' | 'decided' | 'leader' | 'narration' | 'settled' | 'violation' | `message ${string}` |
   `line ${string}`;
-/** "A", "B", … */
+/** "A", "B", …; "A′" for a twin; and "k1" for a PBFT client, where a message, note or event is at one. */
 export type ServerLabel = string;
 /** A ballot such as "5·A"; "" where there is none. */
 export type EpochLabel = string;
@@ -161,6 +161,64 @@ export interface Configuration {
   sealedLength: number;
 }
 
+/** PBFT: the votes that one server has collected for one purpose. */
+export interface Certificate {
+  kind: 'prepare' | 'commit' | 'checkpoint' | 'view-change';
+  /** 0 for a view change. */
+  index: number;
+  epoch: EpochLabel;
+  /** The request that the server has accepted at that index; 0 for none or a null request. */
+  attemptId: number;
+  counted: number;
+  needed: number;
+  /** In order of arrival. `changed`: the last event added it. */
+  votes: {signer: ServerLabel; status: 'counted' | 'other-request' | 'bad-signature' | 'not-allowed'; attemptId: number; changed: boolean}[];
+}
+
+/** PBFT: a client's newest request, and the replies to it. */
+export interface ClientRequest {
+  command: string;
+  attemptId: number;
+  replies: {server: ServerLabel; result: string}[];
+  /** The size of the largest group of equal replies, and the size that the client needs. */
+  matching: number;
+  needed: number;
+  accepted: boolean;
+  /** Valid if `accepted`. */
+  result: string;
+}
+
+export type LieName = 'request' | 'next-view' | 'previous-view' | 'next-index' | 'previous-index' | 'far-index' | 'wrong-reply' |
+  'omit-certificate' | 'invent-certificate' | 'corrupt-snapshot' | 'forge';
+
+/** A message that a Byzantine server has held back or altered. */
+export interface TrayEntry {
+  /** Names it in actions: "send 42", "lie 42 next-view". */
+  id: number;
+  from: ServerLabel;
+  to: ServerLabel;
+  name: string;
+  state: 'waiting' | 'withheld' | 'sent' | 'delivered' | 'lost';
+  /** How it was altered, as the `lie` action spells it; empty if it was not. */
+  told: string;
+  /** The lies that it allows. */
+  lies: LieName[];
+}
+
+export interface ByzantineFaults {
+  /** The invariants do not cover these servers or their twins. */
+  marked: ServerLabel[];
+  /** The messages of these servers wait in the tray. */
+  played: ServerLabel[];
+  /** f, the number of Byzantine servers that the cluster survives. */
+  tolerated: number;
+  /** Messages are signed, and clients send and receive messages of their own. */
+  signed: boolean;
+  tray: TrayEntry[];
+  /** `to` may also be "all" or "clients". An empty `name` covers every message, and an empty `lie` withholds it. */
+  standingLies: {from: ServerLabel; to: string; name: string; lie: string}[];
+}
+
 export interface LogCell {
   /** 1-based. */
   index: number;
@@ -181,6 +239,8 @@ export interface LogCell {
   cleanedUp?: boolean;
   /** A joining server has fetched the entry from this donor, and has not installed it yet. */
   fetchedFrom?: ServerLabel;
+  /** PBFT only. */
+  phase?: 'pre-prepared' | 'prepared' | 'committed';
 }
 
 export interface Server {
@@ -220,6 +280,11 @@ export interface Server {
   shadowLog?: ShadowLog;
   /** OmniPaxos only, while the server runs a configuration. */
   election?: Election;
+  /** PBFT only: it accepts the indexes above the low watermark, up to the high one. */
+  lowWatermark?: number;
+  highWatermark?: number;
+  /** PBFT only. Ascending by index. */
+  certificates?: Certificate[];
 }
 
 /** A client's operation at the coordinator of a register. */
@@ -258,6 +323,8 @@ export interface Client {
   mix: string;
   /** Operations without an answer. */
   waiting: number;
+  /** PBFT only, once it has sent a request. */
+  request?: ClientRequest;
 }
 
 export interface Message {
@@ -274,6 +341,10 @@ export interface Message {
   /** Of the proposals it carries: `attemptId`. */
   attempts: number[];
   fields: Field[];
+  /** It has not left its Byzantine sender, so `deliverUs` means nothing. */
+  tray?: 'waiting' | 'withheld';
+  /** How its Byzantine sender altered it. */
+  lie?: LieName;
 }
 
 export interface Check {
@@ -378,6 +449,7 @@ export interface Observation {
   /** The history, by invocation. */
   operations: Operation[];
   stores: Store[];
+  byzantine: ByzantineFaults;
 }
 
 export interface Pending {
@@ -471,7 +543,7 @@ export interface MetricsOptions {
   seeds?: number;
 }
 
-/** The figures for a whole run. Latencies are null if no operation completed. */
+/** The figures for a whole run. Latencies and `messages_per_op` are null if no operation completed. */
 export interface MetricFigures<T> {
   operations: T;
   p50_us: T | null;
@@ -479,6 +551,8 @@ export interface MetricFigures<T> {
   max_us: T | null;
   downtime_us: T;
   leader_changes: T;
+  /** Messages between servers for each completed operation, without heartbeats. */
+  messages_per_op: T | null;
 }
 
 export interface RunMetrics extends MetricFigures<number> {

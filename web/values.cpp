@@ -1,8 +1,10 @@
 #include "web/values.h"
 
+#include "base/address.h"
 #include "base/hash.h"
 #include "base/text.h"
 #include "scenarios/run/event_text.h"
+#include "world/lie_text.h"
 
 namespace paxoscope::web {
 namespace {
@@ -208,8 +210,61 @@ val configuration_value(const ConfigurationView& configuration) {
   return object.set("sealed", configuration.sealed).number("sealedLength", configuration.sealed_length);
 }
 
-val cell_value(const LogCell& cell) {
+const char* name_of(TrayState state) {
+  static constexpr const char* kStates[] = {"waiting", "withheld", "sent", "delivered", "lost"};
+  return kStates[static_cast<size_t>(state)];
+}
+
+val certificate_value(const CertificateView& certificate) {
+  static constexpr const char* kKinds[] = {"prepare", "commit", "checkpoint", "view-change"};
+  const auto vote = [](const VoteView& each) -> val {
+    static constexpr const char* kStatuses[] = {"counted", "other-request", "bad-signature", "not-allowed"};
+    Object object;
+    object.set("signer", server_label(each.signer)).set("status", std::string(kStatuses[static_cast<size_t>(each.status)]));
+    return object.number("attemptId", each.request).set("changed", each.changed);
+  };
   Object object;
+  object.set("kind", std::string(kKinds[static_cast<size_t>(certificate.kind)])).number("index", certificate.index);
+  object.set("epoch", epoch_text(certificate.epoch)).number("attemptId", certificate.request);
+  return object.set("counted", certificate.counted).set("needed", certificate.needed).set("votes", list(certificate.votes, vote));
+}
+
+val request_value(const ClientProgress& progress) {
+  const auto reply = [](const ClientProgress::Reply& each) -> val {
+    return Object().set("server", server_label(each.server)).set("result", each.result);
+  };
+  Object object;
+  object.set("command", progress.command).number("attemptId", progress.request).set("replies", list(progress.replies, reply));
+  object.set("matching", progress.matching).set("needed", progress.needed);
+  return object.set("accepted", progress.accepted).set("result", progress.result);
+}
+
+/// Returns the lie as an action spells it, or "" for none.
+std::string lie_text(const Lie& lie) { return lie.kind == LieKind::none ? std::string() : format_lie(lie); }
+
+val byzantine_value(const ByzantineView& byzantine) {
+  const auto entry = [](const TrayEntry& each) -> val {
+    Object object;
+    object.number("id", each.message_id).set("from", server_label(each.from)).set("to", server_label(each.to));
+    object.set("name", each.name).set("state", std::string(name_of(each.state))).set("told", lie_text(each.told));
+    return object.set("lies", list(each.lies, [](LieKind kind) { return std::string(lie_name(kind)); }));
+  };
+  const auto standing = [](const StandingLie& each) -> val {
+    Object object;
+    object.set("from", server_label(each.from));
+    object.set("to", each.to == 0 ? std::string("all") : each.to == kClientAddressBase ? std::string("clients") : server_label(each.to));
+    return object.set("name", std::string(each.type.view())).set("lie", lie_text(each.lie));
+  };
+  Object object;
+  object.set("marked", list(servers_in(byzantine.marked), server_label)).set("played", list(servers_in(byzantine.played), server_label));
+  object.set("tolerated", byzantine.tolerated).set("signed", byzantine.is_signed);
+  return object.set("tray", list(byzantine.tray, entry)).set("standingLies", list(byzantine.standing_lies, standing));
+}
+
+val cell_value(const LogCell& cell) {
+  static constexpr const char* kAgreementPhases[] = {"", "pre-prepared", "prepared", "committed"};
+  Object object;
+  if (cell.phase != AgreementPhase::none) object.set("phase", std::string(kAgreementPhases[static_cast<size_t>(cell.phase)]));
   object.number("index", cell.index).set("label", cell.label).set("epoch", epoch_text(cell.epoch));
   object.set("state", std::string(name_of(cell.state))).set("durable", cell.durable).set("changed", cell.changed);
   if (cell.awaited) object.set("future", std::string(name_of(cell.future)));
@@ -256,6 +311,10 @@ val server_value_of(const ServerView& server, bool has_shadow_log) {
   object.set("configuration", server.configuration).set("joining", server.joining);
   object.set("segments", list(server.catch_up, segment_value));
   if (has_shadow_log) object.set("shadowLog", shadow_log_value(server.shadow_log));
+  if (server.high_watermark != 0) {
+    object.number("lowWatermark", server.low_watermark).number("highWatermark", server.high_watermark);
+    object.set("certificates", list(server.certificates, certificate_value));
+  }
   if (server.election) object.set("election", election_value(*server.election));
   return object.set("cells", list(server.cells, cell_value));
 }
@@ -271,6 +330,7 @@ val client_value(const ClientView& client) {
   Object object;
   object.set("id", concat("k", client.number)).set("server", server_label(client.server)).set("gone", client.gone);
   object.set("loop", std::string(client.open_loop ? "open" : "closed")).number("everyUs", client.every_us);
+  if (client.progress.request != 0) object.set("request", request_value(client.progress));
   return object.set("mix", client.mix).set("waiting", client.waiting);
 }
 
@@ -280,6 +340,8 @@ val message_value(const MessageView& message) {
   object.set("family", std::string(name_of(message.family))).set("name", message.name).set("value", message.value);
   object.set("epoch", epoch_text(message.epoch));
   object.number("sentUs", message.sent_us).number("deliverUs", message.deliver_us);
+  if (message.tray != TrayState::sent) object.set("tray", std::string(name_of(message.tray)));
+  if (message.lie != LieKind::none) object.set("lie", std::string(lie_name(message.lie)));
   object.set("attempts", list(message.attempts, [](uint64_t attempt) { return static_cast<double>(attempt); }));
   return object.set("fields", fields_value(message.fields));
 }
@@ -354,6 +416,7 @@ val to_value(const Observation& observation) {
   object.set("lives", list(observation.lives, life_value));
   object.set("operations", list(observation.operations, operation_value));
   object.set("clients", list(observation.clients, client_value));
+  object.set("byzantine", byzantine_value(observation.byzantine));
   return object.set("stores", list(observation.stores, store_value));
 }
 

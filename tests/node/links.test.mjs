@@ -54,6 +54,8 @@ function anyAction(random, run, labels) {
     `latency ${server}-${other} ${1 + random.below(40)}ms`, `loss ${server}>${other} ${random.below(101)}%`,
     `duplication ${server}-${other} ${random.below(50)}%`, `clock ${server} +${random.below(300)}ms`,
     `rate ${server} ${random.below(1000)}ppm`, `disk ${server} full`, `snapshot all`,
+    `play ${server}`, `byzantine ${server}`, `twin ${server}`, `cut ${server}′-${other}`, 'send all',
+    `withhold every message ${server}>${other}`, `lie every message ${server}>all request`,
     ...(pending.length ? [random.pick(pending), random.pick(pending)] : []),
   ]);
 }
