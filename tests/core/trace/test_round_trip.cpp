@@ -118,6 +118,7 @@ std::vector<TraceLine> examples(TextPool& texts) {
   const TextId awkward = texts.intern(kAwkwardText), twelve = texts.intern("12");
   for (const LineKind kind : {LineKind::print, LineKind::passed, LineKind::stop, LineKind::step})
     add(plain_event(kind)).text = awkward;
+  add(plain_event(LineKind::byzantine));
   add(plain_event(LineKind::hold)).id = twelve;
   TraceLine& story = add(plain_event(LineKind::story));
   story.id = twelve;
@@ -161,7 +162,9 @@ TEST_CASE("trace: every kind of event is read as it was written") {
   TextPool texts;
   const std::vector<TraceLine> events = examples(texts);
   std::set<LineKind> kinds;
-  std::string text = header_line({}, texts);
+  TraceHeader header;
+  header.version = kByzantineFormatVersion;
+  std::string text = header_line(header, texts);
   uint64_t count = 0;
   for (const TraceLine& event : events) {
     kinds.insert(event.kind);

@@ -130,8 +130,8 @@ TEST_SUITE("trace reader") {
     CHECK(error_of("\nhello") == "a.jsonl:2: expected one JSON object per line");
     CHECK(error_of("{}").starts_with("a.jsonl is not a trace"));
     CHECK(error_of("{\"trace\":1}\r{}\r") == "a.jsonl:1: lines must end with LF or CRLF, not with CR alone");
-    CHECK(error_of(jsonl({"{'trace':2}"})) ==
-          "a.jsonl:1: trace format '2' is not supported; this program reads version 1");
+    CHECK(error_of(jsonl({"{'trace':3}"})) ==
+          "a.jsonl:1: trace format '3' is not supported; this program reads versions 1 and 2");
     CHECK(
         error_of(jsonl({"{'s':1,'k':'start'}"})).starts_with("a.jsonl:1: a trace must begin with a header"));
     CHECK(error_of(header + jsonl({"{'s':1,'k':'start',}"})) == "a.jsonl:2: invalid JSON at column 20: '}'");
