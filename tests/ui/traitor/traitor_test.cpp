@@ -6,6 +6,7 @@
 #include "base/address.h"
 #include "base/text.h"
 #include "tests/ui/layout/layout_faults_of.h"
+#include "tests/ui/reference/typing.h"
 #include "tests/ui/shown.h"
 #include "ui/views/print/pictures.h"
 #include "ui/views/timeline/timeline.h"
@@ -232,9 +233,18 @@ TEST_CASE("traitor: the phase diagram can be pinned to an index and exported") {
 TEST_CASE("traitor: Setup edits the Byzantine options") {
   TraitorLab lab;
   lab.open_tool("Setup");
-  for (const char* field :
-       {"Tolerated faults (f)", "Matching replies", "Checkpoint interval", "Watermark window"})
-    CHECK_MESSAGE(lab.find(field) != nullptr, field);
+  const auto fill = [&](const char* field, const char* characters) {
+    lab.press(field);
+    reference_test::type_text(lab, characters);
+  };
+  fill("Watermark window", "2");
+  CHECK(lab.value("Setup error").starts_with("Cannot apply"));
+  fill("Checkpoint interval", "2");
+  fill("Matching replies", "3");
+  lab.press("Apply and rerun");
+  CHECK(lab.app.run()->scenario().world.byzantine ==
+        ByzantineOptions{.checkpoint_interval = 2, .window = 2, .replies = 3});
+  CHECK(lab.seen().servers.size() == 4);
 }
 
 TEST_CASE("traitor: every tool and timeline fits, with a twin and through a view change") {

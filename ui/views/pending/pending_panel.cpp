@@ -93,7 +93,10 @@ void PendingRows::draw_words(const Rect& area, const MessageView& message, size_
   const float name_right = name_left + elided_text({name_left, first}, Font::semibold, 14, ink.text,
                                                    message.name, area.max.x - name_left);
   float detail_left = left;
-  if (epoch) {
+  std::string detail = pending_detail(message);
+  if (epoch && colours_.competing()) {  // A coloured chip would look like a request.
+    detail = concat(epoch_chip_text(epoch, frame.observation.words), ", ", detail);
+  } else if (epoch) {
     // The chip follows the name if it fits there, and otherwise begins the second line.
     const ProtocolWords& words = frame.observation.words;
     const float chip = epoch_chip(nullptr, 0, 0, epoch, frame.timeline, words);
@@ -102,7 +105,6 @@ void PendingRows::draw_words(const Rect& area, const MessageView& message, size_
                words);
     if (!fits) detail_left += chip + px(6);
   }
-  const std::string detail = pending_detail(message);
   const float room = (phone() ? area.max.x : scroll_.area().max.x - px(12)) - detail_left;
   elided_text({detail_left, second}, Font::regular, fitting_size(Font::regular, 13, 11, detail, room),
               ink.text2, detail, room);

@@ -43,7 +43,8 @@ std::string span_role(const Observation& seen, bool leads) {
   return leads || !kind_of(seen).elects_leaders ? capital(seen.words.leader) : "Candidate";
 }
 
-void draw_lane_terms(const Timeline& timeline, const EventPlane& plane, ServerId id) {
+void draw_lane_terms(const Frame& frame, const EventPlane& plane, ServerId id) {
+  const Timeline& timeline = frame.timeline;
   const float across = plane.across(id);
   canvas().AddLine(plane.point(plane.start() - px(12), across), plane.point(plane.end(), across), ink.line2,
                    line_width(1));
@@ -52,7 +53,7 @@ void draw_lane_terms(const Timeline& timeline, const EventPlane& plane, ServerId
   const auto draw_until = [&](uint64_t to) {
     if (!epoch || !EventRange{from, to}.in_view(plane)) return;
     const Rect piece = plane.band(plane.along(from), plane.along(to), across, std::round(line_width(1)));
-    canvas().AddRectFilled(piece.min, piece.max, colours_of(epoch, timeline).stroke);
+    canvas().AddRectFilled(piece.min, piece.max, lane_colours(frame, epoch).stroke);
   };
   for (const EpochChange& change : timeline.lanes) {
     if (change.server != id) continue;
@@ -69,7 +70,7 @@ void draw_lane_terms(const Timeline& timeline, const EventPlane& plane, ServerId
 void label_span(const Context& context, const EventPlane& plane, const Rect& span, const Epoch& epoch,
                 bool leads, LabelRoom& room) {
   const ProtocolWords& words = context.frame.observation.words;
-  const EpochColours colours = colours_of(epoch, context.frame.timeline);
+  const EpochColours colours = lane_colours(context.frame, epoch);
   const bool crowned = leads && kind_of(context.frame.observation).elects_leaders;
   const std::string chip = epoch_chip_text(epoch, words);
   if (!plane.downwards && span.height() < px(14)) return;
@@ -96,7 +97,7 @@ void label_span(const Context& context, const EventPlane& plane, const Rect& spa
 void draw_event_span(Context& context, const EventPlane& plane, const LeaderSpan& span, EventRange range,
                      bool leads, LabelRoom& room) {
   if (!range.in_view(plane)) return;
-  const EpochColours colours = colours_of(span.epoch, context.frame.timeline);
+  const EpochColours colours = lane_colours(context.frame, span.epoch);
   const Rect rect =
       plane.band(range.start(plane), range.end(plane), plane.across(span.server), plane.span_half());
   rounded_rect(canvas(), rect, px(4), leads ? colours.fill : colours.weak_fill, leads ? colours.stroke : 0,
@@ -150,7 +151,7 @@ void draw_event_lanes(const Context& context, const EventPlane& plane) {
     const Rect stripe = plane.stripe(range.start(plane), range.open ? plane.end() : range.end(plane));
     canvas().AddRectFilled(stripe.min, stripe.max, with_alpha(ink.danger, 0.08f));
   }
-  for (const ServerId id : plane.servers) draw_lane_terms(timeline, plane, id);
+  for (const ServerId id : plane.servers) draw_lane_terms(context.frame, plane, id);
   for (const DownSpan& down : timeline.downs) {
     const EventRange range = event_range_of(timeline, down);
     if (!range.in_view(plane)) continue;

@@ -6,6 +6,7 @@
 #include "base/address.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/logs/byzantine_marks.h"
+#include "ui/views/logs/request_colours.h"
 #include "view/lookup.h"
 
 namespace paxoscope::ui {
@@ -21,6 +22,10 @@ size_t lane_position(const std::vector<ServerId>& lanes, ServerId address) {
   auto lane = std::find(lanes.begin(), lanes.end(), is_client(address) ? kClientAddressBase : address);
   if (lane == lanes.end()) lane = std::find(lanes.begin(), lanes.end(), identity_of(address));
   return static_cast<size_t>(lane - lanes.begin());
+}
+
+EpochColours lane_colours(const Frame& frame, const Epoch& epoch) {
+  return RequestColours(frame.observation, frame.timeline).of(0, epoch);
 }
 
 void draw_lane_name(Context& context, const Rect& cell, ServerId lane) {

@@ -14,6 +14,10 @@ std::vector<ServerId> lane_addresses(const Observation& seen);
 /// twin that has not been started yet is drawn on its server's lane.
 size_t lane_position(const std::vector<ServerId>& lanes, ServerId address);
 
+/// Returns the colours of a lane or a leader's bar in `epoch`. They are neutral while colour stands for
+/// requests.
+EpochColours lane_colours(const Frame& frame, const Epoch& epoch);
+
 /// Draws a lane's name in `cell`. Pressing a server's name selects it.
 void draw_lane_name(Context& context, const Rect& cell, ServerId lane);
 

@@ -8,6 +8,7 @@
 #include "scenarios/run/run.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/timeline/in_sight.h"
+#include "ui/views/timeline/lane_order.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -17,7 +18,7 @@ constexpr float kCrown = 11;
 void draw_span(Context& context, const Lanes& lanes, const LeaderSpan& span) {
   const TimeUs to = end_of(span.to_us, context.frame.timeline);
   if (!lanes.overlaps(span.from_us, to)) return;
-  const EpochColours colours = colours_of(span.epoch, context.frame.timeline);
+  const EpochColours colours = lane_colours(context.frame, span.epoch);
   const float y = lanes.y_of(span.server), half = std::min(px(8), std::floor(lanes.pitch / 2 - px(1)));
   const float left = std::max(lanes.x_of(span.from_us), lanes.left - px(16));
   const float right = std::min(std::max(lanes.x_of(to), left + px(4)), lanes.right + px(16));
@@ -271,7 +272,7 @@ void draw_lane_lines(Context& context, const Lanes& lanes) {
       if (epoch && to > from && from < lanes.right) {
         const float half = std::round(line_width(1));
         canvas().AddRectFilled({from, y - half}, {std::min(to, lanes.right), y + half},
-                               with_alpha(colours_of(epoch, timeline).stroke, 0.75f));
+                               with_alpha(lane_colours(context.frame, epoch).stroke, 0.75f));
       }
       from = std::max(from, to);
     };
