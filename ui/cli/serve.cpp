@@ -217,6 +217,7 @@ int failed(const NodeFailure& failure) {
 
 int serve(const ServeArguments& given) {
   std::signal(SIGPIPE, SIG_IGN);
+  if (const std::string error = simulator_only_error(given.protocol); !error.empty()) return bad_input(error);
   ServeArguments arguments = given;
   const bool tls_off = arguments.tls == "off" && !std::filesystem::is_directory("off");
   if (tls_off) arguments.tls.clear();

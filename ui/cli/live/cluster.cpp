@@ -20,6 +20,7 @@
 #include "ui/cli/installation.h"
 #include "ui/cli/live/child_process.h"
 #include "ui/cli/serve/live_commands.h"
+#include "ui/cli/serve/serve_arguments.h"
 #include "view/observation.h"
 
 namespace paxoscope::command {
@@ -133,6 +134,8 @@ bool enter_was_pressed() {
 }  // namespace
 
 int run_cluster(const ClusterArguments& arguments) {
+  if (const std::string error = simulator_only_error(arguments.protocol); !error.empty())
+    return bad_input(error);
   std::signal(SIGPIPE, SIG_IGN);
   boost::asio::io_context context;
   boost::asio::signal_set stop_signals(context, SIGINT, SIGTERM, SIGHUP), restart_signal(context, SIGUSR1);

@@ -41,4 +41,7 @@ struct ServeArguments {
   bool explain = false;                                    ///< Tell watchers the rule behind each step.
 };
 
+/// Returns the error message for a protocol that exists only in the simulator, or "" for any other ID.
+std::string simulator_only_error(const std::string& protocol);
+
 }  // namespace paxoscope::command

@@ -2,6 +2,8 @@
 
 #include <CLI/CLI.hpp>
 
+#include "base/text.h"
+#include "protocols.h"
 #include "ui/cli/serve/serve_config.h"
 
 namespace paxoscope::command {
@@ -116,6 +118,14 @@ void describe_serve_register(CLI::App& command, ServeArguments& to) {
       ->description("Deduplicate writes by client ID and sequence number. This is always on.");
   command.footer("--id is required, as a flag or in the --config file.");
   read_config_after_flags(command, to, "--id");
+}
+
+std::string simulator_only_error(const std::string& protocol) {
+  const Protocol<Command>* simulated = find_protocol(protocol);
+  if (simulated == nullptr || !simulated->info().traits.signs_messages) return {};
+  return concat("--protocol: ", protocol,
+                " runs only in the simulator, because its signatures are simulated; ",
+                "use it with 'paxoscope run' or 'paxoscope open'");
 }
 
 }  // namespace paxoscope::command
