@@ -61,7 +61,7 @@ TEST_SUITE("message schedules") {
 
   TEST_CASE("with all rules enabled, schedules cause neither a violation nor a stall") {
     std::array<uint64_t, kFaultKindCount> strikes{};
-    for (const char* id : {"paxos", "vr", "vr-diskless"}) {
+    for (const char* id : {"paxos", "vr", "vr-diskless", "pbft"}) {
       const Protocol<Command>& protocol = *find_protocol(id);
       for (uint64_t seed = 1; seed <= effort(10'000, 150, 15); ++seed) {
         const SwarmCase drawn = case_for(protocol, seed);
