@@ -16,7 +16,8 @@ constexpr const char* kLeaderChanges = "Leader changes";
 constexpr const char* kBallots = "Ballots and promises";
 constexpr const char* kFutures = "Shadow-log futures";
 constexpr const char* kConsistency = "Reads and consistency";
-constexpr const char* kTopics[] = {kQuorums, kReplication, kLeaderChanges, kBallots, kFutures, kConsistency};
+constexpr const char* kByzantine = "Byzantine faults";
+constexpr const char* kTopics[] = {kQuorums, kReplication, kLeaderChanges, kBallots, kFutures, kConsistency, kByzantine};
 
 constexpr Kind kKinds[] = {
     {1, "Leader election", "Who can win?", "Raft", draw_election, kLeaderChanges, "raft-five-logs"},
@@ -33,6 +34,9 @@ constexpr Kind kKinds[] = {
     {12, "Adopting a log", "Which log is adopted?", "OmniPaxos", draw_adopted_log, kLeaderChanges, "omni-silence"},
     {13, "Futures", "Resolved, cancelled or pending?", "OmniPaxos", draw_future, kFutures, "omni-futures",
      "The shadow log and its futures come from a design proposal for the OmniPaxos library, not from the paper."},
+    {14, "Byzantine quorums", "Which quorum is safe?", "PBFT", draw_byzantine_quorums, kByzantine, "byzantine-quorums"},
+    {15, "Certificates", "Prepared or committed?", "PBFT", draw_certificate, kByzantine, "byzantine-equivocation"},
+    {16, "New views", "What must the new view propose?", "PBFT", draw_new_view, kByzantine, "byzantine-view-change"},
 };
 
 constexpr uint32_t kMostDraws = 200'000;

@@ -18,5 +18,8 @@ bool draw_partition(Rng& rng, Level level, Question& question);     // 10
 bool draw_ballot_election(Rng& rng, Level level, Question& question);  // 11
 bool draw_adopted_log(Rng& rng, Level level, Question& question);      // 12
 bool draw_future(Rng& rng, Level level, Question& question);           // 13
+bool draw_byzantine_quorums(Rng& rng, Level level, Question& question);  // 14
+bool draw_certificate(Rng& rng, Level level, Question& question);        // 15
+bool draw_new_view(Rng& rng, Level level, Question& question);           // 16
 
 }  // namespace paxoscope::exam

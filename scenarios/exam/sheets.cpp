@@ -99,7 +99,10 @@ std::string picture(const Question& question) {
     case 4:
     case 5: return acceptors(seen);
     case 6: return history(seen);
-    case 9: return "";
+    case 9:
+    case 14:
+    case 15:
+    case 16: return "";
     case 10:
     case 11: return links(seen);
     default: return logs(seen, question.hidden);

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <map>
+#include <regex>
 #include <set>
 
 #include "base/text.h"
@@ -273,6 +274,54 @@ Right futures(const Question& question, const Run& run) {
   return {std::any_of(log.begin(), log.end(), [](const LogCell& cell) { return cell.label == "x=1"; }) ? "Resolved" : "Cancelled"};
 }
 
+/// Returns the groups of each match of `pattern`, starting with the whole match.
+std::vector<std::vector<std::string>> matches_in(const std::string& text, const char* pattern) {
+  const std::regex expression(pattern);
+  std::vector<std::vector<std::string>> all;
+  for (std::sregex_iterator match(text.begin(), text.end(), expression), end; match != end; ++match) all.emplace_back(match->begin(), match->end());
+  return all;
+}
+
+/// Two quorums must share more than f servers, and the n - f correct servers must form one.
+Right byzantine_quorums(const Question& question) {
+  const auto stated = matches_in(question.text, R"(on (\d+) servers, and (?:one|up to (\d+)) of)").at(0);
+  const int n = std::stoi(stated[1]), f = stated[2].empty() ? 1 : std::stoi(stated[2]);
+  const auto given = matches_in(question.text, R"(quorums of (\d+))");
+  if (given.empty()) return {concat((n + f) / 2 + 1, " servers")};
+  const int q = std::stoi(given[0][1]);
+  if (2 * q - n > f) return {q <= n - f ? "Safe and live" : "Safe, but not live"};
+  return {q <= n - f ? "Live, but not safe" : "Neither safe nor live"};
+}
+
+/// PBFT, section 4.2: prepared with 2f matching Prepares from different backups, and committed with 2f + 1 Commits besides.
+Right certificates(const Question& question) {
+  const size_t f = (std::stoul(matches_in(question.text, R"(on (\d+) servers)").at(0)[1]) - 1) / 3;
+  const auto lists = matches_in(question.detail, "receives (.*); and (.*)").at(0);
+  const auto valid_signers = [&](const std::string& list) {
+    std::set<std::string> signers = {question.detail.substr(0, 1)};
+    for (const auto& vote : matches_in(list, R"(\b([A-P])\b( \()?)"))
+      if (vote[2].empty()) signers.insert(vote[1]);
+    return signers;
+  };
+  std::set<std::string> prepares = valid_signers(lists[1]);
+  prepares.erase("A");
+  if (prepares.size() < 2 * f) return {"Only pre-prepared"};
+  return {valid_signers(lists[2]).size() < 2 * f + 1 ? "Prepared, but not committed" : "Committed"};
+}
+
+/// PBFT, section 4.4: up to the last reported index, the request from the highest view, or else a null request.
+Right new_views(const Question& question) {
+  const int asked = std::stoi(matches_in(question.text, R"(index (\d+))").at(0)[1]);
+  int last = 0;
+  std::map<int, std::string> by_view = {{0, "null"}};
+  for (const auto& certificate : matches_in(question.detail, R"((\S+) at index (\d+) \(view (\d+)\))")) {
+    last = std::max(last, std::stoi(certificate[2]));
+    if (std::stoi(certificate[2]) == asked) by_view[std::stoi(certificate[3])] = certificate[1];
+  }
+  if (asked > last) return {"Nothing: it is free for a new request"};
+  return {by_view.rbegin()->second == "null" ? "A null request" : by_view.rbegin()->second};
+}
+
 Right second_way(const Question& question, Run& run) {
   switch (question.kind) {
     case 1: return elections(question, run);
@@ -288,6 +337,9 @@ Right second_way(const Question& question, Run& run) {
     case 11: return ballot_elections(question, run);
     case 12: return adopted_logs(question, run);
     case 13: return futures(question, run);
+    case 14: return byzantine_quorums(question);
+    case 15: return certificates(question);
+    case 16: return new_views(question);
     default: FAIL("no second way for kind ", question.kind);
   }
   return {};
@@ -444,7 +496,7 @@ TEST_SUITE("exam") {
     const Plan plan{{9, 1}, 7, 12, false};
     CHECK(plan_id(plan) == "exam-9.1-7-12");
     CHECK(read_plan(plan_id(plan)).value() == plan);
-    for (const char* bad : {"exam", "exam-", "exam-14-1-10", "exam-1-1-0", "exam-1-1-51", "exam-1-x-10", "exam-1-1-10-2", "raft-figure-8"})
+    for (const char* bad : {"exam", "exam-", "exam-17-1-10", "exam-1-1-0", "exam-1-1-51", "exam-1-x-10", "exam-1-1-10-2", "raft-figure-8"})
       CHECK(!read_plan(bad));
     std::vector<Question> asked;
     std::set<std::string> texts;
