@@ -11,7 +11,9 @@ set(first_scenarios what-is-consensus replicated-state-machines majorities-and-q
     register-first register-two-readers history-order client-no-answer client-again
     members-three-to-five members-one-by-one
     break-votes break-disk break-longest break-quorums break-no
-    two-phase-commit fault-model
+    two-phase-commit
+    fault-model byzantine-raft byzantine-quorums byzantine-equivocation byzantine-commit byzantine-replies byzantine-view-change
+    byzantine-checkpoints byzantine-traitor
     steady-replication leader-crash quorum-loss constrained-election chained snapshot three-regions
     replace-one named-leader remove-leader replace-majority replace-all grow-shrink donor-crash joiner-crash old-majority-down
     append-resolve lost-accept lost-decide cancelled resubmit acceptsync-five acceptsync-three own-future travelling-index
@@ -21,7 +23,8 @@ set(first_scenarios what-is-consensus replicated-state-machines majorities-and-q
     raft-snapshot raft-replace-one
     bootstrap leader-leaves learner joint-crash one-step-change early-change
     follower-read stale-read lease-drift lease-late duplicate-command no-sessions
-    register register-writers register-half-write register-inversion register-retry register-buffer register-quorums register-local-reads)
+    register register-writers register-half-write register-inversion register-retry register-buffer register-quorums register-local-reads
+    play-the-traitor)
 file(GLOB all_scenarios CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.toml)
 set(scenario_files "")
 foreach(name ${first_scenarios})

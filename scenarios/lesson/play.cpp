@@ -64,7 +64,7 @@ RunOptions LessonPlay::alone(Side side) const {
   return options;
 }
 
-/// The same servers and links, but nobody leads, and a script of its own that is told where it ends.
+/// The same links and, unless the hook says otherwise, the same servers, but nobody leads, and a script of its own that is told where it ends.
 bool LessonPlay::begin_hook(LessonPlace place) {
   if (!lesson().hook) return false;
   Scenario scenario = scenario_;
@@ -74,7 +74,9 @@ bool LessonPlay::begin_hook(LessonPlace place) {
   scenario.steps = lesson().hook->steps;
   for (ScenarioStep& step : scenario.steps) step.title.clear();
   scenario.steps.back().title = scenario.title;
-  auto run = Run::create(scenario, alone(Side::left));
+  RunOptions options = alone(Side::left);
+  if (lesson().hook->servers != 0) options.servers = lesson().hook->servers;
+  auto run = Run::create(scenario, options);
   if (!run) return false;
   side_ = std::move(*run);
   play_to_step(*side_, 0);
@@ -201,7 +203,7 @@ bool LessonPlay::stand_at_end(LessonPlace place) {
 
 bool LessonPlay::next() {
   if (place_ == LessonPlace::task) {
-    if (judged() == Judged::open) let_run(task_end_us_);
+    if (judged() == Judged::open) let_run(next_choice_us());
     else leave_task();
     return true;
   }

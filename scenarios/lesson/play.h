@@ -146,6 +146,8 @@ class LessonPlay {
   bool stand_at_end(LessonPlace place);
   void leave_side();
   void let_run(TimeUs until_us);
+  /// Returns when the next message of a server that the student plays reaches the tray, or else the task's end.
+  TimeUs next_choice_us();
   std::optional<uint64_t> goal_event() const;
 
   const Scenario scenario_;

@@ -151,6 +151,22 @@ void LessonPlay::let_run(TimeUs until_us) {
   }
 }
 
+TimeUs LessonPlay::next_choice_us() {
+  const auto newest_in_tray = [this] {
+    const std::vector<TrayEntry> tray = side_->observe({1, 1}).byzantine.tray;
+    return tray.empty() ? 0 : tray.back().message_id;
+  };
+  side_->seek(moment());
+  if (side_->observe({1, 1}).byzantine.played == 0) return task_end_us_;
+  const uint64_t known = newest_in_tray();
+  for (uint64_t before = UINT64_MAX; side_->event() != before && side_->now_us() < task_end_us_;) {
+    before = side_->event();
+    side_->step(StepUnit::event);
+    if (newest_in_tray() > known) return std::min(side_->now_us(), task_end_us_);
+  }
+  return task_end_us_;
+}
+
 bool LessonPlay::wait() {
   if (place_ != LessonPlace::task || judged() != Judged::open) return false;
   side_->seek(moment());

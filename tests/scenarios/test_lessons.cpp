@@ -239,7 +239,7 @@ TEST_SUITE("the format of lessons") {
     const std::string task =
         "[[task]]\nsay = \"s\"\nbudget = 1\ngoal = \"no violation\"\nwithin = \"1s\"\nsolution = \"crash A\"\n";
     CHECK(refusal(kLesson + task + "tools = \"hammer\"\n") ==
-          "l.toml:15:9: unknown tool 'hammer'; the tools are: cut, isolate, crash, fire, propose, lose, delay, full disk");
+          "l.toml:15:9: unknown tool 'hammer'; the tools are: cut, isolate, crash, fire, propose, lose, delay, full disk, lie, recruit");
     CHECK(refusal(kLesson + task + "tools = \"crash\"\nfrom = 1\nservers = 5\n") ==
           "l.toml:17:11: 'servers' starts a new run, so it cannot be combined with 'from'");
   }

@@ -52,6 +52,7 @@ TEST_CASE("reference: a sheet lists exactly its protocol's message types, under 
       {"paxos", "core/paxos/paxos_view.cpp"},
       {"multipaxos", "core/multipaxos/multipaxos_view.cpp"},
       {"2pc", "core/two_phase_commit/views.h"},
+      {"pbft", "core/pbft/message_view.h"},
       {"vr", "core/vr/vr_view.cpp"},
       {"register", "core/quorum_register/register_view.cpp"}};
   for (const auto& source : name_sources) {
@@ -70,7 +71,7 @@ TEST_CASE("reference: a sheet lists exactly its protocol's message types, under 
 
 TEST_CASE("reference: the messages that real runs send are on their protocol's sheet") {
   for (const char* id : {"replace-one", "chained-relay", "raft-snapshot", "follower-read", "paxos-roles",
-                         "paxos-one-prepare", "vr-view-change", "register"}) {
+                         "paxos-one-prepare", "vr-view-change", "register", "byzantine-view-change", "byzantine-checkpoints"}) {
     const Scenario scenario = test::load_file(id);
     const auto run = test::start(scenario);
     run->run_to_end();

@@ -1,5 +1,6 @@
 #include "ui/screens/course/empty_lab.h"
 
+#include <algorithm>
 #include <cmath>
 
 #include "base/quantity.h"
@@ -7,6 +8,7 @@
 #include "scenarios/run/run_inputs.h"
 #include "ui/chrome/lab_menu.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/menus/cluster_sizes.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -36,6 +38,13 @@ float EmptyLabCard::height(float width) const {
   return px(kHead) + chips + px(12) + chip_height() + px(16);
 }
 
+void EmptyLabCard::choose_protocol(const std::string& id) {
+  // Protocols for crash faults and for Byzantine faults have different natural sizes: 2f + 1 and 3f + 1.
+  const auto sizes = usual_sizes(id);
+  if (sizes != usual_sizes(protocol_)) servers_ = std::ranges::count(sizes, kDefaultServers) > 0 ? kDefaultServers : sizes.front();
+  protocol_ = id;
+}
+
 void EmptyLabCard::draw(Context& context, const Rect& card, const Scroll& scroll) {
   rounded_rect(canvas(), card, px(8), ink.bg1, ink.line, px(1));
   const float left = card.min.x + px(16), right = card.max.x - px(16), middle = card.min.y + px(26);
@@ -54,7 +63,7 @@ void EmptyLabCard::draw(Context& context, const Rect& card, const Scroll& scroll
     ask(context, cmd::ChooseFiles{});
   float y = lay_out_chips(left, right, card.min.y + px(kHead), [&](const std::string& id, const Rect& chip) {
     const std::string name = protocol_name(id);
-    if (press("empty " + id, chip, ButtonStyle::outline, "Empty lab with " + name, name, nullptr, true, id == protocol_)) protocol_ = id;
+    if (press("empty " + id, chip, ButtonStyle::outline, "Empty lab with " + name, name, nullptr, true, id == protocol_)) choose_protocol(id);
   });
   y += px(12);
   const float height = chip_height();

@@ -17,8 +17,12 @@ class EmptyLabCard {
   void draw(Context& context, const Rect& card, const Scroll& scroll);
 
  private:
+  static constexpr uint32_t kDefaultServers = 5;
+
+  void choose_protocol(const std::string& id);
+
   std::string protocol_ = "omnipaxos";
-  uint32_t servers_ = 5;
+  uint32_t servers_ = kDefaultServers;
 };
 
 }  // namespace paxoscope::ui

@@ -15,7 +15,7 @@ namespace paxoscope::ui {
 namespace {
 
 constexpr float kCardGap = 14;
-constexpr const char* kFilters[] = {"All", "Raft", "Paxos", "OmniPaxos", "Register", "Not completed"};
+constexpr const char* kFilters[] = {"All", "Raft", "Paxos", "OmniPaxos", "Register", "PBFT", "Not completed"};
 constexpr size_t kNotCompleted = std::size(kFilters) - 1;
 
 size_t column_count(float width, float css_min_column) {

@@ -127,9 +127,8 @@ float HomeScreen::draw_introduction(Context& context, ImVec2 at, float width, fl
                         "See how consensus algorithms work, one message at a time", "", at,
                         {at.x + width, y});
   constexpr char kSummary[] =
-      "An interactive course and simulator for Raft, Paxos and OmniPaxos. Crash servers, partition the "
-      "network and see "
-      "why the servers still agree on one log.";
+      "An interactive course and simulator for Raft, Paxos, OmniPaxos and PBFT. Crash servers, partition the "
+      "network and see why the servers still agree on one log.";
   const bool large = headline_size > 40;
   const float summary_top = y + px(large ? 20 : 12);
   y = summary_top + wrapped_text(&canvas(), {at.x, summary_top}, std::min(width, px(576)),

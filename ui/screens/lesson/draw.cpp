@@ -10,6 +10,7 @@
 #include "ui/screens/lesson/look.h"
 #include "ui/screens/lesson/screen.h"
 #include "ui/screens/lesson/sides.h"
+#include "ui/screens/lesson/traitor_tools.h"
 #include "ui/chrome/lms_package.h"
 #include "ui/views/print/focus_figure.h"
 
@@ -53,6 +54,7 @@ std::string LessonScreen::verdict() const {
     if (judged == LessonPlay::Judged::open && hints_ > 0) return concat("**Hint ", hints_, " of ", hints.size(), ":** ", hints[hints_ - 1]);
     return judged == LessonPlay::Judged::reached  ? solved_text()
            : judged == LessonPlay::Judged::missed ? concat("**Not solved yet.** ", lacked_, lacked_.empty() ? "" : " ", "Undo a move or start over.")
+           : uses_tray(tools_)                    ? "Choose what each server gets, then let it run. It pauses whenever you have a new message."
                                                   : "The simulation is paused. Make your moves, then let it run.";
   }
   return told_.place == LessonPlace::last_question && !asked_.open ? asked_.because : told_.text;
@@ -166,6 +168,17 @@ LessonScreen::Wish LessonScreen::draw_side(Context& context, const LessonLayout&
     choose(*option);
   }
   return Wish::none;
+}
+
+void LessonScreen::draw_traitor_task(Context& context, const Rect& body, LessonLook& look) {
+  const TraitorLayout layout = lay_out_traitor_task(look.form, body);
+  const FocusStyle focus{.focus = {.view = StepView::certificates}, .verdict = false};
+  if (has_focus_view(seen_, focus.focus)) draw_focused_picture(context, layout.picture, 0, focus, look);
+  else draw_lesson_stage(context, layout.picture, look);
+  const TraitorMoves moves = draw_traitor_tools(context, layout.tools, look, tools_);
+  if (!look.rests) return;  // The tray shows a moment that the run is about to leave.
+  for (const Action& action : moves.actions) use_in_task(action);
+  act(moves.free_act);
 }
 
 FootLook LessonScreen::foot(const std::string& next_title) const {
@@ -424,6 +437,9 @@ LessonScreen::Wish LessonScreen::draw(Context& outer, const Rect& view, TopBarVi
     layout.side = {{middle - width / 2, head + px(24)}, {middle + width / 2, layout.foot.min.y - px(24)}};
   } else if (told_.place == LessonPlace::end && !play_->lesson().summary.empty()) {
     layout.side = draw_ending(context, {{view.min.x, head + px(12)}, {view.max.x, layout.foot.min.y - px(8)}}, look);
+  } else if (told_.place == LessonPlace::task && uses_tray(tools_)) {
+    layout.side = {};
+    draw_traitor_task(context, {{view.min.x, head + px(8)}, {view.max.x, layout.foot.min.y - px(8)}}, look);
   } else if (beside_) {
     layout.side = draw_both(context, {{view.min.x, head + px(8)}, {view.max.x, layout.foot.min.y - px(form == LessonForm::phone ? 12 : form == LessonForm::lecture ? 6 : 0)}}, look);
   } else if (const FocusStyle focus = focus_style_of(*play_, look); has_focus_view(seen_, focus.focus)) {

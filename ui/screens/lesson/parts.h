@@ -88,6 +88,8 @@ Action action_of(ToolKind tool, const Item& item, const Observation& seen);
 void draw_stations(Context& context, const Rect& row, const LessonLook& look, const ToolBox& box, bool reached);
 enum class FreeAct : uint8_t { none, join_links, restart, wait, hint, show_one_way, leave };
 FreeAct draw_tools(Context& context, const Rect& area, const LessonLook& look, ToolBox& box);
+/// Draws the buttons that cost nothing. `tight` shortens them and leaves out those that are disabled.
+FreeAct draw_free_acts(Context& context, const Rect& row, const ToolBox& box, bool tight);
 
 /// What the foot says and offers.
 struct FootLook {

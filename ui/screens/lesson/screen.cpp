@@ -254,8 +254,11 @@ void LessonScreen::read_tools() {
 
 void LessonScreen::use_tool(const Item& item) {
   if (tools_.restarts) return restart(item.a);
-  if (!tools_.hand) return;
-  const auto used = play_->use(action_of(*tools_.hand, item, seen_));
+  if (tools_.hand) use_in_task(action_of(*tools_.hand, item, seen_));
+}
+
+void LessonScreen::use_in_task(const Action& action) {
+  const auto used = play_->use(action);
   refusal_ = used ? "" : used.error().text;
   if (used) tools_.hand.reset();  // each use takes the tool up anew
   arrive();

@@ -92,6 +92,7 @@ class LessonScreen {
   void count(size_t option, int by);
   void type_count(unsigned character);
   void use_tool(const Item& item);
+  void use_in_task(const Action& action);
   void restart(ServerId id);
   void act(FreeAct what);
   void undo();
@@ -107,6 +108,8 @@ class LessonScreen {
   float draw_head(Context& context, const Rect& head, const LessonLook& look);
   void draw_verdict(Context& context, ImVec2 left_middle, const LessonLook& look);
   Wish draw_side(Context& context, const LessonLayout& layout, LessonLook& look);
+  /// Draws the picture and the tray of a task in which the student plays a traitor.
+  void draw_traitor_task(Context& context, const Rect& body, LessonLook& look);
   LessonLook look_of(const Observation& seen, const Timeline& timeline, LessonForm form, const LessonSizes& sizes) const;
   Rect draw_both(Context& context, const Rect& area, const LessonLook& look);
   float side_height(const LessonLook& look, const Rect& view) const;

@@ -27,6 +27,8 @@ const ToolWords& words_of(ToolKind kind) {
       {"Drop a message", "Now select a message", icon::bin, Aim::message, ActionKind::drop},
       {"Delay a message", "Now select a message", icon::clock, Aim::message, ActionKind::delay},
       {"Fill a disk", "Now select a server", icon::drive, Aim::running_server, ActionKind::set_disk, "full"},
+      {"Tell a lie", "Now choose in the tray", icon::pencil, Aim::nothing, ActionKind::lie},
+      {"Recruit a server", "Now select a server", icon::plus, Aim::running_server, ActionKind::play_as},
   };
   return kWords[static_cast<size_t>(kind)];
 }
@@ -76,6 +78,7 @@ Action action_of(ToolKind tool, const Item& item, const Observation& seen) {
   Action action{.kind = words.does, .a = item.a, .b = item.b, .message_id = item.number, .text = words.how};
   if (tool == ToolKind::propose) action.text = concat("x=", seen.operations.size() + 1);
   if (tool == ToolKind::delay) action.amount = kDelayUs;
+  if (tool == ToolKind::recruit) action.amount = 1;  // "play A", not "play A off"
   return action;
 }
 
@@ -109,13 +112,16 @@ FreeAct draw_tools(Context& context, const Rect& area, const LessonLook& look, T
     draw_tool(context, {{area.min.x + margin, y}, {area.max.x - margin, y + pitch - px(8)}}, tool, box);
     y += pitch;
   }
+  return draw_free_acts(context, {{area.min.x + margin, y}, {area.max.x - margin, y + px(phone ? 44 : 36)}}, box, area.width() < px(420));
+}
+
+FreeAct draw_free_acts(Context& context, const Rect& row, const ToolBox& box, bool tight) {
   FreeAct act = FreeAct::none;
-  const bool tight = area.width() < px(420);
-  float x = area.min.x + margin;
+  float x = row.min.x;
   const auto offer = [&](const BigButton& what, FreeAct does) {
     if (tight && !what.enabled) return;  // all of them side by side are wider than a phone
     const float width = width_of(what, tight ? 11 : 14);
-    if (big_button(context, {{x, y}, {x + width, y + px(phone ? 44 : 36)}}, what)) act = does;
+    if (big_button(context, {{x, row.min.y}, {x + width, row.max.y}}, what)) act = does;
     x += width + px(8);
   };
   offer({"join links", "Heal", nullptr, 14, false, box.links_cut, {}, "Heal all links"}, FreeAct::join_links);

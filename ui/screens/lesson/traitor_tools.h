@@ -1,0 +1,29 @@
+// The tools of a task in which the student plays a traitor: the tray of held messages, the lies that are
+// left, and the servers that can be recruited.
+#pragma once
+
+#include <vector>
+
+#include "ui/screens/lesson/parts.h"
+
+namespace paxoscope::ui {
+
+/// Returns whether the task is played in the tray, instead of by aiming tools at the cluster.
+bool uses_tray(const ToolBox& box);
+
+struct TraitorLayout {
+  Rect picture;
+  Rect tools;
+};
+/// Divides the area between a task's heading and its foot.
+TraitorLayout lay_out_traitor_task(LessonForm form, const Rect& body);
+
+struct TraitorMoves {
+  std::vector<Action> actions;
+  FreeAct free_act = FreeAct::none;
+};
+/// Draws the tools, and returns what the student chose in this frame.
+TraitorMoves draw_traitor_tools(Context& context, const Rect& area, const LessonLook& look,
+                                const ToolBox& box);
+
+}  // namespace paxoscope::ui
