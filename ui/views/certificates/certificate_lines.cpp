@@ -25,7 +25,8 @@ void draw_signer(const Rect& box, const VoteView& vote, const EpochColours& colo
                               : colours.stroke,
                line_width(vote.changed ? 2.5f : 1));
   if (forged)
-    cross(canvas(), box.middle(), box.width() * 0.4f, with_alpha(ink.danger, 0.8f), line_width(1.5f));
+    canvas().AddLine({box.min.x + px(1), box.max.y - px(2)}, {box.max.x - px(2), box.min.y + px(1)},
+                     ink.danger, line_width(1.5f));
   text(canvas(), box.middle(), Align::centre, Font::semibold,
        std::round(zoom * (box.width() > px(20 * zoom) ? 13 : 11)), ink.text, signer);
   if (forged && hovered(box)) tooltip(concat("Bad signature: ", signer, " did not sign this vote"));

@@ -83,7 +83,7 @@ std::string uncounted_votes(const CertificateRow& row, const Observation& seen) 
         add_once(not_allowed, vote.signer);
         phase = line.certificate.name;
       }
-      if (vote.status != VoteStatus::other_request) continue;
+      if (vote.status != VoteStatus::other_request || line.complete()) continue;
       if (vote.request != 0 && vote.request == line.certificate.request) {
         add_once(repeated, vote.signer);
         continue;
@@ -106,7 +106,9 @@ std::string uncounted_votes(const CertificateRow& row, const Observation& seen) 
     const std::string what = about_state ? "another state"
                              : same      ? request_name(seen, requests.front())
                                          : "other requests";
-    const std::string votes = concat(listed_servers(others, "'s"), one ? " vote" : " votes");
+    const std::string votes = others.size() > 3
+                                  ? concat(others.size(), " votes")
+                                  : concat(listed_servers(others, "'s"), one ? " vote" : " votes");
     say(has_accepted ? concat(votes, one ? " is for " : " are for ", what,
                               one ? ", so it does" : ", so they do", " not count.")
                      : concat(votes, " for ", what, one ? " waits" : " wait", " for a proposal."));
@@ -117,7 +119,7 @@ std::string uncounted_votes(const CertificateRow& row, const Observation& seen) 
   return note;
 }
 
-/// Returns the messages about `index` that have left their senders, oldest first.
+/// Returns the messages about `index` that have left their senders and are not lost, oldest first.
 std::vector<const ArrowRecord*> sent_about(const Observation& seen, const Timeline& timeline,
                                            LogIndex index) {
   constexpr std::ptrdiff_t kMaxSearched = 4000;
@@ -130,6 +132,8 @@ std::vector<const ArrowRecord*> sent_about(const Observation& seen, const Timeli
     if (slot.index != index || slot.phase == 0 || slot.phase > seen.byzantine.normal_phases ||
         is_client(arrow->to) || arrow->sent_event > seen.event.number)
       continue;
+    const bool lost = arrow->fate == MessageFate::lost || arrow->fate == MessageFate::dropped;
+    if (lost && arrow->end_event <= seen.event.number) continue;
     if (const MessageView* message = message_of(seen, arrow->message_id);
         message == nullptr || !is_in_tray(*message))
       sent.push_back(&*arrow);
@@ -147,7 +151,7 @@ std::string liars_story(const Observation& seen, const std::vector<const ArrowRe
     opening_phase = std::min(opening_phase, arrow->slot.phase);
     if (arrow->from == liar && (first == nullptr || arrow->slot.phase < first->slot.phase)) first = arrow;
   }
-  if (first == nullptr) return concat(who, " sent nothing for index ", index, ".");
+  if (first == nullptr) return concat(who, " told no server about index ", index, ".");
   std::vector<std::pair<uint64_t, std::vector<ServerId>>> told;
   for (const ArrowRecord* arrow : sent) {
     if (arrow->from != liar || arrow->slot.phase != first->slot.phase) continue;
@@ -251,6 +255,7 @@ std::string describe_certificate_row(const CertificateRow& row, const Observatio
 LogIndex changed_certificate_index(const Observation& seen) {
   LogIndex index = 0;
   for (const ServerView& server : seen.servers) {
+    if (is_byzantine(seen, server.id)) continue;
     for (const CertificateView& certificate : server.certificates) {
       for (const VoteView& vote : certificate.votes)
         if (vote.changed) index = std::max(index, certificate.index);
@@ -262,12 +267,10 @@ LogIndex changed_certificate_index(const Observation& seen) {
 }
 
 LogIndex newest_certificate_index(const Observation& seen) {
-  LogIndex entry = 0, vote = 1;
-  for (const ServerView& server : seen.servers) {
-    if (!is_byzantine(seen, server.id)) entry = std::max(entry, server.log_length);
-    for (const CertificateView& certificate : server.certificates) vote = std::max(vote, certificate.index);
-  }
-  return entry != 0 ? entry : vote;
+  LogIndex newest = 1;
+  for (const ServerView& server : seen.servers)
+    if (!is_byzantine(seen, server.id)) newest = std::max(newest, server.log_length);
+  return newest;
 }
 
 std::string describe_watermarks(const ServerView& server) {
@@ -275,9 +278,8 @@ std::string describe_watermarks(const ServerView& server) {
   const std::string name = server_label(server.id);
   const std::string window =
       range_text(server.low_watermark + 1, server.high_watermark - server.low_watermark);
-  if (server.low_watermark == 0)
-    return concat(name, " has no checkpoint yet, and accepts indexes ", window, ".");
-  return concat(name, "'s checkpoint ", server.low_watermark, " is stable, so it accepts indexes ", window,
+  if (server.low_watermark == 0) return concat(name, "'s watermarks allow indexes ", window, ".");
+  return concat(name, "'s checkpoint ", server.low_watermark, " is stable, so its watermarks allow ", window,
                 ".");
 }
 

@@ -38,11 +38,11 @@ std::vector<CertificateRow> certificate_rows(const Observation& seen, const Time
 /// Returns everything that a row shows, for screen readers and figures.
 std::string describe_certificate_row(const CertificateRow& row, const Observation& seen, LogIndex index);
 
-/// Returns the index at which the last event added a vote or changed an entry, or 0.
+/// Returns the index at which the last event added a vote or changed an entry at a correct server, or 0.
 LogIndex changed_certificate_index(const Observation& seen);
-/// Returns the highest index at which a correct server has an entry, or else any vote; at least 1.
+/// Returns the highest index at which a correct server has an entry; at least 1.
 LogIndex newest_certificate_index(const Observation& seen);
-/// Returns "B's checkpoint 4 is stable, so it accepts indexes 5–12", or nothing without watermarks.
+/// Returns "B's checkpoint 4 is stable, so its watermarks allow 5–12", or nothing without watermarks.
 std::string describe_watermarks(const ServerView& server);
 
 }  // namespace paxoscope::ui

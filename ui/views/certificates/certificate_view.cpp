@@ -89,7 +89,20 @@ class CertificatePainter {
       if (style_.inspectable)
         offer_index(index, {{cell.min.x, top}, {cell.max.x, top + layout_.header.height()}});
     }
+    if (style_.inspectable && (layout_.first > 1 || layout_.last < newest_)) draw_pager(top);
     draw_certificate_headings(rows_, layout_, y, style_.zoom);
+  }
+
+  /// Draws the buttons that lead to the indexes that have no cell.
+  void draw_pager(float top) {
+    const float left = layout_.header.min.x + px(3), right = layout_.cells_left - px(1);
+    const float split = std::round((left + right) / 2), bottom = top + layout_.header.height();
+    if (button(context_, "certificates earlier", {{left, top}, {split, bottom}}, ButtonStyle::plain,
+               "Previous index", "", icon::angle_left, index_ > 1))
+      select(index_ - 1);
+    if (button(context_, "certificates later", {{split, top}, {right, bottom}}, ButtonStyle::plain,
+               "Next index", "", icon::angle_right, index_ < newest_))
+      select(index_ + 1);
   }
 
   void offer_index(LogIndex index, const Rect& rect) {
@@ -251,7 +264,7 @@ class CertificatePainter {
       if (layout_.note_height <= 0 && !row.note.empty() && (noted == nullptr || selected)) noted = &row;
       if (row.server->high_watermark != 0 && (subject == nullptr || selected)) subject = row.server;
     }
-    if (noted != nullptr) return concat("At ", server_label(noted->server->id), ", ", noted->note);
+    if (noted != nullptr) return concat("At ", server_label(noted->server->id), ": ", noted->note);
     return subject != nullptr && (style_.inspectable || subject->low_watermark != 0)
                ? describe_watermarks(*subject)
                : "";

@@ -37,7 +37,9 @@ std::optional<Rect> free_tag_place(const char* words, const NodePlace& place, co
       return distance(node.centre, rect) < std::max(clearance, own_distance);
     };
     const auto covers = [&](const Rect& obstacle) { return overlap(rect, obstacle); };
-    if (inside(rect, layout.field) && std::none_of(layout.nodes.begin(), layout.nodes.end(), is_too_near) &&
+    const auto crosses = [&](const LinkPlace& link) { return touches(link.from, link.to, rect); };
+    if (inside(rect, layout.field) && std::none_of(layout.links.begin(), layout.links.end(), crosses) &&
+        std::none_of(layout.nodes.begin(), layout.nodes.end(), is_too_near) &&
         std::none_of(obstacles.begin(), obstacles.end(), covers))
       return rect;
   }

@@ -56,19 +56,23 @@ std::optional<std::string> lesson_subject(const MessageView& message, const Obse
   return std::nullopt;
 }
 
-bool has_outcome_mark(MessageFamily family) {
-  return family == MessageFamily::refusal || family == MessageFamily::decision;
+/// A message that belongs to a phase is one vote among many, and decides nothing by itself.
+bool has_outcome_mark(const MessageView& message) {
+  return message.family == MessageFamily::refusal ||
+         (message.family == MessageFamily::decision && message.slot.phase == 0);
 }
 
 /// Draws the cross of a refusal or the tick of a decision.
-void draw_outcome_mark(MessageFamily family, ImVec2 at, float unit) {
-  if (family == MessageFamily::refusal) cross(canvas(), at, 3.5f * unit, ink.danger, 1.8f * unit);
-  if (family == MessageFamily::decision) tick(canvas(), at, ink.text, 4 * unit, 1.6f * unit);
+void draw_outcome_mark(const MessageView& message, ImVec2 at, float unit) {
+  if (!has_outcome_mark(message)) return;
+  if (message.family == MessageFamily::refusal)
+    return cross(canvas(), at, 3.5f * unit, ink.danger, 1.8f * unit);
+  tick(canvas(), at, ink.text, 4 * unit, 1.6f * unit);
 }
 
 float first_line_width(const MessageView& message, const Capsule& capsule, float size) {
   const float marks =
-      (capsule.number != 0 ? kNumberWidth : 0) + (has_outcome_mark(message.family) ? kOutcomeWidth : 0);
+      (capsule.number != 0 ? kNumberWidth : 0) + (has_outcome_mark(message) ? kOutcomeWidth : 0);
   return text_width(Font::semibold, size, message.name) + marks * size / 12 * scale();
 }
 
@@ -123,8 +127,7 @@ void draw_capsule_text(const MessageView& message, const Capsule& capsule, const
          std::to_string(capsule.number));
   };
   if (!capsule.labelled()) {
-    capsule.number != 0 ? draw_number(middle, ink.text)
-                        : draw_outcome_mark(message.family, middle, unit * 0.75f);
+    capsule.number != 0 ? draw_number(middle, ink.text) : draw_outcome_mark(message, middle, unit * 0.75f);
     return;
   }
   const bool two_lines = capsule.form == CapsuleForm::full;
@@ -135,8 +138,8 @@ void draw_capsule_text(const MessageView& message, const Capsule& capsule, const
     draw_number({at.x + 8 * unit, at.y}, ink.on_accent);
     at.x += kNumberWidth * unit;
   }
-  if (has_outcome_mark(message.family)) {
-    draw_outcome_mark(message.family, {at.x + 4 * unit, at.y}, unit);
+  if (has_outcome_mark(message)) {
+    draw_outcome_mark(message, {at.x + 4 * unit, at.y}, unit);
     at.x += kOutcomeWidth * unit;
   }
   text(canvas(), at, Align::left, Font::semibold, size, ink.text, message.name);

@@ -31,7 +31,7 @@ bool is_shown(const Frame& frame, const MessageView& message, const ClusterStyle
   if (!style.messages) return false;
   if (style.explains_messages && message.sent_us > frame.shown_us) return false;
   if (message.family == MessageFamily::heartbeat && !style.heartbeats) return false;
-  if (message.family == MessageFamily::decision && !style.decisions) return false;
+  if (message.family == MessageFamily::decision && message.slot.phase == 0 && !style.decisions) return false;
   return !is_hidden(frame, message.family, std::string(type_of(message)));
 }
 
@@ -45,9 +45,21 @@ bool is_held(const Observation& observation, const MessageView& message) {
   return false;
 }
 
-/// Returns whether a message is in the tray or carries a lie, which a dot could not tell.
-bool is_traitors_choice(const MessageView& message) {
-  return is_in_tray(message) || message.lie != LieKind::none;
+/// Returns the tray's messages that are drawn: on each link the next one that waits, and the last one withheld.
+/// A silent traitor would otherwise fill the picture with messages that never move.
+std::vector<const MessageView*> shown_from_tray(const std::vector<MessageView>& messages) {
+  std::vector<const MessageView*> shown;
+  for (const MessageView& message : messages) {
+    if (!is_in_tray(message)) continue;
+    const auto alike = std::find_if(shown.begin(), shown.end(), [&](const MessageView* other) {
+      return other->from == message.from && other->to == message.to && other->tray == message.tray;
+    });
+    if (alike == shown.end())
+      shown.push_back(&message);
+    else if (message.tray == TrayState::withheld)
+      *alike = &message;
+  }
+  return shown;
 }
 
 bool sent_in_this_step(const Frame& frame, const MessageView& message) {
@@ -198,11 +210,14 @@ class MessagePlacer {
     sort_indexes(order, [&](uint32_t a, uint32_t b) { return rank(a) < rank(b); });
     // A lesson shows which message is ahead even with reduced motion, because it jumps from rest to rest.
     const bool still = frame_.reduced_motion && !style_.explains_messages;
+    const std::vector<const MessageView*> from_tray = shown_from_tray(messages_);
     for (const uint32_t i : order) {
       const MessageView& message = messages_[i];
       const auto row = std::find(focus_.numbered.begin(), focus_.numbered.end(), message.id);
       const bool numbered = row != focus_.numbered.end();
       if (focus_.numbered.empty() ? !is_shown(frame_, message, style_) : !numbered) continue;
+      const bool folded = is_in_tray(message) && std::find(from_tray.begin(), from_tray.end(), &message) == from_tray.end();
+      if (folded && !numbered && message.id != focus_.labelled) continue;
       const LinkPlace* link = layout_.link(message.from, message.to);
       if (link == nullptr) continue;
       const ImVec2 target = link->a == message.from ? link->to : link->from;
@@ -292,8 +307,13 @@ class MessagePlacer {
     for (uint32_t i = 0; i < capsules_.size(); ++i) {
       const Capsule& capsule = capsules_[i];
       const bool current = sent_in_this_step(frame_, message_of(capsule));
-      priority[i] = capsule.id == focus_.labelled ? 0 : is_traitors_choice(message_of(capsule)) ? 1 : current ? 2 : 3;
-      if (priority[i] == 3 && message_of(capsule).stale && !style_.explains_messages) continue;
+      const MessageView& message = message_of(capsule);
+      priority[i] = capsule.id == focus_.labelled        ? 0
+                    : message.lie != LieKind::none       ? 1
+                    : current                            ? 2
+                    : message.tray == TrayState::waiting ? 3
+                                                         : 4;
+      if (priority[i] == 4 && message.stale && !style_.explains_messages) continue;
       // Heartbeats stay small unless the user has chosen one, or has stopped the lab at a step that only
       // sends them.
       const bool heartbeat_step =
@@ -336,13 +356,10 @@ class MessagePlacer {
       Capsule& capsule = capsules_[index];
       const MessageView& message = message_of(capsule);
       if (labels >= kMaxLabels || searches >= kMaxLabelSearches) break;
-      const bool earlier = capsule.id != focus_.labelled && !sent_in_this_step(frame_, message);
-      const bool chosen_by_traitor = is_traitors_choice(message);
-      if (earlier && !style_.explains_messages && labels >= kMaxLabelsWithEarlier) {
- if (chosen_by_traitor) continue;
- break;
-}
-      if (capsule.id != focus_.labelled && !chosen_by_traitor && repeats_broadcast(message)) continue;
+      const bool wanted = capsule.id == focus_.labelled || message.lie != LieKind::none;
+      const bool earlier = !wanted && !sent_in_this_step(frame_, message);
+      if (earlier && !style_.explains_messages && labels >= kMaxLabelsWithEarlier) break;
+      if (!wanted && repeats_broadcast(message)) continue;
       // A dot that is already under way gets its label where it is, and not just before it arrives.
       const auto is_same = [&](const Capsule& old) { return old.id == capsule.id; };
       const bool under_way = frame_.playing && std::any_of(previous.begin(), previous.end(), is_same);

@@ -111,10 +111,11 @@ class RingPlacer {
       layout_.radius = std::min(disc, distance(layout_.nodes[0].centre, layout_.nodes[1].centre) / 2.7f);
   }
 
-  /// The top server's label makes way for its link to the corner.
+  /// The top server's label makes way for its link to the corner, unless the next label would be too near.
   ImVec2 label_direction(size_t position) const {
-    return position == 0 && corner_.width() > 0 ? ImVec2{-0.01f, -1}
-                                                : outward(position, layout_.nodes.size());
+    return position == 0 && corner_.width() > 0 && layout_.nodes.size() <= 5
+               ? ImVec2{-0.01f, -1}
+               : outward(position, layout_.nodes.size());
   }
 
   /// A label lies above a server in the upper half and beside one in the lower half, if it fits there.

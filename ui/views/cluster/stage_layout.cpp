@@ -269,7 +269,7 @@ void add_links(StageLayout& layout) {
 /// Returns the place of the clients' box, which is empty if there is none.
 Rect client_box_in(const Rect& field, float scale, const StageMetrics& metrics) {
   if (metrics.clients.x <= 0) return {};
-  const float right = std::floor(field.max.x - 8 * scale), top = std::ceil(field.min.y);
+  const float right = std::floor(field.max.x - 8 * scale), top = std::ceil(field.min.y + 4 * scale);
   return {{right - std::round(metrics.clients.x * scale), top}, {right, top + std::round(metrics.clients.y * scale)}};
 }
 
@@ -399,7 +399,7 @@ StageLayout lay_out_stage(const Rect& area, const std::vector<ServerId>& servers
 
 std::optional<StageLayout> lay_out_regions(const Rect& area, const std::vector<ServerSet>& regions, float scale,
                                            const StageMetrics& metrics) {
-  const Rect field{{area.min.x + 12 * scale, area.min.y + (metrics.title + metrics.clients.y + 2) * scale},
+  const Rect field{{area.min.x + 12 * scale, area.min.y + (metrics.title + metrics.clients.y + (metrics.clients.y > 0 ? 10 : 2)) * scale},
                    {area.max.x - 12 * scale, area.max.y - 6 * scale}};
   const std::optional<RegionPlan> plan = plan_regions(field, regions, scale);
   if (!plan) return std::nullopt;

@@ -28,6 +28,7 @@ bool stands(Symbol symbol, const Observation& seen) {
   // They count whom they hear, though none may have come to the end of it.
   if (symbol == Symbol::quorum)
     return std::any_of(seen.servers.begin(), seen.servers.end(), [](const ServerView& server) { return server.heard > 0; });
+  if (symbol == Symbol::decision && seen.byzantine.is_signed) return false;  // Its Commit is a vote, and has no tick.
   return kind_has_symbol(symbol, seen);
 }
 
