@@ -41,7 +41,8 @@ std::vector<CaseStep> draw_steps(Rng& random, const std::vector<Action>& enabled
 
 std::vector<ServerSettings> draw_founders(Rng& random, bool leases) {
   static constexpr uint32_t kSizes[] = {1, 2, 3, 3, 3, 3, 3, 3, 3, 4, 5, 5};
-  std::vector<ServerSettings> servers(kSizes[random.below(std::size(kSizes))], draw_settings(random, leases));
+  const ServerSettings common = draw_settings(random, leases);
+  std::vector<ServerSettings> servers(kSizes[random.below(std::size(kSizes))], common);
   if (random.chance_permille(700))
     for (ServerSettings& settings : servers) settings = draw_settings(random, leases);
   return servers;
