@@ -114,6 +114,24 @@ TEST_CASE("storage faults: a snapshot whose sync failed is removed, so that it i
   }
 }
 
+TEST_CASE("storage faults: a snapshot that a killed process has not synced is durable before it is named") {
+  for (uint64_t seed = 0; seed < kSeeds; ++seed) {
+    CAPTURE(seed);
+    Rig rig(seed);
+    rig.start();
+    rig.storage->write_state(7, "a", rig.done());
+    rig.disk.halt_after(static_cast<uint32_t>(rig.random.below(4)));
+    rig.storage->write_state(7, "", rig.done());
+    rig.start();
+    for (const char* part : {"a", ""}) rig.storage->write_state(7, part, rig.done());
+    const std::string path = rig.storage->path_of_state(7);
+    const std::string name = path.substr(path.find('/') + 1);
+    const std::string bytes = *rig.disk.peek(name);
+    rig.disk.lose_power(rig.random);
+    REQUIRE(rig.disk.peek(name) == bytes);
+  }
+}
+
 }  // namespace test_storage_faults
 
 #endif

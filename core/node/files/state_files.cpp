@@ -99,9 +99,13 @@ Result<void, StorageError> StateFiles::write(LogIndex position, std::string_view
   folder_.close(file_);
   file_ = -1;
   if (auto synced = folder_.sync_names(); !synced) return synced;
-  // A crash may have left a torn file for the same index. A read error makes a good one look torn, so this one must be durable first.
-  for (const NumberedFile& other : states_of(folder_, position))
-    if (other.seed != name_.seed && !is_whole(shared(folder_), other.name(kStateEnding))) (void)folder_.remove(other.name(kStateEnding));
+  // A crash may have left another file for the same index, which is torn or was never synced. Nobody can tell the second kind
+  // from a durable file, so this one replaces them all, now that it is durable itself.
+  const auto files = numbered_files(folder_, kStateEnding);
+  if (!files) return tl::unexpected<StorageError>(files.error());
+  for (const NumberedFile& other : *files)
+    if (other.number == position && other.seed != name_.seed)
+      if (auto removed = folder_.remove(other.name(kStateEnding)); !removed) return removed;
   return {};
 }
 
