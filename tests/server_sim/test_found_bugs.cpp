@@ -1,6 +1,8 @@
 // Bugs that the simulated cluster has found in the server.
 #include <doctest/doctest.h>
 
+#include <string>
+
 #include "node/sim/workload/case_file.h"
 #include "node/sim/workload/case_player.h"
 #include "node/sim/workload/inventory.h"
@@ -66,6 +68,118 @@ TEST_CASE("a lagging server does not mistake a new voter for a join that it may 
   const Result<ServerCase> saved = read_server_case(kRemovalAtLaggingServer, server_protocols());
   REQUIRE(saved.has_value());
   CHECK(play_server_case(*saved).failure.value_or(Failure{}).text.empty());
+}
+
+NodeStatus status_at(const Testbed& testbed, MachineId machine) {
+  return testbed.cluster.status(machine).value_or(NodeStatus{});
+}
+
+bool serves_write_soon(Testbed& testbed, MachineId machine) {
+  return testbed.insist("a write", [&] { return serves_write(testbed, machine); });
+}
+
+/// Restarts the machine's server at a new address.
+void move_server(Testbed& testbed, MachineId machine) {
+  testbed.cluster.schedule(
+      {.kind = FaultKind::move, .at = testbed.now(), .duration = kMillisecond, .pick = machine});
+  testbed.sleep(2 * kSecond);
+}
+
+TEST_CASE("a removal at a server that has missed a join does not remove the new server") {
+  for (const Protocol<Payload>* protocol : server_protocols()) {
+    if (!protocol->info().traits.reconfigures) continue;
+    CAPTURE(std::string(protocol->info().id));
+    Testbed testbed({.protocol = protocol, .seed = 1});
+    Cluster& cluster = testbed.cluster;
+    // Nobody has met server 3, so nobody knows whether it can apply conditional entries.
+    cluster.found({{}, {}, {}});
+    cluster.crash(2);
+    REQUIRE(serves_write_soon(testbed, 0));
+    const MachineId joiner = cluster.add_machine();
+    cluster.start(joiner, {.join = cluster.address(0)});
+    REQUIRE(serves_write_soon(testbed, joiner));
+    REQUIRE(testbed.wait_for([&] { return ids_of(status_at(testbed, 0).members) == 0b1111; }, kSecond));
+
+    cluster.start(2, cluster.launch(2));
+    testbed.sleep(6 * kMillisecond);
+    REQUIRE(ids_of(status_at(testbed, 2).members) == 0b0111);
+    const ServerReply reply = testbed.call(2, {{"MEMBERS", "REMOVE", "2", "FORCE"}}, 5 * kSecond);
+    CHECK(reply.is_error("TRYAGAIN"));
+    testbed.sleep(2 * kSecond);
+    CHECK(ids_of(status_at(testbed, 0).members) == 0b1111);
+  }
+}
+
+TEST_CASE("a server follows the move of a voter whose removal has not finished") {
+  for (uint64_t seed = 0; seed < 12; ++seed) {
+    CAPTURE(seed);
+    Testbed testbed({.protocol = server_protocols().front(), .seed = seed});
+    Cluster& cluster = testbed.cluster;
+    cluster.found({{.election_ms = 100}, {.election_ms = 600}});
+    REQUIRE(serves_write_soon(testbed, 0));
+    move_server(testbed, 1);
+    REQUIRE(serves_write_soon(testbed, 0));
+    // The leader often crashes between the request's entry and the new configuration. Its command line still
+    // has the old address of server 2.
+    testbed.call(0, {{"MEMBERS", "REMOVE", "2"}}, 40 * kMillisecond);
+    cluster.crash(0);
+    cluster.start(0, cluster.launch(0));
+    CHECK(serves_write_soon(testbed, 0));
+  }
+}
+
+TEST_CASE("a restore succeeds although its server learns of the last part only from a snapshot") {
+  Testbed original({.protocol = server_protocols().front(), .seed = 1});
+  original.cluster.found({ServerSettings{}});
+  REQUIRE(serves_write_soon(original, 0));
+  const Backup backup = original.cluster.back_up(0, original.call(0, {{"SNAPSHOT"}}, kSecond).text);
+  REQUIRE(backup != nullptr);
+
+  for (uint64_t seed = 0; seed < 6; ++seed) {
+    CAPTURE(seed);
+    Testbed testbed({.protocol = server_protocols().front(), .seed = seed});
+    Cluster& cluster = testbed.cluster;
+    std::string refusal;
+    testbed.on_exit = [&](const Notice& notice) { refusal = notice.text; };
+    const ServerSettings eager{.election_ms = 100, .snapshot_bytes = 300, .retained_bytes = 0};
+    cluster.found({{.election_ms = 600, .timeout_ms = 300}, eager, eager}, backup);
+    while (!status_at(testbed, 1).restored && !status_at(testbed, 2).restored && testbed.now() < kSecond)
+      testbed.sleep(10);
+    for (const FaultKind kind : {FaultKind::isolate, FaultKind::reset_links})
+      cluster.schedule({.kind = kind, .at = testbed.now(), .duration = kSecond, .seed = seed});
+    for (int write = 0; write < 20; ++write) REQUIRE(serves_write_soon(testbed, 1));
+    testbed.sleep(5 * kSecond);
+    CHECK(refusal == "");
+    CHECK(status_at(testbed, 0).restored);
+  }
+}
+
+// This is a limit that the manual states. A server that cannot write cannot remember where the others went.
+TEST_CASE("a server that moves last needs --peers if it could not store the others' moves") {
+  Testbed testbed({.protocol = server_protocols().front(), .seed = 1});
+  Cluster& cluster = testbed.cluster;
+  cluster.found({{}, {}});
+  REQUIRE(serves_write_soon(testbed, 1));
+  // The large writes use up the space that the WAL has reserved.
+  cluster.schedule({.kind = FaultKind::full_disk, .at = testbed.now(), .duration = 60 * kSecond, .pick = 1});
+  for (int write = 0; write < 3; ++write)
+    testbed.call(0, {{"SET", "large", std::string(48'000, 'x')}}, 300 * kMillisecond);
+  move_server(testbed, 0);
+  REQUIRE(status_at(testbed, 1).members.front().connected);
+  move_server(testbed, 1);
+  cluster.heal();
+  testbed.sleep(10 * kSecond);
+  REQUIRE_FALSE(serves_write(testbed, 0));
+
+  // A simulated machine omits its flags at every second start or so.
+  CHECK(testbed.insist("a write", [&] {
+    Launch launch = cluster.launch(1);
+    launch.peers.front().port = cluster.address(0).port;
+    cluster.crash(1);
+    cluster.start(1, launch);
+    testbed.sleep(2 * kSecond);
+    return serves_write(testbed, 0);
+  }));
 }
 
 }  // namespace found_bugs_test

@@ -50,11 +50,14 @@ struct Server {
   ReplicatedState state{machine, roster, paths};
   std::deque<std::pair<std::string, NodeCore::Done>> proposals;
   std::map<ServerId, uint64_t> probes;
+  bool lags = false;  ///< A read does not end at once, but waits in `read`.
+  NodeCore::Done read;
   MembershipRequests requests{roster,
                               {500, 1'000},
                               [this](std::string entry, NodeCore::Done done) {
                                 proposals.emplace_back(std::move(entry), std::move(done));
                               },
+                              [this](NodeCore::Done done) { lags ? void(read = std::move(done)) : done({}); },
                               [this](ServerId to, uint64_t number) { probes[to] = number; },
                               runtime,
                               outcomes.replies,
@@ -124,6 +127,22 @@ TEST_CASE("host: a membership change does not undo one that its server had not s
         Ending::Kind::never);
   server.requests.shut_down();
   CHECK(server.outcomes.take() == "change unknown");
+}
+
+TEST_CASE("host: a change of the voters is proposed only after its server has caught up") {
+  Server server;
+  server.lags = true;
+  server.request({1, 2}, true);
+  SUBCASE("it had missed an unconditional join") {
+    server.apply(join_entry(kNewLearner, 44));
+    server.read({});
+  }
+  SUBCASE("the read fails") {
+    server.read({Ending::Kind::unknown, "timed out"});
+  }
+  CHECK(server.outcomes.take() == "change never");
+  CHECK(server.proposals.empty());
+  CHECK(server.requests.empty());
 }
 
 TEST_CASE("host: only a leader that has applied its initial log refuses removed servers") {

@@ -134,12 +134,13 @@ TEST_CASE("host: a part of a backup whose proposal fails is proposed again, but 
   PathCounters paths;
   Strings entries;
   NodeCore::Done answer;
+  const Roster roster(three_servers(), paths);
   BackupSender sender(
       [&](std::string entry, NodeCore::Done done) {
         entries.push_back(std::move(entry));
         answer = std::move(done);
       },
-      runtime, outcomes.replies, paths);
+      roster, runtime, outcomes.replies, paths);
   sender.start(std::make_shared<PartList>(Strings{backup_header()}), outcomes.of("restore"));
   std::exchange(answer, nullptr)({Ending::Kind::full, "no space"});
   sender.retry(BackupSender::kRetryMs - 1);

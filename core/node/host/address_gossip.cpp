@@ -7,7 +7,7 @@
 
 namespace paxoscope::native {
 
-void AddressGossip::exchange(int64_t now_ms) {
+void AddressGossip::exchange(ServerSet members, int64_t now_ms) {
   PAXO_ASSERT(now_ms >= deadline_ms_ && dialer_.state() == PeerDialer::State::dialing);
   deadline_ms_ = now_ms + AddressBook::kGossipIntervalMs;
   const std::string message = book_.gossip();
@@ -16,7 +16,10 @@ void AddressGossip::exchange(int64_t now_ms) {
     if (id == roster_.self()) continue;
     if (!message.empty()) network_.send_gossip(id, message);
     const auto address = book_.reroute(server.address, network_.accepted(id), now_ms);
-    if (!address || !dialer_.may_dial(*address) || !contains(roster_.wanted(), id)) continue;
+    // A removed server is not followed. But its vote counts until the configuration has changed, and one that
+    // is connected may have been added again without this server's knowledge.
+    const bool is_needed = contains(roster_.wanted() | members, id) || network_.hears(id);
+    if (!address || !dialer_.may_dial(*address) || !is_needed) continue;
     log_(concat("server ", id, " is not responding at ", text_of(server.address), "; trying ",
                 text_of(*address)));
     paths_.count(HostPath::address_tried);

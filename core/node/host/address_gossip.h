@@ -30,8 +30,8 @@ class AddressGossip {
   /// Makes the first exchange due.
   void start(int64_t now_ms) { deadline_ms_ = now_ms; }
   /// Tells every peer the known moves, and changes the roster's address for peers that do not respond.
-  /// Requires that the deadline has come.
-  void exchange(int64_t now_ms);
+  /// `members` are those of the replica's configuration. Requires that the deadline has come.
+  void exchange(ServerSet members, int64_t now_ms);
   /// Merges a peer's message. Returns true if contacts() has changed, and so must be stored.
   bool receive(std::string_view message);
 

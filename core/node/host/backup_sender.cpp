@@ -42,6 +42,7 @@ Result<std::string, Ending> BackupSender::read_part(Restore& restore) {
   if (header.has_sessions && !SessionTable().restore(*restore.backup)) return incomplete;
   // The gap travels in the header, so servers of every release continue at the same position.
   header.positions_from += restore_gap(header.positions_from + header.position, runtime_.random());
+  restore.positions_from = header.positions_from + header.position;
   return write_snapshot_header({header.position, header.positions_from, header.wanted, header.servers}, {});
 }
 
@@ -59,6 +60,11 @@ void BackupSender::part_ended(uint64_t id, Ending ending) {
     restore.retry_ms = runtime_.now_ms() + kRetryMs;
     return;
   }
+  // A server that has learned of the last part from a snapshot does not recognize a repeat of that part, and
+  // refuses it. The positions show whose restore has completed.
+  const bool has_completed =
+      restore.positions_from != 0 && restore.positions_from == roster_.identity().positions_from;
+  if (restore.is_last && has_completed) return end(id, {});
   // The reply to a part is empty, or says why the servers refused it.
   if (!ending.text.empty()) return end(id, {Ending::Kind::refused, std::move(ending.text)});
   if (restore.is_last) return end(id, {});

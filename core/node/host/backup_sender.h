@@ -12,6 +12,7 @@
 #include "node/host/host_paths.h"
 #include "node/host/ports.h"
 #include "node/host/replies.h"
+#include "node/host/roster.h"
 
 namespace paxoscope::native {
 
@@ -20,8 +21,9 @@ class BackupSender {
   /// A part whose proposal failed is proposed again after this time. A duplicate has no effect.
   static constexpr int64_t kRetryMs = 50;
 
-  BackupSender(ProposeEntry propose, HostRuntime& runtime, ReplyQueue& replies, PathCounters& paths)
-      : propose_(std::move(propose)), runtime_(runtime), replies_(replies), paths_(paths) {}
+  BackupSender(ProposeEntry propose, const Roster& roster, HostRuntime& runtime, ReplyQueue& replies,
+               PathCounters& paths)
+      : propose_(std::move(propose)), roster_(roster), runtime_(runtime), replies_(replies), paths_(paths) {}
 
   void start(std::shared_ptr<Parts> backup, NodeCore::Done done);
   /// Proposes the parts whose retry is due.
@@ -40,6 +42,7 @@ class BackupSender {
     bool is_last = false;            ///< It is the empty part that completes the restore.
     bool may_be_applied = false;     ///< A proposal of it has ended with an unknown outcome.
     int64_t retry_ms = kNoDeadline;  ///< There is no deadline while a proposal is open.
+    LogIndex positions_from = 0;     ///< The cluster's value after this restore. It is random.
   };
 
   void propose_next_part(uint64_t id);
@@ -49,6 +52,7 @@ class BackupSender {
   void end(uint64_t id, Ending ending);
 
   ProposeEntry propose_;
+  const Roster& roster_;
   HostRuntime& runtime_;
   ReplyQueue& replies_;
   PathCounters& paths_;

@@ -86,7 +86,7 @@ Host::Host(InitialHostState initial, std::unique_ptr<Replica<Payload>> replica, 
                paths_),
       snapshots_(ports, limits, disk_, state_, replies_, options_.tell, paths_),
       backups_([this](std::string entry, Done done) { submit_unordered(std::move(entry), std::move(done)); },
-               ports.runtime, replies_, paths_),
+               roster_, ports.runtime, replies_, paths_),
       formats_(initial.stored.metadata, options_, ports.network),
       dialer_(roster_, options_, uses_tls_, ports.network),
       admission_(roster_, formats_, dialer_, ports.network, traits_.reconfigures, options_.tell, paths_),
@@ -98,6 +98,7 @@ Host::Host(InitialHostState initial, std::unique_ptr<Replica<Payload>> replica, 
           [this](std::string entry, Done done) {
             submit_membership_entry(std::move(entry), std::move(done));
           },
+          [this](Done done) { submit_unordered({}, std::move(done)); },
           [this](ServerId to, uint64_t number) { send_probe(to, number); }, ports.runtime, replies_, paths_),
       reconciler_(roster_, traits_, ports.network) {
   if (!contains(roster_.wanted(), roster_.self()))
@@ -278,7 +279,7 @@ void Host::settle_requests() {
 void Host::maintain_peers(int64_t now_ms) {
   if (now_ms >= gossip_.deadline_ms()) {
     formats_.enforce_format_3();
-    gossip_.exchange(now_ms);
+    gossip_.exchange(members(), now_ms);
   }
   if (roster_.take_servers_changed()) dialer_.roster_changed();
 }

@@ -110,6 +110,8 @@ class Host {
   const Replica<Payload>& replica() const { return *replica_; }
   /// Returns what a crash would leave, or null while that is not known.
   const Durable<Payload>* stored_state() const { return wal_.stored(); }
+  /// Returns whether a crash would lose nothing that this server knows about itself and its peers.
+  bool is_metadata_durable() const { return wal_.is_metadata_durable(); }
   LogIndex applied_index() const { return state_.applied(); }
   PeerGateway* gateway() const { return gateway_; }
   const PathCounters& paths() const { return paths_; }

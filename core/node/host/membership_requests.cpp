@@ -41,7 +41,7 @@ void MembershipRequests::start(const MembershipPlan& plan, std::optional<uint64_
                 .timeout_ms = runtime_.now_ms() + timeouts_.probe_ms,
                 .wake_ms = kImmediately};
   Request& request = requests_.emplace(id, std::move(added)).first->second;
-  if (plan.voters_to_probe == 0 || request.probe.has_majority()) replicate(id, request);
+  if (plan.voters_to_probe == 0 || request.probe.has_majority()) catch_up(id, request);
 }
 
 void MembershipRequests::probe_answered(ServerId from, std::optional<uint64_t> number) {
@@ -59,12 +59,12 @@ void MembershipRequests::advance(const CurrentMembership& current, int64_t now_m
 }
 
 void MembershipRequests::advance_probe(uint64_t id, Request& request, int64_t now_ms) {
-  if (request.wanted_before != roster_.wanted() || request.learners_before != roster_.learners()) {
+  if (is_superseded(request)) {
     paths_.count(HostPath::probe_superseded);
     end(request, {Ending::Kind::never, kRosterChanged});
   } else if (request.probe.has_majority()) {
     paths_.count(HostPath::probe_found_majority);
-    replicate(id, request);
+    catch_up(id, request);
   } else if (now_ms >= request.timeout_ms) {
     paths_.count(HostPath::probe_found_no_majority);
     end(request, {Ending::Kind::never, request.probe.refusal()});
@@ -74,10 +74,34 @@ void MembershipRequests::advance_probe(uint64_t id, Request& request, int64_t no
   }
 }
 
-void MembershipRequests::replicate(uint64_t id, Request& request) {
+bool MembershipRequests::is_superseded(const Request& request) const {
+  return request.wanted_before != roster_.wanted() || request.learners_before != roster_.learners();
+}
+
+/// A change of the voters names all members, so it would undo a join that this server has missed. The
+/// roster's version does not always prevent that: no entry is conditional until its proposer has met every
+/// member.
+void MembershipRequests::catch_up(uint64_t id, Request& request) {
   PAXO_ASSERT(request.state == State::probing);
-  request.state = State::replicating;
+  request.state = State::catching_up;
   request.timeout_ms = request.wake_ms = kNoDeadline;
+  const Wish* wish = std::get_if<Wish>(&request.change);
+  if (wish == nullptr || wish->leader != 0) return replicate(id, request);
+  catch_up_([this, id](Ending ending) { caught_up(id, std::move(ending)); });
+}
+
+void MembershipRequests::caught_up(uint64_t id, Ending ending) {
+  Request& request = requests_.at(id);
+  if (ending.kind == Ending::Kind::done && !is_superseded(request)) return replicate(id, request);
+  if (ending.kind == Ending::Kind::done) ending = {Ending::Kind::never, kRosterChanged};
+  if (ending.kind == Ending::Kind::unknown) ending.kind = Ending::Kind::never;  // Nothing was proposed.
+  end(request, std::move(ending));
+  forget_ended();
+}
+
+void MembershipRequests::replicate(uint64_t id, Request& request) {
+  PAXO_ASSERT(request.state == State::catching_up);
+  request.state = State::replicating;
   propose_(std::move(request.entry), [this, id](Ending ending) { entry_ended(id, std::move(ending)); });
 }
 

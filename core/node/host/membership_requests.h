@@ -27,6 +27,8 @@ struct CurrentMembership {
 
 class MembershipRequests {
  public:
+  /// Calls its argument once this server has applied every entry that was committed before.
+  using CatchUp = std::function<void(NodeCore::Done)>;
   using SendProbe = std::function<void(ServerId to, uint64_t number)>;
 
   struct Timeouts {
@@ -34,11 +36,12 @@ class MembershipRequests {
     int64_t completion_ms = 0;  ///< Counts from the commit of the request's entry.
   };
 
-  MembershipRequests(const Roster& roster, Timeouts timeouts, ProposeEntry propose, SendProbe send_probe,
-                     HostRuntime& runtime, ReplyQueue& replies, PathCounters& paths)
+  MembershipRequests(const Roster& roster, Timeouts timeouts, ProposeEntry propose, CatchUp catch_up,
+                     SendProbe send_probe, HostRuntime& runtime, ReplyQueue& replies, PathCounters& paths)
       : roster_(roster),
         timeouts_(timeouts),
         propose_(std::move(propose)),
+        catch_up_(std::move(catch_up)),
         send_probe_(std::move(send_probe)),
         runtime_(runtime),
         replies_(replies),
@@ -50,7 +53,7 @@ class MembershipRequests {
   void probe_answered(ServerId from, std::optional<uint64_t> number);
   /// Makes every transition that is due.
   void advance(const CurrentMembership& current, int64_t now_ms);
-  /// Ends the requests that are not waiting for their entry, whose outcome arrives by itself.
+  /// Ends the requests that are not waiting for a read or an entry, whose outcome arrives by itself.
   void shut_down();
 
   bool empty() const { return requests_.empty(); }
@@ -59,6 +62,7 @@ class MembershipRequests {
  private:
   enum class State : uint8_t {
     probing,      ///< It waits for a majority of the new voters to answer.
+    catching_up,  ///< It waits for this server to apply the changes that it may have missed.
     replicating,  ///< It waits for its entry to be applied.
     completing,   ///< It waits for the leader to carry out the entry.
     ended,
@@ -78,6 +82,9 @@ class MembershipRequests {
   };
 
   void advance_probe(uint64_t id, Request& request, int64_t now_ms);
+  [[nodiscard]] bool is_superseded(const Request& request) const;
+  void catch_up(uint64_t id, Request& request);
+  void caught_up(uint64_t id, Ending ending);
   void replicate(uint64_t id, Request& request);
   void entry_ended(uint64_t id, Ending ending);
   void advance_completion(Request& request, const CurrentMembership& current, int64_t now_ms);
@@ -88,6 +95,7 @@ class MembershipRequests {
   const Roster& roster_;
   Timeouts timeouts_;
   ProposeEntry propose_;
+  CatchUp catch_up_;
   SendProbe send_probe_;
   HostRuntime& runtime_;
   ReplyQueue& replies_;

@@ -64,6 +64,7 @@ class WalScheduler {
   const std::string& pause_reason() const;
   /// Returns what a crash would leave, or null while that is not known.
   const Durable<Payload>* stored() const { return state_ == State::ready ? base_.get() : nullptr; }
+  bool is_metadata_durable() const { return stored() != nullptr && !metadata_changed_; }
   int64_t deadline_ms() const { return deadline_ms_; }
 
  private:

@@ -179,6 +179,10 @@ const StoreState* Cluster::store(MachineId machine) const {
   return &state_->machines[machine].process()->store();
 }
 
+bool Cluster::is_metadata_durable(MachineId machine) const {
+  return status(machine) && state_->machines[machine].host()->is_metadata_durable();
+}
+
 uint64_t Cluster::hash() const {
   return state_->simulation.hash();
 }

@@ -130,6 +130,8 @@ class Cluster {
   [[nodiscard]] std::optional<NodeStatus> status(MachineId machine) const;
   /// Returns the server's copy of the store; null if status() returns nothing or the protocol has no log.
   [[nodiscard]] const StoreState* store(MachineId machine) const;
+  /// Returns whether the server is running, and has stored its ID and what it knows of its peers' addresses.
+  [[nodiscard]] bool is_metadata_durable(MachineId machine) const;
   /// Covers the time and content of everything that was sent or written so far.
   [[nodiscard]] uint64_t hash() const;
   /// Returns the same names in the same order for every run: faults, triggers, then paths of the servers.

@@ -279,7 +279,9 @@ void MembershipTasks::transfer(const ServerEntry& leader) {
 }
 
 void MembershipTasks::move(ServerEntry& server) {
-  if (!wait_until_settled()) return;
+  // If all the others have moved before, the server can find them only at the addresses that it has stored.
+  const auto is_ready = [&] { return is_settled() && testbed_.cluster.is_metadata_durable(server.machine); };
+  if (!testbed_.insist(concat("preparing the move of server ", server.id), is_ready)) return;
   const TimeUs downtime = random_.between(1, 300) * kMillisecond;
   testbed_.cluster.schedule({.kind = FaultKind::move,
                              .at = testbed_.now(),
