@@ -369,8 +369,7 @@ void Host::receive_join(const Hello& hello, JoinReply reply) {
     paths_.count(identity ? HostPath::join_accepted : HostPath::join_refused);
     identity ? reply(RecordKind::answer, *identity) : reply(RecordKind::refusal, identity.error().text);
   };
-  Result<std::string> entry =
-      plan_join(hello, protocol_.info(), member_versions().older_member, formats_, dialer_);
+  Result<std::string> entry = plan_join(hello, protocol_.info(), has_older_member(), formats_, dialer_);
   if (!entry) return answer(entry);
   submit_membership_entry(
       make_conditional(std::move(*entry), hello.has_format_2() ? roster_version() : std::nullopt),
@@ -405,8 +404,19 @@ void Host::peer_connected(ServerId peer) {
 
 void Host::peer_refused(ServerId peer, const std::string& reason) {
   if (!running_) return;
-  if (reason == PeerAdmission::kRemoved) return leave(HostPath::left_when_refused);
+  if (reason == PeerAdmission::kRemoved) return check_removal(peer);
   admission_.record_refusal(peer, reason, state_.applied() != 0);
+}
+
+void Host::check_removal(ServerId refused_by) {
+  const bool knows_other_leader = announced_leader_ && announced_leader_.owner != refused_by;
+  const bool in_doubt = knows_other_leader && contains(roster_.wanted(), roster_.self());
+  const RemovalCheck::Step step = removal_check_.refused(in_doubt, ports_.runtime.now_ms());
+  if (step == RemovalCheck::Step::leave) return leave(HostPath::left_when_refused);
+  if (step != RemovalCheck::Step::read) return;
+  submit_unordered({}, [this](const Ending& ending) {
+    removal_check_.read_ended(ending.kind == Ending::Kind::done, ports_.runtime.now_ms());
+  });
 }
 
 void Host::receive_message(ServerId from, std::string_view bytes) {
@@ -595,7 +605,7 @@ std::optional<Ending> Host::check_entry(std::string_view entry) const {
 std::optional<Ending> Host::check_sessions() const {
   if (!traits_.has_log)
     return Ending{Ending::Kind::refused, identity().protocol + " has no log, so it has no sessions"};
-  if (member_versions().older_member)
+  if (has_older_member())
     return Ending{Ending::Kind::never, "sessions are unavailable until every member has been upgraded"};
   return std::nullopt;
 }
@@ -628,6 +638,13 @@ bool Host::may_number_writes() const {
   if (formats_.requires_format_2()) return true;
   const DiskFacts disk = replica_->durable().facts();
   return formats_.may_number_writes(disk.members | disk.next | roster_.wanted());
+}
+
+/// The others take this server for an older one if it does not number its writes. They would refuse it after
+/// an entry that needs format 2.
+bool Host::has_older_member() const {
+  const bool has_peers = (members() | roster_.wanted()) != server_bit(roster_.self());
+  return member_versions().older_member || (has_peers && !options_.number_writes && !may_number_writes());
 }
 
 std::optional<uint64_t> Host::roster_version() const {

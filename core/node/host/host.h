@@ -23,6 +23,7 @@
 #include "node/host/peer_dialer.h"
 #include "node/host/peer_formats.h"
 #include "node/host/ports.h"
+#include "node/host/removal_check.h"
 #include "node/host/replicated_state.h"
 #include "node/host/replies.h"
 #include "node/host/request_streams.h"
@@ -143,6 +144,7 @@ class Host {
   void start_membership_change(const Result<MembershipPlan, Ending>& plan, Done done);
   void reply_later(Done done, Ending ending);
   void send_probe(ServerId to, uint64_t number);
+  void check_removal(ServerId refused_by);
   void leave(HostPath reason);
   void fail_with(NodeFailure failure);
 
@@ -150,6 +152,7 @@ class Host {
   std::optional<Ending> check_sessions() const;
   bool is_batch_in_progress(const Facts& facts) const;
   bool may_number_writes() const;
+  bool has_older_member() const;
   std::optional<uint64_t> roster_version() const;
   Epoch leader_epoch() const;
   bool can_reach(const Epoch& leader) const;
@@ -198,6 +201,7 @@ class Host {
   AddressGossip gossip_;
   MembershipRequests membership_;
   MembershipReconciler reconciler_;
+  RemovalCheck removal_check_;
 };
 
 }  // namespace paxoscope::native
