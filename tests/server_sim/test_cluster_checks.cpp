@@ -40,7 +40,7 @@ struct RunningCluster {
   Testbed testbed{{.protocol = played.protocol, .seed = 1}};
   Inventory inventory{testbed};
   HistoryRecorder recorder{testbed, false};
-  SessionClients sessions{testbed, inventory, recorder};
+  SessionClients sessions{testbed, inventory, recorder, FrontEnd::redis};
   MembershipTasks membership{played, testbed, inventory};
 };
 

@@ -154,6 +154,54 @@ TEST_CASE("a restore succeeds although its server learns of the last part only f
   }
 }
 
+TEST_CASE("a server that was added again is not sent away by a leader that has missed that") {
+  for (uint64_t seed = 0; seed < 6; ++seed) {
+    CAPTURE(seed);
+    Testbed testbed({.protocol = server_protocols().front(), .seed = seed});
+    Cluster& cluster = testbed.cluster;
+    cluster.found({{.election_ms = 100}, {}, {}, {}});
+    REQUIRE(serves_write_soon(testbed, 3));
+    REQUIRE(status_at(testbed, 3).leader == 1);
+    REQUIRE(testbed.call(0, {{"MEMBERS", "REMOVE", "4"}}, kSecond).text == "1 2 3");
+    testbed.sleep(kSecond);
+    REQUIRE(testbed.id_on(3) == 0);
+
+    cluster.schedule({.kind = FaultKind::pause, .at = testbed.now(), .duration = 60 * kSecond});
+    testbed.sleep(2 * kSecond);
+    testbed.call(1, {{"MEMBERS", "ADD", "4", "FORCE"}}, 300 * kMillisecond);
+    cluster.start(3, cluster.launch(3));
+    REQUIRE(serves_write_soon(testbed, 3));
+    cluster.heal();
+    testbed.sleep(5 * kSecond);
+    CHECK(testbed.id_on(3) == 4);
+  }
+}
+
+TEST_CASE("a server that has missed its removal exits, although another leader tells it") {
+  Testbed testbed({.protocol = server_protocols().front(), .seed = 1});
+  Cluster& cluster = testbed.cluster;
+  cluster.found({{.election_ms = 100}, {}, {}});
+  REQUIRE(serves_write_soon(testbed, 2));
+  cluster.schedule({.kind = FaultKind::isolate, .at = testbed.now(), .duration = 60 * kSecond});
+  testbed.sleep(2 * kSecond);
+  REQUIRE(testbed.call(1, {{"MEMBERS", "REMOVE", "1"}}, kSecond).text == "2 3");
+  testbed.sleep(20 * kSecond);  // What was sent to server 1 is lost with its connections.
+  cluster.heal();
+  CHECK(testbed.wait_for([&] { return testbed.id_on(0) == 0; }, 20 * kSecond));
+}
+
+TEST_CASE("a server that does not number its writes does not lock itself out by opening a session") {
+  Testbed testbed({.protocol = server_protocols().front(), .seed = 1});
+  testbed.cluster.found({{.number_writes = false}, {}, {}});
+  REQUIRE(serves_write_soon(testbed, 0));
+  bool refused = false;
+  testbed.connections.send(testbed.connections.open(0, false, FrontEnd::library), {"SESSION"},
+                           [&](const ServerReply& reply) { refused = reply.is_error("TRYAGAIN"); });
+  testbed.sleep(kSecond);
+  CHECK(refused);
+  CHECK(serves_write(testbed, 0));
+}
+
 // This is a limit that the manual states. A server that cannot write cannot remember where the others went.
 TEST_CASE("a server that moves last needs --peers if it could not store the others' moves") {
   Testbed testbed({.protocol = server_protocols().front(), .seed = 1});

@@ -146,8 +146,9 @@ class ServerFuzzer {
       if (progress_.is_due())
         progress_.show(concat(totals_.seeds, " of ", arguments_.seeds, " seeds, ", totals_.seeds_per_minute(),
                               " a minute, ", totals_.violations, " violations, ", totals_.stalls, " stalls"));
+      if (result.undecided && !result.failure) report_inconclusive(draw(index), result);
       if (!is_reported(result)) continue;
-      if (const Result<void> reported = report(draw(index), *result.failure); !reported)
+      if (const Result<void> reported = report(draw(index), result); !reported)
         return bad_input(reported.error().text);
       if (!arguments_.keep_going) break;
     }
@@ -173,12 +174,12 @@ class ServerFuzzer {
     const Result<workload::CaseResult> result = record(*saved, files);
     if (!result) return bad_input(result.error().text);
     if (arguments_.json) {
-      nlohmann::ordered_json json = run_json(*saved, result->failure);
+      nlohmann::ordered_json json = run_json(*saved, *result);
       json["hash"] = hex16(result->hash);
       add_files(json, *saved, files);
       say_json_line(json);
     } else {
-      say(run_text(*saved, result->failure));
+      say(run_text(*saved, *result));
       say("  hash ", hex16(result->hash));
       say("  trace: ", files.trace);
       say("  log: ", files.log);
@@ -209,11 +210,17 @@ class ServerFuzzer {
         .map([&] { return recording.result; });
   }
 
-  /// Prints a failure. The first one of each check is also minimized and saved.
-  Result<void> report(const workload::ServerCase& drawn, const workload::Failure& failure) {
-    nlohmann::ordered_json json = run_json(drawn, failure);
+  void report_inconclusive(const workload::ServerCase& drawn, const workload::CaseResult& result) {
     progress_.clear();
-    if (!arguments_.json) say(run_text(drawn, failure));
+    arguments_.json ? say_json_line(run_json(drawn, result)) : say(run_text(drawn, result));
+  }
+
+  /// Prints a failure. The first one of each check is also minimized and saved.
+  Result<void> report(const workload::ServerCase& drawn, const workload::CaseResult& failed) {
+    const workload::Failure& failure = *failed.failure;
+    nlohmann::ordered_json json = run_json(drawn, failed);
+    progress_.clear();
+    if (!arguments_.json) say(run_text(drawn, failed));
     if (minimized_.insert(failure.check).second) {
       progress_.show("shrinking…");
       const workload::ServerCase smallest = workload::shrink_server_case(
@@ -243,19 +250,22 @@ class ServerFuzzer {
     say("  log: ", files.log);
   }
 
-  static std::string run_text(const workload::ServerCase& played,
-                              const std::optional<workload::Failure>& failure) {
+  static std::string run_text(const workload::ServerCase& played, const workload::CaseResult& result) {
+    const std::optional<workload::Failure>& failure = result.failure;
     const std::string run = concat("seed ", played.seed, " of ", played.protocol->info().id, ": ");
-    if (!failure) return run + "passed";
+    if (!failure)
+      return run + (result.undecided ? "inconclusive: the search for a linearization gave up" : "passed");
     return concat(run, info_of(failure->check).id, " at ", failure->at_us / 1'000, " ms: ", failure->text);
   }
 
   static nlohmann::ordered_json run_json(const workload::ServerCase& played,
-                                         const std::optional<workload::Failure>& failure) {
+                                         const workload::CaseResult& result) {
+    const std::optional<workload::Failure>& failure = result.failure;
     nlohmann::ordered_json json{
         {"target", "server"}, {"seed", concat(played.seed)}, {"protocol", played.protocol->info().id}};
-    json["kind"] = !failure ? "passed" : is_stall(*failure) ? "stall" : "violation";
+    json["kind"] = result.undecided ? "inconclusive" : "passed";
     if (!failure) return json;
+    json["kind"] = is_stall(*failure) ? "stall" : "violation";
     json["check"] = info_of(failure->check).id;
     json["text"] = failure->text;
     json["time_us"] = failure->at_us;

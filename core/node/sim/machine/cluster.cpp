@@ -136,9 +136,10 @@ Backup Cluster::back_up(MachineId machine, std::string_view path) const {
 
 // --- Clients
 
-ConnectionId Cluster::connect(MachineId machine) {
-  const SocketId socket =
-      state_->network.dial(Network::kClients, state_->machines[machine].client_port(), *state_);
+ConnectionId Cluster::connect(MachineId machine, FrontEnd front_end) {
+  const Machine& target = state_->machines[machine];
+  const uint16_t port = front_end == FrontEnd::redis ? target.client_port() : target.library_port();
+  const SocketId socket = state_->network.dial(Network::kClients, port, *state_);
   state_->connections.emplace(socket, machine);
   return socket;
 }

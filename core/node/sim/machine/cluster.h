@@ -27,6 +27,12 @@ namespace paxoscope::native::sim {
 /// Names a client's connection. Never 0.
 using ConnectionId = uint64_t;
 
+/// What a client connects to.
+enum class FrontEnd : uint8_t {
+  redis,
+  library,  ///< See library_port.h.
+};
+
 struct ClusterOptions {
   const Protocol<Payload>* protocol = nullptr;  ///< One of server_protocols().
   uint64_t seed = 0;
@@ -112,8 +118,8 @@ class Cluster {
 
   // Clients. Partitions do not affect them. A power loss closes their connections after a delay.
 
-  /// Opens a connection to the Redis port. It may be written to at once.
-  ConnectionId connect(MachineId machine);
+  /// Opens a connection, which may be written to at once.
+  ConnectionId connect(MachineId machine, FrontEnd front_end = FrontEnd::redis);
   void send(ConnectionId connection, std::string_view bytes);
   /// Resets the connection. Bytes that were sent may still be executed, and no further notice names it.
   void disconnect(ConnectionId connection);

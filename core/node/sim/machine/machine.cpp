@@ -26,7 +26,8 @@ Machine::Machine(const Surroundings& surroundings, MachineId id)
       log_file_bytes_(one_of<uint64_t>(random_, {2'048, 8'192, 65'536})),
       disk_latency_(one_of<TimeUs>(random_, {200, 1'000, 4'000})),
       peer_port_(surroundings.network.add_port(id)),
-      client_port_(surroundings.network.add_port(id)) {}
+      client_port_(surroundings.network.add_port(id)),
+      library_port_(surroundings.network.add_port(id)) {}
 
 PathCounters Machine::paths() const {
   PathCounters paths = earlier_paths_;
@@ -62,6 +63,7 @@ void Machine::start_process() {
     setup.launch = {.settings = launch_.settings, .restore = launch_.restore};
   }
   setup.client_port = client_port_;
+  setup.library_port = library_port_;
   setup.log_file_bytes = log_file_bytes_;
   setup.draw_disk_latency = [this] { return draw_disk_latency(); };
   setup.trigger = [this](Trigger trigger) { surroundings_.trigger(id_, trigger); };

@@ -29,6 +29,7 @@ class Machine {
   [[nodiscard]] MachineId id() const { return id_; }
   [[nodiscard]] ServerAddress address() const { return {0, "127.0.0.1", peer_port_}; }
   [[nodiscard]] uint16_t client_port() const { return client_port_; }
+  [[nodiscard]] uint16_t library_port() const { return library_port_; }
   [[nodiscard]] const Launch& launch() const { return launch_; }
   /// Returns null unless there is a process.
   [[nodiscard]] const ServerProcess* process() const { return process_.get(); }
@@ -83,6 +84,7 @@ class Machine {
   TimeUs extra_disk_latency_ = 0;
   uint16_t peer_port_;
   uint16_t client_port_;
+  uint16_t library_port_;
   bool moved_ = false;
 
   Launch launch_;

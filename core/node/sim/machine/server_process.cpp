@@ -145,6 +145,8 @@ void ServerProcess::serve() {
   limits.max_waiting_commands =
       one_of<size_t>(random_, {6, limits.max_waiting_commands, limits.max_waiting_commands});
   clients_.emplace(context_, setup_.client_port, commands, limits);
+  library_.emplace(context_, setup_.library_port, *node_,
+                   [this] { return setup_.clock.wall_ms(setup_.simulation.now()); });
   setup_.report(Notice::Kind::started);
   setup_.trigger(Trigger::started);
   if (setup_.launch.restore) restore();

@@ -11,6 +11,7 @@
 #include "node/sim/machine/client_port.h"
 #include "node/sim/machine/cluster.h"
 #include "node/sim/machine/join_call.h"
+#include "node/sim/machine/library_port.h"
 #include "node/sim/machine/peer_port.h"
 #include "node/sim/machine/simulated_storage.h"
 #include "node/store/register_requests.h"
@@ -31,6 +32,7 @@ struct ProcessSetup {
   Launch launch = {};
   ServerAddress at = {};  ///< --at, unless its port is 0.
   uint16_t client_port = 0;
+  uint16_t library_port = 0;
   uint64_t log_file_bytes = 0;
 
   std::function<TimeUs()> draw_disk_latency = {};
@@ -96,6 +98,7 @@ class ServerProcess final : private HostRuntime {
   std::unique_ptr<Node> node_;
   std::optional<RegisterRequests> register_requests_;
   std::optional<ClientPort> clients_;
+  std::optional<LibraryPort> library_;
   std::unique_ptr<Observer> observer_;
   std::unique_ptr<Host> host_;
 

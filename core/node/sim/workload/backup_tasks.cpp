@@ -116,7 +116,7 @@ void BackupTasks::restore() {
   if (testbed_.failure()) return;
   const SavedBackup backup = *std::exchange(backup_, std::nullopt);
   clients_.hold();
-  clients_.sessions().suspend();
+  clients_.suspend_sessions();
   testbed_.connections.close_all();
   // A trace shows only the newest cluster, so the old one's history is checked before it is replaced.
   recorder_.check();
@@ -124,6 +124,7 @@ void BackupTasks::restore() {
 
   std::vector<ServerSettings> servers = played_.servers;
   if (random_.chance_permille(400)) servers.resize(random_.between(1, 3), servers.front());
+  for (ServerSettings& settings : servers) settings = upgraded(settings);
   const std::vector<MachineId> reused = stop_cluster(servers.size());
   if (testbed_.failure()) return;
   std::vector<MachineId> machines = reused;
@@ -137,7 +138,7 @@ void BackupTasks::restore() {
   if (!values) return;
   recorder_.begin_history(*values, backup.began, backup.ended);
   if (testbed_.failure()) return;
-  clients_.sessions().resume_after_restore(backup.began, backup.ended);
+  clients_.resume_sessions(backup.began, backup.ended);
   clients_.resume();
 }
 

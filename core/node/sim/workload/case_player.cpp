@@ -6,6 +6,7 @@
 #include "base/plain_line.h"
 #include "base/text.h"
 #include "node/sim/workload/backup_tasks.h"
+#include "node/sim/workload/failover_drill.h"
 #include "node/sim/workload/membership_tasks.h"
 #include "node/sim/workload/store_agreement.h"
 #include "trace/events.h"
@@ -24,7 +25,8 @@ class CasePlayer {
         recorder_(testbed_, traces),
         clients_(played, testbed_, inventory_, recorder_),
         membership_(played, testbed_, inventory_),
-        backups_(played, testbed_, inventory_, recorder_, clients_) {}
+        backups_(played, testbed_, inventory_, recorder_, clients_),
+        drill_(played, testbed_, inventory_, clients_) {}
 
   CaseResult play() {
     start_cluster();
@@ -58,7 +60,9 @@ class CasePlayer {
     for (const CaseStep& task : played_.tasks) {
       testbed_.sleep(origin + task.at - testbed_.now());
       if (testbed_.failure()) return;
-      if (info_of(task.action).requirement == Requirement::snapshots)
+      if (task.action == Action::failover)
+        drill_.perform(task);
+      else if (info_of(task.action).requirement == Requirement::snapshots)
         backups_.perform(task);
       else
         membership_.perform(task);
@@ -70,6 +74,7 @@ class CasePlayer {
     testbed_.cluster.heal();
     // A violation is more informative than the stall that it may cause.
     recorder_.check();
+    membership_.upgrade();
     write_at_every_member();
     membership_.wait_until_settled();
     testbed_.insist("the clients' last requests", [this] {
@@ -129,6 +134,7 @@ class CasePlayer {
   SimulatedClients clients_;
   MembershipTasks membership_;
   BackupTasks backups_;
+  FailoverDrill drill_;
   StoreAgreement agreement_;
 };
 
@@ -163,7 +169,8 @@ CaseRecording record_server_case(const ServerCase& played, const std::string& re
   recording.trace =
       player.cluster().trace(concat(R"(,"test":{"program":"paxoscope serve","seed":")", played.seed,
                                     R"(","replay":)", json_string_literal(replay), "}"));
-  recording.trace += verdict_line(recording.result);
+  if (recording.result.failure || !recording.result.undecided)
+    recording.trace += verdict_line(recording.result);
   recording.log = player.cluster().log();
   return recording;
 }

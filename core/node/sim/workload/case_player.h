@@ -26,7 +26,7 @@ CaseResult play_server_case(const ServerCase& played);
 
 struct CaseRecording {
   CaseResult result = {};
-  std::string trace = {};  ///< In the trace format, with the verdict as its last line.
+  std::string trace = {};  ///< In the trace format, with the verdict, if there is one, as its last line.
   std::string log = {};    ///< The faults and the servers' log messages.
 };
 

@@ -9,8 +9,8 @@
 
 namespace paxoscope::native::sim::workload {
 
-ConnectionId ClientConnections::open(MachineId machine, bool inline_commands) {
-  const ConnectionId connection = cluster_.connect(machine);
+ConnectionId ClientConnections::open(MachineId machine, bool inline_commands, FrontEnd front_end) {
+  const ConnectionId connection = cluster_.connect(machine, front_end);
   connections_.emplace(connection, Connection{machine, inline_commands});
   return connection;
 }

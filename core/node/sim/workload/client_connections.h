@@ -24,7 +24,7 @@ class ClientConnections {
   explicit ClientConnections(Cluster& cluster) : cluster_(cluster) {}
 
   /// With `inline_commands`, the connection sends lines of words instead of RESP arrays.
-  ConnectionId open(MachineId machine, bool inline_commands = false);
+  ConnectionId open(MachineId machine, bool inline_commands = false, FrontEnd front_end = FrontEnd::redis);
   [[nodiscard]] bool is_open(ConnectionId connection) const { return connections_.contains(connection); }
   /// Queues a command on an open connection. It leaves at the next flush().
   void send(ConnectionId connection, const CommandWords& words, OnReply on_reply);

@@ -292,7 +292,7 @@ Verdict check_list_sources(const std::vector<Use>& uses, const ListOrder& list, 
 }
 
 HistoryVerdict linearize_register(const std::vector<Use>& uses, std::string_view initial) {
-  constexpr LinearizabilityBudget kBudget{.steps = 200'000};
+  constexpr LinearizabilityBudget kBudget{.steps = 5'000'000};
   std::vector<HistoryOperation> operations;
   std::vector<const Operation*> sources;
   for (const Use& use : uses) {

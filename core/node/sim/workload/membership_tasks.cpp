@@ -29,6 +29,9 @@ void MembershipTasks::perform(const CaseStep& task) {
     case Action::move:
       move(member);
       break;
+    case Action::upgrade:
+      upgrade();
+      break;
     case Action::unsupported_join:
       if (supports(played_.protocol->info(), Action::join_learner)) return;
       join_in_vain();
@@ -53,6 +56,10 @@ void MembershipTasks::perform(const CaseStep& task) {
     case Action::unsafe_remove:
       if (voters.size() < 2) return;
       remove_without_majority(voter);
+      break;
+    case Action::remove_during_join:
+      if (voters.size() < 3 || !has_room()) return;
+      remove_during_join(voter);
       break;
     case Action::replace:
       if (voters.size() < 3 || !has_room()) return;
@@ -89,7 +96,7 @@ MachineId MembershipTasks::any_member() {
 bool MembershipTasks::lists_members(MachineId machine, ServerSet absent) {
   if (testbed_.failure()) return false;
   const std::optional<NodeStatus> status = testbed_.cluster.status(machine);
-  if (!status || ids_of(status->members) != inventory_.voter_ids()) return false;
+  if (!status || (ids_of(status->members) & ~undecided_) != inventory_.voter_ids()) return false;
   const ServerSet learners = ids_of(status->learners);
   for (const ServerEntry* learner : inventory_.with_role(ServerEntry::Role::learner))
     if (!contains(learners, learner->id)) return false;
@@ -144,22 +151,31 @@ bool MembershipTasks::expect_refusal(MachineId machine, const char* change, Serv
   return true;
 }
 
+Launch MembershipTasks::launch_of_next_joiner(bool learner) {
+  return {.settings = upgraded(played_.servers[joins_++ % played_.servers.size()]), .learner = learner};
+}
+
+bool MembershipTasks::start_joining(ServerEntry& server, Launch& launch) {
+  if (!server.needs_start) return true;
+  const MachineId contact = any_member();
+  // A request that times out may still use up an ID, so the operator retries only where writes succeed.
+  if (launch.join.port != 0) {
+    if (!serves_write(testbed_, contact)) return false;
+    testbed_.milestones.count(Milestone::join_retried);
+  }
+  launch.join = testbed_.cluster.address(contact);
+  server.needs_start = false;
+  testbed_.cluster.start(server.machine, launch);
+  return true;
+}
+
 /// Returns null if the run has failed.
 ServerEntry* MembershipTasks::join(MachineId machine, bool learner) {
   ServerEntry& server = inventory_.add({machine, 0, ServerEntry::Role::joining, true});
-  Launch launch{.settings = played_.servers[joins_++ % played_.servers.size()], .learner = learner};
+  if (learner) upgrade();
+  Launch launch = launch_of_next_joiner(learner);
   const bool joined = testbed_.insist("a new server's join", [&] {
-    if (server.needs_start) {
-      const MachineId contact = any_member();
-      // A request that times out may still use up an ID, so the operator retries only where writes succeed.
-      if (launch.join.port != 0) {
-        if (!serves_write(testbed_, contact)) return false;
-        testbed_.milestones.count(Milestone::join_retried);
-      }
-      launch.join = testbed_.cluster.address(contact);
-      server.needs_start = false;
-      testbed_.cluster.start(machine, launch);
-    }
+    if (!start_joining(server, launch)) return false;
     const std::optional<NodeStatus> status = testbed_.cluster.status(machine);
     if (!status || !contains(ids_of(learner ? status->learners : status->members), status->id)) return false;
     server.id = status->id;
@@ -236,6 +252,28 @@ void MembershipTasks::remove_without_majority(ServerEntry& victim) {
   if (!refused) remove(victim);
 }
 
+/// The removal may abandon the join, as the manual says. The operator then adds the new server.
+void MembershipTasks::remove_during_join(ServerEntry& victim) {
+  ServerEntry& joiner =
+      inventory_.add({testbed_.cluster.add_machine(), 0, ServerEntry::Role::returning, true});
+  Launch launch = launch_of_next_joiner(false);
+  start_joining(joiner, launch);
+  testbed_.sleep(random_.between(0, 40 * kMillisecond));
+  victim.role = ServerEntry::Role::leaving;
+  request(any_member(), "REMOVE", victim.id, false, kCommandPatience);
+  const bool has_id = testbed_.insist("a new server's join", [&] {
+    if (!start_joining(joiner, launch)) return false;
+    return testbed_.wait_for([&] { return testbed_.cluster.is_metadata_durable(joiner.machine); },
+                             50 * kMillisecond);
+  });
+  if (!has_id) return;
+  joiner.id = testbed_.id_on(joiner.machine);
+  undecided_ = server_bit(joiner.id);
+  remove(victim);
+  undecided_ = 0;
+  add(joiner, false);
+}
+
 void MembershipTasks::replace(ServerEntry& dead) {
   if (!wait_until_settled()) return;
   testbed_.cluster.crash(dead.machine);
@@ -254,6 +292,10 @@ void MembershipTasks::add_again(ServerEntry& server) {
     expect_refusal(inventory_.with_role(ServerEntry::Role::voter).front()->machine, "ADD", server.id);
   server.role = ServerEntry::Role::returning;
   server.needs_start = true;
+  add(server, has_one_voter);
+}
+
+void MembershipTasks::add(ServerEntry& server, bool force) {
   const bool added = testbed_.insist(concat("the return of server ", server.id), [&] {
     // The reply comes only once the server is running, so the operator does not wait for it.
     const MachineId machine = any_member();
@@ -262,11 +304,10 @@ void MembershipTasks::add_again(ServerEntry& server) {
           testbed_.failure() ? std::nullopt : testbed_.cluster.status(at);
       return status && ids_of(status->members) == (inventory_.voter_ids() | server_bit(server.id));
     };
-    if (!lists_it(machine)) request(machine, "ADD", server.id, has_one_voter, 100 * kMillisecond);
+    if (!lists_it(machine)) request(machine, "ADD", server.id, force, 100 * kMillisecond);
     if (testbed_.failure()) return false;
     // It exits again if it starts before the command has taken effect.
-    if (std::exchange(server.needs_start, false))
-      testbed_.cluster.start(server.machine, testbed_.cluster.launch(server.machine));
+    if (std::exchange(server.needs_start, false)) start_upgraded(server.machine);
     return testbed_.wait_for([&] { return lists_it(machine) && lists_it(server.machine); },
                              300 * kMillisecond) &&
            serves_write(testbed_, server.machine) && lists_it(server.machine);
@@ -274,11 +315,28 @@ void MembershipTasks::add_again(ServerEntry& server) {
   if (added) server.role = ServerEntry::Role::voter;
 }
 
+void MembershipTasks::start_upgraded(MachineId machine) {
+  Launch launch = testbed_.cluster.launch(machine);
+  launch.settings = upgraded(launch.settings);
+  testbed_.cluster.start(machine, launch);
+}
+
+void MembershipTasks::upgrade() {
+  for (const ServerEntry* server : inventory_.members()) {
+    if (testbed_.failure() || testbed_.cluster.launch(server->machine).settings.number_writes) continue;
+    testbed_.cluster.crash(server->machine);
+    start_upgraded(server->machine);
+    testbed_.milestones.count(Milestone::server_upgraded);
+    testbed_.sleep(random_.between(1, 200) * kMillisecond);
+  }
+}
+
 void MembershipTasks::transfer(const ServerEntry& leader) {
   testbed_.call(any_member(), {{"LEAD", concat(leader.id)}}, 300 * kMillisecond);
 }
 
 void MembershipTasks::move(ServerEntry& server) {
+  upgrade();  // Older servers neither announce a move nor follow one.
   // If all the others have moved before, the server can find them only at the addresses that it has stored.
   const auto is_ready = [&] { return is_settled() && testbed_.cluster.is_metadata_durable(server.machine); };
   if (!testbed_.insist(concat("preparing the move of server ", server.id), is_ready)) return;

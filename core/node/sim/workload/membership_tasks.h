@@ -18,6 +18,8 @@ class MembershipTasks {
   void perform(const CaseStep& task);
   /// Waits until every member is running, knows the members, and is connected to each at its current address.
   bool wait_until_settled();
+  /// Restarts, one by one, the members that cannot number their writes, so that they can.
+  void upgrade();
 
  private:
   [[nodiscard]] bool is_settled();
@@ -33,13 +35,20 @@ class MembershipTasks {
   /// Sends a MEMBERS command that must be refused. Returns false if the connection broke instead.
   bool expect_refusal(MachineId machine, const char* change, ServerId id);
 
+  /// Starts the server unless it is running, and returns false if that has to wait.
+  bool start_joining(ServerEntry& server, Launch& launch);
+  Launch launch_of_next_joiner(bool learner);
   ServerEntry* join(MachineId machine, bool learner);
   void join_in_vain();
   void promote(ServerEntry& learner);
   void remove(ServerEntry& server);
   void remove_without_majority(ServerEntry& victim);
+  void remove_during_join(ServerEntry& victim);
   void replace(ServerEntry& dead);
   void add_again(ServerEntry& server);
+  /// Repeats MEMBERS ADD, and starts the server, until it is a voter.
+  void add(ServerEntry& server, bool force);
+  void start_upgraded(MachineId machine);
   void transfer(const ServerEntry& leader);
   void move(ServerEntry& server);
 
@@ -48,6 +57,7 @@ class MembershipTasks {
   Inventory& inventory_;
   Rng random_;
   size_t joins_ = 0;
+  ServerSet undecided_ = 0;  ///< These servers may or may not be voters.
 };
 
 /// Writes a key that is not in the history. Returns whether that succeeded.

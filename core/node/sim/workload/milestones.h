@@ -20,9 +20,11 @@ enum class Milestone : uint8_t {
   watch_aborted,
   session_retried,
   session_repeated,
+  session_stale_refused,
   session_survived_restore,
   session_lost_in_restore,
   snapshot_after_crash,
+  server_upgraded,
   join_retried,
   removed_server_exited,
   unsafe_change_refused,
@@ -31,10 +33,11 @@ enum class Milestone : uint8_t {
 
 /// In the order of the enumerators.
 inline constexpr const char* kMilestoneIds[] = {
-    "operation-ok",           "operation-refused", "operation-unknown",        "watch-aborted",
-    "session-retried",        "session-repeated",  "session-survived-restore", "session-lost-in-restore",
-    "snapshot-after-crash",   "join-retried",      "removed-server-exited",    "unsafe-change-refused",
-    "old-server-kept-running"};
+    "operation-ok",          "operation-refused",        "operation-unknown",
+    "watch-aborted",         "session-retried",          "session-repeated",
+    "session-stale-refused", "session-survived-restore", "session-lost-in-restore",
+    "snapshot-after-crash",  "server-upgraded",          "join-retried",
+    "removed-server-exited", "unsafe-change-refused",    "old-server-kept-running"};
 static_assert(std::size(kMilestoneIds) == static_cast<size_t>(Milestone::old_server_kept_running) + 1);
 
 class Milestones {

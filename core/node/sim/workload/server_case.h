@@ -32,9 +32,12 @@ enum class Action : uint8_t {
   stale_read,
   open_session,
   once,
+  library_once,  ///< Like `once`, but in a session of Node::open_session().
   // What the operator does.
   move,
   unsupported_join,  ///< A join of a kind that the protocol lacks, which must be refused.
+  upgrade,           ///< A rolling restart of the servers that cannot number their writes.
+  failover,          ///< See failover_drill.h.
   snapshot,
   interrupted_snapshot,  ///< The server is killed while it writes a snapshot, and is then asked again.
   backup,
@@ -43,6 +46,7 @@ enum class Action : uint8_t {
   join,
   remove,
   unsafe_remove,  ///< A removal that would leave no reachable majority, which must be refused.
+  remove_during_join,
   replace,
   add_again,
   transfer,
@@ -78,8 +82,11 @@ inline constexpr ActionInfo kActions[] = {
     {"stale-read", Requirement::log, 3},
     {"open-session", Requirement::log, 4},
     {"once", Requirement::log, 12},
+    {"library-once", Requirement::log, 8},
     {"move", Requirement::none, 2},
     {"unsupported-join", Requirement::none, 1},
+    {"upgrade", Requirement::log, 2},
+    {"failover", Requirement::log, 3},
     {"snapshot", Requirement::snapshots, 3},
     {"interrupted-snapshot", Requirement::snapshots, 2},
     {"backup", Requirement::snapshots, 2},
@@ -88,6 +95,7 @@ inline constexpr ActionInfo kActions[] = {
     {"join", Requirement::reconfiguration, 6},
     {"remove", Requirement::reconfiguration, 5},
     {"unsafe-remove", Requirement::reconfiguration, 2},
+    {"remove-during-join", Requirement::reconfiguration, 2},
     {"replace", Requirement::reconfiguration, 3},
     {"add-again", Requirement::reconfiguration, 2},
     {"transfer", Requirement::reconfiguration, 4},
@@ -128,6 +136,13 @@ struct ServerCase {
   std::vector<CaseStep> tasks = {};          ///< Of the operator, in order of time.
   std::vector<Fault> faults = {};
 };
+
+/// Returns the settings of the same server in a release that numbers its writes. Every server but a founder
+/// has them, because a cluster that has numbered a write refuses an older one.
+inline ServerSettings upgraded(ServerSettings settings) {
+  settings.number_writes = true;
+  return settings;
+}
 
 /// Each seed enables a random subset of the actions and faults, so that rare ones meet each other often
 /// (swarm testing).

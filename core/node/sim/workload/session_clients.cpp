@@ -54,7 +54,7 @@ void SessionClients::start_next(Client& client) {
 
 void SessionClients::attempt(Client& client, MachineId machine, const CommandWords& words,
                              ClientConnections::OnReply on_reply) {
-  const ConnectionId connection = testbed_.connections.open(machine);
+  const ConnectionId connection = testbed_.connections.open(machine, false, front_end_);
   testbed_.connections.send(
       connection, words,
       [this, connection, generation = generation_, on_reply = std::move(on_reply)](const ServerReply& reply) {
@@ -91,14 +91,28 @@ std::optional<SessionClients::Session> SessionClients::session_in(const ServerRe
   return Session{.id = reply.number, .requested = requested, .confirmed = recorder_.tick()};
 }
 
+CommandWords SessionClients::latest_command(const Client& client) {
+  CommandWords words = command_for(client.latest->access);
+  words.insert(words.begin(), {"ONCE", concat(client.session->id), concat(client.session->sequence)});
+  return words;
+}
+
 void SessionClients::send_write(Client& client) {
   Write& write = *client.latest;
   const MachineId machine = select(inventory_.reachable_machines(), client.random.next());
   if (write.length == 0 && !write.operation) write.operation = recorder_.invoke(machine, 0, {write.access});
-  CommandWords words = command_for(write.access);
-  words.insert(words.begin(), {"ONCE", concat(client.session->id), concat(client.session->sequence)});
-  attempt(client, machine, words,
+  attempt(client, machine, latest_command(client),
           [this, &client](const ServerReply& reply) { receive_result(client, reply); });
+}
+
+void SessionClients::send_stale_write(Client& client, const CommandWords& words) {
+  const MachineId machine = select(inventory_.reachable_machines(), client.random.next());
+  attempt(client, machine, words, [this, words](const ServerReply& reply) {
+    if (reply.is_uncertain() || reply.is_transient_refusal()) return;
+    if (reply.is_error("ERR")) return testbed_.milestones.count(Milestone::session_stale_refused);
+    testbed_.fail(Check::exactly_once, concat("write ", words[2], " of the session ", words[1],
+                                              " was sent after a later one, but got ", describe(reply)));
+  });
 }
 
 void SessionClients::receive_result(Client& client, const ServerReply& reply) {
@@ -118,10 +132,10 @@ void SessionClients::receive_result(Client& client, const ServerReply& reply) {
     return start_next(client);
   }
   if (session.existence == Session::Existence::impossible)
-    return testbed_.fail(Check::exactly_once, concat("the session ", session.id,
-                                                     " was opened after the backup, but the restored cluster "
-                                                     "answered it with ",
-                                                     describe(reply)));
+    return testbed_.fail(
+        Check::exactly_once,
+        concat("the session ", session.id,
+               " cannot have survived the restore, but the new cluster answered it with ", describe(reply)));
   session.existence = Session::Existence::certain;
   if (std::exchange(session.restored, false)) testbed_.milestones.count(Milestone::session_survived_restore);
 
@@ -136,7 +150,11 @@ void SessionClients::receive_result(Client& client, const ServerReply& reply) {
                          concat("write ", session.sequence, " of the session ", session.id,
                                 " had the result ", write.length, ", but its repeat got ", describe(reply)));
   }
-  std::exchange(write.repeat, false) ? later(client, &SessionClients::send_write) : start_next(client);
+  if (std::exchange(write.repeat, false)) return later(client, &SessionClients::send_write);
+  const CommandWords previous = std::exchange(session.previous, latest_command(client));
+  if (!previous.empty() && previous != session.previous && client.random.chance_permille(200))
+    send_stale_write(client, previous);
+  start_next(client);
 }
 
 void SessionClients::resume_after_restore(uint64_t backup_began, uint64_t backup_ended) {
@@ -144,7 +162,8 @@ void SessionClients::resume_after_restore(uint64_t backup_began, uint64_t backup
     if (client.session) {
       Session& session = *client.session;
       session.restored = true;
-      if (session.requested > backup_ended)
+      // A restore keeps none of the sessions of `Node`.
+      if (session.requested > backup_ended || front_end_ == FrontEnd::library)
         session.existence = Session::Existence::impossible;
       else if (session.confirmed > backup_began)
         session.existence = Session::Existence::possible;

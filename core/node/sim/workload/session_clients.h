@@ -1,5 +1,5 @@
 // Clients that write exactly once. Each retries its write, at one server after another, until it gets a
-// result.
+// result. Some use the store's sessions, and others those of `Node`.
 #pragma once
 
 #include <array>
@@ -15,8 +15,8 @@ namespace paxoscope::native::sim::workload {
 
 class SessionClients {
  public:
-  SessionClients(Testbed& testbed, const Inventory& inventory, HistoryRecorder& recorder)
-      : testbed_(testbed), inventory_(inventory), recorder_(recorder) {}
+  SessionClients(Testbed& testbed, const Inventory& inventory, HistoryRecorder& recorder, FrontEnd front_end)
+      : testbed_(testbed), inventory_(inventory), recorder_(recorder), front_end_(front_end) {}
 
   /// Opens `count` sessions on a connection. The client continues with the last one, unless it is busy.
   void open(uint32_t client, ConnectionId connection, uint32_t count);
@@ -39,6 +39,7 @@ class SessionClients {
     Existence existence = Existence::certain;
     uint64_t requested = 0, confirmed = 0;  ///< The order numbers between which it was opened.
     bool restored = false;                  ///< It has not been used since a restore.
+    CommandWords previous = {};             ///< The last write that is known to have succeeded.
   };
   struct Write {
     Access access;
@@ -62,14 +63,18 @@ class SessionClients {
   void request_session(Client& client);
   /// Returns nothing if the command failed.
   std::optional<Session> session_in(const ServerReply& reply, uint64_t requested);
+  [[nodiscard]] static CommandWords latest_command(const Client& client);
   void send_write(Client& client);
+  /// Sends a write again although a later one has succeeded, as a delayed message would. It must be refused.
+  void send_stale_write(Client& client, const CommandWords& words);
   void receive_result(Client& client, const ServerReply& reply);
 
   Testbed& testbed_;
   const Inventory& inventory_;
   HistoryRecorder& recorder_;
+  FrontEnd front_end_;
   std::array<Client, kMaxCaseClients> clients_;
-  std::set<int64_t> issued_;  ///< The session IDs of all clusters of the run.
+  std::set<int64_t> issued_;  ///< The session IDs that all clusters of the run have issued.
   uint32_t generation_ = 0;   ///< Callbacks from an earlier generation do nothing.
 };
 

@@ -26,7 +26,8 @@ SimulatedClients::SimulatedClients(const ServerCase& played, Testbed& testbed, c
     : testbed_(testbed),
       inventory_(inventory),
       recorder_(recorder),
-      sessions_(testbed, inventory, recorder),
+      sessions_(testbed, inventory, recorder, FrontEnd::redis),
+      library_sessions_(testbed, inventory, recorder, FrontEnd::library),
       requests_(played.requests),
       has_log_(played.protocol->info().traits.has_log),
       has_large_values_(std::any_of(requests_.begin(), requests_.end(),
@@ -45,6 +46,20 @@ void SimulatedClients::hold() {
 void SimulatedClients::resume() {
   origin_ += testbed_.now() - held_since_;
   schedule_next();
+}
+
+bool SimulatedClients::is_finished() const {
+  return next_ == requests_.size() && sessions_.is_idle() && library_sessions_.is_idle();
+}
+
+void SimulatedClients::suspend_sessions() {
+  sessions_.suspend();
+  library_sessions_.suspend();
+}
+
+void SimulatedClients::resume_sessions(uint64_t backup_began, uint64_t backup_ended) {
+  sessions_.resume_after_restore(backup_began, backup_ended);
+  library_sessions_.resume_after_restore(backup_began, backup_ended);
 }
 
 void SimulatedClients::schedule_next() {
@@ -122,6 +137,9 @@ void SimulatedClients::perform(const CaseStep& step) {
       break;
     case Action::once:
       sessions_.write(step);
+      break;
+    case Action::library_once:
+      library_sessions_.write(step);
       break;
     default:
       PAXO_ASSERT(!is_operator_task(step.action));
@@ -236,6 +254,13 @@ void SimulatedClients::write_then_read(Route route, Key key) {
                   [this, other](const Operation&) { testbed_.connections.close(other.connection); });
     }
   });
+}
+
+void SimulatedClients::append_and_read(uint32_t client, MachineId writer, Key list) {
+  // The writer has a connection of its own, because a read waits for the writes before it.
+  write_then_read(usual_route(client + 1, writer), list);
+  for (const MachineId machine : inventory_.reachable_machines())
+    send_single(usual_route(client, machine), read_of(list));
 }
 
 void SimulatedClients::read_stale(MachineId machine, Key key) {

@@ -27,11 +27,18 @@ class SimulatedClients {
   void hold();
   void resume();
   /// Returns whether every request has been sent, and every write in a session has its result.
-  [[nodiscard]] bool is_finished() const { return next_ == requests_.size() && sessions_.is_idle(); }
+  [[nodiscard]] bool is_finished() const;
+  /// Stops the sessions' retries, because the cluster is about to be replaced.
+  void suspend_sessions();
+  /// See SessionClients::resume_after_restore().
+  void resume_sessions(uint64_t backup_began, uint64_t backup_ended);
+
+  /// Sends one round of a steady load on a list: an append at `writer`, and a read on `client`'s connection
+  /// to every server. After the append's reply, every other server is read again.
+  void append_and_read(uint32_t client, MachineId writer, Key list);
 
   /// Reads every key at one server, and waits for the replies. Returns whether all reads succeeded.
   bool read_everything(MachineId machine);
-  SessionClients& sessions() { return sessions_; }
 
  private:
   /// A connection, and the machine at its other end.
@@ -65,6 +72,7 @@ class SimulatedClients {
   const Inventory& inventory_;
   HistoryRecorder& recorder_;
   SessionClients sessions_;
+  SessionClients library_sessions_;
   std::span<const CaseStep> requests_;
   bool has_log_;
   bool has_large_values_;
