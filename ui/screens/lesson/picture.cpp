@@ -91,7 +91,8 @@ void draw_lesson_logs(Context& context, const Rect& area, LessonLook& look) {
   LogStyle style = lesson_log_style(look);
   style.coloured_badges = look.no_stage;
   style.highlighted_index = look.entry.index;
-  if (look.entry.attempt != 0) {
+  // Where votes are signed, the number of logs that hold an entry would be mistaken for its votes.
+  if (look.entry.attempt != 0 && !look.seen.byzantine.is_signed) {
     style.highlight_caption = concat(look.entry.held, " of ", look.seen.servers.size());
     style.footer = look.sizes.count;
   }
