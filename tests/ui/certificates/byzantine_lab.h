@@ -28,7 +28,14 @@ struct ByzantineLab : Shown {
     const Result<void> done = app.run()->perform(*action);
     REQUIRE_MESSAGE(done.has_value(), concat(words, ": ", done ? "" : done.error().text));
   }
-  void wait_ms(int ms) { app.run()->run_until(app.run()->now_us() + ms * TimeUs{1000}); }
+  void wait_ms(int ms) {
+    const TimeUs until_us = app.run()->now_us() + ms * TimeUs{1000};
+    // Playing pauses at every violation, and whenever a message reaches the tray.
+    for (uint64_t event = UINT64_MAX; event != app.run()->event();) {
+      event = app.run()->event();
+      app.run()->run_until(until_us);
+    }
+  }
 
   /// Returns the ID of the oldest such message that is held or in flight.
   uint64_t message(std::string_view type, ServerId from, ServerId to) {

@@ -1,6 +1,7 @@
 // What the cluster and the logs say about Byzantine runs.
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <cmath>
 #include <string>
 #include <vector>
@@ -8,6 +9,7 @@
 #include "tests/ui/certificates/byzantine_lab.h"
 #include "ui/views/cluster/client_box.h"
 #include "ui/views/cluster/gestures.h"
+#include "ui/views/logs/byzantine_marks.h"
 #include "ui/views/logs/request_colours.h"
 #include "ui/views/print/pictures.h"
 
@@ -76,6 +78,20 @@ TEST_CASE("certificates: held, withheld and forged messages say so, and a forged
   lab.show();
   CHECK_SAYS(lab.value("B's log"), "Commit: 2 of 3");
   CHECK_SAYS(lab.value("B's log"), "Bad signature: D's vote is forged.");
+}
+
+TEST_CASE("cluster: a silent traitor's withheld messages are drawn once on each link") {
+  ByzantineLab lab;
+  lab.act("byzantine A");
+  lab.act("withhold every PrePrepare A>all");
+  for (const char* write : {"propose A x=1", "propose A x=2", "propose A x=3"}) lab.act(write);
+  lab.wait_ms(30);
+  lab.show();
+  const Observation seen = lab.observe();
+  CHECK(std::count_if(seen.messages.begin(), seen.messages.end(), is_in_tray) == 9);
+  CHECK(lab.count("PrePrepare 3 x=3") == 3);
+  CHECK(lab.count("PrePrepare 1 x=1") == 0);
+  CHECK(lab.value("In view") == "the certificates for index 1");
 }
 
 TEST_CASE("certificates: the view follows the index that changed last, until the user picks one") {

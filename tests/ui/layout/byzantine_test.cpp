@@ -58,6 +58,9 @@ TEST_CASE("layout: every protocol with a twin") {
     lab.act("partition A,B|B',C,D");
     lab.wait_ms(5000);
     check_all_sizes(lab, protocol);
+    if (!lab.observe().has_ballot_election) continue;
+    lab.open_tool("Election");
+    check_all_sizes(lab, protocol + ", Election");
   }
 }
 

@@ -89,7 +89,7 @@ float certificates_height(const Observation& seen, float zoom) {
   float height = kCertificateHeader + kCertificateFooterLine + 4;
   const bool counts_only = phone() || seen.servers.size() >= kMinServersForCounts;
   for (const ServerView& server : seen.servers)
-    height += counts_only ? 28 : is_byzantine(seen, server.id) ? 38 : 50;
+    height += counts_only ? 30 : is_byzantine(seen, server.id) ? 42 : 52;
   return px(height * zoom);
 }
 

@@ -142,8 +142,8 @@ std::vector<const ArrowRecord*> sent_about(const Observation& seen, const Timeli
 }
 
 /// Says what a Byzantine server has told whom, in the earliest phase in which it has spoken.
-std::string liars_story(const Observation& seen, const std::vector<const ArrowRecord*>& sent, ServerId liar,
-                        LogIndex index) {
+std::string liars_story(const Observation& seen, const Timeline& timeline,
+                        const std::vector<const ArrowRecord*>& sent, ServerId liar, LogIndex index) {
   const std::string who = is_played(seen, liar) && !is_twin(liar) ? "You" : server_label(liar);
   const ArrowRecord* first = nullptr;
   uint8_t opening_phase = UINT8_MAX;
@@ -160,7 +160,10 @@ std::string liars_story(const Observation& seen, const std::vector<const ArrowRe
     if (group == told.end()) group = told.insert(group, {arrow->slot.request, {}});
     add_once(group->second, identity_of(arrow->to));
   }
-  const bool proposed = first->slot.phase == opening_phase && server_of(seen, liar)->role != Role::follower;
+  const bool led = std::any_of(timeline.leaders.begin(), timeline.leaders.end(), [&](const LeaderSpan& span) {
+    return identity_of(span.server) == identity_of(liar) && span.epoch.number == first->epoch.number;
+  });
+  const bool proposed = led && first->slot.phase == opening_phase;
   std::string story = concat(who, proposed ? " proposed " : concat(" sent ", first->name, " for "));
   for (size_t i = 0; i < told.size(); ++i) {
     const std::vector<ServerId>& receivers = told[i].second;
@@ -220,7 +223,7 @@ std::vector<CertificateRow> certificate_rows(const Observation& seen, const Time
       row.server = server;
       row.exempt = exempt;
       if (exempt) {
-        row.status = liars_story(seen, sent, server->id, index);
+        row.status = liars_story(seen, timeline, sent, server->id, index);
         row.note = concat("The invariants do not cover a ",
                           is_played(seen, server->id) ? "traitor" : "Byzantine server", "'s log.");
       } else if (eyes != 0 && server->id != eyes) {

@@ -94,7 +94,7 @@ std::string unlabelled_names(const std::vector<MessageView>& messages, const std
     for (const Capsule& capsule : capsules) {
       const MessageView& message = messages[capsule.message];
       if (capsule.form == CapsuleForm::heartbeat || (capsule.form == CapsuleForm::dot) != dots || is_reply(message.family) != replies) continue;
-      if (std::find(names.begin(), names.end(), type_of(message)) != names.end()) continue;
+      if (is_in_tray(message) || std::find(names.begin(), names.end(), type_of(message)) != names.end()) continue;
       names.push_back(type_of(message));
       if (dots) unlabelled += concat(unlabelled.empty() ? "" : " or ", message.name);
     }

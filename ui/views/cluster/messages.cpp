@@ -45,7 +45,7 @@ bool is_held(const Observation& observation, const MessageView& message) {
   return false;
 }
 
-/// Returns the tray's messages that are drawn: on each link the next one that waits, and the last one withheld.
+/// Returns the tray's messages that are drawn: on each link, the newest waiting and the newest withheld one.
 /// A silent traitor would otherwise fill the picture with messages that never move.
 std::vector<const MessageView*> shown_from_tray(const std::vector<MessageView>& messages) {
   std::vector<const MessageView*> shown;
@@ -56,7 +56,7 @@ std::vector<const MessageView*> shown_from_tray(const std::vector<MessageView>& 
     });
     if (alike == shown.end())
       shown.push_back(&message);
-    else if (message.tray == TrayState::withheld)
+    else
       *alike = &message;
   }
   return shown;
@@ -308,8 +308,10 @@ class MessagePlacer {
       const Capsule& capsule = capsules_[i];
       const bool current = sent_in_this_step(frame_, message_of(capsule));
       const MessageView& message = message_of(capsule);
+      const bool withheld = message.tray == TrayState::withheld;
       priority[i] = capsule.id == focus_.labelled        ? 0
                     : message.lie != LieKind::none       ? 1
+                    : withheld                           ? 5
                     : current                            ? 2
                     : message.tray == TrayState::waiting ? 3
                                                          : 4;

@@ -269,7 +269,9 @@ void add_links(StageLayout& layout) {
 /// Returns the place of the clients' box, which is empty if there is none.
 Rect client_box_in(const Rect& field, float scale, const StageMetrics& metrics) {
   if (metrics.clients.x <= 0) return {};
-  const float right = std::floor(field.max.x - 8 * scale), top = std::ceil(field.min.y + 4 * scale);
+  // In a wide field the box stays above the servers, so that its links do not run through them.
+  const float near_servers = field.middle().x + std::max(1.1f * field.height(), 2.2f * metrics.clients.x * scale);
+  const float right = std::floor(std::min(field.max.x - 8 * scale, near_servers)), top = std::ceil(field.min.y + 4 * scale);
   return {{right - std::round(metrics.clients.x * scale), top}, {right, top + std::round(metrics.clients.y * scale)}};
 }
 
@@ -336,11 +338,9 @@ StageLayout spread_layout(const Rect& room, const std::vector<ServerId>& servers
   return best;
 }
 
-/// Spreads the servers beside the clients' box if the room is wide, and otherwise around it or under it.
-StageLayout spread_beside_clients(const Rect& room, const Rect& box, const std::vector<ServerId>& servers, float scale,
+/// Spreads the servers around the clients' box, or else under it.
+StageLayout spread_around_clients(const Rect& room, const Rect& box, const std::vector<ServerId>& servers, float scale,
                                   StageMetrics metrics) {
-  const Rect beside{room.min, {box.min.x - 24 * scale, room.max.y}};
-  if (beside.width() >= 1.4f * room.height()) return spread_layout(beside, servers, scale, metrics);
   if (metrics.keep_clear.width() <= 0) {
     metrics.keep_clear = grown(box, 6 * scale);
     if (StageLayout around = spread_layout(room, servers, scale, metrics); !around.nodes.empty()) return around;
@@ -388,7 +388,7 @@ StageLayout lay_out_stage(const Rect& area, const std::vector<ServerId>& servers
   const Rect room{{field.min.x + edge, field.min.y}, {field.max.x - edge, field.max.y - edge}};
   const Rect clients = client_box_in(field, scale, metrics);
   StageLayout layout = !metrics.spreads       ? lay_out_ring(area, servers, scale, metrics.title, clients)
-                       : clients.width() > 0 ? spread_beside_clients(room, clients, servers, scale, metrics)
+                       : clients.width() > 0 ? spread_around_clients(room, clients, servers, scale, metrics)
                                              : spread_layout(room, servers, scale, metrics);
   layout.field = field;
   add_links(layout);

@@ -114,7 +114,7 @@ SymbolSet draw_focus_view(Context& context, const Rect& area, const FocusStyle& 
   const Observation& seen = context.frame.observation;
   const Rect inner{{area.min.x + px(kFocusMargin), area.min.y}, {area.max.x - px(kFocusMargin), area.max.y}};
   if (style.focus.view == StepView::certificates) {
-    const float half = std::min(area.width(), px(640 * style.zoom)) / 2;
+    const float half = std::min(area.width(), px(540 * style.zoom)) / 2;
     const Rect centred{{std::round(area.middle().x - half), area.min.y},
                        {std::round(area.middle().x + half), area.max.y}};
     return draw_certificates(context, centred, {.zoom = style.zoom, .notes = !style.hides});

@@ -9,6 +9,7 @@
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/cluster/nodes.h"
+#include "ui/views/logs/byzantine_marks.h"
 #include "ui/views/logs/chosen.h"
 #include "ui/views/logs/log_cells.h"
 #include "ui/views/logs/proposals.h"
@@ -128,15 +129,18 @@ class RegistersView {
       canvas().AddRectFilled(row.min, row.max, mix(ink.bg0, ink.accent, 0.08f), px(6));
     const float middle = std::round(row.middle().y - px(two_lines_ ? 13 : 0));
     const float rounds_middle = middle + px(two_lines_ ? 27 : 0);
+    const bool byzantine = is_byzantine(seen_, server.id);
+    if (byzantine && half_cell_ >= px(10)) draw_horns({area_.min.x + px(27), middle}, px(11));
     if (half_cell_ >= px(10))
       server_badge(&canvas(), area_.min.x + px(16), middle,
                    server_name(context_.frame.observation, server.id));
     else
-      text({area_.min.x + px(22), middle}, Font::semibold, 12, ink.text, name);
+      text({area_.min.x + px(22), middle}, Font::semibold, 12, byzantine ? ink.danger : ink.text, name);
     const Rect head{row.min, {area_.min.x + px(kRegisterCellsAt - 8), row.max.y}};
     if (hovered(head)) context_.selection.hovering = self;
     if (hot_area(context_, concat("registers ", name), head, concat("Registers on server ", name),
-                 down ? "down, showing its disk contents" : server.activity))
+                 concat(down ? "down, showing its disk contents" : server.activity,
+                        exemption_words(seen_, server.id))))
       ask(context_, cmd::SelectServer{server.id});
     for (size_t i = 0; i < keys_.size(); ++i) draw_cell(server, keys_[i], column(i), middle, down);
     float x = rounds_at_;
@@ -220,6 +224,7 @@ class RegistersView {
     if (waits) return;
     const EpochColours colours = colours_of(round, context_.frame.timeline);
     for (const ServerView& other : seen_.servers) {
+      if (is_twin(other.id)) continue;  // A quorum counts identities.
       draw_slot({x + px(kRoundSlot / 2), middle}, other.id, contains(round.answered, other.id), colours);
       x += px(kRoundSlot);
     }

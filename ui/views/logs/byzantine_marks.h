@@ -31,6 +31,11 @@ std::vector<const ServerView*> servers_in_display_order(const Observation& seen)
 /// Returns "Traitor (you)", "Byzantine" or "Byzantine twin", and an empty text for a correct server.
 const char* byzantine_label(const Observation& seen, ServerId address);
 
+/// Returns the clause that ends the description of a Byzantine server's state, and nothing for a correct one.
+inline const char* exemption_words(const Observation& seen, ServerId address) {
+  return is_byzantine(seen, address) ? "; Byzantine, so the invariants do not cover it" : "";
+}
+
 /// Draws two horns on the disc with this centre and radius. They end 1.34 radii above its centre.
 void draw_horns(ImVec2 centre, float radius);
 /// Draws a small ring with horns, for legends and for the corner of an altered message.

@@ -136,6 +136,7 @@ std::string cell_epoch_label(const LogCell& cell) {
 }
 
 std::string_view cell_command(const LogCell& cell) {
+  if (cell.content == CellContent::no_op && cell.phase != AgreementPhase::none) return "null";
   return is_typed(cell) ? std::string_view() : cell.label;
 }
 

@@ -158,8 +158,7 @@ class LogPainter {
 
     const std::string key = concat("log ", server.id);
     const std::string name = server_name(seen_, server.id) + "'s log";
-    const char* exemption =
-        is_byzantine(seen_, server.id) ? "; Byzantine, so the invariants do not cover it" : "";
+    const char* exemption = exemption_words(seen_, server.id);
     if (style_.describe) {
       context_.semantics.add(key, SemanticRole::text, name, style_.describe(server) + exemption,
                              {badge.x - grid_.badge_radius, whole.min.y}, {grid_.right(), whole.max.y});

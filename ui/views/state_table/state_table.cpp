@@ -10,6 +10,7 @@
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/legend/legend.h"
+#include "ui/views/logs/byzantine_marks.h"
 #include "ui/views/state_table/table_cell.h"
 #include "ui/views/state_table/table_layout.h"
 #include "view/lookup.h"
@@ -81,7 +82,8 @@ class StateTableView {
   void draw_row(const StateTable::Row& row, const Rect& whole, const Rect& visible) {
     const ServerView& server = *server_of(seen_, row.server);
     const std::string description =
-        concat(server_name(context_.frame.observation, server.id), "'s state: ", describe_row(row, server));
+        concat(server_name(context_.frame.observation, server.id), "'s state: ", describe_row(row, server),
+               exemption_words(seen_, server.id));
     const CanvasGroup group([&]() -> const std::string& { return description; });
     const Item self{Item::Kind::server, server.id, 0, 0};
     const bool selected = context_.selection.server == server.id;
@@ -114,18 +116,21 @@ class StateTableView {
   /// Returns "down", "paused" or the meaning of the server's crown; otherwise null.
   const char* caption_of(const ServerView& server) const {
     if (server.status != ServerStatus::up) return server.status == ServerStatus::down ? "down" : "paused";
+    if (is_byzantine(seen_, server.id)) return "exempt";
     return server.role == Role::leader ? kind_of(seen_).legend.crown : nullptr;
   }
 
   void draw_badge(const ServerView& server, ImVec2 centre) const {
     const float radius = layout_.badge_radius;
     const bool down = server.status == ServerStatus::down;
+    const bool byzantine = is_byzantine(seen_, server.id);
+    if (byzantine) draw_horns(centre, radius);
     if (down) {
       dashed_circle(canvas(), centre, radius, ink.line2, line_width(1.25f), px(4), px(3));
     } else {
       const EpochColours colours = colours_of(server.epoch, context_.frame.timeline);
       canvas().AddCircleFilled(centre, radius, colours.fill, 32);
-      canvas().AddCircle(centre, radius, colours.stroke, 32,
+      canvas().AddCircle(centre, radius, byzantine ? ink.danger : colours.stroke, 32,
                          line_width(server.role == Role::leader ? 3 : 1.25f));
     }
     text(canvas(), centre, Align::centre, Font::semibold, radius >= px(12) ? 14 : 11,
