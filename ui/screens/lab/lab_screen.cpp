@@ -25,6 +25,7 @@
 #include "ui/views/menus/menus.h"
 #include "ui/views/recording/tested_frame.h"
 #include "ui/views/script/steps.h"
+#include "ui/views/traitor/tray_model.h"
 #include "ui/views/traitor/tray_view.h"
 #include "view/lookup.h"
 
@@ -228,7 +229,7 @@ bool LabScreen::wants_wheel(ImVec2 pointer) const {
 
 bool LabScreen::draw() {
   if (live_) live_->advance(player_);
-  if (Run* run = player_.simulator()) run->pause_at_tray(true);
+  if (Run* run = player_.simulator()) run->pause_at_tray(user_empties_tray(*run));
   bool animating = player_.advance(shell_.now_s);
   animating |= debugger_.update(animating);
   const Layout layout = make_layout();

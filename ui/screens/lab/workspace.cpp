@@ -31,7 +31,8 @@ const Panel& first_panel(const Frame& frame) {
   if (frame.recording != nullptr) return panel_of(PanelId::recording);
   if (frame.run != nullptr && frame.run->beside() != nullptr && frame.lesson.empty())
     return panel_of(PanelId::metrics);
-  if (frame.run != nullptr && frame.observation.byzantine.played != 0) return panel_of(PanelId::traitor);
+  if (frame.run != nullptr && frame.observation.byzantine.played != 0 && user_empties_tray(*frame.run))
+    return panel_of(PanelId::traitor);
   return panel_of(has_script(frame) ? PanelId::script : PanelId::state);
 }
 
@@ -97,15 +98,7 @@ void Workspace::draw(Context& context, const Layout& layout, const WorkspaceCont
   if (!std::exchange(was_violated_, violated) && violated && open_panel(frame, layout).id == PanelId::state &&
       tested_run(frame) == nullptr)
     choose_panel(PanelId::invariants);
-  const uint64_t waiting = newest_waiting(frame.observation.byzantine);
-  const bool phases = shows_phases(context.timeline_view, frame.observation);
-  // Both change the height of a phone's sheet in the next frame.
-  context.animating |= layout.phone && (waiting != newest_waiting_ || phases != shows_phases_);
-  shows_phases_ = phases;
-  // Play pauses when a message reaches the tray, and the tray shows why.
-  if (std::exchange(newest_waiting_, waiting) < waiting && was_playing_ && !frame.playing)
-    show_panel(PanelId::traitor);
-  was_playing_ = frame.playing;
+  follow_tray(context, layout);
 
   // Pending is drawn after the cluster, so the cluster shows the numbers that it gave in the last frame.
   if (!shows_tool(layout) || !shows_panel(PanelId::pending)) context.selection.numbered_messages.clear();
@@ -133,6 +126,22 @@ void Workspace::draw(Context& context, const Layout& layout, const WorkspaceCont
   draw_foot(context, layout, content);
   if (has_tool) draw_more_menu(context);
   if (content.comparison != nullptr) content.comparison->draw_right_menus(context);
+}
+
+void Workspace::follow_tray(Context& context, const Layout& layout) {
+  const Frame& frame = context.frame;
+  const uint64_t waiting = newest_waiting(frame.observation.byzantine);
+  const bool phases = shows_phases(context.timeline_view, frame.observation);
+  // Both change the height of a phone's sheet in the next frame.
+  context.animating |= layout.phone && (waiting != newest_waiting_ || phases != shows_phases_);
+  shows_phases_ = phases;
+  const bool paused = std::exchange(was_playing_, frame.playing) && !frame.playing;
+  const bool arrived = std::exchange(newest_waiting_, waiting) < waiting;
+  if (arrived && frame.run != nullptr && user_empties_tray(*frame.run) &&
+      (paused || shows_panel(PanelId::script))) {
+    show_panel(PanelId::traitor);
+    context.animating = true;
+  }
 }
 
 void Workspace::draw_runs(Context& context, Layout layout, const WorkspaceContent& content) {

@@ -43,6 +43,8 @@ class Workspace {
   bool presenter_panel = false;  ///< Presenter mode has the three columns.
 
  private:
+  /// Opens the Traitor tool for a new message that has paused Play, or that the script leaves to the user.
+  void follow_tray(Context& context, const Layout& layout);
   void draw_runs(Context& context, Layout layout, const WorkspaceContent& content);
   void draw_tool(Context& context, const Layout& layout, const WorkspaceContent& content);
   void draw_foot(Context& context, const Layout& layout, const WorkspaceContent& content);

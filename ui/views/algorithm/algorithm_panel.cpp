@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "base/address.h"
 #include "base/text.h"
 #include "scenarios/run/run.h"
 #include "ui/kit/scroll.h"
@@ -225,7 +226,8 @@ float draw_handler_status(Context& context, const AlgorithmMemory& kept, const R
   const std::vector<ExecutedLine>& lines = kept.executed(run);
   const bool ran = handler_ran(lines, kept.handler);
   const bool only_elsewhere = lines.empty() && !run.code().executed_lines().empty();
-  const std::string status = ran              ? concat("on server ", server_label(lines.front().server))
+  const std::string status = ran ? concat(is_client(lines.front().server) ? "on client " : "on server ",
+                                          server_label(lines.front().server))
                              : only_elsewhere ? "shown only under Implementation"
                                               : "did not run";
   const std::string shown = ran              ? "Ran " + status

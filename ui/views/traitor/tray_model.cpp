@@ -5,6 +5,7 @@
 #include "base/address.h"
 #include "base/quantity.h"
 #include "base/text.h"
+#include "scenarios/run/run.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/view.h"
 #include "ui/views/logs/request_colours.h"
@@ -61,6 +62,18 @@ uint64_t newest_waiting(const ByzantineView& byzantine) {
   for (const TrayEntry& entry : byzantine.tray)
     if (entry.state == TrayState::waiting) newest = entry.message_id;
   return newest;
+}
+
+bool user_empties_tray(const Run& run) {
+  if (!run.journal().empty()) return true;
+  for (const ScenarioStep& step : run.scenario().steps) {
+    for (const Action& action : step.actions) {
+      const bool chooses = action.kind == ActionKind::send_held || action.kind == ActionKind::withhold ||
+                           action.kind == ActionKind::lie;
+      if (chooses && !action.standing) return false;
+    }
+  }
+  return true;
 }
 
 std::string tray_position(const Observation& seen, const TrayEntry& entry) {

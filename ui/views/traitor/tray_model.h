@@ -29,6 +29,9 @@ std::vector<TrayGroup> group_tray(const ByzantineView& byzantine);
 /// Returns the ID of the newest message that waits for the user's choice, or 0.
 uint64_t newest_waiting(const ByzantineView& byzantine);
 
+/// Returns whether the tray is the user's to empty. It is not while a script that does so runs undisturbed.
+bool user_empties_tray(const Run& run);
+
 /// Returns "view 1, index 1". A message without an index is placed by its request, if it names one.
 std::string tray_position(const Observation& seen, const TrayEntry& entry);
 /// Returns "2 to choose", "1 withheld" or "all sent".
