@@ -50,7 +50,8 @@ bool uses_tray(const ToolBox& box) {
 
 TraitorLayout lay_out_traitor_task(LessonForm form, const Rect& body) {
   if (form == LessonForm::phone) {
-    const float split = body.max.y - std::min(px(330), std::round(body.height() * 0.7f));
+    // The certificates need this much height, and the tray takes the rest.
+    const float split = body.min.y + std::min(px(140), std::round(body.height() * 0.3f));
     return {{body.min, {body.max.x, split - px(4)}}, {{body.min.x, split}, body.max}};
   }
   const float right = body.max.x - px(form == LessonForm::small ? 12 : 32);
