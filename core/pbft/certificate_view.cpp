@@ -100,8 +100,11 @@ std::vector<CertificateView> describe_certificates(const Server& server, const L
     if (!certificate.votes.empty()) certificates.push_back(std::move(certificate));
   };
   add_unless_empty(view_change_certificate(server));
-  for (LogIndex index = window.first; index < window.first + window.count; ++index) {
-    const Slot* slot = server.storage().find(index);
+  // A trace asks for the whole log, with a window of billions of indexes.
+  const Storage& storage = server.storage();
+  const LogIndex last = std::max(storage.length(), storage.high_watermark() + 2 * LogIndex{storage.window});
+  for (LogIndex index = window.first; index < window.first + window.count && index <= last; ++index) {
+    const Slot* slot = storage.find(index);
     if (slot != nullptr || !server.votes().at(index).empty())
       for (const Phase phase : {Phase::prepare, Phase::commit})
         certificates.push_back(vote_certificate(server, phase, index, slot));

@@ -124,7 +124,8 @@ TEST_SUITE("Byzantine runs") {
         CHECK_MESSAGE(!has_text(seen.event.title + seen.event.reasons, " to ."), seen.event.title,
                       seen.event.reasons);
       }
-      CHECK_FALSE(pending_items(run->world()).empty());
+      run.act({"cut A'-C"});
+      CHECK(pending_items(run->world()).back().text == "Messages from A′ to C");
       CHECK(summarize(*run).servers.size() == 5);
     }
   }

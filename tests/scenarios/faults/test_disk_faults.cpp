@@ -22,6 +22,7 @@ std::vector<std::string> log_protocols(bool with_disks_only) {
   for (const Protocol<Command>* protocol : protocols()) {
     const ProtocolTraits& traits = protocol->info().traits;
     if (is_atomic_commit(protocol->info())) continue;  // It needs every server, not a majority.
+    if (traits.signs_messages) continue;               // Its quorums are larger than a majority.
     if (traits.has_log && !traits.decides_one_value && (traits.keeps_disks || !with_disks_only))
       ids.emplace_back(protocol->info().id);
   }
