@@ -103,7 +103,7 @@ TEST_SUITE("model checker with liars") {
         after("pbft", 4, "Z5.one",
               {"byzantine A", "propose A get x", "deliver Request k1>A", "deliver PrePrepare A>B",
                "deliver PrePrepare A>C", "deliver Prepare B>C", "deliver Prepare C>B", "deliver Prepare B>A",
-               "deliver Prepare C>A", "deliver Commit B>A"});
+               "deliver Prepare C>A", "deliver Commit A>B", "deliver Commit C>B", "deliver Commit B>A"});
     const Exploration fooled = search(executed, limits(1), violation());
     REQUIRE(fooled.end == ExploreEnd::found);
     CHECK(fooled.path.size() == 3);
