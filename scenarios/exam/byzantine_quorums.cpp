@@ -117,7 +117,10 @@ void ask_about_given_quorum(const QuorumCase& sizes, Question& question) {
   question.text = concat(cluster_sentence(sizes), " Are quorums of ", sizes.quorum, " safe and live?");
   question.detail =
       "Safe: correct servers never disagree. Live: requests can commit without any traitor's vote.";
-  question.answer = std::ranges::find(question.options, true, &Option::right)->words + ".";
+  question.answer = std::find_if(question.options.begin(), question.options.end(),
+                                 [](const Option& option) { return option.right; })
+                        ->words +
+                    ".";
   question.rule = concat(overlap_sentence(sizes, safe), " The ", sizes.servers - sizes.traitors,
                          " correct servers ", live ? "can" : "cannot", " form a quorum by themselves.");
   question.at = cluster_with_traitors(sizes).moment();

@@ -33,7 +33,7 @@ std::string list_votes(const Draft& run, std::string_view type, uint64_t request
     votes.push_back(server_label(forged ? vote.slot.forged_name : vote.from) + remark);
   }
   if (votes.empty()) return concat("no ", type);
-  std::ranges::sort(votes);
+  std::sort(votes.begin(), votes.end());
   std::string list = votes.size() == 1 ? concat("a ", type, " from ") : concat(type, "s from ");
   for (size_t i = 0; i < votes.size(); ++i)
     list += concat(i == 0 ? "" : i + 1 == votes.size() ? " and " : ", ", votes[i]);
@@ -41,7 +41,8 @@ std::string list_votes(const Draft& run, std::string_view type, uint64_t request
 }
 
 std::string count_sentence(const ServerView& backup, CertificateKind kind, const char* votes) {
-  const auto certificate = std::ranges::find(backup.certificates, kind, &CertificateView::kind);
+  const auto certificate = std::find_if(backup.certificates.begin(), backup.certificates.end(),
+                                        [&](const CertificateView& one) { return one.kind == kind; });
   PAXO_ASSERT(certificate != backup.certificates.end());
   return concat("Valid ", votes, ": ", certificate->counted, ", with ", certificate->needed, " needed.");
 }
@@ -89,7 +90,10 @@ bool draw_certificate(Rng& rng, Level level, Question& question) {
   question.options = {{"Only pre-prepared", phase == AgreementPhase::pre_prepared},
                       {"Prepared, but not committed", phase == AgreementPhase::prepared},
                       {"Committed", phase == AgreementPhase::committed}};
-  question.answer = std::ranges::find(question.options, true, &Option::right)->words + ".";
+  question.answer = std::find_if(question.options.begin(), question.options.end(),
+                                 [](const Option& option) { return option.right; })
+                        ->words +
+                    ".";
   question.rule = concat(count_sentence(result, CertificateKind::prepare, "Prepares"), " ",
                          phase == AgreementPhase::pre_prepared
                              ? "A server commits only what it has prepared."

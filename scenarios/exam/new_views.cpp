@@ -112,13 +112,14 @@ bool draw_new_view(Rng& rng, Level level, Question& question) {
   deliver_view_changes(after);
   const std::vector<MessageView> sent = messages_in_flight(after);
   const auto was_sent = [&](std::string_view type, LogIndex at) {
-    return std::ranges::any_of(sent, [&](const MessageView& one) {
+    return std::any_of(sent.begin(), sent.end(), [&](const MessageView& one) {
       return type_of(one) == type && (at == 0 || one.slot.index == at);
     });
   };
   if (!was_sent("NewView", 0)) return false;
   const ServerView log = view_of_server(after, primary);
-  const auto cell = std::ranges::find(log.cells, index, &LogCell::index);
+  const auto cell = std::find_if(log.cells.begin(), log.cells.end(),
+                                 [&](const LogCell& one) { return one.index == index; });
   const bool is_free = cell == log.cells.end() || was_sent("PrePrepare", index);
   const std::string right = is_free                               ? kFreeOption
                             : cell->content == CellContent::no_op ? kNullOption

@@ -41,7 +41,8 @@ Result<void> read_identities(WordReader& words, StateClaim& claim) {
 /// Reads "Commit 2" or "Commit 2 at 1".
 Result<void> read_claimed_votes(WordReader& words, StateClaim& claim) {
   claim.text = words.take();
-  if (std::ranges::find(kCertificateNames, claim.text) == std::end(kCertificateNames))
+  if (std::find(std::begin(kCertificateNames), std::end(kCertificateNames), claim.text) ==
+      std::end(kCertificateNames))
     return fail(quote(claim.text) + " is not a certificate; use Prepare, Commit, Checkpoint or ViewChange");
   Result<void> done = read_claimed_number(words.take(), "a number of votes", claim.number);
   return done && words.take("at") ? read_claimed_number(words.take(), "a log index", claim.index) : done;

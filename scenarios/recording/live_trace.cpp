@@ -60,8 +60,10 @@ bool needs_byzantine_format(const Run& run) {
     return action.kind == ActionKind::mark_byzantine || action.kind == ActionKind::play_as;
   };
   for (const ScenarioStep& step : run.scenario().steps)
-    if (std::ranges::any_of(step.actions, marks)) return true;
-  return run.world().traits().signs_messages || std::ranges::any_of(run.journal(), marks, &JournalEntry::action);
+    if (std::any_of(step.actions.begin(), step.actions.end(), marks)) return true;
+  return run.world().traits().signs_messages ||
+         std::any_of(run.journal().begin(), run.journal().end(),
+                     [&](const JournalEntry& entry) { return marks(entry.action); });
 }
 
 }  // namespace
@@ -252,24 +254,28 @@ void LiveTraceWriter::write_messages(const Run& run, const World& world) {
     if (is_released) unsent.push_back(position);
     return is_released;
   });
-  for (; arrows_written_ < arrows.size() && arrows[arrows_written_].sent_event <= run.event(); ++arrows_written_) {
+  for (; arrows_written_ < arrows.size() && arrows[arrows_written_].sent_event <= run.event();
+       ++arrows_written_) {
     const ArrowRecord& arrow = arrows[arrows_written_];
     const bool ended = arrow.fate != MessageFate::flying && arrow.end_event <= run.event();
-    if (!ended || arrow.sent_event == run.event()) unsent.push_back(arrows_written_);  // Else it precedes the trace.
+    if (!ended || arrow.sent_event == run.event())
+      unsent.push_back(arrows_written_);  // Else it precedes the trace.
   }
   if (unsent.empty()) return;
   const std::vector<const World::Flight*> flights = world.flights();
   for (const size_t position : unsent) write_send(run, position, flights);
 }
 
-void LiveTraceWriter::write_send(const Run& run, size_t position, std::span<const World::Flight* const> flights) {
+void LiveTraceWriter::write_send(const Run& run, size_t position,
+                                 std::span<const World::Flight* const> flights) {
   const World& world = run.world();
   const ArrowRecord& arrow = run.timeline().arrows[position];
   const bool ended = arrow.fate != MessageFate::flying && arrow.end_event <= run.event();
   const auto flight = std::find_if(flights.rbegin(), flights.rend(), [&arrow](const World::Flight* one) {
     return one->info.id == arrow.message_id;
   });
-  if (arrow.tray == TrayState::waiting || arrow.tray == TrayState::withheld || (flight == flights.rend() && !ended))
+  if (arrow.tray == TrayState::waiting || arrow.tray == TrayState::withheld ||
+      (flight == flights.rend() && !ended))
     return in_tray_.push_back(position);
   MessageView message;
   if (flight != flights.rend()) message = describe(world.protocol(), (*flight)->info, (*flight)->message);

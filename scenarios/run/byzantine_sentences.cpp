@@ -40,8 +40,8 @@ StepSentences lie_sentences(const Action& action, const MessageView& message, co
 StepSentences release_sentences(const EventParts& parts) {
   if (parts.sent.empty()) return {"No message is waiting in the tray.", {"Nothing is sent."}};
   const MessageView& first = parts.sent.front();
-  const bool has_one_sender =
-      std::ranges::all_of(parts.sent, [&](const MessageView& one) { return one.from == first.from; });
+  const bool has_one_sender = std::all_of(parts.sent.begin(), parts.sent.end(),
+                                          [&](const MessageView& one) { return one.from == first.from; });
   return {has_one_sender ? concat(server_label(first.from), " sends ", spoken_messages(parts.sent), ".")
                          : concat("All ", parts.sent.size(), " waiting messages are sent."),
           {parts.sent.size() == 1 ? "The message leaves the tray unchanged."
@@ -140,7 +140,7 @@ StepSentences signing_client_sentences(const EventParts& parts, const Observatio
 void add_lie_sentences(const EventParts& parts, std::vector<std::string>& reasons) {
   const auto add = [&](const char* before, const char* after, auto is_meant) {
     std::vector<MessageView> meant;
-    std::ranges::copy_if(parts.sent, std::back_inserter(meant), is_meant);
+    std::copy_if(parts.sent.begin(), parts.sent.end(), std::back_inserter(meant), is_meant);
     if (!meant.empty())
       reasons.push_back(concat(server_label(meant.front().from), before, spoken_messages(meant), after));
   };

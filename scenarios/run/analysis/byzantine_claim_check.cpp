@@ -13,7 +13,7 @@ bool holds_certificate(const StateClaim& claim, const World& world, const World:
   if (support == nullptr) return false;
   std::vector<HeldCertificate> held;
   support->certificates(host.storage(), held);
-  return std::ranges::any_of(held, [&](const HeldCertificate& certificate) {
+  return std::any_of(held.begin(), held.end(), [&](const HeldCertificate& certificate) {
     const Command& request = certificate.request;
     return request.client == 0 ? claim.text == "null" || claim.text == "no-op"
                                : request.label() == claim.text;
@@ -48,7 +48,7 @@ bool holds_at_client(const StateClaim& claim, const World& world) {
 
 bool waits_in_tray(const StateClaim& claim, const World& world) {
   const std::vector<TrayEntry> tray = describe(world, LogWindow{1, 0}).byzantine.tray;
-  const bool found = std::ranges::any_of(tray, [&](const TrayEntry& entry) {
+  const bool found = std::any_of(tray.begin(), tray.end(), [&](const TrayEntry& entry) {
     if (entry.state != TrayState::waiting) return false;
     if (claim.text.empty()) return true;
     return type_of(entry) == claim.text &&

@@ -41,7 +41,7 @@ float EmptyLabCard::height(float width) const {
 void EmptyLabCard::choose_protocol(const std::string& id) {
   // Protocols for crash faults and for Byzantine faults have different natural sizes: 2f + 1 and 3f + 1.
   const auto sizes = usual_sizes(id);
-  if (sizes != usual_sizes(protocol_)) servers_ = std::ranges::count(sizes, kDefaultServers) > 0 ? kDefaultServers : sizes.front();
+  if (sizes != usual_sizes(protocol_)) servers_ = std::count(sizes.begin(), sizes.end(), kDefaultServers) > 0 ? kDefaultServers : sizes.front();
   protocol_ = id;
 }
 

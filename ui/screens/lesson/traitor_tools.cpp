@@ -13,7 +13,8 @@ namespace paxoscope::ui {
 namespace {
 
 uint32_t uses_left(const ToolBox& box, ToolKind kind) {
-  const auto tool = std::ranges::find(box.tools, kind, &LessonPlay::ToolLeft::kind);
+  const auto tool = std::find_if(box.tools.begin(), box.tools.end(),
+                                 [&](const LessonPlay::ToolLeft& one) { return one.kind == kind; });
   return tool == box.tools.end() ? 0 : tool->left;
 }
 
@@ -45,7 +46,9 @@ void draw_lie_budget(Context& context, const Rect& row, const LessonLook& look, 
 }  // namespace
 
 bool uses_tray(const ToolBox& box) {
-  return std::ranges::find(box.tools, ToolKind::lie, &LessonPlay::ToolLeft::kind) != box.tools.end();
+  return std::find_if(box.tools.begin(), box.tools.end(), [&](const LessonPlay::ToolLeft& one) {
+           return one.kind == ToolKind::lie;
+         }) != box.tools.end();
 }
 
 TraitorLayout lay_out_traitor_task(LessonForm form, const Rect& body) {
