@@ -43,6 +43,10 @@ void Checkpoints::try_stabilize(Context& context, LogIndex index) {
   stabilize(context, {index, own->digest, shared_list(signatures)}, own->state);
 }
 
+void Checkpoints::stabilize_if_alone(Context& context) {
+  if (context.cluster.quorum() == 1 && !unstable_.empty()) try_stabilize(context, unstable_.back().index);
+}
+
 void Checkpoints::adopt(Context& context, const CheckpointProof& proof) {
   if (const Unstable* own = find(proof.index); own != nullptr && own->digest == proof.digest)
     stabilize(context, proof, own->state);

@@ -16,6 +16,9 @@ class Checkpoints {
   void handle(Context& context, const Checkpoint& message);
   /// Makes the server's own checkpoint at `index` stable if a quorum has signed its digest.
   void try_stabilize(Context& context, LogIndex index);
+  /// With a quorum of one, makes the newest checkpoint stable. That waits for the event after take(), because
+  /// the host could not otherwise read the entry that the server has just executed.
+  void stabilize_if_alone(Context& context);
   /// Makes the server's own checkpoint stable with a verified proof from elsewhere. It does nothing if the
   /// server has no checkpoint with that index and digest.
   void adopt(Context& context, const CheckpointProof& proof);

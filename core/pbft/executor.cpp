@@ -31,7 +31,7 @@ bool Executor::execute_committed(Context& context, Checkpoints& checkpoints) {
     if (PAXO_IF(context.lines, "execute.checkpoint", index % context.cluster.checkpoint_interval == 0, "{}",
                 index)) {
       context.broadcast(checkpoints.take(context, index, *state_));
-      checkpoints.try_stabilize(context, index);
+      if (context.cluster.quorum() > 1) checkpoints.try_stabilize(context, index);
     }
   }
   return has_new_request;

@@ -50,6 +50,7 @@ void Server::restart() {
 
 void Server::handle(const Message& message) {
   const Position before = position();
+  if (message.from != context_.id) checkpoints_.stabilize_if_alone(context_);
   std::visit(
       Overloaded{
           [&](const Status& status) { retransmitter_.handle(context_, status, views_, checkpoints_); },
@@ -93,7 +94,12 @@ void Server::tick(uint32_t ticks) {
   const bool has_timed_out = view_timer_.advance(ticks);
   const bool is_status_due = status_timer_.advance(ticks);
   if (has_timed_out) time_out();
-  if (is_status_due) send_status(false);
+  if (!is_status_due) return;
+  send_status(false);
+  if (context_.cluster.quorum() > 1) return;
+  const Position before = position();
+  checkpoints_.stabilize_if_alone(context_);
+  react(before);
 }
 
 void Server::fire_view_timer() {

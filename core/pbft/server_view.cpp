@@ -1,5 +1,6 @@
 #include "pbft/server_view.h"
 
+#include <algorithm>
 #include <string>
 
 #include "base/text.h"
@@ -52,7 +53,8 @@ void describe_role(const Server& server, ServerView& view) {
   if (server.storage().is_changing_view()) {
     view.role = primary == context.id ? Role::candidate : Role::follower;
     name_role(view, primary == context.id ? RoleId::next_primary : RoleId::backup);
-    view.support = concat(server.views().count_asking(number), " of ", context.cluster.quorum(), " agree");
+    const uint32_t quorum = context.cluster.quorum();
+    view.support = concat(std::min(server.views().count_asking(number), quorum), " of ", quorum, " agree");
     view.activity = concat("Changing to view ", number, ": ", view.support);
   } else if (context.leads()) {
     view.role = Role::leader;

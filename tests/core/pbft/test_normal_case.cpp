@@ -89,8 +89,9 @@ TEST_CASE("pbft: five servers need quorums of four") {
 TEST_CASE("pbft: one to three servers work without tolerating a fault") {
   for (uint32_t servers = 1; servers <= 3; ++servers) {
     Bench bench(cluster_of(servers));
-    bench.submit(3);
-    CHECK(bench.results == 3);
+    bench.submit(14);
+    CHECK(bench.results == 14);
+    CHECK(bench.server(1).low_watermark == 12);
     CHECK(bench.violation() == "");
   }
 }
