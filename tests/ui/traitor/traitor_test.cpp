@@ -85,8 +85,11 @@ TEST_CASE("traitor: an equivocating primary cannot split the backups, and a view
   lab.play();
   lab.choose_for("Send x=1", "Commit", "B");
   for (const char* to : {"C", "D"}) lab.choose_for("Withhold", "Commit", to);
-  CHECK(lab.value("PrePrepare from A to D, view 1, index 1") == "delivered");
   CHECK(lab.value("Commit from A to C, view 1, index 1") == "held back");
+  const std::string folded = "PrePrepare from A to D, view 1, index 1";
+  CHECK(lab.find(folded) == nullptr);
+  lab.press("A's PrePrepare, view 1, index 1");
+  CHECK(lab.value(folded) == "delivered");
   lab.fall_silent();
   lab.app.run()->run_until(lab.app.run()->now_us() + 25'000);
   lab.app.run_changed();
@@ -192,7 +195,7 @@ TEST_CASE("traitor: playing more servers than the cluster tolerates brings a war
 }
 
 TEST_CASE("traitor: without signatures the tray sends and withholds, and twins can be separated") {
-  TraitorLab lab("Raft");
+  TraitorLab lab("Raft", "7 servers");
   CHECK(lab.beginning("Raft tolerates no Byzantine server") != "nothing");
   CHECK(lab.find("Phases") == nullptr);
   lab.press_all({"Time out", "Server A"});

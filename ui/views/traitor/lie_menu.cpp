@@ -121,6 +121,7 @@ LieMenu receivers_page(const Observation& seen, const TrayGroup& group, const Li
   if (everyone.actions.size() > 1) menu.rows.push_back(std::move(everyone));
   menu.rows.push_back(acting_row(concat("In every later ", first.name), {.kind = ActionKind::lie,
                                                                          .a = first.from,
+                                                                         .directed = true,
                                                                          .text = std::string(type_of(first)),
                                                                          .lie = lie,
                                                                          .standing = true}));
@@ -131,9 +132,12 @@ LieMenu receivers_page(const Observation& seen, const TrayGroup& group, const Li
 LieMenu standing_page(const Observation& seen, ServerId id) {
   LieMenu menu{concat("From now on, ", server_label(id), " will"), {}};
   const auto withhold = [&](const std::string& label, ServerId to, std::string_view type) {
-    menu.rows.push_back(acting_row(
-        label,
-        {.kind = ActionKind::withhold, .a = id, .b = to, .text = std::string(type), .standing = true}));
+    menu.rows.push_back(acting_row(label, {.kind = ActionKind::withhold,
+                                           .a = id,
+                                           .b = to,
+                                           .directed = true,
+                                           .text = std::string(type),
+                                           .standing = true}));
   };
   withhold("Send nothing at all", 0, {});
   for (const ServerView& server : seen.servers)
@@ -144,6 +148,7 @@ LieMenu standing_page(const Observation& seen, ServerId id) {
     menu.rows.push_back(acting_row("Give clients false results", {.kind = ActionKind::lie,
                                                                   .a = id,
                                                                   .b = kClientAddressBase,
+                                                                  .directed = true,
                                                                   .lie = {.kind = LieKind::wrong_reply},
                                                                   .standing = true}));
   }
