@@ -48,7 +48,7 @@ constexpr MetricDefinition kMetricDefinitions[] = {
      [](const RunMetrics& run) -> int64_t { return run.downtime_us; }},
     {"leader_changes", "Leader changes", "How often leadership moved to a different server.",
      MetricUnit::count, [](const RunMetrics& run) -> int64_t { return run.leader_changes; }},
-    {"messages_per_op", "Messages per op",
+    {"messages_per_op", "Messages/op",
      "Messages between servers for each completed operation, rounded. Heartbeats do not count.",
      MetricUnit::per_operation,
      [](const RunMetrics& run) -> int64_t {
