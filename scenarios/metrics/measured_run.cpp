@@ -4,21 +4,18 @@
 #include <utility>
 
 #include "scenarios/run/event_loop.h"
+#include "scenarios/run/portable_action.h"
 #include "world/traitors.h"
 
 namespace paxoscope {
 namespace {
 
-/// Message ids depend on the seed, so this refers to the newest message of the same type on the same link.
+/// Message ids depend on the seed, so this names the message by its type and link.
 Action with_message_named(const World& world, Action action) {
   if (action.message_id == 0) return action;
   const auto name = [&](const FlightInfo& info, const Envelope& message) {
-    if (info.id != action.message_id) return;
-    action.text = type_of(world.protocol().label(message));
-    action.a = info.from;
-    action.b = info.to;
-    action.message_id = 0;
-    action.more_messages.clear();
+    if (info.id == action.message_id)
+      action = make_portable(action, type_of(world.protocol().label(message)), info.from, info.to);
   };
   for (const World::Flight* flight : world.flights()) name(flight->info, flight->message);
   if (const Traitors* traitors = world.traitors())
@@ -86,7 +83,8 @@ bool MeasuredRun::play_scheduled_action(RunRecorder& recorder) {
   while (next_action_ < actions_.size() && actions_[next_action_].time_us < next_due_us(state_)) {
     const ScheduledAction& due = actions_[next_action_++];
     state_.world.advance_to(std::max(now_us(), due.time_us));
-    if (act_on_world(state_, due.action, recorder, EventKind::action)) return true;
+    if (act_on_world(state_, resolve_portable(state_.world, due.action), recorder, EventKind::action))
+      return true;
   }
   return false;
 }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/assert.h"
+#include "scenarios/run/portable_action.h"
 #include "scenarios/run/run.h"
 
 namespace paxoscope {
@@ -38,10 +39,7 @@ std::vector<ScheduledAction> portable_actions(Simulation& simulation) {
     if (action.message_id != 0) {
       const ArrowRecord* message = timeline.arrow(action.message_id);
       if (message == nullptr || !action.more_messages.empty()) continue;
-      action.message_id = 0;
-      action.text = type_of(*message);
-      action.a = message->from;
-      action.b = message->to;
+      action = make_portable(action, type_of(*message), message->from, message->to);
     }
     actions.push_back({std::max(entry.at_us, timeline.event_times_us[entry.after_event]), std::move(action)});
   }
@@ -134,7 +132,7 @@ void Comparison::sync_actions() {
   }
   for (size_t i = repeated_.size(); i < actions.size(); ++i) {
     right_stepper_.catch_up(actions[i].time_us);
-    (void)right_->perform(actions[i].action, actions[i].time_us);
+    (void)right_->perform(resolve_portable(right_->world(), actions[i].action), actions[i].time_us);
   }
   repeated_ = std::move(actions);
   sync_clock();

@@ -3,6 +3,7 @@
 #include "base/assert.h"
 #include "base/text.h"
 #include "protocols.h"
+#include "scenarios/run/portable_action.h"
 #include "world/initial_logs.h"
 #include "world/placement.h"
 
@@ -88,8 +89,9 @@ Result<void> Run::load_journal(std::vector<JournalEntry> journal, JournalMismatc
 std::vector<SkippedAction> Run::replay_actions_of(Run& source) {
   PAXO_ASSERT(&source != this);
   std::vector<SkippedAction> skipped;
-  for (const auto& [time_us, action] : portable_actions(source.simulation_)) {
+  for (const auto& [time_us, portable] : portable_actions(source.simulation_)) {
     stepper_.catch_up(time_us);
+    const Action action = resolve_portable(world(), portable);
     if (const auto performed = branches_.perform(action, time_us, std::max(now_us(), time_us)); !performed)
       skipped.push_back({time_us, action, performed.error().text});
   }

@@ -163,9 +163,10 @@ TEST_SUITE("Byzantine scenario files") {
   }
 
   TEST_CASE("a lab that switches to PBFT gets at least four servers") {
-    CHECK(size_for_protocol({.servers = {1, 2, 3}}, "pbft") == 4);
-    CHECK(size_for_protocol({.servers = {1, 2, 3}}, "raft") == 0);
-    CHECK(size_for_protocol({.servers = {1, 2, 3, 4, 5}}, "pbft") == 0);
+    const auto world_of = [](uint32_t servers) { return test::load(cluster_toml("raft", servers)).world; };
+    CHECK(size_for_protocol(world_of(3), "pbft") == 4);
+    CHECK(size_for_protocol(world_of(3), "raft") == 0);
+    CHECK(size_for_protocol(world_of(5), "pbft") == 0);
   }
 }
 

@@ -54,7 +54,7 @@ class StolenKeyProtocol final : public Protocol<Command>, public ByzantineSuppor
 };
 
 std::vector<Violation> violations_after_lie(const Protocol<Command>& protocol, const std::string& lie) {
-  World world(protocol, {.servers = {1, 2, 3, 4}}, {}, 1);
+  World world(protocol, test::load(cluster_toml("pbft", 4)).world, {}, 1);
   Checker checker(world);
   for (const std::string& text : {std::string("play A"), std::string("propose A x=1"),
                                   std::string("deliver Request k1>A"), "lie PrePrepare A>B " + lie}) {

@@ -197,6 +197,18 @@ TEST_SUITE("Byzantine runs") {
     CHECK(first_arrow(*compared->beside(), "PrePrepare", 4).lie == LieKind::other_request);
   }
 
+  TEST_CASE("replaying without a rule repeats the choice for the older of two similar messages") {
+    const PlayedRun run;
+    run.act({"play A", "propose A x=1", "propose A y=2", "deliver Request k1>A", "deliver Request k2>A"});
+    run.act({concat("send ", first_arrow(*run, "PrePrepare", 2).message_id)});
+    run.wait_ms(20);
+    const auto skipped = run->branch_with_rules({"Z3.digest"}, "without");
+    REQUIRE(skipped);
+    CHECK(skipped->empty());
+    CHECK(run.holds("entry B 1 x=1"));
+    CHECK(run.holds("lacks B y=2"));
+  }
+
   TEST_CASE("acting in the past gives another choice a branch of its own") {
     const PlayedRun run;
     equivocate(run);
