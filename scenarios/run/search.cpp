@@ -21,8 +21,10 @@ bool holds_at(const Expectation& claim, const Situation& situation) {
 }
 
 bool two_lead(const Situation& situation) {
-  const auto& hosts = situation.world.hosts();
-  return std::count_if(hosts.begin(), hosts.end(), [](const World::Host& host) { return host.status == ServerStatus::up && host.facts.leads; }) >= 2;
+  ServerSet leaders = 0;  // A server and its twin count as one.
+  for (const World::Host& host : situation.world.hosts())
+    if (host.status == ServerStatus::up && host.facts.leads) leaders |= server_bit(host.id);
+  return count_of(leaders) >= 2;
 }
 
 bool is_of_state(const Expectation& claim) { return claim.kind == Expectation::Kind::state; }
