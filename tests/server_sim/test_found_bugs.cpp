@@ -202,6 +202,25 @@ TEST_CASE("a server that does not number its writes does not lock itself out by 
   CHECK(serves_write(testbed, 0));
 }
 
+TEST_CASE("a join that never finished does not keep an upgraded cluster from numbering its writes") {
+  Testbed testbed({.protocol = server_protocols().front(), .seed = 1});
+  Cluster& cluster = testbed.cluster;
+  cluster.found({{.number_writes = false}, {}});
+  REQUIRE(serves_write_soon(testbed, 1));
+  const MachineId joiner = cluster.add_machine();
+  cluster.start(joiner, {.join = cluster.address(1)});
+  while (testbed.id_on(joiner) == 0 && testbed.now() < 10 * kSecond) testbed.sleep(10);
+  REQUIRE(testbed.id_on(joiner) == 3);
+  cluster.crash(joiner);
+
+  Launch launch = cluster.launch(0);
+  launch.settings.number_writes = true;
+  cluster.crash(0);
+  cluster.start(0, launch);
+  REQUIRE(serves_write_soon(testbed, 0));
+  CHECK(status_at(testbed, 0).all_upgraded);
+}
+
 // This is a limit that the manual states. A server that cannot write cannot remember where the others went.
 TEST_CASE("a server that moves last needs --peers if it could not store the others' moves") {
   Testbed testbed({.protocol = server_protocols().front(), .seed = 1});

@@ -637,7 +637,11 @@ bool Host::is_batch_in_progress(const Facts& facts) const {
 bool Host::may_number_writes() const {
   if (formats_.requires_format_2()) return true;
   const DiskFacts disk = replica_->durable().facts();
-  return formats_.may_number_writes(disk.members | disk.next | roster_.wanted());
+  ServerSet needed = disk.members | disk.next;
+  // A join whose answer was lost leaves a server that never starts, and so never announces its format.
+  for (const ServerId id : servers_in(roster_.wanted() & ~needed))
+    if (ports_.network.accepted(id)) needed |= server_bit(id);
+  return formats_.may_number_writes(needed);
 }
 
 /// The others take this server for an older one if it does not number its writes. They would refuse it after
