@@ -34,6 +34,11 @@ std::string list_votes(const Draft& run, std::string_view type, uint64_t request
   }
   if (votes.empty()) return concat("no ", type);
   std::sort(votes.begin(), votes.end());
+  for (size_t i = 0; i + 1 < votes.size(); ++i) {
+    if (votes[i] != votes[i + 1]) continue;
+    votes.erase(votes.begin() + static_cast<std::ptrdiff_t>(i));
+    votes[i] += " (twice)";
+  }
   std::string list = votes.size() == 1 ? concat("a ", type, " from ") : concat(type, "s from ");
   for (size_t i = 0; i < votes.size(); ++i)
     list += concat(i == 0 ? "" : i + 1 == votes.size() ? " and " : ", ", votes[i]);

@@ -61,8 +61,8 @@ std::vector<HeldCertificate> certificates_held_by(const Draft& run, ServerId id)
   return held;
 }
 
-std::string request_option(const Command& request) {
-  return request.client == 0 ? kNullOption : std::string(request.label());
+std::string request_name(const Command& request) {
+  return request.client == 0 ? "null" : std::string(request.label());
 }
 
 /// Returns "B: x=1 at index 1 (view 1). C: none."
@@ -71,9 +71,8 @@ std::string list_certificates(const Draft& run, ServerSet quorum) {
   for (const ServerId id : servers_in(quorum)) {
     std::string list;
     for (const HeldCertificate& held : certificates_held_by(run, id))
-      list +=
-          concat(list.empty() ? "" : ", ", held.request.client == 0 ? "null" : request_option(held.request),
-                 " at index ", held.index, " (view ", held.epoch.number, ")");
+      list += concat(list.empty() ? "" : ", ", request_name(held.request), " at index ", held.index,
+                     " (view ", held.epoch.number, ")");
     text += concat(" **", server_label(id), "**: ", list.empty() ? "none" : list, ".");
   }
   return text;
@@ -95,12 +94,15 @@ bool draw_new_view(Rng& rng, Level level, Question& question) {
   const LogIndex index = 1 + rng.below(3);
   std::set<std::string> reported;
   std::set<std::string> reported_here;
+  std::string evidence;
   LogIndex last_reported = 0;
   for (const ServerId id : servers_in(quorum)) {
     for (const HeldCertificate& held : certificates_held_by(run, id)) {
-      if (held.request.client != 0) reported.insert(request_option(held.request));
-      if (held.index == index) reported_here.insert(request_option(held.request));
+      if (held.request.client != 0) reported.insert(request_name(held.request));
       last_reported = std::max(last_reported, held.index);
+      if (held.index == index && reported_here.insert(request_name(held.request)).second)
+        evidence += concat(server_label(id), " reports ", request_name(held.request), " from view ",
+                           held.epoch.number, ". ");
     }
   }
   if (reported.empty() || reported.size() > 3) return false;
@@ -150,7 +152,7 @@ bool draw_new_view(Rng& rng, Level level, Question& question) {
       "A request with a certificate may have committed, so it must keep its index.",
       "The certificate from the highest view wins. Had the older request committed, no later view could have "
       "prepared another."};
-  question.rule = reasons[found];
+  question.rule = evidence + reasons[found];
   question.at = run.moment();
   const uint64_t last_view_change = messages_in_flight(run).back().id;
   while (run.world().flights().front()->info.id <= last_view_change && run.step()) continue;

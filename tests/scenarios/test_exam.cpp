@@ -299,7 +299,7 @@ Right certificates(const Question& question) {
   const auto lists = matches_in(question.detail, "receives (.*); and (.*)").at(0);
   const auto valid_signers = [&](const std::string& list) {
     std::set<std::string> signers = {question.detail.substr(0, 1)};
-    for (const auto& vote : matches_in(list, R"(\b([A-P])\b( \()?)"))
+    for (const auto& vote : matches_in(list, R"(\b([A-P])\b( \(for| \(bad)?)"))
       if (vote[2].empty()) signers.insert(vote[1]);
     return signers;
   };

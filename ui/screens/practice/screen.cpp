@@ -18,12 +18,12 @@ namespace {
 
 constexpr LogWindow kWindow{1, 24};
 constexpr double kPlayedPerSecondUs = 12'500, kLeastSeconds = 1, kMostSeconds = 7;
-constexpr uint32_t kElections = 1, kReads = 3, kHistories = 6, kLogs = 7;
+constexpr uint32_t kElections = 1, kReads = 3, kHistories = 6, kLogs = 7, kNewViews = 16;
 /// Precedes a result code in the memo of a named student who has not finished.
 constexpr std::string_view kUnfinishedMemo = "open:";
 
 bool is_about_sets(const exam::Question& question) { return question.kind >= 9 && question.kind <= 11; }
-/// The questions about PBFT state the certificates in their text, so they need no table of logs.
+/// The questions about PBFT state the certificates in their text, so they need no table of logs while they are open.
 bool is_about_certificates(const exam::Question& question) { return question.kind >= 14 && question.kind <= 16; }
 
 /// "Leader election", "Mixed topics, hard"
@@ -336,7 +336,9 @@ void ExamScreen::draw_question(Context& context, const Rect& view, LessonForm fo
 
   // Left what happens, right what servers hold and what can be answered; on a narrow screen below each other.
   const bool about_sets = is_about_sets(question), history = question.kind == kHistories, rows = question.several;
-  const bool table = !history && !about_sets && !is_about_certificates(question), legend = wide || (table && open);
+  if (is_about_certificates(question) && !open && question.kind != kNewViews) look.entry.index = 1;
+  const bool stated = is_about_certificates(question) && (open || question.kind != kNewViews);
+  const bool table = !history && !about_sets && !stated, legend = wide || (table && open);
   const float margin = px(phone ? 12 : 40), bottom = foot.min.y - px(legend ? 40 : 8), split = std::round(view.min.x + view.width() * 0.45f);
   const float proofs = open || question.proofs.size() < 2 ? 0 : px(44);
   Rect picture{{view.min.x + (history ? margin : 0), y + px(12)}, {split, bottom - proofs}};
