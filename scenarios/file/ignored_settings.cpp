@@ -49,6 +49,7 @@ WorldConfig without_ignored_settings(WorldConfig world, const ProtocolInfo& prot
   keep_if(supports.one_at_a_time, &WorldConfig::buffer);
   keep_if(world.reads == ReadPath::lease ? supports.lease_reads : supports.log_reads, &WorldConfig::reads);
   keep_if(world.reads == ReadPath::lease, &WorldConfig::clock_drift_permille);
+  keep_if(!traits.signs_messages, &WorldConfig::sessions);
   keep_if(supports.byzantine, &WorldConfig::byzantine);
   keep_if(traits.keeps_disks, &WorldConfig::disk);
   keep_if(has_textbook_mode(protocol), &WorldConfig::textbook);

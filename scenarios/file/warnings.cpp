@@ -24,9 +24,11 @@ namespace {
 /// Compares one side of a scenario with what its protocol supports.
 class SupportCheck {
  public:
-  SupportCheck(const Scenario& scenario, const Protocol<Command>& protocol, std::vector<std::string>& warnings)
+  SupportCheck(const Scenario& scenario, const Protocol<Command>& protocol,
+               std::vector<std::string>& warnings)
       : scenario_(scenario), world_(scenario.world), protocol_(protocol.info()), warnings_(warnings) {
-    if (const ByzantineSupport* support = protocol.byzantine()) bounds_ = support->bounds(set_of(world_.servers), world_.byzantine);
+    if (const ByzantineSupport* support = protocol.byzantine())
+      bounds_ = support->bounds(set_of(world_.servers), world_.byzantine);
   }
 
   void check_side(Side side) {
@@ -92,7 +94,8 @@ class SupportCheck {
       return;
     }
     if (protocol_.traits.signs_messages) {
-      const std::string instead = concat("its quorum size (", bounds_.quorum, " of ", servers, ") follows from 'tolerated' in [byzantine]");
+      const std::string instead = concat("its quorum size (", bounds_.quorum, " of ", servers,
+                                         ") follows from 'tolerated' in [byzantine]");
       ignores(world_.read_quorum != 0 && world_.read_quorum != bounds_.quorum, "read_quorum", instead);
       ignores(world_.write_quorum != 0 && world_.write_quorum != bounds_.quorum, "write_quorum", instead);
       return;
@@ -132,26 +135,32 @@ class SupportCheck {
     }
     const size_t servers = world_.servers.size();
     if (servers < 3 * bounds_.tolerated + 1)
-      warn(concat(protocol_.id, " needs ", 3 * bounds_.tolerated + 1, " servers to tolerate ", quantity(bounds_.tolerated, "Byzantine server"),
-                  ", but this cluster has ", servers, ", so progress is not guaranteed"));
+      warn(concat(protocol_.id, " needs ", 3 * bounds_.tolerated + 1, " servers to tolerate ",
+                  quantity(bounds_.tolerated, "Byzantine server"), ", but this cluster has ", servers,
+                  ", so progress is not guaranteed"));
     if (bounds_.replies <= bounds_.tolerated)
-      warn(concat("a client accepts a result after ", quantity(bounds_.replies, "reply", "replies"), ", but needs f + 1 = ",
-                  bounds_.tolerated + 1, " to know that a correct server computed it"));
+      warn(concat("a client accepts a result after ", quantity(bounds_.replies, "reply", "replies"),
+                  ", but needs f + 1 = ", bounds_.tolerated + 1,
+                  " to know that a correct server computed it"));
   }
 
   void check_marked_servers() {
     if (count_of(marked_) <= bounds_.tolerated) return;
-    const std::string marks = concat("the script marks ", labels_of(marked_), " as Byzantine, but ", protocol_.id, " tolerates ");
-    warn(concat(marks, protocol_.traits.signs_messages ? concat("only ", bounds_.tolerated, " of ", world_.servers.size(), " servers")
-                                                       : "no Byzantine faults",
+    const std::string marks =
+        concat("the script marks ", labels_of(marked_), " as Byzantine, but ", protocol_.id, " tolerates ");
+    warn(concat(marks,
+                protocol_.traits.signs_messages
+                    ? concat("only ", bounds_.tolerated, " of ", world_.servers.size(), " servers")
+                    : "no Byzantine faults",
                 ", so safety is not guaranteed"));
   }
 
   void check_election() {
     const SupportedOptions& supports = protocol_.supports;
     const bool rotates = protocol_.traits.signs_messages && protocol_.traits.rotates_leaders;
-    ignores(world_.first_leader != 0 && !supports.first_leader && !(rotates && world_.first_leader == world_.servers.front()), "first_leader",
-            rotates ? "its first server is always the first primary" : "it has no leader");
+    ignores(world_.first_leader != 0 && !supports.first_leader &&
+                !(rotates && world_.first_leader == world_.servers.front()),
+            "first_leader", rotates ? "its first server is always the first primary" : "it has no leader");
     ignores(supports.priorities && first_leader_is_outranked(world_), "first_leader",
             "'priorities' favours another server");
     ignores(world_.election_timeout_us != defaults_.election_timeout_us && !supports.election_timeout,
@@ -185,6 +194,8 @@ class SupportCheck {
     ignores(!world_.resubmit && !supports.resubmit, "resubmit", "it has no shadow log to resubmit from");
     ignores(world_.buffer && !supports.one_at_a_time, "buffer",
             "only a register's coordinator queues requests");
+    ignores(!world_.sessions && protocol_.traits.signs_messages, "sessions",
+            "its servers always answer a repeated request from the saved reply");
     const bool leases = world_.reads == ReadPath::lease;
     ignores(leases && !supports.lease_reads, "reads", "leases require Raft with CheckQuorum");
     ignores(world_.reads == ReadPath::log && !supports.log_reads, "reads",
@@ -266,8 +277,11 @@ class SupportCheck {
             "it never reads the time of day; use 'rate' for clock drift");
     ignores(action.slows_kind() && lacks_message(action.text), text,
             concat("it sends no ", quote(action.text)));
-    if (action.kind == ActionKind::mark_byzantine || (action.kind == ActionKind::play_as && action.amount != 0)) marked_ |= server_bit(action.a);
-    ignores(action.standing && !action.text.empty() && lacks_message(action.text), text, concat("it sends no ", quote(action.text)));
+    if (action.kind == ActionKind::mark_byzantine ||
+        (action.kind == ActionKind::play_as && action.amount != 0))
+      marked_ |= server_bit(action.a);
+    ignores(action.standing && !action.text.empty() && lacks_message(action.text), text,
+            concat("it sends no ", quote(action.text)));
     if (contains(marked_, action.a)) return;  // A Byzantine server may forget anything.
     if (action.kind != ActionKind::wipe || !protocol_.traits.keeps_disks) return;
     const std::string server = action_text::letter(action.a);

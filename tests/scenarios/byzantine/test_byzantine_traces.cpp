@@ -39,6 +39,7 @@ TEST_SUITE("Byzantine traces") {
     CHECK(trace_tests::verdict_of(*recording, "decided-agree").outcome == TraceVerdict::Outcome::holds);
     CHECK(trace_tests::verdict_of(*recording, "linearizable").outcome == TraceVerdict::Outcome::holds);
     REQUIRE(recording->last_event() == run->event());
+    uint64_t compared = 0;
     for (uint64_t event = 0; event <= recording->last_event(); event += 3) {
       CAPTURE(event);
       run->seek(event);
@@ -48,9 +49,16 @@ TEST_SUITE("Byzantine traces") {
       REQUIRE(recorded.servers.size() == simulated.servers.size());
       for (const ServerView& server : simulated.servers)
         CHECK(server_of(recorded, server.id)->decided_index == server.decided_index);
+      // A recording cannot know how long a message travels that is still in flight at its end.
       const auto has_left = [](const MessageView& message) { return message.tray == TrayState::sent; };
+      const auto never_ends = [&](const MessageView& message) {
+        return has_left(message) && run->timeline().arrow(message.id)->fate == MessageFate::flying;
+      };
+      if (std::ranges::any_of(simulated.messages, never_ends)) continue;
       CHECK(std::ssize(recorded.messages) == std::ranges::count_if(simulated.messages, has_left));
+      ++compared;
     }
+    CHECK(compared >= 20);
   }
 
   TEST_CASE("a recording finds the disagreement between correct servers that a twin causes in Raft") {
