@@ -54,12 +54,17 @@ float lay_out_certificate_rows(CertificateLayout& layout, const std::vector<Cert
   return correct_row;
 }
 
+/// Room for this many signers is kept from the start, so that the columns stay in place when votes arrive.
+size_t usual_quorum(size_t servers) {
+  return servers == 0 ? 0 : servers - (servers - 1) / 3;
+}
+
 /// The widths that the certificates of all rows need.
 struct CertificateWidths {
   CertificateWidths(const std::vector<CertificateRow>& rows, size_t servers, float zoom)
       : name(text_width(Font::regular, 13 * zoom, "Prepare")),
         count(text_width(Font::semibold, 13 * zoom, "0 of 0 for x=0")),
-        slots(static_cast<float>(servers - (servers - std::min<size_t>(servers, 1)) / 3)) {
+        slots(static_cast<float>(usual_quorum(servers))) {
     for (const CertificateRow& row : rows) {
       for (const CertificateLine& line : row.lines) {
         name = std::max(name, text_width(Font::regular, 13 * zoom, line.certificate.name));

@@ -280,6 +280,8 @@ std::vector<LegendItem> legend_items(const SymbolSet& symbols, const Frame& fram
     if (!symbols.has(symbol) || (brief && symbol == Symbol::decided_line)) continue;
     if (symbol == Symbol::leader && !kind_has_symbol(symbol, frame.observation)) continue;
     if (symbol == Symbol::epochs && RequestColours(frame.observation, frame.timeline).competing()) continue;
+    // With signatures nearly all messages are filled, and the room is needed for the phases of an entry.
+    if (symbol == Symbol::request && frame.observation.byzantine.is_signed) continue;
     LegendItem item = legend_item(symbol, frame);
     if (symbol == Symbol::epochs &&
         (item.width <= 0 || item.width > kMaxEpochsWidth || (brief && items.size() >= 3)))
