@@ -24,7 +24,8 @@ std::vector<AddedInvariants::Failure> AddedInvariants::check(const World& world)
   CheckedServer servers[kMaxServers];
   size_t count = 0;
   for (const World::Host& host : world.hosts())
-    if (!contains(world.marked(), host.id)) servers[count++] = {host.id, host.server ? &*host.server : nullptr, &world.disk_of(host)};
+    if (!contains(world.marked(), host.id))
+      servers[count++] = {host.id, host.server ? &*host.server : nullptr, &world.disk_of(host)};
   std::vector<Failure> failures;
   for (State& state : states_) {
     if (state.failed) continue;

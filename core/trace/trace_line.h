@@ -57,10 +57,9 @@ enum class OperationType : uint8_t { get, put, del, append, cas, none, other };
 
 // The names in a trace, in the order of the enumerators.
 inline constexpr std::string_view kLineKindNames[] = {
-    "start",  "stop",    "resume",    "state", "send", "receive", "drop",      "link",
-    "write",  "durable", "timer",     "step",  "ask",  "answer",  "note",      "gap",
-    "action", "event",   "late_send", "print", "hold", "story",   "violation", "passed",
-    "byzantine"};
+    "start",     "stop",  "resume", "state", "send",      "receive", "drop",     "link",   "write",
+    "durable",   "timer", "step",   "ask",   "answer",    "note",    "gap",      "action", "event",
+    "late_send", "print", "hold",   "story", "violation", "passed",  "byzantine"};
 static_assert(std::size(kLineKindNames) == static_cast<size_t>(LineKind::other));
 inline constexpr std::string_view kStopReasonNames[] = {"crash", "exit", "pause", "unreachable"};
 inline constexpr std::string_view kFailureTypeNames[] = {"violation", "crash", "hang",

@@ -1,6 +1,7 @@
 #include "scenarios/recording/live_trace.h"
 
 #include <algorithm>
+#include <iterator>
 
 #include "base/text.h"
 #include "trace/events.h"
@@ -249,11 +250,13 @@ void LiveTraceWriter::add_changed_entries(const ServerView& view, LogIndex first
 void LiveTraceWriter::write_messages(const Run& run, const World& world) {
   const std::vector<ArrowRecord>& arrows = run.timeline().arrows;
   std::vector<size_t> unsent;
-  std::erase_if(in_tray_, [&](size_t position) {
-    const bool is_released = arrows[position].released_event == run.event();
-    if (is_released) unsent.push_back(position);
-    return is_released;
-  });
+  const auto is_released = [&](size_t position) { return arrows[position].released_event == run.event(); };
+  // Only an action releases a message, and a standing lie may have withheld thousands.
+  if (const EventKind kind = run.timeline().origins[run.event()].kind;
+      kind == EventKind::action || kind == EventKind::script) {
+    std::copy_if(in_tray_.begin(), in_tray_.end(), std::back_inserter(unsent), is_released);
+    std::erase_if(in_tray_, is_released);
+  }
   for (; arrows_written_ < arrows.size() && arrows[arrows_written_].sent_event <= run.event();
        ++arrows_written_) {
     const ArrowRecord& arrow = arrows[arrows_written_];

@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "base/address.h"
 #include "base/text.h"
 #include "view/message_text.h"
 
@@ -20,6 +21,7 @@ ReplyKind reported_reply_kind(const ArrowRecord& arrow) {
   if (has_type_among(arrow, {"Abort", "DoViewChange"})) return ReplyKind::none;
   if (has_type_among(arrow, {"Heartbeat reply", "Query reply", "Recovery reply", "Report", "InDoubt"}))
     return ReplyKind::neutral;
+  if (is_client(arrow.to)) return ReplyKind::neutral;  // It only carries a result.
   // In textbook Raft, an empty AppendEntries is the heartbeat.
   if (arrow.family == MessageFamily::heartbeat && has_type_among(arrow, {"AppendEntries reply"}))
     return ReplyKind::neutral;

@@ -87,12 +87,18 @@ uint64_t cause_of_restarted_timer(const Timeline& timeline, const EventParts& pa
 
 void mark_new_votes(ServerView& server, const ServerView& old) {
   for (CertificateView& certificate : server.certificates) {
-    const auto was = std::find_if(old.certificates.begin(), old.certificates.end(), [&](const CertificateView& one) {
-      return one.kind == certificate.kind && one.index == certificate.index && one.epoch == certificate.epoch;
-    });
+    const auto was =
+        std::find_if(old.certificates.begin(), old.certificates.end(), [&](const CertificateView& one) {
+          return one.kind == certificate.kind && one.index == certificate.index &&
+                 one.epoch == certificate.epoch;
+        });
     for (VoteView& vote : certificate.votes) {
-      const auto is_same = [&](const VoteView& one) { return one.signer == vote.signer && one.request == vote.request; };
-      const auto count = [&](const CertificateView& in) { return std::count_if(in.votes.begin(), in.votes.end(), is_same); };
+      const auto is_same = [&](const VoteView& one) {
+        return one.signer == vote.signer && one.request == vote.request;
+      };
+      const auto count = [&](const CertificateView& in) {
+        return std::count_if(in.votes.begin(), in.votes.end(), is_same);
+      };
       // Votes are listed in order of arrival, so of several equal ones it is the last that are new.
       const auto earlier = std::count_if(certificate.votes.data(), &vote, is_same);
       vote.changed = was == old.certificates.end() || earlier >= count(*was);

@@ -130,7 +130,8 @@ TEST_SUITE("message text") {
           REQUIRE(arrow != nullptr);
           CHECK(brief_text(*arrow) == message.brief);
           CHECK(arrow->traits == message.traits);
-          ArrowRecord reported{.family = arrow->family, .name = arrow->name, .epoch = arrow->epoch};
+          ArrowRecord reported{
+              .to = arrow->to, .family = arrow->family, .name = arrow->name, .epoch = arrow->epoch};
           traces::complete_reported_arrow(reported, protocol.info().words);
           CHECK(reported.traits.reply == message.traits.reply);
         }

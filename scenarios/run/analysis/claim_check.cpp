@@ -183,17 +183,22 @@ bool leader_has_index(const World& world, ServerId follower, const StateClaim& c
 bool has_entry_at(const World::Host& host, const StateClaim& claim) {
   ServerView view;
   host.storage().describe({claim.index, 1}, view);
-  return !view.cells.empty() && view.cells.front().index == claim.index && names_entry(claim.text, view.cells.front());
+  return !view.cells.empty() && view.cells.front().index == claim.index &&
+         names_entry(claim.text, view.cells.front());
 }
 
 bool is_prepared(const World& world, const World::Host& host, const StateClaim& claim) {
   const ServerView view = view_of(host);
-  const auto has_come_far = [&](const LogCell& cell) { return names_entry(claim.text, cell) && cell.phase >= AgreementPhase::prepared; };
-  return std::any_of(view.cells.begin(), view.cells.end(), has_come_far) || holds_certificate(claim, world, host);
+  const auto has_come_far = [&](const LogCell& cell) {
+    return names_entry(claim.text, cell) && cell.phase >= AgreementPhase::prepared;
+  };
+  return std::any_of(view.cells.begin(), view.cells.end(), has_come_far) ||
+         holds_certificate(claim, world, host);
 }
 
 /// Decides the claim as if it had no "not".
-bool holds_as_stated(const StateClaim& claim, const World& world, const ChosenLog& chosen, const Progress& progress) {
+bool holds_as_stated(const StateClaim& claim, const World& world, const ChosenLog& chosen,
+                     const Progress& progress) {
   const InstanceSet named{claim.servers, claim.twins};
   const auto each = [&](auto&& is) {
     for (const ServerId server : servers_in(claim.twins))
@@ -205,7 +210,8 @@ bool holds_as_stated(const StateClaim& claim, const World& world, const ChosenLo
   // Without a list, this asks the correct servers.
   const auto any = [&](auto&& is) {
     for (const World::Host& host : world.hosts())
-      if ((named == InstanceSet{} ? !contains(world.marked(), host.id) : named.has(host.id)) && is(host)) return true;
+      if ((named == InstanceSet{} ? !contains(world.marked(), host.id) : named.has(host.id)) && is(host))
+        return true;
     return false;
   };
   switch (claim.kind) {

@@ -159,8 +159,10 @@ bool entries_differ(const LogCell& one, const LogCell& other) {
 }
 
 void mark_overwritten_entries(Observation& seen, bool violated) {
-  // A Byzantine leader's log, or that of a primary, which does not overwrite logs, says nothing of what will remain.
-  if (!violated || seen.byzantine.marked != 0 || seen.byzantine.is_signed) return mark_conflicts_with_decided(seen);
+  // A Byzantine leader's log, or that of a primary, which does not overwrite logs, says nothing of what will
+  // remain.
+  if (!violated || seen.byzantine.marked != 0 || seen.byzantine.is_signed)
+    return mark_conflicts_with_decided(seen);
   if (const ServerView* leader = established_leader(seen)) mark_conflicts_with_leader(seen, *leader);
 }
 

@@ -103,7 +103,10 @@ TEST_SUITE("simulated traces") {
         const auto recording = open_traces({text});
         REQUIRE(recording->last_event() == run->event());
         const std::vector<ArrowRecord>& arrows = run->timeline().arrows;
-        const auto to_another = [](const ArrowRecord& arrow) { return arrow.from != arrow.to; };
+        // A message that a liar withholds is never sent.
+        const auto to_another = [](const ArrowRecord& arrow) {
+          return arrow.from != arrow.to && arrow.tray == TrayState::sent;
+        };
         CHECK(std::ssize(recording->timeline().arrows) ==
               std::count_if(arrows.begin(), arrows.end(), to_another));
         for (uint64_t event = expected.size(); event-- > 0;) {
