@@ -96,6 +96,8 @@ class ByzantineDrawer {
     while (count_of(liars_) < count)
       liars_ |= server_bit(chance(500) ? static_cast<ServerId>(1 + rng_.below(2)) : any_server());
     mark_liars(liars_, drawn_);
+    // Three servers tolerate no liar, so a failure there would say little about the protocol.
+    if (options_.signs_messages) drawn_.min_servers = 4;
     drawn_.liveness = options_.signs_messages && count <= tolerated();
     return {};
   }
@@ -214,7 +216,7 @@ std::vector<SwarmCase> smaller_byzantine_clusters(const SwarmCase& drawn) {
   const ServerSet liars = liars_of(drawn);
   const uint32_t excess = count_of(liars) - std::min(count_of(liars), tolerated_liars(servers));
   std::vector<SwarmCase> variants;
-  for (uint32_t fewer = 3; fewer < servers; ++fewer) {
+  for (uint32_t fewer = drawn.min_servers; fewer < servers; ++fewer) {
     const uint32_t count = std::min({count_of(liars), tolerated_liars(fewer) + excess, fewer - 1});
     const ServerSet first_servers = (ServerSet{1} << count) - 1;
     const ServerSet remaining = liars & ((ServerSet{1} << fewer) - 1);

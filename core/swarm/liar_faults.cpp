@@ -30,7 +30,7 @@ class LiarFaultMaker {
     const ServerId instance = any_instance();
     Action action =
         server_action(lie.kind == LieKind::none ? ActionKind::withhold : ActionKind::lie, instance);
-    action.standing = true;
+    action.standing = action.directed = true;
     action.lie = lie;
     // Most kinds of lie apply to few types of message, so most lies name no type.
     const auto types = world_.protocol().info().message_names;

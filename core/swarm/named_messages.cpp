@@ -25,6 +25,7 @@ Action with_named_message(const World& world, const Action& action) {
   result.text = type;
   result.a = info.from;
   result.b = info.to;
+  result.directed = true;
   return result;
 }
 

@@ -106,6 +106,7 @@ struct SwarmCase {
   bool stop_removed = false;  ///< a removed server that may stop (C5) stops for good
   uint32_t trim_permille = 300;  ///< of the times that all cut their logs short: without a snapshot
   bool byzantine = false;        ///< It was drawn by draw_byzantine_case().
+  uint32_t min_servers = 3;      ///< Shrinking a Byzantine case keeps at least this many.
   bool names_messages = false;   ///< SwarmResult::actions names messages by type and link where it can.
 };
 

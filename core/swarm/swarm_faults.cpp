@@ -98,7 +98,7 @@ class FaultMaker {
     if (count() < 2) return false;
     a = some_server();
     do b = any_server();
-    while (b == a);
+    while (identity_of(b) == identity_of(a));
     if (rng_.chance_permille(500)) std::swap(a, b);
     return true;
   }
@@ -141,7 +141,7 @@ class FaultMaker {
     const TimeUs over = a_while() / 2;
     for (const auto& a : world_.hosts())
       for (const auto& b : world_.hosts()) {
-        if (a.id >= b.id) continue;
+        if (a.id >= b.id || identity_of(b.id) == a.id) continue;
         add(0, link_action(ActionKind::set_latency, a.id, b.id, false, high));
         add(over, link_action(ActionKind::set_latency, a.id, b.id, false, latency_us()));
       }

@@ -166,6 +166,32 @@ TEST_SUITE("Byzantine swarm") {
     CHECK_FALSE(play_case(pbft(), replay, {}).failure.has_value());
   }
 
+  TEST_CASE("every action of a run with liars can be written down and played again") {
+    for (const char* id : {"pbft", "raft", "register"}) {
+      const Protocol<Command>& protocol = *find_protocol(id);
+      DrawOptions options = draw_options(protocol.info());
+      options.liars = LiarCount{.number = 1};
+      for (uint64_t seed = 1; seed <= effort(500, 40, 40); ++seed) {
+        INFO(std::string(id), ", seed ", seed);
+        SwarmCase drawn = *draw_case(seed, "default", options);
+        drawn.names_messages = seed % 2 == 0;
+        const SwarmResult original = play_case(protocol, drawn, {});
+        drawn.faults.clear();
+        drawn.script.clear();
+        drawn.liveness = false;
+        drawn.faults_end_us = original.simulated_us;
+        for (const auto& [at_us, action] : original.actions) {
+          const Result<Action> read = parse_action(format_action(action));
+          REQUIRE_MESSAGE(read.has_value(), format_action(action));
+          drawn.script.push_back({at_us, *read});
+        }
+        const SwarmResult replayed = play_case(protocol, drawn, {});
+        CHECK(replayed.actions.size() == original.actions.size());
+        CHECK(replayed.decided == original.decided);
+      }
+    }
+  }
+
   TEST_CASE("a seed is the same run when every step is explained") {
     for (const uint64_t seed : {1, 2, 3}) {
       const SwarmCase drawn = pbft_case(seed);
