@@ -180,10 +180,10 @@ TEST_SUITE("Byzantine swarm") {
         drawn.script.clear();
         drawn.liveness = false;
         drawn.faults_end_us = original.simulated_us;
-        for (const auto& [at_us, action] : original.actions) {
-          const Result<Action> read = parse_action(format_action(action));
-          REQUIRE_MESSAGE(read.has_value(), format_action(action));
-          drawn.script.push_back({at_us, *read});
+        for (const TimedAction& timed : original.actions) {
+          const Result<Action> read = parse_action(format_action(timed.action));
+          REQUIRE_MESSAGE(read.has_value(), format_action(timed.action));
+          drawn.script.push_back({timed.at_us, *read});
         }
         const SwarmResult replayed = play_case(protocol, drawn, {});
         CHECK(replayed.actions.size() == original.actions.size());
