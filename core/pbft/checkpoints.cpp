@@ -36,7 +36,7 @@ void Checkpoints::try_stabilize(Context& context, LogIndex index) {
     return;
   std::vector<Signature> signatures;
   for (const Checkpoint& vote : votes_)
-    if (vote.index == index && vote.digest == own->digest) signatures.push_back(vote.signature);
+    if (vote.index == index && vote.digest == own->digest) insert_by_signer(signatures, vote.signature);
   if (falls_short(context.lines, "checkpoint.short", static_cast<uint32_t>(signatures.size()),
                   context.cluster.bounds.quorum, context.cluster.quorum(), index))
     return;

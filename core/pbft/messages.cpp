@@ -109,6 +109,12 @@ const Signature& signature_of(const Body& body) {
   return std::visit([](const auto& message) -> const Signature& { return message.signature; }, body);
 }
 
+void insert_by_signer(std::vector<Signature>& signatures, const Signature& signature) {
+  auto position = signatures.begin();
+  while (position != signatures.end() && position->signer() < signature.signer()) ++position;
+  signatures.insert(position, signature);
+}
+
 void collect_signatures(const Body& body, std::vector<Signature>& out) {
   out.push_back(signature_of(body));
   std::visit(NestedSignatures{out}, body);

@@ -150,6 +150,9 @@ const Signature& signature_of(const Body& body);
 /// Adds every signature in the message to `out`, including those in its proofs.
 void collect_signatures(const Body& body, std::vector<Signature>& out);
 
+/// Keeps the signatures of a proof ascending by signer, so that it does not depend on their order of arrival.
+void insert_by_signer(std::vector<Signature>& signatures, const Signature& signature);
+
 /// Returns an immutable list that copies share.
 template <class T>
 Entries<T> shared_list(const std::vector<T>& items) {

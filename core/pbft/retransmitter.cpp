@@ -97,10 +97,9 @@ void Retransmitter::repeat_votes(Context& context, const Status& status, const P
 }
 
 void Retransmitter::add_to(Hasher& hasher) const {
-  // These values decide only when a message is repeated.
   for (const Progress& progress : at_previous_status_)
-    hasher.add_clock(hash_of(progress.view, progress.entered, progress.low_watermark, progress.executed,
-                             progress.last_index));
+    hasher.add(progress.view, progress.entered, progress.low_watermark, progress.executed,
+               progress.last_index);
 }
 
 }  // namespace paxoscope::pbft

@@ -68,7 +68,8 @@ uint32_t VoteLog::tally(Phase phase, const PrePrepare& proposal, bool any_reques
       continue;
     signers |= server_bit(signature.signer());
     count += logged.copies;
-    if (signatures != nullptr) signatures->insert(signatures->end(), logged.copies, signature);
+    for (uint8_t copy = 0; signatures != nullptr && copy < logged.copies; ++copy)
+      insert_by_signer(*signatures, signature);
   }
   return count;
 }
@@ -84,11 +85,16 @@ void VoteLog::drop_views_below(View view) {
 }
 
 void VoteLog::add_to(Hasher& hasher) const {
-  // A sum does not depend on the order of arrival, so the model checker sees fewer different states.
+  // Only the order among one source's votes affects the server. Leaving out the rest of the order lets the
+  // model checker see fewer different states.
   uint64_t sum = 0;
   for (const IndexVotes& bucket : indexes_)
-    for (const LoggedVote& logged : bucket.votes)
-      sum += hash_of(logged.vote.signature, logged.defect, logged.copies);
+    for (auto logged = bucket.votes.begin(); logged != bucket.votes.end(); ++logged) {
+      const auto earlier = std::count_if(bucket.votes.begin(), logged, [&](const LoggedVote& other) {
+        return has_same_source(*logged, other);
+      });
+      sum += hash_of(logged->vote.signature, logged->defect, logged->copies, earlier);
+    }
   hasher.add(sum);
 }
 
