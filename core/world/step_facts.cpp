@@ -209,11 +209,11 @@ struct FactDefinition {
   StepFact (*compute)(const StepRecord& step, FactArguments arguments);
 };
 
-// These facts also exist in a step of a signing client.
-constexpr FactDefinition kParticipantFacts[] = {
-    // The server or client at which the step happened, and the message or request that reached it.
+// "old" means before the step. Indexes refer to the log of the step's own server unless one is given.
+constexpr FactDefinition kStepFacts[] = {
+    // The server at which the step happened, and the message or request that reached it.
     {"s", 0,
-     [](const StepRecord& step, FactArguments) -> StepFact { return server_value(step.after.actor()); }},
+     [](const StepRecord& step, FactArguments) -> StepFact { return server_value(step.after.touched()); }},
     {"from", 0,
      [](const StepRecord& step, FactArguments) {
        return step.arrived != nullptr ? server_value(step.arrived->from) : StepFact();
@@ -236,16 +236,6 @@ constexpr FactDefinition kParticipantFacts[] = {
        return step.sent.empty() ? StepFact() : text_value(spoken_messages(step.sent));
      }},
     {"receivers", 0, receivers},
-    {"owner", 1,
-     [](const StepRecord&, FactArguments epoch) -> StepFact { return server_value(epoch[0].epoch.owner); }},
-    {"size", 1,
-     [](const StepRecord&, FactArguments set) -> StepFact {
-       return count_value(static_cast<int64_t>(set[0].servers.size()));
-     }},
-};
-
-// "old" means before the step. Indexes refer to the log of the step's own server unless one is given.
-constexpr FactDefinition kServerFacts[] = {
     // Whether a disk write is in progress.
     {"writing", 0,
      [](const StepRecord& step, FactArguments) -> StepFact {
@@ -258,9 +248,15 @@ constexpr FactDefinition kServerFacts[] = {
        return epoch_value(epoch_at(host_after(step)));
      }},
     {"new epoch", 0, new_epoch},
+    {"owner", 1,
+     [](const StepRecord&, FactArguments epoch) -> StepFact { return server_value(epoch[0].epoch.owner); }},
     {"was leader", 0,
      [](const StepRecord& step, FactArguments) -> StepFact {
        return boolean_value(host_before(step).server && host_before(step).facts.leads);
+     }},
+    {"size", 1,
+     [](const StepRecord&, FactArguments set) -> StepFact {
+       return count_value(static_cast<int64_t>(set[0].servers.size()));
      }},
 
     {"length", 0,
@@ -348,32 +344,30 @@ constexpr FactDefinition kServerFacts[] = {
     {"cancelled index", 0, cancelled_index},
 };
 
-const FactDefinition* find_fact(std::string_view name, size_t arguments, bool at_server) {
-  for (const FactDefinition& fact : kParticipantFacts)
+const FactDefinition* find_fact(std::string_view name, size_t arguments) {
+  for (const FactDefinition& fact : kStepFacts)
     if (fact.name == name && fact.arguments == arguments) return &fact;
-  for (const FactDefinition& fact : kServerFacts)
-    if (at_server && fact.name == name && fact.arguments == arguments) return &fact;
   return nullptr;
 }
 
 }  // namespace
 
 StepFacts::StepFacts(const StepRecord& step) : step_(step) {
-  PAXO_ASSERT(step.after.has_participant(step.after.actor()));
+  PAXO_ASSERT(step.after.host(step.after.touched()) != nullptr);
 }
 
 std::optional<FieldValue> StepFacts::value(std::string_view name,
                                            std::span<const FieldValue> arguments) const {
-  const FactDefinition* fact = find_fact(name, arguments.size(), step_.after.touched() != 0);
+  const FactDefinition* fact = find_fact(name, arguments.size());
   return fact != nullptr ? fact->compute(step_, arguments) : std::nullopt;
 }
 
 bool StepFacts::exists(std::string_view name, size_t arguments) {
-  return find_fact(name, arguments, true) != nullptr;
+  return find_fact(name, arguments) != nullptr;
 }
 
 FieldValue StepFacts::in_own_configuration(const FieldValue& operand) const {
-  if (operand.kind != FieldKind::epoch || !operand.epoch || step_.after.touched() == 0) return operand;
+  if (operand.kind != FieldKind::epoch || !operand.epoch) return operand;
   Epoch ballot = operand.epoch;
   ballot.configuration = std::max<ConfigurationId>(epoch_at(host_before(step_)).configuration, 1);
   return epoch_value(ballot);

@@ -22,8 +22,7 @@ struct StepRecord {
 
 class StepFacts {
  public:
-  /// The event must have happened at a server or a signing client. Everything that `step` refers to must
-  /// outlive this object.
+  /// The event must have touched a server. Everything that `step` refers to must outlive this object.
   explicit StepFacts(const StepRecord& step);
 
   /// Returns nothing if the fact does not exist in this step, such as the sender in a timeout.
