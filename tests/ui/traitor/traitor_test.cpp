@@ -199,12 +199,11 @@ TEST_CASE("traitor: without signatures the tray sends and withholds, and twins c
   CHECK(lab.beginning("Raft tolerates no Byzantine server") != "nothing");
   CHECK(lab.find("Phases") == nullptr);
   lab.press_all({"Time out", "Server A"});
-  if (lab.count("Send: RequestVote") == 0) lab.play();
-  CHECK(lab.count("Send: RequestVote") == 4);
-  CHECK(lab.count("Withhold: RequestVote") == 5);  // One for each receiver, and one for the rest.
+  for (const char* choice : {"Send: RequestVote", "Withhold: RequestVote"})
+    CHECK(lab.count(choice) == 7);  // One for each receiver, and one for the rest.
   lab.press_all(
-      {"Withhold: RequestVote from A to B, term 1", "Send: RequestVote from A to the rest, term 1"});
-  CHECK(lab.value("A's RequestVote, term 1") == "1 withheld");
+      {"Withhold: RequestVote from A to B, term 2", "Send: RequestVote from A to the rest, term 2"});
+  CHECK(lab.value("A's RequestVote, term 2") == "1 withheld");
 
   lab.press("Split into twins");
   CHECK(lab.find("Timeline row for server A′") != nullptr);
