@@ -16,7 +16,7 @@ after(stop);
 const trayButton = (choice, message, receiver, index = 1) => `${choice}: ${message} from A to ${receiver}, view 1, index ${index}`;
 
 test('an equivocating primary cannot split the backups, and a view change removes it', () => withPage({hash: '#v1/lab/omnipaxos'}, async (page, tools) => {
-  const {button, observe, press, pressAll} = tools;
+  const {button, middle, observe, press, pressAll} = tools;
   /** Returns the commands that each correct server has committed, after checking that no invariant is violated. */
   const committed = async () => {
     const {servers, checks} = await observe();
@@ -41,7 +41,10 @@ test('an equivocating primary cannot split the backups, and a view change remove
   assert.deepEqual((await observe()).servers.slice(1).map(({cells}) => cells[0].label), ['x=1', 'x=1', 'y=2']);
 
   await pressAll(trayButton('Send x=1', 'Commit', 'B'), trayButton('Withhold', 'Commit', 'C'), trayButton('Withhold', 'Commit', 'D'));
-  await pressAll('Other lies', 'Standing lies for A…', 'Send nothing at all');
+  for (const name of ['Other lies', 'Standing lies for A…', 'Send nothing at all']) {
+    const {x, y} = await middle(name);
+    await page.mouse.click(x, y);
+  }
   await stepUntil(async () => (await committed())[0].length === 1, 'B commits');
   assert.deepEqual(await committed(), [['x=1'], [], []]);
 

@@ -149,7 +149,7 @@ class TrayView {
     return 0;
   }
 
-  /// Draws the row at the foot, and returns where "Other lies" opens.
+  /// Draws the row at the foot, and returns its upper left corner.
   ImVec2 draw_buttons() {
     auto& page = context_.memory.of<std::optional<LiePage>>(kLieMenu);
     const ServerId single = server_to_split();
@@ -174,7 +174,7 @@ class TrayView {
       row.min.x = rect.max.x + gap;
       return bar_button(context_, key, rect, look);
     };
-    const ImVec2 corner{row.min.x, row.max.y + px(4)};
+    const ImVec2 corner = row.min;
     if (style_.other_lies && press(kLieMenu, lies)) page = page ? std::nullopt : std::optional(LiePage{});
     if (style_.twins && press("split into twins", split))
       actions_.push_back({.kind = ActionKind::add_twin, .a = single});
@@ -190,9 +190,12 @@ class TrayView {
     std::vector<MenuEntry> entries;
     entries.reserve(menu.rows.size());
     for (const LieRow& row : menu.rows) entries.push_back(row.entry);
-    // A menu that is higher than the window scrolls from where it opens, so it must open at the top.
+    // The menu opens upwards, which leaves the run's controls free.
+    float height = px(menu.title.empty() ? 12 : 44);
+    for (const MenuEntry& entry : entries)
+      height += px(phone() ? 44 : 32) + px(entry.separator_above ? 9 : 0);
+    corner.y = std::max(0.0f, corner.y - height);
     const Rect window{{0, 0}, ImGui::GetIO().DisplaySize};
-    if (px(phone() ? 44 : 32) * static_cast<float>(entries.size() + 2) > window.height()) corner.y = 0;
     const int chosen = entries.empty()
                            ? kMenuClosed
                            : popup_menu(context_, kLieMenu, corner, window, menu.title, entries, 240);
