@@ -102,7 +102,8 @@ constexpr GlossaryTerm kTerms[] = {
            "other. In some protocols the ends keep deposing each other through the server in the middle."),
     define("Checkpoint", "stable checkpoint",
            "In PBFT, the state after a certain index, whose digest every server signs. It is stable once a "
-           "quorum has signed the same digest, and the log up to that index can then be discarded.",
+           "quorum has signed the same digest, and the log up to that index can then be discarded. Elsewhere, "
+           "it is another word for a snapshot.",
            "checkpoint checkpoints", "pbft"),
     define("CheckQuorum", "",
            "A Raft extension in which a leader steps down if it has not heard from a majority within an election "
@@ -476,7 +477,7 @@ constexpr GlossaryTerm kTerms[] = {
     define("Single-server membership change", "",
            "A Raft reconfiguration that adds or removes one voter at a time. Every old majority then overlaps "
            "every new majority, so no joint configuration is needed."),
-    define("Snapshot", "checkpoint",
+    define("Snapshot", "",
            "A copy of the state machine as of some log index. It replaces the entries up to that index, and is "
            "sent to servers that lag too far behind.",
            "snapshot snapshots"),
@@ -549,7 +550,7 @@ constexpr GlossaryTerm kTerms[] = {
            "A Raft server's support for one candidate. A server casts at most one vote per term and writes it to "
            "disk before replying.",
            "vote votes voted", "raft"),
-    define("Watermarks", "low watermark, high watermark",
+    define("Watermarks", "high watermark",
            "In PBFT, the bounds of the indexes that a server accepts. The low watermark is its latest stable "
            "checkpoint, and the high watermark is a fixed distance above it.",
            "watermark watermarks", "pbft"),
