@@ -3,11 +3,15 @@
 
 #include <algorithm>
 #include <initializer_list>
+#include <map>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "explore/explorer.h"
+#include "explore/lie_moves.h"
 #include "protocols.h"
+#include "tests/effort.h"
 
 namespace paxoscope::explorer_byzantine_test {
 
@@ -67,6 +71,47 @@ Situation after_proposal(std::string_view disabled_rule) {
                 "deliver PrePrepare A>B", "deliver PrePrepare A>C"});
 }
 
+uint64_t participant_state(const World& world, size_t position) {
+  const size_t hosts = world.hosts().size();
+  return position < hosts ? world.server_situation(position) : world.client_situation(position - hosts);
+}
+
+/// Plays a random timeout, restart, lie, duplication or delivery. Returns false if a delivery has another
+/// effect than `effects` records for the same message and the same hash of its receiver.
+bool random_move_is_predictable(World& world, Rng& rng, std::map<uint64_t, uint64_t>& effects) {
+  const auto flights = world.flights();
+  const auto server = static_cast<ServerId>(rng.between(1, 4));
+  if (flights.empty() || rng.chance_permille(60)) {
+    const char* timer = rng.chance_permille(500) ? "election" : "resend";
+    REQUIRE(world.perform({.kind = ActionKind::fire, .a = server, .text = timer}).has_value());
+    return true;
+  }
+  if (rng.chance_permille(10)) {
+    for (const ActionKind kind : {ActionKind::crash, ActionKind::restart})
+      REQUIRE(world.perform({.kind = kind, .a = server}).has_value());
+    return true;
+  }
+  const World::Flight& flight = *flights[rng.below(flights.size())];
+  Action action{.kind = ActionKind::duplicate, .message_id = flight.info.id};
+  if (!world.is_correct(flight.info.from) && rng.chance_permille(400)) {
+    const std::vector<Lie> lies = lies_to_explore(world);
+    if (rng.chance_permille(500)) {
+      action.kind = ActionKind::lie;
+      action.lie = lies[rng.below(lies.size())];
+    }
+    (void)world.perform(action);  // Not every lie applies to this message.
+    return true;
+  }
+  const size_t receiver = position_in(world, flight.info.to);
+  const uint64_t cause = hash_of(participant_state(world, receiver), content_of(world, flight));
+  action.kind = ActionKind::deliver;
+  REQUIRE(world.perform(action).has_value());
+  uint64_t effect = participant_state(world, receiver);
+  for (const World::Flight* sent : world.flights())
+    if (sent->info.sent_event == world.event()) effect += content_of(world, *sent);
+  return effects.try_emplace(cause, effect).first->second == effect;
+}
+
 TEST_SUITE("model checker with liars") {
   TEST_CASE("it finds the lie that a disabled rule allows, and needs the budget for it") {
     const Situation start = after_proposal("Z3.digest");
@@ -124,6 +169,25 @@ TEST_SUITE("model checker with liars") {
     const Exploration found = search(start, limits(1, 2), violation());
     REQUIRE(found.end == ExploreEnd::found);
     CHECK(reaches(start, found, violation()));
+  }
+
+  // The search asks the real code only once for each state and message, and relies on the answer afterwards.
+  TEST_CASE("servers with equal hashes react to a message in the same way") {
+    for (const char* rule : {"", "Z3.digest", "Z1.distinct"}) {
+      World start = after("pbft", 4, rule, {"byzantine A"}).world;
+      while (start.flight_count() == 0) REQUIRE(start.step());  // A periodic Status is on its way.
+      for (const char* text : {"propose A x=1", "propose A y=2"})
+        REQUIRE(start.perform(parse_action(text).value()).has_value());
+      std::map<uint64_t, uint64_t> effects;
+      uint64_t surprises = 0;
+      for (uint64_t seed = 1; seed <= effort(5'000, 300, 300); ++seed) {
+        World world = start;
+        Rng rng(seed);
+        for (int move = 0; move < 100; ++move)
+          surprises += random_move_is_predictable(world, rng, effects) ? 0 : 1;
+      }
+      CHECK_MESSAGE(surprises == 0, std::string(rule));
+    }
   }
 
   TEST_CASE("a search from a state with a tray, standing lies and stopped servers ends at its limit") {
