@@ -31,6 +31,12 @@ bool take_checkpoint(Context& context, const Transfer& transfer, Checkpoints& ch
   return true;
 }
 
+ServerSet signers_of(const CommitCertificate& certificate) {
+  ServerSet signers = 0;
+  for (const Signature& signature : certificate.commits) signers |= server_bit(signature.signer());
+  return signers;
+}
+
 void take_commits(Context& context, const Transfer& transfer) {
   const Storage& storage = context.storage();
   const LogIndex last = storage.low_watermark() +
@@ -44,7 +50,7 @@ void take_commits(Context& context, const Transfer& transfer) {
                 certificate.index, certificate.request))
       return;
     PAXO_LINE(context.lines, "transfer.commit", "{}, {}", certificate.index, certificate.request,
-              certificate.commits.size());
+              line_servers(signers_of(certificate)));
     context.note(Rule::Z10, "{s} commits index {0}, because a quorum has signed Commits for it",
                  {note_index("index", certificate.index)});
     context.edit().slot(certificate.index).committed = certificate;

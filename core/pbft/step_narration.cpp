@@ -121,10 +121,11 @@ when transfer.install(previous index, index, signatures)
 | It need not trust {from}: the snapshot matches a digest that {signatures} servers have signed.
 - [transfer.commit(_index, _request)] It also commits {all(_request)}, which came with a quorum's Commits.
 
-when transfer.commit(index, _request, Commits)
-= [{last(index) = index}] {s} learns from {from} that {_request} is committed at index {index}.
+when transfer.commit(index, _request, Commits from)
+= [{last(index) = index}] {s} commits {_request} with the Commits that {from} forwards.
 = {s} learns from {from} what is committed up to index {last(index)}.
-- It need not trust {from}: each request comes with the signed Commits of a quorum.
+- The Transfer carries the signed Commits of {Commits from} for index {index}, so {s} need not trust {from}.
+- Anyone can forward a signed vote. It counts even if its signer never sent it to {s}.
 
 when transfer.unproven+(signatures, needed, index)
 = {s} rejects {from}'s checkpoint: too few servers have signed it.
@@ -283,12 +284,12 @@ when transfer.on
 - It has caught up in the meantime.
 
 when status.on(view, low watermark, last executed)
-= [{sent}] {s} sends {from} what it is missing.
+= [{sent}] {s} sees from {from}'s Status that {from} has missed something.
 = {s} receives {from}'s Status, and has nothing to repeat.
 - [status.forward!] {from} is lagging, but {s} does not forward committed requests.
 | [{last executed = 0}] {from} is in view {view}, and has executed nothing yet.
 | {from} is in view {view}, and has executed up to index {last executed}.
-- {s} sends {sent}.
+- The answer is {sent}.
 
 when resend.status(view, low watermark, last executed)
 = {s} sends its Status to the other servers.

@@ -109,6 +109,18 @@ TEST_CASE("pbft: certificates show the votes that do not count") {
   CHECK(bench.server(3).cells[0].phase == AgreementPhase::committed);
 }
 
+TEST_CASE("pbft: a withheld Commit counts once another server forwards it") {
+  Bench bench(cluster_of(4));
+  bench.act({"crash D", "byzantine A", "withhold every Commit A>C", "withhold every Transfer A>C",
+             "propose A x=1"});
+  bench.run_for(50 * kMs);
+  CHECK(votes_at(bench, 3, CertificateKind::commit, 1) == "C B");
+  bench.act({"fire C resend"});
+  bench.run_for(25 * kMs);
+  CHECK(votes_at(bench, 3, CertificateKind::commit, 1) == "C B A");
+  CHECK(bench.executed(3) == 1);
+}
+
 TEST_CASE("pbft: with a slow disk, votes wait for their write") {
   WorldConfig config = cluster_of(4);
   config.disk.min_us = config.disk.max_us = 5 * kMs;
