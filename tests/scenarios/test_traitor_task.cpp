@@ -51,6 +51,20 @@ TEST_CASE("traitor task: no division of the backups splits them, unless a second
   }
 }
 
+TEST_CASE("traitor task: a failed attempt is told what it lacked") {
+  const auto alone = begin_traitor_task();
+  REQUIRE(mislead(*alone, server_bit(4)) == LessonPlay::Judged::missed);
+  CHECK(alone->lacked().starts_with("Alone"));
+
+  const auto late = begin_traitor_task();
+  REQUIRE(late->use(*parse_action("lie PrePrepare A>D request y=2")));
+  REQUIRE(late->use(*parse_action("send all")));
+  REQUIRE(late->next());
+  REQUIRE(late->use(*parse_action("play B")));
+  REQUIRE(mislead(*late, server_bit(4)) == LessonPlay::Judged::missed);
+  CHECK(late->lacked().ends_with("recruit it before it votes."));
+}
+
 TEST_CASE("traitor task: the run pauses at each new message, and only lies and recruits are counted") {
   const auto play = begin_traitor_task();
   const uint32_t budget = play->budget_left();

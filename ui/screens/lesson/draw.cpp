@@ -54,7 +54,7 @@ std::string LessonScreen::verdict() const {
     if (judged == LessonPlay::Judged::open && hints_ > 0) return concat("**Hint ", hints_, " of ", hints.size(), ":** ", hints[hints_ - 1]);
     return judged == LessonPlay::Judged::reached  ? solved_text()
            : judged == LessonPlay::Judged::missed ? concat("**Not solved yet.** ", lacked_, lacked_.empty() ? "" : " ", "Undo a move or start over.")
-           : uses_tray(tools_)                    ? "Choose what each server gets, then let it run. It pauses whenever you have a new message."
+           : uses_tray(tools_)                    ? tray_instruction(seen_)
                                                   : "The simulation is paused. Make your moves, then let it run.";
   }
   return told_.place == LessonPlace::last_question && !asked_.open ? asked_.because : told_.text;

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "ui/kit/widgets.h"
+#include "ui/screens/lesson/traitor_tools.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -116,6 +117,7 @@ void LessonScreen::look() {
     show_registers(seen);
   };
   read(play_->run(), seen_);
+  if (play_->place() != LessonPlace::task) show_as_scripted(seen_);
   beside_.reset();
   if (const Run* right = play_->run().beside()) read(*right, beside_.emplace());
 }

@@ -51,6 +51,20 @@ bool uses_tray(const ToolBox& box) {
          }) != box.tools.end();
 }
 
+std::string tray_instruction(const Observation& seen) {
+  for (const TrayEntry& entry : seen.byzantine.tray)
+    if (entry.state == TrayState::waiting && is_client(entry.to))
+      return concat("Choose what each receiver gets, then let it run. ", server_label(entry.to),
+                    " is a client.");
+  return "Choose what each server gets, then let it run. It pauses whenever you have a new message.";
+}
+
+void show_as_scripted(Observation& seen) {
+  seen.byzantine.played = 0;
+  for (MessageView& message : seen.messages)
+    if (message.tray == TrayState::waiting) message.tray = TrayState::withheld;
+}
+
 TraitorLayout lay_out_traitor_task(LessonForm form, const Rect& body) {
   if (form == LessonForm::phone) {
     // The certificates need this much height, and the tray takes the rest.

@@ -2,6 +2,7 @@
 // left, and the servers that can be recruited.
 #pragma once
 
+#include <string>
 #include <vector>
 
 #include "ui/screens/lesson/parts.h"
@@ -10,6 +11,11 @@ namespace paxoscope::ui {
 
 /// Returns whether the task is played in the tray, instead of by aiming tools at the cluster.
 bool uses_tray(const ToolBox& box);
+
+/// Returns the instruction for such a task.
+std::string tray_instruction(const Observation& seen);
+/// Changes `seen` so that no view invites the student to move: outside a task, the script plays the traitor.
+void show_as_scripted(Observation& seen);
 
 struct TraitorLayout {
   Rect picture;
