@@ -1,6 +1,8 @@
 #include "scenarios/run/byzantine_sentences.h"
 
 #include <algorithm>
+#include <iterator>
+#include <utility>
 
 #include "base/address.h"
 #include "base/quantity.h"
@@ -138,11 +140,14 @@ StepSentences signing_client_sentences(const EventParts& parts, const Observatio
 }
 
 void add_lie_sentences(const EventParts& parts, std::vector<std::string>& reasons) {
+  // The protocol's sentences may have said that these messages are sent.
+  const char* opening = parts.sentences.headline.empty() ? "" : "That is what a correct server does, but ";
   const auto add = [&](const char* before, const char* after, auto is_meant) {
     std::vector<MessageView> meant;
     std::copy_if(parts.sent.begin(), parts.sent.end(), std::back_inserter(meant), is_meant);
     if (!meant.empty())
-      reasons.push_back(concat(server_label(meant.front().from), before, spoken_messages(meant), after));
+      reasons.push_back(concat(std::exchange(opening, ""), server_label(meant.front().from), before,
+                               spoken_messages(meant), after));
   };
   add(" holds the ", " in the tray.", [](const MessageView& one) { return one.tray == TrayState::waiting; });
   add(" withholds the ", ".", [](const MessageView& one) { return one.tray == TrayState::withheld; });

@@ -147,9 +147,10 @@ StepSentences plain_sentences(const EventParts& parts, const Observation& after)
 void add_plain_effects(const EventParts& parts, std::vector<std::string>& reasons) {
   for (const NoteView& note : parts.notes)
     reasons.push_back(note.sentence.ends_with('.') ? note.sentence : note.sentence + ".");
-  if (!parts.sent.empty() && !performs(parts.info, ActionKind::duplicate))
-    reasons.push_back(
-        concat(server_label(parts.sent.front().from), " sends ", spoken_messages(parts.sent), "."));
+  std::vector<MessageView> sent = parts.sent;
+  std::erase_if(sent, [](const MessageView& message) { return message.tray != TrayState::sent; });
+  if (!sent.empty() && !performs(parts.info, ActionKind::duplicate))
+    reasons.push_back(concat(server_label(sent.front().from), " sends ", spoken_messages(sent), "."));
 }
 
 // --- Sentences that any event may get

@@ -101,7 +101,7 @@ TEST_SUITE("Byzantine runs") {
       if (*title != '\0')
         CHECK(event.title == title);
       else
-        CHECK(has_text(event.reasons, "A holds the PrePrepare to B, C and D in the tray."));
+        CHECK(has_text(event.reasons, "but A holds the PrePrepare to B, C and D in the tray."));
       CHECK_MESSAGE(!has_text(event.reasons, "The network loses"), event.reasons);
     }
     CHECK(has_text(run.seen().event.reasons, "safety is no longer guaranteed"));
