@@ -41,13 +41,33 @@ TEST_CASE("certificates: an equivocating primary splits the votes") {
   CHECK(lab.value("Client k2") == "y=2: 0 of 2 replies");
 }
 
-TEST_CASE("certificates: colour stands for the request only while requests compete") {
+TEST_CASE("certificates: a request has the same colour in every view, also without a rival") {
   ByzantineLab honest;
   honest.act("propose A x=1");
   honest.act("propose A y=2");
   honest.wait_ms(35);
   const Observation calm = honest.observe();
-  CHECK_FALSE(RequestColours(calm, honest.app.run()->timeline()).competing());
+  const RequestColours colours(calm, honest.app.run()->timeline());
+  CHECK_FALSE(colours.competing());
+  Epoch view = calm.servers[1].epoch;
+  for (view.number = 1; view.number <= 3; ++view.number) {
+    CHECK(colours.of(calm.byzantine.requests.at(0).request, view).stroke == ink.epochs[0].stroke);
+    CHECK(colours.of(calm.byzantine.requests.at(1).request, view).stroke == ink.epochs[1].stroke);
+    CHECK(colours.of(0, view).stroke == ink.neutral.stroke);
+  }
+}
+
+TEST_CASE("certificates: a withheld vote that another server forwards is explained") {
+  ByzantineLab lab;
+  lab.equivocate();
+  lab.act(concat("withhold ", lab.message("Commit", 1, 3)));
+  lab.act(concat("send ", lab.message("Commit", 1, 2)));
+  lab.wait_ms(30);
+  lab.act("fire C resend");
+  lab.wait_ms(50);
+  lab.show();
+  CHECK_SAYS(lab.value("C's log"), "signed by A, B and C. Another server forwarded A's signed Commit.");
+  CHECK(lab.value("B's log").find("forwarded") == std::string::npos);
 }
 
 TEST_CASE("certificates: competing requests have colours of their own, and the view has none") {

@@ -176,6 +176,31 @@ std::string liars_story(const Observation& seen, const Timeline& timeline,
   return story + ".";
 }
 
+/// Explains a vote that a server holds although its signer still keeps it in the tray.
+std::string forwarded_vote(const CertificateRow& row, const Observation& seen,
+                           const std::vector<const ArrowRecord*>& sent) {
+  for (const CertificateLine& line : row.lines) {
+    if (line.certificate.kind != CertificateKind::commit) continue;
+    for (const VoteView& vote : line.certificate.votes) {
+      const auto is_this_vote = [&](const auto& message) {
+        return identity_of(message.from) == vote.signer && message.to == row.server->id &&
+               message.family == MessageFamily::decision && message.slot.index == line.certificate.index &&
+               message.slot.request == vote.request;
+      };
+      const auto is_kept = [&](const MessageView& message) {
+        return is_in_tray(message) && is_this_vote(message);
+      };
+      const auto was_sent = [&](const ArrowRecord* arrow) { return is_this_vote(*arrow); };
+      if (vote.status == VoteStatus::counted && is_byzantine(seen, vote.signer) &&
+          std::any_of(seen.messages.begin(), seen.messages.end(), is_kept) &&
+          std::none_of(sent.begin(), sent.end(), was_sent))
+        return concat("Another server forwarded ", server_label(vote.signer), "'s signed ",
+                      line.certificate.name, ".");
+    }
+  }
+  return {};
+}
+
 void fill_correct_row(CertificateRow& row, const Observation& seen, LogIndex index) {
   const ServerView& server = *row.server;
   if (server.status == ServerStatus::down) {
@@ -230,6 +255,7 @@ std::vector<CertificateRow> certificate_rows(const Observation& seen, const Time
         row.status = "Unknown";
       } else {
         fill_correct_row(row, seen, index);
+        if (row.note.empty() && eyes == 0) row.note = forwarded_vote(row, seen, sent);
       }
     }
   }

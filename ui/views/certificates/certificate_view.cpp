@@ -41,8 +41,11 @@ class CertificatePainter {
         newest_(std::max(newest_certificate_index(seen_), index_)),
         rows_(certificate_rows(seen_, context.frame.timeline, index_, context.selection.eyes)),
         layout_(lay_out_certificates(rows_, area, index_, newest_, style.legend ? 2 : 1, style.zoom)) {
-    for (CertificateRow& row : rows_)
-      if (!style.notes && !row.exempt) row.note.clear();
+    for (CertificateRow& row : rows_) {
+      if (!style.notes) row.note.clear();
+      // Only the lab lists the invariants.
+      if (row.exempt && !style.inspectable) row.note = "Only the correct servers' logs have to agree.";
+    }
   }
 
   SymbolSet draw() {

@@ -67,7 +67,7 @@ std::vector<ClientLine> client_lines(const std::vector<const ClientView*>& liste
     if (spare == 0 || !(differ || (has_result && style.explains_messages))) continue;
     --spare;
     const std::string replies = replies_by_result(progress);
-    lines.push_back({replies, replies, differ ? ink.danger : ink.text2});
+    lines.push_back({replies, replies, differ ? ink.text : ink.text2});
   }
   return lines;
 }

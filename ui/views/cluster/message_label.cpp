@@ -89,8 +89,10 @@ std::string message_details(const MessageView& message, const Observation& seen,
   if (is_in_tray(message)) return std::string(byzantine_note(message));
   if (message.slot.forged_name != 0)
     return concat("as ", server_label(message.slot.forged_name), ": ", byzantine_note(message));
+  // A link to the clients passes other servers, so its messages name their sender.
+  if (is_client(message.to)) return concat("from ", server_label(message.from), ": ", message.value);
   // Dozens of votes are in flight at once, so their labels must be short. The card has the view.
-  if (const MessageSlot& slot = message.slot; slot.request != 0 && slot.index != 0 && !is_client(message.to))
+  if (const MessageSlot& slot = message.slot; slot.request != 0 && slot.index != 0)
     return concat(request_name(seen, slot.request), ", index ", slot.index);
   if (seen.byzantine.is_signed) return summary_of(message);
   if (!style.explains_messages) return summary_of(message);

@@ -35,6 +35,7 @@ bool stands(Symbol symbol, const Observation& seen) {
 /// Samples take the colours of the newest term, which most of the picture has.
 Epoch sample_epoch(const Frame& frame) {
   Epoch newest;
+  if (frame.observation.byzantine.is_signed) return newest;  // Views have no colour there.
   for (const ServerView& server : frame.observation.servers) newest = std::max(newest, server.epoch);
   return newest;
 }
@@ -82,8 +83,8 @@ std::string describe_symbols(const Observation& seen) {
   const KindLegend& legend = kind_of(seen).legend;
   return concat(legend.crown != nullptr ? concat("A crown marks the ", legend.crown, ". ") : "",
                 legend.dot != nullptr ? concat("A small grey dot is a ", legend.dot, ". ") : "",
-                "Filled labels are requests and outlined labels are replies. The colour indicates the ", seen.words.epoch,
-                seen.byzantine.is_signed ? ", or the request while several compete for one index." : ".",
+                "Filled labels are requests and outlined labels are replies. The colour indicates the ",
+                seen.byzantine.is_signed ? "client's request" : seen.words.epoch, ".",
                 seen.byzantine.marked != 0 ? " Horns mark a Byzantine server." : "");
 }
 

@@ -9,7 +9,6 @@
 #include "ui/views/logs/byzantine_marks.h"
 #include "ui/views/logs/entry_focus.h"
 #include "ui/views/logs/log_cells.h"
-#include "ui/views/logs/request_colours.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -279,7 +278,7 @@ std::vector<LegendItem> legend_items(const SymbolSet& symbols, const Frame& fram
     const auto symbol = static_cast<Symbol>(number);
     if (!symbols.has(symbol) || (brief && symbol == Symbol::decided_line)) continue;
     if (symbol == Symbol::leader && !kind_has_symbol(symbol, frame.observation)) continue;
-    if (symbol == Symbol::epochs && RequestColours(frame.observation, frame.timeline).competing()) continue;
+    if (symbol == Symbol::epochs && frame.observation.byzantine.is_signed) continue;
     // With signatures nearly all messages are filled, and the room is needed for the phases of an entry.
     if (symbol == Symbol::request && frame.observation.byzantine.is_signed) continue;
     LegendItem item = legend_item(symbol, frame);

@@ -43,29 +43,39 @@ std::vector<uint64_t> contested_requests(const Observation& seen) {
   return requests;
 }
 
+constexpr size_t kRequestColours = std::size(Theme{}.epochs);
+
+/// Neighbouring clients, and a client's consecutive requests, get different colours.
+size_t usual_colour(uint64_t request) {
+  const uint64_t client = request >> 32, number = request & UINT32_MAX;
+  return static_cast<size_t>((client + kRequestColours - 1 + 3 * (number + kRequestColours - 1)) %
+                             kRequestColours);
+}
+
 }  // namespace
 
-RequestColours::RequestColours(const Observation& seen, const Timeline& timeline) : timeline_(timeline) {
-  if (!seen.byzantine.is_signed) return;
+RequestColours::RequestColours(const Observation& seen, const Timeline& timeline)
+    : timeline_(timeline), by_request_(seen.byzantine.is_signed) {
+  if (!by_request_) return;
   const std::vector<uint64_t> requests = contested_requests(seen);
   if (requests.size() < 2) return;
-  // A request takes its client's colour if that is free, so that it keeps its colour when rivals come and go.
-  constexpr size_t kCount = std::size(Theme{}.epochs);
-  bool taken[kCount] = {};
+  // A request keeps its usual colour unless an earlier rival has it.
+  bool taken[kRequestColours] = {};
   for (const uint64_t request : requests) {
-    const auto client = static_cast<size_t>(request >> 32);
-    size_t colour = (client + kCount - 1) % kCount;
-    for (size_t tries = 0; tries < kCount && taken[colour]; ++tries) colour = (colour + 1) % kCount;
+    size_t colour = usual_colour(request);
+    for (size_t tries = 0; tries < kRequestColours && taken[colour]; ++tries)
+      colour = (colour + 1) % kRequestColours;
     taken[colour] = true;
     rivals_.push_back({request, colour});
   }
 }
 
 EpochColours RequestColours::of(uint64_t request, const Epoch& epoch) const {
-  if (!competing()) return colours_of(epoch, timeline_);
+  if (!by_request_) return colours_of(epoch, timeline_);
+  if (request == 0) return ink.neutral;
   for (const Rival& rival : rivals_)
     if (rival.request == request) return ink.epochs[rival.colour];
-  return ink.neutral;
+  return ink.epochs[usual_colour(request)];
 }
 
 std::string request_name(const Observation& seen, uint64_t request) {

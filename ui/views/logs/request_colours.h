@@ -1,5 +1,5 @@
-// What colour stands for in a protocol that signs its messages. While requests compete for an index, it
-// stands for the request, and views are neutral. At all other times it stands for the view, as usual.
+// What colour stands for. In a protocol that signs its messages it stands for the request, and views are
+// neutral. In all others it stands for the term, view or ballot.
 #pragma once
 
 #include <cstdint>
@@ -15,7 +15,7 @@ class RequestColours {
  public:
   RequestColours(const Observation& seen, const Timeline& timeline);
 
-  /// Returns whether colour stands for requests. It never does in a protocol without signatures.
+  /// Returns whether several requests compete for one index. Such rivals never share a colour.
   bool competing() const { return !rivals_.empty(); }
   /// Returns the colours of a message, entry or vote that names `request` in `epoch`. Pass 0 for something
   /// that names no request, such as a server. Always show the request's name beside its colour.
@@ -28,6 +28,7 @@ class RequestColours {
   };
 
   const Timeline& timeline_;
+  bool by_request_;
   std::vector<Rival> rivals_;
 };
 
