@@ -56,7 +56,7 @@ struct TraitorLab : Shown {
     choose_for("Send y=2", "PrePrepare", "D");
     for (const char* to : {"B", "C", "D"}) choose_for("Withhold", "PrePrepare", to, 2);
   }
-  void fall_silent() { press_all({"Other lies", "Standing lies for A…", "Send nothing at all"}); }
+  void fall_silent() { press_all({"Other lies", "Fall silent"}); }
   /// Returns the entry that a server holds at index 1, and how far it has got with it.
   std::pair<std::string, AgreementPhase> first_entry(ServerId id) {
     const Observation now_seen = seen();
@@ -115,6 +115,21 @@ TEST_CASE("traitor: an equivocating primary cannot split the backups, and a view
     CHECK(server.cells[1].label == "y=2");
   }
   CHECK(lab.value("Safe").ends_with("invariants hold; A is exempt"));
+}
+
+TEST_CASE("traitor: the message at which Play pauses is in view, however many older ones still wait") {
+  TraitorLab lab;
+  lab.receive_two_requests();
+  for (const char* to : {"B", "C"}) lab.choose_for("Send x=1", "PrePrepare", to);
+  for (int pauses = 0; lab.beginning("A's ViewChange") == "nothing"; ++pauses) {
+    REQUIRE(pauses < 12);
+    lab.press("Jump to end");
+    const TrayEntry newest = lab.seen().byzantine.tray.back();
+    const SemanticItem* button = lab.find(lab.beginning(concat("Withhold: ", newest.name, " from A to ")));
+    REQUIRE_MESSAGE(button != nullptr, newest.name);
+    CHECK_MESSAGE(button->height >= 28, newest.name);
+  }
+  CHECK(lab.beginning("To watch the others cope without you") != "nothing");
 }
 
 TEST_CASE("traitor: a choice can be undone, and changing a sent message starts a branch") {

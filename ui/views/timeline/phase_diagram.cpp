@@ -146,7 +146,7 @@ class PhaseDiagram {
       if (other.record->slot.request != record.slot.request) return false;
       ++count;
     }
-    return !is_client(record.from) && (count > 1 || is_client(record.to));
+    return column.phase != 1 && (count > 1 || is_client(record.to));
   }
 
   /// Arrows from different senders end at different points, so that their heads can be told apart. Clients
@@ -154,14 +154,17 @@ class PhaseDiagram {
   [[nodiscard]] std::vector<Stroke> place_strokes(const PhaseColumn& column, float from, float to) const {
     std::vector<ServerId> senders;
     for (const PhaseArrow& arrow : column.arrows) senders.push_back(arrow.record->from);
+    if (column.phase == 1) std::erase_if(senders, [](ServerId id) { return !is_client(id); });
     std::sort(senders.begin(), senders.end());
     senders.erase(std::unique(senders.begin(), senders.end()), senders.end());
     const float length = to - from, last_rank = static_cast<float>(senders.size()) - 1;
     std::vector<Stroke> strokes;
     for (const PhaseArrow& arrow : column.arrows) {
       const ArrowRecord& record = *arrow.record;
-      const auto rank =
-          static_cast<float>(std::find(senders.begin(), senders.end(), record.from) - senders.begin());
+      // A relayed request has no rank of its own, and ends with the last client's.
+      const float rank = std::min(
+          last_rank,
+          static_cast<float>(std::find(senders.begin(), senders.end(), record.from) - senders.begin()));
       const std::string chip = shares_chip(column, record) ? sender_chip(record) : "";
       const float indent = chip.empty() ? 0
                            : downwards_ ? px(2 * kPhaseChipHalf)
@@ -245,6 +248,27 @@ class PhaseDiagram {
     return true;
   }
 
+  /// Names the request on each arrow whose sender has no chip. A client's request is named only once, however
+  /// often it is repeated and relayed.
+  void draw_arrow_chips(const PhaseColumn& column, const std::vector<Stroke>& strokes) {
+    std::vector<uint64_t> named;
+    for (const Stroke& stroke : strokes) {
+      const ArrowRecord& record = *stroke.arrow->record;
+      const uint64_t request = record.slot.request;
+      if (request == 0 || shares_chip(column, record) || stroke.arrow->state == TrayState::waiting ||
+          stroke.arrow->state == TrayState::withheld ||
+          std::find(named.begin(), named.end(), request) != named.end())
+        continue;
+      for (const float share : {column.phase == 1 ? 0.5f : 0.7f, 0.5f, 0.35f, 0.85f, 0.2f}) {
+        if (!draw_chip(lerp(stroke.from, stroke.to, share), request_name(seen_, request),
+                       colours_.of(request, record.epoch), true))
+          continue;
+        if (column.phase == 1) named.push_back(request);
+        break;
+      }
+    }
+  }
+
   void draw_chips(const PhaseColumn& column, const std::vector<Stroke>& strokes, float from) {
     const auto at_sender = [&](ServerId id, const std::string& words) {
       return point(from + (downwards_ ? px(2 + kPhaseChipHalf) : px(8) + chip_width(words) / 2), across(id));
@@ -252,20 +276,13 @@ class PhaseDiagram {
     ServerSet senders = 0;
     for (const Stroke& stroke : strokes) {
       const ArrowRecord& record = *stroke.arrow->record;
-      const EpochColours colours = colours_.of(record.slot.request, record.epoch);
       senders |= server_bit(record.from);
-      if (shares_chip(column, record)) {
-        // Only the first of a sender's identical chips finds room.
-        const std::string words = sender_chip(record);
-        draw_chip(at_sender(record.from, words), words, colours, true);
-      } else if (record.slot.request != 0 && stroke.arrow->state != TrayState::waiting &&
-                 stroke.arrow->state != TrayState::withheld) {
-        for (const float share : {is_client(record.from) ? 0.5f : 0.7f, 0.5f, 0.35f, 0.85f, 0.2f})
-          if (draw_chip(lerp(stroke.from, stroke.to, share), request_name(seen_, record.slot.request),
-                        colours, true))
-            break;
-      }
+      if (!shares_chip(column, record)) continue;
+      // Only the first of a sender's identical chips finds room.
+      const std::string words = sender_chip(record);
+      draw_chip(at_sender(record.from, words), words, colours_.of(record.slot.request, record.epoch), true);
     }
+    draw_arrow_chips(column, strokes);
     for (const ServerId lane : lanes_) {
       const CertificateView* certificate = needed_certificate(column, lane);
       if (downwards_ || senders == 0 || contains(senders, lane) || certificate == nullptr ||

@@ -52,6 +52,13 @@ LieMenu main_lie_page(const Observation& seen, const std::vector<TrayGroup>& gro
   LieMenu menu;
   if (byzantine.is_signed) add_alterable_groups(seen, groups, menu);
   menu.rows.push_back(lie_heading("From now on"));
+  LieRow silence{{.label = "Fall silent", .hint = "withhold everything"}};
+  for (const ServerView& server : seen.servers) {
+    if (contains(byzantine.played, server.id))
+      silence.actions.push_back(
+          {.kind = ActionKind::withhold, .a = server.id, .directed = true, .standing = true});
+  }
+  if (!silence.actions.empty()) menu.rows.push_back(std::move(silence));
   for (const ServerView& server : seen.servers) {
     if (contains(byzantine.marked, server.id))
       menu.rows.push_back({{.label = concat("Standing lies for ", server_label(server.id), "…")},

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "base/address.h"
 #include "base/text.h"
 #include "ui/kit/bar_button.h"
 #include "ui/kit/scroll.h"
@@ -25,7 +26,8 @@ constexpr size_t kMaxOpenFinishedGroups = 2;
 struct TrayCardsState {
   Scroll scroll;
   std::map<uint64_t, bool> opened;  ///< The groups that the user has opened or folded, by ID.
-  uint64_t revealed = 0;            ///< The group that was last scrolled into view.
+  /// The IDs of the next move and of the newest group, when the former was last scrolled into view.
+  std::pair<uint64_t, uint64_t> revealed;
 };
 
 float card_head_height() {
@@ -44,25 +46,56 @@ float card_height(const TrayGroup& group, bool open) {
   return card_head_height() + (open ? card_row_height() * rows + px(6) : 0);
 }
 
-/// Opens the groups that wait for a choice, and then the newest finished ones that fit into `height`.
-std::vector<bool> choose_open_groups(const std::vector<TrayGroup>& groups, const TrayCardsState& state,
-                                     float height) {
-  std::vector<bool> open(groups.size(), false);
-  bool is_first = true;
-  for (size_t i = 0; i < groups.size(); ++i) {
-    if (groups[i].count(TrayState::waiting) == 0) continue;
-    open[i] = std::exchange(is_first, false) || groups[i].rows.size() <= kMaxShortGroup;
-  }
-  size_t finished = 0;
+/// Returns the position of the group that is the user's next move: the newest one that waits, or the first of
+/// several such messages of one kind in a row. If none waits, it is the last group.
+size_t next_move(const std::vector<TrayGroup>& groups) {
+  size_t next = groups.size();
   for (size_t i = groups.size(); i-- > 0;) {
+    const TrayEntry& entry = groups[i].first();
+    if (next < groups.size() &&
+        (type_of(entry) != type_of(groups[next].first()) || entry.epoch != groups[next].first().epoch))
+      break;
+    if (groups[i].count(TrayState::waiting) > 0) next = i;
+  }
+  return std::min(next, groups.size() - 1);
+}
+
+/// Opens the next move and the short groups that wait after it, and then the newest others that fit into
+/// `height`.
+std::vector<bool> choose_open_groups(const std::vector<TrayGroup>& groups, size_t next,
+                                     const TrayCardsState& state, float height) {
+  std::vector<bool> open(groups.size(), false);
+  size_t finished = 0;
+  height -= card_height(groups[next], true) + px(kCardGap);
+  for (size_t i = groups.size(); i-- > 0;) {
+    const bool waits = groups[i].count(TrayState::waiting) > 0;
     const float older = i > 0 ? card_head_height() + px(kCardGap) : 0;  // The group above it stays in view.
-    const bool fits = card_height(groups[i], true) + older <= height || (is_first && i + 1 == groups.size());
-    if (groups[i].count(TrayState::waiting) == 0 && ++finished <= kMaxOpenFinishedGroups) open[i] = fits;
+    if (!waits) ++finished;
     if (const auto chosen = state.opened.find(groups[i].id()); chosen != state.opened.end())
       open[i] = chosen->second;
-    height -= card_height(groups[i], open[i]) + px(kCardGap);
+    else if (i == next || (waits && i > next && groups[i].rows.size() <= kMaxShortGroup))
+      open[i] = true;
+    else
+      open[i] =
+          (waits || finished <= kMaxOpenFinishedGroups) && card_height(groups[i], true) + older <= height;
+    if (i != next) height -= card_height(groups[i], open[i]) + px(kCardGap);
   }
   return open;
+}
+
+/// Says how to get the first message into the tray.
+std::string empty_tray_note(const ByzantineView& byzantine) {
+  const std::string name = server_label(first_of(byzantine.played));
+  if (!byzantine.is_signed)
+    return concat("The tray is empty. Press Propose or Time out, click server ", name,
+                  ", and then press Play. Heartbeats are not held.");
+  if (byzantine.requests.size() >= 2)
+    return "The tray is empty. Press Play, which pauses when a message arrives here.";
+  if (byzantine.requests.size() == 1)
+    return concat("One request is signed. For a second, press Propose and click server ", name,
+                  " again. Then press Play.");
+  return concat("The tray is empty. Press Propose and then click server ", name,
+                ", so that a client sends it a request. Do that twice, and then press Play.");
 }
 
 const char* tray_status(TrayState state) {
@@ -243,6 +276,8 @@ void TrayCards::draw_row(const Rect& row, const TrayEntry& entry) {
     canvas().AddRectFilled({row.min.x + px(4), row.min.y + px(1)}, {row.max.x - px(4), row.max.y - px(1)},
                            with_alpha(ink.accent, context_.selection.lit(self) ? 0.2f : 0.1f), px(6));
   text({row.min.x + px(kCardPadding), row.middle().y}, Font::semibold, 13, ink.text, "to " + receiver);
+  if (is_client(entry.to) && hovered({row.min, {row.min.x + px(kCardPadding + kReceiverWidth), row.max.y}}))
+    tooltip(receiver + " is the client that sent this request.");
 
   // A message that left in the event that produced it was never the user's choice.
   const bool can_change = held || (rewrites_ && entry.sent_event > entry.held_event);
@@ -301,24 +336,20 @@ void draw_tray_cards(Context& context, const Rect& area, bool rewrites, std::vec
   const ByzantineView& byzantine = context.frame.observation.byzantine;
   auto& state = context.memory.of<TrayCardsState>("tray cards");
   const std::vector<TrayGroup> groups = group_tray(byzantine);
-  const std::vector<bool> open = choose_open_groups(groups, state, area.height());
-  // The oldest group that waits is the user's next move.
-  const auto next = std::find_if(groups.begin(), groups.end(),
-                                 [](const TrayGroup& group) { return group.count(TrayState::waiting) > 0; });
-  const uint64_t wanted = next != groups.end() ? next->id() : groups.empty() ? 0 : groups.back().id();
-  const bool reveals = std::exchange(state.revealed, wanted) != wanted;
-
   state.scroll.begin(context, area);
   TrayCards cards(context, state, rewrites, actions);
   {
     const Within within(context, area);
     for (const ServerView& server : context.frame.observation.servers) cards.add_standing_lies(server.id);
-    for (size_t i = 0; i < groups.size(); ++i)
-      cards.add_group(groups[i], open[i], reveals && groups[i].id() == wanted);
-    if (groups.empty() && byzantine.played != 0)
-      cards.add_note(byzantine.is_signed ? "The tray is empty. Propose two requests, and then press Play."
-                                         : "The tray is empty. Propose a request or fire a timeout, and then "
-                                           "press Play. Heartbeats are not held.");
+    if (!groups.empty()) {
+      const size_t next = next_move(groups);
+      const std::vector<bool> open = choose_open_groups(groups, next, state, area.height());
+      const std::pair shown(groups[next].id(), groups.back().id());
+      const bool reveals = std::exchange(state.revealed, shown) != shown;
+      for (size_t i = 0; i < groups.size(); ++i) cards.add_group(groups[i], open[i], reveals && i == next);
+    } else if (byzantine.played != 0) {
+      cards.add_note(empty_tray_note(byzantine));
+    }
   }
   state.scroll.end(cards.height());
 }

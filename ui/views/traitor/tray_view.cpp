@@ -40,8 +40,7 @@ std::string tray_title(const Observation& seen) {
 std::string tray_introduction(const ByzantineView& byzantine) {
   if (byzantine.played == 0)
     return "Take over a server. Its messages then wait here until you choose what each receiver gets, and "
-           "the "
-           "invariants no longer cover it.";
+           "the invariants no longer cover it.";
   return concat(count_of(byzantine.played) == 1 ? server_label(first_of(byzantine.played)) + "'s" : "Their",
                 " messages wait here until you choose who gets what.");
 }
@@ -56,7 +55,14 @@ std::string tray_hint(const Observation& seen, const TrayStyle& style) {
   if (!byzantine.is_signed)
     return "Here you can send or withhold a message. To contradict yourself, split into twins.";
   if (byzantine.requests.size() < 2)
-    return "Only a client can sign a request. To equivocate, you need a second one.";
+    return "To tell the backups different things, you need two requests, because only a client can sign one.";
+  if (byzantine.tray.empty() && style.twins)
+    return "A twin is a second copy of your server. It signs with the same key, but may say something else.";
+  // After the first round, most messages only interrupt the user.
+  constexpr size_t kFirstRoundGroups = 3;
+  if (style.other_lies && byzantine.standing_lies.empty() && group_tray(byzantine).size() > kFirstRoundGroups)
+    return "To watch the others cope without you, choose Other lies and then Fall silent. Play no longer "
+           "pauses.";
   return concat("Clients sign the requests. You can sign as ", listed_servers(byzantine.played),
                 ", but a message that you forge in another name is rejected.");
 }
@@ -172,6 +178,10 @@ class TrayView {
     const auto press = [&](const char* key, const BarButton& look) {
       const Rect rect{row.min, {row.min.x + bar_button_width(look), row.max.y}};
       row.min.x = rect.max.x + gap;
+      if (&look == &split && hovered(rect))
+        tooltip(
+            "Starts a second copy of the server, with the same identity. Each copy can tell a different part "
+            "of the cluster its own story.");
       return bar_button(context_, key, rect, look);
     };
     const ImVec2 corner = row.min;
