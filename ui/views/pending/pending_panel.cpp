@@ -94,7 +94,7 @@ void PendingRows::draw_words(const Rect& area, const MessageView& message, size_
                                                    message.name, area.max.x - name_left);
   float detail_left = left;
   std::string detail = pending_detail(message);
-  if (epoch && colours_.competing()) {  // A coloured chip would look like a request.
+  if (epoch && frame.observation.byzantine.is_signed) {  // A coloured chip would look like a request.
     detail = concat(epoch_chip_text(epoch, frame.observation.words), ", ", detail);
   } else if (epoch) {
     // The chip follows the name if it fits there, and otherwise begins the second line.
