@@ -212,6 +212,7 @@ TEST_CASE("a join that never finished does not keep an upgraded cluster from num
   while (testbed.id_on(joiner) == 0 && testbed.now() < 10 * kSecond) testbed.sleep(10);
   REQUIRE(testbed.id_on(joiner) == 3);
   cluster.crash(joiner);
+  testbed.sleep(kSecond);
 
   Launch launch = cluster.launch(0);
   launch.settings.number_writes = true;

@@ -184,6 +184,16 @@ bool Cluster::is_metadata_durable(MachineId machine) const {
   return status(machine) && state_->machines[machine].host()->is_metadata_durable();
 }
 
+bool Cluster::is_accepted_by(MachineId machine, ServerId peer) const {
+  return state_->machines[machine].is_accepted_by(peer);
+}
+
+bool Cluster::has_had_fault() const {
+  for (size_t i = 0; i < kFaultKinds; ++i)
+    if (state_->faults.count_of(static_cast<FaultKind>(i)) != 0) return true;
+  return false;
+}
+
 uint64_t Cluster::hash() const {
   return state_->simulation.hash();
 }

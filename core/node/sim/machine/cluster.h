@@ -138,6 +138,10 @@ class Cluster {
   [[nodiscard]] const StoreState* store(MachineId machine) const;
   /// Returns whether the server is running, and has stored its ID and what it knows of its peers' addresses.
   [[nodiscard]] bool is_metadata_durable(MachineId machine) const;
+  /// Returns whether the machine's server has a connection to `peer` that was not refused.
+  [[nodiscard]] bool is_accepted_by(MachineId machine, ServerId peer) const;
+  /// Returns whether any fault has struck so far.
+  [[nodiscard]] bool has_had_fault() const;
   /// Covers the time and content of everything that was sent or written so far.
   [[nodiscard]] uint64_t hash() const;
   /// Returns the same names in the same order for every run: faults, triggers, then paths of the servers.

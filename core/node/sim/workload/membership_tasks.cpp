@@ -252,6 +252,26 @@ void MembershipTasks::remove_without_majority(ServerEntry& victim) {
   if (!refused) remove(victim);
 }
 
+void MembershipTasks::request_removal_beside(const ServerEntry& joiner, ServerId victim) {
+  const MachineId machine = any_member();
+  const auto reaches_joiner = [&] {
+    const ServerId id = testbed_.id_on(joiner.machine);
+    return id != 0 && testbed_.cluster.is_accepted_by(machine, id);
+  };
+  const bool reached =
+      testbed_.wait_for(reaches_joiner, random_.chance_permille(500) ? 100 * kMillisecond : 0);
+  const ServerId id = testbed_.id_on(joiner.machine);
+  const ServerReply reply = testbed_.call(machine, {{"MEMBERS", "REMOVE", concat(victim)}}, kCommandPatience);
+  // A fault may have broken the connection before the server looked at it.
+  if (!reached || reply.type != ServerReply::Type::status || testbed_.cluster.has_had_fault()) return;
+  // The reply lists the new members.
+  if (concat(" ", reply.text, " ").find(concat(" ", id, " ")) == std::string::npos)
+    testbed_.fail(Check::membership,
+                  concat("the removal of server ", victim, " abandoned the join of server ", id,
+                         ", which was reachable"),
+                  id);
+}
+
 /// The removal may abandon the join, as the manual says. The operator then adds the new server.
 void MembershipTasks::remove_during_join(ServerEntry& victim) {
   ServerEntry& joiner =
@@ -260,7 +280,7 @@ void MembershipTasks::remove_during_join(ServerEntry& victim) {
   start_joining(joiner, launch);
   testbed_.sleep(random_.between(0, 40 * kMillisecond));
   victim.role = ServerEntry::Role::leaving;
-  request(any_member(), "REMOVE", victim.id, false, kCommandPatience);
+  request_removal_beside(joiner, victim.id);
   const bool has_id = testbed_.insist("a new server's join", [&] {
     if (!start_joining(joiner, launch)) return false;
     return testbed_.wait_for([&] { return testbed_.cluster.is_metadata_durable(joiner.machine); },
