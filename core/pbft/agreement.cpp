@@ -52,17 +52,14 @@ void Agreement::restore(Context& context) {
 
 void Agreement::propose(Context& context, const Request& request) {
   const Storage& storage = context.storage();
-  LogIndex last = std::max(storage.view_base, storage.low_watermark());
-  for (const Slot& slot : storage.slots) {
-    if (slot.accepted.view == 0 && !slot.is_committed()) continue;
-    if (slot.request() == request.command) return;
-    last = std::max(last, slot.index);
-  }
+  for (const Slot& slot : storage.slots)
+    if (slot.is_taken() && slot.request() == request.command) return;
+  const LogIndex next = storage.next_index();
   PAXO_LINE(context.lines, "propose.on", "{}", request.command);
-  if (PAXO_IF(context.lines, "propose.full", last >= storage.high_watermark(), "{} > {}", last + 1,
+  if (PAXO_IF(context.lines, "propose.full", next > storage.high_watermark(), "{} > {}", next,
               storage.high_watermark()))
     return;
-  const PrePrepare proposal = signed_by(context.key, PrePrepare{storage.view, last + 1, request});
+  const PrePrepare proposal = signed_by(context.key, PrePrepare{storage.view, next, request});
   PAXO_LINE(context.lines, "propose.send", "{}, {}, {}", proposal.view, proposal.index, request.command);
   context.note(Rule::Z2, "{s} assigns index {0} in view {1} and sends PrePrepare",
                {note_index("index", proposal.index), note_count("view", proposal.view)});

@@ -26,11 +26,11 @@ add m to pending                             @ request.queue Z5
 if self is a backup, and m came              @ request.relay Z5
     from its client:
   relay m to the primary                     @ then
-# At the primary
+# At the primary; next is the first free index
 for each pending m without an index:         @ propose.on
-  if the next index i > h + L: wait          @ propose.full Z2
-  send PrePrepare(view, i, m) to all         @ propose.send Z2
-  Accept(i, m)
+  if next > h + L: wait                      @ propose.full Z2
+  send PrePrepare(view, next, m) to all      @ propose.send Z2
+  Accept(next, m)
 
 == Normal case / PrePrepare handler
 on PrePrepare(v, i, m) signed as j:          @ proposal.on

@@ -85,6 +85,9 @@ void describe_server(const Server& server, TimeUs tick_us, const LogWindow& wind
             count_value(static_cast<int64_t>(server.pending().requests().size())));
   add_field(view, {"view_change_timeout", "View-change timeout"},
             duration_value(server.backoff().ticks() * tick_us));
+  if (server.config().leads())
+    add_field(view, {"next_free_index", "Next index", "next"}, index_value(server.storage().next_index()))
+        .leader_only = true;
   view.certificates = describe_certificates(server, window);
   const auto add_timer = [&](const char* id, TimerKind kind, const Countdown& timer) {
     if (timer.is_running())

@@ -22,6 +22,8 @@ struct Slot {
     return accepted.view != 0 && prepared.proposal.view == accepted.view &&
            prepared.proposal.request.command == accepted.request.command;
   }
+  /// Returns whether the index has a request in the current view.
+  bool is_taken() const { return accepted.view != 0 || is_committed(); }
   bool is_empty() const { return view() == 0; }
   /// Returns the log's entry: the committed request, or else the newest proposal.
   const Command& request() const { return is_committed() ? committed.request : proposal().request.command; }
@@ -65,6 +67,13 @@ struct Storage {
   const Slot* next_to_execute() const {
     const Slot* next = find(executed + 1);
     return next != nullptr && next->is_committed() ? next : nullptr;
+  }
+  /// Returns the index that the primary gives to its next request.
+  LogIndex next_index() const {
+    LogIndex last = std::max(view_base, low_watermark());
+    for (const Slot& slot : slots)
+      if (slot.is_taken()) last = std::max(last, slot.index);
+    return last + 1;
   }
   void drop_empty_slots() {
     std::erase_if(slots, [](const Slot& slot) { return slot.is_empty(); });

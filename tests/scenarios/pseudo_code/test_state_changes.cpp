@@ -32,6 +32,7 @@ const DerivedValue kDerivedValues[] = {
     {"vr", "role", {"status", "view-number"}},
     {"vr", "primary", {"view-number"}},
     {"pbft", "role", {"view", "entered"}},
+    {"pbft", "next", {"log"}},
     {"omnipaxos", "Entries to fetch", {"first", "segments"}},
     {"omnipaxos", "Entries fetched", {"first", "segments"}},
     {"omnipaxos", "Donors", {"donors", "donor", "segments"}},
