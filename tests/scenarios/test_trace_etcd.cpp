@@ -106,6 +106,13 @@ TEST_SUITE("traces in etcd's words") {
       if (entry.path().extension() == ".toml") ids.insert(entry.path().stem());
     for (const std::string& id : some_of<std::string>(ids)) {
       const Scenario scenario = load_file(id);
+      const auto run = start(scenario, 1, {}, rafts().front());
+      run->run_to_end();
+      if (run->world().marked() != 0) {  // etcd's specification has no Byzantine servers.
+        std::stringstream out;
+        CHECK_FALSE_MESSAGE(write_etcd_trace(*run, out), id);
+        continue;
+      }
       for (uint64_t kind = 0; kind < effort(rafts().size(), rafts().size(), 1); ++kind) {
         const std::string protocol = rafts()[traces % rafts().size()];
         const auto written = trace(scenario, protocol);
