@@ -32,8 +32,11 @@ Result<std::unique_ptr<Run>> Run::create(const Scenario& scenario, const RunOpti
   byzantine.replies = std::min(byzantine.replies, size);
   if (const auto usable = check_initial_state(played.world, protocol->info()); !usable) return fail(usable.error().text);
   std::unique_ptr<Run> run(new Run(*protocol, std::move(played), chosen));
-  const std::optional<RightSide> right = chosen.right ? chosen.right : scenario.right;
+  std::optional<RightSide> right = chosen.right ? chosen.right : scenario.right;
   if (!right || right->protocol == kNobody) return run;
+  // As on the left, a rule that the scenario names may belong to another protocol than the chosen one.
+  if (!chosen.right && right->protocol.empty())
+    std::erase_if(right->switches_off, [&](const std::string& id) { return !protocol->info().has_switch(id); });
   const auto beside = run->stand_beside(*right);
   if (!beside) return tl::unexpected<Error>(beside.error());
   return run;

@@ -162,6 +162,12 @@ TEST_SUITE("Byzantine scenario files") {
     CHECK(edited.world.byzantine.replies == 4);
   }
 
+  TEST_CASE("a comparison that disables one of PBFT's rules also starts with another protocol") {
+    const Scenario scenario = test::load(cluster_toml("pbft", 4, "[right]\nwithout = ['Z1.size']\n"));
+    CHECK(test::start(scenario)->beside()->options().switches_off.size() == 1);
+    CHECK(test::start(scenario, 1, {}, "raft")->beside()->options().switches_off.empty());
+  }
+
   TEST_CASE("a lab that switches to PBFT gets at least four servers") {
     const auto world_of = [](uint32_t servers) { return test::load(cluster_toml("raft", servers)).world; };
     CHECK(size_for_protocol(world_of(3), "pbft") == 4);
