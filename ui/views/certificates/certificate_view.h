@@ -18,8 +18,9 @@ struct CertificateStyle {
   bool legend = false;  ///< The footer explains the cells.
 };
 
+/// A recording of a signing protocol has no phases, because a trace reports no votes.
 inline bool has_certificates(const Observation& seen) {
-  return seen.byzantine.is_signed;
+  return seen.byzantine.is_signed && !seen.byzantine.phases.empty();
 }
 
 /// Returns the index that the user has clicked, or else the one that changed last.

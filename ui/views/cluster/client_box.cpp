@@ -123,7 +123,10 @@ void draw_client_box(Context& context, const StageLayout& layout, const ClusterS
       active.push_back(&client);
   const std::vector<const ClientView*> listed = listed_clients(active, client_line_count(style));
   std::vector<ClientLine> lines = client_lines(listed, style);
-  if (lines.empty()) lines.push_back({"no request yet", "no request", ink.text2});
+  // A recording has no phases, and does not say which replies a client has counted.
+  const bool is_recorded = context.frame.observation.byzantine.phases.empty();
+  const char* nothing = is_recorded ? "not recorded" : "no request yet";
+  if (lines.empty()) lines.push_back({nothing, is_recorded ? nothing : "no request", ink.text2});
 
   const CanvasGroup group([] { return "Clients"; });
   const float size = client_text_size(style), pitch = px(size * kClientLine);
@@ -142,8 +145,7 @@ void draw_client_box(Context& context, const StageLayout& layout, const ClusterS
                 room, Align::centre);
   }
 
-  context.semantics.add("clients", SemanticRole::text, "Clients", active.empty() ? "no request yet" : "",
-                        box);
+  context.semantics.add("clients", SemanticRole::text, "Clients", active.empty() ? nothing : "", box);
   for (const ClientView* client : active) {
     const std::string replies = replies_by_result(client->progress);
     context.semantics.add(

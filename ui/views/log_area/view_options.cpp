@@ -80,7 +80,7 @@ float draw_view_menu(Context& context, const Rect& heading, bool has_grid) {
   const ImVec2 at{rect.max.x - px(kMenuWidth), rect.max.y + px(2)};
   ViewChoices choices;
   if (has_grid) add_cell_choices(choices, context.frame.observation, options);
-  if (context.frame.observation.byzantine.is_signed) {
+  if (!context.frame.observation.byzantine.phases.empty()) {
     choices.add({.label = "Certificates", .checked = options.drew_certificates, .separator_above = has_grid},
                 [&] {
                   options.certificates = !options.drew_certificates;
