@@ -130,7 +130,7 @@ TEST_CASE("certificates: the view follows the index that changed last, until the
   lab.press("Certificates for index 1");
   CHECK(lab.value("In view") == "the certificates for index 3");
   write("x=4");
-  CHECK_SAYS(lab.value("Note on the logs"), "checkpoint 4 is stable, so its watermarks allow 5–12.");
+  CHECK_SAYS(lab.value("Note on the logs"), "checkpoint 4 is stable, so it accepts only indexes 5–12.");
 }
 
 TEST_CASE("certificates: during a view change the rows collect ViewChange messages") {

@@ -307,9 +307,9 @@ std::string describe_watermarks(const ServerView& server) {
   const std::string name = server_label(server.id);
   const std::string window =
       range_text(server.low_watermark + 1, server.high_watermark - server.low_watermark);
-  if (server.low_watermark == 0) return concat(name, "'s watermarks allow indexes ", window, ".");
-  return concat(name, "'s checkpoint ", server.low_watermark, " is stable, so its watermarks allow ", window,
-                ".");
+  if (server.low_watermark == 0) return concat(name, " accepts only indexes ", window, " (its watermarks).");
+  return concat(name, "'s checkpoint ", server.low_watermark, " is stable, so it accepts only indexes ",
+                window, ".");
 }
 
 }  // namespace paxoscope::ui
