@@ -51,7 +51,7 @@ struct MessageBrief {
 struct MessageSlot {
   uint64_t request = 0;  ///< Command::identity() of the request that it names; 0 for none or a null request.
   uint32_t index = 0;
-  uint8_t phase = 0;  ///< Its column in ByzantineSupport::phases(), counted from 1; 0 for none.
+  uint8_t phase = 0;        ///< Its column in ByzantineSupport::phases(), counted from 1; 0 for none.
   uint8_t forged_name = 0;  ///< If its signature is not genuine, the server that it claims to come from.
 
   bool operator==(const MessageSlot&) const = default;

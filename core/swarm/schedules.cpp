@@ -250,7 +250,8 @@ bool is_schedule(FaultKind kind) {
 
 uint32_t schedule_rehearsals(FaultKind kind, const World& world) {
   // With slow disks or many servers, an attack on views costs several times as much.
-  if (kind == FaultKind::attack_views) return world.config().servers.size() <= 4 && world.config().disk.max_us == 0 ? 5 : 0;
+  if (kind == FaultKind::attack_views)
+    return world.config().servers.size() <= 4 && world.config().disk.max_us == 0 ? 5 : 0;
   if (kind != FaultKind::rival_proposers) return 0;
   // Larger clusters cost more per schedule and are less likely to line up.
   return world.hosts().size() <= 3 ? 48 : 6;

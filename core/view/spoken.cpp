@@ -56,7 +56,8 @@ std::string spoken_messages(std::span<const MessageView> messages) {
                               [&](const auto& other) { return type_of(*other.first) == type_of(message); });
     if (group == groups.end()) group = groups.insert(group, {&message});
     group->servers |= server_bit(message.to);
-    if (is_client(message.to) && std::count(group->clients.begin(), group->clients.end(), server_label(message.to)) == 0)
+    if (is_client(message.to) &&
+        std::count(group->clients.begin(), group->clients.end(), server_label(message.to)) == 0)
       group->clients.push_back(server_label(message.to));
   }
   std::string text;

@@ -7,7 +7,8 @@
 
 namespace paxoscope {
 
-/// Returns how long a client of a signing protocol waits before it retransmits, unless a scenario says otherwise.
+/// Returns how long a client of a signing protocol waits before it retransmits, unless a scenario says
+/// otherwise.
 TimeUs signing_client_timeout(const WorldConfig& config);
 
 inline constexpr size_t kMaxRegions = 6;

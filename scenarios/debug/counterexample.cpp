@@ -222,7 +222,8 @@ void CounterexampleSearch::give_up() {
     text += concat(bounds_text(model.bounds), " (up to ", model.bounds.situations, " states)",
                    &model == &models_.back() ? ". " : "; ");
   if (beyond_model_checker_)
-    text = "The built-in counterexamples did not fail, and this protocol's are too long for the model checker. ";
+    text =
+        "The built-in counterexamples did not fail, and this protocol's are too long for the model checker. ";
   else if (models_.empty())
     text = "No safety rule is disabled, so the model checker has no violation to look for. ";
   text += concat("The regression scenarios for the disabled rules did not fail with seeds 1 to ",

@@ -63,7 +63,8 @@ struct DatedViolation {
 bool is_damage(const Violation& violation) {
   constexpr std::array kDamages = {CheckId::decided_agree,   CheckId::decided_once, CheckId::resolved_decided,
                                    CheckId::cancelled_never, CheckId::applied_once, CheckId::failed_never,
-                                   CheckId::reads_fresh,     CheckId::linearizable,  CheckId::decided_proposed, CheckId::reply_correct};
+                                   CheckId::reads_fresh,     CheckId::linearizable, CheckId::decided_proposed,
+                                   CheckId::reply_correct};
   return std::any_of(kDamages.begin(), kDamages.end(),
                      [&](CheckId id) { return violation.check == check_info(id).id; });
 }

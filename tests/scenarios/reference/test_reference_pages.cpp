@@ -70,8 +70,9 @@ TEST_CASE("reference: a sheet lists exactly its protocol's message types, under 
 }
 
 TEST_CASE("reference: the messages that real runs send are on their protocol's sheet") {
-  for (const char* id : {"replace-one", "chained-relay", "raft-snapshot", "follower-read", "paxos-roles",
-                         "paxos-one-prepare", "vr-view-change", "register", "byzantine-view-change", "byzantine-checkpoints"}) {
+  for (const char* id :
+       {"replace-one", "chained-relay", "raft-snapshot", "follower-read", "paxos-roles", "paxos-one-prepare",
+        "vr-view-change", "register", "byzantine-view-change", "byzantine-checkpoints"}) {
     const Scenario scenario = test::load_file(id);
     const auto run = test::start(scenario);
     run->run_to_end();
