@@ -114,9 +114,11 @@ class BallotsView {
     const bool room = strip.height() > px(begins_here ? 0 : 10);
     if (room && words + width < std::min(to, lanes_.right))
       text({words, strip.max.y - px(6)}, Font::mono, 11, ink.text2, label);
+    // The control stays inside the strip. A tight lane has none, and the lane above has controls of its own.
+    const float top = std::min(std::max(y - px(10), strip.min.y), y);
     if (begins_here)
       offer(server_name(context_.frame.observation, id) + " raises its " + context_.frame.observation.words.epoch + " to " + label, change.from_us,
-            {{x - px(2), y - px(10)}, {words + width, y}});
+            {{x - px(2), top}, {words + width, y}});
   }
 
   /// A line in the colour of the leader's ballot; a crown and its letter where it is chosen.
