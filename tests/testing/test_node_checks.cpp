@@ -208,6 +208,16 @@ TEST_CASE("node messages: an unpaired acknowledgement is guessed, but binds nobo
   CHECK(run.coverage().remarks().size() == 1);
 }
 
+TEST_CASE("node messages: a reply whose in_reply_to is ambiguous is not said to lack one") {
+  ScriptedRun run = ScriptedRun::of_nodes();
+  run.elect(1, 1, {2});
+  run.deliver(run.append(1, 2, 1, 0, 0, {}));
+  const MessageId reply = run.send(
+      2, 1, "append_entries_res", body({number("term", 1), flag("success", true), number("in_reply_to", 1)}));
+  REQUIRE(run.raft(reply).guessed_type == RaftType::append_reply);
+  CHECK(run.coverage().remarks().empty());
+}
+
 TEST_CASE("node messages: only a leader's request is taken for one") {
   ScriptedRun run = ScriptedRun::of_nodes();
   const auto type_of = [&run](const char* name, std::vector<Value> fields) {

@@ -17,6 +17,13 @@ namespace paxoscope::testing {
 
 namespace {
 
+/// Such a reply can still be unpaired, because a restarted node may use a msg_id again.
+bool names_its_request(const Message& reply) {
+  return std::any_of(reply.body.items.begin(), reply.body.items.end(), [](const Value& field) {
+    return field.name == "in_reply_to" && field.kind != Value::Kind::null;
+  });
+}
+
 /// If one event breaks several rules, the first of these is reported, because it says most about the cause.
 constexpr CheckId kReportingOrder[] = {
     CheckId::one_leader,       CheckId::leader_majority, CheckId::stale_term,  CheckId::one_vote,
@@ -122,7 +129,8 @@ void Checks::Parts::add_coverage(const checks::Moment& now) {
   } else if (event.type == EventType::sent) {
     const Message& message = now.transcript.message(event.message);
     if (message.raft.type != RaftType::other) coverage.add_raft_message();
-    if (message.raft.guessed_type == RaftType::append_reply) coverage.add_oddity(Oddity::unpaired_replies);
+    if (message.raft.guessed_type == RaftType::append_reply && !names_its_request(message))
+      coverage.add_oddity(Oddity::unpaired_replies);
     if (message.reply_to != 0) add_reply_coverage(now, message);
   }
 }
