@@ -22,6 +22,12 @@ class EtcdRules {
   /// changes, no snapshot for a follower that has committed something.
   explicit EtcdRules(bool forgets, bool published = false) : forgets_(forgets), published_(published) {}
 
+  /// Lets a server restart with a lower commit index, as in the Raft paper. etcd stores that index.
+  EtcdRules& allow_volatile_commit(bool allowed) {
+    volatile_commit_ = allowed;
+    return *this;
+  }
+
   /// "" or what is wrong with the first line that is.
   std::string check(const std::vector<std::string>& lines) {
     uint64_t number = 0;
@@ -147,6 +153,7 @@ class EtcdRules {
     } else {
       State was = server.ready;
       was.role = next.role;
+      if (volatile_commit_ && next.commit < was.commit) was.commit = next.commit;
       expect(forgets_ || next == was, "it starts from something else than its last Ready");
       expect(next.log <= server.log.size(), "it starts with more than it had");
     }
@@ -410,6 +417,7 @@ class EtcdRules {
     server.changing = server.state.log + 1;
   }
 
+  bool volatile_commit_ = false;
   const bool forgets_;
   const bool published_;
   std::multiset<std::string> answers_;  ///< on their way, as the specification makes them

@@ -8,6 +8,7 @@
 
 #include "protocols.h"
 #include "scenarios/export/etcd_trace.h"
+#include "world/optimizations.h"
 
 using namespace paxoscope;
 using namespace paxoscope::test;
@@ -116,12 +117,13 @@ TEST_SUITE("traces in etcd's words") {
       for (uint64_t kind = 0; kind < effort(rafts().size(), rafts().size(), 1); ++kind) {
         const std::string protocol = rafts()[traces % rafts().size()];
         const auto written = trace(scenario, protocol);
-        const std::string wrong = judge(written, may_forget(scenario));
+        const bool volatile_commit = !is_enabled(scenario.world, "stored_commit_index");
+        const std::string wrong = EtcdRules(may_forget(scenario)).allow_volatile_commit(volatile_commit).check(written);
         CHECK_MESSAGE(wrong.empty(), id << ", " << protocol << ": " << wrong);
         ++traces;
         lines += written.size();
-        const std::string differs = EtcdRules(false, true).check(written);
-        if (differs.empty()) ++published;
+        const std::string differs = EtcdRules(false, true).allow_volatile_commit(volatile_commit).check(written);
+        if (differs.empty() && !volatile_commit) ++published;
         CHECK_MESSAGE((differs.empty() || leaves_specification(scenario, differs)), id << ", " << protocol << ": " << differs);
       }
     }
