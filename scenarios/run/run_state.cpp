@@ -313,7 +313,10 @@ Result<void> act_on_world(RunState& state, const Action& action, RunRecorder& re
 
 /// A link stays up, or cut.
 Action idle_action(const World& world) {
-  const ServerId a = world.hosts().front().id, b = world.hosts().back().id;
+  const ServerId a = world.hosts().front().id;
+  ServerId b = a;
+  for (const World::Host& host : world.hosts())
+    if (!is_twin(host.id)) b = host.id;  // A server has no link to its own twin.
   const ActionKind kind = a == b ? ActionKind::heal_all : world.link(a, b).up ? ActionKind::heal : ActionKind::cut;
   return {.kind = kind, .a = a, .b = b, .directed = true};
 }

@@ -108,6 +108,13 @@ TEST_SUITE("Byzantine runs") {
     CHECK(run.seen().event.subtitle.ends_with("A and B are Byzantine"));
   }
 
+  TEST_CASE("a script's step without an action is played although the first server has a twin") {
+    const PlayedRun run("raft", 3, {}, "[[step]]\nat = '20ms'\nsay = 'A pause'\n");
+    run.act({"byzantine A", "twin A"});
+    run.wait_ms(50);
+    CHECK(run->now_us() >= 20'000);
+  }
+
   TEST_CASE("every event of a run with twins and lies can be observed, whatever the protocol") {
     for (const std::string& protocol : known_protocols()) {
       CAPTURE(protocol);
