@@ -160,7 +160,7 @@ class Completeness(DocsTest):
         lessons = {
             path.stem: (scenario["lesson"]["track"], scenario["title"], scenario["lesson"]["minutes"])
             for path, scenario in SCENARIOS.items()
-            if "lesson" in scenario
+            if "lesson" in scenario and path.parent.name != "released"  # The guide lists the current editions.
         }
         self.assertEqual(listed, lessons)
         self.assertIn(f"{len(lessons)} short lessons", Page(ROOT / "README.md").prose)
