@@ -109,10 +109,10 @@ TEST_SUITE("Byzantine runs") {
   }
 
   TEST_CASE("a script's step without an action is played although the first server has a twin") {
-    const PlayedRun run("raft", 3, {}, "[[step]]\nat = '20ms'\nsay = 'A pause'\n");
-    run.act({"byzantine A", "twin A"});
-    run.wait_ms(50);
-    CHECK(run->now_us() >= 20'000);
+    const auto run = test::start(test::load_file("raft-one-way"));
+    for (const char* action : {"byzantine A", "twin A"}) REQUIRE(run->perform(test::action(action)));
+    run->seek(500);
+    CHECK(run->now_us() > 500'000);
   }
 
   TEST_CASE("every event of a run with twins and lies can be observed, whatever the protocol") {
