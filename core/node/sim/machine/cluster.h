@@ -68,6 +68,7 @@ struct Notice {
   ConnectionId connection = 0;
   Exit exit = Exit::crashed;
   std::string text = {};
+  ServerId server = 0;  ///< For `exited`: the ID in its data directory, if it has one and had started.
 };
 
 /// How often a fault took effect or a rare path was taken.

@@ -155,10 +155,11 @@ void Machine::remove_process(Exit exit, const std::string& reason) {
       trace(traces::stop_event(exit == Exit::crashed ? traces::StopReason::crash : traces::StopReason::exit));
   }
   has_identity_ = has_identity_ || process_->has_written();
+  const ServerId server = has_identity_ && host() != nullptr ? host()->identity().id : 0;
   earlier_paths_ = paths();
   paused_ = false;
   process_.reset();
-  surroundings_.notify({Notice::Kind::exited, id_, 0, exit, reason});
+  surroundings_.notify({Notice::Kind::exited, id_, 0, exit, reason, server});
 }
 
 void Machine::set_paused(bool paused) {

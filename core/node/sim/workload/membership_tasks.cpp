@@ -282,12 +282,14 @@ void MembershipTasks::remove_during_join(ServerEntry& victim) {
   victim.role = ServerEntry::Role::leaving;
   request_removal_beside(joiner, victim.id);
   const bool has_id = testbed_.insist("a new server's join", [&] {
+    // A server whose join was abandoned exits too quickly to be asked, but its exit has revealed its ID.
+    if (joiner.id != 0) return true;
     if (!start_joining(joiner, launch)) return false;
     return testbed_.wait_for([&] { return testbed_.cluster.is_metadata_durable(joiner.machine); },
                              50 * kMillisecond);
   });
   if (!has_id) return;
-  joiner.id = testbed_.id_on(joiner.machine);
+  if (joiner.id == 0) joiner.id = testbed_.id_on(joiner.machine);
   undecided_ = server_bit(joiner.id);
   remove(victim);
   undecided_ = 0;
