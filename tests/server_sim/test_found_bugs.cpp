@@ -222,6 +222,19 @@ TEST_CASE("a join that never finished does not keep an upgraded cluster from num
   CHECK(status_at(testbed, 0).all_upgraded);
 }
 
+TEST_CASE("a new server that is cut off from the only member does not assume that it was upgraded") {
+  Testbed testbed({.protocol = server_protocols().front(), .seed = 1});
+  Cluster& cluster = testbed.cluster;
+  const MachineId older = cluster.found({{.number_writes = false}}), joiner = cluster.add_machine();
+  REQUIRE(serves_write_soon(testbed, older));
+  cluster.start(joiner, {.join = cluster.address(older)});
+  while (testbed.id_on(joiner) == 0 && testbed.now() < 10 * kSecond) testbed.sleep(10);
+  cluster.crash(older);
+  testbed.sleep(kSecond);
+  REQUIRE(status_at(testbed, joiner).id == 2);
+  CHECK_FALSE(status_at(testbed, joiner).all_upgraded);
+}
+
 // This is a limit that the manual states. A server that cannot write cannot remember where the others went.
 TEST_CASE("a server that moves last needs --peers if it could not store the others' moves") {
   Testbed testbed({.protocol = server_protocols().front(), .seed = 1});

@@ -639,10 +639,10 @@ bool Host::may_number_writes() const {
   const DiskFacts disk = replica_->durable().facts();
   ServerSet needed = disk.members | disk.next;
   // A join whose answer was lost leaves a server that never starts, and so never announces its format.
-  // Only the leader may ignore it, because the log of a new or lagging server can omit real members.
-  const bool leads = static_cast<bool>(replica_->facts().leads);
+  // Only a member may ignore it, because a new server's log does not yet say who the members are.
+  const bool is_member = contains(needed, roster_.self());
   for (const ServerId id : servers_in(roster_.wanted() & ~needed))
-    if (!leads || ports_.network.accepted(id)) needed |= server_bit(id);
+    if (!is_member || ports_.network.accepted(id)) needed |= server_bit(id);
   return formats_.may_number_writes(needed);
 }
 
