@@ -47,7 +47,7 @@ class HygieneTest(NodeTest):
 
     def test_a_loop_is_found_behind_a_wrapper_script(self):
         def check(time):
-            failure = self.failure(self.looping_command(self.new_directory() / "sign"), *time)
+            (failure,) = self.play(self.looping_command(self.new_directory() / "sign"), *time).failures
             self.assertEqual((failure["kind"], failure["server"]), ("hang", "n0"))
             self.assertIn("of processor time", failure["text"])
 
