@@ -8,10 +8,11 @@ set(first_scenarios what-is-consensus replicated-state-machines majorities-and-q
     paxos-one-prepare paxos-figure-8 paxos-quorum-sizes vr-view-change
     omni-sequence-paxos omni-ballots omni-election omni-silence omni-links-fail omni-behind omni-chain
     omni-shadow-log omni-futures client-no omni-cleanup members-replace omni-migration
-    register-first register-two-readers history-order client-no-answer client-again
+    register-first register-two-readers history-order sequential-consistency client-no-answer client-again
+    logical-clocks vector-clocks total-order-broadcast two-generals failure-detectors
     members-three-to-five members-one-by-one
     break-votes break-disk break-longest break-quorums break-no
-    two-phase-commit
+    two-phase-commit three-phase-commit
     fault-model byzantine-raft byzantine-quorums byzantine-equivocation byzantine-commit byzantine-replies byzantine-view-change
     byzantine-checkpoints byzantine-traitor
     steady-replication leader-crash quorum-loss constrained-election chained snapshot three-regions
