@@ -120,6 +120,18 @@ TEST_CASE("peer links: messages beyond the queue limit are dropped, and the othe
   CHECK(rig.links.traffic(2).dropped == 2);
 }
 
+TEST_CASE("peer links: one message larger than the queue does not starve those sent with it") {
+  Rig rig;
+  const auto incoming = rig.shake_hands();
+  const std::string large(150, 'x');
+  for (const std::string& message : {large, std::string("a"), large, std::string("b")})
+    rig.links.send(2, message);
+  rig.links.flush();
+  rig.deliver(*incoming);
+  CHECK(rig.received == large + "a" + large);
+  CHECK(rig.links.traffic(2).dropped == 1);
+}
+
 TEST_CASE("peer links: a server's new connection ends its old one, whose bytes are ignored") {
   Rig rig;
   const auto old = rig.shake_hands();

@@ -32,7 +32,9 @@ void OutgoingLink::close() {
 }
 
 void OutgoingLink::send(std::string_view message) {
-  if (!connected_ || queue_.size() + batch_.size() > context_.max_queued_bytes) {
+  // The batch's largest message does not count towards the limit. Otherwise a large message that the protocol
+  // keeps repeating would make the link drop the same successor every time.
+  if (!connected_ || queue_.size() + batch_.size() - largest_in_batch_ > context_.max_queued_bytes) {
     ++traffic_.dropped;
     return;
   }
@@ -40,12 +42,14 @@ void OutgoingLink::send(std::string_view message) {
   constexpr size_t kSizeBytes = 4;
   for (size_t i = 0; i < kSizeBytes; ++i) batch_.push_back(static_cast<char>(message.size() >> 8 * i & 0xff));
   batch_.append(message);
+  largest_in_batch_ = std::max(largest_in_batch_, message.size());
 }
 
 void OutgoingLink::flush() {
   if (batch_.empty()) return;
   append_record(queue_, own_.seed, {++records_, RecordKind::messages, batch_});
   batch_.clear();
+  largest_in_batch_ = 0;
   write();
 }
 
@@ -113,6 +117,7 @@ void OutgoingLink::reset() {
   disconnect();
   connected_ = welcomed_ = writing_ = false;
   batch_.clear();
+  largest_in_batch_ = 0;
   queue_.clear();
   answer_.clear();
 }
