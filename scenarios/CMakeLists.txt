@@ -57,11 +57,12 @@ add_custom_command(
   DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed_counterexamples.py ${counterexample_files}
   COMMENT "Embedding counterexamples" VERBATIM)
 
-file(GLOB sources CONFIGURE_DEPENDS answers/*.cpp debug/*.cpp file/*.cpp run/*.cpp run/analysis/*.cpp lesson/*.cpp measure/*.cpp metrics/*.cpp export/*.cpp exam/*.cpp grading/*.cpp reference/*.cpp recording/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS answers/*.cpp assignment/*.cpp debug/*.cpp file/*.cpp run/*.cpp run/analysis/*.cpp lesson/*.cpp measure/*.cpp metrics/*.cpp export/*.cpp exam/*.cpp grading/*.cpp reference/*.cpp recording/*.cpp)
 if(EMSCRIPTEN)  # only the command writes it
   list(FILTER sources EXCLUDE REGEX "/export/etcd_[a-z]+\\.cpp$")
 endif()
-paxoscope_join_folders(sources answers run+export run/analysis+metrics+debug file+lesson measure exam+grading+reference recording)
+list(APPEND sources link/url_text.cpp)  # The page needs base64url for assignments, but not the rest of link/.
+paxoscope_join_folders(sources answers assignment run+export run/analysis+metrics+debug file+lesson measure exam+grading+reference recording)
 paxoscope_library(paxoscope_scenarios ${sources} ${generated}/known_counterexamples.cpp ${generated}/builtin.cpp ${generated}/builtin.h)
 add_dependencies(paxoscope_scenarios scenario-sources)
 paxoscope_without_exceptions(paxoscope_scenarios)
@@ -97,6 +98,7 @@ if(NOT ZLIB_FOUND)
   message(FATAL_ERROR "zlib was not found. Install zlib1g-dev (apt) or zlib (conda-forge).")
 endif()
 file(GLOB link_sources CONFIGURE_DEPENDS link/*.cpp)
+list(FILTER link_sources EXCLUDE REGEX "/url_text\\.cpp$")
 paxoscope_join_folders(link_sources link)
 paxoscope_library(paxoscope_link ${link_sources})
 target_link_libraries(paxoscope_link PUBLIC paxoscope_scenarios PRIVATE ZLIB::ZLIB)

@@ -31,32 +31,48 @@ constexpr TaggedList kTaggedLists[] = {{'L', &Assignment::logs, 16, "lines of in
 
 const char* permission_label(Permission permission) {
   switch (permission) {
-    case Permission::drop: return "Drop messages";
-    case Permission::timeout: return "Fire timeouts";
-    case Permission::propose: return "Propose commands";
-    case Permission::crash: return "Crash servers";
-    case Permission::restart: return "Restart servers";
-    case Permission::partition: return "Cut and heal links";
-    case Permission::duplicate: return "Duplicate messages";
+    case Permission::drop:
+      return "Drop messages";
+    case Permission::timeout:
+      return "Fire timeouts";
+    case Permission::propose:
+      return "Propose commands";
+    case Permission::crash:
+      return "Crash servers";
+    case Permission::restart:
+      return "Restart servers";
+    case Permission::partition:
+      return "Cut and heal links";
+    case Permission::duplicate:
+      return "Duplicate messages";
   }
   return "";
 }
 
 bool Assignment::permits(ActionKind kind) const {
   switch (kind) {
-    case ActionKind::deliver: return true;
-    case ActionKind::drop: return permits(Permission::drop);
-    case ActionKind::fire: return permits(Permission::timeout);
-    case ActionKind::propose: return permits(Permission::propose);
-    case ActionKind::crash: return permits(Permission::crash);
-    case ActionKind::restart: return permits(Permission::restart);
-    case ActionKind::duplicate: return permits(Permission::duplicate);
+    case ActionKind::deliver:
+      return true;
+    case ActionKind::drop:
+      return permits(Permission::drop);
+    case ActionKind::fire:
+      return permits(Permission::timeout);
+    case ActionKind::propose:
+      return permits(Permission::propose);
+    case ActionKind::crash:
+      return permits(Permission::crash);
+    case ActionKind::restart:
+      return permits(Permission::restart);
+    case ActionKind::duplicate:
+      return permits(Permission::duplicate);
     case ActionKind::cut:
     case ActionKind::heal:
     case ActionKind::heal_all:
     case ActionKind::isolate:
-    case ActionKind::partition: return permits(Permission::partition);
-    default: return false;
+    case ActionKind::partition:
+      return permits(Permission::partition);
+    default:
+      return false;
   }
 }
 
@@ -68,7 +84,8 @@ Result<void> check_limits(const Assignment& assignment) {
   if (assignment.servers < kMinClusterSize || assignment.servers > kMaxClusterSize)
     return fail(concat("An assignment needs ", kMinClusterSize, " to ", kMaxClusterSize, " servers."));
   if (assignment.max_moves == 0 || std::max(assignment.max_moves, assignment.max_crashes) > kMaxMoves)
-    return fail(concat("An assignment must allow 1 to ", kMaxMoves, " moves, and no more crashes than that."));
+    return fail(
+        concat("An assignment must allow 1 to ", kMaxMoves, " moves, and no more crashes than that."));
   if (assignment.permissions >> std::size(kPermissions) != 0)
     return fail("The assignment permits an action that this version of Paxoscope does not recognize.");
   if (assignment.goal.empty()) return fail("An assignment needs a goal.");
@@ -97,7 +114,9 @@ Result<Assignment> parse_assignment(std::string_view text) {
   if (lines->size() < kAssignmentHeaderLines) return damaged_text(kAssignmentFormat);
   Assignment assignment{.title = (*lines)[0], .description = (*lines)[1], .protocol = (*lines)[2]};
   WordReader numbers((*lines)[3]);
-  const auto next = [&] { return static_cast<uint32_t>(read_number(numbers.take(), UINT32_MAX).value_or(0)); };
+  const auto next = [&] {
+    return static_cast<uint32_t>(read_number(numbers.take(), UINT32_MAX).value_or(0));
+  };
   assignment.servers = next();
   assignment.textbook = next() != 0;
   assignment.permissions = next();
@@ -114,10 +133,12 @@ Result<Assignment> parse_assignment(std::string_view text) {
 }
 
 Result<Assignment> find_assignment(std::string_view text) {
-  Result<Assignment> found = fail("This is not an assignment's link. Use the link that the students were given.");
+  Result<Assignment> found =
+      fail("This is not an assignment's link. Use the link that the students were given.");
   // An earlier match may be part of the site's address, as in "/task1.html".
   const std::string_view mark = kAssignmentFormat.mark;
-  for (size_t at = find_packed(mark, text); !found && at != std::string_view::npos; at = find_packed(mark, text, at + 1))
+  for (size_t at = find_packed(mark, text); !found && at != std::string_view::npos;
+       at = find_packed(mark, text, at + 1))
     found = parse_assignment(unwrap_packed(text.substr(at)));
   return found;
 }
@@ -137,7 +158,7 @@ std::vector<std::string> permitted_actions(const Assignment& assignment) {
 std::string describe_limits(const Assignment& assignment) {
   std::string text = concat("Use at most ", quantity(assignment.max_moves, "move"));
   if (assignment.permits(Permission::crash))
-    text += concat(", including at most ", assignment.max_crashes, assignment.max_crashes == 1 ? " crash" : " crashes");
+    text += concat(", including at most ", quantity(assignment.max_crashes, "crash", "crashes"));
   return concat(text, assignment.permits(Permission::drop) ? ". Drops are free." : ".");
 }
 

@@ -27,9 +27,9 @@ inline constexpr size_t kMaxAssignmentBytes = 8000;  ///< The limit on the text 
 /// What a teacher can permit; delivering a message is always permitted. `partition` covers cutting and
 /// healing links. The order is part of the text form.
 enum class Permission : uint8_t { drop, timeout, propose, crash, restart, partition, duplicate };
-inline constexpr Permission kPermissions[] = {Permission::drop,     Permission::timeout, Permission::propose,
-                                              Permission::crash,    Permission::restart, Permission::partition,
-                                              Permission::duplicate};
+inline constexpr Permission kPermissions[] = {
+    Permission::drop,    Permission::timeout,   Permission::propose,  Permission::crash,
+    Permission::restart, Permission::partition, Permission::duplicate};
 
 /// Returns a value for Assignment::permissions.
 constexpr uint32_t permission_bits(std::initializer_list<Permission> permissions) {

@@ -8,7 +8,8 @@ Result<std::unique_ptr<Run>> start_attempt(const Variant& variant, const std::ve
   if (!run) return run;
   (*run)->seek(variant.start_event());
   for (const Action& move : moves)
-    if (const auto played = play_move(variant, **run, move); !played) return tl::unexpected<Error>(played.error());
+    if (const auto played = play_move(variant, **run, move); !played)
+      return tl::unexpected<Error>(played.error());
   return run;
 }
 
@@ -23,10 +24,12 @@ Result<void> play_move(const Variant& variant, Run& run, const Action& action) {
   const uint64_t event = run.event();
   if (event != variant.start_event() + used.actions)
     return fail("A move must follow the starting state or one of your own moves. Go to your last move.");
-  if (auto permitted = check_move(variant.assignment, used, run.world(), action); !permitted) return permitted;
+  if (auto permitted = check_move(variant.assignment, used, run.world(), action); !permitted)
+    return permitted;
   Action timed = action;
   timed.hold_us = kMoveUs;
-  if (const auto possible = run.simulation().check_action({event, timed}); !possible) return impossible_move(possible.error());
+  if (const auto possible = run.simulation().check_action({event, timed}); !possible)
+    return impossible_move(possible.error());
   // Each move in the past starts a branch. A student cannot delete those, so they are discarded at the limit.
   if (!run.branches().check_room()) {
     if (auto loaded = run.load_journal(std::move(earlier)); !loaded) return loaded;

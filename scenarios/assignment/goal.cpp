@@ -1,7 +1,6 @@
 #include "scenarios/assignment/goal.h"
 
 #include <algorithm>
-#include <bit>
 
 #include "base/text.h"
 #include "check/invariant_text.h"
@@ -12,26 +11,33 @@ namespace {
 
 std::string join_servers(ServerSet servers, const char* conjunction) {
   std::string text;
-  for (const ServerId id : servers_in(servers)) text += concat(text.empty() ? "" : conjunction, server_label(id));
+  for (const ServerId id : servers_in(servers))
+    text += concat(text.empty() ? "" : conjunction, server_label(id));
   return text;
 }
 
 std::string describe_state_goal(const StateClaim& claim) {
   if (claim.negated || claim.twins != 0) return {};
-  const bool several = std::popcount(claim.servers) > 1;
+  const bool several = count_of(claim.servers) > 1;
   const std::string all = join_servers(claim.servers, " and ");
   switch (claim.kind) {
     case StateKind::role:
-      if (claim.text == "down" || claim.text == "paused") return concat(all, several ? " are " : " is ", claim.text);
+      if (claim.text == "down" || claim.text == "paused")
+        return concat(all, several ? " are " : " is ", claim.text);
       return several ? concat(all, " each act as ", claim.text) : concat(all, " is a ", claim.text);
-    case StateKind::holds: return concat(all, several ? " hold " : " holds ", claim.text);
-    case StateKind::lacks: return concat(all, several ? " lack " : " lacks ", claim.text);
-    case StateKind::nowhere: return concat("no server holds ", claim.text);
-    case StateKind::chosen: return concat(claim.text, " is chosen");
+    case StateKind::holds:
+      return concat(all, several ? " hold " : " holds ", claim.text);
+    case StateKind::lacks:
+      return concat(all, several ? " lack " : " lacks ", claim.text);
+    case StateKind::nowhere:
+      return concat("no server holds ", claim.text);
+    case StateKind::chosen:
+      return concat(claim.text, " is chosen");
     case StateKind::committed:
       if (claim.servers == 0) return concat(claim.text, " is committed");
       return concat(join_servers(claim.servers, " or "), " knows that ", claim.text, " is committed");
-    default: return {};
+    default:
+      return {};
   }
 }
 
@@ -47,20 +53,24 @@ std::string describe_goal_claim(const Expectation& claim, const ProtocolInfo& pr
     case Expectation::Kind::decided_at_least:
       return concat(claim.server == 0 ? "some server" : server_label(claim.server), " has decided at least ",
                     claim.value, claim.value == 1 ? " entry" : " entries");
-    case Expectation::Kind::state: return describe_state_goal(claim.state);
-    default: return {};
+    case Expectation::Kind::state:
+      return describe_state_goal(claim.state);
+    default:
+      return {};
   }
 }
 
 Result<Expectation> parse_goal_claim(std::string_view text, const ProtocolInfo& protocol, uint32_t servers) {
   auto claim = parse_expectation(text, WorldConfig().election_timeout_us);
   if (!claim || claim->side != Side::both || describe_goal_claim(*claim, protocol).empty())
-    return fail(concat(quote(text), " is not a goal for ", protocol.name,
-                       ". Examples: violation, role A leader, committed x=1 at B, nowhere x=1, decided at least 2."));
+    return fail(
+        concat(quote(text), " is not a goal for ", protocol.name,
+               ". Examples: violation, role A leader, committed x=1 at B, nowhere x=1, decided at least 2."));
   ServerId highest = claim->server;
   for (const ServerId id : servers_in(claim->state.servers)) highest = std::max(highest, id);
   if (highest > servers)
-    return fail(concat("The goal names server ", server_label(highest), ", but there are only ", servers, " servers."));
+    return fail(concat("The goal names server ", server_label(highest), ", but there are only ", servers,
+                       " servers."));
   return claim;
 }
 
@@ -76,7 +86,8 @@ std::vector<GoalChoice> progress_goals(const ProtocolInfo& protocol, uint32_t se
   for (ServerId id = 1; kind_of(protocol).elects_leaders && id <= servers; ++id)
     goals.push_back({concat(server_label(id), " leads"), concat("role ", server_label(id), " leader")});
   for (ServerId id = 1; protocol.traits.has_log && id <= servers; ++id)
-    goals.push_back({concat(server_label(id), " decides"), concat("decided at least 1 at ", server_label(id))});
+    goals.push_back(
+        {concat(server_label(id), " decides"), concat("decided at least 1 at ", server_label(id))});
   return goals;
 }
 

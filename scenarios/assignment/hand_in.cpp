@@ -18,7 +18,8 @@ std::string format_hand_in(const HandIn& hand_in) {
                                     grading::clean_name(hand_in.student.number)};
   // Most moves are deliveries, so those are shortened to the message's number.
   for (const Action& move : hand_in.moves)
-    lines.push_back(move.kind == ActionKind::deliver && move.message_id != 0 ? concat(move.message_id) : format_action(move));
+    lines.push_back(move.kind == ActionKind::deliver && move.message_id != 0 ? concat(move.message_id)
+                                                                             : format_action(move));
   return pack_lines(kHandInFormat, lines);
 }
 

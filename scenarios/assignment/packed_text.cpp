@@ -38,9 +38,11 @@ Result<std::vector<std::string>> unpack_lines(const PackedFormat& format, std::s
   if (find_packed(format.mark, text) != 0) return damaged_text(format);
   const std::string start = concat(format.mark, kPackedVersion);
   if (!text.starts_with(start))
-    return fail(concat("The ", format.noun, " is in a format that this version of Paxoscope does not recognize."));
+    return fail(
+        concat("The ", format.noun, " is in a format that this version of Paxoscope does not recognize."));
   const size_t dot = text.rfind('.');
-  if (dot < start.size() || packed_checksum(text.substr(0, dot)) != text.substr(dot + 1)) return damaged_text(format);
+  if (dot < start.size() || packed_checksum(text.substr(0, dot)) != text.substr(dot + 1))
+    return damaged_text(format);
   bool cut_off = false;
   const auto content = from_base64url(text.substr(start.size(), dot - start.size()), &cut_off);
   if (!content || !is_utf8(*content)) return damaged_text(format);

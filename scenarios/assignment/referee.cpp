@@ -19,7 +19,8 @@ bool fires_stopped_timer(const World& world, const Action& action) {
   if (action.kind != ActionKind::fire || host == nullptr || !host->server) return false;
   ServerView view;
   host->server->describe({1, 0}, view);
-  return std::none_of(view.timers.begin(), view.timers.end(), [&](const TimerView& timer) { return timer.id == action.text; });
+  return std::none_of(view.timers.begin(), view.timers.end(),
+                      [&](const TimerView& timer) { return timer.id == action.text; });
 }
 
 /// Returns the checker's account of the violation that `claim` asks for, after a space; or an empty text.
@@ -40,16 +41,19 @@ void Usage::add(const Action& action) {
   proposals += action.kind == ActionKind::propose ? 1 : 0;
 }
 
-Result<void> check_move(const Assignment& assignment, const Usage& used, const World& world, const Action& action) {
+Result<void> check_move(const Assignment& assignment, const Usage& used, const World& world,
+                        const Action& action) {
   // An amount would choose a proposal's ballot, and a hold would let time pass.
   if (!assignment.permits(action.kind) || action.amount != 0 || action.hold_us != 0)
     return fail(concat("This assignment does not permit ", quote(format_action(action)), "."));
   Usage after = used;
   after.add(action);
-  const auto exceeded = [](const std::string& limit) { return fail(concat("This assignment allows at most ", limit, ".")); };
+  const auto exceeded = [](const std::string& limit) {
+    return fail(concat("This assignment allows at most ", limit, "."));
+  };
   if (after.moves > assignment.max_moves) return exceeded(quantity(assignment.max_moves, "move"));
   if (after.crashes > assignment.max_crashes)
-    return exceeded(concat(assignment.max_crashes, assignment.max_crashes == 1 ? " crash" : " crashes"));
+    return exceeded(quantity(assignment.max_crashes, "crash", "crashes"));
   if (after.proposals > kMaxProposals) return exceeded(quantity(kMaxProposals, "proposal"));
   if (after.actions > kMaxActions) return exceeded(concat(kMaxActions, " actions, including drops"));
   if (fires_stopped_timer(world, action))
@@ -68,7 +72,9 @@ Referee::Referee(Variant variant) : variant_(std::move(variant)) {
 
 Referee::~Referee() = default;
 
-const World& Referee::world() const { return state_->world; }
+const World& Referee::world() const {
+  return state_->world;
+}
 
 Result<std::unique_ptr<Referee>> Referee::create(Variant variant) {
   std::unique_ptr<Referee> referee(new Referee(std::move(variant)));
@@ -80,7 +86,8 @@ Result<std::unique_ptr<Referee>> Referee::create(Variant variant) {
       return fail(concat("Opening move ", move, ": ", state.director.errors().front(), "."));
   }
   referee->judge_goal();
-  if (referee->status_.reached) return fail("The goal already holds before the first move. Change the goal or the starting state.");
+  if (referee->status_.reached)
+    return fail("The goal already holds before the first move. Change the goal or the starting state.");
   return referee;
 }
 
@@ -110,9 +117,9 @@ void Referee::judge_goal() {
   }
   status_.reached = missing.empty();
   if (status_.reached) status_.moves_to_goal = status_.used.moves;
-  status_.sentence = status_.reached
-                         ? concat("After ", quantity(status_.used.moves, "move"), ", ", achieved, ".", evidence)
-                         : concat("The goal still needs a state in which ", missing, ".");
+  status_.sentence =
+      status_.reached ? concat("After ", quantity(status_.used.moves, "move"), ", ", achieved, ".", evidence)
+                      : concat("The goal still needs a state in which ", missing, ".");
 }
 
 tl::unexpected<Error> impossible_move(const Error& reason) {
@@ -132,8 +139,8 @@ Result<void> check_assignment(const Assignment& assignment) {
     const auto referee = make_variant(assignment, number).and_then(Referee::create);
     if (referee) continue;
     if (number == 0) return tl::unexpected<Error>(referee.error());
-    return fail(concat("This assignment depends on the servers' names, so turn off its variants. Variant ", number,
-                       " cannot start. ", referee.error().text));
+    return fail(concat("This assignment depends on the servers' names, so turn off its variants. Variant ",
+                       number, " cannot start. ", referee.error().text));
   }
   return {};
 }

@@ -26,7 +26,8 @@ struct Usage {
 
 /// Fails with a sentence unless the assignment permits `action` in `world`, after `used`. The simulator may
 /// still find the action impossible.
-Result<void> check_move(const Assignment& assignment, const Usage& used, const World& world, const Action& action);
+Result<void> check_move(const Assignment& assignment, const Usage& used, const World& world,
+                        const Action& action);
 
 /// Returns the simulator's refusal of a move as a sentence.
 tl::unexpected<Error> impossible_move(const Error& reason);

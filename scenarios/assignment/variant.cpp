@@ -63,7 +63,8 @@ Variation draw_variation(const Assignment& assignment, const ProtocolInfo& proto
   const size_t fixed = protocol.traits.rotates_leaders ? 2 : kind_of(protocol).has_fixed_coordinator ? 1 : 0;
   if (protocol.traits.rotates_leaders && !assignment.logs.empty()) {
     // A view determines its primary, so the servers must move on by as many places as the views do.
-    std::rotate(names.begin() + 1, names.begin() + 1 + variation.term_shift % assignment.servers, names.end());
+    std::rotate(names.begin() + 1, names.begin() + 1 + variation.term_shift % assignment.servers,
+                names.end());
     return variation;
   }
   for (size_t last = assignment.servers; last > fixed + 1; --last)
@@ -74,12 +75,16 @@ Variation draw_variation(const Assignment& assignment, const ProtocolInfo& proto
 Result<std::vector<InitialLog>> varied_logs(const Assignment& assignment, const Variation& variation) {
   const std::vector<std::string_view> lines(assignment.logs.begin(), assignment.logs.end());
   ParsedLogs parsed = parse_initial_lines(lines);
-  if (!parsed.error.empty()) return fail(concat("Initial logs, line ", parsed.error_line + 1, ": ", parsed.error, "."));
+  if (!parsed.error.empty())
+    return fail(concat("Initial logs, line ", parsed.error_line + 1, ": ", parsed.error, "."));
   const auto raise = [&](uint32_t& term) { term += term == 0 ? 0 : variation.term_shift; };
   for (InitialLog& log : parsed.logs) {
-    if (const ServerId highest = std::max(log.server, log.voted_for.value_or(0)); highest > assignment.servers)
-      return fail(concat("The initial logs name server ", server_label(highest), ", but there are only ", assignment.servers, " servers."));
-    if (const auto valid = check_initial_log(log); !valid) return fail(concat("Initial logs: ", valid.error().text, "."));
+    if (const ServerId highest = std::max(log.server, log.voted_for.value_or(0));
+        highest > assignment.servers)
+      return fail(concat("The initial logs name server ", server_label(highest), ", but there are only ",
+                         assignment.servers, " servers."));
+    if (const auto valid = check_initial_log(log); !valid)
+      return fail(concat("Initial logs: ", valid.error().text, "."));
     log.name.clear();
     log.server = variation.renaming[log.server];
     if (log.voted_for) log.voted_for = variation.renaming[*log.voted_for];
@@ -98,7 +103,8 @@ Result<ScenarioStep> opening_step(const Assignment& assignment, const std::vecto
     const std::string where = concat("Opening move ", step.actions.size() + 1, ": ");
     auto action = parse_action(text);
     if (!action) return fail(concat(where, action.error().text, "."));
-    if (!unrestricted.permits(action->kind)) return fail(concat(where, "an assignment cannot use ", quote(text), "."));
+    if (!unrestricted.permits(action->kind))
+      return fail(concat(where, "an assignment cannot use ", quote(text), "."));
     if (action->message_id != 0)
       return fail(concat(where, "name the message by its type and link, as in 'deliver Prepare A>B'."));
     action->hold_us = kMoveUs;
@@ -107,7 +113,8 @@ Result<ScenarioStep> opening_step(const Assignment& assignment, const std::vecto
   return step;
 }
 
-Result<Scenario> varied_scenario(const Assignment& assignment, const ProtocolInfo& protocol, const Variation& variation) {
+Result<Scenario> varied_scenario(const Assignment& assignment, const ProtocolInfo& protocol,
+                                 const Variation& variation) {
   for (const std::string& rule : assignment.disabled_rules)
     if (!protocol.has_switch(rule)) return fail(concat(protocol.name, " has no rule ", quote(rule), "."));
   Scenario scenario;

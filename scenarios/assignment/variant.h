@@ -18,7 +18,8 @@ struct Student {
   bool operator==(const Student&) const = default;
 };
 
-/// Returns what identifies a student: the number, or else the name, without ASCII case, spaces or punctuation.
+/// Returns what identifies a student: the number, or else the name, without ASCII case, spaces or
+/// punctuation.
 std::string student_key(const Student& student);
 /// Returns the student's variant, from 1 to 9999, or 0 if the assignment has no variants.
 uint32_t variant_number(const Assignment& assignment, const Student& student);
@@ -30,8 +31,8 @@ struct Variant {
   std::string title;
   std::string description;
   std::vector<Expectation> goal;  ///< The `text` of each claim is a clause: "C is a leader".
-  std::string goal_text;  ///< "Reach a state in which C is a leader."
-  Scenario scenario;      ///< Its script is the opening. It runs with the default RunOptions.
+  std::string goal_text;          ///< "Reach a state in which C is a leader."
+  Scenario scenario;              ///< Its script is the opening. It runs with the default RunOptions.
 
   /// Returns the event after which the student makes the first move.
   [[nodiscard]] uint64_t start_event() const { return assignment.opening.size(); }

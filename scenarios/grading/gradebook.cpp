@@ -49,13 +49,13 @@ bool spreadsheet_would_convert(std::string_view name) {
   return starts_with_sign || full_width || has_digit || lower == "true" || lower == "false";
 }
 
+}  // namespace
+
 std::string csv_name(std::string_view name) {
   std::string cell = spreadsheet_would_convert(name) ? "\"'" : "\"";
   for (const char c : name) cell.append(c == '"' ? 2 : 1, c);
   return cell + "\"";
 }
-
-}  // namespace
 
 Result<ImportReport> Gradebook::read_codes(std::string_view text) {
   if (text.size() > kMaxPastedBytes)

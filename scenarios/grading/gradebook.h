@@ -62,6 +62,9 @@ class Gradebook {
   std::optional<exam::Drawer> drawer_;
 };
 
+/// Returns `name` as a quoted CSV cell that a spreadsheet keeps as text.
+std::string csv_name(std::string_view name);
+
 /// Returns "Passed", "Failed", or an empty text if the exam has no pass mark.
 const char* outcome_label(const Assignment& assignment, size_t correct);
 

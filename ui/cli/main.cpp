@@ -9,6 +9,7 @@
 #include "ui/cli/command.h"
 #include "ui/cli/installation.h"
 #include "ui/cli/list.h"
+#include "ui/cli/mark.h"
 #include "ui/cli/serve/live_commands.h"
 #include "ui/cli/open.h"
 #include "ui/cli/serve/serve_options.h"
@@ -50,6 +51,14 @@ void describe_check_trace(CLI::App& command, CheckTraceArguments& to) {
   command.add_option("FILE", to.files, "The traces of one cluster, or '-' for standard input.")->required();
   command.add_flag("--json", to.json, kJsonHelp);
   command.footer("Exit code: 0 if the events prove no violation, 1 if they prove one, 2 for invalid input.");
+}
+
+void describe_mark(CLI::App& command, MarkArguments& to) {
+  command.add_option("PATH", to.paths, "Directories or text files with hand-in codes, or '-' for standard input.")->required();
+  command.add_option("--assignment", to.assignment, "The link that the students were given, or a file that contains it.")->required();
+  CLI::Option* json = command.add_flag("--json", to.json, kJsonHelp);
+  command.add_flag("--csv", to.csv, "Print the results as CSV.")->excludes(json);
+  command.footer("Exit code: 0 if everything was marked, 1 if a file or a code was rejected, 2 for invalid input.");
 }
 
 void describe_list(CLI::App& command, ListArguments& to) { command.add_flag("--json", to.json, "Print one JSON line per scenario."); }
@@ -238,6 +247,7 @@ int dispatch(int argc, char** argv) {
   add(app, code, "test", "Find the bug in your own Raft (MIT 6.5840, or a Maelstrom node)", test_program, describe_test, std::move(test));
   add(app, code, "explore", "Model-check a scenario: find a shortest run that reaches a goal", explore, describe_explore);
   add(app, code, "exam", "Generate exam questions and answers from simulated runs", exam, describe_exam);
+  add(app, code, "mark", "Mark an assignment by replaying the students' hand-in codes", mark_codes, describe_mark);
   add(app, code, "table", "Measure how each protocol copes with partial connectivity", table, describe_table);
   add(app, code, "rules", "List each protocol's rules and the switches that disable them", rules, describe_rules);
   add(app, code, "lesson", "Validate lesson files", lesson, describe_lesson);

@@ -1,0 +1,17 @@
+// `paxoscope mark`, which marks the hand-in codes of an assignment.
+#pragma once
+
+#include <string>
+#include <vector>
+
+namespace paxoscope::command {
+
+struct MarkArguments {
+  std::string assignment;          ///< Its link, or a file that holds the link.
+  std::vector<std::string> paths;  ///< Files and directories; "-" is standard input.
+  bool csv = false;
+  bool json = false;
+};
+int mark_codes(const MarkArguments& arguments);
+
+}  // namespace paxoscope::command
