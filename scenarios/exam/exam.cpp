@@ -37,6 +37,7 @@ constexpr Kind kKinds[] = {
     {14, "Byzantine quorums", "Which quorum is safe?", "PBFT", draw_byzantine_quorums, kByzantine, "byzantine-quorums"},
     {15, "Certificates", "Prepared or committed?", "PBFT", draw_certificate, kByzantine, "byzantine-equivocation"},
     {16, "New views", "What must the new view propose?", "PBFT", draw_new_view, kByzantine, "byzantine-view-change"},
+    {19, "Broadcast orders", "Which orders are allowed?", "Raft", draw_broadcast_order, kReplication, "total-order-broadcast"},
 };
 
 constexpr uint32_t kMostDraws = 200'000;

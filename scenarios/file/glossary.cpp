@@ -93,6 +93,9 @@ constexpr GlossaryTerm kTerms[] = {
     define("CAP theorem", "",
            "The result that during a network partition, a replicated service cannot both remain linearizable and "
            "answer every request at every running server."),
+    define("Causal broadcast", "causal delivery",
+           "Broadcast in which every server delivers a message only after all messages that its sender had broadcast "
+           "or delivered before it. Servers may deliver concurrent messages in different orders."),
     define("Certificate", "prepared certificate, quorum certificate",
            "Signed votes from a quorum that all say the same thing, which any server can verify. In PBFT, a "
            "prepared certificate is the primary's PrePrepare and 2f matching Prepares from backups.",
@@ -220,6 +223,9 @@ constexpr GlossaryTerm kTerms[] = {
     define("Fault tolerance", "",
            "The ability to keep working despite failures. With majority quorums, 2f + 1 servers tolerate f "
            "crashes."),
+    define("FIFO broadcast", "FIFO order",
+           "Broadcast in which every server delivers each sender's messages in the order in which they were sent. "
+           "Messages from different senders may be delivered in any order."),
     define("Flexible quorums", "Flexible Paxos",
            "The observation that Paxos only needs every phase 1 quorum to intersect every phase 2 quorum. One "
            "can be smaller than a majority if the other is large enough."),
@@ -442,6 +448,9 @@ constexpr GlossaryTerm kTerms[] = {
     define("Relay", "",
            "A server that forwards proposals to the leader on behalf of a server that cannot reach it. Relays are an "
            "extension of OmniPaxos that the paper does not have."),
+    define("Reliable broadcast", "",
+           "Broadcast in which every correct server delivers a message if any correct server broadcasts or delivers "
+           "it. FIFO, causal and total order broadcast each add a guarantee about the order."),
     define("Replica", "server, node",
            "One of the machines that each hold a copy of the data and run the protocol.",
            "replica replicas"),

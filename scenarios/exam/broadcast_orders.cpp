@@ -1,0 +1,167 @@
+// Practice questions on the delivery orders that FIFO, causal and total order broadcast allow.
+#include <algorithm>
+#include <numeric>
+
+#include "base/text.h"
+#include "scenarios/exam/draft.h"
+#include "scenarios/exam/kinds.h"
+
+namespace paxoscope::exam {
+namespace {
+
+enum class BroadcastGuarantee : uint8_t { total, fifo, causal };
+
+struct BroadcastMessage {
+  ServerId sender = 0;
+  size_t delivered_before = 0;  ///< How many messages the sender had delivered when it sent this one.
+  uint64_t forward_id = 0;      ///< The Forward that is carrying it to the leader; 0 once it is delivered.
+};
+
+/// Messages are identified by their position in the order of sending.
+using DeliveryOrder = std::vector<size_t>;
+
+std::string broadcast_name(size_t message) { return concat("m", message + 1); }
+
+std::string delivery_text(const DeliveryOrder& order) {
+  std::string text;
+  for (const size_t message : order) text += concat(text.empty() ? "" : " ", broadcast_name(message));
+  return text;
+}
+
+/// Returns the commands that `server` knows to be committed, in log order.
+std::vector<std::string> delivered_at(const Draft& run, ServerId server) {
+  ServerView view;
+  run.host(server).storage().describe({1, 64}, view);
+  std::vector<std::string> commands;
+  for (const LogCell& cell : view.cells)
+    if (cell.content == CellContent::command && cell.index <= run.host(server).facts.decided)
+      commands.push_back(cell.label);
+  return commands;
+}
+
+/// Commits what is pending. In textbook mode, the followers learn of that only from the next heartbeat.
+void deliver_everywhere(Draft& run, ServerId leader) {
+  run.settle();
+  run.act(concat("fire ", server_label(leader), " heartbeat"));
+  run.settle();
+}
+
+/// Returns why `guarantee` forbids `order`, or an empty string if it allows it.
+std::string delivery_violation(BroadcastGuarantee guarantee, const std::vector<BroadcastMessage>& messages,
+                               const DeliveryOrder& order) {
+  for (size_t i = 0; i < order.size(); ++i) {
+    const BroadcastMessage& early = messages[order[i]];
+    const std::string sender = concat("**", server_label(early.sender), "**"), name = broadcast_name(order[i]);
+    for (size_t j = i + 1; j < order.size(); ++j) {
+      const size_t overtaken = order[j];
+      if (overtaken > order[i]) continue;
+      if (guarantee != BroadcastGuarantee::total && messages[overtaken].sender == early.sender)
+        return concat(sender, " broadcast ", broadcast_name(overtaken), " before ", name, ".");
+      if (guarantee != BroadcastGuarantee::fifo && overtaken < early.delivered_before)
+        return concat(sender, " delivered ", broadcast_name(overtaken), " before it broadcast ", name, ".");
+    }
+  }
+  return {};
+}
+
+/// Lets the pending messages reach the leader as in `order`, and returns the order that Raft then delivers.
+std::string play_delivery(Draft& run, ServerId leader, const std::vector<BroadcastMessage>& messages,
+                          const DeliveryOrder& order) {
+  for (const size_t message : order)
+    if (messages[message].forward_id != 0) run.act(concat("deliver ", messages[message].forward_id));
+  deliver_everywhere(run, leader);
+  std::string text;
+  for (const std::string& command : delivered_at(run, leader)) text += concat(text.empty() ? "" : " ", command);
+  return text;
+}
+
+void word_broadcast_question(BroadcastGuarantee guarantee, Question& question) {
+  switch (guarantee) {
+    case BroadcastGuarantee::total:
+      question.text = "Which delivery orders does total order broadcast still allow?";
+      question.rule = "What has been delivered stays first. The rest may follow in any one order, FIFO or not.";
+      break;
+    case BroadcastGuarantee::fifo:
+      question.text = "Which of these delivery orders respect FIFO order?";
+      question.rule = "FIFO order constrains only messages from the same sender.";
+      break;
+    case BroadcastGuarantee::causal:
+      question.text = "Which of these delivery orders respect causal order?";
+      question.rule = "In causal order, a message follows all that its sender had broadcast or delivered.";
+      break;
+  }
+}
+
+}  // namespace
+
+bool draw_broadcast_order(Rng& rng, Level level, Question& question) {
+  constexpr size_t kOrdersOffered = 4;
+  const auto guarantee = static_cast<BroadcastGuarantee>(wanted(question, 3));
+  const uint32_t servers = by_level(level, 4, 4, 5);
+  const size_t delivered = by_level(level, 1, 1, 2), count = by_level(level, 3, 4, 5);
+  Draft run(in_mode_of(question, {"Which delivery orders are allowed?", "raft", servers}), 1 + rng.below(1000));
+  const ServerId leader = pick(rng, all_servers(servers));
+  if (!campaign(run, leader).won) return false;
+  deliver_everywhere(run, leader);
+
+  std::vector<BroadcastMessage> messages;
+  ServerSet senders = 0;
+  for (size_t i = 0; i < count; ++i) {
+    const ServerId sender = pick(rng, all_servers(servers) & ~server_bit(leader));
+    senders |= server_bit(sender);
+    BroadcastMessage message{sender, delivered_at(run, sender).size()};
+    PAXO_ASSERT(message.delivered_before == std::min(i, delivered));
+    run.act(concat("propose ", server_label(sender), " ", broadcast_name(i)));
+    question.detail += concat(i == 0 ? "" : i <= delivered ? "Then " : ", then ", "**", server_label(sender),
+                              "** broadcasts ", broadcast_name(i));
+    if (i < delivered) {
+      deliver_everywhere(run, leader);
+      question.detail += ", which all deliver. ";
+    } else {
+      for (const World::Flight* flight : run.world().flights())
+        message.forward_id = std::max<uint64_t>(message.forward_id, seen(run.world(), *flight).id);
+    }
+    messages.push_back(message);
+  }
+  question.detail += ". These are still in flight.";
+  // The guarantees differ only if there are several senders and one of them sends twice.
+  if (count_of(senders) == 1 || static_cast<size_t>(count_of(senders)) == count) return false;
+
+  std::vector<DeliveryOrder> allowed, forbidden;
+  DeliveryOrder order(count);
+  std::iota(order.begin(), order.end(), size_t{0});
+  // This skips the order of sending, which every guarantee allows.
+  while (std::next_permutation(order.begin(), order.end())) {
+    const auto allows = [&](BroadcastGuarantee one) { return delivery_violation(one, messages, order).empty(); };
+    // Above the easy level, a wrong option is tempting because another guarantee allows it.
+    if (allows(guarantee)) {
+      allowed.push_back(order);
+    } else if (level == Level::easy || allows(BroadcastGuarantee::fifo) || allows(BroadcastGuarantee::total)) {
+      forbidden.push_back(order);
+    }
+  }
+  size_t right_left = 1 + rng.below(2);
+  if (allowed.size() < right_left || forbidden.size() < kOrdersOffered - right_left) return false;
+
+  for (size_t left = kOrdersOffered; left > 0; --left) {
+    const bool right = rng.below(left) < right_left;
+    right_left -= right ? 1 : 0;
+    std::vector<DeliveryOrder>& pool = right ? allowed : forbidden;
+    order = pool[rng.below(pool.size())];
+    std::erase(pool, order);
+    Draft trial = run;
+    const std::string label = delivery_text(order), outcome = play_delivery(trial, leader, messages, order);
+    PAXO_ASSERT((outcome == label) == delivery_violation(BroadcastGuarantee::total, messages, order).empty());
+    const std::string why = right ? "" : concat("Not ", label, ": ", delivery_violation(guarantee, messages, order));
+    question.options.push_back({label, right, 0, question.proofs.size(), why});
+    question.proofs.push_back({concat("Raft delivers ", outcome), trial.moment()});
+    if (right) question.answer += concat(question.answer.empty() ? "Allowed: " : ", and ", label);
+  }
+  question.answer += ".";
+  question.several = true;
+  word_broadcast_question(guarantee, question);
+  question.at = run.moment();
+  return true;
+}
+
+}  // namespace paxoscope::exam
