@@ -8,6 +8,7 @@
 #include "ui/chrome/lab_menu.h"
 #include "ui/chrome/marks.h"
 #include "ui/chrome/wrapped_text.h"
+#include "ui/screens/course/route_card.h"
 #include "ui/screens/course/topic_cards.h"
 #include "ui/screens/practice/parts.h"
 
@@ -93,7 +94,8 @@ float CourseMap::draw_lessons(Context& context, ImVec2 at, float width, Progress
   y = TopicCards(context, scroll_, progress, search_, toggled_topics_)
           .draw(entries(true, progress), {at.x, y}, main, column_count(main, 280));
 
-  const ImVec2 side_at = has_side_column ? ImVec2{at.x + main + gap, filters_bottom + gap} : ImVec2{at.x, y};
+  ImVec2 side_at = has_side_column ? ImVec2{at.x + main + gap, filters_bottom + gap} : ImVec2{at.x, y};
+  side_at.y = draw_route_card(context, scroll_, side_at, side, progress, shell_.route) + gap;
   return std::max(y, side_cards_.draw(context, scroll_, side_at, side, progress));
 }
 

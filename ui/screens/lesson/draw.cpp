@@ -4,7 +4,9 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
+#include "scenarios/exam/lesson_practice.h"
 #include "ui/kit/widgets.h"
+#include "ui/screens/common/revision.h"
 #include "ui/screens/lesson/bare_comparison.h"
 #include "ui/screens/lesson/focus_layout.h"
 #include "ui/screens/lesson/look.h"
@@ -138,6 +140,9 @@ std::vector<Offer> LessonScreen::offers() const {
   if (!play_->rule_switch().empty())
     offers.push_back({"offer rule", "Replay with the rule disabled", "See why the rule is needed", icon::bolt});
   if (lecture_ || in_lms_package()) return offers;
+  std::string kinds;
+  for (const exam::Kind* kind : exam::kinds_for_lesson(scenario().id)) kinds += concat(kinds.empty() ? "" : " · ", kind->name);
+  if (!kinds.empty()) offers.push_back({"offer practice", "Practise this topic", kinds, icon::pencil});
   offers.push_back({"offer sheet", "Export a class handout", "Printable, with a separate answer key", icon::save});
   if (!phone()) offers.push_back({"offer scorm", "Export an LMS package", "SCORM, for Moodle, ILIAS or Canvas", icon::share});
   return offers;
@@ -163,6 +168,11 @@ LessonScreen::Wish LessonScreen::draw_side(Context& context, const LessonLayout&
     if (!pressed) return Wish::none;
     if (all[*pressed].key == "offer sheet") return Wish::sheet;
     if (all[*pressed].key == "offer scorm") return Wish::scorm;
+    if (all[*pressed].key == "offer practice") {
+      const std::string_view id = scenario().id;
+      context.commands.push_back(practise_lessons({&id, 1}, now_s_));
+      return Wish::none;
+    }
     if (all[*pressed].key == "offer task" ? play_->begin_task() : play_->without_rule()) move_here();
   } else if (const std::optional<size_t> option = draw_options(context, layout.side, look, asked_)) {
     choose(*option);
@@ -218,6 +228,10 @@ FootLook LessonScreen::foot(const std::string& next_title) const {
     case LessonPlace::end:
       foot.next = next_title.empty() ? "Open the lab" : "Next lesson";
       foot.note = next_title.empty() ? "Done" : concat("Next: ", next_title);
+      if (ends_route_) {
+        foot.next = "Start practice";
+        foot.note = "Next: questions on the whole revision route";
+      }
       foot.minutes_left = -1;
       break;
     case LessonPlace::hook:

@@ -19,6 +19,8 @@ class LessonScreen {
  public:
   /// Shows this lesson from where it stands.
   void start(std::unique_ptr<LessonPlay> play);
+  /// Says whether the lesson is the last of a revision route, which continues with practice questions.
+  void set_ends_route(bool ends) { ends_route_ = ends; }
   void stop() { play_.reset(); }
   bool started() const { return play_ != nullptr; }
   /// It fills the view; else the lab does.
@@ -124,6 +126,7 @@ class LessonScreen {
 
   std::unique_ptr<LessonPlay> play_;
   bool in_lab_ = false, lecture_ = false, black_ = false, still_ = false;
+  bool ends_route_ = false;
   Told told_;
   Movement movement_;
   Terms terms_;

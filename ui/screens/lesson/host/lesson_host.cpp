@@ -1,9 +1,11 @@
 #include "ui/screens/lesson/host/lesson_host.h"
 
+#include <algorithm>
 #include <string>
 #include <utility>
 
 #include "ui/screens/common/builtins.h"
+#include "ui/screens/common/revision.h"
 #include "ui/screens/lesson/host/figure_menu.h"
 #include "ui/views/print/sheet.h"
 
@@ -13,9 +15,22 @@ void LessonHost::start(std::unique_ptr<LessonPlay> play, bool draft) {
   reset_views();
   lesson_.start(std::move(play));
   draft_ = draft;
-  const BuiltinScenario* current = draft ? nullptr : find_builtin(lesson_.scenario().id);
+}
+
+void LessonHost::choose_next() {
+  const BuiltinScenario* current = draft_ ? nullptr : find_builtin(lesson_.scenario().id);
   const bool has_next = current != nullptr && current != &all_builtins().back() && current[1].minutes != 0;
   next_ = has_next ? current + 1 : nullptr;
+  finished_route_ = nullptr;
+  if (current != nullptr && shell_.route != nullptr) {
+    const std::span<const std::string_view> stops = shell_.route->lessons;
+    if (stops.back() == current->id) {
+      finished_route_ = shell_.route;
+    } else if (const auto stop = std::find(stops.begin(), stops.end(), current->id); stop != stops.end()) {
+      next_ = find_builtin(stop[1]);
+    }
+  }
+  lesson_.set_ends_route(finished_route_ != nullptr);
 }
 
 float LessonHost::presentation_scale() const {
@@ -23,6 +38,7 @@ float LessonHost::presentation_scale() const {
 }
 
 bool LessonHost::draw() {
+  choose_next();  // The route can change on the course map while this lesson stays open.
   handle_keys();
   bool animating = lesson_.advance(shell_.now_s, shell_.reduced_motion);
   use_phone(shell_.view.width() < px(600));
@@ -58,6 +74,8 @@ void LessonHost::follow(LessonScreen::Wish wish) {
   using Wish = LessonScreen::Wish;
   if (wish == Wish::none) return;
   if (draft_) return send(cmd::LeaveScreen{});
+  if (wish == Wish::next_lesson && finished_route_ != nullptr)
+    return send(practise_lessons(finished_route_->lessons, shell_.now_s));
   if (wish == Wish::next_lesson && next_ != nullptr) return send(cmd::LoadScenario{next_->id});
   if (wish == Wish::sheet) return export_handout();
   if (wish == Wish::code) return send(cmd::Share{ShareKind::qr_code});
