@@ -20,7 +20,9 @@ struct BroadcastMessage {
 /// Messages are identified by their position in the order of sending.
 using DeliveryOrder = std::vector<size_t>;
 
-std::string broadcast_name(size_t message) { return concat("m", message + 1); }
+std::string broadcast_name(size_t message) {
+  return concat("m", message + 1);
+}
 
 std::string delivery_text(const DeliveryOrder& order) {
   std::string text;
@@ -51,7 +53,8 @@ std::string delivery_violation(BroadcastGuarantee guarantee, const std::vector<B
                                const DeliveryOrder& order) {
   for (size_t i = 0; i < order.size(); ++i) {
     const BroadcastMessage& early = messages[order[i]];
-    const std::string sender = concat("**", server_label(early.sender), "**"), name = broadcast_name(order[i]);
+    const std::string sender = concat("**", server_label(early.sender), "**"),
+                      name = broadcast_name(order[i]);
     for (size_t j = i + 1; j < order.size(); ++j) {
       const size_t overtaken = order[j];
       if (overtaken > order[i]) continue;
@@ -71,7 +74,8 @@ std::string play_delivery(Draft& run, ServerId leader, const std::vector<Broadca
     if (messages[message].forward_id != 0) run.act(concat("deliver ", messages[message].forward_id));
   deliver_everywhere(run, leader);
   std::string text;
-  for (const std::string& command : delivered_at(run, leader)) text += concat(text.empty() ? "" : " ", command);
+  for (const std::string& command : delivered_at(run, leader))
+    text += concat(text.empty() ? "" : " ", command);
   return text;
 }
 
@@ -79,7 +83,8 @@ void word_broadcast_question(BroadcastGuarantee guarantee, Question& question) {
   switch (guarantee) {
     case BroadcastGuarantee::total:
       question.text = "Which delivery orders does total order broadcast still allow?";
-      question.rule = "What has been delivered stays first. The rest may follow in any one order, FIFO or not.";
+      question.rule =
+          "What has been delivered stays first. The rest may follow in any one order, FIFO or not.";
       break;
     case BroadcastGuarantee::fifo:
       question.text = "Which of these delivery orders respect FIFO order?";
@@ -99,7 +104,8 @@ bool draw_broadcast_order(Rng& rng, Level level, Question& question) {
   const auto guarantee = static_cast<BroadcastGuarantee>(wanted(question, 3));
   const uint32_t servers = by_level(level, 4, 4, 5);
   const size_t delivered = by_level(level, 1, 1, 2), count = by_level(level, 3, 4, 5);
-  Draft run(in_mode_of(question, {"Which delivery orders are allowed?", "raft", servers}), 1 + rng.below(1000));
+  Draft run(in_mode_of(question, {"Which delivery orders are allowed?", "raft", servers}),
+            1 + rng.below(1000));
   const ServerId leader = pick(rng, all_servers(servers));
   if (!campaign(run, leader).won) return false;
   deliver_everywhere(run, leader);
@@ -112,8 +118,10 @@ bool draw_broadcast_order(Rng& rng, Level level, Question& question) {
     BroadcastMessage message{sender, delivered_at(run, sender).size()};
     PAXO_ASSERT(message.delivered_before == std::min(i, delivered));
     run.act(concat("propose ", server_label(sender), " ", broadcast_name(i)));
-    question.detail += concat(i == 0 ? "" : i <= delivered ? "Then " : ", then ", "**", server_label(sender),
-                              "** broadcasts ", broadcast_name(i));
+    question.detail += concat(i == 0           ? ""
+                              : i <= delivered ? "Then "
+                                               : ", then ",
+                              "**", server_label(sender), "** broadcasts ", broadcast_name(i));
     if (i < delivered) {
       deliver_everywhere(run, leader);
       question.detail += ", which all deliver. ";
@@ -132,11 +140,14 @@ bool draw_broadcast_order(Rng& rng, Level level, Question& question) {
   std::iota(order.begin(), order.end(), size_t{0});
   // This skips the order of sending, which every guarantee allows.
   while (std::next_permutation(order.begin(), order.end())) {
-    const auto allows = [&](BroadcastGuarantee one) { return delivery_violation(one, messages, order).empty(); };
+    const auto allows = [&](BroadcastGuarantee one) {
+      return delivery_violation(one, messages, order).empty();
+    };
     // Above the easy level, a wrong option is tempting because another guarantee allows it.
     if (allows(guarantee)) {
       allowed.push_back(order);
-    } else if (level == Level::easy || allows(BroadcastGuarantee::fifo) || allows(BroadcastGuarantee::total)) {
+    } else if (level == Level::easy || allows(BroadcastGuarantee::fifo) ||
+               allows(BroadcastGuarantee::total)) {
       forbidden.push_back(order);
     }
   }
@@ -152,7 +163,8 @@ bool draw_broadcast_order(Rng& rng, Level level, Question& question) {
     Draft trial = run;
     const std::string label = delivery_text(order), outcome = play_delivery(trial, leader, messages, order);
     PAXO_ASSERT((outcome == label) == delivery_violation(BroadcastGuarantee::total, messages, order).empty());
-    const std::string why = right ? "" : concat("Not ", label, ": ", delivery_violation(guarantee, messages, order));
+    const std::string why =
+        right ? "" : concat("Not ", label, ": ", delivery_violation(guarantee, messages, order));
     question.options.push_back({label, right, 0, question.proofs.size(), why});
     question.proofs.push_back({concat("Raft delivers ", outcome), trial.moment()});
     if (right) question.answer += concat(question.answer.empty() ? "Allowed: " : ", and ", label);

@@ -14,10 +14,14 @@ struct RelatedLessons {
 };
 
 constexpr RelatedLessons kRelatedLessons[] = {
-    {1, "raft-leader-gone raft-two-candidates raft-request-vote raft-slow-disk raft-state raft-timing raft-return break-votes omni-behind"},
+    {1,
+     "raft-leader-gone raft-two-candidates raft-request-vote raft-slow-disk raft-state raft-timing "
+     "raft-return break-votes omni-behind"},
     {2, "raft-leader-gone raft-figure-7 raft-full-disk break-disk client-no-answer paxos-figure-8"},
     {3, "raft-read"},
-    {4, "paxos-one-value paxos-three-roles paxos-second-proposer paxos-highest-ballot paxos-duel paxos-one-prepare omni-ballots"},
+    {4,
+     "paxos-one-value paxos-three-roles paxos-second-proposer paxos-highest-ballot paxos-duel "
+     "paxos-one-prepare omni-ballots"},
     {5, "paxos-one-value paxos-second-proposer paxos-highest-ballot paxos-figure-8"},
     {6, "cap-theorem register-first register-two-readers raft-read sequential-consistency"},
     {7, "raft-figure-7"},

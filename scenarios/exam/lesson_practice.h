@@ -10,8 +10,8 @@
 
 namespace paxoscope::exam {
 
-/// Returns the kinds of question that practise a built-in lesson, starting with those whose answer it teaches.
-/// The result is empty if no kind fits.
+/// Returns the kinds of question that practise a built-in lesson, starting with those whose answer it
+/// teaches. The result is empty if no kind fits.
 std::vector<const Kind*> kinds_for_lesson(std::string_view lesson_id);
 
 /// Returns a practice session with the kinds of all these lessons, at least one of which must have a kind.

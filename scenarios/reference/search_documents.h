@@ -14,16 +14,29 @@
 namespace paxoscope::reference {
 
 /// The groups of search results, in their default order.
-enum class ResultGroup : uint8_t { glossary, lessons, experiments, rules, messages, sheets, practice };
+enum class ResultGroup : uint8_t {
+  glossary,
+  lessons,
+  experiments,
+  rules,
+  messages,
+  sheets,
+  practice,
+  features
+};
 
 /// Returns the heading of `group`: "Glossary".
 std::string_view group_title(ResultGroup group);
 
-/// What a search result opens. If it names neither a page nor a scenario, it opens the practice questions.
+/// The screens that a result can open.
+enum class TargetScreen : uint8_t { practice, course, lab, teachers };
+
+/// What a search result opens: a page of the reference, or else a scenario, or else a screen.
 struct SearchTarget {
   Location location = {};
   std::string scenario = {};        ///< The ID of a built-in scenario.
   std::optional<size_t> step = {};  ///< The zero-based step of a lesson. If unset, it opens at its beginning.
+  TargetScreen screen = TargetScreen::practice;
 };
 
 /// A searchable piece of a document's text.
@@ -41,9 +54,10 @@ struct SearchDocument {
   SearchTarget target;
   std::vector<NormalizedText> names = {};  ///< The title, followed by its aliases.
   std::vector<Passage> passages = {};      ///< The first one describes the document. Never empty.
+  std::vector<std::string> headings = {};  ///< Its aliases, and the questions that it answers.
 };
 
-/// Returns a document for every page and row of the reference, and one for the practice questions.
+/// Returns a document for every page and row of the reference, the practice questions and the main features.
 std::vector<SearchDocument> reference_documents();
 
 /// Returns the document for a built-in scenario. If `toml` is empty or invalid, it has no captions.

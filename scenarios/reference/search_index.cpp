@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "scenarios/reference/search_topics.h"
 
 namespace paxoscope::reference {
 namespace {
@@ -135,13 +136,25 @@ HighlightedText highlight(std::string text, const Query& query, bool single_word
 }
 
 /// Returns the sentence of `text` that contains the first match, or the first sentence.
-std::string matching_sentence(const std::string& text, const Query& query) {
-  const std::vector<TextRange> matches = highlight(text, query, true).matches;
+std::string matching_sentence(const std::string& text, const std::vector<TextRange>& matches) {
   const TextRange match = matches.empty() ? TextRange{} : matches.front();
   const size_t previous_stop = text.rfind(". ", match.begin);
   const size_t begin = previous_stop == std::string::npos ? 0 : previous_stop + 2;
   const size_t stop = text.find(". ", match.end);
   return text.substr(begin, stop == std::string::npos ? stop : stop + 1 - begin);
+}
+
+std::string snippet_of(const SearchDocument& document, const Passage& passage,
+                       const std::vector<TextRange>& matches) {
+  if (passage.step_number != 0)
+    return concat("Step ", passage.step_number, ": ", matching_sentence(passage.text, matches));
+  return document.group == ResultGroup::experiments ? matching_sentence(passage.text, matches) : passage.text;
+}
+
+SearchTarget target_of(const SearchDocument& document, const Passage& passage) {
+  SearchTarget target = document.target;
+  if (passage.step_number != 0) target.step = passage.step_number - 1;
+  return target;
 }
 
 std::optional<SearchResult> match_document(const SearchDocument& document, const Query& query) {
@@ -150,19 +163,13 @@ std::optional<SearchResult> match_document(const SearchDocument& document, const
       by_name > 0 ? PassageMatch{&document.passages.front(), by_name} : best_passage(document, query);
   if (match.score == 0) return std::nullopt;
   const Passage& passage = *match.passage;
-  const bool is_long_text = document.group == ResultGroup::experiments || passage.step_number != 0;
-  std::string snippet = is_long_text ? matching_sentence(passage.text, query) : passage.text;
-  SearchTarget target = document.target;
-  if (passage.step_number != 0) {
-    snippet = concat("Step ", passage.step_number, ": ", snippet);
-    target.step = passage.step_number - 1;
-  }
+  std::string snippet = snippet_of(document, passage, highlight(passage.text, query, true).matches);
   const bool scattered = by_name > 0 ? by_name == kScatteredInTitle : match.score < kSynonymInText;
   return SearchResult{highlight(document.title, query, scattered),
                       highlight(std::move(snippet), query, scattered),
                       document.context,
                       document.code,
-                      std::move(target),
+                      target_of(document, passage),
                       match.score};
 }
 
@@ -175,20 +182,16 @@ void insert_ranked(std::vector<Item>& items, Item item, const Rank& rank) {
   items.insert(lower, std::move(item));
 }
 
-}  // namespace
+/// One entry for each document, which is empty if the document is not a result.
+using DocumentResults = std::vector<std::optional<SearchResult>>;
 
-SearchIndex::SearchIndex(const std::vector<BuiltinScenario>& scenarios) : documents_(reference_documents()) {
-  for (const BuiltinScenario& entry : scenarios)
-    documents_.push_back(scenario_document(entry, {entry.toml, entry.size}));
-}
-
-std::vector<SearchResultGroup> SearchIndex::search(std::string_view query) const {
-  const Query parsed = parse_query(query.substr(0, kMaxQueryBytes), documents_);
-  if (parsed.whole.empty()) return {};
-  std::vector<std::vector<SearchResult>> by_group(static_cast<size_t>(ResultGroup::practice) + 1);
-  for (const SearchDocument& document : documents_) {
-    if (auto result = match_document(document, parsed))
-      insert_ranked(by_group[static_cast<size_t>(document.group)], std::move(*result),
+/// Groups the results. The first group is the one with the best score, compared in units of `score_unit`.
+std::vector<SearchResultGroup> group_results(const std::vector<SearchDocument>& documents,
+                                             DocumentResults results, int score_unit) {
+  std::vector<std::vector<SearchResult>> by_group(static_cast<size_t>(ResultGroup::features) + 1);
+  for (size_t i = 0; i < documents.size(); ++i) {
+    if (results[i])
+      insert_ranked(by_group[static_cast<size_t>(documents[i].group)], std::move(*results[i]),
                     [](const SearchResult& ranked) { return ranked.score; });
   }
   std::vector<SearchResultGroup> groups;
@@ -196,15 +199,86 @@ std::vector<SearchResultGroup> SearchIndex::search(std::string_view query) const
     if (!by_group[i].empty()) groups.push_back({static_cast<ResultGroup>(i), std::move(by_group[i])});
   }
   const auto best = std::max_element(
-      groups.begin(), groups.end(), [](const SearchResultGroup& a, const SearchResultGroup& b) {
-        return a.results.front().score / kScoresPerTier < b.results.front().score / kScoresPerTier;
+      groups.begin(), groups.end(), [&](const SearchResultGroup& a, const SearchResultGroup& b) {
+        return a.results.front().score / score_unit < b.results.front().score / score_unit;
       });
   if (best != groups.end()) std::rotate(groups.begin(), best, best + 1);
   return groups;
 }
 
+HighlightedText highlight_terms(std::string text, const std::vector<SearchTerm>& question) {
+  std::vector<TextRange> matches;
+  for (const SearchTerm& term : search_terms(text)) {
+    const auto is_same = [&](const SearchTerm& asked) { return asked.stem == term.stem; };
+    if (!term.generic && std::any_of(question.begin(), question.end(), is_same))
+      matches.push_back(term.source);
+  }
+  return {std::move(text), std::move(matches)};
+}
+
+SearchResult answer_result(const SearchDocument& document, const QuestionRanker::Match& match,
+                           const std::vector<SearchTerm>& question) {
+  const Passage& passage = document.passages[match.passage];
+  return {highlight_terms(document.title, question),
+          highlight_terms(snippet_of(document, passage, highlight_terms(passage.text, question).matches),
+                          question),
+          document.context,
+          document.code,
+          target_of(document, passage),
+          match.score};
+}
+
+/// Returns the documents that answer `text` nearly as well as the best one.
+DocumentResults answer_question(const std::vector<SearchDocument>& documents, const QuestionRanker& ranker,
+                                std::string_view text) {
+  constexpr int kMinPercentOfBest = 65;
+  const std::vector<SearchTerm> question = ranker.interpret(text);
+  const std::vector<QuestionRanker::Match> matches = ranker.rank(question, asks_for_definition(text));
+  int best = 1;
+  for (const QuestionRanker::Match& match : matches) best = std::max(best, match.score);
+  DocumentResults results(documents.size());
+  for (size_t i = 0; i < documents.size(); ++i)
+    if (100 * matches[i].score >= kMinPercentOfBest * best)
+      results[i] = answer_result(documents[i], matches[i], question);
+  return results;
+}
+
+std::vector<SearchDocument> all_search_documents(const std::vector<BuiltinScenario>& scenarios) {
+  std::vector<SearchDocument> documents = reference_documents();
+  for (const BuiltinScenario& entry : scenarios)
+    documents.push_back(scenario_document(entry, {entry.toml, entry.size}));
+  return documents;
+}
+
+}  // namespace
+
+SearchIndex::SearchIndex(const std::vector<BuiltinScenario>& scenarios)
+    : documents_(all_search_documents(scenarios)), ranker_(documents_) {}
+
+std::vector<SearchResultGroup> SearchIndex::search(std::string_view query) const {
+  query = query.substr(0, kMaxQueryBytes);
+  const Query parsed = parse_query(query, documents_);
+  if (parsed.whole.empty()) return {};
+  DocumentResults literal;
+  int best = 0;
+  for (const SearchDocument& document : documents_) {
+    literal.push_back(match_document(document, parsed));
+    if (literal.back()) best = std::max(best, literal.back()->score);
+  }
+  if (best < kExactAlias && !uncovered_topic(query).empty()) return {};
+  const bool is_lookup = best >= kExactAlias || (best > 0 && parsed.whole.word_ranges().size() == 1);
+  if (is_lookup) return group_results(documents_, std::move(literal), kScoresPerTier);
+
+  // A document that has the very phrase is always a result. Its literal score is below that of any answer.
+  DocumentResults answers = answer_question(documents_, ranker_, query);
+  for (size_t i = 0; i < answers.size(); ++i)
+    if (!answers[i] && literal[i] && literal[i]->score >= kInPassage) answers[i] = std::move(literal[i]);
+  return group_results(documents_, std::move(answers), 1);
+}
+
 std::vector<std::string> SearchIndex::nearest_terms(std::string_view query) const {
-  constexpr size_t kMaxTerms = 3;
+  constexpr size_t kMaxTerms = 3, kMaxTypos = 3;
+  if (!uncovered_topic(query.substr(0, kMaxQueryBytes)).empty()) return {};
   const NormalizedText typed(query.substr(0, kMaxQueryBytes));
   using Candidate = std::pair<int, const SearchDocument*>;  // The negated distance, so that higher is better.
   std::vector<Candidate> candidates;
@@ -213,8 +287,8 @@ std::vector<std::string> SearchIndex::nearest_terms(std::string_view query) cons
     size_t distance = SIZE_MAX;
     for (const NormalizedText& name : document.names)
       distance = std::min(distance, spelling_distance(typed.letters(), name.letters()));
-    // A term that shares almost nothing with the query is no help.
-    if (3 * distance >= 2 * typed.letters().size()) continue;
+    // A term that is more than a few typos away is unrelated.
+    if (distance > kMaxTypos || 3 * distance > typed.letters().size()) continue;
     insert_ranked(candidates, Candidate{-static_cast<int>(distance), &document},
                   [](const Candidate& ranked) { return ranked.first; });
   }

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "scenarios/reference/question_ranker.h"
 #include "scenarios/reference/search_documents.h"
 
 namespace paxoscope::reference {
@@ -32,13 +33,14 @@ struct SearchResultGroup {
 class SearchIndex {
  public:
   /// Longer queries are cut to this many bytes.
-  static constexpr size_t kMaxQueryBytes = 80;
+  static constexpr size_t kMaxQueryBytes = 200;
 
   /// Indexes the reference and `scenarios`. A scenario whose `toml` is empty is indexed without its captions.
   explicit SearchIndex(const std::vector<BuiltinScenario>& scenarios);
 
   /// Returns the results for `query`. Groups keep their default order, except that the one with the best
-  /// kind of match comes first: an exact name beats part of a title, which beats a match in the text.
+  /// match comes first. A name or a single word is looked up: an exact name beats part of a title, which
+  /// beats a match in the text. Anything else is ranked as a question. An uncovered_topic() has no results.
   [[nodiscard]] std::vector<SearchResultGroup> search(std::string_view query) const;
 
   /// Returns up to three terms whose spelling is closest to `query`, the closest first.
@@ -46,6 +48,7 @@ class SearchIndex {
 
  private:
   std::vector<SearchDocument> documents_;
+  QuestionRanker ranker_;
 };
 
 }  // namespace paxoscope::reference

@@ -56,6 +56,11 @@ NormalizedText::NormalizedText(std::string_view text) {
   }
 }
 
+std::string_view NormalizedText::word(size_t index) const {
+  const TextRange range = words_[index].letters;
+  return std::string_view(letters_).substr(range.begin, range.end - range.begin);
+}
+
 std::vector<TextRange> NormalizedText::word_ranges() const {
   std::vector<TextRange> ranges;
   ranges.reserve(words_.size());
@@ -79,6 +84,16 @@ std::vector<TextRange> NormalizedText::find(const NormalizedText& phrase, bool a
       found.push_back({first->source.begin, last->source.end});
   }
   return found;
+}
+
+std::vector<std::string_view> split_list(std::string_view text, char separator) {
+  std::vector<std::string_view> parts;
+  for (size_t begin = text.find_first_not_of(' '); begin < text.size();) {
+    const size_t end = std::min(text.find(separator, begin), text.size());
+    if (end > begin) parts.push_back(text.substr(begin, end - begin));
+    begin = text.find_first_not_of(' ', end + 1);
+  }
+  return parts;
 }
 
 size_t spelling_distance(std::string_view a, std::string_view b) {

@@ -26,6 +26,8 @@ class NormalizedText {
 
   [[nodiscard]] const std::string& letters() const { return letters_; }
   [[nodiscard]] bool empty() const { return letters_.empty(); }
+  /// Returns the normalized form of the word at `index`, which must exist.
+  [[nodiscard]] std::string_view word(size_t index) const;
   /// Returns where each word stands in the original text.
   [[nodiscard]] std::vector<TextRange> word_ranges() const;
 
@@ -42,6 +44,9 @@ class NormalizedText {
   std::string letters_;
   std::vector<Word> words_;
 };
+
+/// Returns the non-empty parts of `text` between separators, without their leading spaces.
+std::vector<std::string_view> split_list(std::string_view text, char separator);
 
 /// Returns the number of single-letter insertions, deletions and substitutions that turn `a` into `b`.
 size_t spelling_distance(std::string_view a, std::string_view b);

@@ -367,7 +367,7 @@ bool App::draw_with_search() {
   } else if (!target->scenario.empty()) {
     ask(context, cmd::LoadScenario{target->scenario, target->step});
   } else {
-    navigate(context, Section::practice);
+    navigate(context, section_of(*target));
   }
   return animating;
 }

@@ -6,6 +6,7 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
+#include "scenarios/reference/search_topics.h"
 #include "ui/chrome/marks.h"
 #include "ui/chrome/wrapped_text.h"
 
@@ -34,6 +35,8 @@ const char* group_icon(ResultGroup group) {
       return icon::sitemap;
     case ResultGroup::sheets:
       return icon::bars;
+    case ResultGroup::features:
+      return icon::flag;
     case ResultGroup::practice:
       break;
   }
@@ -89,7 +92,32 @@ void draw_group_heading(Context& context, const Rect& rect, const reference::Sea
   context.semantics.add(concat("search group ", title), SemanticRole::heading, title, count, rect);
 }
 
+/// Returns the line that explains an empty list of results.
+std::string search_advice(const SearchModel& model) {
+  if (model.query().empty()) return "Ask a question in your own words, or try:";
+  if (!model.suggestions().empty()) return "Did you mean:";
+  const std::string_view topic = reference::uncovered_topic(model.query());
+  if (topic.empty())
+    return "The course does not seem to cover this. It teaches consensus and replication; if your question "
+           "is about those, try other words.";
+  return concat("The course does not cover ", topic, ". It teaches consensus and replication.");
+}
+
 }  // namespace
+
+Section section_of(const reference::SearchTarget& target) {
+  switch (target.screen) {
+    case reference::TargetScreen::course:
+      return Section::course;
+    case reference::TargetScreen::lab:
+      return Section::lab;
+    case reference::TargetScreen::teachers:
+      return Section::teachers;
+    case reference::TargetScreen::practice:
+      break;
+  }
+  return Section::practice;
+}
 
 void SearchPanel::open() {
   open_ = true;
@@ -236,8 +264,13 @@ float SearchPanel::draw_no_results(Context* context, ImVec2 at, float width) {
   y += wrapped_text(list, {left, y}, inner, {Font::semibold, 13, 20, ink.text}, heading);
   if (context != nullptr)
     context->semantics.add("search status", SemanticRole::text, heading, "", at, {at.x + width, y});
-  y += wrapped_text(list, {left, y + px(4)}, inner, {Font::regular, 12, 20, ink.text2},
-                    has_suggestions ? "Did you mean:" : "For example:");
+  const std::string advice = search_advice(model_);
+  const float advice_top = y + px(4);
+  y += wrapped_text(list, {left, advice_top}, inner, {Font::regular, 12, 20, ink.text2}, advice);
+  if (context != nullptr)
+    context->semantics.add("search advice", SemanticRole::text, advice, "", {at.x, advice_top},
+                           {at.x + width, y + px(4)});
+  if (searched && !has_suggestions) return y + px(18) - at.y;
   FlowLayout flow({left, y + px(10)}, inner, control_height());
   for (const std::string& term : has_suggestions ? model_.suggestions() : kExamples) {
     const Rect chip = flow.place(term);

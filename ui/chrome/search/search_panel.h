@@ -9,6 +9,9 @@
 
 namespace paxoscope::ui {
 
+/// Returns the section that a result opens if it names neither a page nor a scenario.
+Section section_of(const reference::SearchTarget& target);
+
 class SearchPanel {
  public:
   /// Opens the panel with an empty query and the keyboard focus in its field.

@@ -24,7 +24,7 @@ struct Shell {
   TopBarView bar;
   Progress progress;
   const RevisionRoute* route = nullptr;  ///< The revision route that is selected on the course map, if any.
-  uint32_t today = 0;  ///< Days since 1970; 0 if the platform has not said.
+  uint32_t today = 0;                    ///< Days since 1970; 0 if the platform has not said.
   bool reduced_motion = false;
   bool letter_keys = true;  ///< Single letters, digits and signs are shortcuts.
 

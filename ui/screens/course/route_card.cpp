@@ -27,14 +27,15 @@ std::vector<RouteStop> stops_of_route(const RevisionRoute& route, const Progress
   for (const std::string_view id : route.lessons) {
     const BuiltinScenario* lesson = find_builtin(id);
     PAXO_ASSERT(lesson != nullptr);
-    stops.push_back({lesson->title, continue_lesson(lesson->id, progress), lesson->minutes, progress.has(id)});
+    stops.push_back(
+        {lesson->title, continue_lesson(lesson->id, progress), lesson->minutes, progress.has(id)});
   }
   stops.push_back({"Practice questions", practise_lessons(route.lessons, now_s)});
   return stops;
 }
 
-/// Draws a stop's title in a row that starts at `at`, and returns the row's height. If `list` is null, it only
-/// measures.
+/// Draws a stop's title in a row that starts at `at`, and returns the row's height. If `list` is null, it
+/// only measures.
 float route_stop_title(Canvas* list, ImVec2 at, float width, const RouteStop& stop) {
   const float padding = control_height() - px(18);
   return padding + wrapped_text(list, {at.x + px(28), at.y + padding / 2}, width - px(56),
@@ -66,7 +67,8 @@ float draw_route_card(Context& context, PageScroll& scroll, ImVec2 at, float wid
     stops = stops_of_route(*selected, progress, context.frame.now_s);
     unsigned minutes = 0;
     for (const RouteStop& stop : stops) minutes += stop.minutes;
-    description = concat(quantity(selected->lessons.size(), "lesson"), ", about ", quantity(minutes, "minute"), ".");
+    description =
+        concat(quantity(selected->lessons.size(), "lesson"), ", about ", quantity(minutes, "minute"), ".");
   }
 
   // Everything is placed first, because the card's background lies under it.
@@ -78,7 +80,8 @@ float draw_route_card(Context& context, PageScroll& scroll, ImVec2 at, float wid
   for (const RevisionRoute& route : routes) chips.push_back(flow.place(route.protocol, phone() ? 28 : 18));
   float y = flow.bottom() + px(8);
   for (RouteStop& stop : stops) {
-    stop.rect = {{at.x + px(8), y}, {at.x + width - px(8), y + route_stop_title(nullptr, {}, width - px(16), stop)}};
+    stop.rect = {{at.x + px(8), y},
+                 {at.x + width - px(8), y + route_stop_title(nullptr, {}, width - px(16), stop)}};
     y = stop.rect.max.y;
   }
   const Rect card{at, {at.x + width, y + px(8)}};
@@ -86,12 +89,13 @@ float draw_route_card(Context& context, PageScroll& scroll, ImVec2 at, float wid
   rounded_rect(canvas(), card, px(8), ink.bg1, ink.line, px(1));
   text({left, at.y + px(23)}, Font::semibold, 16, ink.text, kTitle);
   text({left, at.y + px(47)}, Font::regular, 12, ink.text2, description);
-  context.semantics.add("card routes", SemanticRole::heading, kTitle, description, at, {card.max.x, description_bottom});
+  context.semantics.add("card routes", SemanticRole::heading, kTitle, description, at,
+                        {card.max.x, description_bottom});
   for (size_t i = 0; i < routes.size(); ++i) {
     const RevisionRoute* route = &routes[i];
     const std::string key = concat("route ", i);
-    if (button(context, key, chips[i], ButtonStyle::outline, concat("Revise ", route->protocol), route->protocol,
-               nullptr, true, route == selected))
+    if (button(context, key, chips[i], ButtonStyle::outline, concat("Revise ", route->protocol),
+               route->protocol, nullptr, true, route == selected))
       selected = route == selected ? nullptr : route;
     scroll.follow_focus(context, key, chips[i]);
   }

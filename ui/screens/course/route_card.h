@@ -7,8 +7,8 @@
 
 namespace paxoscope::ui {
 
-/// Draws the card from `at` downward and returns the y at which it ends. The user may change `selected`, which
-/// is null if no route is selected.
+/// Draws the card from `at` downward and returns the y at which it ends. The user may change `selected`,
+/// which is null if no route is selected.
 float draw_route_card(Context& context, PageScroll& scroll, ImVec2 at, float width, const Progress& progress,
                       const RevisionRoute*& selected);
 

@@ -27,14 +27,15 @@ class LessonHost final : public AppScreen {
 
  private:
   [[nodiscard]] HelpWords help(const Frame& frame) const override;
-  /// Sets what follows the lesson: the next stop of the selected route, or else the next lesson of the course.
+  /// Sets what follows the lesson: the next stop of the selected route, or else the next lesson of the
+  /// course.
   void choose_next();
   void handle_keys();
   void follow(LessonScreen::Wish wish);
   void export_handout();
 
   LessonScreen lesson_;
-  const BuiltinScenario* next_ = nullptr;  ///< The lesson after this one, if any.
+  const BuiltinScenario* next_ = nullptr;          ///< The lesson after this one, if any.
   const RevisionRoute* finished_route_ = nullptr;  ///< The selected route, if this lesson is its last.
   FigureOptions figure_options_;
   bool draft_ = false;
