@@ -175,6 +175,7 @@ class BasicOmniPaxosReplica
     if (const auto* running = server_.instance()) {
       const auto& election = running->election();
       aims.place = values.configuration;
+      aims.suspects = election.silent_peers();
       aims.stands = epoch_of(election.ballot(), values.configuration);
       if (election.leader()) aims.follows = epoch_of(election.leader(), values.configuration);
     } else if (const auto* joining = server_.joining()) {

@@ -36,6 +36,7 @@ struct Aims {
   ConfigurationId place;  ///< that Facts::standing speaks of
   ServerSet wants;        ///< the next members, as far as they are only proposed; 0: no change is
   const char* timer;      ///< the one that fires next: "election"
+  ServerSet suspects = 0; ///< With ballot leader election: the peers that missed its last heartbeat round.
 };
 
 /// Of what a crash leaves.

@@ -33,6 +33,7 @@ struct ArrowRecord {
   TrayState tray = TrayState::sent;  ///< If it is waiting or withheld, it has not left its sender, and `end_us` equals `sent_us`.
   MessageSlot slot = {};
   uint64_t released_event = 0;  ///< The event that sent it from the tray or altered it; 0 if none did.
+  uint64_t copy_of = 0;         ///< If it is a duplicate that was made in transit, the ID of the message that was really sent.
 };
 
 /// A server leads with a ballot, or asks for it, from `from_us` until `to_us` (or still: `to_us` < 0).
@@ -119,6 +120,19 @@ struct BeginningRecord {
   std::string words;  ///< "k1#12: k1 asks A for x=3"
 };
 
+/// What a server's failure detector says from `event` on.
+struct DetectorOutput {
+  uint64_t event = 0;
+  ServerId server = 0;
+  bool crashed = false;    ///< The server is down, so it suspects and trusts nobody.
+  ServerSet suspects = 0;
+  ServerId trusts = 0;     ///< The leader that it has elected, or 0.
+
+  bool same_as(const DetectorOutput& other) const {
+    return server == other.server && crashed == other.crashed && suspects == other.suspects && trusts == other.trusts;
+  }
+};
+
 struct Timeline {
   uint64_t last_event = 0;   ///< the newest event computed so far
   TimeUs last_time_us = 0;
@@ -134,6 +148,7 @@ struct Timeline {
   std::vector<TimeUs> event_times_us;  ///< [event number] → time; size = last_event + 1
   std::vector<OriginRecord> origins;   ///< likewise
   std::vector<BeginningRecord> beginnings;  ///< by event
+  std::vector<DetectorOutput> detector_outputs = {};  ///< Ascending by event. Only simulated ballot leader election has any.
 
   /// Position of the epoch in `epochs`, or -1. One without an owner is its leader's, or else a candidate's, of that number.
   int slot_of(const Epoch& epoch) const;

@@ -1,7 +1,6 @@
 #include "scenarios/export/diagrams.h"
 
 #include <algorithm>
-#include <map>
 #include <numeric>
 #include <set>
 
@@ -9,6 +8,7 @@
 #include "base/plain_line.h"
 #include "base/sort_indexes.h"
 #include "base/text.h"
+#include "scenarios/run/analysis/logical_clocks.h"
 #include "scenarios/run/journal_text.h"
 
 namespace paxoscope {
@@ -82,40 +82,12 @@ std::vector<Line> diagram_lines(const Run& run, TimeUs from_us, TimeUs to_us, si
   return in_order(std::move(lines), [](const Line& a, const Line& b) { return a.event < b.event; });
 }
 
-/// What happened at one server at one event.
-struct Happening {
-  uint64_t event;
-  ServerId server;
-  const ArrowRecord* received = nullptr;
-  std::string sends = {};
-};
-
-std::vector<Happening> happenings(const Timeline& timeline) {
-  std::vector<Happening> all;
-  for (const ArrowRecord& arrow : timeline.arrows) {
-    if (!is_drawn(arrow)) continue;
-    all.push_back({arrow.sent_event, arrow.from, nullptr, concat(arrow_words(arrow), " to ", server_label(arrow.to))});
-    if (arrow.fate == MessageFate::delivered) all.push_back({arrow.end_event, arrow.to, &arrow});
-  }
-  // What is received at an event comes before what it sends.
-  return in_order(std::move(all), [](const Happening& a, const Happening& b) {
-    if (a.event != b.event) return a.event < b.event;
-    return a.server != b.server ? a.server < b.server : (a.received != nullptr) > (b.received != nullptr);
-  });
-}
-
-using Clock = std::map<ServerId, uint32_t>;
-
-/// A sender's clock after the event that sent.
-struct Stamp {
-  uint64_t event;
-  ServerId server;
-  Clock clock;
-};
-
-std::string clock_text(const Clock& clock) {
+/// Returns an event's vector timestamp as a JSON object without its zeros.
+std::string clock_text(const LogicalClocks& clocks, size_t event) {
   std::string text = "{";
-  for (const auto& [id, count] : clock) text += concat(text.size() > 1 ? "," : "", "\"", server_label(id), "\":", count);
+  for (const ServerId id : clocks.processes())
+    if (const uint32_t count = clocks.counter(event, id); count != 0)
+      text += concat(text.size() > 1 ? "," : "", "\"", server_label(id), "\":", count);
   return text + "}";
 }
 
@@ -146,32 +118,20 @@ std::string mermaid_diagram(const Run& run, TimeUs from_us, TimeUs to_us) {
 }
 
 std::string shiviz_log(const Run& run) {
-  std::map<ServerId, Clock> clocks;
-  std::vector<Stamp> stamps;
+  const LogicalClocks clocks(run.timeline(), run.timeline().last_event, {.counts = is_drawn, .copies_are_resent = true});
   // ShiViz reads the first line of a file as its parser expression, and the second as the delimiter between executions.
   std::string text = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\n";
-  const std::vector<Happening> all = happenings(run.timeline());
-  for (size_t i = 0; i < all.size();) {
-    const Happening& one = all[i];
-    Clock& clock = clocks[one.server];
+  for (size_t event = 0; event < clocks.size(); ++event) {
     std::string words;
-    if (const ArrowRecord* arrow = one.received) {
-      const auto at = std::lower_bound(stamps.begin(), stamps.end(), *arrow, [](const Stamp& stamp, const ArrowRecord& a) {
-        return stamp.event != a.sent_event ? stamp.event < a.sent_event : stamp.server < a.from;
-      });
-      if (at != stamps.end() && at->event == arrow->sent_event && at->server == arrow->from)
-        for (const auto& [id, count] : at->clock) clock[id] = std::max(clock[id], count);
-      words = concat("receives ", arrow_words(*arrow), " from ", server_label(arrow->from));
-      ++i;
+    for (const MessageEnd& end : clocks.messages(event)) {
+      const ArrowRecord& arrow = run.timeline().arrows[end.arrow];
+      words += concat(words.empty() ? "" : ", ", end.received ? "receives " : "sends ", arrow_words(arrow),
+                      end.received ? " from " : " to ", server_label(end.received ? arrow.from : arrow.to));
     }
-    for (; i < all.size() && all[i].event == one.event && all[i].server == one.server; ++i)
-      words += concat(words.empty() ? "sends " : ", sends ", all[i].sends);
-    ++clock[one.server];
-    stamps.push_back({one.event, one.server, clock});
-    text += concat(server_label(one.server), " ", clock_text(clock), "\n", plain_line(words), "\n");
+    text += concat(server_label(clocks[event].name.server), " ", clock_text(clocks, event), "\n", plain_line(words), "\n");
   }
   // ShiViz refuses a log without events.
-  if (all.empty())
+  if (clocks.size() == 0)
     for (ServerId id : run.scenario().world.servers) text += concat(server_label(id), " {\"", server_label(id), "\":1}\nstarts\n");
   return text;
 }

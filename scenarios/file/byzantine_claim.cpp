@@ -51,7 +51,7 @@ Result<void> read_claimed_votes(WordReader& words, StateClaim& claim) {
 }  // namespace
 
 bool needs_signatures(StateKind kind) {
-  return kind >= StateKind::pre_prepared;
+  return kind >= StateKind::pre_prepared && kind <= StateKind::result;
 }
 
 Result<void> read_claimed_servers(std::string_view text, StateClaim& claim) {

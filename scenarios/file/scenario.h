@@ -101,8 +101,11 @@ struct Question {
 };
 
 /// What a lesson shows below the cluster.
-enum class StepView : uint8_t { logs, shadow_log, election, configurations, certificates };
-inline constexpr std::string_view kStepViewNames[] = {"logs", "shadow log", "election", "configurations", "certificates"};
+enum class StepView : uint8_t { logs, shadow_log, election, configurations, certificates, events, lamport_clocks, vector_clocks, suspicions };
+inline constexpr std::string_view kStepViewNames[] = {"logs", "shadow log", "election", "configurations", "certificates",
+                                                      "events", "lamport clocks", "vector clocks", "suspicions"};
+/// Returns whether the view is a space-time diagram of named events.
+inline bool shows_events(StepView view) { return view >= StepView::events && view <= StepView::vector_clocks; }
 
 /// What a narrated step says about its picture.
 struct StepPicture {
@@ -127,6 +130,7 @@ struct ScenarioStep {
   std::optional<StepView> view = {};  ///< Shown from this step on. None: the earlier step's view stays.
   std::string future = {};            ///< The future whose life is shown from this step on: "op#2". May be empty.
   StepPicture picture = {};
+  EventName event = {};               ///< The event whose past and future this step shades, if any.
 };
 
 // --- lessons
@@ -216,6 +220,7 @@ struct Scenario {
 struct StepFocus {
   StepView view = StepView::logs;
   std::string future = {};  ///< Empty: none.
+  EventName event = {};
 };
 /// Returns what `steps[position]` shows. A `view` holds until the next one, and a `future` until the next of either.
 StepFocus step_focus(const std::vector<ScenarioStep>& steps, size_t position);

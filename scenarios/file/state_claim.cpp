@@ -6,6 +6,7 @@
 #include "scenarios/file/answer_claim.h"
 #include "scenarios/file/byzantine_claim.h"
 #include "scenarios/file/omnipaxos_claim.h"
+#include "scenarios/file/timeline_claim.h"
 #include "world/action.h"
 
 namespace paxoscope {
@@ -31,6 +32,9 @@ constexpr Verb kVerbs[] = {
     {"byzantine", StateKind::byzantine}, {"held", StateKind::held},       {"pre-prepared", StateKind::pre_prepared},
     {"prepared", StateKind::prepared}, {"stable", StateKind::stable},     {"votes", StateKind::votes},
     {"replies", StateKind::replies},   {"result", StateKind::result},
+    {"happened", StateKind::happened_before}, {"concurrent", StateKind::concurrent}, {"lamport", StateKind::lamport},
+    {"vector", StateKind::vector},     {"suspects", StateKind::suspects}, {"trusts", StateKind::trusts},
+    {"detected", StateKind::detected}, {"false suspicions", StateKind::false_suspicions},
 };
 
 /// Returns whether an answer claim merely begins with a verb, as in "entry 3.2 is safe".
@@ -212,6 +216,14 @@ Result<void> read_rest(WordReader& words, StateClaim& claim) {
     case StateKind::votes:
     case StateKind::replies:
     case StateKind::result: return read_byzantine_claim(words, claim);
+    case StateKind::happened_before:
+    case StateKind::concurrent:
+    case StateKind::lamport:
+    case StateKind::vector:
+    case StateKind::suspects:
+    case StateKind::trusts:
+    case StateKind::detected:
+    case StateKind::false_suspicions: return read_timeline_claim(words, claim);
     case StateKind::answer:
     case StateKind::none: break;
   }
@@ -245,6 +257,9 @@ Result<StateClaim> parse_state_claim(WordReader& words) {
   return claim;
 }
 
-ServerSet named_servers(const StateClaim& claim) { return claim.servers | claim.twins | server_bit(claim.from) | server_bit(claim.to); }
+ServerSet named_servers(const StateClaim& claim) {
+  return claim.servers | claim.twins | claim.suspected | server_bit(claim.from) | server_bit(claim.to) |
+         server_bit(claim.event.server) | server_bit(claim.other_event.server);
+}
 
 }  // namespace paxoscope

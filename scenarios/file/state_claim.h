@@ -54,6 +54,23 @@ enum class StateKind : uint8_t {
   votes,         ///< Each of `servers` counts `number` votes in its certificate `text` for `index`, or else in its newest one.
   replies,       ///< Exactly `servers` have replied to the newest request of the client `from`.
   result,        ///< The client `from` has accepted `result`.
+  // These are about the run so far: see timeline_claim.h.
+  happened_before,   ///< `event` happened before `other_event`.
+  concurrent,        ///< `event` and `other_event` are concurrent.
+  lamport,           ///< The Lamport timestamp of `event` is `number`.
+  vector,            ///< The vector timestamp of `event` is `counters`.
+  suspects,          ///< Each of `servers` is running, and suspects exactly `suspected`.
+  trusts,            ///< Each of `servers` trusts `to` as the leader.
+  detected,          ///< `from` has crashed, and every running server suspected it within `number` microseconds.
+  false_suspicions,  ///< A running server has come under suspicion exactly `number` times.
+};
+
+/// Names an event by its server and its position there: B2 is the second step in which B sends or receives.
+struct EventName {
+  ServerId server = 0;  ///< 0 names no event.
+  uint32_t ordinal = 0;
+
+  bool operator==(const EventName&) const = default;
 };
 
 struct StateClaim {
@@ -71,6 +88,9 @@ struct StateClaim {
   ServerSet twins = 0;                ///< The twins that it names besides `servers`.
   LogIndex index = 0;                 ///< For entry and votes.
   bool negated = false;               ///< It was written with "not" before it.
+  EventName event = {}, other_event = {};
+  std::vector<uint32_t> counters = {};  ///< For vector: A's counter first.
+  ServerSet suspected = 0;
 
   bool operator==(const StateClaim&) const = default;
 };

@@ -9,6 +9,7 @@
 #include "kinds/kinds.h"
 #include "scenarios/file/byzantine_claim.h"
 #include "scenarios/file/omnipaxos_claim.h"
+#include "scenarios/file/timeline_claim.h"
 
 namespace paxoscope {
 
@@ -72,7 +73,7 @@ void StepReader::check_registers(const TomlNode& node, const char* what) {
 ScenarioStep StepReader::read_step(const TomlNode& table) {
   reader_.check_keys(table, "in [[step]]",
                      {"at", "after", "when", "then", "do", "side", "say", "text", "shows", "seeds", "ask", "answers", "judged",
-                      "tells", "view", "future", "draws", "introduces", "about", "entry"});
+                      "tells", "view", "future", "draws", "introduces", "about", "entry", "event"});
   ScenarioStep step;
   reader_.duration(table, "at", step.at_us, 0, kMaxScenarioDurationUs);
   reader_.duration(table, "after", step.after_us, 0, kMaxScenarioDurationUs);
@@ -96,7 +97,7 @@ ScenarioStep StepReader::read_step(const TomlNode& table) {
                                    std::pair{"ask", "answers"}, std::pair{"answers", "ask"}, std::pair{"judged", "ask"},
                                    std::pair{"tells", "ask"}, std::pair{"view", "say"}, std::pair{"future", "say"},
                                    std::pair{"draws", "say"}, std::pair{"introduces", "say"}, std::pair{"about", "ask"},
-                                   std::pair{"entry", "ask"}})
+                                   std::pair{"entry", "ask"}, std::pair{"event", "view"}})
     if (table.contains(key) && !table.contains(other))
       reader_.report(*table.get(key), concat("'", key, "' requires '", other, "'"));
   read_focus(table, step);
@@ -113,12 +114,19 @@ void StepReader::read_focus(const TomlNode& table, ScenarioStep& step) {
   if (const auto name = reader_.string(table, "view")) {
     const auto* known = std::find(std::begin(kStepViewNames), std::end(kStepViewNames), name->text);
     if (known == std::end(kStepViewNames))
-      return reader_.report(*name->node, "'view' must be \"logs\", \"shadow log\", \"election\", \"configurations\" or \"certificates\"");
+      return reader_.report(*name->node, "'view' must be \"logs\", \"shadow log\", \"election\", \"configurations\", \"certificates\", "
+                                         "\"events\", \"lamport clocks\", \"vector clocks\" or \"suspicions\"");
     step.view = static_cast<StepView>(known - std::begin(kStepViewNames));
-    if ((step.view == StepView::shadow_log || step.view == StepView::election) && !has_shadow_log)
+    if ((step.view == StepView::shadow_log || step.view == StepView::election || step.view == StepView::suspicions) && !has_shadow_log)
       reader_.report(*name->node, concat("the view ", quote(name->text), " applies only to OmniPaxos"));
     if (step.view == StepView::certificates && !signs_messages())
       reader_.report(*name->node, concat("the view ", quote(name->text), " applies only to PBFT"));
+  }
+  if (const auto name = reader_.string(table, "event")) {
+    step.event = reader_.take(parse_event_name(name->text), *name->node).value_or(EventName{});
+    check_server(step.event.server, *name->node);
+    if (step.view && !shows_events(*step.view))
+      reader_.report(*name->node, "'event' requires the view \"events\", \"lamport clocks\" or \"vector clocks\"");
   }
   if (const auto id = reader_.string(table, "future")) {
     const auto future = reader_.take(parse_future_id(id->text), *id->node);
@@ -151,7 +159,7 @@ StepPicture StepReader::read_picture(const TomlNode& table) {
 StepFocus step_focus(const std::vector<ScenarioStep>& steps, size_t position) {
   StepFocus focus;
   for (size_t i = 0; i <= position && i < steps.size(); ++i) {
-    if (steps[i].view) focus = {steps[i].view.value_or(StepView::logs)};
+    if (steps[i].view) focus = {.view = steps[i].view.value_or(StepView::logs), .event = steps[i].event};
     if (!steps[i].future.empty()) focus.future = steps[i].future;
   }
   return focus;
@@ -202,6 +210,8 @@ void StepReader::read_condition(const TomlString& text, Condition& target) {
   check_server(condition->other, *text.node);
   check_claim(condition->claim, *text.node);
   check_state(condition->state, *text.node);
+  if (is_timeline_claim(condition->state.kind))
+    reader_.report(*text.node, concat("'when' cannot wait for ", quote(text.text), "; use 'at' or 'after', and put the claim in 'shows'"));
   const bool is_rule = condition->kind == ConditionKind::event_rule;
   if (is_rule && !any_protocol([&](const ProtocolInfo& p) { return p.has_rule(condition->text); }))
     reader_.report(*text.node, concat("unknown rule ", quote(condition->text), "; run `paxoscope rules` for a list"));
@@ -242,7 +252,7 @@ void StepReader::check_state(const StateClaim& claim, const TomlNode& node) {
   for (const ServerId address : {claim.from, claim.to})
     if (is_client(address)) check_client(address, node);
   if (needs_signatures(claim.kind) && !signs_messages()) reader_.report(node, quote(claim.written) + " applies only to PBFT");
-  if (is_omnipaxos_claim(claim.kind) && !any_protocol([](const ProtocolInfo& p) { return p.traits.has_shadow_log; }))
+  if ((is_omnipaxos_claim(claim.kind) || is_detector_claim(claim.kind)) && !any_protocol([](const ProtocolInfo& p) { return p.traits.has_shadow_log; }))
     reader_.report(node, quote(claim.written) + " applies only to OmniPaxos");
   if (claim.kind == StateKind::answer) {
     const AnswerClaim answer = *parse_answer_claim(claim.written);

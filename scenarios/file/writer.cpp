@@ -290,6 +290,7 @@ class Writer {
     if (scenario_.states_topics) list("introduces", step.picture.introduces);
     if (step.view) text("view", std::string(kStepViewNames[static_cast<size_t>(*step.view)]));
     if (!step.future.empty()) text("future", step.future);
+    if (step.event.server != 0) text("event", concat(server_label(step.event.server), step.event.ordinal));
     claims("shows", step.shows);
     if (step.seeds != 0) key("seeds", std::to_string(step.seeds));
     write_question(step.question);

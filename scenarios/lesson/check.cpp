@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "scenarios/file/lesson_text.h"
 #include "scenarios/lesson/play.h"
+#include "scenarios/run/analysis/logical_clocks.h"
 
 namespace paxoscope {
 
@@ -19,7 +20,7 @@ std::vector<const Run*> sides_of(const Run& run) {
   return sides;
 }
 
-/// What is drawn: servers, logs, links and messages. Heartbeats count only in the election view, which is about them.
+/// What is drawn: servers, logs, links and messages. Heartbeats count only in the views that are about them.
 std::string picture_of(const Observation& seen, StepView view) {
   std::string picture;
   for (const ServerView& server : seen.servers) {
@@ -28,7 +29,7 @@ std::string picture_of(const Observation& seen, StepView view) {
   }
   for (const LinkView& link : seen.links) picture += link.up ? '+' : '-';
   for (const MessageView& message : seen.messages)
-    if (message.family != MessageFamily::heartbeat || view == StepView::election) picture += concat(" ", message.id);
+    if (message.family != MessageFamily::heartbeat || view == StepView::election || view == StepView::suspicions) picture += concat(" ", message.id);
   return picture;
 }
 
@@ -131,6 +132,8 @@ class LessonChecker {
       std::string picture;
       view = scenario_.steps[told_[i]].view.value_or(view);
       for (const Run* side : sides_of(run)) picture += picture_of(side->observe({1, kMostEntries}), view);
+      if (shows_events(view)) picture += concat(" ", static_cast<int>(view), event_label(lesson[i].focus.event));
+      check_selected_event(run, where, lesson[i].focus.event);
       if (picture == before && lesson[i - 1].question == nullptr) say(where, "nothing on screen has changed since the previous step");
       if (lesson[i].question != nullptr) check_question(run, i);
       check_length(run, where);
@@ -154,6 +157,11 @@ class LessonChecker {
             logs += concat(logs.empty() ? "; the actual logs are " : ", ", server_label(id), " ", log_text(side->world(), id));
       say(where, concat("'", claim.text, "' does not hold at this step", logs));
     }
+  }
+
+  void check_selected_event(const Run& run, const std::string& where, const EventName& name) {
+    if (name.server != 0 && !LogicalClocks(run.timeline(), run.event()).find(name))
+      say(where, concat("the event ", event_label(name), " has not happened yet"));
   }
 
   void check_question(const Run& run, size_t step) {

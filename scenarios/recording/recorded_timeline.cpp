@@ -88,7 +88,9 @@ const ArrowRecord* RecordedTimeline::add_message(const TraceLine& line, const Pr
   if (arrow == nullptr || arrow->fate != MessageFate::flying || (received && arrow->to != line.server)) {
     // The send is not in the trace, or the network duplicated the message. Only the arrow's end is known.
     if (!received || line.peer == 0) return nullptr;
+    const bool is_copy = arrow != nullptr && arrow->from == line.peer;
     arrow = &add_arrow(line, line.peer, line.server, words);
+    if (is_copy) arrow->copy_of = number;
   }
   arrow->fate = received ? MessageFate::delivered : MessageFate::lost;
   arrow->end_us = timeline_.last_time_us;

@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "scenarios/file/words.h"
 #include "scenarios/run/analysis/membership.h"
+#include "scenarios/run/analysis/timeline_claim_check.h"
 #include "scenarios/run/run_state.h"
 
 namespace paxoscope {
@@ -219,7 +220,9 @@ Verdict judge(const Expectation& e, const Scenario& scenario, const RunFacts& fa
     case Kind::all_end: return {facts.open == 0, at_end};
     case Kind::all_complete: return {facts.clients_open + facts.incomplete == 0, at_end || facts.incomplete > 0};
     case Kind::all_settled: return {all_settled(facts), at_end};
-    case Kind::state: return {holds(e.state, *facts.state), at_end};
+    case Kind::state:
+      if (!is_timeline_claim(e.state.kind)) return {holds(e.state, *facts.state), at_end};
+      return {facts.timeline != nullptr && holds_on_timeline(e.state, *facts.timeline, facts.state->world.event()), at_end};
   }
   return {false, false};
 }

@@ -10,6 +10,7 @@
 namespace paxoscope {
 
 struct RunState;  // run_state.h
+struct Timeline;  // view/timeline.h
 
 /// A server that lacks an entry for no longer than this counts as caught up, in election timeouts.
 inline constexpr int64_t kCaughtUpTimeouts = 4;
@@ -35,6 +36,7 @@ struct RunFacts {
   uint64_t clients_open = 0;  ///< …and these of them are clients
   uint64_t incomplete = 0;  ///< operations that ended without a result
   std::vector<ConfigurationView> configurations;  ///< that any server knows of, ascending
+  const Timeline* timeline = nullptr;  ///< Claims about clocks and suspicions hold only if this reaches up to `state`.
 };
 
 ExpectationResult evaluate(const Expectation& expectation, const Scenario& scenario, const RunFacts& facts);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "scenarios/file/timeline_claim.h"
 #include "scenarios/run/run.h"
 #include "scenarios/run/verdicts.h"
 
@@ -37,8 +38,21 @@ std::vector<bool> answers_held(const Simulation& simulation, size_t step) {
   // The state at that point is judged as final, whatever follows it.
   RunFacts then = run_facts(trial, simulation.scenario(), true);
   if (!ended) then.now_us = trial.world.now_us();
+  const std::vector<Answer>& answers = steps[asked].question.answers;
+  const auto needs_timeline = [](const Answer& one) {
+    return one.when && is_timeline_claim(one.when->state.kind);
+  };
+  // The trial may have run past the end of the timeline, which must not grow before the student has answered.
+  std::optional<Simulation> ahead;
+  then.timeline = &simulation.timeline();
+  if (trial.world.event() > simulation.last_event() &&
+      std::any_of(answers.begin(), answers.end(), needs_timeline)) {
+    ahead.emplace(simulation.protocol(), simulation.scenario(), simulation.options());
+    ahead->switch_journal(simulation.journal(), trial.world.event(), trial.world.event());
+    then.timeline = &ahead->timeline();
+  }
   std::vector<bool> held;
-  for (const Answer& answer : steps[asked].question.answers)
+  for (const Answer& answer : answers)
     held.push_back(answer.when && evaluate(*answer.when, simulation.scenario(), then).held);
   return held;
 }

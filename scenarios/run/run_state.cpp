@@ -90,6 +90,29 @@ void notice_lane(RunState& state, size_t position, TimelineBuilder* timeline) {
   if (runs > 1 && newest) timeline->mark(MarkKind::configuration, host.id, concat("config ", runs, " starts"));
 }
 
+/// Records a change in whom the server suspects or trusts.
+void notice_detector(const World::Host& host, KnownServer& known, TimelineBuilder* timeline) {
+  DetectorOutput output{.server = host.id, .crashed = host.status == ServerStatus::down};
+  if (host.server) {
+    const Aims aims = host.server->aims();
+    output.suspects = aims.suspects;
+    output.trusts = aims.follows.owner;
+  }
+  if (output.same_as(known.detector)) return;
+  known.detector = output;
+  if (timeline != nullptr) timeline->detector_changed(output);
+}
+
+/// Returns the ID of the message that a `duplicate` action copies, or of that message's own original.
+uint64_t duplicated_message(const Timeline& timeline, const Action& action) {
+  const auto source = std::find_if(timeline.arrows.rbegin(), timeline.arrows.rend(), [&](const ArrowRecord& arrow) {
+    if (action.message_id != 0) return arrow.message_id == action.message_id;
+    return arrow.fate == MessageFate::flying && !arrow.held && arrow.from == action.a && arrow.to == action.b && type_of(arrow) == action.text;
+  });
+  if (source == timeline.arrows.rend()) return 0;
+  return source->copy_of != 0 ? source->copy_of : source->message_id;
+}
+
 /// A server in no configuration has no ballots: none is shown.
 Epoch shown(const Epoch& promised) {
   Epoch epoch = promised;
@@ -128,6 +151,7 @@ uint8_t notice_server(RunState& state, size_t position, TimelineBuilder* timelin
     state.progress.runs(host.id, runs, sealed);
   }
   notice_lane(state, position, timeline);
+  if (is_original && state.world.traits().has_ballot_election) notice_detector(host, known, timeline);
   if (host.server && promised.is_term)
     state.authors.record(host.id, leads ? leads : known.lane[1].epoch, host.facts.length, disk.last.number);
   if (promised != known.promised && (promised || known.promised)) {
@@ -233,7 +257,9 @@ void RunRecorder::sent(const FlightInfo& flight, const Envelope& message) {
   director_.saw_message(type_of(label), flight.from, flight.to);
   if (timeline_ == nullptr) return;
   if (!protocol_.info().traits.has_log) timeline_->add_epoch(label.epoch);  // of several registers, each write has its colour
-  timeline_->sent(arrow_of(flight, label));
+  ArrowRecord arrow = arrow_of(flight, label);
+  if (info_.action.kind == ActionKind::duplicate) arrow.copy_of = duplicated_message(timeline_->timeline(), info_.action);
+  timeline_->sent(std::move(arrow));
 }
 
 void RunRecorder::held(const FlightInfo& flight, const Envelope& message) {
@@ -273,6 +299,7 @@ void RunRecorder::released(const FlightInfo& flight, const Envelope& message) {
   ArrowRecord arrow = arrow_of(flight, label);
   arrow.sent_us = produced.sent_us;
   arrow.sent_event = produced.sent_event;
+  arrow.copy_of = produced.copy_of;
   arrow.end_us = flight.due_us();
   arrow.released_event = info_.number;
   timeline_->replace(std::move(arrow));

@@ -39,6 +39,7 @@ struct KnownServer {
   ServerStatus status = ServerStatus::up;
   ConfigurationId ran = 0;             ///< the newest it was a member of; 0: none now
   std::array<LaneChange, 3> lane = {}; ///< by LaneKind
+  DetectorOutput detector = {};
 };
 
 struct RunState {

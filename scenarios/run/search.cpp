@@ -6,6 +6,7 @@
 #include <thread>
 
 #include "base/text.h"
+#include "scenarios/file/timeline_claim.h"
 #include "scenarios/run/analysis/claim_check.h"
 
 namespace paxoscope {
@@ -49,7 +50,7 @@ Result<ExploreGoal> parse_goal(const std::vector<std::string>& texts) {
     if (!claim) return tl::unexpected<Error>(claim.error());
     const bool of_past = claim->kind == Expectation::Kind::state &&
                          (claim->state.kind == StateKind::no_leader || claim->state.kind == StateKind::life ||
-                          claim->state.kind == StateKind::returned);
+                          claim->state.kind == StateKind::returned || is_timeline_claim(claim->state.kind));
     if (of_past || (claim->kind != Expectation::Kind::state && claim->kind != Expectation::Kind::violated))
       return fail(concat(quote(text), " is not a property of a single state; the model checker takes goals such as 'violation', 'chosen x=1' or 'nowhere x=1'"));
     claims.push_back(*claim);

@@ -25,6 +25,11 @@ void TimelineBuilder::begin_event(uint64_t number, TimeUs time_us, const OriginR
 
 void TimelineBuilder::begins(std::string words) { timeline_.beginnings.push_back({event(), std::move(words)}); }
 
+void TimelineBuilder::detector_changed(DetectorOutput output) {
+  output.event = event();
+  timeline_.detector_outputs.push_back(output);
+}
+
 void TimelineBuilder::altered(Change change, size_t position, TimeUs before) {
   alterations_.push_back({event(), change, static_cast<uint32_t>(position), before});
 }
@@ -68,6 +73,7 @@ void TimelineBuilder::truncate(uint64_t event) {
   timeline_.event_times_us.resize(event + 1);
   timeline_.origins.resize(event + 1);
   while (!timeline_.beginnings.empty() && timeline_.beginnings.back().event > event) timeline_.beginnings.pop_back();
+  while (!timeline_.detector_outputs.empty() && timeline_.detector_outputs.back().event > event) timeline_.detector_outputs.pop_back();
   timeline_.last_event = event;
   timeline_.last_time_us = timeline_.event_times_us.back();
 }

@@ -18,6 +18,7 @@ class TimelineBuilder {
   void begin_event(uint64_t number, TimeUs time_us, const OriginRecord& origin = {});
   /// It is the beginning of what comes of it.
   void begins(std::string words);
+  void detector_changed(DetectorOutput output);
   /// Drops everything after `event`.
   void truncate(uint64_t event);
 

@@ -38,7 +38,9 @@ RunFacts run_facts(const RunState& state, const Scenario& scenario, bool at_end)
 
 bool claim_holds(const Run& run, const Expectation& claim) {
   const Scenario& scenario = run.scenario();
-  const bool left = evaluate(claim, scenario, run_facts(run.simulation().state(), scenario, false)).held;
+  RunFacts known = run_facts(run.simulation().state(), scenario, false);
+  known.timeline = &run.timeline();
+  const bool left = evaluate(claim, scenario, known).held;
   return run.beside() == nullptr ? left : holds_on(claim.side, left, claim_holds(*run.beside(), claim));
 }
 
@@ -48,7 +50,8 @@ std::optional<uint64_t> first_event_where(const Run& run, const std::vector<Expe
   if (from > to || from > simulation.last_event()) return std::nullopt;
   RunState state = simulation.state_at(from);
   while (true) {
-    const RunFacts known = run_facts(state, run.scenario(), false);
+    RunFacts known = run_facts(state, run.scenario(), false);
+    known.timeline = &run.timeline();
     const bool all = std::all_of(claims.begin(), claims.end(), [&](const Expectation& claim) {
       return evaluate(claim, run.scenario(), known).held;
     });
@@ -60,7 +63,8 @@ std::optional<uint64_t> first_event_where(const Run& run, const std::vector<Expe
 std::vector<ExpectationResult> expectation_results(const Run& run) {
   const Scenario& scenario = run.scenario();
   const RunState& state = run.simulation().state();
-  const RunFacts known = run_facts(state, scenario, run.simulation().at_end());
+  RunFacts known = run_facts(state, scenario, run.simulation().at_end());
+  known.timeline = &run.timeline();
   std::vector<ExpectationResult> results;
   for (const Expectation& expectation : scenario.expectations)
     results.push_back(evaluate(expectation, scenario, known));

@@ -288,6 +288,15 @@ bool holds_as_stated(const StateClaim& claim, const World& world, const ChosenLo
     case StateKind::replies:
     case StateKind::result:
       return holds_at_client(claim, world);
+    case StateKind::happened_before:
+    case StateKind::concurrent:
+    case StateKind::lamport:
+    case StateKind::vector:
+    case StateKind::suspects:
+    case StateKind::trusts:
+    case StateKind::detected:
+    case StateKind::false_suspicions:
+      break;  // One state cannot decide these; holds_on_timeline() does.
   }
   return false;
 }

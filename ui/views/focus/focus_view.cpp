@@ -88,6 +88,11 @@ bool has_focus_view(const Observation& seen, const StepFocus& focus) {
       return has_certificates(seen);
     case StepView::shadow_log:
       return seen.has_shadow_log;
+    case StepView::events:
+    case StepView::lamport_clocks:
+    case StepView::vector_clocks:
+      return true;
+    case StepView::suspicions:
     case StepView::election:
       return seen.has_ballot_election;
     case StepView::configurations:

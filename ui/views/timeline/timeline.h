@@ -22,6 +22,9 @@ struct TimelineView {
   bool phases = false;           ///< It groups messages by phase instead, if the protocol names its phases.
   uint64_t pinned_view = 0;      ///< With `pinned_index`, what the phase diagram shows; 0 follows the playhead.
   LogIndex pinned_index = 0;
+  bool clocks = false;           ///< It shows each event's logical timestamp instead.
+  bool vector_clocks = false;    ///< Those timestamps are vectors, not Lamport's.
+  size_t last_clock_event = 0;   ///< The position in LogicalClocks of the rightmost event that is shown.
   TimeUs length_us() const { return to_us - from_us; }
 };
 
