@@ -26,6 +26,7 @@ std::span<const Protocol<Command>* const> protocols() {
       new_register("register", "Register", false),
       new_register("register-local", "Register + local reads", true),
       new_two_phase_commit(),
+      new_three_phase_commit(),
       new_pbft(),
   };
   return kAll;

@@ -25,6 +25,12 @@ static bool was_proposed(const World& world, const Command& command) {
   return command.client == 0 || (command.client <= world.clients().size() && command.number <= world.clients()[command.client - 1].number);
 }
 
+/// Returns the words that tell the user that a disagreement is no bug, unless a disabled rule or a liar may be the cause.
+static std::string known_limit_note(const World& world) {
+  const char* limit = world.protocol().info().known_limit;
+  return limit != nullptr && world.switches().bits() == 0 && world.marked() == 0 ? concat(": ", limit) : "";
+}
+
 std::string Checker::explain(CheckId check, const EntryEvidence& evidence, const std::string& standard_ending) const {
   const InvariantWording* own = own_wording(check, *protocol_);
   return own != nullptr && own->explain != nullptr ? own->explain(evidence) : decided_at(evidence) + standard_ending;
@@ -153,7 +159,8 @@ void Checker::check_decided(const World& world, const World::Host& host,
     const Chosen& chosen = chosen_.at(index);
     if (log.identity(index) != chosen.identity)
       report(CheckId::decided_agree,
-             explain(CheckId::decided_agree, {host.id, index, log.at(index)}, ", but a different entry had already been decided there"),
+             explain(CheckId::decided_agree, {host.id, index, log.at(index)}, ", but a different entry had already been decided there") +
+                 known_limit_note(world),
              {chosen.event, world.event()});
   }
 }

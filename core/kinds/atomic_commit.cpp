@@ -1,4 +1,4 @@
-// The kind of two-phase commit.
+// The kind of two-phase and three-phase commit.
 #include <algorithm>
 
 #include "base/text.h"
@@ -41,7 +41,8 @@ class TransactionColumns {
   TransactionColumns(const Observation& seen, LogIndex transaction) : seen_(seen), transaction_(transaction) {
     const ServerView& coordinator = seen.servers.front();
     const LogCell* own = cell_at(coordinator, transaction);
-    if (own != nullptr && own->outcome == TransactionOutcome::undecided)
+    if (own != nullptr && own->outcome == TransactionOutcome::undecided &&
+        coordinator.role_id != RoleId::recovering)
       yes_votes_ = find_field(coordinator, field_id::kYesVotes);
   }
 
@@ -105,6 +106,9 @@ class TransactionColumns {
       case TransactionOutcome::undecided:
         break;
     }
+    // Being pre-committed is never written to disk.
+    if (entry->pre_committed)
+      return {StateTable::Style::tentative, "Pre-commit", "", entry->epoch, entry->changed, false};
     // A trace reports neither votes nor outcomes, only the entry that stands for the outcome.
     if (persisted) return {StateTable::Style::final, entry->label, "", entry->epoch, entry->changed};
     return {.style = StateTable::Style::empty, .note = at_coordinator ? "undecided" : "in doubt"};

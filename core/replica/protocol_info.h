@@ -89,6 +89,8 @@ struct ProtocolInfo {
   const char* narration = "";  ///< Sentences for its steps, in the format of world/narration.h.
   const char* extension = nullptr;  ///< What a variant adds, spelled out, if `name` abbreviates it after its " + ".
   const TextbookInfo* textbook = nullptr;  ///< How it differs from its paper; null if it cites none.
+  /// If ordinary faults can break agreement with every rule enabled, a phrase that says so; otherwise null.
+  const char* known_limit = nullptr;
 
   bool has_timer(std::string_view timer) const {
     for (const char* one : timers)

@@ -63,11 +63,7 @@ void Coordinator::handle(Site& site, const Message& message) {
 /// told that its request aborted.
 void Coordinator::handle_forward(Site& site, ServerId from, const Forward& forward) {
   PAXO_LINE(site.lines(), "request.forwarded", "{}", forward.command);
-  const std::vector<ForwardId>& seen = site.state().newest_forward;
-  if ((from < seen.size() && forward.id <= seen[from]) || !submit(forward.command)) return;
-  std::vector<ForwardId>& newest = site.edit().newest_forward;
-  if (newest.size() <= from) newest.resize(from + 1);
-  newest[from] = forward.id;
+  if (queue_.size() < kMaxQueued && site.record_forward(from, forward.id)) queue_.push_back(forward.command);
 }
 
 void Coordinator::handle_yes(Site& site, ServerId from, TransactionId transaction) {

@@ -1,9 +1,10 @@
-// Two-phase commit behind the interface of all protocols. The simulator sees a log with one entry per
-// transaction: its command if it is prepared or committed, and a no-op if it has aborted.
+// Two-phase and three-phase commit behind the interface of all protocols. The simulator sees a log with one
+// entry per transaction: its command if it is prepared or committed, and a no-op if it has aborted.
 #include "two_phase_commit/factory.h"
 
 #include "kinds/kinds.h"
 #include "replica/coded.h"
+#include "two_phase_commit/three_phase_views.h"
 #include "two_phase_commit/views.h"
 #include "view/observation.h"
 
@@ -23,10 +24,80 @@ void describe_transactions(const PersistentState& state, ServerView& view) {
   }
 }
 
-class CommitDurable final : public CodedDurable<Command, CommitDurable, Storage> {
+/// A variant names its server and its views, and describes itself.
+struct TwoPhaseVariant {
+  using Node = Server;
+  static constexpr auto kMessageLabel = message_label;
+  static constexpr auto kDescribeMessage = describe_message;
+  static constexpr auto kDescribeDisk = describe_disk;
+  static constexpr auto kDescribeServer = describe_server;
+  static constexpr const char* kSpareError =
+      "in two-phase commit every server must be a member from the start";
+
+  static ProtocolInfo info() {
+    static constexpr const char* kTimers[] = {kTimerName};
+    return {.id = "2pc",
+            .name = "Two-phase commit",
+            .traits = {.timers_restart = true,
+                       .elections_hurry = true,  // A vote, like an election, must finish within one timeout.
+                       .decides_once = false,    // Every abort is the same no-op.
+                       .tells_outcome = false,
+                       .hub_suffices = false,
+                       .flexible_quorums = false,
+                       .has_gaps = true,  // Each transaction is settled on its own.
+                       .reconfigures = false,
+                       .compacts = false,
+                       .epochs_are_terms = true},
+            .words = {.epoch = "transaction",
+                      .joined = "reached",
+                      .stored = "prepared",
+                      .promise = "vote",
+                      .leader = "coordinator"},
+            .rules = rules(),
+            .switches = switches(),
+            .timers = kTimers,
+            .message_kinds = std::size(kMessageNames),
+            .message_names = kMessageNames,
+            .supports = {.election_timeout = true, .resend = true, .log_reads = true},
+            .pseudo_code = pseudo_code(),
+            .kind = &kAtomicCommitKind,
+            .narration = narration(),
+            .textbook = &textbook()};
+  }
+};
+
+struct ThreePhaseVariant {
+  using Node = three_phase::Server;
+  static constexpr auto kMessageLabel = three_phase::message_label;
+  static constexpr auto kDescribeMessage = three_phase::describe_message;
+  static constexpr auto kDescribeDisk = three_phase::describe_disk;
+  static constexpr auto kDescribeServer = three_phase::describe_server;
+  static constexpr const char* kSpareError =
+      "in three-phase commit every server must be a member from the start";
+
+  static ProtocolInfo info() {
+    ProtocolInfo info = TwoPhaseVariant::info();
+    info.id = "3pc";
+    info.name = "Three-phase commit";
+    info.rules = three_phase::rules();
+    info.switches = three_phase::switches();
+    info.message_kinds = std::size(three_phase::kMessageNames);
+    info.message_names = three_phase::kMessageNames;
+    info.supports.resend = false;
+    info.pseudo_code = three_phase::pseudo_code();
+    info.narration = three_phase::narration();
+    info.textbook = &three_phase::textbook();
+    info.known_limit =
+        "a known limit of three-phase commit, which mistakes a partition or a delay for a crash";
+    return info;
+  }
+};
+
+template <class Variant>
+class CommitDurable final : public CodedDurable<Command, CommitDurable<Variant>, Storage> {
  public:
-  using CodedDurable::CodedDurable;
-  const PersistentState& state() const { return storage().values(); }
+  using CodedDurable<Command, CommitDurable, Storage>::CodedDurable;
+  const PersistentState& state() const { return this->storage().values(); }
 
   DiskFacts facts() const override {
     return {.promised = transaction_epoch(state().length()),
@@ -51,7 +122,7 @@ class CommitDurable final : public CodedDurable<Command, CommitDurable, Storage>
                                                                       : kAbortedIdentity;
   }
   AttemptName attempt(LogIndex) const override { return {}; }
-  Snapshot snapshot() const override { return {}; }
+  Durable<Command>::Snapshot snapshot() const override { return {}; }
   AcceptedLog accepted() const override { return {}; }
   /// An outcome is final as soon as one disk holds it. Being prepared, even everywhere, settles nothing.
   Epoch accepted_in(LogIndex index) const override {
@@ -62,20 +133,25 @@ class CommitDurable final : public CodedDurable<Command, CommitDurable, Storage>
   }
   void registers(std::vector<HeldValue>&) const override {}
   void describe(const LogWindow& window, ServerView& view) const override {
-    describe_disk(state(), window, view);
+    Variant::kDescribeDisk(state(), window, view);
     describe_transactions(state(), view);
   }
-  void add_to(Hasher& hasher) const override { HashWriter(hasher).value(storage()); }
-  void learn_decided(const Durable&) override {}
+  void add_to(Hasher& hasher) const override { HashWriter(hasher).value(this->storage()); }
+  void learn_decided(const Durable<Command>&) override {}
 };
 
-class CommitReplica final : public CodedReplica<Command, CommitReplica, Server, Message, CommitDurable> {
+template <class Variant>
+class CommitReplica final : public CodedReplica<Command, CommitReplica<Variant>, typename Variant::Node,
+                                                Message, CommitDurable<Variant>> {
+  using Base = CodedReplica<Command, CommitReplica, typename Variant::Node, Message, CommitDurable<Variant>>;
+  using Base::server_;
+
  public:
-  using CodedReplica::CodedReplica;
+  using Base::Base;
 
   Result<uint64_t> propose(const Command& entry) override { return server_.propose(entry); }
   void take(Output<Command>& out) override {
-    CodedReplica::take(out);
+    Base::take(out);
     server_.take_results(out.news);
   }
   Facts facts() const override {
@@ -102,7 +178,7 @@ class CommitReplica final : public CodedReplica<Command, CommitReplica, Server, 
     return {1, state.members, needs_all ? count_of(state.members) : 1, 0, 0};
   }
   void describe(const LogWindow& window, ServerView& view) const override {
-    describe_server(server_, tick_us_, window, view);
+    Variant::kDescribeServer(server_, this->tick_us_, window, view);
     describe_transactions(server_.site().state(), view);
     for (LogCell& cell : view.cells)
       if (const std::optional<bool> yes = server_.site().vote_on(cell.index))
@@ -112,47 +188,19 @@ class CommitReplica final : public CodedReplica<Command, CommitReplica, Server, 
   void trace_lines(LineTracer tracer) override { server_.trace_lines(tracer); }
 };
 
-class CommitProtocol final : public CodedProtocol<Command, Message, CommitDurable, Storage> {
+template <class Variant>
+class CommitProtocol final : public CodedProtocol<Command, Message, CommitDurable<Variant>, Storage> {
  public:
   const ProtocolInfo& info() const override {
-    static constexpr const char* kTimers[] = {kTimerName};
-    static const ProtocolInfo kInfo{
-        .id = "2pc",
-        .name = "Two-phase commit",
-        .traits = {.timers_restart = true,
-                   .elections_hurry = true,  // A vote, like an election, must finish within one timeout.
-                   .decides_once = false,    // Every abort is the same no-op.
-                   .tells_outcome = false,
-                   .hub_suffices = false,
-                   .flexible_quorums = false,
-                   .has_gaps = true,  // Each transaction is settled on its own.
-                   .reconfigures = false,
-                   .compacts = false,
-                   .epochs_are_terms = true},
-        .words = {.epoch = "transaction",
-                  .joined = "reached",
-                  .stored = "prepared",
-                  .promise = "vote",
-                  .leader = "coordinator"},
-        .rules = rules(),
-        .switches = switches(),
-        .timers = kTimers,
-        .message_kinds = std::variant_size_v<Body>,
-        .message_names = kMessageNames,
-        .supports = {.election_timeout = true, .resend = true, .log_reads = true},
-        .pseudo_code = pseudo_code(),
-        .kind = &kAtomicCommitKind,
-        .narration = narration(),
-        .textbook = &textbook()};
+    static const ProtocolInfo kInfo = Variant::info();
     return kInfo;
   }
   std::unique_ptr<Durable<Command>> empty() const override {
-    return std::make_unique<CommitDurable>(Storage());
+    return std::make_unique<CommitDurable<Variant>>(Storage());
   }
   Result<std::unique_ptr<Replica<Command>>> start(const Start& start,
                                                   const Durable<Command>& durable) const override {
-    if (!contains(start.members, start.id))
-      return fail("in two-phase commit every server must be a member from the start");
+    if (!contains(start.members, start.id)) return fail(Variant::kSpareError);
     const Config config{.id = start.id,
                         .members = start.members,
                         .timeout_ticks = start.options.election_ticks,
@@ -162,14 +210,15 @@ class CommitProtocol final : public CodedProtocol<Command, Message, CommitDurabl
                         .explain = start.explain,
                         .lines = start.lines};
     Storage storage(start.synchronous);
-    storage.edit() = static_cast<const CommitDurable&>(durable).state();
-    return std::make_unique<CommitReplica>(Server(config, std::move(storage)), start);
+    storage.edit() = static_cast<const CommitDurable<Variant>&>(durable).state();
+    return std::make_unique<CommitReplica<Variant>>(typename Variant::Node(config, std::move(storage)),
+                                                    start);
   }
   MessageLabel label(const Envelope& message) const override {
-    return message_label(message.letter.as<Message>().body);
+    return Variant::kMessageLabel(message.letter.as<Message>().body);
   }
   void describe(const Envelope& message, MessageView& view) const override {
-    describe_message(message.letter.as<Message>().body, view);
+    Variant::kDescribeMessage(message.letter.as<Message>().body, view);
   }
 };
 
@@ -177,5 +226,9 @@ class CommitProtocol final : public CodedProtocol<Command, Message, CommitDurabl
 }  // namespace paxoscope::two_phase_commit
 
 const paxoscope::Protocol<paxoscope::Command>* paxoscope::new_two_phase_commit() {
-  return new two_phase_commit::CommitProtocol();
+  return new two_phase_commit::CommitProtocol<two_phase_commit::TwoPhaseVariant>();
+}
+
+const paxoscope::Protocol<paxoscope::Command>* paxoscope::new_three_phase_commit() {
+  return new two_phase_commit::CommitProtocol<two_phase_commit::ThreePhaseVariant>();
 }

@@ -1,4 +1,4 @@
-// The messages and the persistent state of two-phase commit.
+// The messages and the persistent state of two-phase and three-phase commit.
 #pragma once
 
 #include <variant>
@@ -45,7 +45,14 @@ struct Done : Notice {};     ///< Acknowledges Commit.
 struct Ask : Notice {};      ///< Asks for the outcome.
 struct InDoubt : Notice {};  ///< Answers Ask: the sender has voted Yes and does not know the outcome either.
 
-using Body = std::variant<Forward, Prepare, Yes, No, Commit, Abort, Done, Ask, InDoubt>;
+// Only three-phase commit sends the following messages.
+struct PreCommit : Notice {};     ///< Announces that every participant has voted Yes.
+struct StateRequest : Notice {};  ///< A backup coordinator asks for the receiver's state.
+struct PreCommitted : Notice {};  ///< Reports that the sender is pre-committed.
+struct Recovering : Notice {};    ///< Reports that the sender has restarted without an outcome.
+
+using Body = std::variant<Forward, Prepare, Yes, No, Commit, Abort, Done, Ask, InDoubt, PreCommit,
+                          StateRequest, PreCommitted, Recovering>;
 
 struct Message {
   ServerId from = 0;

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "replica/replica.h"
+#include "two_phase_commit/client_requests.h"
 #include "two_phase_commit/coordinator.h"
 #include "two_phase_commit/participant.h"
 
@@ -14,9 +15,9 @@ namespace paxoscope::two_phase_commit {
 class Server {
  public:
   static constexpr bool kTalksToItself = false;
-  static constexpr size_t kMaxRequests = 256;
+  static constexpr size_t kMaxRequests = ClientRequests::kMaxPending;
   /// A forwarded request's outcome is unknown if no Prepare for it arrives within this many timeouts.
-  static constexpr uint32_t kForwardTimeouts = 10;
+  static constexpr uint32_t kForwardTimeouts = ClientRequests::kForwardTimeouts;
 
   Server(const Config& config, Storage storage);
 
@@ -54,27 +55,12 @@ class Server {
   void add_to(Hasher& hasher) const;
 
  private:
-  struct Request {
-    uint64_t number = 0;
-    uint64_t identity = 0;            ///< Command::identity.
-    TransactionId transaction = 0;    ///< 0 until the transaction is known.
-    uint64_t deadline = kNoDeadline;  ///< When to stop waiting for a forwarded request's Prepare.
-    bool reported = false;            ///< Whether the host has been told the transaction's number.
-  };
-
-  void assign_transaction(const Command& command, TransactionId transaction);
   void expire(uint64_t time);
 
   Site site_;
   Coordinator coordinator_;
   Participant participant_;
-  uint64_t next_request_ = 1;
-  std::vector<Request> requests_;
+  ClientRequests requests_;
 };
-
-/// Returns the epoch that labels and colours a transaction on screen; no epoch for 0.
-inline Epoch transaction_epoch(TransactionId transaction) {
-  return transaction == 0 ? Epoch() : Epoch{.number = transaction, .is_term = true};
-}
 
 }  // namespace paxoscope::two_phase_commit

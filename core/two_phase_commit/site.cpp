@@ -38,6 +38,14 @@ void Site::abort_unprepared(TransactionId last) {
   while (!next.prepared && next.outcomes.length() < last) next.outcomes.append(Outcome());
 }
 
+bool Site::record_forward(ServerId from, ForwardId id) {
+  if (from < state().newest_forward.size() && id <= state().newest_forward[from]) return false;
+  std::vector<ForwardId>& newest = edit().newest_forward;
+  if (newest.size() <= from) newest.resize(from + 1);
+  newest[from] = id;
+  return true;
+}
+
 std::optional<bool> Site::vote_on(TransactionId transaction) const {
   const CastVote& vote = votes_[transaction % votes_.size()];
   return vote.transaction == transaction ? std::optional(vote.yes) : std::nullopt;
@@ -89,8 +97,11 @@ void Site::advance_decided() {
 }
 
 void Site::note(Rule rule, const char* sentence, TransactionId transaction) {
-  if (config_.explain)
-    notes_.add(static_cast<uint8_t>(rule), config_.id, sentence, {note_count("Transaction", transaction)});
+  note(static_cast<uint8_t>(rule), sentence, transaction);
+}
+
+void Site::note(uint8_t rule, const char* sentence, TransactionId transaction) {
+  if (config_.explain) notes_.add(rule, config_.id, sentence, {note_count("Transaction", transaction)});
 }
 
 void Site::add_to(Hasher& hasher) const {

@@ -73,6 +73,9 @@ class Site {
   /// Aborts every transaction up to `last` that is neither prepared nor finished here.
   void abort_unprepared(TransactionId last);
 
+  /// Records a forwarded request. Returns false if it, or a later one from that server, was recorded before.
+  bool record_forward(ServerId from, ForwardId id);
+
   /// Sends a message without waiting for the disk.
   void send(ServerSet receivers, const Body& body);
   /// Sends a message once every change so far is on disk.
@@ -87,6 +90,8 @@ class Site {
 
   /// Explains a step to the user. In `sentence`, {s} is this server and {0} is the transaction.
   void note(Rule rule, const char* sentence, TransactionId transaction);
+  /// Cites the rule at this position in the running protocol's catalogue.
+  void note(uint8_t rule, const char* sentence, TransactionId transaction);
   std::vector<Note> take_notes() { return notes_.take(); }
 
   /// Hashes the volatile state.

@@ -3,6 +3,7 @@
 #include <iterator>
 
 #include "base/text.h"
+#include "two_phase_commit/three_phase_views.h"
 #include "view/fields.h"
 #include "view/message_text.h"
 #include "view/roles.h"
@@ -12,15 +13,20 @@
 namespace paxoscope::two_phase_commit {
 namespace {
 
-constexpr MessageKind kCommitKinds[] = {{MessageFamily::request, "Forward", {}, "{c}"},
-                                        {MessageFamily::request, "Prepare", {}, "{c}"},
-                                        {MessageFamily::reply, "Yes", kAcknowledgement, "yes"},
-                                        {MessageFamily::refusal, "No", kNegativeReply, "no"},
-                                        {MessageFamily::decision, "Commit", {}, "transaction {e}"},
-                                        {MessageFamily::refusal, "Abort", {}, "transaction {e}"},
-                                        {MessageFamily::reply, "Done", kPositiveReply, "done"},
-                                        {MessageFamily::request, "Ask", {}, "transaction {e}"},
-                                        {MessageFamily::reply, "InDoubt", kNeutralReply, "outcome unknown"}};
+constexpr MessageKind kCommitKinds[] = {
+    {MessageFamily::request, "Forward", {}, "{c}"},
+    {MessageFamily::request, "Prepare", {}, "{c}"},
+    {MessageFamily::reply, "Yes", kAcknowledgement, "yes"},
+    {MessageFamily::refusal, "No", kNegativeReply, "no"},
+    {MessageFamily::decision, "Commit", {}, "transaction {e}"},
+    {MessageFamily::refusal, "Abort", {}, "transaction {e}"},
+    {MessageFamily::reply, "Done", kPositiveReply, "done"},
+    {MessageFamily::request, "Ask", {}, "transaction {e}"},
+    {MessageFamily::reply, "InDoubt", kNeutralReply, "outcome unknown"},
+    {MessageFamily::request, "PreCommit", {}, "transaction {e}"},
+    {MessageFamily::request, "StateRequest", {}, "transaction {e}"},
+    {MessageFamily::reply, "PreCommitted", kNeutralReply, "pre-committed"},
+    {MessageFamily::reply, "Recovering", kNeutralReply, "has restarted"}};
 /// MessageView::detail of each kind. It follows the command, if the message carries one.
 constexpr const char* kCommitDetails[] = {", for the coordinator",
                                           ", asks for a vote",
@@ -30,10 +36,14 @@ constexpr const char* kCommitDetails[] = {", for the coordinator",
                                           "the transaction has aborted",
                                           "has committed, and released its lock",
                                           "asks for the outcome",
-                                          "has voted Yes, and does not know the outcome"};
+                                          "has voted Yes, and does not know the outcome",
+                                          "every participant has voted Yes",
+                                          "takes over, and asks for the receiver's state",
+                                          "knows that all have voted Yes, but not the outcome",
+                                          "has restarted, and does not know the outcome"};
 static_assert(std::size(kCommitKinds) == std::variant_size_v<Body>);
 static_assert(std::size(kCommitDetails) == std::variant_size_v<Body>);
-static_assert(std::size(kMessageNames) == std::variant_size_v<Body>);
+static_assert(std::size(three_phase::kMessageNames) == std::variant_size_v<Body>);
 
 /// Returns 0 for Forward, whose request has no transaction yet.
 TransactionId transaction_of(const Body& body) {
@@ -55,30 +65,6 @@ const Command* command_of(const Body& body) {
 
 FieldValue transaction_or_none(TransactionId transaction) {
   return text_value(transaction == 0 ? "none" : concat("transaction ", transaction));
-}
-
-/// Shows the persistent state. An outcome after `decided` is still on its way to the disk.
-void describe_state(const PersistentState& state, TransactionId decided, const LogWindow& window,
-                    ServerView& view) {
-  view.epoch = transaction_epoch(state.length());
-  view.decided_index = decided;
-  view.log_length = state.length();
-  add_field(view, {"prepared", "Prepared", "prepared"},
-            transaction_or_none(state.prepared ? state.length() : 0), true);
-  add_field(view, {"outcomes", "Outcomes", "outcomes"},
-            count_value(static_cast<int64_t>(state.outcomes.length())), true);
-  if (view.id == first_of(state.members))
-    add_field(view, {"commit_record", "Commit record", "commitRecord"},
-              transaction_or_none(state.commit_record), true);
-  show_log(window, view, [&](LogIndex index, LogCell& cell) {
-    const bool prepared = state.is_prepared(index);
-    const Command& command = prepared ? state.prepared_command : state.outcomes.at(index).command;
-    cell.label = prepared || state.has_committed(index) ? std::string(command.label()) : "abort";
-    cell.epoch = transaction_epoch(index);
-    cell.state = index <= decided ? CellState::decided : CellState::accepted;
-    cell.attempt_id = command.identity();
-    return true;
-  });
 }
 
 void describe_coordinator(const Server& server, ServerView& view) {
@@ -123,8 +109,9 @@ void describe_participant(const Server& server, ServerView& view) {
 MessageLabel message_label(const Body& body) {
   const MessageKind& kind = kCommitKinds[body.index()];
   const TransactionId transaction = transaction_of(body);
-  MessageLabel label{kind.family, kind.name, transaction_epoch(transaction), kMessageNames[body.index()],
-                     kind.traits};
+  const char* type = body.index() < std::size(kMessageNames) ? kMessageNames[body.index()]
+                                                             : three_phase::kMessageNames[body.index()];
+  MessageLabel label{kind.family, kind.name, transaction_epoch(transaction), type, kind.traits};
   // A transaction's number is its index.
   if (std::holds_alternative<Yes>(body)) label.acknowledged = transaction;
   label.brief.format = kind.brief;
@@ -148,9 +135,32 @@ void describe_message(const Body& body, MessageView& view) {
   view.attempts.push_back(command->identity());
 }
 
+void describe_state(const PersistentState& state, TransactionId decided, bool has_commit_record,
+                    const LogWindow& window, ServerView& view) {
+  view.epoch = transaction_epoch(state.length());
+  view.decided_index = decided;
+  view.log_length = state.length();
+  add_field(view, {"prepared", "Prepared", "prepared"},
+            transaction_or_none(state.prepared ? state.length() : 0), true);
+  add_field(view, {"outcomes", "Outcomes", "outcomes"},
+            count_value(static_cast<int64_t>(state.outcomes.length())), true);
+  if (has_commit_record)
+    add_field(view, {"commit_record", "Commit record", "commitRecord"},
+              transaction_or_none(state.commit_record), true);
+  show_log(window, view, [&](LogIndex index, LogCell& cell) {
+    const bool prepared = state.is_prepared(index);
+    const Command& command = prepared ? state.prepared_command : state.outcomes.at(index).command;
+    cell.label = prepared || state.has_committed(index) ? std::string(command.label()) : "abort";
+    cell.epoch = transaction_epoch(index);
+    cell.state = index <= decided ? CellState::decided : CellState::accepted;
+    cell.attempt_id = command.identity();
+    return true;
+  });
+}
+
 void describe_disk(const PersistentState& state, const LogWindow& window, ServerView& view) {
   show_down(view);
-  describe_state(state, state.outcomes.length(), window, view);
+  describe_state(state, state.outcomes.length(), view.id == first_of(state.members), window, view);
 }
 
 void describe_server(const Server& server, TimeUs tick_us, const LogWindow& window, ServerView& view) {
@@ -161,7 +171,7 @@ void describe_server(const Server& server, TimeUs tick_us, const LogWindow& wind
     describe_coordinator(server, view);
   else
     describe_participant(server, view);
-  describe_state(site.state(), site.decided(), window, view);
+  describe_state(site.state(), site.decided(), server.is_coordinator(), window, view);
   if (server.role_deadline() == kNoDeadline) return;
   const bool resends = server.is_coordinator() && !server.coordinator().collects_votes();
   const auto remaining = static_cast<TimeUs>(server.role_deadline() - site.now());

@@ -5,7 +5,7 @@
 
 namespace paxoscope::two_phase_commit {
 
-/// The names of the messages, in the order of Body's alternatives.
+/// The names of two-phase commit's messages, in the order of Body's alternatives.
 inline constexpr const char* kMessageNames[] = {"Forward", "Prepare", "Yes", "No",     "Commit",
                                                 "Abort",   "Done",    "Ask", "InDoubt"};
 /// The name of a server's only timer, as used by the `fire` action.
@@ -13,6 +13,9 @@ inline constexpr const char* kTimerName = "transaction";
 
 MessageLabel message_label(const Body& body);
 void describe_message(const Body& body, MessageView& view);
+/// Shows the persistent state. An outcome after `decided` is still on its way to the disk.
+void describe_state(const PersistentState& state, TransactionId decided, bool has_commit_record,
+                    const LogWindow& window, ServerView& view);
 /// Describes a server that is down by the contents of its disk.
 void describe_disk(const PersistentState& state, const LogWindow& window, ServerView& view);
 void describe_server(const Server& server, TimeUs tick_us, const LogWindow& window, ServerView& view);

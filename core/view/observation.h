@@ -70,7 +70,7 @@ enum class RoleId : uint8_t {
   learner, spare, joining, retired, removed,
   primary, next_primary, backup,
   proposer, acceptor, server,
-  coordinator, participant, in_doubt, blocked,
+  coordinator, participant, in_doubt, blocked, pre_committed,
 };
 enum class ServerStatus : uint8_t { up, down, paused };
 enum class TimerKind : uint8_t { election, heartbeat, resend };
@@ -124,6 +124,7 @@ struct LogCell {
   TransactionOutcome outcome = TransactionOutcome::undecided;
   bool removed = false;          ///< The server has just deleted this entry, although it had to keep it.
   AgreementPhase phase = AgreementPhase::none;  ///< Set only by protocols that collect certificates.
+  bool pre_committed = false;    ///< The transaction is undecided, but the server knows that all have voted Yes.
 };
 
 /// A register as one server holds it.

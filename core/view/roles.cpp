@@ -36,8 +36,9 @@ constexpr RoleNames kRoleIdNames[] = {
     {"Participant", "Participant"},
     {"In doubt", "In doubt"},
     {"Blocked", "Blocked"},
+    {"Pre-committed", "Pre-committed"},
 };
-static_assert(std::size(kRoleIdNames) == static_cast<size_t>(RoleId::blocked) + 1);
+static_assert(std::size(kRoleIdNames) == static_cast<size_t>(RoleId::pre_committed) + 1);
 
 }  // namespace
 

@@ -37,6 +37,7 @@ const std::vector<Vocabulary>& vocabularies() {
       {"multipaxos", {"ballot", "ballots"}},
       {"vr", {"commit", "commits", "committed"}},
       {"2pc", {"commit", "commits", "committed"}},
+      {"3pc", {"commit", "commits", "committed"}},
       {"pbft", {"commit", "commits", "committed"}},
   };
   return kAll;

@@ -19,7 +19,8 @@ bool has_type_among(const ArrowRecord& arrow, std::initializer_list<std::string_
 ReplyKind reported_reply_kind(const ArrowRecord& arrow) {
   // These two share a family with replies, but answer no request.
   if (has_type_among(arrow, {"Abort", "DoViewChange"})) return ReplyKind::none;
-  if (has_type_among(arrow, {"Heartbeat reply", "Query reply", "Recovery reply", "Report", "InDoubt"}))
+  if (has_type_among(arrow, {"Heartbeat reply", "Query reply", "Recovery reply", "Report", "InDoubt",
+                             "PreCommitted", "Recovering"}))
     return ReplyKind::neutral;
   if (is_client(arrow.to)) return ReplyKind::neutral;  // It only carries a result.
   // In textbook Raft, an empty AppendEntries is the heartbeat.

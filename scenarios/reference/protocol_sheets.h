@@ -45,6 +45,7 @@ ProtocolSheet multipaxos_sheet();
 ProtocolSheet vr_sheet();
 ProtocolSheet register_sheet();
 ProtocolSheet two_phase_commit_sheet();
+ProtocolSheet three_phase_commit_sheet();
 ProtocolSheet pbft_sheet();
 
 /// Returns the sheets in display order.

@@ -26,9 +26,9 @@ constexpr const char* kMayNameProtocols[] = {
     "scenarios/reference/sheet_omnipaxos.cpp", "scenarios/reference/sheet_raft.cpp",
     "scenarios/reference/sheet_paxos.cpp", "scenarios/reference/sheet_multipaxos.cpp",
     "scenarios/reference/sheet_vr.cpp", "scenarios/reference/sheet_register.cpp",
-    "scenarios/reference/sheet_two_phase_commit.cpp", "scenarios/reference/sheet_pbft.cpp",
-    "scenarios/file/glossary.cpp", "scenarios/file/lesson_text.cpp", "scenarios/exam/",
-    "scenarios/measure/survival.cpp", "ui/screens/course/topic_cards.cpp",
+    "scenarios/reference/sheet_two_phase_commit.cpp", "scenarios/reference/sheet_three_phase_commit.cpp",
+    "scenarios/reference/sheet_pbft.cpp", "scenarios/file/glossary.cpp", "scenarios/file/lesson_text.cpp",
+    "scenarios/exam/", "scenarios/measure/survival.cpp", "ui/screens/course/topic_cards.cpp",
     "ui/chrome/search/search_panel.cpp", "scenarios/assignment/ready_made.cpp",
     // Traces of other systems' implementations of Raft.
     "core/trace/etcd_events.cpp", "core/trace/line_decoder.cpp", "scenarios/recording/safety_checks.cpp",

@@ -52,6 +52,7 @@ TEST_CASE("reference: a sheet lists exactly its protocol's message types, under 
       {"paxos", "core/paxos/paxos_view.cpp"},
       {"multipaxos", "core/multipaxos/multipaxos_view.cpp"},
       {"2pc", "core/two_phase_commit/views.h"},
+      {"3pc", "core/two_phase_commit/three_phase_views.h"},
       {"pbft", "core/pbft/message_view.h"},
       {"vr", "core/vr/vr_view.cpp"},
       {"register", "core/quorum_register/register_view.cpp"}};

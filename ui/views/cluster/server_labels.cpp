@@ -219,6 +219,7 @@ std::string role_word(const ServerView& server) {
   // Two-phase commit has no leader, and its participants have states that are worth naming.
   if (server.role_id == RoleId::coordinator) return "coordinator";
   if (server.role_id == RoleId::in_doubt) return "in doubt";
+  if (server.role_id == RoleId::pre_committed) return "pre-committed";
   if (server.role_id == RoleId::blocked) return "blocked";
   const bool aspires = server.role == Role::candidate || server.role == Role::preparing;
   if (server.role == Role::old_leader) return "old leader";
