@@ -22,7 +22,8 @@ const kSheets = 30;  // as many as a class has students
 // The menu that asked is gone from the second frame on.
 const kFramesToPicture = 2;
 
-function save(name, blob) {
+/** Starts the download, and returns a confirmation for the user. */
+function download(name, blob) {
   const link = document.createElement('a');
   link.href = URL.createObjectURL(blob);
   link.download = name;
@@ -30,8 +31,10 @@ function save(name, blob) {
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
   // A sandboxed iframe drops a download silently unless it has the allow-downloads permission.
   const sandboxed = self.origin === 'null';
-  say(sandboxed ? `Saving ${name}. If no file appears, open Paxoscope in its own tab.` : `Saved as ${name}`, kSayMs);
+  return sandboxed ? `Saving ${name}. If no file appears, open Paxoscope in its own tab.` : `Saved as ${name}`;
 }
+
+const save = (name, blob) => say(download(name, blob), kSayMs);
 
 async function copy(text, what) {
   try {
@@ -77,6 +80,15 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
     }
   }
 
+  async function exportForSlides(figureId) {
+    try {
+      const {openSlidesDialog} = await import('./slides-dialog.js');
+      await openSlidesDialog(app, figureId, (ending, file) => download(name(ending), file));
+    } catch (error) {
+      say(`The export could not be opened. ${error.message}`, 2 * kSayMs);
+    }
+  }
+
   async function saveFigureAsPng(svg) {
     try {
       save(name('figure.png'), await rasterize(svg));
@@ -106,6 +118,8 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
       else if (kind === 'results') saveResults(text);
       else if (kind === 'history') save('history.html', new Blob([text], {type: 'text/html'}));
       else if (kind === 'connectivity-table') window.open(new URL('survival.html', import.meta.url), '_blank', 'noopener');
+      else if (kind === 'slides') await exportForSlides('');
+      else if (kind === 'metrics-slide') await exportForSlides('metrics');
       else if (kind === 'figure-png') await saveFigureAsPng(text);
       else if (kind.startsWith('reference-')) save(`${kind}.html`, new Blob([text], {type: 'text/html'}));
       else if (kind === 'manual' && inLmsPackage) say('The manual is not included in an LMS package.', 2 * kSayMs);

@@ -70,6 +70,8 @@ set(qrcode ${PROJECT_BINARY_DIR}/qrcode.js)
 file(READ ${PAXOSCOPE_QRCODE} qrcode_source)
 file(CONFIGURE OUTPUT ${qrcode} CONTENT "@qrcode_source@\nexport default qrcode;\n" @ONLY)
 
+include(cmake/Encoders.cmake)
+
 # --- the page itself: knows the size of the app and names the scenarios before any WebAssembly arrives
 set(page ${PROJECT_BINARY_DIR}/index.html)
 add_custom_command(
@@ -89,10 +91,10 @@ paxoscope_write_notices(${notices})
 
 # --- the service worker knows every file of the page by its content
 set(first_files ${page} ${app_files})
-set(later_files ${PROJECT_BINARY_DIR}/scenarios.json ${PROJECT_BINARY_DIR}/released.json ${notices} ${qrcode})
+set(later_files ${PROJECT_BINARY_DIR}/scenarios.json ${PROJECT_BINARY_DIR}/released.json ${notices} ${qrcode} ${encoders})
 foreach(file ${page_files} loader.js simulation.js link.js)
   get_filename_component(name ${file} NAME)
-  if(name MATCHES "^(survival|sample-failure)")  # a page of its own, and a trace that is fetched on request
+  if(name MATCHES "^(survival|sample-failure|slides-)")  # a page of its own, and files that are fetched on request
     list(APPEND later_files ${PROJECT_BINARY_DIR}/${name})
   else()
     list(APPEND first_files ${PROJECT_BINARY_DIR}/${name})
@@ -115,12 +117,12 @@ add_custom_command(
   COMMAND ${PAXOSCOPE_PYTHON} ${CMAKE_CURRENT_LIST_DIR}/cmake/write_service_worker.py
           ${CMAKE_CURRENT_LIST_DIR}/service-worker.js ${service_worker} ${first_files}
           --later ${later_files}
-  DEPENDS app ${PROJECT_BINARY_DIR}/app.js ${copies} ${page} ${notices} ${CMAKE_CURRENT_LIST_DIR}/cmake/write_service_worker.py
+  DEPENDS app ${PROJECT_BINARY_DIR}/app.js ${copies} ${page} ${notices} ${encoders} ${CMAKE_CURRENT_LIST_DIR}/cmake/write_service_worker.py
           ${CMAKE_CURRENT_LIST_DIR}/service-worker.js
   COMMENT "Writing service-worker.js" VERBATIM)
 
 # --- compressed copies. The build makes them quickly; an installation makes them as small as possible, which takes a minute.
-set(site_files ${app_files} ${engine_files} ${copies} ${page} ${notices} ${qrcode} ${names} ${service_worker})
+set(site_files ${app_files} ${engine_files} ${copies} ${page} ${notices} ${qrcode} ${encoders} ${names} ${service_worker})
 set(compress ${CMAKE_CURRENT_LIST_DIR}/cmake/compress.mjs)
 list(TRANSFORM site_files APPEND .br OUTPUT_VARIABLE compressed)
 list(TRANSFORM site_files APPEND .gz OUTPUT_VARIABLE gzipped)

@@ -143,7 +143,7 @@ provide_site_tools() {
   choose_package_source || return
   # shellcheck disable=SC2046,SC2086
   case $package_source in
-    apt) install_packages $build_packages $web_packages $(missing_emscripten) $(missing_node) "$@" || return ;;
+    apt) install_packages $build_packages $web_packages $(missing_emscripten) $(missing_node) $(missing_npm) "$@" || return ;;
     conda) use_conda_environment || return ;;
   esac
   # shellcheck disable=SC2046

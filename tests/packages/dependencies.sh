@@ -21,7 +21,7 @@ packages_to_compile() {
 
 other_packages() {
   optional="golang-go chromium chromium-headless-shell clang-format-14 clang-tidy-14 ${deep:+clang-14 libclang-rt-14-dev firefox-esr webkit2gtk-driver ruby default-jdk-headless}"
-  provide_site_tools $(missing_npm) git redis-tools python3-redis curl xvfb xauth libgl1-mesa-dri libegl1 libegl-mesa0 libgles2 \
+  provide_site_tools ffmpeg git redis-tools python3-redis curl xvfb xauth libgl1-mesa-dri libegl1 libegl-mesa0 libgles2 \
     openssl shellcheck mypy ${deep:+debootstrap dpkg-dev file lintian desktop-file-utils} $(required_on_debian_12 $optional) || return
   [ "$package_source" != apt ] || install_offered_packages $optional || return
   require_commands npm git curl openssl redis-cli timeout sha256sum || return

@@ -119,6 +119,12 @@ void Sharing::save_as(const std::string& name, const std::string& text) {
   app_.show_error("Could not save the file. Check that the directory in which you started Paxoscope is writable.");
 }
 
+void Sharing::save_slide(SlideKind kind, const std::string& ending) {
+  const auto svg = SlideExport::create(app_).and_then([&](const auto& slides) { return slides->still_svg(kind, {}); });
+  if (svg) save(ending, *svg);
+  else app_.show_error(svg.error().text);
+}
+
 void Sharing::copy(std::string text, std::string news) {
   copy_ = std::move(text);
   tell(std::move(news));
@@ -134,6 +140,8 @@ void Sharing::share(const ShareRequest& request) {
     case ShareKind::metrics_csv: return save("metrics.csv", text);
     case ShareKind::history_html: return save_as(unused_name("history", "html"), text);
     case ShareKind::connectivity_table: return app_.show_error("To compute the partial-connectivity table, run: paxoscope table. The web version shows it at survival.html.");
+    case ShareKind::slides: return save_slide(SlideKind::diagram, "diagram.svg");
+    case ShareKind::metrics_slide: return save_slide(SlideKind::metrics, "metrics.svg");
     case ShareKind::figure_svg: return save("figure.svg", text);
     case ShareKind::figure_png: return app_.show_error("PNG figures can only be exported from the web version. Export the figure as SVG, or start web/run.sh.");
     case ShareKind::assignment_package:

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "ui/app/app.h"
+#include "ui/app/slides/slide_export.h"
 
 namespace paxoscope::ui {
 
@@ -41,6 +42,7 @@ class Sharing {
   void copy(std::string text, std::string news);
   void load(std::unique_ptr<Run> run, std::string source);
   void save(const std::string& ending, const std::string& text);
+  void save_slide(SlideKind kind, const std::string& ending);
   void save_as(const std::string& name, const std::string& text);
   /// Returns the text of the shown scenario. Undo can bring back a run of a scenario that was opened earlier.
   std::string source() const;

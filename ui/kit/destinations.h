@@ -41,6 +41,8 @@ enum class ShareKind : uint8_t {
   history_html,        ///< Text: the picture of a recorded history.
   state_trace,         ///< Text: a trace that reopens with the servers' state.
   command_line,        ///< Text: a command to copy.
+  slides,              ///< Export figures of the open lesson or run for slides.
+  metrics_slide,       ///< The same, beginning with the metrics plots.
 };
 
 }  // namespace paxoscope::ui

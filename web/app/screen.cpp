@@ -142,6 +142,12 @@ void Screen::rebuild_fonts() {
   ImGui_ImplOpenGL3_CreateFontsTexture();
 }
 
+bool Screen::update_fonts() {
+  const bool due = ui::fonts_scale() != app_.drawn_scale() || ui::fonts_due();
+  if (due) rebuild_fonts();
+  return due;
+}
+
 bool Screen::frame(double now_ms) {
   if (!textual_ && (!drawable_ || width_ <= 0 || height_ <= 0)) return false;
   ++frames_;
@@ -154,7 +160,7 @@ bool Screen::frame(double now_ms) {
     rebuild_fonts();
     app_.frame(now_ms / 1000);
   }
-  if (ui::fonts_scale() != app_.drawn_scale() || ui::fonts_due()) rebuild_fonts();
+  update_fonts();
   const bool input_left = input_.apply(io);
 
   const double began_ms = emscripten_get_now();

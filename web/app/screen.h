@@ -23,6 +23,8 @@ class Screen {
   void set_textual(bool on);
   /// Draws one frame. Returns whether another one is wanted.
   bool frame(double now_ms);
+  /// Rebuilds the font atlas if it lacks something that was drawn, and returns whether it did. Call it between frames.
+  bool update_fonts();
   /// The GL context is gone, or came back. Nothing is drawn in between; all other state is kept.
   void context_lost();
   bool context_restored();

@@ -58,6 +58,10 @@ std::string share_id(const ShareRequest& request) {
       return "figure";
     case ShareKind::figure_png:
       return "figure-png";
+    case ShareKind::slides:
+      return "slides";
+    case ShareKind::metrics_slide:
+      return "metrics-slide";
     case ShareKind::metrics_csv:
       return "metrics";
     case ShareKind::connectivity_table:

@@ -60,6 +60,13 @@ class LessonScreen {
   Wish draw(Context& context, const Rect& view, TopBarView& bar, const std::string& next_title);
   /// Returns the current step as a figure for `figure_svg`. It is valid until the lesson moves on.
   Figure figure() const;
+  /// Returns what the picture shows now, for drawing it in another layout.
+  LessonLook look_in(LessonForm form) const { return look_of(seen_, play_->run().timeline(), form, sizes_of(form, seen_.servers.size())); }
+  /// Starts to replay the way to the current step. Returns its length in seconds, which may be 0.
+  double replay_step() {
+    go_again();
+    return movement_.length_s;
+  }
   /// A question is open: nothing on the screen, the lab's parts included, may answer it.
   bool hides() const { return started() && play_->hides(); }
   /// Named keys of this frame, and characters. Signs that do nothing here are left to the App: false.

@@ -200,7 +200,8 @@ class MetricsPlot {
     const TimeUs shown_us = std::min(context_.frame.shown_us, end_us_);
     const float x = std::round(x_of(shown_us));
     const float top = field_.min.y + px(options_.names_faults && !faults().empty() ? 24 : 0);
-    canvas().AddRectFilled({x - px(1), top}, {x + px(1), field_.max.y}, ink.accent);
+    const bool playhead = drawing_on_screen();
+    if (playhead) canvas().AddRectFilled({x - px(1), top}, {x + px(1), field_.max.y}, ink.accent);
     if (!options_.has_time_axis) return;
 
     const float middle = field_.max.y + px(13);
@@ -216,11 +217,13 @@ class MetricsPlot {
       hairline(canvas(), {at, field_.max.y}, {at, field_.max.y + px(4)}, ink.line2);
       const std::string label = in_seconds(time_us);
       const Rect box = around({at, middle}, text_width(Font::mono, 11, label) / 2 + px(2), px(8));
-      if (!overlap(box, chip) && box.max.x <= area_.max.x)
+      if (!(playhead && overlap(box, chip)) && box.max.x <= area_.max.x)
         text(canvas(), {at, middle}, Align::centre, Font::mono, 11, ink.text2, label);
     }
-    canvas().AddRectFilled(chip.min, chip.max, ink.accent, px(4));
-    text(canvas(), chip.middle(), Align::centre, Font::mono, 11, ink.on_accent, now);
+    if (playhead) {
+      canvas().AddRectFilled(chip.min, chip.max, ink.accent, px(4));
+      text(canvas(), chip.middle(), Align::centre, Font::mono, 11, ink.on_accent, now);
+    }
     text(canvas(), {field_.middle().x, field_.max.y + px(30)}, Align::centre, Font::regular, 12, ink.text2,
          "Simulated time (s)");
   }
@@ -277,7 +280,8 @@ void draw_metrics_plot(Context& context, const Rect& area, std::span<const Metri
   MetricsPlot(context, area, series, options).draw();
 }
 
-void draw_metrics_legend(float left, float right, float middle, std::span<const MetricsSeries> series) {
+void draw_metrics_legend(float left, float right, float middle, std::span<const MetricsSeries> series,
+                         bool percentiles) {
   // Writes a name with room for a sample of its line before it. Returns false if they do not fit.
   const auto place = [&](const std::string& name) {
     const float start = right - text_width(Font::regular, 12, name) - px(30);
@@ -287,8 +291,9 @@ void draw_metrics_legend(float left, float right, float middle, std::span<const 
     return true;
   };
   const auto sample = [&](float css_offset) { return ImVec2{right + px(14 + css_offset), middle}; };
-  if (place("p99")) dashed_line(canvas(), sample(0), sample(22), ink.text2, line_width(1), px(4), px(3));
-  if (place("p50")) canvas().AddLine(sample(0), sample(22), ink.text2, line_width(1.5f));
+  if (percentiles && place("p99"))
+    dashed_line(canvas(), sample(0), sample(22), ink.text2, line_width(1), px(4), px(3));
+  if (percentiles && place("p50")) canvas().AddLine(sample(0), sample(22), ink.text2, line_width(1.5f));
   for (size_t side = series.size(); side-- > 0 && place(series_name(series[side]));) {
     canvas().AddLine(sample(0), sample(22), series_colour(side), line_width(side == 0 ? 2.5f : 1.5f));
     draw_series_marker(sample(11), side);

@@ -25,7 +25,8 @@ void draw_metrics_plot(Context& context, const Rect& area, std::span<const Metri
                        const PlotOptions& options);
 /// Draws the key to the lines so that it ends at `right`. Entries that would reach beyond `left` are left
 /// out.
-void draw_metrics_legend(float left, float right, float middle, std::span<const MetricsSeries> series);
+void draw_metrics_legend(float left, float right, float middle, std::span<const MetricsSeries> series,
+                         bool percentiles = true);
 
 /// Returns "Raft" or "Raft without R5.term".
 std::string series_name(const MetricsSeries& series);

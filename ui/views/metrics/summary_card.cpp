@@ -93,7 +93,8 @@ void draw_metric_row(Context& context, const Rect& row, const MetricDefinition& 
 }
 
 void draw_card_buttons(Context& context, const Rect& row, Experiment& experiment) {
-  const float split = std::round(row.middle().x);
+  const float split = std::round(row.min.x + row.width() * 0.45f),
+              second = std::round((split + row.max.x) / 2);
   const Rect left{row.min, {split - px(4), row.max.y}};
   const bool running = experiment.finished_seeds() < experiment.seeds();
   const bool single = experiment.seeds() == 1;
@@ -108,9 +109,12 @@ void draw_card_buttons(Context& context, const Rect& row, Experiment& experiment
     experiment.set_seeds(running ? experiment.finished_seeds() : single ? kSummarySeeds : 1);
     context.animating = true;
   }
-  if (button(context, "metrics csv", {{split + px(4), row.min.y}, row.max}, ButtonStyle::outline,
-             "Export CSV", "Export CSV", icon::save))
+  if (button(context, "metrics csv", {{split + px(4), row.min.y}, {second - px(2), row.max.y}},
+             ButtonStyle::outline, "Export CSV", "CSV", icon::save))
     ask(context, cmd::Share{ShareKind::metrics_csv, metrics_csv(experiment.series())});
+  if (button(context, "metrics plots", {{second + px(2), row.min.y}, row.max}, ButtonStyle::outline,
+             "Export plots", "Plots", icon::save))
+    ask(context, cmd::Share{ShareKind::metrics_slide});
 }
 
 }  // namespace

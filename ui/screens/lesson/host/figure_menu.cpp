@@ -6,12 +6,13 @@ namespace paxoscope::ui {
 
 void draw_figure_menu(Context& context, const Rect& view, TopBarView& bar, const LessonScreen& lesson,
                       FigureOptions& options) {
-  enum Entry : uint8_t { kTitle, kLegend, kSvg, kPng };
+  enum Entry : uint8_t { kTitle, kLegend, kSvg, kPng, kSlides };
   const std::vector<MenuEntry> entries = {
       {.label = "Include the title", .checked = options.title},
       {.label = "Include the legend", .checked = options.legend},
       {.label = "Export this step as SVG", .separator_above = true},
       {.label = "Export this step as PNG"},
+      {.label = "Export for slides", .hint = "16:9", .separator_above = true},
   };
   const ImVec2 corner{view.max.x - px(280), navigation_area(view).max.y - px(4)};
   const int chosen = popup_menu(context, "figure", corner, view, "", entries, 264);
@@ -21,6 +22,7 @@ void draw_figure_menu(Context& context, const Rect& view, TopBarView& bar, const
     ask_share(context, chosen == kSvg ? ShareKind::figure_svg : ShareKind::figure_png,
               figure_svg(context.frame, lesson.figure(), options));
   }
+  if (chosen == kSlides) ask_share(context, ShareKind::slides);
   if (chosen == kMenuClosed || chosen >= kSvg) bar.menu = TopMenu::none;
 }
 

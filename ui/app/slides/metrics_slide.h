@@ -1,0 +1,13 @@
+// The Metrics panel's plots on a slide.
+#pragma once
+
+#include "ui/app/slides/slide.h"
+#include "ui/views/metrics/plot.h"
+
+namespace paxoscope::ui {
+
+/// Stacks `plots` over one time axis. `series` must outlive the result.
+Slide metrics_slide(const std::string& title, std::span<const MetricsSeries> series,
+                    std::vector<PlotKind> plots);
+
+}  // namespace paxoscope::ui

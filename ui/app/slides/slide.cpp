@@ -1,0 +1,82 @@
+#include "ui/app/slides/slide.h"
+
+#include <cfloat>
+#include <cmath>
+#include <utility>
+
+#include "ui/kit/svg/svg_canvas.h"
+#include "ui/kit/widgets.h"
+#include "ui/screens/lesson/look.h"
+#include "ui/views/timeline/timeline.h"
+
+namespace paxoscope::ui {
+namespace {
+
+/// Replaces the screen's theme, form factor and pointer for as long as it exists.
+class SlideEnvironment {
+ public:
+  explicit SlideEnvironment(ThemeName theme) {
+    use_theme(theme);
+    use_phone(false);
+    if (theme == ThemeName::light) ink.bg0 = ink.bg1;  // Pure white blends into a white slide.
+  }
+  SlideEnvironment(const SlideEnvironment&) = delete;
+  SlideEnvironment& operator=(const SlideEnvironment&) = delete;
+  ~SlideEnvironment() {
+    use_theme(theme_);
+    use_phone(phone_);
+    ImGui::GetIO().MousePos = pointer_;
+  }
+
+ private:
+  ThemeName theme_ = ink.name;
+  bool phone_ = phone();
+  ImVec2 pointer_ = std::exchange(ImGui::GetIO().MousePos, {-FLT_MAX, -FLT_MAX});
+};
+
+/// Draws the title and the caption at the top of `area`, and returns where they end.
+float draw_slide_heading(const Slide& slide, const Rect& area, float zoom) {
+  const float title_size = fitting_size(Font::semibold, 22 * zoom, 13 * zoom, slide.title, area.width());
+  text({area.min.x, area.min.y + px(16 * zoom)}, Font::semibold, title_size, ink.text, slide.title,
+       area.width());
+  const float top = area.min.y + px(34 * zoom),
+              height = px(20 * zoom) * static_cast<float>(slide.caption_lines);
+  const SentenceStyle style{
+      .css_size = 15 * zoom, .css_line = 20 * zoom, .colour = ink.body, .align = Align::left};
+  canvas().PushClipRect({0, top}, {px(slide.width), top + height + px(2)}, true);
+  sentence(&canvas(), {area.min.x, top}, area.width(), fitted(style, area.width(), height, slide.caption),
+           slide.caption);
+  canvas().PopClipRect();
+  return top + height + px(4 * zoom);
+}
+
+}  // namespace
+
+std::string slide_svg(const Frame& frame, const Slide& slide, const SlideStyle& style) {
+  const SlideEnvironment environment(style.theme);
+  SvgCanvas svg;
+  const CanvasRedirect redirect(svg);
+  Selection selection;
+  TimelineView timeline_view;
+  Memory memory;
+  Semantics semantics;
+  std::vector<Command> commands;
+  bool animating = false;
+  Context context{frame, selection, timeline_view, memory, semantics, commands, animating};
+
+  const float zoom = slide.width / 800, small_size = std::round(11 * zoom);
+  const Rect whole{{0, 0}, {slide.width * scale(), slide.width * 9 / 16 * scale()}};
+  Rect area{{px(20 * zoom), px(10 * zoom)}, {whole.max.x - px(20 * zoom), whole.max.y - px(30 * zoom)}};
+  if (style.captions) area.min.y = draw_slide_heading(slide, area, zoom);
+  const SymbolSet symbols = slide.draw(context, area);
+
+  Rect foot{{area.min.x, area.max.y}, {area.max.x, whole.max.y}};
+  text(canvas(), {foot.max.x, foot.middle().y}, Align::right, Font::regular, small_size, ink.text2,
+       slide.footnote);
+  foot.max.x -= text_width(Font::regular, small_size, slide.footnote) + px(16);
+  if (symbols.bits != 0)
+    draw_legend_row(context, foot, legend_items(symbols, frame), small_size, Align::left);
+  return svg.document(whole, ink.bg0, slide.title, spoken(slide.caption));
+}
+
+}  // namespace paxoscope::ui

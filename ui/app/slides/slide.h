@@ -1,0 +1,31 @@
+// A 16:9 picture with a title, a caption and a legend, drawn as SVG.
+#pragma once
+
+#include <functional>
+#include <string>
+
+#include "ui/kit/view.h"
+#include "ui/views/legend/legend.h"
+
+namespace paxoscope::ui {
+
+struct SlideStyle {
+  bool captions = true;  ///< Shows the title and the caption.
+  ThemeName theme = ThemeName::light;
+};
+
+struct Slide {
+  /// The width of the layout in CSS pixels. A narrower layout makes the views' text larger on the slide.
+  float width = 800;
+  std::string title;
+  std::string caption;    ///< May contain **bold** and `code`.
+  int caption_lines = 1;  ///< The room reserved for it, so that the picture stays in place in an animation.
+  std::string footnote;   ///< Stands at the right end of the legend's row.
+  /// Draws the picture into an area, and returns the symbols that the legend should explain.
+  std::function<SymbolSet(Context&, const Rect&)> draw;
+};
+
+/// Returns the slide as an SVG document. It depends on neither the pointer nor the screen's theme.
+std::string slide_svg(const Frame& frame, const Slide& slide, const SlideStyle& style);
+
+}  // namespace paxoscope::ui
