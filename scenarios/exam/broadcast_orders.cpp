@@ -82,16 +82,16 @@ std::string play_delivery(Draft& run, ServerId leader, const std::vector<Broadca
 void word_broadcast_question(BroadcastGuarantee guarantee, Question& question) {
   switch (guarantee) {
     case BroadcastGuarantee::total:
-      question.text = "Which delivery orders does total order broadcast still allow?";
+      question.text = "Which delivery order does total order broadcast still allow?";
       question.rule =
           "What has been delivered stays first. The rest may follow in any one order, FIFO or not.";
       break;
     case BroadcastGuarantee::fifo:
-      question.text = "Which of these delivery orders respect FIFO order?";
+      question.text = "Which delivery order would FIFO broadcast have allowed?";
       question.rule = "FIFO order constrains only messages from the same sender.";
       break;
     case BroadcastGuarantee::causal:
-      question.text = "Which of these delivery orders respect causal order?";
+      question.text = "Which delivery order would causal broadcast have allowed?";
       question.rule = "In causal order, a message follows all that its sender had broadcast or delivered.";
       break;
   }
@@ -104,8 +104,7 @@ bool draw_broadcast_order(Rng& rng, Level level, Question& question) {
   const auto guarantee = static_cast<BroadcastGuarantee>(wanted(question, 3));
   const uint32_t servers = by_level(level, 4, 4, 5);
   const size_t delivered = by_level(level, 1, 1, 2), count = by_level(level, 3, 4, 5);
-  Draft run(in_mode_of(question, {"Which delivery orders are allowed?", "raft", servers}),
-            1 + rng.below(1000));
+  Draft run(in_mode_of(question, {"Which delivery order is allowed?", "raft", servers}), 1 + rng.below(1000));
   const ServerId leader = pick(rng, all_servers(servers));
   if (!campaign(run, leader).won) return false;
   deliver_everywhere(run, leader);
@@ -151,12 +150,11 @@ bool draw_broadcast_order(Rng& rng, Level level, Question& question) {
       forbidden.push_back(order);
     }
   }
-  size_t right_left = 1 + rng.below(2);
-  if (allowed.size() < right_left || forbidden.size() < kOrdersOffered - right_left) return false;
+  if (allowed.empty() || forbidden.size() < kOrdersOffered - 1) return false;
 
-  for (size_t left = kOrdersOffered; left > 0; --left) {
-    const bool right = rng.below(left) < right_left;
-    right_left -= right ? 1 : 0;
+  const uint64_t right_option = rng.below(kOrdersOffered);
+  for (size_t option = 0; option < kOrdersOffered; ++option) {
+    const bool right = option == right_option;
     std::vector<DeliveryOrder>& pool = right ? allowed : forbidden;
     order = pool[rng.below(pool.size())];
     std::erase(pool, order);
@@ -165,12 +163,11 @@ bool draw_broadcast_order(Rng& rng, Level level, Question& question) {
     PAXO_ASSERT((outcome == label) == delivery_violation(BroadcastGuarantee::total, messages, order).empty());
     const std::string why =
         right ? "" : concat("Not ", label, ": ", delivery_violation(guarantee, messages, order));
-    question.options.push_back({label, right, 0, question.proofs.size(), why});
-    question.proofs.push_back({concat("Raft delivers ", outcome), trial.moment()});
-    if (right) question.answer += concat(question.answer.empty() ? "Allowed: " : ", and ", label);
+    question.options.push_back({label, right, 0, option, why});
+    question.proofs.push_back(
+        {concat("Raft delivers ", outcome, outcome == label ? "" : " instead"), trial.moment()});
+    if (right) question.answer = concat("Of these orders, only ", label, " is allowed.");
   }
-  question.answer += ".";
-  question.several = true;
   word_broadcast_question(guarantee, question);
   question.at = run.moment();
   return true;

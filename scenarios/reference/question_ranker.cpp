@@ -112,15 +112,17 @@ QuestionRanker::TermSet QuestionRanker::add_terms(std::string_view text, bool is
 }
 
 std::string QuestionRanker::nearest_stem(const std::string& stem, bool may_be_unfinished) const {
-  // Changing a letter of a short word usually gives another real word.
-  constexpr size_t kMinLength = 4, kLengthForOneTypo = 6, kLengthForTwoTypos = 9;
+  // Changing a letter of a short word usually gives another real word, so one of five letters may only lack a
+  // letter.
+  constexpr size_t kMinLength = 4, kLengthForOneTypo = 5, kLengthForTwoTypos = 9;
   if (stem.size() < kMinLength) return stem;
   std::string nearest = stem;
   size_t most_documents = 0;
   for (const auto& [known, meaning] : spellings_) {
     const TermStatistics& term = statistics_[term_ids_.find(meaning)->second];
     if (known.front() != stem.front() || term.documents <= most_documents) continue;
-    const bool allows_one = std::max(stem.size(), known.size()) >= kLengthForOneTypo;
+    const bool allows_one =
+        known.size() > kLengthForOneTypo || (known.size() == kLengthForOneTypo && stem.size() < known.size());
     const size_t typos = stem.size() >= kLengthForTwoTypos ? 2 : allows_one ? 1 : 0;
     if ((may_be_unfinished && known.starts_with(stem)) || is_transposition(stem, known) ||
         spelling_distance(stem, known) <= typos) {
@@ -223,17 +225,19 @@ size_t QuestionRanker::answering_passage(const IndexedDocument& document, const 
 std::vector<QuestionRanker::Match> QuestionRanker::rank(const std::vector<SearchTerm>& question,
                                                         bool wants_definition) const {
   TermSet known;
-  int total_weight = 0;
+  int total_weight = 0, familiar = 0, unknown = 0;
   for (const SearchTerm& term : question) {
     if (const auto found = term_ids_.find(term.stem); found != term_ids_.end()) {
       known.push_back(found->second);
+      familiar += term.generic ? 0 : 1;
       total_weight += statistics_[found->second].weight;
     } else if (!term.generic) {
+      ++unknown;
       total_weight += kMaxWeight;  // An unknown word suggests that the question is about something else.
     }
   }
   std::vector<Match> matches(documents_.size());
-  if (known.empty()) return matches;
+  if (known.empty() || (unknown > 0 && unknown >= familiar)) return matches;
   for (size_t i = 0; i < documents_.size(); ++i) {
     int points = score(documents_[i], known, total_weight);
     if (wants_definition && defines(documents_[i], known)) points += points / 2;

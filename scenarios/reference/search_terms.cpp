@@ -11,36 +11,27 @@ namespace {
 /// Function words, the fragments that contractions leave, and the padding around a question.
 constexpr std::string_view kIgnoredWords =
     "a about actually also am an and another any anybody anyone anything anyway are aren arent as at "
-    "basically be "
-    "because been being between both bother but by can cannot cant confused could couldn d did didn didnt do "
-    "does "
-    "doesn doesnt doing don dont dummies each either eli5 else english ever explain explanation for from get "
-    "give got guys had happen has hasn have haven he hello help here hi how hows i if im in into intuition "
-    "intuitively is isn isnt it its itself just kinda let like ll m may me mean might must my of ok okay on "
-    "onto or "
-    "our please pls quite rather re really s shall should shouldn so some somebody somehow someone something "
-    "stuff such suddenly supposed t than thanks that the their them themselves then there these they thing "
-    "this those "
-    "though to u understand us ve very want was wasn we were what whats when where whether which who whom "
-    "whose why "
-    "will with wonder wont would wouldn you your";
+    "basically be because been being between both bother but by can cannot cant confused could couldn d did "
+    "didn didnt do does doesn doesnt doing don dont dummies each either eli5 else english ever explain "
+    "explanation for from get give got guys had happen has hasn have haven he hello help here hi how hows i "
+    "if im in into intuition intuitively is isn isnt it its itself just kinda let like ll m may me mean "
+    "might must my of ok okay on onto or our please pls quite rather re really s shall should shouldn so "
+    "some somebody somehow someone something stuff such suddenly supposed t than thanks that the their them "
+    "themselves then there these they thing this those though to u understand us ve very want was wasn we "
+    "were what whats when where whether which who whom whose why will with wonder wont would wouldn you your";
 
 constexpr std::string_view kGenericWords =
-    "able after again algorithm all allow already always approach around avoid away back bad based before "
-    "best "
-    "better big call care case cause come concept correctly current deal define definition describe during "
-    "easy end "
-    "enough ensure even every everybody everyone everything exactly example exist find first go going good "
-    "handle "
-    "idea important inside instead issue keep kind know learn lesson long look lot main make many matter "
-    "mechanism middle more most much necessary need never no nobody normal not nothing now off often once "
-    "one only "
-    "other out over own part people plain point possible prevent problem protocol purpose put quick real "
-    "reason require "
-    "right run say see several short show simple simply situation solve start still sure system take talk "
-    "tell think "
-    "through together too topic try type under until up use used useful using usually way well while whole "
-    "without word work wrong yet";
+    "able actual advantage after again algorithm all allow already always anymore approach around ask avoid "
+    "away back bad based basic before benefit best better big bit briefly call care case cause come concept "
+    "correctly current deal define definition describe downside drawback during easy end enough ensure "
+    "entire even every everybody everyone everything exactly example exist few find fine first go going good "
+    "guy handle idea important inside instead issue keep kind know learn lesson life little long look lot "
+    "main make many matter mechanism middle more most much necessary need never no nobody normal not nothing "
+    "now off often once one only other out over overview own part people plain point possible prevent "
+    "problem protocol purpose put quick real reason require right run said say see seem sense several short "
+    "show simple simply situation solve sometimes somewhere start stay still sure system take talk tell "
+    "terribly think through together too topic try type under until up use used useful using usually way "
+    "well while whole without word work world worth wrong yet";
 
 /// The first word of each row stands for the words and phrases that follow it.
 constexpr std::string_view kEverydayWords[] = {
@@ -67,6 +58,8 @@ constexpr std::string_view kEverydayWords[] = {
     "old, older, previous, earlier, former, prior",
     "majority, more than half",
     "term, epoch",
+    "howmany, how many",
+    "remove, decommission, retire, kick out",
     "timeout, time out, timer",
     "random, randomize, randomness",
     "twice, duplicate, double, two times, more than once, deduplicate",

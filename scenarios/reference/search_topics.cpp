@@ -15,7 +15,8 @@ constexpr CommonQuestions kCommonQuestions[] = {
      "What is the log for? Why replicate data? What if a client sends a write to a follower? Must a client "
      "find the leader? How do replicas stay identical, in sync and consistent? Why must commands be "
      "deterministic? Why apply commands in the same order? How is a key-value store or database built on "
-     "consensus?"},
+     "consensus? What if two clients write at the same time? Why not use a single server? What is consensus "
+     "used for in real systems?"},
     {"majorities-and-quorums",
      "Why an odd number of servers? How many servers do I need? How many servers can crash? How many "
      "failures can a cluster of three, five or seven servers tolerate? Are four or six servers better than "
@@ -23,7 +24,8 @@ constexpr CommonQuestions kCommonQuestions[] = {
      "half or most of the servers crash? What if the majority is down? Why does the cluster stop making "
      "progress? Does adding more servers help? Why do quorums overlap? What is the minimum cluster size? "
      "What happens in a network partition? Can the minority side of a partition accept writes? How is split "
-     "brain prevented?"},
+     "brain prevented? What happens when a partition heals? Why wait for only a majority? What if the leader "
+     "is on the minority side?"},
     {"safety-liveness-flp",
      "How do safety and liveness differ? Why is consensus impossible in an asynchronous system? What does "
      "the FLP theorem say? How do Raft and Paxos get around FLP? Is consensus guaranteed to finish or "
@@ -46,16 +48,18 @@ constexpr CommonQuestions kCommonQuestions[] = {
     {"failure-detectors",
      "How do we know that a server has crashed? Is a server dead or just slow? What are completeness and "
      "accuracy? What is an eventually perfect failure detector? What is the eventual leader detector Omega? "
-     "What if a live server is wrongly or falsely suspected?"},
+     "What if a live server is wrongly or falsely suspected? How can I tell a slow server from a crashed "
+     "one? Is a server still alive? Can a timeout be wrong?"},
     {"total-order-broadcast",
      "How do FIFO, causal and total order differ? Is atomic broadcast the same as consensus? How do all "
      "servers deliver messages in the same order? How is consensus reduced to broadcast? What if messages "
-     "arrive out of order?"},
+     "arrive out of order? Does the order of messages matter?"},
     {"raft-one-entry",
      "How does Raft work? When is an entry committed? When is a write safe? How does the leader replicate a "
      "write or data to the followers? What does the leader do? Why have a leader? How do followers learn "
      "that an entry is committed? When is the client told that its write is done? Does the leader wait for "
-     "all followers? What if a follower crashes or is slow? How do committed and applied differ?"},
+     "all followers? What if a follower crashes or is slow? How do committed and applied differ? What does a "
+     "log entry contain or store? What are the steps of a write?"},
     {"raft-leader-gone",
      "What happens if the leader crashes? How is a new leader chosen? How do the servers choose a leader? "
      "Why are heartbeats needed? How does Raft elect a leader? Who takes over as leader? How do followers "
@@ -65,7 +69,8 @@ constexpr CommonQuestions kCommonQuestions[] = {
     {"raft-two-candidates",
      "What if an election is a tie? What if two servers become candidates and start an election at the same "
      "time? What if nobody wins the election? What if no candidate gets a majority of the votes? Why are "
-     "timeouts random?"},
+     "timeouts random? What if every server votes for itself? Can elections go on forever? How is a tie "
+     "broken?"},
     {"raft-five-logs",
      "Who can become leader? Can any server win an election? Can a server with a stale log or missing "
      "entries become leader? Which log is more up to date? Does the longest log win an election? Why does a "
@@ -82,21 +87,24 @@ constexpr CommonQuestions kCommonQuestions[] = {
      "does a new leader append a no-op? Why only commit entries of the current term by counting replicas?"},
     {"raft-request-vote",
      "When does a server grant or reject a vote? How does a server decide whom to vote for? What happens "
-     "when a server sees a higher term? What are term numbers for?"},
+     "when a server sees a higher term? What are term numbers for? What if a message has an old or stale "
+     "term?"},
     {"raft-state",
      "What must be saved to disk? What happens when a server restarts? What does a server remember or forget "
      "after a crash? Which state survives a restart? How does a server recover from a crash? What if all "
-     "servers crash? Why is commitIndex not persisted?"},
+     "servers crash? Why is commitIndex not persisted? What if the whole cluster or datacenter loses power? "
+     "What is written to disk?"},
     {"raft-slow-disk", "Why must votedFor be saved to disk? What if a server forgets its vote?"},
     {"raft-full-disk", "What if the disk is full? Why write the log to disk?"},
     {"raft-timing",
      "How long should the election timeout be? How do I choose or tune a timeout? What if the timeout is too "
      "short, low or high? How often are heartbeats sent? Why do elections keep happening? What if the "
-     "network is slow?"},
+     "network is slow? How long does an election or a failover take?"},
     {"raft-read",
      "How do reads work? Can a read return stale or old data? Must reads go through the log? How does a "
      "leader know that it is still the leader? What if the old leader is partitioned and thinks that it "
-     "still leads?"},
+     "still leads? Why do I read an old value after a write? Does a partitioned leader keep accepting writes "
+     "from clients?"},
     {"raft-return",
      "What happens when a partitioned server comes back? Why does the term keep increasing? How do we stop a "
      "flaky server from disrupting the cluster?"},
@@ -107,11 +115,11 @@ constexpr CommonQuestions kCommonQuestions[] = {
     {"raft-log-full",
      "Does the log grow forever? How do we stop the log from growing? When can old log entries be deleted or "
      "truncated? Why take snapshots? What if a follower is very far behind? What if the log runs out of "
-     "space?"},
+     "space? How do I shrink, compact or shorten the log?"},
     {"paxos-one-value", "How does Paxos work? What is basic Paxos? When is a value chosen?"},
     {"paxos-three-roles",
      "Why does Paxos need two phases or rounds? What do proposers, acceptors and learners do? How do Prepare "
-     "and Accept differ? How does a learner find out the chosen value?"},
+     "and Accept differ? How does a learner find out the chosen value? How many messages does Paxos need?"},
     {"paxos-second-proposer",
      "What does an acceptor promise? Why are ballots needed, and why are they unique? Why is the prepare "
      "phase needed? Can a chosen value change? What if the proposer crashes?"},
@@ -137,7 +145,8 @@ constexpr CommonQuestions kCommonQuestions[] = {
      "What if the OmniPaxos leader crashes? How does a new OmniPaxos leader synchronize logs?"},
     {"omni-links-fail",
      "How do OmniPaxos and Raft differ? Why is OmniPaxos better than Raft? What if only some links fail or "
-     "break? What if some servers cannot reach or talk to each other? What is a partial partition?"},
+     "break? What if some servers cannot reach or talk to each other? What is a partial partition? What is "
+     "new or special about OmniPaxos?"},
     {"members-replace", "How does OmniPaxos add, remove or replace servers and change membership?"},
     {"omni-migration", "How does a new server get the data?"},
     {"register-first",
@@ -154,11 +163,13 @@ constexpr CommonQuestions kCommonQuestions[] = {
      "replying?"},
     {"client-again",
      "What if a client sends the same request twice? Is it safe to retry a write? How are duplicate requests "
-     "avoided? Can a command or operation be executed twice? Why make requests idempotent?"},
+     "avoided? Can a command or operation be executed twice? Why make requests idempotent? Can a payment be "
+     "charged twice?"},
     {"members-three-to-five",
      "How do I add a new server to a running cluster, without downtime? How do I add or remove servers? How "
      "does a server join or leave the cluster? How does cluster membership change? Why not switch "
-     "configuration directly? How do I resize or scale a cluster?"},
+     "configuration directly? How do I resize or scale a cluster? How do I take a server out of the cluster? "
+     "How do I replace a broken server?"},
     {"members-one-by-one", "Why add only one server at a time?"},
     {"break-votes",
      "Can there be two leaders at the same time? Why only one vote per term? What stops multiple leaders "
@@ -180,7 +191,7 @@ constexpr CommonQuestions kCommonQuestions[] = {
     {"byzantine-raft", "Can Raft tolerate malicious servers? Is Raft Byzantine fault tolerant or secure?"},
     {"byzantine-quorums",
      "How many traitors can be tolerated? How many servers does Byzantine fault tolerance need? Why four "
-     "servers for one traitor, and not three?"},
+     "servers for one traitor, and not three? How many faulty or bad servers can PBFT tolerate?"},
     {"byzantine-equivocation",
      "How does PBFT work? What if the leader or primary lies? What if the leader tells different servers "
      "different things?"},
@@ -221,6 +232,8 @@ constexpr std::string_view kUncoveredTopics[] = {
     "load balancing, load balancer",
     "Merkle trees, Merkle",
     "sagas",
+    "message queues, message broker, publish-subscribe, pub-sub",
+    "database indexes, database indexing, B-tree",
     "SQL",
     "caching, cache",
     "machine learning, neural network",

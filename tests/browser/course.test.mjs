@@ -35,6 +35,27 @@ test('the search fetches the captions, and opens a lesson at the matching step',
   });
 });
 
+test('a plain question leads to its lesson', async () => {
+  await withPage({hash: kFirstLesson}, async (page, {press, search, position}) => {
+    await search('why an odd number of nodes');
+    await until(async () => /usually have an odd number/.test(await page.locator('#mirror').innerHTML()), 'the answer is quoted');
+    await press('Majorities and quorums');
+    await until(async () => (await position()).scenario === 'majorities-and-quorums', 'the lesson opens');
+  });
+});
+
+test('a revision route opens its lessons and its practice questions', async () => {
+  await withPage({hash: kFirstLesson}, async (page, {press, position}) => {
+    await press('Lesson');
+    await press('Revise Raft');
+    await press('2. Leader election');
+    await until(async () => (await position()).scenario === 'raft-leader-gone', 'the lesson opens');
+    await press('Lesson');
+    await press('6. Practice questions');
+    await until(() => page.url().includes('practice-textbook-8.10.1.2.7-'), 'the questions open');
+  });
+});
+
 test('a word that only a caption has is found, and opens its lesson at that step', async () => {
   await withPage({hash: kFirstLesson}, async (page, {press, search, position}) => {
     await search('reloads');

@@ -322,6 +322,25 @@ Right new_views(const Question& question) {
   return {by_view.rbegin()->second == "null" ? "A null request" : by_view.rbegin()->second};
 }
 
+/// Reads the broadcasts from the question's text, and checks every pair of messages against the order's definition.
+Right broadcast_orders(const Question& question) {
+  const std::regex broadcast(R"(\*\*(.)\*\* broadcasts (m\d)(, which all deliver)?)");
+  const std::vector<std::smatch> sent(std::sregex_iterator(question.detail.begin(), question.detail.end(), broadcast), {});
+  const bool fifo = question.text.find("FIFO") != std::string::npos, total = question.text.find("total") != std::string::npos;
+  Right right;
+  for (const Option& option : question.options) {
+    bool allowed = true;
+    for (size_t second = 0; second < sent.size(); ++second) {
+      for (size_t first = 0; first < second; ++first) {
+        const bool ordered = (!total && sent[first][1] == sent[second][1]) || (!fifo && sent[first][3].matched);
+        if (ordered && option.words.find(sent[first][2]) > option.words.find(sent[second][2])) allowed = false;
+      }
+    }
+    if (allowed) right.insert(option.words);
+  }
+  return right;
+}
+
 Right second_way(const Question& question, Run& run) {
   switch (question.kind) {
     case 1: return elections(question, run);
@@ -340,6 +359,7 @@ Right second_way(const Question& question, Run& run) {
     case 14: return byzantine_quorums(question);
     case 15: return certificates(question);
     case 16: return new_views(question);
+    case 19: return broadcast_orders(question);
     default: FAIL("no second way for kind ", question.kind);
   }
   return {};

@@ -65,6 +65,20 @@ TEST_CASE("search screen: a query without results offers the nearest terms") {
   CHECK(shown.find("What is consensus?") != nullptr);
 }
 
+TEST_CASE("search screen: a topic that is not covered is named, and nothing else is suggested") {
+  Shown shown("quorum-loss", 0, 390);
+  search_from_map(shown, "bitcoin consensus");
+  CHECK(shown.count("The course does not cover blockchains.") == 1);
+  CHECK(shown.count("Search for ") == 0);
+}
+
+TEST_CASE("search screen: a teacher's question opens the teachers' page") {
+  Shown shown("quorum-loss", 0, 1440);
+  search_from_map(shown, "set homework");
+  press_key(shown, ImGuiKey_Enter);
+  CHECK(shown.find("Open the teaching guide") != nullptr);
+}
+
 TEST_CASE("search screen: a click beside the results closes them and opens nothing") {
   Shown shown("quorum-loss", 0, 1440);
   search_from_map(shown, "ballot");

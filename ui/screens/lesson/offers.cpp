@@ -5,7 +5,7 @@
 
 namespace paxoscope::ui {
 namespace {
-float pitch_of(const LessonLook& look) { return px(look.form == LessonForm::phone ? 54 : look.sizes.option_pitch * 1.15f); }
+float pitch_of(const LessonLook& look) { return px(look.form == LessonForm::phone ? 64 : look.sizes.option_pitch * 1.15f); }
 }  // namespace
 
 float offers_height(const LessonLook& look, size_t count) { return pitch_of(look) * static_cast<float>(count); }

@@ -1,0 +1,118 @@
+// The search's answers to questions in plain English. The expected results are model-labelled.
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "scenarios/reference/search_index.h"
+#include "scenarios/reference/search_topics.h"
+
+namespace paxoscope::reference::plain_questions_test {
+
+std::vector<BuiltinScenario> builtins(bool with_texts) {
+  size_t count = 0;
+  const BuiltinScenario* all = builtin_scenarios(&count);
+  std::vector<BuiltinScenario> scenarios(all, all + count);
+  if (!with_texts)
+    for (BuiltinScenario& entry : scenarios) entry.size = 0;
+  return scenarios;
+}
+
+const SearchIndex& index_with_texts() {
+  static const SearchIndex kIndex(builtins(true));
+  return kIndex;
+}
+
+/// Returns the first result's scenario, or else its title.
+std::string answer_to(std::string_view question, const SearchIndex& index = index_with_texts()) {
+  const auto groups = index.search(question);
+  if (groups.empty()) return "no results";
+  const SearchResult& first = groups.front().results.front();
+  return first.target.scenario.empty() ? first.title.text : first.target.scenario;
+}
+
+std::string stems_in(std::string_view text) {
+  std::string stems;
+  for (const SearchTerm& term : search_terms(text)) stems += term.stem + " ";
+  return stems;
+}
+
+TEST_CASE("plain questions: forms of a word and everyday words give the same terms") {
+  CHECK(stems_in("What if the master's machine goes down?") == "leader server crash ");
+  CHECK(stems_in("committed elections, agreed, retried") == stems_in("committing elected agreement retries"));
+  CHECK(stems_in("linearizability, consistency") == stems_in("linearisable consistent"));
+  CHECK(stems_in("2-phase commit") == stems_in("2PC"));
+  CHECK(stems_in("acceptor") != stems_in("accepted"));
+}
+
+TEST_CASE("plain questions: the first result answers them, even before the page has fetched the texts") {
+  const std::pair<std::string, std::string> cases[] = {
+      {"what happens if the leader dies", "raft-leader-gone"},
+      {"why an odd number of nodes", "majorities-and-quorums"},
+      {"my professor said that five servers can survive two crashes, why not three",
+       "majorities-and-quorums"},
+      {"how does a node that was offline get the stuff it missed", "raft-log-repair"},
+      {"can a hacked server break raft", "byzantine-raft"},
+      {"whats the diference between paxos and raft", "paxos-figure-8"},
+      {"what if the coordinator goes down", "two-phase-commit"},
+      {"leader elec", "raft-leader-gone"},
+      {"what's a term in raft", "Term"},
+      {"ordering events when there is no shared clock", "logical-clocks"},
+      {"lamport vs vector clocks", "vector-clocks"},
+      {"why can the armies never attack together", "two-generals"},
+      {"how can you tell if a node is slow or dead", "failure-detectors"},
+      {"causal versus fifo", "total-order-broadcast"},
+      {"is sequential consistency weaker than linearizability", "sequential-consistency"},
+      {"why doesn't three phase commit get stuck", "three-phase-commit"},
+      {"how do I set homework for my class", "Assignments"},
+      {"grading submissions", "Marking results"},
+      {"download a gif for powerpoint", "Figures and animations"},
+      {"what should i study for my raft exam", "Revision routes"}};
+  const SearchIndex without_texts(builtins(false));
+  for (const auto& entry : cases) {
+    CAPTURE(entry.first);
+    CHECK(answer_to(entry.first) == entry.second);
+    CHECK(answer_to(entry.first, without_texts) == entry.second);
+  }
+}
+
+TEST_CASE("plain questions: the snippet is the passage that answers, with the question's words marked") {
+  const SearchResult result = index_with_texts().search("why an odd number of nodes").at(0).results.at(0);
+  std::string marked;
+  for (const TextRange range : result.snippet.matches)
+    marked += result.snippet.text.substr(range.begin, range.end - range.begin) + "|";
+  CHECK(marked.ends_with("odd number|servers|"));
+  CHECK_FALSE(result.target.step.has_value());
+}
+
+TEST_CASE("plain questions: another subject gets neither results nor suggestions") {
+  for (const std::string question :
+       {"what is consistent hashing", "Chandy-Lamport snapshots", "how does bitcoin reach consensus",
+        "sharding", "how does tcp congestion control work", "what is virtual memory",
+        "who won the 2020 presidential election", "how do I bake bread", "compilers"}) {
+    CAPTURE(question);
+    CHECK(answer_to(question) == "no results");
+    CHECK(index_with_texts().nearest_terms(question).empty());
+  }
+  CHECK(uncovered_topic("how does Bitcoin work?") == "blockchains");
+}
+
+TEST_CASE("plain questions: the tables agree with the course") {
+  const std::vector<BuiltinScenario> scenarios = builtins(false);
+  for (const CommonQuestions& row : common_questions()) {
+    CAPTURE(std::string(row.scenario));
+    CHECK(std::any_of(scenarios.begin(), scenarios.end(),
+                      [&](const BuiltinScenario& entry) { return row.scenario == entry.id; }));
+    CHECK(uncovered_topic(row.questions).empty());
+  }
+  for (const BuiltinScenario& entry : scenarios) {
+    CAPTURE(std::string(entry.id));
+    CHECK(uncovered_topic(entry.title).empty());
+    CHECK(uncovered_topic(entry.question).empty());
+  }
+  for (const SearchDocument& document : reference_documents())
+    CHECK_MESSAGE(uncovered_topic(document.title).empty(), document.title);
+}
+
+}  // namespace paxoscope::reference::plain_questions_test
