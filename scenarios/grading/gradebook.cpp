@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "base/assert.h"
 #include "base/text.h"
 #include "scenarios/grading/pasted_codes.h"
 
@@ -47,6 +48,16 @@ bool spreadsheet_would_convert(std::string_view name) {
   const bool full_width = name.starts_with("\xef\xbc");
   const bool has_digit = name.find_first_of("0123456789") != std::string_view::npos;
   return starts_with_sign || full_width || has_digit || lower == "true" || lower == "false";
+}
+
+/// Student numbers are matched against class lists, so they get no apostrophe if a spreadsheet keeps them
+/// intact: a short number without a leading zero, or up to two letters and then digits, such as "s0123".
+std::string csv_student_number(const std::string& number) {
+  constexpr size_t kMaxPlainDigits = 11;  // Longer numbers are displayed with an exponent.
+  const size_t letters = number.find_first_not_of("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ");
+  const bool intact = letters <= 2 && number.find_first_not_of("0123456789", letters) == std::string::npos &&
+                      (letters > 0 || (number.front() != '0' && number.size() <= kMaxPlainDigits));
+  return intact ? number : csv_name(number);
 }
 
 }  // namespace
@@ -98,31 +109,54 @@ Result<void> Gradebook::add(Submission submission) {
     return fail(concat("The table is at its limit of ", kMaxStudents,
                        " students. Export it, clear it, and import the remaining codes."));
   }
-  if (students_.empty())
-    drawer_.emplace(submission.assignment.plan);
-  else if (submission.assignment != assignment())
+  if (!students_.empty() && submission.assignment != assignment())
     return fail(other_exam_error(assignment_id(submission.assignment), assignment_id(assignment())));
   students_.push_back(std::move(submission));
+  skip_marked_students();
   return {};
 }
 
+void Gradebook::skip_marked_students() {
+  while (marked_ < students_.size() && questions_.contains(student_plan(students_[marked_]).seed)) ++marked_;
+}
+
+const std::vector<exam::Question>& Gradebook::questions_of(const Submission& student) const {
+  const auto found = questions_.find(student_plan(student).seed);
+  PAXO_ASSERT(found != questions_.end());
+  return found->second;
+}
+
 bool Gradebook::advance() {
-  if (drawer_ && !ready()) drawer_->draw();
+  if (marked_ == students_.size()) return ready();
+  const exam::Plan plan = student_plan(students_[marked_]);
+  exam::Drawer& drawer = drawer_ ? *drawer_ : drawer_.emplace(plan);
+  drawer.draw();
+  if (drawer.asked().size() < plan.count) return false;
+  // The runs of a whole class's questions would take too much memory.
+  for (const exam::Question& question : drawer.asked()) {
+    exam::Question& kept = questions_[plan.seed].emplace_back();
+    kept.kind = question.kind;
+    kept.text = question.text;
+    kept.options = question.options;
+  }
+  drawer_.reset();
+  skip_marked_students();
   return ready();
 }
 
 bool Gradebook::ready() const {
-  return drawer_ && questions().size() == assignment().plan.count;
+  return !students_.empty() && marked_ == students_.size();
 }
 
 Mark Gradebook::mark(const Submission& student, size_t question) const {
   if (question >= student.answers.size()) return Mark::unanswered;
-  return exam::is_correct(questions()[question], student.answers[question]) ? Mark::correct : Mark::incorrect;
+  return exam::is_correct(questions_of(student)[question], student.answers[question]) ? Mark::correct : Mark::incorrect;
 }
 
 size_t Gradebook::correct_answers(const Submission& student) const {
   size_t correct = 0;
-  for (size_t i = 0; i < student.answers.size(); ++i) correct += mark(student, i) == Mark::correct ? 1 : 0;
+  const std::vector<exam::Question>& asked = questions_of(student);
+  for (size_t i = 0; i < student.answers.size(); ++i) correct += exam::is_correct(asked[i], student.answers[i]) ? 1 : 0;
   return correct;
 }
 
@@ -138,7 +172,7 @@ QuestionStatistics Gradebook::statistics(size_t question) const {
         ++result.unanswered;
         break;
       case Mark::incorrect:
-        ++mistakes[student.answers[question]];
+        if (!assignment().individual) ++mistakes[student.answers[question]];
         break;
     }
   }
@@ -153,12 +187,13 @@ QuestionStatistics Gradebook::statistics(size_t question) const {
 std::string Gradebook::csv() const {
   const size_t count = questions().size();
   std::string text = "\xef\xbb\xbf";
-  text += "Name,Correct,Questions,Percent,Result";
+  const bool numbered = assignment().asks_number;
+  text += concat("Name,", numbered ? "Student number," : "", "Correct,Questions,Percent,Result");
   for (size_t i = 0; i < count; ++i) text += concat(",Q", i + 1);
   text += "\r\n";
   for (const Submission& student : students_) {
     const size_t correct = correct_answers(student);
-    text += concat(csv_name(student.name), ",", correct, ",", count, ",", percent(correct, count), ",",
+    text += concat(csv_name(student.name), ",", numbered ? csv_student_number(student.number) + "," : "", correct, ",", count, ",", percent(correct, count), ",",
                    outcome_label(assignment(), correct));
     for (size_t i = 0; i < count; ++i) {
       const Mark given = mark(student, i);

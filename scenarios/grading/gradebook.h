@@ -1,6 +1,7 @@
 // A class's results for one exam.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -27,7 +28,8 @@ enum class Mark : uint8_t { unanswered, incorrect, correct };
 struct QuestionStatistics {
   size_t correct = 0;
   size_t unanswered = 0;
-  std::string common_mistake;  ///< The most frequent wrong answer; empty if nobody gave one.
+  /// The most frequent wrong answer. Empty if nobody gave one, or if students have individual questions.
+  std::string common_mistake;
   size_t common_mistake_count = 0;
 };
 
@@ -46,10 +48,13 @@ class Gradebook {
 
   /// Spends a few milliseconds on generating the questions. Returns ready().
   bool advance();
+  /// Returns the number of students whose questions have been generated.
+  [[nodiscard]] size_t marked() const { return marked_; }
   /// Returns whether there are students and all questions have been generated. The functions below need that.
   [[nodiscard]] bool ready() const;
 
-  [[nodiscard]] const std::vector<exam::Question>& questions() const { return drawer_->asked(); }
+  /// Returns the first student's questions, without their runs. The kinds are the same for every student.
+  [[nodiscard]] const std::vector<exam::Question>& questions() const { return questions_of(students_.front()); }
   [[nodiscard]] Mark mark(const Submission& student, size_t question) const;
   [[nodiscard]] size_t correct_answers(const Submission& student) const;
   [[nodiscard]] QuestionStatistics statistics(size_t question) const;
@@ -58,8 +63,13 @@ class Gradebook {
   [[nodiscard]] std::string csv() const;
 
  private:
+  [[nodiscard]] const std::vector<exam::Question>& questions_of(const Submission& student) const;
+  void skip_marked_students();
+
   std::vector<Submission> students_;
-  std::optional<exam::Drawer> drawer_;
+  std::optional<exam::Drawer> drawer_;  ///< Generates the questions of student number `marked_`.
+  std::map<uint64_t, std::vector<exam::Question>> questions_;  ///< By the seed of a student's plan.
+  size_t marked_ = 0;
 };
 
 /// Returns `name` as a quoted CSV cell that a spreadsheet keeps as text.

@@ -42,7 +42,7 @@ std::string_view take_word(std::string_view& rest) {
 std::string_view code_in(std::string_view word) {
   const size_t tilde = word.find('~');
   if (tilde == std::string_view::npos) return {};
-  const size_t start = std::min({word.find(kCodeMark), word.find("exam-"), word.find("practice-")});
+  const size_t start = std::min({word.find(kCodeMark), word.find(kNumberedCodeMark), word.find("exam-"), word.find("practice-")});
   if (start < tilde) return word.substr(start);
   return tilde != word.rfind('~') ? word : std::string_view();
 }
@@ -89,7 +89,8 @@ PastedCodes find_codes(std::string_view text) {
           pasted = {i + 1, text.substr(start, end - start), std::move(joined)};
         }
       }
-      if (pasted.submission && pasted.submission->name.empty())
+      // Individual questions may depend on the name, which must then stay as it is.
+      if (pasted.submission && pasted.submission->name.empty() && !pasted.submission->assignment.individual)
         pasted.submission->name = name_from_row(lines[i], code);
       found.codes.push_back(std::move(pasted));
     }

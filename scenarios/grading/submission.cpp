@@ -11,6 +11,10 @@ namespace paxoscope::grading {
 namespace {
 
 constexpr std::string_view kPassPrefix = "-pass";
+constexpr std::string_view kIndividualOption = "-individual";
+constexpr std::string_view kNumberOption = "-number";
+/// A student's plan must have a valid ID too, which limits its seed.
+constexpr uint64_t kStudentSeeds = 999'000'000;
 constexpr std::string_view kHexDigits = "0123456789ABCDEF";
 constexpr int kChecksumDigits = 6;
 
@@ -95,7 +99,11 @@ Result<Submission> read_format_1(std::string_view code) {
   return Submission{{answers->plan}, "", answers->ticked};
 }
 
-Result<Submission> read_format_2(std::string_view code) {
+bool needs_format_3(const Assignment& assignment) {
+  return assignment.individual || assignment.asks_number;
+}
+
+Result<Submission> read_format_2_or_3(std::string_view code) {
   const auto damaged = [] {
     return fail("The result code is incomplete or has a typo. Ask the student to copy it again.");
   };
@@ -108,10 +116,14 @@ Result<Submission> read_format_2(std::string_view code) {
   if (first == last) return damaged();
   const auto assignment = read_assignment(body.substr(0, first));
   if (!assignment) return tl::unexpected<Error>(assignment.error());
-  const std::optional<std::string> name = decode_name(body.substr(first + 1, last - first - 1));
+  const bool numbered = code.starts_with(kNumberedCodeMark);
+  const size_t name_end = numbered ? body.find('~', first + 1) : last;
+  if (numbered != needs_format_3(*assignment) || (numbered && name_end == last)) return damaged();
+  const std::optional<std::string> name = decode_name(body.substr(first + 1, name_end - first - 1));
+  const std::optional<std::string> number = decode_name(numbered ? body.substr(name_end + 1, last - name_end - 1) : "");
   const std::string_view digits = body.substr(last + 1);
-  if (!name || digits.size() > 2 * size_t{assignment->plan.count}) return damaged();
-  Submission submission{*assignment, clean_name(*name), {}};
+  if (!name || !number || digits.size() > 2 * size_t{assignment->plan.count}) return damaged();
+  Submission submission{*assignment, clean_name(*name), {}, clean_name(*number)};
   for (size_t i = 0; i < digits.size(); i += 2) {
     const std::optional<uint32_t> answer = hex_byte(digits, i);
     if (!answer) return damaged();
@@ -123,13 +135,25 @@ Result<Submission> read_format_2(std::string_view code) {
 }  // namespace
 
 std::string assignment_id(const Assignment& assignment) {
-  const std::string id = exam::plan_id(assignment.plan);
+  const std::string id = concat(exam::plan_id(assignment.plan), assignment.individual ? kIndividualOption : "", assignment.asks_number ? kNumberOption : "");
   return assignment.pass_mark ? concat(id, kPassPrefix, *assignment.pass_mark) : id;
 }
 
 Result<Assignment> read_assignment(std::string_view id) {
   const size_t suffix = id.rfind(kPassPrefix);
-  const auto plan = exam::read_plan(id.substr(0, suffix));
+  std::string_view rest = id.substr(0, suffix);
+  const auto take_option = [&rest](std::string_view option) {
+    const bool present = rest.ends_with(option);
+    if (present) rest.remove_suffix(option.size());
+    return present;
+  };
+  const bool asks_number = take_option(kNumberOption);
+  const bool individual = take_option(kIndividualOption);
+  if (suffix == std::string_view::npos && (individual || asks_number)) {
+    return fail(concat("There is no exam ", quote(id), ". Individual questions and student numbers need a pass mark, as in "
+                       "exam-1.9-7-10-individual-number-pass60."));
+  }
+  const auto plan = exam::read_plan(rest);
   if (!plan) return tl::unexpected<Error>(plan.error());
   if (suffix == std::string_view::npos) return Assignment{*plan};
   const std::optional<uint64_t> mark = read_number(id.substr(suffix + kPassPrefix.size()), 100);
@@ -138,7 +162,7 @@ Result<Assignment> read_assignment(std::string_view id) {
                        ". A pass mark is a percentage from 0 to 100 after an exam's ID, as in "
                        "exam-1.9-7-10-pass60."));
   }
-  return Assignment{*plan, static_cast<uint32_t>(*mark)};
+  return Assignment{*plan, static_cast<uint32_t>(*mark), individual, asks_number};
 }
 
 uint32_t percent(size_t part, size_t whole) {
@@ -170,15 +194,28 @@ std::string clean_name(std::string_view name) {
   return cleaned;
 }
 
+exam::Plan student_plan(const Submission& student) {
+  exam::Plan plan = student.assignment.plan;
+  if (!student.assignment.individual) return plan;
+  Hasher hasher;
+  hasher.add(plan.seed);
+  for (const char c : student.number.empty() ? student.name : student.number)
+    if (c != ' ') hasher.add(static_cast<unsigned char>(c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c));
+  plan.seed = 1 + hasher.value() % kStudentSeeds;
+  return plan;
+}
+
 std::string submission_code(const Submission& submission) {
+  const bool numbered = needs_format_3(submission.assignment);
   std::string text =
-      concat(kCodeMark, assignment_id(submission.assignment), "~", encode_name(submission.name), "~");
+      concat(numbered ? kNumberedCodeMark : kCodeMark, assignment_id(submission.assignment), "~", encode_name(submission.name), "~");
+  if (numbered) text += encode_name(submission.number) + "~";
   for (const uint32_t answer : submission.answers) text += to_hex(answer, 2);
   return concat(text, "-", checksum(text));
 }
 
 Result<Submission> read_submission(std::string_view code) {
-  if (code.starts_with(kCodeMark)) return read_format_2(code);
+  if (code.starts_with(kCodeMark) || code.starts_with(kNumberedCodeMark)) return read_format_2_or_3(code);
   if (code.starts_with("PX") && code.find('~') == kCodeMark.size() - 1)
     return fail("The result code is in a format that this version of Paxoscope does not recognize.");
   return read_format_1(code);

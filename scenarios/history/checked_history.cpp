@@ -15,6 +15,25 @@ bool starts_character(char byte) {
   return (static_cast<unsigned char>(byte) & 0xC0) != 0x80;
 }
 
+std::string explain_sequential(const CheckedHistory& checked, const SequentialResult& sequential) {
+  const Linearizable linearizable = checked.result.verdict;
+  if (sequential.verdict == ConsistencyVerdict::yes)
+    return concat("The numbers on the bars give one order that explains every result and respects each process's "
+                  "program order. ",
+                  linearizable == Linearizable::yes  ? "The history is also linearizable."
+                  : linearizable == Linearizable::no ? "The history is not linearizable: no such order respects real time."
+                                                     : "The linearizability check was inconclusive.");
+  if (sequential.verdict == ConsistencyVerdict::undecided)
+    return concat("The search reached its limit of ",
+                  sequential.out_of_memory ? concat(checked.budget.cache_bytes >> 20, " MiB") : quantity(checked.budget.steps, "step"),
+                  ". The history may or may not be sequentially consistent.");
+  const size_t size = sequential.conflict.size();
+  return concat("No order that respects each process's program order explains ",
+                size == 0 ? "all results" : size == 1 ? "the marked result" : concat("the ", size, " marked results together"),
+                ", so the history is not linearizable either.",
+                sequential.conflict_is_minimal ? "" : " The search reached its limit while narrowing the violation down.");
+}
+
 }  // namespace
 
 std::string abbreviated(std::string_view text, size_t max_characters) {
@@ -43,13 +62,36 @@ std::string abbreviated(std::string_view text, size_t max_characters) {
 }
 
 CheckedHistory::CheckedHistory(std::string file_name, RecordedHistory recorded, LinearizabilityResult outcome,
-                               const LinearizabilityBudget& limits)
+                               const LinearizabilityBudget& limits, Consistency consistency)
     : name(std::move(file_name)), history(std::move(recorded)), result(std::move(outcome)), budget(limits) {
-  if (result.verdict == Linearizable::no) conflict = find_conflict(history, result, budget);
+  if (consistency == Consistency::linearizable) {
+    if (result.verdict == Linearizable::no) conflict = find_conflict(history, result, budget);
+    return;
+  }
+  ProcessHistory input{history.operations, {}, history.initial, history.observed ? &*history.observed : nullptr};
+  for (const RecordedOperation& record : history.records) input.processes.push_back(record.process);
+  const SequentialResult& found = sequential.emplace(check_sequential(input, result, budget));
+  conflict = {found.conflict, found.conflict_is_minimal, 0};
+  if (!found.order.empty()) positions.resize(history.operations.size());
+  for (uint32_t i = 0; i < found.order.size(); ++i) positions[found.order[i]] = i + 1;
+}
+
+uint32_t CheckedHistory::failing_operation() const {
+  return *std::max_element(conflict.operations.begin(), conflict.operations.end(), [&](uint32_t a, uint32_t b) {
+    return history.operations[a].returned < history.operations[b].returned;
+  });
+}
+
+std::optional<uint64_t> CheckedHistory::conflict_key() const {
+  const uint64_t key = history.operations[conflict.operations.front()].key;
+  for (const uint32_t operation : conflict.operations)
+    if (history.operations[operation].key != key) return std::nullopt;
+  return key;
 }
 
 const char* CheckedHistory::verdict() const {
-  if (result.verdict == Linearizable::undecided) return "Inconclusive";
+  if (holds() == ConsistencyVerdict::undecided) return "Inconclusive";
+  if (sequential) return holds() == ConsistencyVerdict::yes ? "Sequentially consistent" : "Not sequentially consistent";
   return result.verdict == Linearizable::yes ? "Linearizable" : "Not linearizable";
 }
 
@@ -61,6 +103,7 @@ std::string CheckedHistory::summary() const {
 std::string CheckedHistory::explanation() const {
   if (history.operations.empty())
     return "No client operation in this file can have taken effect, so there is nothing to order.";
+  if (sequential) return explain_sequential(*this, *sequential);
   if (result.verdict == Linearizable::yes)
     return "The line joins the linearization points of one valid order. Each lies between its operation's "
            "invocation and completion.";
@@ -101,13 +144,17 @@ std::string CheckedHistory::label(uint32_t operation, bool with_key, size_t max_
   const std::string value =
       abbreviated(record.value, 60) + (checked.applied == Applied::no ? " not applied" : "");
   const bool has_result = checked.kind == HistoryKind::read && !value.empty();
-  std::string whole = concat(record.f, key, has_result ? " \u2192 " : value.empty() ? "" : " ", value);
+  const std::string position = positions.empty() || positions[operation] == 0 ? "" : concat(positions[operation], ": ");
+  std::string whole = concat(position, record.f, key, has_result ? " \u2192 " : value.empty() ? "" : " ", value);
   if (abbreviated(whole, max_characters) == whole) return whole;
-  return abbreviated(concat(std::string_view(record.f, 1), key, " ", value), max_characters);
+  if (!position.empty() && position.size() + 3 > max_characters) return abbreviated(concat(positions[operation]), max_characters);
+  return position + abbreviated(concat(std::string_view(record.f, 1), key, " ", value), max_characters - position.size());
 }
 
 std::string CheckedHistory::description(uint32_t operation) const {
-  return abbreviated(operation_text(history, operation), 240);
+  std::string text = abbreviated(operation_text(history, operation), 240);
+  if (positions.empty()) return text;
+  return text + (positions[operation] == 0 ? ", left out of the order" : concat(", number ", positions[operation], " in the order"));
 }
 
 std::string CheckedHistory::key_name(uint64_t key) const {

@@ -1,20 +1,31 @@
 // A recorded history with its verdict, and the words that the History view and the HTML file use for it.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 
 #include "history/readers/diagnosis.h"
+#include "history/sequential_consistency.h"
 
 namespace paxoscope::histories {
 
+/// The property that a verdict and its picture are about.
+enum class Consistency : uint8_t { linearizable, sequential };
+
 struct CheckedHistory {
   /// `outcome` must be the result of checking `recorded` within `limits`. A violation is narrowed down to a
-  /// conflict.
+  /// conflict. Sequential consistency, if it is asked for, is checked here.
   CheckedHistory(std::string file_name, RecordedHistory recorded, LinearizabilityResult outcome,
-                 const LinearizabilityBudget& limits);
+                 const LinearizabilityBudget& limits, Consistency consistency = Consistency::linearizable);
 
-  /// Returns "Linearizable", "Not linearizable" or "Inconclusive".
+  /// Returns whether the history has the property that was asked for.
+  [[nodiscard]] ConsistencyVerdict holds() const { return sequential ? sequential->verdict : result.verdict; }
+  /// Returns the operation of the conflict that completed last. The conflict must not be empty.
+  [[nodiscard]] uint32_t failing_operation() const;
+  /// Returns the key to show the conflict on; nothing if all keys matter. The conflict must not be empty.
+  [[nodiscard]] std::optional<uint64_t> conflict_key() const;
+  /// Returns, for example, "Linearizable", "Not sequentially consistent" or "Inconclusive".
   [[nodiscard]] const char* verdict() const;
   /// Returns, for example, "cas-register, 77 operations, 1 key".
   [[nodiscard]] std::string summary() const;
@@ -32,6 +43,9 @@ struct CheckedHistory {
   LinearizabilityResult result;
   LinearizabilityBudget budget;
   Conflict conflict;  ///< Empty unless the verdict is `no`.
+  std::optional<SequentialResult> sequential;  ///< Set for Consistency::sequential.
+  /// Each operation's position in the sequential order, from 1, or 0 if it has none. Empty without an order.
+  std::vector<uint32_t> positions;
 };
 
 /// Returns text from a file as one line of at most `max_characters` characters, with "…" in place of its

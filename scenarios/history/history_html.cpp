@@ -52,7 +52,7 @@ std::string svg_text(float x, float baseline, float room, std::string_view text,
                 xml_escaped(abbreviated(text, static_cast<size_t>(room / kCharacterWidth))), "</text>");
 }
 
-std::string svg_bar(const CheckedHistory& checked, const PlacedBar& bar, float width) {
+std::string svg_bar(const CheckedHistory& checked, const PlacedBar& bar, float width, bool with_key) {
   const float left = std::max(bar.left, -8.0f), right = std::min(bar.right, width + 8),
               top = bar_top_of(bar.lane);
   const char* style_class = checked.in_conflict(bar.operation)                    ? "conflict"
@@ -60,7 +60,7 @@ std::string svg_bar(const CheckedHistory& checked, const PlacedBar& bar, float w
                                                                                   : "completed";
   const float text_left = std::max(left, 0.0f) + 5;
   const float room = std::max(std::min(right, width) - text_left - 2, 0.0f);
-  const std::string label = checked.label(bar.operation, false, static_cast<size_t>(room / kCharacterWidth));
+  const std::string label = checked.label(bar.operation, with_key, static_cast<size_t>(room / kCharacterWidth));
   return concat("<g class=\"", style_class, "\"><title>", xml_escaped(checked.description(bar.operation)),
                 "</title><rect rx=\"4\"", attribute("x", left), attribute("y", top),
                 attribute("width", right - left), attribute("height", kHistoryBarHeight), "/>",
@@ -100,7 +100,7 @@ std::string html_figure(const CheckedHistory& checked, const HistoryLayout& layo
     names +=
         svg_text(0, bar_top_of(lane) + 14, kLaneNamesWidth - 8, layout.lane_name(viewport, lane), "label");
     for (const PlacedBar& bar : layout.place_lane(viewport, lane))
-      shapes += svg_bar(checked, bar, viewport.width);
+      shapes += svg_bar(checked, bar, viewport.width, !layout.key());
   }
   if (const auto order = layout.place_order(viewport)) shapes += svg_order(*order);
   return concat("<figure><svg", attribute("width", kLaneNamesWidth), attribute("height", height), ">", names,
@@ -112,7 +112,7 @@ std::string conflict_section(const CheckedHistory& checked) {
   std::string html = "<h2>Operations that cannot be ordered</h2>\n<ul>\n";
   for (const uint32_t operation : checked.conflict.operations)
     html += concat("<li>", xml_escaped(checked.description(operation)), "</li>\n");
-  const HistoryLayout layout(checked, checked.history.operations[checked.result.failing_operation].key);
+  const HistoryLayout layout(checked, checked.conflict_key());
   return concat(html, "</ul>\n", html_figure(checked, layout, layout.opening_viewport(kExcerptWidth)));
 }
 
@@ -140,10 +140,30 @@ std::string key_section(const CheckedHistory& checked, const KeyOrder& key, bool
                 "</details>\n");
 }
 
+/// Draws all keys in one picture, because sequential consistency is a property of them all together.
+std::string sequential_sections(const CheckedHistory& checked, const std::vector<uint32_t>& order) {
+  const HistoryLayout layout(checked, std::nullopt);
+  const double length = std::min(layout.extent(), static_cast<double>(kMaxHtmlEventsPerKey + 1));
+  std::string html = "<h2>History</h2>\n";
+  if (length < layout.extent())
+    html += concat("<p class=\"note\">Only the first ", kMaxHtmlEventsPerKey,
+                   " events are drawn. Open the history in Paxoscope to see them all.</p>\n");
+  html += html_figure(checked, layout, {0, length, static_cast<float>(length * layout.readable_scale())});
+  if (order.empty()) return html;
+  const size_t listed = std::min(order.size(), kMaxHtmlEventsPerKey / 2);
+  html += "<h2>One valid order</h2>\n<ol>\n";
+  for (size_t i = 0; i < listed; ++i)
+    html += concat("<li>", xml_escaped(abbreviated(operation_text(checked.history, order[i]), 240)), "</li>\n");
+  html += "</ol>\n";
+  if (listed < order.size())
+    html += concat("<p class=\"note\">Only the first ", listed, " of ", order.size(), " operations are listed.</p>\n");
+  return html;
+}
+
 }  // namespace
 
 std::string history_html(const CheckedHistory& checked) {
-  const Linearizable verdict = checked.result.verdict;
+  const ConsistencyVerdict verdict = checked.holds();
   const std::string name = xml_escaped(checked.name);
   std::string html =
       concat(kDocumentStart, "<title>", name, ": ", checked.verdict(), "</title>\n<h1>", name,
@@ -154,10 +174,11 @@ std::string history_html(const CheckedHistory& checked) {
              "\">", checked.verdict(), "</strong> (", checked.summary(), "). ", checked.explanation(),
              "</p>\n<p class=\"note\">Each bar is an operation, from its invocation to its completion; point "
              "at it for details. "
-             "A dashed bar has an unknown outcome, a dot is a linearization point, and shading marks the "
+             "A dashed bar has an unknown outcome, ", checked.sequential ? "" : "a dot is a linearization point, ", "and shading marks the "
              "nemesis's faults. "
              "Failed operations are left out.</p>\n");
-  if (verdict == Linearizable::no) html += conflict_section(checked);
+  if (!checked.conflict.operations.empty()) html += conflict_section(checked);
+  if (checked.sequential) return concat(html, sequential_sections(checked, checked.sequential->order), "</html>\n");
 
   // The key with the conflict comes first, then others that are not known to be linearizable.
   std::vector<const KeyOrder*> keys;

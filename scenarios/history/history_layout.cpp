@@ -56,7 +56,7 @@ HistoryLayout::HistoryLayout(const CheckedHistory& checked, std::optional<uint64
     faults_.push_back(
         {position_of(fault.began) - 0.6, fault.ended == kNever ? extent() : position_of(fault.ended) - 0.4});
   assign_lanes();
-  arrange_order();
+  if (!checked.sequential) arrange_order();  // A sequential order has no points in real time.
 }
 
 uint32_t HistoryLayout::position_of(uint64_t event) const {
@@ -158,7 +158,7 @@ HistoryViewport HistoryLayout::opening_viewport(float width) const {
   const std::vector<uint32_t>& conflict = checked_.conflict.operations;
   if (const Bar* first = conflict.empty() ? nullptr : bar_of(conflict.front())) {
     // Zoom out a little if that shows the whole conflict. Otherwise show its end.
-    const double end = position_of(checked_.result.failing_event), needed = (end - first->begin) * 1.2 + 1;
+    const double end = position_of(checked_.history.operations[checked_.failing_operation()].returned), needed = (end - first->begin) * 1.2 + 1;
     if (needed <= 3 * length) length = std::min(std::max(length, needed), extent());
     from = std::max((first->begin + end - length) / 2, end - 0.92 * length);
   }

@@ -73,8 +73,20 @@ int print_verdict(const HistoryReport& report, const LinearizabilityBudget& budg
                                                          : concat(budget.cache_bytes >> 20, " MiB. Raise --memory"),
                             " to search further."));
   }
-  (arguments.json ? print_history_json : print_history_text)(report);
+  arguments.json ? print_history_json(report) : print_history_text(report);
   return result.verdict == Linearizable::yes ? kHeld : kNotHeld;
+}
+
+int print_sequential_verdict(const HistoryReport& report, const SequentialResult& sequential, const LinearizabilityBudget& budget, bool json) {
+  if (json) print_history_json(report, &sequential);
+  if (sequential.verdict == ConsistencyVerdict::undecided)
+    return bad_input(concat(report.file, ": inconclusive: ", report.result.verdict == Linearizable::no ? "not linearizable, but " : "",
+                            "sequential consistency was not decided within ",
+                            sequential.out_of_memory ? concat(budget.cache_bytes >> 20, " MiB. Raise --memory")
+                                                     : concat(quantity(budget.steps, "step"), ". Raise --steps"),
+                            " to search further."));
+  if (!json) print_sequential_text(report, sequential);
+  return sequential.verdict == ConsistencyVerdict::yes ? kHeld : kNotHeld;
 }
 
 int check_file(const std::string& path, const CheckHistoryArguments& arguments, const histories::ReadOptions& options) {
@@ -82,9 +94,14 @@ int check_file(const std::string& path, const CheckHistoryArguments& arguments, 
   if (!history) return bad_input(history.error().text);
   const LinearizabilityBudget budget = budget_for(*history, arguments);
   const LinearizabilityResult result = history->check(history->initial, budget);
-  const int code = print_verdict({path, *history, result, hints_for(*history, result, arguments)}, budget, arguments);
+  const std::vector<std::string> hints = hints_for(*history, result, arguments);
+  const bool sequential = arguments.consistency == "sequential";
+  int code = sequential ? kHeld : print_verdict({path, *history, result, hints}, budget, arguments);
+  if (!sequential && arguments.html.empty()) return code;
+  const histories::CheckedHistory checked(path == "-" ? "Standard input" : path, std::move(*history), result, budget,
+                                          sequential ? histories::Consistency::sequential : histories::Consistency::linearizable);
+  if (checked.sequential) code = print_sequential_verdict({path, checked.history, result, hints}, *checked.sequential, budget, arguments.json);
   if (arguments.html.empty()) return code;
-  const histories::CheckedHistory checked(path == "-" ? "Standard input" : path, std::move(*history), result, budget);
   std::ofstream file(arguments.html, std::ios::binary | std::ios::trunc);
   if (!(file << histories::history_html(checked)).flush()) return bad_input(concat("cannot write ", arguments.html, ": ", std::strerror(errno)));
   return code;

@@ -134,6 +134,7 @@ struct CheckHistoryArguments {
   std::string null_reads = "absent";
   std::string failed_cas = "ignore";
   std::string html;  ///< The file to draw the history in.
+  std::string consistency = "linearizable";
 };
 int check_history(const CheckHistoryArguments& arguments);
 

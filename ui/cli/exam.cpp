@@ -83,6 +83,8 @@ int check(const std::string& code) {
   while (!gradebook.advance()) continue;
   const grading::Assignment& assignment = student->assignment;
   if (!student->name.empty()) say("Name: ", student->name);
+  if (!student->number.empty()) say("Student number: ", student->number);
+  if (assignment.individual) say("Individual questions: ", exam::plan_id(grading::student_plan(*student)));
   for (size_t i = 0; i < assignment.plan.count; ++i) {
     const grading::Mark mark = gradebook.mark(*student, i);
     say("Question ", i + 1, ": ", mark == grading::Mark::correct ? "correct" : mark == grading::Mark::incorrect ? "incorrect" : "unanswered");

@@ -197,6 +197,8 @@ void describe_check_history(CLI::App& command, CheckHistoryArguments& to) {
                      "Histories of up to 2 GiB each, or '-' for standard input. The format is detected:\n"
                      "JSON lines, a JSON array, Jepsen EDN or Jepsen log text.")
       ->required();
+  command.add_option("--consistency", to.consistency, "The property to check. With sequential, the report also says whether the history is linearizable.")
+      ->check(CLI::IsMember({"linearizable", "sequential"}))->capture_default_str();
   command.add_option("--model", to.model, "register, cas-register or kv. Default: detected from the operations.");
   command.add_option("--initial", to.initial, "Initial value of every key, such as 0. Default: null for registers, \"\" for kv.");
   command.add_option("--independent", to.independent,
@@ -211,7 +213,7 @@ void describe_check_history(CLI::App& command, CheckHistoryArguments& to) {
       ->check(CLI::Range(1, 1 << 20));
   command.add_flag("--json", to.json, "Print one JSON line per file.");
   command.add_option("--html", to.html, "Draw the history and its verdict in this self-contained HTML file. Requires a single FILE.");
-  command.footer("Exit code: 0 if every history is linearizable, 1 if one is not, 2 for invalid input or an inconclusive search.");
+  command.footer("Exit code: 0 if every history has the property, 1 if one does not, 2 for invalid input or an inconclusive search.");
 }
 
 void describe_certificates(CLI::App& command, CertificatesArguments& to) {

@@ -35,7 +35,7 @@ TEST_CASE("grading: a code keeps a name in any script, and no damaged code is ac
     CHECK_FALSE(read_submission(changed));
     CHECK_FALSE(read_submission(code.substr(0, i)));
   }
-  CHECK(read_submission("PX3~anything").error().text.find("format") != std::string::npos);
+  CHECK(read_submission("PX9~anything").error().text.find("format") != std::string::npos);
 }
 
 TEST_CASE("grading: format 2 is stable, because students keep their codes") {

@@ -1,5 +1,6 @@
 #include "ui/cli/reports/history_report.h"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "base/quantity.h"
@@ -12,6 +13,8 @@ namespace paxoscope::command {
 namespace {
 
 using Json = nlohmann::ordered_json;
+
+constexpr size_t kMaxPrintedOrder = 20;
 
 Json parse_recorded(const std::string& text) {
   return Json::parse(text, nullptr, /*allow_exceptions=*/false);
@@ -33,6 +36,22 @@ Json operation_json(const histories::RecordedHistory& history, uint32_t index) {
   return json;
 }
 
+void add_sequential_json(const histories::RecordedHistory& history, const SequentialResult& sequential, Json& json) {
+  json["sequentially_consistent"] = nullptr;
+  if (sequential.verdict == ConsistencyVerdict::undecided) return;
+  const bool consistent = sequential.verdict == ConsistencyVerdict::yes;
+  json["sequentially_consistent"] = consistent;
+  Json operations = Json::array();
+  for (const uint32_t index : consistent ? sequential.order : sequential.conflict)
+    operations.push_back(operation_json(history, index));
+  if (consistent) {
+    json["sequential_order"] = std::move(operations);
+  } else {
+    json["linearizable"] = false;  // This follows even if its own search was inconclusive.
+    json["sequential_conflict"] = Json{{"operations", std::move(operations)}, {"minimal", sequential.conflict_is_minimal}};
+  }
+}
+
 }  // namespace
 
 void print_history_text(const HistoryReport& report) {
@@ -49,7 +68,30 @@ void print_history_text(const HistoryReport& report) {
   for (const std::string& hint : hints) say("  Hint: ", hint);
 }
 
-void print_history_json(const HistoryReport& report) {
+void print_sequential_text(const HistoryReport& report, const SequentialResult& sequential) {
+  const auto& [file, history, result, hints] = report;
+  const bool consistent = sequential.verdict == ConsistencyVerdict::yes;
+  say(file, consistent ? ": " : ": NOT ", "sequentially consistent",
+      !consistent ? ", and so not linearizable"
+      : result.verdict == Linearizable::yes ? " and linearizable"
+      : result.verdict == Linearizable::no ? ", but not linearizable" : "; the linearizability check was inconclusive",
+      " (", histories::model_name(history.model), ", ", quantity(history.operations.size(), "operation"), ", ",
+      quantity(result.keys.size(), "key"), ")");
+  if (consistent) {
+    const size_t printed = std::min(sequential.order.size(), kMaxPrintedOrder);
+    if (printed > 0) say("  One valid order:");
+    for (size_t i = 0; i < printed; ++i) say("    ", i + 1, ". ", operation_text(history, sequential.order[i]));
+    if (printed < sequential.order.size())
+      say("    and ", sequential.order.size() - printed, " more; --json lists the whole order.");
+    return;
+  }
+  if (!sequential.conflict.empty()) say("  No order that respects each process's program order explains these results:");
+  for (const uint32_t index : sequential.conflict) say("    ", operation_text(history, index));
+  if (!sequential.conflict_is_minimal) say("  The search reached its limit while narrowing the violation down.");
+  for (const std::string& hint : hints) say("  Hint: ", hint);
+}
+
+void print_history_json(const HistoryReport& report, const SequentialResult* sequential) {
   const auto& [file, history, result, hints] = report;
   Json json{{"file", file}, {"model", histories::model_name(history.model)}, {"linearizable", nullptr}};
   if (result.verdict != Linearizable::undecided) json["linearizable"] = result.verdict == Linearizable::yes;
@@ -63,6 +105,7 @@ void print_history_json(const HistoryReport& report) {
     for (const uint32_t index : result.cannot_be_ordered)
       json["cannot_be_ordered"].push_back(operation_json(history, index));
   }
+  if (sequential != nullptr) add_sequential_json(history, *sequential, json);
   if (!hints.empty()) json["hints"] = hints;
   say(json.dump(-1, ' ', false, Json::error_handler_t::replace));
 }

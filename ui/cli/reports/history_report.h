@@ -6,6 +6,7 @@
 
 #include "history/linearizability.h"
 #include "history/readers/recorded_history.h"
+#include "history/sequential_consistency.h"
 
 namespace paxoscope::command {
 
@@ -18,7 +19,9 @@ struct HistoryReport {
 
 /// Prints the verdict, which must not be `undecided`, and for a violation the operations involved.
 void print_history_text(const HistoryReport& report);
-/// Prints one JSON object on one line.
-void print_history_json(const HistoryReport& report);
+/// Prints the verdict on sequential consistency, which must not be `undecided`, with its order or conflict.
+void print_sequential_text(const HistoryReport& report, const SequentialResult& sequential);
+/// Prints one JSON object on one line. `sequential` is null unless that check was asked for.
+void print_history_json(const HistoryReport& report, const SequentialResult* sequential = nullptr);
 
 }  // namespace paxoscope::command

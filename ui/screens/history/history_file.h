@@ -16,6 +16,7 @@ inline constexpr uint64_t kMaxOpenedHistoryBytes = uint64_t{256} << 20;
 struct HistorySettings {
   histories::ReadOptions reading = {};
   uint64_t effort = 1;  ///< Multiplies the number of search steps.
+  histories::Consistency consistency = histories::Consistency::linearizable;
 };
 
 struct HistoryFile {

@@ -54,7 +54,7 @@ bool was_overwritten(const histories::RecordedHistory& history, const HistoryOpe
 }  // namespace
 
 std::string history_finding(const histories::CheckedHistory& checked) {
-  if (checked.result.verdict != Linearizable::no) return "";
+  if (checked.sequential || checked.result.verdict != Linearizable::no) return "";
   const histories::RecordedHistory& history = checked.history;
   const uint32_t index = checked.result.failing_operation;
   const HistoryOperation& failing = history.operations[index];

@@ -80,16 +80,15 @@ float draw_finding(ImVec2 corner, float width, std::string_view words) {
 
 HistoryPage::HistoryPage(std::unique_ptr<HistoryFile> file)
     : file_(std::move(file)), finding_(history_finding(file_->checked)) {
-  if (file_->checked.result.verdict == Linearizable::no)
+  if (!file_->checked.conflict.operations.empty())
     jump_to_conflict();
   else
     show_key(std::nullopt);
 }
 
 void HistoryPage::jump_to_conflict() {
-  const uint32_t failing = file_->checked.result.failing_operation;
-  show_key(file_->checked.history.operations[failing].key);
-  view_->reveal(failing);
+  show_key(file_->checked.conflict_key());
+  view_->reveal(file_->checked.failing_operation());
 }
 
 std::optional<HistorySettings> HistoryPage::draw(Context& context, const Rect& area,
@@ -119,7 +118,7 @@ std::optional<HistorySettings> HistoryPage::draw(Context& context, const Rect& a
 
 float HistoryPage::draw_verdict(Context& context, const Rect& free) const {
   const histories::CheckedHistory& checked = file_->checked;
-  const Linearizable verdict = checked.result.verdict;
+  const ConsistencyVerdict verdict = checked.holds();
   const float middle = free.min.y + px(16);
   float x = free.min.x;
   if (verdict != Linearizable::undecided) {
@@ -155,7 +154,7 @@ void HistoryPage::draw_view_controls(ButtonFlow& flow) {
   if (flow.add("zoom out", "Zoom out", "", icon::minus)) view_->zoom(1 / kZoomStep);
   if (flow.add("zoom in", "Zoom in", "", icon::plus)) view_->zoom(kZoomStep);
   if (flow.add("fit history", "Show the whole history", phone() ? "" : "Fit", icon::expand)) view_->fit();
-  if (file_->checked.result.verdict == Linearizable::no &&
+  if (!file_->checked.conflict.operations.empty() &&
       flow.add("conflict", "Jump to the conflict", phone() ? "Conflict" : "Jump to the conflict", icon::flag))
     jump_to_conflict();
 }
@@ -184,7 +183,7 @@ void HistoryPage::draw_key_controls(ButtonFlow& flow) {
   if (flow.add("next key", "Next key", "", icon::angle_right))
     show_key(keys[shown ? (at + 1) % keys.size() : at].key);
   const std::string word = concat("Key ", checked.key_name(key), " (", at + 1, " of ", keys.size(),
-                                  keys[at].verdict == Linearizable::undecided ? ", inconclusive)" : ")");
+                                  !checked.sequential && keys[at].verdict == Linearizable::undecided ? ", inconclusive)" : ")");
   if (flow.add("one key", word, word, nullptr, shown.has_value())) show_keeping_selection(key);
 }
 
@@ -192,6 +191,10 @@ std::optional<HistorySettings> HistoryPage::draw_check_controls(ButtonFlow& flow
   const histories::CheckedHistory& checked = file_->checked;
   std::optional<HistorySettings> changed;
   const auto change = [&]() -> HistorySettings& { return changed.emplace(file_->settings); };
+  const bool sequential = checked.sequential.has_value();
+  const char* other = sequential ? "Check linearizability" : "Check sequential consistency";
+  if (flow.add("consistency model", other, other))
+    change().consistency = sequential ? histories::Consistency::linearizable : histories::Consistency::sequential;
   if (file_->can_search_longer() && flow.add("Search 10 times longer", icon::hourglass))
     change().effort *= 10;
   const histories::ReadOptions& reading = file_->settings.reading;
@@ -244,7 +247,7 @@ float HistoryPage::draw_footer(Context& context, const Rect& free) const {
                                    bar_legend("outcome unknown", OperationEnd::unknown, false)};
   if (!file_->checked.conflict.operations.empty())
     items.push_back(bar_legend("cannot be ordered", OperationEnd::ok, true));
-  items.push_back({"linearization point", 0.5f,
+  if (!file_->checked.sequential) items.push_back({"linearization point", 0.5f,
                    [](const Context&, const Rect& rect) { draw_linearization_point(rect.middle()); }});
   if (!file_->checked.history.nemesis.empty())
     items.push_back({"nemesis active", 2, [](const Context&, const Rect& rect) {

@@ -41,7 +41,7 @@ HelpWords HistoryScreen::help(const Frame& /*frame*/) const {
           "Reading a history",
           "Each bar is an operation, from its invocation to its completion. The history is linearizable if "
           "every operation can take "
-          "effect at one point within its bar. Drag to pan, and use the wheel or two fingers to zoom."};
+          "effect at one point within its bar. It is sequentially consistent if some order explains the results and keeps each process's own order. Drag to pan, and use the wheel or two fingers to zoom."};
 }
 
 }  // namespace paxoscope::ui

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "scenarios/grading/submission.h"
 #include "ui/kit/view.h"
@@ -9,11 +10,12 @@
 namespace paxoscope::ui {
 
 /// Describes the exam and edits the student's `name`. Returns true when the student starts the exam, which
-/// requires a name.
+/// requires a name, and a student `number` if the exam asks for one.
 bool draw_name_form(Context& context, const Rect& area, const grading::Assignment& assignment,
-                    std::string& name);
+                    std::string& name, std::string& number);
 
 /// Shows the score and the result code to hand in. In an LMS package, the LMS gets the score instead.
-void draw_receipt(Context& context, const Rect& area, const grading::Submission& submission, size_t correct);
+/// `missed_kinds` has the kind of each question without a correct answer; a student who fails gets its lesson.
+void draw_receipt(Context& context, const Rect& area, const grading::Submission& submission, const std::vector<uint32_t>& missed_kinds);
 
 }  // namespace paxoscope::ui

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "scenarios/exam/consistency_models.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/history/history_view.h"
@@ -30,9 +31,12 @@ void draw_exam_history(Context& context, const Rect& area, const LessonLook& loo
   const Frame frame = frame_of(context, look);
   Context of_look = context.with(frame);
   const float lane = std::min(126.0f, area.height() / scale() / static_cast<float>(std::max<size_t>(look.seen.servers.size(), 1)) - 8);
-  HistoryView view(of_look, {lane, std::min(40.0f, lane * 0.42f), phone ? 13.0f : 17.0f, true, !sheet.open});
+  // Local reads take no time, so the last one needs room after its invocation.
+  const bool models = sheet.question.kind == exam::kConsistencyModelsKind;
+  const float right = area.max.x - px(models ? 56 : 0);
+  HistoryView view(of_look, {lane, std::min(40.0f, lane * 0.42f), phone ? 13.0f : 17.0f, true, !sheet.open && !models, models});
   const float left = area.min.x + px(phone ? 44 : 72), top = area.min.y + std::max(0.0f, (area.height() - view.height()) / 2);
-  const auto x_of = [&](TimeUs, uint64_t event) { return left + (area.max.x - left) * static_cast<float>(exam::place_permille(event, whole)) / 1000; };
+  const auto x_of = [&](TimeUs, uint64_t event) { return left + (right - left) * static_cast<float>(exam::place_permille(event, whole)) / 1000; };
   const HistoryAxis axis{area.min.x, left, area.max.x, x_of};
   view.draw(axis, top, nullptr);
   std::vector<Rect> bars;

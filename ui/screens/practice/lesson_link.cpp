@@ -12,14 +12,19 @@
 
 namespace paxoscope::ui {
 
-float draw_lesson_link(Context& context, ImVec2 top_left, float width, const exam::Kind& kind) {
+const BuiltinScenario* lesson_for_kind(const exam::Kind& kind) {
   size_t count = 0;
   const BuiltinScenario* first = builtin_scenarios(&count);
   const std::span scenarios(first, count);
   const auto lesson = std::find_if(scenarios.begin(), scenarios.end(), [&](const BuiltinScenario& one) {
     return std::string_view(one.id) == kind.lesson;
   });
-  if (lesson == scenarios.end() || in_lms_package()) return 0;
+  return lesson == scenarios.end() ? nullptr : &*lesson;
+}
+
+float draw_lesson_link(Context& context, ImVec2 top_left, float width, const exam::Kind& kind) {
+  const BuiltinScenario* lesson = lesson_for_kind(kind);
+  if (lesson == nullptr || in_lms_package()) return 0;
 
   const std::string label = concat("Lesson: ", lesson->title);
   const auto width_for = [](const std::string& word) {

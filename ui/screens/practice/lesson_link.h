@@ -1,10 +1,14 @@
 // The link from a wrong answer to the lesson that teaches the right one.
 #pragma once
 
+#include "scenarios/builtin.h"
 #include "scenarios/exam/exam.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {
+
+/// Returns the lesson for questions of `kind`, or null if there is none.
+const BuiltinScenario* lesson_for_kind(const exam::Kind& kind);
 
 /// Draws a button that opens the lesson for questions of `kind`, just below `top_left` and within `width`.
 /// It is centred, except on a phone. Returns the height that it takes, which is 0 inside an LMS package,

@@ -10,12 +10,12 @@ namespace paxoscope::ui {
 void PracticeHost::start(const grading::Assignment& assignment) {
   reset_views();
   graded_ = !assignment.plan.practice;
-  exam_.start(assignment.plan, assignment.pass_mark);
+  exam_.start(assignment);
   report_to_platform();  // At once, so that no question of the previous exam arrives afterwards.
 }
 
 void PracticeHost::report_to_platform() {
-  std::string id = exam_.started() ? exam::plan_id(exam_.plan()) : std::string();
+  std::string id = exam_.started() && !exam_.awaits_student() ? exam::plan_id(exam_.plan()) : std::string();
   if (id == reported_id_) return;
   reported_id_ = std::move(id);
   if (shell_.platform.exam_changed) shell_.platform.exam_changed(reported_id_);

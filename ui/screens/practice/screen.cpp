@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "base/text.h"
+#include "scenarios/exam/consistency_models.h"
 #include "scenarios/exam/result_code.h"
 #include "ui/kit/draw.h"
 #include "ui/screens/practice/assignment_forms.h"
@@ -21,6 +22,8 @@ constexpr double kPlayedPerSecondUs = 12'500, kLeastSeconds = 1, kMostSeconds = 
 constexpr uint32_t kElections = 1, kReads = 3, kHistories = 6, kLogs = 7, kNewViews = 16;
 /// Precedes a result code in the memo of a named student who has not finished.
 constexpr std::string_view kUnfinishedMemo = "open:";
+/// Precedes the student's ID in the memo with which an LMS starts a new attempt (public/scorm.js).
+constexpr std::string_view kStudentMemo = "student:";
 
 bool is_about_sets(const exam::Question& question) { return question.kind >= 9 && question.kind <= 11; }
 /// The questions about PBFT state the certificates in their text, so they need no table of logs while they are open.
@@ -44,19 +47,34 @@ size_t ExamScreen::right_answers() const {
   return static_cast<size_t>(std::count_if(all_.begin(), all_.end(), [](const Given& one) { return one.answered && one.right(); }));
 }
 
-bool ExamScreen::withholds_answers() const { return (in_lms_package() || pass_mark_) && !plan_.practice; }
+bool ExamScreen::withholds_answers() const { return (in_lms_package() || assignment_.pass_mark) && !plan_.practice; }
 
 // --- from question to question
 
-void ExamScreen::start(const exam::Plan& plan, std::optional<uint32_t> pass_mark) {
-  plan_ = plan;
-  pass_mark_ = pass_mark;
+void ExamScreen::start(const grading::Assignment& assignment) {
+  assignment_ = assignment;
+  plan_ = assignment.plan;
   student_.clear();
-  asks_name_ = pass_mark && !in_lms_package();  // An LMS knows its students.
+  student_number_.clear();
+  asks_name_ = assignment.pass_mark && !in_lms_package();  // An LMS knows its students.
   ended_early_ = false;
   stop();
   away_ = false;
   ask_next();
+}
+
+void ExamScreen::use_student_plan() {
+  if (asks_name_ || !awaits_student()) return;
+  plan_ = grading::student_plan(submission());
+  stop();
+  ask_next();
+}
+
+std::vector<uint32_t> ExamScreen::missed_kinds() const {
+  std::vector<uint32_t> kinds;
+  for (size_t i = 0; i < plan_.count; ++i)
+    if (i >= all_.size() || !all_[i].answered || !all_[i].right()) kinds.push_back(plan_.kinds[i % plan_.kinds.size()]);
+  return kinds;
 }
 
 std::string ExamScreen::name() const {
@@ -139,7 +157,8 @@ void ExamScreen::end_early() {
 }
 
 grading::Submission ExamScreen::submission() const {
-  grading::Submission result{{plan_, pass_mark_}, grading::clean_name(student_), {}};
+  if (asks_name_) return {assignment_, "", {}};  // A reload must not start the exam under a half-typed name.
+  grading::Submission result{assignment_, grading::clean_name(student_), {}, grading::clean_name(student_number_)};
   for (const Given& one : all_) {
     if (!one.answered) break;
     uint32_t& answer = result.answers.emplace_back();
@@ -150,7 +169,7 @@ grading::Submission ExamScreen::submission() const {
 
 std::string ExamScreen::memo() const {
   // Format 1 has no place for a name, a pass mark or an early end.
-  if (pass_mark_ || ended_early_) return concat(ended() ? "" : kUnfinishedMemo, grading::submission_code(submission()));
+  if (assignment_.pass_mark || ended_early_) return concat(ended() ? "" : kUnfinishedMemo, grading::submission_code(submission()));
   exam::Ticks ticks;
   for (const Given& one : all_)
     if (one.answered) ticks.push_back(one.ticked);
@@ -158,27 +177,33 @@ std::string ExamScreen::memo() const {
 }
 
 void ExamScreen::recall(std::string_view memo) {
+  if (memo.starts_with(kStudentMemo) && awaits_student()) {
+    student_number_ = memo.substr(kStudentMemo.size());
+    return use_student_plan();
+  }
   const bool unfinished = memo.starts_with(kUnfinishedMemo);
   auto saved = grading::read_submission(memo.substr(unfinished ? kUnfinishedMemo.size() : 0));
   if (const auto answers = exam::read_result_code(memo)) saved = grading::Submission{{answers->plan}, "", answers->ticked};
-  if (!saved || saved->assignment != grading::Assignment{plan_, pass_mark_}) return;
+  if (!saved || saved->assignment != assignment_) return;
   student_ = saved->name;
   asks_name_ = asks_name_ && student_.empty();
+  student_number_ = saved->number;
+  use_student_plan();
   for (const uint32_t ticked : saved->answers) {
     for (size_t i = 0; i < now().ticked.size(); ++i) now().ticked[i] = (ticked >> i & 1) != 0;
     now().answered = true;
     ask_next_or_end();
   }
-  if (memo.starts_with(grading::kCodeMark) && !ended()) end_early();
+  if ((memo.starts_with(grading::kCodeMark) || memo.starts_with(grading::kNumberedCodeMark)) && !ended()) end_early();
 }
 
 void ExamScreen::go_on() {
   if (place_ == Place::asked) return answer();
   if (place_ == Place::result) {
-    if (pass_mark_) return;
+    if (assignment_.pass_mark) return;
     exam::Plan more = plan_;
     for (const Given& one : all_) more.seed = std::max(more.seed, one.question.seed + 1);
-    return start(more);
+    return start({more});
   }
   if (!played_) {
     // What shows that a wrong answer is wrong, if there is one.
@@ -258,7 +283,7 @@ ExamScreen::Wish ExamScreen::draw(Context& context, const Rect& view, TopBarView
   const LessonForm form = form_of(view.width() / scale(), view.height() / scale(), false);
   const bool phone = form == LessonForm::phone;
   const Rect top{view.min, {view.max.x, view.min.y + px(phone ? 56 : 48)}};
-  if (asks_name_ || (pass_mark_ && place_ == Place::result)) return draw_assignment_form(context, view, top, bar);
+  if (asks_name_ || (assignment_.pass_mark && place_ == Place::result)) return draw_assignment_form(context, view, top, bar);
   const Rect foot_area{{view.min.x, view.max.y - px(phone ? 84 : 72)}, view.max};
   std::vector<ExamMark> marks(plan_.count, ExamMark::to_come);
   for (size_t i = 0; i < all_.size(); ++i) {
@@ -282,9 +307,10 @@ ExamScreen::Wish ExamScreen::draw(Context& context, const Rect& view, TopBarView
 ExamScreen::Wish ExamScreen::draw_assignment_form(Context& context, const Rect& view, const Rect& top, TopBarView& bar) {
   const Rect area{{view.min.x, top.max.y}, view.max};
   if (!asks_name_) {
-    draw_receipt(context, area, submission(), right_answers());
-  } else if (draw_name_form(context, area, {plan_, pass_mark_}, student_)) {
+    draw_receipt(context, area, submission(), missed_kinds());
+  } else if (draw_name_form(context, area, assignment_, student_, student_number_)) {
     asks_name_ = false;
+    use_student_plan();
     context.animating = true;
     say_question();
   }
@@ -293,7 +319,7 @@ ExamScreen::Wish ExamScreen::draw_assignment_form(Context& context, const Rect& 
 
 ExamScreen::Wish ExamScreen::draw_end_menu(Context& context, const Rect& view, TopBarView& bar) {
   std::vector<MenuEntry> entries = {{.label = "End now and show my score"}, {.label = "Continue the exam"}};
-  if (!pass_mark_) entries.push_back({.label = "Leave without a score"});
+  if (!assignment_.pass_mark) entries.push_back({.label = "Leave without a score"});
   const ImVec2 corner{view.max.x - px(420), navigation_area(view).max.y};
   const int chosen = popup_menu(context, "end exam", corner, view, "Unanswered questions count as wrong", entries);
   if (chosen != kMenuOpen) bar.menu = TopMenu::none;
@@ -335,7 +361,7 @@ void ExamScreen::draw_question(Context& context, const Rect& view, LessonForm fo
   const float y = draw_head(context, head_of(form, view, true), wide ? LessonForm::wide : form);
 
   // Left what happens, right what servers hold and what can be answered; on a narrow screen below each other.
-  const bool about_sets = is_about_sets(question), history = question.kind == kHistories, rows = question.several;
+  const bool about_sets = is_about_sets(question), history = question.kind == kHistories || question.kind == exam::kConsistencyModelsKind, rows = question.several;
   if (is_about_certificates(question) && !open && question.kind != kNewViews) look.entry.index = 1;
   const bool stated = is_about_certificates(question) && (open || question.kind != kNewViews);
   const bool table = !history && !about_sets && !stated, legend = wide || (table && open);
@@ -482,13 +508,13 @@ ExamScreen::Wish ExamScreen::draw_bar(Context& context, const Rect& area, TopBar
     if (button(context, "theme", place(px(32)), ButtonStyle::outline, next_theme_label(ink.name), "", next_theme_icon(ink.name)))
       ask(context, cmd::ToggleTheme{});
     if (plan_.practice && search_button(context, place(px(32)), ButtonStyle::outline)) ask(context, cmd::OpenSearch{});
-    if (!in_lms_package() && !pass_mark_ && button(context, "share", place(px(88)), ButtonStyle::outline, "Share", "Share", icon::share, true, view.menu == TopMenu::share))
+    if (!in_lms_package() && !assignment_.pass_mark && button(context, "share", place(px(88)), ButtonStyle::outline, "Share", "Share", icon::share, true, view.menu == TopMenu::share))
       view.toggle(TopMenu::share);
   }
   const BigButton lab{"exam lab", small ? "Lab" : "Open the lab", icon::flask, 13, false, true, {}, "Open the lab"};
   if (place_ == Place::explained && big_button(context, place(width_of(lab, 14)), lab)) wish = Wish::lab;
   const bool running = !plan_.practice && !asks_name_ && !ended();
-  const BigButton end{"exam end", pass_mark_ && !running ? "Close" : small ? "End" : plan_.practice ? "End practice" : "End exam", nullptr, 13};
+  const BigButton end{"exam end", assignment_.pass_mark && !running ? "Close" : small ? "End" : plan_.practice ? "End practice" : "End exam", nullptr, 13};
   if (big_button(context, place(width_of(end, 16)), end)) {
     if (running) view.toggle(TopMenu::more);
     else wish = Wish::end;

@@ -15,8 +15,10 @@ namespace paxoscope::ui {
 
 class ExamScreen {
  public:
-  /// With a `pass_mark`, the exam asks for the student's name first and withholds its answers.
-  void start(const exam::Plan& plan, std::optional<uint32_t> pass_mark = {});
+  /// With a pass mark, the exam asks for the student's name first and withholds its answers.
+  void start(const grading::Assignment& assignment);
+  /// Returns whether plan() is provisional, because the questions depend on a student who is not known yet.
+  bool awaits_student() const { return assignment_.individual && plan_ == assignment_.plan; }
   void stop() { all_.clear(), ahead_.clear(); }
   /// The question at this position, drawn ahead elsewhere. Without it the screen draws it when it is asked, which may take a second.
   void take_question(size_t at, exam::Question question);
@@ -27,7 +29,7 @@ class ExamScreen {
   void leave() { away_ = true; }
   void come_back() { away_ = false; }
   /// As addresses name it.
-  std::string id() const { return grading::assignment_id({plan_, pass_mark_}); }
+  std::string id() const { return grading::assignment_id(assignment_); }
   const exam::Plan& plan() const { return plan_; }
   /// "Exam: Elections"
   std::string name() const;
@@ -37,6 +39,7 @@ class ExamScreen {
   /// What was answered so far, as a result's code.
   std::string memo() const;
   /// Goes on behind these answers, in an exam that was just started. A code of another exam changes nothing.
+  /// An LMS starts a new attempt with the memo "student:" followed by the student's ID.
   void recall(std::string_view memo);
 
   /// Before anything is drawn. Returns whether something moves.
@@ -74,6 +77,10 @@ class ExamScreen {
   /// Whether the correct answers stay secret even after the last question.
   bool withholds_answers() const;
   grading::Submission submission() const;
+  /// Switches to the questions of the student who has just been identified.
+  void use_student_plan();
+  /// Returns the kind of each question that was answered wrongly or not at all.
+  std::vector<uint32_t> missed_kinds() const;
   void end_early();
   Wish draw_end_menu(Context& context, const Rect& view, TopBarView& bar);
   Wish draw_assignment_form(Context& context, const Rect& view, const Rect& top, TopBarView& bar);
@@ -100,9 +107,9 @@ class ExamScreen {
   void draw_proofs(Context& context, const Rect& row);
   Wish draw_bar(Context& context, const Rect& bar, TopBarView& view);
 
-  exam::Plan plan_;
-  std::optional<uint32_t> pass_mark_;
-  std::string student_;
+  grading::Assignment assignment_;
+  exam::Plan plan_;  ///< This student's questions.
+  std::string student_, student_number_;
   bool asks_name_ = false, ended_early_ = false;
   std::vector<Given> all_;
   std::map<size_t, exam::Question> ahead_;  ///< by position

@@ -83,6 +83,11 @@ void ExamSetup::draw_choices(Form& form) {
   for (const uint32_t mark : kPassMarks)
     if (form.choice("Pass mark", concat(mark, "%"), assignment_.pass_mark == mark))
       assignment_.pass_mark = mark;
+  form.heading("Students");
+  if (form.choice("Students", "Give each their own questions", assignment_.individual))
+    assignment_.individual = !assignment_.individual;
+  if (form.choice("Students", "Ask for a student number", assignment_.asks_number))
+    assignment_.asks_number = !assignment_.asks_number;
 }
 
 void ExamSetup::draw_exports(Context& context, Form& form) {
@@ -109,8 +114,9 @@ void ExamSetup::draw_exports(Context& context, Form& form) {
   }
   if (form.action("Generate new questions")) plan.seed = next_exam_seed(plan.seed, context.frame.now_s);
   form.paragraph(
-      "The link and the package give every student the same questions. The printed sheets have different "
-      "questions on these topics, and come with answer keys.",
+      concat(assignment_.individual ? concat("Each student's questions are generated from their ", assignment_.asks_number ? "student number" : "name",
+      ", or from their ID in an LMS. The preview shows a sample.") : "The link and the package give every student the same questions.",
+      " The printed sheets have different questions on these topics, and come with answer keys."),
       ink.text2);
 }
 

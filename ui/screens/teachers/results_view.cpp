@@ -105,6 +105,8 @@ void ResultsView::draw(Context& context, Form& form) {
   form.heading("Students");
   if (!gradebook_.ready()) {
     form.paragraph("Marking the answers…");
+    if (gradebook_.assignment().individual)
+      form.paragraph(concat("Marked ", gradebook_.marked(), " of ", quantity(gradebook_.students().size(), "student"), "."), ink.text2);
     context.animating = true;
     return;
   }
@@ -164,10 +166,10 @@ void ResultsView::draw_students(Context& context, Form& form) const {
   const Rect header = form.row(px(28));
   const ResultColumns columns = result_columns(header, questions);
   draw_result_header(header, columns, questions, assignment.pass_mark.has_value());
-  std::map<std::string_view, size_t> results_by_name;
+  std::map<std::string_view, size_t> results_by_student;
   size_t number = 0;
   for (const grading::Submission& student : gradebook_.students()) {
-    const size_t repeat = ++results_by_name[student.name];
+    const size_t repeat = ++results_by_student[student.number.empty() ? student.name : student.number];
     const std::string name = student.name.empty() ? concat("No name (", repeat, ")")
                              : repeat > 1         ? concat(student.name, " (result ", repeat, ")")
                                                   : student.name;
@@ -175,12 +177,14 @@ void ResultsView::draw_students(Context& context, Form& form) const {
     const std::string score = concat(correct, " of ", questions);
     const std::string share = concat(grading::percent(correct, questions), "%");
     const std::string_view outcome = grading::outcome_label(assignment, correct);
-    const Rect row = form.row(px(32));
+    const Rect row = form.row(px(assignment.asks_number ? 44 : 32));
     context.semantics.add(concat("student ", ++number), SemanticRole::text, name,
-                          concat(score, " correct, ", share, outcome.empty() ? "" : ", ", outcome), row);
+                          concat(student.number.empty() ? "" : concat("student number ", student.number, ", "), score, " correct, ", share, outcome.empty() ? "" : ", ", outcome), row);
     if (!form.visible(row)) continue;
     const float y = row.middle().y;
-    elided_text({columns.name, y}, Font::regular, 14, ink.text, name, columns.name_width);
+    elided_text({columns.name, y - px(assignment.asks_number ? 8 : 0)}, Font::regular, 14, ink.text, name, columns.name_width);
+    if (assignment.asks_number)
+      elided_text({columns.name, y + px(10)}, Font::regular, 12, ink.text2, student.number, columns.name_width);
     for (size_t i = 0; columns.mark_pitch > 0 && i < questions; ++i)
       draw_result_mark(mark_centre(columns, i, y), gradebook_.mark(student, i));
     text(canvas(), {columns.score, y}, Align::right, Font::regular, 13, ink.text, score);
@@ -194,7 +198,10 @@ void ResultsView::draw_students(Context& context, Form& form) const {
 
 void ResultsView::draw_questions(Context& context, Form& form) const {
   const size_t students = gradebook_.students().size();
+  const bool individual = gradebook_.assignment().individual;
   form.heading("Questions");
+  if (individual)
+    form.paragraph("Each student had their own questions. Questions with the same number are of the same kind and level.", ink.text2);
   for (size_t i = 0; i < gradebook_.questions().size(); ++i) {
     const exam::Question& question = gradebook_.questions()[i];
     const grading::QuestionStatistics statistics = gradebook_.statistics(i);
@@ -214,7 +221,8 @@ void ResultsView::draw_questions(Context& context, Form& form) const {
       canvas().AddRectFilled(bar.min, {end, bar.max.y}, ink.ok, px(2));
     }
     context.semantics.add(name, SemanticRole::text, name, counts, row);
-    std::string detail = concat(exam::find_kind(question.kind)->name, ": ", spoken(question.text));
+    const exam::Kind& kind = *exam::find_kind(question.kind);
+    std::string detail = concat(kind.name, ": ", individual ? kind.asks : spoken(question.text));
     if (statistics.common_mistake_count > 0) {
       detail += concat(" Most common wrong answer: ", spoken(statistics.common_mistake), " (",
                        quantity(statistics.common_mistake_count, "student"), ").");

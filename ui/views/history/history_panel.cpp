@@ -7,6 +7,7 @@
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/history/history_view.h"
+#include "ui/views/history/sequential_check.h"
 #include "ui/views/legend/legend.h"
 #include "ui/views/logs/proposals.h"
 #include "ui/views/timeline/timeline_parts.h"
@@ -80,6 +81,12 @@ std::string problem_of(const std::vector<OperationView>& operations) {
                  names, ".");
 }
 
+/// Returns what to say about the chosen consistency model, which may be nothing.
+std::string history_verdict_text(Context& context) {
+  const SequentialVerdict* sequential = sequential_verdict(context);
+  return sequential != nullptr ? sequential->text : problem_of(context.frame.observation.operations);
+}
+
 LegendItem bar_item(OperationEnd end, const char* meaning) {
   const bool open = end == OperationEnd::open;
   return {meaning, open ? 2.6f : 2.0f, [end, open](const Context&, const Rect& rect) {
@@ -91,27 +98,32 @@ LegendItem bar_item(OperationEnd end, const char* meaning) {
 void draw_history_legend(Context& context, const Rect& row) {
   std::vector<LegendItem> items = {
       bar_item(OperationEnd::ok, "completed"), bar_item(OperationEnd::open, "pending"), bar_item(OperationEnd::unknown, "unknown"),
-      bar_item(OperationEnd::failed, "failed"),
-      {"linearization point", 0.5f, [](const Context&, const Rect& rect) { draw_linearization_point(rect.middle()); }}};
-  if (!context.frame.observation.zones.empty())
+      bar_item(OperationEnd::failed, "failed")};
+  const bool sequential = sequential_verdict(context) != nullptr;
+  if (!sequential) items.push_back({"linearization point", 0.5f, [](const Context&, const Rect& rect) { draw_linearization_point(rect.middle()); }});
+  if (!sequential && !context.frame.observation.zones.empty())
     items.push_back({"value held throughout", 2, [](const Context&, const Rect& rect) {
                        rounded_rect(canvas(), rect, px(4), mix(ink.bg0, ink.accent, 0.25f), ink.accent, px(1));
                      }});
   draw_legend_row(context, row, std::move(items), 12, Align::left);
   context.semantics.add("history legend", SemanticRole::text, "Legend",
-                        "Each bar is an operation, from invocation to response. It fades out while the operation is pending, is "
-                        "dashed if the outcome is unknown, and has a cross if it failed. A dot marks a possible "
-                        "linearization point. Operations hatched in red violate linearizability.", row);
+                        concat("Each bar is an operation, from invocation to response. It fades out while the operation is pending, is "
+                        "dashed if the outcome is unknown, and has a cross if it failed. ",
+                        sequential ? "Numbers give one valid order. Operations hatched in red violate sequential consistency."
+                                   : "A dot marks a possible linearization point. Operations hatched in red violate linearizability."), row);
 }
 
 void draw_problem(Context& context, const Rect& row, const std::string& problem) {
-  rounded_rect(canvas(), row, px(6), mix(ink.bg0, ink.danger, 0.1f), with_alpha(ink.danger, 0.6f), px(1));
-  quorum_mark(canvas(), {row.min.x + px(16), row.min.y + px(14)}, 7, false);
+  const SequentialVerdict* sequential = sequential_verdict(context);
+  const ConsistencyVerdict verdict = sequential != nullptr ? sequential->verdict : ConsistencyVerdict::no;
+  const ImU32 colour = verdict == ConsistencyVerdict::no ? ink.danger : verdict == ConsistencyVerdict::yes ? ink.ok : ink.text2;
+  rounded_rect(canvas(), row, px(6), mix(ink.bg0, colour, 0.1f), with_alpha(colour, 0.6f), px(1));
+  if (verdict != ConsistencyVerdict::undecided) quorum_mark(canvas(), {row.min.x + px(16), row.min.y + px(14)}, 7, verdict == ConsistencyVerdict::yes);
   canvas().PushClipRect(row.min, row.max, true);
   paragraph(&canvas(), {row.min.x + px(32), row.min.y + px(4)}, row.width() - px(40), 12, 18, ink.body, problem);
   canvas().PopClipRect();
   if (hovered(row)) tooltip(problem);
-  context.semantics.add("history problem", SemanticRole::text, "Not linearizable", problem, row);
+  context.semantics.add("history problem", SemanticRole::text, sequential != nullptr ? "Sequential consistency" : "Not linearizable", problem, row);
 }
 
 void draw_no_operations(Context& context, const Rect& area) {
@@ -122,8 +134,9 @@ void draw_no_operations(Context& context, const Rect& area) {
 
 /// Draws the operations' bars and, unless it is empty, `problem` under them.
 void draw_history_lanes(Context& context, const Rect& area, const std::string& problem) {
-  HistoryView view(context, {});
-  const float zones = ZonesView::height(context.frame.observation.zones), height = zones + view.height();
+  const SequentialVerdict* sequential = sequential_verdict(context);
+  HistoryView view(context, {.sequential = sequential});
+  const float zones = sequential != nullptr ? 0 : ZonesView::height(context.frame.observation.zones), height = zones + view.height();
   const float said = problem.empty() ? 0 : std::min(paragraph(nullptr, {}, area.width() - px(72), 12, 18, 0, problem), px(54));
   const float sentence = problem.empty() ? 0 : said + px(12);
   // A low view needs its height for the lanes.
@@ -136,7 +149,7 @@ void draw_history_lanes(Context& context, const Rect& area, const std::string& p
 
   Scroll& scroll = history_scroll(context);
   scroll.begin(context, {{times.area.min.x, times.top}, {times.area.max.x, times.bottom}}, height);
-  ZonesView(context, times, scroll.top() + px(kGap)).draw();
+  if (sequential == nullptr) ZonesView(context, times, scroll.top() + px(kGap)).draw();
   const HistoryAxis axis{times.area.min.x, times.left, times.right, [&](TimeUs time_us, uint64_t) { return times.x_of(time_us); }};
   const bool any = view.draw(axis, scroll.top() + zones, &scroll);
   scroll.end(height);
@@ -156,16 +169,16 @@ void draw_history_lanes(Context& context, const Rect& area, const std::string& p
   if (clicked(ground)) ask_time(context, std::max<TimeUs>(times.time_at(ImGui::GetIO().MousePos.x), 0));
 }
 
-void draw_operation_row(Context& context, const Rect& row, const OperationView& operation) {
+void draw_operation_row(Context& context, const Rect& row, const OperationView& operation, bool violates, uint32_t position) {
   constexpr const char* kEnds[] = {"pending", "completed", "failed", "unknown"};
   const char* end = kEnds[static_cast<size_t>(operation.end)];
-  const std::string label = operation_label(operation);
+  const std::string label = (position == 0 ? "" : concat(position, ": ")) + operation_label(operation);
   const bool lit = offer_proposal(context, "listed " + operation.id, row, "Operation " + operation.id, concat(label, ", ", end),
                                   proposal_item(operation.attempt_id, operation.invoked_event), operation.invoked_event, operation.returned_event);
   if (lit) canvas().AddRectFilled(row.min, row.max, mix(ink.bg1, ink.accent, 0.16f), px(4));
   const float middle = row.middle().y, left = row.min.x + px(8), right = row.max.x - px(8);
   elided_text({left, middle}, Font::mono, 12, ink.text2, operation.id, px(68));
-  elided_text({left + px(72), middle}, Font::mono, 13, operation.cannot_be_ordered ? ink.danger : ink.text, label, right - left - px(72 + 152));
+  elided_text({left + px(72), middle}, Font::mono, 13, violates ? ink.danger : ink.text, label, right - left - px(72 + 152));
   text({right - px(144), middle}, Font::regular, 12, operation.end == OperationEnd::failed ? ink.danger : ink.text2, end);
   text(canvas(), {right, middle}, Align::right, Font::mono, 12, ink.text2, time_label(operation.invoked_us));
 }
@@ -174,7 +187,9 @@ void draw_operation_row(Context& context, const Rect& row, const OperationView& 
 
 void draw_history(Context& context, const Rect& area) {
   const std::vector<OperationView>& operations = context.frame.observation.operations;
-  operations.empty() ? draw_no_operations(context, area) : draw_history_lanes(context, area, problem_of(operations));
+  if (operations.empty()) return draw_no_operations(context, area);
+  const float top = area.min.y + draw_consistency_choice(context, area);
+  draw_history_lanes(context, {{area.min.x, top}, area.max}, history_verdict_text(context));
 }
 
 void draw_history_plot(Context& context, const Rect& area) { draw_history_lanes(context, area, ""); }
@@ -188,7 +203,8 @@ void draw_history_summary(Context& context, const Rect& area) {
   text(canvas(), {right, area.min.y + px(22)}, Align::right, Font::regular, 12, ink.text2, count);
   float top = area.min.y + px(40);
   context.semantics.add("operations", SemanticRole::heading, "Operations", count, area.min, {area.max.x, top});
-  if (const std::string problem = problem_of(operations); !problem.empty()) {
+  top += draw_consistency_choice(context, {{area.min.x, top}, area.max});
+  if (const std::string problem = history_verdict_text(context); !problem.empty()) {
     const float height = paragraph(nullptr, {}, right - left - px(40), 12, 18, 0, problem) + px(8);
     draw_problem(context, {{left, top}, {right, top + height}}, problem);
     top += height + px(8);
@@ -199,8 +215,13 @@ void draw_history_summary(Context& context, const Rect& area) {
   scroll.begin(context, list, height);
   const Within within(context, list);
   float y = scroll.top();
-  for (auto operation = operations.rbegin(); operation != operations.rend() && y < list.max.y; ++operation, y += pitch)
-    if (scroll.visible(y, y + pitch)) draw_operation_row(context, {{left - px(8), y}, {right + px(8), y + pitch}}, *operation);
+  const SequentialVerdict* sequential = sequential_verdict(context);
+  for (size_t i = operations.size(); i-- > 0 && y < list.max.y; y += pitch) {
+    if (!scroll.visible(y, y + pitch)) continue;
+    draw_operation_row(context, {{left - px(8), y}, {right + px(8), y + pitch}}, operations[i],
+                       sequential != nullptr ? sequential->conflicting[i] : operations[i].cannot_be_ordered,
+                       sequential != nullptr ? sequential->positions[i] : 0);
+  }
   scroll.end(height);
 }
 

@@ -5,15 +5,16 @@
 #include <cstdlib>
 
 #include "base/text.h"
+#include "scenarios/exam/consistency_models.h"
 #include "scenarios/exam/exam.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/history/sequential_check.h"
 #include "ui/views/logs/proposals.h"
 #include "ui/views/menus/menus.h"
 
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kLaneGap = 6;
 constexpr float kPendingFade = 28;
 constexpr size_t kMaxLaneRows = 6;
 constexpr size_t kMaxOfferedBars = 300;
@@ -123,10 +124,10 @@ HistoryView::HistoryView(Context& context, const HistoryStyle& style) : context_
     rows[row] = std::max(rows[row], operation.returned_us < 0 ? INT64_MAX : end_us);
     slots_.push_back({static_cast<size_t>(lane - lanes_.begin()), row});
   }
-  height_ = px(kLaneGap);
+  height_ = px(kHistoryLaneGap);
   for (Lane& lane : lanes_) {
     lane.top = height_;
-    height_ += px(style.row_pitch) * static_cast<float>(lane.busy_until.size()) + px(kLaneGap);
+    height_ += px(style.row_pitch) * static_cast<float>(lane.busy_until.size()) + px(kHistoryLaneGap);
   }
 }
 
@@ -171,7 +172,7 @@ bool HistoryView::draw(const HistoryAxis& axis, float top, Scroll* scroll) {
       draw_lettered(i, bar, axis);
     } else {
       const auto near_axis = [&](float x) { return std::clamp(x, axis.left - px(16), axis.right + px(16)); };
-      draw_selectable(operations[i], {{near_axis(bar.min.x), bar.min.y}, {near_axis(bar.max.x), bar.max.y}},
+      draw_selectable(i, {{near_axis(bar.min.x), bar.min.y}, {near_axis(bar.max.x), bar.max.y}},
                       axis, scroll);
     }
   }
@@ -211,8 +212,12 @@ void HistoryView::draw_server_head(const Lane& lane, const HistoryAxis& axis, co
   hairline(canvas(), {axis.left, centre.y}, {axis.right, centre.y}, ink.line);
 }
 
-void HistoryView::draw_selectable(const OperationView& operation, const Rect& bar, const HistoryAxis& axis,
+void HistoryView::draw_selectable(size_t number, const Rect& bar, const HistoryAxis& axis,
                                   Scroll* scroll) {
+  const OperationView& operation = context_.frame.observation.operations[number];
+  const SequentialVerdict* sequential = style_.sequential;
+  const bool violates = sequential != nullptr ? sequential->conflicting[number] : operation.cannot_be_ordered;
+  const uint32_t position = sequential != nullptr ? sequential->positions[number] : 0;
   const Item self = proposal_item(operation.attempt_id, operation.invoked_event);
   const float middle = std::round(bar.middle().y);
   if (operation.end == OperationEnd::unknown) {
@@ -221,13 +226,13 @@ void HistoryView::draw_selectable(const OperationView& operation, const Rect& ba
     if (now > bar.max.x)
       dashed_line(canvas(), {bar.max.x, middle}, {now, middle}, ink.text3, px(1), px(2), px(4));
   }
-  draw_operation_bar(bar, operation.end, style_.shows_violations && operation.cannot_be_ordered,
+  draw_operation_bar(bar, operation.end, style_.shows_violations && violates,
                      context_.selection.lit(self), ink.neutral.fill);
   const std::string label = operation_label(operation);
   const float end = bar.max.x + (operation.end == OperationEnd::open ? px(kPendingFade) : 0);
-  write_in_bar(std::max(bar.min.x, axis.left), std::min(end, axis.right), middle, label, style_.text_size,
+  write_in_bar(std::max(bar.min.x, axis.left), std::min(end, axis.right), middle, position == 0 ? label : concat(position, ": ", label), style_.text_size,
                operation.end == OperationEnd::failed);
-  if (operation.point_us >= 0) draw_linearization_point({axis.x_of(operation.point_us, 0), bar.min.y});
+  if (operation.point_us >= 0 && sequential == nullptr) draw_linearization_point({axis.x_of(operation.point_us, 0), bar.min.y});
   if (++offered_ > kMaxOfferedBars) return;
 
   const float left = std::max(bar.min.x, axis.left);
@@ -235,12 +240,14 @@ void HistoryView::draw_selectable(const OperationView& operation, const Rect& ba
       {left, bar.min.y},
       {std::clamp(std::max(bar.max.x, bar.min.x + px(8)), left, std::max(left, axis.right)), bar.max.y}};
   if (scroll != nullptr) visible = scroll->clipped(visible);
-  const std::string outcome = describe_outcome(context_.frame.observation, operation);
+  std::string outcome = describe_outcome(context_.frame.observation, operation);
+  if (position != 0) outcome += concat(", number ", position, " in the sequential order");
+  if (sequential != nullptr && violates) outcome += ", violates sequential consistency";
   const std::string key = concat("operation ", operation.id);
   offer_proposal(context_, key, visible, concat(operation.id, " ", label), outcome, self,
                  operation.invoked_event, operation.returned_event);
   if (scroll != nullptr && visible.height() < bar.height() && context_.semantics.focused(key))
-    scroll->reveal(context_, bar.min.y - px(3), bar.max.y + px(kLaneGap));
+    scroll->reveal(context_, bar.min.y - px(3), bar.max.y + px(kHistoryLaneGap));
   if (hovered(visible)) tooltip(concat(operation.id, " ", label, ": ", outcome));
 }
 
@@ -255,7 +262,7 @@ void HistoryView::draw_lettered(size_t number, const Rect& bar, const HistoryAxi
   // Captions alternate between above and below, so that short neighbours have room for theirs.
   const auto same_lane = [&](const Slot& slot) { return slot.lane == slots_[number].lane; };
   const bool above = std::count_if(slots_.data(), &slots_[number], same_lane) % 2 == 0;
-  const std::string effect = describe_effect(operation);
+  const std::string effect = style_.names_keys ? exam::keyed_caption(operation) : describe_effect(operation);
   text({std::min(bar.min.x, axis.right - text_width(Font::semibold, size, effect)),
         above ? bar.min.y - px(size * 0.95f) : bar.max.y + px(size * 0.85f)},
        Font::semibold, size, violates ? ink.danger : ink.text, effect);

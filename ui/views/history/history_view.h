@@ -11,6 +11,10 @@
 
 namespace paxoscope::ui {
 
+struct SequentialVerdict;
+
+inline constexpr float kHistoryLaneGap = 6;
+
 /// Sizes are in CSS pixels. The defaults are the lab's.
 struct HistoryStyle {
   float row_pitch = 24;
@@ -20,6 +24,9 @@ struct HistoryStyle {
   /// wrote beside it. Otherwise there is one lane per client, and the bars can be selected.
   bool lettered = false;
   bool shows_violations = true;
+  bool names_keys = false;  ///< Lettered captions say "write x=1" rather than "writes 1".
+  /// If set, selectable bars show this verdict's order or conflict instead of linearizability.
+  const SequentialVerdict* sequential = nullptr;
 };
 
 /// The horizontal layout, in device pixels.
@@ -57,7 +64,7 @@ class HistoryView {
 
   void draw_client_head(const Lane& lane, const HistoryAxis& axis, const Rect& head, const Scroll* scroll);
   void draw_server_head(const Lane& lane, const HistoryAxis& axis, const Rect& head) const;
-  void draw_selectable(const OperationView& operation, const Rect& bar, const HistoryAxis& axis,
+  void draw_selectable(size_t number, const Rect& bar, const HistoryAxis& axis,
                        Scroll* scroll);
   void draw_lettered(size_t number, const Rect& bar, const HistoryAxis& axis);
 

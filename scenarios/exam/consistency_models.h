@@ -1,0 +1,15 @@
+// Questions on whether a history is linearizable, only sequentially consistent, or neither.
+#pragma once
+
+#include <string>
+
+#include "scenarios/exam/exam.h"
+
+namespace paxoscope::exam {
+
+inline constexpr uint32_t kConsistencyModelsKind = 20;
+
+/// Returns "write x=1", "read y=1", or "read y=nil" if the read found no value.
+std::string keyed_caption(const OperationView& operation);
+
+}  // namespace paxoscope::exam

@@ -1,0 +1,15 @@
+// The client history as a lesson shows it: a lane for each server's client, and a letter for each operation.
+#pragma once
+
+#include "ui/kit/view.h"
+
+namespace paxoscope::ui {
+
+/// Returns whether the history is short enough for this view.
+bool has_lesson_history(const Observation& seen);
+/// Returns the view's height in device pixels.
+float lesson_history_height(const Observation& seen, float zoom);
+/// Draws the view from the top of `area` down. It shows no verdict, so it gives no answer away.
+void draw_lesson_history(Context& context, const Rect& area, float zoom);
+
+}  // namespace paxoscope::ui
