@@ -52,7 +52,8 @@ export function joinCourse(app) {
   api.LMSInitialize('');
   const get = (name) => api.LMSGetValue(`cmi.${name}`);
   const set = (name, value) => api.LMSSetValue(`cmi.${name}`, String(value));
-  const memo = get('suspend_data');
+  // A new attempt at an exam with individual questions starts from the student's ID.
+  const memo = get('suspend_data') || (/\/exam-[^/]*-individual-/.test(opens) ? `student:${get('core.student_id')}` : '');
   const passedAt = choosePassMark(get('student_data.mastery_score'), passMark);
   if (!kEnded.includes(get('core.lesson_status'))) set('core.lesson_status', 'incomplete');
 

@@ -14,7 +14,8 @@ RunConsistency check_run_consistency(const History& history, const Linearizabili
     const uint32_t client = invocation.command.client;
     checked.processes.push_back(client != 0 ? client : UINT32_MAX - invocation.server);
   }
-  const LinearizabilityResult linearizability = check_linearizable(checked.operations, checked.initial, budget);
+  const LinearizabilityResult linearizability =
+      check_linearizable(checked.operations, checked.initial, budget);
   return {linearizability.verdict, check_sequential(checked, linearizability, budget), std::move(whole.keys)};
 }
 

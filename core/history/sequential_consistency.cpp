@@ -16,7 +16,8 @@ namespace {
 constexpr uint64_t kNarrowingShare = 16;
 
 /// Merges the keys' orders by their linearization points.
-std::vector<uint32_t> merge_linearizations(const ProcessHistory& history, const LinearizabilityResult& result) {
+std::vector<uint32_t> merge_linearizations(const ProcessHistory& history,
+                                           const LinearizabilityResult& result) {
   std::vector<uint32_t> order;
   std::vector<std::pair<uint64_t, size_t>> ranks(history.operations.size());
   for (const KeyOrder& key : result.keys) {
@@ -31,7 +32,8 @@ std::vector<uint32_t> merge_linearizations(const ProcessHistory& history, const 
 }
 
 /// Searches with at most `steps` of the budget's steps.
-ConsistencyVerdict search_with_share(const ProcessHistory& history, uint64_t steps, LinearizabilityBudget& budget) {
+ConsistencyVerdict search_with_share(const ProcessHistory& history, uint64_t steps,
+                                     LinearizabilityBudget& budget) {
   if (steps <= history.operations.size()) return ConsistencyVerdict::undecided;
   LinearizabilityBudget share{steps, budget.cache_bytes};
   const ConsistencyVerdict verdict = search_sequential_order(history, share).verdict;
@@ -41,8 +43,8 @@ ConsistencyVerdict search_with_share(const ProcessHistory& history, uint64_t ste
 
 /// Forgets as many of the `suspects`' results as possible while `history` still has no valid order, by
 /// bisection. Adds the others to the conflict.
-void narrow_conflict(ProcessHistory& history, std::span<const uint32_t> suspects, LinearizabilityBudget& budget,
-                     SequentialResult& result) {
+void narrow_conflict(ProcessHistory& history, std::span<const uint32_t> suspects,
+                     LinearizabilityBudget& budget, SequentialResult& result) {
   if (suspects.empty() || result.conflict.size() > kMaxSequentialConflict) return;
   std::vector<Applied> recorded;
   for (const uint32_t index : suspects) {
@@ -83,7 +85,8 @@ SequentialResult explain_sequential_violation(ProcessHistory history, Linearizab
 
 /// Spends up to half of the budget on looking for a key whose operations have no valid order on their own.
 /// That refutes the whole history cheaply. The converse is false, so the verdict is never `yes`.
-SequentialResult refute_by_one_key(const ProcessHistory& history, size_t keys, LinearizabilityBudget& budget) {
+SequentialResult refute_by_one_key(const ProcessHistory& history, size_t keys,
+                                   LinearizabilityBudget& budget) {
   const std::vector<HistoryOperation>& operations = history.operations;
   std::vector<uint32_t> by_key(operations.size());
   std::iota(by_key.begin(), by_key.end(), 0U);
@@ -116,7 +119,8 @@ SequentialResult check_sequential(const ProcessHistory& history, const Lineariza
     return result;
   }
   LinearizabilityBudget remaining = budget;
-  if (linearizability.keys.size() > 1) result = refute_by_one_key(history, linearizability.keys.size(), remaining);
+  if (linearizability.keys.size() > 1)
+    result = refute_by_one_key(history, linearizability.keys.size(), remaining);
   if (result.verdict == ConsistencyVerdict::no) return result;
   result = search_sequential_order(history, remaining);
   if (result.verdict == ConsistencyVerdict::no) return explain_sequential_violation(history, remaining);

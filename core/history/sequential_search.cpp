@@ -108,7 +108,8 @@ void InterleavingSearch::index_values(const std::vector<uint32_t>& operations) {
     };
     Node& node = nodes_[index];
     node.key = intern(key_indexes, {});
-    if (node.key == keys_.size()) keys_.push_back({history_.initial, intern(value_indexes, history_.initial)});
+    if (node.key == keys_.size())
+      keys_.push_back({history_.initial, intern(value_indexes, history_.initial)});
     const bool cas = operation.kind == HistoryKind::cas, may_swap = cas && operation.applied != Applied::no;
     if (operation.kind == HistoryKind::write || may_swap)
       node.written = intern(value_indexes, operation.value.digest);

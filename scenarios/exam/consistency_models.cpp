@@ -13,7 +13,8 @@ namespace {
 
 constexpr uint32_t kLocalReadServers = 3;
 
-/// Runs `count` operations on x and y, one at a time, on a register with local reads. Most writes miss a server.
+/// Runs `count` operations on x and y, one at a time, on a register with local reads. Most writes miss a
+/// server.
 Draft run_with_local_reads(Rng& rng, uint32_t count) {
   Draft run({"Which consistency model holds?", "register-local", kLocalReadServers}, 1);
   const ServerSet servers = all_servers(kLocalReadServers);
@@ -38,7 +39,10 @@ Draft run_with_local_reads(Rng& rng, uint32_t count) {
 std::string join_operation_letters(const std::vector<uint32_t>& operations, const char* last_separator) {
   std::string text;
   for (size_t i = 0; i < operations.size(); ++i)
-    text += concat(i == 0 ? "" : i + 1 == operations.size() ? last_separator : ", ", operation_letter(operations[i]));
+    text += concat(i == 0                       ? ""
+                   : i + 1 == operations.size() ? last_separator
+                                                : ", ",
+                   operation_letter(operations[i]));
   return text;
 }
 
@@ -51,7 +55,8 @@ bool has_several_keys(const std::vector<OperationView>& operations) {
 
 std::string keyed_caption(const OperationView& operation) {
   const OperationKind kind = parse_operation(operation.command).kind;
-  if (kind != OperationKind::get) return concat(kind == OperationKind::put ? "write " : "", operation.command);
+  if (kind != OperationKind::get)
+    return concat(kind == OperationKind::put ? "write " : "", operation.command);
   if (operation.end != OperationEnd::ok) return "read " + operation.key;
   return concat("read ", operation.key, "=", operation.result.empty() ? "nil" : operation.result);
 }
@@ -61,7 +66,8 @@ bool draw_consistency_models(Rng& rng, Level level, Question& question) {
   const Draft run = run_with_local_reads(rng, count);
   const std::vector<OperationView> operations = describe_operations(run.world().history());
   const auto completed = [](const OperationView& operation) { return operation.end == OperationEnd::ok; };
-  if (operations.size() != count || !std::all_of(operations.begin(), operations.end(), completed) || !has_several_keys(operations))
+  if (operations.size() != count || !std::all_of(operations.begin(), operations.end(), completed) ||
+      !has_several_keys(operations))
     return false;
   const RunConsistency checked = check_run_consistency(run.world().history());
   PAXO_ASSERT(checked.sequential.verdict != ConsistencyVerdict::undecided);
@@ -69,23 +75,32 @@ bool draw_consistency_models(Rng& rng, Level level, Question& question) {
   const bool sequential = checked.sequential.verdict == ConsistencyVerdict::yes;
   if (wanted(question, 3) != (linearizable ? 0U : sequential ? 1U : 2U)) return false;
 
-  question.text = "Is this history linearizable, sequentially consistent, both or neither?";
-  question.detail = "Each row is one client, and time runs from left to right. The registers x and y start as nil.";
-  question.options = {{"Both", linearizable},
-                      {"Only sequentially consistent", sequential && !linearizable},
-                      {.words = "Only linearizable", .because = "Every linearizable history is sequentially consistent."},
-                      {"Neither", !sequential}};
+  question.text = "Is this quorum register history linearizable, sequentially consistent, both or neither?";
+  question.detail =
+      "Each row is one client, and time runs from left to right. Reads are local, and x and y start as nil.";
+  question.options = {
+      {"Both", linearizable},
+      {"Only sequentially consistent", sequential && !linearizable},
+      {.words = "Only linearizable", .because = "Every linearizable history is sequentially consistent."},
+      {"Neither", !sequential}};
   const std::string order = join_operation_letters(checked.sequential.order, ", ");
   if (linearizable) {
     question.answer = concat("Both. One valid order is ", order, ".");
-    question.rule = "In real-time order, every read returns the latest write, and that order also respects each client's program order.";
+    question.rule =
+        "In real-time order, every read returns the latest write, and that order also respects each client's "
+        "program order.";
   } else if (sequential) {
     question.answer = concat("Only sequentially consistent. One valid order is ", order, ".");
-    question.rule = "A read misses a write that had already completed, which linearizability forbids. Sequential consistency may order that read before the write.";
+    question.rule =
+        "A read misses a write that had already completed, which linearizability forbids. Sequential "
+        "consistency may order that read before the write.";
   } else {
-    question.answer = concat("Neither. No order explains ", checked.sequential.conflict.size() == 1 ? "read " : "reads ",
-                             join_operation_letters(checked.sequential.conflict, " and "), ".");
-    question.rule = "A read must follow the write that it returns and precede any write that it misses. Together with program order, these constraints form a cycle.";
+    question.answer =
+        concat("Neither. No order explains ", checked.sequential.conflict.size() == 1 ? "read " : "reads ",
+               join_operation_letters(checked.sequential.conflict, " and "), ".");
+    question.rule =
+        "A read must follow the write that it returns and precede any write that it misses. Together with "
+        "program order, these constraints form a cycle.";
   }
   question.at = run.moment();
   question.proofs = {{"The history", run.moment()}};

@@ -38,6 +38,7 @@ constexpr Kind kKinds[] = {
     {15, "Certificates", "Prepared or committed?", "PBFT", draw_certificate, kByzantine, "byzantine-equivocation"},
     {16, "New views", "What must the new view propose?", "PBFT", draw_new_view, kByzantine, "byzantine-view-change"},
     {19, "Broadcast orders", "Which orders are allowed?", "Raft", draw_broadcast_order, kReplication, "total-order-broadcast"},
+    {20, "Consistency models", "Is it sequentially consistent?", "Quorum register", draw_consistency_models, kConsistency, "sequential-consistency"},
 };
 
 constexpr uint32_t kMostDraws = 200'000;

@@ -22,5 +22,6 @@ bool draw_byzantine_quorums(Rng& rng, Level level, Question& question);  // 14
 bool draw_certificate(Rng& rng, Level level, Question& question);        // 15
 bool draw_new_view(Rng& rng, Level level, Question& question);           // 16
 bool draw_broadcast_order(Rng& rng, Level level, Question& question);    // 19
+bool draw_consistency_models(Rng& rng, Level level, Question& question);  // 20
 
 }  // namespace paxoscope::exam

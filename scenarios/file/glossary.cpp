@@ -140,6 +140,10 @@ constexpr GlossaryTerm kTerms[] = {
     define("Commit record", "commit point",
            "The coordinator's durable record that a transaction has committed. Writing it is the moment at which "
            "two-phase commit decides."),
+    define("Compositionality", "compositional, locality",
+           "A consistency model is compositional if a history satisfies it whenever the operations on each key do. "
+           "Linearizability is compositional, but sequential consistency is not.",
+           "compositional"),
     define("Configuration", "membership",
            "The set of servers that make up the cluster and count toward its quorums.",
            "configuration configurations membership"),
@@ -403,6 +407,9 @@ constexpr GlossaryTerm kTerms[] = {
            "The leader in Viewstamped Replication and PBFT. It is not elected: the role rotates among the "
            "replicas with the view number.",
            "primary primaries", "vr pbft"),
+    define("Program order", "process order",
+           "The order in which one client issues its own operations. "
+           "It says nothing about the operations of different clients."),
     define("Promise", "",
            "An acceptor's commitment not to accept any lower ballot. It also reports what the acceptor has "
            "already accepted.",

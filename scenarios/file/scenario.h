@@ -71,7 +71,7 @@ struct Expectation {
     no_violation, decided_at_least, decided_at_most, leader_changes_at_most, leader_changes_at_least, leader_is,
     longest_stall_at_most, longest_stall_at_least, recovers_within, decides_after, all_caught_up, violated,
     configuration_is, members_are, retired, all_settled, claim, history_linearizable, all_end, all_complete,
-    state, elected_leader_changes_at_most, elected_leader_changes_at_least,
+    state, elected_leader_changes_at_most, elected_leader_changes_at_least, history_sequential, history_not_sequential,
   } kind = Kind::no_violation;
   ServerId server = 0;    ///< 0: any
   int64_t value = 0;      ///< a count, us, a configuration or a ServerSet, by kind
@@ -101,9 +101,9 @@ struct Question {
 };
 
 /// What a lesson shows below the cluster.
-enum class StepView : uint8_t { logs, shadow_log, election, configurations, certificates, events, lamport_clocks, vector_clocks, suspicions };
+enum class StepView : uint8_t { logs, shadow_log, election, configurations, certificates, events, lamport_clocks, vector_clocks, suspicions, history };
 inline constexpr std::string_view kStepViewNames[] = {"logs", "shadow log", "election", "configurations", "certificates",
-                                                      "events", "lamport clocks", "vector clocks", "suspicions"};
+                                                      "events", "lamport clocks", "vector clocks", "suspicions", "history"};
 /// Returns whether the view is a space-time diagram of named events.
 inline bool shows_events(StepView view) { return view >= StepView::events && view <= StepView::vector_clocks; }
 

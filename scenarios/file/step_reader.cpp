@@ -115,7 +115,7 @@ void StepReader::read_focus(const TomlNode& table, ScenarioStep& step) {
     const auto* known = std::find(std::begin(kStepViewNames), std::end(kStepViewNames), name->text);
     if (known == std::end(kStepViewNames))
       return reader_.report(*name->node, "'view' must be \"logs\", \"shadow log\", \"election\", \"configurations\", \"certificates\", "
-                                         "\"events\", \"lamport clocks\", \"vector clocks\" or \"suspicions\"");
+                                         "\"events\", \"lamport clocks\", \"vector clocks\", \"suspicions\" or \"history\"");
     step.view = static_cast<StepView>(known - std::begin(kStepViewNames));
     if ((step.view == StepView::shadow_log || step.view == StepView::election || step.view == StepView::suspicions) && !has_shadow_log)
       reader_.report(*name->node, concat("the view ", quote(name->text), " applies only to OmniPaxos"));

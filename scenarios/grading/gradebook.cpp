@@ -150,13 +150,15 @@ bool Gradebook::ready() const {
 
 Mark Gradebook::mark(const Submission& student, size_t question) const {
   if (question >= student.answers.size()) return Mark::unanswered;
-  return exam::is_correct(questions_of(student)[question], student.answers[question]) ? Mark::correct : Mark::incorrect;
+  return exam::is_correct(questions_of(student)[question], student.answers[question]) ? Mark::correct
+                                                                                      : Mark::incorrect;
 }
 
 size_t Gradebook::correct_answers(const Submission& student) const {
   size_t correct = 0;
   const std::vector<exam::Question>& asked = questions_of(student);
-  for (size_t i = 0; i < student.answers.size(); ++i) correct += exam::is_correct(asked[i], student.answers[i]) ? 1 : 0;
+  for (size_t i = 0; i < student.answers.size(); ++i)
+    correct += exam::is_correct(asked[i], student.answers[i]) ? 1 : 0;
   return correct;
 }
 
@@ -193,8 +195,9 @@ std::string Gradebook::csv() const {
   text += "\r\n";
   for (const Submission& student : students_) {
     const size_t correct = correct_answers(student);
-    text += concat(csv_name(student.name), ",", numbered ? csv_student_number(student.number) + "," : "", correct, ",", count, ",", percent(correct, count), ",",
-                   outcome_label(assignment(), correct));
+    text +=
+        concat(csv_name(student.name), ",", numbered ? csv_student_number(student.number) + "," : "", correct,
+               ",", count, ",", percent(correct, count), ",", outcome_label(assignment(), correct));
     for (size_t i = 0; i < count; ++i) {
       const Mark given = mark(student, i);
       text += given == Mark::correct ? ",1" : given == Mark::incorrect ? ",0" : ",";

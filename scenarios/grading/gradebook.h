@@ -54,7 +54,9 @@ class Gradebook {
   [[nodiscard]] bool ready() const;
 
   /// Returns the first student's questions, without their runs. The kinds are the same for every student.
-  [[nodiscard]] const std::vector<exam::Question>& questions() const { return questions_of(students_.front()); }
+  [[nodiscard]] const std::vector<exam::Question>& questions() const {
+    return questions_of(students_.front());
+  }
   [[nodiscard]] Mark mark(const Submission& student, size_t question) const;
   [[nodiscard]] size_t correct_answers(const Submission& student) const;
   [[nodiscard]] QuestionStatistics statistics(size_t question) const;

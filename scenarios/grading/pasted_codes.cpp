@@ -42,7 +42,8 @@ std::string_view take_word(std::string_view& rest) {
 std::string_view code_in(std::string_view word) {
   const size_t tilde = word.find('~');
   if (tilde == std::string_view::npos) return {};
-  const size_t start = std::min({word.find(kCodeMark), word.find(kNumberedCodeMark), word.find("exam-"), word.find("practice-")});
+  const size_t start = std::min(
+      {word.find(kCodeMark), word.find(kNumberedCodeMark), word.find("exam-"), word.find("practice-")});
   if (start < tilde) return word.substr(start);
   return tilde != word.rfind('~') ? word : std::string_view();
 }

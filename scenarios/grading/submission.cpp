@@ -120,7 +120,8 @@ Result<Submission> read_format_2_or_3(std::string_view code) {
   const size_t name_end = numbered ? body.find('~', first + 1) : last;
   if (numbered != needs_format_3(*assignment) || (numbered && name_end == last)) return damaged();
   const std::optional<std::string> name = decode_name(body.substr(first + 1, name_end - first - 1));
-  const std::optional<std::string> number = decode_name(numbered ? body.substr(name_end + 1, last - name_end - 1) : "");
+  const std::optional<std::string> number =
+      decode_name(numbered ? body.substr(name_end + 1, last - name_end - 1) : "");
   const std::string_view digits = body.substr(last + 1);
   if (!name || !number || digits.size() > 2 * size_t{assignment->plan.count}) return damaged();
   Submission submission{*assignment, clean_name(*name), {}, clean_name(*number)};
@@ -135,7 +136,9 @@ Result<Submission> read_format_2_or_3(std::string_view code) {
 }  // namespace
 
 std::string assignment_id(const Assignment& assignment) {
-  const std::string id = concat(exam::plan_id(assignment.plan), assignment.individual ? kIndividualOption : "", assignment.asks_number ? kNumberOption : "");
+  const std::string id =
+      concat(exam::plan_id(assignment.plan), assignment.individual ? kIndividualOption : "",
+             assignment.asks_number ? kNumberOption : "");
   return assignment.pass_mark ? concat(id, kPassPrefix, *assignment.pass_mark) : id;
 }
 
@@ -150,7 +153,8 @@ Result<Assignment> read_assignment(std::string_view id) {
   const bool asks_number = take_option(kNumberOption);
   const bool individual = take_option(kIndividualOption);
   if (suffix == std::string_view::npos && (individual || asks_number)) {
-    return fail(concat("There is no exam ", quote(id), ". Individual questions and student numbers need a pass mark, as in "
+    return fail(concat("There is no exam ", quote(id),
+                       ". Individual questions and student numbers need a pass mark, as in "
                        "exam-1.9-7-10-individual-number-pass60."));
   }
   const auto plan = exam::read_plan(rest);
@@ -207,8 +211,8 @@ exam::Plan student_plan(const Submission& student) {
 
 std::string submission_code(const Submission& submission) {
   const bool numbered = needs_format_3(submission.assignment);
-  std::string text =
-      concat(numbered ? kNumberedCodeMark : kCodeMark, assignment_id(submission.assignment), "~", encode_name(submission.name), "~");
+  std::string text = concat(numbered ? kNumberedCodeMark : kCodeMark, assignment_id(submission.assignment),
+                            "~", encode_name(submission.name), "~");
   if (numbered) text += encode_name(submission.number) + "~";
   for (const uint32_t answer : submission.answers) text += to_hex(answer, 2);
   return concat(text, "-", checksum(text));

@@ -18,20 +18,27 @@ bool starts_character(char byte) {
 std::string explain_sequential(const CheckedHistory& checked, const SequentialResult& sequential) {
   const Linearizable linearizable = checked.result.verdict;
   if (sequential.verdict == ConsistencyVerdict::yes)
-    return concat("The numbers on the bars give one order that explains every result and respects each process's "
-                  "program order. ",
-                  linearizable == Linearizable::yes  ? "The history is also linearizable."
-                  : linearizable == Linearizable::no ? "The history is not linearizable: no such order respects real time."
-                                                     : "The linearizability check was inconclusive.");
+    return concat(
+        "The numbers on the bars give one order that explains every result and respects each process's "
+        "program order. ",
+        linearizable == Linearizable::yes ? "The history is also linearizable."
+        : linearizable == Linearizable::no
+            ? "The history is not linearizable: no such order respects real time."
+            : "The linearizability check was inconclusive.");
   if (sequential.verdict == ConsistencyVerdict::undecided)
     return concat("The search reached its limit of ",
-                  sequential.out_of_memory ? concat(checked.budget.cache_bytes >> 20, " MiB") : quantity(checked.budget.steps, "step"),
+                  sequential.out_of_memory ? concat(checked.budget.cache_bytes >> 20, " MiB")
+                                           : quantity(checked.budget.steps, "step"),
                   ". The history may or may not be sequentially consistent.");
   const size_t size = sequential.conflict.size();
   return concat("No order that respects each process's program order explains ",
-                size == 0 ? "all results" : size == 1 ? "the marked result" : concat("the ", size, " marked results together"),
+                size == 0   ? "all results"
+                : size == 1 ? "the marked result"
+                            : concat("the ", size, " marked results together"),
                 ", so the history is not linearizable either.",
-                sequential.conflict_is_minimal ? "" : " The search reached its limit while narrowing the violation down.");
+                sequential.conflict_is_minimal
+                    ? ""
+                    : " The search reached its limit while narrowing the violation down.");
 }
 
 }  // namespace
@@ -68,7 +75,8 @@ CheckedHistory::CheckedHistory(std::string file_name, RecordedHistory recorded, 
     if (result.verdict == Linearizable::no) conflict = find_conflict(history, result, budget);
     return;
   }
-  ProcessHistory input{history.operations, {}, history.initial, history.observed ? &*history.observed : nullptr};
+  ProcessHistory input{
+      history.operations, {}, history.initial, history.observed ? &*history.observed : nullptr};
   for (const RecordedOperation& record : history.records) input.processes.push_back(record.process);
   const SequentialResult& found = sequential.emplace(check_sequential(input, result, budget));
   conflict = {found.conflict, found.conflict_is_minimal, 0};
@@ -77,9 +85,10 @@ CheckedHistory::CheckedHistory(std::string file_name, RecordedHistory recorded, 
 }
 
 uint32_t CheckedHistory::failing_operation() const {
-  return *std::max_element(conflict.operations.begin(), conflict.operations.end(), [&](uint32_t a, uint32_t b) {
-    return history.operations[a].returned < history.operations[b].returned;
-  });
+  return *std::max_element(conflict.operations.begin(), conflict.operations.end(),
+                           [&](uint32_t a, uint32_t b) {
+                             return history.operations[a].returned < history.operations[b].returned;
+                           });
 }
 
 std::optional<uint64_t> CheckedHistory::conflict_key() const {
@@ -91,7 +100,8 @@ std::optional<uint64_t> CheckedHistory::conflict_key() const {
 
 const char* CheckedHistory::verdict() const {
   if (holds() == ConsistencyVerdict::undecided) return "Inconclusive";
-  if (sequential) return holds() == ConsistencyVerdict::yes ? "Sequentially consistent" : "Not sequentially consistent";
+  if (sequential)
+    return holds() == ConsistencyVerdict::yes ? "Sequentially consistent" : "Not sequentially consistent";
   return result.verdict == Linearizable::yes ? "Linearizable" : "Not linearizable";
 }
 
@@ -144,17 +154,25 @@ std::string CheckedHistory::label(uint32_t operation, bool with_key, size_t max_
   const std::string value =
       abbreviated(record.value, 60) + (checked.applied == Applied::no ? " not applied" : "");
   const bool has_result = checked.kind == HistoryKind::read && !value.empty();
-  const std::string position = positions.empty() || positions[operation] == 0 ? "" : concat(positions[operation], ": ");
-  std::string whole = concat(position, record.f, key, has_result ? " \u2192 " : value.empty() ? "" : " ", value);
+  const std::string position =
+      positions.empty() || positions[operation] == 0 ? "" : concat(positions[operation], ": ");
+  std::string whole = concat(position, record.f, key,
+                             has_result      ? " \u2192 "
+                             : value.empty() ? ""
+                                             : " ",
+                             value);
   if (abbreviated(whole, max_characters) == whole) return whole;
-  if (!position.empty() && position.size() + 3 > max_characters) return abbreviated(concat(positions[operation]), max_characters);
-  return position + abbreviated(concat(std::string_view(record.f, 1), key, " ", value), max_characters - position.size());
+  if (!position.empty() && position.size() + 3 > max_characters)
+    return abbreviated(concat(positions[operation]), max_characters);
+  return position + abbreviated(concat(std::string_view(record.f, 1), key, " ", value),
+                                max_characters - position.size());
 }
 
 std::string CheckedHistory::description(uint32_t operation) const {
   std::string text = abbreviated(operation_text(history, operation), 240);
   if (positions.empty()) return text;
-  return text + (positions[operation] == 0 ? ", left out of the order" : concat(", number ", positions[operation], " in the order"));
+  return text + (positions[operation] == 0 ? ", left out of the order"
+                                           : concat(", number ", positions[operation], " in the order"));
 }
 
 std::string CheckedHistory::key_name(uint64_t key) const {

@@ -42,7 +42,7 @@ struct CheckedHistory {
   RecordedHistory history;
   LinearizabilityResult result;
   LinearizabilityBudget budget;
-  Conflict conflict;  ///< Empty unless the verdict is `no`.
+  Conflict conflict;                           ///< Empty unless the verdict is `no`.
   std::optional<SequentialResult> sequential;  ///< Set for Consistency::sequential.
   /// Each operation's position in the sequential order, from 1, or 0 if it has none. Empty without an order.
   std::vector<uint32_t> positions;

@@ -60,7 +60,8 @@ std::string svg_bar(const CheckedHistory& checked, const PlacedBar& bar, float w
                                                                                   : "completed";
   const float text_left = std::max(left, 0.0f) + 5;
   const float room = std::max(std::min(right, width) - text_left - 2, 0.0f);
-  const std::string label = checked.label(bar.operation, with_key, static_cast<size_t>(room / kCharacterWidth));
+  const std::string label =
+      checked.label(bar.operation, with_key, static_cast<size_t>(room / kCharacterWidth));
   return concat("<g class=\"", style_class, "\"><title>", xml_escaped(checked.description(bar.operation)),
                 "</title><rect rx=\"4\"", attribute("x", left), attribute("y", top),
                 attribute("width", right - left), attribute("height", kHistoryBarHeight), "/>",
@@ -153,10 +154,12 @@ std::string sequential_sections(const CheckedHistory& checked, const std::vector
   const size_t listed = std::min(order.size(), kMaxHtmlEventsPerKey / 2);
   html += "<h2>One valid order</h2>\n<ol>\n";
   for (size_t i = 0; i < listed; ++i)
-    html += concat("<li>", xml_escaped(abbreviated(operation_text(checked.history, order[i]), 240)), "</li>\n");
+    html +=
+        concat("<li>", xml_escaped(abbreviated(operation_text(checked.history, order[i]), 240)), "</li>\n");
   html += "</ol>\n";
   if (listed < order.size())
-    html += concat("<p class=\"note\">Only the first ", listed, " of ", order.size(), " operations are listed.</p>\n");
+    html += concat("<p class=\"note\">Only the first ", listed, " of ", order.size(),
+                   " operations are listed.</p>\n");
   return html;
 }
 
@@ -174,11 +177,14 @@ std::string history_html(const CheckedHistory& checked) {
              "\">", checked.verdict(), "</strong> (", checked.summary(), "). ", checked.explanation(),
              "</p>\n<p class=\"note\">Each bar is an operation, from its invocation to its completion; point "
              "at it for details. "
-             "A dashed bar has an unknown outcome, ", checked.sequential ? "" : "a dot is a linearization point, ", "and shading marks the "
+             "A dashed bar has an unknown outcome, ",
+             checked.sequential ? "" : "a dot is a linearization point, ",
+             "and shading marks the "
              "nemesis's faults. "
              "Failed operations are left out.</p>\n");
   if (!checked.conflict.operations.empty()) html += conflict_section(checked);
-  if (checked.sequential) return concat(html, sequential_sections(checked, checked.sequential->order), "</html>\n");
+  if (checked.sequential)
+    return concat(html, sequential_sections(checked, checked.sequential->order), "</html>\n");
 
   // The key with the conflict comes first, then others that are not known to be linearizable.
   std::vector<const KeyOrder*> keys;

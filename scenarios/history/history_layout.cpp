@@ -158,7 +158,8 @@ HistoryViewport HistoryLayout::opening_viewport(float width) const {
   const std::vector<uint32_t>& conflict = checked_.conflict.operations;
   if (const Bar* first = conflict.empty() ? nullptr : bar_of(conflict.front())) {
     // Zoom out a little if that shows the whole conflict. Otherwise show its end.
-    const double end = position_of(checked_.history.operations[checked_.failing_operation()].returned), needed = (end - first->begin) * 1.2 + 1;
+    const double end = position_of(checked_.history.operations[checked_.failing_operation()].returned),
+                 needed = (end - first->begin) * 1.2 + 1;
     if (needed <= 3 * length) length = std::min(std::max(length, needed), extent());
     from = std::max((first->begin + end - length) / 2, end - 0.92 * length);
   }

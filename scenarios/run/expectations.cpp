@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "history/run_consistency.h"
 #include "scenarios/file/words.h"
 #include "scenarios/run/analysis/membership.h"
 #include "scenarios/run/analysis/timeline_claim_check.h"
@@ -45,6 +46,8 @@ constexpr Form kForms[] = {
     {"retired", Kind::retired, Rest::server},
     {"all settled", Kind::all_settled},
     {"history linearizable", Kind::history_linearizable},
+    {"history sequentially consistent", Kind::history_sequential},
+    {"history not sequentially consistent", Kind::history_not_sequential},
     {"all operations end", Kind::all_end},
     {"every client operation completes", Kind::all_complete},
 };
@@ -182,6 +185,13 @@ bool all_settled(const RunFacts& facts) {
   return true;
 }
 
+/// A later write can explain an earlier read, so either verdict is final only at the end. Until then, a long history is not searched.
+Verdict judge_sequential(const RunFacts& facts, ConsistencyVerdict expected) {
+  constexpr uint64_t kMaxEventsBeforeEnd = 200;
+  const bool checked = !facts.history->full() && (facts.at_end || facts.history->length() <= kMaxEventsBeforeEnd);
+  return {checked && check_run_consistency(*facts.history).sequential.verdict == expected, facts.at_end};
+}
+
 Verdict judge(const Expectation& e, const Scenario& scenario, const RunFacts& facts) {
   const Progress& progress = *facts.progress;
   const bool at_end = facts.at_end;
@@ -217,6 +227,8 @@ Verdict judge(const Expectation& e, const Scenario& scenario, const RunFacts& fa
       return once_true(now, at_end);
     }
     case Kind::history_linearizable: return while_true(!violated(facts, "linearizable"), at_end);
+    case Kind::history_sequential: return judge_sequential(facts, ConsistencyVerdict::yes);
+    case Kind::history_not_sequential: return judge_sequential(facts, ConsistencyVerdict::no);
     case Kind::all_end: return {facts.open == 0, at_end};
     case Kind::all_complete: return {facts.clients_open + facts.incomplete == 0, at_end || facts.incomplete > 0};
     case Kind::all_settled: return {all_settled(facts), at_end};

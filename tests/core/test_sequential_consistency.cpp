@@ -41,7 +41,8 @@ bool is_valid_order(const Calls& calls, const std::vector<uint32_t>& order) {
   uint64_t placed = 0;
   for (const uint32_t index : order) {
     for (size_t other = 0; other < calls.size(); ++other)
-      if ((placed >> other & 1) == 0 && calls[other].process == calls[index].process && calls[other].returned < calls[index].invoked)
+      if ((placed >> other & 1) == 0 && calls[other].process == calls[index].process &&
+          calls[other].returned < calls[index].invoked)
         return false;
     if ((placed >> index & 1) != 0 || !execute(calls[index], store)) return false;
     placed |= uint64_t{1} << index;
@@ -67,9 +68,12 @@ ProcessHistory to_history(const Calls& calls, HistoryModel model = HistoryModel:
   };
   ProcessHistory history{{}, {}, initial_state(model)};
   for (const Call& call : calls) {
-    const Applied applied = call.kind != HistoryKind::cas || !call.result_known ? Applied::unknown : call.swapped ? Applied::yes : Applied::no;
-    history.operations.push_back({call.kind, call.kind == HistoryKind::read && call.result_known, applied, call.key,
-                                  digest(call.value), digest(call.expected), call.invoked, call.returned});
+    const Applied applied = call.kind != HistoryKind::cas || !call.result_known ? Applied::unknown
+                            : call.swapped                                      ? Applied::yes
+                                                                                : Applied::no;
+    history.operations.push_back({call.kind, call.kind == HistoryKind::read && call.result_known, applied,
+                                  call.key, digest(call.value), digest(call.expected), call.invoked,
+                                  call.returned});
     history.processes.push_back(call.process);
   }
   return history;
@@ -83,7 +87,8 @@ SequentialResult check_calls(const Calls& calls, const LinearizabilityBudget& bu
 /// Takes the results from a real execution, and then assigns times at random. Every value that is read has
 /// therefore been written, and only the order decides the verdict.
 Calls random_calls(Rng& rng, HistoryModel model) {
-  constexpr HistoryKind kKinds[] = {HistoryKind::read, HistoryKind::write, HistoryKind::cas, HistoryKind::read, HistoryKind::append};
+  constexpr HistoryKind kKinds[] = {HistoryKind::read, HistoryKind::write, HistoryKind::cas,
+                                    HistoryKind::read, HistoryKind::append};
   const uint64_t kinds = model == HistoryModel::register_ ? 2 : model == HistoryModel::cas_register ? 4 : 5;
   const uint64_t keys = 1 + rng.below(2), processes = 2 + rng.below(4) / 3;
   Calls calls(static_cast<size_t>(5 + rng.below(3)));
@@ -125,7 +130,8 @@ TEST_CASE("sequential consistency: verdicts, orders and conflicts agree with bru
       const Calls calls = random_calls(rng, model);
       ProcessHistory history = to_history(calls, model);
       ObservedPrefixes observed;
-      for (const Call& call : calls) observed.add(call.kind == HistoryKind::read ? call.value : call.expected);
+      for (const Call& call : calls)
+        observed.add(call.kind == HistoryKind::read ? call.value : call.expected);
       if (model == HistoryModel::kv && round % 2 == 0) history.observed = &observed;
       const LinearizabilityResult real_time = check_linearizable(history.operations, history.initial);
       const bool expected = brute_force(calls);
@@ -136,32 +142,39 @@ TEST_CASE("sequential consistency: verdicts, orders and conflicts agree with bru
         if (expected) REQUIRE(is_valid_order(calls, result.order));
       }
       if (!expected) check_minimal_conflict(calls, checked);
-      const ConsistencyVerdict hurried = check_sequential(history, real_time, {.steps = rng.below(60)}).verdict;
+      const ConsistencyVerdict hurried =
+          check_sequential(history, real_time, {.steps = rng.below(60)}).verdict;
       REQUIRE((hurried == checked.verdict || hurried == ConsistencyVerdict::undecided));
       ++(!expected ? neither : real_time.verdict == Linearizable::yes ? linearizable : only_sequential);
     }
-    INFO(linearizable, " linearizable, ", only_sequential, " only sequentially consistent, ", neither, " neither");
+    INFO(linearizable, " linearizable, ", only_sequential, " only sequentially consistent, ", neither,
+         " neither");
     CHECK(std::min({linearizable, only_sequential, neither}) > rounds / 6);
   }
 }
 
 TEST_CASE("sequential consistency: two consistent keys can be inconsistent together") {
-  const Calls calls = {{0, HistoryKind::write, 0, "1", 1, 2}, {1, HistoryKind::write, 1, "1", 3, 4},
-                       {0, HistoryKind::read, 1, "", 5, 6}, {1, HistoryKind::read, 0, "", 7, 8}};
+  const Calls calls = {{0, HistoryKind::write, 0, "1", 1, 2},
+                       {1, HistoryKind::write, 1, "1", 3, 4},
+                       {0, HistoryKind::read, 1, "", 5, 6},
+                       {1, HistoryKind::read, 0, "", 7, 8}};
   CHECK(check_calls({calls[0], calls[3]}).order == std::vector<uint32_t>{1, 0});
   CHECK(check_calls({calls[1], calls[2]}).order == std::vector<uint32_t>{1, 0});
   CHECK(check_calls(calls).conflict == std::vector<uint32_t>{2, 3});
 }
 
-TEST_CASE("sequential consistency: a long history with a lagging reader is decided, unless a limit is too low") {
+TEST_CASE(
+    "sequential consistency: a long history with a lagging reader is decided, unless a limit is too low") {
   Calls calls;
   for (uint64_t i = 0; i < 5'000; ++i) {
-    calls.push_back({static_cast<uint32_t>(i % 3), HistoryKind::write, 0, std::to_string(i), 4 * i, 4 * i + 1});
+    calls.push_back(
+        {static_cast<uint32_t>(i % 3), HistoryKind::write, 0, std::to_string(i), 4 * i, 4 * i + 1});
     calls.push_back({3, HistoryKind::read, 0, std::to_string(i / 2), 4 * i + 2, 4 * i + 3});
   }
   CHECK(check_calls(calls).order.size() == calls.size());
   for (const bool memory : {false, true}) {
-    const SequentialResult result = check_calls(calls, memory ? LinearizabilityBudget{.cache_bytes = 8'192} : LinearizabilityBudget{.steps = 100});
+    const SequentialResult result = check_calls(
+        calls, memory ? LinearizabilityBudget{.cache_bytes = 8'192} : LinearizabilityBudget{.steps = 100});
     CHECK(result.verdict == ConsistencyVerdict::undecided);
     CHECK(result.out_of_memory == memory);
   }

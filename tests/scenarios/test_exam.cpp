@@ -83,6 +83,26 @@ Right reads(const Question& question, Run& run) {
   return {read.end == OperationEnd::ok ? "Yes, its lease is still valid" : "No, it must contact a majority first"};
 }
 
+/// Tries every permutation of the operations.
+Right consistency_models(Run& run) {
+  std::vector<OperationView> order = run.observe({1, 1}).operations;
+  const auto invoked_earlier = [](const OperationView& a, const OperationView& b) { return a.invoked_event < b.invoked_event; };
+  bool sequential = false;
+  do {
+    std::map<std::string, std::string> store;
+    bool valid = true, real_time = true;
+    for (size_t i = 0; i < order.size(); ++i) {
+      if (order[i].command.starts_with("get")) valid &= store[order[i].key] == order[i].result;
+      else store[order[i].key] = order[i].command.substr(2);
+      for (size_t before = 0; before < i; ++before)
+        if (order[i].returned_event < order[before].invoked_event) (order[i].server == order[before].server ? valid : real_time) = false;
+    }
+    if (valid && real_time) return {"Both"};
+    sequential |= valid;
+  } while (std::next_permutation(order.begin(), order.end(), invoked_earlier));
+  return {sequential ? "Only sequentially consistent" : "Neither"};
+}
+
 /// Synod protocol: of a majority's reports the one with the highest ballot counts, before or after the request on its way arrives.
 Right old_requests(const Question& question, const Run& run) {
   const size_t at = question.text.find("Can ") + 4;
@@ -349,6 +369,7 @@ Right second_way(const Question& question, Run& run) {
     case 4: return acceptors(question, run);
     case 5: return old_requests(question, run);
     case 6: return histories(question, run);
+    case 20: return consistency_models(run);
     case 7: return logs(question, run);
     case 8: return commits(question, run);
     case 9: return quorums(question, run);

@@ -26,6 +26,18 @@ inline constexpr char kInversionHistory[] = R"(0 :invoke :write 1
 0 :ok :write 2
 )";
 
+/// Each process writes one key and then misses the other's write. Either key alone is sequentially
+/// consistent.
+inline constexpr char kCrossedWritesHistory[] = R"(0 :invoke :write [:x 1]
+0 :ok :write [:x 1]
+1 :invoke :write [:y 1]
+1 :ok :write [:y 1]
+0 :invoke :read [:y nil]
+0 :ok :read [:y nil]
+1 :invoke :read [:x nil]
+1 :ok :read [:x nil]
+)";
+
 /// Returns a linearizable history over independent keys. In each round, a write and a read of one key
 /// overlap.
 inline std::string overlapping_rounds(int rounds, int keys) {

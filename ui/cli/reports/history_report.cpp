@@ -36,7 +36,8 @@ Json operation_json(const histories::RecordedHistory& history, uint32_t index) {
   return json;
 }
 
-void add_sequential_json(const histories::RecordedHistory& history, const SequentialResult& sequential, Json& json) {
+void add_sequential_json(const histories::RecordedHistory& history, const SequentialResult& sequential,
+                         Json& json) {
   json["sequentially_consistent"] = nullptr;
   if (sequential.verdict == ConsistencyVerdict::undecided) return;
   const bool consistent = sequential.verdict == ConsistencyVerdict::yes;
@@ -48,7 +49,8 @@ void add_sequential_json(const histories::RecordedHistory& history, const Sequen
     json["sequential_order"] = std::move(operations);
   } else {
     json["linearizable"] = false;  // This follows even if its own search was inconclusive.
-    json["sequential_conflict"] = Json{{"operations", std::move(operations)}, {"minimal", sequential.conflict_is_minimal}};
+    json["sequential_conflict"] =
+        Json{{"operations", std::move(operations)}, {"minimal", sequential.conflict_is_minimal}};
   }
 }
 
@@ -72,22 +74,26 @@ void print_sequential_text(const HistoryReport& report, const SequentialResult& 
   const auto& [file, history, result, hints] = report;
   const bool consistent = sequential.verdict == ConsistencyVerdict::yes;
   say(file, consistent ? ": " : ": NOT ", "sequentially consistent",
-      !consistent ? ", and so not linearizable"
+      !consistent                           ? ", and so not linearizable"
       : result.verdict == Linearizable::yes ? " and linearizable"
-      : result.verdict == Linearizable::no ? ", but not linearizable" : "; the linearizability check was inconclusive",
-      " (", histories::model_name(history.model), ", ", quantity(history.operations.size(), "operation"), ", ",
-      quantity(result.keys.size(), "key"), ")");
+      : result.verdict == Linearizable::no  ? ", but not linearizable"
+                                            : "; the linearizability check was inconclusive",
+      " (", histories::model_name(history.model), ", ", quantity(history.operations.size(), "operation"),
+      ", ", quantity(result.keys.size(), "key"), ")");
   if (consistent) {
     const size_t printed = std::min(sequential.order.size(), kMaxPrintedOrder);
     if (printed > 0) say("  One valid order:");
-    for (size_t i = 0; i < printed; ++i) say("    ", i + 1, ". ", operation_text(history, sequential.order[i]));
+    for (size_t i = 0; i < printed; ++i)
+      say("    ", i + 1, ". ", operation_text(history, sequential.order[i]));
     if (printed < sequential.order.size())
       say("    and ", sequential.order.size() - printed, " more; --json lists the whole order.");
     return;
   }
-  if (!sequential.conflict.empty()) say("  No order that respects each process's program order explains these results:");
+  if (!sequential.conflict.empty())
+    say("  No order that respects each process's program order explains these results:");
   for (const uint32_t index : sequential.conflict) say("    ", operation_text(history, index));
-  if (!sequential.conflict_is_minimal) say("  The search reached its limit while narrowing the violation down.");
+  if (!sequential.conflict_is_minimal)
+    say("  The search reached its limit while narrowing the violation down.");
   for (const std::string& hint : hints) say("  Hint: ", hint);
 }
 

@@ -40,15 +40,16 @@ Result<std::unique_ptr<HistoryFile>> HistoryFile::open(const std::string& name,
   std::optional<std::string> initial;
   if (result.verdict == Linearizable::no && !settings.reading.initial)
     initial = histories::suggest_initial_value(*history, result, budget);
-  histories::CheckedHistory checked(name, std::move(*history), std::move(result), budget, settings.consistency);
-  return std::make_unique<HistoryFile>(HistoryFile{
-      std::move(text), std::move(settings),
-      std::move(checked), std::move(initial)});
+  histories::CheckedHistory checked(name, std::move(*history), std::move(result), budget,
+                                    settings.consistency);
+  return std::make_unique<HistoryFile>(
+      HistoryFile{std::move(text), std::move(settings), std::move(checked), std::move(initial)});
 }
 
 bool HistoryFile::can_search_longer() const {
   if (checked.sequential)
-    return checked.holds() == ConsistencyVerdict::undecided && !checked.sequential->out_of_memory && settings.effort < kMaxSearchEffort;
+    return checked.holds() == ConsistencyVerdict::undecided && !checked.sequential->out_of_memory &&
+           settings.effort < kMaxSearchEffort;
   return checked.result.verdict == Linearizable::undecided && checked.result.steps >= checked.budget.steps &&
          settings.effort < kMaxSearchEffort;
 }

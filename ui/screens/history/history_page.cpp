@@ -182,8 +182,9 @@ void HistoryPage::draw_key_controls(ButtonFlow& flow) {
     show_key(keys[(at + keys.size() - 1) % keys.size()].key);
   if (flow.add("next key", "Next key", "", icon::angle_right))
     show_key(keys[shown ? (at + 1) % keys.size() : at].key);
-  const std::string word = concat("Key ", checked.key_name(key), " (", at + 1, " of ", keys.size(),
-                                  !checked.sequential && keys[at].verdict == Linearizable::undecided ? ", inconclusive)" : ")");
+  const std::string word =
+      concat("Key ", checked.key_name(key), " (", at + 1, " of ", keys.size(),
+             !checked.sequential && keys[at].verdict == Linearizable::undecided ? ", inconclusive)" : ")");
   if (flow.add("one key", word, word, nullptr, shown.has_value())) show_keeping_selection(key);
 }
 
@@ -194,7 +195,8 @@ std::optional<HistorySettings> HistoryPage::draw_check_controls(ButtonFlow& flow
   const bool sequential = checked.sequential.has_value();
   const char* other = sequential ? "Check linearizability" : "Check sequential consistency";
   if (flow.add("consistency model", other, other))
-    change().consistency = sequential ? histories::Consistency::linearizable : histories::Consistency::sequential;
+    change().consistency =
+        sequential ? histories::Consistency::linearizable : histories::Consistency::sequential;
   if (file_->can_search_longer() && flow.add("Search 10 times longer", icon::hourglass))
     change().effort *= 10;
   const histories::ReadOptions& reading = file_->settings.reading;
@@ -247,8 +249,9 @@ float HistoryPage::draw_footer(Context& context, const Rect& free) const {
                                    bar_legend("outcome unknown", OperationEnd::unknown, false)};
   if (!file_->checked.conflict.operations.empty())
     items.push_back(bar_legend("cannot be ordered", OperationEnd::ok, true));
-  if (!file_->checked.sequential) items.push_back({"linearization point", 0.5f,
-                   [](const Context&, const Rect& rect) { draw_linearization_point(rect.middle()); }});
+  if (!file_->checked.sequential)
+    items.push_back({"linearization point", 0.5f,
+                     [](const Context&, const Rect& rect) { draw_linearization_point(rect.middle()); }});
   if (!file_->checked.history.nemesis.empty())
     items.push_back({"nemesis active", 2, [](const Context&, const Rect& rect) {
                        canvas().AddRectFilled(rect.min, rect.max, with_alpha(ink.epochs[1].stroke, 0.3f));

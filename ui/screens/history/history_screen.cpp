@@ -34,14 +34,16 @@ void HistoryScreen::draw_page(Context& context, const Rect& area) {
 }
 
 HelpWords HistoryScreen::help(const Frame& /*frame*/) const {
-  return {{{"←  →", "pan"},
-           {"+  -", "zoom"},
-           {"0", "show the whole history"},
-           {"Home  End", "go to the start or the end"}},
-          "Reading a history",
-          "Each bar is an operation, from its invocation to its completion. The history is linearizable if "
-          "every operation can take "
-          "effect at one point within its bar. It is sequentially consistent if some order explains the results and keeps each process's own order. Drag to pan, and use the wheel or two fingers to zoom."};
+  return {
+      {{"←  →", "pan"},
+       {"+  -", "zoom"},
+       {"0", "show the whole history"},
+       {"Home  End", "go to the start or the end"}},
+      "Reading a history",
+      "Each bar is an operation, from its invocation to its completion. The history is linearizable if "
+      "every operation can take "
+      "effect at one point within its bar. It is sequentially consistent if some order explains the results "
+      "and keeps each process's own order. Drag to pan, and use the wheel or two fingers to zoom."};
 }
 
 }  // namespace paxoscope::ui

@@ -26,10 +26,14 @@ struct AssignmentFormState {
 
 /// Lists the lessons for the missed questions. Opening one leaves the receipt, so the buttons wait until the
 /// code has been copied. In an LMS, where leaving would end the attempt, only the titles are listed.
-void draw_lessons_to_review(Context& context, Form& form, const std::vector<uint32_t>& missed_kinds, bool code_copied) {
+void draw_lessons_to_review(Context& context, Form& form, const std::vector<uint32_t>& missed_kinds,
+                            bool code_copied) {
   form.heading("Lessons to review");
-  form.paragraph(concat("These Paxoscope lessons cover the questions that you missed.",
-                        in_lms_package() ? "" : " Opening one closes this page, so copy and send your result code first."), ink.text2);
+  form.paragraph(
+      concat(
+          "These Paxoscope lessons cover the questions that you missed.",
+          in_lms_package() ? "" : " Opening one closes this page, so copy and send your result code first."),
+      ink.text2);
   std::vector<const BuiltinScenario*> listed;
   for (const uint32_t kind : missed_kinds) {
     const BuiltinScenario* lesson = lesson_for_kind(*exam::find_kind(kind));
@@ -42,7 +46,8 @@ void draw_lessons_to_review(Context& context, Form& form, const std::vector<uint
   }
 }
 
-void draw_code_to_send(Context& context, Form& form, const grading::Submission& submission, AssignmentFormState& state) {
+void draw_code_to_send(Context& context, Form& form, const grading::Submission& submission,
+                       AssignmentFormState& state) {
   form.heading("Send this code to your teacher");
   const std::string code = grading::submission_code(submission);
   form.code("Result code", code);
@@ -69,7 +74,8 @@ bool draw_name_form(Context& context, const Rect& area, const grading::Assignmen
              "%. You can end it early; unanswered questions then count as wrong. At the end you get "
              "a result code with your name in it, to send to your teacher."));
   if (assignment.individual)
-    form.paragraph(concat("Your questions are generated from your ", assignment.asks_number ? "student number" : "name",
+    form.paragraph(concat("Your questions are generated from your ",
+                          assignment.asks_number ? "student number" : "name",
                           ", so check it before you start."));
   form.heading("Name");
   const bool first_frame = !std::exchange(state.focused, true);
@@ -79,12 +85,14 @@ bool draw_name_form(Context& context, const Rect& area, const grading::Assignmen
     const bool focus = std::exchange(state.focus_number, start);  // Enter moves on from the name.
     context.animating = context.animating || start;
     form.heading("Student number");
-    start = form.text_box("Your student number", number, {.max_bytes = kMaxStudentNumberBytes, .take_focus = focus});
+    start = form.text_box("Your student number", number,
+                          {.max_bytes = kMaxStudentNumberBytes, .take_focus = focus});
   }
   start |= form.action("Start the exam", ButtonStyle::primary);
   const bool has_name = !grading::clean_name(name).empty();
   if (has_name && (!assignment.asks_number || !grading::clean_name(number).empty())) return start;
-  const char* missing = has_name ? "Enter your student number to start the exam." : "Enter your name to start the exam.";
+  const char* missing =
+      has_name ? "Enter your student number to start the exam." : "Enter your name to start the exam.";
   if (start) {
     state.tried_to_start = true;
     context.semantics.say(missing);
@@ -93,7 +101,8 @@ bool draw_name_form(Context& context, const Rect& area, const grading::Assignmen
   return false;
 }
 
-void draw_receipt(Context& context, const Rect& area, const grading::Submission& submission, const std::vector<uint32_t>& missed_kinds) {
+void draw_receipt(Context& context, const Rect& area, const grading::Submission& submission,
+                  const std::vector<uint32_t>& missed_kinds) {
   auto& state = context.memory.of<AssignmentFormState>("receipt");
   const grading::Assignment& assignment = submission.assignment;
   const size_t questions = assignment.plan.count;
@@ -115,7 +124,8 @@ void draw_receipt(Context& context, const Rect& area, const grading::Submission&
   form.paragraph("The answers are not shown, because a retake of this exam has the same questions.",
                  ink.text2);
   if (!in_lms_package()) draw_code_to_send(context, form, submission, state);
-  if (!grading::passes(assignment, correct).value_or(true)) draw_lessons_to_review(context, form, missed_kinds, state.copied);
+  if (!grading::passes(assignment, correct).value_or(true))
+    draw_lessons_to_review(context, form, missed_kinds, state.copied);
 }
 
 }  // namespace paxoscope::ui

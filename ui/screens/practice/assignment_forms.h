@@ -15,7 +15,9 @@ bool draw_name_form(Context& context, const Rect& area, const grading::Assignmen
                     std::string& name, std::string& number);
 
 /// Shows the score and the result code to hand in. In an LMS package, the LMS gets the score instead.
-/// `missed_kinds` has the kind of each question without a correct answer; a student who fails gets its lesson.
-void draw_receipt(Context& context, const Rect& area, const grading::Submission& submission, const std::vector<uint32_t>& missed_kinds);
+/// `missed_kinds` has the kind of each question without a correct answer; a student who fails gets its
+/// lesson.
+void draw_receipt(Context& context, const Rect& area, const grading::Submission& submission,
+                  const std::vector<uint32_t>& missed_kinds);
 
 }  // namespace paxoscope::ui

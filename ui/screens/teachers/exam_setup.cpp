@@ -114,9 +114,11 @@ void ExamSetup::draw_exports(Context& context, Form& form) {
   }
   if (form.action("Generate new questions")) plan.seed = next_exam_seed(plan.seed, context.frame.now_s);
   form.paragraph(
-      concat(assignment_.individual ? concat("Each student's questions are generated from their ", assignment_.asks_number ? "student number" : "name",
-      ", or from their ID in an LMS. The preview shows a sample.") : "The link and the package give every student the same questions.",
-      " The printed sheets have different questions on these topics, and come with answer keys."),
+      concat(assignment_.individual ? concat("Each student's questions are generated from their ",
+                                             assignment_.asks_number ? "student number" : "name",
+                                             ", or from their ID in an LMS. The preview shows a sample.")
+                                    : "The link and the package give every student the same questions.",
+             " The printed sheets have different questions on these topics, and come with answer keys."),
       ink.text2);
 }
 

@@ -106,7 +106,9 @@ void ResultsView::draw(Context& context, Form& form) {
   if (!gradebook_.ready()) {
     form.paragraph("Marking the answers…");
     if (gradebook_.assignment().individual)
-      form.paragraph(concat("Marked ", gradebook_.marked(), " of ", quantity(gradebook_.students().size(), "student"), "."), ink.text2);
+      form.paragraph(concat("Marked ", gradebook_.marked(), " of ",
+                            quantity(gradebook_.students().size(), "student"), "."),
+                     ink.text2);
     context.animating = true;
     return;
   }
@@ -178,13 +180,18 @@ void ResultsView::draw_students(Context& context, Form& form) const {
     const std::string share = concat(grading::percent(correct, questions), "%");
     const std::string_view outcome = grading::outcome_label(assignment, correct);
     const Rect row = form.row(px(assignment.asks_number ? 44 : 32));
-    context.semantics.add(concat("student ", ++number), SemanticRole::text, name,
-                          concat(student.number.empty() ? "" : concat("student number ", student.number, ", "), score, " correct, ", share, outcome.empty() ? "" : ", ", outcome), row);
+    context.semantics.add(
+        concat("student ", ++number), SemanticRole::text, name,
+        concat(student.number.empty() ? "" : concat("student number ", student.number, ", "), score,
+               " correct, ", share, outcome.empty() ? "" : ", ", outcome),
+        row);
     if (!form.visible(row)) continue;
     const float y = row.middle().y;
-    elided_text({columns.name, y - px(assignment.asks_number ? 8 : 0)}, Font::regular, 14, ink.text, name, columns.name_width);
+    elided_text({columns.name, y - px(assignment.asks_number ? 8 : 0)}, Font::regular, 14, ink.text, name,
+                columns.name_width);
     if (assignment.asks_number)
-      elided_text({columns.name, y + px(10)}, Font::regular, 12, ink.text2, student.number, columns.name_width);
+      elided_text({columns.name, y + px(10)}, Font::regular, 12, ink.text2, student.number,
+                  columns.name_width);
     for (size_t i = 0; columns.mark_pitch > 0 && i < questions; ++i)
       draw_result_mark(mark_centre(columns, i, y), gradebook_.mark(student, i));
     text(canvas(), {columns.score, y}, Align::right, Font::regular, 13, ink.text, score);
@@ -201,7 +208,10 @@ void ResultsView::draw_questions(Context& context, Form& form) const {
   const bool individual = gradebook_.assignment().individual;
   form.heading("Questions");
   if (individual)
-    form.paragraph("Each student had their own questions. Questions with the same number are of the same kind and level.", ink.text2);
+    form.paragraph(
+        "Each student had their own questions. Questions with the same number are of the same kind and "
+        "level.",
+        ink.text2);
   for (size_t i = 0; i < gradebook_.questions().size(); ++i) {
     const exam::Question& question = gradebook_.questions()[i];
     const grading::QuestionStatistics statistics = gradebook_.statistics(i);

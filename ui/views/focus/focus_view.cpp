@@ -8,6 +8,7 @@
 #include "ui/views/certificates/certificate_view.h"
 #include "ui/views/configurations/configurations_view.h"
 #include "ui/views/election/election_view.h"
+#include "ui/views/history/lesson_history.h"
 #include "ui/views/logs/entry_focus.h"
 #include "ui/views/logs/log_view.h"
 #include "ui/views/shadow/life_line.h"
@@ -97,6 +98,8 @@ bool has_focus_view(const Observation& seen, const StepFocus& focus) {
       return seen.has_ballot_election;
     case StepView::configurations:
       return seen.has_log && !seen.decides_one_value;
+    case StepView::history:
+      return has_lesson_history(seen);
   }
   return false;
 }
@@ -111,6 +114,7 @@ float focus_view_height(const Context& context, float width, const FocusStyle& s
     return cards_height(seen, width, style) + px(log.header + log.footer + 2) +
            px(log.pitch.y) * static_cast<float>(seen.servers.size());
   }
+  if (style.focus.view == StepView::history) return lesson_history_height(seen, style.zoom);
   const ShadowPlaces places = place_shadow_log(seen, {{0, 0}, {width, 0}}, style);
   return std::max(places.rows.max.y, places.card.max.y);
 }
@@ -126,6 +130,10 @@ SymbolSet draw_focus_view(Context& context, const Rect& area, const FocusStyle& 
   }
   if (style.focus.view == StepView::election) {
     draw_election_view(context, area, election_style_of(style));
+    return {};
+  }
+  if (style.focus.view == StepView::history) {
+    draw_lesson_history(context, area, style.zoom);
     return {};
   }
   if (style.focus.view == StepView::configurations) {

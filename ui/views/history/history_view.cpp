@@ -172,8 +172,8 @@ bool HistoryView::draw(const HistoryAxis& axis, float top, Scroll* scroll) {
       draw_lettered(i, bar, axis);
     } else {
       const auto near_axis = [&](float x) { return std::clamp(x, axis.left - px(16), axis.right + px(16)); };
-      draw_selectable(i, {{near_axis(bar.min.x), bar.min.y}, {near_axis(bar.max.x), bar.max.y}},
-                      axis, scroll);
+      draw_selectable(i, {{near_axis(bar.min.x), bar.min.y}, {near_axis(bar.max.x), bar.max.y}}, axis,
+                      scroll);
     }
   }
   if (!style_.lettered) canvas().PopClipRect();
@@ -212,8 +212,7 @@ void HistoryView::draw_server_head(const Lane& lane, const HistoryAxis& axis, co
   hairline(canvas(), {axis.left, centre.y}, {axis.right, centre.y}, ink.line);
 }
 
-void HistoryView::draw_selectable(size_t number, const Rect& bar, const HistoryAxis& axis,
-                                  Scroll* scroll) {
+void HistoryView::draw_selectable(size_t number, const Rect& bar, const HistoryAxis& axis, Scroll* scroll) {
   const OperationView& operation = context_.frame.observation.operations[number];
   const SequentialVerdict* sequential = style_.sequential;
   const bool violates = sequential != nullptr ? sequential->conflicting[number] : operation.cannot_be_ordered;
@@ -226,13 +225,15 @@ void HistoryView::draw_selectable(size_t number, const Rect& bar, const HistoryA
     if (now > bar.max.x)
       dashed_line(canvas(), {bar.max.x, middle}, {now, middle}, ink.text3, px(1), px(2), px(4));
   }
-  draw_operation_bar(bar, operation.end, style_.shows_violations && violates,
-                     context_.selection.lit(self), ink.neutral.fill);
+  draw_operation_bar(bar, operation.end, style_.shows_violations && violates, context_.selection.lit(self),
+                     ink.neutral.fill);
   const std::string label = operation_label(operation);
   const float end = bar.max.x + (operation.end == OperationEnd::open ? px(kPendingFade) : 0);
-  write_in_bar(std::max(bar.min.x, axis.left), std::min(end, axis.right), middle, position == 0 ? label : concat(position, ": ", label), style_.text_size,
+  write_in_bar(std::max(bar.min.x, axis.left), std::min(end, axis.right), middle,
+               position == 0 ? label : concat(position, ": ", label), style_.text_size,
                operation.end == OperationEnd::failed);
-  if (operation.point_us >= 0 && sequential == nullptr) draw_linearization_point({axis.x_of(operation.point_us, 0), bar.min.y});
+  if (operation.point_us >= 0 && sequential == nullptr)
+    draw_linearization_point({axis.x_of(operation.point_us, 0), bar.min.y});
   if (++offered_ > kMaxOfferedBars) return;
 
   const float left = std::max(bar.min.x, axis.left);

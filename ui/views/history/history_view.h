@@ -64,8 +64,7 @@ class HistoryView {
 
   void draw_client_head(const Lane& lane, const HistoryAxis& axis, const Rect& head, const Scroll* scroll);
   void draw_server_head(const Lane& lane, const HistoryAxis& axis, const Rect& head) const;
-  void draw_selectable(size_t number, const Rect& bar, const HistoryAxis& axis,
-                       Scroll* scroll);
+  void draw_selectable(size_t number, const Rect& bar, const HistoryAxis& axis, Scroll* scroll);
   void draw_lettered(size_t number, const Rect& bar, const HistoryAxis& axis);
 
   Context& context_;

@@ -21,7 +21,8 @@ bool has_lesson_history(const Observation& seen) {
 }
 
 float lesson_history_height(const Observation& seen, float zoom) {
-  return (px(kLessonLanePitch * zoom) + px(kHistoryLaneGap)) * static_cast<float>(seen.servers.size()) + px(kHistoryLaneGap);
+  return (px(kLessonLanePitch * zoom) + px(kHistoryLaneGap)) * static_cast<float>(seen.servers.size()) +
+         px(kHistoryLaneGap);
 }
 
 void draw_lesson_history(Context& context, const Rect& area, float zoom) {
@@ -36,7 +37,8 @@ void draw_lesson_history(Context& context, const Rect& area, float zoom) {
   const float left = heads + px(30 + 20 * zoom);
   const float pitch = (right - left) / static_cast<float>(std::max(events.size(), kMinLessonHistoryEvents));
   const auto x_of = [&](TimeUs, uint64_t event) {
-    const auto earlier = std::count_if(events.begin(), events.end(), [&](uint64_t other) { return other < event; });
+    const auto earlier =
+        std::count_if(events.begin(), events.end(), [&](uint64_t other) { return other < event; });
     return left + pitch * static_cast<float>(earlier);
   };
   HistoryView(context, {kLessonLanePitch * zoom, 22 * zoom, 12 * zoom, true, false, true})

@@ -205,9 +205,10 @@ void RecordedHistoryView::draw_bar(Context& context, const Rect& field, const Pl
 void RecordedHistoryView::draw_order(Context& context, const Rect& field) const {
   const auto order = layout_.place_order(viewport_);
   context.semantics.add("history order", SemanticRole::text, "Valid order",
-                        !checked_.positions.empty() ? "numbered on the bars" : !order ? "zoom in to see it"
-                        : order->empty() ? "none found"
-                                         : "drawn",
+                        !checked_.positions.empty() ? "numbered on the bars"
+                        : !order                    ? "zoom in to see it"
+                        : order->empty()            ? "none found"
+                                                    : "drawn",
                         Rect{field.min, {field.max.x, field.min.y + px(4)}});
   if (!order) return;
   std::vector<ImVec2> line;

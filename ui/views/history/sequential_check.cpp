@@ -24,7 +24,9 @@ struct ConsistencyChoice {
   std::optional<uint64_t> checked;  ///< Identifies the history that `verdict` is about.
   SequentialVerdict verdict;
 
-  static ConsistencyChoice& of(Context& context) { return context.memory.of<ConsistencyChoice>("consistency model"); }
+  static ConsistencyChoice& of(Context& context) {
+    return context.memory.of<ConsistencyChoice>("consistency model");
+  }
 };
 
 std::string name_checked_operations(const RunConsistency& run, const std::vector<uint32_t>& indexes) {
@@ -32,7 +34,8 @@ std::string name_checked_operations(const RunConsistency& run, const std::vector
   const size_t named = std::min(indexes.size(), kMaxNamedInVerdict);
   for (size_t i = 0; i < named; ++i) {
     const uint64_t key = run.operations[indexes[i]];
-    names += concat(i == 0 ? "" : ", ", operation_id(static_cast<uint32_t>(key >> 32), static_cast<uint32_t>(key)));
+    names += concat(i == 0 ? "" : ", ",
+                    operation_id(static_cast<uint32_t>(key >> 32), static_cast<uint32_t>(key)));
   }
   return named < indexes.size() ? concat(names, " and ", indexes.size() - named, " more") : names;
 }
@@ -42,25 +45,30 @@ std::string describe_run_consistency(const RunConsistency& run) {
   if (result.verdict == ConsistencyVerdict::undecided)
     return "**Inconclusive.** The search reached its limit. Go back in the run to check a shorter history.";
   if (result.verdict == ConsistencyVerdict::no)
-    return concat("**The history is not sequentially consistent.** No order that respects program order explains ",
-                  result.conflict.empty() ? "all results" : name_checked_operations(run, result.conflict), ".");
+    return concat(
+        "**The history is not sequentially consistent.** No order that respects program order explains ",
+        result.conflict.empty() ? "all results" : name_checked_operations(run, result.conflict), ".");
   return concat("**The history is sequentially consistent**",
                 run.linearizable == ConsistencyVerdict::yes  ? " and linearizable."
-                : run.linearizable == ConsistencyVerdict::no ? ", but not linearizable." : ".",
-                result.order.empty() ? "" : concat(" One valid order: ", name_checked_operations(run, result.order), "."));
+                : run.linearizable == ConsistencyVerdict::no ? ", but not linearizable."
+                                                             : ".",
+                result.order.empty()
+                    ? ""
+                    : concat(" One valid order: ", name_checked_operations(run, result.order), "."));
 }
 
 SequentialVerdict judge_shown_operations(const History& history, const std::vector<OperationView>& shown) {
   const RunConsistency run = check_run_consistency(history, kPanelCheckBudget);
-  SequentialVerdict verdict{run.sequential.verdict, describe_run_consistency(run), std::vector<uint32_t>(shown.size()),
-                            std::vector<bool>(shown.size())};
+  SequentialVerdict verdict{run.sequential.verdict, describe_run_consistency(run),
+                            std::vector<uint32_t>(shown.size()), std::vector<bool>(shown.size())};
   SharedMap shown_at;
   for (size_t i = 0; i < shown.size(); ++i) shown_at.set(operation_key(shown[i].client, shown[i].number), i);
   for (uint32_t i = 0; i < run.sequential.order.size(); ++i)
     if (const uint64_t* at = shown_at.find(run.operations[run.sequential.order[i]]))
       verdict.positions[static_cast<size_t>(*at)] = i + 1;
   for (const uint32_t index : run.sequential.conflict)
-    if (const uint64_t* at = shown_at.find(run.operations[index])) verdict.conflicting[static_cast<size_t>(*at)] = true;
+    if (const uint64_t* at = shown_at.find(run.operations[index]))
+      verdict.conflicting[static_cast<size_t>(*at)] = true;
   return verdict;
 }
 
@@ -75,8 +83,8 @@ float draw_consistency_choice(Context& context, const Rect& area) {
     const char* word = sequential ? "Sequential consistency" : "Linearizability";
     const char* label = sequential ? "Check sequential consistency" : "Check linearizability";
     const float right = left + std::ceil(text_width(Font::semibold, 13, word)) + px(20);
-    if (button(context, label, {{left, top}, {right, top + height}}, ButtonStyle::outline, label, word, nullptr, true,
-               choice.sequential == sequential)) {
+    if (button(context, label, {{left, top}, {right, top + height}}, ButtonStyle::outline, label, word,
+               nullptr, true, choice.sequential == sequential)) {
       choice.sequential = sequential;
       context.animating = true;
     }

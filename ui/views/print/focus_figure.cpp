@@ -35,6 +35,7 @@ Figure focus_figure(const Frame& frame, const FocusStyle& style) {
   const Context measuring{frame, selection, timeline_view, memory, semantics, commands, animating};
   const char* name = style.focus.view == StepView::election       ? "Ballot leader election"
                      : style.focus.view == StepView::certificates ? "Certificates"
+                     : style.focus.view == StepView::history      ? "Client history"
                      : style.focus.view == StepView::shadow_log   ? "Shadow log"
                                                                   : "Configurations";
   Figure figure;
