@@ -28,6 +28,12 @@ export function watchAddress(app, simulation, library, wake) {
     if (!link) return app.showHome();
     if (link === kServedFiles) return openServedFiles(app);
     if (link === kSampleFailure) return openSampleFailure(app, () => mine === asked);
+    if (app.namesAssignment(link.scenario ?? '')) {
+      // The student's moves stand where other links have the protocol.
+      const reason = app.openAssignment(link.scenario, link.protocol);
+      if (reason) throw new Error(reason);
+      return;
+    }
     const older = link.version < kLinkVersion;
     if (/^(exam|practice)-/.test(link.scenario ?? '')) {
       const reason = app.openExam(link.scenario);
@@ -73,7 +79,7 @@ export function watchAddress(app, simulation, library, wake) {
       await open(await readLink());
     } catch (error) {
       // Behind the card the first scenario is there to go on with.
-      if (!simulation.position() && library.first) await open(plain(library.first));
+      if (!simulation.position() && !app.assignment() && library.first) await open(plain(library.first));
       app.showError(error.message);
     }
     wake();
@@ -99,6 +105,8 @@ export function watchAddress(app, simulation, library, wake) {
   /** The hash of what is shown: empty on the home screen, null if there is nothing to write. */
   async function currentHash() {
     if (app.atHome()) return '';
+    const assignment = app.assignment();
+    if (assignment) return kLinkStart + assignment.path;
     const exam = app.examId();
     if (app.playing() || (!exam && !simulation.position())) return null;
     return (exam ? kLinkStart + exam : await (app.teaching() ? lessonAddress() : simulation.permalink())) || null;

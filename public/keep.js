@@ -52,11 +52,17 @@ export function keepWhenUnloaded(simulation, app) {
   const storage = shelf();
   const kept = readKept(storage);
   const firstAddress = kept?.addresses[0] ?? location.href;  // A frame is loaded again from this one.
-  const links = {lab: null, lesson: null, exam: null};
+  const links = {lab: null, lesson: null, exam: null, assignment: null};
 
   /** Updates the link of the screen in front, and returns its key in `links`. */
   function noteFront() {
     const version = kLinkVersion;
+    const assignment = app.assignment();
+    if (assignment) {
+      const [scenario, protocol = ''] = assignment.path.split('/');
+      links.assignment = {version, scenario, protocol};
+      return 'assignment';
+    }
     if (app.examId()) {
       links.exam = {version, scenario: app.examId(), memo: app.standing().memo};
       return 'exam';

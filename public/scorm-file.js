@@ -44,7 +44,7 @@ ${files.map(({name}) => `      <file href="${escaped(name)}"/>`).join('\n')}
 `;
 }
 
-/** `opens`: a link's hash. An exam can be passed, a lesson is completed. Resolves to a Blob. */
+/** `opens`: a link's hash. Only an exam has a pass mark. Resolves to a Blob. */
 export async function makeScormFile({title, opens, exam}) {
   const names = JSON.parse(new TextDecoder().decode((await fetchFile(kFiles)).bytes));
   const files = await Promise.all(names.map(fetchFile));

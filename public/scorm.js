@@ -4,6 +4,7 @@ import {say} from './cards.js';
 
 const kMostFrames = 20;
 const kSayMs = 10_000;
+const kMaxFieldLength = 4096;  // SCORM 1.2 limits cmi.suspend_data and cmi.comments to this many characters.
 const kEnded = ['passed', 'failed', 'completed'];
 
 /** The course system's object, which it puts into a frame around this one or into the window that opened this one. */
@@ -35,6 +36,35 @@ function duration(ms) {
 function choosePassMark(masteryScore, packaged) {
   const fromLms = parseFloat(String(masteryScore));
   return fromLms >= 0 && fromLms <= 100 ? fromLms : parseFloat(packaged ?? '');
+}
+
+/**
+ * Returns a function that saves an assignment's moves, and reports its result once it has been handed in.
+ * @param {{assignment: () => ?{code: string, handedIn: string, reached: boolean}}} app
+ * @param {{get: (name: string) => string, set: (name: string, value: string | number) => void, commit: () => void}} lms
+ * @returns {() => void}
+ */
+function assignmentReporter(app, {get, set, commit}) {
+  let saved = '';
+  let reported = '';
+  return () => {
+    const {code, handedIn, reached} = app.assignment() ?? {};
+    if (!code || (code === saved && handedIn === reported)) return;
+    if (code.length <= kMaxFieldLength) set('suspend_data', code);
+    else if (saved.length <= kMaxFieldLength) say('The LMS cannot store this many moves. Hand in and save your code before you leave.', kSayMs);
+    // A student who has passed can keep experimenting without losing the pass.
+    if (handedIn && handedIn !== reported && (reached || get('core.lesson_status') !== 'passed')) {
+      set('core.score.min', 0);
+      set('core.score.max', 100);
+      set('core.score.raw', reached ? 100 : 0);
+      set('core.lesson_status', reached ? 'passed' : 'failed');
+      // An LMS may append to the comments instead of replacing them.
+      if (String(get('comments')).length + handedIn.length < kMaxFieldLength) set('comments', `${handedIn} `);
+    }
+    saved = code;
+    reported = handedIn;
+    commit();
+  };
 }
 
 /** Null where the page does not come from such a file. Call before the address is read. */
@@ -71,7 +101,11 @@ export function joinCourse(app) {
     set('core.lesson_status', Number.isNaN(score) || Number.isNaN(passedAt) ? 'completed' : score >= passedAt ? 'passed' : 'failed');
   }
 
-  function update() {
+  function commit() {
+    if (String(api.LMSCommit('')) !== 'true') say('The LMS did not accept your result. Please tell your teacher.', kSayMs);
+  }
+
+  function updateStanding() {
     const standing = app.standing();
     assigned ??= standing?.id;
     if (!standing || standing.id !== assigned || standing.memo === told) return;
@@ -79,7 +113,14 @@ export function joinCourse(app) {
     set('suspend_data', told);
     if (standing.ended) report(standing);
     ended ||= standing.ended;
-    if (String(api.LMSCommit('')) !== 'true') say('The LMS did not accept your result. Please tell your teacher.', kSayMs);
+    commit();
+  }
+
+  const isAssignment = app.namesAssignment(opens.split('/')[1]);
+  const update = isAssignment ? assignmentReporter(app, {get, set, commit}) : updateStanding;
+  if (isAssignment) {
+    app.setLmsStudent(String(get('core.student_name') ?? ''), String(get('core.student_id') ?? ''));
+    if (memo) history.replaceState(null, '', `${opens}/${encodeURIComponent(memo)}`);
   }
 
   window.addEventListener('pagehide', () => {

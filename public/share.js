@@ -71,6 +71,17 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
     }
   }
 
+  /** @param {string} text the text form of an assignment that is solved in the lab */
+  async function saveTaskPackage(text) {
+    say('Creating the SCORM package…', 10 * kSayMs);
+    try {
+      const {makeScormFile} = await import('./scorm-file.js');
+      save('assignment.zip', await makeScormFile({title: app.assignmentTitle(text), opens: kLinkStart + text, exam: false}));
+    } catch (error) {
+      say(error.message, 2 * kSayMs);
+    }
+  }
+
   async function saveSheets(exam) {
     say(`Generating ${kSheets} exam sheets. You can keep working in the meantime.`, 5 * kSayMs);
     try {
@@ -115,6 +126,8 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
       else if (kind === 'assignment-link') await copy(location.href.replace(/#.*/s, '') + kLinkStart + text, 'Link');
       else if (kind === 'assignment-package' && inLmsPackage) say('An LMS package cannot export another one.', 2 * kSayMs);
       else if (kind === 'assignment-package') await saveScormFile(`Paxoscope exam (${text})`, text);
+      else if (kind === 'task-package') await saveTaskPackage(text);
+      else if (kind === 'hand-in') save('hand-in.txt', new Blob([text], {type: 'text/plain'}));
       else if (kind === 'results') saveResults(text);
       else if (kind === 'history') save('history.html', new Blob([text], {type: 'text/html'}));
       else if (kind === 'connectivity-table') window.open(new URL('survival.html', import.meta.url), '_blank', 'noopener');

@@ -16,7 +16,7 @@ set(groups kit+kit/glyphs+kit/svg app+chrome+chrome/search
     views/panels+views/history+views/print+views/live+views/recording
     views/timeline+views/menus+views/setup+views/following+views/pending
     views/shadow+views/metrics+views/algorithm+views/script
-    screens/common+screens/lab+screens/history+screens/home+screens/course
+    screens/common+screens/lab+screens/assignment+screens/history+screens/home+screens/course
     screens/lesson+screens/lesson/host+screens/author
     screens/practice+screens/teachers+screens/reference)
 set(folders ${sources})

@@ -8,6 +8,7 @@ import {createRequire} from 'node:module';
 import {tmpdir} from 'node:os';
 import path from 'node:path';
 import {after, test} from 'node:test';
+import {activate, electLaggingServer, kElectionTask} from './assignment_steps.mjs';
 import {start, stop, until, withPage} from './page.mjs';
 
 const kScormAgain = path.join(path.dirname(createRequire(import.meta.url).resolve('scorm-again')), 'scorm12.min.js');
@@ -190,4 +191,30 @@ test('the manifest is well-formed whatever the title holds', async () => {
   } finally {
     rmSync(folder, {recursive: true});
   }
+});
+
+test('an assignment in an LMS knows the student, resumes, and reports its result and code', async () => {
+  const make = (page, tools) => activate(page, tools, 'Open: For teachers', 'Set an assignment', kElectionTask, 'Export a SCORM package');
+  await withScormFile('', make, (folder) => withCourseSystem(folder, async (open) => {
+    const student = {student_name: 'Student, Test', student_id: 's1001'};
+    const first = await open({core: student});
+    await first.press('Fire: A\'s election timer');
+    assert.equal(await first.status(), 'incomplete');
+    await first.press('Hand in');
+    assert.match(await first.words(), /Student, Test \(student number s1001\)/);
+    assert.equal(await first.status(), 'failed');
+    const kept = await first.leave();
+    assert.deepEqual([kept.core.score.raw, kept.core.exit], ['0', 'suspend']);
+
+    const second = await open({core: student, suspend_data: kept.suspend_data});
+    assert.match(await second.words(), /Not reached yet, 1 of/);
+    await second.press('Undo the last action');
+    await electLaggingServer(second);
+    await second.press('Hand in');
+    const {comments} = await second.told(({core}) => core.score.raw === '100');
+    assert.equal(comments.trim(), /PXA1\.[\w-]+\.\w{8}/.exec(await second.words())?.[0]);
+    for (const name of ['Keep working', 'Undo the last action', 'Hand in']) await second.press(name);
+    const {core} = await second.leave();
+    assert.deepEqual([core.lesson_status, core.score.raw], ['passed', '100']);
+  }));
 });

@@ -80,7 +80,8 @@ bool App::frame(double now_s) {
   ImGui::Render();
 
   for (const Command& command : std::exchange(shell_.commands, {})) {
-    if (const auto* own = std::get_if<AppCommand>(&command)) apply(*own);
+    const auto* own = std::get_if<AppCommand>(&command);
+    if (own != nullptr && (active_ != &assignment_ || AssignmentScreen::lets_app_handle(command))) apply(*own);
     else active_->apply(command);
     wake();
   }
@@ -113,7 +114,18 @@ void App::show(PageScreen& page) {
   page_ = &page;
 }
 
+void App::show_assignment() {
+  activate(assignment_);
+  page_ = nullptr;
+  if (assignment_.mode() == AssignmentMode::student) behind_page_ = &assignment_;
+  else if (behind_page_ == &assignment_) behind_page_ = nullptr;
+  lab_.end_presentation();
+  practice_.exam().leave();
+  if (lesson_screen().started()) lesson_screen().open_lab();
+}
+
 void App::show(AppScreen& screen) {
+  if (&screen == &assignment_) return show_assignment();
   activate(screen);
   page_ = nullptr;
   behind_page_ = &screen;
@@ -147,6 +159,13 @@ void App::apply(const AppCommand& command) {
                    reference_.open({reference::find_page(open.page_id)});
                    show(reference_);
                  },
+                 [&](const cmd::TryAssignment& task) {
+                   if (const auto opened = open_assignment(task.text, {}, AssignmentMode::preview); !opened) show_error(opened.error().text);
+                 },
+                 [&](const cmd::ReviewHandIn& review) {
+                   const auto opened = open_assignment(review.assignment, review.code, AssignmentMode::review);
+                   if (!opened) show_error(opened.error().text);
+                 },
                  [&](const cmd::TryLesson&) {
                    if (auto play = author_.play_draft()) start_lesson(std::move(*play), true);
                    else show_error(play.error().text);
@@ -176,6 +195,7 @@ void App::navigate_to(Section section) {
       if (exam_screen().started() && active_ != &practice_) return show(practice_);
       return show_course(CoursePage::practice);
     case Section::lab:
+      if (behind_page_ == &assignment_) return show_assignment();
       if (active_ == &lab_) return show_course(CoursePage::experiments);
       if (author_.run() != nullptr && lesson_.is_draft()) lesson_screen().stop();
       if (author_.run() != nullptr) return show(author_);
@@ -187,6 +207,7 @@ void App::navigate_to(Section section) {
 
 void App::leave_screen() {
   if (page_ != nullptr) return behind_page_ != nullptr ? show(*behind_page_) : show(home_);
+  if (active_ == &assignment_) return show(teachers_);
   if (active_ == &author_) return end_authoring();
   if (active_ == &lesson_ && lesson_.is_draft()) return navigate_to(Section::lab);
   if (active_ != &practice_) return;
@@ -216,7 +237,8 @@ void App::choose_scenario(const cmd::LoadScenario& command) {
     return show(lesson_);
   step_to_open_ = command.step;
   // The platform may take a while, and what it opens takes over from the run that is shown.
-  if (page_ != nullptr && page_ != &home_ && behind_page_ != nullptr && behind_page_ != &practice_) show(*behind_page_);
+  if (page_ != nullptr && page_ != &home_ && behind_page_ != nullptr && behind_page_ != &practice_ && behind_page_ != &assignment_)
+    show(*behind_page_);
   if (platform().open_scenario && platform().open_scenario(command.id)) return;
   if (auto run = builtin_run(command.id)) open(std::move(run));
 }
@@ -316,6 +338,12 @@ Result<void> App::open_exam(std::string_view id) {
   return {};
 }
 
+Result<void> App::open_assignment(std::string_view text, std::string_view code, AssignmentMode mode) {
+  Result<void> opened = assignment_.open(text, code, mode);
+  if (opened) show_assignment();
+  return opened;
+}
+
 Result<void> App::open_history(const std::string& name, std::string_view text) {
   Result<void> opened = history_.open(name, text);
   if (opened) show(history_);
@@ -340,7 +368,7 @@ void App::end_authoring() {
 // --- The search and the reference
 
 void App::open_search() {
-  if (active_ == &practice_ && practice_.is_graded()) return;
+  if (active_ == &assignment_ || (active_ == &practice_ && practice_.is_graded())) return;
   search_covers_run_ = page_ == nullptr;
   if (search_covers_run_) navigate_to(Section::course);
   shell_.bar.menu = TopMenu::none;
@@ -386,7 +414,10 @@ void App::open_rule(const std::string& code) {
 
 // --- The open run
 
-Run* App::run() const { return run_owner_ == &lesson_ ? lesson_screen().run() : player().simulator(); }
+Run* App::run() const {
+  if (active_ == &assignment_) return nullptr;
+  return run_owner_ == &lesson_ ? lesson_screen().run() : player().simulator();
+}
 
 void App::run_changed() {
   wake();

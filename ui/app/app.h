@@ -15,6 +15,7 @@
 #include "ui/app/display.h"
 #include "ui/app/settings.h"
 #include "ui/chrome/search/search_panel.h"
+#include "ui/screens/assignment/assignment_screen.h"
 #include "ui/screens/author/author_host.h"
 #include "ui/screens/course/map.h"
 #include "ui/screens/history/history_screen.h"
@@ -88,7 +89,7 @@ class App {
 
   // --- The open run
 
-  /// The simulation on the screen, or behind a page or an exam; null if there is none.
+  /// The simulation on the screen, or behind a page or an exam; null if there is none, and during an assignment.
   Run* run() const;
   /// After driving the run from outside (bindings): reads it again and shows where it stands.
   void run_changed();
@@ -126,6 +127,14 @@ class App {
   /// Restores that, after the link has been opened. A damaged memo changes nothing.
   void recall_run(std::string_view memo);
 
+  // --- Assignments
+
+  /// Opens an assignment from its text form, at the attempt in `code` unless that is empty. An error changes nothing.
+  Result<void> open_assignment(std::string_view text, std::string_view code = {}, AssignmentMode mode = AssignmentMode::student);
+  /// Returns null unless an assignment fills the view.
+  const AssignmentScreen* shown_assignment() const { return active_ == &assignment_ ? &assignment_ : nullptr; }
+  void set_lms_student(assignment::Student student) { assignment_.set_lms_student(std::move(student)); }
+
   // --- Preferences
 
   void set_theme(ThemeName name);
@@ -153,6 +162,8 @@ class App {
   void show(AppScreen& screen);
   /// Makes a page the active screen. The run that was shown stays behind it.
   void show(PageScreen& page);
+  /// Only a student's attempt waits behind the pages; a teacher's preview or review does not.
+  void show_assignment();
   void activate(AppScreen& screen);
   void apply(const AppCommand& command);
   void navigate_to(Section section);
@@ -183,6 +194,7 @@ class App {
   PracticeHost practice_{shell_};
   LabScreen lab_{shell_};
   AuthorHost author_{shell_};
+  AssignmentScreen assignment_{shell_};
 
   AppScreen* active_ = &home_;
   PageScreen* page_ = &home_;          ///< The active screen if it is a page; else null.

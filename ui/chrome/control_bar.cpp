@@ -12,6 +12,7 @@
 #include "ui/views/cluster/stage.h"
 #include "ui/views/menus/menu_choices.h"
 #include "ui/views/menus/menus.h"
+#include "ui/views/pending/task_view.h"
 #include "ui/views/recording/tested_frame.h"
 
 namespace paxoscope::ui {
@@ -54,6 +55,8 @@ Controls playback_controls(Context& context, RunMenu& menu, RowDensity density) 
                       {.word = words ? "Step" : "", .icon = icon::step_forward, .label = "Step forward"},
                       cmd::Step{}),
   };
+  controls[2].look.enabled = controls[3].look.enabled = can_play_on(context.frame);
+  if (context.frame.task != nullptr) controls[2].look.style = ButtonStyle::outline;
   controls[2].min_width = words ? 84 : 44;
   if (words)
     controls.push_back(command_control(context, "to end",
@@ -93,6 +96,7 @@ void add_menu_controls(Context& context, Controls& controls) {
   constexpr Item kWholeCluster{Item::Kind::server, 0, 0, 0};
   const ArmedAction armed = context.selection.armed;
   if (armed == ArmedAction::none) {
+    if (context.frame.task != nullptr) return;
     controls.push_back(menu_control(context, "add fault", "More faults", kWholeCluster));
     const char* manage = manages_only_clients(context.frame.observation) ? "Clients" : "Reconfigure";
     controls.push_back(menu_control(context, "manage", manage, kManageMenu));
@@ -115,20 +119,33 @@ Controls action_controls(Context& context, RowDensity density) {
   if (context.frame.read_only) return {};
   const std::vector<LinkView>& links = context.frame.observation.links;
   const bool cut = std::any_of(links.begin(), links.end(), [](const LinkView& link) { return !link.up; });
-  Controls controls = {
-      armed_control(context, "propose", "Propose", icon::plus, ArmedAction::propose),
-      armed_control(context, "crash", "Crash", icon::bolt, ArmedAction::crash),
-      armed_control(context, "partition", "Partition", icon::scissors, ArmedAction::partition)};
-  if (density != RowDensity::essentials) {  // The menu of faults heals too, and Pending fires timeouts.
-    controls.push_back(command_control(
-        context, "heal", {.word = "Heal", .icon = icon::link, .style = ButtonStyle::filled, .enabled = cut},
-        cmd::Perform{{.kind = ActionKind::heal_all}}));
-    controls.push_back(armed_control(context, "time out", "Time out", icon::clock, ArmedAction::time_out));
+  Controls controls;
+  const auto offer = [&](ActionKind kind, Control control) {
+    if (offers_action(context.frame, kind)) controls.push_back(std::move(control));
+  };
+  offer(ActionKind::propose, armed_control(context, "propose", "Propose", icon::plus, ArmedAction::propose));
+  offer(ActionKind::crash, armed_control(context, "crash", "Crash", icon::bolt, ArmedAction::crash));
+  if (!offers_action(context.frame, ActionKind::crash))
+    offer(ActionKind::restart, armed_control(context, "crash", "Restart", icon::power, ArmedAction::crash));
+  offer(ActionKind::partition,
+        armed_control(context, "partition", "Partition", icon::scissors, ArmedAction::partition));
+  // The menu of faults, which an assignment lacks, heals too, and Pending fires timeouts.
+  if (density != RowDensity::essentials || context.frame.task != nullptr) {
+    offer(ActionKind::heal_all,
+          command_control(context, "heal",
+                          {.word = "Heal", .icon = icon::link, .style = ButtonStyle::filled, .enabled = cut},
+                          cmd::Perform{{.kind = ActionKind::heal_all}}));
+    offer(ActionKind::fire,
+          armed_control(context, "time out", "Time out", icon::clock, ArmedAction::time_out));
   }
   if (density >= RowDensity::no_action_icons)
     for (Control& control : controls) control.look.icon = nullptr;
   add_menu_controls(context, controls);
   return controls;
+}
+
+bool has_action_to_undo(const Frame& frame) {
+  return frame.task != nullptr ? frame.task->can_undo : frame.run->can_undo();
 }
 
 Control undo_control(Context& context, const char* label, bool enabled, bool with_word) {
@@ -189,8 +206,9 @@ void draw_transport(Context& context, const Rect& area, float speed, RunMenu& me
   Controls playback = playback_controls(context, menu, density);
   const Controls actions = action_controls(context, density);
   Controls undo;
-  if (const Run* run = context.frame.run)
-    undo.push_back(undo_control(context, undo_label(menu), run->can_undo() || menu.undo_restores,
+  if (context.frame.run != nullptr && !context.frame.read_only)
+    undo.push_back(undo_control(context, undo_label(menu),
+                                has_action_to_undo(context.frame) || menu.undo_restores,
                                 density == RowDensity::full));
   playback.back().min_width = 76;
   if (row_width(playback, gap) + row_width(actions, gap) + row_width(undo, gap) + 2 * margin + gap >
@@ -207,10 +225,11 @@ void draw_transport(Context& context, const Rect& area, float speed, RunMenu& me
 void draw_act_sheet(Context& context, const Rect& area) {
   constexpr size_t kColumns = 3;
   Controls controls = action_controls(context, RowDensity::full);
-  if (const Run* run = context.frame.run)
-    controls.insert(controls.begin() + 5,
-                    undo_control(context, "Undo the last action", run->can_undo(), true));
-  if (context.frame.run != nullptr && context.selection.armed == ArmedAction::none)
+  if (context.frame.run != nullptr)
+    controls.insert(controls.begin() + std::min<std::ptrdiff_t>(5, std::ssize(controls)),
+                    undo_control(context, "Undo the last action", has_action_to_undo(context.frame), true));
+  if (context.frame.run != nullptr && context.frame.task == nullptr &&
+      context.selection.armed == ArmedAction::none)
     controls.push_back(command_control(
         context, "open traitor",
         {.word = "Traitor", .icon = icon::user, .label = "Play the traitor", .style = ButtonStyle::filled},

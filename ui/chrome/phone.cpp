@@ -4,6 +4,7 @@
 
 #include "ui/chrome/navigation.h"
 #include "ui/kit/bar_button.h"
+#include "ui/views/pending/task_view.h"
 
 namespace paxoscope::ui {
 
@@ -43,9 +44,10 @@ void draw_phone_controls(Context& context, const Rect& row, PhoneSheet& sheet) {
     ask(context, cmd::StepBack{});
   if (press("play", {.word = playing ? "Pause" : "Play",
                      .icon = playing ? icon::pause : icon::play,
-                     .style = ButtonStyle::primary}))
+                     .style = context.frame.task != nullptr ? ButtonStyle::outline : ButtonStyle::primary,
+                     .enabled = can_play_on(context.frame)}))
     playing ? ask(context, cmd::Pause{}) : ask(context, cmd::Play{});
-  if (press("step", {.word = "Step", .icon = icon::step_forward, .label = "Step forward"}))
+  if (press("step", {.word = "Step", .icon = icon::step_forward, .label = "Step forward", .enabled = can_play_on(context.frame)}))
     ask(context, cmd::Step{});
   if (acts) toggle("Act", icon::bolt, PhoneSheet::actions);
   toggle("Tools", icon::bars, PhoneSheet::tools);

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "ui/kit/bar_button.h"
+#include "ui/views/pending/task_view.h"
 #include "ui/views/timeline/lab_timeline.h"
 #include "ui/views/timeline/overview.h"
 
@@ -15,6 +16,7 @@ namespace {
 float draw_run_menus(Context& context, const Rect& row, RunMenu& menu) {
   const float top = std::round(row.middle().y) - px(16), bottom = top + px(32);
   float right = row.max.x;
+  if (context.frame.task != nullptr) return right - px(8);
   if (context.frame.run != nullptr) {
     const Rect branches{{right - px(row.width() >= px(760) ? 136 : 32), top}, {right, bottom}};
     draw_branch_button(context, branches, menu);
@@ -28,22 +30,24 @@ float draw_run_menus(Context& context, const Rect& row, RunMenu& menu) {
 /// Draws the event's number, the strip and the clock into `row`.
 void draw_position(Context& context, const Rect& row, bool labelled) {
   const Frame& frame = context.frame;
-  const uint64_t last = frame.timeline.last_event;
+  const TaskView* task = frame.task;
+  const char* unit = task != nullptr ? "Move" : "Event";
+  const uint64_t position = task != nullptr ? task->move : frame.observation.event.number;
+  const uint64_t last = task != nullptr ? task->moves : frame.timeline.last_event;
   const float middle = std::round(row.middle().y), top = middle - px(16), bottom = middle + px(16);
   // The width follows the number of digits only, so that the strip stays still while the run plays.
   const std::string widest(std::to_string(last).size(), '0');
   const float events =
-      std::ceil(text_width(Font::regular, 13, concat("Event ", widest, " of ", widest))) + px(2);
-  text({row.min.x, middle}, Font::regular, 13, ink.text2,
-       concat("Event ", frame.observation.event.number, " of ", last));
-  context.semantics.add("event number", SemanticRole::text, "Event",
-                        concat(frame.observation.event.number, " / ", last),
+      std::ceil(text_width(Font::regular, 13, concat(unit, " ", widest, " of ", widest))) + px(2);
+  text({row.min.x, middle}, Font::regular, 13, ink.text2, concat(unit, " ", position, " of ", last));
+  context.semantics.add("event number", SemanticRole::text, unit, concat(position, " / ", last),
                         Rect{{row.min.x, top}, {row.min.x + events, bottom}});
-  const std::string time = time_label(frame.shown_us);
+  const std::string time = task != nullptr ? "" : time_label(frame.shown_us);
   const float clock =
       std::ceil(text(canvas(), {row.max.x, middle}, Align::right, Font::mono, 13, ink.accent, time));
-  context.semantics.add("time", SemanticRole::text, "Time", time,
-                        Rect{{row.max.x - clock, top}, {row.max.x, bottom}});
+  if (!time.empty())
+    context.semantics.add("time", SemanticRole::text, "Time", time,
+                          Rect{{row.max.x - clock, top}, {row.max.x, bottom}});
   const float half = px(labelled ? 12 : 5);
   const Rect strip{{row.min.x + events + px(12), middle - half}, {row.max.x - clock - px(12), middle + half}};
   if (strip.width() > px(40))

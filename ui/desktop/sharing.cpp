@@ -63,6 +63,8 @@ Result<void> Sharing::open_link_text(const std::string& text) {
   if (!link) return tl::unexpected<Error>(link.error());
   if (link->version < kLinkVersion) tell(kOlderLink);
   if (exam::names_plan(link->name)) return app_.open_exam(link->name);
+  // The student's moves stand where other links have the protocol.
+  if (names_assignment(link->name)) return app_.open_assignment(link->name, link->protocol);
   auto run = open_link(*link);
   if (!run) return tl::unexpected<Error>(run.error());
   // Without a moment it starts at the beginning, as in the page.
@@ -134,6 +136,8 @@ void Sharing::share(const ShareRequest& request) {
   const std::string& text = request.text;
   const Run* run = app_.run();
   switch (request.kind) {
+    case ShareKind::hand_in_file: return save_as(unused_name("hand-in", "txt"), text);
+    case ShareKind::task_link:
     case ShareKind::assignment_link: return copy(link_start() + text, "link copied; put your site's URL in front of it");
     case ShareKind::command_line: return copy(text, "command copied");
     case ShareKind::results_csv: return save_as(unused_name("results", "csv"), text);
@@ -145,6 +149,7 @@ void Sharing::share(const ShareRequest& request) {
     case ShareKind::figure_svg: return save("figure.svg", text);
     case ShareKind::figure_png: return app_.show_error("PNG figures can only be exported from the web version. Export the figure as SVG, or start web/run.sh.");
     case ShareKind::assignment_package:
+    case ShareKind::task_package:
     case ShareKind::lms_package: return app_.show_error("LMS packages can only be exported from the web version. Start it with web/run.sh.");
     case ShareKind::exam_sheets: return app_.show_error("To print exam sheets, run: paxoscope exam --sheet exam.html --copies 30");
     case ShareKind::open_file: return choose_files();

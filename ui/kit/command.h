@@ -47,6 +47,15 @@ struct OpenReference {
 struct ToggleTheme {};
 /// Lets the user pick traces or a history to open.
 struct ChooseFiles {};
+/// Opens an assignment as a student sees it, with a way back to the teachers' page.
+struct TryAssignment {
+  std::string text;  ///< The assignment's text form.
+};
+/// Replays a student's moves, with a way back to the teachers' page, which keeps its state.
+struct ReviewHandIn {
+  std::string code;
+  std::string assignment;  ///< The assignment's text form.
+};
 
 // --- Handled by RunPlayer: these move the playhead or act on the run.
 
@@ -183,9 +192,10 @@ struct ToggleAttached {};
 
 }  // namespace cmd
 
-using AppCommand = std::variant<cmd::Navigate, cmd::LeaveScreen, cmd::LoadScenario, cmd::ReturnToLesson,
-                                cmd::MakeLesson, cmd::TryLesson, cmd::OpenLab, cmd::OpenSearch, cmd::OpenRule,
-                                cmd::OpenReference, cmd::ToggleTheme, cmd::ChooseFiles>;
+using AppCommand =
+    std::variant<cmd::Navigate, cmd::LeaveScreen, cmd::LoadScenario, cmd::ReturnToLesson, cmd::MakeLesson,
+                 cmd::TryLesson, cmd::OpenLab, cmd::OpenSearch, cmd::OpenRule, cmd::OpenReference,
+                 cmd::ToggleTheme, cmd::ChooseFiles, cmd::TryAssignment, cmd::ReviewHandIn>;
 using PlayerCommand =
     std::variant<cmd::Play, cmd::Pause, cmd::SetSpeed, cmd::Perform, cmd::Step, cmd::StepBack, cmd::ToStart,
                  cmd::ToEnd, cmd::SeekEvent, cmd::SeekTime, cmd::SeekNarration, cmd::Undo, cmd::GoToBranch,

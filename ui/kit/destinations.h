@@ -43,6 +43,9 @@ enum class ShareKind : uint8_t {
   command_line,        ///< Text: a command to copy.
   slides,              ///< Export figures of the open lesson or run for slides.
   metrics_slide,       ///< The same, beginning with the metrics plots.
+  task_link,           ///< Copy a link to an assignment that is solved in the lab. Text: its text form.
+  task_package,        ///< Save such an assignment as a SCORM package. Text: its text form.
+  hand_in_file,        ///< Text: a student's hand-in code.
 };
 
 }  // namespace paxoscope::ui

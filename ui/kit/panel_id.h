@@ -30,6 +30,7 @@ enum class PanelId : uint8_t {
   prints,
   failure,
   traitor,
+  task,
   first_custom,
 };
 

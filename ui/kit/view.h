@@ -86,6 +86,7 @@ using StartSearch = SearchApart (*)(const Run& run, const std::string& claim);
 
 struct DebugState;  // ui/views/algorithm/debug_state.h
 struct LiveView;  // ui/views/live/live_view.h
+struct TaskView;  // ui/views/pending/task_view.h
 
 /// All of a frame but the moment: whoever shows another moment, or what one server knows of it, hands this on as it is.
 struct FrameSetting {
@@ -110,6 +111,7 @@ struct FrameSetting {
   const Recording* recording = nullptr;  ///< The recorded run that is shown; null for a simulation.
   const LiveView* live = nullptr;        ///< Null unless the run is being recorded from a live cluster.
   const std::vector<LogIndex>* differing_indexes = nullptr;  ///< Ascending: where two logs conflict or one has a hole. Null if unknown.
+  const TaskView* task = nullptr;        ///< Null unless the run is an attempt at an assignment.
 };
 
 /// Everything that a frame is drawn from. `shown_us` may lie between events while playing: messages move with it.

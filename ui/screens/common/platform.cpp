@@ -49,7 +49,12 @@ std::string share_id(const ShareRequest& request) {
     case ShareKind::manual:
       return "manual";
     case ShareKind::assignment_link:
+    case ShareKind::task_link:
       return "assignment-link";
+    case ShareKind::task_package:
+      return "task-package";
+    case ShareKind::hand_in_file:
+      return "hand-in";
     case ShareKind::assignment_package:
       return "assignment-package";
     case ShareKind::results_csv:

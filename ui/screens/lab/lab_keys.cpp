@@ -59,6 +59,8 @@ void handle_lab_key(Context& context, unsigned character, float speed, RunMenu& 
     ask(context, cmd::SelectServer{server});
     return ask(context, cmd::ShowPanel{PanelId::state});
   }
+  // An assignment has neither Run until nor network settings.
+  if (frame.task != nullptr && (key == 'r' || key == 'l')) return;
   switch (key) {
     case '[':
       return change_speed(context, speed, -1);

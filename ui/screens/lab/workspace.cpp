@@ -25,6 +25,7 @@ bool is_offered(const Panel& panel, const Frame& frame, const Layout& layout) {
 
 /// Returns the tool with which a run opens.
 const Panel& first_panel(const Frame& frame) {
+  if (frame.task != nullptr) return panel_of(PanelId::task);
   if (frame.live != nullptr) return panel_of(PanelId::servers);
   if (const TestedRun* test = tested_run(frame))
     return panel_of(test->passed() ? PanelId::prints : PanelId::failure);

@@ -69,10 +69,12 @@ struct FooterLayout {
 }  // namespace
 
 float algorithm_footer_height(const Frame& frame, const Rect& area) {
+  if (frame.task != nullptr) return 0;
   return area.max.y - FooterLayout(*frame.run, area).top;
 }
 
 void draw_algorithm_footer(Context& context, const Rect& area) {
+  if (context.frame.task != nullptr) return;  // An assignment fixes the rules and the setup.
   const FooterLayout layout(*context.frame.run, area);
   hairline(canvas(), {area.min.x, layout.top}, {area.max.x, layout.top}, ink.line);
   if (!layout.sentence.empty()) {

@@ -216,7 +216,7 @@ std::string listing_hint(const Frame& frame, const AlgorithmMemory& kept) {
   if (frame.debug->breaks_rules(run))
     return has_rule_to_break(handler) ? "Clear a checkbox to disable its rule"
                                       : "Choose a handler that has rules";
-  if (declares_state(handler)) return {};
+  if (declares_state(handler) || frame.task != nullptr) return {};
   return concat(phone() ? "Tap" : "Click", " a line number for a breakpoint");
 }
 

@@ -346,7 +346,7 @@ class ListingView {
   void draw_number(const Statement& statement, size_t row, const Rect& area) {
     const CodeLine& line = statement.rows[row];
     const Rect target{{code_left_ - px(phone() ? 20 : 28), area.min.y}, {code_left_ - px(3), area.max.y}};
-    const bool can_break = row == 0 && !declares_state_;
+    const bool can_break = row == 0 && !declares_state_ && context_.frame.task == nullptr;
     const bool is_set = can_break && context_.frame.debug->breaks_at_line(line.id);
     const bool over = can_break && hovered(target);
     if (is_set || over)

@@ -250,7 +250,8 @@ LogStyle LabLogGrid::make_style() {
   style.cell.shows_command = contents_ != CellContents::epoch;
   style.adjust_cell = [this](const ServerView& server, const LogCell& cell, Rect& rect,
                              CellStyle& cell_style) {
-    cell_style.conflicts = ruling_leader_ != nullptr && conflicts_with_leader(server, cell, *ruling_leader_);
+    cell_style.conflicts = context_.frame.task == nullptr && ruling_leader_ != nullptr &&
+                           conflicts_with_leader(server, cell, *ruling_leader_);
     if (shadows_) shadows_->adjust_cell(cell, rect, cell_style);
     // The band names the ballot only as long as the shadow entry exists.
     if (has_shadow_bands() && !cell.shadow && options_.contents == CellContents::automatic) {

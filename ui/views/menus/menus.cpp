@@ -9,6 +9,7 @@
 #include "ui/views/menus/network_card.h"
 #include "ui/views/menus/menu_choices.h"
 #include "ui/views/menus/region_latency_card.h"
+#include "ui/views/pending/task_view.h"
 #include "ui/views/regions/region_view.h"
 
 namespace paxoscope::ui {
@@ -58,6 +59,20 @@ void draw_propose(Context& context, ServerId id) {
   if (answer == kMenuOpen) return;
   perform(context, {.kind = ActionKind::propose, .a = id, .text = kept.words});
   close(context);
+}
+
+/// Returns whether a row leads to something that the frame's assignment permits.
+bool suits_task(const Frame& frame, const Choice& choice) {
+  switch (choice.next) {
+    case Page::main: return choice.eyes != 0 || (!choice.entry.heading && offers_action(frame, choice.action.kind));
+    case Page::propose:
+    case Page::proposers: return offers_action(frame, ActionKind::propose);
+    case Page::crash: return offers_action(frame, ActionKind::crash);
+    case Page::isolate: return offers_action(frame, ActionKind::isolate);
+    case Page::sides: return offers_action(frame, ActionKind::partition);
+    case Page::one_way: return offers_action(frame, ActionKind::cut);
+    default: return false;
+  }
 }
 
 }  // namespace
@@ -127,7 +142,8 @@ void draw_menus(Context& context) {
     return stays ? void() : close(context);
   }
   std::string title;
-  const Choices choices = choices_of(context.frame.observation, item, kept.page, kept.draft, title);
+  Choices choices = choices_of(context.frame.observation, item, kept.page, kept.draft, title);
+  if (context.frame.task != nullptr) std::erase_if(choices, [&](const Choice& one) { return !suits_task(context.frame, one); });
   if (choices.empty()) return close(context);
   std::vector<MenuEntry> entries;
   for (const Choice& choice : choices) entries.push_back(choice.entry);

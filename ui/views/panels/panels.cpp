@@ -10,6 +10,7 @@
 #include "ui/views/metrics/metrics_panel.h"
 #include "ui/views/panels/inspector.h"
 #include "ui/views/pending/pending_panel.h"
+#include "ui/views/pending/task_view.h"
 #include "ui/views/recording/failure_panel.h"
 #include "ui/views/recording/prints_panel.h"
 #include "ui/views/recording/recording_panel.h"
@@ -72,6 +73,12 @@ bool is_live(const Frame& frame) {
 bool has_run(const Frame& frame) {
   return frame.run != nullptr;
 }
+bool has_task(const Frame& frame) {
+  return frame.task != nullptr;
+}
+void draw_task_tool(Context& context, const Rect& area) {
+  context.frame.task->draw_task_tool(context, area);
+}
 bool has_debugger(const Frame& frame) {
   return has_run(frame) && frame.debug != nullptr;
 }
@@ -88,6 +95,7 @@ constexpr Panel kPanels[] = {
      .draw = draw_next},
     {.id = PanelId::setup, .name = "Setup", .place = kTab, .scope = kBothRuns, .applies = has_run,
      .draw = draw_setup},
+    {.id = PanelId::task, .name = "Task", .place = kTab, .applies = has_task, .draw = draw_task_tool},
     {.id = PanelId::servers, .name = "Servers", .place = kTab, .applies = is_live, .draw = draw_live_servers},
     {.id = PanelId::prints, .name = "Prints", .place = kTab, .applies = has_prints, .draw = draw_prints_panel},
     {.id = PanelId::failure, .name = "Failure", .place = kTab, .applies = has_failed, .draw = draw_failure_panel},

@@ -53,8 +53,12 @@ std::span<const Panel> panels();
 const Panel& panel_of(PanelId id);
 std::string name_of(const Panel& panel, const Observation& observation);
 
+/// Returns whether a tool neither looks ahead nor changes the setup, so that an assignment can offer it.
+bool suits_assignments(PanelId id);
+
 /// Returns whether the lab offers `panel` for this frame's protocol and run.
 inline bool applies(const Panel& panel, const Frame& frame) {
+  if (frame.task != nullptr && !suits_assignments(panel.id)) return false;
   return panel.applies == nullptr || panel.applies(frame);
 }
 

@@ -15,6 +15,7 @@
 #include "ui/kit/scroll.h"
 #include "ui/views/logs/request_colours.h"
 #include "ui/views/pending/filter_bar.h"
+#include "ui/views/pending/task_view.h"
 #include "ui/views/pending/timeouts.h"
 #include "view/lookup.h"
 
@@ -142,7 +143,9 @@ void PendingRows::add_message(const MessageView& message, size_t number, bool re
   if (!visible && ++offscreen_rows_ > kMaxOffscreenRows) return;
   const float half = px(phone() ? 22 : 13), middle = phone() ? row.middle().y : row.min.y + px(19);
   const Rect drop{{row.max.x - px(12 + 48), middle - half}, {row.max.x - px(12), middle + half}};
-  const Rect deliver{{drop.min.x - px(6 + 64), drop.min.y}, {drop.min.x - px(6), drop.max.y}};
+  const bool can_drop = offers_action(context_.frame, ActionKind::drop);
+  const float deliver_right = can_drop ? drop.min.x - px(6) : drop.max.x;
+  const Rect deliver{{deliver_right - px(64), drop.min.y}, {deliver_right, drop.max.y}};
   if (visible) {
     const Rect words{row.min, {deliver.min.x - px(6), row.max.y}};
     if (hovered(row)) selection.hovering = self;
@@ -155,7 +158,7 @@ void PendingRows::add_message(const MessageView& message, size_t number, bool re
     if (menu_clicked(words)) open_menu(context_, self, ImGui::GetIO().MousePos);
   }
   offer(deliver, message, ActionKind::deliver, chosen);
-  offer(drop, message, ActionKind::drop, chosen);
+  if (can_drop) offer(drop, message, ActionKind::drop, chosen);
 }
 
 void PendingRows::add_background(const PendingItem& item) {
@@ -196,7 +199,7 @@ bool draw_group_row(Context& context, Rect& free, const FoldedGroup& group, bool
   free.min.y = row.max.y;
   hairline(canvas(), row.min, {row.max.x, row.min.y}, ink.line);
   float right = row.max.x - px(12);
-  if (!group.action_word.empty()) {
+  if (!group.actions.empty() && offers_action(context.frame, group.actions.front().kind)) {
     const float inset = px(phone() ? 2 : 4);
     const Rect button{{right - px(96), row.min.y + inset}, {right, row.max.y - inset}};
     if (bar_button(context, group.key + " action", button, {.word = group.action_word}))
@@ -323,13 +326,16 @@ void draw_next(Context& context, const Rect& area) {
   if (frame.run == nullptr) return;
   auto& state = context.memory.of<PendingState>("pending");
   PendingGroups groups = group_pending(frame.observation, state.filter);
-  const std::vector<PendingItem> background = background_items(*frame.run);
+  // In an assignment, nothing happens in the background.
+  const std::vector<PendingItem> background =
+      frame.task != nullptr ? std::vector<PendingItem>() : background_items(*frame.run);
 
   const Rect filter{area.min, {area.max.x, area.min.y + px(48)}};
   const size_t group_count = groups.waiting.size() + (groups.stale.empty() ? 0 : 1) +
                              (groups.held.empty() ? 0 : 1) + (background.empty() ? 0 : 1);
   const float groups_height = group_row_height() * static_cast<float>(group_count);
   float timeouts = timeouts_height(frame.observation, area.width()), keys = phone() ? 0 : px(kPendingKeysRow);
+  if (!offers_action(frame, ActionKind::fire)) timeouts = 0;
   // The list keeps two rows. Time out, in the controls, does what the timeouts' buttons do.
   const float spare = area.height() - filter.height() - groups_height - px(2 * kPendingRow);
   if (timeouts + keys > spare) keys = 0;
@@ -352,7 +358,8 @@ void draw_next(Context& context, const Rect& area) {
   if (timeouts > 0) draw_timeouts(context, {{area.min.x, list_bottom + groups_height}, area.max});
   if (keys > 0)
     text({area.min.x + px(16), area.max.y - px(14)}, Font::regular, 12, ink.text2,
-         "↑ ↓ choose  ·  Enter delivers  ·  Delete drops");
+         concat("↑ ↓ choose  ·  Enter delivers",
+                offers_action(frame, ActionKind::drop) ? "  ·  Delete drops" : ""));
   draw_pending_filter(context, filter, state.filter);
 }
 
