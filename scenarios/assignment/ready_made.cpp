@@ -10,7 +10,7 @@ constexpr uint32_t kProposalMoves = kTimeoutMoves | permission_bits({Permission:
 constexpr uint32_t kFaultMoves =
     kProposalMoves | permission_bits({Permission::crash, Permission::restart, Permission::partition});
 
-/// A task for five servers in textbook mode. Its lists have one item on each line.
+/// A task in textbook mode. Its lists have one item on each line.
 struct TaskDefinition {
   const char* id;
   Difficulty difficulty;
@@ -23,6 +23,7 @@ struct TaskDefinition {
   uint32_t permissions;
   const char* goal;
   uint32_t max_moves;
+ uint32_t servers = 5;
 };
 
 constexpr const char* kUnevenLogs = "A: 1 1 2 2\nB: 1 1 2\nC: 1 1\nD: 1\nE: 1 1 2 2 2";
@@ -120,8 +121,8 @@ constexpr TaskDefinition kTaskDefinitions[] = {
      .title = "Get two values chosen",
      .description = "These acceptors accept a ballot even after promising a higher one. Make two servers "
                     "learn different values.",
-     .logs = "A: promised 1\nB: promised 2\nC: promised 1\nD: promised 1\nE: promised 1",
-     .opening = "crash E\npropose A x=1\ndeliver Prepare A>C",
+     
+     .opening = "crash E\npropose A x=1\ndeliver Prepare A>B",
      .disabled_rules = "S4.lower",
      .permissions = kProposalMoves,
      .goal = "violation decided-agree",
@@ -134,28 +135,25 @@ constexpr TaskDefinition kTaskDefinitions[] = {
                     "{D} decide four entries.",
      .logs = "A: 1 - 1\nB: 1 - - 2\nC: 1 2\nD:\nE: 1",
      .permissions = kTimeoutMoves,
-     .goal = "decided at least 4 at D",
-     .max_moves = 24},
+     .goal = "decided at least 4 at D", .max_moves = 28},
     {.id = "omnipaxos-empty-leader",
      .difficulty = Difficulty::medium,
      .protocol = "omnipaxos",
      .title = "Lead with the shortest log",
-     .description = "Raft would never elect {D}, but OmniPaxos can. Make it the leader, and have it decide "
+     .description = "Servers {A} and {E} have just restarted, so they are not candidates. "
+"Raft would never elect {D}, but OmniPaxos can. Make it the leader, and have it decide "
                     "all five entries.",
      .logs = kUnevenLogs,
-     .permissions = kTimeoutMoves,
-     .goal = "role D leader\ndecided at least 5 at D",
-     .max_moves = 30},
+     .opening = "crash A\nrestart A\ncrash E\nrestart E", .permissions = kTimeoutMoves, .goal = "role D leader\ndecided at least 5 at D", .max_moves = 24},
     {.id = "vr-rescue",
      .difficulty = Difficulty::medium,
      .protocol = "vr",
      .title = "Carry a request into a new view",
      .description = "The primary has crashed, and only {C} received x=1. Change the view so that x=1 "
                     "survives and commits.",
-     .opening = "propose A x=1\ndeliver Prepare A>C\nisolate A\ncrash A\nfire D election",
+     .opening = "propose A x=1\ndeliver Prepare A>C\nisolate A\ncrash A\ncrash E\nfire D election",
      .permissions = kTimeoutMoves,
-     .goal = "committed x=1",
-     .max_moves = 20},
+     .goal = "committed x=1", .max_moves = 30, .servers = 7},
     {.id = "register-inversion",
      .difficulty = Difficulty::hard,
      .protocol = "register",
@@ -205,7 +203,7 @@ std::vector<ReadyMadeTask> ready_made_tasks() {
                      {.title = task.title,
                       .description = task.description,
                       .protocol = task.protocol,
-                      .servers = 5,
+                      .servers = task.servers,
                       .logs = split_lines(task.logs),
                       .opening = split_lines(task.opening),
                       .disabled_rules = split_lines(task.disabled_rules),

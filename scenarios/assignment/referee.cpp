@@ -7,6 +7,7 @@
 #include "protocols.h"
 #include "scenarios/run/simulation.h"
 #include "scenarios/run/verdicts.h"
+#include "view/describe_text.h"
 
 namespace paxoscope::assignment {
 namespace {
@@ -23,12 +24,25 @@ bool fires_stopped_timer(const World& world, const Action& action) {
                       [&](const TimerView& timer) { return timer.id == action.text; });
 }
 
+/// Names a committed command in whose place a server has committed another, after a space; or nothing.
+std::string lost_entry_sentence(const World& world, const Checker& checker) {
+  if (!world.kind().elects_leaders) return {};
+  for (const World::Host& host : world.hosts()) {
+    for (LogIndex index = 1; host.server && index <= std::min(host.facts.decided, checker.chosen_length()); ++index) {
+      const Command* held = host.storage().at(index);
+      const Command& lost = checker.chosen_command(index);
+      if (held != nullptr && held->label() != lost.label()) return concat(" The lost entry is ", entry_words(lost), ".");
+    }
+  }
+  return {};
+}
+
 /// Returns the checker's account of the violation that `claim` asks for, after a space; or an empty text.
-std::string violation_evidence(const Expectation& claim, const Checker& checker) {
+std::string violation_evidence(const Expectation& claim, const World& world, const Checker& checker) {
   if (claim.kind != Expectation::Kind::violated) return {};
   for (const Violation& violation : checker.violations())
     if (claim.name.empty() || claim.name == violation.check)
-      return concat(" ", violation.text, violation.text.ends_with('.') ? "" : ".");
+      return concat(" ", capital(violation.text), ".", lost_entry_sentence(world, checker));
   return {};
 }
 
@@ -113,7 +127,7 @@ void Referee::judge_goal() {
   for (const Expectation& claim : variant_.goal) {
     std::string& clauses = evaluate(claim, variant_.scenario, facts).held ? achieved : missing;
     clauses += concat(clauses.empty() ? "" : " and ", claim.text);
-    evidence += violation_evidence(claim, state_->checker);
+    evidence += violation_evidence(claim, world(), state_->checker);
   }
   status_.reached = missing.empty();
   if (status_.reached) status_.moves_to_goal = status_.used.moves;

@@ -59,16 +59,18 @@ Variation draw_variation(const Assignment& assignment, const ProtocolInfo& proto
   if (number == 0) return variation;
   Rng rng(number);
   variation.term_shift = static_cast<uint32_t>(rng.below(kTermShifts));
-  // The coordinator keeps its name, and so do the first two primaries where they take turns.
-  const size_t fixed = protocol.traits.rotates_leaders ? 2 : kind_of(protocol).has_fixed_coordinator ? 1 : 0;
-  if (protocol.traits.rotates_leaders && !assignment.logs.empty()) {
-    // A view determines its primary, so the servers must move on by as many places as the views do.
-    std::rotate(names.begin() + 1, names.begin() + 1 + variation.term_shift % assignment.servers,
-                names.end());
-    return variation;
-  }
+  // A fixed coordinator is not shuffled. Where primaries take turns, neither are the first two, nor any
+  // server if initial logs name their views.
+  const bool rotates = protocol.traits.rotates_leaders;
+  size_t fixed = kind_of(protocol).has_fixed_coordinator ? 1 : 0;
+  if (rotates) fixed = assignment.logs.empty() ? 2 : assignment.servers;
   for (size_t last = assignment.servers; last > fixed + 1; --last)
     std::swap(names[last], names[fixed + 1 + static_cast<size_t>(rng.below(last - fixed))]);
+  if (rotates && !assignment.logs.empty()) {
+    // A view determines its primary, so the servers must move on by as many places as the views do.
+    for (ServerId id = 1; id <= assignment.servers; ++id)
+      names[id] = (names[id] - 1 + variation.term_shift) % assignment.servers + 1;
+  }
   return variation;
 }
 

@@ -20,6 +20,7 @@ sys.path.append(str(SOURCE / "tests/compat"))
 
 from cluster import free_ports  # noqa: E402
 
+HAND_INS = "SOURCE/tests/scenarios/assignment/format-1/raft-figure-8.txt"
 # The arguments of each subcommand that ends by itself, and its exit code.
 FINITE = {
     "run": ("SOURCE/scenarios/quorum-loss.toml --print-link --trace trace.jsonl", 0),
@@ -29,6 +30,7 @@ FINITE = {
     "test": ("--replay SOURCE/scenarios/quorum-loss.toml", 2),  # tests/own_code runs it with Go.
     "explore": ("SOURCE/scenarios/raft-one-entry.toml --goal violation --without R1.once --until 1ms --timers 2", 0),
     "exam": ("--count 2 --sheet exam.html", 0),
+    "mark": (f"--assignment {HAND_INS} {HAND_INS}", 0),
     "table": ("--protocol raft --seeds 1", 0),
     "rules": ("--pages .", 0),
     "lesson": ("SOURCE/scenarios/raft-one-entry.toml --seeds 1", 0),
