@@ -23,7 +23,7 @@ struct TaskDefinition {
   uint32_t permissions;
   const char* goal;
   uint32_t max_moves;
- uint32_t servers = 5;
+  uint32_t servers = 5;
 };
 
 constexpr const char* kUnevenLogs = "A: 1 1 2 2\nB: 1 1 2\nC: 1 1\nD: 1\nE: 1 1 2 2 2";
@@ -121,7 +121,7 @@ constexpr TaskDefinition kTaskDefinitions[] = {
      .title = "Get two values chosen",
      .description = "These acceptors accept a ballot even after promising a higher one. Make two servers "
                     "learn different values.",
-     
+
      .opening = "crash E\npropose A x=1\ndeliver Prepare A>B",
      .disabled_rules = "S4.lower",
      .permissions = kProposalMoves,
@@ -135,16 +135,20 @@ constexpr TaskDefinition kTaskDefinitions[] = {
                     "{D} decide four entries.",
      .logs = "A: 1 - 1\nB: 1 - - 2\nC: 1 2\nD:\nE: 1",
      .permissions = kTimeoutMoves,
-     .goal = "decided at least 4 at D", .max_moves = 28},
+     .goal = "decided at least 4 at D",
+     .max_moves = 28},
     {.id = "omnipaxos-empty-leader",
      .difficulty = Difficulty::medium,
      .protocol = "omnipaxos",
      .title = "Lead with the shortest log",
      .description = "Servers {A} and {E} have just restarted, so they are not candidates. "
-"Raft would never elect {D}, but OmniPaxos can. Make it the leader, and have it decide "
+                    "Raft would never elect {D}, but OmniPaxos can. Make it the leader, and have it decide "
                     "all five entries.",
      .logs = kUnevenLogs,
-     .opening = "crash A\nrestart A\ncrash E\nrestart E", .permissions = kTimeoutMoves, .goal = "role D leader\ndecided at least 5 at D", .max_moves = 24},
+     .opening = "crash A\nrestart A\ncrash E\nrestart E",
+     .permissions = kTimeoutMoves,
+     .goal = "role D leader\ndecided at least 5 at D",
+     .max_moves = 24},
     {.id = "vr-rescue",
      .difficulty = Difficulty::medium,
      .protocol = "vr",
@@ -153,7 +157,9 @@ constexpr TaskDefinition kTaskDefinitions[] = {
                     "survives and commits.",
      .opening = "propose A x=1\ndeliver Prepare A>C\nisolate A\ncrash A\ncrash E\nfire D election",
      .permissions = kTimeoutMoves,
-     .goal = "committed x=1", .max_moves = 30, .servers = 7},
+     .goal = "committed x=1",
+     .max_moves = 30,
+     .servers = 7},
     {.id = "register-inversion",
      .difficulty = Difficulty::hard,
      .protocol = "register",

@@ -28,10 +28,12 @@ bool fires_stopped_timer(const World& world, const Action& action) {
 std::string lost_entry_sentence(const World& world, const Checker& checker) {
   if (!world.kind().elects_leaders) return {};
   for (const World::Host& host : world.hosts()) {
-    for (LogIndex index = 1; host.server && index <= std::min(host.facts.decided, checker.chosen_length()); ++index) {
+    for (LogIndex index = 1; host.server && index <= std::min(host.facts.decided, checker.chosen_length());
+         ++index) {
       const Command* held = host.storage().at(index);
       const Command& lost = checker.chosen_command(index);
-      if (held != nullptr && held->label() != lost.label()) return concat(" The lost entry is ", entry_words(lost), ".");
+      if (held != nullptr && held->label() != lost.label())
+        return concat(" The lost entry is ", entry_words(lost), ".");
     }
   }
   return {};

@@ -19,19 +19,27 @@ namespace paxoscope::assignment {
 inline std::string solution_script(std::string_view id) {
   const std::map<std::string_view, const char*> scripts = {
       {"raft-elect", "fire B election;ask B CD RequestVote"},
-      {"raft-two-leaders", "fire A election;ask A CD RequestVote;fire B election;fire B election;ask B CD RequestVote"},
+      {"raft-two-leaders",
+       "fire A election;ask A CD RequestVote;fire B election;fire B election;ask B CD RequestVote"},
       {"raft-double-vote", "fire A election;ask A CD RequestVote;fire B election;ask B CD RequestVote"},
-      {"raft-overwrite", "fire C election;ask C DE RequestVote;propose C x=2;fire C heartbeat;tell C AB AppendEntries"},
-      {"raft-stale-leader", "fire D election;fire D election;ask D BC RequestVote;propose D x=2;fire D heartbeat;ask D BC AppendEntries"},
-      {"raft-figure-8", "fire E election;fire E election;ask E CD RequestVote;propose E x=2;crash E;restart A;"
+      {"raft-overwrite",
+       "fire C election;ask C DE RequestVote;propose C x=2;fire C heartbeat;tell C AB AppendEntries"},
+      {"raft-stale-leader",
+       "fire D election;fire D election;ask D BC RequestVote;propose D x=2;fire D heartbeat;ask D BC "
+       "AppendEntries"},
+      {"raft-figure-8",
+       "fire E election;fire E election;ask E CD RequestVote;propose E x=2;crash E;restart A;"
        "fire A election;fire A election;ask A BC RequestVote;ask A BCC AppendEntries;crash A;restart E;"
        "fire E election;fire E election;ask E CD RequestVote;ask E CCDD AppendEntries"},
       {"paxos-oldest-value", "propose A x=1;ask A DE Prepare;tell A DE Accept"},
-      {"paxos-broken-promise", "tell B A Promise;ask A D Prepare;propose B x=2;ask B CD Prepare;ask B CD Accept;ask A CD Accept"},
+      {"paxos-broken-promise",
+       "tell B A Promise;ask A D Prepare;propose B x=2;ask B CD Prepare;ask B CD Accept;ask A CD Accept"},
       {"multipaxos-fill-gap", "fire D election;ask D AB Prepare;ask D AAAABBBB Accept"},
-      {"omnipaxos-empty-leader", "ask D AE Heartbeat request;fire D election;ask D AE Prepare;ask D AE AcceptSync"},
-      {"vr-rescue", "tell D BCF StartViewChange;tell B CDF StartViewChange;tell C BDF StartViewChange;"
-"tell F BCD StartViewChange;tell F B DoViewChange;tell C B DoViewChange;"
+      {"omnipaxos-empty-leader",
+       "ask D AE Heartbeat request;fire D election;ask D AE Prepare;ask D AE AcceptSync"},
+      {"vr-rescue",
+       "tell D BCF StartViewChange;tell B CDF StartViewChange;tell C BDF StartViewChange;"
+       "tell F BCD StartViewChange;tell F B DoViewChange;tell C B DoViewChange;"
        "tell D B DoViewChange;ask B CDF StartView"},
       {"register-inversion", "tell A C Store;propose C get x;ask C BD Query;propose B get x;ask B DE Query"},
       {"2pc-impatient", "tell C A Yes;tell D A Yes;ask A E Prepare;fire B transaction"}};
@@ -92,7 +100,8 @@ inline std::vector<Action> scripted_moves(const Variant& variant, const std::str
 }
 
 inline HandIn scripted_hand_in(const Assignment& task, const Student& student, const std::string& script) {
-  return {assignment_id(task), student, scripted_moves(required(make_variant(task, variant_number(task, student))), script)};
+  return {assignment_id(task), student,
+          scripted_moves(required(make_variant(task, variant_number(task, student))), script)};
 }
 
 }  // namespace paxoscope::assignment

@@ -9,7 +9,9 @@
 
 namespace paxoscope::assignment::test_marking {
 
-bool says(const std::string& text, std::string_view part) { return text.find(part) != std::string::npos; }
+bool says(const std::string& text, std::string_view part) {
+  return text.find(part) != std::string::npos;
+}
 
 MarkedCode mark_one(const Assignment& task, const HandIn& hand_in) {
   Markbook book(task);
@@ -39,8 +41,9 @@ TEST_CASE("marking: a forged code with a correct checksum does not pass") {
     CHECK(mark_one(task, hand_in).outcome == Outcome::not_reached);
   }
   SUBCASE("a forbidden or impossible action") {
-    for (const char* action : {"wipe A", "byzantine A", "duplicate 3", "prepare B 9 x=1", "hold 1s heal all",
-                               "deliver 9999", "crash P", "fire B nothing", "fire A' election", "isolate k1"}) {
+    for (const char* action :
+         {"wipe A", "byzantine A", "duplicate 3", "prepare B 9 x=1", "hold 1s heal all", "deliver 9999",
+          "crash P", "fire B nothing", "fire A' election", "isolate k1"}) {
       const Action move = required(parse_action(action));
       HandIn forged = hand_in;
       forged.moves.insert(forged.moves.begin() + 2, move);
@@ -58,15 +61,19 @@ TEST_CASE("marking: a forged code with a correct checksum does not pass") {
     harder[2].permissions &= ~permission_bits({Permission::restart});
     harder[3].disabled_rules.clear();
     for (const Assignment& teachers : harder) {
-      CHECK(says(required(Markbook(teachers).read_codes(format_hand_in(hand_in))).errors.at(0), "is for assignment"));
-      CHECK(mark_one(teachers, {assignment_id(teachers), hand_in.student, hand_in.moves}).outcome != Outcome::reached);
+      CHECK(says(required(Markbook(teachers).read_codes(format_hand_in(hand_in))).errors.at(0),
+                 "is for assignment"));
+      CHECK(mark_one(teachers, {assignment_id(teachers), hand_in.student, hand_in.moves}).outcome !=
+            Outcome::reached);
     }
   }
 }
 
 TEST_CASE("marking: drops are free, and stopped timers and endless proposals are refused") {
   const Variant variant = required(make_variant(ready_made("raft-figure-8"), 0));
-  const auto repeat = [&](size_t times, const char* action) { return judge(variant, std::vector(times, required(parse_action(action)))); };
+  const auto repeat = [&](size_t times, const char* action) {
+    return judge(variant, std::vector(times, required(parse_action(action))));
+  };
   CHECK(required(repeat(1, "lose RequestVote A>D")).used.moves == 0);
   CHECK_FALSE(repeat(1, "fire B heartbeat"));
   CHECK(repeat(kMaxProposals, "propose B x=1"));
@@ -79,7 +86,8 @@ TEST_CASE("marking: identical solutions are flagged across variants, but not one
   REQUIRE(book.read_codes(concat(election_code({"=1+1", "1"}), "\n", election_code({"Student 2", "2"}), "\n",
                                  election_code({"Student 3", "3"}, other), "\n",
                                  election_code({"Student 3", "3"}, other + ";fire E election"), "\n",
-                                 election_code({"Student 4", "4"}, ""), "\n", election_code({"Student 5", "5"}, ""))));
+                                 election_code({"Student 4", "4"}, ""), "\n",
+                                 election_code({"Student 5", "5"}, ""))));
   CHECK_FALSE(book.advance(1));
   CHECK(book.marked().empty());
   while (!book.advance(1)) continue;
@@ -94,8 +102,9 @@ TEST_CASE("marking: identical solutions are flagged across variants, but not one
 TEST_CASE("marking: codes are found in e-mail, and every damaged one is reported") {
   const std::string code = election_code({"学生", "1"});
   Markbook book(ready_made("raft-elect"));
-  const auto report = required(book.read_codes(concat("Hello,\r\n", code.substr(0, 30), "\r\n> ", code.substr(0, 40), "\r\n> ",
-                                                      code.substr(40), ". Thanks\r\n7;\"", code, "\"\r\nPXA2.a.b")));
+  const auto report = required(
+      book.read_codes(concat("Hello,\r\n", code.substr(0, 30), "\r\n> ", code.substr(0, 40), "\r\n> ",
+                             code.substr(40), ". Thanks\r\n7;\"", code, "\"\r\nPXA2.a.b")));
   CHECK(report.added == 1);
   CHECK(report.duplicates == 1);
   REQUIRE(report.errors.size() == 2);
@@ -136,8 +145,12 @@ TEST_CASE("marking: the replay matches the student's run under random moves in e
   for (const Protocol<Command>* protocol : protocols()) {
     const ProtocolInfo& info = protocol->info();
     CAPTURE(std::string(info.id));
-    Assignment task{.title = "Random", .protocol = info.id, .servers = 4, .permissions = (1U << std::size(kPermissions)) - 1,
-                    .goal = {"violation"}, .max_moves = kMaxMoves};
+    Assignment task{.title = "Random",
+                    .protocol = info.id,
+                    .servers = 4,
+                    .permissions = (1U << std::size(kPermissions)) - 1,
+                    .goal = {"violation"},
+                    .max_moves = kMaxMoves};
     for (const bool textbook : {false, true}) {
       task.textbook = textbook;
       const Variant variant = required(make_variant(task, 1 + static_cast<uint32_t>(rng.below(100))));
@@ -165,10 +178,12 @@ TEST_CASE("marking: the replay matches the student's run under random moves in e
 TEST_CASE("mark: codes in the first format keep their outcomes") {
   const test::Folder folder;
   size_t files = 0;
-  for (const auto& entry : std::filesystem::directory_iterator(source_path("tests/scenarios/assignment/format-1"))) {
+  for (const auto& entry :
+       std::filesystem::directory_iterator(source_path("tests/scenarios/assignment/format-1"))) {
     const std::string file = entry.path().string();
     CAPTURE(file);
-    const test::Outcome outcome = test::call(folder, concat("mark --json --assignment '", file, "' '", file, "'"));
+    const test::Outcome outcome =
+        test::call(folder, concat("mark --json --assignment '", file, "' '", file, "'"));
     REQUIRE(outcome.exit == 0);
     const auto results = nlohmann::json::parse(outcome.out).at("results");
     CHECK(results.at(0).at("outcome") == "reached");
@@ -187,7 +202,8 @@ TEST_CASE("mark: it reads a directory tree and names the files that it cannot ma
   folder.write("class/a.txt", election_code({"Student\x1b[2J", "1"}));
   folder.write("class/b/code.txt", utf16);
   folder.write("class/.hidden", "");
-  const std::string command = concat("mark --assignment ", format_assignment(ready_made("raft-elect")), " ", folder.file("class"));
+  const std::string command =
+      concat("mark --assignment ", format_assignment(ready_made("raft-elect")), " ", folder.file("class"));
   const test::Outcome table = test::call(folder, command);
   CHECK(table.exit == 0);
   CHECK(says(table.out, "1 of 2 codes reached the goal."));

@@ -12,7 +12,8 @@ namespace paxoscope::assignment::test_ready_made {
 bool is_offered(const World& world, const Action& move) {
   if (move.kind != ActionKind::deliver && move.kind != ActionKind::fire) return true;
   const std::vector<PendingItem> items = pending_items(world);
-  return std::any_of(items.begin(), items.end(), [&](const PendingItem& item) { return item.possible && item.action == move; });
+  return std::any_of(items.begin(), items.end(),
+                     [&](const PendingItem& item) { return item.possible && item.action == move; });
 }
 
 void check_variants(const ReadyMadeTask& task) {
@@ -45,7 +46,6 @@ void check_variants(const ReadyMadeTask& task) {
     if (task.assignment.disabled_rules.empty()) REQUIRE_FALSE(run->violated());
     solutions.insert(format_hand_in({.moves = moves}));
     length = std::max<size_t>(length, referee->status().moves_to_goal);
-    
   }
   INFO(concat(task.id, ": ", starts.size(), " starts, ", solutions.size(), " solutions, ", length, " moves"));
   CHECK(starts.size() >= 20);
@@ -56,11 +56,9 @@ TEST_CASE("assignments: every ready-made task is solvable in 50 variants, and no
   REQUIRE(ready_made_tasks().size() >= 10);
   for (const ReadyMadeTask& task : ready_made_tasks()) {
     SUBCASE(std::string(task.id).c_str()) {
-      
       CHECK(required(parse_assignment(format_assignment(task.assignment))) == task.assignment);
       check_variants(task);
       CHECK(check_assignment(task.assignment));
-      
     }
   }
 }

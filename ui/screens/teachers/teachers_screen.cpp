@@ -10,11 +10,17 @@ void TeachersScreen::draw_page(Context& context, const Rect& area) {
   form.title("Teaching with Paxoscope");
   if (form.tab("Set an exam", shown == Tab::exam)) tab_ = Tab::exam;
   if (form.tab("View results", shown == Tab::results)) tab_ = Tab::results;
+  if (form.tab("Set an assignment", shown == Tab::assignment)) tab_ = Tab::assignment;
+  if (form.tab("Mark an assignment", shown == Tab::marking)) tab_ = Tab::marking;
   if (form.tab("Teach a class", shown == Tab::teaching)) tab_ = Tab::teaching;
   const Rect rule = form.row(px(12));
   hairline(canvas(), {rule.min.x, rule.min.y + px(4)}, {rule.max.x, rule.min.y + px(4)}, ink.line);
   if (shown == Tab::teaching) {
     draw_teaching(context, form);
+  } else if (shown == Tab::assignment) {
+    assignment_setup_.draw(context, form, scroll_);
+  } else if (shown == Tab::marking) {
+    assignment_results_.draw(context, form, scroll_, assignment_setup_.current());
   } else {
     shown == Tab::exam ? setup_.draw(context, form) : results_.draw(context, form);
     form.heading("Results can be forged");

@@ -1,7 +1,9 @@
-// The page for teachers: setting an exam, reading its results, and teaching with lessons.
+// The page for teachers: setting exams and assignments, marking them, and teaching with lessons.
 #pragma once
 
 #include "ui/screens/common/page_screen.h"
+#include "ui/screens/teachers/assignment_results.h"
+#include "ui/screens/teachers/assignment_setup.h"
 #include "ui/screens/teachers/exam_setup.h"
 #include "ui/screens/teachers/results_view.h"
 
@@ -14,7 +16,7 @@ class TeachersScreen final : public PageScreen {
   [[nodiscard]] Section section() const override { return Section::teachers; }
 
  private:
-  enum class Tab : uint8_t { exam, results, teaching };
+  enum class Tab : uint8_t { exam, results, assignment, marking, teaching };
 
   void draw_page(Context& context, const Rect& area) override;
   void draw_teaching(Context& context, Form& form);
@@ -23,6 +25,8 @@ class TeachersScreen final : public PageScreen {
   PageScroll scroll_;
   ExamSetup setup_;
   ResultsView results_;
+  AssignmentSetup assignment_setup_;
+  AssignmentResults assignment_results_;
 };
 
 }  // namespace paxoscope::ui

@@ -1,0 +1,36 @@
+// The table that marks an assignment's hand-in codes.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "scenarios/assignment/markbook.h"
+#include "ui/screens/common/form.h"
+
+namespace paxoscope::ui {
+
+class AssignmentResults {
+ public:
+  /// `just_set` is marked unless the teacher pastes a link; it may be null. `scroll` is the form's.
+  void draw(Context& context, Form& form, PageScroll& scroll, const assignment::Assignment* just_set);
+
+ private:
+  void draw_input(Context& context, Form& form, const assignment::Assignment* just_set);
+  void draw_clear(Form& form);
+  /// Makes `book_` the markbook of the pasted link, or else keeps it, or else starts one for `just_set`.
+  Result<void> choose_book(const assignment::Assignment* just_set);
+  void import_codes(const assignment::Assignment* just_set);
+  void draw_table(Context& context, Form& form, PageScroll& scroll) const;
+  [[nodiscard]] bool has_codes() const { return book_ && book_->size() > 0; }
+  [[nodiscard]] bool is_marking() const { return book_ && book_->marked().size() < book_->size(); }
+
+  std::optional<assignment::Markbook> book_;
+  std::string link_;
+  std::string pasted_;
+  std::string summary_;  ///< What the last import did.
+  std::vector<std::string> errors_;
+  bool confirming_clear_ = false;
+};
+
+}  // namespace paxoscope::ui

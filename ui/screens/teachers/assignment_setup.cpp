@@ -1,0 +1,77 @@
+#include "ui/screens/teachers/assignment_setup.h"
+
+#include "base/text.h"
+#include "protocols.h"
+#include "scenarios/assignment/referee.h"
+#include "ui/chrome/navigation.h"
+
+namespace paxoscope::ui {
+
+void AssignmentSetup::draw(Context& context, Form& form, PageScroll& scroll) {
+  form.paragraph(
+      "In an assignment, students construct a run: they deliver messages, fire timeouts and inject faults "
+      "until they reach your goal.");
+  if (form.choice("Assignment", "Ready-made", !designing_)) designing_ = false;
+  if (form.choice("Assignment", "Design your own", designing_)) designing_ = true;
+  designing_ ? editor_.draw(form) : draw_ready_made(form);
+  form.heading("Variants");
+  if (form.choice("Variants", "One for each student", has_variants_)) has_variants_ = true;
+  if (form.choice("Variants", "The same for all", !has_variants_)) has_variants_ = false;
+  form.heading("Your assignment");
+  if (!designing_ && !chosen_task_) return form.paragraph("Choose a task.");
+  assignment::Assignment draft = designing_ ? editor_.draft() : tasks_[*chosen_task_].assignment;
+  draft.has_variants = has_variants_;
+  if (draft != checked_) check(draft);
+  if (!error_.empty()) return form.paragraph(error_, ink.danger);
+  draw_exports(context, form);
+  if (designing_) {
+    form.paragraph(
+        "Paxoscope does not check that your goal can be reached, so solve the assignment yourself first.",
+        ink.text2);
+  } else if (form.action("Edit this task")) {
+    editor_ = AssignmentEditor(draft);
+    scroll.to_top();
+    designing_ = true;
+  }
+  form.paragraph(
+      "Keep the link: you need it to mark the codes. Any change makes a new assignment with a new link.",
+      ink.text2);
+}
+
+void AssignmentSetup::draw_ready_made(Form& form) {
+  using assignment::Difficulty;
+  for (const Difficulty difficulty : {Difficulty::easy, Difficulty::medium, Difficulty::hard}) {
+    form.heading(difficulty_label(difficulty));
+    for (size_t i = 0; i < tasks_.size(); ++i) {
+      if (tasks_[i].difficulty != difficulty) continue;
+      const assignment::Assignment& task = tasks_[i].assignment;
+      const std::string label =
+          phone() ? task.title : concat(task.title, " (", find_protocol(task.protocol)->info().name, ")");
+      if (form.choice("Task", label, chosen_task_ == i)) chosen_task_ = i;
+    }
+  }
+}
+
+void AssignmentSetup::check(const assignment::Assignment& draft) {
+  checked_ = draft;
+  const auto variant = check_assignment(draft).and_then([&] { return make_variant(draft, 0); });
+  error_ = variant ? "" : variant.error().text;
+  if (!variant) return;
+  std::string actions;
+  for (const std::string& action : permitted_actions(draft))
+    actions += concat(actions.empty() ? "" : " · ", action);
+  preview_ = {concat(variant->title, " (", find_protocol(draft.protocol)->info().name, ", ", draft.servers,
+                     " servers). ", variant->description),
+              concat(variant->goal_text, " ", describe_limits(draft)), concat("Permitted: ", actions)};
+}
+
+void AssignmentSetup::draw_exports(Context& context, Form& form) const {
+  for (const std::string& line : preview_) form.paragraph(line);
+  if (form.action("Copy the link for students", ButtonStyle::primary))
+    ask_share(context, ShareKind::task_link, format_assignment(*checked_));
+  if (form.action("Try it as a student")) ask(context, cmd::TryAssignment{format_assignment(*checked_)});
+  if (form.action("Export a SCORM package"))
+    ask_share(context, ShareKind::task_package, format_assignment(*checked_));
+}
+
+}  // namespace paxoscope::ui

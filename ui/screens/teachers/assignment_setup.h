@@ -1,0 +1,38 @@
+// The form in which a teacher sets an assignment.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "scenarios/assignment/ready_made.h"
+#include "ui/screens/teachers/assignment_editor.h"
+
+namespace paxoscope::ui {
+
+class AssignmentSetup {
+ public:
+  /// `scroll` is the form's.
+  void draw(Context& context, Form& form, PageScroll& scroll);
+  /// Returns the assignment that the form describes, or null if there is no valid one.
+  [[nodiscard]] const assignment::Assignment* current() const {
+    return checked_ && error_.empty() ? &*checked_ : nullptr;
+  }
+
+ private:
+  void draw_ready_made(Form& form);
+  void check(const assignment::Assignment& draft);
+  void draw_exports(Context& context, Form& form) const;
+
+  std::vector<assignment::ReadyMadeTask> tasks_ = assignment::ready_made_tasks();
+  std::optional<size_t> chosen_task_;
+  bool designing_ = false;
+  bool has_variants_ = true;
+  AssignmentEditor editor_;
+
+  std::optional<assignment::Assignment> checked_;  ///< The members below describe this draft.
+  std::string error_;
+  std::vector<std::string> preview_;
+};
+
+}  // namespace paxoscope::ui
