@@ -36,6 +36,8 @@ class SlidesDialog {
   /** Stops the planning or the export that is under way. */
   work = new AbortController();
   exporting = false;
+  /** What the range in the form counts. */
+  unit = '';
   /** @type {Plan | undefined} */
   plan;
 

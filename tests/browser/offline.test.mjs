@@ -66,7 +66,7 @@ test('the installed site is the page, the headless module, the manual and nothin
   }
 });
 
-test('the second visit needs no network, nor does another scenario', async () => {
+test('the second visit needs no network, nor does another scenario or exporting an animation', async () => {
   await withVisits(async ({server, visit}) => {
     const first = await visit();
     await installed(first);
@@ -79,6 +79,12 @@ test('the second visit needs no network, nor does another scenario', async () =>
     await second.evaluate(() => { location.hash = '#v1/quorum-loss/omnipaxos?seed=3'; });
     await until(() => second.evaluate(() => window.paxoscope.simulation.position()?.scenario === 'quorum-loss'),
       'the scenario is there');
+
+    for (const name of ['Share', 'Export for slides']) await second.getByRole('button', {name, exact: true}).click();
+    await second.getByRole('combobox', {name: 'Figure'}).selectOption('Animation of the run');
+    for (const name of ['First event', 'Last event']) await second.getByRole('spinbutton', {name}).fill('0');
+    const [download] = await Promise.all([second.waitForEvent('download'), second.getByRole('button', {name: 'Save GIF'}).click()]);
+    assert.equal(download.suggestedFilename(), 'quorum-loss.run.gif');
   });
 });
 

@@ -4,81 +4,174 @@
 #include <cfloat>
 
 #include "base/text.h"
+#include "scenarios/run/analysis/logical_clocks.h"
+#include "ui/app/slides/named_arrows.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/timeline/event_arrows.h"
 #include "ui/views/timeline/event_lanes.h"
 
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kLegibleLength = 720;
+constexpr float kLegibleLength = 540, kQuietEventGap = 0.1f;
 constexpr uint64_t kMaxSuggestedEvents = 1000;
 
-/// Returns the room that an event needs. One that only concerns heartbeats gets almost none.
-float slide_event_gap(const Frame& frame, uint64_t event) {
-  const float gap = event_gap(frame, event, false);
-  return gap > px(2) ? gap : gap / 8;
+/// Decides which messages a diagram shows, and how much room each event gets.
+struct DiagramContent {
+  const Frame& frame;
+  const TimelineView& view;
+  bool heartbeats = view.clocks;  ///< Clocks count heartbeats, so their values make no sense without them.
+
+  [[nodiscard]] bool shows(const ArrowRecord& arrow) const {
+    if (arrow.from == arrow.to || is_in_tray(arrow)) return false;
+    if (view.clocks) return true;
+    return (heartbeats || arrow.family != MessageFamily::heartbeat) &&
+           !is_hidden(frame, arrow.family, std::string(type_of(arrow)));
+  }
+
+  /// Returns the room after `event`, in CSS pixels.
+  [[nodiscard]] float gap(uint64_t event) const {
+    const Timeline& timeline = frame.timeline;
+    const auto components = static_cast<float>(frame.observation.servers.size());
+    const float least = !view.clocks ? 16 : view.vector_clocks ? 20 + 20 * components : 34;
+    for (const ArrowRecord& arrow : arrows_sent_by(timeline, event, event))
+      if (shows(arrow)) return std::max(least, 20 + 2.5f * static_cast<float>(arrow.name.size()));
+    if (event >= timeline.origins.size()) return kQuietEventGap;
+    const OriginRecord& origin = timeline.origins[event];
+    const ArrowRecord* arrived = timeline.arrow(origin.message_id);
+    if (arrived != nullptr && shows(*arrived)) return least;
+    return origin.kind == EventKind::action || origin.kind == EventKind::script ? 16 : kQuietEventGap;
+  }
+
+  /// Spreads exactly `events` over `length`.
+  [[nodiscard]] EventColumns columns(SlideRange events, float length) const {
+    float needed = 0;
+    for (uint64_t event = events.first; event < events.last; ++event) needed += gap(event);
+    // The gaps leave some slack against rounding, which EventColumns takes up again.
+    return {events.last, events.first, length, [&](uint64_t event) {
+              return event < events.first ? FLT_MAX : gap(event) * 0.9f * length / needed;
+            }};
+  }
+
+  /// Returns the messages that are sent or received during `events`.
+  [[nodiscard]] std::vector<const ArrowRecord*> messages(SlideRange events) const {
+    std::vector<const ArrowRecord*> found;
+    const auto within = [&](uint64_t event) { return event >= events.first && event <= events.last; };
+    for (const ArrowRecord& arrow : arrows_sent_by(frame.timeline, 0, events.last)) {
+      const bool received = arrow.fate == MessageFate::delivered && within(arrow.end_event);
+      if ((received || within(std::max(arrow.sent_event, arrow.released_event))) && shows(arrow))
+        found.push_back(&arrow);
+    }
+    return found;
+  }
+};
+
+void draw_slide_timestamps(const Frame& frame, const EventPlane& plane, bool vectors, LabelRoom& room) {
+  const LogicalClocks clocks(frame.timeline, plane.columns.last());
+  const std::vector<ServerId>& processes = clocks.processes();
+  for (size_t event = 0; event < clocks.size(); ++event) {
+    if (!plane.columns.shows(clocks[event].run_event)) continue;
+    const std::string label =
+        vectors ? vector_label(clocks, event, processes) : concat(clocks[event].lamport);
+    const float half = text_width(Font::mono, 12, label) / 2 + px(4);
+    ImVec2 centre = plane.at(clocks[event].run_event, clocks[event].name.server);
+    centre.x = std::max(plane.lanes.min.x + half + 1, std::min(centre.x, plane.end() - half - 1));
+    const Rect box = around(centre, half, px(8));
+    if (!room.take(box)) continue;
+    rounded_rect(canvas(), box, px(3), ink.text, 0, 0);
+    text(canvas(), centre, Align::centre, Font::mono, 12, ink.bg0, label);
+  }
 }
 
-/// Spreads exactly `events` over `length`.
-EventColumns slide_columns(const Frame& frame, SlideRange events, float length) {
-  float needed = 0;
-  for (uint64_t event = events.first; event < events.last; ++event) needed += slide_event_gap(frame, event);
-  // The gaps leave some slack against rounding, which EventColumns takes up again.
-  return {events.last, events.first, length, [&](uint64_t event) {
-            return event < events.first ? FLT_MAX : slide_event_gap(frame, event) * 0.9f * length / needed;
-          }};
+/// Names violations, and then actions, above their server's lane or at the top.
+void draw_slide_marks(const Timeline& timeline, const EventPlane& plane, LabelRoom& room) {
+  for (const MarkKind kind : {MarkKind::violation, MarkKind::action}) {
+    const ImU32 colour = kind == MarkKind::violation ? ink.danger : ink.text2;
+    for (const MarkRecord& mark : timeline.marks) {
+      if (mark.kind != kind || !plane.columns.shows(mark.event)) continue;
+      const float x = plane.along(mark.event), half = text_width(Font::regular, 11, mark.label) / 2 + px(3);
+      const float tip =
+          mark.server != 0 ? plane.across(mark.server) - plane.span_half() : plane.lanes.min.y + px(20);
+      const Rect box =
+          around({std::max(plane.lanes.min.x + half + 1, std::min(x, plane.end() - half - 1)), tip - px(12)},
+                 half, px(7));
+      const bool named = room.take(box);
+      if (named || kind == MarkKind::violation) arrow_head(canvas(), {x, tip}, {0, 1}, px(6), colour);
+      if (!named) continue;
+      rounded_rect(canvas(), box, px(3), with_alpha(ink.bg0, 0.85f), 0, 0);
+      text(canvas(), box.middle(), Align::centre, Font::regular, 11, colour, mark.label);
+    }
+  }
 }
 
-SymbolSet draw_slide_diagram(Context& context, const Rect& area, SlideRange events) {
+SymbolSet draw_slide_diagram(Context& context, const Rect& area, const DiagramContent& content,
+                             SlideRange events) {
   const Frame& frame = context.frame;
   const Rect lanes{{area.min.x + px(36), area.min.y}, area.max};
   const EventPlane plane{false, lanes, lane_addresses(frame.observation),
-                         slide_columns(frame, events, lanes.width() - px(56))};
+                         content.columns(events, lanes.width() - px(56))};
+  SymbolSet symbols;
+  symbols.add(Symbol::epochs);
+  std::vector<NamedArrow> arrows;
+  for (const ArrowRecord* message : content.messages(events)) {
+    arrows.push_back(place_named_arrow(frame.timeline, plane, *message, content.view.clocks));
+    symbols.add(Symbol::lost,
+                arrows.back().fate == MessageFate::lost || arrows.back().fate == MessageFate::dropped);
+  }
+
   LabelRoom room(lanes);
   canvas().PushClipRect(lanes.min, lanes.max, true);
   draw_event_lanes(context, plane);
-  draw_event_arrows(context, plane);
-  draw_event_spans(context, plane, room);
-  draw_event_arrow_labels(context, plane, room, false);
-  draw_event_marks(context, plane, room);
+  draw_named_arrows(frame, arrows);
+  if (content.view.clocks)
+    draw_slide_timestamps(frame, plane, content.view.vector_clocks, room);
+  else
+    draw_event_spans(context, plane, room);
+  // Names keep off the lanes, where they would look like events.
+  LabelRoom between_lanes(lanes);
+  for (const ServerId lane : plane.servers)
+    between_lanes.take(plane.band(lanes.min.x, lanes.max.x, plane.across(lane), plane.span_half()));
+  draw_arrow_names(frame, arrows, between_lanes);
+  draw_slide_marks(frame.timeline, plane, between_lanes);
   canvas().PopClipRect();
   for (const ServerId lane : plane.servers)
     draw_lane_name(context, plane.band(area.min.x, area.min.x + px(24), plane.across(lane), px(12)), lane);
-
-  SymbolSet symbols;
-  symbols.add(Symbol::epochs);
-  for (const ArrowRecord& arrow : arrows_sent_by(frame.timeline, events.first, events.last))
-    symbols.add(Symbol::lost, arrow.fate == MessageFate::lost || arrow.fate == MessageFate::dropped);
   return symbols;
 }
 
 }  // namespace
 
-SlideRange legible_events(const Frame& frame, uint64_t event) {
+SlideRange legible_events(const Frame& frame, const TimelineView& view, uint64_t event) {
+  const DiagramContent content{frame, view};
   SlideRange range{event, event};
   float length = 0;
   const auto has_room = [&] {
-    return length < px(kLegibleLength) && range.last - range.first < kMaxSuggestedEvents;
+    return length < kLegibleLength && range.last - range.first < kMaxSuggestedEvents;
   };
-  while (range.first > 0 && has_room()) length += slide_event_gap(frame, --range.first);
-  while (range.last < frame.timeline.last_event && has_room()) length += slide_event_gap(frame, range.last++);
-  const auto is_quiet = [&](uint64_t one) { return slide_event_gap(frame, one) < px(2); };
-  while (range.last > event && is_quiet(range.last)) --range.last;
+  while (range.first > 0 && has_room()) length += content.gap(--range.first);
+  while (range.last < frame.timeline.last_event && has_room()) length += content.gap(range.last++);
+  while (range.last > event && content.gap(range.last) <= kQuietEventGap) --range.last;
   return range;
 }
 
 Slide diagram_slide(const Frame& frame, const TimelineView& view, SlideRange events) {
   const std::vector<TimeUs>& times = frame.timeline.event_times_us;
   PAXO_ASSERT(events.first <= events.last && events.last < times.size());
+  const size_t shown = DiagramContent{frame, view}.messages(events).size();
+  const bool heartbeats = view.clocks || shown == 0;
+  const bool omits = !heartbeats && shown < DiagramContent{frame, view, true}.messages(events).size();
   Slide slide;
   slide.title = frame.scenario.title;
   slide.caption = concat(protocol_name(frame.observation.protocol), ", from ",
                          time_label(times[events.first]), " to ", time_label(times[events.last]));
-  slide.footnote = "Time → (not to scale)";
-  slide.draw = [view, events](Context& context, const Rect& area) {
-    context.timeline_view = view;
-    return draw_slide_diagram(context, area, events);
+  if (view.clocks) slide.caption += view.vector_clocks ? ", with vector clocks" : ", with Lamport clocks";
+  const bool cut =
+      std::any_of(frame.timeline.cuts.begin(), frame.timeline.cuts.end(), [&](const CutSpan& span) {
+        return span.from_us <= times[events.last] && (span.to_us < 0 || span.to_us > times[events.first]);
+      });
+  slide.footnote = concat(cut ? "Shaded while links are cut. " : "", omits ? "Without heartbeats. " : "",
+                          "Time → (not to scale)");
+  slide.draw = [view, events, heartbeats](Context& context, const Rect& area) {
+    return draw_slide_diagram(context, area, {context.frame, view, heartbeats}, events);
   };
   return slide;
 }

@@ -33,6 +33,10 @@ Result<std::unique_ptr<SlideExport>> SlideExport::create(App& app) {
   }
   const Frame frame = slides->frame();
   if (const LessonScreen& lesson = app.lesson_screen(); lesson.in_front()) {
+    const std::vector<LessonStep> steps = lesson.run()->lesson();
+    const StepView shown = lesson.step() < steps.size() ? steps[lesson.step()].focus.view : StepView::logs;
+    slides->view_.vector_clocks = shown == StepView::vector_clocks;
+    slides->view_.clocks = slides->view_.vector_clocks || shown == StepView::lamport_clocks;
     // A package reports a score, and the animation would give the answers away.
     if (!in_lms_package()) slides->lesson_ = OpenLesson{lesson.scenario(), lesson.options(), lesson.steps()};
   } else {
@@ -41,7 +45,7 @@ Result<std::unique_ptr<SlideExport>> SlideExport::create(App& app) {
     slides->hidden_ = lab.hidden_messages();
   }
   slides->last_event_ = frame.timeline.last_event;
-  slides->suggested_events_ = legible_events(frame, slides->seen_.event.number);
+  slides->suggested_events_ = legible_events(frame, slides->view_, slides->seen_.event.number);
   return slides;
 }
 
