@@ -41,11 +41,12 @@ std::vector<std::string> delivered_at(const Draft& run, ServerId server) {
   return commands;
 }
 
-/// Commits what is pending. In textbook mode, the followers learn of that only from the next heartbeat.
+/// Commits what is pending. The followers learn of that only from the next heartbeat.
 void deliver_everywhere(Draft& run, ServerId leader) {
+  constexpr TimeUs kRoundTripUs = 25'000;
   run.settle();
   run.act(concat("fire ", server_label(leader), " heartbeat"));
-  run.settle();
+  run.pass(kRoundTripUs);  // settle() does not always wait for a heartbeat.
 }
 
 /// Returns why `guarantee` forbids `order`, or an empty string if it allows it.
@@ -163,10 +164,12 @@ bool draw_broadcast_order(Rng& rng, Level level, Question& question) {
     PAXO_ASSERT((outcome == label) == delivery_violation(BroadcastGuarantee::total, messages, order).empty());
     const std::string why =
         right ? "" : concat("Not ", label, ": ", delivery_violation(guarantee, messages, order));
-    question.options.push_back({label, right, 0, option, why});
-    question.proofs.push_back(
-        {concat("Raft delivers ", outcome, outcome == label ? "" : " instead"), trial.moment()});
-    if (right) question.answer = concat("Of these orders, only ", label, " is allowed.");
+    question.options.push_back({label, right, 0, 0, why});
+    if (!right) continue;
+    question.answer = concat("Of these orders, only ", label, " is allowed.");
+    // FIFO broadcast allows orders that Raft, which has delivered a prefix already, cannot produce.
+    question.proofs = {
+        {outcome == label ? "Raft delivers this order" : "What Raft delivers instead", trial.moment()}};
   }
   word_broadcast_question(guarantee, question);
   question.at = run.moment();
