@@ -14,7 +14,7 @@ list(FILTER sources EXCLUDE REGEX "/panels/panels\\.cpp$")
 set(groups kit+kit/glyphs+kit/svg app+chrome+chrome/search
     views/cluster+views/regions+views/focus+views/configurations+views/legend+views/logs+views/election
     views/panels+views/history+views/print+views/live+views/recording
-    views/timeline+views/menus+views/setup+views/following+views/pending
+    views/timeline+views/clocks+views/menus+views/setup+views/following+views/pending
     views/shadow+views/metrics+views/algorithm+views/script
     screens/common+screens/lab+screens/assignment+screens/history+screens/home+screens/course
     screens/lesson+screens/lesson/host+screens/author

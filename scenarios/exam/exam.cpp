@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "scenarios/exam/kinds.h"
+#include "scenarios/exam/timeline_questions.h"
 #include "scenarios/file/words.h"
 
 namespace paxoscope::exam {
@@ -17,7 +18,8 @@ constexpr const char* kBallots = "Ballots and promises";
 constexpr const char* kFutures = "Shadow-log futures";
 constexpr const char* kConsistency = "Reads and consistency";
 constexpr const char* kByzantine = "Byzantine faults";
-constexpr const char* kTopics[] = {kQuorums, kReplication, kLeaderChanges, kBallots, kFutures, kConsistency, kByzantine};
+constexpr const char* kTimeAndFailures = "Time, order and failures";
+constexpr const char* kTopics[] = {kQuorums, kReplication, kLeaderChanges, kBallots, kFutures, kConsistency, kTimeAndFailures, kByzantine};
 
 constexpr Kind kKinds[] = {
     {1, "Leader election", "Who can win?", "Raft", draw_election, kLeaderChanges, "raft-five-logs"},
@@ -37,7 +39,9 @@ constexpr Kind kKinds[] = {
     {14, "Byzantine quorums", "Which quorum is safe?", "PBFT", draw_byzantine_quorums, kByzantine, "byzantine-quorums"},
     {15, "Certificates", "Prepared or committed?", "PBFT", draw_certificate, kByzantine, "byzantine-equivocation"},
     {16, "New views", "What must the new view propose?", "PBFT", draw_new_view, kByzantine, "byzantine-view-change"},
-    {19, "Broadcast orders", "Which orders are allowed?", "Raft", draw_broadcast_order, kReplication, "total-order-broadcast"},
+    {kLogicalClocksKind, "Logical clocks", "Which event happened before?", "Quorum register", draw_logical_clocks, kTimeAndFailures, "vector-clocks"},
+    {kFailureDetectorsKind, "Failure detectors", "Complete, accurate or both?", "OmniPaxos", draw_failure_detectors, kTimeAndFailures, "failure-detectors"},
+    {19, "Broadcast orders", "Which orders are allowed?", "Raft", draw_broadcast_order, kTimeAndFailures, "total-order-broadcast"},
     {20, "Consistency models", "Is it sequentially consistent?", "Quorum register", draw_consistency_models, kConsistency, "sequential-consistency"},
 };
 

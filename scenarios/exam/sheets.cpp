@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "scenarios/exam/consistency_models.h"
 #include "scenarios/exam/marked_html.h"
+#include "scenarios/exam/timeline_questions.h"
 #include "scenarios/export/xml_text.h"
 #include "scenarios/run/run_inputs.h"
 
@@ -107,6 +108,8 @@ std::string picture(const Question& question) {
     case 16: return "";
     case 10:
     case 11: return links(seen);
+    case kLogicalClocksKind: return clock_question_svg(question);
+    case kFailureDetectorsKind: return detector_question_html(question);
     default: return logs(seen, question.hidden);
   }
 }

@@ -35,6 +35,10 @@ constexpr GlossaryTerm kTerms[] = {
            "The message with which a new OmniPaxos leader makes a follower's log equal to the log that it "
            "adopted. That log is final only once a majority has accepted it.",
            "acceptsync", "omnipaxos"),
+    define("Accuracy", "strong accuracy, weak accuracy, false suspicion",
+           "The property that limits a failure detector's mistakes. It is strong if no server is suspected "
+           "before it crashes, weak if some correct server is never suspected, and eventual if that holds only "
+           "from some time on."),
     define("Agreement", "Uniform Agreement",
            "The safety property of consensus stating that no two servers decide different values. For logs, it is SC2 in the "
            "Omni-Paxos paper: of any two decided logs, one is a prefix of the other."),
@@ -140,10 +144,16 @@ constexpr GlossaryTerm kTerms[] = {
     define("Commit record", "commit point",
            "The coordinator's durable record that a transaction has committed. Writing it is the moment at which "
            "two-phase commit decides."),
+    define("Completeness", "strong completeness, weak completeness",
+           "The property that a failure detector notices crashes. Every crashed server is eventually suspected "
+           "for good by every correct server (strong) or by at least one (weak)."),
     define("Compositionality", "compositional, locality",
            "A consistency model is compositional if a history satisfies it whenever the operations on each key do. "
            "Linearizability is compositional, but sequential consistency is not.",
            "compositional"),
+    define("Concurrent events", "",
+           "Two events of which neither happened before the other. Neither can have influenced the other, "
+           "whatever their order in real time."),
     define("Configuration", "membership",
            "The set of servers that make up the cluster and count toward its quorums.",
            "configuration configurations membership"),
@@ -212,6 +222,9 @@ constexpr GlossaryTerm kTerms[] = {
            "Telling different servers conflicting things, such as two requests for one index, or voting for "
            "two candidates in one term.",
            "equivocate equivocates equivocation"),
+    define("Eventual leader detector", "Omega",
+           "A failure detector, written Ω, under which all correct servers eventually trust the same correct "
+           "server. It is the weakest one that solves consensus when a majority is correct."),
     define("Exactly-once semantics", "at-most-once, at-least-once",
            "The guarantee that a command takes effect once, however often it is sent. It combines client retries "
            "with duplicate detection in the state machine."),
@@ -248,6 +261,9 @@ constexpr GlossaryTerm kTerms[] = {
     define("Fuzzing", "randomized fault testing, swarm testing",
            "Running many simulations with randomly generated faults and checking the invariants after every "
            "event."),
+    define("Happened-before", "happens-before, causality",
+           "The partial order in which an event precedes the later events of its server, and a send precedes "
+           "its receipt. It is transitive."),
     define("Heartbeat", "",
            "A small periodic message that shows that its sender is alive and reachable.",
            "heartbeat heartbeats", kLogs),
@@ -279,6 +295,9 @@ constexpr GlossaryTerm kTerms[] = {
     define("Joint consensus", "",
            "Raft's method for arbitrary membership changes. The cluster passes through a joint configuration in "
            "which elections and commits need majorities of both the old and the new configuration."),
+    define("Lamport clock", "Lamport timestamp, logical clock",
+           "A counter that a server raises at every event, and above every timestamp that it receives. If one "
+           "event happened before another, its timestamp is lower, but the converse does not hold."),
     define("Leader", "",
            "The server that orders client commands by appending them to the log and replicating them to the "
            "others.",
@@ -380,6 +399,9 @@ constexpr GlossaryTerm kTerms[] = {
            "Castro and Liskov's protocol for replicating a state machine on 3f + 1 servers, of which f may be "
            "Byzantine. It orders each request in three phases: pre-prepare, prepare and commit.",
            "pbft"),
+    define("Perfect failure detector", "eventually perfect failure detector",
+           "A failure detector with strong completeness and strong accuracy. An eventually perfect one may "
+           "suspect correct servers for a finite time."),
     define("Persistent state", "stable storage, currentTerm, votedFor",
            "State that a server writes to disk and recovers after a crash, such as Raft's currentTerm, votedFor "
            "and log."),
@@ -548,6 +570,9 @@ constexpr GlossaryTerm kTerms[] = {
            "up-to-date", "raft"),
     define("Validity", "",
            "The safety property of consensus stating that the decided value is one that was proposed. It is SC1 in the Omni-Paxos paper."),
+    define("Vector clock", "vector timestamp",
+           "A logical clock with one counter per server. One event happened before another exactly if its "
+           "vector is nowhere larger and somewhere smaller."),
     define("View", "view number",
            "In Viewstamped Replication and PBFT, a numbered period with one fixed primary. It corresponds to a "
            "term in Raft.",

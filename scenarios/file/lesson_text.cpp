@@ -4,6 +4,7 @@
 #include <set>
 
 #include "base/text.h"
+#include "scenarios/file/timeline_claim.h"
 #include "scenarios/file/word_count.h"
 #include "scenarios/file/words.h"
 
@@ -169,6 +170,16 @@ class Wording {
  private:
   void say(std::string text) { faults_.push_back(std::move(text)); }
 
+  /// An event's name, such as B2, looks like a rule code. It is allowed if a step's claim names that event.
+  bool is_claimed_event(const std::string& word) const {
+    const Result<EventName> name = parse_event_name(word);
+    if (!name) return false;
+    for (const ScenarioStep& step : scenario_.steps)
+      for (const Expectation& claim : step.shows)
+        if (claim.state.event == *name || claim.state.other_event == *name) return true;
+    return false;
+  }
+
   void check_sizes() {
     const auto asked =
         std::count_if(told_.begin(), told_.end(), [&](size_t i) { return !scenario_.steps[i].question.words.empty(); });
@@ -183,7 +194,7 @@ class Wording {
     const size_t words = count_text_words(text);
     if (words > most) say(concat(where, " has ", words, " words; the limit is ", most));
     for (const std::string& word : plain_words(text)) {
-      if (is_rule_name(word)) say(concat(where, " uses the rule code ", quote(word), "; describe the rule instead"));
+      if (is_rule_name(word) && !is_claimed_event(word)) say(concat(where, " uses the rule code ", quote(word), "; describe the rule instead"));
       if (foreign_.count(lowered(word)) != 0 && !names_a_protocol(text))
         say(concat(where, " uses ", quote(word), ", a term from another protocol; use this protocol's term or name the other one"));
     }

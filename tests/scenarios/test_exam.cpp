@@ -11,6 +11,7 @@
 #include "scenarios/exam/question_text.h"
 #include "scenarios/exam/result_code.h"
 #include "tests/effort.h"
+#include "tests/scenarios/clocks/second_answers.h"
 #include "world/optimizations.h"
 
 namespace paxoscope::exam {
@@ -380,6 +381,8 @@ Right second_way(const Question& question, Run& run) {
     case 14: return byzantine_quorums(question);
     case 15: return certificates(question);
     case 16: return new_views(question);
+    case 17: return clock_tests::clock_answer(question, run);
+    case 18: return clock_tests::detector_answer(question, run);
     case 19: return broadcast_orders(question);
     default: FAIL("no second way for kind ", question.kind);
   }
@@ -537,7 +540,7 @@ TEST_SUITE("exam") {
     const Plan plan{{9, 1}, 7, 12, false};
     CHECK(plan_id(plan) == "exam-9.1-7-12");
     CHECK(read_plan(plan_id(plan)).value() == plan);
-    for (const char* bad : {"exam", "exam-", "exam-17-1-10", "exam-1-1-0", "exam-1-1-51", "exam-1-x-10", "exam-1-1-10-2", "raft-figure-8"})
+    for (const char* bad : {"exam", "exam-", "exam-99-1-10", "exam-1-1-0", "exam-1-1-51", "exam-1-x-10", "exam-1-1-10-2", "raft-figure-8"})
       CHECK(!read_plan(bad));
     std::vector<Question> asked;
     std::set<std::string> texts;

@@ -13,6 +13,7 @@
 #include "ui/kit/widgets.h"
 #include "ui/chrome/lms_package.h"
 #include "ui/screens/practice/lesson_link.h"
+#include "ui/screens/practice/timeline_picture.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -364,7 +365,7 @@ void ExamScreen::draw_question(Context& context, const Rect& view, LessonForm fo
   const bool about_sets = is_about_sets(question), history = question.kind == kHistories || question.kind == exam::kConsistencyModelsKind, rows = question.several;
   if (is_about_certificates(question) && !open && question.kind != kNewViews) look.entry.index = 1;
   const bool stated = is_about_certificates(question) && (open || question.kind != kNewViews);
-  const bool table = !history && !about_sets && !stated, legend = wide || (table && open);
+  const bool table = !history && !about_sets && !stated && !exam::has_timeline_picture(question), legend = wide || (table && open);
   const float margin = px(phone ? 12 : 40), bottom = foot.min.y - px(legend ? 40 : 8), split = std::round(view.min.x + view.width() * 0.45f);
   const float proofs = open || question.proofs.size() < 2 ? 0 : px(44);
   Rect picture{{view.min.x + (history ? margin : 0), y + px(12)}, {split, bottom - proofs}};
@@ -378,6 +379,8 @@ void ExamScreen::draw_question(Context& context, const Rect& view, LessonForm fo
   const Sheet sheet{question, now().ticked, open};
   if (history) {
     draw_exam_history(context, picture, look, asked_of_.operations, sheet);
+  } else if (exam::has_timeline_picture(question)) {
+    draw_timeline_picture(context, picture, look, question);
   } else if (picture.height() > px(90)) {
     draw_lesson_stage(context, picture, look);
   }

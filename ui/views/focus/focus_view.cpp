@@ -6,8 +6,10 @@
 #include "ui/kit/widgets.h"
 #include "ui/views/certificates/certificate_layout.h"
 #include "ui/views/certificates/certificate_view.h"
+#include "ui/views/clocks/clock_picture.h"
 #include "ui/views/configurations/configurations_view.h"
 #include "ui/views/election/election_view.h"
+#include "ui/views/election/suspicion_view.h"
 #include "ui/views/history/lesson_history.h"
 #include "ui/views/logs/entry_focus.h"
 #include "ui/views/logs/log_view.h"
@@ -106,6 +108,8 @@ bool has_focus_view(const Observation& seen, const StepFocus& focus) {
 
 float focus_view_height(const Context& context, float width, const FocusStyle& style) {
   const Observation& seen = context.frame.observation;
+  if (shows_events(style.focus.view)) return clock_picture_height(seen, style.zoom);
+  if (style.focus.view == StepView::suspicions) return suspicion_view_height(seen, {.zoom = style.zoom});
   if (style.focus.view == StepView::certificates) return certificates_height(seen, style.zoom);
   if (style.focus.view == StepView::election)
     return election_view_height(context, width, election_style_of(style));
@@ -122,6 +126,14 @@ float focus_view_height(const Context& context, float width, const FocusStyle& s
 SymbolSet draw_focus_view(Context& context, const Rect& area, const FocusStyle& style) {
   const Observation& seen = context.frame.observation;
   const Rect inner{{area.min.x + px(kFocusMargin), area.min.y}, {area.max.x - px(kFocusMargin), area.max.y}};
+  if (shows_events(style.focus.view)) {
+    draw_clock_picture(context, inner, style.focus, style.zoom, !style.hides);
+    return {};
+  }
+  if (style.focus.view == StepView::suspicions) {
+    draw_suspicion_view(context, inner, {.zoom = style.zoom});
+    return {};
+  }
   if (style.focus.view == StepView::certificates) {
     const float half = std::min(area.width(), px(540 * style.zoom)) / 2;
     const Rect centred{{std::round(area.middle().x - half), area.min.y},

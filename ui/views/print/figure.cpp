@@ -165,13 +165,14 @@ Figure timeline_figure(const Frame& frame, const TimelineView& visible) {
                                                     time_label(visible.to_us));
   const bool phases = shows_phases(visible, frame.observation);
   if (phases) figure.description = "Messages by phase";
+  if (visible.clocks) figure.description = "Events with their logical timestamps";
   figure.size = {1200, 36 + 44 * static_cast<float>(lane_addresses(frame.observation).size())};
   figure.draw = [visible, phases](Context& context, const Rect& area) {
     context.timeline_view = visible;
     draw_chosen_timeline(context, area);
     SymbolSet symbols;
-    symbols.add(Symbol::leader, !phases && !context.frame.timeline.leaders.empty());
-    symbols.add(Symbol::epochs, !phases);
+    symbols.add(Symbol::leader, !phases && !visible.clocks && !context.frame.timeline.leaders.empty());
+    symbols.add(Symbol::epochs, !phases && !visible.clocks);
     symbols.add(Symbol::lost);
     return symbols;
   };

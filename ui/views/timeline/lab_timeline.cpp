@@ -8,6 +8,7 @@
 #include "ui/kit/checkbox.h"
 #include "ui/views/recording/prints_panel.h"
 #include "ui/views/recording/tested_frame.h"
+#include "ui/views/timeline/clock_timeline.h"
 #include "ui/views/timeline/event_timeline.h"
 #include "ui/views/timeline/phase_diagram.h"
 #include "ui/views/timeline/timeline.h"
@@ -37,10 +38,12 @@ float draw_order_switch(Context& context, ImVec2 left_middle) {
     const char* label;
     float width;
     bool phases, event_order;
+    bool clocks = false;
   };
   constexpr Mode kModes[] = {{"Phases", "Phases", 68, true, true},
                              {"Event order", "Event order", 96, false, true},
-                             {"Time", "Simulated time", 52, false, false}};
+                             {"Time", "Simulated time", 52, false, false},
+{"Clocks", "Logical clocks", 62, false, true, true}};
   TimelineView& view = context.timeline_view;
   const Observation& seen = context.frame.observation;
   const float half = timeline_control_half();
@@ -49,13 +52,14 @@ float draw_order_switch(Context& context, ImVec2 left_middle) {
     if (mode.phases && seen.byzantine.phases.empty()) continue;
     segment = {{segment.max.x, segment.min.y}, {segment.max.x + px(mode.width), segment.max.y}};
     const bool current =
-        shows_phases(view, seen) ? mode.phases : !mode.phases && view.event_order == mode.event_order;
+        shows_phases(view, seen) ? mode.phases : !mode.phases && view.event_order == mode.event_order && view.clocks == mode.clocks;
     if (current) rounded_rect(canvas(), grown(segment, -px(2)), px(4), ink.bg3, 0, 0);
     text(canvas(), segment.middle(), Align::centre, current ? Font::semibold : Font::regular, 14,
          current || hovered(segment) ? ink.text : ink.text2, mode.word);
     if (!hot_area(context, mode.label, segment, mode.label, "", SemanticRole::toggle, current ? 1 : 0))
       continue;
     view.phases = mode.phases;
+    view.clocks = mode.clocks;
     view.event_order = mode.event_order;
     view.order_chosen = true;
     view.anchor_event = seen.event.number;
@@ -83,15 +87,17 @@ float draw_test_toggles(Context& context, ImVec2 right_middle) {
       checked = !checked;
     right_middle.x = left - px(8);
   };
-  if (tested_run(context.frame) != nullptr && context.timeline_view.event_order)
+  if (tested_run(context.frame) != nullptr && context.timeline_view.event_order && !context.timeline_view.clocks)
     toggle("Heartbeats", options.heartbeats);
-  if (has_prints(context.frame)) toggle("Your prints", options.prints);
+  if (has_prints(context.frame) && !context.timeline_view.clocks) toggle("Your prints", options.prints);
   return right_middle.x;
 }
 
 void draw_chosen_timeline(Context& context, const Rect& area) {
   if (shows_phases(context.timeline_view, context.frame.observation))
     draw_phase_diagram(context, area);
+  else if (context.timeline_view.clocks)
+    draw_clock_timeline(context, area);
   else if (context.timeline_view.event_order)
     draw_event_timeline(context, area, false);
   else
@@ -106,7 +112,7 @@ void draw_timeline_tool(Context& context, const Rect& area) {
   const Rect diagram{{area.min.x, split}, area.max};
   // A tool that is wider than it is high has more room for events across.
   if (context.timeline_view.event_order && !shows_phases(context.timeline_view, context.frame.observation) &&
-      diagram.width() < 2 * diagram.height())
+!context.timeline_view.clocks &&       diagram.width() < 2 * diagram.height())
     draw_event_timeline(context, diagram, true);
   else
     draw_chosen_timeline(context, diagram);

@@ -1,0 +1,87 @@
+// The timeline's Clocks mode, and the same diagram in a lesson.
+#include "base/text.h"
+#include "tests/ui/layout/layout_faults_of.h"
+#include "ui/app/open_files.h"
+
+namespace paxoscope::ui::clock_timeline_test {
+namespace {
+
+void act_in_lab(Shown& lab, std::initializer_list<const char*> actions) {
+  for (const char* action : actions) REQUIRE(lab.app.run()->perform(*parse_action(action)));
+  lab.app.run_changed();
+  lab.settle();
+}
+
+TEST_CASE("clock timeline: selecting an event tells its past, its future and what is concurrent") {
+  Shown lab("title = 't'\nprotocols = ['register']\nduration = '1s'\n");
+  lab.press("Logical clocks");
+  CHECK(lab.find("No message has been sent yet.") != nullptr);
+  act_in_lab(lab, {"propose A x=1", "propose C x=2", "deliver 1", "deliver 5"});
+  lab.press("Event B1");
+  CHECK(lab.app.run()->event() == 3);
+  CHECK(lab.value("Event A1").ends_with("timestamp 1; past"));
+  CHECK(lab.value("Event A2").ends_with("timestamp 3; future"));
+  CHECK(lab.value("Event C1").ends_with("timestamp 1; concurrent"));
+  lab.press("Vector clocks");
+  CHECK(lab.value("Event A2").ends_with("[2,1,0]; future"));
+
+  // On a branch, A hears from C instead.
+  act_in_lab(lab, {"deliver 3", "deliver 4"});
+  CHECK(lab.value("Event A2").ends_with("[2,0,1]; concurrent"));
+  lab.press("Event order");
+  CHECK(lab.find("Event A2") == nullptr);
+}
+
+TEST_CASE("clock timeline: a recording has clocks too") {
+  Shown lab("quorum-loss", 0, 1440);
+  const NamedText file{"run.jsonl", R"({"trace":1,"servers":[1,40]}
+{"s":1,"t":900,"k":"send","to":40,"m":1,"name":"Ping"}
+{"s":40,"t":2000,"k":"receive","m":1}
+)"};
+  REQUIRE(open_recorded_files(lab.app, {&file, 1}));
+  lab.settle();
+  for (const char* name : {"Logical clocks", "Vector clocks", "Event A1"}) lab.press(name);
+  CHECK(lab.value("Event 40.1") == "receives Ping from A1; timestamp [1,1]; future");
+}
+
+TEST_CASE("clock timeline: a lesson's events can be selected, except while a question is open") {
+  Shown shown{App::Fixed()};
+  REQUIRE(shown.app.load_scenario_by_id("logical-clocks"));
+  shown.app.open(std::move(*Run::create(shown.app.run()->scenario(), {})));
+  shown.settle();
+  shown.type(' ');
+  CHECK(shown.value("Event B1").ends_with("selected"));
+  shown.press("Event A1");
+  CHECK(shown.value("Event B1").ends_with("future"));
+  for (int i = 0; i < 2 && shown.find("Show what happens") == nullptr; ++i) {
+    shown.type(' ');
+    CHECK(shown.find("Event C1") != nullptr);
+    CHECK(shown.find_control("Event C1") == nullptr);
+    CHECK(shown.find("Selected event") == nullptr);
+  }
+}
+
+TEST_CASE("layout: the timeline's clocks, which keep the selected event in view") {
+  for (const auto& size : {std::pair{1440, 900}, {1280, 720}, {390, 844}}) {
+    for (const auto& cluster : {std::pair{"omnipaxos", 5}, {"pbft", 4}, {"raft", 9}}) {
+      Shown lab(concat("title = 't'\nduration = '1s'\nprotocols = ['", cluster.first, "']\n[cluster]\nservers = ", cluster.second,
+                       "\n[[client]]\nserver = 'A'\n").c_str());
+      lab.start(size.first, size.second);
+      lab.settle();
+      if (lab.find("Logical clocks") == nullptr) lab.open_tool("Timeline");
+      lab.press("Logical clocks");
+      for (const TimeUs time_us : {900'000, 300'000}) {
+        lab.to(time_us);
+        for (const char* clock : {"Lamport clocks", "Vector clocks"}) {
+          lab.press(clock);
+          const std::string faults = layout_faults_of(lab), selected = lab.value("Selected event");
+          CHECK_MESSAGE(faults.empty(), concat(cluster.first, " at ", size.first, "\n", faults));
+          CHECK(lab.find("Event " + selected.substr(0, selected.find(". "))) != nullptr);
+        }
+      }
+    }
+  }
+}
+
+}  // namespace
+}  // namespace paxoscope::ui::clock_timeline_test

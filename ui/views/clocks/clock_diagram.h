@@ -1,0 +1,65 @@
+// A space-time diagram of clock events, which shades the past and the future of the selected one.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "scenarios/run/analysis/logical_clocks.h"
+#include "ui/kit/view.h"
+
+namespace paxoscope::ui {
+
+enum class Timestamps : uint8_t { none, lamport, vector };
+
+struct ClockDiagramStyle {
+  Timestamps timestamps = Timestamps::none;
+  float zoom = 1;
+  bool selectable = true;
+  uint64_t last_run_event = UINT64_MAX;  ///< A message that ends after this event is drawn in flight.
+};
+
+/// Lives for one frame. Events stand from left to right in the order of the run, on a row per process.
+class ClockDiagram {
+ public:
+  ClockDiagram(Context& context, const LogicalClocks& clocks, const Rect& area, const ClockDiagramStyle& style);
+
+  /// Lays out as many events as fit, up to and including `last`. Returns the first of them.
+  size_t place_up_to(size_t last);
+  /// Draws the rows and the events that have been placed. Returns the event that the user pressed.
+  std::optional<size_t> draw(std::optional<size_t> selected);
+  [[nodiscard]] std::string name_of(size_t event) const;
+
+ private:
+  [[nodiscard]] float scaled(float css) const { return px(css * style_.zoom); }
+  [[nodiscard]] float font_size() const { return std::round(12 * style_.zoom); }
+  [[nodiscard]] float row_pitch() const;
+  [[nodiscard]] size_t row_of(ServerId process) const;
+  [[nodiscard]] float row_y(ServerId process) const;
+  /// Returns whether an event's timestamp stands below its name. In low rows it replaces the name.
+  [[nodiscard]] bool has_two_lines() const;
+  [[nodiscard]] std::string timestamp_of(size_t event) const;
+  [[nodiscard]] std::string describe(size_t event, std::optional<CausalOrder> order) const;
+  [[nodiscard]] const Rect* box_of(std::optional<size_t> event) const;
+
+  void draw_rows() const;
+  void draw_shading(size_t selected) const;
+  void draw_message(size_t event, const MessageEnd& end) const;
+  [[nodiscard]] bool draw_event(size_t event, std::optional<CausalOrder> order) const;
+
+  Context& context_;
+  const LogicalClocks& clocks_;
+  ClockDiagramStyle style_;
+  std::vector<ServerId> processes_;  ///< The rows, which are also the components of a vector.
+  Rect area_;
+  Rect plot_;  ///< The part of `area_` to the right of the rows' names.
+  size_t first_ = 0;
+  std::vector<Rect> boxes_;  ///< One for each event from `first_` on.
+};
+
+/// Returns every server, followed by the other processes that have events.
+std::vector<ServerId> clock_processes(const Observation& seen, const LogicalClocks& clocks);
+/// Explains the shading around the event called `selected`, from the left of `row`. Returns its right edge.
+float draw_causal_legend(Context& context, const Rect& row, const std::string& selected, float zoom);
+
+}  // namespace paxoscope::ui
