@@ -18,14 +18,16 @@ constexpr uint32_t kLocalReadServers = 3;
 Draft run_with_local_reads(Rng& rng, uint32_t count) {
   Draft run({"Which consistency model holds?", "register-local", kLocalReadServers}, 1);
   const ServerSet servers = all_servers(kLocalReadServers);
+  // Most operations run at the two ends of one unreliable link, or anomalies would be too rare.
+  const ServerSet ends = pick_set(rng, servers, 2);
   uint32_t written[2] = {0, 0};
   for (uint32_t i = 0; i < count; ++i) {
-    const ServerId server = pick(rng, servers);
+    const ServerId server = pick(rng, rng.below(4) == 0 ? servers : ends);
     const size_t key = i == 0 ? 0 : static_cast<size_t>(rng.below(2));
     const char* name = key == 0 ? "x" : "y";
     if (written[key] == 0 || (i + 2 < count && rng.below(3) == 0)) {
-      const ServerId missed = pick(rng, servers);
-      if (missed != server) run.act(concat("cut ", server_label(server), "-", server_label(missed)));
+      const ServerId missed = pick(rng, static_cast<ServerSet>(ends & ~server_bit(server)));
+      if (rng.below(4) != 0) run.act(concat("cut ", server_label(server), "-", server_label(missed)));
       run.act(concat("propose ", server_label(server), " ", name, "=", ++written[key]));
     } else {
       run.act(concat("propose ", server_label(server), " get ", name));

@@ -154,6 +154,33 @@ test('an exam is marked by the package\'s pass mark unless the LMS has a mastery
   }
 });
 
+test('an individual exam in an LMS gives each student their own questions, and resumes them', async () => {
+  const make = async (page) => page.evaluate(async () => {
+    const {makeScormFile} = await import('./scorm-file.js');
+    const link = Object.assign(document.createElement('a'), {download: 'exam.zip'});
+    link.href = URL.createObjectURL(await makeScormFile({title: 'Exam', opens: location.hash, exam: true}));
+    link.click();
+  });
+  await withScormFile('#v1/exam-20-1-2-individual-pass60', make, (folder) => withCourseSystem(folder, async (open) => {
+    const operations = async (exam) => (await exam.words()).match(/[A-C] (read|write) [xy]=(\d|nil)/g);
+    const other = await operations(await open({core: {student_id: 'u7'}}));
+    const exam = await open({core: {student_id: 'u42'}});
+    assert.notDeepEqual(await operations(exam), other);
+    await exam.press('Answer: Only linearizable');
+    await exam.press('Submit');
+    const second = await operations(exam);
+    const left = await exam.leave();
+    assert.match(left.suspend_data, /PX3~.*~u42~04-/);
+    const resumed = await open({suspend_data: left.suspend_data});
+    assert.deepEqual(await operations(resumed), second);
+    await resumed.press('Answer: Only linearizable');
+    await resumed.press('Finish');
+    await resumed.told((all) => all.core.score.raw === '0');
+    assert.equal(await resumed.status(), 'failed');
+    assert.match(await resumed.words(), /Lessons to review.*Sequential consistency/s);
+  }));
+});
+
 test('a lesson in a course system is completed at its end, with the share of right answers', async () => {
   const make = async (page, {press, button}) => {
     await press('Open the lab');

@@ -87,6 +87,27 @@ TEST_CASE("recorded history: conventions that a file does not record can be chos
   CHECK(shown.value("Explanation").find("Each collection is treated as a single value") != std::string::npos);
 }
 
+TEST_CASE("recorded history: sequential consistency gives an order, or a conflict across keys") {
+  for (const int width : {1440, 1280, 390}) {
+    CAPTURE(width);
+    Shown shown(App::Fixed(), width, width == 1440 ? 900 : width == 1280 ? 720 : 844);
+    open(shown, test::kInversionHistory);
+    shown.press("Check sequential consistency");
+    CHECK(shown.find("Sequentially consistent") != nullptr);
+    CHECK(shown.find("process 0: write 1, lines 1 to 2, number 1 in the order") != nullptr);
+    CHECK(shown.count("Show process") == 0);
+    CHECK(layout_faults_of(shown) == "");
+    open(shown, test::kCrossedWritesHistory);
+    shown.press("Check sequential consistency");
+    CHECK(shown.find("Not sequentially consistent") != nullptr);
+    CHECK(shown.value("process 0: read :y null, lines 5 to 6") == "cannot be ordered");
+    CHECK(shown.value("process 1: read :x null, lines 7 to 8") == "cannot be ordered");
+    CHECK(layout_faults_of(shown) == "");
+    shown.press("Check linearizability");
+    CHECK(shown.find("Not linearizable") != nullptr);
+  }
+}
+
 TEST_CASE("recorded history: a bad file is refused and leaves the open one in place") {
   Shown shown{App::Fixed()};
   open(shown, "0 :invoke :write 1\n0 :fail :write 1\n");

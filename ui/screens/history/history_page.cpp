@@ -193,7 +193,7 @@ std::optional<HistorySettings> HistoryPage::draw_check_controls(ButtonFlow& flow
   std::optional<HistorySettings> changed;
   const auto change = [&]() -> HistorySettings& { return changed.emplace(file_->settings); };
   const bool sequential = checked.sequential.has_value();
-  const char* other = sequential ? "Check linearizability" : "Check sequential consistency";
+  const std::string_view other = sequential ? "Check linearizability" : "Check sequential consistency";
   if (flow.add("consistency model", other, other))
     change().consistency =
         sequential ? histories::Consistency::linearizable : histories::Consistency::sequential;

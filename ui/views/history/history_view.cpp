@@ -78,13 +78,19 @@ std::string describe_client(const ClientView& client) {
 }
 
 /// Writes the command and its result into a bar, or as much of them as fits between `left` and `right`.
-void write_in_bar(float left, float right, float middle, std::string_view words, float size, bool failed) {
+void write_in_bar(float left, float right, float middle, std::string_view words, uint32_t position, float size, bool failed) {
   left += px(failed ? 16 : 6);
   const float room = right - left - px(4);
   if (failed && room > 0) cross(canvas(), {left - px(8), middle}, px(3), ink.danger, 1.5f * scale());
   const auto fits = [&](std::string_view candidate) {
     return text_width(Font::mono, size, candidate) <= room;
   };
+  if (position != 0) {
+    // In a narrow bar, the position in the sequential order matters most.
+    const std::string whole = concat(position, ": ", words), shown = fits(whole) ? whole : concat(position);
+    if (fits(shown)) text({left, middle}, Font::mono, size, ink.text, shown);
+    return;
+  }
   const size_t result = words.find(" \u2192");
   // What a read returned says more than the fact that it is a read.
   if (!fits(words) && result != std::string_view::npos && words.starts_with("get ") && fits(words.substr(4)))
@@ -230,7 +236,7 @@ void HistoryView::draw_selectable(size_t number, const Rect& bar, const HistoryA
   const std::string label = operation_label(operation);
   const float end = bar.max.x + (operation.end == OperationEnd::open ? px(kPendingFade) : 0);
   write_in_bar(std::max(bar.min.x, axis.left), std::min(end, axis.right), middle,
-               position == 0 ? label : concat(position, ": ", label), style_.text_size,
+               label, position, style_.text_size,
                operation.end == OperationEnd::failed);
   if (operation.point_us >= 0 && sequential == nullptr)
     draw_linearization_point({axis.x_of(operation.point_us, 0), bar.min.y});

@@ -10,6 +10,7 @@
 #include "history/run_consistency.h"
 #include "scenarios/run/run.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/history/history_view.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -17,7 +18,7 @@ namespace {
 /// The check runs within a frame, so it gets a small budget, and a long history waits for a pause.
 constexpr LinearizabilityBudget kPanelCheckBudget{1'000'000, 8U << 20};
 constexpr uint64_t kMaxEventsCheckedWhilePlaying = 200;
-constexpr size_t kMaxNamedInVerdict = 6;
+constexpr size_t kMaxNamedInVerdict = 4;
 
 struct ConsistencyChoice {
   bool sequential = false;
@@ -29,37 +30,39 @@ struct ConsistencyChoice {
   }
 };
 
-std::string name_checked_operations(const RunConsistency& run, const std::vector<uint32_t>& indexes) {
+std::string name_checked_operations(const RunConsistency& run, const std::vector<OperationView>& shown, const std::vector<uint32_t>& indexes) {
   std::string names;
   const size_t named = std::min(indexes.size(), kMaxNamedInVerdict);
   for (size_t i = 0; i < named; ++i) {
     const uint64_t key = run.operations[indexes[i]];
     names += concat(i == 0 ? "" : ", ",
                     operation_id(static_cast<uint32_t>(key >> 32), static_cast<uint32_t>(key)));
+    for (const OperationView& operation : shown)
+      if (operation_key(operation.client, operation.number) == key) names += concat(" `", operation_label(operation), "`");
   }
   return named < indexes.size() ? concat(names, " and ", indexes.size() - named, " more") : names;
 }
 
-std::string describe_run_consistency(const RunConsistency& run) {
+std::string describe_run_consistency(const RunConsistency& run, const std::vector<OperationView>& shown) {
   const SequentialResult& result = run.sequential;
   if (result.verdict == ConsistencyVerdict::undecided)
     return "**Inconclusive.** The search reached its limit. Go back in the run to check a shorter history.";
   if (result.verdict == ConsistencyVerdict::no)
     return concat(
         "**The history is not sequentially consistent.** No order that respects program order explains ",
-        result.conflict.empty() ? "all results" : name_checked_operations(run, result.conflict), ".");
+        result.conflict.empty() ? "all results" : name_checked_operations(run, shown, result.conflict), ".");
   return concat("**The history is sequentially consistent**",
                 run.linearizable == ConsistencyVerdict::yes  ? " and linearizable."
                 : run.linearizable == ConsistencyVerdict::no ? ", but not linearizable."
                                                              : ".",
                 result.order.empty()
                     ? ""
-                    : concat(" One valid order: ", name_checked_operations(run, result.order), "."));
+                    : concat(" One valid order: ", name_checked_operations(run, shown, result.order), "."));
 }
 
 SequentialVerdict judge_shown_operations(const History& history, const std::vector<OperationView>& shown) {
   const RunConsistency run = check_run_consistency(history, kPanelCheckBudget);
-  SequentialVerdict verdict{run.sequential.verdict, describe_run_consistency(run),
+  SequentialVerdict verdict{run.sequential.verdict, describe_run_consistency(run, shown),
                             std::vector<uint32_t>(shown.size()), std::vector<bool>(shown.size())};
   SharedMap shown_at;
   for (size_t i = 0; i < shown.size(); ++i) shown_at.set(operation_key(shown[i].client, shown[i].number), i);
