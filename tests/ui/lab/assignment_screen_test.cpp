@@ -1,4 +1,6 @@
 // The student's side of an assignment.
+#include <random>
+
 #include "base/text.h"
 #include "scenarios/assignment/ready_made.h"
 #include "tests/ui/layout/layout_faults_of.h"
@@ -54,6 +56,7 @@ TEST_CASE("assignment screen: a student signs in, hands in too early, and then r
   CHECK(desk.says("Enter your name"));
   desk.press("Your name");
   desk.sign_in();
+  CHECK(desk.says("The Task tool has the details."));
   CHECK(desk.value("Status") == "Not reached yet, 0 of 4 moves");
   desk.press("Hand in");
   CHECK(desk.find("You have not reached the goal") != nullptr);
@@ -173,6 +176,33 @@ TEST_CASE("assignment screen: links restore the moves, and damaged ones lose not
   CHECK(desk.attempt().code() == code);
   desk.press("Back to the teachers' page");
   CHECK(desk.find("Teaching with Paxoscope") != nullptr);
+}
+
+TEST_CASE("assignment screen: after any presses, the code replays to the run that the student has") {
+  std::mt19937 random(1);
+  size_t replayed_actions = 0;
+  for (const assignment::ReadyMadeTask& task : assignment::ready_made_tasks()) {
+    CAPTURE(std::string(task.id));
+    StudentDesk desk(task.assignment);
+    desk.sign_in();
+    for (int press = 0; press < 120; ++press) {
+      std::vector<uint32_t> controls;
+      for (const SemanticItem& item : desk.app.semantics().items()) {
+        const std::string label = label_of(desk.app.semantics(), item);
+        const bool makes_progress = label == "Pending" || label.starts_with("Deliver") || label.starts_with("Fire");
+        if (label != "Home" && label != "Hand in") controls.insert(controls.end(), makes_progress ? 6 : 1, item.id);
+      }
+      desk.app.semantics().activate(controls[random() % controls.size()]);
+      for (int frame = 0; frame < 2; ++frame) desk.app.frame(desk.now += 0.1);
+      REQUIRE(desk.app.shown_assignment() != nullptr);
+      REQUIRE(desk.attempt().run().simulation().last_event() == desk.attempt().last_event());
+    }
+    const auto replayed = StudentAttempt::from_code(task.assignment, desk.attempt().code());
+    REQUIRE(replayed.has_value());
+    CHECK(replayed->run().state_hash() == desk.attempt().run().simulation().last_state().world.state_hash());
+    replayed_actions += replayed->status().used.actions;
+  }
+  CHECK(replayed_actions > 30);
 }
 
 TEST_CASE("assignment screen: the layout holds at every size, and no tool runs ahead") {

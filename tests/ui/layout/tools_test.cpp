@@ -170,7 +170,7 @@ TEST_CASE("layout: no tool moves the cluster or the logs, cuts off a sentence or
         const std::string faults = lab.faults() + lab.places(lab.layout.phone).moves_since(before);
         CHECK_MESSAGE(faults.empty(), concat(name_of(panel, seen), ", ", where, "\n", faults));
       }
-      // These belong to recordings, whose tests check them.
+      // These belong to recordings and assignments, whose tests check them.
       std::set<PanelId> expected = {PanelId::servers, PanelId::recording, PanelId::prints, PanelId::failure,
                                     PanelId::task};
       if (!lab.layout.timeline_folded()) expected.insert(PanelId::timeline);

@@ -64,6 +64,10 @@ void AssignmentScreen::sign_in(const assignment::Student& typed) {
       assignment_, student, continues ? assignment::moves_of(attempt_->run()) : std::vector<Action>());
   if (!attempt) return shell_.notice.show_error(attempt.error().text);
   begin(std::move(*attempt));
+  // Pending is open, so the instructions would otherwise go unread.
+  const assignment::Variant& variant = attempt_->variant();
+  if (!continues && !variant.description.empty())
+    shell_.notice.add_notice(traces::without_markup(variant.description) + " The Task tool has the details.");
 }
 
 void AssignmentScreen::begin(StudentAttempt attempt) {
