@@ -43,6 +43,8 @@ constexpr Kind kKinds[] = {
     {kFailureDetectorsKind, "Failure detectors", "Complete, accurate or both?", "OmniPaxos", draw_failure_detectors, kTimeAndFailures, "failure-detectors"},
     {19, "Broadcast orders", "Which orders are allowed?", "Raft", draw_broadcast_order, kTimeAndFailures, "total-order-broadcast"},
     {20, "Consistency models", "Is it sequentially consistent?", "Quorum register", draw_consistency_models, kConsistency, "sequential-consistency"},
+    {21, "The two generals", "What can a general know?", "Two generals", draw_two_generals, kQuorums, "two-generals"},
+    {22, "Commit termination", "Commit, abort or split?", "Three-phase commit", draw_termination, kQuorums, "three-phase-commit"},
 };
 
 constexpr uint32_t kMostDraws = 200'000;

@@ -23,5 +23,7 @@ bool draw_certificate(Rng& rng, Level level, Question& question);        // 15
 bool draw_new_view(Rng& rng, Level level, Question& question);           // 16
 bool draw_broadcast_order(Rng& rng, Level level, Question& question);    // 19
 bool draw_consistency_models(Rng& rng, Level level, Question& question);  // 20
+bool draw_two_generals(Rng& rng, Level level, Question& question);       // 21
+bool draw_termination(Rng& rng, Level level, Question& question);        // 22
 
 }  // namespace paxoscope::exam

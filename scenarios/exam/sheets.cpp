@@ -103,10 +103,12 @@ std::string picture(const Question& question) {
     case 6: return history(seen, false);
     case kConsistencyModelsKind: return history(seen, true);
     case 9:
+    case 21:
     case 14:
     case 15:
     case 16: return "";
     case 10:
+    case 22:
     case 11: return links(seen);
     case kLogicalClocksKind: return clock_question_svg(question);
     case kFailureDetectorsKind: return detector_question_html(question);

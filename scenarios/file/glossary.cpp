@@ -61,6 +61,8 @@ constexpr GlossaryTerm kTerms[] = {
            "In Viewstamped Replication and PBFT, a replica that is not the primary. It corresponds to a "
            "follower in Raft.",
            "backup backups", "vr pbft"),
+    define("Backup coordinator", "",
+           "In three-phase commit, the participant that finishes a transaction after the coordinator has failed."),
     define("Ballot", "ballot number, proposal number, round number",
            "A unique, totally ordered identifier for one attempt to propose or lead, made of a number and a "
            "server ID. A higher ballot supersedes all lower ones.",
@@ -175,7 +177,7 @@ constexpr GlossaryTerm kTerms[] = {
     define("Coordinator", "",
            "In two-phase commit, the server that collects the votes and decides each transaction. In a quorum "
            "register, the server that receives a client's request and runs its two phases.",
-           "coordinator coordinators", "register 2pc"),
+           "coordinator coordinators", "register 2pc 3pc"),
     define("Correct server", "honest server, non-faulty server",
            "A server that follows the protocol. A Byzantine fault-tolerant protocol makes its guarantees only "
            "about correct servers. In Paxoscope, a correct server may still crash and restart.",
@@ -280,11 +282,15 @@ constexpr GlossaryTerm kTerms[] = {
     define("In doubt", "uncertain, prepared",
            "The state of a participant that has voted Yes and does not know the outcome yet. It may neither commit "
            "nor abort on its own.",
-           "doubt", "2pc"),
+           "doubt", "2pc 3pc"),
     define("Incarnation", "",
            "A counter on disk that a server increments each time it starts. It distinguishes the server's "
            "current messages from those it sent before a crash.",
            "incarnation"),
+    define("Indistinguishable runs", "indistinguishability",
+           "Runs in which a server starts in the same state and observes the same events. A deterministic server "
+           "must act alike in them, which is the basis of most impossibility proofs.",
+           "indistinguishable"),
     define("Integrity", "",
            "The property of consensus stating that a server decides at most once, and so never changes its decision. "
            "For logs, it is SC3 in the Omni-Paxos paper: a server decides repeatedly, but each decided log extends its previous one."),
@@ -391,7 +397,7 @@ constexpr GlossaryTerm kTerms[] = {
     define("Participant", "cohort, resource manager",
            "In two-phase commit, a server that votes on a transaction and then carries out the coordinator's "
            "decision.",
-           "participant participants", "2pc"),
+           "participant participants", "2pc 3pc"),
     define("Paxos", "single-decree Paxos, basic Paxos, Synod",
            "Lamport's consensus algorithm for choosing a single value. A proposer first collects promises from a "
            "quorum of acceptors, then asks them to accept a value."),
@@ -407,6 +413,10 @@ constexpr GlossaryTerm kTerms[] = {
            "and log."),
     define("Pipelining", "",
            "Sending further entries without waiting for earlier ones to be acknowledged."),
+    define("Pre-committed", "committable",
+           "In three-phase commit, the state of a server that knows that every participant has voted Yes, but "
+           "does not know the outcome yet.",
+           "pre-committed", "3pc"),
     define("Pre-prepare phase", "pre-prepared",
            "The first phase of PBFT, in which the primary assigns an index to a request. A backup accepts at "
            "most one request for each view and index.",
@@ -545,6 +555,11 @@ constexpr GlossaryTerm kTerms[] = {
            "term terms", "raft"),
     define("Termination", "",
            "The liveness property of consensus stating that every server that keeps running eventually decides."),
+    define("Termination protocol", "termination rule",
+           "What the participants of a transaction do to reach its outcome when the coordinator is silent."),
+    define("Three-phase commit", "3PC, non-blocking commit",
+           "Two-phase commit with a PreCommit round before the decision. The survivors of a crash can finish a "
+           "transaction, but the two sides of a partition can reach different outcomes."),
     define("Timestamp", "",
            "In a quorum register, the version of a value: a number plus the identity of the writer. Servers keep "
            "the value with the highest timestamp.",
@@ -553,11 +568,14 @@ constexpr GlossaryTerm kTerms[] = {
            "Delivering the same messages to all servers in the same order. It is equivalent to consensus."),
     define("Transaction", "",
            "A unit of work that takes effect either completely (it commits) or not at all (it aborts).",
-           "transaction transactions", "2pc"),
+           "transaction transactions", "2pc 3pc"),
     define("Twins", "twin",
            "Two copies of a server that run the ordinary code under one identity. Each talks to different "
            "servers, so together they behave like one Byzantine server that equivocates.",
            "twin twins"),
+    define("Two generals problem", "coordinated attack",
+           "Two parties must both decide, and decide alike, over a link that may lose any message. No protocol "
+           "guarantees this, because the sender of the last message cannot know whether it arrived."),
     define("Two-phase commit", "2PC",
            "An atomic commit protocol: a coordinator collects every participant's vote, then announces the outcome. "
            "Unlike consensus, it needs all servers rather than a majority, and blocks if the coordinator fails."),

@@ -12,6 +12,7 @@
 #include "scenarios/exam/result_code.h"
 #include "tests/effort.h"
 #include "tests/scenarios/clocks/second_answers.h"
+#include "tests/scenarios/commit_answers.h"
 #include "world/optimizations.h"
 
 namespace paxoscope::exam {
@@ -384,6 +385,8 @@ Right second_way(const Question& question, Run& run) {
     case 17: return clock_tests::clock_answer(question, run);
     case 18: return clock_tests::detector_answer(question, run);
     case 19: return broadcast_orders(question);
+    case 21: return commit_answers::two_generals(question);
+    case 22: return commit_answers::termination(question);
     default: FAIL("no second way for kind ", question.kind);
   }
   return {};

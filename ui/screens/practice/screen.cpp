@@ -26,7 +26,10 @@ constexpr std::string_view kUnfinishedMemo = "open:";
 /// Precedes the student's ID in the memo with which an LMS starts a new attempt (public/scorm.js).
 constexpr std::string_view kStudentMemo = "student:";
 
-bool is_about_sets(const exam::Question& question) { return question.kind >= 9 && question.kind <= 11; }
+/// These questions are about who can reach whom, so they show the cluster and no table of logs.
+bool is_about_sets(const exam::Question& question) {
+  return (question.kind >= 9 && question.kind <= 11) || question.kind == 21 || question.kind == 22;
+}
 /// The questions about PBFT state the certificates in their text, so they need no table of logs while they are open.
 bool is_about_certificates(const exam::Question& question) { return question.kind >= 14 && question.kind <= 16; }
 
