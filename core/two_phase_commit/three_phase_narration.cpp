@@ -33,7 +33,8 @@ when finish.abort(transaction)
 | [vote.timeout(missing votes)] The timeout expired without a vote from {missing votes}.
 | [ack.timeout(silent)] No Ack came from {silent}, but a pre-committed server may go on to commit.
 | [rule.any!] A server is pre-committed, so an earlier coordinator may have committed.
-| [rule.abort] It has found no pre-committed server. If the silent servers have really crashed, none has committed.
+| [rule.abort] It has found no pre-committed server. That is safe after a crash, but not under a partition: the
+  protocol's known limit.
 | [recover.all!(missing)] {missing} may have committed.
 | Every server has restarted without an outcome, so none has committed.
 

@@ -47,27 +47,40 @@ void ask_who_can_tell(const GeneralsExchange& exchange, size_t fewer, size_t mor
   const CutExchange &first = exchange.runs[fewer], &second = exchange.runs[more];
   const bool a_can = !first.looks_like(second, 1), b_can = !first.looks_like(second, 2);
   question.text = "Which of the two generals can tell these runs apart?";
-  question.detail += concat(" In one run, the last message to arrive is ", exchange.messages[fewer - 1], ". In the other, it is ", exchange.messages[more - 1], ".");
-  question.options = {{"Only A", a_can && !b_can}, {"Only B", b_can && !a_can}, {"Both", a_can && b_can}, {"Neither", !a_can && !b_can}};
-  question.answer = a_can && b_can ? "Both: each receives a message in one run that it does not receive in the other."
-      : concat("Only ", a_can ? "A" : "B", ", which receives ", exchange.messages[more - 1], " in just one of them. Its sender sees the same in both, and must act alike.");
+  question.detail += concat(" In one run, the last message to arrive is ", exchange.messages[fewer - 1],
+                            ". In the other, it is ", exchange.messages[more - 1], ".");
+  question.options = {{"Only A", a_can && !b_can},
+                      {"Only B", b_can && !a_can},
+                      {"Both", a_can && b_can},
+                      {"Neither", !a_can && !b_can}};
+  question.answer =
+      a_can && b_can ? "Both: each receives a message in one run that it does not receive in the other."
+                     : concat("Only ", a_can ? "A" : "B", ", which receives ", exchange.messages[more - 1],
+                              " in just one of them. Its sender sees the same in both, and must act alike.");
   question.at = first.before_cut;
-  question.proofs = {{concat(exchange.messages[more - 1], " arrives"), second.end}, {concat(exchange.messages[fewer], " is lost"), first.end}};
+  question.proofs = {{concat(exchange.messages[more - 1], " arrives"), second.end},
+                     {concat(exchange.messages[fewer], " is lost"), first.end}};
 }
 
-void ask_what_is_certain(const GeneralsExchange& exchange, size_t arrived, ServerId general, Question& question) {
+void ask_what_is_certain(const GeneralsExchange& exchange, size_t arrived, ServerId general,
+                         Question& question) {
   size_t certain = 0;
   while (!exchange.runs[certain].looks_like(exchange.runs[arrived], general)) ++certain;
   const std::string name = server_label(general);
-  question.text = concat("What is the last message between the two generals that **", name, "** knows to have arrived?");
+  question.text =
+      concat("What is the last message between the two generals that **", name, "** knows to have arrived?");
   question.detail += concat(" In fact, the last message to arrive is ", exchange.messages[arrived - 1], ".");
   for (size_t count = 0; count <= exchange.messages.size(); ++count)
     question.options.push_back({count == 0 ? "None" : exchange.messages[count - 1], count == certain});
-  question.answer = certain == arrived ? concat(exchange.messages[arrived - 1], ", which ", name, " has received itself.")
-      : concat(question.options[certain].words, ": ", name, " would see exactly the same if its ", exchange.messages[certain], " had been lost.");
+  question.answer =
+      certain == arrived
+          ? concat(exchange.messages[arrived - 1], ", which ", name, " has received itself.")
+          : concat(question.options[certain].words, ": ", name, " would see exactly the same if its ",
+                   exchange.messages[certain], " had been lost.");
   question.at = exchange.runs[arrived].before_cut;
   const CutExchange& shortest = exchange.runs[certain];
-  question.proofs = {{concat("The shortest run that ", name, " may be in"), shortest.end, 0, certain == arrived ? 0 : shortest.before_cut.event}};
+  question.proofs = {{concat("The shortest run that ", name, " may be in"), shortest.end, 0,
+                      certain == arrived ? 0 : shortest.before_cut.event}};
 }
 
 }  // namespace
@@ -75,11 +88,15 @@ void ask_what_is_certain(const GeneralsExchange& exchange, size_t arrived, Serve
 bool draw_two_generals(Rng& rng, Level level, Question& question) {
   const uint64_t day = rng.between(1, 99);
   const GeneralsExchange exchange = play_every_cut(level == Level::easy ? "2pc" : "3pc", day);
-  question.detail = concat("To agree on attacking on day ", day, ", A and B take turns to send these messages, each in reply to the one before, starting with A:");
+  question.detail = concat(
+      "To agree on attacking on day ", day,
+      ", A and B take turns to send these messages, each in reply to the one before, starting with A:");
   for (const std::string& message : exchange.messages)
     question.detail += concat(" ", message, &message == &exchange.messages.back() ? "." : ",");
   question.detail += " Any of them can be lost.";
-  question.rule = "A general knows only what it has received. The sender of the last message never learns whether it arrived, however long the exchange is.";
+  question.rule =
+      "A general knows only what it has received. The sender of the last message never learns whether it "
+      "arrived, however long the exchange is.";
 
   const auto arrived = static_cast<size_t>(rng.between(by_level(level, 1, 1, 3), by_level(level, 3, 5, 5)));
   const auto one_or_two = static_cast<uint32_t>(rng.between(1, 2));

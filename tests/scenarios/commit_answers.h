@@ -23,8 +23,10 @@ inline std::string stated(const Question& question, const std::string& pattern) 
 inline std::set<std::string> two_generals(const Question& question) {
   std::vector<std::string> names = {"None"};
   for (const char letter : stated(question, "starting with A:([^.]+)")) {
-    if (letter == ' ') names.emplace_back();
-    else if (letter != ',') names.back() += letter;
+    if (letter == ' ')
+      names.emplace_back();
+    else if (letter != ',')
+      names.back() += letter;
   }
   const auto number_after = [&](const std::string& words) {
     return static_cast<size_t>(std::ranges::find(names, stated(question, words + " (\\w+)")) - names.begin());
@@ -38,8 +40,10 @@ inline std::set<std::string> two_generals(const Question& question) {
 
 /// Each side commits exactly if one of its servers got PreCommit and has not crashed since.
 inline std::set<std::string> termination(const Question& question) {
-  const std::string pre_committed = stated(question, "PreCommit to ([^.]+)"), down = stated(question, "([^.]+) down too"),
-      restarted = stated(question, "([^.]+) since crashed"), cut_off = stated(question, "([^.]+) partitioned");
+  const std::string pre_committed = stated(question, "PreCommit to ([^.]+)"),
+                    down = stated(question, "([^.]+) down too"),
+                    restarted = stated(question, "([^.]+) since crashed"),
+                    cut_off = stated(question, "([^.]+) partitioned");
   const char last = stated(question, "B to (.)").at(0);
   std::set<bool> sides, committing_sides;
   for (char server = 'B'; server <= last; ++server) {

@@ -30,7 +30,10 @@ WorldConfig timely_cluster(Rng& rng) {
 class CrashRun {
  public:
   CrashRun(const char* protocol, uint64_t seed, const SwitchSet& disabled = {})
-      : rng_(seed), world_(*find_protocol(protocol), timely_cluster(rng_), disabled, seed), checker_(world_), crashed_in_(world_.hosts().size()) {
+      : rng_(seed),
+        world_(*find_protocol(protocol), timely_cluster(rng_), disabled, seed),
+        checker_(world_),
+        crashed_in_(world_.hosts().size()) {
     const auto crash_rate = static_cast<uint32_t>(rng_.between(20, 200));
     const auto restart_rate = static_cast<uint32_t>(rng_.below(60));
     for (uint64_t left = rng_.between(10, 250); left > 0; --left) {
@@ -59,12 +62,16 @@ class CrashRun {
   std::string violation() const { return checker_.violated() ? checker_.violations().front().text : ""; }
   /// Returns whether a server holds a lock although it has not crashed since taking it.
   bool blocks() const {
-    return std::ranges::any_of(world_.hosts(), [&](const World::Host& host) { return is_locked(host) && crashed_in_[host.id - 1] != host.facts.length; });
+    return std::ranges::any_of(world_.hosts(), [&](const World::Host& host) {
+      return is_locked(host) && crashed_in_[host.id - 1] != host.facts.length;
+    });
   }
   bool holds_any_lock() const { return std::ranges::any_of(world_.hosts(), is_locked); }
 
  private:
-  static bool is_locked(const World::Host& host) { return host.server && host.facts.length > host.facts.decided; }
+  static bool is_locked(const World::Host& host) {
+    return host.server && host.facts.length > host.facts.decided;
+  }
 
   void act(const std::string& action) {
     if (world_.perform(parse_action(action).value())) checker_.after_event(world_);
@@ -119,14 +126,17 @@ TEST_CASE("3pc: with crashes only, it is atomic and no operational server blocks
   }
 }
 
-TEST_CASE("3pc: the same crashes block two-phase commit, and three-phase commit without a backup coordinator") {
+TEST_CASE(
+    "3pc: the same crashes block two-phase commit, and three-phase commit without a backup coordinator") {
   CHECK(holds_for_some_seed([](uint64_t seed) { return CrashRun("2pc", seed).blocks(); }));
-  CHECK(holds_for_some_seed([](uint64_t seed) { return CrashRun("3pc", seed, disabling("N3.elect")).blocks(); }));
+  CHECK(holds_for_some_seed(
+      [](uint64_t seed) { return CrashRun("3pc", seed, disabling("N3.elect")).blocks(); }));
 }
 
 TEST_CASE("3pc: the same crashes expose disabled rules, which are not blamed on the known limit") {
   // N3.lowest needs four well-timed crashes; scenarios/broken has that run.
-  for (const char* rule : {"N1.durable", "N1.all", "N2.acks", "N2.timeout", "N4.commit", "N4.precommit", "N5.passive", "N5.all"}) {
+  for (const char* rule : {"N1.durable", "N1.all", "N2.acks", "N2.timeout", "N4.commit", "N4.precommit",
+                           "N5.passive", "N5.all"}) {
     INFO(std::string(rule));
     std::string violation;
     CHECK(holds_for_some_seed([&](uint64_t seed) {
@@ -144,7 +154,8 @@ TEST_CASE("3pc: the fuzzer finds the split with partitions as its only fault") {
     if (drawn.faults.empty()) return false;
     const SwarmResult partitioned = play_case(*find_protocol("3pc"), drawn, {});
     drawn.faults.clear();
-    return partitioned.failure && partitioned.failure->check == "decided-agree" && !play_case(*find_protocol("3pc"), drawn, {}).failure;
+    return partitioned.failure && partitioned.failure->check == "decided-agree" &&
+           !play_case(*find_protocol("3pc"), drawn, {}).failure;
   }));
 }
 
@@ -154,7 +165,8 @@ TEST_CASE("3pc: with every kind of fault, the fuzzer finds only the split, and c
     const SwarmResult result = play_case(*find_protocol("3pc"), fuzzer_case(seed), {});
     if (!result.failure) continue;
     ++splits;
-    CHECK_MESSAGE(result.failure->text.find("known limit of three-phase commit") != std::string::npos, "seed ", seed, ": ", result.failure->text);
+    CHECK_MESSAGE(result.failure->text.find("known limit of three-phase commit") != std::string::npos,
+                  "seed ", seed, ": ", result.failure->text);
   }
   CHECK(splits > 0);
 }

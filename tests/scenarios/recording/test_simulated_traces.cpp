@@ -128,7 +128,9 @@ TEST_SUITE("simulated traces") {
   TEST_CASE("sound randomized runs raise no alarm, whole or with a stretch of lines missing") {
     std::map<std::string, uint64_t> checked;
     std::vector<const Protocol<Command>*> sound(protocols().begin(), protocols().end());
-    std::erase_if(sound, [](const auto* protocol) { return protocol->info().traits.reads_locally || protocol->info().known_limit != nullptr; });
+    std::erase_if(sound, [](const auto* protocol) {
+      return protocol->info().traits.reads_locally || protocol->info().known_limit != nullptr;
+    });
     for (uint64_t number = 0; number < effort(1000, 200, 24); ++number) {
       const Protocol<Command>& protocol = *sound[number % sound.size()];
       const std::string id = protocol.info().id;
