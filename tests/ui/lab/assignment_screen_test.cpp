@@ -72,7 +72,7 @@ TEST_CASE("assignment screen: a student signs in, hands in too early, and then r
   CHECK(saved.text == desk.value("Hand-in code") + "\n");
 
   desk.press("Change my name or number");
-  desk.press("Your student number");
+  press_key(desk, ImGuiKey_Enter);  // Moves on to the student number.
   reference_test::type_text(desk, "42");
   desk.press("Continue");
   const auto hand_in = assignment::parse_hand_in(desk.attempt().code());
@@ -176,6 +176,21 @@ TEST_CASE("assignment screen: links restore the moves, and damaged ones lose not
   CHECK(desk.attempt().code() == code);
   desk.press("Back to the teachers' page");
   CHECK(desk.find("Teaching with Paxoscope") != nullptr);
+}
+
+TEST_CASE("assignment screen: a typed command cannot spoil the code") {
+  assignment::Assignment task = election_task();
+  task.permissions = assignment::permission_bits({Permission::propose});
+  for (const std::string command : {" ", " x=1  ", "x = 1", "get  x", "x=é;#"}) {
+    CAPTURE(command);
+    auto attempt = StudentAttempt::create(task, {"Ada"}, {});
+    REQUIRE(attempt.has_value());
+    const bool played = attempt->play({.kind = ActionKind::propose, .a = 1, .text = command}).has_value();
+    const auto replayed = StudentAttempt::from_code(task, attempt->code());
+    REQUIRE(replayed.has_value());
+    CHECK(replayed->status().used.moves == (played ? 1 : 0));
+    CHECK(replayed->run().state_hash() == attempt->run().state_hash());
+  }
 }
 
 TEST_CASE("assignment screen: after any presses, the code replays to the run that the student has") {

@@ -25,8 +25,11 @@ Result<StudentAttempt> StudentAttempt::from_code(const assignment::Assignment& t
 }
 
 Result<void> StudentAttempt::play(const Action& action) {
+  // The code holds actions as text, so a typed command must be played as it will be read back.
+  const auto move = parse_action(format_action(action));
+  if (!move) return fail(concat("That is not a valid move: ", move.error().text));
   std::vector<JournalEntry> before = run_->journal();
-  if (Result<void> played = assignment::play_move(variant_, *run_, action); !played) return played;
+  if (Result<void> played = assignment::play_move(variant_, *run_, *move); !played) return played;
   if (const size_t size = run_->journal().size(); size <= before.size()) {
     replaced_.push_back({std::move(before), size});
     load(run_->journal());  // An attempt has no branches.
