@@ -190,7 +190,8 @@ class MessagePlacer {
     if (!frame_.playing && capsules_.size() <= kMaxMovedDots) uncover_dots(occupancy);
     stack_dots();
     if (style_.explains_messages || capsules_.size() > kMaxMovedDots) return;
-    for (Capsule& capsule : capsules_) capsule.held = is_held(frame_.observation, message_of(capsule));
+    // In an assignment, every message waits for the student.
+    for (Capsule& capsule : capsules_) capsule.held = frame_.task == nullptr && is_held(frame_.observation, message_of(capsule));
   }
 
  private:
