@@ -98,8 +98,8 @@ TEST_CASE("teachers: 300 hand-in codes are marked over many frames, and an inval
   teacher.press("Export as CSV");
   CHECK(std::count(teacher.shared.text.begin(), teacher.shared.text.end(), '\n') == 301);
   teacher.press("Open: Student 4 (4)");
-  REQUIRE(teacher.app.run() != nullptr);
-  CHECK(teacher.app.run()->journal().size() == 1);
+  REQUIRE(teacher.app.shown_assignment() != nullptr);
+  CHECK(teacher.app.shown_assignment()->attempt()->run().journal().size() == 1);
 }
 
 TEST_CASE("layout: setting and marking an assignment") {
