@@ -144,6 +144,17 @@ TEST_CASE("slides: a recording offers a diagram, in which its text stays text") 
         std::string::npos);
 }
 
+TEST_CASE("slides: a step's caption appears once it is true, and a disabled rule is named") {
+  Shown shown("raft-one-entry", 0, 1440);
+  teach(shown, "raft-one-entry");
+  const auto slides = required(SlideExport::create(shown.app));
+  const Animation step = required(slides->plan(SlideKind::lesson, {4, 4}, 1));
+  CHECK_FALSE(shows_text(step.draw(step.shots.front(), {}), "The entry is committed"));
+  CHECK(shows_text(step.draw(step.shots.back(), {}), "The entry is committed"));
+  // The lesson opens with a run in which a rule is disabled.
+  CHECK(required(slides->still_svg(SlideKind::diagram, {})).find("Raft without R") != std::string::npos);
+}
+
 TEST_CASE("slides: an LMS package does not animate its lesson") {
   Shown shown("raft-one-entry", 0, 1440);
   teach(shown, "raft-one-entry");

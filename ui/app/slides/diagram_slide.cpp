@@ -161,7 +161,7 @@ Slide diagram_slide(const Frame& frame, const TimelineView& view, SlideRange eve
   const bool omits = !heartbeats && shown < DiagramContent{frame, view, true}.messages(events).size();
   Slide slide;
   slide.title = frame.scenario.title;
-  slide.caption = concat(protocol_name(frame.observation.protocol), ", from ",
+  slide.caption = concat(protocol_on_slide(frame), ", from ",
                          time_label(times[events.first]), " to ", time_label(times[events.last]));
   if (view.clocks) slide.caption += view.vector_clocks ? ", with vector clocks" : ", with Lamport clocks";
   const bool cut =

@@ -13,14 +13,19 @@ namespace {
 constexpr double kReadCharactersPerSecond = 20, kMinStepSeconds = 2;
 constexpr float kComparisonWidth = 1280;  ///< Two sides need this much to show their logs.
 
-std::string lesson_slide_svg(const LessonScreen& screen, const LessonPlay& play, const SlideStyle& style) {
-  const bool compares = play.run().beside() != nullptr;
+/// Returns a slide with the current step's texts, and no picture yet.
+Slide lesson_captions(const LessonPlay& play) {
   Slide slide;
-  slide.width = compares ? kComparisonWidth : kAnimationWidth;
   slide.title = spoken(play.title());
   slide.caption = play.text();
   slide.caption_lines = 3;
   slide.footnote = concat("Step ", play.step() + 1, " of ", play.steps());
+  return slide;
+}
+
+std::string lesson_slide_svg(const LessonScreen& screen, const LessonPlay& play, Slide slide, const SlideStyle& style) {
+  const bool compares = play.run().beside() != nullptr;
+  slide.width = compares ? kComparisonWidth : kAnimationWidth;
   slide.draw = [&](Context& context, const Rect& area) {
     if (compares) return screen.figure().draw(context, area);
     LessonLook look = screen.look_in(LessonForm::low);
@@ -56,13 +61,16 @@ Result<Animation> animate_lesson(const Scenario& scenario, const RunOptions& opt
     if (!added) return tl::unexpected<Error>(added.error());
   }
   animation.draw = [screen, play, first](const Shot& shot, const SlideStyle& style) {
+    // A caption describes where its step ends, so the previous one stays until the movement is over.
+    screen->go_to(first + shot.scene - (shot.progress < 1 ? 1 : 0));
+    Slide slide = lesson_captions(*play);
     screen->go_to(first + shot.scene);
     if (shot.progress < 1) {
       const double length_s = screen->replay_step();
       screen->advance(0, false);  // The first call starts the movement's clock.
       screen->advance(length_s * shot.progress, false);
     }
-    return lesson_slide_svg(*screen, *play, style);
+    return lesson_slide_svg(*screen, *play, std::move(slide), style);
   };
   return animation;
 }

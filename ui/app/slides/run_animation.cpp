@@ -43,7 +43,6 @@ std::string run_slide_svg(Run& run, const std::vector<EventView>& scenes, const 
   slide.title = told.title.empty() ? run.scenario().title : told.title;
   slide.caption = told.reasons.empty() ? told.subtitle : told.reasons;
   slide.caption_lines = 2;
-  slide.footnote = concat(protocol_name(seen.protocol), ", ", time_label(shown_us));
   slide.draw = [&](Context& context, const Rect& area) {
     LessonLook look{seen,
                     run.timeline(),
@@ -60,6 +59,8 @@ std::string run_slide_svg(Run& run, const std::vector<EventView>& scenes, const 
   const std::vector<LessonStep> no_steps;
   Frame frame{{run.scenario(), no_steps, shown_us}, seen, run.timeline()};
   frame.hidden = &hidden;
+  frame.run = &run;
+  slide.footnote = concat(protocol_on_slide(frame), ", ", time_label(shown_us));
   return slide_svg(frame, slide, style);
 }
 

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "base/text.h"
 #include "ui/kit/svg/svg_canvas.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lesson/look.h"
@@ -51,6 +52,11 @@ float draw_slide_heading(const Slide& slide, const Rect& area, float zoom) {
 }
 
 }  // namespace
+
+std::string protocol_on_slide(const Frame& frame) {
+  const std::string disabled = rules_off(frame);
+  return concat(protocol_name(frame.observation.protocol), disabled.empty() ? "" : " without ", disabled);
+}
 
 std::string slide_svg(const Frame& frame, const Slide& slide, const SlideStyle& style) {
   const SlideEnvironment environment(style.theme);

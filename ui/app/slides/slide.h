@@ -25,6 +25,9 @@ struct Slide {
   std::function<SymbolSet(Context&, const Rect&)> draw;
 };
 
+/// Returns "Raft" or "Raft without R1.once", so that a figure does not blame a protocol for a disabled rule.
+std::string protocol_on_slide(const Frame& frame);
+
 /// Returns the slide as an SVG document. It depends on neither the pointer nor the screen's theme.
 std::string slide_svg(const Frame& frame, const Slide& slide, const SlideStyle& style);
 

@@ -66,6 +66,7 @@ Result<void> SlideExport::copy_run(const Run& run) {
 Frame SlideExport::frame() const {
   Frame frame{{scenario_, no_steps_, seen_.time_us}, seen_, run_ ? run_->timeline() : recorded_timeline_};
   frame.hidden = &hidden_;
+  frame.run = run_.get();
   return frame;
 }
 
