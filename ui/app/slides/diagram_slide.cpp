@@ -7,6 +7,7 @@
 #include "scenarios/run/analysis/logical_clocks.h"
 #include "ui/app/slides/named_arrows.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/clocks/clock_diagram.h"
 #include "ui/views/timeline/event_lanes.h"
 
 namespace paxoscope::ui {
@@ -67,7 +68,7 @@ struct DiagramContent {
 
 void draw_slide_timestamps(const Frame& frame, const EventPlane& plane, bool vectors, LabelRoom& room) {
   const LogicalClocks clocks(frame.timeline, plane.columns.last());
-  const std::vector<ServerId>& processes = clocks.processes();
+  const std::vector<ServerId> processes = clock_processes(frame.observation, clocks);
   for (size_t event = 0; event < clocks.size(); ++event) {
     if (!plane.columns.shows(clocks[event].run_event)) continue;
     const std::string label =
