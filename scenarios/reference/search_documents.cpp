@@ -97,15 +97,15 @@ constexpr AppFeature kAppFeatures[] = {
     {"Your progress", TargetScreen::course,
      "Progress is stored on this device. The course map exports it as a link, or resets it.",
      "How do I save, reset or move my progress?"},
-    {"Assignments", TargetScreen::teachers,
+    {"Assignments", TargetScreen::assignment_setup,
      "Set a task in which students construct a run. They press Hand in to get a code with their moves.",
      "How does a teacher set or create an assignment or task for students or a class? How do I hand in or "
      "submit my assignment or solution? Can each student get a different variant?"},
-    {"Setting an exam", TargetScreen::teachers,
+    {"Setting an exam", TargetScreen::exam_setup,
      "Choose the questions and share one link. Each student can get their own questions.",
      "How does a teacher create or make an exam, test or quiz for students or a class? Can each student get "
      "different questions? Can I ask for a student number?"},
-    {"Marking results", TargetScreen::teachers,
+    {"Marking results", TargetScreen::marking,
      "Paste your students' codes into the results table, which marks them and flags identical solutions.",
      "How do I mark or grade students' assignments, submissions or exams? Can students cheat, copy or forge "
      "a code? How do I detect plagiarism?"},
@@ -113,7 +113,7 @@ constexpr AppFeature kAppFeatures[] = {
      "The lab exports space-time diagrams and plots as SVG or PNG, and animations as video or GIF.",
      "How do I export, save or download a picture, image or diagram for my lecture slides? How do I make, "
      "record or export an animation, video, movie or GIF of a run or lesson?"},
-    {"LMS packages", TargetScreen::teachers,
+    {"LMS packages", TargetScreen::exam_setup,
      "Export a lesson, an exam or an assignment as a SCORM package for Moodle, ILIAS or Canvas.",
      "How do I use this in my LMS course? Is SCORM supported?"},
 };

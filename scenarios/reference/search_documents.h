@@ -29,7 +29,7 @@ enum class ResultGroup : uint8_t {
 std::string_view group_title(ResultGroup group);
 
 /// The screens that a result can open.
-enum class TargetScreen : uint8_t { practice, course, lab, teachers };
+enum class TargetScreen : uint8_t { practice, course, lab, exam_setup, assignment_setup, marking };
 
 /// What a search result opens: a page of the reference, or else a scenario, or else a screen.
 struct SearchTarget {

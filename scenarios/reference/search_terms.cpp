@@ -41,13 +41,13 @@ constexpr std::string_view kEverydayWords[] = {
     "crash, die, dies, died, dying, dead, death, fail, failure, kill, go down, goes down, went down, going "
     "down, is down, are down, be down, offline, outage, power cut, power loss, loses power, power goes out, "
     "stops working, stops responding, is gone",
-    "restart, reboot, come back, came back, back up, back online, wake up, revive, rejoin, reconnect",
+    "restart, reboot, boot, come back, came back, back up, back online, wake up, revive, rejoin, reconnect",
     "partition, network split, netsplit, network is split, network gets split, cluster splits, cluster is "
     "split, cut off, disconnect, isolate, unplug, network breaks, network is cut, split in two, split in "
     "half",
     "choose, chosen, chose, pick, select",
     "lose, lost, loss, drop, vanish, disappear, go missing, goes missing",
-    "tie, tied, ties, split vote, vote is split, same number of votes, equal votes",
+    "tie, a draw, tied, ties, split vote, vote is split, same number of votes, equal votes",
     "lie, lies, lied, lying, liar, malicious, traitor, evil, cheat, dishonest, hacked, hacker, compromised, "
     "attacker, rogue, misbehave, adversary",
     "byzantine, bft",
@@ -74,7 +74,7 @@ constexpr std::string_view kEverydayWords[] = {
     "conflict, diverge, mismatch, inconsistent, disagree, out of sync",
     "discard, delete, throw away, thrown away, erase, get rid of, garbage collect, clean up, trim, prune",
     "overwrite, overwritten, roll back, rollback, undo, undone, revert",
-    "grow, too big, too large, too long, huge, fill up",
+    "grow, how big can, too big, too large, too long, huge, fill up",
     "forever, endless, infinite, indefinitely",
     "concurrent, simultaneous, at the same time, at once",
     "compete, duel, fight, outbid, preempt, interrupt",

@@ -111,7 +111,9 @@ Section section_of(const reference::SearchTarget& target) {
       return Section::course;
     case reference::TargetScreen::lab:
       return Section::lab;
-    case reference::TargetScreen::teachers:
+    case reference::TargetScreen::exam_setup:
+    case reference::TargetScreen::assignment_setup:
+    case reference::TargetScreen::marking:
       return Section::teachers;
     case reference::TargetScreen::practice:
       break;
