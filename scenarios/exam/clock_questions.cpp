@@ -15,17 +15,21 @@ ClockTask clock_task(const Question& question) {
   return static_cast<ClockTask>(wanted(question, 4));
 }
 
-/// Starts two writes at different servers, and delivers their messages in a random order.
+/// Starts writes at different servers, and delivers their messages in a random order.
 Draft interleaved_writes(Rng& rng, uint32_t servers, uint32_t events) {
   Draft run({"Logical clocks", "register", servers}, 1);
   ServerSet idle = all_servers(servers);
   const uint64_t second_write = rng.between(1, 4);
   for (uint32_t event = 0; event < events; ++event) {
-    const auto flights = run.world().flights();
-    if (event == 0 || event == second_write) {
+    // Only neighbours hear from each other, because an arrow that crossed a row could seem to end there.
+    auto flights = run.world().flights();
+    std::erase_if(flights, [](const World::Flight* flight) {
+      return flight->info.from + 1 != flight->info.to && flight->info.to + 1 != flight->info.from;
+    });
+    if (event == 0 || event == second_write || (flights.empty() && idle != 0)) {
       const ServerId writer = pick(rng, idle);
       idle &= ~server_bit(writer);
-      run.act(concat("hold 1ms propose ", server_label(writer), event == 0 ? " x=1" : " x=2"));
+      run.act(concat("hold 1ms propose ", server_label(writer), " x=", event));
     } else if (!flights.empty()) {
       run.act(concat("hold 1ms deliver ", flights[static_cast<size_t>(rng.below(flights.size()))]->info.id));
     }
@@ -39,7 +43,9 @@ bool ask_causal_order(Rng& rng, const Run& run, const LogicalClocks& clocks, Que
   const CausalOrder order = clocks.order(first, second);
   const bool concurrent = order == CausalOrder::concurrent;
   const ClockEvent &earlier = clocks[std::min(first, second)], &later = clocks[std::max(first, second)];
-  if (earlier.name.server == later.name.server || concurrent != (clock_task(question) == ClockTask::concurrent_pair)) return false;
+  if (earlier.name.server == later.name.server ||
+      concurrent != (clock_task(question) == ClockTask::concurrent_pair))
+    return false;
   if (later.lamport < earlier.lamport + (concurrent ? 1 : 2)) return false;  // It would be too obvious.
   const std::string a = event_label(clocks[first].name), b = event_label(clocks[second].name);
   question.text = concat("How are the events ", a, " and ", b, " related?");
@@ -47,11 +53,14 @@ bool ask_causal_order(Rng& rng, const Run& run, const LogicalClocks& clocks, Que
   question.options = {{concat(a, " happened before ", b), order == CausalOrder::before},
                       {concat(b, " happened before ", a), order == CausalOrder::after},
                       {"They are concurrent", concurrent}};
-  question.answer = concurrent ? concat(a, " and ", b, " are concurrent.")
-                               : concat(event_label(earlier.name), " happened before ", event_label(later.name), ".");
+  question.answer =
+      concurrent ? concat(a, " and ", b, " are concurrent.")
+                 : concat(event_label(earlier.name), " happened before ", event_label(later.name), ".");
   const std::vector<ServerId>& servers = run.scenario().world.servers;
-  question.rule = concat(concurrent ? "No" : "A", " path along rows and messages leads from one to the other. Their vectors are ",
-                         vector_label(clocks, first, servers), " and ", vector_label(clocks, second, servers), ".");
+  question.rule =
+      concat(concurrent ? "No" : "A",
+             " path along rows and messages leads from one to the other. Their vectors are ",
+             vector_label(clocks, first, servers), " and ", vector_label(clocks, second, servers), ".");
   return true;
 }
 
@@ -65,7 +74,8 @@ void ask_lamport_timestamp(Rng& rng, const ClockEvent& event, Question& question
 }
 
 /// The options combine two values for each of two counters, so that the right one does not stand out.
-void ask_vector_timestamp(Rng& rng, const LogicalClocks& clocks, size_t event, uint32_t servers, Question& question) {
+void ask_vector_timestamp(Rng& rng, const LogicalClocks& clocks, size_t event, uint32_t servers,
+                          Question& question) {
   const EventName& name = clocks[event].name;
   const ServerSet varied = pick_set(rng, all_servers(servers) & ~server_bit(name.server), 2);
   const uint64_t right = rng.below(4);
@@ -75,7 +85,8 @@ void ask_vector_timestamp(Rng& rng, const LogicalClocks& clocks, size_t event, u
     for (ServerId id = 1; id <= servers; ++id) {
       uint32_t counter = clocks.counter(event, id);
       if (contains(varied, id)) {
-        if (((option ^ right) & bit) != 0) counter = (option & bit) != 0 || counter == 0 ? counter + 1 : counter - 1;
+        if (((option ^ right) & bit) != 0)
+          counter = (option & bit) != 0 || counter == 0 ? counter + 1 : counter - 1;
         bit *= 2;
       }
       counters += concat(id == 1 ? "" : ",", counter);
@@ -83,10 +94,13 @@ void ask_vector_timestamp(Rng& rng, const LogicalClocks& clocks, size_t event, u
     question.options.push_back({concat("[", counters, "]"), option == right});
     if (option == right) question.answer = concat(event_label(name), " has the timestamp [", counters, "].");
   }
-  std::sort(question.options.begin(), question.options.end(), [](const Option& a, const Option& b) { return a.words < b.words; });
+  std::sort(question.options.begin(), question.options.end(),
+            [](const Option& a, const Option& b) { return a.words < b.words; });
   question.text = concat("What is the vector timestamp of ", event_label(name), "?");
   question.detail += concat(" The order is [", letters(all_servers(servers)), "].");
-  question.rule = "A server takes the larger value of each counter from its own vector and the message's, and adds 1 to its own counter.";
+  question.rule =
+      "A server takes the larger value of each counter from its own vector and the message's, and adds 1 to "
+      "its own counter.";
 }
 
 }  // namespace
@@ -99,14 +113,17 @@ bool draw_logical_clocks(Rng& rng, Level level, Question& question) {
   const LogicalClocks clocks(run->timeline(), run->event());
   // A phone has room for this many vectors on one row.
   for (ServerId id = 1; id <= servers; ++id)
-    if (!clocks.find(EventName{id, 1}) || clocks.find(EventName{id, 4})) return false;
+    if (!clocks.find(EventName{id, 1}) || clocks.find(EventName{id, 5})) return false;
   const ClockTask task = clock_task(question);
-  if (task == ClockTask::ordered_pair || task == ClockTask::concurrent_pair) return ask_causal_order(rng, *run, clocks, question);
+  if (task == ClockTask::ordered_pair || task == ClockTask::concurrent_pair)
+    return ask_causal_order(rng, *run, clocks, question);
   const size_t event = clocks.size() - 1 - static_cast<size_t>(rng.below(2));
   if (clocks[event].lamport < 3 || clocks[event].lamport == clocks[event].name.ordinal) return false;
   question.detail = "Clocks start at 0. Each box is one event, even if it both receives and sends.";
-  if (task == ClockTask::lamport) ask_lamport_timestamp(rng, clocks[event], question);
-  else ask_vector_timestamp(rng, clocks, event, servers, question);
+  if (task == ClockTask::lamport)
+    ask_lamport_timestamp(rng, clocks[event], question);
+  else
+    ask_vector_timestamp(rng, clocks, event, servers, question);
   return true;
 }
 
@@ -120,19 +137,24 @@ std::string clock_question_svg(const Question& question) {
   const LogicalClocks clocks(timeline, run->event());
   const auto x_of = [](size_t event) { return 50 + 58 * event; };
   const auto y_of = [](ServerId id) { return 60 * id - 40; };
-  std::string svg = concat("<svg width=\"620\" height=\"", y_of(clocks.processes().back()) + 20, "\" font-size=\"11\" text-anchor=\"middle\">");
+  std::string svg = concat("<svg width=\"620\" height=\"", y_of(clocks.processes().back()) + 20,
+                           "\" font-size=\"11\" text-anchor=\"middle\">");
   std::string boxes;
   for (const ServerId id : clocks.processes())
-    svg += concat("<text x=\"8\" y=\"", y_of(id) + 4, "\">", server_label(id), "</text><path d=\"M20 ", y_of(id), "H620\" stroke=\"#aaa\"/>");
+    svg += concat("<text x=\"8\" y=\"", y_of(id) + 4, "\">", server_label(id), "</text><path d=\"M20 ",
+                  y_of(id), "H620\" stroke=\"#aaa\"/>");
   for (size_t event = 0; event < clocks.size(); ++event) {
     const size_t x = x_of(event), y = y_of(clocks[event].name.server);
     for (const MessageEnd& end : clocks.messages(event))
       if (const auto sent = end.received ? clocks.sender(timeline, timeline.arrows[end.arrow]) : std::nullopt)
-        svg += concat("<path d=\"M", x_of(*sent), " ", y_of(clocks[*sent].name.server), "L", x, " ", y, "\" stroke=\"#333\"/>");
-    boxes += concat("<rect x=\"", x - 12, "\" y=\"", y - 9, "\" width=\"24\" height=\"18\" fill=\"#fff\" stroke=\"#333\"/><text x=\"", x,
-                    "\" y=\"", y + 4, "\">", event_label(clocks[event].name), "</text>");
+        svg += concat("<path d=\"M", x_of(*sent), " ", y_of(clocks[*sent].name.server), "L", x, " ", y,
+                      "\" stroke=\"#333\"/>");
+    boxes += concat("<rect x=\"", x - 12, "\" y=\"", y - 9,
+                    "\" width=\"24\" height=\"18\" fill=\"#fff\" stroke=\"#333\"/><text x=\"", x, "\" y=\"",
+                    y + 4, "\">", event_label(clocks[event].name), "</text>");
   }
-  return concat(svg, boxes, "</svg><p><small>Each slanted line is a message, sent at its left end.</small></p>");
+  return concat(svg, boxes,
+                "</svg><p><small>Each slanted line is a message, sent at its left end.</small></p>");
 }
 
 }  // namespace paxoscope::exam

@@ -21,7 +21,8 @@ class EventGraph final : public Recorder {
   size_t losses = 0, copies = 0;
 
   explicit EventGraph(const World& world) {
-    for (const World::Flight* flight : world.flights()) senders_[flight->info.id] = node_at(flight->info.from);
+    for (const World::Flight* flight : world.flights())
+      senders_[flight->info.id] = node_at(flight->info.from);
   }
   void event_begins(const EventInfo& info) override { now_ = info; }
   void sent(const FlightInfo& flight, const Envelope& /*message*/) override {

@@ -16,7 +16,8 @@ namespace paxoscope::clock_tests {
 inline std::set<std::string> clock_answer(const exam::Question& question, const Run& run) {
   World world = run.simulation().state_at(0).world;
   EventGraph graph(world);
-  for (const JournalEntry& entry : question.at.journal) REQUIRE(world.perform(entry.action, EventKind::action, &graph));
+  for (const JournalEntry& entry : question.at.journal)
+    REQUIRE(world.perform(entry.action, EventKind::action, &graph));
   std::vector<std::string> names;
   std::vector<size_t> asked, depths;
   std::map<ServerId, int> counts;
@@ -28,7 +29,9 @@ inline std::set<std::string> clock_answer(const exam::Question& question, const 
   }
   REQUIRE(!asked.empty());
   const std::vector<bool> past = graph.past_of(asked.back());
-  if (asked.size() == 2) return {past[asked[0]] ? concat(names[asked[0]], " happened before ", names[asked[1]]) : "They are concurrent"};
+  if (asked.size() == 2)
+    return {past[asked[0]] ? concat(names[asked[0]], " happened before ", names[asked[1]])
+                           : "They are concurrent"};
   if (question.text.find("Lamport") != std::string::npos) return {concat("Timestamp ", depths[asked[0]])};
   std::string vector;
   for (const World::Host& host : world.hosts()) {
@@ -42,13 +45,18 @@ inline std::set<std::string> clock_answer(const exam::Question& question, const 
 /// Applies the definitions to the heartbeat replies that the Election tool shows.
 inline std::set<std::string> detector_answer(const exam::Question& question, const Run& run) {
   const Observation seen = run.observe({1, 1});
-  std::map<std::string, bool> holds = {{"strong completeness", true}, {"weak completeness", true}, {"strong accuracy", true}, {"weak accuracy", false}};
+  std::map<std::string, bool> holds = {{"strong completeness", true},
+                                       {"weak completeness", true},
+                                       {"strong accuracy", true},
+                                       {"weak accuracy", false}};
   for (const ServerView& target : seen.servers) {
     bool by_all = true, by_some = false;
     for (const ServerView& observer : seen.servers) {
       if (!observer.election || observer.id == target.id) continue;
       const auto& replies = observer.election->last_round;
-      const bool suspects = std::none_of(replies.begin(), replies.end(), [&](const HeartbeatReplyView& reply) { return reply.from == target.id; });
+      const bool suspects =
+          std::none_of(replies.begin(), replies.end(),
+                       [&](const HeartbeatReplyView& reply) { return reply.from == target.id; });
       by_all &= suspects;
       by_some |= suspects;
     }
@@ -60,7 +68,9 @@ inline std::set<std::string> detector_answer(const exam::Question& question, con
       holds["weak accuracy"] |= !by_some;
     }
   }
-  std::erase_if(holds, [&](const auto& one) { return !one.second || question.text.find(one.first) == std::string::npos; });
+  std::erase_if(holds, [&](const auto& one) {
+    return !one.second || question.text.find(one.first) == std::string::npos;
+  });
   return {holds.empty() ? "Neither" : holds.size() == 2 ? "Both" : "Only " + holds.begin()->first};
 }
 

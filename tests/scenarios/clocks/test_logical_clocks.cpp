@@ -13,12 +13,16 @@ using byzantine_tests::PlayedRun;
 Action random_fault(Rng& rng, const World& world) {
   const World::Host& host = world.hosts()[rng.below(world.hosts().size())];
   const std::string name = server_label(host.id);
-  if (host.status != ServerStatus::up) return test::action((host.status == ServerStatus::down ? "restart " : "resume ") + name);
+  if (host.status != ServerStatus::up)
+    return test::action((host.status == ServerStatus::down ? "restart " : "resume ") + name);
   const auto flights = world.flights();
   const uint64_t choice = rng.below(flights.empty() ? 4 : 8);
   if (choice < 2) return test::action((choice == 0 ? "crash " : "pause ") + name);
   if (choice < 4) return test::action(concat("propose ", name, " x=", world.event()));
-  return test::action(concat(choice == 4 ? "drop " : choice == 5 ? "deliver " : "duplicate ", flights[rng.below(flights.size())]->info.id));
+  return test::action(concat(choice == 4   ? "drop "
+                             : choice == 5 ? "deliver "
+                                           : "duplicate ",
+                             flights[rng.below(flights.size())]->info.id));
 }
 
 /// Compares every pair of events, and returns how many pairs are concurrent.
@@ -35,10 +39,12 @@ size_t compare_with_graph(const LogicalClocks& clocks, const EventGraph& graph) 
   for (size_t a = 0; a < events.size(); ++a) {
     for (size_t b = 0; b < events.size(); ++b) {
       if (a == b) continue;
-      const bool nowhere_larger = std::all_of(clocks.processes().begin(), clocks.processes().end(), [&](ServerId id) {
-        return clocks.counter(events[a], id) <= clocks.counter(events[b], id);
-      });
-      const CausalOrder order = pasts[b][a] ? CausalOrder::before : pasts[a][b] ? CausalOrder::after : CausalOrder::concurrent;
+      const bool nowhere_larger = std::all_of(
+          clocks.processes().begin(), clocks.processes().end(),
+          [&](ServerId id) { return clocks.counter(events[a], id) <= clocks.counter(events[b], id); });
+      const CausalOrder order = pasts[b][a]   ? CausalOrder::before
+                                : pasts[a][b] ? CausalOrder::after
+                                              : CausalOrder::concurrent;
       wrong_vectors += nowhere_larger != pasts[b][a];
       wrong_orders += clocks.order(events[a], events[b]) != order;
       wrong_lamport += pasts[b][a] && clocks[events[a]].lamport >= clocks[events[b]].lamport;
@@ -56,8 +62,10 @@ TEST_SUITE("logical clocks") {
     size_t runs = 0, events = 0;
     for (const std::string& protocol : known_protocols()) {
       CAPTURE(protocol);
-      const Scenario scenario = test::load(byzantine_tests::cluster_toml(protocol, 4,
-          "[network]\nloss = '10%'\nduplication = '10%'\ndatagram = true\n[[client]]\nserver = 'A'\ntimeout = '100ms'\n"));
+      const Scenario scenario =
+          test::load(byzantine_tests::cluster_toml(protocol, 4,
+                                                   "[network]\nloss = '10%'\nduplication = '10%'\ndatagram = "
+                                                   "true\n[[client]]\nserver = 'A'\ntimeout = '100ms'\n"));
       size_t concurrent = 0, losses = 0, copies = 0, outages = 0;
       for (uint64_t seed = 1; seed <= effort(200, 20, 8); ++seed, ++runs) {
         CAPTURE(seed);
@@ -91,23 +99,27 @@ TEST_SUITE("logical clocks") {
 
   TEST_CASE("in a recording, a duplicate carries its original timestamp, and a missing send carries none") {
     const auto recording = trace_tests::open_traces({trace_tests::jsonl(
-        {"{'trace':1,'servers':[1,2]}", "{'s':1,'t':10,'k':'send','to':2,'m':1}", "{'s':2,'t':20,'k':'receive','m':1}",
-         "{'s':1,'t':30,'k':'send','to':2,'m':2}", "{'s':2,'t':40,'k':'receive','from':1,'m':1}",
-         "{'s':2,'t':50,'k':'receive','from':1,'m':9}", "{'s':2,'t':60,'k':'receive','m':2}"})});
+        {"{'trace':1,'servers':[1,2]}", "{'s':1,'t':10,'k':'send','to':2,'m':1}",
+         "{'s':2,'t':20,'k':'receive','m':1}", "{'s':1,'t':30,'k':'send','to':2,'m':2}",
+         "{'s':2,'t':40,'k':'receive','from':1,'m':1}", "{'s':2,'t':50,'k':'receive','from':1,'m':9}",
+         "{'s':2,'t':60,'k':'receive','m':2}"})});
     const LogicalClocks clocks(recording->timeline(), recording->event());
     std::string all;
-    for (size_t i = 0; i < clocks.size(); ++i) all += event_label(clocks[i].name) + vector_label(clocks, i, {1, 2});
+    for (size_t i = 0; i < clocks.size(); ++i)
+      all += event_label(clocks[i].name) + vector_label(clocks, i, {1, 2});
     CHECK(all == "A1[1,0]B1[1,1]A2[2,0]B2[1,2]B3[1,3]B4[2,4]");
   }
 
   TEST_CASE("claims about clocks hold only for events that have happened") {
     const PlayedRun run("register", 3);
     run.act({"propose A x=1", "propose C x=2", "deliver 1"});
-    for (const char* claim : {"happened A1 before B1", "concurrent B1 C1", "lamport B1 2", "vector B1 1,1,0"}) {
+    for (const char* claim :
+         {"happened A1 before B1", "concurrent B1 C1", "lamport B1 2", "vector B1 1,1,0"}) {
       CHECK(run.holds(claim));
       CHECK(!run.holds(concat("not ", claim)));
     }
-    for (const char* claim : {"happened B1 before A1", "concurrent A1 A1", "lamport B1 1", "vector B1 1", "concurrent A1 B2", "not concurrent A1 B2"})
+    for (const char* claim : {"happened B1 before A1", "concurrent A1 A1", "lamport B1 1", "vector B1 1",
+                              "concurrent A1 B2", "not concurrent A1 B2"})
       CHECK_MESSAGE(!run.holds(claim), std::string(claim));
     run->seek(2);
     CHECK(!run.holds("lamport B1 2"));
@@ -123,14 +135,21 @@ TEST_SUITE("logical clocks") {
 
   TEST_CASE("malformed claims and views are refused") {
     const std::pair<const char*, const char*> cases[] = {
-        {"shows = 'lamport B0 1'", "is not an event"}, {"shows = 'lamport'", "is not an event"},
-        {"shows = 'lamport B1'", "expected a number"}, {"shows = 'happened A1 B1'", "expected 'before'"},
-        {"shows = 'vector B1 1,,2'", "is not a vector"}, {"shows = 'concurrent A1 D1'", "no server D"},
-        {"shows = 'suspects A B'", "only to OmniPaxos"}, {"view = 'suspicions'", "only to OmniPaxos"},
-        {"when = 'lamport A1 1'", "cannot wait"}, {"event = 'A1'", "requires 'view'"},
+        {"shows = 'lamport B0 1'", "is not an event"},
+        {"shows = 'lamport'", "is not an event"},
+        {"shows = 'lamport B1'", "expected a number"},
+        {"shows = 'happened A1 B1'", "expected 'before'"},
+        {"shows = 'vector B1 1,,2'", "is not a vector"},
+        {"shows = 'concurrent A1 D1'", "no server D"},
+        {"shows = 'suspects A B'", "only to OmniPaxos"},
+        {"view = 'suspicions'", "only to OmniPaxos"},
+        {"when = 'lamport A1 1'", "cannot wait"},
+        {"event = 'A1'", "requires 'view'"},
         {"view = 'logs'\nevent = 'A1'", "requires the view"}};
     for (const auto& one : cases) {
-      const auto loaded = load_scenario(byzantine_tests::cluster_toml("raft", 3, concat("[[step]]\nat = '1ms'\nsay = 's'\n", one.first)), "t");
+      const auto loaded = load_scenario(
+          byzantine_tests::cluster_toml("raft", 3, concat("[[step]]\nat = '1ms'\nsay = 's'\n", one.first)),
+          "t");
       REQUIRE(!loaded);
       CHECK_MESSAGE(loaded.error().text.find(one.second) != std::string::npos, loaded.error().text);
     }
@@ -164,7 +183,8 @@ TEST_SUITE("logical clocks") {
         uint32_t draws = 0;
         for (uint64_t seed = 1; seed <= 40; ++seed) {
           const exam::Question question = exam::make_question(kind, seed, level, seed % 2 == 0);
-          const auto answer = (kind == exam::kLogicalClocksKind ? clock_answer : detector_answer)(question, *exam::open(question.at));
+          const auto answer = (kind == exam::kLogicalClocksKind ? clock_answer : detector_answer)(
+              question, *exam::open(question.at));
           std::set<std::string> options;
           for (const exam::Option& option : question.options) {
             CHECK(option.right == answer.contains(option.words));

@@ -64,8 +64,9 @@ TEST_CASE("clock timeline: a lesson's events can be selected, except while a que
 TEST_CASE("layout: the timeline's clocks, which keep the selected event in view") {
   for (const auto& size : {std::pair{1440, 900}, {1280, 720}, {390, 844}}) {
     for (const auto& cluster : {std::pair{"omnipaxos", 5}, {"pbft", 4}, {"raft", 9}}) {
-      Shown lab(concat("title = 't'\nduration = '1s'\nprotocols = ['", cluster.first, "']\n[cluster]\nservers = ", cluster.second,
-                       "\n[[client]]\nserver = 'A'\n").c_str());
+      Shown lab(concat("title = 't'\nduration = '1s'\nprotocols = ['", cluster.first,
+                       "']\n[cluster]\nservers = ", cluster.second, "\n[[client]]\nserver = 'A'\n")
+                    .c_str());
       lab.start(size.first, size.second);
       lab.settle();
       if (lab.find("Logical clocks") == nullptr) lab.open_tool("Timeline");

@@ -7,6 +7,7 @@
 namespace paxoscope::ui {
 
 /// Timestamps appear only after the answer, when `look.hides` is false.
-void draw_timeline_picture(Context& context, const Rect& area, const LessonLook& look, const exam::Question& question);
+void draw_timeline_picture(Context& context, const Rect& area, const LessonLook& look,
+                           const exam::Question& question);
 
 }  // namespace paxoscope::ui

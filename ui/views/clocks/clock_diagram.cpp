@@ -20,7 +20,8 @@ void draw_causal_band(const Rect& band, CausalOrder order) {
 
 void draw_event_box(const Rect& box, std::optional<CausalOrder> order) {
   rounded_rect(canvas(), box, px(5), order == CausalOrder::same ? ink.accent : ink.bg2, 0, 0);
-  if (order == CausalOrder::concurrent) return dashed_rect(canvas(), box, px(5), ink.text, line_width(1.5f), px(3), px(3));
+  if (order == CausalOrder::concurrent)
+    return dashed_rect(canvas(), box, px(5), ink.text, line_width(1.5f), px(3), px(3));
   const ImU32 outline = !order ? ink.text3 : order == CausalOrder::after ? ink.ok : ink.accent;
   rounded_rect(canvas(), box, px(5), 0, outline, line_width(1.5f));
 }
@@ -47,12 +48,18 @@ std::vector<ServerId> clock_processes(const Observation& seen, const LogicalCloc
   return processes;
 }
 
-ClockDiagram::ClockDiagram(Context& context, const LogicalClocks& clocks, const Rect& area, const ClockDiagramStyle& style)
-    : context_(context), clocks_(clocks), style_(style), processes_(clock_processes(context.frame.observation, clocks)),
-      area_(area), plot_(area) {
+ClockDiagram::ClockDiagram(Context& context, const LogicalClocks& clocks, const Rect& area,
+                           const ClockDiagramStyle& style)
+    : context_(context),
+      clocks_(clocks),
+      style_(style),
+      processes_(clock_processes(context.frame.observation, clocks)),
+      area_(area),
+      plot_(area) {
   float names = 0;
   for (const ServerId process : processes_)
-    names = std::max(names, text_width(Font::semibold, font_size(), server_name(context.frame.observation, process)));
+    names = std::max(
+        names, text_width(Font::semibold, font_size(), server_name(context.frame.observation, process)));
   plot_.min.x += std::ceil(names) + scaled(8);
 }
 
@@ -61,7 +68,8 @@ float ClockDiagram::row_pitch() const {
 }
 
 size_t ClockDiagram::row_of(ServerId process) const {
-  return static_cast<size_t>(std::lower_bound(processes_.begin(), processes_.end(), process) - processes_.begin());
+  return static_cast<size_t>(std::lower_bound(processes_.begin(), processes_.end(), process) -
+                             processes_.begin());
 }
 
 float ClockDiagram::row_y(ServerId process) const {
@@ -87,7 +95,8 @@ std::string ClockDiagram::describe(size_t event, std::optional<CausalOrder> orde
   std::string words, previous;
   for (const MessageEnd& end : clocks_.messages(event)) {
     const ArrowRecord& arrow = frame.timeline.arrows[end.arrow];
-    const std::string verb = end.received ? concat("receives ", arrow.name, " from ") : concat("sends ", arrow.name, " to ");
+    const std::string verb =
+        end.received ? concat("receives ", arrow.name, " from ") : concat("sends ", arrow.name, " to ");
     const std::optional<size_t> sent = end.received ? clocks_.sender(frame.timeline, arrow) : std::nullopt;
     words += verb == previous ? ", " : concat(words.empty() ? "" : "; ", verb);
     words += sent ? name_of(*sent) : server_name(frame.observation, end.received ? arrow.from : arrow.to);
@@ -117,7 +126,8 @@ size_t ClockDiagram::place_up_to(size_t last) {
     const size_t event = first_ - 1;
     const ServerId process = clocks_[event].name.server;
     float width = text_width(Font::mono, font_size(), timestamp_of(event));
-    if (has_two_lines() || style_.timestamps == Timestamps::none) width = std::max(width, text_width(Font::semibold, font_size(), name_of(event)));
+    if (has_two_lines() || style_.timestamps == Timestamps::none)
+      width = std::max(width, text_width(Font::semibold, font_size(), name_of(event)));
     const float half = std::min(std::max(std::ceil(width / 2) + scaled(5), scaled(12)), room / 2);
     float& row_end = free_until[own_columns ? 0 : row_of(process)];
     x = std::min({x - least_step, row_end - half, sender_limits[event]});
@@ -126,7 +136,8 @@ size_t ClockDiagram::place_up_to(size_t last) {
     row_end = x - half - gap;
     left = std::min(left, x - half);
     for (const MessageEnd& end : clocks_.messages(event))
-      if (const auto sent = end.received ? clocks_.sender(timeline, timeline.arrows[end.arrow]) : std::nullopt)
+      if (const auto sent =
+              end.received ? clocks_.sender(timeline, timeline.arrows[end.arrow]) : std::nullopt)
         sender_limits[*sent] = x - 2 * least_step;
   }
   std::reverse(boxes_.begin(), boxes_.end());
@@ -144,7 +155,8 @@ void ClockDiagram::draw_rows() const {
     const float y = row_y(process);
     canvas().AddLine({plot_.min.x, y}, {plot_.max.x, y}, ink.line2, line_width(1.5f));
     if (y < free_from) continue;
-    text({area_.min.x, y}, Font::semibold, font_size(), ink.text2, server_name(context_.frame.observation, process));
+    text({area_.min.x, y}, Font::semibold, font_size(), ink.text2,
+         server_name(context_.frame.observation, process));
     free_from = y + scaled(13);
   }
 }
@@ -167,17 +179,19 @@ void ClockDiagram::draw_shading(size_t selected) const {
   }
 }
 
-void ClockDiagram::draw_message(size_t event, const MessageEnd& end) const {
+void ClockDiagram::draw_message(size_t event, const MessageEnd& end, float alpha) const {
   const Timeline& timeline = context_.frame.timeline;
   const ArrowRecord& arrow = timeline.arrows[end.arrow];
   if (arrow.from == arrow.to) return;
   const Rect& box = boxes_[event - first_];
-  const ImU32 colour = with_alpha(ink.text2, arrow.family == MessageFamily::heartbeat ? 0.45f : 1);
+  const ImU32 colour =
+      with_alpha(ink.text2, arrow.family == MessageFamily::heartbeat ? 0.45f * alpha : alpha);
   if (end.received) {
     const std::optional<size_t> sent = clocks_.sender(timeline, arrow);
     if (!sent) return;
     const Rect* source = box_of(sent);
-    const ImVec2 from = source != nullptr ? edge_towards(*source, box.middle()) : ImVec2{plot_.min.x - scaled(40), row_y(arrow.from)};
+    const ImVec2 from = source != nullptr ? edge_towards(*source, box.middle())
+                                          : ImVec2{plot_.min.x - scaled(40), row_y(arrow.from)};
     const ImVec2 tip = edge_towards(box, from);
     canvas().AddLine(from, tip, colour, line_width(1.25f));
     return arrow_head(canvas(), tip, direction(from, tip), scaled(7), colour);
@@ -190,8 +204,17 @@ void ClockDiagram::draw_message(size_t event, const MessageEnd& end) const {
   const ImVec2 from = edge_towards(box, target), unit = direction(box.middle(), target);
   const ImVec2 tip = along(from, unit, std::min(scaled(20), row_pitch() * 0.4f));
   dashed_line(canvas(), from, tip, colour, line_width(1.25f), px(3), px(2));
-  if (ended && !delivered) cross(canvas(), tip, scaled(3), ink.danger, line_width(1.5f));
-  else arrow_head(canvas(), tip, unit, scaled(5), colour);
+  if (ended && !delivered)
+    cross(canvas(), tip, scaled(3), with_alpha(ink.danger, alpha), line_width(1.5f));
+  else
+    arrow_head(canvas(), tip, unit, scaled(5), colour);
+}
+
+void ClockDiagram::draw_messages(float alpha) const {
+  canvas().PushClipRect(plot_.min, plot_.max, true);
+  for (size_t event = first_; event < first_ + boxes_.size(); ++event)
+    for (const MessageEnd& message : clocks_.messages(event)) draw_message(event, message, alpha);
+  canvas().PopClipRect();
 }
 
 bool ClockDiagram::draw_event(size_t event, std::optional<CausalOrder> order) const {
@@ -207,10 +230,12 @@ bool ClockDiagram::draw_event(size_t event, std::optional<CausalOrder> order) co
   if (has_two_lines() || style_.timestamps == Timestamps::none)
     text(canvas(), {middle.x, middle.y - offset}, Align::centre, Font::semibold, font_size(), colour, name);
   if (style_.timestamps != Timestamps::none)
-    elided_text({middle.x, middle.y + offset}, Font::mono, font_size(), colour, timestamp_of(event), box.width() - px(4), Align::centre);
+    elided_text({middle.x, middle.y + offset}, Font::mono, font_size(), colour, timestamp_of(event),
+                box.width() - px(4), Align::centre);
   if (hovered(box)) tooltip(concat(name, " ", description));
   const std::string key = concat("clock event ", event);
-  if (style_.selectable) return hot_area(context_, key, box, label, description, SemanticRole::toggle, selected ? 1 : 0);
+  if (style_.selectable)
+    return hot_area(context_, key, box, label, description, SemanticRole::toggle, selected ? 1 : 0);
   context_.semantics.add(key, SemanticRole::text, label, description, box);
   return false;
 }
@@ -219,29 +244,34 @@ std::optional<size_t> ClockDiagram::draw(std::optional<size_t> selected) {
   const size_t end = first_ + boxes_.size();
   if (selected) draw_shading(*selected);
   draw_rows();
-  canvas().PushClipRect(plot_.min, plot_.max, true);
-  for (size_t event = first_; event < end; ++event)
-    for (const MessageEnd& message : clocks_.messages(event)) draw_message(event, message);
-  canvas().PopClipRect();
+  draw_messages(1);
   std::optional<size_t> chosen;
   for (size_t event = first_; event < end; ++event)
-    if (draw_event(event, selected ? std::optional(clocks_.order(event, *selected)) : std::nullopt)) chosen = event;
+    if (draw_event(event, selected ? std::optional(clocks_.order(event, *selected)) : std::nullopt))
+      chosen = event;
+  draw_messages(0.3f);  // An arrow that passes behind a box shows through, or it would seem to end there.
   return chosen;
 }
 
 float draw_causal_legend(Context& context, const Rect& row, const std::string& selected, float zoom) {
   const float y = std::round(row.middle().y);
   float x = row.min.x;
-  for (const CausalOrder order : {CausalOrder::same, CausalOrder::before, CausalOrder::after, CausalOrder::concurrent}) {
+  for (const CausalOrder order :
+       {CausalOrder::same, CausalOrder::before, CausalOrder::after, CausalOrder::concurrent}) {
     const Rect swatch{{x, y - px(7 * zoom)}, {x + px(18 * zoom), y + px(7 * zoom)}};
-    if (order == CausalOrder::before || order == CausalOrder::after) draw_causal_band(swatch, order);
-    else draw_event_box(swatch, order);
+    if (order == CausalOrder::before || order == CausalOrder::after)
+      draw_causal_band(swatch, order);
+    else
+      draw_event_box(swatch, order);
     x = swatch.max.x + px(5 * zoom);
-    x += std::ceil(text({x, y}, Font::regular, std::round(12 * zoom), ink.text2, order == CausalOrder::same ? selected : causal_order_name(order)));
+    x += std::ceil(text({x, y}, Font::regular, std::round(12 * zoom), ink.text2,
+                        order == CausalOrder::same ? selected : causal_order_name(order)));
     x += px(12 * zoom);
   }
-  context.semantics.add("causal legend", SemanticRole::text, "Selected event",
-                        selected + ". Its past is shaded, its future is hatched, and concurrent events are dashed.", row.min, {x, row.max.y});
+  context.semantics.add(
+      "causal legend", SemanticRole::text, "Selected event",
+      selected + ". Its past is shaded, its future is hatched, and concurrent events are dashed.", row.min,
+      {x, row.max.y});
   return x;
 }
 

@@ -22,7 +22,8 @@ struct ClockDiagramStyle {
 /// Lives for one frame. Events stand from left to right in the order of the run, on a row per process.
 class ClockDiagram {
  public:
-  ClockDiagram(Context& context, const LogicalClocks& clocks, const Rect& area, const ClockDiagramStyle& style);
+  ClockDiagram(Context& context, const LogicalClocks& clocks, const Rect& area,
+               const ClockDiagramStyle& style);
 
   /// Lays out as many events as fit, up to and including `last`. Returns the first of them.
   size_t place_up_to(size_t last);
@@ -44,7 +45,8 @@ class ClockDiagram {
 
   void draw_rows() const;
   void draw_shading(size_t selected) const;
-  void draw_message(size_t event, const MessageEnd& end) const;
+  void draw_message(size_t event, const MessageEnd& end, float alpha) const;
+  void draw_messages(float alpha) const;
   [[nodiscard]] bool draw_event(size_t event, std::optional<CausalOrder> order) const;
 
   Context& context_;

@@ -21,10 +21,11 @@ struct ChosenClockEvent {
 
 float clock_picture_height(const Observation& seen, float zoom) {
   const size_t rows = seen.servers.size() + (seen.byzantine.is_signed ? seen.clients.size() : 0);
-  return px((kClockLegendHeight + (phone() ? 62.0f : 72.0f) * static_cast<float>(rows)) * zoom);
+  return px((kClockLegendHeight + (phone() ? 56.0f : 72.0f) * static_cast<float>(rows)) * zoom);
 }
 
-void draw_clock_picture(Context& context, const Rect& area, const StepFocus& focus, float zoom, bool selectable) {
+void draw_clock_picture(Context& context, const Rect& area, const StepFocus& focus, float zoom,
+                        bool selectable) {
   const uint64_t now = context.frame.observation.event.number;
   const LogicalClocks clocks(context.frame.timeline, now);
   auto& chosen = context.memory.of<ChosenClockEvent>("chosen clock event");
@@ -32,10 +33,13 @@ void draw_clock_picture(Context& context, const Rect& area, const StepFocus& foc
   const std::optional<size_t> selected = clocks.find(chosen.name.server != 0 ? chosen.name : focus.event);
 
   const float margin = std::round(std::max(0.0f, area.width() - px(680 * zoom)) / 2);
-  const Rect legend{{area.min.x + margin, area.max.y - px(kClockLegendHeight * zoom)}, {area.max.x - margin, area.max.y}};
-  const Timestamps timestamps = focus.view == StepView::lamport_clocks ? Timestamps::lamport
-                                : focus.view == StepView::vector_clocks ? Timestamps::vector : Timestamps::none;
-  ClockDiagram diagram(context, clocks, {{legend.min.x, area.min.y}, {legend.max.x, legend.min.y}}, {timestamps, zoom, selectable, now});
+  const Rect legend{{area.min.x + margin, area.max.y - px(kClockLegendHeight * zoom)},
+                    {area.max.x - margin, area.max.y}};
+  const Timestamps timestamps = focus.view == StepView::lamport_clocks  ? Timestamps::lamport
+                                : focus.view == StepView::vector_clocks ? Timestamps::vector
+                                                                        : Timestamps::none;
+  ClockDiagram diagram(context, clocks, {{legend.min.x, area.min.y}, {legend.max.x, legend.min.y}},
+                       {timestamps, zoom, selectable, now});
   if (clocks.size() != 0) diagram.place_up_to(clocks.size() - 1);
   if (const std::optional<size_t> event = diagram.draw(selected)) {
     chosen.name = clocks[*event].name;

@@ -32,22 +32,28 @@ DetectorMeasure measure_completeness(const FailureDetection& detection) {
   for (const ServerId id : servers_in(detection.crashed())) {
     const std::optional<TimeUs> time_us = detection.detection_time_us(id);
     if (!time_us)
-      return {name, false, concat(server_label(id), " is suspected by ", count_of(detection.suspected_by(id)), " of ", quantity(count_of(detection.running()), "server"))};
+      return {name, false,
+              concat(server_label(id), " is suspected by ", count_of(detection.suspected_by(id)), " of ",
+                     quantity(count_of(detection.running()), "server"))};
     longest_us = std::max(longest_us, *time_us);
   }
   if (detection.crashed() == 0) return {name, true, "no server is down"};
-  return {name, true, concat(suspect_list(detection.crashed()), " detected by all in ", (longest_us + 500) / 1000, " ms")};
+  return {
+      name, true,
+      concat(suspect_list(detection.crashed()), " detected by all in ", (longest_us + 500) / 1000, " ms")};
 }
 
 DetectorMeasure measure_accuracy(const FailureDetection& detection) {
   uint32_t current = 0;
   for (const ServerId id : servers_in(detection.running())) current += count_of(detection.suspected_by(id));
-  return {"Accuracy", current == 0, concat(quantity(current, "false suspicion"), " now, ", detection.false_suspicions(), " in total")};
+  return {"Accuracy", current == 0,
+          concat(quantity(current, "false suspicion"), " now, ", detection.false_suspicions(), " in total")};
 }
 
 DetectorMeasure measure_leader(const FailureDetection& detection) {
   const ServerId leader = detection.common_leader();
-  return {"Leader", leader != 0, leader != 0 ? "all trust " + server_label(leader) : "no running server is trusted by all"};
+  return {"Leader", leader != 0,
+          leader != 0 ? "all trust " + server_label(leader) : "no running server is trusted by all"};
 }
 
 float suspicion_rows(size_t servers, const SuspicionStyle& style) {
@@ -59,7 +65,8 @@ float suspicion_column(const Rect& row, int column) {
   return std::round(row.min.x + row.width() * (column == 1 ? 0.36f : 0.74f));
 }
 
-void draw_suspicion_row(Context& context, const Rect& row, const FailureDetection& detection, ServerId id, const SuspicionStyle& style) {
+void draw_suspicion_row(Context& context, const Rect& row, const FailureDetection& detection, ServerId id,
+                        const SuspicionStyle& style) {
   const float size = std::round(13 * style.zoom), y = std::round(row.middle().y);
   const bool crashed = contains(detection.crashed(), id);
   const ServerSet wrong = style.measures ? detection.suspects(id) & detection.running() : 0;
@@ -67,14 +74,18 @@ void draw_suspicion_row(Context& context, const Rect& row, const FailureDetectio
   std::string suspects = suspect_list(others);
   if (wrong != 0) suspects += concat(others != 0 ? "; " : "", "falsely ", suspect_list(wrong));
   if (suspects.empty()) suspects = "nobody";
-  const std::string name = server_label(id), leader = detection.trusts(id) != 0 ? server_label(detection.trusts(id)) : "nobody";
-  rounded_rect(canvas(), grown(row, -px(1)), px(5), wrong != 0 ? mix(ink.bg2, ink.danger, 0.14f) : ink.bg2, 0, 0);
-  text({row.min.x + px(10), y}, Font::semibold, size, crashed ? ink.text2 : ink.text, crashed ? name + " (crashed)" : name);
+  const std::string name = server_label(id),
+                    leader = detection.trusts(id) != 0 ? server_label(detection.trusts(id)) : "nobody";
+  rounded_rect(canvas(), grown(row, -px(1)), px(5), wrong != 0 ? mix(ink.bg2, ink.danger, 0.14f) : ink.bg2, 0,
+               0);
+  text({row.min.x + px(10), y}, Font::semibold, size, crashed ? ink.text2 : ink.text,
+       crashed ? name + " (crashed)" : name);
   context.semantics.add("detector " + name, SemanticRole::text, name + "'s failure detector",
                         crashed ? "crashed" : concat("suspects ", suspects, "; trusts ", leader), row);
   if (crashed) return;
   const bool any = detection.suspects(id) != 0;
-  elided_text({suspicion_column(row, 1), y}, any ? Font::semibold : Font::regular, size, any ? ink.text : ink.text2, suspects,
+  elided_text({suspicion_column(row, 1), y}, any ? Font::semibold : Font::regular, size,
+              any ? ink.text : ink.text2, suspects,
               suspicion_column(row, 2) - suspicion_column(row, 1) - px(6));
   text({suspicion_column(row, 2), y}, Font::regular, size, ink.text, leader);
 }
@@ -88,8 +99,10 @@ float suspicion_view_height(const Observation& seen, const SuspicionStyle& style
 void draw_suspicion_view(Context& context, const Rect& area, const SuspicionStyle& style) {
   const Observation& seen = context.frame.observation;
   const FailureDetection detection(context.frame.timeline, seen.event.number);
-  const float pitch = std::min(px(kSuspicionRow * style.zoom), std::floor(area.height() / suspicion_rows(seen.servers.size(), style)));
-  const float margin = std::round(std::max(0.0f, area.width() - px(480 * style.zoom)) / 2), size = std::round(12 * style.zoom);
+  const float pitch = std::min(px(kSuspicionRow * style.zoom),
+                               std::floor(area.height() / suspicion_rows(seen.servers.size(), style)));
+  const float margin = std::round(std::max(0.0f, area.width() - px(480 * style.zoom)) / 2),
+              size = std::round(12 * style.zoom);
   Rect row{{area.min.x + margin, area.min.y}, {area.max.x - margin, area.min.y + pitch}};
   const auto next_row = [&] { row = {{row.min.x, row.max.y}, {row.max.x, row.max.y + pitch}}; };
   text({row.min.x + px(10), row.middle().y}, Font::regular, size, ink.text2, "Server");
@@ -100,13 +113,15 @@ void draw_suspicion_view(Context& context, const Rect& area, const SuspicionStyl
     draw_suspicion_row(context, row, detection, id, style);
   }
   if (!style.measures) return;
-  for (const DetectorMeasure& measure : {measure_completeness(detection), measure_accuracy(detection), measure_leader(detection)}) {
+  for (const DetectorMeasure& measure :
+       {measure_completeness(detection), measure_accuracy(detection), measure_leader(detection)}) {
     next_row();
     const float y = std::round(row.middle().y) + px(2), left = suspicion_column(row, 1);
     quorum_mark(canvas(), {row.min.x + px(14 * style.zoom), y}, 7 * style.zoom, measure.holds);
     text({row.min.x + px(28 * style.zoom), y}, Font::semibold, size, ink.text, measure.name);
     elided_text({left, y}, Font::regular, size, ink.text, measure.detail, row.max.x - left);
-    context.semantics.add(concat("measured ", measure.name), SemanticRole::text, measure.name, measure.detail, row);
+    context.semantics.add(concat("measured ", measure.name), SemanticRole::text, measure.name, measure.detail,
+                          row);
   }
 }
 

@@ -34,8 +34,8 @@ Figure focus_figure(const Frame& frame, const FocusStyle& style) {
   bool animating = false;
   const Context measuring{frame, selection, timeline_view, memory, semantics, commands, animating};
   const char* name = style.focus.view == StepView::election       ? "Ballot leader election"
-                     : shows_events(style.focus.view) ? "Events"
- : style.focus.view == StepView::suspicions ? "Failure detectors"
+                     : shows_events(style.focus.view)             ? "Events"
+                     : style.focus.view == StepView::suspicions   ? "Failure detectors"
                      : style.focus.view == StepView::certificates ? "Certificates"
                      : style.focus.view == StepView::history      ? "Client history"
                      : style.focus.view == StepView::shadow_log   ? "Shadow log"

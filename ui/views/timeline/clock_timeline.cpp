@@ -27,7 +27,9 @@ ClockTimelineMemory& updated_clocks(Context& context) {
   const Frame& frame = context.frame;
   auto& kept = context.memory.of<ClockTimelineMemory>("clock timeline");
   const uint64_t revision = frame.run != nullptr ? frame.run->simulation().revision() : 0;
-  if (kept.timeline != &frame.timeline || kept.revision != revision || kept.arrows > frame.timeline.arrows.size()) kept = {};
+  if (kept.timeline != &frame.timeline || kept.revision != revision ||
+      kept.arrows > frame.timeline.arrows.size())
+    kept = {};
   kept.timeline = &frame.timeline;
   kept.revision = revision;
   kept.arrows = frame.timeline.arrows.size();
@@ -47,8 +49,10 @@ float draw_clock_choice(Context& context, const Rect& row) {
   bool& shows_vectors = context.timeline_view.vector_clocks;
   float x = row.min.x;
   for (const bool vectors : {false, true}) {
-    const BarButton look{.word = vectors ? "Vector" : "Lamport", .label = vectors ? "Vector clocks" : "Lamport clocks",
-                         .selected = vectors == shows_vectors, .toggles = true};
+    const BarButton look{.word = vectors ? "Vector" : "Lamport",
+                         .label = vectors ? "Vector clocks" : "Lamport clocks",
+                         .selected = vectors == shows_vectors,
+                         .toggles = true};
     const Rect rect{{x, row.min.y}, {x + bar_button_width(look), row.max.y}};
     x = rect.max.x + px(4);
     if (!bar_button(context, look.label, rect, look)) continue;
@@ -93,20 +97,25 @@ void draw_clock_timeline(Context& context, const Rect& area) {
   if (drawing_on_screen()) {
     const bool showed_vectors = view.vector_clocks;
     const float right = draw_clock_choice(context, legend);
-    if (area.width() >= px(560)) legend.min.x = right + px(16);
-    else legend = {{legend.min.x, legend.max.y + px(4)}, {legend.max.x, legend.max.y + px(28)}};
+    if (area.width() >= px(560))
+      legend.min.x = right + px(16);
+    else
+      legend = {{legend.min.x, legend.max.y + px(4)}, {legend.max.x, legend.max.y + px(28)}};
     if (view.vector_clocks != showed_vectors) kept.followed.reset();
   }
   const auto rows = static_cast<float>(clock_processes(context.frame.observation, clocks).size());
   const Rect body{{area.min.x + px(16), legend.max.y + px(6)},
                   {legend.max.x, std::min(area.max.y - px(6), legend.max.y + rows * px(88))}};
-  ClockDiagram diagram(context, clocks, body, {.timestamps = view.vector_clocks ? Timestamps::vector : Timestamps::lamport});
+  ClockDiagram diagram(context, clocks, body,
+                       {.timestamps = view.vector_clocks ? Timestamps::vector : Timestamps::lamport});
   const std::optional<size_t> selected = clock_event_at(kept, context.frame.observation.event.number);
   if (clocks.size() != 0) {
-    const int64_t last = std::clamp<int64_t>(static_cast<int64_t>(view.last_clock_event) + scrolled_clock_events(context, body, kept),
-                                             0, static_cast<int64_t>(clocks.size()) - 1);
+    const int64_t last = std::clamp<int64_t>(
+        static_cast<int64_t>(view.last_clock_event) + scrolled_clock_events(context, body, kept), 0,
+        static_cast<int64_t>(clocks.size()) - 1);
     const bool follows = std::exchange(kept.followed, selected.value_or(0)) != selected.value_or(0);
-    view.last_clock_event = place_clock_window(diagram, clocks.size(), static_cast<size_t>(last), follows ? kept.followed : std::nullopt);
+    view.last_clock_event = place_clock_window(diagram, clocks.size(), static_cast<size_t>(last),
+                                               follows ? kept.followed : std::nullopt);
   }
   if (selected) {
     draw_causal_legend(context, legend, diagram.name_of(*selected), 1);

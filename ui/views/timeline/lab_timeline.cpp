@@ -43,7 +43,7 @@ float draw_order_switch(Context& context, ImVec2 left_middle) {
   constexpr Mode kModes[] = {{"Phases", "Phases", 68, true, true},
                              {"Event order", "Event order", 96, false, true},
                              {"Time", "Simulated time", 52, false, false},
-{"Clocks", "Logical clocks", 62, false, true, true}};
+                             {"Clocks", "Logical clocks", 62, false, true, true}};
   TimelineView& view = context.timeline_view;
   const Observation& seen = context.frame.observation;
   const float half = timeline_control_half();
@@ -51,8 +51,9 @@ float draw_order_switch(Context& context, ImVec2 left_middle) {
   for (const Mode& mode : kModes) {
     if (mode.phases && seen.byzantine.phases.empty()) continue;
     segment = {{segment.max.x, segment.min.y}, {segment.max.x + px(mode.width), segment.max.y}};
-    const bool current =
-        shows_phases(view, seen) ? mode.phases : !mode.phases && view.event_order == mode.event_order && view.clocks == mode.clocks;
+    const bool current = shows_phases(view, seen) ? mode.phases
+                                                  : !mode.phases && view.event_order == mode.event_order &&
+                                                        view.clocks == mode.clocks;
     if (current) rounded_rect(canvas(), grown(segment, -px(2)), px(4), ink.bg3, 0, 0);
     text(canvas(), segment.middle(), Align::centre, current ? Font::semibold : Font::regular, 14,
          current || hovered(segment) ? ink.text : ink.text2, mode.word);
@@ -87,7 +88,8 @@ float draw_test_toggles(Context& context, ImVec2 right_middle) {
       checked = !checked;
     right_middle.x = left - px(8);
   };
-  if (tested_run(context.frame) != nullptr && context.timeline_view.event_order && !context.timeline_view.clocks)
+  if (tested_run(context.frame) != nullptr && context.timeline_view.event_order &&
+      !context.timeline_view.clocks)
     toggle("Heartbeats", options.heartbeats);
   if (has_prints(context.frame) && !context.timeline_view.clocks) toggle("Your prints", options.prints);
   return right_middle.x;
@@ -112,7 +114,7 @@ void draw_timeline_tool(Context& context, const Rect& area) {
   const Rect diagram{{area.min.x, split}, area.max};
   // A tool that is wider than it is high has more room for events across.
   if (context.timeline_view.event_order && !shows_phases(context.timeline_view, context.frame.observation) &&
-!context.timeline_view.clocks &&       diagram.width() < 2 * diagram.height())
+      !context.timeline_view.clocks && diagram.width() < 2 * diagram.height())
     draw_event_timeline(context, diagram, true);
   else
     draw_chosen_timeline(context, diagram);
