@@ -48,7 +48,7 @@ bool ask_causal_order(Rng& rng, const Run& run, const LogicalClocks& clocks, Que
     return false;
   if (later.lamport < earlier.lamport + (concurrent ? 1 : 2)) return false;  // It would be too obvious.
   const std::string a = event_label(clocks[first].name), b = event_label(clocks[second].name);
-  question.text = concat("How are the events ", a, " and ", b, " related?");
+  question.text = concat("How are the events ", a, " and ", b, " related in this quorum register run?");
   question.detail = "Use the happened-before relation. Each box is one event.";
   question.options = {{concat(a, " happened before ", b), order == CausalOrder::before},
                       {concat(b, " happened before ", a), order == CausalOrder::after},
@@ -68,7 +68,8 @@ void ask_lamport_timestamp(Rng& rng, const ClockEvent& event, Question& question
   const uint64_t lowest = event.lamport - rng.below(std::min(4U, event.lamport));
   for (uint64_t value = lowest; value < lowest + 4; ++value)
     question.options.push_back({concat("Timestamp ", value), value == event.lamport});
-  question.text = concat("What is the Lamport timestamp of ", event_label(event.name), "?");
+  question.text =
+      concat("What is the Lamport timestamp of ", event_label(event.name), " in this quorum register run?");
   question.answer = concat(event_label(event.name), " has the timestamp ", event.lamport, ".");
   question.rule = "A server takes the larger of its own clock and the message's timestamp, and adds 1.";
 }
@@ -96,7 +97,8 @@ void ask_vector_timestamp(Rng& rng, const LogicalClocks& clocks, size_t event, u
   }
   std::sort(question.options.begin(), question.options.end(),
             [](const Option& a, const Option& b) { return a.words < b.words; });
-  question.text = concat("What is the vector timestamp of ", event_label(name), "?");
+  question.text =
+      concat("What is the vector timestamp of ", event_label(name), " in this quorum register run?");
   question.detail += concat(" The order is [", letters(all_servers(servers)), "].");
   question.rule =
       "A server takes the larger value of each counter from its own vector and the message's, and adds 1 to "

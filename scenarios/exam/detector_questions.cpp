@@ -81,7 +81,7 @@ bool draw_failure_detectors(Rng& rng, Level level, Question& question) {
 
   const std::string first = strong_completeness ? "strong completeness" : "weak completeness";
   const std::string second = strong_accuracy ? "strong accuracy" : "weak accuracy";
-  question.text = concat("Do ", first, " and ", second, " hold?");
+  question.text = concat("Do ", first, " and ", second, " hold in this OmniPaxos run?");
   question.detail =
       "Suppose that the table never changes again. Nothing that happened earlier violated either property.";
   question.options = {{"Both", complete && accurate},

@@ -84,5 +84,19 @@ TEST_CASE("layout: the timeline's clocks, which keep the selected event in view"
   }
 }
 
+TEST_CASE("layout: a phone shows every event of a hard question on clocks") {
+  Shown shown(App::Fixed(), 390, 844);
+  for (uint64_t seed = 1; seed <= 20; ++seed) {
+    CAPTURE(seed);
+    REQUIRE(shown.app.open_exam(concat("practice-hard-17-", seed, "-1")));
+    shown.settle();
+    CHECK(shown.count("Event ") == static_cast<int>(shown.app.exam_screen().moment().event));
+    CHECK(layout_faults_of(shown) == "");
+    shown.type('1');
+    shown.press("Check");
+    CHECK(layout_faults_of(shown) == "");
+  }
+}
+
 }  // namespace
 }  // namespace paxoscope::ui::clock_timeline_test
