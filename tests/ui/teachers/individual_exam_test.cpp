@@ -99,8 +99,9 @@ TEST_CASE("layout: an individual exam is failed, points to lessons, and is read 
     REQUIRE(shown.app.open_exam(kExamId));
     shown.settle();
     enter(shown, "Stu");
-    reload(shown);
-    enter(shown, "Student");
+    // A half-typed name is not saved, or a reload would start the exam under it.
+    CHECK(shown.app.exam_screen().memo() == "open:" + grading::submission_code(student("", "")));
+    enter(shown, "dent");
     reference_test::press_key(shown, ImGuiKey_Enter);
     enter(shown, " ");
     shown.press("Start the exam");
