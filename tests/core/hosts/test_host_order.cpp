@@ -69,7 +69,8 @@ class PollingCluster {
   /// Plays rounds with client requests. With `faults`, messages are lost and duplicated, and servers restart.
   void run_load(int rounds, bool faults) {
     for (int round = 0; round < rounds; ++round) {
-      loss_permille_ = faults ? 100 : 0;
+      // Lost messages are outside the fault model of a protocol with a known limit, but restarts are not.
+      loss_permille_ = faults && protocol_.info().known_limit == nullptr ? 100 : 0;
       if (faults && protocol_.info().traits.keeps_disks && rng_.chance_permille(10))
         restart(hosts_[rng_.below(hosts_.size())]);
       play_round();

@@ -73,7 +73,7 @@ struct Table {
 
 TEST_CASE("state table: nothing overlaps or is cut off, with 3 to 16 servers and at every size") {
   Table table;
-  for (const char* protocol : {"paxos", "2pc"})
+  for (const char* protocol : {"paxos", "2pc", "3pc"})
     for (const int servers : {3, 5, 7, 16}) {
       const std::unique_ptr<Run> run = busy_run(protocol, servers);
       for (const TimeUs time_us : {0, 15'000, 27'000, 44'000, 300'000}) {
