@@ -19,7 +19,8 @@ constexpr const char* kFutures = "Shadow-log futures";
 constexpr const char* kConsistency = "Reads and consistency";
 constexpr const char* kByzantine = "Byzantine faults";
 constexpr const char* kTimeAndFailures = "Time, order and failures";
-constexpr const char* kTopics[] = {kQuorums, kReplication, kLeaderChanges, kBallots, kFutures, kConsistency, kTimeAndFailures, kByzantine};
+constexpr const char* kAtomicCommit = "Atomic commit";
+constexpr const char* kTopics[] = {kQuorums, kReplication, kLeaderChanges, kBallots, kFutures, kConsistency, kTimeAndFailures, kAtomicCommit, kByzantine};
 
 constexpr Kind kKinds[] = {
     {1, "Leader election", "Who can win?", "Raft", draw_election, kLeaderChanges, "raft-five-logs"},
@@ -43,8 +44,8 @@ constexpr Kind kKinds[] = {
     {kFailureDetectorsKind, "Failure detectors", "Complete, accurate or both?", "OmniPaxos", draw_failure_detectors, kTimeAndFailures, "failure-detectors"},
     {19, "Broadcast orders", "Which orders are allowed?", "Raft", draw_broadcast_order, kTimeAndFailures, "total-order-broadcast"},
     {20, "Consistency models", "Is it sequentially consistent?", "Quorum register", draw_consistency_models, kConsistency, "sequential-consistency"},
-    {21, "The two generals", "What can a general know?", "Two generals", draw_two_generals, kQuorums, "two-generals"},
-    {22, "Commit termination", "Commit, abort or split?", "Three-phase commit", draw_termination, kQuorums, "three-phase-commit"},
+    {21, "The two generals", "What can a general know?", "Two generals", draw_two_generals, kTimeAndFailures, "two-generals"},
+    {22, "Commit termination", "Commit, abort or split?", "Three-phase commit", draw_termination, kAtomicCommit, "three-phase-commit"},
 };
 
 constexpr uint32_t kMostDraws = 200'000;
