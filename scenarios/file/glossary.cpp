@@ -171,7 +171,7 @@ constexpr GlossaryTerm kTerms[] = {
     define("Constrained election", "",
            "A partial partition in which the only quorum-connected server has an outdated log. Raft cannot elect "
            "that server; OmniPaxos can."),
-    define("Cooperative termination", "termination protocol",
+    define("Cooperative termination", "",
            "A participant that is in doubt asks the other participants for the outcome. This settles the outcome "
            "unless every participant that it reaches is in doubt too."),
     define("Coordinator", "",
