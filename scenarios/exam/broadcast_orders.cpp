@@ -131,7 +131,7 @@ bool draw_broadcast_order(Rng& rng, Level level, Question& question) {
     }
     messages.push_back(message);
   }
-  question.detail += ". These are still in flight.";
+  question.detail += ". These have not yet reached the Raft leader.";
   // The guarantees differ only if there are several senders and one of them sends twice.
   if (count_of(senders) == 1 || static_cast<size_t>(count_of(senders)) == count) return false;
 

@@ -395,6 +395,7 @@ bool App::draw_with_search() {
   } else if (!target->scenario.empty()) {
     ask(context, cmd::LoadScenario{target->scenario, target->step});
   } else {
+    teachers_.select_tab(target->screen);
     navigate(context, section_of(*target));
   }
   return animating;

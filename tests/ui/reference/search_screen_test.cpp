@@ -76,7 +76,7 @@ TEST_CASE("search screen: a teacher's question opens the teachers' page") {
   Shown shown("quorum-loss", 0, 1440);
   search_from_map(shown, "set homework");
   press_key(shown, ImGuiKey_Enter);
-  CHECK(shown.find("Open the teaching guide") != nullptr);
+  CHECK(shown.find("Variants") != nullptr);
 }
 
 TEST_CASE("search screen: a click beside the results closes them and opens nothing") {

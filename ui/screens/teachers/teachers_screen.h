@@ -1,6 +1,7 @@
 // The page for teachers: setting exams and assignments, marking them, and teaching with lessons.
 #pragma once
 
+#include "scenarios/reference/search_documents.h"
 #include "ui/screens/common/page_screen.h"
 #include "ui/screens/teachers/assignment_results.h"
 #include "ui/screens/teachers/assignment_setup.h"
@@ -12,6 +13,13 @@ namespace paxoscope::ui {
 class TeachersScreen final : public PageScreen {
  public:
   using PageScreen::PageScreen;
+
+  /// Selects the tab that a search result names, if it names one.
+  void select_tab(reference::TargetScreen target) {
+    if (target == reference::TargetScreen::exam_setup) tab_ = Tab::exam;
+    if (target == reference::TargetScreen::assignment_setup) tab_ = Tab::assignment;
+    if (target == reference::TargetScreen::marking) tab_ = Tab::marking;
+  }
 
   [[nodiscard]] Section section() const override { return Section::teachers; }
 
