@@ -83,16 +83,16 @@ std::string play_delivery(Draft& run, ServerId leader, const std::vector<Broadca
 void word_broadcast_question(BroadcastGuarantee guarantee, Question& question) {
   switch (guarantee) {
     case BroadcastGuarantee::total:
-      question.text = "Which delivery order does total order broadcast still allow?";
+      question.text = "Which order can Raft's total order broadcast still deliver?";
       question.rule =
           "What has been delivered stays first. The rest may follow in any one order, FIFO or not.";
       break;
     case BroadcastGuarantee::fifo:
-      question.text = "Which delivery order would FIFO broadcast have allowed?";
+      question.text = "With FIFO broadcast instead of Raft, which order is allowed?";
       question.rule = "FIFO order constrains only messages from the same sender.";
       break;
     case BroadcastGuarantee::causal:
-      question.text = "Which delivery order would causal broadcast have allowed?";
+      question.text = "With causal broadcast instead of Raft, which order is allowed?";
       question.rule = "In causal order, a message follows all that its sender had broadcast or delivered.";
       break;
   }
@@ -131,7 +131,7 @@ bool draw_broadcast_order(Rng& rng, Level level, Question& question) {
     }
     messages.push_back(message);
   }
-  question.detail += ". These have not yet reached the Raft leader.";
+  question.detail += ". These are still in flight.";
   // The guarantees differ only if there are several senders and one of them sends twice.
   if (count_of(senders) == 1 || static_cast<size_t>(count_of(senders)) == count) return false;
 
