@@ -164,8 +164,9 @@ constexpr TaskDefinition kTaskDefinitions[] = {
      .difficulty = Difficulty::hard,
      .protocol = "register",
      .title = "Read a new value, then an old one",
-     .description = "These readers skip the write-back, and the writer of x=1 has crashed. To read, right-click or "
- "long-press a server, and propose the command 'get x'.",
+     .description =
+         "These readers skip the write-back, and the writer of x=1 has crashed. To read, right-click or "
+         "long-press a server, and propose the command 'get x'.",
      .opening = "propose A x=1\ndeliver Query A>B\ndeliver Query A>C\ndeliver Query reply B>A\ndeliver Query "
                 "reply C>A\n"
                 "lose Store A>B\nlose Store A>D\ncrash A",

@@ -176,7 +176,7 @@ constexpr ShareRow kShares[] = {
     {ShareKind::cluster_svg, "Export the cluster view", "SVG", false},
     {ShareKind::logs_svg, "Export the logs", "SVG", false},
     {ShareKind::timeline_svg, "Export the timeline", "SVG", false},
-    {ShareKind::slides, "Export for slides", "16:9", false},
+    {ShareKind::slides, "Export for slides", "Image, video", false},
     {std::nullopt, "Export on a white background", "", false},
     {ShareKind::handout, "Export a class handout", "HTML"},
     {ShareKind::lms_package, "Export an LMS package", "SCORM"},

@@ -8,7 +8,8 @@
 
 namespace paxoscope::assignment::test_ready_made {
 
-/// Deliveries and timeouts come from the Pending tool; the other moves are on the control bar or in a server's menu.
+/// Deliveries and timeouts come from the Pending tool; the other moves are on the control bar or in a
+/// server's menu.
 bool is_offered(const World& world, const Action& move) {
   if (move.kind != ActionKind::deliver && move.kind != ActionKind::fire) return true;
   const std::vector<PendingItem> items = pending_items(world);

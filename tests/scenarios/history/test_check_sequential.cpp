@@ -10,10 +10,12 @@
 
 namespace paxoscope::test::check_sequential_test {
 
-constexpr char kLateRead[] = "0 :invoke :write \"<b>\"\n0 :ok :write \"<b>\"\n1 :invoke :read nil\n1 :ok :read nil\n";
+constexpr char kLateRead[] =
+    "0 :invoke :write \"<b>\"\n0 :ok :write \"<b>\"\n1 :invoke :read nil\n1 :ok :read nil\n";
 
 Outcome check_text(const Folder& folder, const std::string& text, const std::string& flags) {
-  return call(folder, "check-history --consistency sequential '" + folder.write("history.txt", text) + "' " + flags);
+  return call(folder,
+              "check-history --consistency sequential '" + folder.write("history.txt", text) + "' " + flags);
 }
 
 TEST_CASE("check-history: a stale read is sequentially consistent, in text, JSON and HTML") {
@@ -21,8 +23,10 @@ TEST_CASE("check-history: a stale read is sequentially consistent, in text, JSON
   const std::string page = folder.write("page.html", "");
   const Outcome text = check_text(folder, kLateRead, "--html '" + page + "'");
   CHECK(text.exit == 0);
-  CHECK(text.out.ends_with(": sequentially consistent, but not linearizable (register, 2 operations, 1 key)\n"
-                           "  One valid order:\n    1. process 1: read null, lines 3 to 4\n    2. process 0: write \"<b>\", lines 1 to 2\n"));
+  CHECK(
+      text.out.ends_with(": sequentially consistent, but not linearizable (register, 2 operations, 1 key)\n"
+                         "  One valid order:\n    1. process 1: read null, lines 3 to 4\n    2. process 0: "
+                         "write \"<b>\", lines 1 to 2\n"));
   std::ifstream file(page);
   const std::string html(std::istreambuf_iterator<char>(file), {});
   CHECK(html.find("<ol>\n<li>process 1: read null") != std::string::npos);

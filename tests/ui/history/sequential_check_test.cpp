@@ -15,7 +15,8 @@ TEST_CASE("history panel: the verdict on sequential consistency follows the play
     CHECK(shown.find("Not linearizable") != nullptr);
     shown.press("Check sequential consistency");
     CHECK(shown.value("Sequential consistency") ==
-          "**The history is sequentially consistent**, but not linearizable. One valid order: op#2 `get x`, op#1 `x=1`.");
+          "**The history is sequentially consistent**, but not linearizable. One valid order: op#2 `get x`, "
+          "op#1 `x=1`.");
     CHECK(layout_faults_of(shown) == "");
     shown.to(500'000);
     CHECK(shown.value("Sequential consistency").ends_with("explains op#4 `get y`, op#5 `get x`."));

@@ -204,8 +204,10 @@ TEST_CASE("assignment screen: after any presses, the code replays to the run tha
       std::vector<uint32_t> controls;
       for (const SemanticItem& item : desk.app.semantics().items()) {
         const std::string label = label_of(desk.app.semantics(), item);
-        const bool makes_progress = label == "Pending" || label.starts_with("Deliver") || label.starts_with("Fire");
-        if (label != "Home" && label != "Hand in") controls.insert(controls.end(), makes_progress ? 6 : 1, item.id);
+        const bool makes_progress =
+            label == "Pending" || label.starts_with("Deliver") || label.starts_with("Fire");
+        if (label != "Home" && label != "Hand in")
+          controls.insert(controls.end(), makes_progress ? 6 : 1, item.id);
       }
       desk.app.semantics().activate(controls[random() % controls.size()]);
       for (int frame = 0; frame < 2; ++frame) desk.app.frame(desk.now += 0.1);

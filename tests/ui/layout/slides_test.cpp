@@ -4,6 +4,7 @@
 #include <string>
 
 #include "base/text.h"
+#include "scenarios/run/analysis/logical_clocks.h"
 #include "tests/ui/shown.h"
 #include "ui/app/open_files.h"
 #include "ui/app/slides/slide_export.h"
@@ -75,6 +76,24 @@ TEST_CASE("slides: a diagram has the logical clocks that the timeline shows") {
   CHECK_FALSE(shows_text(diagram(), "[1,0,0]"));
   shown.press("Vector clocks");
   for (const char* text : {"[1,0,0]", "[1,1,0]", "Prepare"}) CHECK(shows_text(diagram(), text));
+}
+
+TEST_CASE("slides: the suggested diagram has room for every vector timestamp") {
+  Shown shown("quorum-loss", 0, 1440);
+  shown.press("Logical clocks");
+  shown.press("Vector clocks");
+  for (uint64_t playhead = 100; playhead < 140; playhead += 3) {
+    shown.app.run()->seek(playhead);
+    shown.settle();
+    const auto slides = required(SlideExport::create(shown.app));
+    const SlideRange range = slides->suggestion(SlideKind::diagram);
+    const std::string svg = required(slides->still_svg(SlideKind::diagram, {}));
+    const LogicalClocks clocks(shown.app.run()->timeline(), playhead);
+    const size_t first = clocks.count_until(range.first - 1);
+    REQUIRE(first < clocks.size());
+    for (size_t event = first; event < clocks.size(); ++event)
+      CHECK_MESSAGE(shows_text(svg, vector_label(clocks, event, {1, 2, 3, 4, 5})), playhead);
+  }
 }
 
 TEST_CASE("slides: plots do not depend on the playhead, the pointer or the screen's theme") {

@@ -15,7 +15,8 @@ namespace paxoscope::ui::individual_exam_test {
 
 constexpr char kExamId[] = "exam-9.4.6-1-3-individual-number-pass60";
 
-grading::Submission student(const std::string& name, const std::string& number, const std::string& id = kExamId) {
+grading::Submission student(const std::string& name, const std::string& number,
+                            const std::string& id = kExamId) {
   return {grading::read_assignment(id).value(), name, {}, number};
 }
 
@@ -59,9 +60,11 @@ TEST_CASE("individual exams: IDs and result codes are read back, and damaged one
     const std::string code = grading::submission_code(sent);
     CHECK(code.starts_with("PX3~"));
     CHECK(grading::read_submission(code).value() == sent);
-    for (size_t i = 0; i < code.size(); ++i) CHECK_FALSE(grading::read_submission(std::string(code).erase(i, 1)));
+    for (size_t i = 0; i < code.size(); ++i)
+      CHECK_FALSE(grading::read_submission(std::string(code).erase(i, 1)));
   }
-  for (const char* id : {"exam-9-1-2-individual", "exam-9-1-2-number-number-pass5", "practice-9-1-2-number-pass5"})
+  for (const char* id :
+       {"exam-9-1-2-individual", "exam-9-1-2-number-number-pass5", "practice-9-1-2-number-pass5"})
     CHECK_FALSE(grading::read_assignment(id));
 }
 
@@ -134,7 +137,9 @@ TEST_CASE("layout: an individual exam is failed, points to lessons, and is read 
     shown.press("Close");
     shown.app.show_home();
     shown.settle();
-    for (const char* control : {"Open: For teachers", "Topic: Log replication", "Students: Give each their own questions", "Students: Ask for a student number"})
+    for (const char* control :
+         {"Open: For teachers", "Topic: Log replication", "Students: Give each their own questions",
+          "Students: Ask for a student number"})
       shown.press(control);
     CHECK(shown.value("Exam ID").ends_with("-10-individual-number-pass50"));
     shown.press("View results");
@@ -149,7 +154,8 @@ TEST_CASE("layout: an individual exam is failed, points to lessons, and is read 
   }
 }
 
-TEST_CASE("individual exams: an LMS's student ID decides the questions, and a student who passes gets no lessons") {
+TEST_CASE(
+    "individual exams: an LMS's student ID decides the questions, and a student who passes gets no lessons") {
   Shown shown{App::Fixed()};
   use_lms_package(true);
   std::vector<std::string> generated;

@@ -33,7 +33,7 @@ struct DiagramContent {
   [[nodiscard]] float gap(uint64_t event) const {
     const Timeline& timeline = frame.timeline;
     const auto components = static_cast<float>(frame.observation.servers.size());
-    const float least = !view.clocks ? 16 : view.vector_clocks ? 20 + 20 * components : 34;
+    const float least = !view.clocks ? 16 : view.vector_clocks ? 20 + 30 * components : 34;
     for (const ArrowRecord& arrow : arrows_sent_by(timeline, event, event))
       if (shows(arrow)) return std::max(least, 20 + 2.5f * static_cast<float>(arrow.name.size()));
     if (event >= timeline.origins.size()) return kQuietEventGap;
@@ -45,11 +45,16 @@ struct DiagramContent {
 
   /// Spreads exactly `events` over `length`.
   [[nodiscard]] EventColumns columns(SlideRange events, float length) const {
+    // The outermost timestamps are pushed inwards to stay on the slide, so they need more room.
+    const auto share = [&](uint64_t event) {
+      const bool outermost = event == events.first || event + 1 == events.last;
+      return gap(event) * (view.clocks && outermost ? 1.4f : 1);
+    };
     float needed = 0;
-    for (uint64_t event = events.first; event < events.last; ++event) needed += gap(event);
+    for (uint64_t event = events.first; event < events.last; ++event) needed += share(event);
     // The gaps leave some slack against rounding, which EventColumns takes up again.
     return {events.last, events.first, length, [&](uint64_t event) {
-              return event < events.first ? FLT_MAX : gap(event) * 0.9f * length / needed;
+              return event < events.first ? FLT_MAX : share(event) * 0.9f * length / needed;
             }};
   }
 
@@ -162,8 +167,8 @@ Slide diagram_slide(const Frame& frame, const TimelineView& view, SlideRange eve
   const bool omits = !heartbeats && shown < DiagramContent{frame, view, true}.messages(events).size();
   Slide slide;
   slide.title = frame.scenario.title;
-  slide.caption = concat(protocol_on_slide(frame), ", from ",
-                         time_label(times[events.first]), " to ", time_label(times[events.last]));
+  slide.caption = concat(protocol_on_slide(frame), ", from ", time_label(times[events.first]), " to ",
+                         time_label(times[events.last]));
   if (view.clocks) slide.caption += view.vector_clocks ? ", with vector clocks" : ", with Lamport clocks";
   const bool cut =
       std::any_of(frame.timeline.cuts.begin(), frame.timeline.cuts.end(), [&](const CutSpan& span) {

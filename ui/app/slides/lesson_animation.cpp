@@ -23,7 +23,8 @@ Slide lesson_captions(const LessonPlay& play) {
   return slide;
 }
 
-std::string lesson_slide_svg(const LessonScreen& screen, const LessonPlay& play, Slide slide, const SlideStyle& style) {
+std::string lesson_slide_svg(const LessonScreen& screen, const LessonPlay& play, Slide slide,
+                             const SlideStyle& style) {
   const bool compares = play.run().beside() != nullptr;
   slide.width = compares ? kComparisonWidth : kAnimationWidth;
   slide.draw = [&](Context& context, const Rect& area) {

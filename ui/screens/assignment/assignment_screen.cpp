@@ -66,8 +66,11 @@ void AssignmentScreen::sign_in(const assignment::Student& typed) {
   begin(std::move(*attempt));
   // Pending is open, so the instructions would otherwise go unread.
   const assignment::Variant& variant = attempt_->variant();
-  if (!continues && !variant.description.empty())
-    shell_.notice.add_notice(traces::without_markup(variant.description) + " The Task tool has the details.");
+  // A phone's goal bar has no room for the goal or the limits.
+  const std::string briefing =
+      phone() ? concat(variant.goal_text, " ", describe_limits(variant.assignment)) : variant.description;
+  if (!continues && !briefing.empty())
+    shell_.notice.add_notice(traces::without_markup(briefing) + " The Task tool has the details.");
 }
 
 void AssignmentScreen::begin(StudentAttempt attempt) {

@@ -37,9 +37,10 @@ bool SignInForm::draw(Context& context, const Rect& area, const assignment::Assi
   form.heading("Name");
   const bool first_frame = !std::exchange(focused_, true);
   const bool name_entered = form.text_box("Your name", student.name,
-                             {.max_bytes = grading::kMaxNameBytes, .take_focus = first_frame});
+                                          {.max_bytes = grading::kMaxNameBytes, .take_focus = first_frame});
   form.heading("Student number, if you have one");
-  bool start = form.text_box("Your student number", student.number, {.max_bytes = grading::kMaxNameBytes, .take_focus = name_entered});
+  bool start = form.text_box("Your student number", student.number,
+                             {.max_bytes = grading::kMaxNameBytes, .take_focus = name_entered});
   start |= form.action(has_moves ? "Continue" : "Start the assignment", ButtonStyle::primary);
   const bool has_name = !grading::clean_name(student.name).empty();
   constexpr const char* kNameMissing = "Enter your name to start the assignment.";

@@ -162,7 +162,8 @@ void AssignmentEditor::draw_goal(Form& form, const ProtocolInfo& protocol) {
   offer("Reach a state:", assignment::progress_goals(protocol, choices_.servers));
   offer("Violate an invariant, which usually needs a disabled rule:", assignment::violation_goals(protocol));
   form.paragraph(
-      "All of these claims must hold at once. You can type others, such as “committed x=1” or “lacks B x=1”.",
+      "All of these conditions must hold at once. You can type others, such as “committed x=1” or “lacks B "
+      "x=1”.",
       ink.text2);
   form.text_box("Claims of the goal", goal_, {.lines = 3, .max_bytes = kListBoxBytes});
 }

@@ -13,6 +13,7 @@ void AssignmentSetup::draw(Context& context, Form& form, PageScroll& scroll) {
       "until they reach your goal.");
   if (form.choice("Assignment", "Ready-made", !designing_)) designing_ = false;
   if (form.choice("Assignment", "Design your own", designing_)) designing_ = true;
+  const auto previous_task = chosen_task_;
   designing_ ? editor_.draw(form) : draw_ready_made(form);
   form.heading("Variants");
   if (form.choice("Variants", "One for each student", has_variants_)) has_variants_ = true;
@@ -36,6 +37,8 @@ void AssignmentSetup::draw(Context& context, Form& form, PageScroll& scroll) {
   form.paragraph(
       "Keep the link: you need it to mark the codes. Any change makes a new assignment with a new link.",
       ink.text2);
+  // The list fills a small window, so choosing a task would otherwise seem to do nothing.
+  if (const float end = form.row(0).max.y; chosen_task_ != previous_task) scroll.reveal(context, end, end);
 }
 
 void AssignmentSetup::draw_ready_made(Form& form) {

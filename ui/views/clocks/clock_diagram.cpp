@@ -190,8 +190,8 @@ void ClockDiagram::draw_message(size_t event, const MessageEnd& end, float alpha
     const std::optional<size_t> sent = clocks_.sender(timeline, arrow);
     if (!sent) return;
     const Rect* source = box_of(sent);
-    const ImVec2 from = source != nullptr ? edge_towards(*source, box.middle())
-                                          : ImVec2{plot_.min.x - scaled(40), row_y(arrow.from)};
+    const ImVec2 from =
+        source != nullptr ? edge_towards(*source, box.middle()) : ImVec2{plot_.min.x, row_y(arrow.from)};
     const ImVec2 tip = edge_towards(box, from);
     canvas().AddLine(from, tip, colour, line_width(1.25f));
     return arrow_head(canvas(), tip, direction(from, tip), scaled(7), colour);

@@ -78,7 +78,8 @@ std::string describe_client(const ClientView& client) {
 }
 
 /// Writes the command and its result into a bar, or as much of them as fits between `left` and `right`.
-void write_in_bar(float left, float right, float middle, std::string_view words, uint32_t position, float size, bool failed) {
+void write_in_bar(float left, float right, float middle, std::string_view words, uint32_t position,
+                  float size, bool failed) {
   left += px(failed ? 16 : 6);
   const float room = right - left - px(4);
   if (failed && room > 0) cross(canvas(), {left - px(8), middle}, px(3), ink.danger, 1.5f * scale());
@@ -235,9 +236,8 @@ void HistoryView::draw_selectable(size_t number, const Rect& bar, const HistoryA
                      ink.neutral.fill);
   const std::string label = operation_label(operation);
   const float end = bar.max.x + (operation.end == OperationEnd::open ? px(kPendingFade) : 0);
-  write_in_bar(std::max(bar.min.x, axis.left), std::min(end, axis.right), middle,
-               label, position, style_.text_size,
-               operation.end == OperationEnd::failed);
+  write_in_bar(std::max(bar.min.x, axis.left), std::min(end, axis.right), middle, label, position,
+               style_.text_size, operation.end == OperationEnd::failed);
   if (operation.point_us >= 0 && sequential == nullptr)
     draw_linearization_point({axis.x_of(operation.point_us, 0), bar.min.y});
   if (++offered_ > kMaxOfferedBars) return;

@@ -30,7 +30,8 @@ struct ConsistencyChoice {
   }
 };
 
-std::string name_checked_operations(const RunConsistency& run, const std::vector<OperationView>& shown, const std::vector<uint32_t>& indexes) {
+std::string name_checked_operations(const RunConsistency& run, const std::vector<OperationView>& shown,
+                                    const std::vector<uint32_t>& indexes) {
   std::string names;
   const size_t named = std::min(indexes.size(), kMaxNamedInVerdict);
   for (size_t i = 0; i < named; ++i) {
@@ -38,7 +39,8 @@ std::string name_checked_operations(const RunConsistency& run, const std::vector
     names += concat(i == 0 ? "" : ", ",
                     operation_id(static_cast<uint32_t>(key >> 32), static_cast<uint32_t>(key)));
     for (const OperationView& operation : shown)
-      if (operation_key(operation.client, operation.number) == key) names += concat(" `", operation_label(operation), "`");
+      if (operation_key(operation.client, operation.number) == key)
+        names += concat(" `", operation_label(operation), "`");
   }
   return named < indexes.size() ? concat(names, " and ", indexes.size() - named, " more") : names;
 }

@@ -12,7 +12,7 @@ void draw_figure_menu(Context& context, const Rect& view, TopBarView& bar, const
       {.label = "Include the legend", .checked = options.legend},
       {.label = "Export this step as SVG", .separator_above = true},
       {.label = "Export this step as PNG"},
-      {.label = "Export for slides", .hint = "16:9", .separator_above = true},
+      {.label = "Export for slides", .hint = "Image, video", .separator_above = true},
   };
   const ImVec2 corner{view.max.x - px(280), navigation_area(view).max.y - px(4)};
   const int chosen = popup_menu(context, "figure", corner, view, "", entries, 264);
