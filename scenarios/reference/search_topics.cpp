@@ -54,7 +54,8 @@ constexpr CommonQuestions kCommonQuestions[] = {
     {"total-order-broadcast",
      "How do FIFO, causal and total order differ? Is atomic broadcast the same as consensus? How do all "
      "servers deliver messages in the same order? How is consensus reduced to broadcast? What if messages "
-     "arrive out of order? Does the order of messages matter?"},
+     "arrive out of order? Does the order of messages matter? What if the sender crashes during a "
+     "broadcast?"},
     {"raft-one-entry",
      "How does Raft work? When is an entry committed? When is a write safe? How does the leader replicate a "
      "write or data to the followers? What does the leader do? Why have a leader? How do followers learn "
@@ -101,7 +102,8 @@ constexpr CommonQuestions kCommonQuestions[] = {
     {"raft-timing",
      "How long should the election timeout be? How do I choose or tune a timeout? What if the timeout is too "
      "short, low or high? How often are heartbeats sent? Why do elections keep happening? What if the "
-     "network is slow? How long does an election or a failover take? What if the leader is slow?"},
+     "network is slow? How long does an election or a failover take? What if the leader is slow? How long "
+     "does a follower wait for a heartbeat?"},
     {"raft-read",
      "How do reads work? Can a read return stale or old data? Must reads go through the log? How does a "
      "leader know that it is still the leader? What if the old leader is partitioned and thinks that it "
@@ -148,7 +150,7 @@ constexpr CommonQuestions kCommonQuestions[] = {
     {"omni-links-fail",
      "How do OmniPaxos and Raft differ? Why is OmniPaxos better than Raft? What if only some links fail or "
      "break? What if some servers cannot reach or talk to each other? What is a partial partition? What is "
-     "new or special about OmniPaxos?"},
+     "new or special about OmniPaxos? What if servers can talk to each other but not to the leader?"},
     {"members-replace", "How does OmniPaxos add, remove or replace servers and change membership?"},
     {"omni-migration", "How does a new server get the data?"},
     {"register-first",
@@ -182,7 +184,7 @@ constexpr CommonQuestions kCommonQuestions[] = {
     {"two-phase-commit",
      "What if the coordinator crashes? Why does 2PC block? How does 2PC differ from Paxos or Raft? How do "
      "distributed transactions commit across databases or shards? What if a participant votes no or crashes? "
-     "When does a transaction abort? Is 2PC fault tolerant?"},
+     "When does a transaction abort? Is 2PC fault tolerant? Is atomic commit the same as consensus?"},
     {"three-phase-commit",
      "How do 2PC and 3PC differ? How does 3PC fix blocking? Why does 3PC fail in a partition? Is there a "
      "non-blocking atomic commit? What is pre-commit for? Why is 3PC not used in practice?"},
