@@ -131,8 +131,13 @@ TEST_CASE("pseudo-code: every line is executed by some scenario") {
     for_each_line(pseudo_code_of(protocol->info()), [&](const CodeLine& line) {
       if (line.kind == CodeLineKind::statement) unseen[family_of(protocol->info().id)].insert(line.id);
     });
-  for (const char* directory : {"lines/", "broken/", ""}) {
-    for (const std::string& id : scenario_ids(directory)) {
+  std::vector<std::string> scenarios;
+  for (const char* directory : {"lines/", "broken/", ""})
+    for (const std::string& id : scenario_ids(directory)) scenarios.push_back(id);
+  // Tracing replays each event, so the beginnings of all runs are searched before the rest of the long ones.
+  constexpr uint64_t kPassStarts[] = {1, 200, 600, 2000, 6000, UINT64_MAX};
+  for (size_t pass = 0; pass + 1 < std::size(kPassStarts); ++pass) {
+    for (const std::string& id : scenarios) {
       Scenario scenario = test::load_file(id);
       scenario.switches_off.clear();
       scenario.right.reset();
@@ -141,7 +146,8 @@ TEST_CASE("pseudo-code: every line is executed by some scenario") {
         std::set<std::string>& lines = unseen[family_of(protocol)];
         if (lines.empty()) continue;
         const auto run = test::start(scenario, 1, {}, protocol);
-        for (uint64_t event = 1; !lines.empty() && run->seek(event); ++event)
+        for (uint64_t event = kPassStarts[pass];
+             event < kPassStarts[pass + 1] && !lines.empty() && run->seek(event); ++event)
           for (const ExecutedLine& line : run->code().executed_lines())
             lines.erase(run->code().pseudo_code().at(line.position).id);
       }
