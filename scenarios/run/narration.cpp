@@ -52,6 +52,7 @@ std::vector<bool> answers_held(const Simulation& simulation, size_t step) {
     then.timeline = &ahead->timeline();
   }
   std::vector<bool> held;
+  held.reserve(answers.size());
   for (const Answer& answer : answers)
     held.push_back(answer.when && evaluate(*answer.when, simulation.scenario(), then).held);
   return held;
