@@ -129,7 +129,7 @@ test('a stretch of a run becomes WebM in a browser without H.264', kNeedsFfmpeg,
 });
 
 test('plots and diagrams are saved as SVG and PNG, and the dialog explains what it cannot do', async () => {
-  await withPage({}, async (page, {pressAll, button}) => {
+  await withPage({pixels: true}, async (page, {pressAll, button}) => {
     await page.evaluate(() => { delete window.VideoEncoder; });
     await pressAll('Share', 'Export for slides');
     const figure = page.getByRole('combobox', {name: 'Figure'});
@@ -140,6 +140,9 @@ test('plots and diagrams are saved as SVG and PNG, and the dialog explains what 
       assert.ok(readFileSync(svg.file, 'utf8').includes(`>${text}</text>`));
       const png = readFileSync((await save(page, 'Save PNG')).file);
       assert.deepEqual([png.readUInt32BE(16), png.readUInt32BE(20)], [2560, 1440]);
+      if (kNeedsFfmpeg.skip) continue;
+      const [picture] = decode('-', png);
+      assert.ok(differingPixels(picture, Buffer.alloc(kGreyBytes, picture[0])) > kGreyBytes / 100, `${label} is not blank`);
     }
     for (const [first, last, message] of [[9, 3, /must not come after/], [-1, 3, /Choose events from 0/], [1.5, '', /Choose events from 0/]]) {
       await chooseRange(page, first, last);
