@@ -19,6 +19,7 @@ const kOlderLink = 'This link was made by an older version of Paxoscope. The run
 export function watchAddress(app, simulation, library, wake) {
   let timer = 0;
   let known = location.hash;  // that was followed or written last; null while one is being opened
+  let replaced = null;  // The URL that write() replaced last.
   let asked = 0;
   let atHome = app.atHome();
 
@@ -96,8 +97,8 @@ export function watchAddress(app, simulation, library, wake) {
   async function follow(resume) {
     takeProgress();
     const {hash} = location;
-    known = null;
-    if (resume && await resume({open, showsAddress: () => known === location.hash})) wake();
+    known = replaced = null;
+    if (resume && await resume({open, showsAddress: () => known === location.hash, replacedAddress: () => replaced})) wake();
     else await show(async () => await readHash(hash) ?? (kEmbedded ? plain(library.first) : null));
     if (hash === location.hash) known = hash;
   }
@@ -118,6 +119,7 @@ export function watchAddress(app, simulation, library, wake) {
     if (hash === null || hash === known || location.hash !== known) return;
     // Leaving or entering the home screen is a step for the browser's Back button; moving within a run is not.
     const isStep = !kEmbedded && (hash === '' || known === '');
+    replaced = location.href;
     history[isStep ? 'pushState' : 'replaceState'](null, '', hash || location.pathname + location.search);
     known = location.hash;
   }

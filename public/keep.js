@@ -23,10 +23,13 @@ function shelf() {
 
 /** Returns what was stored for this address, or null. A link that is opened afresh in a tab starts afresh. */
 function readKept(storage) {
-  if (!kFramed && performance.getEntriesByType('navigation')[0]?.type === 'navigate') return null;
+  const arrival = performance.getEntriesByType('navigation')[0]?.type;
+  if (!kFramed && arrival === 'navigate') return null;
   try {
     const kept = JSON.parse(storage.read() || 'null');
-    return kept?.format === kFormat && kept.addresses.includes(location.href) ? kept : null;
+    if (kept?.format !== kFormat) return null;
+    // The page can still write a new address after a reload of the previous one has begun.
+    return kept.addresses.includes(location.href) || (arrival === 'reload' && kept.replaced === location.href) ? kept : null;
   } catch {
     return null;  // denied, or not ours
   }
@@ -77,11 +80,11 @@ export function keepWhenUnloaded(simulation, app) {
     return place ? 'lab' : null;
   }
 
-  function store(showsAddress) {
+  function store(showsAddress, replaced) {
     const shown = noteFront();
     const front = showsAddress() && !app.atHome() ? shown : null;
     const addresses = [kFramed ? firstAddress : location.href, location.href];
-    const text = JSON.stringify({format: kFormat, addresses, front, links});
+    const text = JSON.stringify({format: kFormat, addresses, replaced, front, links});
     try {
       storage.write(text.length <= kMostCharacters ? text : '');
     } catch {
@@ -104,13 +107,13 @@ export function keepWhenUnloaded(simulation, app) {
     return true;
   }
 
-  return async ({open, showsAddress}) => {
+  return async ({open, showsAddress, replacedAddress}) => {
     const restored = kept !== null && await restore(open).catch(() => false);
     // Not before, or a second reload would replace the stored work by the part that has been restored so far.
     for (const type of kInputEvents) window.addEventListener(type, noteFront, {capture: true, passive: true});
-    window.addEventListener('pagehide', () => store(showsAddress));
+    window.addEventListener('pagehide', () => store(showsAddress, replacedAddress()));
     // Phones discard a background tab without a pagehide event.
-    document.addEventListener('visibilitychange', () => document.hidden && store(showsAddress));
+    document.addEventListener('visibilitychange', () => document.hidden && store(showsAddress, replacedAddress()));
     return restored;
   };
 }

@@ -55,6 +55,15 @@ test('a shared lesson resumes at its step with its answers, and its address stil
   });
 });
 
+test('an action survives a slow reload, during which the page writes its new address', async () => {
+  const delayDocument = (page) => page.route((url) => url.pathname === '/', (route) => setTimeout(() => route.continue(), 1000));
+  await withPage({hash: kLab, before: delayDocument}, async (page, tools) => {
+    await tools.press('Link A–B');
+    await reload(page, tools);
+    assert.match((await tools.position()).journal, /cut A-B/);
+  });
+});
+
 test('a shared lesson survives a reload in the lab and on the home screen', async () => {
   await withPage({hash: kOwnLesson}, async (page, tools) => {
     await tools.press('Answer: Still A');
