@@ -162,6 +162,12 @@ Action rename_servers(Action action, const std::vector<ServerId>& renaming) {
   return action;
 }
 
+std::string original_title(const Assignment& assignment) {
+  std::vector<ServerId> unchanged(assignment.servers + 1);
+  std::iota(unchanged.begin(), unchanged.end(), ServerId{0});
+  return fill_in_servers(assignment.title, unchanged);
+}
+
 Result<Variant> make_variant(const Assignment& assignment, uint32_t number) {
   if (const auto valid = check_limits(assignment); !valid) return tl::unexpected<Error>(valid.error());
   const Protocol<Command>* protocol = find_protocol(assignment.protocol);

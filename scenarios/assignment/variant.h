@@ -42,6 +42,9 @@ struct Variant {
 /// the assignment as written. Fails if the protocol, a rule, a log, an opening action or the goal is invalid.
 Result<Variant> make_variant(const Assignment& assignment, uint32_t number);
 
+/// Returns the title of variant 0, in which `{A}` reads "A".
+std::string original_title(const Assignment& assignment);
+
 /// Returns `action` with each server `id` replaced by `renaming[id]`.
 Action rename_servers(Action action, const std::vector<ServerId>& renaming);
 

@@ -98,7 +98,7 @@ void print_marks_json(const assignment::Markbook& book, const nlohmann::ordered_
          {"detail", row.detail},
          {"file", row.source}});
   const ordered_json report = {{"assignment", assignment_id(book.assignment())},
-                               {"title", book.assignment().title},
+                               {"title", original_title(book.assignment())},
                                {"results", results},
                                {"rejected", rejected}};
   say(report.dump(-1, ' ', false, ordered_json::error_handler_t::replace));
@@ -109,7 +109,7 @@ void print_marks_table(const assignment::Markbook& book) {
     text.resize(width, ' ');
     return text;
   };
-  say(book.assignment().title, " (assignment ", assignment_id(book.assignment()), ")");
+  say(original_title(book.assignment()), " (assignment ", assignment_id(book.assignment()), ")");
   // The name comes last, because its width on a terminal is unknown.
   say("Goal         Moves  Identical  Student");
   for (const assignment::MarkedCode& row : book.marked()) {

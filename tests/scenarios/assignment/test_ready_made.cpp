@@ -53,6 +53,12 @@ void check_variants(const ReadyMadeTask& task) {
   CHECK(solutions.size() >= 10);
 }
 
+TEST_CASE("assignments: the teacher's title shows no placeholder") {
+  Assignment task = ready_made_tasks().front().assignment;
+  task.title = "Elect {B}, not {A}";
+  CHECK(original_title(task) == "Elect B, not A");
+}
+
 TEST_CASE("assignments: every ready-made task is solvable in 50 variants, and not by doing nothing") {
   REQUIRE(ready_made_tasks().size() >= 10);
   for (const ReadyMadeTask& task : ready_made_tasks()) {

@@ -45,7 +45,7 @@ void AssignmentResults::draw(Context& context, Form& form, PageScroll& scroll,
   if (is_marking() && book_->advance(kReplayedActionsPerFrame)) context.semantics.say(book_->summary());
   draw_input(context, form, just_set);
   if (!has_codes()) return;
-  form.heading(concat("Results: ", book_->assignment().title));
+  form.heading(concat("Results: ", original_title(book_->assignment())));
   if (is_marking()) {
     context.animating = true;
     return draw_marking_progress(context, form, *book_);
@@ -65,7 +65,7 @@ void AssignmentResults::draw_input(Context& context, Form& form, const assignmen
       just_set == nullptr || has_codes()
           ? "Paste the link that you gave your students. Every code is replayed against that assignment."
           : concat("Paste the link that you gave your students, or leave this empty to mark “",
-                   just_set->title, "”."));
+                   original_title(*just_set), "”."));
   form.text_box("Paste the assignment's link", link_, {.max_bytes = 2 * assignment::kMaxAssignmentBytes});
   form.heading("Hand-in codes");
   form.paragraph(
