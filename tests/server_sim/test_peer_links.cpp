@@ -58,7 +58,7 @@ struct Rig {
     context.connected = [](ServerId /*peer*/) {};
     context.refuse = [this](const Hello& /*hello*/) { return refusal; };
     context.refused = [this](ServerId /*by*/, const std::string& reason) { heard_refusal = reason; };
-    context.now_ms = [] { return 0; };
+    context.now_ms = [this] { return now_ms; };
     context.draw_seed = [this] { return ++seeds; };
     context.max_queued_bytes = 100;
     return context;
@@ -74,6 +74,7 @@ struct Rig {
   }
   void deliver(Incoming& incoming) const { outgoing->sent.erase(0, incoming.on_received(outgoing->sent)); }
 
+  int64_t now_ms = 0;
   uint64_t seeds = 0;
   std::string refusal, heard_refusal, received;
   std::shared_ptr<Outgoing> outgoing;
@@ -96,6 +97,23 @@ TEST_CASE("peer links: a welcome or a refusal counts even if it arrives in piece
   CHECK(refused.links.problem(2) == "go away");
   CHECK_FALSE(refused.links.connected(2));
   CHECK_FALSE(refused.links.hears(1));
+}
+
+TEST_CASE("peer links: a server that is slow to repeat its refusal does not count as connected") {
+  Rig older;  // Releases before 0.1.0 send no welcome.
+  older.outgoing->on_connected();
+  older.now_ms += 500;
+  CHECK(older.links.accepted(2));
+
+  Rig rig;
+  rig.refusal = "go away";
+  rig.shake_hands();
+  rig.outgoing->on_connected();
+  rig.now_ms += 5'000;
+  CHECK_FALSE(rig.links.accepted(2));
+  CHECK(rig.links.problem(2) == "go away");
+  rig.now_ms += 5'000;  // It may be an older server that has changed its mind.
+  CHECK(rig.links.accepted(2));
 }
 
 TEST_CASE("peer links: the back-off doubles up to a limit, and starts again after a welcome") {

@@ -22,8 +22,12 @@ OutgoingLink::OutgoingLink(const LinkContext& context, Hello own, ServerAddress 
 }
 
 bool OutgoingLink::accepted() const {
-  constexpr int64_t kRefusalWaitMs = 500;  // Older servers send no welcome; this much silence counts as one.
-  return connected_ && (welcomed_ || context_.now_ms() >= greeted_ms_ + kRefusalWaitMs);
+  // Older servers send no welcome, so silence counts as one. A server that refused the last attempt gets much
+  // longer, because it may only be slow to refuse this one.
+  constexpr int64_t kRefusalWaitMs = 500, kRepeatedRefusalWaitMs = 10'000;
+  const bool expects_refusal = !problem_.empty() && own_.has_format_2();  // Only that format gets a welcome.
+  const int64_t wait_ms = expects_refusal ? kRepeatedRefusalWaitMs : kRefusalWaitMs;
+  return connected_ && (welcomed_ || context_.now_ms() >= greeted_ms_ + wait_ms);
 }
 
 void OutgoingLink::close() {
