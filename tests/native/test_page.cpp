@@ -18,27 +18,31 @@ struct AlwaysOk final : native::Commands {
   void take(native::Client&, const native::ClientCommand&, resp::Words, Answer answer) override { answer("+OK\r\n"); }
 };
 
-/// A page on a thread of its own.
+/// A page that runs, on a thread of its own, only while a request waits for its answer.
 class OwnPage {
  public:
   explicit OwnPage(std::chrono::milliseconds patience) : page_(context_, commands_, nullptr, patience) {
     REQUIRE(page_.listen({0, "127.0.0.1", static_cast<uint16_t>(port_)}));
-    thread_ = std::thread([this] { context_.run(); });
   }
-  ~OwnPage() {
-    context_.stop();
-    thread_.join();
-  }
-  /// The first line of what it answers to these bytes, and to so many more, sent one by one until an answer comes.
-  std::string ask(std::string bytes, size_t more = 0) {
+  /// The first line of what it answers to these bytes, and to so many more, sent one by one until an answer comes. The page
+  /// accepts the connection, but does not run during `stall` or before the first bytes have arrived.
+  std::string ask(std::string bytes, size_t more = 0, std::chrono::milliseconds stall = {}) {
     const int socket = connected_to(port_);
+    context_.restart();
+    context_.poll();
     bytes = "PUT /keys/x HTTP/1.1\r\nHost: 127.0.0.1:" + std::to_string(port_) + "\r\n" + bytes;
-    ::send(socket, bytes.data(), bytes.size(), MSG_NOSIGNAL);
+    const size_t at_once = std::min<size_t>(bytes.size(), 4'096);
+    ::send(socket, bytes.data(), at_once, MSG_NOSIGNAL);
+    std::this_thread::sleep_for(stall);
+    std::thread thread([this] { context_.run(); });
+    ::send(socket, bytes.data() + at_once, bytes.size() - at_once, MSG_NOSIGNAL);
     char first;
     while (more-- > 0 && ::recv(socket, &first, 1, MSG_PEEK | MSG_DONTWAIT) < 0 && ::send(socket, "x", 1, MSG_NOSIGNAL) == 1) {
     }
     const std::string answer = read_from(socket, std::string(1, '\0'));  // to the end
     ::close(socket);
+    context_.stop();
+    thread.join();
     return answer.substr(0, answer.find('\r'));
   }
 
@@ -47,7 +51,6 @@ class OwnPage {
   boost::asio::io_context context_{1};
   AlwaysOk commands_;
   native::Page page_;
-  std::thread thread_;
 };
 
 }  // namespace
@@ -60,6 +63,13 @@ TEST_SUITE("page") {
     CHECK(page.ask("Content-Length: 5\r\n\r\n1234") == kLate);
     CHECK(page.ask("Content-Length: 1000000\r\n\r\n", SIZE_MAX) == kLate);
     CHECK(page.ask("Transfer-Encoding: chunked\r\n\r\n1\r\nx\r\n") == kLate);
+  }
+
+  TEST_CASE("a request that arrives while the server is stalled is served, although its time is over") {
+    constexpr std::chrono::milliseconds kTimeout{50};
+    OwnPage page(kTimeout);
+    CHECK(page.ask("Connection: close\r\nContent-Length: 1\r\n\r\n1", 0, 2 * kTimeout) == "HTTP/1.1 200 OK");
+    CHECK(page.ask("X-Unfinished: ", 0, 2 * kTimeout) == "HTTP/1.1 408 Request Timeout");
   }
 
   TEST_CASE("who sends too much, or not what it said, is told so at once") {

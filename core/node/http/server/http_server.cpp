@@ -154,8 +154,10 @@ class HttpServer::Connection final : public HttpExchange, public std::enable_sha
     while (!error && !parser_->is_done() && buffer_.size() != 0)
       buffer_.consume(parser_->put(buffer_.data(), error));
     request_ = parsed_request(*parser_);
-    if (error == ParseError::need_more || (!error && !parser_->is_done()))
+    if (error == ParseError::need_more || (!error && !parser_->is_done())) {
+      if (is_late()) return time_out();
       return expects_continue() ? send_continue() : receive();
+    }
     timer_.expires_at(boost::asio::steady_timer::time_point::max());
     if (error == ParseError::body_limit) return fail(413, "value is too large: the limit is 1 MiB");
     if (error == ParseError::header_limit)
@@ -195,8 +197,9 @@ class HttpServer::Connection final : public HttpExchange, public std::enable_sha
     stream_.async_read_some(buffer_.prepare(kReadBytes),
                             [self = shared_from_this()](Error error, size_t bytes) {
                               self->buffer_.commit(bytes);
-                              if (self->is_late()) return self->time_out();
-                              error ? self->end() : self->parse();
+                              // Bytes that have arrived count even if this thread was late to read them.
+                              if (!error) return self->parse();
+                              self->is_late() ? self->time_out() : self->end();
                             });
   }
 
