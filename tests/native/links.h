@@ -5,6 +5,7 @@
 
 #include <boost/asio.hpp>
 
+#include <future>
 #include <memory>
 #include <thread>
 #include <vector>
@@ -30,9 +31,14 @@ class Links {
     return port;
   }
   size_t size() const { return links_.size(); }
-  /// Silent: bytes wait and come later. Broken: connections end, and there are no new ones.
+  /// Silent: bytes wait and come later. Broken: connections end, and there are no new ones. The state holds when this returns.
   void set(size_t link, State state) {
-    boost::asio::post(context_, [link = links_[link], state] { link->set(state); });
+    const auto applied = std::make_shared<std::promise<void>>();
+    boost::asio::post(context_, [link = links_[link], state, applied] {
+      link->set(state);
+      applied->set_value();
+    });
+    applied->get_future().wait();
   }
 
  private:
@@ -47,6 +53,14 @@ class Links {
     void pump(int from) {
       const auto own = link.lock();
       if (!own || own->state == State::silent || pumping[from]) return;
+      pumping[from] = true;
+      ends[from].async_wait(tcp::socket::wait_read, [self = shared_from_this(), from](Error error) {
+        if (error) return self->close();
+        self->pumping[from] = false;
+        if (const auto on = self->link.lock(); on && on->state != State::silent) self->forward(from);
+      });
+    }
+    void forward(int from) {
       pumping[from] = true;
       ends[from].async_read_some(boost::asio::buffer(bytes[from]), [self = shared_from_this(), from](Error error, size_t size) {
         if (error) return self->close();
@@ -83,6 +97,8 @@ class Links {
       pairs.push_back(pair);
       pair->ends[1].async_connect(to, [pair](Error error) {
         if (error) return pair->close();
+        // Nagle's algorithm would hold many messages back for 40 ms.
+        for (tcp::socket& end : pair->ends) end.set_option(tcp::no_delay(true), error);
         for (const int end : {0, 1}) pair->pump(end);
       });
     }

@@ -13,6 +13,7 @@
 
 #include <chrono>
 #include <cstdlib>
+#include <deque>
 #include <filesystem>
 #include <string>
 #include <vector>
@@ -25,8 +26,11 @@ extern char** environ;
 
 namespace paxoscope::test {
 
-/// However slow the machine is, nothing here takes longer.
-inline constexpr std::chrono::seconds kBound{60};
+/// The guard against a hang: however slow the machine is, no single step takes longer.
+inline constexpr std::chrono::seconds kBound{180};
+/// The request timeout of a server whose requests must not time out. It ends before kBound, so a failure shows the server's error.
+inline constexpr uint32_t kLongTimeoutMs = std::chrono::milliseconds(kBound).count() * 5 / 6;
+inline const std::string kLongTimeout = std::to_string(kLongTimeoutMs);
 
 /// Polls until `condition` holds, for at most kBound. Returns whether it did.
 template <class Condition>
@@ -86,21 +90,22 @@ inline int connected_to(int port) {
   return socket;
 }
 
-/// So many ports that nobody listens on. They lie below those that the system gives to outgoing connections, which could take one while
-/// its server is down; and in a block of this process, so that suites can run side by side.
+/// Returns ports that nobody listens on. Each stays bound to a socket that does not listen. A server can still take it, because both
+/// set SO_REUSEADDR, but the system gives it to no other test and to no outgoing connection, even while its server is down.
 inline std::vector<int> free_ports(size_t count) {
-  constexpr int kFirst = 10'000, kBlock = 64, kBlocks = 300;
-  static int tried = 0;
+  constexpr size_t kMaxReserved = 64;  // More than any test uses at once.
+  static std::deque<int> reserved;
   std::vector<int> ports;
-  for (int i = 0; i < kBlock && ports.size() < count; ++i) {
-    const int port = kFirst + ::getpid() % kBlocks * kBlock + tried++ % kBlock, yes = 1;
-    const int socket = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  while (ports.size() < count) {
+    const int socket = reserved.emplace_back(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)), yes = 1;
     ::setsockopt(socket, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes);
-    const sockaddr_in address = loopback(port);
-    if (::bind(socket, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0) ports.push_back(port);
-    ::close(socket);
+    sockaddr_in address = loopback(0);
+    socklen_t size = sizeof address;
+    REQUIRE(::bind(socket, reinterpret_cast<const sockaddr*>(&address), size) == 0);
+    ::getsockname(socket, reinterpret_cast<sockaddr*>(&address), &size);
+    ports.push_back(ntohs(address.sin_port));
   }
-  REQUIRE(ports.size() == count);
+  for (; reserved.size() > kMaxReserved; reserved.pop_front()) ::close(reserved.front());
   return ports;
 }
 
@@ -154,6 +159,12 @@ class Process {
       if (std::string next = line(); next.empty() || next.find(text) != std::string::npos) return next;
   }
   void signal(int number) { ::kill(child_, number); }
+  /// Stops the process until it gets SIGCONT. Returns once all of its threads have stopped.
+  void freeze() {
+    signal(SIGSTOP);
+    siginfo_t ignored;
+    ::waitid(P_PID, static_cast<id_t>(child_), &ignored, WSTOPPED | WEXITED | WNOWAIT);
+  }
   /// Returns the exit code, -1 for one that was killed.
   int end(int number) {
     signal(number);

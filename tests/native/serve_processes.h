@@ -13,6 +13,13 @@
 
 namespace paxoscope::test {
 
+/// Returns false if the connection ends first. A call on a socket returns early when this process is suspended and continued.
+inline bool send_all(int socket, std::string_view bytes) {
+  for (ssize_t sent = 0; !bytes.empty(); bytes.remove_prefix(static_cast<size_t>(sent)))
+    if ((sent = TEMP_FAILURE_RETRY(::send(socket, bytes.data(), bytes.size(), MSG_NOSIGNAL))) < 0) return false;
+  return true;
+}
+
 /// A connection that waits so long for each answer.
 class RedisClient {
  public:
@@ -29,7 +36,7 @@ class RedisClient {
 
   bool connected() const { return socket_ >= 0; }
   void send(std::string_view bytes) {
-    if (connected() && ::send(socket_, bytes.data(), bytes.size(), MSG_NOSIGNAL) != static_cast<ssize_t>(bytes.size())) close();
+    if (connected() && !send_all(socket_, bytes)) close();
   }
   /// The next reply: "+OK", ":3", "-ERR …", a text as it is, a list's items with spaces between, "(none)". Nothing: the
   /// connection has ended.
@@ -62,7 +69,7 @@ class RedisClient {
   }
   bool receive() {
     char bytes[4096];
-    const ssize_t got = connected() ? ::recv(socket_, bytes, sizeof bytes, 0) : 0;
+    const ssize_t got = connected() ? TEMP_FAILURE_RETRY(::recv(socket_, bytes, sizeof bytes, 0)) : 0;
     if (got <= 0) close();
     if (got > 0) in_.append(bytes, static_cast<size_t>(got));
     return got > 0;
@@ -96,6 +103,14 @@ inline std::string ask(int port, const std::vector<std::string_view>& words) {
   return reply;
 }
 
+/// Repeats a command while the server answers TRYAGAIN, which means that it had no effect. A membership change gets that answer if a
+/// voter is slow to respond, whatever the request timeout is.
+inline std::string insist(int port, const std::vector<std::string_view>& words) {
+  std::string reply;
+  eventually([&] { return !(reply = ask(port, words)).starts_with("-TRYAGAIN"); });
+  return reply;
+}
+
 /// "PUT /keys/x" at this port. The answer: "200 BODY".
 inline std::string http(int port, const std::string& what, const std::string& body = "", const std::string& more = "") {
   const int socket = connected_to(port);
@@ -110,9 +125,10 @@ inline std::string http(int port, const std::string& what, const std::string& bo
 /// Servers 1..count of one cluster, on the loopback, each with a folder, and with links that can be cut.
 class Cluster {
  public:
-  /// `first_folder`: of server 1, where that is not to lie beside the others.
-  Cluster(size_t count, std::vector<std::string> options, std::string first_folder = {})
+  /// `first_folder`: of server 1, where that is not to lie beside the others. Requests time out only if `options` has --timeout-ms.
+  explicit Cluster(size_t count, std::vector<std::string> options = {}, std::string first_folder = {})
       : first_folder_(std::move(first_folder)), options_(std::move(options)), ports_(free_ports(3 * count)), processes_(count) {
+    if (std::ranges::count(options_, "--timeout-ms") == 0) options_.insert(options_.end(), {"--timeout-ms", kLongTimeout});
     for (size_t id = 1; id <= count; ++id) {
       server_ids_.push_back(id);
       std::vector<int>& routes = routes_.emplace_back();
@@ -206,11 +222,16 @@ class Cluster {
       return std::ranges::equal(ids, before, [&](size_t id, size_t was) { return log_begins(id) > was; });
     });
   }
-  /// Who leads, as server `id` says; 0: nobody.
+  /// Waits until server `id` knows of a leader, and returns it.
   size_t leader(size_t id) const {
-    const std::string info = RedisClient(port(id)).ask({"INFO"}).value_or("");
-    const size_t at = info.find("leader:");
-    return at == std::string::npos ? 0 : static_cast<size_t>(std::atol(info.c_str() + at + 7));
+    auto found = server_ids_.end();
+    REQUIRE(eventually([&] {
+      const std::string info = ask(port(id), {"INFO"});
+      const size_t at = info.find("leader:");
+      if (at != std::string::npos) found = std::ranges::find(server_ids_, std::strtoul(info.c_str() + at + 7, nullptr, 10));
+      return found != server_ids_.end();
+    }));
+    return static_cast<size_t>(found - server_ids_.begin()) + 1;
   }
 
  private:

@@ -31,7 +31,11 @@ TEST_SUITE("health checks") {
            {"OPTIONS /health HTTP/1.0", "GET /health HTTP/1.0", "HEAD /health HTTP/1.0",
             "GET /metrics HTTP/1.0", "GET /health HTTP/1.1\r\nConnection: close"}) {
         CAPTURE(line);
-        CHECK(raw_http(port, line + "\r\n\r\n").starts_with("HTTP/1.1 200"));
+        // A server that is kept waiting for longer than kHealthTimeout rightly answers 503.
+        std::string response;
+        eventually(
+            [&] { return !(response = raw_http(port, line + "\r\n\r\n")).starts_with("HTTP/1.1 503"); });
+        CHECK(response.starts_with("HTTP/1.1 200"));
       }
     }
     CHECK(raw_http(single.page(1), "GET /keys/x HTTP/1.0\r\n\r\n").ends_with("\r\n\r\n1"));
@@ -42,7 +46,7 @@ TEST_SUITE("health checks") {
   }
 
   TEST_CASE("OPTIONS fails without a quorum, with a deadline below Kubernetes' default timeout") {
-    Cluster servers(2, {});
+    Cluster servers(2);
     servers[2].signal(SIGKILL);
     servers[2].wait();
     CHECK(raw_http(servers.page(1), "OPTIONS /health HTTP/1.0\r\n\r\n").starts_with("HTTP/1.1 503"));

@@ -18,8 +18,8 @@ TEST_SUITE("serve configuration") {
     const Scratch scratch;
     const std::vector<int> ports = free_ports(3);
     const std::string peer = std::to_string(ports[0]), clients = std::to_string(ports[1]);
-    const std::string common =
-        "id = 1\ndata = \"d\"\npage = \"off\"\ntimeout_ms = \"50 s\"\nclients = " + clients + "\n";
+    const std::string common = "id = 1\ndata = \"d\"\npage = \"off\"\ntimeout_ms = \"" +
+                               std::to_string(kLongTimeoutMs / 1'000) + " s\"\nclients = " + clients + "\n";
     std::ofstream(scratch.file("a.TOML")) << common << "protocol = \"raft\"\n[peers]\n1 = " << peer << "\n";
     std::ofstream(scratch.file("a.conf")) << "port = " << peer << "\npeers = [\"1=\"${port}]\nlearner = no\n"
                                           << common;

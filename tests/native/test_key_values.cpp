@@ -140,7 +140,8 @@ TEST_SUITE("key-values") {
     CHECK(store.write("ONCE " + first + " 3 INCR x") == ":4");
     const std::string third = store.write("SESSION").substr(1);
     CHECK(store.write("ONCE " + first + " 4 INCR x") == ":5");
-    for (size_t i = 0; i + 2 < KeyValues::kMostSessions; ++i) store.write("SESSION");
+    const Request open_session{as_command("SESSION"), store.time_ms};
+    for (size_t i = 0; i + 2 < KeyValues::kMostSessions; ++i) store.machine.apply(++store.position, open_session);
     CHECK(store.write("ONCE " + third + " 1 INCR x") == ":6");
     store.write("SESSION");
     CHECK(store.write("ONCE " + first + " 5 INCR x").substr(0, 10) == "-NOSESSION");

@@ -12,6 +12,7 @@
 #include "node/node.h"
 #include "processes.h"
 #include "protocols.h"
+#include "tests/effort.h"
 
 using namespace paxoscope;
 using namespace paxoscope::test;
@@ -138,6 +139,7 @@ class Servers {
       options.id = static_cast<ServerId>(id + 1);
       options.reads = reads;
       options.number_writes = number_writes;
+      options.election_ms = 100;
       options.patience_ms = patience_ms;
       for (size_t to = 0; to < 3; ++to)
         options.servers.push_back({static_cast<ServerId>(to + 1), "127.0.0.1", static_cast<uint16_t>(to == id ? ports[id] : ways_[id][to])});
@@ -147,12 +149,12 @@ class Servers {
   Server& operator[](size_t server) { return *all_[server]; }
   /// Once all agree.
   size_t leader() {
-    for (;;) {
-      std::array<ServerId, 3> seen;
+    std::array<ServerId, 3> seen;
+    REQUIRE(eventually([&] {
       for (size_t i = 0; i < 3; ++i) seen[i] = all_[i]->at_node([](const auto& node) { return node.status().leader; });
-      if (seen[0] != 0 && seen[0] == seen[1] && seen[0] == seen[2]) return seen[0] - 1;
-      std::this_thread::yield();
-    }
+      return seen[0] != 0 && seen[0] == seen[1] && seen[0] == seen[2];
+    }));
+    return seen[0] - 1;
   }
   void set_link(size_t from, size_t to, Links::State state) { links_.set(2 * from + (to > from ? to - 1 : to), state); }
   uint64_t sum(size_t server) {
@@ -177,12 +179,13 @@ bool waits_for_disk(const char* protocol, Mistake mistake) {
   options.protocol = protocol;
   options.id = 1;
   options.servers = {{1, "127.0.0.1", static_cast<uint16_t>(free_ports(1).front())}};
-  options.patience_ms = 50'000;
+  options.election_ms = 50;
+  options.patience_ms = kLongTimeoutMs;
   Server server(options, mistake);
   CHECK(server.add(1).get().text == "1");
   server.storage().hold();
   std::future<Ending> answer = server.add(2);
-  while (!server.storage().holds_something()) std::this_thread::yield();
+  REQUIRE(eventually([&] { return server.storage().holds_something(); }));
   for (int round = 0; round < 100; ++round) server.at_node([](const auto&) { return true; });  // the node has had every chance
   const bool waits = answer.wait_for(std::chrono::seconds(0)) == std::future_status::timeout;
   server.storage().let_go();
@@ -191,19 +194,21 @@ bool waits_for_disk(const char* protocol, Mistake mistake) {
 }
 
 /// A proposal that reaches the leader, whose answers do not come back: is what its client was told true?
-bool ends_are_true(Servers& servers) {
+/// Each call has its own cluster, because a proposal whose outcome is unknown could take effect during the next one.
+bool ends_are_true(Mistake mistake, bool number_writes) {
+  Servers servers(mistake, ReadPath::read_index, 700, number_writes);
   const size_t leader = servers.leader(), other = (leader + 1) % 3;
-  const uint64_t before = servers.sum(leader);
+  servers.sum(other);  // Both links between the two are now in use.
   servers.set_link(leader, other, Links::State::silent);
   const Ending ending = servers[other].add(1).get();
   servers.set_link(leader, other, Links::State::open);
-  const uint64_t times = servers.sum(leader) - before;
+  const uint64_t times = servers.sum(leader);
   return ending.kind == Ending::Kind::done ? times == 1 : times == 0 || (times == 1 && ending.kind == Ending::Kind::unknown);
 }
 
 /// A leader is stopped and cut off, and answers a read as soon as it goes on: does it know what was written meanwhile?
 bool reads_are_new(Mistake mistake) {
-  Servers servers(mistake, ReadPath::lease, 50'000);
+  Servers servers(mistake, ReadPath::lease, kLongTimeoutMs);
   const size_t leader = servers.leader(), others[] = {(leader + 1) % 3, (leader + 2) % 3};
   servers.add(leader, 1);
   std::promise<void> goes_on;
@@ -233,20 +238,16 @@ TEST_SUITE("node") {
     }
   }
   TEST_CASE("what was passed on to the leader is not called failed while nobody knows") {
-    constexpr int kTries = 3;
-    for (const bool number_writes : {true, false}) {
-      Servers servers(Mistake::none, ReadPath::read_index, 2'000, number_writes);
-      for (int i = 0; i < (number_writes ? 1 : kTries); ++i) CHECK(ends_are_true(servers));
-    }
-    // Numbered writes take effect once even if they are proposed twice, which would hide this mistake.
-    Servers mistaken(Mistake::calls_failed, ReadPath::read_index, 2'000, false);
-    int found = 0;
-    for (int i = 0; i < kTries && found == 0; ++i) found += ends_are_true(mistaken) ? 0 : 1;
-    CHECK(found == 1);
+    for (uint64_t i = 0; i < effort(5, 3, 1); ++i)
+      for (const bool number_writes : {true, false}) CHECK(ends_are_true(Mistake::none, number_writes));
+    // Numbered writes take effect once even if they are proposed twice, which would hide this mistake. It shows only if the proposal
+    // reaches the leader before the follower's election timeout expires.
+    CHECK(eventually([] { return !ends_are_true(Mistake::calls_failed, false); }));
   }
   TEST_CASE("a leader that was stopped hears what time it is before it answers") {
     CHECK(reads_are_new(Mistake::none));
-    CHECK_FALSE(reads_are_new(Mistake::late_time));
+    // The mistake shows only if the server still leads at the moment when it is stopped.
+    CHECK(eventually([] { return !reads_are_new(Mistake::late_time); }));
   }
 }
 

@@ -27,7 +27,7 @@ struct Server {
     NodeOptions options;
     options.id = id;
     options.data = scratch.file("data");
-    options.patience_ms = 50'000;
+    options.patience_ms = kLongTimeoutMs;
     for (const int port : ports)
       options.servers.push_back(
           {static_cast<ServerId>(options.servers.size() + 1), "127.0.0.1", static_cast<uint16_t>(port)});
@@ -106,13 +106,13 @@ TEST_SUITE("node guards") {
     first.start();
     second.start();
     const auto change_to = [&](const std::vector<ServerId>& members) {
-      return first.node->core()
-          .submit([&](const NodeCore::Done& done) { first.node->change_members(members, done); })
-          .get();
+      return first.node->core().submit(
+          [&first, members](const NodeCore::Done& done) { first.node->change_members(members, done); });
     };
-    CHECK(change_to({1, 3}).kind == Kind::never);
-    CHECK(change_to({3}).text.starts_with("server 3 is unreachable"));
-    CHECK(change_to({}).kind == Kind::refused);
+    auto with_third = change_to({1, 3}), only_third = change_to({3});  // Both wait for it at the same time.
+    CHECK(with_third.get().kind == Kind::never);
+    CHECK(only_third.get().text.starts_with("server 3 is unreachable"));
+    CHECK(change_to({}).get().kind == Kind::refused);
     CHECK(first.node->propose_command("abc").get().text == "3");
 
     auto forced = first.node->core().submit([&](const NodeCore::Done& done) {

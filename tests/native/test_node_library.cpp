@@ -31,7 +31,7 @@ NodeOptions options_for(ServerId id, const std::vector<int>& ports, const Scratc
   NodeOptions options;
   options.id = id;
   options.data = scratch.file(std::to_string(id));
-  options.patience_ms = 50'000;
+  options.patience_ms = kLongTimeoutMs;
   for (const int port : ports)
     options.servers.push_back(
         {static_cast<ServerId>(options.servers.size() + 1), "127.0.0.1", static_cast<uint16_t>(port)});
@@ -230,7 +230,7 @@ TEST_SUITE("node library") {
     options.id = 1;
     options.servers = *native::register_options::parse_addresses("1=" + std::to_string(port));
     options.file = scratch.file("register.json");
-    options.timeout_ms = 50'000;
+    options.timeout_ms = kLongTimeoutMs;
     const auto server = native::RegisterServer::open(options, nullptr);
     REQUIRE(server);
     CHECK((*server)->address() == "http://127.0.0.1:" + std::to_string(port));

@@ -19,7 +19,8 @@ using namespace paxoscope::test;
 namespace {
 
 constexpr int kKeys = 20;
-constexpr std::chrono::seconds kFirstLength{15};  ///< a minute for the four protocols
+/// The time between a client's requests. Without it, a faster machine would only make the history longer.
+constexpr std::chrono::milliseconds kThinkTime{5};
 
 /// What clients asked and saw, in the order in which it happened, as Jepsen writes it down. Any thread.
 class Recorder {
@@ -38,8 +39,8 @@ class Recorder {
   /// Until so many more operations are acknowledged.
   void wait_for(size_t more) {
     std::unique_lock lock(mutex_);
-    const size_t enough = done_ + more;
-    REQUIRE(changed_.wait_for(lock, kBound, [&] { return done_ >= enough; }));
+    for (const size_t enough = done_ + more; done_ < enough;)
+      REQUIRE(changed_.wait_for(lock, kBound, [&, before = done_] { return done_ > before; }));
   }
   size_t done() {
     const std::lock_guard lock(mutex_);
@@ -69,7 +70,7 @@ class ChaosClient {
   ChaosClient(const Cluster& servers, Recorder& recorder, uint64_t seed) : servers_(servers), recorder_(recorder), random_(seed), id_(seed) {}
 
   void run(const std::atomic<bool>& over) {
-    while (!over) ask(random_() % 2 == 0, key_of(random_()));
+    for (; !over; std::this_thread::sleep_for(kThinkTime)) ask(random_() % 2 == 0, key_of(random_()));
   }
 
  private:
@@ -77,7 +78,7 @@ class ChaosClient {
     if (!client_ || !client_->connected()) {
       id_ = id_ % servers_.size() + 1;
       client_ = std::make_unique<RedisClient>(servers_.port(id_), std::chrono::seconds(3));
-      if (!client_->connected()) return std::this_thread::yield();
+      if (!client_->connected()) return;
     }
     const std::string value = writes ? std::to_string(process_) + "." + std::to_string(++number_) : "";
     recorder_.line(process_, "invoke", writes, key, value);
@@ -110,9 +111,8 @@ class PipeliningClient {
       RedisClient client(servers_.port(id), std::chrono::seconds(3));
       first_ = sent_ + 1;
       least_ = 0;
-      for (int batch = 0; batch < 10 && !over && run_batch(client); ++batch) {
-      }
-      std::this_thread::sleep_for(std::chrono::milliseconds(5));
+      for (int batch = 0; batch < 10 && !over && run_batch(client); ++batch) std::this_thread::sleep_for(kThinkTime);
+      std::this_thread::sleep_for(kThinkTime);
     }
   }
   uint64_t checked_reads() const { return checked_reads_; }
@@ -163,8 +163,8 @@ bool ask_by(const std::string& program, bool writes, const Cluster& servers, Rec
   const int process = recorder.process();
   const size_t id = process % servers.size() + 1;
   const std::string key = key_of(process), value = writes ? program + std::to_string(process) : "";
-  const std::string command = "timeout 10 sh '" + source_path("tests/native/client.sh") + "' " + program + " " + std::to_string(servers.port(id)) +
-                              " " + std::to_string(servers.page(id)) + " " + key + " " + value + " 2>/dev/null";
+  const std::string command = "timeout " + std::to_string(kBound.count()) + " sh '" + source_path("tests/native/client.sh") + "' " + program +
+                              " " + std::to_string(servers.port(id)) + " " + std::to_string(servers.page(id)) + " " + key + " " + value + " 2>/dev/null";
   recorder.line(process, "invoke", writes, key, value);
   std::FILE* out = ::popen(command.c_str(), "re");
   const std::string said = read_from(::fileno(out), std::string(1, '\0'));
@@ -195,6 +195,10 @@ class ChaosClients {
     constexpr size_t kWays = 2 * std::size(kPrograms);
     std::set<size_t> served;
     for (size_t way = 0; !over_; way = (way + 1) % kWays) {
+      if (served.contains(way) && effort(1, 1, 0) == 0) {  // Starting a program is costly, so only the deep run repeats it.
+        std::this_thread::sleep_for(kThinkTime);
+        continue;
+      }
       if (ask_by(kPrograms[way / 2], way % 2 == 0, servers, recorder)) served.insert(way);
       all_served_ = served.size() == kWays;
     }
@@ -205,28 +209,30 @@ class ChaosClients {
   std::vector<std::thread> threads_;
 };
 
-/// One fault, some operations meanwhile, and its end.
-void strike(Cluster& servers, Recorder& recorder, std::mt19937_64& random) {
-  const size_t id = random() % servers.size() + 1, meanwhile = random() % (random() % 8 == 0 ? 1'000 : 20);
-  switch (random() % 6) {
-    case 0:  // all at once
+enum class Fault : uint8_t { kill, freeze, silent_links, broken_links, kill_all };
+constexpr uint64_t kFaultKinds = 5;
+
+/// One fault at server `id`, some operations meanwhile, and its end.
+void strike(Cluster& servers, Recorder& recorder, Fault fault, size_t id, size_t meanwhile) {
+  switch (fault) {
+    case Fault::kill_all:
       for (size_t each = 1; each <= servers.size(); ++each) servers[each].signal(SIGKILL);
       for (size_t each = 1; each <= servers.size(); ++each) servers.kill(each);
       for (size_t each = 1; each <= servers.size(); ++each) servers.start(each);
       return;
-    case 1:
-      servers[id].signal(SIGSTOP);
+    case Fault::freeze:
+      servers[id].freeze();
       recorder.wait_for(meanwhile);
       servers[id].signal(SIGCONT);
       return;
-    case 2:
-    case 3: {
-      servers.set_links(id, random() % 2 == 0 ? Links::State::silent : Links::State::broken);
+    case Fault::silent_links:
+    case Fault::broken_links: {
+      servers.set_links(id, fault == Fault::silent_links ? Links::State::silent : Links::State::broken);
       recorder.wait_for(meanwhile);
       servers.set_links(id, Links::State::open);
       return;
     }
-    default:
+    case Fault::kill:
       servers.kill(id);
       recorder.wait_for(meanwhile);
       servers.start(id);
@@ -256,30 +262,29 @@ void compact_and_replace(Cluster& servers, const std::string& protocol, std::mt1
   if (protocol != "multipaxos") servers.replace(random() % 3 + 1);
 }
 
-/// At least so many faults. The first seed lasts kFirstLength at least, and has full disks and other people's clients.
-void play(const std::string& protocol, uint64_t seed, uint64_t least_faults) {
+/// The first seed begins with each kind of fault at the leader, and has full disks and other people's clients.
+void play(const std::string& protocol, uint64_t seed, uint64_t faults) {
   const bool first = seed == 1;
   const SmallDisk disk(1'000);
-  Cluster servers(3, {"--protocol", protocol}, first ? disk.file("d1") : "");
+  Cluster servers(3, {"--protocol", protocol, "--timeout-ms", "1000"}, first ? disk.file("d1") : "");
   Recorder recorder;
-  uint64_t faults = 0;
   {
     const ChaosClients clients(servers, recorder, first);
     std::mt19937_64 random(seed);
     recorder.wait_for(100);
-    const auto lasted = [began = std::chrono::steady_clock::now()] { return std::chrono::steady_clock::now() - began; };
-    for (; faults < least_faults || (first && lasted() < kFirstLength); ++faults) {
-      if (first && disk && faults % 16 == 2)
+    for (uint64_t fault = 0, strikes = 0; fault < faults; ++fault) {
+      if (first && disk && fault % 16 == 2)
         fill_disk(servers, recorder, disk);
-      else if (protocol != "register" && faults % 32 == 4)
+      else if (protocol != "register" && fault % 32 == 4)
         compact_and_replace(servers, protocol, random);
+      else if (first && strikes < kFaultKinds)
+        strike(servers, recorder, static_cast<Fault>(strikes++), protocol == "register" ? fault % 3 + 1 : servers.leader(1), 100);
       else
-        strike(servers, recorder, random);
+        strike(servers, recorder, static_cast<Fault>(random() % kFaultKinds), random() % 3 + 1, random() % (random() % 8 == 0 ? 1'000 : 20));
       recorder.wait_for(random() % 20);
     }
-    for (const auto end = lasted() + kBound; first && !clients.all_served() && lasted() < end;) recorder.wait_for(20);
-    CHECK(clients.all_served() == first);
-    CHECK(clients.pipelined_reads() > 0);
+    CHECK(eventually([&] { return clients.all_served() == first; }));
+    CHECK(eventually([&] { return clients.pipelined_reads() > 0; }));
   }
   for (size_t id = 1; id <= 3; ++id) servers.kill(id);
   for (size_t id = 1; id <= 3; ++id) servers.start(id);
@@ -288,7 +293,7 @@ void play(const std::string& protocol, uint64_t seed, uint64_t least_faults) {
       const int process = recorder.process();
       std::optional<std::string> reply;
       recorder.line(process, "invoke", false, key_of(key), "");
-      while (!reply || reply->front() == '-') reply = RedisClient(servers.port(id)).ask({"GET", key_of(key)});
+      REQUIRE(eventually([&] { return (reply = RedisClient(servers.port(id)).ask({"GET", key_of(key)})) && reply->front() != '-'; }));
       recorder.line(process, "ok", false, key_of(key), *reply == "(none)" ? "" : *reply);
     }
   MESSAGE(std::string(first ? "# | " : "# ") << protocol << ": " << faults << " faults, " << recorder.done() << " operations were acknowledged");
@@ -300,7 +305,7 @@ void play(const std::string& protocol, uint64_t seed, uint64_t least_faults) {
 
 /// Anew every few faults, so that each history is judged in a moment.
 void play(const std::string& protocol) {
-  for (uint64_t seed = 1; seed <= effort(50, 1, 1); ++seed) play(protocol, seed, effort(50, 20, 5));
+  for (uint64_t seed = 1; seed <= effort(50, 1, 1); ++seed) play(protocol, seed, effort(50, 20, 10));
 }
 
 }  // namespace

@@ -12,16 +12,8 @@ namespace serve_client_tests {
 
 using namespace paxoscope::test;
 
-std::vector<std::string> patient() {
-  return {"--timeout-ms", "50000"};
-}
-
 bool includes(const std::string& text, const std::string& part) {
   return text.find(part) != std::string::npos;
-}
-
-void send_all(int socket, const std::string& bytes) {
-  REQUIRE(::send(socket, bytes.data(), bytes.size(), MSG_NOSIGNAL) == static_cast<ssize_t>(bytes.size()));
 }
 
 /// Sends `bytes`, half-closes the connection, and returns everything that the server sends.
@@ -30,10 +22,10 @@ std::string converse(int port, const std::string& bytes) {
   const timeval timeout{kBound.count(), 0};
   ::setsockopt(socket, SOL_SOCKET, SO_SNDTIMEO, &timeout, sizeof timeout);
   ::setsockopt(socket, SOL_SOCKET, SO_RCVTIMEO, &timeout, sizeof timeout);
-  send_all(socket, bytes);
+  REQUIRE(send_all(socket, bytes));
   ::shutdown(socket, SHUT_WR);
   std::string received, chunk(size_t{1} << 16, '\0');
-  for (ssize_t size = 0; (size = ::recv(socket, chunk.data(), chunk.size(), 0)) > 0;)
+  for (ssize_t size = 0; (size = TEMP_FAILURE_RETRY(::recv(socket, chunk.data(), chunk.size(), 0))) > 0;)
     received.append(chunk, 0, static_cast<size_t>(size));
   ::close(socket);
   return received;
@@ -72,7 +64,7 @@ class LimitedServer {
     const std::string command = "ulimit -n 128; echo $$; exec " + command_path() +
                                 " serve --id 1 --peers 1=" + std::to_string(ports_[0]) + " --clients " +
                                 std::to_string(port()) + " --page " + std::to_string(page()) +
-                                " --timeout-ms 50000 --data " + scratch_.file("d");
+                                " --timeout-ms " + kLongTimeout + " --data " + scratch_.file("d");
     output_ = ::popen(command.c_str(), "r");
     REQUIRE(output_ != nullptr);
     pid_ = std::stoi(read_from(::fileno(output_), "\n"));
@@ -100,7 +92,7 @@ class LimitedServer {
 
 TEST_SUITE("serve clients") {
   TEST_CASE("a transaction is one log entry, on every server and after a restart") {
-    Cluster servers(3, patient());
+    Cluster servers(3);
     CHECK(ask(servers.port(1), {"SET", "a", "100"}) == "+OK");
     CHECK(replies_to(servers.port(2), "MULTI\nDECRBY a 10\nPING\nINCRBY b 10\nGET b\nEXEC") ==
           "+OK +QUEUED +QUEUED +QUEUED +QUEUED *4 :90 +PONG :10 $2 10");
@@ -108,7 +100,7 @@ TEST_SUITE("serve clients") {
     for (size_t id = 1; id <= 3; ++id) servers.start(id);
     for (size_t id = 1; id <= 3; ++id) CHECK(ask(servers.port(id), {"MGET", "a", "b"}) == "90 10");
 
-    Cluster single(1, patient());
+    Cluster single(1);
     RedisClient observer(single.port(1));
     CHECK(observer.ask({"SET", "x", "0"}) == "+OK");
     const long length = info_number(observer, "log_length");
@@ -118,7 +110,7 @@ TEST_SUITE("serve clients") {
   }
 
   TEST_CASE("a transaction that is discarded, aborted or unfinished runs nothing") {
-    const Cluster servers(1, patient());
+    const Cluster servers(1);
     const auto replies = [&](const std::string& commands) { return replies_to(servers.port(1), commands); };
     CHECK(replies("EXEC\nDISCARD\nMULTI\nEXEC") == "-ERR -ERR +OK *0");
     CHECK(replies("MULTI\nSET x 1\nDISCARD") == "+OK +QUEUED +OK");
@@ -152,7 +144,7 @@ TEST_SUITE("serve clients") {
           .emplace_back(std::vector<std::string>{"serve", "--id", std::to_string(id), "--peers", peers,
                                                  "--data", scratch.file(std::to_string(id)), "--clients",
                                                  std::to_string(ports[2 + id]), "--page", "off",
-                                                 "--timeout-ms", "50000"})
+                                                 "--timeout-ms", kLongTimeout})
           .line();
     }
     CHECK(ask(ports[3], {"SET", "n", "007"}) == "+OK");
@@ -160,13 +152,13 @@ TEST_SUITE("serve clients") {
   }
 
   TEST_CASE("the register refuses every command of a transaction") {
-    const Cluster servers(1, {"--protocol", "register", "--timeout-ms", "50000"});
+    const Cluster servers(1, {"--protocol", "register"});
     CHECK(replies_to(servers.port(1), "MULTI\nSET x 1\nEXEC\nGET x\nMULTI\nSET x 1\nDISCARD\nGET x") ==
           "+OK -ERR -EXECABORT $-1 +OK -ERR +OK $-1");
   }
 
   TEST_CASE("a mistyped MEMBERS command changes nothing") {
-    const Cluster servers(3, patient());
+    const Cluster servers(3);
     CHECK(
         replies_to(servers.port(1),
                    "MEMBERS INFO 3\nMEMBERS GET 4\nMEMBERS 3\nMEMBERS REMOVE\nMEMBERS REMOVE 3x\nLEAD ''") ==
@@ -175,7 +167,7 @@ TEST_SUITE("serve clients") {
   }
 
   TEST_CASE("HELLO, CLIENT, INFO, COMMAND and CONFIG") {
-    const Cluster servers(1, patient());
+    const Cluster servers(1);
     const auto replies = [&](const std::string& commands) { return replies_to(servers.port(1), commands); };
     CHECK(replies("HELLO 2").starts_with("*14 $6 server $9 paxoscope $7 version"));
     CHECK(replies("HELLO 3 SETNAME app\nCLIENT GETNAME").ends_with("$7 modules *0 $3 app"));
@@ -193,7 +185,7 @@ TEST_SUITE("serve clients") {
   }
 
   TEST_CASE("HTTP sent to the Redis port runs nothing") {
-    const Cluster servers(1, patient());
+    const Cluster servers(1);
     for (const std::string method : {"POST", "GET", "SET"})
       CHECK(replies_to(servers.port(1), method + " /x HTTP/1.1\r\nHost: localhost\r\n\r\nSET x 1\r\n") ==
             "-ERR");
@@ -201,7 +193,7 @@ TEST_SUITE("serve clients") {
   }
 
   TEST_CASE("large replies arrive although the client sends its whole pipeline before it reads") {
-    const Cluster servers(1, patient());
+    const Cluster servers(1);
     const std::string value(size_t{1} << 20, 'v');
     CHECK(ask(servers.port(1), {"SET", "v", value}) == "+OK");
     std::string pipeline;
@@ -242,7 +234,7 @@ TEST_SUITE("serve clients") {
   }
 
   TEST_CASE("HTTP: HEAD, Allow, queries, Host and Expect") {
-    const Cluster servers(1, patient());
+    const Cluster servers(1);
     const int page = servers.page(1);
     const std::string host = " HTTP/1.1\r\nHost: LocalHost:" + std::to_string(page) + "\r\n";
     CHECK(http(page, "PUT /keys/a?cache=1", "hello") == "200 ");
@@ -257,9 +249,9 @@ TEST_SUITE("serve clients") {
     const std::string expect = host + "Expect: 100-Continue\r\nContent-Length: 2\r\n\r\n";
     CHECK(converse(page, "PUT /nothing" + expect).starts_with("HTTP/1.1 404"));
     const int socket = connected_to(page);
-    send_all(socket, "PUT /keys/b" + expect);
+    REQUIRE(send_all(socket, "PUT /keys/b" + expect));
     CHECK(read_from(socket, "\r\n\r\n") == "HTTP/1.1 100 Continue\r\n\r\n");
-    send_all(socket, "hi");
+    REQUIRE(send_all(socket, "hi"));
     CHECK(read_from(socket, "\r\n") == "HTTP/1.1 200 OK\r\n");
     ::close(socket);
     CHECK(http(page, "GET /keys/b") == "200 hi");
@@ -278,7 +270,7 @@ TEST_SUITE("serve clients") {
       MESSAGE("# | real Redis clients were not tried: install redis-tools and python3-redis");
       return;
     }
-    const Cluster servers(1, patient());
+    const Cluster servers(1);
     const std::string port = std::to_string(servers.port(1));
     CHECK(output_of(R"(printf 'SET a 1\r\nINCR a\r\n' | redis-cli --pipe -p )" + port)
               .ends_with("errors: 0, replies: 2\nstatus 0"));

@@ -37,8 +37,7 @@ TEST_SUITE("serve input") {
                       scratch.file("one"), "--clients", std::to_string(ports[2]), "--page", "off"});
       server.line();
       // Once it answers, its folder holds who it is.
-      while (RedisClient(ports[2]).ask({"INFO"}).value_or("").find("log_length:") == std::string::npos) {
-      }
+      REQUIRE(eventually([&] { return ask(ports[2], {"INFO"}).find("log_length:") != std::string::npos; }));
       CHECK(said(first) == "2 paxoscope: the data directory " + scratch.file("one") + " is in use by another server\n");
       CHECK(said(servers("1", "two")) == "2 paxoscope: 127.0.0.1:" + std::to_string(ports[0]) + " is in use by another program\n");
       CHECK(server.end(SIGTERM) == 0);
@@ -80,7 +79,7 @@ TEST_SUITE("serve input") {
   }
 
   TEST_CASE("whatever bytes come to either port, the server goes on") {
-    Cluster servers(1, {"--timeout-ms", "50000"});
+    Cluster servers(1);
     CHECK(RedisClient(servers.port(1)).ask({"SET", "x", "1"}) == "+OK");
     std::mt19937 random(1);
     const std::string command = paxoscope::resp::command(std::vector<std::string_view>{"SET", "x", "2"});

@@ -2,6 +2,7 @@
 #ifdef PAXOSCOPE_SERVERS
 
 #include "serve_processes.h"
+#include "tests/effort.h"
 
 using namespace paxoscope::test;
 
@@ -27,21 +28,20 @@ std::vector<std::string> joining(std::vector<std::string> arguments, int to, int
 }
 
 void members_change(const std::string& protocol) {
-  Cluster servers(3, {"--timeout-ms", "50000", "--protocol", protocol});
+  Cluster servers(3, {"--protocol", protocol});
   CHECK(ask(servers.port(1), {"SET", "x", "1"}) == "+OK");
 
   const std::vector<int> ports = free_ports(2);
-  const std::vector<std::string> later{"serve", "--data", servers.folder(4), "--clients", std::to_string(ports[1]), "--timeout-ms", "50000"};
+  const std::vector<std::string> later{"serve", "--data", servers.folder(4), "--clients", std::to_string(ports[1]),
+                                       "--page", "off", "--timeout-ms", kLongTimeout};
   auto fourth = std::make_unique<Process>(joining(later, servers.port_for_servers(2), ports[0]));
   CHECK(fourth->line().find("server 4 is at") == 0);
-  while (count_of(ask(servers.port(1), {"MEMBERS"}), "id=") != 4) {
-  }
+  REQUIRE(eventually([&] { return count_of(ask(servers.port(1), {"MEMBERS"}), "id=") == 4; }));
   CHECK(ask(ports[1], {"GET", "x"}) == "1");
   CHECK(ask(ports[1], {"SET", "x", "2"}) == "+OK");
 
   // It counts: without it two of four could not go on.
-  CHECK(ask(servers.port(1), {"LEAD", "1"}).front() == '+');
-  CHECK(servers.leader(1) == 1);
+  CHECK(eventually([&] { return ask(servers.port(1), {"LEAD", "1"}).front() == '+' && servers.leader(1) == 1; }));
   servers.kill(3);
   CHECK(ask(servers.port(2), {"SET", "x", "3"}) == "+OK");
   CHECK(fourth->end(SIGTERM) == 0);
@@ -49,7 +49,7 @@ void members_change(const std::string& protocol) {
   CHECK(fourth->line().find("server 4 is at") == 0);
   CHECK(ask(ports[1], {"GET", "x"}) == "3");
 
-  CHECK(ask(servers.port(2), {"MEMBERS", "REMOVE", "4"}) == "+1 2 3");
+  CHECK(insist(servers.port(2), {"MEMBERS", "REMOVE", "4"}) == "+1 2 3");
   CHECK(fourth->wait() == 0);
   CHECK(ask(servers.port(2), {"GET", "x"}) == "3");
 }
@@ -59,7 +59,7 @@ void numbers_run_out(const std::string& protocol) {
   const std::vector<int> for_servers = free_ports(4), clients = free_ports(4);
   const auto arguments = [&](size_t which) {
     return std::vector<std::string>{"serve", "--data", scratch.file(std::to_string(which)), "--clients", std::to_string(clients[which]),
-                                    "--page", "off", "--timeout-ms", "50000"};
+                                    "--page", "off", "--timeout-ms", kLongTimeout};
   };
   std::vector<std::string> alone = arguments(0);
   alone.insert(alone.end(), {"--id", "62", "--peers", "62=" + std::to_string(for_servers[0]), "--protocol", protocol});
@@ -71,9 +71,8 @@ void numbers_run_out(const std::string& protocol) {
     auto newer = std::make_unique<Process>(joining(arguments(next), for_servers[next - 1], for_servers[next]));
     const std::string id = std::to_string(62 + next);
     CHECK(newer->line().find("server " + id + " is at") == 0);
-    while (count_of(ask(clients[next], {"MEMBERS"}), "id=") != 2) {
-    }
-    CHECK(ask(clients[next], {"MEMBERS", "REMOVE", std::to_string(61 + next)}) == "+" + id);
+    REQUIRE(eventually([&] { return count_of(ask(clients[next], {"MEMBERS"}), "id=") == 2; }));
+    CHECK(insist(clients[next], {"MEMBERS", "REMOVE", std::to_string(61 + next)}) == "+" + id);
     CHECK(older->wait() == 0);
     CHECK(ask(clients[next], {"GET", "x"}) == "1");
     older = std::move(newer);
@@ -96,7 +95,7 @@ TEST_SUITE("serve members") {
   TEST_CASE("a state takes the place of old entries, and goes to a server that lacks them") {
     for (const char* protocol : {"raft-both", "omnipaxos"}) {
       CAPTURE(protocol);
-      Cluster servers(3, {"--timeout-ms", "50000", "--protocol", protocol});
+      Cluster servers(3, {"--protocol", protocol});
       CHECK(ask(servers.port(1), {"SET", "first", "here"}) == "+OK");
       servers.kill(3);
       const std::string value(1 << 19, 'v');
@@ -105,6 +104,9 @@ TEST_SUITE("serve members") {
         last = std::to_string(i);
         REQUIRE(ask(servers.port(1), {"SET", "k" + std::to_string(i % 10), value}) == "+OK");
         REQUIRE(ask(servers.port(1), {"SET", "last", last}) == "+OK");
+        // The log's size triggers a snapshot in the same way for every protocol, so the usual run waits for that only once.
+        if (i == 10 && protocol == std::string("omnipaxos") && effort(1, 1, 0) == 0)
+          for (const size_t id : {1, 2}) ask(servers.port(id), {"SNAPSHOT"});
       }
       CHECK(number_of(servers.port(1), "log_begins") > 0);
       servers.start(3);
@@ -124,12 +126,12 @@ TEST_SUITE("serve members") {
     const std::string saved = scratch.file("saved");
     std::string session;
     {
-      Cluster servers(3, {"--timeout-ms", "50000"});
+      Cluster servers(3);
       CHECK(ask(servers.port(1), {"MSET", "x", "1", "y", "2"}) == "+OK");
       session = ask(servers.port(1), {"SESSION"});
       std::filesystem::copy(ask(servers.port(1), {"SNAPSHOT"}), saved);
     }
-    Cluster others(1, {"--timeout-ms", "50000", "--protocol", "omnipaxos", "--restore", saved});
+    Cluster others(1, {"--protocol", "omnipaxos", "--restore", saved});
     CHECK(others[1].line_with("restored the snapshot") != "");
     CHECK(ask(others.port(1), {"MGET", "x", "y"}) == "1 2");
     CHECK(std::stoul(ask(others.port(1), {"SESSION"}).substr(1)) > std::stoul(session.substr(1)));
@@ -141,7 +143,7 @@ TEST_SUITE("serve members") {
       CHECK(ask(others.port(1), {"INCR", "y"}) == (file_is_gone ? ":4" : ":3"));
       others.kill(1);
     }
-    Cluster used(1, {"--timeout-ms", "50000"});
+    Cluster used(1);
     CHECK(ask(used.port(1), {"SET", "x", "own"}) == "+OK");
     std::filesystem::copy(ask(used.port(1), {"SNAPSHOT"}), saved);
     used.kill(1);

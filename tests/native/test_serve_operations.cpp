@@ -8,8 +8,6 @@ namespace operations_test {
 using namespace paxoscope::test;
 using Words = std::vector<std::string>;
 
-const Words kPatient = {"--timeout-ms", "50000"};
-
 bool has(const std::string& text, const std::string& part) {
   return text.find(part) != std::string::npos;
 }
@@ -42,7 +40,7 @@ struct Joiner {
                       std::to_string(ports[0]),
                       "--join",
                       std::to_string(cluster.port_for_servers(1))} +
-                kPatient + options;
+                Words{"--timeout-ms", kLongTimeout} + options;
   }
   std::string start() {
     process.reset();
@@ -57,7 +55,7 @@ struct Joiner {
 
 TEST_SUITE("serve operations") {
   TEST_CASE("servers that restart at new addresses are found without restarting the others") {
-    Cluster servers(3, kPatient);
+    Cluster servers(3);
     CHECK(ask(servers.port(1), {"SET", "x", "1"}) == "+OK");
     const std::vector<int> moved = free_ports(2);
     const auto at = [&](size_t id) {
@@ -89,7 +87,7 @@ TEST_SUITE("serve operations") {
 
   TEST_CASE(
       "a learner serves clients without a vote, through restarts and compaction, until it is promoted") {
-    Cluster servers(1, kPatient);
+    Cluster servers(1);
     const int voter = servers.port(1);
     CHECK(ask(voter, {"SET", "x", "1"}) == "+OK");
     Joiner learner(servers, 2, {"--learner"});
@@ -115,16 +113,16 @@ TEST_SUITE("serve operations") {
     Joiner other(servers, 3, {"--learner"});
     REQUIRE(has(other.start(), "server 3 is at"));
     CHECK(ask(other.port, {"GET", "x"}) == "3");
-    CHECK(ask(learner.port, {"MEMBERS", "PROMOTE", "2"}) == "+1 2");
-    CHECK(ask(voter, {"LEAD", "2"}) == "+1 2");
+    CHECK(insist(learner.port, {"MEMBERS", "PROMOTE", "2"}) == "+1 2");
+    CHECK(eventually([&] { return ask(voter, {"LEAD", "2"}) == "+1 2"; }));
     CHECK(metric(servers.page(1), "learners") == 1);
-    CHECK(ask(voter, {"MEMBERS", "REMOVE", "3"}) == "+1 2");
+    CHECK(insist(voter, {"MEMBERS", "REMOVE", "3"}) == "+1 2");
     CHECK(other.process->wait() == 0);
     CHECK_FALSE(has(ask(voter, {"MEMBERS"}), "learner"));
   }
 
   TEST_CASE("a protocol without learners refuses one") {
-    const Cluster servers(1, kPatient + Words{"--protocol", "omnipaxos"});
+    const Cluster servers(1, {"--protocol", "omnipaxos"});
     Joiner learner(servers, 2, {"--learner"});
     CHECK(has(learner.start(), "omnipaxos does not support learners"));
     CHECK(learner.process->wait() == 2);
@@ -133,13 +131,12 @@ TEST_SUITE("serve operations") {
   TEST_CASE("/health fails without a quorum") {
     for (const char* protocol : {"raft", "omnipaxos", "register"}) {
       CAPTURE(protocol);
-      Cluster servers(2, kPatient + Words{"--protocol", protocol});
+      Cluster servers(2, {"--protocol", protocol});
       const auto healthy = [&] {
         return http(servers.page(1), "GET /health").starts_with(R"(200 {"healthy":true)");
       };
       CHECK(eventually(healthy));
-      servers[2].signal(SIGSTOP);  // Its connections stay open.
-      ::usleep(50'000);
+      servers[2].freeze();  // Its connections stay open.
       CHECK(http(servers.page(1), "GET /health").starts_with(R"(503 {"healthy":false)"));
       servers[2].signal(SIGCONT);
       CHECK(eventually(healthy));
@@ -148,7 +145,7 @@ TEST_SUITE("serve operations") {
 
   TEST_CASE("/metrics counts, and the --metrics port offers nothing else") {
     const int port = free_ports(1).front();
-    const Cluster servers(1, kPatient + Words{"--metrics", std::to_string(port)});
+    const Cluster servers(1, {"--metrics", std::to_string(port)});
     for (const char* key : {"a", "b", "c"}) CHECK(ask(servers.port(1), {"SET", key, "1"}) == "+OK");
     CHECK(metric(port, "keys") == 3);
     CHECK(metric(port, R"(requests_total{outcome="ok"})") == 3);
@@ -162,7 +159,7 @@ TEST_SUITE("serve operations") {
   }
 
   TEST_CASE("one key takes a few MiB of disk") {
-    const Cluster servers(1, kPatient);
+    const Cluster servers(1);
     CHECK(ask(servers.port(1), {"SET", "x", "1"}) == "+OK");
     uintmax_t bytes = 0;
     for (const auto& file : std::filesystem::directory_iterator(servers.folder(1))) bytes += file.file_size();
@@ -170,7 +167,7 @@ TEST_SUITE("serve operations") {
   }
 
   TEST_CASE("SIGTERM right after the ready line is a clean shutdown") {
-    Cluster servers(1, {});
+    Cluster servers(1);
     for (int i = 0; i < 5; ++i) {
       CHECK(servers[1].end(SIGTERM) == 0);
       servers.start(1);

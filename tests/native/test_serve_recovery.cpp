@@ -32,7 +32,7 @@ TEST_SUITE("serve recovery") {
   TEST_CASE("dead servers are replaced after the log was compacted") {
     for (const std::string protocol : {"raft-both", "raft", "omnipaxos"}) {
       CAPTURE(protocol);
-      Cluster servers(3, {"--timeout-ms", "50000", "--protocol", protocol});
+      Cluster servers(3, {"--protocol", protocol});
       CHECK(ask(servers.port(1), {"SET", "keep", "me"}) == "+OK");
       REQUIRE(servers.compact({1, 2, 3}));
       servers.replace(3);
@@ -46,14 +46,14 @@ TEST_SUITE("serve recovery") {
   TEST_CASE("a server that missed a join follows the new server") {
     for (const std::string protocol : {"raft-both", "omnipaxos"}) {
       CAPTURE(protocol);
-      Cluster servers(3, {"--timeout-ms", "50000", "--protocol", protocol});
+      Cluster servers(3, {"--protocol", protocol});
       CHECK(ask(servers.port(3), {"SET", "x", "1"}) == "+OK");
       servers.kill(3);
       CHECK(ask(servers.port(1), {"SET", "x", "2"}) == "+OK");
       const std::vector<int> ports = free_ports(2);
       Process fourth({"serve", "--data", servers.folder(4), "--clients", std::to_string(ports[1]), "--page",
-                      "off", "--timeout-ms", "50000", "--join", std::to_string(servers.port_for_servers(1)),
-                      "--at", std::to_string(ports[0])});
+                      "off", "--timeout-ms", kLongTimeout, "--join",
+                      std::to_string(servers.port_for_servers(1)), "--at", std::to_string(ports[0])});
       REQUIRE(fourth.line().starts_with("server 4 is at"));
       REQUIRE(eventually([&] { return has(ask(ports[1], {"MEMBERS"}), "id=4,"); }));
       REQUIRE(eventually([&] { return ask(servers.port(1), {"LEAD", "4"}).front() == '+'; }));
@@ -65,7 +65,7 @@ TEST_SUITE("serve recovery") {
   TEST_CASE("a peer that lost its data directory is reported and not shown as connected") {
     for (const std::string protocol : {"raft-both", "register"}) {
       CAPTURE(protocol);
-      Cluster servers(3, {"--timeout-ms", "50000", "--protocol", protocol});
+      Cluster servers(3, {"--protocol", protocol});
       const auto third_is_connected = [&] {
         const std::string members = ask(servers.port(1), {"MEMBERS"});
         return has(members, "id=3,") && has(members.substr(members.find("id=3,")), ",connected");
@@ -96,14 +96,14 @@ TEST_SUITE("serve recovery") {
     CHECK(with_reads("raft-both", "lease") == "");
     CHECK(with_reads("multipaxos", "log") == "");
 
-    Cluster used(1, {"--timeout-ms", "50000"});
+    Cluster used(1);
     CHECK(ask(used.port(1), {"SET", "x", "1"}) == "+OK");
     used.kill(1);
     CHECK(has(warnings_of(used.folder(1), {"--join", port, "--at", port}), "--join is ignored"));
   }
 
   TEST_CASE("SNAPSHOT names an intact file") {
-    Cluster servers(1, {"--timeout-ms", "50000"});
+    Cluster servers(1);
     CHECK(ask(servers.port(1), {"SET", "x", std::string(100'000, 'x')}) == "+OK");
     const fs::path first = ask(servers.port(1), {"SNAPSHOT"});
     fs::resize_file(first, 5'000);
@@ -117,7 +117,7 @@ TEST_SUITE("serve recovery") {
   }
 
   TEST_CASE("a server with a truncated log does not start") {
-    Cluster servers(1, {"--timeout-ms", "50000"});
+    Cluster servers(1);
     for (int i = 0; i < 20; ++i) CHECK(ask(servers.port(1), {"SET", std::to_string(i), "value"}) == "+OK");
     servers.kill(1);
     for (const auto& file : fs::directory_iterator(servers.folder(1))) fs::resize_file(file, 2'048);
@@ -161,7 +161,7 @@ TEST_SUITE("serve recovery") {
   }
 
   TEST_CASE("idle connections to the peer port do not lock a member out") {
-    Cluster servers(2, {"--timeout-ms", "5000"});
+    Cluster servers(2);
     servers.kill(2);
     std::vector<std::unique_ptr<RedisClient>> idle(300);
     for (auto& connection : idle) connection = std::make_unique<RedisClient>(servers.port_for_servers(1));

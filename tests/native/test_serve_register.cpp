@@ -28,7 +28,7 @@ TEST_SUITE("serve-register") {
       for (int i = 0; i < 2; ++i)
         servers[i] = std::make_unique<Process>(std::vector<std::string>{
             "serve-register", "--id", std::to_string(i + 1), "--peers", peers, "--data", scratch.file("d" + std::to_string(i)), "--timeout-ms",
-            "50000", "--clients", std::to_string(ports[2 + i]), "--page", std::to_string(ports[4 + i])});
+            kLongTimeout, "--clients", std::to_string(ports[2 + i]), "--page", std::to_string(ports[4 + i])});
       for (const auto& server : servers) CHECK(has(server->line(), "redis-cli -p"));
     };
     start();
@@ -44,7 +44,7 @@ TEST_SUITE("serve-register") {
   }
 
   TEST_CASE("a client's repeat is not stored again") {
-    Cluster servers(3, {"--protocol", "register", "--timeout-ms", "50000"});
+    Cluster servers(3, {"--protocol", "register"});
     const std::string first = "{\"value\": \"a\", \"client\": 7, \"number\": 1}";
     CHECK(has(put(servers.page(1), first), "\"repeated\":false"));
     CHECK(has(put(servers.page(2), "{\"value\": \"b\"}"), "\"repeated\":false"));
@@ -65,13 +65,8 @@ TEST_SUITE("serve-register") {
   TEST_CASE("/status lists the peers and whether they are reachable") {
     Cluster servers(3, {"--protocol", "register"});
     const auto shows = [&](const std::string& peers) {
-      const auto deadline = std::chrono::steady_clock::now() + kBound;
-      while (std::chrono::steady_clock::now() < deadline) {
-        const std::regex counters(R"re(,"(lost|sent)":\d+)re");
-        if (has(std::regex_replace(http(servers.page(1), "GET /status?pretty"), counters, ""), peers)) return true;
-        ::usleep(20'000);
-      }
-      return false;
+      const std::regex counters(R"re(,"(lost|sent)":\d+)re");
+      return eventually([&] { return has(std::regex_replace(http(servers.page(1), "GET /status?pretty"), counters, ""), peers); });
     };
     REQUIRE(shows(R"("peers":[{"id":2,"reachable":true},{"id":3,"reachable":true}])"));
     servers.kill(3);

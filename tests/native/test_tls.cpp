@@ -155,7 +155,7 @@ TEST_SUITE("tls") {
   TEST_CASE("a restart keeps TLS, accepts an old certificate with a warning, and refuses an expired one") {
     const Scratch scratch;
     const std::string pki = scratch.file("pki"), own = make_certificate(pki, "127.0.0.1").value();
-    Cluster servers(2, {"--tls", own, "--timeout-ms", "50000"});
+    Cluster servers(2, {"--tls", own});
     CHECK(http(servers.page(1), "PUT /keys/x", "1") == "200 ");
     servers.kill(1);
     const auto is_refused = [&](const std::string& directory, const std::string& reason) {

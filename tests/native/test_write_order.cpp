@@ -143,7 +143,7 @@ void stream_past_paused_leader(const char* protocol, bool number_writes, uint32_
   }
   if (!number_writes) return;
   CHECK(journal == before_resuming);  // No write takes effect after a later read.
-  if (timeout_ms > 10'000) CHECK(journal.size() == kWrites);
+  if (timeout_ms == kLongTimeoutMs) CHECK(journal.size() == kWrites);
 }
 
 struct Texts final : StateMachine<std::string> {
@@ -159,7 +159,7 @@ NodeOptions single_node(const std::string& data, const char* protocol = "raft-bo
   options.id = 1;
   options.data = data;
   options.election_ms = 50;
-  options.patience_ms = 50'000;
+  options.patience_ms = kLongTimeoutMs;
   options.servers = {{1, "127.0.0.1", static_cast<uint16_t>(free_ports(1).front())}};
   return options;
 }
@@ -196,7 +196,7 @@ TEST_SUITE("write order") {
 
   TEST_CASE("all pipelined writes take effect in order while the leader pauses") {
     for (const char* protocol : {"raft-both", "raft", "omnipaxos", "multipaxos"})
-      stream_past_paused_leader(protocol, true, 50'000, 80);
+      stream_past_paused_leader(protocol, true, kLongTimeoutMs, 80);
   }
   TEST_CASE("a write that timed out does not take effect after later commands") {
     for (const char* protocol : {"raft-both", "omnipaxos", "multipaxos"})
@@ -204,7 +204,7 @@ TEST_SUITE("write order") {
   }
   TEST_CASE("the order also holds while a member cannot number writes") {
     for (const char* protocol : {"raft-both", "omnipaxos", "multipaxos"})
-      stream_past_paused_leader(protocol, false, 50'000, 80);
+      stream_past_paused_leader(protocol, false, kLongTimeoutMs, 80);
   }
 
   TEST_CASE("a register runs the requests of one stream one after another") {

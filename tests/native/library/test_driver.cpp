@@ -9,6 +9,7 @@
 
 #include "library/driver.h"
 #include "tests/native/library/key_value.h"
+#include "tests/native/processes.h"
 
 namespace test_library {
 
@@ -20,7 +21,6 @@ using omnipaxos::FutureState;
 using KeyValueDriver = omnipaxos::Driver<KeyValue>;
 
 constexpr std::chrono::milliseconds kElectionTimeout = 40ms;
-constexpr std::chrono::milliseconds kGiveUp = 60s;
 
 /// Drivers 1, 2 and 3, and the spare 4. Server 3 is the first leader.
 class DriverCluster {
@@ -50,7 +50,7 @@ class DriverCluster {
 
   KeyValueDriver& at(ServerId pid) { return *drivers_.at(pid); }
   AppendResult append(ServerId pid, const std::string& key) {
-    return at(pid).append({key, 1}).wait_for(kGiveUp);
+    return at(pid).append({key, 1}).wait_for(test::kBound);
   }
   void isolate(ServerId pid) {
     const std::lock_guard lock(mutex_);
@@ -109,10 +109,10 @@ TEST_SUITE("library") {
     // Removing its server settles the proposal, whichever server led when it was made.
     FutureState removal = FutureState::cancelled;
     while (removal == FutureState::cancelled)
-      removal = cluster.at(1).reconfigure({1, 2}).wait_for(kGiveUp).state;
+      removal = cluster.at(1).reconfigure({1, 2}).wait_for(test::kBound).state;
     REQUIRE(removal == FutureState::resolved);
     cluster.isolate(0);
-    const AppendResult result = lost.wait_for(kGiveUp);
+    const AppendResult result = lost.wait_for(test::kBound);
     CHECK(result.state == FutureState::cancelled);
     CHECK(result.reason != omnipaxos::CancelReason::none);
     CHECK(cluster.applied(3).find("lost") == std::string::npos);
@@ -122,7 +122,7 @@ TEST_SUITE("library") {
     DriverCluster cluster;
     CHECK(cluster.append(4, "early").refusal == "this server is not a member of any configuration");
     CHECK(cluster.at(1).reconfigure({1, 1}).wait().refusal == "the new cluster lists server 1 twice");
-    CHECK(cluster.at(1).reconfigure({1, 4}).wait_for(kGiveUp).index == 1);
+    CHECK(cluster.at(1).reconfigure({1, 4}).wait_for(test::kBound).index == 1);
     CHECK(cluster.append(1, "a").index == 2);  // Needs server 4's vote.
     CHECK(cluster.append(4, "b").index == 3);
     CHECK(cluster.applied(4) == "1:stop(2:1,4) 2:a 3:b ");
@@ -166,7 +166,7 @@ TEST_SUITE("library") {
   TEST_CASE("a callback can append, wait and stop without deadlock, and bad bytes are ignored") {
     const auto driver = start_alone().value();
     driver->receive("not a message");
-    CHECK(driver->append({"a", 1}).wait_for(kGiveUp).index == 1);
+    CHECK(driver->append({"a", 1}).wait_for(test::kBound).index == 1);
     std::promise<omnipaxos::AppendFuture> inner;
     FutureState seen = FutureState::unknown;
     driver->post([&](auto&) {
@@ -194,11 +194,11 @@ TEST_SUITE("library") {
 
     SUBCASE("success") {
       done({});
-      CHECK(future.wait_for(kGiveUp).state == FutureState::resolved);
+      CHECK(future.wait_for(test::kBound).state == FutureState::resolved);
     }
     SUBCASE("a failure stops the driver") {
       done(fail("the disk is full"));
-      CHECK(future.wait_for(kGiveUp).state == FutureState::unknown);
+      CHECK(future.wait_for(test::kBound).state == FutureState::unknown);
       CHECK(driver->stop().error().text == "the disk is full");
     }
     SUBCASE("the driver is destroyed first") {

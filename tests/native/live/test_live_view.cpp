@@ -44,7 +44,8 @@ class Viewer {
       }
       pollfd wait{socket_, POLLIN, 0};
       std::string chunk(size_t{64} << 10, '\0');
-      const bool readable = std::chrono::steady_clock::now()<end&& ::poll(&wait, 1, 60'000)> 0;
+      const bool in_time = std::chrono::steady_clock::now() < end;
+      const bool readable = in_time && ::poll(&wait, 1, std::chrono::milliseconds(kBound).count()) > 0;
       const ssize_t count = readable ? ::read(socket_, chunk.data(), chunk.size()) : 0;
       REQUIRE_MESSAGE(count > 0, concat("no line with ", parts.back()));
       text.append(chunk, 0, static_cast<size_t>(count));
@@ -72,6 +73,30 @@ class Variable {
  private:
   const char* name_;
   std::optional<std::string> before_;
+};
+
+/// Claims the ports of one `paxoscope cluster`, which follow from the first and so cannot come from
+/// free_ports(). They lie below the ephemeral ports. A socket on the port before them keeps other runs of
+/// this test away.
+class ClusterPorts {
+ public:
+  ClusterPorts() {
+    constexpr int kStep = 4, kEnd = 30'000;
+    for (; first_ < kEnd; first_ += kStep) {
+      const sockaddr_in address = loopback(first_ - 1);
+      if (::bind(claim_, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0) return;
+    }
+    FAIL("no ports are free for a cluster");
+  }
+  ClusterPorts(const ClusterPorts&) = delete;
+  ClusterPorts& operator=(const ClusterPorts&) = delete;
+  ~ClusterPorts() { ::close(claim_); }
+
+  [[nodiscard]] int first() const { return first_; }
+
+ private:
+  int claim_ = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  int first_ = 29'301;
 };
 
 std::string file_text(const std::string& path) {
@@ -112,7 +137,7 @@ TEST_CASE("live: the HTTP port serves the visualizer, read-only and only to its 
       << "<html lang=en><meta content=\"connect-src 'self'; base-uri 'none'\">\n";
   std::ofstream(site.file("main.js")) << "// main\n";
   const Variable chosen("PAXOSCOPE_SITE", site.file(""));
-  Cluster cluster(2, {"--election-ms", "50"});
+  Cluster cluster(2);
   const int port = cluster.page(1);
 
   Viewer page(port, "GET /");
@@ -201,8 +226,8 @@ TEST_CASE("live: watch needs a certificate of the cluster's authority") {
 TEST_CASE("live: cluster outlives a killed server, restarts it, and cleans up") {
   const Scratch temporary;
   const Variable chosen("TMPDIR", temporary.file(""));
-  // Ports 1000 and 2000 above these lie between the blocks of free_ports() and the ephemeral ports.
-  const int port = 29'300 + ::getpid() % 200 * 4;
+  const ClusterPorts ports;
+  const int port = ports.first();
   Process cluster({"cluster", "--port", std::to_string(port)}, true);
   const auto process_id = [&](const std::string& server) {
     const std::string line = cluster.line_with(server + ": process ");
@@ -257,8 +282,8 @@ TEST_CASE("live: check-trace passes on servers whose leader is killed") {
     const auto start = [&](size_t id) {
       return std::make_unique<Process>(std::vector<std::string>{
           "serve", "--id", std::to_string(id), "--peers", peers, "--protocol", protocol, "--election-ms",
-          "60", "--data", scratch.file(std::to_string(id)), "--clients", std::to_string(ports[2 + id]),
-          "--page", "off", "--trace", files[id - 1]});
+          "150", "--timeout-ms", kLongTimeout, "--data", scratch.file(std::to_string(id)), "--clients",
+          std::to_string(ports[2 + id]), "--page", "off", "--trace", files[id - 1]});
     };
     for (size_t id = 1; id <= 3; ++id) {
       files.push_back(scratch.file(concat(id, ".jsonl")));
