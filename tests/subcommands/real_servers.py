@@ -13,7 +13,10 @@ import redis
 
 SOURCE = Path(__file__).resolve().parents[2]
 PROGRAM = SOURCE / os.environ.get("PAXOSCOPE_PROGRAM", "build/native/paxoscope")
-PATIENCE_SECONDS = 60
+# The guard against a hang: however slow the machine is, no single step takes longer.
+PATIENCE_SECONDS = 180
+# The request timeout of a server whose test names none. It ends first, so that a failure shows the server's error.
+LONG_TIMEOUT_MS = PATIENCE_SECONDS * 1000 * 5 // 6
 
 
 def eventually(condition):
@@ -28,8 +31,20 @@ def eventually(condition):
         except redis.ResponseError as error:
             if not str(error).startswith(("TRYAGAIN", "UNKNOWN")):
                 raise
-        time.sleep(0.05)
+        time.sleep(0.02)
     raise AssertionError("the condition never held")
+
+
+def reserve_port(test):
+    """Returns a port that stays bound, without listening, until the test ends.
+
+    A server can still take it, because both sockets set SO_REUSEADDR. But the system gives it to no other test and to
+    no outgoing connection, even while its server is down.
+    """
+    holder = test.enterContext(socket.socket())
+    holder.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    holder.bind(("127.0.0.1", 0))
+    return holder.getsockname()[1]
 
 
 class Server:
@@ -40,6 +55,8 @@ class Server:
 
     def start(self, program=PROGRAM):
         command = [program, "serve", "--data", self.directory, "--clients", self.client_port, "--page", "off"]
+        if "--timeout-ms" not in self.options:
+            command += ["--timeout-ms", LONG_TIMEOUT_MS]
         with self.directory.with_suffix(".log").open("a") as log:
             self.process = subprocess.Popen(map(str, command + self.options), stdout=log, stderr=log)
 
@@ -80,23 +97,12 @@ class ServerTestCase(unittest.TestCase):
         scratch = tempfile.TemporaryDirectory()
         self.addCleanup(scratch.cleanup)
         self.scratch = Path(scratch.name)
-        self.next_port = 30_000 + os.getpid() % 50 * 50
-
-    def free_port(self):
-        """Returns a port below those of outgoing connections, which could take it while its server is down."""
-        while True:
-            self.next_port += 1
-            try:
-                socket.create_server(("127.0.0.1", self.next_port)).close()
-            except OSError:
-                continue
-            return self.next_port
 
     def peer_ports(self, count):
-        return [self.free_port() for _ in range(count)]
+        return [reserve_port(self) for _ in range(count)]
 
     def serve(self, name, *options):
-        server = Server(self.scratch / name, self.free_port(), list(options))
+        server = Server(self.scratch / name, reserve_port(self), list(options))
         self.addCleanup(server.kill)
         return server
 

@@ -19,7 +19,7 @@ def run(protocol, logs, *flags, more="", duration="1s"):
             f'title = "Exam"\nprotocols = ["{protocol}"]\nduration = "{duration}"\n{more}\n'
             f'[options]\ntextbook = true\n[cluster]\nservers = 5\nlogs = "{logs}"\n'
         )
-        return subprocess.run([PROGRAM, "run", file, *flags], capture_output=True, text=True, timeout=60, check=False)
+        return subprocess.run([PROGRAM, "run", file, *flags], capture_output=True, text=True, check=False)
 
 
 class Answers(unittest.TestCase):

@@ -15,14 +15,14 @@ from contextlib import contextmanager
 from pathlib import Path
 from urllib.parse import urlsplit
 
-SOURCE = Path(__file__).resolve().parents[2]
-PROGRAM = SOURCE / os.environ.get("PAXOSCOPE_PROGRAM", "build/native/paxoscope")
+from real_servers import PATIENCE_SECONDS, PROGRAM, SOURCE
+
 OPENERS = ("BROWSER", "DISPLAY", "WAYLAND_DISPLAY", "WSL_DISTRO_NAME")
 
 
 def request(url, path, method="GET", **headers):
     """Returns the status, the headers with lower-case names, and the body."""
-    connection = http.client.HTTPConnection(urlsplit(url).netloc, timeout=60)
+    connection = http.client.HTTPConnection(urlsplit(url).netloc, timeout=PATIENCE_SECONDS)
     connection.request(method, path, headers={name.replace("_", "-"): value for name, value in headers.items()})
     response = connection.getresponse()
     result = response.status, {name.lower(): value for name, value in response.getheaders()}, response.read()
@@ -56,8 +56,8 @@ class OpenTest(unittest.TestCase):
         return self.serving(program, "open", *arguments, "--port", "0", "--no-browser")
 
     def refusal(self, *arguments, program=PROGRAM):
-        options = {"cwd": self.directory, "env": self.environment, "capture_output": True, "text": True, "timeout": 60}
-        result = subprocess.run([program, "open", *arguments], **options)
+        options = {"cwd": self.directory, "env": self.environment, "capture_output": True, "text": True}
+        result = subprocess.run([program, "open", *arguments], timeout=PATIENCE_SECONDS, **options)
         self.assertEqual(result.returncode, 2, result.stderr)
         return result.stderr
 
@@ -160,8 +160,8 @@ class OpenTest(unittest.TestCase):
         browser.chmod(0o755)
         self.environment["BROWSER"] = f"no-such-browser:{browser}"
         with self.serving(PROGRAM, "open", "quorum-loss", "--port", "0") as url:
-            received = subprocess.run(["cat", self.directory / "url"], capture_output=True, text=True, timeout=60)
-            self.assertEqual(received.stdout, url + "\n")
+            received = subprocess.check_output(["cat", self.directory / "url"], text=True, timeout=PATIENCE_SECONDS)
+            self.assertEqual(received, url + "\n")
 
     def test_finds_the_site_beside_a_linked_program(self):
         del self.environment["PAXOSCOPE_SITE"]

@@ -1,5 +1,6 @@
 """WATCH through real servers, as a Redis client library uses it."""
 
+import os
 import socket
 import sys
 import unittest
@@ -10,6 +11,8 @@ from real_servers import PATIENCE_SECONDS, SOURCE, ServerTestCase, eventually
 
 sys.path.append(str(SOURCE / "tests/compat"))
 from cluster import unpack_directory
+
+INCREMENTS = 50 if "PAXOSCOPE_DEEP" in os.environ else 8
 
 
 def pipelined(server, commands):
@@ -30,7 +33,7 @@ def execute(server, *command):
 
 class WatchTest(ServerTestCase):
     def test_any_write_through_any_server_aborts_the_transaction(self):
-        servers = self.cluster("d", self.peer_ports(3), "--timeout-ms", 50_000)
+        servers = self.cluster("d", self.peer_ports(3))
         watcher, writer = servers[1], servers[2]
         aborting = ["SET k 1", "SET k 2\nSET k 1", "DEL k", "INCRBY k 0", "APPEND k ''", "MSET j 1 k 1"]
         aborting += ["SET absent 1\nDEL absent", "SETNX absent 1\nDEL absent", "MULTI\nDECR k\nEXEC"]
@@ -64,7 +67,7 @@ class WatchTest(ServerTestCase):
 
     def test_concurrent_compare_and_set_loses_no_update(self):
         for protocol in ("raft-both", "omnipaxos", "multipaxos"):
-            servers = self.cluster(protocol, self.peer_ports(3), "--protocol", protocol, "--timeout-ms", 50_000)
+            servers = self.cluster(protocol, self.peer_ports(3), "--protocol", protocol)
 
             def increment(pipeline):
                 value = int(pipeline.get("n") or 0)
@@ -73,12 +76,12 @@ class WatchTest(ServerTestCase):
 
             def work(server):
                 with redis.Redis("127.0.0.1", server.client_port) as client:
-                    for _ in range(20):
+                    for _ in range(INCREMENTS):
                         client.transaction(increment, "n")
 
             with ThreadPoolExecutor(6) as pool:
                 list(pool.map(work, 2 * list(servers.values())))
-            self.assertEqual(servers[1].call("GET", "n"), "120")
+            self.assertEqual(servers[1].call("GET", "n"), str(6 * INCREMENTS))
 
     def test_a_failed_watch_stops_a_pipelined_transaction_but_no_later_one(self):
         servers = self.cluster("d", self.peer_ports(2), "--timeout-ms", 500)
@@ -103,13 +106,14 @@ class WatchTest(ServerTestCase):
     def test_watch_waits_until_every_member_has_been_upgraded(self):
         unpack_directory(SOURCE / "tests/compat/94a3fe2/data-raft-both.json", self.scratch)
         ports = self.peer_ports(3)
-        servers = [self.founder("d", server_id, ports) for server_id in (1, 2)]
+        servers = [self.founder("d", server_id, ports, "--timeout-ms", 2000) for server_id in (1, 2)]
         servers[0].retry("SET", "k", 1)
         self.assert_error("TRYAGAIN WATCH is unavailable until every member", servers[0], "WATCH", "k")
         last = self.founder("d", 3, ports)
         last.retry("SET", "k", 2)
-        eventually(lambda: str(servers[0].call("MEMBERS")).count(",connected") == 2)
+        servers[1].freeze()  # The next write then shows that servers 1 and 3 have greeted each other.
         servers[0].retry("SET", "k", 3)
+        servers[1].thaw()
         last.kill()
         servers[0].kill()
         servers[0].start()  # It remembers that server 3 has been upgraded.

@@ -4,21 +4,14 @@ The test programs link only parts of the command, so they cannot show faults tha
 two types of the same name.
 """
 
-import os
 import re
 import signal
 import socket
 import subprocess
-import sys
 import tempfile
 import unittest
-from pathlib import Path
 
-SOURCE = Path(__file__).resolve().parents[2]
-PROGRAM = SOURCE / os.environ.get("PAXOSCOPE_PROGRAM", "build/native/paxoscope")
-sys.path.append(str(SOURCE / "tests/compat"))
-
-from cluster import free_ports  # noqa: E402
+from real_servers import PATIENCE_SECONDS, PROGRAM, SOURCE, reserve_port
 
 HAND_INS = "SOURCE/tests/scenarios/assignment/format-1/raft-figure-8.txt"
 # The arguments of each subcommand that ends by itself, and its exit code.
@@ -65,16 +58,16 @@ class SubcommandTest(unittest.TestCase):
     def test_servers_start_and_stop(self):
         for name in SERVERS:
             with self.subTest(name):
-                peer, clients, page = free_ports(3)
+                peer, clients, page = (reserve_port(self) for _ in range(3))
                 arguments = f"--id 1 --peers 1={peer} --clients {clients} --page {page} --data {name}".split()
                 output = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "text": True}
                 with subprocess.Popen([PROGRAM, name, *arguments], cwd=self.directory, **output) as server:
                     first_line = server.stdout.readline()
-                    with socket.create_connection(("127.0.0.1", clients), timeout=60) as client:
+                    with socket.create_connection(("127.0.0.1", clients), timeout=PATIENCE_SECONDS) as client:
                         client.sendall(b"PING\r\n")
                         reply = client.recv(16)
                     server.send_signal(signal.SIGTERM)
-                    errors = server.communicate(timeout=60)[1]
+                    errors = server.communicate(timeout=PATIENCE_SECONDS)[1]
                 self.assertIn(str(clients), first_line, errors)
                 self.assertEqual(reply, b"+PONG\r\n")
                 self.assertNotRegex(errors, SANITIZER_REPORT)
