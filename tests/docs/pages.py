@@ -1,5 +1,6 @@
 """Reads the project's Markdown pages and their HTML versions: code samples, links and anchors."""
 
+import functools
 import os
 import re
 from collections import Counter
@@ -79,6 +80,12 @@ def markdown_pages():
     return [Page(path) for path in sorted([*ROOT.glob("*.md"), *nested])]
 
 
+@functools.cache
+def anchors_in(page_type, path):
+    """Many links lead to the same few pages, so each is parsed once."""
+    return page_type(path).anchors()
+
+
 def broken_links(page):
     """Returns the relative links of a Page or HtmlPage whose file or anchor does not exist."""
     broken = []
@@ -90,6 +97,6 @@ def broken_links(page):
         if scenario := re.fullmatch(r"v1/([\w-]+)/[\w-]+", url.fragment):  # A link into the app.
             if not target.exists() or not (ROOT / f"scenarios/{scenario[1]}.toml").exists():
                 broken.append(link)
-        elif not target.exists() or (url.fragment and url.fragment not in type(page)(target).anchors()):
+        elif not target.exists() or (url.fragment and url.fragment not in anchors_in(type(page), target)):
             broken.append(link)
     return broken

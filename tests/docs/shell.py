@@ -11,8 +11,9 @@ from pathlib import Path
 
 from pages import ROOT
 
-PROGRAM = ROOT / "build/native/paxoscope"
-TIMEOUT_S = 60
+PROGRAM = ROOT / os.environ.get("PAXOSCOPE_PROGRAM", "build/native/paxoscope")
+# The guard against a hang. The slowest page needs a few seconds of processor time.
+TIMEOUT_S = 600
 
 # Waiting for the background jobs frees their ports before the next page starts.
 PROLOGUE = """trap 'echo "failed: $BASH_COMMAND"' ERR

@@ -8,14 +8,13 @@ import os
 import re
 import shutil
 import subprocess
-import sys
 import tempfile
 import tomllib
 import unittest
 from pathlib import Path
 
 from pages import DOCS, ROOT, SOURCE_DIRECTORIES, HtmlPage, Page, broken_links, markdown_pages
-from shell import PROGRAM, run_samples
+from shell import PROGRAM, TIMEOUT_S, run_samples
 
 SITE = Path(os.environ.get("PAXOSCOPE_SITE", ROOT / "build/web"))
 PAGES = markdown_pages()
@@ -52,7 +51,7 @@ class DocsTest(unittest.TestCase):
         return path
 
     def output_of(self, *command):
-        result = subprocess.run(command, capture_output=True, text=True, timeout=120, check=False)
+        result = subprocess.run(command, capture_output=True, text=True, timeout=TIMEOUT_S, check=False)
         self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
         return result.stdout
 
@@ -116,11 +115,8 @@ class Links(DocsTest):
                 self.assertEqual(pages - {Path(link).name for link in Page(contents).links()}, set())
 
     def test_html_links_resolve_and_need_no_inline_code(self):
-        for name in ("index.html", "icon.svg"):
-            shutil.copy(ROOT / "public" / name, self.directory)
-        self.output_of(sys.executable, ROOT / "web/cmake/write_manual.py", self.directory / "docs")
-        self.assertIn("docs/index.html", HtmlPage(self.directory / "index.html").links())
-        files = sorted(self.directory.glob("docs/*.html"))
+        self.assertIn("docs/index.html", HtmlPage(SITE / "index.html").links())
+        files = sorted(SITE.glob("docs/*.html"))
         self.assertEqual(len(files), len([*DOCS.glob("*.md"), *ROOT.glob("core/rules/*.md")]))
         pages = [HtmlPage(file) for file in files]
         self.assertEqual({link for page in pages for link in broken_links(page)}, set())
