@@ -40,6 +40,19 @@ class SilentCluster : public Cluster {
   Result<TimeUs> run_until(TimeUs deadline_us, Transcript& /*transcript*/) override { return deadline_us; }
 };
 
+/// Servers that never do anything, and that wait for a processor for this percentage of the time.
+template <TimeUs kPercent>
+class StarvedCluster final : public SilentCluster {
+ public:
+  Result<TimeUs> run_until(TimeUs deadline_us, Transcript& /*transcript*/) override {
+    return now_us_ = deadline_us;
+  }
+  [[nodiscard]] TimeUs lag_us() const override { return now_us_ * kPercent / 100; }
+
+ private:
+  TimeUs now_us_ = 0;
+};
+
 /// Server 1 sends a request every 10 microseconds.
 class FloodingCluster final : public SilentCluster {
  public:
@@ -170,6 +183,17 @@ TEST_CASE("servers that do nothing stall 20 s after the last fault, unless that 
   CHECK(outcome.simulated_us == drawn.faults_until_us + 20'000'000);
   subject.skipped_checks = {"stall"};
   CHECK(!play_case(drawn, subject)->failure);
+}
+
+TEST_CASE("starved servers get longer to make progress, and then their run is inconclusive") {
+  const TestCase drawn = draw_case(2, {Part::log, 500'000});
+  const Outcome delayed = *play_case(drawn, subject_of<StarvedCluster<5>>());
+  CHECK(delayed.failure.value_or(Failure{}).kind == FailureKind::stall);
+  CHECK(delayed.simulated_us == drawn.faults_until_us + 40'000'000);
+  CHECK(!delayed.inconclusive);
+  const Outcome starved = *play_case(drawn, subject_of<StarvedCluster<50>>());
+  CHECK(!starved.failure);
+  CHECK(starved.inconclusive);
 }
 
 TEST_CASE("a flood of messages ends at the limit") {

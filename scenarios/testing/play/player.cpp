@@ -59,7 +59,8 @@ class Player {
                              (case_.init_delay_us != 0 ? 1 : 0),
                    .message_faults = testbed_.network().injected(),
                    .strikes = schedule_.strikes_begun(),
-                   .schedule_completed = schedule_.reached_last_step()};
+                   .schedule_completed = schedule_.reached_last_step(),
+                   .inconclusive = inconclusive_};
   }
 
  private:
@@ -147,8 +148,10 @@ class Player {
     const TimeUs waited_us = testbed_.now_us() - *calm_since_us_;
     if (waited_us >= patience_us_ + kLagFactor * (cluster_.lag_us() - lag_before_calm_us_))
       return report_stall();
-    // The machine is too busy to tell a stall from slowness.
-    if (waited_us >= kMaxPatienceFactor * patience_us_ || workload_->has_recovered()) ended_ = true;
+    if (workload_->has_recovered())
+      ended_ = true;
+    else if (waited_us >= kMaxPatienceFactor * patience_us_)
+      ended_ = inconclusive_ = true;
     workload_->probe();
     testbed_.after(case_.election_timeout_us, [this] { await_recovery(); });
   }
@@ -201,6 +204,7 @@ class Player {
   bool stopping_ = false;
   std::optional<Failure> failure_;
   bool ended_ = false;
+  bool inconclusive_ = false;
 };
 
 void hash_value(Hasher& hasher, const Value& value) {

@@ -41,6 +41,8 @@ struct Outcome {
   std::vector<MessageFault> message_faults = {};  ///< Those among them that affected a single message.
   uint32_t strikes = 0;                           ///< How many the schedule began.
   bool schedule_completed = false;                ///< One of them reached its last step.
+  /// The servers made no progress, but the machine was too busy to tell a stall from slowness.
+  bool inconclusive = false;
 };
 
 /// Injects the case's faults, then repairs everything and waits for the progress that workload.h describes.

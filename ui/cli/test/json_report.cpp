@@ -54,7 +54,8 @@ class JsonTestReport final : public TestReport {
               {"schedules", Json::object()},
               {"skipped", Json::array()},
               {"remarks", totals.coverage.remarks()},
-              {"interrupted", totals.interrupted}};
+              {"interrupted", totals.interrupted},
+              {"inconclusive", totals.inconclusive}};
     for (const auto& [name, count] : totals.schedules)
       json["schedules"][name] = {{"played", count.played}, {"completed", count.completed}};
     for (const testing::SkippedCheck& check : totals.coverage.skipped())

@@ -20,6 +20,7 @@ std::string Finding::replay_command() const {
 void TestTotals::add(const testing::TestCase& test_case, const testing::Outcome& outcome,
                      uint64_t run_fingerprint) {
   ++seeds;
+  inconclusive += outcome.inconclusive ? 1 : 0;
   simulated_us += outcome.simulated_us;
   coverage.merge(outcome.coverage);
   fingerprint.add(run_fingerprint);

@@ -33,6 +33,7 @@ struct TestTotals {
 
   uint64_t seeds = 0;
   uint64_t failures = 0;
+  uint64_t inconclusive = 0;  ///< Seeds whose progress could not be judged, because the machine was too busy.
   TimeUs simulated_us = 0;
   double real_s = 0;
   bool interrupted = false;

@@ -141,6 +141,12 @@ class TextTestReport final : public TestReport {
       say_wrapped("", concat(totals.failures, " of ", quantity(totals.seeds, "seed"), " failed ", times,
                              totals.failures > 1 ? ": " + counts : "", "."));
     }
+    if (totals.inconclusive != 0)
+      say_wrapped(
+          "Inconclusive: ",
+          concat("In ", quantity(totals.inconclusive, "seed"),
+                 ", the nodes made no progress, but the machine was too busy to tell a stall from slowness. "
+                 "Run the test again on an idle machine, or with fewer --jobs."));
     for (const std::string& remark : totals.coverage.remarks()) say_wrapped("Remark: ", remark);
     if (!passed_trace.empty()) say("See it:  paxoscope open ", shell_argument(passed_trace));
   }
