@@ -1,9 +1,12 @@
 """Runs `paxoscope test` for the tests in this directory."""
 
+import atexit
 import json
 import os
+import shutil
 import subprocess
 import tempfile
+import time
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
@@ -12,6 +15,21 @@ from pathlib import Path
 from layouts import LAB, write_files
 
 PROGRAM = Path(os.environ.get("PAXOSCOPE_PROGRAM", LAB.parents[2] / "build/native/paxoscope")).resolve()
+DEEP = os.environ.get("PAXOSCOPE_DEEP") == "1"
+PATIENCE_S = 600  # A guard against a hang. No verdict depends on it.
+
+# A wrapper for Go. The compiler and the linker use less processor time on one thread and without garbage collection.
+# Linking takes longer than most runs, and RAFT_BUG is read at run time, so all runs of LAB share one executable.
+GO_WRAPPER = """#!/bin/sh
+export GOMAXPROCS=1 GOGC=off GOMEMLIMIT=500MiB
+[ "$1" = build ] && [ -n "$SHARES_BUILD" ] || exec "$REAL_GO" "$@"
+for word; do
+  [ "$previous" != -o ] || output=$word
+  previous=$word
+done
+[ ! -f "$0.built" ] || exec install "$0.built" "$output"
+"$REAL_GO" "$@" && cat <"$output" >"$0.$$" && mv "$0.$$" "$0.built"
+"""
 
 
 @dataclass
@@ -33,6 +51,17 @@ class Outcome:
         """The lines of the trace of the first failure, or of the seed that passed."""
         path = (self.failures[0] if self.failures else self.summary)["trace"]
         return [json.loads(line) for line in Path(path).read_text().splitlines()]
+
+
+def write_go_wrapper():
+    """Returns its directory, which lasts as long as this process."""
+    directory = write_files(Path(tempfile.mkdtemp()), {"go": GO_WRAPPER})
+    atexit.register(shutil.rmtree, directory)
+    (directory / "go").chmod(0o755)
+    return directory
+
+
+WRAPPER_DIRECTORY = write_go_wrapper()
 
 
 def planted_line(bug):
@@ -82,6 +111,12 @@ def load_tests(loader, suites, pattern):
     return ConcurrentSuite(test for suite in suites for test in suite)
 
 
+def processes_with(text):
+    """Returns the ID and the command line of each process that has this text in its command line."""
+    listing = subprocess.run(["ps", "-A", "-ww", "-o", "pid=,args="], capture_output=True, text=True, check=True).stdout
+    return {int(line.split()[0]): line for line in listing.splitlines() if text in line}
+
+
 class CommandTest(unittest.TestCase):
     go_variable = "PAXOSCOPE_GO_BIN"
     maxDiff = None
@@ -98,12 +133,20 @@ class CommandTest(unittest.TestCase):
 
     def environment(self):
         path = os.pathsep.join(filter(None, [os.environ.get(self.go_variable), os.environ["PATH"]]))
-        return os.environ | {"PATH": path, "GOPROXY": "off"}
+        go = shutil.which("go", path=path) or "false"
+        return os.environ | {"PATH": f"{WRAPPER_DIRECTORY}{os.pathsep}{path}", "REAL_GO": go, "GOPROXY": "off"}
+
+    def wait_until(self, condition, what):
+        deadline = time.monotonic() + PATIENCE_S
+        while not condition():
+            self.assertLess(time.monotonic(), deadline, what)
+            time.sleep(0.1)
 
     def start(self, directory, *flags, bug="", **variables):
         """Returns the process, and the directory in which it keeps its temporary files."""
         temporary = self.new_directory()
         environment = self.environment() | {"TMPDIR": str(temporary), "RAFT_BUG": bug}
+        environment["SHARES_BUILD"] = "1" if directory == LAB else ""
         command = [PROGRAM, "test", directory, "--out", self.new_directory(), *map(str, flags)]
         pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "text": True}
         return subprocess.Popen(command, cwd=self.scratch, env=environment | variables, **pipes), temporary

@@ -1,9 +1,8 @@
 """The correct Raft passes, and each planted bug is found and named."""
 
-import json
 import re
 
-from command import CommandTest, load_tests, planted_line  # noqa: F401
+from command import DEEP, CommandTest, load_tests, planted_line  # noqa: F401
 from layouts import LAB
 
 # For each bug, the check that must find it, and flags that lead to it sooner.
@@ -23,6 +22,8 @@ VIOLATIONS = {
     "applies-only-newest": ("apply-order",),
     "keeps-first-snapshot": ("snapshots-agree",),
 }
+# The first seed that shows each bug, if that is not 1. With another Go, the search may continue from there.
+FIRST_SEEDS = {"votes-twice": 2, "ignores-previous-term": 13, "commits-old-terms": 4, "leader-drops-tail": 29}
 
 # For each bug with a marked line, the kind of failure and a part of its sentence.
 ENDINGS = {
@@ -39,8 +40,9 @@ ENDINGS = {
 
 class BugTest(CommandTest):
     def test_the_correct_raft_passes_every_check(self):
-        summary = self.run_plain(LAB, "--json", "--seeds", 40).summary
-        self.assertEqual((summary["seeds"], summary["failures"]), (40, 0))
+        seeds = 200 if DEEP else 20
+        summary = self.run_plain(LAB, "--json", "--seeds", seeds).summary
+        self.assertEqual((summary["seeds"], summary["failures"]), (seeds, 0))
         self.assertEqual((summary["part"], summary["exact"]), ("snapshot", True))
         self.assertEqual([skipped["check"] for skipped in summary["skipped"]], ["linearizable"])
         self.assertEqual(summary["remarks"], [])
@@ -48,23 +50,13 @@ class BugTest(CommandTest):
     def test_each_broken_rule_is_named(self):
         def check(bug):
             rule, *flags = VIOLATIONS[bug]
-            self.assertIn(rule, self.checks_until(rule, *flags, bug=bug))
+            found, seed = None, 1 if DEEP else FIRST_SEEDS.get(bug, 1)
+            while found != rule and seed <= 200:  # A bug may break other rules too.
+                failure = self.first_failure(LAB, "--first-seed", seed, "--seeds", 200, *flags, bug=bug)
+                found, seed = failure["check"], int(failure["seed"]) + 1
+            self.assertEqual(found, rule)
 
         self.for_each(VIOLATIONS, check)
-
-    def checks_until(self, rule, *flags, bug):
-        """Returns the checks that fail, up to the first seed that breaks the rule. A bug may break others too."""
-        flags = ["--json", "--no-shrink", "--jobs", 1, "--keep-going", "--seeds", 200, *flags]
-        process, _ = self.start(LAB, *flags, bug=bug)
-        checks = set()
-        with process:
-            for line in process.stdout:
-                checks.add(json.loads(line).get("check"))
-                if rule in checks:
-                    break
-            process.terminate()
-            process.communicate()
-        return checks
 
     def test_a_program_that_ends_or_runs_away_is_located(self):
         def check(bug):

@@ -80,9 +80,10 @@ Result<TestPlan> calibrate_nodes(TestPlan plan, const Subject& subject) {
   ElectionPauses elections;
   const size_t enough = subject.front_end.exact ? kEnoughPauses : kEnoughPausesInRealTime;
   size_t recognized = 0;
-  for (TimeUs now_us = 0; now_us < kMeasuredNodeTimeUs && elections.pauses().size() < enough &&
-                          recognized < kMaxMeasuredEvents;) {
-    const Result<TimeUs> reached = (*cluster)->run_until(kMeasuredNodeTimeUs, transcript);
+  for (TimeUs now_us = 0; now_us - (*cluster)->lag_us() < kMeasuredNodeTimeUs &&
+                          elections.pauses().size() < enough && recognized < kMaxMeasuredEvents;) {
+    const Result<TimeUs> reached =
+        (*cluster)->run_until(kMeasuredNodeTimeUs + (*cluster)->lag_us(), transcript);
     if (!reached) return tl::unexpected<Error>(reached.error());
     now_us = *reached;
     for (; recognized < transcript.messages.size(); ++recognized) {

@@ -1,23 +1,23 @@
 """The store of primary.py, in which n0 misbehaves: misfit.py WHEN HABIT [ARGUMENT...] [and WHEN HABIT ...].
 
 WHEN is "start" (every node does it), "init" (just after the reply) or "request" (the first).
-HABIT is a method of Misfit.
+HABIT is a method of Misfit. The tests start hundreds of these nodes, so a habit imports what only it needs.
 """
 
 import itertools
 import json
 import os
-import signal
-import subprocess
 import sys
-import threading
 import time
-from pathlib import Path
 
 from node import Json, execute
 from primary import PRIMARY, Primary
 
 MEGABYTE = 1 << 20
+
+
+def create_file(path: str) -> None:
+    open(path, "w").close()
 
 
 class Misfit(Primary):
@@ -72,7 +72,7 @@ class Misfit(Primary):
 
     def loops(self, sign: str = "") -> None:
         if sign:
-            Path(sign).touch()
+            create_file(sign)
         while True:
             pass
 
@@ -87,13 +87,26 @@ class Misfit(Primary):
         print([][3])  # raises
 
     def raises_in_thread(self) -> None:
+        import threading
+
         threading.Thread(target=lambda: int("x")).start()  # raises_in_thread
 
     def is_killed(self) -> None:
+        import signal
+
         os.kill(os.getpid(), signal.SIGSEGV)
+
+    def is_starved(self, directory: str) -> None:
+        """Stops until the test sends SIGCONT. It leaves its process ID as a file name in `directory`."""
+        import signal
+
+        create_file(f"{directory}/{os.getpid()}")
+        os.kill(os.getpid(), signal.SIGSTOP)
 
     def has_child(self, sign: str, place: str = "") -> None:
         """Starts a process that ignores polite signals and the end of its input, and then creates `sign`."""
+        import subprocess
+
         script = "trap '' HUP INT TERM; : >\"$0\"; while :; do sleep 1000; done"
         subprocess.Popen(["sh", "-c", script, sign], start_new_session=place == "in-own-session")
         while not os.path.exists(sign):
@@ -101,6 +114,8 @@ class Misfit(Primary):
 
     def polls(self) -> None:
         """Waits for another thread without a system call, which works only if both can run."""
+        import threading
+
         done: list[bool] = []
         threading.Timer(0.05, done.append, [True]).start()
         while not done:
@@ -114,7 +129,7 @@ class Misfit(Primary):
     def lists_directory(self) -> None:
         self.say(f"finds {sorted(os.listdir())}")
         assert os.path.samefile(".", os.environ["PAXOSCOPE_DATA_DIR"])
-        Path("saved").touch(exist_ok=False)
+        open("saved", "x").close()
 
 
 if __name__ == "__main__":

@@ -14,7 +14,10 @@
 namespace paxoscope::command {
 namespace {
 
-constexpr auto kStackDumpTime = std::chrono::seconds(10);
+// A stack dump may take this much processor time, or be blocked for this long. Waiting for a processor does
+// not count.
+constexpr int64_t kMaxStackDumpMs = 10'000;
+constexpr auto kStackDumpDeadline = std::chrono::minutes(10);
 constexpr size_t kOutputReadSize = size_t{64} << 10;
 constexpr int kMaxOutputReads =
     16;  // Enough for any pipe's buffer. A flood must not keep the limits from being checked.
@@ -122,14 +125,30 @@ std::optional<testing::Abort> AdapterProcess::exceeded_limit() {
   const auto now = std::chrono::steady_clock::now();
   if (now - last_check_ < std::chrono::milliseconds(Watchdog::kIntervalMs)) return std::nullopt;
   last_check_ = now;
-  return watchdog_.check(process_->usage(), now_us());
+  return watchdog_.check(*process_, now_us());
 }
 
 void AdapterProcess::dump_stacks_and_end(const OutputHandler& output) {
   process_->signal(SIGQUIT);
-  const auto deadline = std::chrono::steady_clock::now() + kStackDumpTime;
-  while (std::chrono::steady_clock::now() < deadline)
+  const auto processor_ms = [this] {
+    const ProcessUsage usage = process_->usage().value_or(ProcessUsage{});
+    return usage.user_ms + usage.system_ms;
+  };
+  const int64_t start_ms = processor_ms();
+  auto previous = std::chrono::steady_clock::now();
+  const auto deadline = previous + kStackDumpDeadline;
+  std::chrono::duration<double, std::milli> blocked(0);
+  while (processor_ms() - start_ms < kMaxStackDumpMs && blocked.count() < kMaxStackDumpMs &&
+         previous < deadline) {
+    const bool ready = has_ready_thread(process_->id());
     if (wait(output) == Status::ended) return;
+    const auto now = std::chrono::steady_clock::now();
+    // This thread may have been starved too, so one wait counts for no more than its timeout.
+    if (!ready)
+      blocked +=
+          std::min<decltype(blocked)>(now - previous, std::chrono::milliseconds(Watchdog::kIntervalMs));
+    previous = now;
+  }
   process_->signal(SIGKILL);
   process_->wait();
 }

@@ -190,6 +190,7 @@ std::optional<Abort> NodeCluster::read_messages(const NodeOutput& output, testin
 Result<void> NodeCluster::read_rest_of_traceback(ServerId server, testing::Transcript& transcript) {
   for (ServerId other = 1; other <= servers_; ++other)
     if (other != server) runner_->kill(other);
+  runner_->measure_lag();
   const TimeUs end_us = fair_time_us() + kTracebackWaitUs;
   TimeUs runner_us = now_us_;
   for (int i = 0; i < kMaxTracebackSteps && runner_us < end_us + lag_us(); ++i) {
@@ -197,6 +198,7 @@ Result<void> NodeCluster::read_rest_of_traceback(ServerId server, testing::Trans
     const Result<TimeUs> reached = runner_->run_until(end_us + lag_us(), outputs);
     if (!reached) return tl::unexpected(reached.error());
     runner_us = *reached;
+    if (outputs.empty()) runner_->measure_lag();
     for (const NodeOutput& output : outputs)
       if (errors_.add(server, now_us_, output.standard_error, transcript.events) || output.end) return {};
   }

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <utility>
 
 #include "base/text.h"
 
@@ -97,25 +98,36 @@ std::optional<NodeEnd> PipedNode::find_end() {
 
 PipedNode::Activity PipedNode::sample() {
   ProcessUsage total;
-  TimeUs delay_us = 0;
-  for (const pid_t id : process_tree(group_->leader().id())) {
+  const std::vector<pid_t> processes = process_tree(group_->leader().id());
+  for (const pid_t id : processes) {
     const ProcessUsage usage = process_usage(id).value_or(ProcessUsage{});
     total.user_ms += usage.user_ms;
     total.system_ms += usage.system_ms;
     total.resident_bytes += usage.resident_bytes;
-    delay_us += run_queue_delay_us(id);
   }
-  // The totals fall when a process or thread ends.
+  // The totals fall when a process ends.
   const int64_t user_ms = total.user_ms - usage_.user_ms;
-  const Activity activity{.processor_ms = std::max<int64_t>(0, user_ms + total.system_ms - usage_.system_ms),
-                          .delay_us = std::max<TimeUs>(0, delay_us - delay_us_),
-                          .resident_bytes = total.resident_bytes};
+  Activity activity{.processor_ms = std::max<int64_t>(0, user_ms + total.system_ms - usage_.system_ms),
+                    .resident_bytes = total.resident_bytes};
   usage_ = total;
-  delay_us_ = delay_us;
+  sample_threads(processes, activity);
   check_for_endless_loop(user_ms);
   if (total.resident_bytes > kMaxNodeResidentBytes)
     exceeded_limit_ = NodeEnd{.kind = NodeEnd::Kind::memory_limit, .text = "the limit is 1 GB"};
   return activity;
+}
+
+// The kernel counts a wait for a processor only when it ends, so a long one shows as a lack of progress.
+void PipedNode::sample_threads(const std::vector<pid_t>& processes, Activity& activity) {
+  const auto has_work = [](const ThreadUsage& thread) { return thread.ready || thread.in_disk_wait; };
+  std::map<pid_t, ThreadUsage> earlier = std::exchange(threads_, {});
+  for (const pid_t process : processes)
+    for (const ThreadUsage& thread : thread_usages(process)) {
+      const ThreadUsage& before = earlier[thread.id];
+      activity.delay_us += std::max<TimeUs>(0, thread.run_queue_delay_us - before.run_queue_delay_us);
+      if (has_work(before) && has_work(thread) && thread.progress == before.progress) activity.starved = true;
+      threads_[thread.id] = thread;
+    }
 }
 
 // A helper process that has ended, such as a compiler, takes its time with it. The kernel's time does not

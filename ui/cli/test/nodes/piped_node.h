@@ -4,6 +4,7 @@
 #include <poll.h>
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -21,7 +22,8 @@ class PipedNode {
   /// What the node's processes have done since the previous sample.
   struct Activity {
     int64_t processor_ms = 0;
-    TimeUs delay_us = 0;  ///< They were ready to run, but no processor was free.
+    TimeUs delay_us = 0;   ///< They were ready to run, but no processor was free.
+    bool starved = false;  ///< A thread has been ready to run, or waiting for the disk, the whole time.
     uint64_t resident_bytes = 0;
   };
 
@@ -44,6 +46,7 @@ class PipedNode {
   [[nodiscard]] bool is_ending() const { return output_.number() < 0; }
 
  private:
+  void sample_threads(const std::vector<pid_t>& processes, Activity& activity);
   void check_for_endless_loop(int64_t user_ms);
   std::optional<NodeEnd> find_end();
 
@@ -57,7 +60,7 @@ class PipedNode {
 
   // The totals at the previous sample.
   ProcessUsage usage_;
-  TimeUs delay_us_ = 0;
+  std::map<pid_t, ThreadUsage> threads_;
   uint64_t consumed_bytes_ = 0;
   bool had_unread_input_ = false;
   // Processor time since it last wrote a message, and since it last read input that was waiting.

@@ -17,7 +17,7 @@ constexpr TimeUs kShortPollUs = 10'000;
 // Shorter delays than these happen on any machine, and disturb no protocol.
 constexpr TimeUs kHarmlessLatenessUs = 20'000;
 constexpr TimeUs kHarmlessDelayPercent = 20;
-constexpr TimeUs kMaxLagPercent = 90;  // A limit that leaves out the lag must still expire.
+constexpr TimeUs kMaxLagPercent = 99;  // A limit that leaves out the lag must still expire.
 // A node that has not answered counts as starting until it has been idle for a while.
 constexpr TimeUs kStartIdleUs = 1'000'000, kMaxStartUs = 120'000'000;
 constexpr size_t kPipesPerNode = 3;
@@ -118,18 +118,23 @@ void RealTimeRunner::collect(bool from_every_node, std::vector<NodeOutput>& outp
 void RealTimeRunner::sample() {
   const TimeUs interval_us = machine_time_us() - sampled_us_;
   sampled_us_ += interval_us;
-  TimeUs worst_delay_us = 0;
+  // While this thread waits, a node may be blocked on a full pipe, or lack the input that it should answer.
+  const TimeUs earlier_delay_us = std::exchange(own_delay_us_, own_run_queue_delay_us());
+  TimeUs worst_delay_us = std::min(own_delay_us_ - earlier_delay_us, interval_us);
   load_.resident_bytes = 0;
   for (ServerId server = 1; server < nodes_.size(); ++server) {
     if (nodes_[server] == nullptr) continue;
     const PipedNode::Activity activity = nodes_[server]->sample();
     (clock_runs_ ? load_.running_ms : load_.start_ms) += activity.processor_ms;
     load_.resident_bytes += activity.resident_bytes;
-    worst_delay_us = std::max(worst_delay_us, std::min(activity.delay_us, interval_us));
-    const bool active = activity.processor_ms != 0 || activity.delay_us != 0;
+    // The delays of several threads overlap, and a node that runs is not held up by its own threads.
+    const TimeUs not_running_us = interval_us - activity.processor_ms * 1000;
+    worst_delay_us = std::max(worst_delay_us,
+                              std::min(activity.starved ? interval_us : activity.delay_us, not_running_us));
+    const bool active = activity.processor_ms != 0 || activity.delay_us != 0 || activity.starved;
     if (active && is_starting(server)) last_start_activity_us_ = sampled_us_;
   }
-  const TimeUs harmful_us = std::max<TimeUs>(0, worst_delay_us - interval_us * kHarmlessDelayPercent / 100);
+  const TimeUs harmful_us = worst_delay_us > interval_us * kHarmlessDelayPercent / 100 ? worst_delay_us : 0;
   const TimeUs passed_us = now_us_ - std::exchange(clock_at_sample_us_, now_us_);
   lag_us_ += std::min(harmful_us + std::exchange(late_us_, 0), passed_us * kMaxLagPercent / 100);
 }

@@ -14,7 +14,8 @@
 namespace paxoscope::command {
 
 /// A slow machine must not look like a slow node. So the run's clock pauses while the first nodes owe
-/// their first reply, and it leaves out the time by which this thread was late.
+/// their first reply, and it leaves out the time by which this thread was late. The time for which a node or
+/// this thread waited for a processor is lag, which extends every limit.
 class RealTimeRunner final : public NodeRunner {
  public:
   /// What the run's nodes have used together.
@@ -32,6 +33,7 @@ class RealTimeRunner final : public NodeRunner {
   [[nodiscard]] size_t backlog(ServerId server) const override;
   Result<TimeUs> run_until(TimeUs deadline_us, std::vector<NodeOutput>& outputs) override;
   [[nodiscard]] TimeUs lag_us() const override { return lag_us_; }
+  void measure_lag() override { sample(); }
 
   [[nodiscard]] const Load& load() const { return load_; }
 
@@ -49,7 +51,8 @@ class RealTimeRunner final : public NodeRunner {
   const std::chrono::steady_clock::time_point created_ = std::chrono::steady_clock::now();
   TimeUs now_us_ = 0, lag_us_ = 0;
   TimeUs clock_at_sample_us_ = 0;
-  TimeUs late_us_ = 0;  ///< What the clock has left out since the last sample.
+  TimeUs late_us_ = 0;                              ///< What the clock has left out since the last sample.
+  TimeUs own_delay_us_ = own_run_queue_delay_us();  ///< This thread's total at the last sample.
   bool clock_runs_ = false;
   ServerSet killed_ = 0;  ///< The clock does not wait for a restart.
   // These are machine times.

@@ -65,6 +65,8 @@ class NodeRunner {
   /// Returns for how long, in total, a busy machine has kept this run waiting for a processor. Virtual time
   /// has no lag.
   [[nodiscard]] virtual TimeUs lag_us() const { return 0; }
+  /// Brings lag_us() up to date, for a wait that is shorter than the runner's usual sampling interval.
+  virtual void measure_lag() {}
 };
 
 }  // namespace paxoscope::command

@@ -44,6 +44,25 @@ std::vector<std::string> thread_directories(pid_t id) {
   closedir(directory);
   return threads;
 }
+
+std::optional<ThreadUsage> read_thread_usage(const std::string& directory) {
+  const std::string text = read_proc_file(directory + "/stat");
+  int id = 0;
+  char state = 0;
+  long long user = 0, system = 0, ran_ns = 0, waited_ns = 0;
+  if (std::sscanf(text.c_str(), "%d", &id) != 1 ||
+      std::sscanf(text.c_str() + (text.rfind(')') + 1),
+                  " %c %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %lld %lld", &state, &user, &system) != 3)
+    return std::nullopt;
+  // Some kernels and sandboxes lack this file, which leaves only the coarser times of "stat".
+  if (std::sscanf(read_proc_file(directory + "/schedstat").c_str(), "%lld %lld", &ran_ns, &waited_ns) != 2)
+    ran_ns = waited_ns = 0;
+  return ThreadUsage{.id = id,
+                     .ready = state == 'R' || state == 'T',
+                     .in_disk_wait = state == 'D',
+                     .progress = user + system + ran_ns,
+                     .run_queue_delay_us = waited_ns / 1000};
+}
 #endif
 
 void append_children([[maybe_unused]] pid_t parent, [[maybe_unused]] std::vector<pid_t>& ids) {
@@ -102,15 +121,26 @@ std::vector<pid_t> process_tree(pid_t root) {
   return ids;
 }
 
-int64_t run_queue_delay_us([[maybe_unused]] pid_t id) {
-  int64_t total_us = 0;
+std::vector<ThreadUsage> thread_usages([[maybe_unused]] pid_t process) {
+  std::vector<ThreadUsage> threads;
 #ifdef __linux__
-  for (const std::string& thread : thread_directories(id))
-    if (long long waited_ns = 0;
-        std::sscanf(read_proc_file(thread + "/schedstat").c_str(), "%*s %lld", &waited_ns) == 1)
-      total_us += waited_ns / 1000;
+  for (const std::string& directory : thread_directories(process))
+    if (const std::optional<ThreadUsage> thread = read_thread_usage(directory)) threads.push_back(*thread);
 #endif
-  return total_us;
+  return threads;
+}
+
+bool has_ready_thread(pid_t process) {
+  const std::vector<ThreadUsage> threads = thread_usages(process);
+  return std::any_of(threads.begin(), threads.end(), [](const ThreadUsage& thread) { return thread.ready; });
+}
+
+int64_t own_run_queue_delay_us() {
+#ifdef __linux__
+  return read_thread_usage("/proc/thread-self").value_or(ThreadUsage{}).run_queue_delay_us;
+#else
+  return 0;
+#endif
 }
 
 }  // namespace paxoscope::command

@@ -19,7 +19,22 @@ std::optional<ProcessUsage> process_usage(pid_t id);
 /// Returns `root` and its descendants, parents first.
 std::vector<pid_t> process_tree(pid_t root);
 
-/// Returns for how long the live threads of a process have waited for a processor. Only Linux counts that.
-int64_t run_queue_delay_us(pid_t id);
+/// What the scheduler knows about one thread.
+struct ThreadUsage {
+  pid_t id = 0;
+  bool ready = false;              ///< It is running, waiting for a processor, or stopped by a signal.
+  bool in_disk_wait = false;       ///< For example, the kernel is reading its memory back from swap.
+  int64_t progress = 0;            ///< Grows whenever the thread runs. It has no unit.
+  int64_t run_queue_delay_us = 0;  ///< Its total wait for a processor. A wait counts only once it has ended.
+};
+
+/// Returns the live threads of a process. Only Linux reports them.
+std::vector<ThreadUsage> thread_usages(pid_t process);
+
+/// Returns whether a process would run if it were given a processor.
+bool has_ready_thread(pid_t process);
+
+/// Returns for how long the calling thread has waited for a processor. Only Linux counts that.
+int64_t own_run_queue_delay_us();
 
 }  // namespace paxoscope::command

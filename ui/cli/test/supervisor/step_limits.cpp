@@ -28,7 +28,7 @@ NodeEnd stopped_after(int64_t seconds, const std::string& what) {
 std::optional<NodeEnd> StepLimits::check(const Sample& sample) {
   const ProcessUsage& usage = sample.usage;
   const int64_t total_ms = usage.user_ms + usage.system_ms;
-  idle_samples_ = step_start_ && total_ms == last_total_ms_ ? idle_samples_ + 1 : 0;
+  idle_samples_ = step_start_ && total_ms == last_total_ms_ ? idle_samples_ + (sample.ready ? 0 : 1) : 0;
   last_total_ms_ = total_ms;
   if (!step_start_) step_start_ = usage;
 

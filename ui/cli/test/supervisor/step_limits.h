@@ -18,8 +18,11 @@ class StepLimits {
     ProcessUsage usage = {};  ///< The sum over the node's processes.
     size_t processes = 1;
     bool starting = false;  ///< The node has not yet written to standard output.
+    bool ready = false;     ///< One of its threads is running, or waiting for a processor.
   };
 
+  /// Whether the node used no processor time between the last samples. Only then does `Sample::ready` matter.
+  [[nodiscard]] bool is_idle() const { return idle_samples_ > 0; }
   void end_step() { step_start_.reset(); }
   /// Takes one sample per tick of TickTimer while the node runs. Returns the limit that it has exceeded.
   std::optional<NodeEnd> check(const Sample& sample);

@@ -169,6 +169,7 @@ void VirtualNode::check_limits() {
     const ProcessUsage usage = read_usage(process.real_id);
     sample.usage.user_ms += usage.user_ms;
     sample.usage.system_ms += usage.system_ms;
+    if (limits_.is_idle() && has_ready_thread(process.real_id)) sample.ready = true;
     // The child of a vfork() has no memory of its own.
     if (process.vfork_parent == 0) sample.usage.resident_bytes += usage.resident_bytes;
   }
