@@ -15,7 +15,7 @@ from pathlib import Path
 PROGRAMS = Path(__file__).resolve().parent / "programs"
 PROGRAM = Path(os.environ.get("PAXOSCOPE_PROGRAM", PROGRAMS.parents[2] / "build/native/paxoscope")).resolve()
 DEEP = os.environ.get("PAXOSCOPE_DEEP") == "1"
-PATIENCE_S = 300
+PATIENCE_S = 600  # A guard against a hang. No verdict depends on it.
 
 HAS_VIRTUAL_TIME = (platform.system(), platform.machine()) == ("Linux", "x86_64")
 # The flags for each kind of time that this machine has.
@@ -27,6 +27,7 @@ PYTHON = [sys.executable, "-B", "-S"]
 RAFT = [*PYTHON, PROGRAMS / "raft.py"]
 PRIMARY = [*PYTHON, PROGRAMS / "primary.py"]
 MISFIT = [*PYTHON, PROGRAMS / "misfit.py"]
+PRINTER = ["/bin/sh", PROGRAMS / "printer.sh"]
 EXITS = ("and", "request", "exits")  # Makes the run fail, so that its trace is saved.
 
 SHORT_CASE = """test_case_format = 2
@@ -163,7 +164,7 @@ class NodeTest(unittest.TestCase):
 
     def long_case(self, command, directory=None):
         """Returns the flags for a run that is meant to end early. On a busy machine, a short one could end first."""
-        return self.short_case(command, directory, length_us=30_000_000)
+        return self.short_case(command, directory, length_us=PATIENCE_S * 1_000_000)
 
     def play(self, command, *flags, directory=None, **variables):
         return self.run_json([], *self.short_case(command, directory), *flags, **variables)

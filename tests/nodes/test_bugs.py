@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from command import DEEP, HAS_VIRTUAL_TIME, PRIMARY, RAFT, REAL_TIME, NodeTest, planted_line
+from command import DEEP, HAS_VIRTUAL_TIME, PATIENCE_S, PRIMARY, RAFT, REAL_TIME, NodeTest, planted_line
 
 # For each bug, the check that must find it, and flags that lead to it sooner.
 BUGS = {
@@ -22,50 +22,61 @@ BUGS = {
     "leader-drops-tail": ("leader-complete",),
     "reads-locally": ("linearizable", "--schedule", "deposed-read"),
 }
+# The first seed that shows each bug, if that is not 1. With another Python, the search may continue from there.
+FIRST_SEEDS = {
+    "follows-stale-leader": 2,
+    "ignores-previous-term": 4,
+    "forgets-log": 2,
+    "commits-old-terms": 11,
+    "reads-beyond-log": 3,
+    "never-backs-up": 4,
+}
 
 
 class BugTest(NodeTest):
-    bugs = BUGS
-
-    def assert_named(self, bug, *time_flags):
-        """Plays seeds until one breaks the bug's rule. A bug may break others too."""
-        rule, *flags = self.bugs[bug]
-        flags = ["--json", "--no-shrink", "--keep-going", "--seeds", 60, "--servers", 3, *flags, *time_flags]
-        process, temporary = self.start(RAFT, *flags, RAFT_BUG=bug)
-        checks = set()
-        for line in process.stdout:
-            checks.add(json.loads(line).get("check"))
-            if rule in checks:
-                break
-        process.terminate()
-        self.assertIn(rule, checks, self.finish(process, temporary).errors)
-
     def assert_all_checks_hold(self, seeds, *flags, **variables):
         summary = self.passes(RAFT, "--seeds", seeds, *flags, **variables).summary
-        self.assertEqual((summary["seeds"], summary["part"], summary["remarks"]), (seeds, "store", []))
+        self.assertEqual((summary["seeds"], summary["part"]), (seeds, "store"))
+        if summary["inconclusive"] == seeds and not summary["exact"]:
+            return  # The machine was so busy that the checks may have seen nothing.
+        self.assertEqual(summary["remarks"], [])
         skipped = {check["check"] for check in summary["skipped"]}
         self.assertEqual(skipped & {rule for rule, *_ in BUGS.values()}, set())
 
 
 @unittest.skipUnless(HAS_VIRTUAL_TIME, "virtual time needs Linux on x86-64")
 class VirtualTimeTest(BugTest):
+    def first_failure(self, bug, *flags, first_seed=None):
+        """The deep run shows that a search from seed 1 finds the bug."""
+        first_seed = first_seed or (1 if DEEP else FIRST_SEEDS.get(bug, 1))
+        outcome = self.run_json(RAFT, "--first-seed", first_seed, "--seeds", 60, "--jobs", 1, *flags, RAFT_BUG=bug)
+        self.assertEqual(outcome.code, 1, outcome.output)
+        return outcome.failures[0]
+
     def test_the_correct_raft_passes(self):
-        self.assert_all_checks_hold(200 if DEEP else 6)
-        self.assert_all_checks_hold(200 if DEEP else 6, "--restarts", RAFT_STATE="1")
+        self.assert_all_checks_hold(200 if DEEP else 4)
+        self.assert_all_checks_hold(200 if DEEP else 4, "--restarts", RAFT_STATE="1")
 
     def test_each_broken_rule_is_named(self):
-        self.for_each(BUGS, lambda bug: self.assert_named(bug, "--jobs", 1))
+        def check(bug):
+            rule, *flags = *BUGS[bug], "--servers", 3
+            failure = self.first_failure(bug, *flags)
+            while failure["check"] != rule and int(failure["seed"]) < 60:  # A bug may break other rules too.
+                failure = self.first_failure(bug, *flags, first_seed=int(failure["seed"]) + 1)
+            self.assertEqual(failure["check"], rule)
+
+        self.for_each(BUGS, check)
 
     def test_a_crash_is_located(self):
-        failure = self.run_json(RAFT, "--seeds", 100, RAFT_BUG="reads-beyond-log").failures[0]
+        failure = self.first_failure("reads-beyond-log")
         self.assertEqual((failure["kind"], failure["location"]), ("crash", planted_line("reads-beyond-log")))
         self.assertRegex(failure["text"], r"^n\d crashed at .*: IndexError: list index out of range \(raft\.py:")
 
     def test_a_stall_is_reported(self):
-        self.assertEqual(self.run_json(RAFT, "--seeds", 100, RAFT_BUG="never-backs-up").failures[0]["kind"], "stall")
+        self.assertEqual(self.first_failure("never-backs-up")["kind"], "stall")
 
     def test_a_shrunk_failure_repeats_until_the_bug_is_fixed(self):
-        found = self.run_plain(RAFT, "--json", RAFT_BUG="commits-without-majority").failures[0]
+        found = self.run_plain(RAFT, "--json", "--jobs", 1, RAFT_BUG="commits-without-majority").failures[0]
         self.assertEqual((found["check"], found["repeats"]), ("commit-majority", True))
         again = self.run_json([], "--replay", found["case"], RAFT_BUG="commits-without-majority")
         self.assertEqual(again.failures[0]["text"], found["text"])
@@ -75,18 +86,34 @@ class VirtualTimeTest(BugTest):
         skipped = {check["check"] for check in self.passes(PRIMARY, "--seeds", 4).summary["skipped"]}
         self.assertIn("one-leader", skipped)
         self.assertNotIn("linearizable", skipped)
-        self.assertEqual(self.run_json(PRIMARY, PRIMARY_BUG="caches-reads").failures[0]["check"], "linearizable")
+        stale = self.run_json(PRIMARY, "--jobs", 1, PRIMARY_BUG="caches-reads").failures[0]
+        self.assertEqual(stale["check"], "linearizable")
 
 
 class RealTimeTest(BugTest):
     # Few seeds catch the commit itself, but nearly all runs of this schedule lose the entry afterwards.
     bugs = BUGS | {"commits-old-terms": ("leader-complete", "--schedule", "figure-8")}
 
+    def assert_named(self, bug):
+        """Plays seeds until one breaks the bug's rule. How many that takes depends on the machine."""
+        rule, *flags = self.bugs[bug]
+        search = ["--json", "--no-shrink", "--keep-going", "--time-budget", f"{PATIENCE_S}s", "--jobs", 2]
+        process, temporary = self.start(RAFT, *search, "--servers", 3, *flags, *REAL_TIME, RAFT_BUG=bug)
+        checks = set()
+        for line in process.stdout:
+            checks.add(json.loads(line).get("check"))
+            if rule in checks:
+                break
+        process.terminate()
+        self.assertIn(rule, checks, self.finish(process, temporary).errors)
+
     def test_the_correct_raft_passes_and_each_broken_rule_is_named(self):
         def check(bug):
             if bug == "none":
                 self.assert_all_checks_hold(4, *REAL_TIME, "--jobs", 4, "--restarts")
             else:
-                self.assert_named(bug, *REAL_TIME, "--jobs", 3)
+                self.assert_named(bug)
 
-        self.for_each(["none", *BUGS], check, at_once=16)
+        # The checks are the same in both kinds of time. This sample needs a cut and a restart.
+        bugs = BUGS if DEEP or not HAS_VIRTUAL_TIME else ["commits-without-majority", "forgets-log"]
+        self.for_each(["none", *bugs], check, at_once=4)

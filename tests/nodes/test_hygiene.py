@@ -47,11 +47,12 @@ class HygieneTest(NodeTest):
 
     def test_a_loop_is_found_behind_a_wrapper_script(self):
         def check(time):
-            (failure,) = self.play(self.looping_command(self.new_directory() / "sign"), *time).failures
+            failure = self.failure(self.looping_command(self.new_directory() / "sign"), *time)
             self.assertEqual((failure["kind"], failure["server"]), ("hang", "n0"))
             self.assertIn("of processor time", failure["text"])
 
-        self.for_each(TIMES, check)
+        # The command keeps to virtual time only if it has found the loop in real time too.
+        self.for_each(TIMES if DEEP else TIMES[:1], check)
 
     def test_a_child_in_another_session_is_killed_too(self):
         def check(time):

@@ -2,7 +2,7 @@
 
 import json
 
-from command import EXITS, MISFIT, REAL_TIME, TIMES, NodeTest
+from command import EXITS, MISFIT, PRINTER, REAL_TIME, TIMES, NodeTest
 
 QUICKEST = TIMES[0]
 
@@ -87,7 +87,7 @@ HANDLED = [
 class ProtocolTest(NodeTest):
     def test_a_message_that_breaks_the_protocol_is_explained(self):
         def check(line):
-            failure = self.failure([*MISFIT, "request", "writes", line], *QUICKEST)
+            failure = self.failure([*PRINTER, 1, line], *QUICKEST)
             self.assertEqual((failure["kind"], failure["server"]), ("output", "n0"), failure["text"])
             self.assertIn(BAD_MESSAGES[line], failure["text"])
 
@@ -100,7 +100,8 @@ class ProtocolTest(NodeTest):
         def check(time):
             outcome = self.play_until_failure([*MISFIT, "init", "writes", *pieces, *EXITS], *time)
             self.assertIn("exit status 3", outcome.failures[0]["text"])
-            self.assertEqual([line["name"] for line in outcome.trace if line.get("k") == "send"][0], "init")
+            sent_by_n0 = [line["name"] for line in outcome.trace if line.get("k") == "send" and line["s"] == 1]
+            self.assertEqual(sent_by_n0[0], "init")
 
         self.for_each(TIMES, check)
 
@@ -155,7 +156,7 @@ class ProtocolTest(NodeTest):
     def test_the_traceback_of_each_runtime_is_a_crash_with_its_location(self):
         def check(case):
             text, ends, description = case
-            failure = self.failure([*MISFIT, "request", "says", text, *(EXITS if ends else [])], *QUICKEST)
+            failure = self.failure([*PRINTER, 2, text, *([3] if ends else [])], *QUICKEST)
             self.assertEqual(failure["kind"], "crash")
             self.assertTrue(failure["text"].endswith(f": {description}."), failure["text"])
 

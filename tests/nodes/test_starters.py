@@ -4,6 +4,7 @@ import os
 import shlex
 import shutil
 import subprocess
+import sys
 
 from command import DEEP, PROGRAMS, NodeTest
 
@@ -26,7 +27,11 @@ class StarterTest(NodeTest):
         for step in build:
             built = subprocess.run(step, cwd=directory, env=os.environ | {"PATH": path}, capture_output=True, text=True)
             self.assertEqual((built.returncode, built.stderr), (0, ""))
-        return self.run_json(command, "--part", "election", "--seeds", 2, "--servers", 3, directory=directory)
+        # The python3 on the PATH may be a version manager's script, which is many times slower to start.
+        programs = self.new_directory()
+        (programs / "python3").symlink_to(sys.executable)
+        flags = ("--part", "election", "--seeds", 2, "--servers", 3, "--jobs", 1)
+        return self.run_json(command, *flags, directory=directory, PATH=f"{programs}{os.pathsep}{path}")
 
     def check_starter(self, language):
         directory, build, command = self.write_starter(language)

@@ -12,9 +12,11 @@ from pathlib import Path
 
 PROGRAMS = Path(__file__).resolve().parent / "programs"
 PROGRAM = Path(os.environ.get("PAXOSCOPE_PROGRAM", PROGRAMS.parents[2] / "build/native/paxoscope")).resolve()
-PYTHON_NODE = [sys.executable, "-B", PROGRAMS / "store.py"]
+PYTHON_NODE = [sys.executable, "-B", "-S", PROGRAMS / "store.py"]
+PATIENCE_S = 600  # A guard against a hang. No verdict depends on it.
+DEEP = os.environ.get("PAXOSCOPE_DEEP") == "1"
 
-deep = unittest.skipUnless(os.environ.get("PAXOSCOPE_DEEP") == "1", "part of the deep run")
+deep = unittest.skipUnless(DEEP, "part of the deep run")
 
 
 @dataclass
@@ -61,6 +63,10 @@ class RuntimeTest(unittest.TestCase):
 
     def build(self, *command, directory=PROGRAMS):
         subprocess.run(command, cwd=directory, env=self.environment, stdin=subprocess.DEVNULL, check=True)
+
+    def assert_works_in_real_time(self, run):
+        self.assertEqual((run.summary["exact"], run.failures), (False, []))
+        self.assertTrue(run.answered > 0 or run.summary["inconclusive"] == 1, run.summary)
 
     def assert_repeats(self, node, **options):
         """Runs one seed twice at the same time, and returns the run."""

@@ -5,26 +5,20 @@ import shlex
 import shutil
 import unittest
 
-from runs import PROGRAMS, PYTHON_NODE, RuntimeTest, deep
+from runs import DEEP, PROGRAMS, PYTHON_NODE, RuntimeTest, deep
 
 NODE_NODE = ["node", PROGRAMS / "store.mjs"]
+IDLE_REAL_TIME_RATE = 19 / 5.5  # The answers per second of seed 1, in real time on an idle machine.
 
 
 class Runtimes(RuntimeTest):
     def check_store(self, node):
-        real_time = self.start(node, "--seed", 1, "--real-time")
-        try:
-            virtual = self.assert_repeats(node)
-        finally:
-            real = self.finish(real_time)
+        virtual = self.assert_repeats(node)
         self.assertEqual(virtual.failures, [])
-        self.assertFalse(real.summary["exact"])
-        # A busy machine can only lower the count in real time, and can only lengthen the run.
-        self.assertGreater(real.answered, 0)
-        rates = [run.answered / run.summary["simulated_s"] for run in (virtual, real)]
-        self.assertGreaterEqual(rates[0], 0.7 * rates[1])
+        self.assertGreaterEqual(virtual.answered / virtual.summary["simulated_s"], 0.7 * IDLE_REAL_TIME_RATE)
         self.assertGreaterEqual(virtual.answered, 10)
-        print(f"# | {self._testMethodName}: {virtual.answered} answers in virtual time, {real.answered} in real time")
+        if DEEP:  # Real time treats all runtimes alike, and test_supervisor.py runs Python in it.
+            self.assert_works_in_real_time(self.finish(self.start(node, "--seed", 1, "--real-time")))
 
     def test_python(self):
         self.check_store(PYTHON_NODE)

@@ -9,7 +9,7 @@ import time
 import uuid
 from pathlib import Path
 
-from runs import PYTHON_NODE, RuntimeTest
+from runs import PATIENCE_S, PYTHON_NODE, RuntimeTest
 
 PTRACE, PRCTL, SECCOMP = 101, 157, 317
 ANSWER_INIT = """
@@ -50,7 +50,7 @@ def processes_with(argument):
 
 class Supervisor(RuntimeTest):
     def wait_for(self, condition):
-        deadline = time.monotonic() + 120
+        deadline = time.monotonic() + PATIENCE_S
         while not condition():
             self.assertLess(time.monotonic(), deadline)
             time.sleep(0.02)
@@ -66,8 +66,8 @@ class Supervisor(RuntimeTest):
         for name, run in zip(cases, [self.finish(process) for process in processes], strict=True):
             with self.subTest(name):
                 reason = f"Virtual time cannot work here, because this system forbids {name} (Operation not permitted)."
-                self.assertEqual((run.summary["exact"], run.summary["inexact_reason"]), (False, reason))
-                self.assertGreater(run.answered, 0)
+                self.assertEqual(run.summary["inexact_reason"], reason)
+                self.assert_works_in_real_time(run)
 
     def test_no_process_survives_when_paxoscope_is_killed(self):
         mark = uuid.uuid4().hex

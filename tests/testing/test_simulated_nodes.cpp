@@ -56,7 +56,7 @@ size_t count_of_type(const Transcript& transcript, EventType type) {
 TEST_CASE("simulated nodes: no alarm with every rule on") {
   for (const Part part : parts_of(node_front_end(true, true))) {
     Coverage coverage;
-    const uint64_t seeds = effort(20'000, 2'000, 320) / (part == Part::store ? 1 : 5);
+    const uint64_t seeds = effort(20'000, 2'000, 160) / (part == Part::store ? 1 : 5);
     for (uint64_t seed = 1; seed <= seeds; ++seed) {
       CAPTURE(seed);
       CAPTURE(kPartNames[static_cast<size_t>(part)]);

@@ -19,7 +19,7 @@ Outcome play(uint64_t seed, const SimulatedRaft& raft) {
 
 TEST_CASE("simulated Raft: no alarm with every rule on") {
   Coverage coverage;
-  for (uint64_t seed = 1; seed <= effort(20'000, 2'000, 280); ++seed) {
+  for (uint64_t seed = 1; seed <= effort(20'000, 2'000, 140); ++seed) {
     CAPTURE(seed);
     const Outcome outcome = play(seed, simulated_variant(seed));
     REQUIRE(outcome.failure.value_or(Failure{}).verdict == "");

@@ -4,9 +4,8 @@ import json
 import os
 import select
 import time
-from typing import Any
 
-Json = dict[str, Any]
+Json = dict
 
 NOT_LEADER = 11
 NO_SUCH_KEY = 20
