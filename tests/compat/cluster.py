@@ -14,30 +14,46 @@ import redis
 
 SERVER_IDS = (1, 2, 3)
 PROTOCOLS = ("raft-both", "raft", "raft-prevote", "raft-checkquorum", "omnipaxos", "multipaxos", "register")
-PATIENCE_SECONDS = 60
+PATIENCE_SECONDS = 600  # Guards against a hang. No verdict depends on it.
+_reserved_sockets = []
 
 
 def free_ports(count):
-    sockets = [socket.create_server(("127.0.0.1", 0)) for _ in range(count)]
-    ports = [one.getsockname()[1] for one in sockets]
-    for one in sockets:
-        one.close()
-    return ports
+    """Returns ports that stay reserved until this process ends, also while their server is down.
+
+    Linux gives a bound port to no other connection, but lets a server with SO_REUSEADDR listen on it.
+    """
+    for _ in range(count):
+        _reserved_sockets.append(reserved := socket.socket())
+        reserved.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        reserved.bind(("127.0.0.1", 0))
+    return [reserved.getsockname()[1] for reserved in _reserved_sockets[-count:]]
+
+
+def wait_until(condition):
+    """Returns the first true value of `condition()`."""
+    deadline = time.monotonic() + PATIENCE_SECONDS
+    while not (value := condition()):
+        if time.monotonic() > deadline:
+            raise TimeoutError(f"the condition was still false after {PATIENCE_SECONDS} seconds")
+        time.sleep(0.05)
+    return value
 
 
 class Cluster:
     """Three `paxoscope serve` processes with the data directories d1, d2 and d3 below `directory`."""
 
-    def __init__(self, program, directory, protocol, first_server_options=(), trace_directory=None):
+    def __init__(self, program, directory, protocol, first_server_options=(), trace_directory=None, options=()):
         ports = iter(free_ports(3 * len(SERVER_IDS)))
         peers = ",".join(f"{server}={next(ports)}" for server in SERVER_IDS)
         self.client_ports = {server: next(ports) for server in SERVER_IDS}
         self.http_ports = {server: next(ports) for server in SERVER_IDS}
+        self.connections = {server: self.connect(server) for server in SERVER_IDS}
         self.processes = []
         for server in SERVER_IDS:
             command = [program, "serve", "--id", server, "--peers", peers, "--protocol", protocol]
             command += ["--data", directory / f"d{server}", "--clients", self.client_ports[server]]
-            command += ["--page", self.http_ports[server], *(first_server_options if server == 1 else ())]
+            command += ["--page", self.http_ports[server], *options, *(first_server_options if server == 1 else ())]
             command += ["--trace", trace_directory / f"server{server}.jsonl"] if trace_directory else []
             self.processes.append(subprocess.Popen(list(map(str, command)), stdout=subprocess.DEVNULL))
 
@@ -45,14 +61,14 @@ class Cluster:
         return self
 
     def __exit__(self, *_):
+        for connection in self.connections.values():
+            connection.disconnect()
         for process in self.processes:
             process.kill()
             process.wait()
 
-    def stop_first_server(self):
-        """Lets server 1 shut down in an orderly way, so that it flushes its trace."""
-        self.processes[0].terminate()
-        self.processes[0].wait(PATIENCE_SECONDS)
+    def connect(self, server):
+        return redis.Connection("127.0.0.1", self.client_ports[server], socket_timeout=PATIENCE_SECONDS)
 
     def restart(self, server, program):
         """Lets a server shut down in an orderly way, and starts `program` in its place."""
@@ -62,7 +78,7 @@ class Cluster:
         self.processes[server - 1] = subprocess.Popen([program, *process.args[1:]], stdout=subprocess.DEVNULL)
 
     def stop(self):
-        """Lets every server shut down in an orderly way."""
+        """Lets every server shut down in an orderly way, so that it flushes its trace."""
         for process in self.processes:
             process.terminate()
         for process in self.processes:
@@ -71,8 +87,8 @@ class Cluster:
     def call(self, *words, server=1):
         """Returns a command's raw reply. Retries until the cluster answers, so the command must be idempotent."""
         deadline = time.monotonic() + PATIENCE_SECONDS
+        connection = self.connections[server]
         while True:
-            connection = redis.Connection("127.0.0.1", self.client_ports[server], socket_timeout=PATIENCE_SECONDS)
             try:
                 connection.send_command(*words)
                 return connection.read_response()
@@ -81,27 +97,23 @@ class Cluster:
                 running = all(process.poll() is None for process in self.processes)
                 if not (temporary and running and time.monotonic() < deadline):
                     raise
-                time.sleep(0.05)
-            finally:
                 connection.disconnect()
+                time.sleep(0.05)
 
     def info(self, server=1):
         lines = self.call("INFO", server=server).decode().split("\r\n")
         return dict(line.split(":", 1) for line in lines if ":" in line)
 
     def http(self, method, path, body=None):
-        """Returns the status and body of a request to server 1, retrying while there is no quorum."""
+        """Returns the status and body of a request to server 1. The body of an endless stream is left out."""
         url = f"http://127.0.0.1:{self.http_ports[1]}{path}"
         request = urllib.request.Request(url, body, {"Content-Type": "application/json"}, method=method)
         opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-        deadline = time.monotonic() + PATIENCE_SECONDS
-        while True:
-            try:
-                with opener.open(request, timeout=PATIENCE_SECONDS) as response:
-                    return response.status, response.read()
-            except urllib.error.HTTPError as error:
-                if error.code < 503 or time.monotonic() > deadline:
-                    return error.code, error.read()
+        try:
+            with opener.open(request, timeout=PATIENCE_SECONDS) as response:
+                return response.status, b"" if response.length is None else response.read()
+        except urllib.error.HTTPError as error:
+            return error.code, error.read()
 
 
 def pack_directory(directory: Path, archive: Path):

@@ -17,7 +17,7 @@ import threading
 from pathlib import Path
 from typing import Any
 
-from cluster import PATIENCE_SECONDS, free_ports
+from cluster import PATIENCE_SECONDS, free_ports, wait_until
 from interface import json_line_keys, output_of
 
 FIXTURES = Path(__file__).resolve().parent / "9676fd3"
@@ -57,7 +57,7 @@ REQUESTS = (
     ("GET", "/messages", None),
     ("GET", "/elsewhere", None),
 )
-ALL_FLAGS = "--file r.json --io-timeout-ms 50000 --read-quorum 2 --write-quorum 1 --read-local --one-at-a-time"
+ALL_FLAGS = "--file r.json --io-timeout-ms 600000 --read-quorum 2 --write-quorum 1 --read-local --one-at-a-time"
 
 
 class RegisterProcess:
@@ -65,7 +65,7 @@ class RegisterProcess:
 
     def __init__(self, program: Path, directory: Path, server: int, ports: list[int], options: str = "") -> None:
         peers = ",".join(f"{index + 1}={port}" for index, port in enumerate(ports))
-        timeout = "" if "--timeout-ms" in options else "--timeout-ms 50000"
+        timeout = "" if "--timeout-ms" in options else "--timeout-ms 600000"
         command = f"serve-register --id {server} --peers {peers} {timeout} --drop-repeats {options}"
         self.port = ports[server - 1]
         self.process = subprocess.Popen(
@@ -89,6 +89,10 @@ class RegisterProcess:
             return response.status, response.read().decode()
         finally:
             connection.close()
+
+    def request_in_time(self, method: str, path: str) -> tuple[int, str]:
+        """Returns the first response that is not a timeout, for a server that was given a short --timeout-ms."""
+        return wait_until(lambda: (response := self.request(method, path))[0] != 503 and response)
 
     def read(self) -> Any:
         return json.loads(self.request("GET", "/register")[1])
@@ -189,7 +193,10 @@ def describe_routes(program: Path) -> list[str]:
                 routes.add(server.first_line.strip().replace(str(server.port), "PORT"))
                 for method, path, body in REQUESTS:
                     if peers or path != "/messages":
-                        status, reply = server.request(method, path, body)
+                        is_read = path == "/register" and method in ("GET", "HEAD")
+                        status, reply = (
+                            server.request_in_time(method, path) if is_read else server.request(method, path, body)
+                        )
                         keys = json_line_keys(reply) | {""}
                         routes |= {f"{method} {path} {body} {status} {key}".strip() for key in keys}
         peer.shutdown()

@@ -3,10 +3,11 @@
 import json
 import re
 import subprocess
+import sys
 import tempfile
 from pathlib import Path
 
-from cluster import Cluster
+from cluster import SERVER_IDS, Cluster, wait_until
 
 # Commands whose output is JSON lines. They run in a scratch directory; SOURCE stands for the source tree.
 JSON_COMMANDS = (
@@ -21,11 +22,45 @@ JSON_COMMANDS = (
     "check-history --model kv --json SOURCE/tests/fuzz/corpus/history/kv.jsonl",
     "check-history --model register --json SOURCE/tests/fuzz/corpus/history/register.jsonl",
     "list --json",
-    "run leader-crash --protocol raft --trace run.jsonl --trace-format live --json",
+    "run leader-crash --protocol raft --json",
+    "run leader-crash --protocol raft --until 500ms --trace run.jsonl --trace-format live --json",
     "check-trace run.jsonl --json",
+    "check-trace SOURCE/public/sample-failure.jsonl --json",
+    "run byzantine-equivocation --json",
+    "run raft-five-logs --answers --json",
+    "run paxos-three-hold --answers --json",
+    "check-history --model kv --consistency sequential --json SOURCE/tests/fuzz/corpus/history/kv.jsonl",
+    "fuzz --target server --seeds 1 --json",
+    "test --replay node.toml --no-shrink --out . --json",
+)
+# A Maelstrom node that answers `init` and then exits, so that its test fails at once.
+EXITING_NODE = """import json
+init = json.loads(input())
+reply = {"type": "init_ok", "in_reply_to": init["body"]["msg_id"]}
+print(json.dumps({"src": init["dest"], "dest": init["src"], "body": reply}), flush=True)
+raise SystemExit(1)
+"""
+NODE_CASE = f"""test_case_format = 2
+program = "."
+command = {json.dumps([sys.executable, "-S", "-c", EXITING_NODE])}
+seed = "1"
+part = "election"
+servers = 3
+election_timeout_us = 100000
+faults_until_us = 0
+"""
+# Descriptions make a trace slow to write, so the first run ends once every key has appeared.
+TRACED_RUNS = (
+    ("raft-snapshot --until 500ms", "paxoscope"),
+    ("raft-snapshot", "etcd"),
+    ("raft-snapshot", "live"),
+    ("byzantine-equivocation", "live"),
 )
 HTTP_REQUESTS = {
-    "raft-both": ("PUT /keys/k", "GET /keys/k", "DELETE /keys/k", "GET /keys/k", "GET /health", "GET /metrics"),
+    "raft-both": (
+        *("PUT /keys/k", "GET /keys/k", "HEAD /keys/k", "DELETE /keys/k", "GET /keys/k"),
+        *("GET /health", "GET /metrics", "GET /live"),
+    ),
     "register": ("PUT /register", "GET /register", "GET /status", "POST /register", "PUT /keys/k", "GET /keys/k"),
 }
 
@@ -63,15 +98,15 @@ def flags(build: Path):
 def json_keys(source: Path, build: Path):
     items = set()
     with tempfile.TemporaryDirectory() as scratch:
+        Path(scratch, "node.toml").write_text(NODE_CASE)
         for command in JSON_COMMANDS:
             words = [word.replace("SOURCE", str(source)) for word in command.split()]
             paths = json_line_keys(output_of(build / "paxoscope", *words, cwd=scratch))
-            # The keys below `faults` count the faults that these seeds happened to inject.
-            items |= {f"{words[0]} {path}" for path in paths if ".faults." not in path}
-        for trace_format in ("paxoscope", "etcd", "live"):
+            # The keys below `faults` and `paths` count what happened in these seeds.
+            items |= {f"{words[0]} {path}" for path in paths if not re.search(r"\.(faults|paths)\.", path)}
+        for run, trace_format in TRACED_RUNS:
             trace = Path(scratch, trace_format)
-            scenario = source / "scenarios/raft-snapshot.toml"
-            output_of(build / "paxoscope", "run", scenario, "--trace", trace, "--trace-format", trace_format)
+            output_of(build / "paxoscope", "run", *run.split(), "--trace", trace, "--trace-format", trace_format)
             items |= {f"run --trace {trace_format} {path}" for path in json_line_keys(trace.read_text())}
     return items
 
@@ -82,33 +117,63 @@ def ids(source: Path, build: Path):
     return items | {f"scenario {path.stem}" for path in source.glob("scenarios/*.toml")}
 
 
+def scenario_keys(source: Path):
+    """Lists the keys that each table of a scenario, lesson or test case accepts, from its reader's source."""
+    tables = re.compile(r'check_keys\(\s*[^,]+,\s*"([^"]+)",\s*\{([^}]*)\}')
+    return {
+        f"{key} {table}"
+        for path in source.glob("scenarios/**/*.cpp")
+        for table, keys in tables.findall(path.read_text())
+        for key in re.findall(r'"(\w+)"', keys)
+    }
+
+
+def http_responses(cluster, requests):
+    """Returns each request with its status and body, from a pass during which the cluster was always available.
+
+    A write that ends with 503 may have taken effect, which changes the later responses, so the pass starts again.
+    """
+
+    def one_pass():
+        responses = []
+        for request in requests:
+            method, path = request.split()
+            status, body = cluster.http(method, path, b'{"value": "v"}' if method == "PUT" else None)
+            if status == 503:
+                return None
+            responses.append((request, status, body.decode()))
+        return responses
+
+    return wait_until(one_pass)
+
+
 def server_interface(build: Path):
     """Lists Redis commands, INFO keys, HTTP routes with their status and JSON keys, and the keys of a trace."""
     items = set()
     for protocol, requests in HTTP_REQUESTS.items():
         with tempfile.TemporaryDirectory() as scratch:
-            trace = Path(scratch, "trace.jsonl")
-            with Cluster(build / "paxoscope", Path(scratch), protocol, ["--trace", trace]) as cluster:
-                cluster.call("SET", "ready", "yes")
+            with Cluster(build / "paxoscope", Path(scratch), protocol, trace_directory=Path(scratch)) as cluster:
+                for server in SERVER_IDS:
+                    cluster.call("SET", "ready", "yes", server=server)
                 if protocol != "register":
                     items |= {f"command {command[0].decode()}" for command in cluster.call("COMMAND")}
                 items |= {f"{protocol} INFO {key}" for key in cluster.info()}
-                for request in requests:
-                    method, path = request.split()
-                    status, body = cluster.http(method, path, b'{"value": "v"}' if method == "PUT" else None)
-                    keys = json_line_keys(body.decode()) if not path.startswith("/keys") else set()
-                    keys |= set(re.findall(r"(?m)^# TYPE (.*)", body.decode()))  # Prometheus metrics and their types
+                for request, status, body in http_responses(cluster, requests):
+                    keys = json_line_keys(body) if " /keys" not in request else set()
+                    keys |= set(re.findall(r"(?m)^# TYPE (.*)", body))  # Prometheus metrics and their types
                     items |= {f"{protocol} {request} {status} {key}".strip() for key in keys | {""}}
-                cluster.stop_first_server()
-            # Only the top-level keys are the same in every run.
-            items |= {f"serve --trace {path}" for path in json_line_keys(trace.read_text()) if path.count(".") == 1}
+                cluster.stop()
+            # Only the top-level keys are the same in every run, and only if the traces of all roles are taken together.
+            traces = "".join(path.read_text() for path in Path(scratch).glob("*.jsonl"))
+            items |= {f"serve --trace {path}" for path in json_line_keys(traces) if path.count(".") == 1}
     return items
 
 
 def installed_headers(build: Path):
     """Lists each installed header, and each class, struct and enum that the headers define."""
     with tempfile.TemporaryDirectory() as prefix:
-        subprocess.run(["cmake", "--install", build, "--prefix", prefix], check=True, stdout=subprocess.DEVNULL)
+        install = ["cmake", "--install", build, "--component", "library", "--prefix", prefix]
+        subprocess.run(install, check=True, stdout=subprocess.DEVNULL)
         items = set()
         for header in Path(prefix, "include").rglob("*.h"):
             items.add(header.relative_to(Path(prefix, "include")).as_posix())
@@ -123,6 +188,7 @@ def describe(source: Path, build: Path):
         "flags": flags(build),
         "json keys": json_keys(source, build),
         "ids": ids(source, build),
+        "scenario keys": scenario_keys(source),
         "servers": server_interface(build),
         "headers": installed_headers(build),
     }

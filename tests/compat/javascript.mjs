@@ -3,7 +3,8 @@ import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import {fileURLToPath, pathToFileURL} from 'node:url';
 
-const kScenarios = ['quorum-loss', 'replace-one', 'register', 'raft-five-logs', 'duplicate-command'];
+const kScenarios = ['quorum-loss', 'replace-one', 'register', 'raft-five-logs', 'duplicate-command', 'byzantine-equivocation',
+  'three-phase-commit'];
 const kQueries = ['observe', 'pending', 'violations', 'lesson', 'summary', 'position', 'place'];
 
 /** Adds the path of every key in `value` to `paths`. */
@@ -18,6 +19,13 @@ function addKeyPaths(value, prefix, paths) {
   }
 }
 
+/** Lists the members of each interface and class in a declaration file, as "Type.member". */
+function declaredMembers(typings) {
+  const types = typings.matchAll(/^export (?:declare )?(?:interface|class) (\w+)[^\n]*\{\n(.*?)^\}/gms);
+  return [...types].flatMap(([, type, body]) =>
+    [...body.matchAll(/^ {2}(?:static |readonly )*(\w+)\??[:(<]/gm)].map(([, member]) => `declared ${type}.${member}`));
+}
+
 /** Returns the module's exports, methods, declared types and the keys of the objects that it returns. */
 export async function describeModule(site) {
   const exports = await import(pathToFileURL(path.join(site, 'paxoscope.js')).href);
@@ -30,6 +38,7 @@ export async function describeModule(site) {
     ...Object.getOwnPropertyNames(Simulation).map((name) => `Simulation.${name}`),
     ...Object.getOwnPropertyNames(Simulation.prototype).map((name) => `simulation.${name}`),
     ...[...typings.matchAll(/^export (?:declare )?(?:interface|type|class) (\w+)/gm)].map(([, name]) => `type ${name}`),
+    ...declaredMembers(typings),
     ...Simulation.protocols().map((id) => `protocol ${id}`),
   ]);
   addKeyPaths(Simulation.builtin(), 'builtin()', items);

@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "base/rng.h"
-#include "node/files/storage_file.h"
-#include "node/peers.h"
+#include "node/io/peers.h"
+#include "node/storage_file/storage_file.h"
 #include "omnipaxos/omnipaxos.h"
 #include "protocols.h"
 #include "replica/codec.h"
@@ -168,23 +168,38 @@ void write_saved_progress(const std::string& settings_path, const std::string& l
   std::ofstream(link_path) << ui::progress_link(settings.progress);
 }
 
-/// Prints the codes, in both formats, of exams in which every answer is right, so that any changed question
+/// Returns the result code, in format 1, of a student who answers every question correctly.
+std::string perfect_result(const exam::Plan& plan) {
+  std::vector<exam::Question> asked;
+  exam::Ticks ticks;
+  while (asked.size() < plan.count) {
+    asked.push_back(exam::next_question(plan, asked));
+    ticks.emplace_back();
+    for (const auto& option : asked.back().options) ticks.back().push_back(option.right);
+  }
+  return exam::result_code(plan, ticks);
+}
+
+void print_submission(const grading::Assignment& exam, const std::string& number = {}) {
+  grading::Submission student{exam, "Student Ö", {}, number};
+  student.answers = exam::read_result_code(perfect_result(grading::student_plan(student)))->ticked;
+  std::puts(grading::submission_code(student).c_str());
+}
+
+/// Prints the codes, in all formats, of exams in which every answer is right, so that any changed question
 /// lowers the score.
 void print_exam_codes() {
   for (const char* id : {"exam-1.2.3.4.5.6.7.8.9.10-7-10", "exam-1.9-12-4", "exam-11.12.13-5-6"}) {
     const exam::Plan plan = exam::read_plan(id).value();
-    std::vector<exam::Question> asked;
-    exam::Ticks ticks;
-    while (asked.size() < plan.count) {
-      asked.push_back(exam::next_question(plan, asked));
-      ticks.emplace_back();
-      for (const auto& option : asked.back().options) ticks.back().push_back(option.right);
-    }
-    const std::string code = exam::result_code(plan, ticks);
-    std::puts(code.c_str());
-    std::puts(
-        grading::submission_code({{plan, 60}, "Student Ö", exam::read_result_code(code)->ticked}).c_str());
+    std::puts(perfect_result(plan).c_str());
+    print_submission({plan, 60});
   }
+  exam::Plan every_kind{.seed = 3, .count = static_cast<uint32_t>(exam::kinds().size()), .textbook = true};
+  for (const exam::Kind& kind : exam::kinds()) every_kind.kinds.push_back(kind.number);
+  print_submission({every_kind, 60, true, true}, "s-1001");
+  const exam::Plan short_exam = exam::read_plan("exam-textbook-hard-1.9-12-4").value();
+  print_submission({short_exam, 60, true, false});
+  print_submission({short_exam, 60, false, true}, "s-1001");
 }
 
 }  // namespace

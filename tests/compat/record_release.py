@@ -4,6 +4,7 @@
 SOURCE is a checkout of the release with build/native and build/web built. Run this once per release and commit OUTPUT.
 """
 
+import base64
 import contextlib
 import json
 import re
@@ -11,8 +12,10 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import tomllib
 from pathlib import Path
 
+import declarations
 import interface
 import layout
 import redis
@@ -30,11 +33,32 @@ LINKED_RUNS = (
     "vr-view-change.toml",
     "register-inversion.toml",
     "broken/R1.once.toml",
+    "raft-one-entry.toml",
+    "byzantine-raft.toml",
+    "byzantine-equivocation.toml",
+    "three-phase-commit.toml",
 )
+ACTIONS = base64.urlsafe_b64encode(b"12 crash A\n20 restart A\n").decode().rstrip("=")
+# The two editions of these lessons run differently.
+EDITION_LINKS = [
+    f"#v1/{lesson}?at=60&e={edition}&d={ACTIONS}"
+    for lesson in ("raft-one-entry/raft", "omni-election/omnipaxos")
+    for edition in (1, 2)
+]
+STUDENT_NAME, STUDENT_NUMBER = "Student Ö", "s-1001"  # As in record_library.cpp.
+
+
+def begin_transaction(cluster, key):
+    """Returns a connection that watches `key`, and has queued a write of it."""
+    connection = cluster.connect(1)
+    for words in (("WATCH", key), ("MULTI",), ("SET", key, "by the transaction")):
+        connection.send_command(*words)
+        connection.read_response()
+    return connection
 
 
 def fill(cluster, protocol, output):
-    """Writes keys, a session and a snapshot. Returns the commands, with their replies, that read all of it back."""
+    """Writes keys, a session, watches and a snapshot. Returns the commands and replies that read all of it back."""
     for key, value in VALUES_BEFORE_SNAPSHOT.items():
         cluster.call("SET", key, value)
     checks = []
@@ -42,6 +66,7 @@ def fill(cluster, protocol, output):
         session = str(cluster.call("SESSION"))
         cluster.call("ONCE", session, 1, "INCRBY", "counter", 41)
         checks += [(b"GET", b"counter")]  # The session itself cannot be read back: it expires after an hour.
+        transactions = [begin_transaction(cluster, key) for key in ("kept", "changed")]
         cluster.call("SET", "filler", "")
         while protocol in COMPACTED_PROTOCOLS and any(cluster.info(one)["log_begins"] in "01" for one in SERVER_IDS):
             cluster.call("SET", "filler", "x" * 500_000)
@@ -49,6 +74,12 @@ def fill(cluster, protocol, output):
         snapshots = [cluster.call("SNAPSHOT", server=server) for server in SERVER_IDS]
         if protocol == "raft-both":
             shutil.copy(snapshots[0].decode(), output / "snapshot.state")
+        # Replaying these entries gives the same state only if the snapshot's watched keys are restored.
+        cluster.call("SET", "changed", "by another client")
+        for connection, reply in zip(transactions, ([b"OK"], None), strict=True):
+            connection.send_command("EXEC")
+            assert connection.read_response() == reply
+        checks += [(b"GET", b"kept"), (b"GET", b"changed")]
         # Replaying the log must accept or refuse this counter as the release did: 0.0.2 accepts it, later ones do not.
         cluster.call("SET", "padded", "007")
         with contextlib.suppress(redis.ResponseError):
@@ -66,7 +97,9 @@ def record_servers(program, output):
     replies = {}
     for protocol in PROTOCOLS:
         with tempfile.TemporaryDirectory() as scratch:
-            with Cluster(program, Path(scratch), protocol) as cluster:
+            # A server that grants leases stores its promise.
+            options = ["--reads", "lease"] if protocol == "raft-checkquorum" else []
+            with Cluster(program, Path(scratch), protocol, options=options) as cluster:
                 replies[protocol] = fill(cluster, protocol, output)
             pack_directory(Path(scratch), output / f"data-{protocol}.json")
     return replies
@@ -79,10 +112,44 @@ def record_links(program, source):
         return [json.loads(line) for line in lines if line.startswith("{")]
 
     links = [json_lines("run", *f"{source}/scenarios/{run}".split(), "--print-link")[0]["link"] for run in LINKED_RUNS]
-    links += [question["link"] for question in json_lines("exam", "--count", "4") if question.get("link")]
-    summaries = {link: json_lines("run", "--link", link)[0] for link in links}
-    keys = ("protocol", "events", "time_us", "servers")
-    return {link: {key: summary[key] for key in keys} for link, summary in summaries.items()}
+    links += [json_lines("run", "--link", link, "--print-link")[0]["link"] for link in EDITION_LINKS]
+    for mode in ((), ("--textbook",)):
+        links += [question["link"] for question in json_lines("exam", "--count", "4", *mode) if question.get("link")]
+    return {link: run_summary(program, "--link", link) for link in links}
+
+
+def run_summary(program, *arguments):
+    """Returns where a run ends."""
+    summary = json.loads(subprocess.run([program, "run", *arguments, "--json"], capture_output=True).stdout)
+    return {key: summary[key] for key in ("protocol", "events", "time_us", "servers")}
+
+
+def vocabulary(scenario):
+    """Returns the keys in a scenario file, and the first word of each of its actions and claims."""
+    text = scenario.read_text()
+    words = set(re.findall(r'(?:^(?:do|shows|when|then|that) = \[?|^  )"([a-z-]+)', text, re.M))
+    return interface.key_paths(tomllib.loads(text)) | words
+
+
+def record_scenarios(program, source, output):
+    """Packs a few of the built-in scenarios, which together use the vocabulary of all. Returns where each ends."""
+    unused = {path: vocabulary(path) for path in sorted(source.glob("scenarios/*.toml"))}
+    with tempfile.TemporaryDirectory() as scratch:
+        while unused[best := max(unused, key=lambda path: len(unused[path]) / path.stat().st_size)]:
+            shutil.copy(best, scratch)
+            unused = {path: words - unused[best] for path, words in unused.items()}
+        pack_directory(Path(scratch), output / "scenarios.json")
+        return {path.name: run_summary(program, path) for path in sorted(Path(scratch).iterdir())}
+
+
+def marks(program, line):
+    """Returns the report on a line of assignments.txt, without the wording of its explanations."""
+    assignment, *hand_ins = line.split()
+    command = [program, "mark", "--json", "--assignment", assignment, "-"]
+    report = json.loads(subprocess.run(command, input="\n".join(hand_ins), capture_output=True, text=True).stdout)
+    for result in report["results"]:
+        result["detail"], result["file"] = bool(result["detail"]), bool(result["file"])
+    return report
 
 
 def record_traces(program, source, output):
@@ -100,15 +167,26 @@ def record_traces(program, source, output):
             groups.append(f"{trace_format}.jsonl")
             run = [source / "scenarios/raft-snapshot.toml", "--trace-format", trace_format]
             interface.output_of(program, "run", *run, "--trace", traces / groups[-1])
+        for name in ("byzantine-equivocation", "byzantine-raft"):  # Both have format 2.
+            groups.append(f"{name}.jsonl")
+            interface.output_of(program, "run", name, "--trace-format", "live", "--trace", traces / groups[-1])
+        groups.append(Path(shutil.copy(source / "public/sample-failure.jsonl", traces)).name)
         pack_directory(traces, output / "traces.json")
         return {group: trace_verdicts(program, traces, group) for group in groups}
 
 
 def trace_verdicts(program, directory, files):
-    """Returns the number of events in a recording, and the checks that hold."""
-    report = json.loads(subprocess.check_output([program, "check-trace", *files.split(), "--json"], cwd=directory))
-    holding = [check["check"] for check in report["checks"] if check["result"] == "holds"]
-    return {"events": report["events"], "holds": holding}
+    """Returns the extent of a recording, the checks that hold, and the events that prove each violation."""
+    command = [program, "check-trace", *files.split(), "--json"]
+    report = json.loads(subprocess.run(command, cwd=directory, capture_output=True).stdout)
+    checks = report["checks"]
+    return {
+        "events": report["events"],
+        "time_us": report["time_us"],
+        "warnings": len(report["warnings"]),
+        "holds": [check["check"] for check in checks if check["result"] == "holds"],
+        "violated": {check["check"]: check["events"] for check in checks if check["result"] == "violated"},
+    }
 
 
 def run_against_release(source, program, argument):
@@ -116,7 +194,7 @@ def run_against_release(source, program, argument):
     with tempfile.TemporaryDirectory() as scratch:
         build = source / "build/native"
         includes = [f"-I{source / path}" for path in (".", "core", "core/compat", "build/fetched/imgui-1.86")]
-        libraries = ["-Wl,--start-group", *build.rglob("lib*.a"), "-Wl,--end-group", "-lssl", "-lcrypto"]
+        libraries = ["-Wl,--start-group", *build.rglob("lib*.a"), "-Wl,--end-group", "-lssl", "-lcrypto", "-lz"]
         command = ["g++", "-std=c++20", *includes, HERE / program, *libraries]
         subprocess.run([*command, "-o", f"{scratch}/record"], check=True)
         return subprocess.run([f"{scratch}/record", argument], check=True, capture_output=True, text=True).stdout
@@ -127,13 +205,17 @@ def main(source, output):
     output.mkdir(exist_ok=True)
     codes = run_against_release(source, "record_library.cpp", output).split()
     run_against_release(source, "record_storage_file.cpp", output / "storage-reconfigured.bin")
+    run_against_release(source, "record_formats.cpp", output)
     javascript = subprocess.check_output(["node", HERE / "javascript.mjs", source / "build/web"])
     files = {
         "interface": interface.describe(source, source / "build/native"),
+        "declarations": declarations.describe(source),
         "javascript": json.loads(javascript),
         "layout": layout.describe(source),
         "links": record_links(program, source),
-        "exam-codes": {code: exam_score(program, code) for code in codes},
+        "scenario-endings": record_scenarios(program, source, output),
+        "exam-codes": {code: exam_score(exam_report(program, code)) for code in codes},
+        "marks": [marks(program, line) for line in (output / "assignments.txt").read_text().splitlines()],
         "trace-verdicts": record_traces(program, source, output),
         "replies": record_servers(program, output),
     }
@@ -143,9 +225,13 @@ def main(source, output):
         shutil.copy(source / f"scenarios/{name}.toml", output)
 
 
-def exam_score(program, code):
-    """Returns the first "N of M" that checking a result code prints."""
-    return re.search(r"\d+ of \d+", interface.output_of(program, "exam", "--check", code))[0]
+def exam_report(program, code):
+    return interface.output_of(program, "exam", "--check", code)
+
+
+def exam_score(report):
+    """Returns the first "N of M" in the report on a result code."""
+    return re.search(r"\d+ of \d+", report)[0]
 
 
 if __name__ == "__main__":

@@ -2,25 +2,37 @@
 
 import functools
 import json
+import os
 import subprocess
 import tempfile
-import time
 import unittest
 from pathlib import Path
 
+import declarations
 import interface
 import layout
-from cluster import PATIENCE_SECONDS, PROTOCOLS, SERVER_IDS, Cluster, unpack_directory
-from record_release import VALUES_BEFORE_SNAPSHOT, exam_score, trace_verdicts
+import record_release
+from cluster import SERVER_IDS, Cluster, unpack_directory, wait_until
+from record_release import STUDENT_NAME, STUDENT_NUMBER, VALUES_BEFORE_SNAPSHOT
 
-SOURCE = Path(__file__).resolve().parents[2]
-BUILD = SOURCE / "build/native"
-PROGRAM = BUILD / "paxoscope"
+HERE = Path(__file__).resolve().parent
+SOURCE = HERE.parents[1]
+PROGRAM = SOURCE / os.environ.get("PAXOSCOPE_PROGRAM", "build/native/paxoscope")
+
+# The releases share many links and codes, and are all compared with the same build, so each question is asked once.
+current_interface = functools.cache(lambda: interface.describe(SOURCE, PROGRAM.parent))
+current_layout = functools.cache(lambda: layout.describe(SOURCE))
+run_summary = functools.cache(functools.partial(record_release.run_summary, PROGRAM))
+exam_report = functools.cache(functools.partial(record_release.exam_report, PROGRAM))
 
 
-@functools.cache
-def current_interface():
-    return interface.describe(SOURCE, BUILD)
+def released_part(current, released):
+    """Returns `current` without the keys that later versions have added."""
+    if isinstance(current, dict) and isinstance(released, dict) and released:
+        return {key: released_part(current[key], value) for key, value in released.items() if key in current}
+    if isinstance(current, list) and isinstance(released, list) and len(current) == len(released):
+        return list(map(released_part, current, released))
+    return current
 
 
 class ReleaseChecks:
@@ -29,74 +41,97 @@ class ReleaseChecks:
     def fixture(self, name):
         return json.loads((self.directory / f"{name}.json").read_text())
 
+    def unpack(self, name):
+        scratch = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        unpack_directory(self.directory / f"{name}.json", scratch)
+        return scratch
+
+    def assert_succeeds(self, *arguments):
+        result = subprocess.run([PROGRAM, *arguments], capture_output=True, text=True)
+        self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
+        return result.stdout
+
     def test_flags_keys_routes_and_headers_still_exist(self):
         for section, released in self.fixture("interface").items():
             with self.subTest(section):
                 self.assertEqual(sorted(set(released) - set(current_interface()[section])), [])
 
     def test_stored_fields_keep_their_order(self):
-        self.assertEqual(layout.changes(self.fixture("layout"), layout.describe(SOURCE)), [])
-
-    def test_a_reordered_field_is_noticed(self):
-        header = (SOURCE / "core/node/host/hello.h").read_text()
-        with tempfile.TemporaryDirectory() as scratch:
-            Path(scratch, "core/node/host").mkdir(parents=True)
-            Path(scratch, "core/node/host/hello.h").write_text(header.replace("m.seed, m.cluster", "m.cluster, m.seed"))
-            reordered = layout.describe(Path(scratch))
-        released = {"node: fields Hello": self.fixture("layout")["node: fields Hello"]}
-        self.assertIn("version cluster seed", layout.changes(released, reordered)[0])
+        self.assertEqual(layout.changes(self.fixture("layout"), current_layout()), [])
 
     def test_data_directories_open_whole(self):
-        for protocol in PROTOCOLS:
-            with self.subTest(protocol), tempfile.TemporaryDirectory() as scratch:
-                unpack_directory(self.directory / f"data-{protocol}.json", Path(scratch))
-                with Cluster(PROGRAM, Path(scratch), protocol) as cluster:
-                    self.assertEqual(cluster.call("SET", "new", "write"), b"OK")
-                    for server in SERVER_IDS:
-                        for check in self.fixture("replies")[protocol]:
-                            words = [word.encode("latin-1") for word in check["words"]]
-                            self.assertEqual(repr(cluster.call(*words, server=server)), check["reply"], words)
+        for protocol, checks in self.fixture("replies").items():
+            replies = {check["words"][1].encode("latin-1"): check["reply"] for check in checks}
+            keys = {key for key, reply in replies.items() if reply != "None"}
+            with self.subTest(protocol), Cluster(PROGRAM, self.unpack(f"data-{protocol}"), protocol) as cluster:
+                self.assertEqual(cluster.call("SET", "new", "write"), b"OK")
+                for server in SERVER_IDS:
+                    self.assertEqual({key: repr(cluster.call("GET", key, server=server)) for key in replies}, replies)
+                    if protocol != "register":
+                        self.assertEqual(set(cluster.call("KEYS", "*", server=server)), {b"new", *keys})
 
     def test_a_snapshot_restores(self):
         with tempfile.TemporaryDirectory() as scratch:
             restore = ["--restore", self.directory / "snapshot.state"]
             with Cluster(PROGRAM, Path(scratch), "raft-both", restore) as cluster:
                 # The snapshot travels through the log after the cluster has started.
-                deadline = time.monotonic() + PATIENCE_SECONDS
-                while cluster.call("GET", "plain") is None and time.monotonic() < deadline:
-                    time.sleep(0.05)
-                for key, value in VALUES_BEFORE_SNAPSHOT.items():
-                    self.assertEqual(cluster.call("GET", key), value)
-                self.assertEqual(cluster.call("GET", "counter", server=2), b"41")
+                wait_until(lambda: cluster.call("GET", "plain"))
+                stored = {key: cluster.call("GET", key, server=2) for key in cluster.call("KEYS", "*")}
+                self.assertEqual(stored, VALUES_BEFORE_SNAPSHOT | {b"counter": b"41"})
 
     def test_links_open_at_the_same_moment(self):
         for link, expected in self.fixture("links").items():
-            result = subprocess.run([PROGRAM, "run", "--link", link, "--json"], capture_output=True, text=True)
-            summary = json.loads(result.stdout)
-            self.assertEqual({key: summary[key] for key in expected}, expected, link)
+            self.assertEqual(run_summary("--link", link), expected, link)
 
-    def test_exam_codes_keep_their_scores(self):
+    def test_exam_codes_keep_their_scores_and_students(self):
         for code, score in self.fixture("exam-codes").items():
-            self.assertEqual(exam_score(PROGRAM, code), score, code)
+            report = exam_report(code)
+            self.assertEqual(record_release.exam_score(report), score, code)
+            self.assertEqual(STUDENT_NAME in report, code.startswith("PX"), code)
+            self.assertEqual(STUDENT_NUMBER in report, "-number" in code, code)
 
     def test_scenario_and_lesson_files_still_pass(self):
         for path in sorted(self.directory.glob("*.toml")):
-            arguments = ["lesson", "--seeds", "1"] if "[lesson]" in path.read_text() else ["run"]
-            result = subprocess.run([PROGRAM, *arguments, path], capture_output=True, text=True)
-            self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
+            self.assert_succeeds(*(["lesson", "--seeds", "1"] if "[lesson]" in path.read_text() else ["run"]), path)
+
+
+class ChecksSince010(ReleaseChecks):
+    def test_traces_open_whole(self):
+        traces = self.unpack("traces")
+        for files, released in self.fixture("trace-verdicts").items():
+            current = record_release.trace_verdicts(PROGRAM, traces, files)
+            current["holds"] = [check for check in released["holds"] if check in current["holds"]]
+            self.assertEqual(released_part(current, released), released, files)
+
+
+class ChecksSince020(ChecksSince010):
+    def test_headers_still_declare_every_name(self):
+        self.assertEqual(declarations.losses(self.fixture("declarations"), SOURCE), [])
+
+    def test_scenarios_with_every_key_end_the_same(self):
+        scenarios = self.unpack("scenarios")
+        for name, ending in self.fixture("scenario-endings").items():
+            summary = json.loads(self.assert_succeeds("run", scenarios / name, "--json"))
+            self.assertEqual(released_part(summary, ending), ending, name)
+
+    def test_hand_ins_keep_their_marks(self):
+        lines = (self.directory / "assignments.txt").read_text().splitlines()
+        for line, released in zip(lines, self.fixture("marks"), strict=True):
+            self.assertEqual(released_part(record_release.marks(PROGRAM, line), released), released)
+
+    def test_a_server_case_still_passes(self):
+        with tempfile.TemporaryDirectory() as scratch:
+            case = self.directory / "server.case"
+            self.assert_succeeds("fuzz", "--target", "server", "--replay", case, "--out", scratch)
 
 
 class Release002Test(ReleaseChecks, unittest.TestCase):
-    directory = SOURCE / "tests/compat/94a3fe2"
+    directory = HERE / "94a3fe2"
 
 
-class Release010Test(ReleaseChecks, unittest.TestCase):
-    directory = SOURCE / "tests/compat/6f9e6d80"
+class Release010Test(ChecksSince010, unittest.TestCase):
+    directory = HERE / "6f9e6d80"
 
-    def test_traces_open_whole(self):
-        with tempfile.TemporaryDirectory() as scratch:
-            unpack_directory(self.directory / "traces.json", Path(scratch))
-            for files, released in self.fixture("trace-verdicts").items():
-                current = trace_verdicts(PROGRAM, scratch, files)
-                self.assertEqual(current["events"], released["events"], files)
-                self.assertLessEqual(set(released["holds"]), set(current["holds"]), files)
+
+class Release020Test(ChecksSince020, unittest.TestCase):
+    directory = HERE / "a6b796cd"

@@ -13,10 +13,10 @@ from typing import Any
 import redis
 
 import first_release
-from cluster import free_ports, unpack_directory
+from cluster import PATIENCE_SECONDS, free_ports, unpack_directory, wait_until
 from first_release import FIXTURES, RegisterProcess
 
-PROGRAM = Path(os.environ.get("PAXOSCOPE", Path(__file__).resolve().parents[2] / "build/native/paxoscope"))
+PROGRAM = Path(__file__).resolve().parents[2] / os.environ.get("PAXOSCOPE_PROGRAM", "build/native/paxoscope")
 LATEST = {"value": 'latest "é"\n', "timestamp": 3, "writer": 1}
 
 
@@ -99,7 +99,7 @@ class RegisterFileTest(unittest.TestCase):
         clients = free_ports(1)[0]
         with self.start(1, f"--data d1 --clients {clients}") as first, self.start(2, "--data d2"):
             self.assertEqual(first.read()["value"], LATEST["value"])
-            self.assertEqual(redis.Redis(port=clients).get("plain"), b"overwritten")
+            self.assertEqual(redis.Redis("127.0.0.1", clients).get("plain"), b"overwritten")
 
     def test_a_damaged_or_locked_file_stops_the_server(self) -> None:
         path = self.directory / "r.json"
@@ -107,25 +107,26 @@ class RegisterFileTest(unittest.TestCase):
         command = [str(PROGRAM), *f"serve-register --id 1 --peers 1={self.ports[0]} --file {path}".split()]
         for content in ("", whole[:-10], "[]", whole.replace('"timestamp":3', '"timestamp":-3')):
             path.write_text(content)
-            result = subprocess.run(command, capture_output=True, text=True, timeout=60)
+            result = subprocess.run(command, capture_output=True, text=True, timeout=PATIENCE_SECONDS)
             self.assertEqual((result.returncode, path.read_text()), (2, content))
             self.assertIn("was left as it is", result.stderr)
         path.write_text(whole)
         with open(f"{path}.lock", "w") as lock:
             fcntl.flock(lock, fcntl.LOCK_EX)
-            result = subprocess.run(command, capture_output=True, text=True, timeout=60)
+            result = subprocess.run(command, capture_output=True, text=True, timeout=PATIENCE_SECONDS)
         self.assertIn("is in use by another server", result.stderr)
         self.assertFalse(Path(f"{path}.d").exists())
 
     def test_quorum_sizes_and_local_reads_take_effect(self) -> None:
         self.add_files()
         with self.start(3, "--read-local --timeout-ms 200") as alone:
-            self.assertEqual(alone.read()["value"], "stale")
+            self.assertEqual(json.loads(alone.request_in_time("GET", "/register")[1])["value"], "stale")
             self.assertEqual(alone.request("GET", "/health")[0], 503)
         with self.start(1, "--write-quorum 3 --timeout-ms 200") as first, self.start(2):
-            self.assertTrue(first.write("two are too few")["may_take_effect"])
+            # A write that times out before its query has ended has no effect. One that succeeds lacks this key.
+            wait_until(lambda: first.write("two are too few")["may_take_effect"])
         with self.start(1, "--read-quorum 1 --write-quorum 2") as refused:
-            self.assertEqual(refused.process.wait(60), 2)
+            self.assertEqual(refused.process.wait(PATIENCE_SECONDS), 2)
         self.assertIn("must exceed the number of servers", refused.errors)
 
     def test_a_server_that_has_the_peer_protocol_cannot_post_messages(self) -> None:

@@ -5,10 +5,11 @@ import re
 import unittest
 from pathlib import Path
 
+from declarations import installed_headers, with_includes
+
 SOURCE = Path(__file__).resolve().parents[2]
 CORE = SOURCE / "core"
-LISTED = (CORE / "cmake/installed-headers.txt").read_text().splitlines()
-INSTALLED = {line for line in LISTED if not line.startswith("#")}
+INSTALLED = installed_headers(SOURCE)
 
 
 def public_headers():
@@ -21,20 +22,10 @@ def public_headers():
     return {header for header in headers if (CORE / header).is_file()}
 
 
-def with_includes(headers):
-    found, waiting = set(), list(headers)
-    while waiting:
-        header = waiting.pop()
-        if header not in found and (CORE / header).is_file():
-            found.add(header)
-            waiting += re.findall(r'#include "(.+)"', (CORE / header).read_text())
-    return found
-
-
 class InstalledHeadersTest(unittest.TestCase):
     def test_every_public_header_is_installed_with_what_it_includes(self):
         self.assertIn("node/node.h", public_headers())
-        self.assertEqual(sorted(with_includes(public_headers()) - INSTALLED), [])
+        self.assertEqual(sorted(with_includes(CORE, public_headers()) - INSTALLED), [])
 
     def test_no_internal_header_is_installed(self):
-        self.assertEqual(sorted(INSTALLED - with_includes(public_headers())), [])
+        self.assertEqual(sorted(INSTALLED - with_includes(CORE, public_headers())), [])

@@ -5,11 +5,10 @@ $PAXOSCOPE_PREVIOUS names the program of the release to upgrade from. Without it
 
 import os
 import tempfile
-import time
 import unittest
 from pathlib import Path
 
-from cluster import PATIENCE_SECONDS, PROTOCOLS, SERVER_IDS, Cluster
+from cluster import PROTOCOLS, SERVER_IDS, Cluster, wait_until
 
 SOURCE = Path(__file__).resolve().parents[2]
 PROGRAM = SOURCE / os.environ.get("PAXOSCOPE_PROGRAM", "build/native/paxoscope")
@@ -43,10 +42,12 @@ class Workload:
 
 class RollingUpgradeTest(unittest.TestCase):
     def make_leader(self, cluster, server):
-        deadline = time.monotonic() + PATIENCE_SECONDS
-        while cluster.info(server)["leader"] != str(server):
-            self.assertLess(time.monotonic(), deadline)
-            cluster.call("LEAD", server, server=server)
+        def leads():
+            if cluster.info(server)["leader"] != str(server):
+                cluster.call("LEAD", server, server=server)
+            return cluster.info(server)["leader"] == str(server)
+
+        wait_until(leads)
 
     def test_every_mix_of_versions_serves_writes_under_either_leader(self):
         for protocol in PROTOCOLS if PREVIOUS else ("raft-both", "omnipaxos", "register"):

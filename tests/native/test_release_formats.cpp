@@ -1,5 +1,5 @@
-// Peer messages and a storage file that each release wrote (tests/compat/record_library.cpp) still read
-// the same.
+// Peer messages, storage files, snapshot parts and server cases that the releases wrote
+// (tests/compat/record_*.cpp) still read the same.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -8,6 +8,7 @@
 #include <sstream>
 #include <string>
 
+#include "library/encoding.h"
 #include "node/storage_file/storage_file.h"
 #include "processes.h"
 #include "protocols.h"
@@ -15,6 +16,8 @@
 #include "tests/places.h"
 #ifdef PAXOSCOPE_SERVERS
 #include "node/io/peers.h"
+#include "node/sim/workload/case_file.h"
+#include "node/store/key_values.h"
 #endif
 
 namespace test_release_formats {
@@ -26,7 +29,14 @@ std::string fixture_path(const std::string& name) {
   std::string release;
   SUBCASE("0.0.2") release = "94a3fe2";
   SUBCASE("0.1.0") release = "6f9e6d80";
+  SUBCASE("0.2.0") release = "a6b796cd";
   return source_path("tests/compat/" + release + "/" + name);
+}
+
+std::string read_file(const std::string& path) {
+  std::ostringstream content;
+  content << std::ifstream(path, std::ios::binary).rdbuf();
+  return content.str();
 }
 
 std::string from_hexadecimal(const std::string& text) {
@@ -62,9 +72,7 @@ TEST_SUITE("release formats") {
 
 #ifdef PAXOSCOPE_SERVERS
   TEST_CASE("a peer's greeting keeps its framing, version and fields") {
-    std::ostringstream content;
-    content << std::ifstream(fixture_path("peer-greeting.bin"), std::ios::binary).rdbuf();
-    const std::string bytes = content.str();
+    const std::string bytes = read_file(fixture_path("peer-greeting.bin"));
     const native::FoundRecord found = native::find_record(bytes, 0);
     REQUIRE(found.state == native::FoundRecord::State::whole);
     CHECK(found.record.kind == native::RecordKind::hello);
@@ -81,6 +89,58 @@ TEST_SUITE("release formats") {
     CHECK(hello.incarnation == 4);
     CHECK(hello.folder == 13);
     CHECK(hello.address == ServerAddress{2, "two.example", 7102});
+  }
+
+  TEST_CASE("a store's snapshot parts in format 2 keep their values, sessions and watched keys") {
+    struct StoredParts final : Parts {
+      std::string next() override { return taken < parts.size() ? parts[taken++] : ""; }
+      std::vector<std::string> parts;
+      size_t taken = 0;
+    } stored;
+    const std::string bytes = read_file(source_path("tests/compat/a6b796cd/store-parts.bin"));
+    stored.parts = from_bytes<std::vector<std::string>>(bytes).value();
+    native::KeyValues store;
+    REQUIRE(store.restore(stored));
+    const native::StoreState& state = store.state();
+    CHECK(state.position == 4);
+    CHECK(state.time_ms == 4000);
+    REQUIRE(state.values.size() == 2);
+    for (const auto& [key, value] : {std::pair{"counter", "41"}, {"changed", "value"}})
+      CHECK((state.values.find(key) != nullptr && *state.values.find(key) == value));
+    CHECK(state.sessions.size() == 1);
+    const native::ClientSession* session = state.sessions.find(1);
+    REQUIRE(session != nullptr);
+    CHECK(session->number == 7);
+    CHECK(session->answer == ":41\r\n");
+    CHECK(session->time_ms == 2000);
+    CHECK(state.uses_watch);
+    const auto is_unchanged = [&](const native::WatchedKey& key) {
+      return state.watches.unchanged({&key, 1});
+    };
+    CHECK(is_unchanged({"kept", 3}));
+    CHECK_FALSE(is_unchanged({"kept", 2}));
+    CHECK_FALSE(is_unchanged({"changed", 3}));
+  }
+
+  TEST_CASE("a server case in format 1 keeps every setting, request, task and fault") {
+    using namespace native::sim;
+    const std::string text = read_file(source_path("tests/compat/a6b796cd/server.case"));
+    const auto saved = workload::read_server_case(text, server_protocols());
+    REQUIRE_MESSAGE(saved, saved.error().text);
+    CHECK(workload::write_server_case(*saved) == text);
+    // Reading and writing share their tables, so the round trip alone would miss a mistake in those.
+    CHECK(saved->seed == UINT64_MAX);
+    CHECK(saved->leases);
+    CHECK_FALSE(saved->warm_up);
+    CHECK(saved->duration == 2'000'000);
+    const ServerSettings& server = saved->servers.at(1);
+    CHECK(concat(server.election_ms, " ", server.timeout_ms, " ", server.snapshot_bytes, " ",
+                 server.retained_bytes, " ", server.peer_queue_bytes) == "110 510 2100 610 65000");
+    CHECK(server.reads == ReadPath::lease);
+    CHECK(saved->requests.at(4) == workload::CaseStep{200'000, workload::Action::pipeline, 4, 5, 6});
+    CHECK(saved->tasks.at(0) == workload::CaseStep{900'000, workload::Action::move, 0, 19, 20});
+    CHECK(saved->faults.at(2) ==
+          Fault{FaultKind::kill, 120'000, 20'002, Trigger::wal_rotation, Victim::follower, 3, 4});
   }
 #endif
 

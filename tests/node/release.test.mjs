@@ -7,11 +7,14 @@ import {pathToFileURL} from 'node:url';
 import {describeModule} from '../compat/javascript.mjs';
 import {kRoot, kSite} from './native.mjs';
 
-for (const release of ['94a3fe2', '6f9e6d80']) {
+let currentInterface;
+
+for (const release of ['94a3fe2', '6f9e6d80', 'a6b796cd']) {
   const fixture = (name) => JSON.parse(readFileSync(path.join(kRoot, 'tests/compat', release, name), 'utf8'));
 
   test(`every export, method, type and key of ${release} still exists`, async () => {
-    const current = new Set(await describeModule(kSite));
+    currentInterface ??= describeModule(kSite);
+    const current = new Set(await currentInterface);
     assert.deepEqual(fixture('javascript.json').filter((item) => !current.has(item)), []);
   });
 

@@ -6,7 +6,9 @@
 #include <fstream>
 #include <sstream>
 
+#include "library/encoding.h"
 #include "node/storage_file/storage_file.h"
+#include "tests/native/library/key_value.h"
 #include "tests/native/processes.h"
 #include "tests/places.h"
 
@@ -17,6 +19,9 @@ namespace {
 using namespace paxoscope;
 namespace fs = std::filesystem;
 using CharFile = native::StorageFile<char>;
+using test_library::KeyValue;
+
+constexpr const char* kReleases[] = {"9676fd3", "94a3fe2", "6f9e6d80", "a6b796cd"};
 
 std::string read_file(const std::string& path) {
   std::ostringstream bytes;
@@ -58,6 +63,34 @@ void check_whole(const Result<CharFile>& file) {
   }
 }
 
+/// Checks everything that write_compacted_storage() in tests/compat/record_formats.cpp wrote.
+void check_compacted(const omnipaxos::Storage<KeyValue>& storage) {
+  CHECK(storage.owner.server == 2);
+  const PaxosValues& values = storage.state.values();
+  const Ballot ballot{1, 0, 2};
+  CHECK(values.promised == ballot);
+  CHECK(values.accepted == ballot);
+  CHECK(values.decided == 4);
+  CHECK(values.incarnation == 1);
+  CHECK(values.configuration == 1);
+  CHECK(values.members == set_of({2}));
+  CHECK(values.sealed.empty());
+  CHECK_FALSE(values.stop);
+  REQUIRE(storage.snapshot);
+  CHECK(storage.snapshot->index == 2);
+  CHECK(storage.snapshot->has_state);
+  CHECK_FALSE(storage.snapshot->is_delta());
+  CHECK(storage.snapshot->state == "[a][b]");
+  REQUIRE(storage.log.trimmed_to() == 2);
+  REQUIRE(storage.log.length() == 4);
+  CHECK(storage.log.at(3).key + storage.log.at(4).key == "cd");
+  for (LogIndex index = 3; index <= 4; ++index) {
+    CHECK(storage.log.at(index).value == index);
+    CHECK(storage.attempts.at(index).proposer == 2);
+    CHECK(storage.attempts.at(index).counter == index);
+  }
+}
+
 struct StoredFile {
   explicit StoredFile(const std::string& bytes) { std::ofstream(path, std::ios::binary) << bytes; }
   test::Scratch scratch;
@@ -67,8 +100,8 @@ struct StoredFile {
 }  // namespace
 
 TEST_SUITE("library") {
-  TEST_CASE("storage files of both releases open whole, and take further writes") {
-    for (const std::string release : {"9676fd3", "94a3fe2", "6f9e6d80"}) {
+  TEST_CASE("storage files of every release open whole, and take further writes") {
+    for (const std::string release : kReleases) {
       CAPTURE(release);
       const StoredFile stored(fixture(release));
       check_whole(CharFile::open(stored.path));
@@ -89,6 +122,28 @@ TEST_SUITE("library") {
       CHECK(file->storage().state.values().stop->metadata == "moving");
       CHECK(log_of(*file) == "ab#c!");
     }
+  }
+
+  TEST_CASE("a compacted storage file of 0.2.0 opens whole, and still belongs to its cluster") {
+    using File = native::StorageFile<KeyValue>;
+    const StoredFile stored(read_file(source_path("tests/compat/a6b796cd/storage-compacted.bin")));
+    CHECK_FALSE(File::open(stored.path, "green"));
+    const auto file = File::open(stored.path, "blue");
+    REQUIRE_MESSAGE(file, file.error().text);
+    CHECK(file->truncated_bytes() == 0);
+    check_compacted(file->storage());
+  }
+
+  TEST_CASE("StorageChanges records of 0.2.0 add up to the same storage, and encode to the same bytes") {
+    const std::string journal = read_file(source_path("tests/compat/a6b796cd/storage-changes.bin"));
+    const auto records = from_bytes<std::vector<std::string>>(journal).value();
+    omnipaxos::Storage<KeyValue> storage;
+    for (const std::string& record : records) {
+      const auto changes = from_bytes<omnipaxos::StorageChanges<KeyValue>>(record).value();
+      CHECK(to_bytes(changes) == record);
+      REQUIRE(changes.apply_to(storage));
+    }
+    check_compacted(storage);
   }
 
   TEST_CASE("an upgrade keeps the storage file's lock, permissions and symbolic link") {
@@ -119,7 +174,7 @@ TEST_SUITE("library") {
   }
 
   TEST_CASE("an old storage file loses only a torn last record, and is refused if it is corrupt") {
-    for (const std::string release : {"9676fd3", "94a3fe2", "6f9e6d80"}) {
+    for (const std::string release : kReleases) {
       CAPTURE(release);
       const std::string bytes = fixture(release);
       const StoredFile torn(bytes.substr(0, bytes.size() - 5));

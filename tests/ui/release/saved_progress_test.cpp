@@ -18,6 +18,7 @@ std::string fixture(const std::string& name) {
   std::string release;
   SUBCASE("0.0.2") release = "94a3fe2";
   SUBCASE("0.1.0") release = "6f9e6d80";
+  SUBCASE("0.2.0") release = "a6b796cd";
   std::ostringstream content;
   content << std::ifstream(source_path("tests/compat/" + release + "/" + name)).rdbuf();
   return content.str();

@@ -1,0 +1,28 @@
+// Test cases that a release saved (tests/compat/record_formats.cpp) still read the same.
+#include <doctest/doctest.h>
+
+#include <fstream>
+#include <sstream>
+
+#include "tests/compat/sample_cases.h"
+#include "tests/places.h"
+
+namespace released_case_tests {
+
+using namespace paxoscope;
+using namespace paxoscope::testing;
+
+SavedCase read_released(const std::string& name) {
+  std::ostringstream text;
+  text << std::ifstream(source_path("tests/compat/a6b796cd/" + name)).rdbuf();
+  const Result<SavedCase> saved = read_case_file(text.str(), name);
+  REQUIRE_MESSAGE(saved.has_value(), saved.error().text);
+  return *saved;
+}
+
+TEST_CASE("cases that release 0.2.0 saved in formats 1 and 2 keep every value") {
+  CHECK(read_released("lab.case") == sample_lab_case());
+  CHECK(read_released("node.case") == sample_node_case());
+}
+
+}  // namespace released_case_tests
