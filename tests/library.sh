@@ -7,23 +7,42 @@ build=${1:-build/native}
 folder=$(mktemp -d)
 passed=0 failed=0
 children=()
+patience=600  # Seconds. This guards against a hang, and no verdict depends on it.
+# Compiling takes nearly all of this suite's time. -Og is quicker than -O0, because it emits far fewer functions.
+compile_flags=(-Og)
+"${CXX:-c++}" --version | grep -q clang || compile_flags+=(--param=ggc-min-heapsize=786432)
 trap 'kill -9 "${children[@]}" 2>/dev/null; rm -rf "$folder"' EXIT
 
 check() {  # check WHAT COMMAND…
   if "${@:2}"; then passed=$((passed + 1)); else failed=$((failed + 1)); echo "-- failed: $1"; fi
 }
-# says ID LINE ANSWER: until that server gives this answer; a try that the leader's death has cut off may come again.
+# is_answer PROGRAM EXPECTED ANSWER: a request that ended with an unknown outcome may have been applied as well, which
+# shows in the answers of the two programs whose writes are not idempotent.
+is_answer() {
+  [ "$3" != "$2" ] || return 0
+  [ "$unknown" -gt 0 ] || return 1
+  case $1 in
+    own_state_machine) [ "$2" = "12A is yours" ] && [ "$3" = "12A belongs to Ada" ] ;;
+    own_storage) [ "${3#* }" = "${2#* }" ] && [ "${3%% *}" -gt "${2%% *}" ] && [ "${3%% *}" -le $((${2%% *} + unknown)) ] ;;
+    *) return 1 ;;
+  esac
+}
+# says PROGRAM ID LINE ANSWER: the first request that the cluster completes gets this answer. Until a leader is elected,
+# the server prints why a request has not completed.
 says() {
-  for _ in $(seq 20); do
-    echo "$2" >&"${inputs[$1]}"
-    read -r -t 20 answer <&"${outputs[$1]}"
-    [ "$answer" != "$3" ] || return 0
+  local answer deadline=$((SECONDS + patience))
+  while [ $SECONDS -lt $deadline ]; do
+    echo "$3" >&"${inputs[$2]}"
+    read -r -t $patience answer <&"${outputs[$2]}" || break
+    if is_answer "$1" "$4" "$answer"; then return 0; fi
+    case $answer in written | blue | "" | 12A* | [0-9]*) break ;; esac
+    unknown=$((unknown + 1))
   done
-  echo "-- $1 said: $answer"
+  echo "-- $2 said: $answer"
   return 1
 }
 run() {  # run PROGRAM LINE ANSWER LINE ANSWER [LINE ANSWER]: one is asked, then another one; then the third one, when the first is dead
-  inputs=() outputs=() ids=()
+  inputs=() outputs=() ids=() unknown=0
   for id in 1 2 3; do
     mkfifo "$folder/$1-in$id" "$folder/$1-out$id"
     (cd "$folder" && exec "build/$1" $id) <>"$folder/$1-in$id" >"$folder/$1-out$id" &
@@ -33,10 +52,10 @@ run() {  # run PROGRAM LINE ANSWER LINE ANSWER [LINE ANSWER]: one is asked, then
     exec {input}<>"$folder/$1-in$id" {output}<>"$folder/$1-out$id"
     inputs[$id]=$input outputs[$id]=$output
   done
-  check "$1: $2" says 1 "$2" "$3"
-  check "$1: $4" says 2 "$4" "$5"
+  check "$1: $2" says "$1" 1 "$2" "$3"
+  check "$1: $4" says "$1" 2 "$4" "$5"
   kill -9 "${ids[1]}"
-  check "$1, when one is dead: ${6:-$4}" says 3 "${6:-$4}" "${7:-$5}"
+  check "$1, when one is dead: ${6:-$4}" says "$1" 3 "${6:-$4}" "${7:-$5}"
   kill -9 "${ids[2]}" "${ids[3]}"
 }
 # prints PROGRAM FILE: run in a directory of its own, the program succeeds and prints what the file holds.
@@ -44,22 +63,33 @@ prints() {
   local directory
   directory=$folder/run-$(basename "$1")
   mkdir "$directory" && cp core/examples/*.conf "$directory" &&
-    (cd "$directory" && timeout 120 "$1" >output) && diff "$2" "$directory/output"
+    (cd "$directory" && timeout $patience "$1" >output) && diff "$2" "$directory/output"
 }
 
 # The examples open both namespaces, so a name that Node's headers declare too would be ambiguous.
 with_node_headers() {
-  printf '%s\n' core/examples/{omnipaxos_*,own_sequence}.cpp | xargs -P 2 -n 1 "${CXX:-c++}" -std=c++20 -fsyntax-only \
-    -I "$folder/prefix/include" -I "$folder/prefix/include/paxoscope" -include paxoscope/node/node.h -include paxoscope/protocols.h
+  local compile=("${CXX:-c++}" -std=c++20 "${compile_flags[@]}" -I "$folder/prefix/include" -I "$folder/prefix/include/paxoscope")
+  printf '#include <paxoscope/%s>\n' node/node.h protocols.h library/paxos.h >"$folder/both.h"
+  "${compile[@]}" -x c++-header "$folder/both.h" -o "$folder/both.h.gch" &&
+    printf '%s\n' core/examples/{omnipaxos_*,own_sequence}.cpp |
+    xargs -P "${PAXOSCOPE_JOBS:-2}" -n 1 "${compile[@]}" -fsyntax-only -include "$folder/both.h"
+}
+# configure SOURCE BUILD: paths in the temporary directory count as relative, so that ccache serves a later run.
+configure() {
+  local launcher='' linker=''
+  ! command -v ccache >/dev/null || launcher="env;CCACHE_BASEDIR=$folder;CCACHE_NOHASHDIR=1;ccache"
+  ! command -v ld.lld >/dev/null || linker=-fuse-ld=lld
+  cmake -G Ninja -S "$1" -B "$folder/$2" -DCMAKE_PREFIX_PATH="$folder/prefix" -DCMAKE_CXX_FLAGS="${compile_flags[*]}" \
+    -DCMAKE_CXX_COMPILER_LAUNCHER="$launcher" -DCMAKE_EXE_LINKER_FLAGS="$linker"
 }
 
 # history/readers belongs to the programs: it is neither installed nor built with the library alone.
 alone() { ! grep -rn --include=*.h --include=*.cpp --exclude-dir=node --exclude-dir=examples --exclude-dir=readers '#include <.*[/.]' core | grep -v '<tl/expected.hpp>'; }
 
 check "without servers the library needs tl::expected and no other package" alone
-check "the library is installed" cmake --install "$build" --prefix "$folder/prefix"
-check "the examples find it" cmake -G Ninja -S core/examples -B "$folder/build" -DCMAKE_PREFIX_PATH="$folder/prefix"
-check "the examples are built" cmake --build "$folder/build"
+check "the library is installed" cmake --install "$build" --component library --prefix "$folder/prefix"
+check "the examples find it" configure core/examples build
+check "the examples are built" cmake --build "$folder/build" -j "${PAXOSCOPE_JOBS:-2}"
 # Without the programs, each check below would wait minutes for an answer.
 [ $failed = 0 ] || { echo "$passed passed, $failed failed"; exit 1; }
 run tutorial color=blue written color blue
@@ -72,7 +102,7 @@ done
 check "the tutorial's log file reports decisions" grep -q "server 2 has decided the log up to index 2" \
   "$folder/run-omnipaxos_tutorial/omnipaxos/logs"
 check "the OmniPaxos examples also compile with Node's headers" with_node_headers
-check "a program of 9676fd3 finds the library" cmake -G Ninja -S tests/compat/9676fd3 -B "$folder/first" -DCMAKE_PREFIX_PATH="$folder/prefix"
+check "a program of 9676fd3 finds the library" configure tests/compat/9676fd3 first
 check "a program of 9676fd3 is built" cmake --build "$folder/first"
 check "it prints what it printed with 9676fd3" prints "$folder/first/program" tests/compat/9676fd3/program.txt
 echo "$passed passed, $failed failed"
