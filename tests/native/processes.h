@@ -127,8 +127,8 @@ inline std::string read_from(int descriptor, const std::string& last) {
 /// `paxoscope ARGUMENTS` as a child.
 class Process {
  public:
-  /// With `with_errors`, line() also returns what the child writes to standard error.
-  explicit Process(std::vector<std::string> arguments, bool with_errors = false) {
+  /// With `with_errors`, line() also returns what the child writes to standard error. `program` runs in place of `paxoscope`.
+  explicit Process(std::vector<std::string> arguments, bool with_errors = false, const std::string& program = command_path()) {
     int ends[2];
     REQUIRE(::pipe2(ends, O_CLOEXEC) == 0);
     out_ = ends[0];
@@ -138,11 +138,11 @@ class Process {
     posix_spawn_file_actions_addopen(&actions, 2, "/dev/null", O_WRONLY, 0);
     if (with_errors) posix_spawn_file_actions_adddup2(&actions, ends[1], 2);
     posix_spawn_file_actions_addclosefrom_np(&actions, 3);  // it must not keep a test's connections open
-    arguments.insert(arguments.begin(), command_path());
+    arguments.insert(arguments.begin(), program);
     std::vector<char*> pointers;
     for (std::string& argument : arguments) pointers.push_back(argument.data());
     pointers.push_back(nullptr);
-    REQUIRE(::posix_spawn(&child_, command_path().c_str(), &actions, nullptr, pointers.data(), environ) == 0);
+    REQUIRE(::posix_spawnp(&child_, program.c_str(), &actions, nullptr, pointers.data(), environ) == 0);
     posix_spawn_file_actions_destroy(&actions);
     ::close(ends[1]);
   }
