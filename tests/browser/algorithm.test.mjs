@@ -5,17 +5,15 @@ import {reopen, stop, until, withPage} from './page.mjs';
 
 after(stop);
 
-test('without the election restriction, the counterexample leads to the line that would have refused', async (t) => {
+test('without the election restriction, the counterexample leads to the line that would have refused', async () => {
   await withPage({hash: '#v1/empty-lab/raft'}, async (page, {press, openTool, button, settled, position, observe, ready}) => {
     const mirror = async () => await page.locator('#mirror').textContent() ?? '';
     for (const name of ['Algorithm', 'Break a rule', 'Handler', 'RequestVote handler']) await press(name);
     await page.getByRole('button', {name: /^Rule R2\.uptodate on line/}).first().click();
     await until(() => page.evaluate(() => location.hash.includes('off=R2.uptodate')), 'the link has the rule');
 
-    const began = performance.now();
     await button('Find counterexample').click();
     await until(async () => /Leader Completeness is violated/.test(await mirror()), 'the search ends');
-    t.diagnostic(`| the counterexample for the election restriction: ${(performance.now() - began).toFixed(0)} ms`);
     assert.match(await mirror(), /built-in counterexample for R2\.uptodate/);
 
     const times = [];

@@ -142,7 +142,7 @@ test('marking 300 codes shows progress, and the page reacts meanwhile', async ()
     await paste('Paste hand-in codes', codes.join('\n'));
     await page.evaluate(switchThemeWhileMarking);
     await tools.button('Mark the codes').click();
-    await until(async () => /0 of 300 codes reached the goal/.test(await words()), 'all codes are marked', 60_000);
+    await until(async () => /0 of 300 codes reached the goal/.test(await words()), 'all codes are marked');
     assert.ok((await words()).includes(`Student 0: Not reached, ${limit} moves`));
     const progress = await page.evaluate(() => window.progress);
     assert.ok(progress.some(({marked, switched}) => switched && marked > progress[0].marked && marked < 300), JSON.stringify(progress));

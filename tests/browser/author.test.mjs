@@ -11,7 +11,9 @@ const read = (page) => page.locator('#mirror').textContent();
 function author(page, {press, settled}) {
   const write = async (place, words) => {
     await press(place);
-    await page.keyboard.type(words);
+    // A keystroke costs a frame, so only the first few are separate.
+    await page.keyboard.type(words.slice(0, 3));
+    await page.keyboard.insertText(words.slice(3));
     await settled();
   };
   const use = async (tool, on) => {

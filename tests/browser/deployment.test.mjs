@@ -7,7 +7,7 @@ import path from 'node:path';
 import {after, test} from 'node:test';
 import {serve} from '../../web/serve.mjs';
 import {kSite} from '../node/native.mjs';
-import {start, stop, until} from './page.mjs';
+import {newContext, stop, until} from './page.mjs';
 
 after(stop);
 
@@ -33,8 +33,7 @@ async function withOpenPage(settings, body) {
   const folder = mkdtempSync(path.join(tmpdir(), 'paxoscope-site-'));
   cpSync(kSite, folder, {recursive: true, filter: (name) => name === kSite || /\.(html|js|css|json|jsonl|wasm|svg|txt|webmanifest)$/.test(name)});
   const server = await serve(folder);
-  const {browser} = await start();
-  const context = await browser.newContext({reducedMotion: 'reduce', ...settings});
+  const context = await newContext(settings);
   try {
     const page = await context.newPage();
     await page.goto(server.address);

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import {createServer} from 'node:http';
 import {after, before, test} from 'node:test';
 import {deflateSync} from 'node:zlib';
-import {start, stop, until} from './page.mjs';
+import {start, stop, until, withHostPage} from './page.mjs';
 
 let school;  // a site of another origin with an empty page
 
@@ -19,12 +19,9 @@ after(async () => {
 
 /** `body(ask, notices, …)` runs on the school's page with Paxoscope in a frame; `ask(call, …)` gives the reply. */
 async function withFrame(named, body) {
-  const {server, browser} = await start();
-  const context = await browser.newContext({viewport: {width: 1440, height: 900}, reducedMotion: 'reduce'});
-  try {
-    const page = await context.newPage();
-    const origin = `http://127.0.0.1:${school.address().port}`;
-    await page.goto(origin);
+  const {server} = await start();
+  const origin = `http://127.0.0.1:${school.address().port}`;
+  await withHostPage(origin, [1440, 900], async (page) => {
     const query = named ? `?parent=${encodeURIComponent(named === 'school' ? origin : named)}` : '';
     await page.evaluate((source) => {
       window.heard = [];
@@ -34,7 +31,7 @@ async function withFrame(named, body) {
       frame.style.cssText = 'width: 1300px; height: 800px';
       document.body.append(frame);
     }, `${server.address}${query}#v1/quorum-loss/omnipaxos?seed=1`);
-    await until(() => page.frames()[1]?.evaluate(() => Boolean(window.paxoscope)).catch(() => false), 'the app starts in the frame');
+    await until(() => page.frames()[1]?.evaluate(() => window.paxoscope?.idle()).catch(() => false), 'the app starts in the frame');
     let number = 0;
     const post = (...messages) => page.evaluate((posted) => {
       for (const message of posted) document.querySelector('iframe').contentWindow.postMessage(message, '*');
@@ -48,9 +45,7 @@ async function withFrame(named, body) {
     };
     const notices = () => page.evaluate(() => window.heard.filter(({notice}) => notice));
     await body({ask, notices, post, reply, page, frame: page.frames()[1]});
-  } finally {
-    await context.close();
-  }
+  });
 }
 
 test('the page that a frame\'s address names drives it and hears where it stands', async () => {

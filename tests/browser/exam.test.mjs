@@ -77,24 +77,19 @@ test('what was answered wrongly comes again the next day', async () => {
   });
 });
 
-/** While one Worker searches: draws frames, then gives the search up by this button. Prints how long both took. */
-async function drawAndGiveUp(t, page, what, button) {
+/** While one Worker searches: draws frames, then gives the search up by this button. */
+async function drawAndGiveUp(page, button) {
   await until(() => page.workers().length === 1, 'a Worker searches');
-  const longest = await page.evaluate(async () => {
-    let gap = 0, before = performance.now();
-    for (let i = 0; i < 15; ++i) {
-      window.paxoscope.wake();
-      const now = await new Promise(requestAnimationFrame);
-      gap = Math.max(gap, now - before);
-      before = now;
+  await page.evaluate(async () => {
+    const {frames, wake} = window.paxoscope;
+    for (const end = frames() + 15; frames() < end;) {
+      wake();
+      await new Promise(requestAnimationFrame);
     }
-    return gap;
   });
   assert.equal(page.workers().length, 1, 'all of these frames were drawn during the search');
-  const ended = new Promise((resolve) => page.workers()[0].once('close', () => resolve(Date.now())));
-  const pressed = await button.evaluate((element) => (element.click(), Date.now()));
+  await button.evaluate((element) => element.click());
   await until(() => page.workers().length === 0, 'the search has ended');
-  t.diagnostic(`| ${what}: at most ${longest.toFixed(0)} ms between two frames; given up, it ends after ${await ended - pressed} ms`);
 }
 
 /** The Worker does its work over and over, so that only the page can end it, however quick the machine is. */
@@ -104,34 +99,33 @@ const endless = (page) => page.context().route('**/worker.js', async (route) => 
   await route.fulfill({body, contentType: 'text/javascript'});
 });
 
-test('the page goes on while questions are searched for, and who gives up ends the search', async (t) => {
+test('the page goes on while questions are searched for, and who gives up ends the search', async () => {
   await withPage({before: endless, serviceWorkers: 'block', faults: true}, async (page, {button}) => {
     await page.evaluate(() => { location.hash = '#v1/practice-2-1-50'; });
-    await drawAndGiveUp(t, page, 'drawing questions', button('End practice'));
+    await drawAndGiveUp(page, button('End practice'));
   });
 });
 
-test('the page goes on while the lab searches, and who gives up ends the search', async (t) => {
+test('the page goes on while the lab searches, and who gives up ends the search', async () => {
   await withPage({before: endless, serviceWorkers: 'block', faults: true}, async (page, {press, openTool, button}) => {
     await openTool('Model checker');
     await press('Find a run in which an invariant is violated');
-    await drawAndGiveUp(t, page, 'a search of the lab', button('Stop the search'));
+    await drawAndGiveUp(page, button('Stop the search'));
   });
 });
 
-/** Notes what Workers tell the page, and when, in `reports`. */
+/** Notes what Workers tell the page in `reports`. */
 const listening = (page) => page.addInitScript(() => {
   globalThis.reports = [];
   globalThis.Worker = class extends Worker {
     constructor(...all) {
       super(...all);
-      const began = performance.now();
-      this.addEventListener('message', ({data}) => globalThis.reports.push({...data, ms: performance.now() - began}));
+      this.addEventListener('message', ({data}) => globalThis.reports.push(data));
     }
   };
 });
 
-test('a run that a Worker has found opens as a branch', async (t) => {
+test('a run that a Worker has found opens as a branch', async () => {
   await withPage({hash: '#v1/raft-one-entry/raft?at=30', before: listening}, async (page, {press, openTool, button, observe}) => {
     const report = () => page.evaluate(() => globalThis.reports.at(-1));
     await openTool('Model checker');
@@ -140,9 +134,7 @@ test('a run that a Worker has found opens as a branch', async (t) => {
     assert.match((await report()).path, /fire . election/);
     assert.equal((await observe()).servers.filter(({role}) => /leader/i.test(role)).length, 2);
     await button('Find a run in which an invariant is violated').click();
-    await until(async () => /limit of 500000 states/.test(await page.locator('#mirror').textContent()), 'the search ends at its bound', 60_000);
-    const {situations, ms} = await report();
-    t.diagnostic(`| a search for a violation in Raft: ${(situations / ms).toFixed(0)} situations a millisecond, the Worker's start included`);
+    await until(async () => /limit of 500000 states/.test(await page.locator('#mirror').textContent()), 'the search ends at its bound');
   });
 });
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import {execFileSync, spawnSync} from 'node:child_process';
 import {readFileSync} from 'node:fs';
 import {after, test} from 'node:test';
-import {kFirstLesson, stop, withPage} from './page.mjs';
+import {kFirstLesson, stop, until, withPage} from './page.mjs';
 
 after(stop);
 
@@ -32,7 +32,7 @@ const differingPixels = (a, b) => a.reduce((count, grey, i) => count + (Math.abs
 const statusOf = (page) => page.getByRole('dialog').getByRole('status');
 
 async function save(page, label) {
-  const [download] = await Promise.all([page.waitForEvent('download', {timeout: 120_000}), page.getByRole('button', {name: label}).click()]);
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', {name: label}).click()]);
   return {name: download.suggestedFilename(), file: await download.path()};
 }
 
@@ -86,6 +86,17 @@ async function assertAnimation(page, videoButton, videoName, codec) {
   assertPictures(video.file, await previewShots(page, 1920, 1080), startsMs.map((ms) => shotStartsMs.findLastIndex((start) => start <= ms)));
 }
 
+/** Runs in the page, so that the export cannot finish first. Stores the name of the button that it pressed in `cancelledBy`. */
+function cancelAtFirstProgress(progress) {
+  window.cancelledBy = null;
+  new MutationObserver((_, observer) => {
+    if (progress.value === 0) return;
+    observer.disconnect();
+    window.cancelledBy = document.activeElement.textContent;
+    document.activeElement.click();
+  }).observe(progress, {attributeFilter: ['value']});
+}
+
 test('a lesson is exported as MP4 and GIF after a cancelled attempt, and the lesson stays where it was', kNeedsFfmpeg, async () => {
   await withPage({hash: kFirstLesson}, async (page, {press, pressAll, position, settled}) => {
     const state = async () => [await position(), page.url(), await page.evaluate(() => JSON.stringify(localStorage))];
@@ -97,9 +108,10 @@ test('a lesson is exported as MP4 and GIF after a cancelled attempt, and the les
     let downloads = 0;
     page.on('download', () => ++downloads);
     for (const label of ['Save MP4', 'Save GIF']) {
+      await page.locator('#slides progress').evaluate(cancelAtFirstProgress);
       await press(label);
-      await page.locator('#slides progress:not([value="0"])').waitFor();
-      await press('Cancel');
+      await until(() => page.evaluate(() => window.cancelledBy), 'the export is cancelled');
+      assert.equal(await page.evaluate(() => window.cancelledBy), 'Cancel');
       await statusOf(page).getByText('Cancelled. Nothing was saved.').waitFor();
     }
     await chooseRange(page, 3, 3);
@@ -129,7 +141,7 @@ test('a stretch of a run becomes WebM in a browser without H.264', kNeedsFfmpeg,
 });
 
 test('plots and diagrams are saved as SVG and PNG, and the dialog explains what it cannot do', async () => {
-  await withPage({pixels: true}, async (page, {pressAll, button}) => {
+  await withPage({}, async (page, {pressAll, button}) => {
     await page.evaluate(() => { delete window.VideoEncoder; });
     await pressAll('Share', 'Export for slides');
     const figure = page.getByRole('combobox', {name: 'Figure'});

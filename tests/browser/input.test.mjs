@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import {after, test} from 'node:test';
 import {effort, stop, until, withPage} from './page.mjs';
+import {advanceTimers, passFrames} from './timing.mjs';
 
 after(stop);
 
@@ -11,7 +12,11 @@ const expectSelected = (page, name) =>
   until(async () => (await selected(page).textContent()).startsWith(`Server ${name}:`), `server ${name} is selected`);
 /** The entry of a server's menu. The control bar, which is drawn before it, has a button of the same name. */
 const crashEntry = (button) => button('Crash').nth(1);
-const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
+
+/** Returns the places of the arrows, leader spans and other items that the timeline draws in its box `lane`. */
+const timelineLayout = (page, lane) => page.locator('#mirror > p').evaluateAll((items, {y, height}) => items
+  .map((item) => item.getBoundingClientRect()).filter(({top, bottom}) => top >= y && bottom <= y + height)
+  .map(({left, right}) => `${left}–${right}`).join(), lane);
 
 /** Fingers through the browser's own input pipeline. */
 async function touchscreen(page) {
@@ -103,14 +108,13 @@ for (const [ratio, size] of kScreens.slice(0, effort(3, 1))) {
         window.addEventListener('wheel', (event) => window.wheels.push(event.defaultPrevented));
       });
       const lane = await page.getByRole('slider', {name: 'Timeline'}).boundingBox();
-      const picture = () => page.screenshot({clip: lane});
       for (const order of ['Event order', 'Simulated time']) {
         await press(order);
         await page.mouse.move(lane.x + lane.width / 2, lane.y + lane.height / 2);
         await settled();
-        const before = await picture();
+        const before = await timelineLayout(page, lane);
         await page.mouse.wheel(0, -300);
-        await until(async () => !before.equals(await picture()), `the timeline moves: ${order}`);
+        await until(async () => await timelineLayout(page, lane) !== before, `the timeline moves: ${order}`);
       }
       const stage = await middle('Server A');
       await page.mouse.move(stage.x + 120, stage.y + 60);
@@ -118,7 +122,7 @@ for (const [ratio, size] of kScreens.slice(0, effort(3, 1))) {
       await page.mouse.wheel(0, 300);
       await until(async () => (await page.evaluate(() => window.wheels.length)) >= 3, 'the wheel is seen');
       assert.deepEqual(await page.evaluate(() => window.wheels), [true, true, false]);
-    }, {pixels: true});
+    });
   });
 
   test(`ratio ${ratio}: keys step, play and select; quick taps are not lost`, async () => {
@@ -179,8 +183,8 @@ for (const [ratio, size] of kScreens.slice(0, effort(3, 1))) {
     await open(async (page, {middle, settled, button, position}) => {
       const finger = await touchscreen(page);
       const server = await middle('Server D');
-      // Sent together: on a slow machine the answer to the first could come after a long press's time.
-      await Promise.all([finger.down(server), finger.up()]);
+      await finger.down(server);
+      await finger.up();
       await expectSelected(page, 'D');
 
       const lane = await page.getByRole('slider', {name: 'Position in the run'}).boundingBox();
@@ -193,7 +197,8 @@ for (const [ratio, size] of kScreens.slice(0, effort(3, 1))) {
       const other = await middle('Server B');
       const {journal} = await position();
       await finger.down(other);
-      await pause(700);
+      await passFrames(page, 2);
+      await advanceTimers(page, 700);
       await finger.up();
       await settled();
       await crashEntry(button).waitFor();
@@ -226,8 +231,11 @@ test('a second finger cancels the press', async () => {
     const before = await selected(page).textContent();
     const server = await middle('Server D');
     await finger.down(server);
+    await passFrames(page, 2);
+    await advanceTimers(page, 100);  // The first finger has pressed by now.
     await finger.down(server, {x: server.x + 80, y: server.y});
-    await pause(700);
+    await passFrames(page, 2);
+    await advanceTimers(page, 700);
     await finger.up();
     await settled();
     assert.equal(await selected(page).textContent(), before);
@@ -236,7 +244,7 @@ test('a second finger cancels the press', async () => {
 });
 
 test('two fingers show stage and timeline from nearer and press nothing', async () => {
-  await withPage({hash: kHash, hasTouch: true, pixels: true}, async (page, {middle, settled, position, press}) => {
+  await withPage({hash: kHash, hasTouch: true}, async (page, {middle, settled, position, press}) => {
     await press('State');
     const finger = await touchscreen(page);
     // B and E would leave the view.
@@ -259,12 +267,11 @@ test('two fingers show stage and timeline from nearer and press nothing', async 
     near(await apart(), before);
 
     const lane = await page.getByRole('slider', {name: 'Timeline'}).boundingBox();
-    const picture = () => page.screenshot({clip: lane});
     await page.mouse.move(stage.x, stage.y - 60);
     await settled();
-    const wide = await picture();
+    const wide = await timelineLayout(page, lane);
     await spread({x: lane.x + lane.width / 3, y: lane.y + lane.height / 2}, 60, 120);
-    assert.ok(!wide.equals(await picture()), 'the timeline has another scale');
+    assert.notEqual(await timelineLayout(page, lane), wide, 'the timeline has another scale');
     assert.equal(await selected(page).textContent(), chosen);
     assert.deepEqual([(await position()).timeUs, (await position()).journal], [timeUs, '']);
   });

@@ -39,7 +39,7 @@ test('the live view shows the election after its own server is killed, and its t
   await until(() => output.includes('Live view') || cluster.exitCode !== null, 'the cluster starts');
   assert.match(output, /Live view/);
   await write(1, 'x', '<b>1');
-  const leader = await leaderKnownTo(1);
+  const leader = await until(() => leaderKnownTo(1), 'a leader is known');
   const survivor = leader % 3 + 1;
 
   // The broken connection is a console error, and the other servers are other origins. A page with `before` is not reused,
@@ -55,16 +55,20 @@ test('the live view shows the election after its own server is killed, and its t
     const log = async (id) => await page.locator('#mirror > p', {hasText: `${letterOf(id)}'s log`}).textContent() ?? '';
     const state = () => Promise.all([1, 2, 3].flatMap((id) => [described(`Server ${letterOf(id)}`), log(id)]));
 
+    // A busy machine may cause further elections at any time, so the leader is looked up again in each round.
+    const showsLeader = (id, deposed) => until(async () => {
+      const current = await leaderKnownTo(id);
+      return current && current !== deposed && (await described(`Server ${letterOf(current)}`)).startsWith('Leader') && current;
+    }, 'the leader is shown');
+
     await until(async () => (await text()).includes('All 3 servers are responding'), 'the servers answer');
     await until(async () => (await log(leader)).includes('x=<b>1'), 'the first entry is shown');
-    assert.match(await described(`Server ${letterOf(leader)}`), /^Leader/);
+    await showsLeader(leader);
 
     process.kill(Number(output.match(new RegExp(`Server ${leader} .*process (\\d+)`))?.[1]), 'SIGKILL');
     await write(survivor, 'y', '2');
-    const successor = await leaderKnownTo(survivor);
-    assert.notEqual(successor, leader);
+    const successor = await showsLeader(survivor, leader);
     await until(async () => (await log(successor)).includes('y=2'), 'the second entry is shown');
-    await until(async () => (await described(`Server ${letterOf(successor)}`)).startsWith('Leader'), 'the new leader is shown');
     await until(async () => /Connection: Live.*2 of 3 servers are responding|2 of 3 servers are responding.*Connection: Live/s.test(await text()), 'the page is live');
     assert.doesNotMatch(await described(`Server ${letterOf(leader)}`), /^Leader/);
 

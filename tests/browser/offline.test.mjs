@@ -10,7 +10,7 @@ import {after, test} from 'node:test';
 import {pathToFileURL} from 'node:url';
 import {serve} from '../../web/serve.mjs';
 import {kRoot} from '../node/native.mjs';
-import {start, stop, until} from './page.mjs';
+import {newContext, stop, until} from './page.mjs';
 
 after(stop);
 
@@ -25,8 +25,7 @@ function installSite() {
 async function withVisits(body) {
   const folder = installSite();
   const server = await serve(folder);
-  const {browser} = await start();
-  const context = await browser.newContext({reducedMotion: 'reduce'});
+  const context = await newContext({});
   try {
     await body({folder, server, async visit() {
       const page = await context.newPage();

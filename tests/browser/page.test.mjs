@@ -6,16 +6,20 @@ import path from 'node:path';
 import {after, test} from 'node:test';
 import {pathToFileURL} from 'node:url';
 import {deflateSync} from 'node:zlib';
+import {serve} from '../../web/serve.mjs';
 import {kRoot, kSite, replay, runCommand} from '../node/native.mjs';
 import {effort, kFirstLesson, start, stop, until, withPage} from './page.mjs';
+import {passFrames} from './timing.mjs';
 
 after(stop);
 
-test('the headline is there before the WebAssembly, with progress of real bytes', async () => {
+test('the headline is there before the WebAssembly, with progress of real bytes', async (t) => {
+  const compressing = await serve(kSite);
+  t.after(compressing.close);
   let release;
   const held = new Promise((resolve) => { release = resolve; });
   await withPage({
-    hash: '', ready: false,
+    hash: '', ready: false, elsewhere: compressing.address,
     before: (page) => page.route('**/app.wasm', async (route) => {
       await held;
       await route.continue();
@@ -75,7 +79,7 @@ test('Play plays, Pause pauses, and idle means zero frames', async () => {
     await press('Pause');
     const {timeUs} = await position();
     const before = await frames();
-    await new Promise((resolve) => setTimeout(resolve, 1500));
+    await passFrames(page, 90);
     assert.equal(await frames(), before);
     assert.equal((await position()).timeUs, timeUs);
   });
@@ -318,19 +322,21 @@ for (const [name, harm] of [
 }
 
 test('a lost GL context comes back with the same picture', async () => {
-  await withPage({pixels: true}, async (page, {press, settled}) => {
+  await withPage({pixels: true, size: [1000, 600]}, async (page, {press, settled}) => {
     await press('Step forward');
-    await page.mouse.move(700, 870);
+    await page.mouse.move(500, 590);
     await settled();
     const before = await page.screenshot();
-    await page.evaluate(() => {
-      const gl = document.getElementById('stage').getContext('webgl2');
-      window.lose = gl.getExtension('WEBGL_lose_context');
-      window.lose.loseContext();
+    await page.evaluate(async () => {
+      const canvas = document.getElementById('stage');
+      const extension = canvas.getContext('webgl2').getExtension('WEBGL_lose_context');
+      for (const [change, event] of [['loseContext', 'webglcontextlost'], ['restoreContext', 'webglcontextrestored']]) {
+        await new Promise((resolve) => {
+          canvas.addEventListener(event, () => setTimeout(resolve), {once: true});
+          extension[change]();
+        });
+      }
     });
-    await new Promise((resolve) => setTimeout(resolve, 200));
-    await page.evaluate(() => window.lose.restoreContext());
-    await new Promise((resolve) => setTimeout(resolve, 200));
     await settled();
     assert.ok(before.equals(await page.screenshot()));
   });
@@ -369,7 +375,7 @@ test('a hidden page draws nothing and resumes', async () => {
     }, hidden);
     await hide(true);
     const before = await frames();
-    await new Promise((resolve) => setTimeout(resolve, 500));
+    await passFrames(page, 30);
     assert.equal(await frames(), before);
     await hide(false);
     await until(async () => (await frames()) > before + 2, 'frames resume');

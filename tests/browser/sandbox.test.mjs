@@ -2,17 +2,17 @@
 import assert from 'node:assert/strict';
 import {createServer} from 'node:http';
 import {after, test} from 'node:test';
-import {start, stop, until} from './page.mjs';
+import {newContext, start, stop, until} from './page.mjs';
 
 after(stop);
 
 /** Opens `hash` in a sandboxed iframe of another site. Any uncaught error fails the test. */
 async function withSandboxedFrame(hash, body) {
-  const {server, browser} = await start();
+  const {server} = await start();
   const html = `<!doctype html><iframe sandbox="allow-scripts" width="1400" height="860" src="${server.address}${hash}"></iframe>`;
   const school = createServer((_, response) => response.writeHead(200, {'content-type': 'text/html'}).end(html));
   await new Promise((resolve) => school.listen(0, '127.0.0.1', resolve));
-  const context = await browser.newContext({viewport: {width: 1440, height: 900}, reducedMotion: 'reduce'});
+  const context = await newContext({viewport: {width: 1440, height: 900}});
   try {
     const page = await context.newPage();
     const errors = [];

@@ -9,7 +9,7 @@ import {tmpdir} from 'node:os';
 import path from 'node:path';
 import {after, test} from 'node:test';
 import {activate, electLaggingServer, kElectionTask} from './assignment_steps.mjs';
-import {start, stop, until, withPage} from './page.mjs';
+import {clickButton, stop, until, withHostPage, withPage} from './page.mjs';
 
 const kScormAgain = path.join(path.dirname(createRequire(import.meta.url).resolve('scorm-again')), 'scorm12.min.js');
 // What a Moodle knows; everything else it sends as this.
@@ -63,12 +63,10 @@ async function withCourseSystem(folder, body) {
     response.writeHead(200, {'content-type': kTypes[path.extname(file)] ?? kUnknown, 'x-content-type-options': 'nosniff'}).end(readFileSync(file));
   });
   await new Promise((resolve) => school.listen(0, '127.0.0.1', resolve));
-  const {browser} = await start();
-  const context = await browser.newContext({viewport: {width: 1280, height: 800}, reducedMotion: 'reduce'});
+  const address = `http://127.0.0.1:${school.address().port}/`;
   try {
-    await body(async (kept, masteryScore) => {
-      const page = await context.newPage();
-      await page.goto(`http://127.0.0.1:${school.address().port}/`);
+    await withHostPage(address, [1280, 800], (page) => body(async (kept, masteryScore) => {
+      await page.goto(address);
       await page.evaluate(launch, {kept, masteryScore});
       const frame = await (await page.waitForSelector('iframe')).contentFrame();
       const rest = () => until(() => frame.evaluate(() => Boolean(window.paxoscope?.idle())).catch(() => false), 'the page rests');
@@ -78,7 +76,7 @@ async function withCourseSystem(folder, body) {
         words: () => frame.locator('#mirror').textContent(),
         has: async (name) => await frame.getByRole('button', {name, exact: true}).count() > 0,
         press: async (name) => {
-          await frame.getByRole('button', {name, exact: true}).click();
+          await clickButton(frame, name);  // The iframe fills the window, so their coordinates are the same.
           await rest();
         },
         status: () => page.evaluate(() => window.reportedStatus),
@@ -89,9 +87,8 @@ async function withCourseSystem(folder, body) {
           return until(async () => { const all = await arrived(); return all?.call === 'LMSFinish' && all; }, 'it is over');
         },
       };
-    });
+    }));
   } finally {
-    await context.close();
     school.close();
   }
 }

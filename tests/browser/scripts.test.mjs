@@ -30,7 +30,7 @@ async function pictureOfCaption(page, {settled}, text) {
 }
 
 test('captions show European scripts in our fonts, and other characters in the browser\'s', async () => {
-  await withPage({pixels: true}, async (page, tools) => {
+  await withPage({pixels: true, size: [1000, 600]}, async (page, tools) => {
     await watchGlyphs(page);
     // Each pair would look the same if its characters were replaced by question marks or left blank.
     const differ = async (one, other) =>

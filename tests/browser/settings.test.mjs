@@ -1,7 +1,7 @@
 // What a person chose is there at the next visit; nonsense in the storage does no harm.
 import assert from 'node:assert/strict';
 import {after, test} from 'node:test';
-import {stop, withPage} from './page.mjs';
+import {kBlankPage, stop, withPage} from './page.mjs';
 
 after(stop);
 
@@ -11,6 +11,16 @@ async function offersTheme(page, {press, button, settled}, name) {
   assert.equal(await button(name).count(), 1, name);
   await page.keyboard.press('Escape');
   await settled();
+}
+
+/** Opens the lab in a browser whose storage holds `text` as the settings. */
+function withStoredSettings(text, body) {
+  return withPage({hash: kBlankPage, ready: false}, async (page, tools) => {
+    await page.evaluate((stored) => localStorage.setItem('paxoscope', stored), text);
+    await page.goto(`${tools.address}#v1/steady-replication/omnipaxos`);
+    await tools.ready();
+    await body(page, tools);
+  });
 }
 
 test('a chosen theme survives a reload and a change of the system\'s', async () => {
@@ -29,8 +39,7 @@ test('a chosen theme survives a reload and a change of the system\'s', async () 
 for (const text of ['{', '7', 'null', '{"version":2,"settings":"theme=light"}', '{"version":1,"settings":7}',
   '{"version":1,"settings":"theme=pink\\nspeed-percent=-1"}', 'x'.repeat(100_000)]) {
   test(`stored contents are ignored: ${text.slice(0, 60)}`, async () => {
-    const before = (page) => page.addInitScript((kept) => localStorage.setItem('paxoscope', kept), text);
-    await withPage({before}, async (page, tools) => {
+    await withStoredSettings(text, async (page, tools) => {
       await tools.settled();
       await offersTheme(page, tools, 'Light theme');
     });
@@ -39,8 +48,7 @@ for (const text of ['{', '7', 'null', '{"version":2,"settings":"theme=light"}', 
 
 test('settings of a release that had dividers still open', async () => {
   const settings = 'side-width=436\ntabs-height=300\ntimeline=collapsed\ntheme=light\n';
-  const before = (page) => page.addInitScript((kept) => localStorage.setItem('paxoscope', kept), JSON.stringify({version: 1, settings}));
-  await withPage({before}, async (page, tools) => {
+  await withStoredSettings(JSON.stringify({version: 1, settings}), async (page, tools) => {
     await tools.settled();
     await offersTheme(page, tools, 'Projector theme');
     assert.ok(await page.getByRole('slider', {name: 'Timeline'}).isVisible());

@@ -5,7 +5,8 @@ import {createServer} from 'node:http';
 import {createRequire} from 'node:module';
 import path from 'node:path';
 import {after, before, test} from 'node:test';
-import {start, stop, until} from './page.mjs';
+import {start, stop, until, withHostPage} from './page.mjs';
+import {passFrames} from './timing.mjs';
 
 const kReveal = path.dirname(createRequire(import.meta.url).resolve('reveal.js'));
 const kLessons = ['raft-one-entry/raft', 'paxos-one-value/paxos'];
@@ -35,11 +36,7 @@ after(async () => {
 });
 
 async function withSlides(body) {
-  const {browser} = await start();
-  const context = await browser.newContext({viewport: {width: 1280, height: 800}, reducedMotion: 'reduce'});
-  try {
-    const page = await context.newPage();
-    await page.goto(`http://127.0.0.1:${slides.address().port}/`);
+  await withHostPage(`http://127.0.0.1:${slides.address().port}/`, [1280, 800], async (page) => {
     const slide = () => page.evaluate(() => globalThis.Reveal.getIndices().h);
     const show = {
       slide,
@@ -59,10 +56,12 @@ async function withSlides(body) {
         return {
           frame, rest,
           read: () => frame.locator('#mirror').textContent(),
-          step: async (key, heldMs = 0) => {
-            await page.keyboard.press(key, {delay: heldMs});
+          step: async (key, heldFrames = 0) => {
+            await page.keyboard.down(key);
+            await passFrames(page, heldFrames);
+            await page.keyboard.up(key);
             // The key may have turned the slide: then the frame is gone.
-            await frame.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))).catch(() => {});
+            await passFrames(frame, 2).catch(() => {});
             await until(async () => await slide() !== number + 1 || frame.evaluate(() => window.paxoscope.idle()).catch(() => false),
               'the lesson rests, or the slide turns');
           },
@@ -70,9 +69,7 @@ async function withSlides(body) {
       },
     };
     await body(show);
-  } finally {
-    await context.close();
-  }
+  });
 }
 
 /** Goes on by this key to the lesson's first question, and picks its first answer. */
@@ -110,7 +107,7 @@ test('after a click into it a lesson has the keys until it ends; then the slides
     await answer(first, 'ArrowRight');
     assert.equal(await slide(), 1);
     // Held as a finger holds it, the key is let go when the last step is already shown.
-    for (let i = 0; i < 30 && await slide() === 1; ++i) await first.step('ArrowRight', 100);
+    for (let i = 0; i < 30 && await slide() === 1; ++i) await first.step('ArrowRight', 6);
     assert.equal(await slide(), 2, 'at the end the key turns the slide');
   });
 });

@@ -9,11 +9,11 @@ const kSize = [1280, 720];
 const kRunUntilLeader = ['Run until', 'A leader is elected'];
 const kRunUntilOutcome = ['Run until', 'A future is resolved or cancelled'];
 
-/** Runs in the page. Returns every item of the accessibility mirror, which lies exactly over what the canvas draws. */
-const mirroredItems = () => [...document.getElementById('mirror').children].map((element) => {
+/** Runs in the page. Returns, as JSON, every item of the accessibility mirror, which lies exactly over what the canvas draws. */
+const mirroredItems = () => JSON.stringify([...document.getElementById('mirror').children].map((element) => {
   const {left, top, right, bottom} = element.getBoundingClientRect();
   return {tag: element.tagName, name: element.getAttribute('aria-label') ?? element.textContent, left, top, right, bottom};
-});
+}));
 
 const overlaps = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 const contains = (outer, inner) => outer.left <= inner.left && outer.top <= inner.top && inner.right <= outer.right && inner.bottom <= outer.bottom;
@@ -62,8 +62,8 @@ class Lecturer {
 
   async checkStage(when) {
     await this.#tools.settled();
-    this.#items = await this.#page.evaluate(mirroredItems);
-    const servers = (await this.#tools.observe()).servers.map(({id}) => String.fromCharCode(64 + id));
+    this.#items = JSON.parse(await this.#page.evaluate(mirroredItems));
+    const servers = await this.#page.evaluate(() => window.paxoscope.simulation.observe().servers.map(({id}) => String.fromCharCode(64 + id)));
     const stays = (part, place) => {
       if (!this.#places.has(part)) this.#places.set(part, place);
       assert.deepEqual(place, this.#places.get(part), `${part} has moved ${when}`);

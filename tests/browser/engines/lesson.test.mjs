@@ -41,7 +41,7 @@ for (const [name, launch] of [['Firefox', startFirefox], ['WebKit', startWebKit]
     try {
       await browser.open(server.address + kFirstLesson);
       const words = () => browser.evaluate("return document.getElementById('mirror').textContent");
-      const settled = () => until(() => browser.evaluate('return Boolean(window.paxoscope?.idle())'), 'the page rests', 60_000);
+      const settled = () => until(() => browser.evaluate('return Boolean(window.paxoscope?.idle())'), 'the page rests');
       await settled();
       assert.match(await words(), /Replicas must never disagree like this/);
       assert.equal(await browser.evaluate("return document.getElementById('stage').checkVisibility()"), true, 'it is drawn');
@@ -61,9 +61,9 @@ for (const [name, launch] of [['Firefox', startFirefox], ['WebKit', startWebKit]
     try {
       await browser.open(server.address + kFirstLesson);
       const has = (label) => browser.evaluate(`return document.querySelector('[aria-label="${label}"]') !== null`);
-      await until(() => has('Open the lab'), 'the lesson begins', 60_000);
+      await until(() => has('Open the lab'), 'the lesson begins');
       await browser.evaluate('document.querySelector(\'[aria-label="Open the lab"]\').click()');
-      await until(() => has('Step forward'), 'the lab is there', 60_000);
+      await until(() => has('Step forward'), 'the lab is there');
     } finally {
       await browser.close();
     }

@@ -1,5 +1,7 @@
 // Just enough of the W3C WebDriver protocol for a browser that Playwright cannot start: WebKitGTK, the engine of Safari.
 import {spawn} from 'node:child_process';
+import {once} from 'node:events';
+import {until} from '../timing.mjs';
 
 async function call(address, method, path, body) {
   const response = await fetch(address + path, {method, body: body && JSON.stringify(body)});
@@ -12,15 +14,8 @@ async function call(address, method, path, body) {
 export async function startBrowser(program, port, capabilities) {
   const driver = spawn(program, [`--port=${port}`], {stdio: 'ignore'});
   const address = `http://127.0.0.1:${port}`;
-  for (let tries = 0; ; ++tries) {
-    try {
-      await call(address, 'GET', '/status');
-      break;
-    } catch (error) {
-      if (tries === 100) throw error;
-      await new Promise((resolve) => setTimeout(resolve, 50));
-    }
-  }
+  const ended = once(driver, 'exit');
+  await until(() => driver.exitCode !== null || call(address, 'GET', '/status').catch(() => false), `${program} starts`);
   const {sessionId} = await call(address, 'POST', '/session', {capabilities: {alwaysMatch: capabilities}});
   const session = (method, path, body) => call(address, method, `/session/${sessionId}${path}`, body);
   return {
@@ -32,6 +27,7 @@ export async function startBrowser(program, port, capabilities) {
     async close() {
       await session('DELETE', '').catch(() => {});
       driver.kill();
+      await ended;
     },
   };
 }
