@@ -34,7 +34,8 @@ const kSwitches = new Map(Simulation.protocols().map((protocol) => [protocol,
   JSON.parse(execFileSync(kCommand, ['rules', '--protocol', protocol, '--json'], {encoding: 'utf8'}))
     .rules.flatMap((rule) => rule.switches.map((one) => one.id))]));
 
-const kFirstProtocol = new Map(Simulation.builtin().map(({id}) => {
+const kBuiltin = Simulation.builtin();
+const kFirstProtocol = new Map(kBuiltin.map(({id}) => {
   const run = Simulation.fromBuiltin(id);
   const {protocol} = run.position();
   run.delete();
@@ -79,7 +80,7 @@ function wander(random, run) {
 }
 
 async function makeLink(random, number) {
-  const scenario = random.pick(Simulation.builtin());
+  const scenario = random.pick(kBuiltin);
   const protocol = random.chance(30) ? random.pick(Simulation.protocols()) : kFirstProtocol.get(scenario.id);
   const options = {
     protocol, seed: random.seed64(), servers: random.chance(25) ? 1 + random.below(9) : 0,

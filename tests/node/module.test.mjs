@@ -27,9 +27,10 @@ test('the lessons come first, then the other scenarios', () => {
   assert.ok(Simulation.protocols().includes('omnipaxos'));
 });
 
-for (const id of kScenarios) {
-  test(`${id}: same summary as the native command, seeds 1 to 3`, () => {
-    for (const seed of ['1', '2', '3']) {
+for (const [index, id] of kScenarios.entries()) {
+  const seeds = effort(['1', '2', '3'], [String(1 + index % 3)]);
+  test(`${id}: same summary as the native command, seed ${seeds.join(', ')}`, () => {
+    for (const seed of seeds) {
       withRun(id, {seed}, (run) => {
         run.runToEnd();
         const native = runCommand(id, '--seed', seed);

@@ -27,12 +27,14 @@ const kCommand = ['web/npm/paxoscope.mjs', '--port', '0', '--no-browser'];
 
 async function whileServing(files, body) {
   const server = spawn(process.execPath, [...kCommand, ...files], {cwd: directory});
+  const ended = once(server, 'exit');
   try {
     const [line] = await Promise.race([once(server.stdout, 'data'), once(server.stderr, 'data')]);
     assert.match(String(line), /running at \S+#opened /);
     await body(/http:\S+/.exec(line)[0]);
   } finally {
     server.kill();
+    await ended;
   }
 }
 
