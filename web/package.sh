@@ -1,9 +1,12 @@
 #!/bin/sh
+# Usage: web/package.sh
+#
 # Installs what the build needs, and writes the release packages to build/packages: the programs as .tar.gz and as two .deb
 # files (on apt systems), the npm tarball, and the site as .zip.
 set -eu
 cd "$(dirname "$0")/.."
 . core/cmake/install-packages.sh
+show_usage_if_asked web/package.sh "$@"
 
 # shellcheck disable=SC2119
 provide_site_tools

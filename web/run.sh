@@ -1,15 +1,34 @@
 #!/bin/sh
-# Installs what the page needs, builds it, serves it on this machine and prints the address.
-#   web/run.sh [--host ADDRESS] [PORT]     for others in the network too, by this address of the machine
-#   web/run.sh --build                     stops after the build
+# Usage: web/run.sh [--host ADDRESS] [--build] [PORT]
+#
+# Installs what the site needs, builds it in build/web, serves it and prints its URL.
+#
+#   PORT             the port to listen on (default: 8080; 0 chooses a free one)
+#   --host ADDRESS   listen on this address of the machine, so that others in the network can connect (default: 127.0.0.1)
+#   --build          stop after the build
+#
+# PAXOSCOPE_PACKAGES chooses where missing tools come from: apt, conda or none. PAXOSCOPE_JOBS limits the parallel compilers.
 set -eu
 cd "$(dirname "$0")/.."
 . core/cmake/install-packages.sh
-host=127.0.0.1
-if [ "${1:-}" = --host ]; then
-  host=${2:?an address must follow --host}
-  shift 2
-fi
+show_usage_if_asked web/run.sh "$@"
+
+refuse() {
+  echo "web/run.sh: $1. See web/run.sh --help." >&2
+  exit 2
+}
+
+host=127.0.0.1 port=8080 serve=1
+while [ $# != 0 ]; do
+  case $1 in
+    --build) serve='' ;;
+    --host) case ${2:-} in '' | -*) refuse "an address must follow --host" ;; esac; host=$2; shift ;;
+    -*) refuse "there is no option '$1'" ;;
+    '' | *[!0-9]* | ??????*) refuse "'$1' is not a port from 0 to 65535" ;;
+    *) [ "$1" -le 65535 ] || refuse "'$1' is not a port from 0 to 65535"; port=$1 ;;
+  esac
+  shift
+done
 
 provide_site_tools
 
@@ -21,4 +40,4 @@ fi
 echo "== Building build/web"
 NINJA_STATUS='[%f/%t, %es] ' cmake --build --preset web -j "${PAXOSCOPE_JOBS:-$(processor_count)}"
 
-[ "${1:-}" = --build ] || exec node web/serve.mjs build/web "${1:-8080}" "$host"
+[ -z "$serve" ] || exec node web/serve.mjs build/web "$port" "$host"

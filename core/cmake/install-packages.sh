@@ -9,6 +9,13 @@ processor_count() {
   nproc 2>/dev/null || getconf _NPROCESSORS_ONLN
 }
 
+# show_usage_if_asked SCRIPT ARGUMENT…: if an argument is --help or -h, prints the comment at the top of the script and exits.
+show_usage_if_asked() {
+  for argument in "$@"; do
+    case $argument in -h | --help) sed -n '1d; /^#/!q; s/^# \{0,1\}//p' "$1" && exit ;; esac
+  done
+}
+
 # --- apt
 
 as_root() {

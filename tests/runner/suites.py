@@ -1,0 +1,154 @@
+"""The table of suites. Of those that are ready, the runner starts the first, so long ones come early."""
+
+from dataclasses import replace
+
+import actions
+from actions import doctest, script, swarm, unittest
+from sanitizers import canary, sanitized
+from suite import Stage, Suite
+
+PROGRAM = "native/paxoscope"
+ALL_CODE = "CMakeLists.txt core scenarios ui web public tests .ci .clang-* eslint.config.mjs ruff.toml package*.json"
+SIMULATED_PROTOCOLS = "omnipaxos raft raft-prevote raft-checkquorum raft-both paxos register 2pc multipaxos vr pbft"
+SERVED_PROTOCOLS = "raft raft-prevote raft-checkquorum raft-both omnipaxos multipaxos register"
+
+
+def in_stage(stage: Stage, *suites: Suite) -> list[Suite]:
+    return [replace(suite, stage=stage) for suite in suites]
+
+
+def doctest_suite(name: str, summary: str, preset: str, also_needs: str = "", **fields) -> Suite:
+    """Returns the suite that runs the program test-NAME of one build."""
+    targets = " ".join(f"{preset}/{target}" for target in (f"test-{name}", *also_needs.split()))
+    return Suite(name, summary, doctest(f"test-{name}", preset=preset), targets, **fields)
+
+
+def portable_suites(preset: str) -> dict[str, Suite]:
+    """Returns the suites that run both in the optimized build and under AddressSanitizer, by name."""
+    suites = [
+        doctest_suite("native", "Real servers, the library's hosts and storage", preset, "paxoscope",
+                      tools="redis curl npm", reads="tests/native tests/compat package-lock.json", real_time=True),
+        Suite("subcommands", "Every subcommand, once", unittest("tests/subcommands", preset), f"{preset}/paxoscope",
+              tools="redis node", reads="scenarios tests/subcommands tests/compat web/serve.mjs package.json",
+              real_time=True),
+        doctest_suite("ui", "The user interface and its layout, without a window", preset, reads="tests/compat"),
+        doctest_suite("scenarios", "Scenario files, lessons, exams, links and exports", preset, "paxoscope",
+                      reads="scenarios tests/scenarios tests/compat"),
+        doctest_suite("core", "The protocols, the simulator and the checkers", preset,
+                      reads="core scenarios ui web tests/fuzz/corpus"),
+        doctest_suite("textbook", "Textbook mode, and the answers for typed logs", preset,
+                      reads="scenarios tests/textbook"),
+        doctest_suite("testing", "The checks and the shrinker of `paxoscope test`", preset, reads="tests/compat"),
+        doctest_suite("server-sim", "Whole servers in virtual time", preset, reads="tests/compat"),
+        Suite("inputs", "Each parser, with its corpus and damaged copies", actions.input_samples(preset),
+              f"{preset}/samples", reads=f"build/{preset}/sample-* tests/fuzz/corpus"),
+        Suite("scenario-runs", "Every built-in scenario, on the command line", actions.scenario_runs(preset),
+              f"{preset}/paxoscope", reads="scenarios"),
+    ]
+    return {suite.name: suite for suite in suites}
+
+
+def under_asan(names: str) -> list[Suite]:
+    suites = [portable_suites("asan")[name] for name in names.split()]
+    summary = "`{}` under AddressSanitizer and UBSan"
+    return [
+        replace(suite, name=f"{suite.name}-asan", summary=summary.format(suite.name), action=sanitized(suite.action))
+        for suite in suites
+    ]
+
+
+NATIVE = portable_suites("native")
+FUNCTIONAL = [
+    Suite("browser", "The page in headless Chromium, and its download budget", actions.browser, f"web/site {PROGRAM}",
+          tools="chromium npm ffmpeg redis", real_time=True,
+          reads="tests/browser tests/node/native.mjs web/serve.mjs package-lock.json"),
+    replace(NATIVE.pop("native"), action=actions.servers),
+    Suite("nodes", "`paxoscope test` with Maelstrom nodes", unittest("tests/nodes"), PROGRAM,
+          tools="go? make", reads="tests/nodes web/docs/teaching.md", real_time=True),
+    Suite("own-code", "`paxoscope test` with a Go Raft", unittest("tests/own_code"), PROGRAM,
+          tools="go", reads="tests/own_code", real_time=True),
+    Suite("own-code-fallback", "The same with a Go that is too old for virtual time",
+          unittest("tests/own_code/fallback"), PROGRAM, tools="old-go", reads="tests/own_code", real_time=True),
+    Suite("runtimes", "Virtual time for each language's runtime", unittest("tests/runtimes"), PROGRAM,
+          tools="go? node", deep_tools="ruby? java?", reads="tests/runtimes", real_time=True),
+    Suite("library", "The installed library, with the example programs", script("tests/library.sh"), PROGRAM,
+          reads="core tests/library.sh tests/examples tests/compat", real_time=True),
+    Suite("compatibility", "What earlier releases offered and stored", unittest("tests/compat"),
+          f"{PROGRAM} native/paxoscope-desktop", tools="redis", real_time=True,
+          reads="core scenarios public/sample-failure.jsonl tests/compat tests/fuzz/corpus"),
+    Suite("manual", "The manual's links, examples and claims", unittest("tests/docs"), f"web/site {PROGRAM}",
+          tools="redis curl node", reads="README.md web/docs core/examples tests", real_time=True),
+    *NATIVE.values(),
+    Suite("module", "The JavaScript module", actions.module,
+          f"web/site {PROGRAM} native/replay", "asan/replay fuzz/replay", tools="node",
+          reads="tests/node tests/compat scenarios web/npm web/serve.mjs"),
+    Suite("swarm", "Randomized fault testing of each protocol",
+          swarm(SIMULATED_PROTOCOLS, seeds=500, deep_seeds=20_000), PROGRAM, repeats="fuzz seeds"),
+    Suite("swarm-server", "The same for whole servers",
+          swarm(SERVED_PROTOCOLS, "--target", "server", seeds=100, deep_seeds=20_000), PROGRAM,
+          repeats="server fuzz seeds"),
+    Suite("swarm-textbook", "The same in textbook mode",
+          swarm("omnipaxos raft paxos vr", "--textbook", seeds=500, deep_seeds=20_000), PROGRAM,
+          repeats="textbook fuzz seeds"),
+    Suite("swarm-optimizations", "The same with mixed optimizations",
+          swarm("omnipaxos raft paxos vr", "--profile", "optimizations", seeds=250, deep_seeds=10_000), PROGRAM,
+          repeats="fuzz seeds with mixed optimizations"),
+    doctest_suite("toy", "A minimal protocol, kind and panel", "native", "paxoscope-toy"),
+    doctest_suite("scramble", "The same facts with all display text scrambled", "native", "paxoscope-facts"),
+    Suite("desktop", "The desktop app's window", actions.desktop_window,
+          "native/paxoscope-desktop native/paxoscope-pictures", tools="xvfb"),
+    Suite("mutations", "Deliberate bugs: each still applies, and in the deep run is caught", actions.mutations,
+          deep_tools="compiler", reads="core tests/mutations", repeats="mutants"),
+    Suite("build-scripts", "CMake's packages, and web/run.sh", unittest("tests/packages"), PROGRAM,
+          reads="CMakeLists.txt core ui/cmake web/run.sh tests/packages"),
+    Suite("runner", "This test runner", unittest("tests/runner"), reads="tests/run.sh web/*.sh core/cmake"),
+    Suite("unique-names", "No name is defined twice", lambda run: run.python_script("tests/unique_names.py"),
+          reads="core scenarios ui web tests/unique_names.py"),
+]
+
+SANITIZE = in_stage(
+    Stage.SANITIZE,
+    *under_asan("native subcommands scenarios core testing server-sim inputs"),
+    Suite("native-tsan", "The threaded tests of `native` under ThreadSanitizer", sanitized(actions.threaded_servers),
+          "tsan/test-native tsan/paxoscope", tools=portable_suites("tsan")["native"].tools,
+          reads="tests/native tests/compat", real_time=True),
+    Suite("canary-asan", "Deliberate mistakes are reported", canary("asan", "use-after-free", "overflow"),
+          "asan/sanitizer-canary"),
+    Suite("canary-tsan", "A deliberate data race is reported", canary("tsan", "data-race"), "tsan/sanitizer-canary"),
+)
+
+# clang-tidy needs the build's flags and generated headers, but no object file.
+LINT = in_stage(
+    Stage.LINT,
+    Suite("lint", "All code but that of release 0.0.2", actions.lint, "native/generated-headers",
+          tools="linters emscripten npm go?", reads=ALL_CODE),
+    Suite("lint-can-fail", "Each linter rejects a deliberate error", unittest("tests/lint"), "native/generated-headers",
+          tools="linters npm go", reads="tests/lint .clang-* eslint.config.mjs ruff.toml package-lock.json"),
+)
+
+DEEP = in_stage(
+    Stage.DEEP,
+    *(Suite(f"faults-{protocol}", f"2,500 faults in a real cluster: {protocol}",
+            doctest("test-native", "--test-suite=serve chaos", f"--test-case={protocol}"),
+            f"native/test-native {PROGRAM}", real_time=True)
+      for protocol in ("Raft", "OmniPaxos", "Multi-Paxos", "Registers")),
+    *under_asan("ui textbook scenario-runs"),
+    Suite("fuzzing", "libFuzzer on each parser", actions.libfuzzer, "fuzz/fuzzers"),
+    Suite("benchmarks", "The benchmarks build and start",
+          lambda run: run.expect_exit(0, "build/native/paxoscope-bench", "--benchmark_list_tests"),
+          "native/paxoscope-bench native/frames-bench", tools="benchmark?"),
+    Suite("page-benchmark", "The page's benchmark runs",
+          lambda run: run.expect_exit(0, "node", "tests/bench/page.mjs", "build/site"), "web/site",
+          tools="chromium npm", real_time=True),
+    Suite("engines", "A lesson in Firefox and WebKit", actions.browser_engines, "web/site",
+          tools="other-browsers? xvfb npm", real_time=True),
+    Suite("installs", "Each package installs and runs", script("tests/packages/installs.sh"),
+          tools="compiler emscripten packaging chromium xvfb npm", real_time=True),
+    Suite("unjoined", "Each source file compiles alone", script("tests/packages/unjoined.sh"),
+          tools="compiler benchmark?"),
+    Suite("other-systems", "The site builds on Debian 12 and 13, and with conda-forge", actions.other_systems,
+          tools="debootstrap conda chromium npm"),
+    Suite("workflow", "actionlint accepts the hosted workflows", script("tests/packages/workflow.sh"), tools="conda"),
+)
+
+SUITES = FUNCTIONAL + SANITIZE + LINT + DEEP

@@ -1,0 +1,110 @@
+"""The runner must choose the right suites, and must never report a failure as a success."""
+
+import contextlib
+import io
+import os
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+from unittest import mock
+
+import builds
+import scheduler
+import tools
+from main import UsageError, select
+from process import ROOT
+from report import Report
+from suite import Stage, Suite
+from suites import SUITES
+
+
+def chosen(*arguments):
+    return [suite.name for suite in select(list(arguments)).suites]
+
+
+def printing(name, text, status=0, **fields):
+    """Returns a suite whose script prints `text` and exits with `status`."""
+    return Suite(name, "", lambda run: run.script("sh", "-c", f"echo '{text}'; exit {status}"), **fields)
+
+
+class SelectionTest(unittest.TestCase):
+    def test_a_named_suite_builds_only_what_it_needs(self):
+        selection = select(["core"])
+        self.assertEqual(builds.plan(selection.suites, deep=False), {"native": ["test-core"]})
+        self.assertFalse(selection.skip_unchanged)
+
+    def test_ci_runs_everything_but_the_deep_suites(self):
+        usual = [suite.name for suite in SUITES if suite.stage is not Stage.DEEP]
+        self.assertEqual(chosen("--all", "--lint", "--sanitize"), usual)
+        self.assertEqual(len(chosen("--deep")), len(SUITES))
+
+    def test_a_misspelled_name_is_refused(self):
+        with self.assertRaisesRegex(UsageError, "no suite 'browsr'. Did you mean browser"):
+            select(["browsr"])
+
+    def test_each_suite_has_its_own_name_and_known_tools(self):
+        self.assertEqual(len({suite.name for suite in SUITES}), len(SUITES))
+        needed = {tool.removesuffix(tools.OPTIONAL) for suite in SUITES for tool in suite.needed_tools(deep=True)}
+        self.assertLessEqual(needed, set(tools.TOOLS))
+
+
+class RunTest(unittest.TestCase):
+    def setUp(self):
+        self.directory = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.enterContext(mock.patch.object(tools, "install", lambda _, environment: environment))
+
+    def run_suites(self, *suites, skip_unchanged=False):
+        """Returns whether the run succeeded, and its last line."""
+        report, options = Report(), scheduler.Options(False, skip_unchanged, 2, self.directory)
+        with contextlib.redirect_stdout(io.StringIO()) as output:
+            scheduler.Scheduler(options, dict(os.environ), report).run(list(suites))
+            succeeded = report.finish()
+        return succeeded, output.getvalue().splitlines()[-1]
+
+    def test_adds_up_the_cases(self):
+        suites = printing("a", "2 passed, 0 failed"), printing("b", "500 passed, 0 failed", repeats="seeds")
+        self.assertEqual(self.run_suites(*suites), (True, "3 passed, 0 failed, 0 skipped"))
+
+    def test_each_kind_of_failure_fails_the_run(self):
+        for suite in (
+            printing("reported", "0 passed, 1 failed"),
+            printing("crashed", "", status=139),
+            printing("silent", ""),
+            Suite("raises", "", lambda run: 1 / 0),
+            Suite("empty", "", lambda run: None),
+        ):
+            with self.subTest(suite.name):
+                outcome = self.run_suites(suite, printing("good", "1 passed, 0 failed"))
+                self.assertEqual(outcome, (False, "1 passed, 1 failed, 0 skipped"))
+
+    def test_a_failed_build_fails_the_run(self):
+        with mock.patch.object(builds, "build", return_value=False):
+            outcome = self.run_suites(printing("a", "1 passed, 0 failed", targets="native/nothing"))
+        self.assertEqual(outcome, (False, "0 passed, 1 failed, 1 skipped"))
+
+    def test_skips_only_what_has_passed(self):
+        suites = printing("good", "2 passed, 0 failed"), printing("bad", "0 passed, 1 failed")
+        self.run_suites(*suites)
+        self.assertEqual(self.run_suites(*suites, skip_unchanged=True), (False, "0 passed, 1 failed, 2 skipped"))
+
+
+class UsageTest(unittest.TestCase):
+    def call(self, *command):
+        """Runs a script with an invalid package source, so that any attempt to install or build fails."""
+        environment = os.environ | {"PAXOSCOPE_PACKAGES": "invalid"}
+        return subprocess.run(command, cwd=ROOT, env=environment, capture_output=True, text=True)
+
+    def test_help_needs_no_tools(self):
+        for script in ("tests/run.sh", "web/run.sh", "web/package.sh"):
+            with self.subTest(script):
+                result = self.call(script, "--help")
+                self.assertEqual(result.returncode, 0)
+                self.assertTrue(result.stdout.startswith(f"Usage: {script}"), result.stdout)
+
+    def test_the_site_script_refuses_bad_arguments_before_it_builds(self):
+        for argument in ("--biuld", "--host", "65536", "eighty"):
+            with self.subTest(argument):
+                result = self.call("web/run.sh", argument)
+                self.assertEqual(result.returncode, 2)
+                self.assertIn("See web/run.sh --help.", result.stderr)
