@@ -1,4 +1,4 @@
-# Publishes the site to GitHub Pages from main, and attaches the packages to a release for a tag such as v1.2.3.
+# If the tests pass, publishes the site to GitHub Pages from main, and attaches the packages to a release for a tag such as v1.2.3.
 # In the repository's settings, the source of Pages must be "GitHub Actions". The variable MAINTAINER_EMAIL is the address in the
 # Debian packages.
 name: Release
@@ -13,6 +13,9 @@ permissions:
   contents: read
 
 jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+
   build:
     runs-on: ubuntu-latest
     # The oldest supported system, so that the programs also run on newer ones.
@@ -53,7 +56,7 @@ jobs:
 
   pages:
     if: github.ref == 'refs/heads/main'
-    needs: build
+    needs: [test, build]
     runs-on: ubuntu-latest
     permissions:
       pages: write
@@ -68,7 +71,7 @@ jobs:
 
   release:
     if: github.ref_type == 'tag'
-    needs: build
+    needs: [test, build]
     runs-on: ubuntu-latest
     permissions:
       contents: write
