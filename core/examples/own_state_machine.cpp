@@ -44,7 +44,7 @@ int main(int count, char** arguments) {
   paxoscope::NodeOptions options;
   options.protocol = "raft-both";
   options.id = static_cast<paxoscope::ServerId>(std::atoi(arguments[1]));
-  options.servers = {{1, "127.0.0.1", 7301}, {2, "127.0.0.1", 7302}, {3, "127.0.0.1", 7303}};
+  options.servers = {{1, "127.0.0.1", 7361}, {2, "127.0.0.1", 7362}, {3, "127.0.0.1", 7363}};
   options.data = std::string("seats-") + arguments[1];
 
   Seats seats;

@@ -44,7 +44,7 @@ int main(int count, char** arguments) {
   paxoscope::NodeOptions options;
   options.protocol = "omnipaxos";
   options.id = static_cast<paxoscope::ServerId>(std::atoi(arguments[1]));
-  options.servers = {{1, "127.0.0.1", 7201}, {2, "127.0.0.1", 7202}, {3, "127.0.0.1", 7203}};
+  options.servers = {{1, "127.0.0.1", 7351}, {2, "127.0.0.1", 7352}, {3, "127.0.0.1", 7353}};
   options.data = std::string("tutorial-") + arguments[1];
 
   Store store;

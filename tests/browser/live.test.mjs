@@ -12,7 +12,7 @@ after(stop);
 
 const kProgram = path.resolve(kRoot, process.env.PAXOSCOPE_PROGRAM ?? 'build/native/paxoscope');
 // The HTTP ports, 2000 higher, stay below the ephemeral ports.
-const kFirstPort = 30_200 + process.pid % 100 * 4;
+const kFirstPort = 25_000 + process.pid % 100 * 4;
 
 /** @param {number} id */
 const pageOf = (id) => `http://127.0.0.1:${kFirstPort + 1999 + id}/`;
