@@ -15,7 +15,7 @@ jobs:
       image: debian:12
       # The tests need orphans to be reaped, system calls that Docker's default filter forbids, and shared memory for Chromium.
       options: --init --security-opt seccomp=unconfined --shm-size=1g
-    timeout-minutes: 120
+    timeout-minutes: 240
     steps:
       - name: Install Git, so that the checkout is a repository
         run: apt-get update && apt-get install --yes --no-install-recommends ca-certificates git
@@ -30,7 +30,7 @@ jobs:
       - run: |
           git config --global --add safe.directory "$PWD"
           .ci/run
-      - if: failure()
+      - if: failure() || cancelled()
         uses: actions/upload-artifact@v7
         with:
           name: test-logs

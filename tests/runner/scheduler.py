@@ -78,8 +78,9 @@ class Scheduler:
         needed = [builds.PRESET_TOOLS[preset] for preset in plan]
         first = needed[0] if needed else []
         needed += [suite.needed_tools(self._is_deep(suite)) for suite in suites]
-        others = [tool for names in needed for tool in names]
-        others = [tool for tool in dict.fromkeys(others) if tool not in first]
+        others = list(dict.fromkeys(tool for names in needed for tool in names))
+        first = first + [tool for tool in others if tool in tools.FOUND_BY_CMAKE]
+        others = [tool for tool in others if tool not in first]
         tasks = [
             Task("build tools", partial(self._install, "build tools", first), "install"),
             Task("test tools", partial(self._install, "test tools", others), "install", frozenset({"build tools"})),
@@ -128,9 +129,12 @@ class Scheduler:
 
     def _run_suite(self, suite: Suite) -> bool:
         deep, start = self._is_deep(suite), time.monotonic()
-        if missing := tools.missing_command(suite.needed_tools(deep), self._environment):
-            self._report.not_run(Result(suite.name, skipped=1), f"{missing} was not found, and could not be installed")
-            return True
+        for tool in suite.needed_tools(deep):
+            if missing := tools.missing_command([tool], self._environment):
+                required = tool in tools.REQUIRED
+                result = Result(suite.name, failed=int(required), skipped=int(not required))
+                self._report.not_run(result, f"{missing} was not found, and could not be installed")
+                return not required
 
         record, fingerprint = self._options.directory / "passed" / suite.name, suite.fingerprint()
         recorded, _, count = (record.read_text() if record.exists() else "").partition("\n")

@@ -83,6 +83,11 @@ class RunTest(unittest.TestCase):
             outcome = self.run_suites(printing("a", "1 passed, 0 failed", targets="native/nothing"))
         self.assertEqual(outcome, (False, "0 passed, 1 failed, 1 skipped"))
 
+    def test_a_missing_tool_fails_a_suite_only_if_it_is_required(self):
+        with mock.patch.object(tools, "missing_command", return_value="a command"):
+            outcome = self.run_suites(printing("a", "", tools="redis"), printing("b", "", tools="xvfb"))
+        self.assertEqual(outcome, (False, "0 passed, 1 failed, 1 skipped"))
+
     def test_skips_only_what_has_passed(self):
         suites = printing("good", "2 passed, 0 failed"), printing("bad", "0 passed, 1 failed")
         self.run_suites(*suites)

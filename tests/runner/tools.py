@@ -52,6 +52,10 @@ TOOLS = {
 }
 # A suite names a tool as "go?" if it does without the tool where that cannot be installed.
 OPTIONAL = "?"
+# Without one of these a suite fails. Without another tool it is skipped, because not every system offers that tool.
+REQUIRED = {"node", "npm", "redis", "curl"}
+# These must be installed before the first build is configured.
+FOUND_BY_CMAKE = {"benchmark"}
 
 
 def install(names: list[str], environment: dict[str, str]) -> dict[str, str] | None:
