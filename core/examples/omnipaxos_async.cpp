@@ -55,20 +55,15 @@ void run() {
   StringDriver& replica = start(network, 2, {1, 3});
   start(network, 3, {1, 2});
 
-  // Wait for a future. A leader change may cancel an entry, which is then safe to append again.
-  AppendResult result = replica.append("first").wait();
-  while (result.state == FutureState::cancelled) result = replica.append("first").wait();
+  // Wait for a future...
+  const AppendResult result = replica.append("first").wait();
   if (result.state == FutureState::resolved)
     std::cout << "first is decided at index " << result.index << '\n';
 
-  // Or give the future a callback.
-  do {
-    const auto ended = std::make_shared<std::promise<AppendResult>>();
-    replica.append("second").then([ended](const AppendResult& second) { ended->set_value(second); });
-    result = ended->get_future().get();
-  } while (result.state == FutureState::cancelled);
-  if (result.state == FutureState::resolved)
-    std::cout << "second is decided at index " << result.index << '\n';
+  // ...or give it a callback.
+  const auto index = std::make_shared<std::promise<LogIndex>>();
+  replica.append("second").then([index](const AppendResult& second) { index->set_value(second.index); });
+  std::cout << "second is decided at index " << index->get_future().get() << '\n';
 }
 
 int main() try { run(); } catch (const std::exception& failure) {
