@@ -73,7 +73,7 @@ uint64_t ink_of(const ImFontGlyph& glyph) {
 TEST_SUITE("fonts") {
   TEST_CASE("every glyph has ink, blanks and the soft hyphen aside") {
     for (const float scale : {1.0f, 2.0f}) {
-      Screen screen(scale);
+      Screen screen(scale, Screen::Atlas::fresh);
       for (const Font face : kFaces) use_letters(font(face, 13), kEuropeanText);
       build_fonts();
       for (const Font face : kFaces) {
@@ -94,7 +94,7 @@ TEST_SUITE("fonts") {
   }
 
   TEST_CASE("composite glyphs: a small i is as high as its stem and dot, a middle dot is small") {
-    Screen screen(2);
+    Screen screen(2, Screen::Atlas::fresh);
     for (const Font face : kFaces) use_letters(font(face, 13), "é");
     build_fonts();
     for (const Font face : kFaces) {
@@ -110,7 +110,7 @@ TEST_SUITE("fonts") {
   }
 
   TEST_CASE("European scripts come from the embedded fonts, once a text needs them") {
-    Screen screen;
+    Screen screen(1, Screen::Atlas::fresh);
     const std::u32string_view kExpected = U"Ομοφωνία Согласие ЇґђЍ ⊥ „Größe“ 5€ Žluťoučký Șțăîőłėāħ";
     const std::string_view kText = "Ομοφωνία Согласие ЇґђЍ ⊥ „Größe“ 5€ Žluťoučký Șțăîőłėāħ";
     for (const Font face : kFaces) {
@@ -128,7 +128,7 @@ TEST_SUITE("fonts") {
 
   TEST_CASE("other characters come from the platform, also beyond U+FFFF and at a new scale") {
     const SquareGlyphs platform;
-    Screen screen;
+    Screen screen(1, Screen::Atlas::fresh);
     for (const float scale : {1.0f, 2.0f}) {
       set_scale(scale);
       lacks(Font::mono, 12, "共识𠮷😀");
@@ -148,7 +148,7 @@ TEST_SUITE("fonts") {
 
   TEST_CASE("Chinese wraps between characters, but not before closing punctuation") {
     const SquareGlyphs platform;
-    Screen screen;
+    Screen screen(1, Screen::Atlas::fresh);
     lacks(Font::regular, 16, "一二三四五六七八。");
     build_fonts();
     const SentenceStyle style{.css_size = 16, .css_line = 20, .colour = 0};
@@ -165,7 +165,7 @@ TEST_SUITE("fonts") {
   }
 
   TEST_CASE("characters that nothing can draw, and invalid UTF-8, cause one rebuild at most") {
-    Screen screen;
+    Screen screen(1, Screen::Atlas::fresh);
     const std::string_view kText = "ก \xff\xc3 \xf4\x8f\xbf\xbf \xed\xa0\x80 \xe2\x82";
     lacks(Font::regular, 13, kText);
     build_fonts();
@@ -175,7 +175,7 @@ TEST_SUITE("fonts") {
 
   TEST_CASE("more characters than the atlas holds: it stays bounded, rebuilding ends, and later text gets its glyphs") {
     const SquareGlyphs platform;
-    Screen screen(3);
+    Screen screen(3, Screen::Atlas::fresh);
     const std::string many = characters(0x5000, 0x9000);
     CHECK(lacks(Font::semibold, 36, many));
     build_fonts();
@@ -188,7 +188,7 @@ TEST_SUITE("fonts") {
   }
 
   TEST_CASE("the page's atlas starts small and gains each size that a frame uses") {
-    Screen screen;
+    Screen screen(1, Screen::Atlas::fresh);
     const int standing_fonts = ImGui::GetIO().Fonts->Fonts.Size;
     build_needed_fonts();
     CHECK(ImGui::GetIO().Fonts->Fonts.Size < standing_fonts);

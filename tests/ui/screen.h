@@ -18,20 +18,30 @@ inline std::vector<ServerId> first_servers(ServerId count) {
 
 class Screen {
  public:
-  explicit Screen(float scale_factor = 1) {
-    ImGui::CreateContext();
+  /// Rasterizing the fonts costs more than most tests do, so a screen keeps the previous one's atlas if it can. A test
+  /// of the atlas itself needs a fresh one, because a rebuild adds the letters and sizes that earlier screens wanted.
+  enum class Atlas { shared, fresh };
+
+  explicit Screen(float scale_factor = 1, Atlas wanted = Atlas::shared) {
+    static ImFontAtlas atlas;
+    ImGui::CreateContext(&atlas);
     ImGuiIO& io = ImGui::GetIO();
     io.IniFilename = nullptr;
     io.DisplaySize = {1440, 900};
     for (int key = 0; key < ImGuiKey_COUNT; ++key) io.KeyMap[key] = key + 1;
     set_scale(scale_factor);
-    build_fonts();
-    unsigned char* pixels = nullptr;
-    int width = 0, height = 0;
-    io.Fonts->GetTexDataAsAlpha8(&pixels, &width, &height);
-    io.Fonts->SetTexID(reinterpret_cast<ImTextureID>(1));
+    const bool rebuilt_by_a_test = atlas.TexID == nullptr;
+    if (wanted == Atlas::fresh || rebuilt_by_a_test || fonts_scale() != scale()) {
+      atlas.Clear();
+      build_fonts();
+      atlas.SetTexID(&atlas);
+    }
+    io.FontDefault = font(Font::regular, 13);
   }
-  ~Screen() { ImGui::DestroyContext(); }
+  ~Screen() {
+    ImGui::GetIO().Fonts->Locked = false;  // The test may have ended within a frame.
+    ImGui::DestroyContext();
+  }
   Screen(const Screen&) = delete;
   Screen& operator=(const Screen&) = delete;
 };
