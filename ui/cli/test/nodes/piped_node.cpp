@@ -19,6 +19,8 @@ constexpr uint64_t kMaxNodeResidentBytes = uint64_t{1} << 30;
 // A node may poll without ever waiting, so processor time alone proves nothing. These limits apply to a node
 // that also leaves its input unread, leaves it unanswered, or has not finished starting.
 constexpr int64_t kMaxDeafMs = 2000, kMaxSilentMs = 5000, kMaxStartMs = 10'000;
+// A node that a signal has stopped for longer than this no longer counts as starved: it may never continue.
+constexpr TimeUs kMaxStoppedUs = 30'000'000;
 
 /// Appends what a pipe holds, up to the limit for one call, and closes the pipe at its end.
 void drain_pipe(Descriptor& pipe, std::string& bytes) {
@@ -96,7 +98,7 @@ std::optional<NodeEnd> PipedNode::find_end() {
                             : NodeEnd{NodeEnd::Kind::signal, WTERMSIG(*status)};
 }
 
-PipedNode::Activity PipedNode::sample() {
+PipedNode::Activity PipedNode::sample(TimeUs interval_us) {
   ProcessUsage total;
   const std::vector<pid_t> processes = process_tree(group_->leader().id());
   for (const pid_t id : processes) {
@@ -110,7 +112,7 @@ PipedNode::Activity PipedNode::sample() {
   Activity activity{.processor_ms = std::max<int64_t>(0, user_ms + total.system_ms - usage_.system_ms),
                     .resident_bytes = total.resident_bytes};
   usage_ = total;
-  sample_threads(processes, activity);
+  sample_threads(processes, interval_us, activity);
   check_for_endless_loop(user_ms);
   if (total.resident_bytes > kMaxNodeResidentBytes)
     exceeded_limit_ = NodeEnd{.kind = NodeEnd::Kind::memory_limit, .text = "the limit is 1 GB"};
@@ -118,11 +120,14 @@ PipedNode::Activity PipedNode::sample() {
 }
 
 // The kernel counts a wait for a processor only when it ends, so a long one shows as a lack of progress.
-void PipedNode::sample_threads(const std::vector<pid_t>& processes, Activity& activity) {
+void PipedNode::sample_threads(const std::vector<pid_t>& processes, TimeUs interval_us, Activity& activity) {
   const auto has_work = [](const ThreadUsage& thread) { return thread.ready || thread.in_disk_wait; };
   std::map<pid_t, ThreadUsage> earlier = std::exchange(threads_, {});
+  const TimeUs stopped_before_us = std::exchange(stopped_us_, 0);
   for (const pid_t process : processes)
     for (const ThreadUsage& thread : thread_usages(process)) {
+      if (thread.stopped) stopped_us_ = stopped_before_us + interval_us;
+      if (thread.stopped && stopped_us_ > kMaxStoppedUs) continue;
       const ThreadUsage& before = earlier[thread.id];
       activity.delay_us += std::max<TimeUs>(0, thread.run_queue_delay_us - before.run_queue_delay_us);
       if (has_work(before) && has_work(thread) && thread.progress == before.progress) activity.starved = true;

@@ -38,15 +38,16 @@ class PipedNode {
   void add_pipes(std::vector<pollfd>& pipes) const;
   /// Reads what has arrived without waiting, and finds out whether the node has ended.
   void read(NodeOutput& output);
-  /// Measures the node's use of the machine. The next read() ends a node that has exceeded a limit.
-  Activity sample();
+  /// Measures the node's use of the machine in the `interval_us` since the previous sample. The next read()
+  /// ends a node that has exceeded a limit.
+  Activity sample(TimeUs interval_us);
 
   [[nodiscard]] bool owes_first_reply() const { return input_bytes_ != 0 && !has_written_output_; }
   /// Whether it has closed its standard output, as it does a moment before its exit can be seen.
   [[nodiscard]] bool is_ending() const { return output_.number() < 0; }
 
  private:
-  void sample_threads(const std::vector<pid_t>& processes, Activity& activity);
+  void sample_threads(const std::vector<pid_t>& processes, TimeUs interval_us, Activity& activity);
   void check_for_endless_loop(int64_t user_ms);
   std::optional<NodeEnd> find_end();
 
@@ -61,6 +62,7 @@ class PipedNode {
   // The totals at the previous sample.
   ProcessUsage usage_;
   std::map<pid_t, ThreadUsage> threads_;
+  TimeUs stopped_us_ = 0;  ///< For how long it has had a stopped thread.
   uint64_t consumed_bytes_ = 0;
   bool had_unread_input_ = false;
   // Processor time since it last wrote a message, and since it last read input that was waiting.

@@ -124,7 +124,7 @@ void RealTimeRunner::sample() {
   load_.resident_bytes = 0;
   for (ServerId server = 1; server < nodes_.size(); ++server) {
     if (nodes_[server] == nullptr) continue;
-    const PipedNode::Activity activity = nodes_[server]->sample();
+    const PipedNode::Activity activity = nodes_[server]->sample(interval_us);
     (clock_runs_ ? load_.running_ms : load_.start_ms) += activity.processor_ms;
     load_.resident_bytes += activity.resident_bytes;
     // The delays of several threads overlap, and a node that runs is not held up by its own threads.

@@ -59,6 +59,7 @@ std::optional<ThreadUsage> read_thread_usage(const std::string& directory) {
     ran_ns = waited_ns = 0;
   return ThreadUsage{.id = id,
                      .ready = state == 'R' || state == 'T',
+                     .stopped = state == 'T',
                      .in_disk_wait = state == 'D',
                      .progress = user + system + ran_ns,
                      .run_queue_delay_us = waited_ns / 1000};

@@ -23,6 +23,7 @@ std::vector<pid_t> process_tree(pid_t root);
 struct ThreadUsage {
   pid_t id = 0;
   bool ready = false;              ///< It is running, waiting for a processor, or stopped by a signal.
+  bool stopped = false;            ///< By a signal.
   bool in_disk_wait = false;       ///< For example, the kernel is reading its memory back from swap.
   int64_t progress = 0;            ///< Grows whenever the thread runs. It has no unit.
   int64_t run_queue_delay_us = 0;  ///< Its total wait for a processor. A wait counts only once it has ended.
