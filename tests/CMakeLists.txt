@@ -23,17 +23,17 @@ if(TARGET paxoscope_native)
   get_target_property(has_hocon paxoscope_native PAXOSCOPE_HAS_HOCON)
 endif()
 
-# Each group of tests is compiled in units of at most this many files, which take about 20 seconds. A file whose names would meet
-# another's has a namespace of its own.
-set(test_groups core/raft core/register core/omnipaxos core native/library native scenarios ui testing textbook server_sim)
-set(files_per_unit 14 14 10 9 3 8 12 22 12 14 12)
+# Each group of tests is compiled in units of at most this many files. A unit takes up to a minute, of which 10 seconds go to
+# templates that every unit instantiates. A file whose names would meet another's has a namespace of its own.
+set(test_groups core/raft core/omnipaxos core native/library native scenarios ui testing textbook server_sim)
+set(files_per_unit 20 20 30 10 20 40 50 40 30 20)
 
 # One precompiled header for all test programs. GCC accepts it although they define other macros.
 if(TARGET header_doctest AND PAXOSCOPE_JOIN AND PROJECT_IS_TOP_LEVEL AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   add_library(test-headers OBJECT EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/core/cmake/empty.cpp)
   target_link_libraries(test-headers PRIVATE header_doctest header_expected header_json)
   target_compile_options(test-headers PRIVATE -Og)
-  paxoscope_precompile(test-headers filesystem fstream sstream thread doctest/doctest.h)
+  paxoscope_precompile(test-headers filesystem fstream future sstream thread doctest/doctest.h)
 endif()
 
 # Tests are compiled for longer than they run, so they are hardly optimised.

@@ -25,7 +25,7 @@ std::string as_command(const std::string& text) {
 
 /// A machine that is told commands as a person types them.
 struct Store {
-  KeyValues machine;
+  native::KeyValues machine;
   LogIndex position = 0;
   uint64_t time_ms = 1'000'000;
 
@@ -57,7 +57,7 @@ struct GivenParts final : Parts {
 };
 
 /// Of the keys k0 to k19.
-std::string contents(const KeyValues& machine) {
+std::string contents(const native::KeyValues& machine) {
   std::string all;
   for (int i = 0; i < 20; ++i) {
     const std::string* value = machine.state().values.find("k" + std::to_string(i));
@@ -129,19 +129,19 @@ TEST_SUITE("key-values") {
   TEST_CASE("sessions end after an hour's rest, and the one that rested longest when there are too many") {
     Store store;
     const std::string first = store.write("SESSION").substr(1), second = store.write("SESSION").substr(1);
-    store.time_ms += KeyValues::kMostRestMs - 1;
+    store.time_ms += native::KeyValues::kMostRestMs - 1;
     CHECK(store.write("ONCE " + first + " 1 INCR x") == ":1");
     store.time_ms -= 1'000'000;  // another server's clock
     CHECK(store.write("ONCE " + second + " 1 INCR x") == ":2");
     store.time_ms += 1'000'000 + 1;
     CHECK(store.write("ONCE " + first + " 2 INCR x") == ":3");
-    store.time_ms += KeyValues::kMostRestMs - 1;
+    store.time_ms += native::KeyValues::kMostRestMs - 1;
     CHECK(store.write("ONCE " + second + " 2 INCR x").substr(0, 10) == "-NOSESSION");
     CHECK(store.write("ONCE " + first + " 3 INCR x") == ":4");
     const std::string third = store.write("SESSION").substr(1);
     CHECK(store.write("ONCE " + first + " 4 INCR x") == ":5");
     const Request open_session{as_command("SESSION"), store.time_ms};
-    for (size_t i = 0; i + 2 < KeyValues::kMostSessions; ++i) store.machine.apply(++store.position, open_session);
+    for (size_t i = 0; i + 2 < native::KeyValues::kMostSessions; ++i) store.machine.apply(++store.position, open_session);
     CHECK(store.write("ONCE " + third + " 1 INCR x") == ":6");
     store.write("SESSION");
     CHECK(store.write("ONCE " + first + " 5 INCR x").substr(0, 10) == "-NOSESSION");

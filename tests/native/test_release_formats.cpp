@@ -133,7 +133,7 @@ TEST_SUITE("release formats") {
     CHECK(saved->leases);
     CHECK_FALSE(saved->warm_up);
     CHECK(saved->duration == 2'000'000);
-    const ServerSettings& server = saved->servers.at(1);
+    const native::sim::ServerSettings& server = saved->servers.at(1);
     CHECK(concat(server.election_ms, " ", server.timeout_ms, " ", server.snapshot_bytes, " ",
                  server.retained_bytes, " ", server.peer_queue_bytes) == "110 510 2100 610 65000");
     CHECK(server.reads == ReadPath::lease);
