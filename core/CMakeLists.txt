@@ -19,7 +19,7 @@ endforeach()
 # It is optimised for speed on the page too: -Oz would slow the simulator by a quarter.
 paxoscope_library(paxoscope_core ${sources})
 paxoscope_without_exceptions(paxoscope_core)
-paxoscope_precompile(paxoscope_core)
+paxoscope_precompile(paxoscope_core replica/protocol_kind.h replica/replica.h view/observation.h)
 target_link_libraries(paxoscope_core PUBLIC header_expected)
 target_include_directories(paxoscope_core PUBLIC $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}>)
 if(PAXOSCOPE_PARTS STREQUAL "library")

@@ -66,7 +66,7 @@ paxoscope_join_folders(sources answers assignment run+export run/analysis+metric
 paxoscope_library(paxoscope_scenarios ${sources} ${generated}/known_counterexamples.cpp ${generated}/builtin.cpp ${generated}/builtin.h)
 add_dependencies(paxoscope_scenarios scenario-sources)
 paxoscope_without_exceptions(paxoscope_scenarios)
-paxoscope_precompile(paxoscope_scenarios)
+paxoscope_precompile(paxoscope_scenarios scenarios/run/simulation.h)
 target_link_libraries(paxoscope_scenarios PUBLIC paxoscope_core)
 
 # The picture of a recorded client history. Built only for the programs that link it.
@@ -87,8 +87,9 @@ target_link_libraries(paxoscope_scenarios PUBLIC Threads::Threads)
 
 # The faults, checks and shrinker of `paxoscope test`.
 file(GLOB_RECURSE testing_sources CONFIGURE_DEPENDS testing/*.cpp)
-paxoscope_join(testing_sources scenarios_testing "/testing/" 40)
+paxoscope_join(testing_sources scenarios_testing "/testing/")
 paxoscope_library(paxoscope_testing ${testing_sources})
+paxoscope_small(paxoscope_testing)
 paxoscope_without_exceptions(paxoscope_testing)
 target_link_libraries(paxoscope_testing PUBLIC paxoscope_scenarios)
 

@@ -27,7 +27,7 @@ paxoscope_library(paxoscope_ui ${sources} views/panels/panels.cpp ${PAXOSCOPE_FO
 target_link_libraries(paxoscope_ui PUBLIC paxoscope_scenarios paxoscope_histories imgui)
 add_dependencies(paxoscope_ui font-sources)
 paxoscope_small(paxoscope_ui imgui)
-paxoscope_precompile(paxoscope_ui)
+paxoscope_precompile(paxoscope_ui scenarios/run/simulation.h ui/kit/view.h ui/kit/widgets.h)
 paxoscope_without_exceptions(paxoscope_ui imgui)
 if(EMSCRIPTEN OR PAXOSCOPE_FUZZ)
   return()

@@ -22,6 +22,7 @@ list(APPEND command_sources ${embedded_files})
 # A library, main() included: the tests link it with a table of protocols of their own.
 paxoscope_library(paxoscope_command ${command_sources})
 paxoscope_small(paxoscope_command)
+paxoscope_precompile(paxoscope_command filesystem fstream future sstream)
 target_link_libraries(paxoscope_command PUBLIC paxoscope_link paxoscope_histories paxoscope_testing header_json PRIVATE header_cli11)
 if(TARGET paxoscope_node)
   target_link_libraries(paxoscope_command PUBLIC paxoscope_node paxoscope_native)
