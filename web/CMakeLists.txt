@@ -26,15 +26,16 @@ endif()
 add_library(paxoscope_bindings OBJECT ${binding_sources})
 target_link_libraries(paxoscope_bindings PUBLIC paxoscope_scenarios)
 
-paxoscope_module(engine ${engine_sources})
-target_link_libraries(engine PRIVATE paxoscope_bindings)
-
 # Its own table of scenarios, without most texts: the linker takes none from the library once it has one.
 paxoscope_module(app ${app_sources} ${PAXOSCOPE_PAGE_BUILTIN_SOURCE})
 target_link_libraries(app PRIVATE paxoscope_bindings paxoscope_ui imgui_gl)
 # No glue for what the screen does not ask of GL.
 target_link_options(app PRIVATE -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2 -sGL_TRACK_ERRORS=0
   -sGL_SUPPORT_AUTOMATIC_ENABLE_EXTENSIONS=0 -sGL_EXTENSIONS_IN_PREFIXED_FORMAT=0)
+
+# Ninja starts steps in the order of their declaration, so this shorter link runs beside the app's.
+paxoscope_module(engine ${engine_sources})
+target_link_libraries(engine PRIVATE paxoscope_bindings)
 set(engine_files ${PROJECT_BINARY_DIR}/engine.wasm ${PROJECT_BINARY_DIR}/engine.mjs)
 
 # The page loads the app's glue as app.js, because many LMS servers do not know the .mjs extension.
