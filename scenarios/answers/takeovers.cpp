@@ -23,6 +23,7 @@ std::vector<PossibleLog> TakeoverFinder::at(LogIndex index) const {
 
 std::vector<PossibleLog> TakeoverFinder::rank_logs(LogIndex index) const {
   std::vector<PossibleLog> possible;
+  possible.reserve(holdings_.logs.size());
   for (const ServerLog& log : holdings_.logs) possible.push_back({gather_quorum(log, index), &log});
   for (const Prospect& prospect : prospects_.all) {
     possible.push_back({gather_quorum(prospect.log, index), &prospect.log});

@@ -46,7 +46,7 @@ std::string explain_sequential(const CheckedHistory& checked, const SequentialRe
 std::string abbreviated(std::string_view text, size_t max_characters) {
   // Returns the length in bytes of the first `count` characters from `first` on. A character has at most four
   // bytes.
-  const auto span = [](auto first, auto last, size_t count, bool backwards) {
+  const auto span = [](auto first, const auto& last, size_t count, bool backwards) {
     size_t bytes = 0;
     for (size_t seen = 0; first != last && bytes < 4 * count; ++first, ++bytes) {
       if (backwards ? seen == count : seen == count && starts_character(*first)) break;

@@ -188,6 +188,7 @@ std::string history_html(const CheckedHistory& checked) {
 
   // The key with the conflict comes first, then others that are not known to be linearizable.
   std::vector<const KeyOrder*> keys;
+  keys.reserve(checked.result.keys.size());
   for (const KeyOrder& key : checked.result.keys) keys.push_back(&key);
   std::stable_partition(keys.begin(), keys.end(),
                         [](const KeyOrder* key) { return key->verdict != Linearizable::yes; });

@@ -66,6 +66,7 @@ std::vector<ExpectationResult> expectation_results(const Run& run) {
   RunFacts known = run_facts(state, scenario, run.simulation().at_end());
   known.timeline = &run.timeline();
   std::vector<ExpectationResult> results;
+  results.reserve(scenario.expectations.size());
   for (const Expectation& expectation : scenario.expectations)
     results.push_back(evaluate(expectation, scenario, known));
   for (const std::string& error : state.director.errors()) results.push_back({error, false, true});

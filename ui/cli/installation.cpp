@@ -43,8 +43,8 @@ Result<std::filesystem::path> find_site() {
     return fail(concat("PAXOSCOPE_SITE is set to ", chosen, ", which has no index.html"));
   }
   const std::filesystem::path directory = program_path().parent_path();
-  const auto installed = (directory / build_info::kSiteFromProgram).lexically_normal();
-  const auto built = directory.parent_path() / "web";
+  auto installed = (directory / build_info::kSiteFromProgram).lexically_normal();
+  auto built = directory.parent_path() / "web";
   if (holds_site(installed)) return installed;
   if (holds_site(built)) return built;
   return fail(concat("the site was not found in ", installed.string(), " or ", built.string(),

@@ -62,7 +62,7 @@ std::optional<std::filesystem::path> site_relative_path(std::string_view path) {
     name += static_cast<char>(byte);
   }
   if (name.ends_with('/')) name += "index.html";
-  const std::filesystem::path relative = std::filesystem::path(name).relative_path();
+  std::filesystem::path relative = std::filesystem::path(name).relative_path();
   for (const std::filesystem::path& part : relative)
     if (part == "..") return std::nullopt;
   return relative;

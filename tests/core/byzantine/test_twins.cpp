@@ -104,6 +104,7 @@ TEST_CASE("twins: a copy has its server's log, an empty twin has none, and each 
 
   const Observation seen = bench.seen();
   std::vector<ServerId> addresses;
+  addresses.reserve(seen.servers.size());
   for (const ServerView& server : seen.servers) addresses.push_back(server.id);
   CHECK(addresses == std::vector<ServerId>{kA, kB, kC, kTwinB, twin_address(kC)});
   CHECK(seen.links.size() == 5 * 4 - 4);  // No link joins a server and its twin.

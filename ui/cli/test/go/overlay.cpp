@@ -192,7 +192,7 @@ Result<std::filesystem::path> write_go_overlay(const GoOverlay& overlay,
         .append(": ")
         .append(overlay_json_string(copy.string()));
   }
-  const std::filesystem::path list = directory / "overlay.json";
+  std::filesystem::path list = directory / "overlay.json";
   if (auto written = write_build_file(list, json + "}}\n"); !written) return tl::unexpected(written.error());
   return list;
 }
