@@ -1,6 +1,6 @@
 """Runs clang-tidy on a set of files, in as few translation units as the build allows.
 
-clang-tidy spends about ten seconds of each unit on the standard library's headers. So files that the build compiles
+clang-tidy spends several seconds of each unit on parsing the same headers. So files that the build compiles
 together are checked together, and such units are merged into batches where their file-private names differ.
 """
 
@@ -84,25 +84,20 @@ def check(files: list[str], root: Path, build: Path) -> str:
     found = re.search(r"^header_expected_dir:PATH=(.*)$", (build / "CMakeCache.txt").read_text(), re.MULTILINE)
     if found and not expected.is_symlink():
         expected.symlink_to(Path(found[1], "tl"))
-    flags = ["-std=c++20", "-w", *build_flags(build), f"-I{installed.parent}"]
+    flags = ["-std=c++20", "-w", "-ferror-limit=1", *build_flags(build), f"-I{installed.parent}"]
     only_these = "(" + "|".join(re.escape(file) for file in files) + ")$"
 
-    def run(tool: list[str], units: list[list[str]]) -> subprocess.CompletedProcess[str]:
-        """Runs `tool` on one file that includes all members of `units`. "{}" in `tool` stands for that file."""
+    tidy = ["clang-tidy-22", "--quiet", f"--config-file={root}/.clang-tidy", f"--header-filter={only_these}"]
+
+    def check_batch(units: list[list[str]]) -> str:
         target = emscripten_flags() if units[0][0].startswith("web/") else []
         with tempfile.NamedTemporaryFile("w", suffix=".cpp") as source:
             source.writelines(f'#include "{root / member}"\n' for unit in units for member in unit)
             source.flush()
-            command = [source.name if word == "{}" else word for word in tool]
-            return subprocess.run([*command, *flags, *target], capture_output=True, text=True)
-
-    tidy = ["clang-tidy-14", "--quiet", f"--config-file={root}/.clang-tidy", f"--header-filter={only_these}"]
-
-    def check_batch(units: list[list[str]]) -> str:
-        # Merged units can still clash, as through `using namespace`. Parsing alone finds that out cheaply.
-        if len(units) > 1 and run(["clang++-14", "-fsyntax-only", "-ferror-limit=1", "{}"], units).returncode:
+            result = subprocess.run([*tidy, source.name, "--", *flags, *target], capture_output=True, text=True)
+        # Merged units can still clash, as through `using namespace`.
+        if len(units) > 1 and "[clang-diagnostic-error]" in result.stdout:
             return check_batch(units[: len(units) // 2]) + check_batch(units[len(units) // 2 :])
-        result = run([*tidy, "{}", "--"], units)
         return (result.stdout or result.stderr or f"clang-tidy failed on {units}\n") if result.returncode else ""
 
     with ThreadPoolExecutor(int(os.environ.get("PAXOSCOPE_JOBS", os.cpu_count() or 1))) as pool:

@@ -41,8 +41,7 @@ TOOLS = {
     "ruby": Tool("ruby"),
     "java": Tool("default-jdk-headless"),
     "linters": Tool(
-        "clang-14 clang-format-14 clang-tidy-14 shellcheck mypy",
-        commands="clang++-14 clang-format-14 clang-tidy-14 shellcheck mypy",
+        "clang-format-14 clang-tidy-22 shellcheck mypy", commands="clang-format-14 clang-tidy-22 shellcheck mypy"
     ),
     "packaging": Tool(
         "git dpkg-dev file lintian desktop-file-utils", commands="git dpkg-deb lintian desktop-file-validate"
@@ -53,7 +52,7 @@ TOOLS = {
 # A suite names a tool as "go?" if it does without the tool where that cannot be installed.
 OPTIONAL = "?"
 # Without one of these a suite fails. Without another tool it is skipped, because not every system offers that tool.
-REQUIRED = {"node", "npm", "redis", "curl"}
+REQUIRED = {"node", "npm", "redis", "curl", "make", "linters"}
 # These must be installed before the first build is configured.
 FOUND_BY_CMAKE = {"benchmark"}
 
