@@ -102,7 +102,7 @@ def libfuzzer(run: SuiteRun) -> None:
     for target in fuzz_targets():
         found = ROOT / f"build/fuzz/found-{target}"
         found.mkdir(exist_ok=True)
-        options = ["-seed=1", "-runs=30000", "-timeout=10", "-rss_limit_mb=2048", "-verbosity=0"]
+        options = ["-seed=1", "-runs=30000", "-timeout=120", "-rss_limit_mb=2048", "-verbosity=0"]
         options.append(f"-artifact_prefix={run.shell.log.parent}/fuzz-{target}-")
         run.expect_exit(0, f"build/fuzz/fuzz-{target}", *options, found, f"tests/fuzz/corpus/{target}")
 

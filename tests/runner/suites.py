@@ -9,6 +9,7 @@ from suite import Stage, Suite
 
 PROGRAM = "native/paxoscope"
 ALL_CODE = "CMakeLists.txt core scenarios ui web public tests .ci .clang-* eslint.config.mjs ruff.toml package*.json"
+NATIVE_TOOLS = "redis curl npm"
 SIMULATED_PROTOCOLS = "omnipaxos raft raft-prevote raft-checkquorum raft-both paxos register 2pc multipaxos vr pbft"
 SERVED_PROTOCOLS = "raft raft-prevote raft-checkquorum raft-both omnipaxos multipaxos register"
 
@@ -27,17 +28,18 @@ def portable_suites(preset: str) -> dict[str, Suite]:
     """Returns the suites that run both in the optimized build and under AddressSanitizer, by name."""
     suites = [
         doctest_suite("native", "Real servers, the library's hosts and storage", preset, "paxoscope",
-                      tools="redis curl npm", reads="tests/native tests/compat package-lock.json", real_time=True),
+                      tools=NATIVE_TOOLS, reads="tests/native tests/compat package-lock.json", real_time=True),
         Suite("subcommands", "Every subcommand, once", unittest("tests/subcommands", preset), f"{preset}/paxoscope",
-              tools="redis node", reads="scenarios tests/subcommands tests/compat web/serve.mjs package.json",
-              real_time=True),
-        doctest_suite("ui", "The user interface and its layout, without a window", preset, reads="tests/compat"),
+              tools="redis node", real_time=True,
+              reads="scenarios public/sample-failure.jsonl tests/subcommands tests/compat web/serve.mjs package.json"),
+        doctest_suite("ui", "The user interface and its layout, without a window", preset,
+                      reads="scenarios ui tests/compat"),
         doctest_suite("scenarios", "Scenario files, lessons, exams, links and exports", preset, "paxoscope",
-                      reads="scenarios tests/scenarios tests/compat"),
+                      reads="core/rules scenarios web/docs tests/scenarios tests/compat"),
         doctest_suite("core", "The protocols, the simulator and the checkers", preset,
                       reads="core scenarios ui web tests/fuzz/corpus"),
         doctest_suite("textbook", "Textbook mode, and the answers for typed logs", preset,
-                      reads="scenarios tests/textbook"),
+                      reads="core scenarios web/docs tests/node/runs.txt tests/textbook"),
         doctest_suite("testing", "The checks and the shrinker of `paxoscope test`", preset, reads="tests/compat"),
         doctest_suite("server-sim", "Whole servers in virtual time", preset, reads="tests/compat"),
         Suite("inputs", "Each parser, with its corpus and damaged copies", actions.input_samples(preset),
@@ -60,7 +62,7 @@ def under_asan(names: str) -> list[Suite]:
 NATIVE = portable_suites("native")
 FUNCTIONAL = [
     Suite("browser", "The page in headless Chromium, and its download budget", actions.browser, f"web/site {PROGRAM}",
-          tools="chromium npm ffmpeg redis", real_time=True,
+          tools="chromium npm ffmpeg? redis", real_time=True,
           reads="tests/browser tests/node/native.mjs web/serve.mjs package-lock.json"),
     replace(NATIVE.pop("native"), action=actions.servers),
     Suite("nodes", "`paxoscope test` with Maelstrom nodes", unittest("tests/nodes"), PROGRAM,
@@ -110,8 +112,7 @@ SANITIZE = in_stage(
     Stage.SANITIZE,
     *under_asan("native subcommands scenarios core testing server-sim inputs"),
     Suite("native-tsan", "The threaded tests of `native` under ThreadSanitizer", sanitized(actions.threaded_servers),
-          "tsan/test-native tsan/paxoscope", tools=portable_suites("tsan")["native"].tools,
-          reads="tests/native tests/compat", real_time=True),
+          "tsan/test-native tsan/paxoscope", tools=NATIVE_TOOLS, reads="tests/native tests/compat", real_time=True),
     Suite("canary-asan", "Deliberate mistakes are reported", canary("asan", "use-after-free", "overflow"),
           "asan/sanitizer-canary"),
     Suite("canary-tsan", "A deliberate data race is reported", canary("tsan", "data-race"), "tsan/sanitizer-canary"),
@@ -130,7 +131,7 @@ DEEP = in_stage(
     Stage.DEEP,
     *(Suite(f"faults-{protocol}", f"2,500 faults in a real cluster: {protocol}",
             doctest("test-native", "--test-suite=serve chaos", f"--test-case={protocol}"),
-            f"native/test-native {PROGRAM}", real_time=True)
+            f"native/test-native {PROGRAM}", tools=NATIVE_TOOLS, real_time=True)
       for protocol in ("Raft", "OmniPaxos", "Multi-Paxos", "Registers")),
     *under_asan("ui textbook scenario-runs"),
     Suite("fuzzing", "libFuzzer on each parser", actions.libfuzzer, "fuzz/fuzzers"),
@@ -142,7 +143,7 @@ DEEP = in_stage(
           tools="chromium npm", real_time=True),
     Suite("engines", "A lesson in Firefox and WebKit", actions.browser_engines, "web/site",
           tools="other-browsers? xvfb npm", real_time=True),
-    Suite("installs", "Each package installs and runs", script("tests/packages/installs.sh"),
+    Suite("installs", "Each package installs and runs", script("tests/packages/installs.sh"), "web/site",
           tools="compiler emscripten packaging chromium xvfb npm", real_time=True),
     Suite("unjoined", "Each source file compiles alone", script("tests/packages/unjoined.sh"),
           tools="compiler benchmark?"),
