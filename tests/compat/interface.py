@@ -128,23 +128,15 @@ def scenario_keys(source: Path):
     }
 
 
-def http_responses(cluster, requests):
-    """Returns each request with its status and body, from a pass during which the cluster was always available.
+def http_response(cluster, request):
+    """Returns the status and the body. A busy server rightly reports itself unhealthy, so that answer is waited out."""
+    method, path = request.split()
 
-    A write that ends with 503 may have taken effect, which changes the later responses, so the pass starts again.
-    """
+    def available_response():
+        status, body = cluster.http(method, path, b'{"value": "v"}' if method == "PUT" else None)
+        return None if (path, status) == ("/health", 503) else (status, body.decode())
 
-    def one_pass():
-        responses = []
-        for request in requests:
-            method, path = request.split()
-            status, body = cluster.http(method, path, b'{"value": "v"}' if method == "PUT" else None)
-            if status == 503:
-                return None
-            responses.append((request, status, body.decode()))
-        return responses
-
-    return wait_until(one_pass)
+    return wait_until(available_response)
 
 
 def server_interface(build: Path):
@@ -152,13 +144,15 @@ def server_interface(build: Path):
     items = set()
     for protocol, requests in HTTP_REQUESTS.items():
         with tempfile.TemporaryDirectory() as scratch:
-            with Cluster(build / "paxoscope", Path(scratch), protocol, trace_directory=Path(scratch)) as cluster:
+            settings = {"trace_directory": Path(scratch), "options": ("--timeout-ms", 600_000)}
+            with Cluster(build / "paxoscope", Path(scratch), protocol, **settings) as cluster:
                 for server in SERVER_IDS:
                     cluster.call("SET", "ready", "yes", server=server)
                 if protocol != "register":
                     items |= {f"command {command[0].decode()}" for command in cluster.call("COMMAND")}
                 items |= {f"{protocol} INFO {key}" for key in cluster.info()}
-                for request, status, body in http_responses(cluster, requests):
+                for request in requests:
+                    status, body = http_response(cluster, request)
                     keys = json_line_keys(body) if " /keys" not in request else set()
                     keys |= set(re.findall(r"(?m)^# TYPE (.*)", body))  # Prometheus metrics and their types
                     items |= {f"{protocol} {request} {status} {key}".strip() for key in keys | {""}}

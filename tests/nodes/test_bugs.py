@@ -38,7 +38,7 @@ class BugTest(NodeTest):
         summary = self.passes(RAFT, "--seeds", seeds, *flags, **variables).summary
         self.assertEqual((summary["seeds"], summary["part"]), (seeds, "store"))
         if summary["inconclusive"] == seeds and not summary["exact"]:
-            return  # The machine was so busy that the checks may have seen nothing.
+            self.skipTest("the machine was so busy that the checks may have seen nothing")
         self.assertEqual(summary["remarks"], [])
         skipped = {check["check"] for check in summary["skipped"]}
         self.assertEqual(skipped & {rule for rule, *_ in BUGS.values()}, set())

@@ -18,12 +18,12 @@ class RunTest(CommandTest):
         return [(line["t"], line["s"], line["fields"]) for line in trace if line.get("k") == "send"]
 
     def test_seeds_repeat_whatever_go_leaves_to_chance(self):
-        def fingerprint(jobs):
-            outcome = self.run_plain(LAB, "--json", "--seeds", 8, "--jobs", jobs, bug="depends-on-chance")
+        def fingerprint(jobs, **variables):
+            outcome = self.run_plain(LAB, "--json", "--seeds", 8, "--jobs", jobs, bug="depends-on-chance", **variables)
             self.assertEqual(outcome.code, 0, outcome.output + outcome.errors)
             return outcome.summary["fingerprint"]
 
-        self.assertEqual(fingerprint(jobs=1), fingerprint(jobs=4))
+        self.assertEqual(fingerprint(jobs=1), fingerprint(jobs=4, SHARES_BUILD=""))
 
     def test_more_prints_do_not_change_a_run(self):
         quiet = self.messages(bug="depends-on-chance")
