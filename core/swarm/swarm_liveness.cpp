@@ -348,6 +348,30 @@ void SwarmPlay::isolate_only(ServerSet servers, ServerSet& isolated) {
   link_only(set_of(world_.config().servers) & ~servers);
 }
 
+ServerSet SwarmPlay::outdated_candidates() const {
+  const Configuration latest = known_configurations().back();
+  ServerSet candidates = 0;
+  for (const Host& host : world_.hosts())
+    if (host.server && host.storage().facts().runs < latest.id && host.facts.promised.owner == host.id) candidates |= server_bit(host.id);
+  return candidates & ~(latest.members | latest.outgoing);
+}
+
+/// A removed server campaigns among its former peers. Without PreVote, and with a shorter timeout than the voters have, its term stays
+/// ahead of each new leader's. If it or one of those peers is added again, the first refusal deposes that leader.
+bool SwarmPlay::finish_without_outdated_candidates() {
+  const auto leads = [](const Host& host) { return host.server && host.facts.leads; };
+  return wait(bound_us(), [&] {
+    const bool has_leader = std::any_of(world_.hosts().begin(), world_.hosts().end(), leads);
+    const ServerSet to_stop = has_leader ? 0 : outdated_candidates();
+    stopped_ |= to_stop & ~(needed_servers() | known_configurations().back().learners);
+    for (const Host& host : world_.hosts()) {
+      if (contains(to_stop, host.id)) perform(server_action(ActionKind::crash, host.id));
+      if (has_leader && host.status == ServerStatus::down && !stopped(host.id)) perform(server_action(ActionKind::restart, host.id));
+    }
+    return !newest().open;
+  });
+}
+
 /// With everything healed, the configuration that is about to start runs at all of its members, whatever it takes over.
 void SwarmPlay::hand_over() {
   heal_everything();
@@ -359,6 +383,7 @@ void SwarmPlay::hand_over() {
   });
   isolate_only(0, isolated);
   if (stable) return stop_left_behind();
+  if (traits().removed_must_stop && outdated_candidates() != 0 && finish_without_outdated_candidates()) return stop_left_behind();
   const Newest now = newest();
   fail(kStallHandOver, healed_but_within(bound) + "configuration " +
                            std::to_string(now.id) + " did not become stable on all of its members: " +

@@ -46,6 +46,10 @@ TEST_SUITE("swarm, raft") {
     for (const uint64_t seed : {1003194, 1011239})
       CHECK_FALSE(play_case(protocol, *draw_case(seed, "default", draw_options(protocol.info().traits)), {}).failure);
   }
+  TEST_CASE("a membership change that a removed server blocks with its elections is no stall") {
+    const Protocol<Command>& protocol = *find_protocol("raft-prevote");
+    CHECK_FALSE(play_case(protocol, *draw_case(1382, "default", draw_options(protocol.info().traits)), {}).failure);
+  }
   TEST_CASE("a lengthened election timeout is no stall") {
     const Protocol<Command>& protocol = *find_protocol("raft-both");
     CHECK_FALSE(play_case(protocol, *draw_case(1014387, "default", draw_options(protocol.info().traits)), {}).failure);
