@@ -147,7 +147,11 @@ add_custom_command(
   DEPENDS ${manual_sources} ${CMAKE_CURRENT_BINARY_DIR}/manual-sources.txt ${CMAKE_CURRENT_LIST_DIR}/cmake/write_manual.py
   COMMENT "Writing the manual" VERBATIM)
 
-add_custom_target(site ALL DEPENDS ${compressed} ${manual}/index.html)
+# Every step of a target waits for the programs that the target depends on, so the steps that need no program have their own.
+add_custom_target(site-assets DEPENDS ${copies} ${encoders} ${manual}/index.html)
+add_dependencies(site-assets scenario-sources)
+add_custom_target(site ALL DEPENDS ${compressed})
+add_dependencies(site site-assets)
 install(FILES ${site_files} ${compressed} DESTINATION .)
 install(CODE "
   if(NOT \"\$ENV{PAXOSCOPE_COMPRESSION}\" STREQUAL quick)
