@@ -218,7 +218,9 @@ class Cluster {
     }
     const std::string filler(1 << 20, 'f');
     return eventually([&] {
-      ask(port(ids[0]), {"SET", "filler", filler});
+      // A write that has timed out is still pending. A later one must be decided first, or fillers would pile up on a slow machine.
+      if (ask(port(ids[0]), {"SET", "filler", filler}) != "+OK")
+        REQUIRE(eventually([&] { return ask(port(ids[0]), {"DEL", "absent"}) == ":0"; }));
       return std::ranges::equal(ids, before, [&](size_t id, size_t was) { return log_begins(id) > was; });
     });
   }
