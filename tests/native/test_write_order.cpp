@@ -46,7 +46,7 @@ class RunningNode {
 
   /// Calls `begin(node, machine, done)` on the node's thread.
   template <class Begin>
-  std::future<Ending> call(Begin begin) {
+  std::future<Ending> call(const Begin& begin) {
     const auto promise = std::make_shared<std::promise<Ending>>();
     node_->post([this, promise, begin] {
       begin(*node_, machine_, [promise](const Ending& ending) { promise->set_value(ending); });
@@ -72,13 +72,13 @@ class RunningNode {
 using JournalNode = RunningNode<uint64_t, Journal>;
 
 std::future<Ending> append(JournalNode& node, uint64_t entry) {
-  return node.call([entry](auto& core, auto&, auto done) { core.propose(entry, done); });
+  return node.call([entry](auto& core, auto&, const auto& done) { core.propose(entry, done); });
 }
 
 std::vector<uint64_t> read_journal(JournalNode& node) {
   std::vector<uint64_t> entries;
   REQUIRE(eventually([&] {
-    const auto read = [&](auto& core, Journal& journal, auto done) {
+    const auto read = [&](auto& core, Journal& journal, const auto& done) {
       core.read([&entries, &journal, done](const Ending& ending) {
         entries = journal.entries;
         done(ending);
@@ -120,7 +120,8 @@ void stream_past_paused_leader(const char* protocol, bool number_writes, uint32_
   std::vector<std::future<Ending>> pending;
   for (uint64_t entry = 0; entry < kWrites; ++entry) {
     if (entry == kPauseAt)
-      nodes[leader - 1]->call([until = resume.get_future().share()](auto&, auto&, auto) { until.wait(); });
+      nodes[leader - 1]->call(
+          [until = resume.get_future().share()](auto&, auto&, const auto&) { until.wait(); });
     if (writes_in_pause != 0 && entry == kPauseAt + writes_in_pause) resume.set_value();
     pending.push_back(append(follower, entry));
     std::this_thread::sleep_for(std::chrono::milliseconds(4));
@@ -214,7 +215,7 @@ TEST_SUITE("write order") {
     for (int i = 0; i < 100; ++i) {
       ByteWriter request;
       request.value(RegisterRequest{i % 2 == 0, "x", i % 2 == 0 ? std::to_string(i) : ""});
-      answers.push_back(node.call([bytes = request.take()](auto& core, auto&, auto done) {
+      answers.push_back(node.call([bytes = request.take()](auto& core, auto&, const auto& done) {
         core.core().propose_in_order(1, bytes, done);
       }));
     }
@@ -244,7 +245,7 @@ TEST_SUITE("node input") {
     const NodeOptions options = single_node(scratch.file("d"));
     {
       JournalNode node(options);
-      const auto garbage = [](auto& core, auto&, auto done) { core.core().propose("abc", done); };
+      const auto garbage = [](auto& core, auto&, const auto& done) { core.core().propose("abc", done); };
       CHECK(node.call(garbage).get().kind == Ending::Kind::refused);
       CHECK(append(node, 77).get().kind == Ending::Kind::done);
       CHECK(read_journal(node) == std::vector<uint64_t>{77});
@@ -258,8 +259,12 @@ TEST_SUITE("node input") {
 
   TEST_CASE("a restore that is rejected does not end as done") {
     const Scratch scratch;
-    const auto restore = [](auto& core, auto&, auto done) { core.bring_state(parts_of(HostPart{}), done); };
-    const auto restore_other = [](auto& core, auto&, auto done) { core.bring_state(parts_of(5), done); };
+    const auto restore = [](auto& core, auto&, const auto& done) {
+      core.bring_state(parts_of(HostPart{}), done);
+    };
+    const auto restore_other = [](auto& core, auto&, const auto& done) {
+      core.bring_state(parts_of(5), done);
+    };
     RunningNode<std::string, Texts> rejecting(single_node(scratch.file("a")));
     for (int attempt = 0; attempt < 2; ++attempt)
       CHECK(rejecting.call(restore).get().kind == Ending::Kind::refused);

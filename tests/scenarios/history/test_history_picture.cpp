@@ -59,6 +59,7 @@ bool can_be_ordered(const CheckedHistory& checked, const std::vector<uint32_t>& 
 TEST_CASE("history picture: the conflict of an inversion is the old write and the two reads") {
   const CheckedHistory checked = checked_from(test::kInversionHistory);
   std::vector<std::string> descriptions;
+  descriptions.reserve(checked.conflict.operations.size());
   for (const uint32_t operation : checked.conflict.operations)
     descriptions.push_back(checked.description(operation));
   CHECK(descriptions == std::vector<std::string>{"process 0: write 1, lines 1 to 2",

@@ -31,6 +31,7 @@ std::unique_ptr<Run> run_to_line(const std::string& scenario, const std::string&
 std::vector<uint64_t> hashes_of(const Run& run) {
   std::vector<uint64_t> hashes;
   const World& world = run.world();
+  hashes.reserve(world.hosts().size());
   for (size_t position = 0; position < world.hosts().size(); ++position)
     hashes.push_back(world.server_situation(position));
   hashes.push_back(run.state_hash());

@@ -358,6 +358,7 @@ class SetupSections {
   void server_region(ServerId id, const std::string& name) {
     if (world_.regions.empty()) return fields_.unavailable(name, "No regions", "Region");
     std::vector<std::string> names;
+    names.reserve(world_.regions.size());
     for (const Region& region : world_.regions) names.push_back(region.name);
     const auto chosen = edited(fields_.select(name, names, region_of(world_, id), "Region"));
     if (chosen) move_to_region(world_, id, *chosen);

@@ -153,6 +153,7 @@ class PhaseDiagram {
   /// share a lane, so their arrows also begin at different points.
   [[nodiscard]] std::vector<Stroke> place_strokes(const PhaseColumn& column, float from, float to) const {
     std::vector<ServerId> senders;
+    senders.reserve(column.arrows.size());
     for (const PhaseArrow& arrow : column.arrows) senders.push_back(arrow.record->from);
     if (column.phase == 1) std::erase_if(senders, [](ServerId id) { return !is_client(id); });
     std::sort(senders.begin(), senders.end());

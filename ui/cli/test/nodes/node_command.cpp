@@ -99,7 +99,7 @@ std::optional<path> find_in_path(const std::string& name, const path& directory)
   const std::string list = variable != nullptr ? variable : "/usr/bin:/bin";
   for (size_t start = 0, end = 0; start <= list.size(); start = end + 1) {
     end = std::min(list.find(':', start), list.size());
-    const path file = resolve_path(directory, path(list.substr(start, end - start)) / name);
+    path file = resolve_path(directory, path(list.substr(start, end - start)) / name);
     if (is_executable_file(file)) return file;
   }
   return std::nullopt;
@@ -132,7 +132,7 @@ Result<path> find_program(const std::string& name, const path& directory) {
   };
   if (name.empty()) return fail("The name of the program is empty.");
   const bool is_bare = name.find('/') == std::string::npos;
-  const path file =
+  path file =
       (is_bare ? find_in_path(name, directory) : std::nullopt).value_or(resolve_path(directory, name));
   std::error_code error;
   if (!std::filesystem::exists(file, error)) {
