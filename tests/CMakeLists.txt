@@ -23,8 +23,8 @@ if(TARGET paxoscope_native)
   get_target_property(has_hocon paxoscope_native PAXOSCOPE_HAS_HOCON)
 endif()
 
-# Each group of tests is compiled in units of at most this many files. A unit takes up to a minute, of which 10 seconds go to
-# templates that every unit instantiates. A file whose names would meet another's has a namespace of its own.
+# Each group of tests is compiled in units of at most this many files. Larger units build sooner, because each unit instantiates
+# the same templates, but take longer after an edit. A file whose names would meet another's has a namespace of its own.
 set(test_groups core/raft core/omnipaxos core native/library native scenarios ui testing textbook server_sim)
 set(files_per_unit 20 20 30 10 20 40 50 40 30 20)
 

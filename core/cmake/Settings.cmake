@@ -106,7 +106,7 @@ function(paxoscope_join variable name pattern)
 endfunction()
 
 # paxoscope_precompile(TARGET [HEADER…]): precompiles the standard headers that nearly every unit reads, and these others, which saves
-# 3 to 7 seconds per unit. A project header belongs here only if most units of the target read it, because an edit to it recompiles
+# a few seconds per unit. A project header belongs here only if most units of the target read it, because an edit to it recompiles
 # them all. The unjoined build does without, and so finds missing includes.
 function(paxoscope_precompile target)
   if(PROJECT_IS_TOP_LEVEL AND PAXOSCOPE_JOIN)
