@@ -32,8 +32,14 @@ class FallbackTest(CommandTest):
         failure = self.first_failure(LAB, "--schedule", "late-append", "--seeds", 50, bug="truncates-always")
         self.assertEqual(failure["check"], "ack-kept")
 
-    def test_a_program_that_ends_or_runs_away_is_located(self):
-        kinds = {"loops": "hang", "panics-in-timer": "crash", "logs-fatal": "crash", "locks-twice": "deadlock"}
+    def test_an_endless_loop_is_traced_to_its_function(self):
+        failure = self.first_failure(LAB, "--seeds", 1, bug="loops")
+        self.assertEqual(failure["kind"], "hang", failure["text"])
+        # If an old Go preempts the loop at its first instruction, it prints the line of the instruction before that.
+        self.assertRegex(failure["stack"], r"^\(\*Raft\)\.misbehaveAsLeader \(bugs\.go:\d+\)")
+
+    def test_a_crash_or_a_deadlock_is_located(self):
+        kinds = {"panics-in-timer": "crash", "logs-fatal": "crash", "locks-twice": "deadlock"}
 
         def check(bug):
             failure = self.first_failure(LAB, "--seeds", 1, bug=bug)
