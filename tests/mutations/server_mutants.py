@@ -1,42 +1,11 @@
-"""Faults that real servers have had, as edits that put them back.
+"""Faults that real servers have had, as edits that put them back."""
 
-In a replacement, MUTANT stands for a condition that holds only while that mutant is selected, so one build
-serves them all.
-"""
-
-from typing import NamedTuple
+from mutant import Edit, Mutant, false_in_mutant, true_in_mutant, unless_mutant
 
 HOST = "core/node/host/"
 STORE = "core/node/store/"
 
-
-class Edit(NamedTuple):
-    path: str
-    search: str  # It must occur exactly once in the file.
-    replacement: str
-
-
-class Mutant(NamedTuple):
-    fault: str
-    protocol: str
-    checks: set[str]  # Only these count. A mutant changes the schedule, which may expose an unrelated failure.
-    edits: list[Edit]
-
-
-def unless_mutant(path: str, statement: str) -> Edit:
-    """Returns an edit that skips the statement that begins with this text."""
-    return Edit(path, statement, "if (!MUTANT) " + statement)
-
-
-def false_in_mutant(path: str, condition: str) -> Edit:
-    return Edit(path, condition, f"(!MUTANT && {condition})")
-
-
-def true_in_mutant(path: str, condition: str) -> Edit:
-    return Edit(path, condition, f"(MUTANT || {condition})")
-
-
-MUTANTS = {
+SERVER_MUTANTS = {
     "pipelined-order": Mutant(
         "Writes are not numbered, and a cancelled one is proposed again after later ones.",
         "raft-both",

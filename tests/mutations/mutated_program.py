@@ -1,4 +1,4 @@
-"""Builds `paxoscope` with all the server mutants, and runs `fuzz --target server` on one at a time."""
+"""Builds `paxoscope` with all the mutants, and runs `fuzz` on one at a time."""
 
 import os
 import re
@@ -6,9 +6,11 @@ import shutil
 import subprocess
 from pathlib import Path
 
-from server_mutants import MUTANTS
+from mutant import Mutant
+from protocol_mutants import PROTOCOL_MUTANTS
+from server_mutants import SERVER_MUTANTS
 
-MAX_SEEDS = 2000
+MUTANTS = PROTOCOL_MUTANTS | SERVER_MUTANTS
 SELECTOR = "PAXOSCOPE_MUTANT"
 
 
@@ -52,14 +54,14 @@ def build(root: Path, work: Path) -> Path:
     return binary / "paxoscope"
 
 
-def first_failure(program: Path, name: str, protocol: str, seeds: range) -> tuple[int, str] | None:
-    """Returns the first seed that fails with the mutant `name`, and its report."""
-    command = [str(program), "fuzz", "--target", "server", "--protocol", protocol]
+def first_failure(program: Path, mutant: Mutant, selected: str, seeds: range) -> tuple[int, str] | None:
+    """Fuzzes as `mutant` says, with the mutant named `selected`. Returns the first seed that fails, and its report."""
+    command = [str(program), "fuzz", "--protocol", mutant.protocol, *mutant.fuzz_options]
     command += ["--first-seed", str(seeds.start), "--seeds", str(len(seeds)), "--out", str(program.parent / "cases")]
-    with subprocess.Popen(command, env={**os.environ, SELECTOR: name}, stdout=subprocess.PIPE, text=True) as run:
+    with subprocess.Popen(command, env={**os.environ, SELECTOR: selected}, stdout=subprocess.PIPE, text=True) as run:
         for line in run.stdout or ():
-            if failure := re.match(r"seed (\d+) of \S+: (.*)", line):
-                run.kill()  # It would go on to shrink the case.
+            if failure := re.match(r"seed (\d+)(?: of \S+)?: (.*)", line):
+                run.kill()  # The server's fuzzer would go on to shrink the case.
                 return int(failure[1]), failure[2]
     if run.returncode != 0:
         raise RuntimeError(f"{' '.join(command)} ended with status {run.returncode} and reported no seed")
@@ -68,12 +70,12 @@ def first_failure(program: Path, name: str, protocol: str, seeds: range) -> tupl
 
 def try_mutant(program: Path, name: str) -> tuple[bool, str]:
     """Returns whether some seed fails one of the mutant's checks and passes without it, and what was seen."""
-    protocol = MUTANTS[name].protocol
-    seeds = range(1, MAX_SEEDS + 1)
-    while seeds and (failure := first_failure(program, name, protocol, seeds)):
+    mutant = MUTANTS[name]
+    seeds = range(1, mutant.max_seeds + 1)
+    while seeds and (failure := first_failure(program, mutant, name, seeds)):
         seed, report = failure
-        is_expected = report.split()[0] in MUTANTS[name].checks
-        if is_expected and not first_failure(program, "none", protocol, range(seed, seed + 1)):
-            return True, f"seed {seed} of {protocol}: {report}"
+        is_expected = not mutant.checks or report.split()[0] in mutant.checks
+        if is_expected and not first_failure(program, mutant, "none", range(seed, seed + 1)):
+            return True, f"seed {seed} of {mutant.protocol}: {report}"
         seeds = range(seed + 1, seeds.stop)
-    return False, f"it survived {MAX_SEEDS} seeds of {protocol}"
+    return False, f"it survived {mutant.max_seeds} seeds of {mutant.protocol}"
