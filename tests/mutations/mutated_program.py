@@ -56,7 +56,8 @@ def build(root: Path, work: Path) -> Path:
 
 def first_failure(program: Path, mutant: Mutant, selected: str, seeds: range) -> tuple[int, str] | None:
     """Fuzzes as `mutant` says, with the mutant named `selected`. Returns the first seed that fails, and its report."""
-    command = [str(program), "fuzz", "--protocol", mutant.protocol, *mutant.fuzz_options]
+    # With more jobs, a later seed could crash the program before an earlier one is reported.
+    command = [str(program), "fuzz", "--jobs", "1", "--protocol", mutant.protocol, *mutant.fuzz_options]
     command += ["--first-seed", str(seeds.start), "--seeds", str(len(seeds)), "--out", str(program.parent / "cases")]
     with subprocess.Popen(command, env={**os.environ, SELECTOR: selected}, stdout=subprocess.PIPE, text=True) as run:
         for line in run.stdout or ():
@@ -64,7 +65,7 @@ def first_failure(program: Path, mutant: Mutant, selected: str, seeds: range) ->
                 run.kill()  # The server's fuzzer would go on to shrink the case.
                 return int(failure[1]), failure[2]
     if run.returncode != 0:
-        raise RuntimeError(f"{' '.join(command)} ended with status {run.returncode} and reported no seed")
+        raise subprocess.CalledProcessError(run.returncode, command)
     return None
 
 
@@ -72,7 +73,14 @@ def try_mutant(program: Path, name: str) -> tuple[bool, str]:
     """Returns whether some seed fails one of the mutant's checks and passes without it, and what was seen."""
     mutant = MUTANTS[name]
     seeds = range(1, mutant.max_seeds + 1)
-    while seeds and (failure := first_failure(program, mutant, name, seeds)):
+    while seeds:
+        try:
+            failure = first_failure(program, mutant, name, seeds)
+        except subprocess.CalledProcessError as error:
+            # A crash is no particular check, so it counts only where any failure does.
+            return error.returncode < 0 and not mutant.checks, f"the fuzzer ended with status {error.returncode}"
+        if failure is None:
+            break
         seed, report = failure
         is_expected = not mutant.checks or report.split()[0] in mutant.checks
         if is_expected and not first_failure(program, mutant, "none", range(seed, seed + 1)):
