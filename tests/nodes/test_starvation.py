@@ -40,6 +40,5 @@ class StarvationTest(NodeTest):
         self.for_each(["start", "request"], check)
 
     def test_a_node_that_stays_stopped_fails(self):
-        outcome = self.play([*MISFIT, "request", "is_starved", self.new_directory()], *REAL_TIME)
-        self.assertEqual((outcome.code, outcome.summary["inconclusive"]), (1, 0), outcome.errors)
-        self.assertIn("n0 has not read its standard input", outcome.failures[0]["text"])
+        failure = self.failure([*MISFIT, "request", "is_starved", self.new_directory()], *REAL_TIME)
+        self.assertIn("n0 has not read its standard input", failure["text"])
