@@ -89,7 +89,6 @@ target_link_libraries(paxoscope_scenarios PUBLIC Threads::Threads)
 file(GLOB_RECURSE testing_sources CONFIGURE_DEPENDS testing/*.cpp)
 paxoscope_join(testing_sources scenarios_testing "/testing/")
 paxoscope_library(paxoscope_testing ${testing_sources})
-paxoscope_small(paxoscope_testing)
 paxoscope_without_exceptions(paxoscope_testing)
 target_link_libraries(paxoscope_testing PUBLIC paxoscope_scenarios)
 
