@@ -15,7 +15,6 @@ struct EtcdEvent {
     TextId type = 0;
     uint64_t from = 0, to = 0, term = 0, entries = 0, log_term = 0, index = 0, commit = 0;
     bool reject = false;
-    // NOLINTNEXTLINE(modernize-use-nullptr): clang-tidy 14 takes the comparison with 0 for a null pointer.
     auto operator<=>(const Message&) const = default;
   };
   struct State {

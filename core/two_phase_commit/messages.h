@@ -17,7 +17,6 @@ struct ForwardId {
   uint32_t incarnation = 0;
   uint64_t request = 0;
 
-  // NOLINTNEXTLINE(modernize-use-nullptr): clang-tidy 14 takes the comparison with 0 for a null pointer.
   auto operator<=>(const ForwardId&) const = default;
 };
 

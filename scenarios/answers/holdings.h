@@ -25,7 +25,6 @@ Result<RecoveryRule> recovery_rule(const ProtocolInfo& protocol);
 struct LogRank {
   Epoch epoch;  ///< The last entry's term, or the ballot or view in which the log was accepted.
   LogIndex length = 0;
-  // NOLINTNEXTLINE(modernize-use-nullptr): clang-tidy 14 takes the generated comparison with 0 for a pointer.
   auto operator<=>(const LogRank&) const = default;
 };
 

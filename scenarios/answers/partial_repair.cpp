@@ -47,8 +47,6 @@ class RepairSearch {
     uint64_t term = 0;     ///< The prefix's last term.
     size_t length = 0;
     size_t source = 0;  ///< The first of `logs_` that has this prefix.
-    // clang-tidy 14 takes the generated comparison with 0 for a pointer.
-    // NOLINTNEXTLINE(modernize-use-nullptr)
     auto operator<=>(const Copy&) const = default;
   };
   struct State {

@@ -18,7 +18,6 @@ std::string go_mod_without_porcupine(std::string_view go_mod);
 
 struct GoVersion {
   int minor = 0, patch = 0;
-  // NOLINTNEXTLINE(modernize-use-nullptr): clang-tidy 14 takes the generated comparison with 0 for a pointer.
   auto operator<=>(const GoVersion&) const = default;
 };
 
