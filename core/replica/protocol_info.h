@@ -41,6 +41,7 @@ struct ProtocolTraits {
   bool rotates_leaders = false;   ///< Members lead in turn, so an epoch's number determines its leader.
   /// It tolerates Byzantine faults: messages are signed, and clients send and receive messages of their own (Protocol::byzantine).
   bool signs_messages = false;
+  bool pre_votes = false;  ///< Servers use PreVote, unless their own ReplicaOptions::pre_vote says otherwise.
 };
 
 /// The settings (ReplicaOptions) and calls that have an effect on a protocol, so that a host can warn about the others.

@@ -351,8 +351,10 @@ void SwarmPlay::isolate_only(ServerSet servers, ServerSet& isolated) {
 ServerSet SwarmPlay::outdated_candidates() const {
   const Configuration latest = known_configurations().back();
   ServerSet candidates = 0;
-  for (const Host& host : world_.hosts())
-    if (host.server && host.storage().facts().runs < latest.id && host.facts.promised.owner == host.id) candidates |= server_bit(host.id);
+  for (const Host& host : world_.hosts()) {
+    if (!host.server || settings_of(world_.config(), host.id).pre_vote.value_or(traits().pre_votes)) continue;
+    if (host.storage().facts().runs < latest.id && host.facts.promised.owner == host.id) candidates |= server_bit(host.id);
+  }
   return candidates & ~(latest.members | latest.outgoing);
 }
 

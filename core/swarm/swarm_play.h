@@ -124,7 +124,7 @@ class SwarmPlay {
   ServerSet outside_leaders_configuration() const;
   /// Cuts the links of `servers` and heals all others, unless `isolated` says that this has been done.
   void isolate_only(ServerSet servers, ServerSet& isolated);
-  /// Returns the servers that have no vote in the latest configuration, but campaign in an older one.
+  /// Returns the servers that have no vote in the latest configuration, but campaign in an older one without PreVote.
   ServerSet outdated_candidates() const;
   /// Keeps those servers down whenever there is no leader, as an operator must. Returns whether the reconfiguration then ends.
   bool finish_without_outdated_candidates();

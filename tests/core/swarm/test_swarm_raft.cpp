@@ -48,6 +48,7 @@ TEST_SUITE("swarm, raft") {
   }
   TEST_CASE("a membership change that a removed server blocks with its elections is no stall") {
     const Protocol<Command>& protocol = *find_protocol("raft-prevote");
+    // In this case, the removed server's own settings turn PreVote off.
     CHECK_FALSE(play_case(protocol, *draw_case(1382, "default", draw_options(protocol.info().traits)), {}).failure);
   }
   TEST_CASE("a lengthened election timeout is no stall") {
