@@ -116,6 +116,34 @@ TEST_SUITE("snapshots") {
     CHECK(b.server(C)->decided_index() == 2);
     nothing_wrong(b);
   }
+  TEST_CASE("a follower ignores a late trim between its Promise and the AcceptSync, whose delta needs its state") {
+    Bench b(3, {}, true);
+    b.set_delta_after(2);
+    replicated(b, "ab");
+    REQUIRE(b.trim(A, 2));
+    const auto late_trim = b.take<Compact>(A, C);
+    b.lose_all();  // B keeps its state, so it can send a delta.
+    b.lead(B, 2);
+    b.promises(B, {A}, 2);
+    b.synced(B, A, 2);
+    for (const char entry : {'c', 'd', 'e'}) b.propose(B, entry);
+    b.lose_all_to(C);
+    REQUIRE(b.deliver_all());
+
+    b.reconnected(B, C);
+    b.promises(B, {C}, 2);
+    const auto sync = b.take<AcceptSyncC>(B, C);
+    REQUIRE(sync);
+    const auto& delta = std::get<AcceptSyncC>(sync->body).snapshot;
+    REQUIRE((delta && delta->is_delta()));
+    REQUIRE(b.deliver(late_trim));
+    REQUIRE(b.deliver(sync));
+
+    REQUIRE(snapshot_of(b, C));
+    CHECK(snapshot_of(b, C)->index == 5);
+    CHECK(snapshot_of(b, C)->state.size() == 5);
+    nothing_wrong(b);
+  }
   TEST_CASE("a follower behind a snapshot gets it with the suffix; what it had accepted there is replaced") {
     Bench b(3, {}, true);
     replicated(b, "ab");
