@@ -308,8 +308,7 @@ class BasicRaftProtocol final : public CodedProtocol<T, raft::Message<T>, BasicR
               .kind = &kReplicatedLogKind,
               .narration = raft::narration(),
               .extension = pre_vote && check_quorum ? "PreVote and CheckQuorum" : nullptr,
-              .textbook = &raft::textbook()},
-        pre_vote_(pre_vote) {}
+              .textbook = &raft::textbook()} {}
   /// The same, whose servers keep their steps: BasicRaftReplica::raft().steps().
   BasicRaftProtocol traced() const {
     BasicRaftProtocol same = *this;
@@ -345,7 +344,7 @@ class BasicRaftProtocol final : public CodedProtocol<T, raft::Message<T>, BasicR
     own.election_ticks = start.options.election_ticks;
     own.heartbeat_ticks = std::max<uint32_t>(start.options.heartbeat_ticks != 0 ? start.options.heartbeat_ticks : own.election_ticks / 5, 1);
     own.seed = start.seed;
-    own.pre_vote = start.options.pre_vote.value_or(pre_vote_);
+    own.pre_vote = start.options.pre_vote.value_or(info_.traits.pre_votes);
     own.check_quorum = check_quorum;
     own.reads = start.options.reads == ReadPath::lease && !check_quorum ? ReadPath::read_index : start.options.reads;
     own.clock_drift_permille = start.options.clock_drift_permille;
@@ -386,7 +385,6 @@ class BasicRaftProtocol final : public CodedProtocol<T, raft::Message<T>, BasicR
       "InstallSnapshot reply"};
 
   ProtocolInfo info_;
-  bool pre_vote_;
   bool trace_ = false;
 };
 

@@ -22,7 +22,7 @@ constexpr const char* kVariants[] = {"raft", "raft-prevote", "raft-checkquorum",
 
 /// R5.term and R7.restore take many elections, and PreVote adds a round to each.
 uint64_t max_events(std::string_view protocol, std::string_view rule) {
-  const bool pre_votes = protocol == "raft-prevote" || protocol == "raft-both";
+  const bool pre_votes = find_protocol(protocol)->info().traits.pre_votes;
   return pre_votes && (rule == "R5.term" || rule == "R7.restore") ? 44 : 40;
 }
 
