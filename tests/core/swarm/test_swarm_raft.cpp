@@ -1,6 +1,7 @@
 // The swarm on the four kinds of Raft: seeds that hold, rules whose absence it finds, and that a seed is one run.
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <string>
 
 #include "protocols.h"
@@ -48,8 +49,12 @@ TEST_SUITE("swarm, raft") {
   }
   TEST_CASE("a membership change that a removed server blocks with its elections is no stall") {
     const Protocol<Command>& protocol = *find_protocol("raft-prevote");
-    // In this case, the removed server's own settings turn PreVote off.
-    CHECK_FALSE(play_case(protocol, *draw_case(1382, "default", draw_options(protocol.info().traits)), {}).failure);
+    const SwarmCase drawn = *draw_case(1382, "default", draw_options(protocol.info().traits));
+    // The fuzzer stops only a removed server whose own settings turn PreVote off.
+    REQUIRE(protocol.info().traits.pre_votes);
+    REQUIRE(std::ranges::any_of(drawn.world.server_settings,
+                                [](const ServerSettings& server) { return !server.pre_vote.value_or(true); }));
+    CHECK_FALSE(play_case(protocol, drawn, {}).failure);
   }
   TEST_CASE("a lengthened election timeout is no stall") {
     const Protocol<Command>& protocol = *find_protocol("raft-both");
