@@ -3,6 +3,7 @@
 import os
 import re
 import shutil
+import signal
 import subprocess
 from pathlib import Path
 
@@ -69,6 +70,13 @@ def first_failure(program: Path, mutant: Mutant, selected: str, seeds: range) ->
     return None
 
 
+def passes_without_mutant(program: Path, mutant: Mutant, seeds: range) -> bool:
+    try:
+        return first_failure(program, mutant, "none", seeds) is None
+    except subprocess.CalledProcessError:
+        return False
+
+
 def try_mutant(program: Path, name: str) -> tuple[bool, str]:
     """Returns whether some seed fails one of the mutant's checks and passes without it, and what was seen."""
     mutant = MUTANTS[name]
@@ -78,12 +86,14 @@ def try_mutant(program: Path, name: str) -> tuple[bool, str]:
             failure = first_failure(program, mutant, name, seeds)
         except subprocess.CalledProcessError as error:
             # A crash is no particular check, so it counts only where any failure does.
-            return error.returncode < 0 and not mutant.checks, f"the fuzzer ended with status {error.returncode}"
+            is_expected = -error.returncode in (signal.SIGABRT, signal.SIGSEGV) and not mutant.checks
+            caught = is_expected and passes_without_mutant(program, mutant, seeds)
+            return caught, f"the fuzzer ended with status {error.returncode}"
         if failure is None:
             break
         seed, report = failure
         is_expected = not mutant.checks or report.split()[0] in mutant.checks
-        if is_expected and not first_failure(program, mutant, "none", range(seed, seed + 1)):
+        if is_expected and passes_without_mutant(program, mutant, range(seed, seed + 1)):
             return True, f"seed {seed} of {mutant.protocol}: {report}"
         seeds = range(seed + 1, seeds.stop)
     return False, f"it survived {mutant.max_seeds} seeds of {mutant.protocol}"
