@@ -160,7 +160,7 @@ PROTOCOL_MUTANTS = {
         "A follower trims its log between its promise and the AcceptSync, so the delta has no base.",
         false_in_mutant(PAXOS + "_compact.h", "phase_ == Phase::prepare", after='"compact-request.phase", '),
         profile="compaction",
-        max_seeds=20_000,
+        max_seeds=60_000,
     ),
     "given-up-is-failed": mistake(
         "A client reports that its operation failed, although an earlier attempt went unanswered.",
