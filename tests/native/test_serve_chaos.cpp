@@ -265,6 +265,7 @@ void compact_and_replace(Cluster& servers, const std::string& protocol, std::mt1
 
 /// The first seed begins with each kind of fault at the leader, and has full disks and other people's clients.
 void play(const std::string& protocol, uint64_t seed, uint64_t faults) {
+  CAPTURE(seed);
   const bool first = seed == 1;
   const SmallDisk disk(1'000);
   Cluster servers(3, {"--protocol", protocol, "--timeout-ms", "1000"}, first ? disk.file("d1") : "");
