@@ -23,12 +23,14 @@ struct Server {
     snapshots.save(outcomes.of("save"));
     runtime.run_jobs();
   }
-  /// Begins to fetch the snapshot at index 5 from server 2.
-  void fetch() {
+  /// Receives a message that names the snapshot at index 5. Returns the server that it now fetches from.
+  ServerId fetch(ServerId from = 2) {
     ReceivedMessage received;
-    received.message.from = 2;
+    received.message.from = from;
     REQUIRE_FALSE(snapshots.is_available(5, received));
+    return snapshots.fetcher().source();
   }
+  void time_out() { snapshots.fetcher().check_timeout(snapshots.fetcher().deadline_ms()); }
   void receive(uint64_t number, std::string_view part) {
     snapshots.fetcher().receive(2, {{5, number}, true, part});
     runtime.run_jobs();
@@ -177,7 +179,7 @@ TEST_CASE("host: a message is held back until its snapshot is durable") {
   server.apply("ea");
   server.fetch();
   server.receive(0, "header");
-  server.snapshots.fetcher().check_timeout(server.snapshots.fetcher().deadline_ms());
+  server.time_out();
   CHECK(server.network.records.at(2) == server.network.records.at(1));
   server.receive(0, "header");
   server.receive(1, "data");
@@ -195,7 +197,7 @@ TEST_CASE("host: a message is held back until its snapshot is durable") {
 TEST_CASE("host: a transfer never mixes the parts of two snapshots") {
   Server server;
   server.fetch();
-  server.snapshots.fetcher().check_timeout(server.snapshots.fetcher().deadline_ms());
+  server.time_out();
   server.receive(0, "old header");
   SUBCASE("the repeated request is answered from a newer snapshot") {
     server.receive(0, "new header");
@@ -208,6 +210,26 @@ TEST_CASE("host: a transfer never mixes the parts of two snapshots") {
   CHECK(server.storage.snapshots.empty());
   CHECK(server.storage.unfinished.empty());
   CHECK(server.snapshots.fetcher().state() == SnapshotFetcher::State::idle);
+}
+
+TEST_CASE("host: a source that is connected but silent gives way to another, each time more slowly") {
+  Server server;
+  server.fetch(2);
+  server.time_out();
+  server.receive(0, "header");
+  CHECK(server.fetch(3) == 2);  // The late part has arrived.
+
+  server.time_out();
+  server.fetch(2);  // The source's own message does not restart the transfer.
+  CHECK(server.storage.unfinished == Strings{"header"});
+  CHECK(server.fetch(3) == 3);
+  server.runtime.run_jobs();
+  CHECK(server.storage.unfinished.empty());
+
+  server.time_out();
+  CHECK(server.fetch(2) == 3);
+  server.time_out();
+  CHECK(server.fetch(2) == 2);
 }
 
 TEST_CASE("host: only a newer, whole snapshot is sent in place of a missing one") {

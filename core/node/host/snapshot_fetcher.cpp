@@ -12,6 +12,7 @@ void SnapshotFetcher::begin(ReceivedMessage message, LogIndex index) {
   held_ = std::move(message);
   next_ = {index, 0};
   header_.clear();
+  timeouts_ = 0;
   request_part();
 }
 
@@ -30,6 +31,7 @@ void SnapshotFetcher::receive(ServerId from, const PartAnswer& answer) {
   if (!answer.known || (next_.number == 0 && answer.part.empty())) return abandon(HostPath::fetch_restarted);
   if (next_.number == 0) header_ = answer.part;
   ++next_.number;
+  timeouts_ = 0;
   state_ = State::writing_part;
   disk_.write_snapshot_part(
       next_.position, std::string(answer.part),
@@ -45,6 +47,14 @@ bool SnapshotFetcher::has_only_header() const {
 
 void SnapshotFetcher::peer_connected(ServerId peer) {
   if (peer == source() && has_only_header()) abandon(HostPath::fetch_restarted);
+}
+
+/// A frozen source stays connected, and the others may need this server for a quorum. Each switch doubles the
+/// wait, so that two slow sources cannot keep replacing each other.
+void SnapshotFetcher::snapshot_offered(ServerId peer) {
+  if (state_ != State::awaiting_part || peer == source() || timeouts_ < timeouts_to_switch_) return;
+  timeouts_to_switch_ *= 2;
+  abandon(HostPath::fetch_source_lost);
 }
 
 void SnapshotFetcher::part_written(bool last, bool disk_full) {
@@ -66,6 +76,7 @@ void SnapshotFetcher::check_timeout(int64_t now_ms) {
   if (now_ms < deadline_ms()) return;
   if (!network_.connected(source())) return abandon(HostPath::fetch_source_lost);
   paths_.count(HostPath::fetch_part_repeated);
+  ++timeouts_;
   request_part();
 }
 
@@ -85,6 +96,7 @@ void SnapshotFetcher::abandon(HostPath reason) {
 ReceivedMessage SnapshotFetcher::take_message() {
   PAXO_ASSERT(state_ == State::complete);
   state_ = State::idle;
+  timeouts_to_switch_ = 1;
   return *std::exchange(held_, std::nullopt);
 }
 

@@ -116,6 +116,7 @@ void SnapshotManager::shut_down() {
 
 bool SnapshotManager::is_available(LogIndex index, const ReceivedMessage& message) {
   if (index == 0 || catalog_.has(index)) return true;
+  fetcher_.snapshot_offered(message.message.from);
   if (busy()) {
     paths_.count(HostPath::fetch_busy);
     return false;
