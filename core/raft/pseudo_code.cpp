@@ -298,7 +298,7 @@ answer once readIndex is applied             @ read.answer R12
 
 == Reconfiguration / Membership change
 on reconfigure(voters), at the leader:       @ change.on R7
-append a no-op if the change needs one       @ change.no-op R5.noop "would have appended a no-op" ?!no_op
+append a no-op to log if one is needed       @ change.no-op R5.noop "would have appended a no-op" ?!no_op
 # One change at a time
 if the last change is uncommitted:           @ change.one R7.one "would have waited"
   wait                                       @ then
