@@ -5,6 +5,7 @@
 #include "base/quantity.h"
 #include "base/text.h"
 #include "protocols.h"
+#include "replica/protocol_kind.h"
 #include "scenarios/run/simulation.h"
 #include "scenarios/run/verdicts.h"
 #include "view/describe_text.h"
