@@ -87,8 +87,9 @@ def try_mutant(program: Path, name: str) -> tuple[bool, str]:
         except subprocess.CalledProcessError as error:
             # A crash is no particular check, so it counts only where any failure does.
             is_expected = -error.returncode in (signal.SIGABRT, signal.SIGSEGV) and not mutant.checks
-            caught = is_expected and passes_without_mutant(program, mutant, seeds)
-            return caught, f"the fuzzer ended with status {error.returncode}"
+            if is_expected and not passes_without_mutant(program, mutant, seeds):
+                return False, "the fuzzer also fails without the mutant"
+            return is_expected, f"the fuzzer ended with status {error.returncode}"
         if failure is None:
             break
         seed, report = failure
