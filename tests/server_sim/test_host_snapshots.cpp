@@ -202,6 +202,10 @@ TEST_CASE("host: a transfer never mixes the parts of two snapshots") {
   SUBCASE("the repeated request is answered from a newer snapshot") {
     server.receive(0, "new header");
   }
+  SUBCASE("that answer follows one that was left over from an abandoned transfer") {
+    server.receive(1, "old data");
+    server.receive(0, "new header");
+  }
   SUBCASE("that answer is lost with its connection") {
     server.snapshots.fetcher().peer_connected(2);
   }
@@ -223,13 +227,28 @@ TEST_CASE("host: a source that is connected but silent gives way to another, eac
   server.fetch(2);  // The source's own message does not restart the transfer.
   CHECK(server.storage.unfinished == Strings{"header"});
   CHECK(server.fetch(3) == 3);
-  server.runtime.run_jobs();
   CHECK(server.storage.unfinished.empty());
 
   server.time_out();
   CHECK(server.fetch(2) == 3);
   server.time_out();
   CHECK(server.fetch(2) == 2);
+}
+
+TEST_CASE("host: a silent source does not keep the server from taking its own snapshots") {
+  Server server;
+  server.apply("ea");
+  server.fetch();
+  server.grow_wal(100);
+  CHECK(server.storage.snapshots.empty());
+  server.time_out();
+  SUBCASE("one that is due") {
+    server.grow_wal(1);
+  }
+  SUBCASE("one that is requested") {
+    server.save();
+  }
+  CHECK(server.storage.snapshots.contains(1));
 }
 
 TEST_CASE("host: only a newer, whole snapshot is sent in place of a missing one") {

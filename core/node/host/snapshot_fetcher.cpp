@@ -24,7 +24,7 @@ void SnapshotFetcher::request_part() {
 
 void SnapshotFetcher::receive(ServerId from, const PartAnswer& answer) {
   if (from != source() || answer.to.position != next_.position) return;
-  if (has_only_header() && answer.to.number == 0 && answer.part != header_)
+  if (has_header() && answer.to.number == 0 && answer.part != header_)
     return abandon(HostPath::fetch_restarted);
   if (state_ != State::awaiting_part || answer.to.number != next_.number) return;
   // Every snapshot has a header.
@@ -38,22 +38,26 @@ void SnapshotFetcher::receive(ServerId from, const PartAnswer& answer) {
       [this, last = answer.part.empty()](const StorageError* full) { part_written(last, full != nullptr); });
 }
 
+bool SnapshotFetcher::has_header() const {
+  return (state_ == State::awaiting_part || state_ == State::writing_part) && next_.number >= 1;
+}
+
 /// Each request for part 0 lets the source choose its newest snapshot. If there were two such requests, the
 /// header may come from one snapshot and the other parts from another. The answer to the second request shows
 /// that, and it arrives before part 1 unless the connection breaks.
 bool SnapshotFetcher::has_only_header() const {
-  return (state_ == State::awaiting_part || state_ == State::writing_part) && next_.number == 1;
+  return has_header() && next_.number == 1;
 }
 
 void SnapshotFetcher::peer_connected(ServerId peer) {
   if (peer == source() && has_only_header()) abandon(HostPath::fetch_restarted);
 }
 
-/// A frozen source stays connected, and the others may need this server for a quorum. Each switch doubles the
-/// wait, so that two slow sources cannot keep replacing each other.
-void SnapshotFetcher::snapshot_offered(ServerId peer) {
-  if (state_ != State::awaiting_part || peer == source() || timeouts_ < timeouts_to_switch_) return;
-  timeouts_to_switch_ *= 2;
+/// A frozen source stays connected, and the others may need this server for a quorum. The wait doubles each
+/// time, so that a transfer from a slow source finishes in the end.
+void SnapshotFetcher::give_way_if_silent() {
+  if (state_ != State::awaiting_part || timeouts_ < timeouts_until_silent_) return;
+  timeouts_until_silent_ *= 2;
   abandon(HostPath::fetch_source_lost);
 }
 
@@ -96,7 +100,7 @@ void SnapshotFetcher::abandon(HostPath reason) {
 ReceivedMessage SnapshotFetcher::take_message() {
   PAXO_ASSERT(state_ == State::complete);
   state_ = State::idle;
-  timeouts_to_switch_ = 1;
+  timeouts_until_silent_ = 1;
   return *std::exchange(held_, std::nullopt);
 }
 

@@ -38,8 +38,8 @@ class SnapshotFetcher {
   void receive(ServerId from, const PartAnswer& answer);
   /// Reports a new connection to or from `peer`.
   void peer_connected(ServerId peer);
-  /// Reports that `peer` offers a snapshot. Gives up if the source is another server and has fallen silent.
-  void snapshot_offered(ServerId peer);
+  /// Gives up in favour of another snapshot if the source has fallen silent.
+  void give_way_if_silent();
   /// Repeats the request for a part that is late, or gives up if the source has gone.
   void check_timeout(int64_t now_ms);
   /// Returns the message that was held back, and becomes idle. Requires the state `complete`.
@@ -54,6 +54,7 @@ class SnapshotFetcher {
  private:
   void request_part();
   void part_written(bool last, bool disk_full);
+  bool has_header() const;
   bool has_only_header() const;
   void abandon(HostPath reason);
 
@@ -67,8 +68,8 @@ class SnapshotFetcher {
   PartRequest next_;                     ///< The first part that has not been received.
   std::string header_;                   ///< Part 0, once it has been received.
   int64_t timeout_ms_ = 0;
-  uint64_t timeouts_ = 0;            ///< How often the awaited part has been late.
-  uint64_t timeouts_to_switch_ = 1;  ///< From this many on, another server's offer replaces the source.
+  uint64_t timeouts_ = 0;               ///< How often the awaited part has been late.
+  uint64_t timeouts_until_silent_ = 1;  ///< From this many on, the source counts as silent.
 };
 
 }  // namespace paxoscope::native

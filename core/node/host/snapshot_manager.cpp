@@ -38,6 +38,7 @@ void SnapshotManager::save(NodeCore::Done done) {
     paths_.count(HostPath::snapshot_reused);
     return replies_.push(std::move(done), {Ending::Kind::done, storage_.path_of_state(index)});
   }
+  fetcher_.give_way_if_silent();
   if (busy()) {
     paths_.count(HostPath::snapshot_busy);
     return replies_.push(std::move(done), {Ending::Kind::never, "another snapshot is in progress"});
@@ -47,7 +48,10 @@ void SnapshotManager::save(NodeCore::Done done) {
 }
 
 bool SnapshotManager::maintain(Replica<Payload>& replica) {
-  if (!busy() && state_.may_compact() && catalog_.is_snapshot_due(state_.last_entry())) begin_snapshot();
+  if (state_.may_compact() && catalog_.is_snapshot_due(state_.last_entry())) {
+    fetcher_.give_way_if_silent();
+    if (!busy()) begin_snapshot();
+  }
   const std::optional<LogIndex> index = catalog_.due_compaction();
   if (!index || !replica.compact(*index, Compaction::here)) return false;
   paths_.count(HostPath::log_compacted);
@@ -116,7 +120,7 @@ void SnapshotManager::shut_down() {
 
 bool SnapshotManager::is_available(LogIndex index, const ReceivedMessage& message) {
   if (index == 0 || catalog_.has(index)) return true;
-  fetcher_.snapshot_offered(message.message.from);
+  if (message.message.from != fetcher_.source()) fetcher_.give_way_if_silent();
   if (busy()) {
     paths_.count(HostPath::fetch_busy);
     return false;
