@@ -509,6 +509,11 @@ when {message} {lines = 0}
 = {s} ignores {from}'s {message}.
 - The message belongs to a configuration that {s} is not running.
 
+# The same, while an undecided stop-sign is checked after every event.
+when {message} ^seal.on
+= {s} ignores {from}'s {message}.
+- The message belongs to a configuration that {s} is not running.
+
 also {new epoch} !{quoted(epoch)} !seal.seal|join.on
 < Now in ballot {epoch},
 

@@ -175,7 +175,7 @@ also reject.silent-
 also {new epoch} !{quoted(epoch)}
 > It has now promised ballot {epoch}.
 
-also {cancelled} !{quoted(cancelled)}
+also {cancelled} !request.learned+
 > Its own {cancelled|proposal|proposals}, {cancelled}, {cancelled|is|are} cancelled.
 )text";
 }

@@ -402,6 +402,10 @@ when ack.old+(index, matchIndex)
 = {s} learns nothing new from {from}'s reply.
 - {from} acknowledges index {index}, and matchIndex[{from}] is already {matchIndex}.
 
+when ack.rejected- !ack.old
+= {s} ignores an outdated reply from {from}.
+- {s} is sending {from} a snapshot, and the reply acknowledges less than that snapshot covers.
+
 when ack.role|beat-reply.role+
 = {s} ignores {from}'s {message}.
 - [{was leader}] {from} is no longer in {s}'s configuration.
