@@ -73,6 +73,10 @@ bool draw_read(Rng& rng, Level level, Question& question) {
   if (silent_us < 2 * kStepUs) return false;
   const std::optional<Draft> other = other_run(heard, leader, now_us);
   if (other.has_value() == lasts) return false;
+  Draft asked = run;
+  asked.act(concat("propose ", name, " get x"));
+  // A server's clock starts a little late, so the lease of a very early leader can outlast the stated time.
+  if ((asked.host(leader).facts.waiting == 0) != lasts) return false;
 
   question.text = concat("Raft leader **", name, "** receives a read of `x`. Can it reply immediately?");
   question.detail = concat("A majority last acknowledged its heartbeats ", silent_us / 1000, " ms ago. ",
@@ -84,8 +88,6 @@ bool draw_read(Rng& rng, Level level, Question& question) {
                         : concat("There is another execution in which **", name, "** has received exactly the same messages, but `x` is already 2.");
   question.at = run.moment();
   if (other) question.proofs.push_back({"The other execution", other->moment(), 0, heard.world().event()});
-  Draft asked = run;
-  asked.act(concat("propose ", name, " get x"));
   asked.pass(4 * kStepUs);
   question.proofs.push_back({lasts ? name + " replies" : name + " contacts a majority", asked.moment()});
   return true;
