@@ -511,6 +511,7 @@ when {message} {lines = 0}
 
 # The same, while an undecided stop-sign is checked after every event.
 when {message} ^seal.on
+= [{sent}] {s} answers {from}'s {message} with a PrepareRequest.
 = {s} ignores {from}'s {message}.
 - The message belongs to a configuration that {s} is not running.
 

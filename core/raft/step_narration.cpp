@@ -404,7 +404,7 @@ when ack.old+(index, matchIndex)
 
 when ack.rejected- !ack.old
 = {s} ignores an outdated reply from {from}.
-- {s} is sending {from} a snapshot, and the reply acknowledges less than that snapshot covers.
+~ {s} is sending {from} a snapshot, and the reply acknowledges less than that snapshot covers.
 
 when ack.role|beat-reply.role+
 = {s} ignores {from}'s {message}.
