@@ -44,7 +44,7 @@ bool SnapshotFetcher::has_header() const {
 
 /// Each request for part 0 lets the source choose its newest snapshot. If there were two such requests, the
 /// header may come from one snapshot and the other parts from another. The answer to the second request shows
-/// that, and it arrives before part 1 unless the connection breaks.
+/// that, unless the connection breaks. It precedes part 1, unless that is left from an abandoned transfer.
 bool SnapshotFetcher::has_only_header() const {
   return has_header() && next_.number == 1;
 }
