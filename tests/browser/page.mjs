@@ -116,6 +116,8 @@ async function newPage(settings, pixels) {
 function watchProblems(page, address) {
   const problems = [];
   page.on('console', (message) => {
+    // kBlankPage names no icon, so the browser asks for the default one, at a moment of its own choosing.
+    if (message.location().url === `${address}favicon.ico`) return;
     if (['error', 'warning'].includes(message.type())) problems.push(`console: ${message.text()}`);
   });
   page.on('pageerror', (error) => problems.push(`page error: ${error.message}`));
