@@ -55,9 +55,10 @@ test('the home screen draws frames only while its animation plays and is visible
       const before = await frames();
       await until(async () => await frames() > before + 15, 'the animation plays');
     };
-    await animates();
     await page.mouse.move(195, 100);
-    await until(async () => (await page.mouse.wheel(0, 600), page.evaluate(() => window.paxoscope.idle())), 'it is out of sight');
+    await animates();
+    await page.mouse.wheel(0, 20_000);
+    await settled();
     await page.mouse.wheel(0, -20_000);
     await animates();
     await page.setViewportSize({width: 1440, height: 900});
