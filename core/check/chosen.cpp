@@ -70,6 +70,11 @@ void ChosenLog::look_at_log(const World& world, size_t position) {
         count(world, *round, other.accepted.quorum, other.accepted.length);
     const Quorum leads = learns ? host.server->quorum(decided) : Quorum{0};
     if (leads.configuration == round->ballot.configuration) count(world, *round, leads, decided);
+  } else if (learns && decided > length()) {
+    // A leader can decide before its own disk holds an entry of its ballot, by a membership that only its memory holds.
+    for (Round& led : rounds_)
+      if (led.ballot.configuration == host.facts.promised.configuration && led.ballot.number == host.facts.promised.number)
+        count(world, led, host.server->quorum(decided), decided);
   }
   if (learns) server.learnt.append({decided, world.now_us()});
 }

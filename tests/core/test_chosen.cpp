@@ -197,6 +197,10 @@ TEST_SUITE("chosen") {
     CHECK(ahead > 1'000);
     MESSAGE(ahead, " events of Raft");
   }
+  TEST_CASE("a Raft leader decides by a membership that is on no disk yet") {
+    uint64_t ahead = 0, ended = 0;
+    nothing_but_what_was_chosen("raft", 114, "reconfigurations", ahead, ended);
+  }
   TEST_CASE("what ends at a register's coordinator was on a quorum before") {
     uint64_t ahead = 0, ended = 0;
     nothing_but_what_was_chosen("register", ahead, ended);
