@@ -2,6 +2,7 @@
 // with one off.
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <set>
 #include <string_view>
 
@@ -72,6 +73,17 @@ TEST_CASE("simulated nodes: no alarm with every rule on") {
     if (part == Part::log) CHECK(skipped == unseen + "linearizable: it belongs to --part store; ");
     if (part == Part::election) CHECK(skipped.starts_with("vote-restriction: it belongs to --part log; "));
   }
+}
+
+TEST_CASE("simulated nodes: a follower still follows after a PreVote that nothing marks as such") {
+  const SimulatedRaft raft = simulated_node_variant(102);
+  REQUIRE(raft.disguises_pre_votes);
+  const Outcome outcome = play(102, raft, plan_for(Part::election));
+  CHECK(outcome.failure.value_or(Failure{}).verdict == "");
+  const std::vector<Message>& messages = outcome.transcript.messages;
+  CHECK(std::ranges::any_of(messages, [&](const Message& message) {
+    return message.raft.type == RaftType::vote_request && message.raft.term > messages.back().raft.term;
+  }));
 }
 
 TEST_CASE("simulated nodes: a disabled rule is found and named") {

@@ -62,8 +62,11 @@ void ClusterStatus::observe_node(const Transcript& transcript, const Event& even
 void ClusterStatus::observe_node_send(const Transcript& transcript, const Message& message) {
   const RaftMessage& raft = message.raft;
   ServerStatus& sender = servers_[message.from - 1];
+  const bool campaigns = raft.type == RaftType::vote_request;
+  if (campaigns && raft.term > sender.followed_term) sender.followed_term = 0;
+  if (!campaigns && message.likely_type() != RaftType::vote_reply)
+    sender.entered_term = std::max(sender.entered_term, raft.term.value_or(0));
   if (raft.term >= sender.term) {
-    const bool campaigns = raft.type == RaftType::vote_request;
     const bool still_leads = sender.leads && raft.term == sender.term && !campaigns;
     set_role(message.from, *raft.term, still_leads || is_from_leader(message));
   }
