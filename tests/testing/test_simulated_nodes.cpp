@@ -81,9 +81,8 @@ TEST_CASE("simulated nodes: a follower still follows after a PreVote that nothin
   const Outcome outcome = play(102, raft, plan_for(Part::election));
   CHECK(outcome.failure.value_or(Failure{}).verdict == "");
   const std::vector<Message>& messages = outcome.transcript.messages;
-  CHECK(std::ranges::any_of(messages, [&](const Message& message) {
-    return message.raft.type == RaftType::vote_request && message.raft.term > messages.back().raft.term;
-  }));
+  CHECK(messages.back().raft.term == 1);
+  CHECK(std::ranges::any_of(messages, [](const Message& message) { return message.raft.term == 2; }));
 }
 
 TEST_CASE("simulated nodes: a disabled rule is found and named") {

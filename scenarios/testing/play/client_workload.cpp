@@ -89,7 +89,7 @@ class ClientWorkload final : public Workload {
     const int64_t term = leader != 0 ? status()[leader].term : 0;
     bool followed = leader != 0;
     for (const ServerId server : servers_in(connected_))
-      followed = followed && status()[server].entered_term <= term &&
+      followed = followed && status()[server].term <= term &&
                  (server == leader || status()[server].followed_term == term);
     if (!followed || term != stable_term_) stable_since_us_ = testbed_.now_us();
     stable_term_ = followed ? term : 0;

@@ -63,12 +63,13 @@ void ClusterStatus::observe_node_send(const Transcript& transcript, const Messag
   const RaftMessage& raft = message.raft;
   ServerStatus& sender = servers_[message.from - 1];
   const bool campaigns = raft.type == RaftType::vote_request;
-  if (campaigns && raft.term > sender.followed_term) sender.followed_term = 0;
-  if (!campaigns && message.likely_type() != RaftType::vote_reply)
-    sender.entered_term = std::max(sender.entered_term, raft.term.value_or(0));
-  if (raft.term >= sender.term) {
+  const bool is_about_votes = campaigns || message.likely_type() == RaftType::vote_reply;
+  // A refusal may only echo the term of a stale request.
+  const bool may_correct_term = !is_about_votes && raft.accepted != false;
+  if (raft.term >= (may_correct_term ? sender.certain_term : sender.term)) {
     const bool still_leads = sender.leads && raft.term == sender.term && !campaigns;
     set_role(message.from, *raft.term, still_leads || is_from_leader(message));
+    if (!is_about_votes) sender.certain_term = *raft.term;
   }
   if (message.likely_type() != RaftType::append_reply || raft.accepted == false) return;
   const Message& append = transcript.message(message.likely_request());
@@ -86,12 +87,12 @@ void ClusterStatus::observe_node_send(const Transcript& transcript, const Messag
 
 void ClusterStatus::observe_node_receipt(const Message& message) {
   ServerStatus& receiver = servers_[message.to - 1];
-  if (is_from_leader(message)) {
-    receiver.followed_term = std::max(receiver.followed_term, *message.raft.term);
-    if (message.raft.term > receiver.term) set_role(message.to, *message.raft.term, false);
-  }
-  if (message.likely_type() != RaftType::append_reply || !receiver.leads) return;
+  const bool acknowledges = message.likely_type() == RaftType::append_reply && receiver.leads;
+  if (!is_from_leader(message) && !acknowledges) return;
+  receiver.certain_term = std::max(receiver.certain_term, message.raft.term.value_or(0));
+  if (is_from_leader(message)) receiver.followed_term = std::max(receiver.followed_term, *message.raft.term);
   if (message.raft.term > receiver.term) return set_role(message.to, *message.raft.term, false);
+  if (!acknowledges) return;
   std::vector<int64_t> matches;
   for (const ServerStatus& follower : servers_)
     if (&follower != &receiver && follower.acknowledged_term == receiver.term)

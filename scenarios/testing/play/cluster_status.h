@@ -19,10 +19,10 @@ struct ServerStatus {
       0;                   ///< The highest command that its service holds, or that a node has acknowledged.
   EventIndex started = 0;  ///< The event that began this incarnation.
   // Only a node has the following.
-  /// The highest term in which a leader's request has reached it, since it last asked for votes in a later one.
-  int64_t followed_term = 0;
-  /// The highest term that it has sent outside elections, whose messages may be PreVotes that nothing marks as such.
-  int64_t entered_term = 0;
+  int64_t followed_term = 0;  ///< The highest term in which a leader's request has reached it.
+  /// The highest term for which there is better evidence than a vote request or its reply. Those may belong to
+  /// a PreVote that nothing marks as such, so `term` can fall back to this.
+  int64_t certain_term = 0;
   int64_t acknowledged_term = 0;
   EventIndex acknowledged_entries = 0;  ///< When the last request with entries that it has accepted was sent.
 };
