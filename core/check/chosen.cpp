@@ -71,10 +71,12 @@ void ChosenLog::look_at_log(const World& world, size_t position) {
     const Quorum leads = learns ? host.server->quorum(decided) : Quorum{0};
     if (leads.configuration == round->ballot.configuration) count(world, *round, leads, decided);
   } else if (learns && decided > length()) {
-    // A leader can decide before its own disk holds an entry of its ballot, by a membership that only its memory holds.
+    // A leader can decide before its own disk holds an entry of its ballot, by a membership that only its memory holds. It may
+    // have stepped down in the same event, so its promise identifies the round.
+    const Quorum quorum = host.server->quorum(decided);
     for (Round& led : rounds_)
-      if (led.ballot.configuration == host.facts.promised.configuration && led.ballot.number == host.facts.promised.number)
-        count(world, led, host.server->quorum(decided), decided);
+      if (led.ballot.configuration == quorum.configuration && led.ballot.number == host.facts.promised.number)
+        count(world, led, quorum, decided);
   }
   if (learns) server.learnt.append({decided, world.now_us()});
 }
