@@ -43,8 +43,9 @@ bool SnapshotFetcher::has_header() const {
 }
 
 /// Each request for part 0 lets the source choose its newest snapshot. If there were two such requests, the
-/// header may come from one snapshot and the other parts from another. The answer to the second request shows
-/// that, unless the connection breaks. It precedes part 1, unless that is left from an abandoned transfer.
+/// header may come from one snapshot and the other parts from another. The answer to the second request
+/// reveals the mismatch, unless the connection breaks. That answer arrives before part 1, unless part 1 is
+/// left over from an abandoned transfer.
 bool SnapshotFetcher::has_only_header() const {
   return has_header() && next_.number == 1;
 }
