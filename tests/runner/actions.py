@@ -42,6 +42,12 @@ def servers(run: SuiteRun) -> None:
     run.doctest("build/native/test-native", *(["--test-suite-exclude=serve chaos"] if run.deep else []))
 
 
+def sanitized_servers(run: SuiteRun) -> None:
+    """The deep run adds UBSan's vptr check, which opens a pipe. It rejects valid objects if no descriptor is free."""
+    excluded = ["--test-case-exclude=a connection that could not be accepted*"] if run.deep else []
+    doctest("test-native", *excluded, preset="asan")(run)
+
+
 def threaded_servers(run: SuiteRun) -> None:
     """Runs the tests of Node, Driver and the live view. The deep run adds those of whole servers."""
     usual = "--source-file=*/test_node*,*/library/*,*/live/*,*/test_log_files*,*/test_page*"

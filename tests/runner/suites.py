@@ -110,7 +110,8 @@ FUNCTIONAL = [
 
 SANITIZE = in_stage(
     Stage.SANITIZE,
-    *under_asan("native subcommands scenarios core testing server-sim inputs"),
+    replace(under_asan("native")[0], action=sanitized(actions.sanitized_servers)),
+    *under_asan("subcommands scenarios core testing server-sim inputs"),
     Suite("native-tsan", "The threaded tests of `native` under ThreadSanitizer", sanitized(actions.threaded_servers),
           "tsan/test-native tsan/paxoscope", tools=NATIVE_TOOLS, reads="tests/native tests/compat", real_time=True),
     Suite("canary-asan", "Deliberate mistakes are reported", canary("asan", "use-after-free", "overflow"),
