@@ -20,8 +20,8 @@ struct ServerStatus {
   EventIndex started = 0;  ///< The event that began this incarnation.
   // Only a node has the following.
   int64_t followed_term = 0;  ///< The highest term in which a leader's request has reached it.
-  /// The highest term for which there is better evidence than a vote request or its reply. Those may belong to
-  /// a PreVote that nothing marks as such, so `term` can fall back to this.
+  /// The highest term for which there is better evidence than a vote request or its reply. Those may belong
+  /// to a PreVote that nothing marks as such, so `term` can fall back to this.
   int64_t certain_term = 0;
   int64_t acknowledged_term = 0;
   EventIndex acknowledged_entries = 0;  ///< When the last request with entries that it has accepted was sent.
