@@ -32,7 +32,7 @@ TEST_CASE("cluster status: a node that asked for votes is back in the old term o
   CHECK(status_after(run)[2].term == 1);
 }
 
-TEST_CASE("cluster status: a leader that echoed a PreVote's term still leads") {
+TEST_CASE("cluster status: a leader that echoed a PreVote's term leads again with its next heartbeat") {
   HandmadeRun run(3);
   run.append(1, 2, 1, 0, 0, {});
   send_vote_message(run, RaftType::vote_reply, 1, 2, 2);
