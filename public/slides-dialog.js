@@ -28,6 +28,7 @@ const kFigures = [
 ];
 const kPngWidth = 2560;
 const kNoVideo = 'Video needs a browser with a WebCodecs encoder, and a page on HTTPS or localhost. You can still save a GIF.';
+const kNoMp4 = 'This browser could not encode MP4, so the video is WebM. If your slide program does not play it, save a GIF.';
 
 const frameCount = (/** @type {Plan} */ plan) => plan.frames.reduce((sum, frames) => sum + frames, 0);
 
@@ -169,7 +170,7 @@ class SlidesDialog {
   }
 
   /**
-   * @param {string} extension
+   * @param {string} extension the format that the user chose. A video may turn out to have another.
    * @param {(signal: AbortSignal) => Promise<Blob>} createFile
    */
   async export(extension, createFile) {
@@ -182,7 +183,9 @@ class SlidesDialog {
     try {
       const file = await createFile(signal);
       signal.throwIfAborted();
-      outcome = this.save(`${kFigures[this.kind].id}.${extension}`, file);
+      const actual = file.type === 'video/webm' ? 'webm' : extension;
+      outcome = this.save(`${kFigures[this.kind].id}.${actual}`, file);
+      if (actual !== extension) outcome = `${kNoMp4} ${outcome}`;
     } catch (error) {
       outcome = signal.aborted ? 'Cancelled. Nothing was saved.' : `The export failed. ${error instanceof Error ? error.message : ''}`;
     }

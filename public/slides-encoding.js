@@ -1,5 +1,6 @@
 // Encodes an animation frame by frame. Timestamps come from frame numbers, so the machine's speed does not matter.
 import {loadSvg} from './rasterize.js';
+import {checkAvcFrame, repairAvcRecord} from './slides-avc.js';
 
 /**
  * @typedef {object} Animation
@@ -36,10 +37,22 @@ export function yieldToBrowser() {
   });
 }
 
-/** @returns {Promise<VideoFormat | undefined>} the best format that this browser can encode */
-export async function findVideoFormat() {
+/** The browser's encoder failed, or returned something that cannot be saved. Another codec may work. */
+class EncoderError extends Error {
+  /** @param {unknown} cause */
+  constructor(cause) {
+    super(cause instanceof Error ? cause.message : String(cause), {cause});
+  }
+}
+
+/**
+ * Returns the best format that this browser claims to encode. Only encoding shows whether it does.
+ * @param {VideoFormat} [failed] limits the choice to the formats after this one
+ * @returns {Promise<VideoFormat | undefined>}
+ */
+export async function findVideoFormat(failed) {
   if (typeof VideoEncoder === 'undefined') return undefined;
-  for (const format of kVideoFormats) {
+  for (const format of kVideoFormats.slice(kVideoFormats.findIndex(({codec}) => codec === failed?.codec) + 1)) {
     const support = await VideoEncoder.isConfigSupported({...kVideo, codec: format.codec}).catch(() => undefined);
     if (support?.supported) return format;
   }
@@ -56,7 +69,58 @@ function createContext({width, height}) {
 /** The build makes this module (web/cmake/Encoders.cmake). */
 const loadLibraries = () => import(new URL('slides-libraries.js', import.meta.url).href);
 
+/** @param {AllowSharedBufferSource} source */
+const toBytes = (source) => (ArrayBuffer.isView(source) ? new Uint8Array(source.buffer, source.byteOffset, source.byteLength) : new Uint8Array(source));
+
+/** Checks an encoder's output, chunk by chunk, and corrects what is known to be harmless. */
+class ChunkChecker {
+  /** The numbers of the frames that have arrived. @type {Set<number>} */
+  frames = new Set();
+  /** @type {number | undefined} */
+  firstTimestamp;
+  /** H.264's configuration, as the file stores it. @type {Uint8Array | undefined} */
+  avcRecord;
+
+  /**
+   * @param {VideoFormat} format
+   * @param {number} frameRate
+   */
+  constructor(format, frameRate) {
+    this.format = format;
+    this.frameRate = frameRate;
+  }
+
+  /**
+   * Returns what the file is to store for `chunk`, or throws.
+   * @param {EncodedVideoChunk} chunk
+   * @param {VideoDecoderConfig} [config]
+   */
+  check(chunk, config) {
+    const data = new Uint8Array(chunk.byteLength);
+    chunk.copyTo(data);
+    if (data.length === 0) throw new Error('It returned an empty frame.');
+    // VP8 and VP9 have no description. H.264 without one is an Annex B stream, which the MP4 writer checks and converts.
+    const description = this.format.family === 'avc' && config?.description ? repairAvcRecord(toBytes(config.description)) : undefined;
+    if (this.frames.size === 0) this.avcRecord = description;
+    if (this.avcRecord) checkAvcFrame(data, this.avcRecord, description);
+
+    // Some of Firefox's encoders shift every timestamp by one frame.
+    this.firstTimestamp ??= chunk.timestamp;
+    const frame = Math.round((chunk.timestamp - this.firstTimestamp) * this.frameRate / 1_000_000);
+    if (this.frames.has(frame)) throw new Error('It returned a frame twice.');
+    this.frames.add(frame);
+    return {data, seconds: frame / this.frameRate, decoderConfig: config && {...config, description}};
+  }
+
+  /** Throws unless exactly the first `count` frames have arrived. @param {number} count */
+  checkComplete(count) {
+    if (this.frames.size !== count) throw new Error(`It returned ${this.frames.size} of ${count} frames.`);
+    if (![...this.frames].every((frame) => frame >= 0 && frame < count)) throw new Error('It returned wrong timestamps.');
+  }
+}
+
 /**
+ * The writer rejects with an EncoderError if the encoder is at fault.
  * @param {VideoFormat} format
  * @param {number} frameRate
  * @param {AbortSignal} signal
@@ -69,48 +133,70 @@ async function createVideoWriter(format, frameRate, signal) {
   const track = new EncodedVideoPacketSource(format.family);
   output.addVideoTrack(track, {frameRate});
   await output.start();
+  const context = createContext(kVideo);
 
   let submitted = 0;
-  let encoded = 0;
   let written = Promise.resolve();
   let resume = () => {};
-  /** @type {Error | undefined} */
+  /** @type {EncoderError | undefined} */
   let failure;
-  const fail = (/** @type {Error} */ error) => {
-    failure ??= error;
+  const fail = (/** @type {unknown} */ error) => {
+    failure ??= new EncoderError(error);
     resume();
   };
+  /** Waits until `isDone()`, unless the encoder fails or the user cancels. */
+  const waitUntil = async (/** @type {() => boolean} */ isDone) => {
+    while (!failure && !signal.aborted && !isDone()) await new Promise((resolve) => { resume = () => resolve(null); });
+    signal.throwIfAborted();
+    if (failure) throw failure;
+  };
+  const attempt = (/** @type {() => void} */ call) => {
+    try {
+      call();
+    } catch (error) {
+      fail(error);
+    }
+  };
+
+  const checker = new ChunkChecker(format, frameRate);
   const encoder = new VideoEncoder({
-    output(chunk, metadata) {
-      ++encoded;
-      written = written.then(() => track.add(EncodedPacket.fromEncodedChunk(chunk), metadata)).catch(fail);
-    },
+    output: (chunk, metadata) => attempt(() => {
+      const {data, seconds, decoderConfig} = checker.check(chunk, metadata?.decoderConfig);
+      const packet = new EncodedPacket(data, chunk.type, seconds, 1 / frameRate);
+      written = written.then(() => track.add(packet, {decoderConfig})).catch(fail);
+    }),
     error: fail,
   });
   encoder.ondequeue = () => resume();
-  signal.addEventListener('abort', () => fail(signal.reason));
-  encoder.configure({...kVideo, codec: format.codec, framerate: frameRate, latencyMode: 'quality'});
+  signal.addEventListener('abort', () => resume());
+  attempt(() => encoder.configure({...kVideo, codec: format.codec, framerate: frameRate, latencyMode: 'quality'}));
 
-  const context = createContext(kVideo);
+  async function finalize() {
+    await encoder.flush();
+    await written;
+    checker.checkComplete(submitted);
+    await output.finalize();
+  }
+
   const duration = 1_000_000 / frameRate;
   return {
     context,
     // A pause repeats its frame, because some players and editors mishandle a variable frame rate.
     async add(frames) {
       for (const end = submitted + frames; submitted < end; ++submitted) {
-        while (!failure && encoder.encodeQueueSize > kMaxQueuedFrames) await new Promise((resolve) => { resume = () => resolve(null); });
-        if (failure) throw failure;
+        await waitUntil(() => encoder.encodeQueueSize <= kMaxQueuedFrames);
         const frame = new VideoFrame(context.canvas, {timestamp: submitted * duration, duration, alpha: 'discard'});
-        encoder.encode(frame, {keyFrame: submitted % (kKeyFrameSeconds * frameRate) === 0});
+        attempt(() => encoder.encode(frame, {keyFrame: submitted % (kKeyFrameSeconds * frameRate) === 0}));
         frame.close();
       }
     },
     async finish() {
-      await encoder.flush();
-      await written;
-      if (failure) throw failure;
-      if (encoded !== submitted) throw new Error("The browser's video encoder dropped frames. Save a GIF, or use another browser.");
-      await output.finalize();
+      let finalized = false;
+      finalize().then(() => {
+        finalized = true;
+        resume();
+      }, fail);
+      await waitUntil(() => finalized);
       return new Blob([output.target.buffer], {type: `video/${format.extension}`});
     },
     close() {
@@ -158,14 +244,12 @@ async function createGifWriter(frameRate) {
 }
 
 /**
- * Returns the animation as a file. Rejects soon after `signal` is aborted.
  * @param {Animation} animation
- * @param {VideoFormat | 'gif'} format
+ * @param {Writer} writer
  * @param {AbortSignal} signal
- * @param {(frames: number) => void} onProgress receives the number of finished frames
+ * @param {(frames: number) => void} onProgress
  */
-export async function encodeAnimation(animation, format, signal, onProgress) {
-  const writer = await (format === 'gif' ? createGifWriter(animation.frameRate) : createVideoWriter(format, animation.frameRate, signal));
+async function writeAnimation(animation, writer, signal, onProgress) {
   const {width, height} = writer.context.canvas;
   try {
     let finished = 0;
@@ -180,5 +264,27 @@ export async function encodeAnimation(animation, format, signal, onProgress) {
     return await writer.finish();
   } finally {
     writer.close?.();
+  }
+}
+
+/**
+ * Returns the animation as a file. If the browser's encoder fails with a video format, this starts again with the next one, so the
+ * file's type may differ from `format`. Rejects soon after `signal` is aborted.
+ * @param {Animation} animation
+ * @param {VideoFormat | 'gif'} format
+ * @param {AbortSignal} signal
+ * @param {(frames: number) => void} onProgress receives the number of finished frames
+ * @returns {Promise<Blob>}
+ */
+export async function encodeAnimation(animation, format, signal, onProgress) {
+  const writer = await (format === 'gif' ? createGifWriter(animation.frameRate) : createVideoWriter(format, animation.frameRate, signal));
+  try {
+    return await writeAnimation(animation, writer, signal, onProgress);
+  } catch (error) {
+    if (format === 'gif' || !(error instanceof EncoderError)) throw error;
+    const next = await findVideoFormat(format);
+    if (next) return encodeAnimation(animation, next, signal, onProgress);
+    throw new Error(`The browser's video encoder failed with every format. ${error.message.replace(/\.?$/, '.')} Save a GIF, or use another browser.`,
+      {cause: error});
   }
 }

@@ -140,6 +140,25 @@ test('a stretch of a run becomes WebM in a browser without H.264', kNeedsFfmpeg,
   });
 });
 
+test('a video is saved as WebM, and the dialog says so, if the H.264 encoder fails', kNeedsFfmpeg, async () => {
+  await withPage({hash: `${kFirstLesson}?e=2&at=12`}, async (page, {pressAll}) => {
+    await page.evaluate(() => {
+      const {configure} = VideoEncoder.prototype;
+      // The browser reports a codec that it does not know through the error callback.
+      VideoEncoder.prototype.configure = function (config) {
+        configure.call(this, {...config, codec: config.codec.replace('avc1', 'none')});
+      };
+    });
+    await pressAll('Share', 'Export for slides');
+    await page.getByRole('combobox', {name: 'Figure'}).selectOption('Animation of the run');
+    await chooseRange(page, 1, 2);
+    await page.getByRole('combobox', {name: 'Speed'}).selectOption('8');
+    const video = await save(page, 'Save MP4');
+    assert.deepEqual([video.name, probe(video.file).stream], ['raft-one-entry.run.webm', ['vp9', 1920, 1080]]);
+    await statusOf(page).getByText('could not encode MP4, so the video is WebM').waitFor();
+  });
+});
+
 test('plots and diagrams are saved as SVG and PNG, and the dialog explains what it cannot do', async () => {
   await withPage({}, async (page, {pressAll, button}) => {
     await page.evaluate(() => { delete window.VideoEncoder; });

@@ -2,30 +2,16 @@
 // Both need a screen (xvfb-run).
 import assert from 'node:assert/strict';
 import {readdirSync} from 'node:fs';
-import {createRequire} from 'node:module';
 import {after, test} from 'node:test';
 import {serve} from '../../../web/serve.mjs';
 import {kSite} from '../../node/native.mjs';
 import {kFirstLesson, until} from '../page.mjs';
+import {startFirefox} from './firefox.mjs';
 import {startBrowser} from './webdriver.mjs';
 
 const kMostSteps = 20;
 const server = await serve(kSite);
 after(() => server.close());
-
-/** Debian's Firefox, by the protocol that all browsers are to speak; Playwright's name for it is not public yet. */
-async function startFirefox() {
-  const {_bidiFirefox} = createRequire(import.meta.url)('playwright-core');
-  const browser = await _bidiFirefox.launch({executablePath: '/usr/bin/firefox-esr', headless: false,
-    firefoxUserPrefs: {'webgl.force-enabled': true}});
-  const page = await browser.newPage();
-  return {
-    open: (url) => page.goto(url),
-    evaluate: (script) => page.evaluate(`(() => {${script}})()`),
-    press: () => page.keyboard.press('Space'),
-    close: () => browser.close(),
-  };
-}
 
 async function startWebKit() {
   const folder = `/usr/lib/${readdirSync('/usr/lib').find((name) => name.endsWith('-linux-gnu'))}`;

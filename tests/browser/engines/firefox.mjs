@@ -1,0 +1,16 @@
+// Starts Debian's Firefox. It needs a screen (xvfb-run).
+import {createRequire} from 'node:module';
+
+/** Drives it by WebDriver BiDi, for which Playwright has no public name yet. */
+export async function startFirefox() {
+  const {_bidiFirefox} = createRequire(import.meta.url)('playwright-core');
+  const browser = await _bidiFirefox.launch({executablePath: '/usr/bin/firefox-esr', headless: false,
+    firefoxUserPrefs: {'webgl.force-enabled': true}});
+  const page = await browser.newPage();
+  return {
+    open: (url) => page.goto(url),
+    evaluate: (script) => page.evaluate(`(() => {${script}})()`),
+    press: () => page.keyboard.press('Space'),
+    close: () => browser.close(),
+  };
+}
