@@ -1,10 +1,12 @@
 # The licences of everything that the site and the programs contain.
 
-# paxoscope_add_notice(TITLE LICENCE_NAME LOCATION DEBIAN_PACKAGE [LICENCE_FILE…])
+# paxoscope_add_notice(TITLE LICENCE_NAME LOCATION DEBIAN_PACKAGE [LICENCE_FILE…] [CREDITS LINE…])
 # Records a third-party component that was found at LOCATION. Its notice is the first LICENCE_FILE that exists, or else the
 # copyright file of DEBIAN_PACKAGE in the same prefix as LOCATION. If there is neither, the notice only names the licence.
+# CREDITS come before that text, and have what it omits, such as the authors of code that the component has taken from others.
 function(paxoscope_add_notice title licence_name location debian_package)
-  set(candidates ${ARGN})
+  cmake_parse_arguments(PARSE_ARGV 4 notice "" "" CREDITS)
+  set(candidates ${notice_UNPARSED_ARGUMENTS})
   while(location MATCHES "^(.+)/[^/]*$")
     set(location ${CMAKE_MATCH_1})
     list(APPEND candidates ${location}/share/doc/${debian_package}/copyright)
@@ -17,6 +19,10 @@ function(paxoscope_add_notice title licence_name location debian_package)
     endif()
   endforeach()
   string(STRIP "${text}" text)
+  if(notice_CREDITS)
+    list(JOIN notice_CREDITS "\n" credits)
+    string(PREPEND text "${credits}\n\n")
+  endif()
   string(REPEAT "=" 80 rule)
   set_property(GLOBAL APPEND_STRING PROPERTY PAXOSCOPE_NOTICES "\n\n${rule}\n${title}\n${rule}\n\n${text}\n")
 endfunction()

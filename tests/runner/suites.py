@@ -102,7 +102,7 @@ FUNCTIONAL = [
     Suite("mutations", "Deliberate bugs: each still applies, and in the deep run is caught", actions.mutations,
           deep_tools="compiler", reads="core tests/mutations", repeats="mutants"),
     Suite("build-scripts", "CMake's packages, and web/run.sh", unittest("tests/packages"), PROGRAM,
-          reads="CMakeLists.txt core ui/cmake web/run.sh tests/packages"),
+          reads="CMakeLists.txt core ui/cmake web/cmake web/run.sh tests/packages"),
     Suite("runner", "This test runner", unittest("tests/runner"), reads="tests/run.sh web/*.sh core/cmake"),
     Suite("unique-names", "No name is defined twice", lambda run: run.python_script("tests/unique_names.py"),
           reads="core scenarios ui web tests/unique_names.py"),

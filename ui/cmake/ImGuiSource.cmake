@@ -78,4 +78,8 @@ else()
                         "Delete that directory to download it again.")
   endif()
 endif()
-paxoscope_add_notice("Dear ImGui ${imgui_version}" "MIT License" "" "" ${imgui_dir}/LICENSE.txt)
+paxoscope_add_notice("Dear ImGui ${imgui_version}" "MIT License" "" "" ${imgui_dir}/LICENSE.txt CREDITS
+  "Dear ImGui contains these works, which have the same licence:"
+  "  stb_rect_pack, stb_textedit and stb_truetype, Copyright (c) 2017 Sean Barrett"
+  "  The font ProggyClean, Copyright (c) 2004, 2005 Tristan Grimmer"
+  "  OpenGL declarations, Copyright 2013-2020 The Khronos Group Inc.")
