@@ -52,6 +52,19 @@ Result<uint32_t> take_version(std::string_view& text) {
   return static_cast<uint32_t>(*version);
 }
 
+/// Moves the edition that a journal from JavaScript names in its first line (web/link.js) into `link.edition`, unless that is set.
+Result<void> take_edition_mark(Link& link) {
+  constexpr std::string_view kMark = "# edition ";
+  if (!link.journal.starts_with(kMark)) return {};
+  const size_t end = std::min(link.journal.find('\n'), link.journal.size());
+  const uint64_t edition = read_number(link.journal.substr(kMark.size(), end - kMark.size()), UINT64_MAX).value_or(0);
+  if (edition == 0) return {};  // parse_journal() reports the line.
+  if (edition > kCurrentEdition) return fail(kNewerLink);
+  if (link.edition == 0) link.edition = static_cast<uint32_t>(edition);
+  link.journal.erase(0, end + 1);
+  return {};
+}
+
 Result<Link> read_query(Link link, bool own, std::string_view query) {
   std::optional<uint64_t> servers, step, edition;
   if (const auto read = read_whole(query, "step", step); !read) return tl::unexpected<Error>(read.error());
@@ -71,6 +84,7 @@ Result<Link> read_query(Link link, bool own, std::string_view query) {
   if (!journal) return tl::unexpected<Error>(journal.error());
   if (!is_utf8(*journal)) return fail("The link is damaged: its actions are not valid text.");
   link.journal = std::move(*journal);
+  if (const auto taken = take_edition_mark(link); !taken) return tl::unexpected<Error>(taken.error());
   if (!own) return link;
   const auto packed = read_bytes(query, "s");
   if (!packed) return tl::unexpected<Error>(packed.error());

@@ -9,6 +9,7 @@
 
 #include "base/text.h"
 #include "scenarios/link/link.h"
+#include "scenarios/link/url_text.h"
 #include "scenarios/run/verdicts.h"
 #include "tests/scenarios/fixture.h"
 
@@ -79,6 +80,17 @@ TEST_CASE("editions: sharing a run keeps its edition") {
   const Link link = link_to(*test::start(test::load(own, "vr-view-change")), own);
   CHECK(link.source == own);
   CHECK(link.edition == 0);
+}
+
+TEST_CASE("editions: a journal that names its edition can be a link's actions") {
+  const std::string start = "#v1/vr-view-change/vr?seed=1&at=3";
+  const auto with = [&start](const std::string& journal) { return start + "&d=" + to_base64url(journal); };
+  CHECK(reshared(with("# edition 1\n0 crash B\n")) == start + "&e=1&d=MCBjcmFzaCBCCg");
+  CHECK(reshared(with("# edition 2\n0 crash B\n")) == start + "&e=2&d=MCBjcmFzaCBCCg");
+  CHECK(reshared(with("# edition 2\n0 crash B\n") + "&e=1") == start + "&e=1&d=MCBjcmFzaCBCCg");
+  CHECK(reshared(with("# edition 2")) == start + "&e=2");
+  CHECK(decode_link(with("# edition 3\n")).error().text.find("newer version") != std::string::npos);
+  CHECK(open_link(decoded(with("# edition two\n"))).error().text.starts_with("Journal line 1"));
 }
 
 TEST_CASE("editions: a link's step and edition are read strictly") {
