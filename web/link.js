@@ -23,6 +23,29 @@ export function meansReleased({edition, at, journal}) {
   return edition ? edition === kReleasedEdition : Boolean(at || journal);
 }
 
+/**
+ * Returns a journal that names its edition in its first line. An empty journal of the current edition stays empty, because that is
+ * what an empty journal means.
+ * @param {string} actions
+ * @param {number} edition 0 if the scenario has only one
+ * @returns {string}
+ */
+export function markJournal(actions, edition) {
+  return edition === kReleasedEdition || (edition && actions) ? `# edition ${edition}\n${actions}` : actions;
+}
+
+/**
+ * Undoes markJournal(). The edition is 0 if the journal names none.
+ * @param {unknown} journal
+ * @returns {{edition: number, actions: string}}
+ */
+export function splitJournal(journal) {
+  const text = typeof journal === 'string' ? journal : '';
+  const [mark = '', number = 0] = /^# edition ([1-9]\d*)(?:\n|$)/.exec(text) ?? [];
+  if (Number(number) > kCurrentEdition) throw new Error('This journal was made by a newer version of Paxoscope. Upgrade to replay it.');
+  return {edition: Number(number), actions: text.slice(mark.length)};
+}
+
 function toBase64Url(bytes) {
   let binary = '';
   for (const byte of bytes) binary += String.fromCharCode(byte);
@@ -64,6 +87,9 @@ async function* readAll(stream) {
 /** The hash (with `#`) for {scenario, protocol, seed, at, step, edition, off, servers, right, rightSeed, rightOff, journal, source, version}. */
 export async function encodeLink({scenario, protocol, seed, at, step, edition, off, servers, right, rightSeed, rightOff, journal, source,
   version = kLinkVersion}) {
+  // A link names its edition in `e`, where earlier releases read it too.
+  const {edition: marked, actions} = splitJournal(journal);
+  edition ||= marked;
   const query = new URLSearchParams();
   if (seed !== undefined && seed !== '') query.set('seed', seed);
   if (at) query.set('at', at);
@@ -74,7 +100,7 @@ export async function encodeLink({scenario, protocol, seed, at, step, edition, o
   if (right) query.set('right', right);
   if (rightSeed) query.set('rseed', rightSeed);
   if (rightOff) query.set('roff', rightOff);
-  if (journal) query.set('d', toBase64Url(new TextEncoder().encode(journal)));
+  if (actions) query.set('d', toBase64Url(new TextEncoder().encode(actions)));
   if (source !== null && source !== undefined) {
     const packed = await pump(new TextEncoder().encode(source), new CompressionStream('deflate'), kMaxSourceBytes);
     query.set('s', toBase64Url(packed));
@@ -125,6 +151,9 @@ export async function decodeLink(hash) {
     source: null,
   };
   if (link.edition > kCurrentEdition) throw new Error(kNewerLink);
+  const {edition: marked, actions} = splitJournal(link.journal);
+  link.edition ||= marked;
+  link.journal = markJournal(actions, own ? 0 : link.edition);
   if (own) {
     const packed = fromBase64Url(query.get('s') ?? '');
     let source;

@@ -19,7 +19,7 @@ export interface RunOptions {
   off?: string | string[];
   /** So many servers in place of the scenario's; 0: as it is written. */
   servers?: number;
-  /** Lines of "<after event> <action>", as `position().journal` gives them. */
+  /** Lines of "<after event> <action>", as `position().journal` gives them. The first line may be "# edition N". */
   journal?: string;
   /** A protocol that plays the same script beside it, under the same clock, or "none". Default: what the scenario says. */
   right?: string;
@@ -30,10 +30,15 @@ export interface RunOptions {
   /** Of the link that these come from. Below kLinkVersion the journal ends before the first action that no longer applies. */
   version?: number;
   /**
-   * For fromBuiltin(): 1 runs a lesson as it was before textbook mode, and 2 as it is now. The default is 2, except for a link that
-   * has actions or an event number, which means 1 unless it says otherwise.
+   * For fromBuiltin(): 1 runs a lesson as it was before textbook mode, and 2 as it is now. The default is the edition that
+   * `journal` names. If it names none, a link with actions or an event number means 1, and any other journal means the edition that
+   * it fits, or 1 if it fits both. A run without a journal has edition 2.
    */
   edition?: number;
+  /** For fromBuiltin(): these members of a stored Position help to find its edition if it names none. The run still starts at event 0. */
+  event?: number;
+  timeUs?: number;
+  stateHash?: string;
 }
 
 export interface Field {
@@ -590,6 +595,9 @@ export interface Position {
   servers: number;
   event: number;
   timeUs: number;
+  /** As in RunOptions; 0 if the scenario has only one, or is not built in. */
+  edition: number;
+  /** One line for each action. If `edition` is not 0, the line "# edition N" comes first; an empty journal has it only in edition 1. */
   journal: string;
   /** As in Permalink. */
   right: string;
@@ -634,7 +642,7 @@ export declare class Simulation {
   /** The pseudo-code lines that the present event executed, in order. `step("line ID")` goes to an event that executes one. */
   executedLines(): ExecutedLine[];
   violations(): Violation[];
-  /** One sentence for each key or action of the scenario that the chosen protocol ignores. */
+  /** One sentence for each key or action of the scenario that the chosen protocol ignores, and one if the journal's edition is in doubt. */
   warnings(): string[];
   lesson(): LessonStep[];
   summary(): Summary;
@@ -681,6 +689,7 @@ export interface Permalink {
   edition: number;
   off: string;
   servers: number;
+  /** As in Position. */
   journal: string;
   /** What stands on the right, as in RunOptions; "": what the scenario says. */
   right: string;

@@ -1,7 +1,11 @@
 // The public class over the WebAssembly engine: plain objects in and out, an Error where the engine returns a sentence.
-import {encodeLink, kCurrentEdition, kReleasedEdition, meansReleased} from './link.js';
+import {encodeLink, kCurrentEdition, kReleasedEdition, markJournal, meansReleased, splitJournal} from './link.js';
 
 const kMaxSources = 32;
+/** Actions that no release before edition 2 had. The other Byzantine actions need one of these first. */
+const kActionSinceEdition2 = /^\S+ (byzantine|play|prepare|twin) /m;
+const kAmbiguousJournal = 'The journal names no edition and fits both editions of this lesson, so it is replayed in edition 1. ' +
+  'If Paxoscope 0.2.0 recorded it, pass the option edition: 2.';
 
 function unwrap(result) {
   if (result?.error !== undefined) throw new Error(result.error);
@@ -28,6 +32,49 @@ function editionOf(scenario, text) {
   return text === scenario.released ? kReleasedEdition : 0;
 }
 
+/**
+ * Returns the editions that best fit a journal or position that names none, as releases up to 0.2.0 wrote them. The older one is
+ * first. Throws if the journal replays in neither.
+ * @param {(edition: number) => import('./paxoscope.js').Simulation} start starts a run with the journal
+ * @param {Partial<import('./paxoscope.js').Position>} recorded
+ * @returns {number[]}
+ */
+function fittingEditions(start, {journal, event, timeUs, stateHash}) {
+  const {actions} = splitJournal(journal);
+  const runs = [];
+  let failure;
+  for (const edition of [kReleasedEdition, kCurrentEdition]) {
+    try {
+      runs.push(start(edition));
+    } catch (error) {
+      failure ??= error;
+    }
+  }
+  if (runs.length === 0) throw failure;
+
+  const positionAt = (run, number) => {
+    run.seek(number);
+    return run.position();
+  };
+  const hasEvent = Number.isSafeInteger(event) && event >= 0;
+  const actionTimes = [...actions.matchAll(/^(\d+)@(\d+) /gm)];
+  // A clue that fits neither edition is ignored. State hashes, for example, can change between releases.
+  const clues = [
+    (run) => hasEvent && positionAt(run, event).stateHash === stateHash,
+    (run) => hasEvent && positionAt(run, event).event === event && run.position().timeUs === timeUs,
+    (run) => actionTimes.every(([, after, time]) => positionAt(run, Number(after) + 1).timeUs === Number(time)),
+    (run) => run.edition() === kCurrentEdition && kActionSinceEdition2.test(actions),
+  ];
+  let fitting = runs;
+  for (const clue of clues) {
+    const narrowed = fitting.filter(clue);
+    if (narrowed.length > 0) fitting = narrowed;
+  }
+  const editions = fitting.map((run) => run.edition());
+  for (const run of runs) run.delete();
+  return editions;
+}
+
 /** The `Simulation` class for one loaded module (the headless one or the page's). */
 export function simulationClass(module) {
   return class Simulation {
@@ -35,6 +82,8 @@ export function simulationClass(module) {
     // The texts that were loaded, newest first, as {script, name, toml, own, edition}. The page's app keeps several runs, such as the
     // lab's and a lesson's, and switches between them without loading anything.
     #sources = [];
+    /** Why the journal that was loaded may not replay as it was recorded; otherwise empty. */
+    #journalWarning = '';
 
     constructor(engine) {
       this.#engine = engine;
@@ -55,12 +104,21 @@ export function simulationClass(module) {
     static fromBuiltin(id, options = {}) {
       const scenario = Simulation.builtin().find((candidate) => candidate.id === id);
       if (!scenario) throw new Error(`There is no scenario named '${id}'.`);
-      // A journal alone may have come from a run of the current text, so only a link can mean the released one without saying so.
+      const textOf = (released) => {
+        const toml = (released ? scenario.released : undefined) ?? scenario.toml;
+        if (!toml) throw new Error(`The text of '${id}' has not been loaded yet: await paxoscope.fetchScenarios() first.`);
+        return toml;
+      };
+      const edition = options.edition || splitJournal(options.journal).edition;
       const isLink = options.version !== undefined || options.at !== undefined;
-      const released = meansReleased(isLink ? options : {edition: options.edition});
-      const toml = (released ? scenario.released : undefined) ?? scenario.toml;
-      if (!toml) throw new Error(`The text of '${id}' has not been loaded yet: await paxoscope.fetchScenarios() first.`);
-      return Simulation.fromScenario(toml, {name: id, ...options});
+      if (edition || isLink || scenario.released === undefined || (!options.journal && options.event === undefined)) {
+        return Simulation.fromScenario(textOf(meansReleased({...options, edition})), {name: id, ...options});
+      }
+      const texts = {[kReleasedEdition]: textOf(true), [kCurrentEdition]: textOf(false)};
+      const editions = fittingEditions((number) => Simulation.fromScenario(texts[number], {...options, name: id}), options);
+      const simulation = Simulation.fromScenario(texts[editions[0]], {name: id, ...options});
+      if (editions.length > 1) simulation.#journalWarning = kAmbiguousJournal;
+      return simulation;
     }
 
     static builtin() {
@@ -74,8 +132,10 @@ export function simulationClass(module) {
     /** Replaces the run by another scenario. */
     load(text, {name = '', protocol = '', seed, off = [], servers = 0, journal = '', right = '', rightSeed, rightOff = [], version} = {}) {
       const list = (switches) => (typeof switches === 'string' ? switches : switches.join(','));
+      const {edition: recordedIn, actions} = splitJournal(journal);
       const {script} = unwrap(this.#alive.load(text, {
-        name, protocol, seed: seedText(seed), off: list(off), servers, journal,
+        // An empty line takes the mark's place, so that an error names the right line.
+        name, protocol, seed: seedText(seed), off: list(off), servers, journal: recordedIn ? `\n${actions}` : actions,
         right, rightSeed: seedText(rightSeed), rightOff: list(rightOff), version,
       }));
       const builtin = module.builtinScenarios().find((scenario) => scenario.id === name);
@@ -83,6 +143,8 @@ export function simulationClass(module) {
       const own = edition === 0 && builtin?.toml !== text;
       const others = this.#sources.filter((source) => source.script !== script);
       this.#sources = [{script, name, toml: text, own, edition}, ...others].slice(0, kMaxSources);
+      const isMismatch = recordedIn !== 0 && edition !== 0 && recordedIn !== edition;
+      this.#journalWarning = isMismatch ? `The journal was recorded in edition ${recordedIn} of this lesson, but is replayed in edition ${edition}.` : '';
       return this;
     }
 
@@ -132,7 +194,7 @@ export function simulationClass(module) {
     }
     /** @returns {string[]} */
     warnings() {
-      return this.#alive.warnings();
+      return this.#alive.warnings().concat(this.#journalWarning || []);
     }
     lesson() {
       return this.#alive.lesson();
@@ -145,7 +207,11 @@ export function simulationClass(module) {
       return unwrap(this.#alive.metrics(Number(windowUs), Number(seeds)));
     }
     position() {
-      return this.#alive.position();
+      const position = this.#alive.position();
+      if (!position) return position;
+      const script = this.#alive.script();
+      const edition = this.#sources.find((source) => source.script === script)?.edition ?? 0;
+      return {...position, edition, journal: markJournal(position.journal, edition)};
     }
     stateHash() {
       return this.#alive.position()?.stateHash;
@@ -185,7 +251,7 @@ export function simulationClass(module) {
 
     /** What brings the run back to this very moment, as encodeLink() takes it; nothing without a scenario. */
     place() {
-      const position = this.#alive.position();
+      const position = this.position();
       if (!position) return position;
       const source = this.#madeSource || this.ownSource();
       return {...position, at: position.event, source, edition: source === null ? this.#source.edition : 0};

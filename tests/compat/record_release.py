@@ -207,10 +207,12 @@ def main(source, output):
     run_against_release(source, "record_storage_file.cpp", output / "storage-reconfigured.bin")
     run_against_release(source, "record_formats.cpp", output)
     javascript = subprocess.check_output(["node", HERE / "javascript.mjs", source / "build/web"])
+    journals = subprocess.check_output(["node", HERE / "journals.mjs", source / "build/web"])
     files = {
         "interface": interface.describe(source, source / "build/native"),
         "declarations": declarations.describe(source),
         "javascript": json.loads(javascript),
+        "journals": json.loads(journals),
         "layout": layout.describe(source),
         "links": record_links(program, source),
         "scenario-endings": record_scenarios(program, source, output),

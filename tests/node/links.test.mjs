@@ -95,7 +95,7 @@ async function makeLink(random, number) {
   run.delete();
   // Nothing happens without clients and rivals; such a link names no moment, and the command plays on.
   if (event === 0) return makeLink(random, number);
-  return {link, stateHash, event, own, actions: journal.split('\n').length - 1, protocol};
+  return {link, stateHash, event, own, actions: journal.match(/^\d/gm)?.length ?? 0, protocol};
 }
 
 async function openLink(hash) {
@@ -170,9 +170,6 @@ test('a link names the edition of a revised lesson, and a released link replays 
   assert.deepEqual(await reopen('?d=MCBjcmFzaCBCCg'), {released: true, current: false, link: `${start}&e=1&d=MCBjcmFzaCBCCg`});
   await assert.rejects(decodeLink(`${start}&e=3`), /newer version/);
 
-  const withJournal = Simulation.fromBuiltin('vr-view-change', {journal: '0 crash B\n'});
-  assert.equal(withJournal.edition(), 2);
-  withJournal.delete();
   const unrevised = Simulation.fromBuiltin('quorum-loss', {edition: 1});
   assert.equal(await unrevised.permalink(), '#v1/quorum-loss/omnipaxos?seed=1');
   unrevised.delete();

@@ -66,7 +66,8 @@ test('same state hash in every native build and in WebAssembly, with a journal',
         before = run.position().event;
         run.runUntil(untilUs);
       }
-      const {stateHash, event, journal} = run.position();
+      const {stateHash, event} = run.position();
+      const journal = run.position().journal.replace(/^# edition 2\n/, '');  // The native program is given the scenario's file.
       const decided = run.observe().servers.map((server) => server.decidedIndex);
       assert.equal(journal.trim().split('\n').length, restarts ? 5 : 4);
       for (const build of builds) {
