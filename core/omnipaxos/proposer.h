@@ -212,6 +212,7 @@ class Proposer {
   void rejected(const Ballot& tag, uint64_t counter, const SwitchSet& switches) {
     if (tag > rejected_tag_) rejected_tag_ = tag;
     PAXO_LINE(lines_, "rejected.stop", "{}", tag);
+    if (PAXO_IF(lines_, "rejected.stale", !waits_in(tag), "") && on(switches, Switch::F1_only_tells)) return;
     if (PAXO_STEP(lines_, "rejected.pending", on(switches, Switch::F1_only_tells), find(counter) != nullptr,
                   ""))
       return;
@@ -297,6 +298,13 @@ class Proposer {
     if (counter < base_ || counter >= end_counter()) return nullptr;
     Waiting& waiting = slot(counter);
     return waiting.settled ? nullptr : &waiting;
+  }
+
+  /// Returns whether an unsettled attempt has this tag.
+  bool waits_in(const Ballot& tag) const {
+    for (size_t i = head_; i < waiting_.size(); ++i)
+      if (!waiting_[i].settled && waiting_[i].tag == tag) return true;
+    return false;
   }
 
   /// The counter before it with the same tag; settled ones count, since the leader has seen them.

@@ -371,6 +371,7 @@ else: cancel p's future                      @ else
 == Shadow log / Rejected handler
 on Rejected(n, promised, counter):           @ rejected.on
 stop sending entries of ballot n             @ rejected.stop F1
+if no future waits in ballot n: return       @ rejected.stale
 # An earlier copy may be in some log
 keep the entry's future pending              @ rejected.pending F1.only-tells "would have kept the future pending"
 

@@ -365,8 +365,10 @@ when forward.on(proposed in, proposer)
 | It is a duplicate: {s} has already appended it.
 
 when rejected.on(proposed in, leader's ballot)
+= [rejected.stale+] {s} has no use for {from}'s {message}.
 = {s} learns that {from} has rejected its proposal.
-- The proposal was tagged with ballot {proposed in}, but {from} leads ballot {leader's ballot}.
+- [rejected.stale+] It concerns ballot {proposed in}, in which none of {s}'s own proposals is waiting.
+| The proposal was tagged with ballot {proposed in}, but {from} was leading ballot {leader's ballot} when it arrived.
 - [rejected.pending] That cancels nothing, because an earlier copy may be in some log.
 
 when relay.on(ballot, proposer, entries)

@@ -270,6 +270,13 @@ TEST_CASE("sentences: OmniPaxos cancels a minority's proposal") {
                                 "holds x=1, until E's AcceptSync reaches it too."));
 }
 
+TEST_CASE("sentences: a Rejected that arrives after its proposal has settled leaves nothing pending") {
+  const auto run = test::start(test::load_file("lines/omnipaxos-late-rejection"));
+  const EventView stale = step_to(*run, "rejected.on");
+  CHECK(stale.title == "B has no use for A's Rejected.");
+  CHECK(stale.reasons == "It concerns ballot 1·A, in which none of B's own proposals is waiting.");
+}
+
 TEST_CASE("sentences: the initial state, faults and messages delivered by name") {
   const auto run = start_five("raft", "election_timeout = \"10s\"\n");
   const auto title_after = [&](const char* action) {
