@@ -21,6 +21,8 @@ std::string to_bytes(const Value& value) {
 /// Reverses to_bytes(). Fails if `bytes` is anything other than one whole value.
 template <class Value>
 Result<Value> from_bytes(std::string_view bytes) {
+  if constexpr (requires { Value::check_version(bytes).error().text; })
+    if (Result<void> known = Value::check_version(bytes); !known) return tl::unexpected<Error>(known.error());
   Value value{};
   Reader reader(bytes);
   reader.value(value);

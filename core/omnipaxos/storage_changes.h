@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <string_view>
 #include <vector>
 
 #include "base/result.h"
@@ -82,6 +83,10 @@ Storage<Log, State> deep_copy(const Storage<Log, State>& storage) {
 /// apply all writes, in order, to an empty Storage.
 template <class T>
 struct StorageChanges {
+  /// A record begins with the letters "PSC" and this byte. A record of 0.2.0 has no mark, and begins with
+  /// `owner`.
+  static constexpr uint8_t kVersion = 2;
+
   ServerId owner = 0;
   PaxosValues values;                ///< Replaces the earlier values.
   SnapshotRef<T> snapshot;           ///< If not null: replaces the log up to its index.
@@ -119,6 +124,15 @@ struct StorageChanges {
     return {};
   }
 
+  /// Fails if `record` carries the mark of a version that this one cannot read. from_bytes() calls it.
+  static Result<void> check_version(std::string_view record) {
+    if (record.size() < 4 || !record.starts_with("PSC") || record[3] == kVersion) return {};
+    return fail(
+        concat("this journal record has format version ", uint32_t{static_cast<uint8_t>(record[3])},
+               ", but this version of Paxoscope reads only version ", uint32_t{kVersion},
+               " and records without a version; use the release that wrote the journal, or a later one"));
+  }
+
  private:
   Result<void> check_follows(const Storage<T>& storage) const {
     if (owner != 0 && storage.owner.server != 0 && owner != storage.owner.server)
@@ -138,9 +152,29 @@ struct StorageChanges {
   }
 };
 
+namespace detail {
+
+/// Visits a record's version mark and owner. No server ID equals a mark, so a reader can tell which of the
+/// two a record begins with.
+template <class A>
+void visit_mark_and_owner(A& a, uint8_t version, ServerId& owner) {
+  const uint32_t current = uint32_t{'P'} | uint32_t{'S'} << 8 | uint32_t{'C'} << 16 | uint32_t{version} << 24;
+  uint32_t mark = current;
+  a(mark);
+  if (mark == current)
+    a.id(owner);
+  else if (mark <= kMaxServerId)
+    owner = mark;
+  else if constexpr (requires { a.refuse(); })
+    a.refuse();
+}
+
+}  // namespace detail
+
 template <class A, class T>
 void fields(A& a, StorageChanges<T>& m) {
-  a.id(m.owner)(m.values, m.snapshot, m.keep, m.entries, m.attempts);
+  detail::visit_mark_and_owner(a, StorageChanges<T>::kVersion, m.owner);
+  a(m.values, m.snapshot, m.keep, m.entries, m.attempts);
 }
 
 }  // namespace paxoscope::omnipaxos

@@ -134,16 +134,36 @@ TEST_SUITE("library") {
     check_compacted(file->storage());
   }
 
-  TEST_CASE("StorageChanges records of 0.2.0 add up to the same storage, and encode to the same bytes") {
+  TEST_CASE("StorageChanges records of 0.2.0 add up to the same storage, and gain only a version mark") {
     const std::string journal = read_file(source_path("tests/compat/a6b796cd/storage-changes.bin"));
     const auto records = from_bytes<std::vector<std::string>>(journal).value();
     omnipaxos::Storage<KeyValue> storage;
     for (const std::string& record : records) {
       const auto changes = from_bytes<omnipaxos::StorageChanges<KeyValue>>(record).value();
-      CHECK(to_bytes(changes) == record);
+      CHECK(to_bytes(changes) == "PSC\2" + record);
       REQUIRE(changes.apply_to(storage));
     }
     check_compacted(storage);
+  }
+
+  TEST_CASE("a journal may mix records with and without a mark, and a later version is refused by name") {
+    using Changes = omnipaxos::StorageChanges<KeyValue>;
+    const std::string journal = read_file(source_path("tests/compat/a6b796cd/storage-changes.bin"));
+    const auto records = from_bytes<std::vector<std::string>>(journal).value();
+    omnipaxos::Storage<KeyValue> storage;
+    bool marked = false;
+    for (const std::string& record : records) {
+      marked = !marked;
+      const auto changes = from_bytes<Changes>((marked ? "PSC\2" : "") + record);
+      REQUIRE(changes);
+      REQUIRE(changes->apply_to(storage));
+    }
+    check_compacted(storage);
+
+    const std::string later = "PSC\3" + records.front();
+    CHECK(from_bytes<Changes>(later).error().text.starts_with("this journal record has format version 3,"));
+    CHECK_FALSE(from_bytes<std::vector<Changes>>(to_bytes(uint32_t{1}) + later));
+    CHECK_FALSE(from_bytes<Changes>("PSC"));
   }
 
   TEST_CASE("an upgrade keeps the storage file's lock, permissions and symbolic link") {
