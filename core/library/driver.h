@@ -236,10 +236,9 @@ class Driver {
   /// Delivers decided entries first, so that whoever waits for a future finds its entry applied.
   void deliver() {
     // A late call of Paxos::resume_after() must not make the application apply an entry twice.
-    const LogIndex delivered_before = delivered_;
     for (const Decided<T>& entry : async_.server().get_decided_entries()) {
-      const LogIndex index = std::visit([](const auto& decided) { return decided.index; }, entry);
-      if (index <= delivered_before) continue;
+      const LogIndex index = decided_index_of(entry);
+      if (index <= delivered_) continue;
       delivered_ = index;
       if (callbacks_.decided) callbacks_.decided(entry);
     }

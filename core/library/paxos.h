@@ -86,6 +86,8 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
   void handle(const MessageType& message) {
     if (may_compact(message.body)) buffer_decided();
     Base::handle(message);
+    if (std::holds_alternative<Segment<T>>(message.body) && skips_stop_sign())
+      snapshot_write_ = this->written();
     if (message.to != this->config().pid || message.configuration != this->configuration() ||
         this->instance() == nullptr)
       return;
@@ -108,7 +110,8 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
     into.insert(into.begin(), undelivered_.begin(), undelivered_.end());
     undelivered_.clear();
     std::erase_if(into, [this](const Settled& settled) {
-      const bool early = settled.outcome == Outcome::resolved && settled.index > deliverable();
+      const bool early =
+          settled.outcome == Outcome::resolved && (settled.index > deliverable() || awaits_snapshot_write());
       if (early) undelivered_.push_back(settled);
       return early;
     });
@@ -155,18 +158,24 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
     if (this->instance() != nullptr) relayed_.request(position(), out);
   }
 
-  /// Returns what has been decided since the last call, in log order. Each index is returned once, across
-  /// reconfigurations and compaction. Call it regularly: entries stay in memory until it has returned them.
+  /// Returns what has been decided since the last call. Indexes strictly increase, across reconfigurations
+  /// and compaction. Call it regularly: entries stay in memory until it has returned them.
   std::vector<Decided<T>> get_decided_entries() {
+    if (awaits_snapshot_write()) return {};
     buffer_decided();
+    returned_ = cursor_;
     return std::exchange(decided_, {});
   }
 
   /// Makes get_decided_entries() continue after `index`. A restarted replica otherwise starts from the
   /// beginning, which suits an application that rebuilds its state in memory.
   void resume_after(LogIndex index) {
-    decided_.clear();
-    cursor_ = index;
+    // The log may have been compacted since the buffered entries were taken from it.
+    const bool is_buffered = index >= returned_ && index <= cursor_;
+    std::erase_if(decided_,
+                  [&](const Decided<T>& entry) { return !is_buffered || decided_index_of(entry) <= index; });
+    if (!is_buffered) cursor_ = index;
+    returned_ = index;
   }
 
   /// Returns indexes [from, to), decided or not, without affecting get_decided_entries().
@@ -259,12 +268,26 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
            std::holds_alternative<AcceptSync<T>>(body) || std::holds_alternative<Segment<T>>(body);
   }
 
+  /// Returns whether the snapshot covers a stop-sign that has not been buffered.
+  bool skips_stop_sign() const {
+    const auto& sealed = this->values().sealed;
+    return std::any_of(sealed.begin(), sealed.end(), [this](const SealedConfiguration& ended) {
+      return ended.sealed_length > cursor_ && ended.sealed_length <= this->storage().log.trimmed_to();
+    });
+  }
+
+  /// Stop-signs are delivered ahead of the snapshot that covers them, so that snapshot must survive a crash.
+  /// An application that resumed after such a stop-sign would otherwise miss the entries before it.
+  bool awaits_snapshot_write() const { return this->storage().state.durable() < snapshot_write_; }
+
   void buffer_decided() { collect_decided<T>(this->storage(), cursor_, decided_); }
 
   std::shared_ptr<Logger> log_file_;
   std::vector<MessageType> outgoing_;
   std::vector<Decided<T>> decided_;   ///< Not yet returned, and safe from compaction.
   LogIndex cursor_ = 0;               ///< The last index that has been returned or is in `decided_`.
+  LogIndex returned_ = 0;             ///< `decided_` covers the indexes after this one.
+  uint64_t snapshot_write_ = 0;       ///< Nothing is delivered until this write is durable.
   std::vector<Settled> undelivered_;  ///< Settled proposals that take_settled() has not returned yet.
   RelayedEntries<T> relayed_;
 };
