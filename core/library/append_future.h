@@ -18,7 +18,7 @@ namespace paxoscope::omnipaxos {
 /// The outcome of an append.
 struct AppendResult {
   /// `resolved`: the entry is decided. `cancelled`: it never will be, so a retry is safe. `refused`: it was
-  /// not proposed, and a retry would be refused too. `unknown`: the driver stopped first, and the entry may
+  /// not appended, and a retry would be refused too. `unknown`: the driver stopped first, and the entry may
   /// still be decided. `pending`: the future has not completed.
   FutureState state = FutureState::pending;
   LogIndex index = 0;                        ///< The entry's index, if it is resolved.

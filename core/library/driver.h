@@ -198,7 +198,10 @@ class Driver {
         return;
       }
       proposed->then([this, future](const auto& ended) {
-        completed_.emplace_back(future, AppendResult{ended.state(), ended.index(), ended.reason()});
+        AppendResult result{ended.state(), ended.index(), ended.reason()};
+        if (result.reason == CancelReason::trimmed)
+          result = {FutureState::refused, 0, result.reason, kTrimmedLogRefusal};
+        completed_.emplace_back(future, std::move(result));
       });
     });
     if (!queued) future.complete({.state = FutureState::refused, .refusal = "this server has stopped"});

@@ -71,6 +71,7 @@ class RelayedEntries {
     if (const SnapshotRef<T>& snapshot = segment.snapshot) {
       // A snapshot that covers a further stop-sign arrives again when this replica learns of that
       // configuration.
+      if (!snapshot->has_state) return;  // A late answer to an earlier migration (C9).
       if (snapshot->index <= cursor || snapshot->sealed.size() > sealed_configurations) return;
       cursor = snapshot->index;
       out.emplace_back(decided::Snapshot<T>{cursor, {snapshot, &snapshot->state}});

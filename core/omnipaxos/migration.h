@@ -113,6 +113,9 @@ class Migration {
   }
   const SnapshotRef<T>& snapshot() const { return snapshot_; }
 
+  /// Returns whether every donor has left a request unanswered, and has sent no entries since.
+  bool all_donors_silent() const { return best_rank() == 2; }
+
   bool complete() const {
     for (const Piece& piece : pieces_)
       if (!piece.done) return false;

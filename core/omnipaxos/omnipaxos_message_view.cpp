@@ -220,6 +220,7 @@ struct OmniPaxosWording {
     set_text(view, commands, concat(commands, ", proposed at ", server_label(m.proposer)));
   }
   void operator()(const Rejected& m) const {
+    if (m.promised == m.tag) return set_text(view, promised(m.promised), "refused: a new member would need trimmed entries");
     set_text(view, promised(m.promised), concat("refused: the proposal's ballot ", of(m.tag), " is too old"));
   }
   void operator()(const NewConfiguration& m) const {

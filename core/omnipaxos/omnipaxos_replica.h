@@ -121,6 +121,7 @@ class BasicOmniPaxosReplica
         "a log without the entry was decided in ballot {0}",
         "the configuration was sealed without the entry",
         "a leader rejected its ballot {0}, and the rejection was treated as final",
+        "the leader of ballot {0} has trimmed the log that a new member would need",
     };
     Base::take(out);
     if (this->explains_) tell_placed(out.news);
@@ -227,7 +228,7 @@ class BasicOmniPaxosReplica
   /// Returns the rule that settled an attempt, or the disabled switch that let it be cancelled too early.
   const char* settling_rule(const omnipaxos::Settled& how) const {
     using omnipaxos::CancelReason, omnipaxos::Switch;
-    static constexpr const char* kRules[] = {"F3", "F4", "F5", "F5b", "F1.only-tells"};  // by CancelReason
+    static constexpr const char* kRules[] = {"F3", "F4", "F5", "F5b", "F1.only-tells", "C10"};  // by CancelReason
     const auto* running = server_.instance();
     if (how.reason == CancelReason::sync_decided && running != nullptr &&
         (!running->paxos().sync_decided() || how.ballot != server_.values().promised)) {

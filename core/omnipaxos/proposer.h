@@ -16,7 +16,8 @@ namespace paxoscope::omnipaxos {
 enum class Outcome : uint8_t { resolved, cancelled };
 
 /// Why an attempt was cancelled.
-enum class CancelReason : uint8_t { none, overtaken /*F4*/, sync_decided /*F5*/, sealed /*F5b*/, switched_rule };
+enum class CancelReason : uint8_t { none, overtaken /*F4*/, sync_decided /*F5*/, sealed /*F5b*/, switched_rule,
+                                    trimmed /*C10*/ };
 
 /// One attempt's end. A cancelled attempt never stands in any decided log, of this configuration or a later one; a resolved
 /// one stands at `index`.
@@ -217,6 +218,19 @@ class Proposer {
                   ""))
       return;
     if (find(counter) != nullptr) cancel(counter, CancelReason::switched_rule, tag);
+    drop_settled();
+  }
+
+  /// The leader of `ballot` never appends the waiting stop-sign (C10). It is cancelled for good, unless it was sent to
+  /// another ballot, whose leader may have appended it.
+  void stop_refused(const Ballot& ballot) {
+    Waiting* waiting = find(stop_counter_);
+    if (waiting == nullptr || (waiting->tag && waiting->tag != ballot)) return;
+    PAXO_LINE(lines_, "refused.cancel", "{}", ballot);
+    settle(stop_counter_, Outcome::cancelled, 0, CancelReason::trimmed, ballot);
+    waiting->tag = Ballot{};  // The leader may not have seen this counter, so later attempts must not wait for it (F2).
+    stop_ = nullptr;
+    stop_counter_ = 0;
     drop_settled();
   }
 

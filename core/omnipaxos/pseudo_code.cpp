@@ -370,6 +370,8 @@ else: cancel p's future                      @ else
 
 == Shadow log / Rejected handler
 on Rejected(n, promised, counter):           @ rejected.on
+if n = promised:                             @ rejected.trimmed C10
+  RefuseStopSign(n) and return               @ then
 stop sending entries of ballot n             @ rejected.stop F1
 if no future waits in ballot n: return       @ rejected.stale
 # An earlier copy may be in some log
@@ -423,6 +425,8 @@ if phase = prepare:                          @ compact-request.phase
   if entries this log lacks were trimmed:    @ compact-request.lost C8
     stop waiting for an AcceptSync           @ then
   return                                     @ compact-request.return
+if a stop-sign that adds members may be      @ compact-request.needed C10.keep "would have kept the log"
+    chosen: ignore a Trim
 Compact(min(idx, decidedIdx))                @ compact-request.compact
 # Shadow entries go sooner than the log
 when enough entries have been decided:       @ cleanup.release F8
@@ -457,6 +461,17 @@ send NewConfiguration to the new members     @ seal.announce C3
 # Tell servers that were left behind
 on a message of a sealed configuration:      @ seal.late C2
   reply NewConfiguration
+
+== Reconfiguration / New members after a trim
+# Before a leader appends such a stop-sign
+if the log has been trimmed:                 @ refused.trimmed C10.refuse "would have refused the stop-sign"
+  send Rejected to the proposer instead      @ then
+procedure RefuseStopSign(n):                 @ refused.cancel C10
+    cancel its future, without a retry
+# A removed donor may have the last copy
+if the log has been trimmed and a new        @ confirm.trimmed C10.confirm "would have withheld Complete"
+    member has not caught up:
+  send no Complete to a removed server       @ then
 
 == Reconfiguration / Starting a configuration
 procedure Start(c):                          @ start.on C7
@@ -494,6 +509,9 @@ on resend timeout during a migration:        @ fetch.resend C3
 == Reconfiguration / Log migration
 on SegmentRequest(c, from, to):              @ donate.on
 to ← min(to, decidedIdx)                     @ donate.decided C4.donate "would have sent only decided entries"
+if log[from] has been trimmed and the        @ donate.trimmed C9.records "would have sent the records"
+    sender has been removed:
+  reply with the records and return          @ then
 if log[from] has been compacted:             @ donate.compacted C4
   reply with the snapshot and return         @ then
 if from > to: return                         @ donate.nothing
@@ -501,6 +519,8 @@ reply Segment(c, from, log[from..to])        @ donate.reply C4
 # At the new member
 on Segment(c, from, entries or snapshot):    @ segment.on
 if not fetching for c: return                @ segment.stale
+if it holds only records, and a donor may    @ segment.trimmed C9
+    yet send the entries: return
 add the segment to segments                  @ segment.keep C4
 if no segment is missing: Join(c)            @ segment.complete C7
 procedure Join(c):                           @ join.on

@@ -104,6 +104,14 @@ constexpr RuleInfo kRules[] = {
     {"C7", "A server does not take part in a configuration until it has the entire sealed log of the previous one.",
      "Omni-Paxos §6"},
     {"C8", "A server that has lost its disk must rejoin under a new ID.", "Paxoscope; the paper assumes that disks survive"},
+    {"C9",
+     "A donor that has trimmed the entries that a removed server asks for sends its shadow-log records instead. They settle "
+     "that server's futures.",
+     "Paxoscope"},
+    {"C10",
+     "A trim never strands a new member. Only a leader that has the whole log, or a snapshot, appends a stop-sign that adds "
+     "members, and a copy remains until they have fetched it.",
+     "Paxoscope"},
 };
 static_assert(sizeof(kRules) / sizeof(kRules[0]) == static_cast<size_t>(Rule::count));
 
@@ -159,6 +167,10 @@ constexpr SwitchInfo kSwitches[] = {
     {"P3.intersect", kSafety, "Prepare quorums and write quorums may be too small to intersect."},
     {"B2.disk", kLiveness, "A server whose disk writes do not complete remains a candidate."},
     {"B1.backoff", kLiveness, "Heartbeat rounds keep their configured length, however late the replies arrive."},
+    {"C9.records", kLiveness, "A donor that has trimmed its log does not answer a removed server."},
+    {"C10.refuse", kLiveness, "A leader that has trimmed its log appends a stop-sign that adds members."},
+    {"C10.keep", kLiveness, "A server obeys a late Trim while a stop-sign that adds members may be chosen."},
+    {"C10.confirm", kLiveness, "A member with a trimmed log lets removed servers shut down before the new members have the log."},
 };
 static_assert(sizeof(kSwitches) / sizeof(kSwitches[0]) == static_cast<size_t>(Switch::count));
 static_assert(static_cast<size_t>(Switch::count) <= 64);

@@ -17,7 +17,7 @@ enum class Rule : uint8_t {
   B1, B2, B3, B4, B5,
   P1, P2, P3, P4, P5, P6, P7, P8, P9, P10, P11,
   F1, F2, F3, F4, F5, F6, F7, F8, F9,
-  C1, C2, C3, C4, C5, C6, C7, C8,
+  C1, C2, C3, C4, C5, C6, C7, C8, C9, C10,
   count
 };
 
@@ -37,6 +37,7 @@ enum class Switch : uint8_t {
   P3_intersect,
   B2_disk,
   B1_backoff,
+  C9_records, C10_refuse, C10_keep, C10_confirm,
   count
 };
 

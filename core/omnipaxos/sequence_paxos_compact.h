@@ -58,6 +58,11 @@ void SequencePaxos<T, State>::handle_compact(ServerId from, const Compact& m) {
     return;
   }
   const LogIndex upto = std::min(m.index, decided_before_stop());
+  // C10: until a quorum has accepted this ballot's log, a stop-sign that the log lacks may still be chosen.
+  const bool discards_log = !m.keep_state && !storage_.snapshot && upto != 0;
+  if (PAXO_RULE(lines_, "compact-request.needed", on(Switch::C10_keep),
+                discards_log && (!sync_decided_ || adds_members(values().stop)), ""))
+    return;
   PAXO_LINE(lines_, "compact-request.compact", "{}", upto);
   if (upto > storage_.log.trimmed_to()) compact(upto, m.keep_state);
 }

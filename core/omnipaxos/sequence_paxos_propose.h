@@ -56,6 +56,7 @@ void SequencePaxos<T, State>::append_own() {
     offered_to_ = 1;
   }
   if (stopped()) return;
+  if (refuses_stop(proposer_.waiting_stop())) proposer_.stop_refused(ballot);
   uint32_t appended = 0;
   proposer_.offer(ballot, offered_to_, [&](uint64_t counter, uint64_t, typename Proposer<T>::Waiting& waiting) {
     if (stopped()) return;
@@ -144,6 +145,11 @@ void SequencePaxos<T, State>::append_forward(const Forward<T>& m) {
     const uint64_t counter = m.counter + i;
     const uint64_t previous = i == 0 ? m.previous : counter - 1;
     PAXO_LINE(lines_, "forward.each", "{}", m.entries[i]);
+    if (i + 1 == m.entries.size() && refuses_stop(m.stop)) {
+      // The proposer's later entries do not wait for this one, even if the answer never reaches it.
+      if (previous <= stream.last) stream.last = std::max(stream.last, counter);
+      return send_to<Rejected>(ready_, m.proposer, leader_.ballot, leader_.ballot, counter);
+    }
     if (PAXO_RULE(lines_, "forward.repeat", on(Switch::F2_repeat),
                   appended_before(stream, {m.proposer, m.incarnation, counter, m.tag, 0}), "{} ≤ {}", counter,
                   stream.last))
@@ -162,9 +168,12 @@ void SequencePaxos<T, State>::append_forward(const Forward<T>& m) {
 
 template <class T, PaxosState State>
 void SequencePaxos<T, State>::handle_rejected(const Rejected& m) {
-  if (m.promised <= m.tag) return;
+  if (m.promised < m.tag) return;
   PAXO_LINE(lines_, "rejected.on", "{}, {}, {}", m.tag, m.promised, m.counter);
-  proposer_.rejected(m.tag, m.counter, config_.switches);
+  if (!PAXO_IF(lines_, "rejected.trimmed", m.promised == m.tag, ""))
+    proposer_.rejected(m.tag, m.counter, config_.switches);
+  else if (adds_members(proposer_.waiting_stop()))
+    proposer_.stop_refused(m.tag);
 }
 
 /// P11: a follower sends what waits to the owner of the promised ballot, or, without a path, to a server that has one

@@ -1,4 +1,4 @@
-// One server through all its configurations (Omni-Paxos §6, rules C1–C7): runs one configuration at a time, seals it when
+// One server through all its configurations (Omni-Paxos §6, rules C1–C10): runs one configuration at a time, seals it when
 // its stop-sign is decided, tells the next one's members, and pulls the sealed log where it is missing. One log whose
 // indexes go on across configurations.
 #pragma once
@@ -11,6 +11,10 @@
 #include "omnipaxos/omnipaxos.h"
 
 namespace paxoscope::omnipaxos {
+
+/// Why a reconfiguration that adds members is refused after a trim (C10).
+inline constexpr const char* kTrimmedLogRefusal =
+    "cannot add a member: the log was trimmed without a snapshot, so a new member could never catch up";
 
 /// `Service<T, State>`, or `Service<T, Log, State, Observer>` with a custom Sequence.
 template <class T, class Log = MemoryState, class... Rest>
@@ -143,7 +147,10 @@ class Service<T, State> {
   void announce(ServerSet to);
   void know_successor(const PaxosValues& values);
   std::vector<Note> take_instance_notes();
-  void answer_complete(ServerId to, ConfigurationId configuration) { complete_due_.push_back({to, configuration}); }
+  void answer_complete(ServerId to, ConfigurationId configuration);
+  ServerSet members_since_trim() const;
+  bool is_removed(ServerId server, const SegmentRequest& m) const;
+  void ask_whether_sealed();
   bool active() const;
   bool successor_has_quorum() const;
   void resend_migration();

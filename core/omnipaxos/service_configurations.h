@@ -176,6 +176,7 @@ template <class T, PaxosState State>
 void Service<T, State>::tick(uint32_t ticks) {
   for (; ticks > 0; --ticks) {
     if (instance_) instance_->tick();
+    if (!options_.elect && instance_ && instance_->resend_elapsed_ticks() == 0) ask_whether_sealed();
     if (active() && ++elapsed_ >= config_.resend_ticks) resend_migration();
   }
 }
@@ -183,7 +184,16 @@ void Service<T, State>::tick(uint32_t ticks) {
 template <class T, PaxosState State>
 void Service<T, State>::fire_resend() {
   if (instance_) instance_->fire_resend();
+  if (!options_.elect && instance_) ask_whether_sealed();
   resend_migration();
+}
+
+/// A removed server hears of its removal in reply to its heartbeats (C2). With an external election it sends none, and a
+/// follower that has accepted its own proposals sends nothing else either.
+template <class T, PaxosState State>
+void Service<T, State>::ask_whether_sealed() {
+  if (proposer().unsettled() == 0 && !values().stop) return;
+  for (ServerId peer : instance_->config().peers) send_to(peer, configuration(), HeartbeatRequest{});
 }
 
 template <class T, PaxosState State>
@@ -247,9 +257,8 @@ Result<uint64_t, ProposeError<T>> Service<T, State>::propose_reconfiguration(con
   if (members == 0 || count_of(members) > kMaxServers) return fail_proposal(placeholder, "a configuration must have 1 to 16 members");
   if (named_leader != 0 && !contains(members, named_leader)) return fail_proposal(placeholder, "the named leader must be a member");
   if (metadata.size() > 256) return fail_proposal(placeholder, "metadata is limited to 256 bytes");
-  const bool gone = storage().snapshot && !storage().snapshot->has_state;
-  if (gone && (members & ~values().members) != 0)
-    return fail_proposal(placeholder, "cannot add a member: the log was trimmed without a snapshot, so a new member could never catch up");
+  if (is_trimmed(storage().snapshot) && (members & ~values().members) != 0)
+    return fail_proposal(placeholder, kTrimmedLogRefusal);
   auto stop = std::make_shared<StopSign>();
   stop->next = configuration() + 1;
   stop->members = members;

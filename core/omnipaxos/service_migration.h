@@ -1,4 +1,4 @@
-// Service: telling the members of the next configuration, and pulling the sealed log (rules C3, C4, C5). Part of
+// Service: telling the members of the next configuration, and pulling the sealed log (rules C3–C5, C9, C10). Part of
 // service.h.
 #pragma once
 
@@ -23,6 +23,25 @@ void Service<T, State>::announce(ServerSet to) {
   next.donors |= successor_->complete | server_bit(config_.pid);
   for (ServerId id : servers_in(to))
     if (id != config_.pid) send_to(id, next.configuration, next);
+}
+
+/// The servers that have been members ever since the last trimmed index. A trim waits until all of them have decided it.
+template <class T, PaxosState State>
+ServerSet Service<T, State>::members_since_trim() const {
+  ServerSet members = values().members;
+  for (const SealedConfiguration& sealed : values().sealed)
+    if (sealed.sealed_length > storage().log.trimmed_to()) members &= sealed.members;
+  return members;
+}
+
+/// C10: a trimmed log cannot take the place of a removed donor's, so it counts toward that donor's shutdown (C5) only once
+/// the newer members have caught up. The donor keeps asking.
+template <class T, PaxosState State>
+void Service<T, State>::answer_complete(ServerId to, ConfigurationId configuration) {
+  if (is_trimmed(storage().snapshot) && !contains(values().members, to) &&
+      PAXO_RULE(lines_, "confirm.trimmed", on(Switch::C10_confirm), (unfinished() & ~members_since_trim()) != 0, ""))
+    return;
+  complete_due_.push_back({to, configuration});
 }
 
 template <class T, PaxosState State>
@@ -93,6 +112,15 @@ void Service<T, State>::ask_donors() {
   });
 }
 
+/// Returns whether `m` is part of a migration by a server that the newest configuration leaves out. A request beyond the
+/// sealed log comes from RelayedEntries.
+template <class T, PaxosState State>
+bool Service<T, State>::is_removed(ServerId server, const SegmentRequest& m) const {
+  for (const SealedConfiguration& sealed : values().sealed)
+    if (sealed.id + 1 == m.configuration) return m.from <= sealed.sealed_length && !contains(values().members, server);
+  return false;
+}
+
 /// C4: a donor gives what it knows decided, and nothing else: entries, or the snapshot that stands for them.
 template <class T, PaxosState State>
 void Service<T, State>::handle_segment_request(ServerId from, const SegmentRequest& m) {
@@ -106,9 +134,11 @@ void Service<T, State>::handle_segment_request(ServerId from, const SegmentReque
   LogIndex to = m.to < known + 1 ? m.to : known + 1;
   if (successor_ && m.configuration < successor_->next.configuration) announce(server_bit(from));
   if (m.from == 0 || m.from > m.to) return;
-  if (PAXO_IF(lines_, "donate.compacted", m.from <= own.log.trimmed_to(), "{} ≤ {}", m.from,
-              own.log.trimmed_to())) {
-    if (own.snapshot->has_state)
+  const bool compacted = m.from <= own.log.trimmed_to();
+  const bool sends_records = compacted && !own.snapshot->has_state &&
+                             PAXO_RULE(lines_, "donate.trimmed", on(Switch::C9_records), is_removed(from, m), "");
+  if (sends_records || PAXO_IF(lines_, "donate.compacted", compacted, "{} ≤ {}", m.from, own.log.trimmed_to())) {
+    if (own.snapshot->has_state || sends_records)
       send_to(from, m.configuration, Segment<T>{m.configuration, own.snapshot->index + 1, {}, {}, own.snapshot});
     return;
   }
@@ -130,6 +160,14 @@ void Service<T, State>::handle_segment(ServerId from, const Segment<T>& m) {
     // which it may not have been told of yet.
     if (ended < joining_->newest.configuration) join(NewConfiguration(joining_->newest), ended + 1);
     return;
+  }
+  if (is_trimmed(m.snapshot)) {
+    // C9: the records settle futures but leave a gap in the state, so they are a last resort, and none for a member.
+    const NewConfiguration newest = joining_->newest;
+    if (PAXO_IF(lines_, "segment.trimmed",
+                contains(newest.members, config_.pid) || !joining_->migration.all_donors_silent(), ""))
+      return;
+    if (joining_->next.configuration < newest.configuration) return join(newest, newest.configuration);
   }
   PAXO_LINE(lines_, "segment.keep", "from {}", line_server(from));
   if (m.snapshot)

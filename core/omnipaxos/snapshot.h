@@ -35,6 +35,12 @@ template <class A, class T> void fields(A& a, Snapshot<T>& m) { a(m.index, m.fro
 template <class T>
 using SnapshotRef = std::shared_ptr<const Snapshot<T>>;
 
+/// Returns whether the first entries were discarded without a state that stands for them.
+template <class T>
+bool is_trimmed(const SnapshotRef<T>& snapshot) {
+  return snapshot && !snapshot->has_state;
+}
+
 /// The snapshot of entries 1..index of a log that begins behind `base`: folds entries (base, index] into it.
 /// `sealed`: the configurations known to have ended.
 template <class T, class Log>

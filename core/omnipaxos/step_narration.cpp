@@ -37,6 +37,14 @@ when {new stop-sign}
 - [reconfigure.on(members)] The next configuration is to consist of {members}.
 - No entry may follow a stop-sign. Once it is decided, this configuration ends and the next one starts.
 
+when refused.cancel(ballot)
+= {s} cancels the reconfiguration.
+- The leader of ballot {ballot} has trimmed its log without a snapshot, so a new member could never catch up.
+
+when refused.trimmed+ forward.on(_, proposer)
+= {s} refuses {proposer}'s stop-sign.
+- It has trimmed its log without a snapshot, so a new member could never catch up.
+
 when reconfigure.on(members)
 = {s} proposes a stop-sign, which has to wait.
 - {s} cannot append at the moment. The stop-sign would make {members} the next configuration.
@@ -49,26 +57,32 @@ when fetch.missing+(first missing, sealed at) announce.on(configuration, members
 when segment.keep segment.on(configuration, first index, entries)
 = [{entries = 1}] {s} fetches entry {first index} from {from}.
 = [{entries}] {s} fetches entries {first index}–{first index + entries - 1} from {from}.
+= [segment.trimmed] {s} fetches the records of {from}'s trimmed log.
 = {s} fetches a snapshot from {from}.
 - Other segments are still missing, and {s} starts configuration {configuration} only with the whole sealed log.
 
 when segment.on(configuration)
 = {s} does not use {from}'s {message}.
 - [segment.stale+] It is not fetching the log for configuration {configuration} any more.
+| [segment.trimmed+] {from} has trimmed the entries, and another donor may still have them.
 | The snapshot reaches beyond configuration {configuration}, which has already ended.
 
 when donate.on(configuration, first index, last index)
 = [donate.reply(_first, _last)] {s} sends {entries(_first, _last)} to {from}.
+= [donate.trimmed+] {s} sends {from} the records of its trimmed log.
 = [donate.compacted+ {sent}] {s} sends its snapshot to {from}.
 = {s} cannot give {from} the segment that it asks for.
-- [donate.compacted+] {from} asks for the log from index {first index} on, which {s} has compacted.
+- [donate.trimmed+] {from} has been removed, and the records tell it which of its proposals were decided.
+| [donate.compacted+] {from} asks for the log from index {first index} on, which {s} has compacted.
 | [donate.nothing+] {from} asks for the log from index {first index} on, but {s} has decided only up to index {decided}.
 | {from} needs the log for configuration {configuration}. Any server can be a donor, not only the leader.
 
 when announce.on(configuration)
+= [confirm.trimmed+] {s} does not yet confirm that it has the log.
 = [announce.held+] {s} confirms that it has the log for configuration {configuration}.
 = {s} hears again of configuration {configuration}.
-- [announce.held+] {from} announces the configuration until it knows that {s} has the sealed log.
+- [confirm.trimmed+] Its log is trimmed, so a new member may still need {from} as a donor.
+| [announce.held+] {from} announces the configuration until it knows that {s} has the sealed log.
 | It is already fetching the log, and notes the donors that {from} names.
 
 when complete.on(configuration)
@@ -364,6 +378,10 @@ when forward.on(proposed in, proposer)
 | [forward.stopped+] {s}'s log ends with a stop-sign, and no entry may follow it.
 | It is a duplicate: {s} has already appended it.
 
+when rejected.trimmed+
+= {s} has no use for {from}'s {message}.
+- It refuses a stop-sign for which {s} is no longer waiting in that ballot.
+
 when rejected.on(proposed in, leader's ballot)
 = [rejected.stale+] {s} has no use for {from}'s {message}.
 = {s} learns that {from} has rejected its proposal.
@@ -407,6 +425,7 @@ when compact-request.on(index)
 = {s} does not compact its log.
 - [compact-request.lost+] It has lost entries that {from} has trimmed, up to index {index}, without keeping a snapshot.
 | [compact-request.phase+] It is waiting for an AcceptSync, and what its Promise said about its log must stay true.
+| [compact-request.needed+] A stop-sign that adds members may yet be chosen, and they would need the log.
 | Of the entries up to index {index}, it has already compacted all that it has decided.
 
 # Heartbeats and timeouts

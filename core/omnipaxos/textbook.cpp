@@ -100,6 +100,10 @@ constexpr DifferenceInfo kDifferences[] = {
      "Flexible quorums, ballot priorities, calm takeover, batching, snapshots and a designated leader after "
      "a stop-sign are available.",
      "Each is used only if the scenario asks for it."},
+    {"Reconfiguration migrates the whole log.",
+     "A log can be trimmed. Its server then refuses new members, and a removed server may learn only "
+     "the outcomes of its own proposals (C9, C10).",
+     "This shows only if the scenario trims the log."},
     {"The messages are called HBRequest, HBReply and PrepareReq.",
      "They are displayed as Heartbeat request, Heartbeat reply and PrepareRequest.",
      "The textbook pseudo-code uses the paper's names."},

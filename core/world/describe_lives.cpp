@@ -98,6 +98,7 @@ class AttemptText {
         if (rule == "F4") return "a later proposal was decided first";
         if (rule == "F5") return concat("ballot ", cause, "'s log was decided without it");
         if (rule == "F9") return concat("a relay reports ", cause, "'s log was decided without it");
+        if (rule == "C10") return "the leader has trimmed its log";
         return rule == "F5b" ? "the configuration was sealed without the entry"
                              : concat("too early: ", rule, " is disabled");
       case LifeStageKind::lost:
@@ -144,6 +145,9 @@ class AttemptText {
       reason = concat("the stop-sign is decided and the sealed log does not contain ", name_,
                       ", and nothing is decided after a stop-sign");
       risk = concat(name_, " would be decided before the configuration ended");
+    } else if (life.rule == "C10") {
+      reason = concat("the leader of ballot ", cause, " has trimmed the log that a new member would need");
+      risk = concat(name_, " would be appended");
     } else {
       life.certain = false;
       life.why = concat("With ", life.rule, " disabled, ", proposer_, " cancelled ", name_,

@@ -27,7 +27,7 @@ void World::apply_decided(Host& host) {
     const LineTracer lines(line_recorder_, host.id);
     PAXO_LINE(lines, "apply.next", "{} < {}\n{}", host.applied - 1, decided, host.applied);
     (void)PAXO_IF(lines, "apply.duplicate", !done.fresh, "{}", *command);
-    answer(host, *command, done.result);
+    if (host.store_whole) answer(host, *command, done.result);
   }
 }
 

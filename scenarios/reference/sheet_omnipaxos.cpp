@@ -107,6 +107,8 @@ constexpr RuleTitle kOmniPaxosRuleTitles[] = {
     {"C6", "A designated first leader"},
     {"C7", "Joining with the whole log"},
     {"C8", "Rejoining after losing a disk"},
+    {"C9", "A removed server after a trim"},
+    {"C10", "New members after a trim"},
 };
 
 constexpr SheetEntry kOmniPaxosProperties[] = {

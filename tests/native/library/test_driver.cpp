@@ -34,6 +34,8 @@ class DriverCluster {
       KeyValueDriver::Callbacks callbacks;
       callbacks.send = [this, pid](ServerId to, std::string message) {
         const std::lock_guard sending(mutex_);
+        const auto body = from_bytes<omnipaxos::Message<KeyValue>>(message).value().body;
+        if (to == misses_trims_ && std::holds_alternative<omnipaxos::Compact>(body)) return;
         if (pid != isolated_ && to != isolated_) at(to).receive(std::move(message));
       };
       callbacks.decided = [this, pid](const Decided<KeyValue>& entry) {
@@ -56,6 +58,10 @@ class DriverCluster {
     const std::lock_guard lock(mutex_);
     isolated_ = pid;
   }
+  void lose_trims_to(ServerId pid) {
+    const std::lock_guard lock(mutex_);
+    misses_trims_ = pid;
+  }
   std::string applied(ServerId pid) {
     const std::lock_guard lock(mutex_);
     return applied_[pid];
@@ -64,6 +70,7 @@ class DriverCluster {
  private:
   std::mutex mutex_;
   ServerId isolated_ = 0;
+  ServerId misses_trims_ = 0;
   std::map<ServerId, std::string> applied_;
   std::map<ServerId, std::unique_ptr<KeyValueDriver>> drivers_;
 };
@@ -116,6 +123,37 @@ TEST_SUITE("library") {
     CHECK(result.state == FutureState::cancelled);
     CHECK(result.reason != omnipaxos::CancelReason::none);
     CHECK(cluster.applied(3).find("lost") == std::string::npos);
+  }
+
+  TEST_CASE("a follower that has missed a trim is refused new members for good") {
+    DriverCluster cluster({.elect = false});
+    cluster.lose_trims_to(1);
+    REQUIRE(cluster.append(3, "a").index == 1);
+    for (bool trimmed = false; !trimmed; drain(cluster.at(3)))
+      cluster.at(3).post([&](auto& replica) { trimmed = replica.trim().has_value(); });
+    const AppendResult result = cluster.at(1).reconfigure({1, 2, 3, 4}).wait_for(test::kBound);
+    CHECK(result.state == FutureState::refused);
+    CHECK(result.refusal.starts_with("cannot add a member: the log was trimmed"));
+  }
+
+  TEST_CASE("a restarted driver delivers a snapshot and the stop-sign at its end under different indexes") {
+    auto replica = omnipaxos::Paxos<KeyValue>::with(1, 1, {}, {}, Ballot{1, 0, 1}).value();
+    REQUIRE(replica.propose_normal({"a", 1}));
+    REQUIRE(replica.propose_reconfiguration({1}));
+    replica.get_outgoing_msgs();
+    REQUIRE(replica.snapshot(2));
+    const char* expected[] = {"1:snapshot[a] 2:stop(2:1) ", "2:stop(2:1) ", ""};
+    for (LogIndex applied = 0; applied <= 2; ++applied) {
+      std::string delivered;
+      KeyValueDriver::Callbacks callbacks;
+      callbacks.send = [](ServerId, const std::string&) {};
+      callbacks.decided = [&](const Decided<KeyValue>& entry) { delivered += describe(entry) + " "; };
+      callbacks.resume_after = applied;
+      REQUIRE(KeyValueDriver::start(replica.config(), replica.storage(), kElectionTimeout, callbacks)
+                  .value()
+                  ->stop());
+      CHECK(delivered == expected[applied]);
+    }
   }
 
   TEST_CASE("a spare driver joins through a reconfiguration") {
