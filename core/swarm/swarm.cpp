@@ -26,7 +26,8 @@ DrawOptions draw_options(const ProtocolTraits& traits) {
           .server_pre_vote = traits.leader_per_number,
           .learners = traits.has_learners,
           .heartbeats = traits.leader_per_number,
-          .signs_messages = traits.signs_messages};
+          .signs_messages = traits.signs_messages,
+          .trims = traits.has_shadow_log};
 }
 
 DrawOptions draw_options(const ProtocolInfo& protocol) {
@@ -40,9 +41,7 @@ SwarmResult play_case(const Protocol<Command>& protocol, const SwarmCase& drawn,
 }
 
 SwarmPlay::SwarmPlay(const Protocol<Command>& protocol, const SwarmCase& drawn, const SwitchSet& switches, bool explain)
-    : case_(drawn), world_(protocol, drawn.world, switches, drawn.world_seed, explain), checker_(world_, false) {
-  for (const Fault& fault : drawn.faults) reconfigures_ |= fault.kind == FaultKind::reconfigure;
-}
+    : case_(drawn), world_(protocol, drawn.world, switches, drawn.world_seed, explain), checker_(world_, false) {}
 
 SwarmResult SwarmPlay::play() {
   checker_.after_event(world_);
@@ -210,9 +209,7 @@ void SwarmPlay::strike(const Fault& fault) {
   deeds_.clear();
   const size_t traps_before = traps_.size();
   std::erase_if(traps_, [&](const Trap& trap) { return trap.until_us < world_.now_us(); });
-  // Nobody could give a new member the entries that were trimmed.
-  const uint32_t trim_permille = reconfigures_ ? 0 : case_.trim_permille;
-  make_fault(world_, fault, trim_permille, deeds_, traps_);
+  make_fault(world_, fault, case_.trim_permille, deeds_, traps_);
   if (deeds_.empty() && traps_.size() <= traps_before) return;
   // A copy: performing may strike no further fault, but reuses the list.
   const std::vector<Deed> deeds = deeds_;

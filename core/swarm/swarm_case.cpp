@@ -77,6 +77,7 @@ class Drawer {
     if (options_.leader_changes) draw_leader_schedules();
     vary_servers(drawn_.seed, options_, world());
     if (options_.depositions) draw_slow_leaders();
+    if (options_.trims) draw_trims();
     if (bias_ == Bias::optimizations) draw_optimizations();
     auto& faults = drawn_.faults;
     std::stable_sort(faults.begin(), faults.end(), [](const Fault& a, const Fault& b) { return a.at_us < b.at_us; });
@@ -213,6 +214,7 @@ class Drawer {
     const FaultInfo& info = fault_info(FaultKind::reconfigure);
     const bool favours = bias_ == Bias::reconfigurations;
     if (!own_rng_.chance_permille(favours ? 1000 : info.on_permille)) return;
+    reconfigures_ = true;
     auto& servers = world().servers;
     auto members = servers;
     for (uint64_t spare = own_rng_.below(4); spare > 0 && servers.size() < kMaxSwarmServers && options_.servers == 0; --spare) {
@@ -297,6 +299,20 @@ class Drawer {
     const FaultInfo& info = fault_info(FaultKind::isolate_slow_leader);
     if (!rng.chance_permille(world().reads == ReadPath::lease ? 1000 : info.on_permille)) return;
     draw_times(rng, FaultKind::isolate_slow_leader, draw_log(rng, info.shortest, info.longest) * world().election_timeout_us / 10);
+  }
+
+  /// A log that has a snapshot keeps a state when it is trimmed, so half of these seeds take no snapshots.
+  void draw_trims() {
+    if (!reconfigures_) return;
+    Rng rng(drawn_.seed ^ 0x7472696d6d696e67ull);
+    for (const FaultKind kind : {FaultKind::remove_isolated, FaultKind::trim_and_add}) {
+      const FaultInfo& info = fault_info(kind);
+      if (!rng.chance_permille(info.on_permille)) continue;
+      draw_times(rng, kind, draw_log(rng, info.shortest, info.longest) * world().election_timeout_us / 10);
+      if (!rng.chance_permille(500)) continue;
+      drawn_.trim_permille = 1000;
+      std::erase_if(drawn_.faults, [](const Fault& fault) { return fault.kind == FaultKind::snapshot; });
+    }
   }
 
   /// The share that is on varies, so that single optimizations are also tried alone, and left out alone.
@@ -388,6 +404,7 @@ class Drawer {
   Bias bias_;
   DrawOptions options_;
   SwarmCase drawn_;
+  bool reconfigures_ = false;
 };
 
 std::string range_label(TimeUs low, TimeUs high) {
@@ -446,6 +463,8 @@ const FaultInfo& fault_info(FaultKind kind) {
       {"liar-forgets", "A liar restarts with an empty disk.", 200, 30, 240},
       {"false-alarm", "A liar asks for new leaders without a reason.", 250, 20, 160},
       {"attack-views", "For several views, an adversary chooses a partition, the phases that servers miss, and the liars' lies.", 350, 80, 320},
+      {"remove-isolated", "A server with pending proposals is isolated and removed, and the others compact their logs.", 400, 60, 240},
+      {"trim-and-add", "A leader's Trim reaches one server late, and that server takes over and adds members.", 300, 30, 120},
   };
   static_assert(sizeof(kKinds) / sizeof(kKinds[0]) == kFaultKindCount);
   return kKinds[static_cast<size_t>(kind)];

@@ -64,6 +64,9 @@ enum class FaultKind : uint8_t {
   liar_forgets,
   false_alarm,
   attack_views,  ///< A schedule (view_attack.h).
+  // Compaction around a reconfiguration. Both are timed.
+  remove_isolated,
+  trim_and_add,
   count
 };
 inline constexpr size_t kFaultKindCount = static_cast<size_t>(FaultKind::count);
@@ -143,6 +146,7 @@ struct DrawOptions {
   bool signs_messages = false;             ///< The protocol tolerates liars, so every seed is a Byzantine case.
   uint32_t servers = 0;                    ///< The number of servers, at most kMaxServers. 0: each seed draws one.
   std::optional<LiarCount> liars = {};     ///< Unset: up to f.
+  bool trims = false;                      ///< Some seeds aim trims and snapshots at reconfigurations.
 };
 
 /// Everything from the seed. Errors: an unknown profile, or liars that leave no server correct.

@@ -38,8 +38,7 @@ class FaultMaker {
       case FaultKind::hold_back:
       case FaultKind::drop: return traps.push_back(trap(kind));
       case FaultKind::snapshot: return add(0, server_action(ActionKind::snapshot, any_server()));
-      case FaultKind::compact_all:
-        return add(0, server_action(rng_.chance_permille(trim_permille_) ? ActionKind::trim : ActionKind::snapshot, 0));
+      case FaultKind::compact_all: return add(0, any_compaction());
       case FaultKind::reconfigure: return reconfigure();
       case FaultKind::disk_full: return trouble_disk("full");
       case FaultKind::disk_lies: return trouble_disk("lies");
@@ -48,6 +47,8 @@ class FaultMaker {
       case FaultKind::contest: return contest();
       case FaultKind::restart_followers: return restart_followers();
       case FaultKind::isolate_slow_leader: return isolate_slow_leader();
+      case FaultKind::remove_isolated: return remove_isolated();
+      case FaultKind::trim_and_add: return trim_and_add();
       case FaultKind::standing_lie:
       case FaultKind::single_lie:
       case FaultKind::withhold:
@@ -353,6 +354,45 @@ class FaultMaker {
       ask(isolated + probe * interval, slowest, "get p");
     }
     add(isolated + own_timeout_us(slowest) + step_us(), server_action(ActionKind::heal_all, 0));
+  }
+  Action any_compaction() { return server_action(rng_.chance_permille(trim_permille_) ? ActionKind::trim : ActionKind::snapshot, 0); }
+  /// The server's proposals may or may not have left when it is isolated. It can learn which only from what remains of the
+  /// compacted log (C9). A leader may compact only after a few retransmissions have told it what the others have decided.
+  void remove_isolated() {
+    ServerId leader, removed;
+    ServerSet members;
+    if (!leader_and_next(leader, removed, members)) return;
+    if (rng_.chance_permille(300)) removed = leader;
+    ask(0, removed, "p=1");
+    TimeUs at = rng_.between(0, 2 * step_us());
+    add(at, server_action(ActionKind::isolate, removed));
+    ask(at, removed, "p=2");
+    at += removed == leader ? 4 * timeout_us() : step_us();
+    const ServerSet next = rng_.chance_permille(700) ? members : next_members(members);
+    if ((next & ~server_bit(removed)) != 0) add(at, {.kind = ActionKind::reconfigure, .groups = {next & ~server_bit(removed)}});
+    const Action compaction = any_compaction();
+    for (int64_t times = rng_.between(2, 5); times > 0; --times) add(at += timeout_us() + world_.config().resend_us, compaction);
+    add(at + step_us(), server_action(ActionKind::heal_all, 0));
+  }
+  /// One server misses a Trim, takes over and adds members. The Trim may still reach it, and it may be removed, or be cut off
+  /// so that it has to propose its stop-sign again to a leader that has trimmed (C10).
+  void trim_and_add() {
+    ServerId leader, next;
+    ServerSet members;
+    if (!leader_and_next(leader, next, members)) return;
+    const ServerSet added = some_of(set_of(world_.config().servers) & ~members, 1);
+    if (added == 0) return;
+    const TimeUs proposed = rng_.between(4, 10) * step_us();
+    const TimeUs late = rng_.chance_permille(500) ? proposed + rng_.between(0, 2 * step_us()) : proposed + a_while();
+    add(0, link_action(ActionKind::set_latency, leader, next, true, late));
+    add(0, server_action(ActionKind::trim, 0));
+    add(1, link_action(ActionKind::set_latency, leader, next, true, latency_us()));
+    for (const TimeUs round : {1, 3}) fire_election(round * step_us(), next);
+    const ServerId isolated = rng_.chance_permille(400) ? next : first_of(added);
+    add(proposed, server_action(ActionKind::isolate, isolated));
+    const ServerSet kept = rng_.chance_permille(500) ? members : members & ~server_bit(next);
+    add(proposed, {.kind = ActionKind::reconfigure, .groups = {kept | added}});
+    add(proposed + a_while(), server_action(ActionKind::heal_all, 0));
   }
   /// Two campaign at once, and whoever votes, or asks for votes, may crash before that is durable (R1).
   void contest() {

@@ -288,6 +288,17 @@ void SwarmPlay::start_some(Rng& rng, ServerSet wanted) {
   }
 }
 
+/// Such a server depends on the donors that have not trimmed, and C10 guarantees only one of those.
+bool SwarmPlay::lacks_trimmed_entries(ServerSet servers) const {
+  LogIndex trimmed = 0, least_decided = UINT64_MAX;
+  for (const Host& host : world_.hosts()) {
+    const Durable<Command>& log = host.storage();
+    if (log.snapshot().state == nullptr) trimmed = std::max(trimmed, log.facts().gone);
+    if (contains(servers, host.id)) least_decided = std::min(least_decided, log.facts().decided);
+  }
+  return least_decided < trimmed;
+}
+
 /// In the middle of a reconfiguration, a quorum of each configuration that may still matter is up and fully linked: these
 /// few go on with the newest configuration, and its entries are decided (C4, C5).
 void SwarmPlay::hand_over_with_few(Rng& rng) {
@@ -325,7 +336,7 @@ void SwarmPlay::hand_over_with_few(Rng& rng) {
     return false;
   });
   // What a late message asked for is not among the configurations that were looked at.
-  if (decided || newest().id > last) return;
+  if (decided || newest().id > last || lacks_trimmed_entries(few)) return;
   fail(kStallHandOver, "the connected servers (" + labels_of(few) + ") include a quorum of every active configuration, " +
                            "but they decided nothing within " + time_label(2 * bound) + ": " + describe_servers());
 }
@@ -491,12 +502,22 @@ std::string SwarmPlay::open_operation(const Asked& before) const {
   return {};
 }
 
-/// As in settled(): servers that those who stopped left behind owe nothing.
+/// Servers that have stopped for good may have been the last ones that a removed server could ask. With a shadow log, one
+/// running peer that knows how its configuration ended is enough (C2, C9).
+bool SwarmPlay::must_settle_futures(const Host& host, ServerSet members) const {
+  if (stopped_ == 0 || contains(members, host.id)) return true;
+  if (!traits().has_shadow_log || !host.server || host.facts.runs == 0) return false;
+  const ServerSet peers = host.storage().facts().members;
+  return std::any_of(world_.hosts().begin(), world_.hosts().end(), [&](const Host& peer) {
+    const ConfigurationId sealed = peer.storage().facts().holds;
+    return peer.server && contains(peers, peer.id) && sealed >= host.facts.runs && sealed + 1 >= host.facts.joins;
+  });
+}
+
 bool SwarmPlay::futures_open(const Asked& before) const {
   const ServerSet members = newest().members;
   for (const auto& host : world_.hosts())
-    if ((stopped_ == 0 || contains(members, host.id)) && !host.futures.empty() &&
-        host.futures.front().record <= before.futures)
+    if (!host.futures.empty() && host.futures.front().record <= before.futures && must_settle_futures(host, members))
       return true;
   return false;
 }
@@ -511,14 +532,13 @@ void SwarmPlay::end_what_was(const Asked& before) {
                           " did not complete: " + describe_servers());
 }
 
-/// Nobody waits for anything, and all members' logs are one decided log. Servers that stopped may have been the last to
-/// know how an old configuration ended; those that they left behind owe nothing.
+/// Nobody waits for anything, and all members' logs are one decided log.
 bool SwarmPlay::settled() const {
   const Newest now = newest();
   const LogIndex length = checker_.chosen_length();
   for (const auto& host : world_.hosts()) {
     const bool member = contains(now.members, host.id);
-    if (!member && stopped_ != 0) continue;
+    if (!must_settle_futures(host, now.members)) continue;
     if (!host.server || host.facts.waiting != 0) return false;
     const Facts& facts = host.facts;
     const bool may_lag = traits().decides_one_value;  // whoever never asked need not know

@@ -128,6 +128,8 @@ class SwarmPlay {
   ServerSet outdated_candidates() const;
   /// Keeps those servers down whenever there is no leader, as an operator must. Returns whether the reconfiguration then ends.
   bool finish_without_outdated_candidates();
+  /// Returns whether one of `servers` has yet to decide entries that some server has trimmed without a snapshot.
+  bool lacks_trimmed_entries(ServerSet servers) const;
   void hand_over_with_few(Rng& rng);
   std::vector<Needed> needed() const;
   ServerSet needed_servers() const;
@@ -176,6 +178,8 @@ class SwarmPlay {
   TimeUs tries_us(const ClientConfig& client) const;
   void end_what_was(const Asked& before);
   std::string open_operation(const Asked& before) const;
+  /// Returns whether every future of `host` must be resolved or cancelled. `members` are the newest configuration's.
+  bool must_settle_futures(const Host& host, ServerSet members) const;
   bool futures_open(const Asked& before) const;
   bool settled() const;
   /// The opening words of a report on a stall that persists after all faults were repaired.
@@ -194,7 +198,6 @@ class SwarmPlay {
   uint32_t again_first_ = 0;                ///< from this number on, so many ended without being decided
   uint32_t ended_without_ = 0;
   std::set<uint64_t> terms_written_to_;     ///< By write_at_new_leaders().
-  bool reconfigures_ = false;
   ServerSet stopping_ = 0;  ///< removed, about to stop
   ServerSet stopped_ = 0;   ///< removed and stopped; nobody starts them again until they are wanted again
   SwarmResult result_;

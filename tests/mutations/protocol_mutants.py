@@ -162,6 +162,13 @@ PROTOCOL_MUTANTS = {
         profile="compaction",
         max_seeds=60_000,
     ),
+    "trimmed-donor-silent": Mutant(
+        "A donor that has trimmed its log does not answer a removed server, whose futures then never settle.",
+        "omnipaxos",
+        {"stall-settle"},
+        [false_in_mutant(OMNIPAXOS + "service_migration.h", "is_removed(from, m)")],
+        (),
+    ),
     "given-up-is-failed": mistake(
         "A client reports that its operation failed, although an earlier attempt went unanswered.",
         unless_mutant("core/world/world_clients.cpp", "late.certain = false;"),

@@ -96,7 +96,8 @@ TEST_SUITE("Byzantine swarm") {
         late_lies += is_late ? 1 : 0;
       }
     }
-    for (auto kind = static_cast<size_t>(FaultKind::standing_lie); kind < kFaultKindCount; ++kind)
+    constexpr auto kLastLiarFault = static_cast<size_t>(FaultKind::attack_views);
+    for (auto kind = static_cast<size_t>(FaultKind::standing_lie); kind <= kLastLiarFault; ++kind)
       CHECK_MESSAGE(strikes[kind] > 0, std::string(fault_info(static_cast<FaultKind>(kind)).id));
     CHECK(standing.size() == static_cast<size_t>(LieKind::forge));
     CHECK(single.size() == static_cast<size_t>(LieKind::forge));

@@ -164,6 +164,22 @@ TEST_SUITE("swarm") {
     }
     CHECK(stalls > 0);
   }
+  TEST_CASE("every future settles when compaction meets a reconfiguration, but not without C9") {
+    std::array<uint64_t, kFaultKindCount> strikes{};
+    bool stalled = false;
+    for (uint64_t seed = 1; seed <= effort(3000, 200, 12) || (!stalled && seed <= 2000); ++seed) {
+      const SwarmCase drawn = *draw_case(seed, "reconfigurations", draw_options(omni_paxos().info()));
+      const SwarmResult result = play_case(omni_paxos(), drawn, {});
+      CHECK_MESSAGE(!result.failure, "seed ", seed, ": ", result.failure.value_or(SwarmFailure{}).text);
+      for (size_t kind = 0; kind < kFaultKindCount; ++kind) strikes[kind] += result.faults[kind];
+      if (stalled) continue;
+      const SwarmResult broken = play_case(omni_paxos(), drawn, without("C9.records"));
+      stalled = broken.failure && broken.failure->check == kStallSettle;
+    }
+    CHECK(stalled);
+    CHECK(strikes[static_cast<size_t>(FaultKind::remove_isolated)] > 0);
+    CHECK(strikes[static_cast<size_t>(FaultKind::trim_and_add)] > 0);
+  }
   TEST_CASE("an unknown profile is refused in a sentence") {
     const auto drawn = draw_case(1, "calm");
     REQUIRE_FALSE(drawn.has_value());
