@@ -4,7 +4,6 @@
 
 #include "base/plain_line.h"
 #include "base/quantity.h"
-#include "scenarios/assignment/packed_text.h"
 #include "scenarios/run/portable_action.h"
 
 namespace paxoscope::assignment {
@@ -50,49 +49,42 @@ std::string replayable_code(const MarkedCode& row) {
   return format_hand_in(*hand_in);
 }
 
-Result<grading::ImportReport> Markbook::read_codes(std::string_view text, std::string_view source) {
+Result<grading::ImportReport> Markbook::read_codes(std::string_view text, const grading::CodeSource& source) {
   if (text.size() > grading::kMaxPastedBytes)
     return fail(
         "The text is longer than the limit of 1 MB, so nothing was imported. Split it into smaller parts.");
-  grading::ImportReport report;
-  size_t at = find_packed(kHandInMark, text);
-  const auto line_breaks = [](std::string_view part) { return std::count(part.begin(), part.end(), '\n'); };
-  for (auto line = 1 + line_breaks(text.substr(0, at)); at != std::string_view::npos;) {
-    const size_t next = find_packed(kHandInMark, text, at + 1);
-    const std::string_view passage = text.substr(at, next - at);
-    const std::string code = unwrap_packed(passage);
-    if (codes_.contains(code)) {
-      ++report.duplicates;
-    } else if (const auto added = add(code, source); added) {
-      ++report.added;
-    } else {
-      report.errors.push_back(concat("Line ", line, ": ", added.error().text));
-      report.rejected_text += concat(passage, passage.ends_with('\n') ? "" : "\n");
-    }
-    line += line_breaks(passage);
-    at = next;
-  }
-  return report;
+  const auto is_intact = [](std::string_view code) { return parse_hand_in(code).has_value(); };
+  return ledger_.import(grading::read_rows(text, source.file, is_intact), source,
+                        [&](const grading::PastedCode& code, const grading::PastedRow& row) {
+                          return admit(code.text, row, source.file);
+                        });
 }
 
-Result<void> Markbook::add(const std::string& code, std::string_view source) {
-  if (rows_.size() >= grading::kMaxStudents)
-    return fail(
-        concat("The table is at its limit of ", grading::kMaxStudents, " codes. Mark the rest separately."));
+grading::Admission Markbook::admit(const std::string& code, const grading::PastedRow& row,
+                                   std::string_view source) {
   const auto hand_in = parse_hand_in(code);
-  if (!hand_in) return tl::unexpected<Error>(hand_in.error());
+  if (!hand_in) return {tl::unexpected<Error>(hand_in.error())};
   const Student& student = hand_in->student;
+  const auto reject = [&](std::string reason) {
+    return grading::Admission{fail(std::move(reason)), false, student.name};
+  };
+  if (const auto known = rows_by_code_.find(code); known != rows_by_code_.end())
+    return {known->second, false, student.name};
   if (hand_in->assignment_id != id_)
-    return fail(concat("The code from ", quote(student.name), " is for assignment ",
-                       quote(hand_in->assignment_id), ", not ", quote(id_),
-                       ". Check the assignment's link."));
-  codes_.insert(code);
+    return reject(concat("The code from ", quote(student.name), " is for assignment ",
+                         quote(hand_in->assignment_id), ", not ", quote(id_),
+                         ". Check the assignment's link."));
+  if (rows_.size() >= grading::kMaxStudents)
+    return reject(
+        concat("The table is at its limit of ", grading::kMaxStudents, " codes. Mark the rest separately."));
+  rows_by_code_[code] = rows_.size();
   rows_.push_back({.code = code,
                    .source = std::string(source),
+                   .line = row.line,
                    .student = student,
                    .variant = variant_number(assignment_, student),
                    .attempt = ++attempts_[student_key(student)]});
-  return {};
+  return {rows_.size() - 1, true, student.name};
 }
 
 bool Markbook::advance(size_t actions) {
@@ -168,12 +160,18 @@ std::string Markbook::summary() const {
 
 std::string Markbook::csv() const {
   using grading::csv_name;
-  std::string text = "\xef\xbb\xbfName,Student number,Attempt,Variant,Goal,Moves,Identical group,File\r\n";
+  std::string text = "\xef\xbb\xbfName,Student number,Attempt,Variant,Goal,Moves,Identical group,File";
+  const bool has_notes = ledger_.has_problems();
+  text += has_notes ? ",Note\r\n" : "\r\n";
   for (const MarkedCode& row : marked())
     text += concat(csv_name(row.student.name), ",", csv_name(row.student.number), ",", row.attempt, ",",
                    row.variant, ",", outcome_label(row.outcome), ",", row.moves, ",",
                    row.identical_group == 0 ? "" : concat(row.identical_group), ",",
-                   csv_name(plain_line(row.source)), "\r\n");
+                   csv_name(plain_line(row.source)), has_notes ? ",\r\n" : "\r\n");
+  for (const grading::UnmarkedEntry& entry : ledger_.entries())
+    if (entry.is_problem())
+      text += concat(csv_name(entry.label), ",,,,", status_label(entry.status), ",,,",
+                     csv_name(plain_line(entry.place.file)), ",", csv_note(entry), "\r\n");
   return text;
 }
 

@@ -3,7 +3,6 @@
 
 #include <map>
 #include <memory>
-#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -21,6 +20,7 @@ const char* outcome_label(Outcome outcome);
 struct MarkedCode {
   std::string code = {};
   std::string source = {};  ///< The file that held the code; empty if it was pasted.
+  size_t line = 0;          ///< Where the code's row begins.
   Student student = {};
   uint32_t variant = 0;
   uint32_t attempt = 1;  ///< Counts the codes with this student_key(), in the order of import.
@@ -44,17 +44,24 @@ class Markbook {
 
   /// Queues the codes in `text`, which may be wrapped and have other text around them. It rejects those that
   /// are damaged or for another assignment. Fails, and adds nothing, beyond grading::kMaxPastedBytes.
-  Result<grading::ImportReport> read_codes(std::string_view text, std::string_view source = {});
+  Result<grading::ImportReport> read_codes(std::string_view text, const grading::CodeSource& source = {});
+  /// Records a file that has no code.
+  void add_unmarked(grading::UnmarkedEntry entry) { ledger_.add(std::move(entry)); }
   /// Replays about `actions` more actions. Returns whether every code has been marked.
   bool advance(size_t actions);
 
   [[nodiscard]] const Assignment& assignment() const { return assignment_; }
   /// Returns the number of codes, including those that are not marked yet.
   [[nodiscard]] size_t size() const { return rows_.size(); }
+  /// Returns all codes. Only those of marked() have their outcomes.
+  [[nodiscard]] std::span<const MarkedCode> rows() const { return rows_; }
+  /// Returns the account of what gave no row.
+  [[nodiscard]] const grading::ImportLedger& ledger() const { return ledger_; }
   [[nodiscard]] std::span<const MarkedCode> marked() const { return {rows_.data(), marked_}; }
   /// Returns "2 of 3 codes reached the goal. The shortest solution has 5 moves."
   [[nodiscard]] std::string summary() const;
-  /// Returns the marked codes as CSV, with the conventions of grading::Gradebook::csv().
+  /// Returns the marked codes and the ledger's problems as CSV, with the conventions of
+  /// grading::Gradebook::csv().
   [[nodiscard]] std::string csv() const;
 
  private:
@@ -66,7 +73,7 @@ class Markbook {
     Hasher solution;
   };
 
-  Result<void> add(const std::string& code, std::string_view source);
+  grading::Admission admit(const std::string& code, const grading::PastedRow& row, std::string_view source);
   void begin_replay();
   void continue_replay();
   void finish_replay(Outcome outcome, std::string detail);
@@ -77,7 +84,8 @@ class Markbook {
   std::vector<MarkedCode> rows_;
   size_t marked_ = 0;
   Replay replay_;
-  std::set<std::string> codes_;
+  grading::ImportLedger ledger_{grading::CodeKind::hand_in};
+  std::map<std::string, size_t> rows_by_code_;
   std::map<std::string, uint32_t> attempts_;           ///< By student_key().
   std::map<uint64_t, std::vector<size_t>> solutions_;  ///< The rows with each solution's hash.
   uint32_t groups_ = 0;

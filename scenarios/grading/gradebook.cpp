@@ -5,23 +5,26 @@
 #include <utility>
 
 #include "base/assert.h"
+#include "base/plain_line.h"
 #include "base/text.h"
-#include "scenarios/grading/pasted_codes.h"
+#include "scenarios/grading/escaped_text.h"
 
 namespace paxoscope::grading {
 namespace {
 
 /// Returns the id of the exam that most codes name. The exam that reaches that count first wins a tie.
-std::string most_frequent_exam(const std::vector<PastedCode>& codes) {
+std::string most_frequent_exam(const std::vector<PastedRow>& rows) {
   std::map<std::string, size_t> counts;
   std::string best;
   size_t best_count = 0;
-  for (const PastedCode& code : codes) {
-    if (!code.submission) continue;
-    const std::string id = assignment_id(code.submission->assignment);
-    if (++counts[id] <= best_count) continue;
-    best = id;
-    best_count = counts[id];
+  for (const PastedRow& row : rows) {
+    for (const PastedCode& code : row.codes) {
+      if (!code.intact) continue;
+      const std::string id = assignment_id(read_submission(code.text)->assignment);
+      if (++counts[id] <= best_count) continue;
+      best = id;
+      best_count = counts[id];
+    }
   }
   return best;
 }
@@ -40,8 +43,7 @@ std::string describe_answer(const exam::Question& question, uint32_t answer) {
 
 bool spreadsheet_would_convert(std::string_view name) {
   if (name.empty()) return false;
-  std::string lower(name);
-  for (char& c : lower) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  const std::string lower = ascii_lowercase(name);
   const bool starts_with_sign =
       static_cast<unsigned char>(lower[0]) < 0x80 && (lower[0] < 'a' || lower[0] > 'z');
   // East Asian spreadsheets treat the full-width forms from U+FF00 like ASCII.
@@ -60,48 +62,48 @@ std::string csv_student_number(const std::string& number) {
   return intact ? number : csv_name(number);
 }
 
+std::string csv_quoted(std::string_view text) {
+  std::string cell = "\"";
+  for (const char c : text) cell.append(c == '"' ? 2 : 1, c);
+  return cell + "\"";
+}
+
 }  // namespace
 
 std::string csv_name(std::string_view name) {
-  std::string cell = spreadsheet_would_convert(name) ? "\"'" : "\"";
-  for (const char c : name) cell.append(c == '"' ? 2 : 1, c);
-  return cell + "\"";
+  return csv_quoted(concat(spreadsheet_would_convert(name) ? "'" : "", name));
+}
+
+std::string csv_note(const UnmarkedEntry& entry) {
+  return csv_quoted(plain_line(entry.message()));  // It never begins with a user's text.
 }
 
 Result<ImportReport> Gradebook::read_codes(std::string_view text) {
   if (text.size() > kMaxPastedBytes)
     return fail(
         "The text is longer than the limit of 1 MB, so nothing was imported. Paste it in smaller parts.");
-  PastedCodes found = find_codes(text);
-  const std::string expected =
-      students_.empty() ? most_frequent_exam(found.codes) : assignment_id(assignment());
-  ImportReport report;
-  report.lines_without_code = std::move(found.lines_without_code);
-  size_t last_rejected_line = 0;
-  for (const PastedCode& code : found.codes) {
-    const auto reject = [&](const std::string& reason) {
-      report.errors.push_back(concat("Line ", code.line, ": ", reason));
-      if (std::exchange(last_rejected_line, code.line) != code.line)
-        report.rejected_text += concat(code.text, "\n");
-    };
-    if (!code.submission) {
-      reject(code.submission.error().text);
-      continue;
-    }
-    const Submission& submission = *code.submission;
-    // Equal codes without a name may well come from different students.
-    const bool duplicate = !submission.name.empty() &&
-                           std::find(students_.begin(), students_.end(), submission) != students_.end();
-    if (const std::string id = assignment_id(submission.assignment); id != expected)
-      reject(other_exam_error(id, expected));
-    else if (duplicate)
-      ++report.duplicates;
-    else if (const auto added = add(submission); !added)
-      reject(added.error().text);
-    else
-      ++report.added;
-  }
-  return report;
+  const std::vector<PastedRow> rows =
+      read_rows(text, {}, [](std::string_view code) { return read_submission(code).has_value(); });
+  const std::string expected = students_.empty() ? most_frequent_exam(rows) : assignment_id(assignment());
+  return ledger_.import(
+      rows, {}, [&](const PastedCode& code, const PastedRow& row) { return admit(code, row, expected); });
+}
+
+Admission Gradebook::admit(const PastedCode& code, const PastedRow& row, const std::string& expected_exam) {
+  auto submission = read_submission(code.text);
+  if (!submission) return {tl::unexpected<Error>(submission.error())};
+  // Individual questions may depend on the name, which must then stay as it is.
+  if (submission->name.empty() && !submission->assignment.individual && row.label_is_name)
+    submission->name = row.label;
+  const std::string& name = submission->name;
+  if (const std::string id = assignment_id(submission->assignment); id != expected_exam)
+    return {fail(other_exam_error(id, expected_exam)), false, name};
+  // Equal codes without a name may well come from different students.
+  const auto same =
+      name.empty() ? students_.end() : std::find(students_.begin(), students_.end(), *submission);
+  const auto index = static_cast<size_t>(same - students_.begin());
+  if (same != students_.end()) return {index, false, name};
+  return {add(*submission).map([index] { return index; }), true, name};
 }
 
 Result<void> Gradebook::add(Submission submission) {
@@ -192,7 +194,8 @@ std::string Gradebook::csv() const {
   const bool numbered = assignment().asks_number;
   text += concat("Name,", numbered ? "Student number," : "", "Correct,Questions,Percent,Result");
   for (size_t i = 0; i < count; ++i) text += concat(",Q", i + 1);
-  text += "\r\n";
+  const bool has_notes = ledger_.has_problems();
+  text += has_notes ? ",Note\r\n" : "\r\n";
   for (const Submission& student : students_) {
     const size_t correct = correct_answers(student);
     text +=
@@ -202,8 +205,12 @@ std::string Gradebook::csv() const {
       const Mark given = mark(student, i);
       text += given == Mark::correct ? ",1" : given == Mark::incorrect ? ",0" : ",";
     }
-    text += "\r\n";
+    text += has_notes ? ",\r\n" : "\r\n";
   }
+  for (const UnmarkedEntry& entry : ledger_.entries())
+    if (entry.is_problem())
+      text += concat(csv_name(entry.label), numbered ? ",,,,," : ",,,,", status_label(entry.status),
+                     std::string(count + 1, ','), csv_note(entry), "\r\n");
   return text;
 }
 

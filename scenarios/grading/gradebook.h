@@ -7,21 +7,13 @@
 #include <string_view>
 #include <vector>
 
+#include "scenarios/grading/import_ledger.h"
 #include "scenarios/grading/submission.h"
 
 namespace paxoscope::grading {
 
 inline constexpr size_t kMaxStudents = 1000;
 inline constexpr size_t kMaxPastedBytes = 1'000'000;
-
-/// What became of the text that was given to Gradebook::read_codes().
-struct ImportReport {
-  size_t added = 0;
-  size_t duplicates = 0;  ///< Codes with a name and answers that the table already had.
-  std::vector<size_t> lines_without_code;
-  std::vector<std::string> errors;  ///< One for each rejected code, beginning with its line number.
-  std::string rejected_text;        ///< The lines of the rejected codes, unchanged.
-};
 
 enum class Mark : uint8_t { unanswered, incorrect, correct };
 
@@ -43,6 +35,8 @@ class Gradebook {
   Result<void> add(Submission submission);
 
   [[nodiscard]] const std::vector<Submission>& students() const { return students_; }
+  /// Returns the account of what read_codes() did not add.
+  [[nodiscard]] const ImportLedger& ledger() const { return ledger_; }
   /// The gradebook must not be empty.
   [[nodiscard]] const Assignment& assignment() const { return students_.front().assignment; }
 
@@ -61,13 +55,16 @@ class Gradebook {
   [[nodiscard]] size_t correct_answers(const Submission& student) const;
   [[nodiscard]] QuestionStatistics statistics(size_t question) const;
   /// Returns a row per student as RFC 4180 CSV in UTF-8, with a byte order mark. A name that a spreadsheet
-  /// could take for a formula, a number or a date is preceded by an apostrophe.
+  /// could take for a formula, a number or a date is preceded by an apostrophe. The ledger's problems follow
+  /// as further rows, with their reasons in an extra column.
   [[nodiscard]] std::string csv() const;
 
  private:
   [[nodiscard]] const std::vector<exam::Question>& questions_of(const Submission& student) const;
+  Admission admit(const PastedCode& code, const PastedRow& row, const std::string& expected_exam);
   void skip_marked_students();
 
+  ImportLedger ledger_{CodeKind::result};
   std::vector<Submission> students_;
   std::optional<exam::Drawer> drawer_;  ///< Generates the questions of student number `marked_`.
   std::map<uint64_t, std::vector<exam::Question>> questions_;  ///< By the seed of a student's plan.
@@ -76,6 +73,8 @@ class Gradebook {
 
 /// Returns `name` as a quoted CSV cell that a spreadsheet keeps as text.
 std::string csv_name(std::string_view name);
+/// Returns the entry's message as a quoted CSV cell.
+std::string csv_note(const UnmarkedEntry& entry);
 
 /// Returns "Passed", "Failed", or an empty text if the exam has no pass mark.
 const char* outcome_label(const Assignment& assignment, size_t correct);

@@ -1,103 +1,225 @@
 #include "scenarios/grading/pasted_codes.h"
 
 #include <algorithm>
-#include <utility>
+#include <map>
 
-#include "base/text.h"
+#include "scenarios/grading/escaped_text.h"
 
 namespace paxoscope::grading {
 namespace {
 
-constexpr std::string_view kCodeCharacters =
-    "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.~%+-";
-/// No valid code is longer, and a row that is longer is not searched for a name.
-constexpr size_t kMaxRowBytes = 1024;
+/// A link inside a mail filter's redirection is escaped twice.
+constexpr int kMaxPercentLevels = 2;
+/// A word of this length after a damaged code is taken for the code's next line.
+constexpr size_t kMinWrappedLineBytes = 20;
 
-std::vector<std::string_view> split_at_any(std::string_view text, std::string_view separators) {
-  std::vector<std::string_view> parts;
-  while (!text.empty()) {
-    const size_t end = std::min(text.find_first_of(separators), text.size());
-    parts.push_back(text.substr(0, end));
-    text.remove_prefix(std::min(end + (text.substr(end, 2) == "\r\n" ? 2 : 1), text.size()));
+/// A code has a mark, a number of separators, and then a last separator with the checksum after it.
+struct CodeSyntax {
+  std::string_view mark;  ///< '#' stands for any digit.
+  CodeKind kind;
+  char separator;
+  size_t separators;
+  char last_separator;
+  size_t checksum_digits;
+  size_t max_bytes;
+};
+
+/// The first match applies. Any version is recognized, so that a later one gets its own error message.
+constexpr CodeSyntax kCodeSyntaxes[] = {{"PXA#.", CodeKind::hand_in, '.', 1, '.', 8, SIZE_MAX},
+                                        {"PX3~", CodeKind::result, '~', 4, '-', 6, 1200},
+                                        {"PX#~", CodeKind::result, '~', 3, '-', 6, 1200},
+                                        {"exam-", CodeKind::result, '~', 1, '-', 4, 300},
+                                        {"practice-", CodeKind::result, '~', 1, '-', 4, 300}};
+
+const CodeSyntax* syntax_at_start(std::string_view text) {
+  const auto matches = [](char wanted, char c) { return wanted == '#' ? is_ascii_digit(c) : wanted == c; };
+  for (const CodeSyntax& syntax : kCodeSyntaxes)
+    if (text.size() >= syntax.mark.size() &&
+        std::equal(syntax.mark.begin(), syntax.mark.end(), text.begin(), matches))
+      return &syntax;
+  return nullptr;
+}
+
+/// Returns the start of `text` up to where a code's checksum would end, or nothing if it has no such place.
+std::string_view up_to_checksum(std::string_view text, const CodeSyntax& syntax) {
+  text = text.substr(0, syntax.max_bytes);
+  size_t at = 0;
+  for (size_t i = 0; i <= syntax.separators && at != std::string_view::npos; ++i)
+    at = text.find(i < syntax.separators ? syntax.separator : syntax.last_separator, at + 1);
+  if (at == std::string_view::npos || at + syntax.checksum_digits >= text.size()) return {};
+  return text.substr(0, at + syntax.checksum_digits + 1);
+}
+
+std::string_view without_full_stops(std::string_view text) {
+  return text.substr(0, text.find_last_not_of('.') + 1);
+}
+
+bool ends_with_checksum(std::string_view text, const CodeSyntax& syntax) {
+  text = without_full_stops(text.substr(text.size() - std::min(text.size(), 2 * syntax.checksum_digits)));
+  const size_t last = text.find_last_not_of("0123456789abcdefABCDEF");
+  return last != std::string_view::npos && text[last] == syntax.last_separator &&
+         text.size() - last - 1 == syntax.checksum_digits;
+}
+
+/// Searches one decoding of the source. It looks only at the characters that codes consist of, so it does not
+/// matter what else was inserted into a code. A *word* is a run of them that nothing interrupts.
+class CodeScanner {
+ public:
+  CodeScanner(std::string_view source, const MappedText& decoded) : source_(source), decoded_(decoded) {
+    for (uint32_t i = 0; i < decoded.text.size(); ++i) {
+      const char c = decoded.text[i];
+      if (!is_ascii_alphanumeric(c) && std::string_view(".~%+-_").find(c) == std::string_view::npos) continue;
+      characters_ += c;
+      indexes_.push_back(i);
+    }
   }
-  return parts;
-}
 
-std::string_view trim_any(std::string_view text, std::string_view characters) {
-  const size_t first = text.find_first_not_of(characters);
-  if (first == std::string_view::npos) return {};
-  return text.substr(first, text.find_last_not_of(characters) - first + 1);
-}
-
-/// Removes the next run of characters that a code may contain from `rest`, and returns it.
-std::string_view take_word(std::string_view& rest) {
-  rest.remove_prefix(std::min(rest.find_first_of(kCodeCharacters), rest.size()));
-  const std::string_view word = rest.substr(0, rest.find_first_not_of(kCodeCharacters));
-  rest.remove_prefix(word.size());
-  return word;
-}
-
-/// Returns the part of `word` that is meant as a code, or nothing. A link to an exam has no tilde, and a URL
-/// of a home directory has no more than one.
-std::string_view code_in(std::string_view word) {
-  const size_t tilde = word.find('~');
-  if (tilde == std::string_view::npos) return {};
-  const size_t start = std::min(
-      {word.find(kCodeMark), word.find(kNumberedCodeMark), word.find("exam-"), word.find("practice-")});
-  if (start < tilde) return word.substr(start);
-  return tilde != word.rfind('~') ? word : std::string_view();
-}
-
-/// A full stop after a code ends the sentence around it.
-Result<Submission> read_word(std::string_view word) {
-  return read_submission(trim_any(word, "."));
-}
-
-/// Returns the other cells of `line` if `code` fills a cell of its own.
-std::string name_from_row(std::string_view line, std::string_view code) {
-  if (line.size() > kMaxRowBytes) return {};
-  std::string name;
-  bool has_code_cell = false;
-  for (const std::string_view padded : split_at_any(line, "\t,;")) {
-    const std::string_view cell = trim_any(padded, " \"");
-    has_code_cell |= cell == code;
-    if (cell.find('~') == std::string_view::npos) name += concat(" ", cell);
+  /// Appends the intact and the damaged codes to `found`, and then the words that only end like a code.
+  void scan(CodeCheck is_intact, std::vector<PastedCode>& found) const {
+    for (size_t at = 0; at < characters_.size();) {
+      const CodeSyntax* syntax = syntax_at_start(rest(at));
+      size_t end = syntax == nullptr ? at : intact_end(at, *syntax, is_intact);
+      const bool intact = end > at;
+      if (!intact && begins_code(at)) end = damaged_end(at, *syntax);
+      if (end > at && !is_mention(at, end, *syntax)) found.push_back(code(at, end, syntax->kind, intact));
+      at = std::max(end, at + 1);
+    }
+    for (size_t begin = 0, end = 0; begin < characters_.size(); begin = end) {
+      for (end = begin + 1; !begins_word(end);) ++end;
+      for (const CodeSyntax& syntax : kCodeSyntaxes)
+        if (is_tail(begin, end, syntax)) found.push_back(code(begin, end, syntax.kind, false));
+    }
   }
-  return has_code_cell ? clean_name(name) : std::string();
+
+ private:
+  [[nodiscard]] std::string_view rest(size_t at) const { return std::string_view(characters_).substr(at); }
+  [[nodiscard]] std::string_view part(size_t begin, size_t end) const {
+    return rest(begin).substr(0, end - begin);
+  }
+  [[nodiscard]] bool in_one_word(size_t first, size_t last) const {
+    return indexes_[last] - indexes_[first] == last - first;
+  }
+  [[nodiscard]] bool begins_word(size_t at) const {
+    return at == 0 || at == characters_.size() || !in_one_word(at - 1, at);
+  }
+
+  /// Returns `at` unless an intact code begins there.
+  [[nodiscard]] size_t intact_end(size_t at, const CodeSyntax& syntax, CodeCheck is_intact) const {
+    const std::string_view text = up_to_checksum(rest(at), syntax);
+    if (text.empty() || !is_intact(text)) return at;
+    const size_t end = at + text.size();
+    // The number that begins the next row may happen to complete a checksum that lacks a digit.
+    const bool takes_part_of_word = !in_one_word(end - syntax.checksum_digits, end - 1) &&
+                                    !begins_word(end) && is_ascii_digit(characters_[end]);
+    return takes_part_of_word ? at : end;
+  }
+
+  /// Returns whether a word has a mark and its first separator at `at`. An exam's link has only the mark.
+  [[nodiscard]] bool begins_code(size_t at) const {
+    const CodeSyntax* syntax = syntax_at_start(rest(at));
+    if (syntax == nullptr) return false;
+    const size_t separator = rest(at).substr(0, syntax->max_bytes).find(syntax->separator);
+    return separator != std::string_view::npos && in_one_word(at, at + separator);
+  }
+
+  /// Returns the end of the word at `at`, or the start of the next code if that comes first.
+  [[nodiscard]] size_t word_end(size_t at) const {
+    for (++at; !begins_word(at) && !begins_code(at);) ++at;
+    return at;
+  }
+
+  /// A damaged code is its first word, and the following words that look like its wrapped lines.
+  [[nodiscard]] size_t damaged_end(size_t at, const CodeSyntax& syntax) const {
+    // The exam's ID after "PX2~" looks like the start of a code of format 1.
+    const size_t after_mark = at + syntax.mark.size();
+    size_t end = begins_word(after_mark) ? after_mark : word_end(after_mark);
+    while (end < characters_.size() && !begins_code(end) && !ends_with_checksum(part(at, end), syntax)) {
+      const size_t next = word_end(end);
+      const bool wrapped = decoded_.text.find_first_not_of(" \r\n>=", indexes_[end - 1] + 1) == indexes_[end];
+      if (!wrapped || (next - end < kMinWrappedLineBytes && !ends_with_checksum(part(at, next), syntax)))
+        break;
+      end = next;
+    }
+    return end;
+  }
+
+  /// Returns whether the range is a bare mark in a sentence, as in "Your code begins with PXA1."
+  [[nodiscard]] bool is_mention(size_t begin, size_t end, const CodeSyntax& syntax) const {
+    return without_full_stops(part(begin, end)).size() <= syntax.mark.size() && begin > 0 &&
+           decoded_.text[indexes_[begin] - 1] != '\n';
+  }
+
+  /// Returns whether the word is what remains of a code that has lost its mark.
+  [[nodiscard]] bool is_tail(size_t begin, size_t end, const CodeSyntax& syntax) const {
+    const std::string_view word = without_full_stops(part(begin, end));
+    if (!ends_with_checksum(word, syntax)) return false;
+    if (syntax.kind == CodeKind::result) return word.find(syntax.separator) != std::string_view::npos;
+    if (word.size() < kMinWrappedLineBytes + syntax.checksum_digits) return false;
+    // An assignment's link ends in the same way, and begins with "task1.".
+    const std::string_view before = part(0, begin + word.size() - syntax.checksum_digits - 1);
+    return !before.substr(0, before.rfind('.')).ends_with("task1");
+  }
+
+  [[nodiscard]] PastedCode code(size_t begin, size_t end, CodeKind kind, bool intact) const {
+    const uint32_t last = indexes_[end - 1];
+    const bool last_is_literal = source_[decoded_.offsets[last]] == decoded_.text[last];
+    return {decoded_.offsets[indexes_[begin]],
+            last_is_literal ? decoded_.offsets[last] + 1 : decoded_.offsets[last + 1],
+            std::string(without_full_stops(part(begin, end))), kind, intact};
+  }
+
+  std::string_view source_;
+  const MappedText& decoded_;
+  std::string characters_;
+  std::vector<uint32_t> indexes_;  ///< Where each of `characters_` is in the decoded text.
+};
+
+/// Returns one code for each place in the source. Intact codes take precedence, and then earlier candidates.
+std::vector<PastedCode> without_overlaps(std::vector<PastedCode> candidates) {
+  std::map<size_t, PastedCode*> chosen;  // By their start.
+  for (const bool intact : {true, false}) {
+    for (PastedCode& code : candidates) {
+      if (code.intact != intact) continue;
+      const auto next = chosen.upper_bound(code.begin);
+      if (next != chosen.begin() && std::prev(next)->second->end > code.begin) continue;
+      if (next != chosen.end() && next->first < code.end) {
+        if (syntax_at_start(code.text) == nullptr) continue;
+        code.end = next->first;
+      }
+      chosen.emplace(code.begin, &code);
+    }
+  }
+  std::vector<PastedCode> codes;
+  codes.reserve(chosen.size());
+  for (const auto& [begin, code] : chosen) codes.push_back(std::move(*code));
+  return codes;
 }
 
 }  // namespace
 
-PastedCodes find_codes(std::string_view text) {
-  PastedCodes found;
-  const std::vector<std::string_view> lines = split_at_any(text, "\r\n");
-  size_t continued_bytes = 0;  // The start of this line that belongs to a code on the previous one.
-  for (size_t i = 0; i < lines.size(); ++i) {
-    bool has_code = continued_bytes > 0;
-    std::string_view rest = lines[i].substr(std::exchange(continued_bytes, 0));
-    while (!rest.empty()) {
-      const std::string_view code = code_in(take_word(rest));
-      if (code.empty()) continue;
-      has_code = true;
-      PastedCode pasted{i + 1, lines[i], read_word(code)};
-      if (!pasted.submission && i + 1 < lines.size() &&
-          rest.find_first_not_of(" =") == std::string_view::npos) {
-        std::string_view next = lines[i + 1];
-        if (auto joined = read_word(concat(code, take_word(next)))) {
-          continued_bytes = lines[i + 1].size() - next.size();
-          const auto start = static_cast<size_t>(lines[i].data() - text.data());
-          const auto end = static_cast<size_t>(lines[i + 1].data() - text.data()) + lines[i + 1].size();
-          pasted = {i + 1, text.substr(start, end - start), std::move(joined)};
-        }
-      }
-      // Individual questions may depend on the name, which must then stay as it is.
-      if (pasted.submission && pasted.submission->name.empty() && !pasted.submission->assignment.individual)
-        pasted.submission->name = name_from_row(lines[i], code);
-      found.codes.push_back(std::move(pasted));
-    }
-    if (!has_code && !trim_any(lines[i], " \t>").empty()) found.lines_without_code.push_back(i + 1);
+const char* code_noun(CodeKind kind) {
+  return kind == CodeKind::result ? "result code" : "hand-in code";
+}
+
+std::vector<PastedCode> find_codes(std::string_view text, CodeCheck is_intact) {
+  std::vector<PastedCode> candidates;
+  const auto scan = [&](const MappedText& decoded) {
+    CodeScanner(text, decoded).scan(is_intact, candidates);
+  };
+  const MappedText original(text);
+  MappedText decoded = decode_escapes(original);
+  const bool has_escapes = decoded.text != text;
+  for (int level = 0;; ++level) {
+    const MappedText visible = strip_tags(decoded);
+    scan(visible);
+    if (visible.text != decoded.text) scan(decoded);  // A code may be the target of a link.
+    if (level == kMaxPercentLevels) break;
+    MappedText next = decode_percent_escapes(decoded);
+    if (next.text == decoded.text) break;
+    decoded = decode_escapes(std::move(next));
   }
-  return found;
+  if (has_escapes) scan(original);  // What looks like an escape may be none.
+  return without_overlaps(std::move(candidates));
 }
 
 }  // namespace paxoscope::grading

@@ -1,28 +1,32 @@
-// Finds result codes in text that was copied from e-mails or a spreadsheet.
+// Finds result codes and hand-in codes in text from e-mails, spreadsheets and LMSs.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "scenarios/grading/submission.h"
-
 namespace paxoscope::grading {
 
+/// An exam gives a result code, and an assignment a hand-in code.
+enum class CodeKind : uint8_t { result, hand_in };
+/// Returns "result code" or "hand-in code".
+const char* code_noun(CodeKind kind);
+
 struct PastedCode {
-  size_t line = 0;        ///< Counted from 1.
-  std::string_view text;  ///< The whole line, or both lines if the code was wrapped.
-  Result<Submission> submission;
+  size_t begin = 0;  ///< The code's range in the text, including whatever was inserted into it.
+  size_t end = 0;
+  std::string text;  ///< The code without wrapping and escapes.
+  CodeKind kind = CodeKind::result;
+  bool intact = false;
 };
 
-struct PastedCodes {
-  std::vector<PastedCode> codes;
-  std::vector<size_t> lines_without_code;  ///< Blank lines are not listed.
-};
+/// Returns whether a code can be read, which includes verifying its checksum.
+using CodeCheck = bool (*)(std::string_view code);
 
-/// Returns everything in `text` that looks like a result code, whether or not it is valid. A code may have
-/// other text around it, and may be wrapped onto the next line. A code without a name takes the other cells
-/// of its spreadsheet row as its name. The result points into `text`.
-PastedCodes find_codes(std::string_view text);
+/// Returns everything in `text` that looks like a code of either kind, in order and without overlaps. A code
+/// may be wrapped, escaped or interrupted by markup. Since that is ambiguous, it tries several decodings, and
+/// takes the one that passes `is_intact`.
+std::vector<PastedCode> find_codes(std::string_view text, CodeCheck is_intact);
 
 }  // namespace paxoscope::grading

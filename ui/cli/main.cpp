@@ -58,7 +58,7 @@ void describe_mark(CLI::App& command, MarkArguments& to) {
   command.add_option("--assignment", to.assignment, "The link that the students were given, or a file that contains it.")->required();
   CLI::Option* json = command.add_flag("--json", to.json, kJsonHelp);
   command.add_flag("--csv", to.csv, "Print the results as CSV.")->excludes(json);
-  command.footer("Exit code: 0 if everything was marked, 1 if a file or a code was rejected, 2 for invalid input.");
+  command.footer("Exit code: 0 if every hand-in was marked, 1 if a file, row or code was rejected or is a duplicate, 2 for invalid input.");
 }
 
 void describe_list(CLI::App& command, ListArguments& to) { command.add_flag("--json", to.json, "Print one JSON line per scenario."); }

@@ -2,73 +2,73 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
-#include <iostream>
+#include <map>
 #include <nlohmann/json.hpp>
 
+#include "base/quantity.h"
 #include "scenarios/assignment/markbook.h"
 #include "ui/cli/command.h"
+#include "ui/cli/mark_files.h"
 
 namespace paxoscope::command {
 namespace {
 
-constexpr size_t kMaxMarkedEntries = 10'000;
-
-Result<std::string> read_code_file(const std::string& path) {
-  std::ifstream file;
-  if (path != "-") file.open(path, std::ios::binary);
-  std::istream& stream = path == "-" ? std::cin : file;
-  std::string text(grading::kMaxPastedBytes + 1, '\0');
-  if (stream.read(text.data(), static_cast<std::streamsize>(text.size())))
-    return fail("The file is larger than the limit of 1 MB.");
-  if (!stream.eof()) return fail("The file cannot be read.");
-  text.resize(static_cast<size_t>(stream.gcount()));
-  std::erase(text, '\0');  // Codes are ASCII, so this is all that it takes to find them in UTF-16.
-  return text;
-}
+/// Standard error gets at most this many problems, and as many ignored rows, for each file.
+constexpr size_t kMaxMessagesPerFile = 50;
 
 Result<assignment::Assignment> assignment_to_mark(const std::string& argument) {
   std::error_code ignored;
   auto found = std::filesystem::is_regular_file(argument, ignored)
-                   ? read_code_file(argument).and_then(assignment::find_assignment)
+                   ? read_code_file(argument).and_then(
+                         [](const CodeFileText& file) { return assignment::find_assignment(file.text); })
                    : assignment::find_assignment(argument);
   if (const auto valid = found.and_then(assignment::check_assignment); !valid)
     return fail(concat("--assignment: ", valid.error().text));
   return found;
 }
 
-/// Returns `path` itself, or the files at any depth below it in sorted order, except hidden ones.
-Result<std::vector<std::string>> code_files_in(const std::string& path) {
-  std::error_code error, ignored;
-  if (path != "-" && !std::filesystem::exists(path, error))
-    return fail(concat(path, ": no such file or directory"));
-  if (!std::filesystem::is_directory(path, ignored)) return std::vector{path};
-  std::vector<std::string> files;
-  size_t entries = 0;
-  for (std::filesystem::recursive_directory_iterator entry(path, error), end; !error && entry != end;
-       entry.increment(error)) {
-    if (++entries > kMaxMarkedEntries)
-      return fail(concat(path, " has more than ", kMaxMarkedEntries,
-                         " entries; name the directory that holds the codes"));
-    if (entry->path().filename().string().starts_with('.'))
-      entry.disable_recursion_pending();
-    else if (entry->is_regular_file(ignored))
-      files.push_back(entry->path().string());
+/// Reports what gave no result on standard error. `owned_files` are one student's each, so the text around
+/// their codes is not worth a message.
+void report_unmarked(const assignment::Markbook& book, const std::set<std::string>& owned_files) {
+  const auto report = [](std::string_view file, std::string_view message) {
+    print_safe_line(stderr, concat("paxoscope: ", file, ": ", message));
+  };
+  // The problems come last, where they do not scroll away.
+  for (const bool problems : {false, true}) {
+    std::map<std::string_view, size_t> messages;  // By file.
+    for (const grading::UnmarkedEntry& entry : book.ledger().entries()) {
+      const bool surrounds_code =
+          entry.place.line > 0 && !entry.original && owned_files.contains(entry.place.file);
+      if (entry.is_problem() != problems || (!problems && surrounds_code)) continue;
+      const bool sums_up_rest = problems && entry.count > 1;
+      if (!sums_up_rest && ++messages[entry.place.file] > kMaxMessagesPerFile) continue;
+      report(entry.place.file, concat(entry.message(), " [", status_label(entry.status),
+                                      entry.label.empty() ? "" : ": ", entry.label, "]"));
+    }
+    for (const auto& [file, count] : messages)
+      if (count > kMaxMessagesPerFile)
+        report(file,
+               concat("Use --json to see ", quantity(count - kMaxMessagesPerFile, "more message"), "."));
   }
-  if (error) return fail(concat(path, ": ", error.message()));
-  std::sort(files.begin(), files.end());
-  return files;
+  // A later attempt may have been handed in by another student, so the teacher should see where it was.
+  for (size_t i = 0; i < book.size(); ++i) {
+    const assignment::MarkedCode& row = book.rows()[i];
+    const std::string note = book.ledger().origin_note(i);
+    if (row.attempt > 1)
+      report(row.source,
+             concat("Line ", row.line, ": Marked as ", student_label(row), note.empty() ? "." : ". ", note));
+  }
 }
 
-/// Adds the file's codes to `book`, and returns what is wrong with it.
-std::vector<std::string> import_code_file(const std::string& file, assignment::Markbook& book) {
-  const auto report =
-      read_code_file(file).and_then([&](const std::string& text) { return book.read_codes(text, file); });
-  if (!report) return {report.error().text};
-  if (report->added > 0 || !report->errors.empty()) return report->errors;
-  return {report->duplicates > 0
-              ? "The file only repeats a code from an earlier file."
-              : "The file has no hand-in code. It must be text, not a PDF, Word or ZIP file."};
+nlohmann::ordered_json unmarked_json(const grading::UnmarkedEntry& entry) {
+  using nlohmann::ordered_json;
+  ordered_json json = {{"file", entry.place.file},
+                       {entry.is_problem() ? "error" : "reason", entry.message()},
+                       {"line", entry.place.line == 0 ? ordered_json() : ordered_json(entry.place.line)},
+                       {"row", entry.label},
+                       {"count", entry.count}};
+  if (entry.original) json["duplicate_of"] = {{"file", entry.original->file}, {"line", entry.original->line}};
+  return json;
 }
 
 const char* marked_outcome_id(assignment::Outcome outcome) {
@@ -83,7 +83,7 @@ const char* marked_outcome_id(assignment::Outcome outcome) {
   return "";
 }
 
-void print_marks_json(const assignment::Markbook& book, const nlohmann::ordered_json& rejected) {
+void print_marks_json(const assignment::Markbook& book) {
   using nlohmann::ordered_json;
   ordered_json results = ordered_json::array();
   for (const assignment::MarkedCode& row : book.marked())
@@ -96,11 +96,16 @@ void print_marks_json(const assignment::Markbook& book, const nlohmann::ordered_
          {"moves", row.moves},
          {"identical_group", row.identical_group == 0 ? ordered_json() : ordered_json(row.identical_group)},
          {"detail", row.detail},
-         {"file", row.source}});
+         {"file", row.source},
+         {"line", row.line}});
+  ordered_json rejected = ordered_json::array(), ignored = ordered_json::array();
+  for (const grading::UnmarkedEntry& entry : book.ledger().entries())
+    (entry.is_problem() ? rejected : ignored).push_back(unmarked_json(entry));
   const ordered_json report = {{"assignment", assignment_id(book.assignment())},
                                {"title", original_title(book.assignment())},
                                {"results", results},
-                               {"rejected", rejected}};
+                               {"rejected", rejected},
+                               {"ignored", ignored}};
   say(report.dump(-1, ' ', false, ordered_json::error_handler_t::replace));
 }
 
@@ -118,7 +123,16 @@ void print_marks_table(const assignment::Markbook& book) {
         student_label(row));
     if (row.outcome == assignment::Outcome::invalid) say("  ", row.detail);
   }
+  for (const grading::UnmarkedEntry& entry : book.ledger().entries()) {
+    if (!entry.is_problem()) continue;
+    const std::string place =
+        concat(entry.place.file, entry.place.line == 0 ? "" : concat(", line ", entry.place.line));
+    say(column(status_label(entry.status), 31),
+        entry.label.empty() ? place : concat(entry.label, " (", place, ")"),
+        entry.count > 1 ? concat(" and ", entry.count - 1, " more") : "");
+  }
   say(book.summary());
+  if (book.ledger().has_problems()) say(book.ledger().summary());
 }
 
 }  // namespace
@@ -127,27 +141,20 @@ int mark_codes(const MarkArguments& arguments) {
   const auto task = assignment_to_mark(arguments.assignment);
   if (!task) return bad_input(task.error().text);
   assignment::Markbook book(*task);
-  nlohmann::ordered_json rejected = nlohmann::ordered_json::array();
-  for (const std::string& path : arguments.paths) {
-    const auto files = code_files_in(path);
-    if (!files) return bad_input(files.error().text);
-    for (const std::string& file : *files) {
-      for (const std::string& error : import_code_file(file, book)) {
-        print_safe_line(stderr, concat("paxoscope: ", file, ": ", error));
-        rejected.push_back({{"file", file}, {"error", error}});
-      }
-    }
-  }
-  if (book.size() == 0 && rejected.empty()) return bad_input("there are no files to mark");
+  const auto owned_files = import_code_files(arguments.paths, arguments.assignment, book);
+  if (!owned_files) return bad_input(owned_files.error().text);
+  const bool has_problems = book.ledger().has_problems();
+  if (book.size() == 0 && !has_problems) return bad_input("there are no files to mark");
+  report_unmarked(book, *owned_files);
   book.advance(SIZE_MAX);
   if (arguments.json)
-    print_marks_json(book, rejected);
+    print_marks_json(book);
   else if (arguments.csv)
     std::fputs(book.csv().c_str(), stdout);
   else
     print_marks_table(book);
   if (std::fflush(stdout) != 0 || std::ferror(stdout) != 0) return bad_input("cannot write the results");
-  return rejected.empty() ? kHeld : kNotHeld;
+  return has_problems ? kNotHeld : kHeld;
 }
 
 }  // namespace paxoscope::command

@@ -211,7 +211,7 @@ TEST_CASE("mark: it reads a directory tree and names the files that it cannot ma
   folder.write("class/essay.pdf", "%PDF");
   const test::Outcome csv = test::call(folder, command + " --csv");
   CHECK(csv.exit == 1);
-  CHECK(test::lines(csv.out) == 3);
+  CHECK(test::lines(csv.out) == 4);
   CHECK(says(csv.err, "essay.pdf: The file has no hand-in code"));
   CHECK(test::call(folder, command + "/missing").exit == 2);
   CHECK(test::call(folder, "mark --assignment nonsense -").exit == 2);

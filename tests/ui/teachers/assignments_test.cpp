@@ -96,10 +96,34 @@ TEST_CASE("teachers: 300 hand-in codes are marked over many frames, and an inval
   CHECK(teacher.value("Student 3 (3)") == "Not reached, 4 moves");
   CHECK(teacher.value("Student 4 (4)") == "Invalid, 1 move");
   teacher.press("Export as CSV");
-  CHECK(std::count(teacher.shared.text.begin(), teacher.shared.text.end(), '\n') == 301);
+  CHECK(std::count(teacher.shared.text.begin(), teacher.shared.text.end(), '\n') == 302);
   teacher.press("Open: Student 4 (4)");
   REQUIRE(teacher.app.shown_assignment() != nullptr);
   CHECK(teacher.app.shown_assignment()->attempt()->run().journal().size() == 1);
+}
+
+TEST_CASE("teachers: every pasted row without a result is listed by name") {
+  const assignment::Assignment task = assignment::ready_made("raft-elect");
+  std::string rows = "Name\tResponse\n";
+  for (const auto& [name, moves] : {std::pair{"Al", ""}, {"Bo", ""}, {"Cy", "fire B election"}})
+    rows += concat(name, "\t", format_hand_in(scripted_hand_in(task, {"Al"}, moves)), "\n");
+  for (int i = 1; i <= 20; ++i) rows += concat("Student ", i, "\t\n");
+  for (const ImVec2 size : {ImVec2{1440, 900}, ImVec2{1280, 720}, ImVec2{390, 844}}) {
+    CAPTURE(size.x);
+    Teacher teacher(static_cast<int>(size.x), static_cast<int>(size.y));
+    teacher.press("Mark an assignment");
+    teacher.fill("Paste the assignment's link", format_assignment(task));
+    teacher.fill("Paste hand-in codes", rows);
+    teacher.press("Mark the codes");
+    CHECK(teacher.value("Duplicate") == "Bo");
+    CHECK(teacher.value("Rejected") == "Student 1");
+    CHECK(teacher.count("It came from the row 'Cy'.") == 1);
+    CHECK(layout_faults_of(teacher) == "");
+    teacher.press("Show all 22");
+    CHECK(teacher.count("Rejected") == 20);
+    CHECK(teacher.value("Ignored") == "Name Response");
+    CHECK(layout_faults_of(teacher) == "");
+  }
 }
 
 TEST_CASE("layout: setting and marking an assignment") {

@@ -125,10 +125,13 @@ TEST_CASE("teachers: an exam on two topics is taken by three students and read i
   CHECK(visitor.value("Question 1") == "3 of 3 correct (100%)");
   CHECK(visitor.value("Question 2") == "1 of 3 correct (33%), 1 unanswered");
   CHECK(visitor.count("Line 4: The result code is incomplete") == 1);
-  CHECK(visitor.share("Export as CSV").text ==
-        "\xef\xbb\xbfName,Correct,Questions,Percent,Result,Q1,Q2,Q3\r\n\"Zoë "
-        "Ångström\",3,3,100,Passed,1,1,1\r\n"
-        "\"李明\",2,3,67,Passed,1,0,1\r\n\"'=1+1\",1,3,33,Failed,1,,\r\n");
+  CHECK(
+      visitor.share("Export as CSV").text ==
+      "\xef\xbb\xbfName,Correct,Questions,Percent,Result,Q1,Q2,Q3,Note\r\n"
+      "\"Zoë Ångström\",3,3,100,Passed,1,1,1,\r\n"
+      "\"李明\",2,3,67,Passed,1,0,1,\r\n\"'=1+1\",1,3,33,Failed,1,,,\r\n"
+      "\"\",,,,Rejected,,,,\"Line 4: The result code is incomplete or has a typo. Ask the student to copy it "
+      "again.\"\r\n");
 
   // Only the bad line is left in the box, and the table survives reading it again.
   visitor.press("Import the codes");

@@ -6,7 +6,6 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr size_t kListedRejections = 20;
 /// Keeps the marking's share of a frame to a few milliseconds.
 constexpr size_t kReplayedActionsPerFrame = 300;
 
@@ -74,61 +73,38 @@ void AssignmentResults::draw_input(Context& context, Form& form, const assignmen
              " codes in all. Nothing is uploaded or saved, so export the table before you close Paxoscope."));
   form.text_box("Paste hand-in codes", pasted_, {.lines = 4});
   if (form.action("Mark the codes", ButtonStyle::primary)) {
-    import_codes(just_set);
-    context.semantics.say(summary_.empty() ? errors_.front() : summary_);
+    auto report = choose_book(just_set).and_then([&] { return book_->read_codes(pasted_); });
+    outcome_.report(context, std::move(report), grading::CodeKind::hand_in, "code", pasted_);
   }
   if (form.action("Export as CSV", ButtonStyle::outline, has_codes() && !is_marking()))
     ask_share(context, ShareKind::results_csv, book_->csv());
   draw_clear(form);
-  if (!summary_.empty()) form.paragraph(summary_);
-  for (size_t i = 0; i < std::min(errors_.size(), kListedRejections); ++i)
-    form.paragraph(errors_[i], ink.danger);
-  if (errors_.size() > kListedRejections)
-    form.paragraph(concat("… and ", errors_.size() - kListedRejections, " more."), ink.danger);
+  outcome_.draw(context, form, book_ ? &book_->ledger() : nullptr);
 }
 
 void AssignmentResults::draw_clear(Form& form) {
   if (!confirming_clear_) {
-    confirming_clear_ = form.action("Clear the table", ButtonStyle::outline, has_codes());
+    const bool has_rows = has_codes() || (book_ && !book_->ledger().entries().empty());
+    confirming_clear_ = form.action("Clear the table", ButtonStyle::outline, has_rows);
     return;
   }
   if (form.action("Keep the table")) confirming_clear_ = false;
   if (!form.action(concat("Remove ", quantity(book_->size(), "result")))) return;
   book_.reset();
-  summary_.clear();
-  errors_.clear();
+  outcome_ = {};
   confirming_clear_ = false;
 }
 
 Result<void> AssignmentResults::choose_book(const assignment::Assignment* just_set) {
-  if (link_.empty()) {
-    if (has_codes()) return {};
-    if (just_set == nullptr) return fail("Paste the assignment's link first.");
-    book_.emplace(*just_set);
-    return {};
-  }
-  const auto linked = assignment::find_assignment(link_);
-  if (auto valid = linked.and_then(assignment::check_assignment); !valid) return valid;
-  if (!has_codes()) book_.emplace(*linked);
-  if (format_assignment(book_->assignment()) == format_assignment(*linked)) return {};
-  return fail("The table holds the results of another assignment. Export it and clear it first.");
-}
-
-void AssignmentResults::import_codes(const assignment::Assignment* just_set) {
-  auto report = choose_book(just_set).and_then([&] { return book_->read_codes(pasted_); });
-  if (!report || report->added + report->duplicates + report->errors.size() == 0) {
-    summary_.clear();
-    errors_ = {report
-                   ? concat("The text has no hand-in code. A code begins with ", assignment::kHandInMark, ".")
-                   : report.error().text};
-    return;
-  }
-  summary_ = concat("Added ", quantity(report->added, "code"), ".");
-  if (report->duplicates > 0) summary_ += concat(" Skipped ", quantity(report->duplicates, "duplicate"), ".");
-  errors_ = std::move(report->errors);
-  if (!errors_.empty())
-    summary_ += concat(" Rejected ", quantity(errors_.size(), "code"), ", which you can correct in the box.");
-  if (report->added + report->duplicates > 0) pasted_ = std::move(report->rejected_text);
+  if (link_.empty() && has_codes()) return {};
+  if (link_.empty() && just_set == nullptr) return fail("Paste the assignment's link first.");
+  const auto chosen = link_.empty() ? *just_set : assignment::find_assignment(link_);
+  if (auto valid = chosen.and_then(assignment::check_assignment); !valid) return valid;
+  if (book_ && format_assignment(book_->assignment()) == format_assignment(*chosen)) return {};
+  if (has_codes())
+    return fail("The table holds the results of another assignment. Export it and clear it first.");
+  book_.emplace(*chosen);
+  return {};
 }
 
 void AssignmentResults::draw_table(Context& context, Form& form, PageScroll& scroll) const {
@@ -164,6 +140,9 @@ void AssignmentResults::draw_table(Context& context, Form& form, PageScroll& scr
       if (number > 1) hairline(canvas(), row.min, {row.max.x, row.min.y}, ink.line);
     }
     if (code.outcome == Outcome::invalid) form.paragraph(code.detail, ink.danger);
+    if (code.attempt == 1) continue;
+    if (const std::string note = book_->ledger().origin_note(number - 1); !note.empty())
+      form.paragraph(note, ink.text2);
   }
   form.space(8);
 }

@@ -3,10 +3,10 @@
 
 #include <optional>
 #include <string>
-#include <vector>
 
 #include "scenarios/assignment/markbook.h"
 #include "ui/screens/common/form.h"
+#include "ui/screens/teachers/import_outcome.h"
 
 namespace paxoscope::ui {
 
@@ -20,7 +20,6 @@ class AssignmentResults {
   void draw_clear(Form& form);
   /// Makes `book_` the markbook of the pasted link, or else keeps it, or else starts one for `just_set`.
   Result<void> choose_book(const assignment::Assignment* just_set);
-  void import_codes(const assignment::Assignment* just_set);
   void draw_table(Context& context, Form& form, PageScroll& scroll) const;
   [[nodiscard]] bool has_codes() const { return book_ && book_->size() > 0; }
   [[nodiscard]] bool is_marking() const { return book_ && book_->marked().size() < book_->size(); }
@@ -28,8 +27,7 @@ class AssignmentResults {
   std::optional<assignment::Markbook> book_;
   std::string link_;
   std::string pasted_;
-  std::string summary_;  ///< What the last import did.
-  std::vector<std::string> errors_;
+  ImportOutcome outcome_;
   bool confirming_clear_ = false;
 };
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <utility>
 
 #include "base/quantity.h"
 #include "base/text.h"
@@ -12,25 +11,8 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr size_t kListedErrors = 20;
-constexpr size_t kListedLines = 12;
 /// Each step takes a few milliseconds at most, so the page stays responsive while it marks.
 constexpr int kMarkingStepsPerFrame = 8;
-
-std::string summarize_import(const grading::ImportReport& report) {
-  std::string summary = concat("Added ", quantity(report.added, "result"), ".");
-  if (report.duplicates > 0) summary += concat(" Skipped ", quantity(report.duplicates, "duplicate"), ".");
-  if (const std::vector<size_t>& lines = report.lines_without_code; !lines.empty()) {
-    summary += lines.size() == 1 ? " Found no code on line " : " Found no code on lines ";
-    for (size_t i = 0; i < std::min(lines.size(), kListedLines); ++i)
-      summary += concat(i == 0 ? "" : ", ", lines[i]);
-    summary += lines.size() > kListedLines ? concat(" and ", lines.size() - kListedLines, " more.") : ".";
-  }
-  if (!report.errors.empty())
-    summary += concat(" Rejected ", quantity(report.errors.size(), "code"),
-                      ". Lines without a code remain in the box.");
-  return summary;
-}
 
 /// The horizontal positions of the table's columns. A narrow table has no column per question.
 struct ResultColumns {
@@ -126,40 +108,22 @@ void ResultsView::draw_input(Context& context, Form& form) {
              " students in all. Nothing is uploaded or saved, so export the table before you close "
              "Paxoscope."));
   form.text_box("Paste result codes", pasted_, {.lines = 5});
-  if (form.action("Import the codes", ButtonStyle::primary)) read_pasted_codes(context);
+  if (form.action("Import the codes", ButtonStyle::primary))
+    outcome_.report(context, gradebook_.read_codes(pasted_), grading::CodeKind::result, "result", pasted_);
   if (form.action("Export as CSV", ButtonStyle::outline, gradebook_.ready()))
     ask_share(context, ShareKind::results_csv, gradebook_.csv());
   if (!confirming_clear_) {
-    confirming_clear_ = form.action("Clear the table", ButtonStyle::outline, !gradebook_.students().empty());
+    const bool has_rows = !gradebook_.students().empty() || !gradebook_.ledger().entries().empty();
+    confirming_clear_ = form.action("Clear the table", ButtonStyle::outline, has_rows);
   } else {
     if (form.action("Keep the table")) confirming_clear_ = false;
     if (form.action(concat("Remove ", quantity(gradebook_.students().size(), "result")))) {
       gradebook_ = {};
-      summary_.clear();
-      errors_.clear();
+      outcome_ = {};
       confirming_clear_ = false;
     }
   }
-  if (!summary_.empty()) form.paragraph(summary_);
-  for (const std::string& error : errors_) form.paragraph(error, ink.danger);
-}
-
-void ResultsView::read_pasted_codes(Context& context) {
-  auto report = gradebook_.read_codes(pasted_);
-  if (!report) {
-    summary_.clear();
-    errors_ = {report.error().text};
-    return context.semantics.say(errors_.front());
-  }
-  summary_ = summarize_import(*report);
-  context.semantics.say(summary_);
-  errors_ = std::move(report->errors);
-  // Text without any code stays whole. Otherwise, only the lines that need correcting stay.
-  if (report->added + report->duplicates + errors_.size() > 0) pasted_ = std::move(report->rejected_text);
-  if (errors_.size() <= kListedErrors) return;
-  const size_t unlisted = errors_.size() - kListedErrors;
-  errors_.resize(kListedErrors);
-  errors_.push_back(concat("… and ", unlisted, " more."));
+  outcome_.draw(context, form, &gradebook_.ledger());
 }
 
 void ResultsView::draw_students(Context& context, Form& form) const {
@@ -185,6 +149,9 @@ void ResultsView::draw_students(Context& context, Form& form) const {
         concat(student.number.empty() ? "" : concat("student number ", student.number, ", "), score,
                " correct, ", share, outcome.empty() ? "" : ", ", outcome),
         row);
+    if (repeat > 1 && !student.name.empty())
+      if (const std::string note = gradebook_.ledger().origin_note(number - 1); !note.empty())
+        form.paragraph(note, ink.text2);
     if (!form.visible(row)) continue;
     const float y = row.middle().y;
     elided_text({columns.name, y - px(assignment.asks_number ? 8 : 0)}, Font::regular, 14, ink.text, name,

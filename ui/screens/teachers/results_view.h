@@ -2,10 +2,10 @@
 #pragma once
 
 #include <string>
-#include <vector>
 
 #include "scenarios/grading/gradebook.h"
 #include "ui/screens/common/form.h"
+#include "ui/screens/teachers/import_outcome.h"
 
 namespace paxoscope::ui {
 
@@ -14,15 +14,13 @@ class ResultsView {
   void draw(Context& context, Form& form);
 
  private:
-  void read_pasted_codes(Context& context);
   void draw_input(Context& context, Form& form);
   void draw_students(Context& context, Form& form) const;
   void draw_questions(Context& context, Form& form) const;
 
   grading::Gradebook gradebook_;
   std::string pasted_;
-  std::string summary_;  ///< What the last reading did.
-  std::vector<std::string> errors_;
+  ImportOutcome outcome_;
   bool confirming_clear_ = false;
 };
 

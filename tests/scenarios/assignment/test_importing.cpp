@@ -1,0 +1,305 @@
+// Importing codes from e-mails, exports and LMS downloads: every row and file is accounted for.
+#include <regex>
+
+#include "scenarios/assignment/markbook.h"
+#include "tests/scenarios/assignment/solutions.h"
+#include "tests/scenarios/calling.h"
+
+namespace paxoscope::assignment::test_importing {
+
+/// The name puts an underscore and a hyphen into the code.
+std::string code_of(int student) {
+  return format_hand_in({assignment_id(ready_made("raft-elect")), {"Zoë ??? >>>", concat(student)}});
+}
+
+std::string result_code_of(const std::string& name) {
+  return grading::submission_code({{{{9}, 1, 2}, 50}, name, {1, 2}});
+}
+
+std::string replaced(std::string text, std::string_view from, std::string_view to) {
+  for (size_t at = 0; (at = text.find(from, at)) != std::string::npos; at += to.size())
+    text.replace(at, from.size(), to);
+  return text;
+}
+
+/// Replaces $1 to $3 with those students' codes, and $X with a truncated one.
+std::string with_codes(std::string text) {
+  for (int i = 1; i <= 3; ++i) text = replaced(text, concat("$", i), code_of(i));
+  return replaced(text, "$X", code_of(9).substr(0, 30));
+}
+
+/// Returns what the CSV export says about each row: "1 2 Rejected:Kim" has two results, and one problem.
+std::string account_in(const std::string& csv) {
+  static const std::regex row(R"re(\n"'?([^"]*)",(?:"'(\d+)"|,+(Rejected|Duplicate)))re");
+  std::string account;
+  for (std::sregex_iterator match(csv.begin(), csv.end(), row), end; match != end; ++match)
+    account += concat(account.empty() ? "" : " ",
+                      (*match)[2].matched ? match->str(2) : concat(match->str(3), ":", match->str(1)));
+  return account;
+}
+
+std::string account_of(const std::string& text, std::string_view file = {}) {
+  Markbook book(ready_made("raft-elect"));
+  REQUIRE(book.read_codes(with_codes(text), {file}));
+  book.advance(SIZE_MAX);
+  return account_in(book.csv());
+}
+
+TEST_CASE("importing: a code survives whatever is inserted at any of its characters") {
+  for (const char* inserted : {"\n",
+                               "\r\n> > ",
+                               "\r",
+                               " ",
+                               "=\r\n",
+                               "<br />",
+                               "<BR>\n",
+                               "<wbr>",
+                               "</p><p dir=\"ltr\">",
+                               "</span><b>",
+                               "<o:p></o:p>",
+                               "<!-- x -->",
+                               "&shy;",
+                               "&#8203;",
+                               "&nbsp;",
+                               "&amp;shy;",
+                               "&lt;br&gt;",
+                               "\u00ad",
+                               "\u200b",
+                               "=C2=AD",
+                               "<br=\n>",
+                               "\\n",
+                               "\\u003cwbr\\u003e",
+                               "\\\n",
+                               "**"}) {
+    CAPTURE(std::string(inserted));
+    const std::string hand_in = code_of(1), result = result_code_of("Zoë O'Neil-Li");
+    std::string hand_ins, results;
+    for (size_t i = 1; i < hand_in.size(); ++i) hand_ins += std::string(hand_in).insert(i, inserted) + "\n";
+    for (size_t i = 1; i < result.size(); ++i) results += std::string(result).insert(i, inserted) + "\n";
+    const auto marked = required(Markbook(ready_made("raft-elect")).read_codes(hand_ins));
+    CHECK(marked.added + marked.duplicates == hand_in.size() - 1);
+    CHECK(marked.errors.empty());
+    const auto graded = required(grading::Gradebook().read_codes(results));
+    CHECK(graded.added + graded.duplicates == result.size() - 1);
+    CHECK(graded.errors.empty());
+  }
+}
+
+TEST_CASE("importing: a code is read with its punctuation escaped") {
+  const std::string hand_in = code_of(1), result = result_code_of("Zoë O'Neil-Li");
+  REQUIRE(hand_in.find('_') != std::string::npos);
+  REQUIRE(hand_in.find('-') != std::string::npos);
+  for (const char* format : {"%%%02X", "%%%02x", "%%25%02X", "=%02X", "&#%d;", "&#x%x;", "\\%c", "\\u%04x"}) {
+    CAPTURE(std::string(format));
+    const auto escaped = [format](const std::string& code) {
+      std::string text;
+      for (const char c : code) {
+        char escape[16];
+        std::snprintf(escape, sizeof escape, format, c);
+        text += std::isalnum(c) != 0 ? std::string(1, c) : escape;
+      }
+      return text;
+    };
+    CHECK(account_of("My code:" + escaped(hand_in)) == "1");
+    grading::Gradebook gradebook;
+    REQUIRE(required(gradebook.read_codes(escaped(result))).added == 1);
+    CHECK(gradebook.students()[0].name == "Zoë O'Neil-Li");
+  }
+  CHECK(account_of(replaced(replaced(hand_in, "-", "\u2011"), ".", "\uff0e")) == "1");
+}
+
+TEST_CASE("importing: an empty, a truncated and a copied response are reported in every kind of table") {
+  const std::string csv = "Name,Response\nAl,\nBo,$1\nCy,$X\nDi,$1\nEd,$2 $3\nFay,none\n";
+  const std::string html = "<table><tr><td>" +
+                           replaced(replaced(csv, "\n", "</td></tr><TR><td>"), ",", "</td>\n<td>") +
+                           "</table>";
+  const std::string objects =
+      R"({"name":"Al","code":""},{"name":"Bo","code":"$1"},{"name":"Cy","code":"$X"},)"
+      R"({"name":"Di","code":"$1"},{"name":"Ed","code":"$2","again":"$3"},{"name":"Fay","code":"none"})";
+  for (const std::string& text :
+       {csv, replaced(csv, ",", "\t"), replaced(csv, ",", ", "), replaced(csv, "\n", "\r"),
+        "\xef\xbb\xbfsep=;\r\nWeek 3;\r\n\r\n" + replaced(csv, ",", ";") + ";\n",
+        "\"" + replaced(replaced(csv, ",", "\",\""), "\n", "\"\n\"") + "\"",
+        "| " + replaced(replaced(csv, ",", " | "), "\n", " |\n|---|---|\n| "), html, csv + "Name,Response\n",
+        std::string("Response,Name\n,Al\n$1,Bo\n$X,Cy\n$1,Di\n$2 $3,Ed\n,Fay none\n"), csv.substr(14),
+        "[[" + objects + "]]", R"({"title":"Week 3","rows":[)" + replaced(objects, ",", ",\n  ") + "]}",
+        replaced(objects, "},", "}\n"), replaced(replaced(objects, "},", "}\n"), "$X\"}", "$X"),
+        "[[\"" + replaced(replaced(csv, ",", "\",\""), "\n", "\"],[\"") + "\"]]",
+        std::string(R"({"Al":"","Bo":"$1","Cy":"$X","Di":"$1","Ed":"$2 $3","Fay":"none"})")}) {
+    CAPTURE(text);
+    CHECK(account_of(text) == "1 2 3 Rejected:Al Rejected:Cy Duplicate:Di Rejected:Fay none");
+  }
+}
+
+TEST_CASE("importing: no row is swallowed by its neighbour") {
+  const std::string code = code_of(1);
+  CHECK(account_of("Al,\"oops\nBo,\nCy,\"$1\"\n") == "1 Rejected:Bo");
+  CHECK(account_of("Name,Code\nAl,\"Hello,\n" + code.substr(0, 9) + "\n" + code.substr(9) + "\nAl\"\nBo,") ==
+        "1 Rejected:Bo");
+  CHECK(account_of("Name,Code\nAl," + code.substr(0, 9) + "\n" + code.substr(9) + "\nBo\n") ==
+        "1 Rejected:Bo");
+  CHECK(account_of("Al,$X\n0123456789abcdef0123456789,\nCy,$1") ==
+        "1 Rejected:Al Rejected:0123456789abcdef0123456789");
+  CHECK(account_of(concat("Al,", code.substr(0, code.size() - 1), "\n", code.substr(code.size() - 1),
+                          ",Bo,\n", "Cy,$2"))
+            .ends_with(" Bo"));
+  CHECK(account_of("<table><tr><td>Name<td>Code<tr><td>Al<td><tr><td>Bo<td>$1") == "1 Rejected:Al");
+  CHECK(account_of("s1,sorry\ns2,$1") == "1 Rejected:s1 sorry");
+  CHECK(account_of("Al: $1\nBo:\nCy: $2\nDi: $1") == "1 2 Rejected:Bo: Duplicate:Di:");
+  CHECK(account_of("Al $1\nBo YQ==\nCy $2") == "1 2 Rejected:Bo YQ==");
+  CHECK(account_of("[[Week 3]]\nAl,$1\nBo,\nCy,$1") == "1 Rejected:Week 3 Rejected:Bo Duplicate:Cy");
+  CHECK(account_of("# Exported\nWeek 3\n\nResponse\n$1\nnone", "export.CSV") == "1 Rejected:none");
+  CHECK(account_of("Hi,\nit is " + code.substr(8) + "\nBye") == "Rejected:it is");
+  CHECK(account_of("Al," + result_code_of("Al") + "\nBo,$1") == "1 Rejected:Al");
+}
+
+TEST_CASE("importing: the text around a code is no problem") {
+  const std::string link = format_assignment(ready_made("raft-elect"));
+  for (const std::string& text : std::vector<std::string>{
+           "Hello,\nHere it is, $1\nThanks,\nAl", "$1\n\n<p>$1</p>", "Name,Paste your code (PXA1.)\nAl,$1",
+           "<p>Hello,&nbsp;</p>\n<p>Code:&nbsp;$1</p>\n<p>Thanks,&nbsp;Al</p>",
+           "<a href=\"https://example.org/#$1\">" + code_of(1).substr(0, 20) + "...</a>",
+           "<table><tr><th>Name<td>Al<tr><th>Response<td>$1<tr><th>Date<td>Today</table>",
+           R"({"name": "Al", "comments": [], "body": "<p>$1<\/p>"})",
+           "$1\n> " + link.substr(0, 60) + "\n> " + link.substr(60)}) {
+    CAPTURE(text);
+    CHECK(account_of(text) == "1");
+  }
+}
+
+TEST_CASE("importing: a problem stays in the table until a later paste corrects its row") {
+  Markbook book(ready_made("raft-elect"));
+  const auto paste = [&](const std::string& text) {
+    const std::string left = required(book.read_codes(with_codes(text))).rejected_text;
+    book.advance(SIZE_MAX);
+    return left;
+  };
+  CHECK(paste("Name,Code\nAl,$1\nBo,\nCy,$X\n") == with_codes("Bo,\nCy,$X\n"));
+  paste("Cy,$2");
+  CHECK(account_in(book.csv()) == "1 2 Rejected:Bo");
+  paste("Name,Code\nAl,$1\nBo,$1\nCy,$2\n");
+  CHECK(account_in(book.csv()) == "1 2 Duplicate:Bo");
+  paste("Bo,$3");
+  CHECK(account_in(book.csv()) == "1 2 3");
+}
+
+TEST_CASE("importing: an exam's table accounts for its rows too") {
+  grading::Gradebook gradebook;
+  const std::string code = result_code_of("Al");
+  REQUIRE(gradebook.read_codes(concat("Name,Code\nAl,", code, "\nBo,\nCy,", code, "\nDi,", code_of(1))));
+  while (!gradebook.advance()) continue;
+  const std::string csv = gradebook.csv();
+  CHECK(account_in(csv) == "Rejected:Bo Duplicate:Cy Rejected:Di");
+  CHECK(csv.find("Q2,Note\r\n") != std::string::npos);
+  CHECK(csv.find("\"Bo\",,,,Rejected,,,\"Line 3: The row has no result code.") != std::string::npos);
+  CHECK(csv.find("an assignment's hand-in code") != std::string::npos);
+}
+
+/// A download of files in a directory, and what `mark` makes of it.
+struct Download {
+  test::Folder folder;
+
+  void add(const std::string& name, const std::string& content) const {
+    std::filesystem::create_directories(std::filesystem::path(folder.file("in/" + name)).parent_path());
+    folder.write("in/" + name, with_codes(content));
+  }
+  [[nodiscard]] test::Outcome mark(std::string_view flag) const {
+    return test::call(folder, concat("mark ", flag, " --assignment ",
+                                     format_assignment(ready_made("raft-elect")), " ", folder.file("in")));
+  }
+  /// Returns the names of the files in one of the JSON report's lists.
+  [[nodiscard]] std::vector<std::string> files(const char* list) const {
+    const auto report = nlohmann::json::parse(mark("--json").out);
+    std::vector<std::string> names;
+    for (const auto& entry : report.at(list))
+      names.push_back(entry.at("file").get<std::string>().substr(folder.file("in/").size()));
+    return names;
+  }
+};
+
+TEST_CASE("mark: an LMS's own files are ignored, unless they are all that a student has") {
+  // The first file has a code, the last is another student's without one, and the others are to be ignored.
+  const std::vector<std::vector<std::string>> layouts = {
+      {"T_al_attempt_2026-01-02-03-04-05_code.txt", "T_al_attempt_2026-01-02-03-04-05.txt",
+       "T_bo_attempt_2026-01-02-03-04-05.txt"},
+      {"T_al_poging_2026-01-02-03-04-05.txt", "T_al_poging_2026-01-02-03-04-05_a.png",
+       "T_bo_poging_2026-01-02-03-04-05.txt"},
+      {"Al_1_assignsubmission_file/code.txt", "Al_1_assignsubmission_onlinetext/onlinetext.html",
+       "Bo_2_assignsubmission_file/.hidden"},
+      {"al_1001_text.html", "al_1001_77001_notes.txt", "bo_LATE_1002_77002_code.txt"},
+      {"1001-500 - Al - May 1/code.txt", ".DS_Store", "Thumbs.db", "index.html",
+       "1002-500 - Bo - May 1/index.html"},
+      {"Li, Al(al)/Submission attachment(s)/code.txt", "Li, Al(al)/timestamp.txt", "grades.csv",
+       "Li, Bo(bo)/timestamp.txt"},
+      {"al/code.txt", "al/receipt.txt", "bo/receipt.txt"}};
+  for (const std::vector<std::string>& files : layouts) {
+    CAPTURE(files.front());
+    const Download download;
+    download.add(files.front(), "$1");
+    const std::vector<std::string> extras(files.begin() + 1, files.end() - 1);
+    for (const std::string& name : extras) download.add(name, "Submitted on time");
+    CHECK(download.mark("").exit == 0);
+    download.add(files.back(), "Submitted on time");
+    CHECK(download.files("rejected") == std::vector{files.back()});
+    CHECK(download.files("ignored") == extras);
+  }
+}
+
+TEST_CASE("mark: only another student's repeat of a code is a problem") {
+  const Download download;
+  download.add("Al_1_assignsubmission_file/code.txt", "$1");
+  download.add("Al_1_assignsubmission_onlinetext/onlinetext.html", "<p>$1</p>");
+  download.add("index.html", "<table><tr><td>Al<td>$1<tr><td>Bo<td>$2<tr><td>Cy<td></table>");
+  download.add("list.txt", "Received: code.txt");
+  CHECK(download.mark("").exit == 0);
+  download.add("export.csv", "Name,Code\nDi,$3\nEd,$3\n");
+  const test::Outcome table = download.mark("");
+  CHECK(table.exit == 1);
+  CHECK(std::regex_search(table.out, std::regex("\nDuplicate +Ed .*export.csv, line 3")));
+  const auto rejected = nlohmann::json::parse(download.mark("--json").out).at("rejected");
+  REQUIRE(rejected.size() == 1);
+  CHECK(rejected[0].at("row") == "Ed");
+  CHECK(rejected[0].at("duplicate_of").at("line") == 2);
+}
+
+TEST_CASE("mark: names that only resemble an LMS's hide nobody, and neither does an entry that is no file") {
+  const Download download;
+  download.add("hw_2026_1001_al.txt", "$1");
+  download.add("hw_2026_1002_bo.txt", "$2");
+  download.add("hw_2026_1003_cy.txt", "Sorry");
+  download.add("fay.txt", "I could not upload hand-in.txt");
+  download.add("hand-in.txt", code_of(4));
+  download.add("zipped.zip", "PK\3\4 $3");
+  std::filesystem::create_directory(download.folder.file("in/di"));
+  std::filesystem::create_symlink("missing", download.folder.file("in/ed.txt"));
+  CHECK(download.files("rejected") ==
+        std::vector<std::string>{"di", "ed.txt", "fay.txt", "hw_2026_1003_cy.txt", "zipped.zip"});
+}
+
+TEST_CASE("mark: a row keeps its name in UTF-16 and in Latin-1") {
+  const std::string latin1 = with_codes("Name\tCode\r\nAl\t$1\r\nZo\xeb\t\r\n");
+  std::string little = "\xff\xfe", big = "\xfe\xff";
+  for (const char c : latin1) {
+    little += {c, '\0'};
+    big += {'\0', c};
+  }
+  for (const std::string& bytes : {latin1, little, big, little.substr(2)}) {
+    const Download download;
+    download.add("export.txt", bytes);
+    CHECK(account_in(download.mark("--csv").out) == "1 Rejected:Zoë");
+  }
+}
+
+TEST_CASE("mark: a file full of damaged codes gives a short report that counts them all") {
+  const Download download;
+  std::string damaged;
+  for (int i = 0; i < 5000; ++i) damaged += "PXA1.a\n";
+  download.add("codes.txt", damaged + "$1");
+  for (const char* flag : {"", "--csv", "--json"}) {
+    const test::Outcome outcome = download.mark(flag);
+    CHECK(outcome.out.size() + outcome.err.size() < 40'000);
+  }
+  CHECK(download.mark("").out.find("0 duplicates, 5000 rejected") != std::string::npos);
+}
+
+}  // namespace paxoscope::assignment::test_importing

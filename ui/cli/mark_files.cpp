@@ -1,0 +1,244 @@
+#include "ui/cli/mark_files.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <iostream>
+#include <map>
+
+#include "base/text.h"
+#include "base/utf8.h"
+#include "history/readers/text_input.h"
+#include "scenarios/grading/escaped_text.h"
+#include "ui/cli/lms_files.h"
+
+namespace paxoscope::command {
+namespace {
+
+constexpr size_t kMaxMarkedEntries = 10'000;
+/// A receipt or an index page names a submitted file within this many bytes.
+constexpr size_t kSearchedReceiptBytes = 8192;
+/// Every student's page saves the code under this name, so it identifies nobody's file.
+constexpr std::string_view kSavedCodeName = "hand-in.txt";
+
+/// A file or directory entry, and what reading it found.
+struct CodeFile {
+  std::string path;
+  LmsFile lms = describe_lms_file(path);
+  bool is_unreadable = false;  ///< It may have a code that nobody has seen.
+  std::string problem = {};    ///< Why it gave no code. An entry that has one from the start is not read.
+  std::string beginning = {};  ///< Kept for a text file without a code.
+};
+
+bool has_signature(std::string_view bytes, std::initializer_list<std::string_view> signatures) {
+  return std::ranges::any_of(signatures, [&](std::string_view start) { return bytes.starts_with(start); });
+}
+
+std::string decode_code_file(std::string_view bytes) {
+  histories::TextInput input(
+      [&bytes](char* buffer, size_t capacity) -> Result<size_t> {
+        const size_t count = bytes.copy(buffer, capacity);
+        bytes.remove_prefix(count);
+        return count;
+      },
+      grading::kMaxPastedBytes);
+  std::string unicode;
+  // Codes are ASCII, so dropping zeros is enough to find them in UTF-16 without a byte order mark.
+  for (int c = input.get(); c != histories::TextInput::kEnd; c = input.get())
+    if (c != 0) unicode += static_cast<char>(c);
+  std::string text;
+  for (std::string_view rest = unicode; !rest.empty();) {
+    uint32_t code = 0;
+    const size_t length = decode_utf8(rest, code);
+    char encoded[4];
+    text.append(encoded, encode_utf8(length > 0 ? code : static_cast<unsigned char>(rest.front()), encoded));
+    rest.remove_prefix(std::max<size_t>(length, 1));
+  }
+  return text;
+}
+
+/// Appends `path` itself, or everything at any depth below it in sorted order.
+Result<void> list_code_files(const std::string& path, std::vector<CodeFile>& files) {
+  std::error_code error, ignored;
+  if (path != "-" && !std::filesystem::exists(path, error))
+    return fail(concat(path, ": no such file or directory"));
+  if (!std::filesystem::is_directory(path, ignored)) {
+    files.push_back({path});
+    return {};
+  }
+  const size_t first = files.size();
+  size_t entries = 0;
+  for (std::filesystem::recursive_directory_iterator entry(path, error), end; !error && entry != end;
+       entry.increment(error)) {
+    if (++entries > kMaxMarkedEntries)
+      return fail(concat(path, " has more than ", kMaxMarkedEntries,
+                         " entries; name the directory that holds the codes"));
+    CodeFile file{entry->path().string()};
+    if (is_hidden_entry(entry->path())) {
+      entry.disable_recursion_pending();
+      file.problem = "It is hidden, so it was not read.";
+    } else if (entry->is_directory(ignored) && !entry->is_symlink(ignored)) {
+      if (!std::filesystem::is_empty(entry->path(), ignored)) continue;
+      file.problem = "The directory is empty.";
+    } else if (!entry->is_regular_file(ignored)) {
+      file.problem = "It is not a regular file. To read it, name it on the command line.";
+    }
+    files.push_back(std::move(file));
+  }
+  if (error) return fail(concat(path, ": ", error.message()));
+  std::ranges::sort(std::span(files).subspan(first), {}, &CodeFile::path);
+  return {};
+}
+
+/// A student's own index.html is alone in its directory, but an LMS's stands beside the submissions.
+void confirm_index_pages(std::vector<CodeFile>& files) {
+  for (CodeFile& file : files) {
+    if (!file.lms.is_index) continue;
+    const std::string directory = std::filesystem::path(file.path).remove_filename().string();
+    const bool has_company = std::ranges::any_of(files, [&](const CodeFile& other) {
+      return !other.lms.is_generated && other.path.starts_with(directory);
+    });
+    if (!has_company) file.lms = {};
+  }
+}
+
+void import_code_file(CodeFile& file, assignment::Markbook& book) {
+  const auto content = read_code_file(file.path);
+  // Only a page quotes what students wrote. Any other index that has codes is a table like every other.
+  const bool is_index_page =
+      file.lms.is_index && grading::ascii_lowercase(file.path).rfind("index.htm") != std::string::npos;
+  const auto report = content.and_then([&](const CodeFileText& read) {
+    return book.read_codes(read.text, {file.path, file.lms.owner, is_index_page});
+  });
+  if (!report) {
+    file.is_unreadable = true;
+    file.problem = report.error().text;
+  } else if (report->found_codes()) {
+    return;
+  } else if (content->is_binary) {
+    file.problem =
+        "The file has no hand-in code. It must be text, not an image or a PDF, Word, Excel or ZIP file.";
+  } else if (content->text.find_first_not_of(" \t\n") == std::string::npos) {
+    file.problem = "The file has no hand-in code, because it is empty.";
+  } else if (assignment::find_assignment(content->text)) {
+    file.problem = "The file has no hand-in code, only an assignment's link.";
+  } else {
+    file.problem = "The file has no hand-in code. A code begins with PXA.";
+    file.beginning = content->text.substr(0, kSearchedReceiptBytes);
+  }
+}
+
+/// Forgets an owner whose files hold several students' codes, because their names matched by coincidence.
+void confirm_owners(std::vector<CodeFile>& files, const assignment::Markbook& book) {
+  std::map<std::string_view, std::string> owner_of;
+  for (const CodeFile& file : files) owner_of[file.path] = file.lms.owner;
+  std::map<std::string, std::set<std::string>> students;
+  for (const assignment::MarkedCode& row : book.rows())
+    students[owner_of[row.source]].insert(assignment::student_key(row.student));
+  for (CodeFile& file : files)
+    if (!file.lms.owner.empty() && students[file.lms.owner].size() > 1) file.lms.owner.clear();
+}
+
+std::string_view file_name_of(const CodeFile& file) {
+  return std::string_view(file.path).substr(file.path.rfind('/') + 1);
+}
+
+/// Returns a file with a code that `file` names, as a receipt does. It is in the same directory or below it.
+const CodeFile* file_named_in(const CodeFile& file, const std::vector<CodeFile>& files) {
+  if (file.beginning.empty()) return nullptr;
+  const std::string_view directory(file.path.data(), file.path.size() - file_name_of(file).size());
+  for (const CodeFile& other : files) {
+    const std::string_view name = file_name_of(other);
+    if (!other.problem.empty() || !other.path.starts_with(directory) || name.find('.') == std::string::npos)
+      continue;
+    if (name == kSavedCodeName) continue;
+    const size_t at = file.beginning.find(name);
+    if (at == 0 || (at != std::string::npos && !grading::is_ascii_alphanumeric(file.beginning[at - 1])))
+      return &other;
+  }
+  return nullptr;
+}
+
+/// Returns why ignoring a file without a code hides no student, or nothing if it might. `main_file` is the
+/// most informative file of the same owner.
+std::string reason_to_ignore(const CodeFile& file, const CodeFile& main_file,
+                             const std::vector<CodeFile>& files) {
+  if (file.is_unreadable) return {};
+  if (!file.lms.owner.empty()) {
+    if (&main_file == &file || (!main_file.problem.empty() && !file.lms.is_generated)) return {};
+    return concat("It belongs to the same submission as ", file_name_of(main_file), ".");
+  }
+  if (file.lms.is_index) return "It is an LMS's index or receipt.";
+  if (file.lms.is_generated) return file.problem;
+  const CodeFile* named = file_named_in(file, files);
+  return named == nullptr ? ""
+                          : concat("It is a receipt or index that refers to ", file_name_of(*named), ".");
+}
+
+void account_for_files_without_code(const std::vector<CodeFile>& files, assignment::Markbook& book) {
+  const auto rank = [](const CodeFile& file) {
+    return file.problem.empty() ? 2 : file.lms.is_generated ? 0 : 1;
+  };
+  std::map<std::string, const CodeFile*> main_files;  // By owner.
+  for (const CodeFile& file : files) {
+    const CodeFile*& main_file = main_files[file.lms.owner];
+    if (main_file == nullptr || rank(file) > rank(*main_file)) main_file = &file;
+  }
+  for (const CodeFile& file : files) {
+    if (file.problem.empty()) continue;
+    if (std::string reason = reason_to_ignore(file, *main_files[file.lms.owner], files); !reason.empty())
+      book.add_unmarked({grading::EntryStatus::ignored, {file.path}, {}, std::move(reason)});
+    else if (file.lms.is_generated && !file.is_unreadable)
+      book.add_unmarked({grading::EntryStatus::rejected,
+                         {file.path},
+                         {},
+                         "The student handed in no code: this is all that the download has for them."});
+    else
+      book.add_unmarked({grading::EntryStatus::rejected, {file.path}, {}, file.problem});
+  }
+}
+
+}  // namespace
+
+Result<CodeFileText> read_code_file(const std::string& path) {
+  std::ifstream file;
+  if (path != "-") file.open(path, std::ios::binary);
+  std::istream& stream = path == "-" ? std::cin : file;
+  std::string bytes(grading::kMaxPastedBytes + 1, '\0');
+  const bool too_large = !stream.read(bytes.data(), static_cast<std::streamsize>(bytes.size())).fail();
+  if (!too_large && !stream.eof()) return fail("The file cannot be read.");
+  bytes.resize(static_cast<size_t>(stream.gcount()));
+  // An archive may store some of its files uncompressed, and reading only those would lose the others.
+  const bool is_archive = has_signature(bytes, {"PK\3\4", "\x1f\x8b", "7z\xbc\xaf", "Rar!"});
+  const bool is_document =
+      has_signature(bytes, {"%PDF", "\xd0\xcf\x11\xe0", "\x89PNG", "\xff\xd8\xff", "GIF8"});
+  if (is_archive || (is_document && too_large)) return CodeFileText{"", true};
+  if (too_large) return fail("The file is larger than the limit of 1 MB. Split it into smaller parts.");
+  return CodeFileText{decode_code_file(bytes), is_document};
+}
+
+Result<std::set<std::string>> import_code_files(const std::vector<std::string>& paths,
+                                                const std::string& assignment_file,
+                                                assignment::Markbook& book) {
+  std::vector<CodeFile> files;
+  for (const std::string& path : paths)
+    if (const auto listed = list_code_files(path, files); !listed)
+      return tl::unexpected<Error>(listed.error());
+  confirm_index_pages(files);
+  // An index page may quote a code, which should be credited to the student's own file.
+  std::ranges::stable_partition(files, [](const CodeFile& file) { return !file.lms.is_index; });
+  for (CodeFile& file : files) {
+    std::error_code ignored;
+    if (std::filesystem::equivalent(file.path, assignment_file, ignored))
+      file.lms = {.owner = {}, .is_generated = true};
+    if (file.problem.empty()) import_code_file(file, book);
+  }
+  confirm_owners(files, book);
+  account_for_files_without_code(files, book);
+  std::set<std::string> owned;
+  for (const CodeFile& file : files)
+    if (!file.lms.owner.empty()) owned.insert(file.path);
+  return owned;
+}
+
+}  // namespace paxoscope::command

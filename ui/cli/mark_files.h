@@ -1,0 +1,27 @@
+// Reads the files that are given to `paxoscope mark`, and accounts for each of them.
+#pragma once
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+#include "scenarios/assignment/markbook.h"
+
+namespace paxoscope::command {
+
+struct CodeFileText {
+  std::string text;        ///< In UTF-8. Of a binary file, it has what can be read without decompressing.
+  bool is_binary = false;  ///< It is a document, an image or an archive.
+};
+/// Reads a file in UTF-8, UTF-16 or Latin-1. "-" is standard input.
+Result<CodeFileText> read_code_file(const std::string& path);
+
+/// Adds the codes in `paths`, which are files or directories, to `book`. A file without a code is recorded in
+/// the book as rejected, or as ignored if that cannot hide a student. `assignment_file` holds the link, if
+/// it is a file. Returns the files that are known to be one student's. Fails if a path cannot be listed.
+Result<std::set<std::string>> import_code_files(const std::vector<std::string>& paths,
+                                                const std::string& assignment_file,
+                                                assignment::Markbook& book);
+
+}  // namespace paxoscope::command
