@@ -39,6 +39,8 @@ class Storage {
 
   /// Tells what was written last: all of it as of one moment, then each change since. Nothing: it is new. Called first, once.
   virtual Result<void, StorageError> load(const std::function<Result<void>(std::string_view bytes, bool everything)>& visit) = 0;
+  /// After load(): describes incomplete data that it dropped, for the server's log. Empty if there was none.
+  virtual std::string load_warning() const { return {}; }
   /// `everything` takes the place of all that was written before. Each start does so first: what is read may be in a cache alone.
   virtual void begin(std::string everything, Done done) = 0;
   virtual void write(std::string changes, Done done) = 0;

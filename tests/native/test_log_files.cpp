@@ -1,6 +1,7 @@
 // The logs of a server's storage: what was acknowledged is there after every crash, and damage is never read as something else.
 #ifdef PAXOSCOPE_SERVERS
 
+#include <algorithm>
 #include <optional>
 
 #include <doctest/doctest.h>
@@ -59,6 +60,12 @@ std::optional<uint64_t> load(Storage& storage) {
   return loaded ? std::optional(value) : std::nullopt;
 }
 
+MemoryDisk::Names::iterator file_ending_in(MemoryDisk& disk, const char* ending) {
+  const auto found = std::ranges::find_if(disk.names, [&](const auto& file) { return file.first.ends_with(ending); });
+  REQUIRE(found != disk.names.end());
+  return found;
+}
+
 /// Power fails at each system call in turn, twice. How often something acknowledged was missing, or could not be read.
 int losses(bool lies) {
   std::mt19937 random(1);
@@ -103,8 +110,7 @@ TEST_SUITE("log files") {
       load(*storage);
       counter.run(*storage, 6);
     }
-    REQUIRE(disk->names.size() == 1);
-    std::string& bytes = disk->names.begin()->second->bytes;
+    std::string& bytes = file_ending_in(*disk, ".log")->second->bytes;
     const std::string whole = bytes;
     const size_t used = whole.find_last_not_of('\0') + 1;
     int found = 0, harmless = 0;
@@ -123,6 +129,55 @@ TEST_SUITE("log files") {
     }
     bytes.resize(used + 64);  // Only unused space is gone.
     CHECK(load(*storage_on(disk)) == counter.kept);
+  }
+
+  TEST_CASE("a log that has lost synced records at its end is refused, until its sync mark is deleted") {
+    const auto disk = std::make_shared<MemoryDisk>();
+    Counter counter;
+    {
+      const auto storage = storage_on(disk);
+      load(*storage);
+      counter.run(*storage, 5);  // No idle mark follows the last write, as after a kill under load.
+    }
+    std::string& bytes = file_ending_in(*disk, ".log")->second->bytes;
+    const std::string whole = bytes;
+    const size_t used = whole.find_last_not_of('\0') + 1;
+    for (const char damage : {'\0', '?'}) {
+      for (size_t intact = 0; intact < used; ++intact) {
+        bytes = whole.substr(0, intact) + std::string(whole.size() - intact, damage);
+        CHECK_FALSE(load(*storage_on(disk)));
+      }
+    }
+    const auto refusal = storage_on(disk)->load([](std::string_view, bool) { return Result<void>(); });
+    REQUIRE_FALSE(refusal);
+    CHECK(refusal.error().text.find("8 records were synced to it, but only the first 7 are intact") != std::string::npos);
+
+    SUBCASE("the mark is deleted") {
+      disk->names.erase(file_ending_in(*disk, ".synced"));
+      CHECK(load(*storage_on(disk)) == counter.kept - 161);
+    }
+    SUBCASE("the whole log is gone") {
+      disk->names.erase(file_ending_in(*disk, ".log"));
+      CHECK_FALSE(load(*storage_on(disk)));
+    }
+  }
+
+  TEST_CASE("an incomplete record that was never synced is dropped with a warning") {
+    const auto disk = std::make_shared<MemoryDisk>();
+    Counter counter;
+    auto storage = storage_on(disk);
+    load(*storage);
+    counter.run(*storage, 5);
+    storage = storage_on(disk);
+    CHECK(load(*storage) == counter.kept);
+    CHECK(storage->load_warning().empty());
+
+    std::string& bytes = file_ending_in(*disk, ".log")->second->bytes;
+    const size_t end = (bytes.find_last_not_of('\0') + 8) / 8 * 8;
+    bytes.replace(end, 4, "torn");
+    storage = storage_on(disk);
+    CHECK(load(*storage) == counter.kept);
+    CHECK(storage->load_warning().starts_with("dropped an incomplete record of about 4 bytes at byte " + std::to_string(end)));
   }
 
   TEST_CASE("a full disk is told before anything is lost, and the next try goes on") {

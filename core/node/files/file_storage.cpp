@@ -24,6 +24,8 @@ Result<void, StorageError> FileStorage::load(const std::function<Result<void>(st
   return disk_->logs.load(visit);
 }
 
+std::string FileStorage::load_warning() const { return disk_->logs.load_warning(); }
+
 void FileStorage::begin(std::string everything, Done done) {
   used_ = record_bytes(everything.size()) + record_bytes(64);
   reserved_ = growing_log_reservation(everything.size(), file_bytes_);

@@ -1,7 +1,8 @@
 // A server's storage in a folder:
 //
-//   0000000000000007-9c1f….log    everything as of its beginning, then changes, a record for each write
-//   0000000000150403-5be0….state  the state as of that entry
+//   0000000000000007-9c1f….log     everything as of its beginning, then changes, a record for each write
+//   0000000000000007-9c1f….synced  how many of that log's records are known to be durable (sync_mark.h)
+//   0000000000150403-5be0….state   the state as of that entry
 //
 // The first number orders files, the second one is their records' seed. No file is ever cut, or continued by a later start: a
 // start reads the newest whole log and begins a new one, so nothing ever stands behind a torn end. Whatever fails once is never
@@ -28,6 +29,7 @@ class FileStorage final : public Storage {
   ~FileStorage() override;
 
   Result<void, StorageError> load(const std::function<Result<void>(std::string_view bytes, bool everything)>& visit) override;
+  std::string load_warning() const override;
   void begin(std::string everything, Done done) override;
   void write(std::string changes, Done done) override;
   void rest(Done done) override;

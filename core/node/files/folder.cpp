@@ -56,7 +56,7 @@ class DescriptorReserve {
   }
 
  private:
-  static constexpr size_t kSpares = 6;  ///< Two logs, a snapshot being written, one being read, and two directory listings.
+  static constexpr size_t kSpares = 7;  ///< Two logs, a sync mark, a snapshot being written, one being read, and two directory listings.
 
   int directory_;
   std::mutex mutex_;

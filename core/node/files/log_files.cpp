@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/hash.h"
+#include "base/text.h"
 #include "node/files/records.h"
 
 namespace paxoscope::native {
@@ -85,6 +86,7 @@ Result<void, StorageError> LogFiles::load(const Visit& visit) {
   const auto logs = numbered_files(folder_, kEnding);
   if (!logs) return tl::unexpected<StorageError>(logs.error());
   if (logs->empty()) {
+    if (auto complete = check_nothing_is_lost({}, 0); !complete) return complete;
     const auto empty = make(0);
     if (!empty) return tl::unexpected<StorageError>(empty.error());
     folder_.close(empty->file);
@@ -101,6 +103,10 @@ Result<void, StorageError> LogFiles::load(const Visit& visit) {
     const Content content = content_of(*bytes, log->seed);
     if (const size_t later = later_record(*bytes, content.end, log->seed); later != std::string_view::npos)
       return damaged(" at byte " + std::to_string(content.end) + ": a valid record follows at byte " + std::to_string(later));
+    if (const size_t last = bytes->find_last_not_of('\0'); last != std::string::npos && last >= content.end && load_warning_.empty())
+      load_warning_ = concat("dropped an incomplete record of about ", last + 1 - content.end, " bytes at byte ", content.end, " of ",
+                             folder_.path(), "/", name, ". A crash during a write leaves such a record, which was never acknowledged. "
+                             "If this server did not crash, check its disk");
     if (content.records.size() < 2) continue;
     if (content.records[0].payload != kVersion && content.records[0].payload != kSecondLogVersion && content.records[0].payload != kFirstLogVersion)
       return tl::unexpected<StorageError>({folder_.path() + "/" + name + " was written by an incompatible version of this program", false});
@@ -112,6 +118,7 @@ Result<void, StorageError> LogFiles::load(const Visit& visit) {
     const auto reservation = content.records[0].payload == kFirstLogVersion ? log_reservation : growing_log_reservation;
     if (file_bytes_ != 0 && *size < reservation(content.records[1].payload.size(), file_bytes_) && !ends_cleanly)
       return damaged(": it was truncated to " + std::to_string(*size) + " bytes, so acknowledged writes may be missing");
+    if (auto complete = check_nothing_is_lost(*log, content.records.size()); !complete) return complete;
     for (size_t i = 1; i < content.records.size(); ++i) {
       const Record& record = content.records[i];
       if (record.kind == RecordKind::rest) continue;
@@ -120,9 +127,28 @@ Result<void, StorageError> LogFiles::load(const Visit& visit) {
     }
     return {};
   }
+  if (auto complete = check_nothing_is_lost({}, 0); !complete) return complete;
   // The start that created the empty log may have been killed before it synced the name.
   if (logs->front().number == 1) return folder_.sync_names();
   return tl::unexpected<StorageError>({"the write-ahead log in " + folder_.path() + " is missing, truncated or corrupt. " + kJoinAnew, false});
+}
+
+Result<void, StorageError> LogFiles::check_nothing_is_lost(const NumberedFile& log, uint64_t records) {
+  const auto marks = numbered_files(folder_, SyncMark::kEnding);
+  if (!marks) return tl::unexpected<StorageError>(marks.error());
+  if (marks->empty() || marks->back().number < log.number) return {};
+  const NumberedFile& newest = marks->back();
+  const std::string path = folder_.path() + "/" + newest.name(kEnding);
+  if (newest.number != log.number || newest.seed != log.seed)
+    return tl::unexpected<StorageError>({"the write-ahead log " + path + " is missing, truncated or corrupt. " + kJoinAnew, false});
+  const auto synced = SyncMark::read(folder_, newest);
+  if (!synced) return tl::unexpected<StorageError>(synced.error());
+  if (*synced <= records) return {};
+  return tl::unexpected<StorageError>(
+      {concat(path, " is corrupt: ", *synced, " records were synced to it, but only the first ", records,
+              " are intact, so acknowledged writes are missing. ", kJoinAnew, ". If it is the only server of its cluster, you can instead delete ",
+              newest.name(SyncMark::kEnding), " to continue without those writes"),
+       false});
 }
 
 Result<LogFiles::Open, StorageError> LogFiles::make(uint64_t reserve) {
@@ -169,11 +195,15 @@ Result<void, StorageError> LogFiles::begin(std::string_view everything, uint64_t
   append_record(records, current_.name.seed, {2, RecordKind::everything, everything});
   if (const auto written = append(records); !written) return written;
   if (const auto synced = folder_.sync_names(); !synced) return synced;
-  const auto logs = numbered_files(folder_, kEnding);
-  if (!logs) return tl::unexpected<StorageError>(logs.error());
-  for (const NumberedFile& log : *logs)
-    if (log.number < current_.name.number)
-      if (const auto removed = folder_.remove(log.name(kEnding)); !removed) return removed;
+  mark_.begin(current_.name);
+  mark_.advance(records_);
+  for (const char* ending : {kEnding, SyncMark::kEnding}) {
+    const auto files = numbered_files(folder_, ending);
+    if (!files) return tl::unexpected<StorageError>(files.error());
+    for (const NumberedFile& file : *files)
+      if (file.number < current_.name.number)
+        if (const auto removed = folder_.remove(file.name(ending)); !removed) return removed;
+  }
   return {};
 }
 
@@ -181,7 +211,9 @@ Result<void, StorageError> LogFiles::write(std::string_view changes) {
   std::string record;
   append_record(record, current_.name.seed, {++records_, RecordKind::changes, changes});
   rests_ = false;
-  return append(record);
+  auto written = append(record);
+  if (written) mark_.advance(records_);
+  return written;
 }
 
 Result<void, StorageError> LogFiles::rest() {

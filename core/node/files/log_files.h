@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "node/files/folder.h"
+#include "node/files/sync_mark.h"
 
 namespace paxoscope::native {
 
@@ -38,6 +39,8 @@ class LogFiles {
   ~LogFiles();
 
   Result<void, StorageError> load(const Visit& visit);
+  /// After load(): describes the incomplete records that it dropped. Empty if there were none.
+  const std::string& load_warning() const { return load_warning_; }
   /// A new log, with room for so many bytes. The older ones go once it is there.
   Result<void, StorageError> begin(std::string_view everything, uint64_t reserve);
   Result<void, StorageError> write(std::string_view changes);
@@ -52,11 +55,15 @@ class LogFiles {
     Folder::File file = -1;
     uint64_t reserved = 0;
   };
+  /// Fails if a sync mark shows that more was durable than the `records` that `log` has.
+  Result<void, StorageError> check_nothing_is_lost(const NumberedFile& log, uint64_t records);
   Result<Open, StorageError> make(uint64_t reserve);
   void drop(const Open& log);
   Result<void, StorageError> append(const std::string& records);
 
   Folder& folder_;
+  SyncMark mark_{folder_};  ///< Of the current log.
+  std::string load_warning_;
   uint64_t file_bytes_ = 0;
   uint64_t newest_ = 0;   ///< number that was given to a log last
   Open current_;          ///< file −1: begin() was not called yet

@@ -54,6 +54,7 @@ Result<Startup, NodeFailure> Startup::load(NodeCore::Protocols protocols, const 
     return stored.replay(record, is_checkpoint, protocols);
   });
   if (!loaded) return tl::unexpected<NodeFailure>({loaded.error().text, true});
+  if (const std::string warning = storage.load_warning(); !warning.empty()) options.warn(warning);
   const auto identified = stored.durable           ? startup.resume()
                           : options.join.port != 0 ? startup.prepare_join(draw_directory_id(runtime))
                                                    : startup.found_cluster(draw_directory_id(runtime));

@@ -55,9 +55,9 @@ void SimulatedStorage::start_job() {
 void SimulatedStorage::interrupt(Rng& random) {
   if (!jobs_.empty()) {
     process_.simulation.count(FaultEffect::write_interrupted);
-    // An append makes two calls, and the other jobs up to about ten.
+    // An append makes three calls, and the other jobs up to about ten.
     const uint64_t calls =
-        jobs_.front().trigger == Trigger::wal_write ? 2 : one_of<uint64_t>(random, {4, 10});
+        jobs_.front().trigger == Trigger::wal_write ? 3 : one_of<uint64_t>(random, {4, 10});
     disk_.halt_after(static_cast<uint32_t>(random.below(calls + 1)));
     finish();
   }

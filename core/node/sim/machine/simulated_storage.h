@@ -35,6 +35,7 @@ class SimulatedStorage final : public Storage {
   Result<void, StorageError> load(const std::function<Result<void>(std::string_view, bool)>& visit) override {
     return files_.load(visit);
   }
+  [[nodiscard]] std::string load_warning() const override { return files_.load_warning(); }
   void begin(std::string everything, Done done) override;
   void write(std::string changes, Done done) override;
   void rest(Done done) override;
