@@ -64,8 +64,8 @@ TEST_CASE("server cases: a bad file gets an error that says what is wrong") {
   CHECK(error_after("seed", "seed") == "no error");
   CHECK(error_after("server_case = 1", "") ==
         "this is not a case that fuzz --target server saved: it has no key server_case");
-  CHECK(error_after("server_case = 1", "server_case = 2") ==
-        "the case has format version 2, but this release reads only version 1; upgrade Paxoscope");
+  CHECK(error_after("server_case = 1", "server_case = 3") ==
+        "the case has format version 3, but this release reads only versions 1 to 2; upgrade Paxoscope");
   CHECK(error_after("seed = \"7\"", "seed = 7") == "line 4: seed must be a whole number in quotes");
   CHECK(error_after("seed = \"7\"", "seed = \"-7\"") == "line 4: seed must be a whole number in quotes");
   CHECK(error_after("seed = \"7\"", "seed = \"7\"\nsead = 1") == "line 5: unknown key 'sead'");

@@ -17,14 +17,15 @@ class Cluster::State final : public SocketHandler {
  public:
   explicit State(const ClusterOptions& options)
       : simulation(options.seed),
-        network(simulation),
+        network(simulation, options.bandwidth.link),
         recorder(options.trace ? std::make_unique<TraceRecorder>(simulation, *options.protocol) : nullptr),
         surroundings{simulation,
                      network,
                      *options.protocol,
                      recorder.get(),
                      [this](Notice notice) { notices.push_back(std::move(notice)); },
-                     [this](MachineId source, Trigger trigger) { faults.on_trigger(source, trigger); }},
+                     [this](MachineId source, Trigger trigger) { faults.on_trigger(source, trigger); },
+                     options.bandwidth.disk},
         faults(surroundings, machines, options.leases),
         crashes(simulation.stream("crashes")) {}
 

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "node/node.h"
+#include "node/sim/machine/bandwidth.h"
 #include "node/sim/machine/fault.h"
 #include "node/sim/machine/launch.h"
 
@@ -39,6 +40,7 @@ struct ClusterOptions {
   /// Servers may use lease reads, so clock rates stay within the bound that leases assume.
   bool leases = false;
   bool trace = false;  ///< Record trace() and log(). That does not change the run.
+  Bandwidth bandwidth = {};
 };
 
 /// Why a server process ended.

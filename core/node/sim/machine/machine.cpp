@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "node/sim/machine/bandwidth.h"
 #include "trace/events.h"
 
 namespace paxoscope::native::sim {
@@ -65,7 +66,7 @@ void Machine::start_process() {
   setup.client_port = client_port_;
   setup.library_port = library_port_;
   setup.log_file_bytes = log_file_bytes_;
-  setup.draw_disk_latency = [this] { return draw_disk_latency(); };
+  setup.draw_disk_latency = [this](size_t bytes) { return draw_disk_latency(bytes); };
   setup.trigger = [this](Trigger trigger) { surroundings_.trigger(id_, trigger); };
   setup.report = [this](Notice::Kind kind) { surroundings_.notify({kind, id_}); };
   setup.on_exit = [this](Exit exit, const std::string& reason) { on_exit(exit, reason); };
@@ -81,9 +82,10 @@ void Machine::start_process() {
   process_ = std::make_unique<ServerProcess>(std::move(setup));
 }
 
-TimeUs Machine::draw_disk_latency() {
+TimeUs Machine::draw_disk_latency(size_t bytes) {
   TimeUs latency = disk_random_.between(disk_latency_ / 2, disk_latency_ * 2);
   if (disk_random_.chance_permille(10)) latency *= 10;
+  latency += transfer_time(bytes, surroundings_.disk_bytes_per_second);
   return extra_disk_latency_ == 0 ? latency : latency + disk_random_.between(0, extra_disk_latency_);
 }
 

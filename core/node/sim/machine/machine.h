@@ -20,6 +20,7 @@ struct Surroundings {
   TraceRecorder* recorder;  ///< Null unless the run is recorded.
   std::function<void(Notice)> notify;
   std::function<void(MachineId, Trigger)> trigger;
+  uint64_t disk_bytes_per_second = 0;
 };
 
 class Machine {
@@ -72,7 +73,7 @@ class Machine {
 
  private:
   void start_process();
-  TimeUs draw_disk_latency();
+  TimeUs draw_disk_latency(size_t bytes);
   void on_exit(Exit exit, const std::string& reason);
   void remove_process(Exit exit, const std::string& reason);
   void restart_after(TimeUs downtime);

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "node/sim/machine/bandwidth.h"
+
 namespace paxoscope::native::sim {
 
 namespace {
@@ -11,12 +13,14 @@ constexpr TimeUs kRetransmitUs = 200 * kMillisecondUs;  ///< Linux's minimum.
 constexpr TimeUs kFirstSynRetransmitUs = kSecondUs;
 constexpr TimeUs kLastSynRetransmitUs = 4 * kSecondUs;
 constexpr TimeUs kKeepaliveUs = kSecondUs;
+constexpr size_t kSegmentBytes = 16'384;
 /// Hashed sockets must not collide with the numbers of disks.
 constexpr uint64_t kFirstSocketPlace = uint64_t{1} << 32;
 
 }  // namespace
 
-Network::Network(Simulation& simulation) : simulation_(simulation), sockets_(2) {
+Network::Network(Simulation& simulation, uint64_t bytes_per_second)
+    : simulation_(simulation), bytes_per_second_(bytes_per_second), sockets_(2) {
   sockets_[0].phase = sockets_[1].phase = Phase::closed;
   Rng random = simulation.stream("network");
   typical_latency_ = one_of<TimeUs>(random, {100, 400, 1'500, 4'000});
@@ -134,7 +138,11 @@ bool Network::write(SocketId socket, std::string bytes) {
     enqueue(socket, bytes.substr(0, first));
     bytes.erase(0, first);
   }
-  enqueue(socket, std::move(bytes));
+  // On a link with a bandwidth, the first messages of a long write arrive before the last ones.
+  size_t sent = 0;
+  for (; bytes_per_second_ != 0 && !has_client(socket) && bytes.size() - sent > kSegmentBytes; sent += kSegmentBytes)
+    enqueue(socket, bytes.substr(sent, kSegmentBytes));
+  enqueue(socket, std::move(bytes.erase(0, sent)));
   if (end.in_flight_bytes + sockets_[socket ^ 1].received.size() <= send_buffer_bytes_) return true;
   simulation_.count(FaultEffect::send_buffer_full);
   end.blocked = true;
@@ -143,9 +151,12 @@ bool Network::write(SocketId socket, std::string bytes) {
 
 void Network::enqueue(SocketId from, std::string bytes) {
   Socket& end = sockets_[from];
-  const TimeUs latency = draw_latency(from);
+  const TimeUs now = simulation_.now();
+  const TimeUs duration = has_client(from) ? 0 : transfer_time(bytes.size(), bytes_per_second_);
+  end.busy_until = std::max(end.busy_until, now) + duration;
+  const TimeUs latency = end.busy_until - now + draw_latency(from);
   end.in_flight_bytes += bytes.size();
-  end.in_flight.push_back({simulation_.now() + latency, std::move(bytes)});
+  end.in_flight.push_back({now + latency, std::move(bytes)});
   if (end.phase != Phase::dialing) schedule_transmit(from, latency);
 }
 

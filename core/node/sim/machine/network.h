@@ -1,4 +1,5 @@
-// Simulated TCP: ordered bytes with latency, send buffers, retransmission, resets and half-open connections.
+// Simulated TCP: ordered bytes with latency, bandwidth, send buffers, retransmission, resets and half-open
+// connections.
 #pragma once
 
 #include <cstdint>
@@ -41,7 +42,8 @@ class Network {
   /// Returns the handler of a new connection.
   using Acceptor = std::function<SocketHandler*(SocketId)>;
 
-  explicit Network(Simulation& simulation);
+  /// `bytes_per_second` is Bandwidth::link.
+  explicit Network(Simulation& simulation, uint64_t bytes_per_second = 0);
 
   /// Ports are unique in the network. This one belongs to `machine` for good.
   uint16_t add_port(MachineId machine);
@@ -119,6 +121,7 @@ class Network {
 
     std::vector<Segment> in_flight = {};
     size_t in_flight_bytes = 0;
+    TimeUs busy_until = 0;      ///< When the last byte in flight has left.
     bool transmitting = false;  ///< transmit() is scheduled.
     bool blocked = false;       ///< write() has returned false.
 
@@ -151,6 +154,7 @@ class Network {
   void unblock(SocketId socket);
 
   Simulation& simulation_;
+  uint64_t bytes_per_second_;
   TimeUs typical_latency_ = 0;
   size_t send_buffer_bytes_ = 0;
   std::deque<Socket> sockets_;

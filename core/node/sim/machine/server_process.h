@@ -35,7 +35,7 @@ struct ProcessSetup {
   uint16_t library_port = 0;
   uint64_t log_file_bytes = 0;
 
-  std::function<TimeUs()> draw_disk_latency = {};
+  std::function<TimeUs(size_t bytes)> draw_disk_latency = {};
   std::function<void(Trigger)> trigger = {};
   /// Reports Notice::Kind::started and Notice::Kind::restored.
   std::function<void(Notice::Kind)> report = {};

@@ -13,23 +13,27 @@ SimulatedStorage::SimulatedStorage(const ProcessContext& process, Disk& disk, Op
           options_.log_file_bytes) {}
 
 void SimulatedStorage::begin(std::string everything, Done done) {
-  files_.begin(std::move(everything), watch(Trigger::wal_rotation, std::move(done)));
+  Done watched = watch(Trigger::wal_rotation, everything.size(), std::move(done));
+  files_.begin(std::move(everything), std::move(watched));
 }
 
 void SimulatedStorage::write(std::string changes, Done done) {
-  files_.write(std::move(changes), watch(Trigger::wal_write, std::move(done)));
+  Done watched = watch(Trigger::wal_write, changes.size(), std::move(done));
+  files_.write(std::move(changes), std::move(watched));
 }
 
 void SimulatedStorage::rest(Done done) {
-  files_.rest(watch(Trigger::wal_write, std::move(done)));
+  files_.rest(watch(Trigger::wal_write, 0, std::move(done)));
 }
 
 void SimulatedStorage::write_state(LogIndex position, std::string part, Done done) {
   const Trigger trigger = part.empty() ? Trigger::snapshot_end : Trigger::snapshot_write;
-  files_.write_state(position, std::move(part), watch(trigger, std::move(done)));
+  Done watched = watch(trigger, part.size(), std::move(done));
+  files_.write_state(position, std::move(part), std::move(watched));
 }
 
-Storage::Done SimulatedStorage::watch(Trigger trigger, Done done) {
+Storage::Done SimulatedStorage::watch(Trigger trigger, size_t bytes, Done done) {
+  next_bytes_ = bytes;
   next_trigger_ = trigger;
   return [this, trigger, done = std::move(done)](const Result<void, StorageError>& outcome) {
     if (outcome && trigger == Trigger::wal_rotation) has_written_ = true;
@@ -39,13 +43,14 @@ Storage::Done SimulatedStorage::watch(Trigger trigger, Done done) {
 }
 
 void SimulatedStorage::add_job(std::function<void()> run) {
-  jobs_.push_back({std::move(run), std::exchange(next_trigger_, Trigger::time)});
+  jobs_.push_back(
+      {std::move(run), std::exchange(next_trigger_, Trigger::time), std::exchange(next_bytes_, 0)});
   if (jobs_.size() == 1) start_job();
 }
 
 void SimulatedStorage::start_job() {
   if (jobs_.front().trigger != Trigger::time) process_.trigger(jobs_.front().trigger);
-  process_.loop.after(options_.draw_latency(), [this] {
+  process_.loop.after(options_.draw_latency(jobs_.front().bytes), [this] {
     std::exchange(jobs_.front().run, nullptr)();
     jobs_.pop_front();
     if (!jobs_.empty()) start_job();

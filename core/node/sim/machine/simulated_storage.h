@@ -18,7 +18,7 @@ class SimulatedStorage final : public Storage {
  public:
   struct Options {
     uint64_t log_file_bytes = 0;
-    std::function<TimeUs()> draw_latency = {};
+    std::function<TimeUs(size_t bytes)> draw_latency = {};  ///< For a job that writes this many bytes.
     /// Called when a job has reported an error after which the server must stop.
     std::function<void(const StorageError&)> on_fatal_error = {};
   };
@@ -54,10 +54,11 @@ class SimulatedStorage final : public Storage {
   struct Job {
     std::function<void()> run;
     Trigger trigger;
+    size_t bytes;
   };
 
   /// Marks the next job, and wraps its callback.
-  Done watch(Trigger trigger, Done done);
+  Done watch(Trigger trigger, size_t bytes, Done done);
   void add_job(std::function<void()> run);
   void start_job();
 
@@ -67,6 +68,7 @@ class SimulatedStorage final : public Storage {
   FileStorage files_;
   std::deque<Job> jobs_;  ///< The first one is in progress.
   Trigger next_trigger_ = Trigger::time;
+  size_t next_bytes_ = 0;
   bool has_written_ = false;
 };
 

@@ -13,7 +13,7 @@ namespace paxoscope::native::sim::workload {
 namespace {
 
 constexpr const char* kCaseVersionKey = "server_case";
-constexpr int64_t kCaseVersion = 1;
+constexpr int64_t kCaseVersion = 2;  ///< Version 2 adds the bandwidths.
 constexpr TimeUs kMaxCaseTime = 60'000'000;
 
 using Names = std::vector<std::string_view>;
@@ -66,11 +66,16 @@ void case_keys(Table& table, Fault& fault) {
 }
 
 template <class Table>
-void case_keys(Table& table, ServerCase& whole) {
+void case_keys(Table& table, ServerCase& whole, int64_t version) {
+  constexpr int64_t kMaxBytesPerSecond = int64_t{1} << 40;
   table.seed("seed", whole.seed);
   table.flag("leases", whole.leases);
   table.flag("warm_up", whole.warm_up);
   table.number("duration_us", whole.duration, 0, kMaxCaseTime);
+  if (version >= 2) {
+    table.number("disk_bytes_per_second", whole.bandwidth.disk, 0, kMaxBytesPerSecond);
+    table.number("link_bytes_per_second", whole.bandwidth.link, 0, kMaxBytesPerSecond);
+  }
   table.list("servers", whole.servers);
   table.list("tasks", whole.tasks);
   table.list("faults", whole.faults);
@@ -216,9 +221,11 @@ Result<void> check_whole_case(const ServerCase& whole) {
 std::string write_server_case(const ServerCase& saved) {
   ServerCase copy = saved;
   CaseTableWriter table("\n");
-  table.number(kCaseVersionKey, kCaseVersion, 0, 0);
+  // A case that earlier releases can play is written so that they can read it.
+  const int64_t version = saved.bandwidth == Bandwidth{} ? 1 : kCaseVersion;
+  table.number(kCaseVersionKey, version, 0, 0);
   table.choice("protocol", size_t{0}, {saved.protocol->info().id});
-  case_keys(table, copy);
+  case_keys(table, copy, version);
   return concat("# Replay this case with: paxoscope fuzz --target server --replay FILE\n", table.text(),
                 "\n");
 }
@@ -232,7 +239,7 @@ Result<ServerCase> read_server_case(std::string_view text, NodeCore::Protocols p
     return fail(
         concat("this is not a case that fuzz --target server saved: it has no key ", kCaseVersionKey));
   if (mark->is(TomlType::integer) && mark->number > kCaseVersion)
-    return fail(concat("the case has format version ", mark->number, ", but this release reads only version ",
+    return fail(concat("the case has format version ", mark->number, ", but this release reads only versions 1 to ",
                        kCaseVersion, "; upgrade Paxoscope"));
 
   std::optional<std::string> error;
@@ -244,7 +251,7 @@ Result<ServerCase> read_server_case(std::string_view text, NodeCore::Protocols p
   size_t protocol = 0;
   table.choice("protocol", protocol, protocol_ids);
   ServerCase whole;
-  case_keys(table, whole);
+  case_keys(table, whole, version);
   table.refuse_other_keys();
   if (error) return fail(*error);
   whole.protocol = protocols[protocol];

@@ -20,7 +20,7 @@ class CasePlayer {
  public:
   CasePlayer(const ServerCase& played, bool traces)
       : played_(played),
-        testbed_({played.protocol, played.seed, played.leases, traces}),
+        testbed_({played.protocol, played.seed, played.leases, traces, played.bandwidth}),
         inventory_(testbed_),
         recorder_(testbed_, traces),
         clients_(played, testbed_, inventory_, recorder_),

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/rng.h"
+#include "node/sim/machine/simulation.h"
 
 namespace paxoscope::native::sim::workload {
 
@@ -46,6 +47,22 @@ std::vector<ServerSettings> draw_founders(Rng& random, bool leases) {
   if (random.chance_permille(700))
     for (ServerSettings& settings : servers) settings = draw_settings(random, leases);
   return servers;
+}
+
+/// Makes the disks, the links or both so slow that a large value can take as long as an election timeout,
+/// and turns some requests into large writes.
+void limit_bandwidth(Rng& random, ServerCase& drawn) {
+  const uint64_t limited = 1 + random.below(3);
+  if ((limited & 1) != 0) drawn.bandwidth.disk = one_of<uint64_t>(random, {200'000, 500'000, 2'000'000});
+  if ((limited & 2) != 0) drawn.bandwidth.link = one_of<uint64_t>(random, {200'000, 500'000, 2'000'000});
+  for (CaseStep& step : drawn.requests)
+    if (step.action == Action::set_large || random.chance_permille(80))
+      step.action = random.chance_permille(800) ? Action::set_large : Action::set;
+  // As in a real server, several large values fit between two snapshots.
+  for (ServerSettings& settings : drawn.servers) {
+    settings.snapshot_bytes = 200'000 + 10 * settings.snapshot_bytes;
+    settings.retained_bytes *= 10;
+  }
 }
 
 }  // namespace
@@ -98,6 +115,7 @@ ServerCase draw_server_case(const Protocol<Payload>& protocol, uint64_t seed) {
   });
   if (operator_moves || has_older_servers)
     std::erase_if(drawn.faults, [](const Fault& fault) { return fault.kind == FaultKind::move; });
+  if (random.chance_permille(100)) limit_bandwidth(random, drawn);
   return drawn;
 }
 

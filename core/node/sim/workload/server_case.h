@@ -6,6 +6,7 @@
 #include <iterator>
 #include <vector>
 
+#include "node/sim/machine/bandwidth.h"
 #include "node/sim/machine/fault.h"
 #include "node/sim/machine/launch.h"
 #include "replica/payload.h"
@@ -135,6 +136,7 @@ struct ServerCase {
   std::vector<CaseStep> requests = {};       ///< Of the clients, in order of time.
   std::vector<CaseStep> tasks = {};          ///< Of the operator, in order of time.
   std::vector<Fault> faults = {};
+  Bandwidth bandwidth = {};
 };
 
 /// Returns the settings of the same server in a release that numbers its writes. Every server but a founder
