@@ -7,6 +7,7 @@
 #include "kinds/kinds.h"
 #include "multipaxos/multipaxos.h"
 #include "multipaxos/preload.h"
+#include "multipaxos/slot_changes.h"
 #include "replica/coded.h"
 #include "replica/command.h"
 #include "replica/key_value.h"
@@ -68,6 +69,15 @@ class BasicMultiPaxosDurable final : public CodedDurable<T, BasicMultiPaxosDurab
   void registers(std::vector<HeldValue>&) const override {}
   void describe(const LogWindow& window, ServerView& view) const override;
   void add_to(Hasher& hasher) const override { HashWriter(hasher).value(storage()); }
+  std::string changes(const Durable<T>& before) const override {
+    if constexpr (kHasBytes) return multipaxos::encode_slot_changes(static_cast<const BasicMultiPaxosDurable&>(before).storage(), storage());
+    return {};
+  }
+  Result<void> apply(std::string_view changes) override {
+    if constexpr (kHasBytes)
+      if (multipaxos::apply_slot_changes(this->own(), changes)) return {};
+    return fail("the stored changes are corrupt or belong to another protocol");
+  }
   /// What was accepted in the ballot in which the slot was chosen, or later, is what was chosen. What is older may still be replaced,
   /// even where it is the same.
   void learn_decided(const Durable<T>& other) override {
