@@ -45,6 +45,9 @@ class MultiPaxos {
   static constexpr size_t kWindow = 1024;       ///< slots that may be open at once
   static constexpr size_t kMostRequests = 1024; ///< of its own; likewise what waits for room in the window
   static constexpr LogIndex kMostLearnt = 256;  ///< entries in one answer to who lags
+  /// Where entries have a size, that answer is limited by its size instead: it ends with the entry that reaches kMaxLearntBytes.
+  static constexpr bool kSizedEntries = requires(const T& entry) { entry.bytes().size(); };
+  static constexpr size_t kMaxLearntBytes = size_t{8} << 20;
 
   /// A proposal or read of this server's.
   struct Request {
@@ -156,6 +159,8 @@ class MultiPaxos {
   // --- multipaxos_learn.h: what is decided
   void believe(ServerId from, const Ballot& ballot, LogIndex decided);
   void adopt(const Report<T>& report);
+  void request_decided(ServerId from);
+  LogIndex last_slot_to_serve(LogIndex first) const;
   void decide(const Slot<T>& entry);
   void settle_reads();
 
@@ -264,11 +269,14 @@ void MultiPaxos<T>::handle(const Message<T>& message) {
   if (const auto* learn = std::get_if<Learn>(&body)) {
     PAXO_LINE(lines_, "fetch.on", "{}", learn->from);
     if (PAXO_IF(lines_, "fetch.known", learn->from <= decided(), "{} ≤ {}", learn->from, decided()))
-      send(from, Learnt<T>{report(learn->from, std::min(decided(), learn->from + kMostLearnt - 1))});
+      send(from, Learnt<T>{report(learn->from, last_slot_to_serve(learn->from))});
   }
   if (const auto* learnt = std::get_if<Learnt<T>>(&body)) {
     PAXO_LINE(lines_, "fetched.on", "");
+    const LogIndex before = decided();
     adopt(learnt->report);
+    // Waiting for the next heartbeat would limit a long catch-up to one answer per heartbeat.
+    if (kSizedEntries && decided() != before && decided() < learnt->report.decided) request_decided(from);
   }
   if (const auto* forward = std::get_if<Forward<T>>(&body)) handle_forward(*forward);
   if (const auto* read = std::get_if<Read>(&body)) handle_read(from, *read);

@@ -25,11 +25,31 @@ void MultiPaxos<T>::believe(ServerId from, const Ballot& ballot, LogIndex decide
   if (!PAXO_IF(lines_, "learn.missing", this->decided() < decided && now_ >= learn_at_, "{} < {}\n{}",
                this->decided(), decided, now_ >= learn_at_))
     return;
-  learn_at_ = now_ + config_.resend_ticks;
   note(Rule::M4, "{s} requests slots {1} to {2} from {0}: they are decided, but it has not accepted them in ballot {3}",
        {note_server("leader", from), note_index("first", this->decided() + 1), note_index("last", decided),
         note_ballot("ballot", ballot)});
-  send(from, Learn{this->decided() + 1});
+  request_decided(from);
+}
+
+template <class T>
+void MultiPaxos<T>::request_decided(ServerId from) {
+  learn_at_ = now_ + config_.resend_ticks;
+  send(from, Learn{decided() + 1});
+}
+
+/// Returns where the answer to a Learn ends. A fixed number of small entries would be less than a busy leader decides in a round trip.
+template <class T>
+LogIndex MultiPaxos<T>::last_slot_to_serve(LogIndex first) const {
+  if constexpr (kSizedEntries) {
+    // A snapshot goes alone, because the request is repeated for as long as its transfer takes.
+    if (first <= storage_.decided.trimmed_to()) return storage_.decided.trimmed_to();
+    LogIndex last = first - 1;
+    for (size_t bytes = 0; last < decided() && bytes < kMaxLearntBytes;)
+      bytes += sizeof(Ballot) + sizeof(Origin) + storage_.decided.at(++last).value.bytes().size();
+    return last;
+  } else {
+    return std::min(decided(), first + kMostLearnt - 1);
+  }
 }
 
 /// What others know to be decided; again not for a leader.
