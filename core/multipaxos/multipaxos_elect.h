@@ -34,6 +34,8 @@ void MultiPaxos<T>::follow(const Ballot& ballot) {
   if (ballot != heard_) {
     backoff_.interrupt_stability();
     decided_before_ballot_ = decided();
+    // Even the same server may have dropped forwarded proposals between two of its ballots.
+    give_up([](const Request&) { return true; });
   }
   heard_ = ballot;
   wait_for_silence();

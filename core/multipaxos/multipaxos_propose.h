@@ -60,8 +60,12 @@ void MultiPaxos<T>::handle_forward(const Forward<T>& forward) {
                      (leads() && std::any_of(storage_.open.begin(), storage_.open.end(), same));
   if (PAXO_IF(lines_, "forward.repeat", known, "")) return;
   if (PAXO_IF(lines_, "forward.wait", !leads() || answers_.size() >= kWindow || !queue_.empty(), "")) {
-    if (queue_.size() < kMostRequests) queue_.push_back(forward);
-    return;
+    // A server has at most kMostRequests pending, so if that many of its requests wait here, it has given up the oldest.
+    // Dropping the new one instead would leave it pending at that server, where it takes the place of a later one.
+    const auto same_server = [&](const Forward<T>& other) { return other.origin.server == forward.origin.server; };
+    if (static_cast<size_t>(std::count_if(queue_.begin(), queue_.end(), same_server)) >= kMostRequests)
+      queue_.erase(std::find_if(queue_.begin(), queue_.end(), same_server));
+    return queue_.push_back(forward);
   }
   PAXO_LINE(lines_, "forward.propose", "");
   propose_in(decided() + answers_.size() + 1, forward.origin, forward.value);
