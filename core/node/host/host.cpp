@@ -180,11 +180,14 @@ void Host::step_replica(int64_t now_ms) {
   output_.clear();
   replica_->take(output_);
   facts_ = replica_->facts();
+  if (transfer_hold_.sender() != 0 && transfer_hold_.sender() != leader_epoch().owner)
+    transfer_hold_.end(now_ms);
   if (hold_writes && !is_batch_in_progress(facts_)) scheduler_.wake();
   observer_->stepped(output_.notes);
 }
 
 void Host::advance_clock(int64_t now_ms) {
+  replica_time_ms_ += transfer_hold_.take_held_ms(now_ms);
   const int64_t ticks = (now_ms - replica_time_ms_) / kTickMs;
   if (ticks <= 0) return;
   replica_time_ms_ += ticks * kTickMs;
@@ -419,8 +422,13 @@ void Host::check_removal(ServerId refused_by) {
   });
 }
 
+void Host::receive_fragment(ServerId from) {
+  if (running_ && from == leader_epoch().owner) transfer_hold_.extend(from, ports_.runtime.now_ms());
+}
+
 void Host::receive_message(ServerId from, std::string_view bytes) {
   if (!running_) return;
+  if (from == transfer_hold_.sender()) transfer_hold_.end(ports_.runtime.now_ms());
   uint64_t number = 0;
   Reader(bytes.substr(0, kMessageNumberBytes)).value(number);
   Result<Envelope> message =
@@ -436,6 +444,7 @@ void Host::receive_message(ServerId from, std::string_view bytes) {
 
 void Host::receive_apart(ServerId from, RecordKind kind, std::string_view payload) {
   if (!running_) return;
+  if (from == transfer_hold_.sender()) transfer_hold_.end(ports_.runtime.now_ms());
   if (PartRequest request; kind == RecordKind::ask && decode_exactly(payload, request)) {
     if (request.position != kProbeIndex)
       return snapshots_.sender().answer(from, request, ports_.runtime.now_ms());

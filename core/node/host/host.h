@@ -31,6 +31,7 @@
 #include "node/host/round_scheduler.h"
 #include "node/host/snapshot_manager.h"
 #include "node/host/startup.h"
+#include "node/host/transfer_hold.h"
 #include "node/host/unordered_requests.h"
 #include "node/host/wal_scheduler.h"
 #include "node/host/write_sequencer.h"
@@ -81,6 +82,8 @@ class Host {
   /// Handles what PeerNetwork::send_apart() sent.
   void receive_apart(ServerId from, RecordKind kind, std::string_view payload);
   void receive_gossip(std::string_view message);
+  /// Reports that a part of a message has arrived from `from`.
+  void receive_fragment(ServerId from);
 
   // --- From clients. NodeCore documents these requests, and HostedNode offers them as one.
 
@@ -176,6 +179,7 @@ class Host {
   Facts facts_ = {};  ///< As of the replica's last step.
   Output<Payload> output_;
   int64_t replica_time_ms_ = 0;  ///< The time up to which the replica has been ticked.
+  TransferHold transfer_hold_{options_.election_ms};
   std::vector<ReceivedMessage> inbox_;
   uint64_t message_number_;     ///< Counts sent messages. The upper bits hold the incarnation.
   std::string message_buffer_;  ///< Reused by send_messages().

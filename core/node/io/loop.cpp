@@ -114,6 +114,7 @@ class Loop::Shell {
       host->receive_apart(from, kind, payload);
     };
     to.gossip = [this](std::string_view message) { host->receive_gossip(message); };
+    to.fragment = [this](ServerId from) { host->receive_fragment(from); };
     to.join = [this](const Hello& hello, Host::JoinReply reply) {
       host->receive_join(hello, std::move(reply));
     };

@@ -38,7 +38,7 @@ bool starts_like_http(std::string_view bytes) {
 
 LinkContext link_context_of(const Peers::Host& host) {
   return {host.receive, host.hear_apart, host.gossip, host.join, host.connected, host.refuse, host.refused, host.update_hello,
-          now_ms,       draw_seed,       Peers::kMostQueuedBytes};
+          now_ms,       draw_seed,       Peers::kMostQueuedBytes, host.fragment};
 }
 
 }  // namespace

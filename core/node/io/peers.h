@@ -55,6 +55,8 @@ class Peers {
     std::function<std::string(std::shared_ptr<Channel>, const WatchRequest&)> watch = {};
     /// Brings a hello up to date just before it is sent. Optional.
     std::function<void(Hello&)> update_hello = {};
+    /// Reports that a part of a record has arrived from a server. Optional.
+    std::function<void(ServerId from)> fragment = {};
   };
 
   /// `tls` null: in plain text.

@@ -26,7 +26,11 @@ size_t IncomingLink::on_received(std::string_view bytes) {
   while (is_open() && !answered_) {
     const FoundRecord found =
         find_record(bytes.substr(taken), seed_, from_ != 0 ? kMostRecordBytes : kMaxHelloBytes);
-    if (found.state == FoundRecord::State::unfinished) return taken;
+    if (found.state == FoundRecord::State::unfinished) {
+      if (from_ != 0 && taken != bytes.size() && links_->context().fragment)
+        links_->context().fragment(from_);
+      return taken;
+    }
     if (found.state == FoundRecord::State::wrong || !take_record(found.record)) close();
     taken += found.bytes;
   }

@@ -14,7 +14,7 @@ namespace paxoscope::native {
 /// The limit for a hello, and for the record that answers it.
 inline constexpr size_t kMaxHelloBytes = 4'096;
 
-/// Peers::Host documents the callbacks. Only `gossip` and `update_hello` may be empty.
+/// Peers::Host documents the callbacks. Only `gossip`, `update_hello` and `fragment` may be empty.
 struct LinkContext {
   using JoinReply = std::function<void(RecordKind kind, std::string_view payload)>;
 
@@ -30,6 +30,7 @@ struct LinkContext {
   std::function<int64_t()> now_ms = {};
   std::function<uint64_t()> draw_seed = {};
   size_t max_queued_bytes = 0;  ///< Messages to one server are dropped beyond this backlog.
+  std::function<void(ServerId from)> fragment = {};
 };
 
 }  // namespace paxoscope::native

@@ -96,6 +96,7 @@ LinkContext PeerPort::link_context(size_t max_queued_bytes) {
     host_->receive_apart(from, kind, payload);
   };
   context.gossip = [this](std::string_view message) { host_->receive_gossip(message); };
+  context.fragment = [this](ServerId from) { host_->receive_fragment(from); };
   context.join = [this](const Hello& hello, LinkContext::JoinReply reply) {
     process_.trigger(Trigger::join_request);
     host_->receive_join(hello, std::move(reply));
