@@ -29,6 +29,7 @@ struct LatencyHistogram {
 struct PeerTraffic {
   uint64_t sent = 0;
   uint64_t dropped = 0;  ///< Not sent, because there was no connection or its queue was full.
+  uint64_t queued = 0;   ///< How many of the last messages in `sent` the operating system has not taken yet.
 };
 
 struct NodeMetrics {

@@ -38,6 +38,29 @@ class Finder final : public Archive<Finder<S>> {
   }
 };
 
+/// Finds the first real server's entry that is not a no-op, also in lists.
+template <class T>
+class EntryFinder final : public Archive<EntryFinder<T>> {
+ public:
+  static constexpr bool kReads = false;
+
+  const T* found = nullptr;
+
+  template <class V>
+  void value(const V& v) {
+    if (found != nullptr) return;
+    if constexpr (std::is_same_v<V, T>) {
+      if (!v.bytes().empty()) found = &v;
+    } else if constexpr (detail::kList<V>) {
+      for (auto one = v.begin(); one != v.end() && found == nullptr; ++one) value(*one);
+    } else if constexpr (detail::kVariant<V>) {
+      std::visit([&](const auto& one) { value(one); }, v);
+    } else if constexpr (!detail::kWhole<V> && !detail::kCompared<V>) {
+      fields(*this, const_cast<V&>(v));
+    }
+  }
+};
+
 /// A storage of type S: its own, or the one inside a running replica. `Own` derives from it.
 template <class T, class Own, class S>
 class CodedDurable : public Durable<T> {
@@ -141,6 +164,11 @@ class CodedProtocol : public Protocol<T> {
   const typename StateOf<T>::Type* state_in(const Envelope& message) const override {
     Finder<typename StateOf<T>::Type> finder;
     if constexpr (kHasBytes) finder.value(message.letter.as<M>());
+    return finder.found;
+  }
+  const T* first_entry_in(const Envelope& message) const override {
+    EntryFinder<T> finder;
+    if constexpr (requires(const T& entry) { entry.bytes().empty(); }) finder.value(message.letter.as<M>());
     return finder.found;
   }
   Result<Envelope> read_message(std::string_view bytes) const override {

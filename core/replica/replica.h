@@ -224,6 +224,8 @@ class Protocol {
   virtual std::unique_ptr<Durable<T>> preloaded(const InitialState<T>&) const { return nullptr; }
   /// Returns null unless the protocol tolerates Byzantine faults (ProtocolTraits::signs_messages).
   virtual const ByzantineSupport* byzantine() const { return nullptr; }
+  /// Returns the first entry in a real server's message that is not a no-op, or null. It lives as long as the message.
+  virtual const T* first_entry_in(const Envelope&) const { return nullptr; }
 
  protected:
   ~Protocol() = default;

@@ -187,7 +187,10 @@ void Host::step_replica(int64_t now_ms) {
 }
 
 void Host::advance_clock(int64_t now_ms) {
-  replica_time_ms_ += transfer_hold_.take_held_ms(now_ms);
+  if (const int64_t held_ms = transfer_hold_.take_held_ms(now_ms); held_ms != 0) {
+    paths_.count(HostPath::clock_held);
+    replica_time_ms_ += held_ms;
+  }
   const int64_t ticks = (now_ms - replica_time_ms_) / kTickMs;
   if (ticks <= 0) return;
   replica_time_ms_ += ticks * kTickMs;
@@ -220,17 +223,32 @@ void Host::submit_requests(bool hold_writes) {
 }
 
 void Host::send_messages() {
+  for (auto& [peer, filter] : repeat_filters_)
+    if (!filter.empty()) filter.update(ports_.network.traffic(peer));
   for (const Envelope& message : output_.messages) {
-    ByteWriter number;
-    number.number(++message_number_, kMessageNumberBytes);
-    ports_.network.send(message.to, message_buffer_.assign(number.bytes()).append(protocol_.bytes(message)));
-    observer_->sent(message, message_number_);
+    send_message(message);
     if (gateway_ == nullptr) continue;
     const Identity::Server* recipient = roster_.find(message.to);
     if (recipient != nullptr && recipient->folder == 0) gateway_->send(recipient->address, message);
   }
   observer_->flush();
   ports_.network.flush();
+}
+
+void Host::send_message(const Envelope& message) {
+  // Without a log, the same value goes into the replies to different requests.
+  const Payload* entry = traits_.has_log ? protocol_.first_entry_in(message) : nullptr;
+  RepeatFilter& filter = repeat_filters_[message.to];
+  if (entry != nullptr && filter.is_repeat(message.kind, *entry))
+    return paths_.count(HostPath::repeat_dropped);
+  ByteWriter number;
+  number.number(++message_number_, kMessageNumberBytes);
+  const uint64_t sent_before = entry != nullptr ? ports_.network.traffic(message.to).sent : 0;
+  ports_.network.send(message.to, message_buffer_.assign(number.bytes()).append(protocol_.bytes(message)));
+  observer_->sent(message, message_number_);
+  if (entry == nullptr) return;
+  const PeerTraffic link = ports_.network.traffic(message.to);
+  if (link.sent != sent_before) filter.record(message.kind, *entry, link);
 }
 
 Result<void, NodeFailure> Host::apply_committed_entries() {

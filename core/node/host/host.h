@@ -6,6 +6,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -24,6 +25,7 @@
 #include "node/host/peer_formats.h"
 #include "node/host/ports.h"
 #include "node/host/removal_check.h"
+#include "node/host/repeat_filter.h"
 #include "node/host/replicated_state.h"
 #include "node/host/replies.h"
 #include "node/host/request_streams.h"
@@ -131,6 +133,7 @@ class Host {
   void deliver_messages();
   void submit_requests(bool hold_writes);
   void send_messages();
+  void send_message(const Envelope& message);
   Result<void, NodeFailure> apply_committed_entries();
   void hand_over_leadership(ServerId to);
   void settle_requests();
@@ -178,7 +181,8 @@ class Host {
   std::unique_ptr<Replica<Payload>> replica_;
   Facts facts_ = {};  ///< As of the replica's last step.
   Output<Payload> output_;
-  int64_t replica_time_ms_ = 0;  ///< The time up to which the replica has been ticked.
+  int64_t replica_time_ms_ = 0;                      ///< The time up to which the replica has been ticked.
+  std::map<ServerId, RepeatFilter> repeat_filters_;  ///< By peer.
   TransferHold transfer_hold_{options_.election_ms};
   std::vector<ReceivedMessage> inbox_;
   uint64_t message_number_;     ///< Counts sent messages. The upper bits hold the incarnation.

@@ -34,6 +34,8 @@ enum class HostPath : uint8_t {
   wal_resumed,
   disk_failed,
   clock_jumped,
+  clock_held,
+  repeat_dropped,
   snapshot_written,
   snapshot_reused,
   snapshot_busy,

@@ -43,6 +43,7 @@ void OutgoingLink::send(std::string_view message) {
     return;
   }
   ++traffic_.sent;
+  ++traffic_.queued;
   constexpr size_t kSizeBytes = 4;
   for (size_t i = 0; i < kSizeBytes; ++i) batch_.push_back(static_cast<char>(message.size() >> 8 * i & 0xff));
   batch_.append(message);
@@ -65,11 +66,15 @@ void OutgoingLink::send_apart(RecordKind kind, std::string_view payload) {
 }
 
 void OutgoingLink::write() {
-  if (!writing_ && !queue_.empty()) writing_ = !transmit(std::exchange(queue_, {}));
+  if (writing_ || queue_.empty()) return;
+  messages_in_write_ = traffic_.queued;
+  writing_ = !transmit(std::exchange(queue_, {}));
+  if (!writing_) traffic_.queued -= std::exchange(messages_in_write_, 0);
 }
 
 void OutgoingLink::on_writable() {
   writing_ = false;
+  traffic_.queued -= std::exchange(messages_in_write_, 0);
   write();
 }
 
@@ -123,6 +128,7 @@ void OutgoingLink::reset() {
   batch_.clear();
   largest_in_batch_ = 0;
   queue_.clear();
+  traffic_.queued = messages_in_write_ = 0;
   answer_.clear();
 }
 

@@ -83,6 +83,7 @@ class OutgoingLink {
   bool writing_ = false;
   int64_t greeted_ms_ = 0;
   uint64_t records_ = 0;
+  uint64_t messages_in_write_ = 0;  ///< While `writing_`.
   size_t largest_in_batch_ = 0;
   std::string batch_;   ///< The messages of the next record.
   std::string queue_;   ///< The records that wait for the socket.
