@@ -60,6 +60,27 @@ TEST_CASE("host: numbered writes are proposed again, in order, after a leader ch
   CHECK(writer.paths[HostPath::write_retried] == 2);
 }
 
+TEST_CASE("host: an unanswered write is retried only after the entries that may include it") {
+  Writer writer;
+  writer.add("a");
+  writer.propose(kFirstLeader, true);
+  CHECK(writer.writes.hear({.number = 1, .fate = Fate::unknown}));
+  writer.writes.observe_log(3, 5);
+  CHECK(writer.propose(kFirstLeader, true) == "");
+  SUBCASE("they are applied without it") {
+    writer.writes.observe_log(5, 8);
+    CHECK(writer.propose(kFirstLeader, true) == "a 1<0");
+  }
+  SUBCASE("the leader changes") CHECK(writer.propose(kSecondLeader, true) == "a 1<0");
+  SUBCASE("it is among them") {
+    writer.add("b");
+    CHECK(writer.propose(kFirstLeader, true) == "b 2<1");
+    writer.writes.write_applied(1, "");
+    writer.writes.observe_log(5, 8);
+    CHECK(writer.propose(kFirstLeader, true) == "");
+  }
+}
+
 TEST_CASE("host: a write that times out is unknown only if a copy of it can still commit") {
   Writer writer;
   writer.add("skipped");

@@ -294,6 +294,7 @@ void Host::settle_requests() {
   for (const News<Payload>& news : output_.news)
     if (news.fate != Fate::placed && !news.again && !writes_.hear(news)) requests_.hear(news);
   writes_.settle(state_.applied(), applied_replies_);
+  writes_.observe_log(state_.applied(), facts_.length);
   requests_.settle(state_.applied(), applied_replies_);
 }
 

@@ -78,7 +78,8 @@ bool WriteSequencer::requeue_lost_writes(const Epoch& leader, bool may_number) {
   const bool numbered = mode_ == Mode::numbered;
   const bool leader_changed = leader != leader_;
   const bool retry =
-      may_have_lost_ || (numbered ? leader_changed && !config_.tells_outcome : leader_changed || may_number);
+      may_have_lost_ || (numbered ? leader_changed && (!config_.tells_outcome || newest_unanswered_ != 0)
+                                  : leader_changed || may_number);
   const auto is_undecided = [this](uint64_t id) {
     const Calls::Call* call = calls_.find(id);
     return call != nullptr && call->sent;
@@ -99,6 +100,7 @@ bool WriteSequencer::requeue_lost_writes(const Epoch& leader, bool may_number) {
     calls_.take_number(call->number);  // Reports about the earlier copy must not cause another retry.
     queued_.push_front(id);
   }
+  if (retry) newest_unanswered_ = 0;
   may_have_lost_ = false;
   leader_ = leader;
   return true;
@@ -134,10 +136,26 @@ bool WriteSequencer::hear(const News<Payload>& news) {
   else if (news.fate == Fate::never)
     copy_had_no_effect(*calls_.find(id));
   else if (mode_ == Mode::numbered)
-    may_have_lost_ = needs_round_ = true;
+    record_unanswered(id);
   else
     finish(id, {Ending::Kind::unknown, news.reason});
   return true;
+}
+
+void WriteSequencer::record_unanswered(uint64_t id) {
+  newest_unanswered_ = std::max(newest_unanswered_, id);
+  unanswered_at_.reset();
+  needs_round_ = true;
+}
+
+/// An unanswered write may be in the log already, waiting for a slow disk. Another copy would slow that disk
+/// down further, so the retry waits until the entries that were in the log at the time have been applied.
+void WriteSequencer::observe_log(LogIndex applied, LogIndex length) {
+  if (newest_unanswered_ == 0) return;
+  unanswered_at_ = std::min(unanswered_at_.value_or(length), length);
+  if (applied < *unanswered_at_) return;
+  if (calls_.open() != 0 && calls_.oldest() <= newest_unanswered_) may_have_lost_ = needs_round_ = true;
+  newest_unanswered_ = 0;
 }
 
 void WriteSequencer::write_applied(uint64_t sequence, std::string reply) {

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <optional>
 #include <string>
 
 #include "node/host/calls.h"
@@ -52,6 +53,8 @@ class WriteSequencer {
   void settle(LogIndex applied, AppliedReplies& replies);
   /// Reports that the log has no uncommitted entries, or that its commit index has advanced.
   void log_progressed() { uncommitted_bytes_ = 0; }
+  /// Reports how far the log is applied, and how long it is. Call it after hear() and settle().
+  void observe_log(LogIndex applied, LogIndex length);
   /// Reports a new connection to the leader. Proposals on the old one may have been lost.
   void leader_reconnected();
 
@@ -71,6 +74,7 @@ class WriteSequencer {
   bool requeue_lost_writes(const Epoch& leader, bool may_number);
   bool fits(const Calls::Call& call) const;
   Payload encode(uint64_t id, const Calls::Call& call);
+  void record_unanswered(uint64_t id);
   void copy_had_no_effect(Calls::Call& call);
   void finish(uint64_t id, Ending ending);
   void check_invariants() const;
@@ -83,14 +87,16 @@ class WriteSequencer {
   std::deque<uint64_t> proposed_;  ///< Both queues may still hold the IDs of writes that have ended.
   std::deque<uint64_t> queued_;
   AwaitedIndexes committed_;
-  Epoch leader_;                   ///< The leader's epoch when `proposed_` were proposed.
-  bool may_have_lost_ = false;     ///< One of `proposed_` may have been lost.
-  bool held_back_ = false;         ///< Flow control stopped the last call of propose().
-  bool needs_round_ = false;       ///< Something has changed since the last call of propose().
-  size_t uncommitted_bytes_ = 0;   ///< The size of the writes proposed since the log last progressed.
-  uint64_t newest_effective_ = 0;  ///< The newest write that took effect or may have.
-  uint64_t newest_abandoned_ = 0;  ///< The newest numbered write that ended with an unknown outcome.
-  std::string buffer_;             ///< Reused by encode().
+  Epoch leader_;                    ///< The leader's epoch when `proposed_` were proposed.
+  bool may_have_lost_ = false;      ///< One of `proposed_` may have been lost.
+  bool held_back_ = false;          ///< Flow control stopped the last call of propose().
+  bool needs_round_ = false;        ///< Something has changed since the last call of propose().
+  size_t uncommitted_bytes_ = 0;    ///< The size of the writes proposed since the log last progressed.
+  uint64_t newest_effective_ = 0;   ///< The newest write that took effect or may have.
+  uint64_t newest_abandoned_ = 0;   ///< The newest numbered write that ended with an unknown outcome.
+  uint64_t newest_unanswered_ = 0;  ///< The newest write whose outcome the replica gave up waiting for, or 0.
+  std::optional<LogIndex> unanswered_at_;  ///< The log's length at that time.
+  std::string buffer_;                     ///< Reused by encode().
 };
 
 }  // namespace paxoscope::native
