@@ -42,8 +42,8 @@ std::string encode_slot_changes(const Storage<T>& before, const Storage<T>& now)
     const Slot<T>& slot = index <= decided ? now.decided.at(index) : now.open[index - decided - 1];
     const Slot<T>* old = before.at(index);
     // A ballot proposes only one value for a slot, so an equal ballot saves comparing the values.
-    const bool same_entry =
-        old != nullptr && old->origin == slot.origin && (old->ballot == slot.ballot || old->value == slot.value);
+    const bool same_entry = old != nullptr && old->origin == slot.origin &&
+                            (old->ballot == slot.ballot || old->value == slot.value);
     const SlotChange change = !same_entry                  ? SlotChange::whole
                               : old->ballot == slot.ballot ? SlotChange::none
                                                            : SlotChange::ballot;
@@ -71,7 +71,8 @@ bool apply_slot_changes(Storage<T>& storage, std::string_view record) {
   in(format, trimmed, kept, decided, length, storage.state, same_snapshot);
   if (!same_snapshot) in(storage.snapshot);
   if (format != kSlotChangesFormat || trimmed > kept || kept > decided || decided > length) return false;
-  if (kept > trimmed && (kept > storage.decided.length() || trimmed < storage.decided.trimmed_to())) return false;
+  if (kept > trimmed && (kept > storage.decided.length() || trimmed < storage.decided.trimmed_to()))
+    return false;
 
   std::vector<Slot<T>> slots;
   while (in.good() && slots.size() < length - kept) {

@@ -101,6 +101,12 @@ SERVER_MUTANTS = {
             ),
         ],
     ),
+    "rewritten-slots": Mutant(
+        "Multi-Paxos repeats every undecided slot in each WAL record.",
+        "multipaxos",
+        {"progress"},
+        [true_in_mutant("core/multipaxos/slot_changes.h", "!same_entry")],
+    ),
     "removal-guard": Mutant(
         "A membership change is made although no majority of the new voters is reachable.",
         "raft-both",

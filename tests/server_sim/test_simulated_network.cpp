@@ -34,7 +34,10 @@ void run_for(Simulation& simulation, TimeUs duration) {
 
 /// Machine 0 dials machine 1.
 struct Rig {
-  explicit Rig(uint64_t seed = 1) : simulation(seed) { listen(); }
+  explicit Rig(uint64_t seed = 1, uint64_t bytes_per_second = 0)
+      : simulation(seed), network(simulation, bytes_per_second) {
+    listen();
+  }
 
   void listen() {
     network.listen(port, [this](SocketId socket) {
@@ -49,11 +52,22 @@ struct Rig {
   void run(TimeUs duration = kSecondUs) { run_for(simulation, duration); }
 
   Simulation simulation;
-  Network network{simulation};
+  Network network;
   uint16_t port = network.add_port(1);
   End dialer;
   End acceptor;
 };
+
+TEST_CASE("simulated network: a link with a bandwidth delivers a long write bit by bit") {
+  Rig rig(1, 100'000);
+  rig.dial();
+  rig.network.write(rig.dialer.socket, std::string(200'000, 'x'));
+  rig.run();
+  CHECK(rig.acceptor.received.size() > 80'000);
+  CHECK(rig.acceptor.received.size() <= 100'000);
+  rig.run(kSecondUs + kSecondUs / 5);
+  CHECK(rig.acceptor.received.size() == 200'000);
+}
 
 TEST_CASE("simulated network: bytes arrive in order and before the close, despite loss and short cuts") {
   for (uint64_t seed = 0; seed < 20; ++seed) {

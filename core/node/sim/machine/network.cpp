@@ -140,7 +140,8 @@ bool Network::write(SocketId socket, std::string bytes) {
   }
   // On a link with a bandwidth, the first messages of a long write arrive before the last ones.
   size_t sent = 0;
-  for (; bytes_per_second_ != 0 && !has_client(socket) && bytes.size() - sent > kSegmentBytes; sent += kSegmentBytes)
+  for (; bytes_per_second_ != 0 && !has_client(socket) && bytes.size() - sent > kSegmentBytes;
+       sent += kSegmentBytes)
     enqueue(socket, bytes.substr(sent, kSegmentBytes));
   enqueue(socket, std::move(bytes.erase(0, sent)));
   if (end.in_flight_bytes + sockets_[socket ^ 1].received.size() <= send_buffer_bytes_) return true;

@@ -239,8 +239,8 @@ Result<ServerCase> read_server_case(std::string_view text, NodeCore::Protocols p
     return fail(
         concat("this is not a case that fuzz --target server saved: it has no key ", kCaseVersionKey));
   if (mark->is(TomlType::integer) && mark->number > kCaseVersion)
-    return fail(concat("the case has format version ", mark->number, ", but this release reads only versions 1 to ",
-                       kCaseVersion, "; upgrade Paxoscope"));
+    return fail(concat("the case has format version ", mark->number,
+                       ", but this release reads only versions 1 to ", kCaseVersion, "; upgrade Paxoscope"));
 
   std::optional<std::string> error;
   CaseTableReader table(document.root(), error);

@@ -49,19 +49,31 @@ std::vector<ServerSettings> draw_founders(Rng& random, bool leases) {
   return servers;
 }
 
-/// Makes the disks, the links or both so slow that a large value can take as long as an election timeout,
-/// and turns some requests into large writes.
+/// Slows down the disks, the links or both, and turns some requests into large writes. A disk may need
+/// several election timeouts for one such value. A link carries a few in each, as limits.md requires.
 void limit_bandwidth(Rng& random, ServerCase& drawn) {
   const uint64_t limited = 1 + random.below(3);
-  if ((limited & 1) != 0) drawn.bandwidth.disk = one_of<uint64_t>(random, {200'000, 500'000, 2'000'000});
-  if ((limited & 2) != 0) drawn.bandwidth.link = one_of<uint64_t>(random, {200'000, 500'000, 2'000'000});
+  // A register writes all its keys each time, so a slow disk would only show that known limit.
+  if ((limited & 1) != 0 && drawn.protocol->info().traits.has_log)
+    drawn.bandwidth.disk = one_of<uint64_t>(random, {100'000, 200'000, 1'000'000});
+  const uint32_t election_ms = std::ranges::min(drawn.servers, {}, &ServerSettings::election_ms).election_ms;
+  if ((limited & 2) != 0)
+    drawn.bandwidth.link = one_of<uint64_t>(random, {200'000, 500'000}) * 1'000 / election_ms;
+  // A restore needs each part to be written within four election timeouts (limits.md).
+  std::erase_if(drawn.tasks, [&](const CaseStep& task) {
+    return drawn.bandwidth.disk != 0 &&
+           (task.action == Action::restore || task.action == Action::late_restore);
+  });
+  // The slowest disk must be able to write them all several times within the limit for progress.
   for (CaseStep& step : drawn.requests)
-    if (step.action == Action::set_large || random.chance_permille(80))
-      step.action = random.chance_permille(800) ? Action::set_large : Action::set;
-  // As in a real server, several large values fit between two snapshots.
+    if (step.action == Action::set_large) step.action = Action::set;
+  for (int64_t left = random.between(2, 4); left > 0; --left)
+    drawn.requests[random.below(drawn.requests.size())].action = Action::set_large;
+  // As in a real server, several large values fit between two snapshots, and into a request's timeout.
   for (ServerSettings& settings : drawn.servers) {
     settings.snapshot_bytes = 200'000 + 10 * settings.snapshot_bytes;
     settings.retained_bytes *= 10;
+    settings.timeout_ms += 6'000;
   }
 }
 
