@@ -4,12 +4,14 @@ list(FILTER sources EXCLUDE REGEX "/core/(node|examples)/")
 if(EMSCRIPTEN)
   list(FILTER sources EXCLUDE REGEX "/core/(swarm|library)/")
 endif()
+paxoscope_join(sources core_log_syntax "/core/world/initial_log_[a-z]+\\.cpp$")
 paxoscope_join_folders(sources base+replica+view+kinds quorum_register paxos multipaxos vr pbft two_phase_commit world history+check explore swarm)
 # A server writes and decodes lines, and must not link the file reader, which needs the simulator's protocols.
 paxoscope_join(sources core_trace_files "/core/trace/(trace_reader|trace_merge|etcd_events|event_list)\\.cpp$")
 paxoscope_join(sources core_trace_lines "/core/trace/")
 if(EMSCRIPTEN)
   set_source_files_properties(${PROJECT_BINARY_DIR}/joined/core_trace_files.cpp ${PROJECT_BINARY_DIR}/joined/core_trace_lines.cpp
+                              ${PROJECT_BINARY_DIR}/joined/core_log_syntax.cpp
                               PROPERTIES COMPILE_OPTIONS "-Oz;-finline-functions" SKIP_PRECOMPILE_HEADERS ON)
 endif()
 # The views of these make the protocol's templates, each a part of them: they stay apart.

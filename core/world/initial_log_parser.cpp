@@ -1,223 +1,136 @@
-// Reads initial logs in the forms in which exams print them.
+// Reads initial logs in the forms in which exams print them. This is the last of three stages, after
+// initial_log_tokens.h and initial_log_layout.h.
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 #include "base/text.h"
 #include "view/observation.h"
 #include "world/action.h"
+#include "world/initial_log_layout.h"
+#include "world/initial_log_pairs.h"
 #include "world/initial_logs.h"
 
 namespace paxoscope {
+namespace log_syntax {
 namespace {
 
 constexpr size_t kMaxTypedNameBytes = 12;
 constexpr std::string_view kDecimalDigits = "0123456789";
 
-bool is_ascii_letter(char c) {
-  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-}
-
-bool is_name_character(char c) {
-  return is_ascii_letter(c) || c == '_' || (c >= '0' && c <= '9');
-}
-
-std::string in_lower_case(std::string_view text) {
-  std::string lower(text);
-  for (char& c : lower)
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-  return lower;
-}
-
-std::optional<uint32_t> whole_number(std::string_view text) {
-  uint32_t number = 0;
-  const char* end = text.data() + text.size();
-  const auto [rest, failure] = std::from_chars(text.data(), end, number);
-  return failure == std::errc() && rest == end ? std::optional(number) : std::nullopt;
-}
-
-/// Returns the server that a single letter names, or 0.
-ServerId lettered_server(std::string_view name) {
-  if (name.size() != 1 || !is_ascii_letter(name[0])) return 0;
-  const auto id = static_cast<ServerId>(in_lower_case(name)[0] - 'a' + 1);
-  return id <= kMaxServers ? id : 0;
-}
-
-/// A name such as "S1".
-struct NumberedName {
-  std::string prefix;  ///< In lower case.
-  uint32_t number = 0;
-};
-
-std::optional<NumberedName> numbered_name(std::string_view name) {
-  const size_t digits = std::min(name.find_first_of(kDecimalDigits), name.size());
-  const auto number = whole_number(name.substr(digits));
-  if (!number) return std::nullopt;
-  return NumberedName{in_lower_case(name.substr(0, digits)), *number};
-}
-
-enum class LogKeyword : uint8_t { none, filler, nothing, term, vote, accepted, value, server, commit };
-
-LogKeyword keyword_of(std::string_view word) {
-  using enum LogKeyword;
-  // Case, underscores and the hyphens within a word do not matter.
-  static constexpr std::pair<std::string_view, LogKeyword> kKeywords[] = {
-      {"log", filler},       {"current", filler},      {"last", filler},
-      {"empty", nothing},    {"none", nothing},        {"null", nothing},
-      {"nil", nothing},      {"nobody", nothing},      {"-", nothing},
-      {"–", nothing},        {"—", nothing},           {"∅", nothing},
-      {"⊥", nothing},        {"_", nothing},           {".", nothing},
-      {"commit", commit},    {"commitindex", commit},  {"term", term},
-      {"currentterm", term}, {"view", term},           {"ballot", term},
-      {"promised", term},    {"promise", term},        {"minproposal", term},
-      {"np", term},          {"voted", vote},          {"votedfor", vote},
-      {"vote", vote},        {"accepted", accepted},   {"acceptedproposal", accepted},
-      {"na", accepted},      {"normal", accepted},     {"lastnormal", accepted},
-      {"value", value},      {"acceptedvalue", value}, {"va", value},
-      {"server", server},    {"node", server},         {"replica", server},
-      {"acceptor", server}};
-  std::string key = in_lower_case(word);
-  if (key.size() > 1) std::erase_if(key, [](char c) { return c == '_' || c == '-'; });
-  for (const auto& [text, keyword] : kKeywords)
-    if (key == text) return keyword;
-  return none;
-}
-
-struct LogToken {
-  std::string_view text;
-  bool opens = false;      ///< An opening bracket precedes it.
-  bool closes = false;     ///< A closing bracket follows it.
-  bool angled = false;     ///< The opening bracket is an angle bracket.
-  bool has_colon = false;  ///< A colon or an equals sign follows it.
-};
-
-/// Returns the length of the punctuation at the start of `rest`, or 0 if a word starts there.
-size_t punctuation_length(std::string_view rest) {
-  for (const std::string_view wide : {"⟨", "⟩", "\u00a0", "“", "”", "‘", "’"})
-    if (rest.starts_with(wide)) return wide.size();
-  return std::string_view(" \t\r\n:,;|()[]{}<>\"'").find(rest[0]) != std::string_view::npos ? 1 : 0;
-}
-
-std::vector<LogToken> tokenize_log_line(std::string_view rest) {
-  std::vector<LogToken> tokens;
-  LogToken next;
-  while (!rest.empty()) {
-    size_t length = rest[0] == '=' ? 1 : punctuation_length(rest);
-    if (length != 0) {
-      const std::string_view mark = rest.substr(0, length);
-      next.angled |= mark == "<" || mark == "⟨";
-      next.opens |= next.angled || mark == "(" || mark == "[" || mark == "{";
-      if (mark == ")" || mark == "]" || mark == "}" || mark == ">" || mark == "⟩") {
-        if (!tokens.empty() && !next.opens) tokens.back().closes = true;
-        next = {};
-      }
-      if (!tokens.empty() && (mark == ":" || mark == "=")) tokens.back().has_colon = true;
-    } else {
-      while (length < rest.size() && punctuation_length(rest.substr(length)) == 0) ++length;
-      // "term=3" and "S1=[1 1]" have two parts, but the value "x=1" has one.
-      const size_t equals = rest.substr(0, length).find('=');
-      if (equals < length && (equals + 1 == length || keyword_of(rest.substr(0, equals)) != LogKeyword::none))
-        length = equals;
-      next.text = rest.substr(0, length);
-      tokens.push_back(std::exchange(next, {}));
-    }
-    rest.remove_prefix(length);
-  }
-  return tokens;
-}
-
-/// What the two numbers of an entry such as "3.2" mean. A user chooses one by typing its name before the
-/// logs.
-enum class EntryNumbering : uint8_t { index_term, term_index, term_nth };
-constexpr std::string_view kNumberingNames[] = {"index.term", "term.index", "term.nth"};
+/// Words that begin a row of a copied table, but do not name a server.
+constexpr std::string_view kRowLabels =
+    " total sum average logs terms ballots note notes committed decided nextindex matchindex lastapplied "
+    "index "
+    "indexes indices slot slots ";
 
 class InitialLogParser {
  public:
-  ParsedLogs parse(std::span<const std::string_view> lines) {
-    for (line_ = 0; line_ < lines.size() && parsed_.error.empty(); ++line_)
-      note(read_line(lines[line_]), line_);
+  explicit InitialLogParser(std::span<const Line> lines) : lines_(lines), pairs_(lines) {}
+
+  ParsedLogs parse() {
+    for (size_t i = 0; i < lines_.size() && parsed_.error.empty(); ++i) {
+      const Result<void> read = read_line(lines_[i]);
+      note(read, place_);
+    }
+    check_first_slot();
     assign_letters();
     for (size_t i = 0; i < parsed_.logs.size(); ++i)
-      note(finish(parsed_.logs[i], details_[i]), parsed_.lines[i]);
+      note(finish(parsed_.logs[i], details_[i]), details_[i].place);
     return std::move(parsed_);
   }
 
  private:
   /// What was typed for a log and can be resolved only when all lines have been read.
   struct Details {
+    Place place = {};
+    bool has_colon = false;        ///< A colon follows the name.
+    bool begins_with_gap = false;  ///< Its first slot is empty only if a dash or an empty cell means that.
     std::string candidate = {};
     std::optional<uint32_t> term_owner = {};  ///< The 1 of the ballot "3.1".
     std::optional<uint32_t> accepted_owner = {};
   };
 
-  void note(const Result<void>& result, size_t line) {
+  void note(const Result<void>& result, Place place) {
     if (result || !parsed_.error.empty()) return;
-    parsed_.error = result.error().text;
-    parsed_.error_line = line;
+    if (place.line != 0) parsed_.error = concat("line ", place.line, " of this text: ");
+    parsed_.error += result.error().text;
+    parsed_.error_line = place.text;
   }
-  [[nodiscard]] LogToken peek(size_t ahead = 0) const {
-    return at_ + ahead < tokens_.size() ? tokens_[at_ + ahead] : LogToken{};
+  [[nodiscard]] const Token& peek(size_t ahead = 0) const {
+    static constexpr Token kEnd;
+    return at_ + ahead < tokens_.size() ? tokens_[at_ + ahead] : kEnd;
   }
   std::string_view take() { return at_ < tokens_.size() ? tokens_[at_++].text : std::string_view(); }
-  void skip(std::initializer_list<std::string_view> words) {
-    while (std::find(words.begin(), words.end(), in_lower_case(peek().text)) != words.end()) ++at_;
+  void skip(std::string_view words) {
+    while (is_among(peek().text, words)) ++at_;
   }
   InitialLog& log() { return parsed_.logs.back(); }
   static std::string name_of(const InitialLog& log) {
     return log.name.empty() ? server_label(log.server) : log.name;
   }
 
-  Result<void> read_line(std::string_view line) {
-    tokens_ = tokenize_log_line(line);
+  Result<void> read_line(const Line& line) {
+    tokens_ = line.tokens;
     at_ = 0;
-    const std::string first = in_lower_case(peek(keyword_of(peek().text) == LogKeyword::filler ? 1 : 0).text);
-    if (first == "index" || first == "indexes" || first == "indices" || first == "slot")
-      return check_heading();
-    if (const auto* name = std::find(std::begin(kNumberingNames), std::end(kNumberingNames), first);
-        name != std::end(kNumberingNames)) {
-      numbering_ = static_cast<EntryNumbering>(name - std::begin(kNumberingNames));
+    place_ = line.place;
+    is_table_row_ = line.is_table_row;
+    if (!line.error.empty()) return fail(line.error);
+    if (const auto numbering = numbering_named(peek().text)) {
+      numbering_ = *numbering;
       ++at_;
     }
-    for (const size_t start = at_; at_ < tokens_.size();)
-      if (auto read = at_ == start || begins_log() ? read_name() : read_item(); !read) return read;
-    return {};
-  }
-
-  /// A table's heading is ignored, unless it shows that the logs are only an excerpt.
-  [[nodiscard]] Result<void> check_heading() const {
-    for (const LogToken& token : tokens_) {
-      if (!whole_number(token.text)) continue;
-      if (token.text == "1") break;
-      return fail("the indexes must count from 1; renumber the logs, or add the earlier entries");
+    for (const size_t start = at_; at_ < tokens_.size();) {
+      place_ = peek().place;
+      const bool is_name = at_ == start || (!is_table_row_ && begins_log());
+      if (auto read = is_name ? read_name() : read_item(); !read) return read;
     }
     return {};
   }
 
   /// Within a line, only a letter, a name with a colon, or the next name of a series begins another log.
   [[nodiscard]] bool begins_log() const {
-    const LogToken token = peek();
-    const LogKeyword keyword = keyword_of(token.text);
-    if (keyword != LogKeyword::none || token.text.empty()) return keyword == LogKeyword::server;
-    if (!is_ascii_letter(token.text[0])) return token.has_colon && whole_number(parsed_.logs.back().name);
+    const Token& token = peek();
+    if (token.keyword != Keyword::none) return token.keyword == Keyword::server;
+    if (!begins_with_letter(token.text)) return token.has_colon && whole_number(parsed_.logs.back().name);
     const auto name = numbered_name(token.text), previous = numbered_name(parsed_.logs.back().name);
-    if (token.opens && !token.closes) return false;  // "[a, b]" is a list of commands.
+    if (token.bracket != 0 && !token.closes) return false;  // "[a, b]" is a list of commands.
     return token.has_colon || lettered_server(token.text) != 0 ||
-           (name && previous && name->prefix == previous->prefix);
+           (name && previous && name->prefix == previous->prefix && !is_item_in_series());
+  }
+
+  /// In "P1: p3 a3x" and "T1: t1 t2", a promise or a term looks like the next server.
+  [[nodiscard]] bool is_item_in_series() const {
+    const InitialLog& log = parsed_.logs.back();
+    const std::string_view word = peek().text;
+    if (!(is_entry(word) || (is_acceptor_step(word) && log.terms.empty())) || begins_with_digit(peek(1).text))
+      return false;
+    const std::string_view previous = tokens_[at_ - 1].text;
+    const bool follows_item = previous != log.name && begins_with_letter(previous) &&
+                              (is_entry(previous) || is_acceptor_step(previous));
+    if (word[0] != log.name[0] ||
+        (follows_item && ((is_entry(word) && is_entry(previous)) || peek().cell == tokens_[at_ - 1].cell)))
+      return true;
+    const bool has_more_steps = is_acceptor_step(peek(1).text) && !numbered_name(peek(1).text);
+    return (peek(1).keyword == Keyword::none || (is_entry(word) && log.terms.empty() && !log.term)) &&
+           (details_.back().has_colon || lines_.size() > 1 || has_more_steps);
   }
 
   Result<void> read_name() {
     std::string name;
-    const bool has_title = keyword_of(peek().text) == LogKeyword::server && !peek().has_colon;
+    const bool is_in_column = peek().is_name;
+    const bool has_title = peek().keyword == Keyword::server && !peek().has_colon;
     if (has_title && whole_number(peek(1).text)) name = peek().text;  // "Server 1" is Server1.
     if (has_title && !peek(1).text.empty()) ++at_;
-    const bool has_colon = peek().has_colon;
+    const bool has_colon = peek().has_colon, is_marked = has_colon || is_in_column;
     name += take();
-    const bool is_word = is_ascii_letter(name[0]);
-    if ((!is_word && !(has_colon && whole_number(name))) || keyword_of(name) != LogKeyword::none)
+    if ((!begins_with_letter(name) && !(is_marked && whole_number(name))) ||
+        keyword_of(name) != Keyword::none)
       return fail("a log must begin with its server, as in 'A: 1 1 2'");
+    if (is_among(name, kRowLabels)) return fail(concat(quote(name), " is not a server; remove it"));
     const ServerId letter = lettered_server(name);
     const bool is_plain = std::all_of(name.begin(), name.end(), is_name_character);
-    if (!is_plain || (letter == 0 && !has_colon && !numbered_name(name))) return neither(name);
+    if (!is_plain || (letter == 0 && !is_marked && !numbered_name(name)))
+      return neither(name, parsed_.logs.empty() ? ", and begin a title with '# '" : "");
     if (name.size() > kMaxTypedNameBytes)
       return fail(concat("the name ", quote(name), " is longer than ", kMaxTypedNameBytes, " characters"));
     const InitialLog added{.server = letter, .name = letter != 0 ? "" : name};
@@ -227,27 +140,31 @@ class InitialLogParser {
     if (parsed_.logs.size() == kMaxServers)
       return fail(concat("a cluster can have at most ", kMaxServers, " servers"));
     parsed_.logs.push_back(added);
-    parsed_.lines.push_back(line_);
-    details_.emplace_back();
+    parsed_.lines.push_back(place_.text);
     reads_pairs_ = false;
     holes_ = 0;
-    if (!has_colon && peek().opens && lettered_server(peek().text) == 0)
+    if (!has_colon && peek().bracket != 0 && lettered_server(peek().text) == 0 &&
+        !is_acceptor_step(peek().text))
       at_ += remark_length(0);  // "S1 (leader)"
+    const bool ends_with_colon = tokens_[at_ - 1].has_colon;
+    const bool has_dash = peek().text == "-" && peek().cell == tokens_[at_ - 1].cell;
+    details_.push_back(
+        {.place = place_,
+         .has_colon = ends_with_colon,
+         .begins_with_gap = !ends_with_colon && !is_in_column && (has_dash || peek().empty_cells > 0)});
     return {};
   }
 
   [[nodiscard]] bool is_plain_word(size_t ahead) const {
     const std::string_view text = peek(ahead).text;
-    const auto name = numbered_name(text);
-    return !text.empty() && is_ascii_letter(text[0]) && keyword_of(text) == LogKeyword::none &&
-           !(name && name->prefix == "t");
+    return begins_with_letter(text) && peek(ahead).keyword == Keyword::none && !is_entry(text);
   }
 
   /// Returns the number of tokens up to the closing bracket, if they begin with a plain word and have no
   /// keyword; otherwise 0.
   [[nodiscard]] size_t remark_length(size_t ahead) const {
     if (!is_plain_word(ahead)) return 0;
-    for (size_t end = ahead; !peek(end).text.empty() && keyword_of(peek(end).text) == LogKeyword::none; ++end)
+    for (size_t end = ahead; !peek(end).text.empty() && peek(end).keyword == Keyword::none; ++end)
       if (peek(end).closes) return end + 1 - ahead;
     return 0;
   }
@@ -261,7 +178,7 @@ class InitialLogParser {
     const uint32_t ballot = whole_number(digits).value_or(0);
     if (ballot == 0 || ballot > kMaxInitialTerm || word[0] != (value.empty() ? 'p' : 'a') ||
         value.size() > Command::kMaxText || !std::all_of(value.begin(), value.end(), is_name_character) ||
-        keyword_of(value) != LogKeyword::none)
+        keyword_of(value) != Keyword::none)
       return false;
     ++at_;
     log().term = std::max(log().term.value_or(0), ballot);
@@ -271,34 +188,40 @@ class InitialLogParser {
     return true;
   }
 
-  static Result<void> neither(std::string_view word) {
+  static Result<void> neither(std::string_view word, const char* advice = "") {
     return fail(concat(quote(word), " is neither a server nor a term; write a log as 'A: 1 1 2', ",
-                       "'S1: 1.1 2.1 term 3 voted S2' or 'A: promised 5 accepted 3 x'"));
+                       "'S1: 1.1 2.1 term 3 voted S2' or 'A: promised 5 accepted 3 x'", advice));
   }
 
   Result<void> read_item() {
-    const LogKeyword keyword = keyword_of(peek().text);
-    if (keyword == LogKeyword::none) return read_acceptor_step() ? Result<void>() : read_entry();
+    holes_ += peek().empty_cells;
+    // Among cells, R's "NA" is a missing value rather than the keyword "na".
+    const bool is_missing =
+        peek().text == "NA" && !peek().has_colon && peek().cell != tokens_[at_ - 1].cell && !log().term;
+    const Keyword keyword = is_missing ? Keyword::nothing : peek().keyword;
+    if (keyword == Keyword::none) return read_acceptor_step() ? Result<void>() : read_entry();
     const std::string_view word = take();
     switch (keyword) {
-      case LogKeyword::term:
+      case Keyword::term:
         if (log().term) return twice(word);
-        skip({"ballot", "number"});
+        skip(" ballot number ");
         return read_ballot(word, log().term.emplace(0), details_.back().term_owner);
-      case LogKeyword::vote:
+      case Keyword::vote:
         if (!details_.back().candidate.empty()) return twice(word);
         return read_vote(word);
-      case LogKeyword::accepted:
+      case Keyword::accepted:
         if (log().accepted != 0) return twice(word);
         return read_accepted(word);
-      case LogKeyword::nothing:
+      case Keyword::nothing:
         ++holes_;
         return {};
-      case LogKeyword::commit:
+      case Keyword::commit:
         return fail(concat("remove ", quote(word),
                            ": servers start with nothing committed, and the answers say what is safe"));
-      case LogKeyword::value:
+      case Keyword::value:
         return read_value();
+      case Keyword::server:
+        return fail("each server needs a row of its own in a table");
       default:
         return {};
     }
@@ -310,15 +233,24 @@ class InitialLogParser {
 
   /// Reads "2", "t2", "3.2" or the pair "<3,2>". It skips a command, as in "2:x", "(2, x=1)" or "<3,2,add>".
   Result<void> read_entry() {
-    const auto is_pair = [&](size_t ahead) {
-      return peek(ahead).opens && !peek(ahead).closes && !peek(ahead + 1).opens &&
-             whole_number(peek(ahead).text) && whole_number(peek(ahead + 1).text);
-    };
-    const bool is_triple = is_pair(0) && !peek(1).closes && remark_length(2) != 0;
-    // A single "(1, 1)" is a list of two terms.
-    reads_pairs_ = is_triple || (is_pair(0) && peek(1).closes &&
-                                 (reads_pairs_ || peek().angled || (is_pair(2) && peek(3).closes)));
-    const LogToken token = peek();
+    const Token& token = peek();
+    std::vector<uint32_t>& terms = log().terms;
+    if (token.index != 0) {
+      if (token.index <= terms.size())
+        return fail(concat(name_of(log()), " has several entries in a cell before index ", token.index,
+                           "; give each entry a cell of its own"));
+      holes_ = token.index - 1 - terms.size();
+    }
+    const size_t index = terms.size() + holes_ + 1;
+    const bool is_triple =
+        begins_with_two_numbers(tokens_.subspan(at_)) && !peek(1).closes && remark_length(2) != 0;
+    const PairReading reading =
+        is_triple ? PairReading::entry : pairs_.reading(tokens_.subspan(at_), index, reads_pairs_);
+    if (reading == PairReading::ambiguous)
+      return fail(concat("'", token.text, ",", peek(1).text, "' in ", name_of(log()),
+                         "'s log could be one entry or two; write '", token.text, ".", peek(1).text,
+                         "' for one, or '", token.text, " ", peek(1).text, "' for two, without brackets"));
+    reads_pairs_ = reading == PairReading::entry;
     const std::string_view word = take();
     const size_t dot = word.find('.');
     std::string_view place = reads_pairs_ ? word : word.substr(0, dot);
@@ -326,20 +258,25 @@ class InitialLogParser {
     if (const auto name = numbered_name(word); name && name->prefix == "t") term_text.remove_prefix(1);
     if (kDecimalDigits.find(word[0]) == std::string_view::npos && word[0] != '-' && term_text == word)
       return neither(word);
-    if (is_triple || (token.opens && !token.closes && !reads_pairs_))
+    // The brackets of "[1:x 2:y]" and "[1 x 2 y]" hold the whole log, rather than one entry.
+    const bool opens_log =
+        is_entry(peek(1).text) && !peek().closes && !peek().has_colon &&
+        (peek(1).has_colon || (token.bracket == '[' && !peek(1).closes && is_plain_word(2)));
+    if (is_triple || (token.bracket != 0 && !token.closes && !reads_pairs_ && !opens_log)) {
       at_ += remark_length(0);
-    else if (token.has_colon && is_plain_word(0) && !peek().has_colon)
+    } else if (token.has_colon && is_plain_word(0)) {
+      // In "1:x = 3", x is no server and 3 is no term.
+      if (peek().has_colon) return neither(peek().text, ", and a command without spaces");
       ++at_;
+    }
 
     const bool has_place = reads_pairs_ || dot != std::string_view::npos;
     const std::string written = concat(place, ".", term_text);
     if (has_place && numbering_ != EntryNumbering::index_term) std::swap(place, term_text);
     const uint32_t term = whole_number(term_text).value_or(0);
     if (term == 0 || term > kMaxInitialTerm)
-      return fail(
-          concat("the term ", quote(term_text), " must be a whole number from 1 to ", kMaxInitialTerm));
-    std::vector<uint32_t>& terms = log().terms;
-    const size_t index = terms.size() + holes_ + 1;
+      return fail(concat("the term ", quote(term_text), has_place ? concat(" in ", quote(written)) : "",
+                         " must be a whole number from 1 to ", kMaxInitialTerm));
     if (index > kMaxInitialEntries)
       return fail(concat("an initial log can have at most ", kMaxInitialEntries, " entries"));
     const auto nth = static_cast<size_t>(std::count(terms.begin(), terms.end(), term)) + 1;
@@ -356,8 +293,9 @@ class InitialLogParser {
 
   /// Reads "3", "none", or a round and its proposer: "3.1", "3.A" or "3·A".
   Result<void> read_ballot(std::string_view keyword, uint32_t& number, std::optional<uint32_t>& owner) {
+    const bool is_nothing = peek().keyword == Keyword::nothing;
     const std::string_view word = take();
-    if (keyword_of(word) == LogKeyword::nothing) return {};
+    if (is_nothing) return {};
     const std::string_view round = word.substr(0, word.find_first_not_of(kDecimalDigits));
     std::string_view rest = word.substr(round.size());
     number = whole_number(round).value_or(UINT32_MAX);
@@ -365,7 +303,8 @@ class InitialLogParser {
       if (!rest.starts_with(dot) || owner) continue;
       rest.remove_prefix(dot.size());
       owner = lettered_server(rest) != 0 ? lettered_server(rest) : whole_number(rest).value_or(UINT32_MAX);
-      has_owners_ = true;
+      // A spreadsheet may format every whole number as "5.0".
+      has_owners_ |= owner != 0U || !is_table_row_;
     }
     if (number > kMaxInitialTerm || (!rest.empty() && !owner))
       return fail(concat(quote(keyword), " needs a whole number from 0 to ", kMaxInitialTerm,
@@ -376,34 +315,39 @@ class InitialLogParser {
   }
 
   Result<void> read_vote(std::string_view keyword) {
-    skip({"for"});
+    skip(" for ");
     std::string& candidate = details_.back().candidate;
-    if (keyword_of(peek().text) == LogKeyword::server) ++at_;
-    candidate = take();
+    if (peek().keyword == Keyword::server) ++at_;
+    candidate = peek().keyword == Keyword::nothing ? "none" : peek().text;
+    take();
     if (candidate.empty()) return fail(concat(quote(keyword), " needs a server, or 'none'"));
     return {};
   }
 
   /// Reads "3 x" or "x in 3". After entries, it reads only the ballot.
   Result<void> read_accepted(std::string_view keyword) {
-    skip({"in", "ballot", "view", "round", "proposal", "value"});
+    skip(" in ballot view round proposal value ");
     const auto is_value = [&] {
       return log().terms.empty() && !peek().text.empty() && !peek().has_colon &&
-             keyword_of(peek().text) == LogKeyword::none;
+             peek().keyword == Keyword::none;
     };
     if (is_value() && kDecimalDigits.find(peek().text[0]) == std::string_view::npos) {
       if (auto read = read_value(); !read) return read;
-      skip({"in", "at", "with", "ballot", "round"});
+      skip(" in at with ballot round ");
     }
     if (auto read = read_ballot(keyword, log().accepted, details_.back().accepted_owner); !read) return read;
     if (!log().value.empty()) return {};
-    skip({"with"});
+    skip(" with ");
     return log().accepted != 0 && is_value() ? read_value() : Result<void>();
   }
 
   Result<void> read_value() {
-    const std::string_view value = take();
-    if (keyword_of(value) == LogKeyword::nothing) return {};
+    const Token& token = peek();
+    take();
+    if (token.keyword == Keyword::nothing) return {};
+    // A full stop ends the sentence, not the value.
+    const std::string_view value = token.typed.substr(0, token.typed.find_last_not_of('.') + 1);
+    if (keyword_of(value) == Keyword::nothing) return {};
     if (!log().value.empty()) return twice("value");
     const bool has_controls = std::any_of(
         value.begin(), value.end(), [](char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7f; });
@@ -411,6 +355,21 @@ class InitialLogParser {
       return fail(concat("a value must be one word of 1 to ", Command::kMaxText, " bytes"));
     log().value = value;
     return {};
+  }
+
+  /// In "A - 1 2" and "A,,1,2", the first slot is empty if another log fills it. Otherwise the dash may be
+  /// punctuation, and the empty column may be a margin.
+  void check_first_slot() {
+    const Details* first = nullptr;
+    for (size_t i = parsed_.logs.size(); i-- > 0;) {
+      if (parsed_.logs[i].terms.empty()) continue;
+      if (!details_[i].begins_with_gap) return;
+      first = &details_[i];
+    }
+    if (first != nullptr)
+      note(fail("every log begins with a dash or an empty cell, which could be an empty slot; write 'A: - 2' "
+                "if it is, and otherwise 'A: 2'"),
+           first->place);
   }
 
   /// A series such as S1, S2, … or s0, s1, … maps to A, B, … by number. Other names take the free letters in
@@ -451,7 +410,7 @@ class InitialLogParser {
                            "'A: promised 5 accepted 3 x'"));
       log.terms = {std::exchange(log.accepted, 0)};
     }
-    if (keyword_of(details.candidate) == LogKeyword::nothing) {
+    if (keyword_of(details.candidate) == Keyword::nothing) {
       log.voted_for = 0;
     } else if (!details.candidate.empty()) {
       log.voted_for = find_named_server(parsed_.logs, details.candidate);
@@ -461,21 +420,27 @@ class InitialLogParser {
     return check_initial_log(log);
   }
 
+  std::span<const Line> lines_;
+  PairStyle pairs_;
   ParsedLogs parsed_;
-  std::vector<Details> details_;  ///< One for each log.
-  std::vector<LogToken> tokens_;  ///< Those of the current line.
+  std::vector<Details> details_;   ///< One for each log.
+  std::span<const Token> tokens_;  ///< Those of the current line.
   size_t at_ = 0;
-  size_t line_ = 0;
+  Place place_;       ///< Where the name or item that is being read stands.
   size_t holes_ = 0;  ///< The empty cells since the last entry. At the end of a log they mean nothing.
   EntryNumbering numbering_ = EntryNumbering::index_term;
+  bool is_table_row_ = false;
   bool reads_pairs_ = false;
   bool has_owners_ = false;
 };
 
 }  // namespace
+}  // namespace log_syntax
 
 ParsedLogs parse_initial_lines(std::span<const std::string_view> lines) {
-  return InitialLogParser().parse(lines);
+  log_syntax::TextPool pool;
+  const std::vector<log_syntax::Line> logs = log_syntax::find_logs(log_syntax::tokenize(lines, pool));
+  return log_syntax::InitialLogParser(logs).parse();
 }
 
 Result<void> parse_initial_logs(std::string_view line, std::vector<InitialLog>& logs) {
@@ -491,10 +456,10 @@ Result<void> parse_initial_logs(std::string_view line, std::vector<InitialLog>& 
 }
 
 std::string name_in_series(std::span<const InitialLog> logs, ServerId id) {
-  const auto first = logs.empty() ? std::nullopt : numbered_name(logs.front().name);
+  const auto first = logs.empty() ? std::nullopt : log_syntax::numbered_name(logs.front().name);
   if (!first) return {};
   const auto offset_of = [&](const InitialLog& log) {
-    const auto name = numbered_name(log.name);
+    const auto name = log_syntax::numbered_name(log.name);
     return name && name->prefix == first->prefix ? int64_t{log.server} - name->number : -1;
   };
   const int64_t offset = offset_of(logs.front());
@@ -506,13 +471,14 @@ std::string name_in_series(std::span<const InitialLog> logs, ServerId id) {
 
 std::optional<ServerId> find_named_server(std::span<const InitialLog> logs, std::string_view name) {
   for (const InitialLog& log : logs)
-    if (!log.name.empty() && in_lower_case(log.name) == in_lower_case(name)) return log.server;
-  if (const ServerId letter = lettered_server(name); letter != 0) return letter;
-  const auto wanted = numbered_name(name);
+    if (!log.name.empty() && log_syntax::in_lower_case(log.name) == log_syntax::in_lower_case(name))
+      return log.server;
+  if (const ServerId letter = log_syntax::lettered_server(name); letter != 0) return letter;
+  const auto wanted = log_syntax::numbered_name(name);
   if (!wanted) return std::nullopt;
   std::optional<int64_t> id;
   for (const InitialLog& log : logs) {
-    const auto known = numbered_name(log.name);
+    const auto known = log_syntax::numbered_name(log.name);
     if (!known || (!wanted->prefix.empty() && wanted->prefix != known->prefix)) continue;
     if (known->number == wanted->number) return log.server;
     id = int64_t{log.server} + wanted->number - known->number;

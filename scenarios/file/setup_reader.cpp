@@ -9,6 +9,9 @@
 namespace paxoscope {
 namespace {
 
+/// A table of logs has headings and rules besides its rows, and may have a row for each index.
+constexpr size_t kMaxLogLines = 256;
+
 class SetupReader {
  public:
   explicit SetupReader(StepReader& source)
@@ -163,7 +166,7 @@ class SetupReader {
   }
 
   void read_logs(const TomlNode& cluster) {
-    const std::vector<TomlString> lines = reader_.strings(cluster, "logs", kMaxServers);
+    const std::vector<TomlString> lines = reader_.strings(cluster, "logs", kMaxLogLines);
     std::vector<std::string_view> texts(lines.size());
     std::transform(lines.begin(), lines.end(), texts.begin(),
                    [](const TomlString& line) { return line.text; });

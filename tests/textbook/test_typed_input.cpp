@@ -3,32 +3,15 @@
 #include "protocols.h"
 #include "scenarios/file/warnings.h"
 #include "scenarios/file/writer.h"
+#include "tests/textbook/read_logs.h"
 #include "tests/textbook/typed_state.h"
 #include "world/initial_logs.h"
 
 namespace paxoscope::test::typed_input_test {
 
+using read_logs::read;
 using typed_state::source_of;
 using typed_state::typed;
-
-/// Returns the logs as "A=S1: 1 1; …", or the error.
-std::string read(std::string_view text) {
-  std::vector<std::string_view> lines;
-  for (size_t begin = 0; begin <= text.size(); begin += lines.back().size() + 1)
-    lines.push_back(text.substr(begin, text.find('\n', begin) - begin));
-  const ParsedLogs parsed = parse_initial_lines(lines);
-  if (!parsed.error.empty()) return concat("line ", parsed.error_line + 1, ": ", parsed.error);
-  std::string result;
-  std::vector<std::string> written;
-  for (const InitialLog& log : parsed.logs) {
-    written.push_back(format_initial_log(log, parsed.logs));
-    result += concat(result.empty() ? "" : "; ", log.name.empty() ? "" : server_label(log.server) + "=",
-                     format_initial_log(log, parsed.logs));
-  }
-  const ParsedLogs again = parse_initial_lines(std::vector<std::string_view>(written.begin(), written.end()));
-  CHECK_MESSAGE((again.error.empty() && again.logs == parsed.logs), result);
-  return result;
-}
 
 LogVerdict verdict_on(const char* protocol, size_t servers, const std::string& logs) {
   return judge_initial_logs(load(source_of(protocol, servers, logs)).world, find_protocol(protocol)->info());
@@ -52,8 +35,7 @@ TEST_CASE("typed logs: the forms that exams print are read, and written back") {
            {"p2: 1\nq1: 1", "A=p2: 1; B=q1: 1"},
            {"n1 = [1, 1, 2]\nn2=[]\nn3: empty\nn4: -", "A=n1: 1 1 2; B=n2:; C=n3:; D=n4:"},
            {"A: 1.1 2.1 3.2\nB: | t1 | t1 |", "A: 1 1 2; B: 1 1"},
-           {"A: (1,1) (2,1) (3,2)\nB: <1,1>\nC: (1, 1)\nD: [(1, 3), (2, 3)]",
-            "A: 1 1 2; B: 1; C: 1 1; D: 3 3"},
+           {"A: (1,1) (2,1) (3,2)\nB: <1,1>\nC: (1, 1)\nD: [(1, 3), (2, 3)]", "A: 1 1 2; B: 1; C: 1; D: 3 3"},
            {"S1 (term 3, voted for S2): 1 2\nS2: currentTerm=3 votedFor=null log=[1]",
             "A=S1: 1 2 term 3 voted S2; B=S2: 1 term 3 voted none"},
            {"s0: term 2 voted s2\ns1: term 2 voted 0", "A=s0: term 2 voted C; B=s1: term 2 voted s0"},
@@ -117,10 +99,10 @@ TEST_CASE("typed logs: an error names its line and says what to write") {
 }
 
 TEST_CASE("typed logs: any text is either refused or can be written and read again") {
-  constexpr const char* kPieces[] = {"A", "b",      "S1",  "s0",   "n7",    "Leader",   ":",     ":",
-                                     "1", "2",      "2.1", "3.2",  "0",     "(",        ")",     "<",
-                                     ">", "=",      "\n",  "term", "voted", "accepted", "value", "x",
-                                     "-", "server", "t1",  "none", "\xff"};
+  constexpr const char* kPieces[] = {
+      "A", "b",      "S1", "s0",   "n7",   "Leader", ":",  ":",    "1",     "2",        "2.1",   "3.2",
+      "0", "(",      ")",  "<",    ">",    "=",      "\n", "term", "voted", "accepted", "value", "x",
+      "-", "server", "t1", "none", "\xff", "\t",     ",",  "|",    "index", "*",        "p3"};
   Rng rng(3);
   int accepted = 0;
   for (uint64_t round = 0; round < effort(200'000, 20'000, 4'000); ++round) {
@@ -194,6 +176,14 @@ TEST_CASE("typed logs: a scenario with a bad state is refused, and an ignored pa
   check(error("paxos", "A: 1 1", ""), "promised 5 accepted 3 x");
   check(error("register", "A: term 2", ""), "cannot start from initial logs");
   check(scenario_warnings(load(source_of("vr", 3, "A: 1 voted B")), "vr").at(0), "vote is ignored");
+}
+
+TEST_CASE("typed logs: a scenario can hold a table with more lines than there are servers") {
+  std::string rows = R"("Index,A,B")";
+  for (int index = 1; index <= 20; ++index) rows += concat(", \"", index, ",1,", index == 2 ? "1" : "", "\"");
+  const Scenario scenario = load(concat("title = 'T'\nduration = '1s'\n[cluster]\nlogs = [", rows, "]\n"));
+  CHECK(scenario.world.initial_logs.at(0).terms.size() == 20);
+  CHECK(scenario.world.initial_logs.at(1).terms == std::vector<uint32_t>{0, 1});
 }
 
 TEST_CASE("typed logs: the verdict takes terms, votes and promises into account") {

@@ -1,0 +1,363 @@
+#include "world/initial_log_layout.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/text.h"
+#include "world/initial_log_table.h"
+#include "world/initial_logs.h"
+
+namespace paxoscope::log_syntax {
+namespace {
+
+/// Removes a bullet, or the "1." or "(a)" of a list whose items have names of their own.
+void remove_list_marker(Line& line) {
+  std::vector<Token>& tokens = line.tokens;
+  if (tokens.size() < 2) return;
+  const Token marker = tokens[0], next = tokens[1];
+  const bool is_word = begins_with_letter(next.text) && !is_entry(next.text);
+  const bool is_name = is_word && (next.keyword == Keyword::none || next.keyword == Keyword::server);
+  const bool is_counter = marker.closes || marker.text.ends_with('.');
+  const std::string_view counter = marker.text.substr(0, marker.text.size() - (marker.closes ? 0 : 1));
+  bool is_marker = is_name && is_counter && !marker.has_colon &&
+                   (whole_number(counter) || (next.has_colon && lettered_server(counter) != 0));
+  // Word's second-level bullet is copied as the letter o.
+  is_marker |= is_name && marker.text == "o" && !marker.has_colon && next.has_colon;
+  is_marker |=
+      is_among(marker.text, " - * + ") && ((is_word && next.keyword != Keyword::nothing) || next.has_colon);
+  if (!is_marker && marker.text != "•") return;
+  tokens.erase(tokens.begin());
+  for (Token& token : tokens) token.cell[kTab] -= next.cell[kTab];
+}
+
+bool is_caption_word(std::string_view word) {
+  return is_among(
+      word,
+      " figure fig. table question exercise problem example slide exam sheet page title logs servers "
+      "nodes acceptors state states ");
+}
+
+/// Returns whether `line` is like "Figure 7: The logs" or "Sheet1", apart from what follows the number.
+bool is_caption(const Line& line) {
+  const Token& first = line.tokens[0];
+  if (line.tokens.size() > 1)
+    return is_caption_word(first.text) && !first.has_colon && begins_with_digit(line.tokens[1].text) &&
+           line.tokens[1].cell == first.cell;
+  const auto numbered = numbered_name(first.text);
+  return numbered && !first.has_colon && is_caption_word(numbered->prefix);
+}
+
+/// A doubtful title, such as a single word, could be a log or a heading. It is a title only above a heading.
+enum class Title : uint8_t { none, doubtful, certain };
+
+Title title_of(const Line& line) {
+  const std::vector<Token>& tokens = line.tokens;
+  const Token& first = tokens[0];
+  const bool has_number = is_caption(line);
+  if (!has_number && (is_short_name(first.text) || numbering_named(first.text))) return Title::none;
+  bool is_doubtful =
+      first.keyword == Keyword::server || (tokens.size() == 1 && !has_number && !is_caption_word(first.text));
+  for (size_t i = has_number ? 2 : 0; i < tokens.size(); ++i) {
+    const Token& token = tokens[i];
+    const bool is_year = whole_number(token.text.substr(0, 4)) > kMaxInitialTerm && i > 1;
+    if (is_state(token.keyword) || (is_entry(token.text) && !is_year) || is_acceptor_step(token.text) ||
+        (is_short_name(token.text) && (token.has_colon || (i == 1 && first.keyword == Keyword::server))))
+      return Title::none;
+    // A comma before a space belongs to a sentence.
+    const bool begins_cell = i > 0 && token.cell != tokens[i - 1].cell &&
+                             (token.spaces == 0 || token.cell[kComma] == tokens[i - 1].cell[kComma]);
+    is_doubtful |= begins_cell || (token.keyword == Keyword::nothing && i == 1) ||
+                   (token.has_colon && !has_number && !is_caption_word(token.text));
+  }
+  return is_doubtful ? Title::doubtful : Title::certain;
+}
+
+/// Returns the entries of `line` that only spaces separate, up to the first word that is not one.
+std::span<Token> spaced_entries(Line& line) {
+  std::span<Token> rest = line.tokens;
+  if (line.has_delimiter || line.is_table_row) return {};
+  const auto is_cell = [](const Token& token) {
+    return (is_entry(token.text) || token.keyword == Keyword::nothing) && token.bracket == 0 &&
+           !token.has_colon;
+  };
+  while (!rest.empty() && !is_cell(rest[0])) {
+    if (is_state(rest[0].keyword) || (rest[0].bracket != 0 && is_entry(rest[0].text))) return {};
+    rest = rest.subspan(1);
+  }
+  size_t count = 0;
+  while (count < std::min(rest.size(), kMaxInitialEntries) && is_cell(rest[count])) ++count;
+  return rest.first(count);
+}
+
+/// Returns the position in `ruler` with which each of `entries` lines up, as far as the ruler goes. The
+/// result is empty unless all line up, and spaces stand at the positions that they skip.
+std::vector<size_t> aligned_positions(std::span<const Token> entries, std::span<const Token> ruler) {
+  std::vector<size_t> positions;
+  size_t next = 0;
+  for (const Token& entry : entries) {
+    if (ruler.empty() || entry.column > ruler.back().column + 1) break;
+    while (next < ruler.size() && ruler[next].column != entry.column &&
+           ruler[next].column + ruler[next].text.size() != entry.column + entry.text.size()) {
+      if (ruler[next].column + entry.spaces <= entry.column) return {};
+      ++next;
+    }
+    if (next == ruler.size()) return {};
+    positions.push_back(next++);
+  }
+  return positions;
+}
+
+void report_gap(Line& log, size_t index) {
+  log.error = concat("the gap at index ", index,
+                     " could be an empty slot; write '-' there, or remove the extra spaces");
+}
+
+/// A gap under another line's entry may or may not be an empty slot.
+void refuse_gap(Line& log, std::span<const Token> ruler) {
+  const std::span<const Token> entries = spaced_entries(log);
+  // Lines with different spacing line up only by chance.
+  if (ruler.size() < 2 ||
+      (entries.size() > 1 && ruler[0].text.size() == ruler[1].text.size() &&
+       (entries[1].column - entries[0].column) % (ruler[1].column - ruler[0].column) != 0))
+    return;
+  const std::vector<size_t> positions = aligned_positions(entries, ruler);
+  for (size_t i = 0; i < positions.size() && entries[i].index == 0 && log.error.empty(); ++i)
+    if (positions[i] != i) report_gap(log, i + 1);
+}
+
+/// A heading whose indexes are spread out shows which slots are empty. "index 1 2 3" may line up by chance.
+void number_by_heading(Line& log, std::span<const Token> ruler) {
+  if (ruler.size() < 2 || ruler[1].spaces < 2) return refuse_gap(log, ruler);
+  const std::span<Token> entries = spaced_entries(log);
+  const std::vector<size_t> positions = aligned_positions(entries, ruler);
+  for (size_t i = 0; i < positions.size(); ++i)
+    if (positions[i] != i) entries[i].index = whole_number(ruler[positions[i]].text).value_or(0);
+  // In a proportional font, the entries stand only near their indexes.
+  for (size_t i = 0; positions.empty() && i < entries.size() && i + 1 < ruler.size(); ++i)
+    if (ruler[i].column + entries[i].spaces > entries[i].column &&
+        entries[i].column + 1 >= ruler[i + 1].column)
+      return report_gap(log, i + 1);
+}
+
+/// Returns whether `line` has entries that no tab separates, so that its tabs only align it.
+bool is_padded(const Line& line) {
+  for (size_t i = 1; i < line.tokens.size(); ++i) {
+    const Token &token = line.tokens[i], &previous = line.tokens[i - 1];
+    const bool is_name = i == 1 || (i == 2 && line.tokens[0].keyword == Keyword::server);
+    if (!is_name && token.tabs == 0 && is_entry(token.text) && is_entry(previous.text) &&
+        !(previous.bracket != 0 && token.closes))
+      return true;
+  }
+  return false;
+}
+
+/// Returns the position of the first word that follows a tab, or the number of words.
+size_t first_tab(const Line& line) {
+  size_t at = 1;
+  while (at < line.tokens.size() && line.tokens[at].tabs == 0) ++at;
+  return at;
+}
+
+/// People align logs with tabs, more of them after a short name. Those tabs are not empty cells.
+void discount_padding(std::span<Line> logs) {
+  const bool has_padding = std::any_of(logs.begin(), logs.end(), is_padded);
+  const auto tab_stop = [](const Token& name) { return (name.column + name.text.size() + 1) / 4; };
+  for (Line& log : logs) {
+    const size_t at = first_tab(log);
+    if (log.is_table_row || at >= log.tokens.size()) continue;
+    if (is_padded(log)) {
+      for (Token& token : log.tokens)
+        if (token.tabs == token.empty_cells + 1) token.empty_cells = 0;
+      continue;
+    }
+    const Token& name = log.tokens[at - 1];
+    Token& first = log.tokens[at];
+    if (first.tabs != first.empty_cells + 1 || !(name.has_colon || has_padding) ||
+        (at > 1 && is_entry(name.text) && log.tokens[at - 2].keyword != Keyword::server))
+      continue;
+    first.empty_cells = 0;
+    for (const Line& other : logs)
+      if (const size_t next = first_tab(other);
+          next < other.tokens.size() && tab_stop(other.tokens[next - 1]) == tab_stop(name))
+        first.empty_cells =
+            std::max(first.empty_cells, first.tabs - std::min(first.tabs, other.tokens[next].tabs));
+  }
+}
+
+class LogFinder {
+ public:
+  explicit LogFinder(std::vector<Line> lines) : lines_(std::move(lines)) {}
+
+  std::vector<Line> find() {
+    for (Line& line : lines_) remove_list_marker(line);
+    remove_captions();
+    for (at_ = 0; at_ < lines_.size(); ++at_)
+      if (!is_blank(lines_[at_])) read_line(lines_[at_]);
+    // Text without any log gets the parser's explanation.
+    if (logs_.empty() && first_title_ != nullptr) logs_.push_back(*first_title_);
+    if (logs_.empty() && heading_ && heading_->delimiter < kDelimiters.size())
+      logs_.push_back({.place = lines_.back().place, .error = "this table has only a heading; add its rows"});
+    discount_padding(logs_);
+    const std::span<Line> logs = std::span(logs_).first(std::min<size_t>(logs_.size(), kMaxServers + 1));
+    for (Line& log : logs)
+      for (Line& other : logs) refuse_gap(log, spaced_entries(other));
+    return std::move(logs_);
+  }
+
+ private:
+  /// Comments and numbered captions can stand anywhere. "# 1 2 3" and "# | A | B" head a table.
+  void remove_captions() {
+    std::erase_if(lines_, [](const Line& line) {
+      if (line.tokens.empty()) return false;
+      const bool is_heading = line.tokens.size() > 2 && line.tokens[0].text == "#" &&
+                              (line.tokens[1].cell != line.tokens[0].cell || line.tokens[1].text == "1");
+      return line.is_comment ? !is_heading || (line.tokens[1].text == "1" && line.tokens[2].text != "2")
+                             : is_caption(line) && title_of(line) == Title::certain;
+    });
+  }
+
+  void read_line(Line& line) {
+    if (!line.error.empty() || numbering_named(line.tokens[0].text)) {
+      has_logs_ |= line.tokens.size() > 1;
+      doubtful_titles_ = 0;
+      return logs_.push_back(line);
+    }
+    if (!has_logs_ && read_transposed()) return;
+    if (auto heading = read_heading(lines_, at_, heading_ ? &*heading_ : nullptr, has_logs_)) {
+      logs_.resize(logs_.size() - std::exchange(doubtful_titles_, 0));
+      if (!heading->error.empty()) logs_.push_back({.place = line.place, .error = heading->error});
+      if (first_title_ == nullptr && begins_with_digit(line.tokens[0].text)) first_title_ = &line;
+      heading_ = std::move(heading);
+      ruler_ = spaced_entries(line);
+      return;
+    }
+    const Title title = has_logs_ ? Title::none : title_of(line);
+    if (title == Title::certain && !heading_) {
+      if (first_title_ == nullptr) first_title_ = &line;
+      return;
+    }
+    if (title == Title::doubtful && !heading_) {
+      ++doubtful_titles_;
+      return logs_.push_back(line);
+    }
+    Line log = heading_ ? read_table_row(*heading_, line) : line;
+    if (log.error.empty() && !log.is_table_row) {
+      if (!logs_.empty() && lacks_server(log)) return continue_log(log);
+      number_by_heading(log, ruler_);
+      mark_name(log);
+    }
+    logs_.push_back(std::move(log));
+    has_logs_ = true;
+    doubtful_titles_ = 0;
+    is_block_ = false;
+  }
+
+  bool read_transposed() {
+    std::vector<Line> logs = read_transposed_table(std::span(lines_).subspan(at_));
+    if (logs.empty()) return false;
+    logs_.resize(logs_.size() - doubtful_titles_);
+    for (Line& log : logs) logs_.push_back(std::move(log));
+    at_ = lines_.size();
+    return true;
+  }
+
+  /// In "Leader,1,1,2" the delimiter shows where the name ends, as a colon does.
+  void mark_name(Line& log) const {
+    std::vector<Token>& tokens = log.tokens;
+    if (tokens.size() < 2 || tokens[0].has_colon || tokens[0].keyword != Keyword::none ||
+        !begins_with_letter(tokens[0].text) || is_short_name(tokens[0].text) ||
+        tokens[1].cell == tokens[0].cell || !is_entry(tokens[1].text))
+      return;
+    tokens[0].is_name = true;
+    for (size_t i = 1; i < tokens.size(); ++i)
+      if (whole_number(tokens[i].text) != i) return;
+    if (!has_logs_ && !heading_ && tokens.size() > 2)
+      log.error =
+          concat(quote(tokens[0].typed), " could be a heading or a server; write 'Server' for a heading, ",
+                 "or put a colon after a server's name");
+  }
+
+  /// Returns whether `line` begins with something that belongs inside a log.
+  [[nodiscard]] bool lacks_server(const Line& line) const {
+    const std::vector<Token>& previous = logs_.back().tokens;
+    if (previous.empty() || (previous.size() == 1 && numbering_named(previous[0].text))) return false;
+    const Token& first = line.tokens[0];
+    if (first.keyword != Keyword::none) return first.keyword != Keyword::server;
+    if (first.has_colon) return is_entry(first.text) && line.tokens.size() > 1 && is_command(line.tokens[1]);
+    if (is_state(previous.back().keyword) || is_among(previous.back().text, " for ")) return true;
+    // "t2" and "p5" are names only in a series of their own.
+    const bool is_item = is_entry(first.text) || is_acceptor_step(first.text);
+    if (is_item && numbered_name(first.text) && begins_with_letter(first.text))
+      return previous[0].text[0] != first.text[0] &&
+             std::any_of(previous.begin() + 1, previous.end(), [&](const Token& token) {
+               return begins_with_letter(token.text) &&
+                      (is_entry(token.text) || is_acceptor_step(token.text));
+             });
+    return is_item || (line.place.line > 1 && !is_short_name(first.text) && !line.has_delimiter);
+  }
+
+  /// Returns whether `token` can be the command of "2:x".
+  static bool is_command(const Token& token) {
+    return token.keyword == Keyword::none && begins_with_letter(token.text) && !is_entry(token.text) &&
+           !is_acceptor_step(token.text);
+  }
+
+  /// A line without a server could also be a page number, or a row whose name is missing. It continues a log
+  /// only if something shows that the log was wrapped.
+  void continue_log(Line& line) {
+    Line& log = logs_.back();
+    Token& first = line.tokens[0];
+    const bool is_only_name = std::none_of(log.tokens.begin(), log.tokens.end(), [&](const Token& token) {
+      const bool is_name = &token == log.tokens.data() || (&token - 1)->keyword == Keyword::server;
+      return !is_name &&
+             (is_entry(token.text) || is_acceptor_step(token.text) || token.keyword > Keyword::filler);
+    });
+    const bool is_numbered =
+        begins_with_digit(first.text) &&
+        (first.bracket == '(' || first.bracket == '<' || first.text.find('.') != std::string_view::npos);
+    const bool is_wrapped =
+        (line.place.line > 1 && line.place.text == log.tokens.back().place.text) || log.is_unfinished ||
+        is_numbered || (is_only_name && first.text != "-") ||
+        (is_block_ && first.keyword != Keyword::none && first.keyword != Keyword::nothing);
+    // An indented line is no row of a table, unless the log before it has tabs too.
+    auto cell = first.cell;
+    if (log.tokens.back().cell[kTab] == log.tokens[0].cell[kTab]) cell[kTab] = 0;
+    if (!is_wrapped || log.is_table_row || cell != decltype(cell){}) {
+      line.error =
+          "a log must begin with its server, as in 'A: 1 1 2'; if this line continues the previous "
+          "one, join them";
+      return logs_.push_back(line);
+    }
+    first.empty_cells = 0;
+    is_block_ |= is_only_name;
+    has_logs_ = true;
+    doubtful_titles_ = 0;
+    log.is_unfinished = line.is_unfinished;
+    log.has_delimiter = true;  // A wrapped log does not line up with the others.
+    log.tokens.insert(log.tokens.end(), line.tokens.begin(), line.tokens.end());
+  }
+
+  std::vector<Line> lines_;
+  size_t at_ = 0;
+  std::vector<Line> logs_;
+  std::optional<Heading> heading_;
+  std::span<const Token> ruler_;       ///< The heading's indexes, if only spaces separate them.
+  const Line* first_title_ = nullptr;  ///< The first title, or the first heading that is only numbers.
+  size_t doubtful_titles_ = 0;         ///< How many of the last `logs_` are titles if a heading follows.
+  bool has_logs_ = false;
+  bool is_block_ = false;  ///< The last log has its name on a line of its own.
+};
+
+}  // namespace
+
+std::optional<EntryNumbering> numbering_named(std::string_view word) {
+  const auto* name = std::find(std::begin(kNumberingNames), std::end(kNumberingNames), in_lower_case(word));
+  if (name == std::end(kNumberingNames)) return std::nullopt;
+  return static_cast<EntryNumbering>(name - std::begin(kNumberingNames));
+}
+
+std::vector<Line> find_logs(std::vector<Line> lines) {
+  return LogFinder(std::move(lines)).find();
+}
+
+}  // namespace paxoscope::log_syntax

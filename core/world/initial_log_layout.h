@@ -1,0 +1,20 @@
+// The second stage of reading initial logs: it finds the logs among titles, bullets, tables and wrapped
+// lines. The third stage is initial_log_parser.cpp.
+#pragma once
+
+#include <vector>
+
+#include "world/initial_log_tokens.h"
+
+namespace paxoscope::log_syntax {
+
+/// The ways to read an entry such as "3.2". A user chooses one by typing its name before the logs.
+enum class EntryNumbering : uint8_t { index_term, term_index, term_nth };
+inline constexpr std::string_view kNumberingNames[] = {"index.term", "term.index", "term.nth"};
+std::optional<EntryNumbering> numbering_named(std::string_view word);
+
+/// Returns the lines that hold logs. Each begins with a server or a numbering, unless it is wrong or has an
+/// error. A line is dropped only if it cannot be a log.
+std::vector<Line> find_logs(std::vector<Line> lines);
+
+}  // namespace paxoscope::log_syntax

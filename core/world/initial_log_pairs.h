@@ -1,0 +1,34 @@
+// Decides whether "(1,1)" in an initial log is one entry, written as (index, term), or a list of two terms.
+#pragma once
+
+#include <span>
+#include <string>
+
+#include "world/initial_log_tokens.h"
+
+namespace paxoscope::log_syntax {
+
+enum class PairReading : uint8_t { terms, entry, ambiguous };
+
+/// Returns whether `tokens` begin with an opening bracket and two whole numbers.
+bool begins_with_two_numbers(std::span<const Token> tokens);
+
+/// How a text uses each kind of bracket. A single pair is read as the rest of the text is.
+class PairStyle {
+ public:
+  explicit PairStyle(std::span<const Line> lines);
+
+  /// Returns the meaning of the start of `tokens`, which stands at `index` of its log. `follows_pair` says
+  /// that the previous entry was a pair.
+  [[nodiscard]] PairReading reading(std::span<const Token> tokens, size_t index, bool follows_pair) const;
+
+ private:
+  void learn_from(std::span<const Token> tokens);
+
+  std::string pair_brackets_;  ///< The brackets that certainly hold an entry somewhere.
+  std::string list_brackets_;  ///< Those that certainly hold a list of terms somewhere.
+  bool has_indexes_ = false;   ///< Some entry has its index, in whichever form.
+  bool has_odd_pair_ = false;  ///< A single pair in parentheses does not begin with index 1.
+};
+
+}  // namespace paxoscope::log_syntax

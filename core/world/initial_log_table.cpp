@@ -1,0 +1,447 @@
+#include "world/initial_log_table.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/text.h"
+#include "world/action.h"
+
+namespace paxoscope::log_syntax {
+namespace {
+
+using Cell = std::span<const Token>;
+using Kind = Column::Kind;
+
+constexpr size_t kSpaces = kDelimiters.size();
+constexpr size_t kMaxColumns = 256;
+
+/// A line that begins with one of these words is a heading, whatever follows.
+constexpr std::string_view kHeadingWords = " index indexes indices slot ";
+
+bool is_index_word(std::string_view word) {
+  return is_among(word, kHeadingWords) || is_among(word, " slots idx position pos entry # ");
+}
+
+/// Without delimiters a cell is a word, a group in brackets, or a phrase such as "Slot 1" or "voted for".
+bool continues_cell(const Token& previous, const Token& token, bool joins_names) {
+  if (token.keyword != Keyword::none) return previous.keyword == Keyword::filler && is_state(token.keyword);
+  if (previous.keyword == Keyword::server) return joins_names && !previous.has_colon;
+  return (is_index_word(previous.text) && begins_with_digit(token.text)) || is_among(token.text, " for ");
+}
+
+std::vector<Cell> cells_of(const Line& line, size_t delimiter, bool joins_names = true) {
+  std::vector<Cell> cells;
+  bool is_in_brackets = false;
+  for (const Token& token : line.tokens) {
+    if (delimiter != kSpaces)
+      cells.resize(token.cell[delimiter] + 1);
+    else if (cells.empty() || !(is_in_brackets || continues_cell(cells.back().back(), token, joins_names)))
+      cells.emplace_back();
+    cells.back() = {cells.back().empty() ? &token : cells.back().data(), cells.back().size() + 1};
+    is_in_brackets = (is_in_brackets || token.bracket != 0) && !token.closes;
+  }
+  return cells;
+}
+
+/// Returns the strongest delimiter that puts a word of `line` beyond the first cell. A tab that only indents
+/// the line does not count.
+size_t delimiter_of(const Line& line) {
+  const Token &first = line.tokens.front(), &last = line.tokens.back();
+  size_t delimiter = 0;
+  while (delimiter < kSpaces && last.cell[delimiter] == (delimiter == kTab ? first.cell[kTab] : 0))
+    ++delimiter;
+  return delimiter;
+}
+
+/// A delimiter defines columns only if it separates all indexes, unlike those of "index: 1, 2, 3". After
+/// "index:", tabs may only align the numbers.
+size_t heading_delimiter(const Line& line) {
+  const size_t delimiter = delimiter_of(line);
+  const std::vector<Token>& tokens = line.tokens;
+  if (delimiter == kSpaces || (delimiter == kTab && tokens[0].has_colon)) return kSpaces;
+  for (size_t i = 2; i < tokens.size(); ++i) {
+    if (!whole_number(tokens[i].text) || !whole_number(tokens[i - 1].text)) continue;
+    const uint32_t cell = tokens[i - 1].cell[delimiter];
+    if (cell == tokens[i].cell[delimiter] || cell == tokens[i - 2].cell[delimiter]) return kSpaces;
+  }
+  return delimiter;
+}
+
+Column column_of(Cell cell) {
+  if (cell.empty()) return {};
+  Column column{.kind = Kind::unknown, .label = cell[0].typed};
+  std::string words;
+  for (const Token& token : cell) {
+    // "Log (terms)" ends with a remark.
+    if (token.bracket != 0 && !words.empty() && !begins_with_digit(token.text)) break;
+    if (!is_among(token.text, " current highest number ") &&
+        (cell.size() == 1 || !is_among(token.text, " log ")))
+      words += token.text;
+  }
+  std::erase_if(words, [](char c) { return c == '_' || c == '-'; });
+  const auto numbered = numbered_name(words);
+  const size_t slash = words.find_first_of("/\\");
+  column.keyword = is_among(words, " promisedballot promisedproposal epoch ")         ? Keyword::term
+                   : is_among(words, " acceptedballot acceptedround lastnormalview ") ? Keyword::accepted
+                                                                                      : keyword_of(words);
+  if (numbered && (cell.size() == 1 || !numbered->prefix.empty()) &&
+      (numbered->prefix.empty() || is_index_word(numbered->prefix))) {
+    column.kind = Kind::index;
+    column.index = numbered->number;
+  } else if (is_state(column.keyword)) {
+    column.kind = Kind::state;
+  } else if (keyword_of(words.substr(0, slash)) == Keyword::server || is_index_word(words.substr(0, slash)) ||
+             is_among(words, " servers nodes replicas acceptors name servername id serverid process peer ")) {
+    column.kind = Kind::name;
+  } else if (is_among(words, " log logs entries terms ballots history ") ||
+             (words.empty() && keyword_of(column.label) == Keyword::filler)) {
+    column.kind = Kind::log;
+  } else if (is_among(words, " remark remarks note notes comment comments role ")) {
+    column.kind = Kind::remark;
+  }
+  return column;
+}
+
+size_t count_columns(std::span<const Column> columns, Kind kind) {
+  return static_cast<size_t>(std::count_if(columns.begin(), columns.end(),
+                                           [&](const Column& column) { return column.kind == kind; }));
+}
+
+/// Returns whether `cell` is "A", "S1" or "Server 1", with or without a remark.
+bool names_server(Cell cell) {
+  if (cell.size() > 1 && cell[0].keyword == Keyword::server)
+    return is_short_name(cell[1].text) || whole_number(cell[1].text);
+  return !cell.empty() && is_short_name(cell[0].text) && column_of(cell).kind != Kind::index;
+}
+
+/// Returns whether the indexes are `first`, `first` + 1 and so on, in any order.
+bool counts_from(std::span<const Column> columns, uint32_t first) {
+  for (size_t step = count_columns(columns, Kind::index); step-- > 0;)
+    if (std::none_of(columns.begin(), columns.end(), [&](const Column& column) {
+          return column.kind == Kind::index && column.index == first + step;
+        }))
+      return false;
+  return true;
+}
+
+constexpr char kIndexError[] = "the indexes must count from 1; renumber the logs, or add the earlier entries";
+
+/// "Server 1 2 3" is a log if "Server 2 …" is one too, or if there is no other line.
+bool is_numbered_server(std::span<const Line> lines, const Line& line) {
+  const auto number_of = [](const Line& one) {
+    const bool is_numbered = one.tokens.size() > 1 && one.tokens[0].keyword == Keyword::server;
+    return is_numbered ? whole_number(one.tokens[1].text) : std::nullopt;
+  };
+  if (!number_of(line) || line.tokens[0].has_colon) return false;
+  bool has_sibling = lines.size() == 1;
+  for (const Line& other : lines) {
+    if (&other == &line || !number_of(other) || other.tokens[1].cell != line.tokens[1].cell) continue;
+    if (number_of(other) == number_of(line)) return false;
+    has_sibling = true;
+  }
+  return has_sibling;
+}
+
+/// Returns whether `columns`, none of which names a server, can only be meant as a heading.
+bool are_labels(std::span<const Column> columns, bool has_delimiter) {
+  const size_t indexes = count_columns(columns, Kind::index), unknown = count_columns(columns, Kind::unknown);
+  const bool has_name = count_columns(columns, Kind::name) > 0;
+  const size_t others = count_columns(columns, Kind::state) + count_columns(columns, Kind::log);
+  if (indexes == 0) return others > 0 && (has_name || (has_delimiter && columns[0].kind <= Kind::unknown));
+  const Column& first = *std::find_if(columns.begin(), columns.end(),
+                                      [](const Column& one) { return one.kind == Kind::index; });
+  if (has_name && has_delimiter) return true;
+  // Without delimiters, "Slots 1 2 3" begins with the cell "Slots 1".
+  if (!has_delimiter && unknown == 0 && indexes > 1 && is_index_word(first.label))
+    return counts_from(columns, first.index);
+  // "Slot 1" is a label, but "Alice,1,2,3" and "term 1" are not.
+  if (!begins_with_digit(first.label))
+    return (has_delimiter || (unknown == 0 && indexes > 1)) &&
+           std::none_of(columns.begin(), columns.end(),
+                        [](const Column& one) { return begins_with_digit(one.label); });
+  if (columns[0].kind == Kind::unknown || columns[0].kind == Kind::state) return false;
+  return (indexes > 1 || columns[0].kind == Kind::unlabelled) && counts_from(columns, first.index) &&
+         (has_name || first.index <= 1);
+}
+
+/// Finds the column of the names, and adds one if the heading begins directly with the data.
+void find_name_column(Heading& heading) {
+  std::vector<Column>& columns = heading.columns;
+  size_t first = 0;
+  while (columns[first].kind == Kind::unlabelled) ++first;
+  const bool has_indexes = count_columns(columns, Kind::index) > 0;
+  const auto named = std::find_if(columns.begin(), columns.end(), [&](const Column& column) {
+    return column.kind == Kind::name && !is_index_word(column.label);
+  });
+  if (named != columns.end()) {
+    first = static_cast<size_t>(named - columns.begin());
+  } else if (columns[first].kind == Kind::index || columns[first].kind == Kind::state ||
+             (columns[first].kind == Kind::log && !has_indexes)) {
+    if (first == 0) columns.insert(columns.begin(), Column{});
+    if (first > 0) --first;
+  }
+  heading.name_column = first;
+  for (Column& column : columns)
+    if (column.kind == Kind::name) column.kind = Kind::unknown;
+  columns[first].kind = Kind::name;
+}
+
+/// Assembles one log from the cells that belong to a server.
+class LogAssembler {
+ public:
+  LogAssembler(const Heading& heading, std::span<const Cell> cells, Place place)
+      : heading_(heading), cells_(cells), log_{.place = place, .is_table_row = true} {}
+
+  Line assemble() {
+    add_name();
+    for (uint32_t index = 1; index <= heading_.columns.size(); ++index)
+      for (size_t i = 0; i < heading_.columns.size(); ++i)
+        if (column(i).kind == Kind::index && column(i).index == index) add_entry(cell(i), index);
+    add_other_cells();
+    for (const Keyword keyword :
+         {Keyword::term, Keyword::vote, Keyword::accepted, Keyword::value, Keyword::commit})
+      for (size_t i = 0; i < cells_.size(); ++i)
+        if (column(i).kind == Kind::state && column(i).keyword == keyword) add_state(cell(i), column(i));
+    return std::move(log_);
+  }
+
+ private:
+  [[nodiscard]] Column column(size_t i) const {
+    return i < heading_.columns.size() ? heading_.columns[i] : Column{};
+  }
+  [[nodiscard]] Cell cell(size_t i) const { return i < cells_.size() ? cells_[i] : Cell(); }
+  static bool is_empty(Cell cell) {
+    return cell.empty() ||
+           (cell.size() == 1 && (is_rule(cell[0].text) || cell[0].keyword == Keyword::nothing));
+  }
+
+  /// Returns the copy of the cell's first token.
+  Token& append(Cell cell) {
+    log_.tokens.insert(log_.tokens.end(), cell.begin(), cell.end());
+    Token& first = log_.tokens[log_.tokens.size() - cell.size()];
+    first.empty_cells = 0;
+    return first;
+  }
+  void refuse(Cell cell, std::string_view reason) {
+    if (!log_.error.empty()) return;
+    log_.place = cell[0].place;
+    log_.error = concat(quote(cell[0].typed), reason);
+  }
+
+  void add_name() {
+    const Cell name = cell(heading_.name_column);
+    if (name.empty()) {
+      log_.error = "this row of the table has no server; add its name, or remove the row";
+      return;
+    }
+    // Under "Index", a number is more likely to be an index than a server.
+    const std::string_view label = column(heading_.name_column).label;
+    append(name).is_name = !begins_with_digit(name[0].text) || (!label.empty() && !is_index_word(label));
+  }
+
+  void add_entry(Cell entry, uint32_t index) {
+    if (is_empty(entry) || (entry.size() == 1 && entry[0].text == "NA")) return;
+    // The second word of "2 x=1" is a command.
+    const bool has_command = entry.size() == 2 && entry[0].bracket == 0 && is_entry(entry[0].text) &&
+                             begins_with_letter(entry[1].text) && !is_entry(entry[1].text) &&
+                             entry[1].keyword == Keyword::none;
+    append(has_command ? entry.first(1) : entry).index = index;
+  }
+
+  /// A log continues under the empty cells to the right of "Log", and beyond the end of "index 1 2 3".
+  void add_other_cells() {
+    bool is_log = false;
+    uint32_t empty_cells = 0;
+    for (size_t i = 0; i < cells_.size(); ++i) {
+      const Kind kind = column(i).kind;
+      const bool is_after_indexes = i == heading_.columns.size() && column(i - 1).kind == Kind::index &&
+                                    is_index_word(column(heading_.name_column).label);
+      if (kind != Kind::unlabelled || is_after_indexes) {
+        is_log = kind == Kind::log || is_after_indexes;
+        empty_cells = 0;
+      }
+      if (is_empty(cell(i))) {
+        ++empty_cells;
+      } else if (is_log || (kind == Kind::unlabelled && is_state(cell(i)[0].keyword))) {
+        Token& first = append(cell(i));
+        first.empty_cells = std::exchange(empty_cells, 0);
+        if (is_after_indexes) first.index = column(i - 1).index + 1;
+      } else if (kind == Kind::unlabelled) {
+        refuse(cell(i), " has no heading in this table; add one, or remove it");
+      } else if (kind == Kind::unknown) {
+        refuse(cell(i), concat(" is under the unknown heading ", quote(column(i).label),
+                               "; use an index, Log, Term, Voted for, Promised, Accepted, Value or Remarks"));
+      }
+    }
+  }
+
+  void add_state(Cell state, const Column& column) {
+    if (state.empty()) return;
+    if (!is_state(state[0].keyword)) {
+      // "1 1 2" under "Term" must not become the term 1 and two entries.
+      if (state.size() > (column.keyword == Keyword::term ? 1 : 2) && is_entry(state[0].text) &&
+          is_entry(state[1].text))
+        refuse(state, concat(" begins several numbers under ", quote(column.label),
+                             "; if they are entries, use the heading Log"));
+      log_.tokens.push_back({.text = column.label, .keyword = column.keyword, .place = state[0].place});
+    }
+    Token& first = append(state);
+    if (is_rule(first.text)) first.keyword = Keyword::nothing;
+  }
+
+  const Heading& heading_;
+  std::span<const Cell> cells_;
+  Line log_;
+};
+
+Line unclear_columns(const Line& row) {
+  return {.place = row.place,
+          .error =
+              "it is unclear which column each word of this row is in; separate the cells of all rows in "
+              "the same way, with tabs or commas, and write '-' in an empty cell"};
+}
+
+/// Returns whether `row` can follow the names of a transposed table: "1,1,2", "Slot 1,1,2" or "term,3,3".
+bool is_transposed_row(const Line& row) {
+  const Token& first = row.tokens[0];
+  return (is_entry(first.text) && !first.has_colon) || first.keyword == Keyword::nothing ||
+         is_state(first.keyword) || (row.tokens.size() > 1 && is_index_word(first.text));
+}
+
+/// The columns of a transposed table.
+struct ServerColumns {
+  std::vector<size_t> servers = {};   ///< Empty if the table is not transposed.
+  std::optional<size_t> labels = {};  ///< The column with each row's index, or with a label such as "term".
+};
+
+ServerColumns server_columns(std::span<const Cell> cells) {
+  ServerColumns columns;
+  bool has_corner = false;
+  for (size_t i = 0; i < cells.size(); ++i) {
+    const Cell cell = cells[i];
+    const Kind kind = names_server(cell) ? Kind::unknown : column_of(cell).kind;
+    const bool is_corner = kind == Kind::name || kind == Kind::log;
+    if (!has_corner && (is_corner || (cell.empty() && columns.servers.empty()))) {
+      columns.labels = i;
+      has_corner = is_corner;
+      continue;
+    }
+    if (kind == Kind::remark) continue;
+    // Names such as "Leader" are recognized only after a corner such as "Index".
+    if (kind != Kind::unknown || !(names_server(cell) || (has_corner && begins_with_letter(cell[0].text))))
+      return {};
+    const size_t words = cell[0].keyword == Keyword::server ? 2 : 1;
+    // "A: 1", "A t1 t2" and "A p3" are logs.
+    const bool is_item = !columns.servers.empty() &&
+                         cell[0].text[0] != cells[columns.servers[0]][0].text[0] &&
+                         (is_entry(cell[0].text) || is_acceptor_step(cell[0].text));
+    if (cell[0].has_colon || is_item || (cell.size() > words && cell[words].bracket == 0)) return {};
+    columns.servers.push_back(i);
+  }
+  return has_corner || columns.servers.size() > 1 ? columns : ServerColumns{};
+}
+
+}  // namespace
+
+bool is_blank(const Line& line) {
+  return line.error.empty() && std::all_of(line.tokens.begin(), line.tokens.end(),
+                                           [](const Token& token) { return is_rule(token.text); });
+}
+
+std::optional<Heading> read_heading(std::span<const Line> lines, size_t at, const Heading* above,
+                                    bool follows_logs) {
+  const Line& line = lines[at];
+  const std::vector<Token>& tokens = line.tokens;
+  // A colon makes a server of any word that is not a label itself.
+  if (tokens[0].has_colon && tokens[0].keyword == Keyword::none && !is_index_word(tokens[0].text))
+    return std::nullopt;
+  Heading heading{.delimiter = heading_delimiter(line)};
+  const std::vector<Cell> cells = cells_of(line, heading.delimiter, false);
+  if (cells.size() > kMaxColumns) return std::nullopt;
+  for (const Cell cell : cells) heading.columns.push_back(column_of(cell));
+  std::vector<Column>& columns = heading.columns;
+
+  if (!is_among(tokens[tokens.size() > 1 && tokens[0].keyword == Keyword::filler ? 1 : 0].text,
+                kHeadingWords)) {
+    const bool is_row = above != nullptr && above->name_column < cells.size() &&
+                        begins_with_digit(columns[above->name_column].label) && above->delimiter != kSpaces;
+    const bool is_repeated = above != nullptr && above->columns[above->name_column].label == tokens[0].typed;
+    if (is_row || (follows_logs && !is_repeated) || std::any_of(cells.begin(), cells.end(), names_server) ||
+        std::any_of(tokens.begin() + 1, tokens.end(), [](const Token& token) { return token.has_colon; }) ||
+        !are_labels(columns, heading.delimiter != kSpaces) || is_numbered_server(lines, line))
+      return std::nullopt;
+  }
+  // The second row of a heading refines the first, as ",,1,2,3" does "Server,Term,Log".
+  if (above != nullptr && !follows_logs && above->delimiter == heading.delimiter) {
+    columns.resize(std::max(columns.size(), above->columns.size()));
+    for (size_t i = 0; i < above->columns.size(); ++i)
+      if (columns[i].kind == Kind::unlabelled) columns[i] = above->columns[i];
+  }
+  find_name_column(heading);
+  const auto first_number =
+      std::find_if(tokens.begin(), tokens.end(), [](const Token& token) { return whole_number(token.text); });
+  // Without delimiters, the heading may skip indexes: "index 1 5 10".
+  if (heading.delimiter == kSpaces ? first_number != tokens.end() && first_number->text != "1"
+                                   : !counts_from(columns, 1))
+    heading.error = kIndexError;
+  return heading;
+}
+
+Line read_table_row(const Heading& heading, const Line& row) {
+  const bool has_cells = heading.delimiter != kSpaces && (row.tokens.back().cell[heading.delimiter] > 0 ||
+                                                          (row.tokens.size() == 1 && row.has_delimiter));
+  if (has_cells) return LogAssembler(heading, cells_of(row, heading.delimiter), row.place).assemble();
+  const std::vector<Cell> cells = cells_of(row, kSpaces);
+  if (count_columns(heading.columns, Kind::state) == 0 || cells.size() == 1 ||
+      std::any_of(row.tokens.begin(), row.tokens.end(),
+                  [](const Token& token) { return is_state(token.keyword); }))
+    return row;
+  if (cells.size() != heading.columns.size()) return unclear_columns(row);
+  return LogAssembler(heading, cells, row.place).assemble();
+}
+
+std::vector<Line> read_transposed_table(std::span<const Line> lines) {
+  const size_t delimiter = delimiter_of(lines[0]);
+  const std::vector<Cell> names = cells_of(lines[0], delimiter);
+  const auto [servers, labels] = server_columns(names);
+  const std::span<const Line> rows = lines.subspan(1);
+  const auto next = std::find_if_not(rows.begin(), rows.end(), is_blank);
+  if (servers.empty() || next == rows.end() || !next->error.empty() || !is_transposed_row(*next)) return {};
+
+  // The transposed heading consists of the rows' labels. Rows without labels count from index 1.
+  Heading heading{.columns = {{.kind = Kind::name}}};
+  std::vector<std::vector<Cell>> table = {names};
+  for (const Line& row : rows) {
+    if (!row.error.empty()) return {row};
+    const bool is_separator = std::any_of(row.tokens.begin(), row.tokens.end(),
+                                          [](const Token& token) { return token.text.size() > 1; }) ||
+                              (delimiter == 0 && &row == rows.data());
+    // Without labels, a row of empty cells is an empty slot.
+    if (is_blank(row) && (is_separator || labels)) continue;
+    if (table.size() == kMaxColumns) return {{.place = row.place, .error = "this table has too many rows"}};
+    const std::vector<Cell>& cells = table.emplace_back(cells_of(row, delimiter));
+    if (cells.size() > names.size() || (delimiter == kSpaces && cells.size() != names.size()))
+      return {unclear_columns(row)};
+    Column column{.kind = Kind::index, .index = static_cast<uint32_t>(table.size() - 1)};
+    if (labels && (*labels >= cells.size() || !cells[*labels].empty()))
+      column = column_of(*labels < cells.size() ? cells[*labels] : Cell(row.tokens));
+    if (column.kind <= Kind::name)
+      return {
+          {.place = row.place,
+           .error = concat("the row ", quote(column.label), " is neither an index nor a term; remove it")}};
+    heading.columns.push_back(column);
+  }
+  if (!counts_from(heading.columns, 1)) return {{.place = next->place, .error = kIndexError}};
+
+  std::vector<Line> logs;
+  for (const size_t server : servers) {
+    if (logs.size() > kMaxServers) break;
+    std::vector<Cell> cells(table.size());
+    for (size_t i = 0; i < table.size(); ++i)
+      if (server < table[i].size()) cells[i] = table[i][server];
+    logs.push_back(LogAssembler(heading, cells, lines[0].place).assemble());
+  }
+  return logs;
+}
+
+}  // namespace paxoscope::log_syntax

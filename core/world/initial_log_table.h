@@ -1,0 +1,45 @@
+// Tables of initial logs: their headings, and their rows as logs.
+#pragma once
+
+#include <optional>
+#include <span>
+#include <string_view>
+#include <vector>
+
+#include "world/initial_log_tokens.h"
+
+namespace paxoscope::log_syntax {
+
+/// What one column of a table holds. In a transposed table it is a row.
+struct Column {
+  enum class Kind : uint8_t { unlabelled, unknown, name, index, log, state, remark };
+
+  Kind kind = Kind::unlabelled;
+  Keyword keyword = Keyword::none;  ///< For Kind::state.
+  uint32_t index = 0;               ///< For Kind::index.
+  std::string_view label = {};      ///< The first word of its heading.
+};
+
+struct Heading {
+  std::vector<Column> columns = {};
+  size_t delimiter = 0;  ///< A position in kDelimiters. Beyond them, only spaces separate the cells.
+  size_t name_column = 0;
+  std::string error = {};  ///< Why it cannot be used; empty if it can.
+};
+
+/// Returns the heading that `lines[at]` is, if it is one. `above` is the table's heading so far, or null.
+std::optional<Heading> read_heading(std::span<const Line> lines, size_t at, const Heading* above,
+                                    bool follows_logs);
+
+/// Returns `row` as one log, with its name first and each entry marked with its index. A row whose meaning
+/// does not depend on the heading is returned unchanged.
+Line read_table_row(const Heading& heading, const Line& row);
+
+/// Returns one log per server if `lines` begin with a table that has a column for each server, and otherwise
+/// nothing. Such a table extends to the last line.
+std::vector<Line> read_transposed_table(std::span<const Line> lines);
+
+/// Returns whether `line` has no content, like the row "|---|---|" or ",,".
+bool is_blank(const Line& line);
+
+}  // namespace paxoscope::log_syntax

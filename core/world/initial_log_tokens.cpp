@@ -1,0 +1,362 @@
+#include "world/initial_log_tokens.h"
+
+#include <algorithm>
+#include <charconv>
+#include <utility>
+
+#include "base/text.h"
+#include "base/utf8.h"
+#include "world/action.h"
+
+namespace paxoscope::log_syntax {
+namespace {
+
+constexpr size_t kMaxLines = 2000;
+constexpr std::string_view kDigits = "0123456789";
+constexpr std::string_view kPunctuation = " \t:,;|()[]{}<>\"'";
+constexpr uint32_t kFullWidthOffset = 0xfee0;
+
+bool is_one_of(char c, std::string_view characters) {
+  return characters.find(c) != std::string_view::npos;
+}
+
+/// Removes the first character of `text` and returns its bytes. An invalid byte has the code U+FFFD.
+std::string_view take_character(std::string_view& text, uint32_t& code) {
+  const size_t length = decode_utf8(text, code);
+  if (length == 0) code = 0xfffd;
+  const std::string_view bytes = text.substr(0, std::max<size_t>(length, 1));
+  text.remove_prefix(bytes.size());
+  return bytes;
+}
+
+/// Returns the ASCII form of a typographic space, quote, bracket or table border; otherwise 0.
+char plain_punctuation(uint32_t code) {
+  constexpr std::pair<std::u16string_view, char> kForms[] = {
+      {u"\u00a0\u202f\u205f\u3000", ' '}, {u"“”„«»", '"'}, {u"‘’‚", '\''}, {u"⟨⟪‹\u2329\u3008", '<'},
+      {u"⟩⟫›\u232a\u3009", '>'},          {u"│┃║", '|'},   {u"、", ','}};
+  if (code < 0x80 || code > 0xffff) return 0;
+  for (const auto& [forms, plain] : kForms)
+    if (forms.find(static_cast<char16_t>(code)) != std::u16string_view::npos) return plain;
+  if (code >= 0x2000 && code <= 0x200b) return ' ';
+  if (code >= 0x2500 && code <= 0x257f) return '-';
+  const auto narrow = static_cast<char>(code - kFullWidthOffset);
+  return code > 0xff00 && code < 0xff5f && is_one_of(narrow, kPunctuation) ? narrow : '\0';
+}
+
+/// Returns the ASCII form of a dash, a subscript, or a full-width or mathematical letter or digit; otherwise
+/// 0.
+uint32_t plain_character(uint32_t code) {
+  if ((code >= 0x2010 && code <= 0x2015) || code == 0x2212) return '-';
+  if (code >= 0x2080 && code <= 0x2089) return '0' + code - 0x2080;
+  if (code == 0x2090) return 'a';
+  if (code == 0x209a) return 'p';
+  if (code > 0xff00 && code < 0xff5f) return code - kFullWidthOffset;
+  if (code >= 0x1d7ce && code <= 0x1d7ff) return '0' + (code - 0x1d7ce) % 10;
+  if (code < 0x1d400 || code > 0x1d6a3) return 0;
+  const uint32_t letter = (code - 0x1d400) % 52;
+  return letter < 26 ? 'A' + letter : 'a' + letter - 26;
+}
+
+/// Fonts such as Wingdings put their bullets into the private use area.
+bool is_bullet(uint32_t code) {
+  return code == 0xb7 || code == 0x2022 || code == 0x2023 || code == 0x2043 || code == 0x2219 ||
+         (code >= 0x25a0 && code <= 0x27bf) || (code >= 0xf000 && code <= 0xf0ff);
+}
+
+/// Removes the marks around "*A*", "_A_" and "$A$". A mark without a partner may be a part of a value.
+void remove_emphasis(std::string& line, char mark) {
+  std::string plain;
+  size_t opening = std::string::npos;
+  for (size_t at = 0; at < line.size();) {
+    const size_t end = std::min(line.find_first_not_of(mark, at), line.size());
+    if (end == at) {
+      plain += line[at++];
+      continue;
+    }
+    const char before = at == 0 ? ' ' : line[at - 1], after = end == line.size() ? ' ' : line[end];
+    if (opening != std::string::npos && !is_one_of(before, " \t") && is_one_of(after, kPunctuation)) {
+      plain.erase(opening, plain.find_first_not_of(mark, opening) - opening);
+      opening = std::string::npos;
+    } else {
+      if (is_one_of(before, kPunctuation) && !is_one_of(after, " \t,;|")) opening = plain.size();
+      plain.append(end - at, mark);
+    }
+    at = end;
+  }
+  line = std::move(plain);
+}
+
+std::string without_markup(std::string_view rest) {
+  constexpr std::pair<std::string_view, std::string_view> kMarkup[] = {
+      {"**", ""},    {"`", ""},      {"\ufeff", ""}, {"\u00ad", ""}, {"\u200e", ""},  {"\u2060", ""},
+      {"<sub>", ""}, {"</sub>", ""}, {"&lt;", "<"},  {"&gt;", ">"},  {"&nbsp;", " "}, {" ->", " → "}};
+  std::string line;
+  while (!rest.empty()) {
+    const auto* markup = std::find_if(std::begin(kMarkup), std::end(kMarkup),
+                                      [&](const auto& one) { return rest.starts_with(one.first); });
+    if (markup != std::end(kMarkup)) {
+      line += markup->second;
+      rest.remove_prefix(markup->first.size());
+      continue;
+    }
+    if (rest.size() > 1 && rest[0] == '\\' && is_one_of(rest[1], "[]()<>_-.")) rest.remove_prefix(1);
+    uint32_t code = 0;
+    const std::string_view bytes = take_character(rest, code);
+    if (const char plain = plain_punctuation(code); plain != 0)
+      line += plain;
+    else if (is_bullet(code) && line.find_last_not_of(" \t") == std::string::npos)
+      line += "• ";
+    else
+      line += bytes;
+  }
+  for (const char mark : {'*', '_', '$'}) remove_emphasis(line, mark);
+  return line;
+}
+
+std::string in_plain_characters(std::string_view word) {
+  std::string plain;
+  bool follows_digit = false;
+  while (!word.empty()) {
+    uint32_t code = 0;
+    const std::string_view bytes = take_character(word, code);
+    // "3₂" is not the number 32.
+    const uint32_t ascii = follows_digit && code >= 0x2080 && code <= 0x2089 ? 0 : plain_character(code);
+    if (ascii != 0)
+      plain += static_cast<char>(ascii);
+    else
+      plain += bytes;
+    follows_digit = begins_with_digit(bytes) || (follows_digit && ascii == 0);
+  }
+  return plain;
+}
+
+class LineTokenizer {
+ public:
+  LineTokenizer(std::string_view text, Place place, TextPool& pool) : text_(text), pool_(pool) {
+    line_.place = place;
+  }
+
+  Line tokenize() {
+    const size_t first = std::min(text_.find_first_not_of(' '), text_.size());
+    const std::string_view start = text_.substr(first);
+    const size_t hashes = start.find_first_not_of('#');
+    line_.is_comment =
+        start.starts_with("//") || (hashes != 0 && hashes < start.size() && start[hashes] == ' ');
+    // A pipe at the start of a line is the table's border.
+    line_.has_delimiter = start.starts_with('|');
+    for (at_ = line_.has_delimiter ? first + 1 : 0; at_ < text_.size();) {
+      if (text_[at_] == '=' || is_one_of(text_[at_], kPunctuation))
+        read_mark(text_[at_++]);
+      else
+        read_word();
+    }
+    const size_t last = text_.find_last_not_of(' ');
+    line_.is_unfinished =
+        depth_ > 0 || (last < text_.size() && text_[last] == ',' && text_.find_first_of(": ") < last);
+    return std::move(line_);
+  }
+
+ private:
+  void read_mark(char mark) {
+    std::vector<Token>& tokens = line_.tokens;
+    ++column_;
+    next_.spaces = mark == ' ' ? next_.spaces + 1 : 0;
+    is_quoted_ ^= mark == '"';
+    if (is_one_of(mark, "([{<")) {
+      next_.is_nested = next_.bracket != 0 && (mark == '(' || (mark == '[' && next_.bracket == '['));
+      next_.bracket = mark;
+      // The '<' of the command "x<-3" is never closed.
+      if (mark != '<' || !text_.substr(at_).starts_with('-')) ++depth_;
+    } else if (is_one_of(mark, ")]}>")) {
+      if (!tokens.empty() && next_.bracket == 0) tokens.back().closes = true;
+      next_.bracket = 0;
+      if (depth_ > 0) --depth_;
+    } else if (mark == ':' || mark == '=') {
+      if (!tokens.empty()) tokens.back().has_colon = true;
+    } else if (const size_t delimiter = kDelimiters.find(mark); delimiter != std::string_view::npos) {
+      line_.has_delimiter = true;
+      // The list "[, 2]" begins with an empty cell.
+      gap_[delimiter] += next_.bracket != 0 && gap_[delimiter] == 0 && mark == ',' ? 2 : 1;
+      if (delimiter <= kTab || (depth_ == 0 && !is_quoted_)) ++cell_[delimiter];
+    }
+  }
+
+  void read_word() {
+    std::string_view word = text_.substr(at_, text_.find_first_of(kPunctuation, at_) - at_);
+    // "term=3" and "S1=[1 1]" have two parts, but the value "x=1" has one.
+    const size_t equals = word.find('=');
+    if (equals < word.size() && (equals + 1 == word.size() ||
+                                 keyword_of(in_plain_characters(word.substr(0, equals))) != Keyword::none))
+      word = word.substr(0, equals);
+    Token token = std::exchange(next_, {});
+    token.typed = word;
+    token.text = pool_.emplace_front(in_plain_characters(word));
+    token.keyword = keyword_of(token.text);
+    token.closes = std::exchange(ends_bare_pair_, false);
+    token.column = column_;
+    token.cell = cell_;
+    token.place = line_.place;
+    token.tabs = gap_[kTab];
+    token.follows_comma = gap_[kComma] > 0;
+    // Tabs beside another delimiter are padding.
+    for (const size_t delimiter : {kTab, kComma, size_t{2}, size_t{0}})
+      if (gap_[delimiter] > 0) token.empty_cells = gap_[delimiter] - 1;
+    gap_ = {};
+    if (token.bracket == 0 && begins_bare_pair(word)) {
+      token.bracket = text_[at_ + word.size()];
+      ends_bare_pair_ = true;
+    }
+    line_.tokens.push_back(token);
+    at_ += word.size();
+    for (const char byte : word) column_ += (byte & 0xc0) != 0x80 ? 1 : 0;
+  }
+
+  /// Returns whether `word` is the first number of "3,2" or "3:2", with no other number attached to either.
+  [[nodiscard]] bool begins_bare_pair(std::string_view word) const {
+    constexpr std::string_view kAround = " \t;|\"";
+    const std::string_view rest = text_.substr(at_ + word.size());
+    if (line_.tokens.empty() || depth_ > 0 || !is_one_of(text_[at_ - 1], kAround) || !whole_number(word) ||
+        rest.size() < 2 || !is_one_of(rest[0], ",:") || !begins_with_digit(rest.substr(1)))
+      return false;
+    const size_t end = rest.find_first_not_of(kDigits, 1);
+    return end == std::string_view::npos || is_one_of(rest[end], kAround) ||
+           (rest[0] == ':' && rest[end] == ',');
+  }
+
+  std::string_view text_;
+  TextPool& pool_;
+  Line line_;
+  Token next_;  ///< What the punctuation so far says about the next word.
+  size_t at_ = 0;
+  uint32_t column_ = 0;
+  uint32_t depth_ = 0;  ///< The number of open brackets.
+  std::array<uint32_t, kDelimiters.size()> cell_ = {};
+  std::array<uint32_t, kDelimiters.size()> gap_ = {};  ///< The delimiters since the previous word.
+  bool is_quoted_ = false;
+  bool ends_bare_pair_ = false;
+};
+
+/// Removes the first line of `text`, with its line end, and returns it.
+std::string_view take_line(std::string_view& text) {
+  const std::string_view whole = text;
+  while (!text.empty()) {
+    const size_t length = whole.size() - text.size();
+    uint32_t code = 0;
+    take_character(text, code);
+    if (code == '\r' && text.starts_with('\n')) text.remove_prefix(1);
+    // Slides break lines with a vertical tab, and PDF readers separate pages with a form feed.
+    if ((code >= '\n' && code <= '\r') || code == 0x2028 || code == 0x2029) return whole.substr(0, length);
+  }
+  return whole;
+}
+
+/// Returns whether `line` is a code fence such as "```csv", or Excel's "sep=;".
+bool is_file_syntax(std::string_view line) {
+  if (line.starts_with("\ufeff")) line.remove_prefix(3);
+  line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
+  if (line.size() == 5 && line.starts_with("sep=")) return true;
+  return (line.starts_with("```") || line.starts_with("~~~")) &&
+         line.find_first_of(kDigits) == std::string_view::npos && !is_one_of(':', line);
+}
+
+}  // namespace
+
+std::vector<Line> tokenize(std::span<const std::string_view> texts, TextPool& pool) {
+  std::vector<Line> lines;
+  for (size_t i = 0; i < texts.size(); ++i) {
+    std::string_view rest = texts[i];
+    for (size_t number = 1; !rest.empty(); ++number) {
+      const std::string_view text = take_line(rest);
+      const Place place{i, number == 1 && rest.empty() ? 0 : number};
+      if (is_file_syntax(text)) continue;
+      Line line = LineTokenizer(pool.emplace_front(without_markup(text)), place, pool).tokenize();
+      if (line.tokens.empty() && !line.has_delimiter) continue;
+      if (lines.size() == kMaxLines)
+        line = {.place = place, .error = concat("initial logs can have at most ", kMaxLines, " lines")};
+      lines.push_back(std::move(line));
+      if (lines.size() > kMaxLines) return lines;
+    }
+  }
+  return lines;
+}
+
+Keyword keyword_of(std::string_view word) {
+  using enum Keyword;
+  static constexpr std::pair<std::string_view, Keyword> kKeywords[] = {
+      {" log current last → ", filler},
+      {" empty none null nil nobody n/a - ∅ ⊥ _ . ", nothing},
+      {" server node replica acceptor ", server},
+      {" term currentterm view ballot promised promise minproposal np ", term},
+      {" voted votedfor vote ", vote},
+      {" accepted acceptedproposal na normal lastnormal ", accepted},
+      {" value acceptedvalue va ", value},
+      {" commit commitindex ", commit}};
+  std::string key(word);
+  if (key.size() > 1) std::erase_if(key, [](char c) { return c == '_' || c == '-'; });
+  for (const auto& [words, keyword] : kKeywords)
+    if (is_among(key, words)) return keyword;
+  return none;
+}
+
+std::string in_lower_case(std::string_view text) {
+  std::string lower(text);
+  for (char& c : lower)
+    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+  return lower;
+}
+
+bool is_among(std::string_view word, std::string_view words) {
+  return words.find(concat(" ", in_lower_case(word), " ")) != std::string_view::npos;
+}
+
+std::optional<uint32_t> whole_number(std::string_view text) {
+  uint32_t number = 0;
+  const char* end = text.data() + text.size();
+  const auto [rest, failure] = std::from_chars(text.data(), end, number);
+  return failure == std::errc() && rest == end ? std::optional(number) : std::nullopt;
+}
+
+bool is_name_character(char c) {
+  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || (c >= '0' && c <= '9');
+}
+
+bool begins_with_letter(std::string_view text) {
+  return !text.empty() && is_name_character(text[0]) && text[0] != '_' && !begins_with_digit(text);
+}
+
+bool begins_with_digit(std::string_view text) {
+  return !text.empty() && text[0] >= '0' && text[0] <= '9';
+}
+
+ServerId lettered_server(std::string_view name) {
+  if (name.size() != 1 || !begins_with_letter(name)) return 0;
+  const auto id = static_cast<ServerId>(in_lower_case(name)[0] - 'a' + 1);
+  return id <= kMaxServers ? id : 0;
+}
+
+std::optional<NumberedName> numbered_name(std::string_view name) {
+  const size_t digits = std::min(name.find_first_of(kDigits), name.size());
+  const auto number = whole_number(name.substr(digits));
+  if (!number) return std::nullopt;
+  return NumberedName{in_lower_case(name.substr(0, digits)), *number};
+}
+
+bool is_short_name(std::string_view word) {
+  return lettered_server(word) != 0 || (begins_with_letter(word) && numbered_name(word));
+}
+
+bool is_entry(std::string_view word) {
+  return begins_with_digit(word) ||
+         (word.size() > 1 && is_one_of(word[0], "tT") && whole_number(word.substr(1)));
+}
+
+bool is_acceptor_step(std::string_view word) {
+  return word.size() > 1 && begins_with_digit(word.substr(1)) &&
+         is_one_of(word[0], whole_number(word.substr(1)) ? "pP" : "aA");
+}
+
+bool is_rule(std::string_view word) {
+  return word.find_first_not_of("-+_*~") == std::string_view::npos;
+}
+
+}  // namespace paxoscope::log_syntax

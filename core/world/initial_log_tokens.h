@@ -1,0 +1,105 @@
+// The first stage of reading initial logs: it splits text into lines of words, and removes the markup and
+// typography that copied text brings along. initial_log_layout.h is the second stage.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <forward_list>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/types.h"
+
+namespace paxoscope::log_syntax {
+
+/// The keywords from `term` on introduce a part of a server's state.
+enum class Keyword : uint8_t { none, filler, nothing, server, term, vote, accepted, value, commit };
+
+/// The characters that can separate a table's cells, from the strongest to the weakest.
+inline constexpr std::string_view kDelimiters = "|\t;,";
+inline constexpr size_t kTab = 1;
+inline constexpr size_t kComma = 3;
+
+/// The position of a line in the input.
+struct Place {
+  size_t text = 0;  ///< Which of the input's texts, from 0.
+  size_t line = 0;  ///< Its line within that text, from 1; 0 if the text has only one line.
+};
+
+/// A word, and the punctuation around it.
+struct Token {
+  std::string_view text = {};   ///< With subscripts, dashes and styled letters replaced by ASCII.
+  std::string_view typed = {};  ///< Without those replacements. A Paxos value keeps its spelling.
+  Keyword keyword = Keyword::none;
+  /// The opening bracket before it, or 0. In "1,1" and "1:1", the first number has ',' or ':' instead.
+  char bracket = 0;
+  bool is_nested = false;  ///< Its bracket is the first thing in a list, as in "[(1,1)]".
+  bool closes = false;     ///< A closing bracket follows it.
+  bool has_colon = false;  ///< A colon or an equals sign follows it.
+  bool follows_comma = false;
+  bool is_name = false;  ///< Its position in a table shows that it names a server.
+  uint32_t column = 0;   ///< The number of characters before it in its line.
+  uint32_t spaces = 0;   ///< The number of spaces directly before it.
+  uint32_t tabs = 0;     ///< The number of tabs since the previous word.
+  /// The number of empty cells since the previous word.
+  uint32_t empty_cells = 0;
+  uint32_t index = 0;  ///< The log index that a heading gives it, or 0.
+  /// Its cell, from 0, if the line is split at each of kDelimiters.
+  std::array<uint32_t, kDelimiters.size()> cell = {};
+  Place place = {};
+};
+
+struct Line {
+  std::vector<Token> tokens = {};
+  Place place = {};
+  bool has_delimiter = false;  ///< It contains one of kDelimiters.
+  bool is_comment = false;     ///< It begins with "# " or "//".
+  bool is_unfinished = false;  ///< It ends inside brackets, or like "A: 1,".
+  bool is_table_row = false;   ///< The second stage has assembled it from a table's cells.
+  std::string error = {};      ///< Why the second stage stopped here; empty if it did not.
+};
+
+/// Owns the text to which tokens point.
+using TextPool = std::forward_list<std::string>;
+
+/// Returns the lines of `texts`, without blank lines and code fences. After too many lines it stops, and the
+/// last line has an error.
+std::vector<Line> tokenize(std::span<const std::string_view> texts, TextPool& pool);
+
+/// Case, underscores and the hyphens within a word do not matter.
+Keyword keyword_of(std::string_view word);
+std::string in_lower_case(std::string_view text);
+/// Returns whether `word` is among the lower-case `words`, each of which has a space on both sides.
+bool is_among(std::string_view word, std::string_view words);
+std::optional<uint32_t> whole_number(std::string_view text);
+bool is_name_character(char c);
+bool begins_with_letter(std::string_view text);
+bool begins_with_digit(std::string_view text);
+
+/// Returns the server that a single letter names, or 0.
+ServerId lettered_server(std::string_view name);
+
+/// A name such as "S1".
+struct NumberedName {
+  std::string prefix;  ///< In lower case.
+  uint32_t number = 0;
+};
+std::optional<NumberedName> numbered_name(std::string_view name);
+
+/// Returns whether `word` is a name that needs no colon: "A" or "S1".
+bool is_short_name(std::string_view word);
+/// Returns whether `word` looks like an entry: "2", "3.2" or "t2".
+bool is_entry(std::string_view word);
+/// Returns whether `word` looks like a step of an acceptor's history, in either case: "p3" or "a3x".
+bool is_acceptor_step(std::string_view word);
+/// Returns whether `word` only draws a line, as "---" does.
+bool is_rule(std::string_view word);
+
+inline bool is_state(Keyword keyword) {
+  return keyword >= Keyword::term;
+}
+
+}  // namespace paxoscope::log_syntax
