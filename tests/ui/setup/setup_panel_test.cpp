@@ -33,6 +33,17 @@ TEST_CASE("setup panel: typed logs grow the cluster, are checked, run, and can b
   CHECK(lab.app.run()->scenario().edited_source.empty());
 }
 
+TEST_CASE("setup panel: a pasted spreadsheet keeps its tabs, however long it is") {
+  Lab lab;
+  lab.press("Initial logs as terms");
+  const std::string table =
+      "Server\t1\t2\tRemarks\r\nA\t1\t\t" + std::string(5000, 'x') + "\r\nB\t1\t2\t\r\n";
+  ImGui::GetIO().AddInputCharactersUTF8(table.c_str());
+  lab.settle();
+  lab.press("Apply and rerun");
+  CHECK(lab.world().initial_logs == std::vector<InitialLog>{{1, {1}}, {2, {1, 2}}});
+}
+
 TEST_CASE("setup panel: a bad number blocks Apply, and applying keeps the user's faults") {
   Lab lab;
   lab.to(100'000);

@@ -11,7 +11,7 @@ namespace paxoscope::ui {
 namespace {
 
 constexpr float kFieldGap = 8, kCaptionHeight = 20;
-constexpr size_t kMaxNumberBytes = 12, kMaxLinesBytes = 4096;
+constexpr size_t kMaxNumberBytes = 12, kMaxLinesBytes = 32768;
 
 float field_height() {
   return px(phone() ? 44 : 28);
@@ -172,8 +172,12 @@ bool Fields::run_input(const Rect& box, bool multiline) {
       ImGui::PushFont(font(Font::mono, 13));
       if (starting) ImGui::SetKeyboardFocusHere();
       if (multiline) {
+        // Pasted tabs separate a spreadsheet's cells, but the Tab key must not type one.
+        const bool is_tab_key = ImGui::IsKeyDown(ImGui::GetKeyIndex(ImGuiKey_Tab));
+        const ImGuiInputTextFlags flags = (starting ? ImGuiInputTextFlags_CallbackAlways : 0) |
+                                          (is_tab_key ? 0 : ImGuiInputTextFlags_AllowTabInput);
         ImGui::InputTextMultiline(id.c_str(), buffer.data(), buffer.size(), {shown.width(), shown.height()},
-                                  starting ? ImGuiInputTextFlags_CallbackAlways : 0, move_cursor_to_end);
+                                  flags, move_cursor_to_end);
       } else {
         ImGui::SetNextItemWidth(shown.width());
         ImGui::InputText(id.c_str(), buffer.data(), buffer.size(), ImGuiInputTextFlags_AutoSelectAll);
