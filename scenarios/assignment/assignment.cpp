@@ -5,6 +5,7 @@
 #include "base/plain_line.h"
 #include "base/quantity.h"
 #include "base/text.h"
+#include "scenarios/assignment/log_lines.h"
 #include "scenarios/assignment/packed_text.h"
 #include "scenarios/file/words.h"
 
@@ -22,7 +23,7 @@ struct TaggedList {
   size_t max_items;
   const char* noun;
 };
-constexpr TaggedList kTaggedLists[] = {{'L', &Assignment::logs, 16, "lines of initial logs"},
+constexpr TaggedList kTaggedLists[] = {{'L', &Assignment::logs, kMaxLogItems, "lines of initial logs"},
                                        {'O', &Assignment::opening, kMaxOpeningActions, "opening moves"},
                                        {'R', &Assignment::disabled_rules, 16, "disabled rules"},
                                        {'G', &Assignment::goal, kMaxGoalClaims, "claims in its goal"}};

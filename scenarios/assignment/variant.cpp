@@ -8,6 +8,7 @@
 #include "kinds/kinds.h"
 #include "protocols.h"
 #include "scenarios/assignment/goal.h"
+#include "scenarios/assignment/log_lines.h"
 #include "scenarios/grading/submission.h"
 #include "world/initial_logs.h"
 
@@ -75,10 +76,7 @@ Variation draw_variation(const Assignment& assignment, const ProtocolInfo& proto
 }
 
 Result<std::vector<InitialLog>> varied_logs(const Assignment& assignment, const Variation& variation) {
-  const std::vector<std::string_view> lines(assignment.logs.begin(), assignment.logs.end());
-  ParsedLogs parsed = parse_initial_lines(lines);
-  if (!parsed.error.empty())
-    return fail(concat("Initial logs, line ", parsed.error_line + 1, ": ", parsed.error, "."));
+  ParsedLogs parsed = parse_log_lines(assignment.logs);
   const auto raise = [&](uint32_t& term) { term += term == 0 ? 0 : variation.term_shift; };
   for (InitialLog& log : parsed.logs) {
     if (const ServerId highest = std::max(log.server, log.voted_for.value_or(0));
@@ -169,6 +167,9 @@ std::string original_title(const Assignment& assignment) {
 }
 
 Result<Variant> make_variant(const Assignment& assignment, uint32_t number) {
+  // A table with a mistake keeps all its lines, so the mistake matters more than their number.
+  if (const ParsedLogs parsed = parse_log_lines(assignment.logs); !parsed.error.empty())
+    return fail(concat("Initial logs, line ", parsed.error_line + 1, ": ", parsed.error, "."));
   if (const auto valid = check_limits(assignment); !valid) return tl::unexpected<Error>(valid.error());
   const Protocol<Command>* protocol = find_protocol(assignment.protocol);
   if (protocol == nullptr) return fail(concat("There is no protocol ", quote(assignment.protocol), "."));

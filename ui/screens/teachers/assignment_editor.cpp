@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "protocols.h"
 #include "scenarios/assignment/goal.h"
+#include "scenarios/assignment/log_lines.h"
 #include "scenarios/assignment/packed_text.h"
 #include "scenarios/assignment/ready_made.h"
 #include "scenarios/debug/counterexample_script.h"
@@ -63,7 +64,7 @@ assignment::Assignment AssignmentEditor::draft() const {
   const ProtocolInfo& protocol = find_protocol(choices_.protocol)->info();
   assignment::Assignment result = choices_;
   // What does not apply to this protocol stays in the form, in case the teacher switches back.
-  result.logs = list_box_items(takes_initial_logs(protocol) ? logs_ : "");
+  result.logs = assignment::log_lines_for_link(takes_initial_logs(protocol) ? logs_ : "");
   std::erase_if(result.disabled_rules, [&](const std::string& rule) { return !protocol.has_switch(rule); });
   result.opening = list_box_items(opening_);
   result.goal = list_box_items(goal_);

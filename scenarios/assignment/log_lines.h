@@ -1,0 +1,21 @@
+// An assignment's initial logs as lines of text.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "world/initial_logs.h"
+
+namespace paxoscope::assignment {
+
+/// The most lines of initial logs that a link holds.
+inline constexpr size_t kMaxLogItems = 16;
+
+ParsedLogs parse_log_lines(const std::vector<std::string>& lines);
+
+/// Returns the lines that a link stores for the typed `text`. A link has no tabs and few lines, so a table
+/// that depends on either becomes one plain line per log. Text with a mistake keeps its lines as typed.
+std::vector<std::string> log_lines_for_link(std::string_view text);
+
+}  // namespace paxoscope::assignment

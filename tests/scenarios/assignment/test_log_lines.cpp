@@ -1,0 +1,33 @@
+// Initial logs keep their meaning in an assignment's link.
+#include <doctest/doctest.h>
+
+#include "base/text.h"
+#include "scenarios/assignment/log_lines.h"
+#include "tests/scenarios/assignment/solutions.h"
+
+namespace paxoscope::assignment::log_lines_test {
+
+using Lines = std::vector<std::string>;
+
+std::string long_table() {
+  std::string text = "Index,A\n";
+  for (int index = 1; index <= 20; ++index) text += concat(index, ",", index == 1 ? "1" : "", "\n");
+  return text;
+}
+
+TEST_CASE("assignment logs: a link stores the typed lines, unless that would change their meaning") {
+  CHECK(log_lines_for_link("a  1 1\n\nb [1]\n") == Lines{"a 1 1", "b [1]"});
+  CHECK(log_lines_for_link("A\t1\t\t2\nB\t1\t2") == Lines{"A: 1 - 2", "B: 1 2"});
+  CHECK(log_lines_for_link("slot  1  2\nA        2") == Lines{"A: - 2"});
+  CHECK(log_lines_for_link(long_table()) == Lines{"A: 1"});
+}
+
+TEST_CASE("assignment logs: an error names the line as it was typed") {
+  Assignment task = ready_made("raft-elect");
+  task.logs = log_lines_for_link(long_table() + "\n21,x\n");
+  const auto variant = make_variant(task, 0);
+  REQUIRE_FALSE(variant);
+  CHECK(variant.error().text.starts_with("Initial logs, line 23: 'x' is neither"));
+}
+
+}  // namespace paxoscope::assignment::log_lines_test
