@@ -42,6 +42,9 @@ struct ProtocolTraits {
   /// It tolerates Byzantine faults: messages are signed, and clients send and receive messages of their own (Protocol::byzantine).
   bool signs_messages = false;
   bool pre_votes = false;  ///< Servers use PreVote, unless their own ReplicaOptions::pre_vote says otherwise.
+  /// A correct server may learn of decisions only by asking its peers once per resend interval, and they answer with what they
+  /// had at its previous request. It then lags by up to two intervals, even on a healthy network.
+  bool catches_up_by_polling = false;
 };
 
 /// The settings (ReplicaOptions) and calls that have an effect on a protocol, so that a host can warn about the others.

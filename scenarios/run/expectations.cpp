@@ -151,13 +151,20 @@ LogIndex decided_and_kept(const RunFacts& facts) {
   return std::min(longest, facts.progress->decided_index());
 }
 
+/// Returns how long a server may lack a decided entry and still count as caught up. One that polls needs two resend
+/// intervals, and the rest of its allowance covers the network and the disks.
+TimeUs allowed_lag_us(const WorldConfig& config, const ProtocolTraits& traits) {
+  const TimeUs polling_us = traits.catches_up_by_polling ? 2 * (config.resend_us + config.election_timeout_us) : 0;
+  return std::max(kCaughtUpTimeouts * config.election_timeout_us, polling_us);
+}
+
 /// Byzantine, spare and removed servers need nothing, whether or not they know what they are.
 bool all_caught_up(const Scenario& scenario, const RunFacts& facts) {
   const ClusterMembership membership = membership_of(facts);
   for (const RunningServer& server : facts.running) {
     if (!membership.includes(server.id) || contains(facts.state->world.marked(), server.id)) continue;
     if (decided_now(facts, server.id) < facts.progress->decided_index(server.id)) return false;
-    if (facts.progress->behind_us(server.id, facts.now_us) > kCaughtUpTimeouts * scenario.world.election_timeout_us)
+    if (facts.progress->behind_us(server.id, facts.now_us) > allowed_lag_us(scenario.world, facts.state->world.traits()))
       return false;
   }
   return true;

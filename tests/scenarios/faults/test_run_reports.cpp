@@ -92,6 +92,23 @@ think = "100us"
     }
   }
 
+  TEST_CASE("a backup that catches up by polling has two resend intervals, and no longer") {
+    const auto cluster = [](const char* duration, const char* resend) {
+      return concat("duration = \"", duration, "\"\nexpect = \"all caught up\"\n[cluster]\nservers = 4\n",
+                    "resend = \"", resend, "\"\n[[client]]\nserver = \"A\"\n");
+    };
+    // D asks for a new view alone. From then on it only executes what its peers forward.
+    const std::string alone =
+        step_at("300ms", {"cut A>D,B>D,C>D", "propose D y=1"}) + step_at("1s", {"heal all"});
+    for (const char* duration : {"3s", "3.2s", "3.5s", "3.7s"})
+      for (const char* resend : {"250ms", "700ms"})
+        CHECK(unmet(cluster(duration, resend) + alone, "pbft") == "");
+    CHECK(unmet(cluster("3s", "250ms") + step_at("2.2s", {"isolate D"}), "pbft") == "all caught up;");
+    // A long resend interval excuses no lag where the leader sends its decisions unasked.
+    const std::string cut_off = step_at("2.2s", {"isolate D"});
+    CHECK(unmet(cluster("3s", "700ms") + cut_off, "omnipaxos") == "all caught up;");
+  }
+
   TEST_CASE("a learner must catch up") {
     const std::string toml = three_servers(R"("all caught up")") +
                              "[[server]]\nname = \"C\"\nlearner = true\n[[client]]\nserver = \"A\"\n";
