@@ -124,7 +124,8 @@ class Loader : private StepReader {
   void read_servers(const TomlNode& table) {
     const TomlNode* node = table.get("servers");
     if (node == nullptr) return;
-    if (!node->is(TomlType::array)) {
+    const bool is_quoted_list = node->is(TomlType::string) && node->text.find(',') != std::string_view::npos;
+    if (!node->is(TomlType::array) && !is_quoted_list) {
       const auto count = reader_.integer_of(*node, "servers", 1, kMaxServers);
       if (!count) return;
       world().servers.clear();
@@ -153,7 +154,7 @@ class Loader : private StepReader {
   /// A list of servers, ascending and not empty.
   void read_names(const TomlNode& table, const char* key, std::vector<ServerId>& target) {
     std::vector<ServerId> ids;
-    for (const TomlString& name : reader_.strings(table, key, kMaxServers)) {
+    for (const TomlString& name : reader_.server_names(table, key, kMaxServers)) {
       const auto id = reader_.take(parse_server(name.text), *name.node);
       if (!id) return;
       if (!ids.empty() && *id <= ids.back())

@@ -106,7 +106,7 @@ class SetupReader {
         name != nullptr &&
         (region.name.empty() || std::any_of(world_.regions.begin(), world_.regions.end(), same_name)))
       reader_.report(*name, "every region needs a unique name");
-    for (const TomlString& name : reader_.strings(table, "servers", kMaxServers)) {
+    for (const TomlString& name : reader_.server_names(table, "servers", kMaxServers)) {
       const auto id = reader_.take(parse_server(name.text), *name.node);
       if (!id) continue;
       if (!contains(set_of(world_.servers), *id))

@@ -17,15 +17,25 @@ const char* type_name(const TomlNode& node) {
   return kNames[static_cast<size_t>(node.type)];
 }
 
-}  // namespace
+constexpr char kRemoveQuotes[] = "; remove the quotes";
 
-void TomlReader::report(TomlPlace place, std::string text) {
-  const auto at = [](TomlPlace p) { return static_cast<uint64_t>(p.line) << 32 | p.column; };
-  if (!error_ || at(place) < at(error_->place)) error_ = TomlError{place, std::move(text)};
+bool is_quoted_number(const TomlNode& node) {
+  return node.is(TomlType::string) && !node.text.empty() && node.text.find_first_not_of("0123456789") == std::string_view::npos;
 }
 
-void TomlReader::wrong_type(const TomlNode& node, std::string_view key, const char* wanted) {
-  report(node, concat("'", key, "' must be ", wanted, ", not ", type_name(node)));
+}  // namespace
+
+void TomlReader::report(TomlPlace place, std::string text) { remember(place, std::move(text), false); }
+
+void TomlReader::remember(TomlPlace place, std::string text, bool is_type_error) {
+  const auto at = [](TomlPlace p) { return static_cast<uint64_t>(p.line) << 32 | p.column; };
+  if (error_ && (is_type_error == is_type_error_ ? at(place) >= at(error_->place) : is_type_error_)) return;
+  error_ = TomlError{place, std::move(text)};
+  is_type_error_ = is_type_error;
+}
+
+void TomlReader::wrong_type(const TomlNode& node, std::string_view key, const char* wanted, const char* advice) {
+  remember(node.place, concat("'", key, "' must be ", wanted, ", not ", type_name(node), advice), true);
 }
 
 void TomlReader::check_keys(const TomlNode& table, const char* where,
@@ -106,6 +116,16 @@ std::vector<TomlString> TomlReader::strings(const TomlNode& table, std::string_v
   return found;
 }
 
+std::vector<TomlString> TomlReader::server_names(const TomlNode& table, std::string_view key, size_t max) {
+  const TomlNode* node = table.get(key);
+  if (node == nullptr || !node->is(TomlType::string)) return strings(table, key, max);
+  // One server is also the first, so "1" means the same as a count and as a name.
+  const bool may_be_count = is_quoted_number(*node) && node->text != "1";
+  if (!may_be_count && node->text.find_first_of(",; [") == std::string_view::npos) return strings(table, key, max);
+  wrong_type(*node, key, "a list of servers", may_be_count ? "; name each one, as in [\"A\", \"B\"]" : "; quote each one, as in [\"A\", \"B\"]");
+  return {};
+}
+
 void TomlReader::text(const TomlNode& table, std::string_view key, std::string& place, size_t max_bytes, bool lines) {
   const auto value = string(table, key);
   if (!value) return;
@@ -121,7 +141,7 @@ void TomlReader::text(const TomlNode& table, std::string_view key, std::string& 
 
 std::optional<int64_t> TomlReader::integer_of(const TomlNode& node, std::string_view key, int64_t min, int64_t max) {
   if (!node.is(TomlType::integer)) {
-    wrong_type(node, key, "an integer");
+    wrong_type(node, key, "an integer", is_quoted_number(node) ? kRemoveQuotes : "");
     return std::nullopt;
   }
   if (node.number >= min && node.number <= max) return node.number;
@@ -137,7 +157,8 @@ void TomlReader::integer(const TomlNode& table, std::string_view key, uint32_t& 
 void TomlReader::boolean(const TomlNode& table, std::string_view key, bool& place) {
   const TomlNode* node = table.get(key);
   if (node == nullptr) return;
-  if (!node->is(TomlType::boolean)) return wrong_type(*node, key, "true or false");
+  const bool is_quoted = node->is(TomlType::string) && (node->text == "true" || node->text == "false");
+  if (!node->is(TomlType::boolean)) return wrong_type(*node, key, "true or false", is_quoted ? kRemoveQuotes : "");
   place = node->number != 0;
 }
 

@@ -23,7 +23,8 @@ struct TomlString {
 /// remembered in `error()`.
 class TomlReader {
  public:
-  /// Remembers the error that stands first in the file.
+  /// Remembers the error that stands first in the file. A value of the wrong type comes before all other errors,
+  /// because the default that replaces it can cause them.
   void report(TomlPlace place, std::string text);
   void report(const TomlNode& node, std::string text) { report(node.place, std::move(text)); }
   const std::optional<TomlError>& error() const { return error_; }
@@ -41,6 +42,8 @@ class TomlReader {
   std::optional<TomlString> string(const TomlNode& table, std::string_view key);
   /// One string or an array of strings.
   std::vector<TomlString> strings(const TomlNode& table, std::string_view key, size_t max);
+  /// Like strings(), for the names of servers. It refuses "3", which could be a count, and "A,B".
+  std::vector<TomlString> server_names(const TomlNode& table, std::string_view key, size_t max);
   std::optional<int64_t> integer_of(const TomlNode& node, std::string_view key, int64_t min, int64_t max);
   void integer(const TomlNode& table, std::string_view key, uint32_t& place, int64_t min, int64_t max);
   void boolean(const TomlNode& table, std::string_view key, bool& place);
@@ -57,9 +60,11 @@ class TomlReader {
   }
 
  private:
-  void wrong_type(const TomlNode& node, std::string_view key, const char* wanted);
+  void wrong_type(const TomlNode& node, std::string_view key, const char* wanted, const char* advice = "");
+  void remember(TomlPlace place, std::string text, bool is_type_error);
 
   std::optional<TomlError> error_;
+  bool is_type_error_ = false;
 };
 
 }  // namespace paxoscope

@@ -190,6 +190,21 @@ TEST_SUITE("loader") {
           "x.toml:3:10: cannot parse the expectation 'wins'; e");
   }
 
+  TEST_CASE("a number or a list in quotes is reported, rather than what follows from its default") {
+    CHECK(error_after_head("[cluster]\nlogs = [\"S1: 1\", \"S5: 1\"]\nservers = \"5\"\n") ==
+          "x.toml:5:11: 'servers' must be an integer, not a string; remove the quotes");
+    CHECK(error_after_head("[cluster]\nread_quorum = 1\nwrite_quorum = \"3\"\n") ==
+          "x.toml:5:16: 'write_quorum' must be an integer, not a string; remove the quotes");
+    CHECK(error_after_head("[options]\nrelay = \"false\"\n") ==
+          "x.toml:4:9: 'relay' must be true or false, not a string; remove the quotes");
+    for (const std::string start : {"[cluster]\nmembers", "[cluster]\nacceptors", "[[region]]\nname = 'X'\nservers"})
+      for (const std::string value : {" = '3'\n", " = 'A, B, C'\n", " = '[A]'\n"})
+        CHECK(error_after_head(start + value).find("must be a list of servers, not a string; ") != std::string::npos);
+    CHECK(error_after_head("[cluster]\nservers = 'A,B'\n").ends_with("quote each one, as in [\"A\", \"B\"]"));
+    for (const std::string one : {"'C'", "'1'", "['3']"})
+      CHECK(load_scenario(kHead + "[cluster]\nmembers = " + one + "\n", "x.toml").has_value());
+  }
+
   TEST_CASE("the first error of the file is the one reported") {
     CHECK(error_of("title = \"t\"\nduration = \"1s\"\nzebra = 1\nant = 2\n").substr(0, 26) ==
           "x.toml:3:1: unknown key 'z");
